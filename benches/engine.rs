@@ -36,7 +36,7 @@ fn handlers_with_trace(bencher: Bencher) {
     });
 }
 
-/// The same without a trace, as a replay does it.
+/// Handler executions of a five-server Raft without a trace, as in a replay.
 #[divan::bench(sample_count = 10)]
 fn handlers_alone(bencher: Bencher) {
     bencher.counter(ItemsCount::new(STEPS)).with_inputs(cluster).bench_values(|mut world| {
@@ -60,10 +60,11 @@ fn long_run() -> Box<dyn Session> {
 #[divan::bench(sample_count = 200)]
 fn seek(bencher: Bencher) {
     let mut session = long_run();
-    let mut place = 12_345_u32;
+    let mut target_step = 12_345_u32;
     bencher.bench_local(|| {
-        place = (place.wrapping_mul(7_919) + 12_347) % STEPS;
-        session.seek(black_box(place));
-        assert_eq!(session.status().step, place);
+        // Arbitrary constants, which scatter the targets over the run.
+        target_step = (target_step.wrapping_mul(7_919) + 12_347) % STEPS;
+        session.seek(black_box(target_step));
+        assert_eq!(session.status().step, target_step);
     });
 }

@@ -2,9 +2,8 @@
 //! managers: `cargo bench --bench explore`.
 //!
 //! Stateright runs twice: on the specification as one would write it for Stateright, and on the
-//! explorer's own packed model, so that what differs is the search alone. The promise is at least
-//! as many distinct states a second as either. How much memory each takes at most is measured in a
-//! process of its own, where the system tells it.
+//! explorer's own bit-packed model, so that only the search differs. The target is at least as many distinct states a
+//! second as either. The peak memory of each is measured in a child process, if the system reports it.
 
 use netsplit::explore::models::two_phase::{Action, TwoPhase};
 use netsplit::explore::{Bounds, Model as _, Search, Stopped};
@@ -14,16 +13,16 @@ use std::process::Command;
 use std::time::Instant;
 use std::{env, fs};
 
-const RMS: u8 = 7;
+const RESOURCE_MANAGERS: u8 = 7;
 const STATES: usize = 296_448;
-/// Of so many runs the fastest counts: others use the machine too.
+/// The fastest of this many runs counts, since other programs disturb the timing.
 const RUNS: usize = 5;
 
-/// Tells this program, started by itself, what to explore once, to measure its memory.
-const ONCE: &str = "NETSPLIT_EXPLORE_ONCE";
+/// The environment variable that tells a child process which search to run.
+const CHILD_VARIABLE: &str = "NETSPLIT_EXPLORE_ONCE";
 
 fn main() {
-    if let Ok(which) = env::var(ONCE) {
+    if let Ok(which) = env::var(CHILD_VARIABLE) {
         explore_once(&which);
         return;
     }
@@ -36,7 +35,7 @@ fn main() {
     });
     let (plain, _) = best(|| (explored_by_stateright(Plain), 0));
     let (packed, _) = best(|| (explored_by_stateright(Packed(two_phase())), 0));
-    println!("two-phase commit, {RMS} resource managers, {STATES} distinct states, one thread");
+    println!("two-phase commit, {RESOURCE_MANAGERS} resource managers, {STATES} distinct states, one thread");
     println!("fastest of {RUNS} runs, distinct states a second:");
     println!("  netsplit                        {ours:>12.0}");
     println!("  Stateright, as specified        {plain:>12.0}  netsplit / Stateright = {:.1}", ours / plain);
@@ -62,11 +61,11 @@ fn explore_once(which: &str) {
     println!("{}", peak.unwrap_or_default().trim().trim_end_matches(" kB"));
 }
 
-/// The most memory of a process that explores, beyond that of one that does not.
+/// Prints the peak memory of each search, minus that of an idle process.
 fn report_memory() {
     let peak = |which: &str| -> Option<f64> {
         let program = env::current_exe().ok()?;
-        let child = Command::new(program).env(ONCE, which).output().ok()?;
+        let child = Command::new(program).env(CHILD_VARIABLE, which).output().ok()?;
         String::from_utf8(child.stdout).ok()?.trim().parse().ok()
     };
     let Some(idle) = peak("nothing") else {
@@ -82,7 +81,7 @@ fn report_memory() {
     }
 }
 
-/// The distinct states a second of the fastest run, and what else a run tells.
+/// The distinct states a second of the fastest run, and its bytes. `run` returns its states and bytes.
 fn best(run: impl Fn() -> (usize, u64)) -> (f64, u64) {
     let timed = || {
         let start = Instant::now();
@@ -96,7 +95,7 @@ fn best(run: impl Fn() -> (usize, u64)) -> (f64, u64) {
 }
 
 fn two_phase() -> TwoPhase {
-    TwoPhase::new(RMS).expect("seven resource managers fit")
+    TwoPhase::new(RESOURCE_MANAGERS).expect("seven resource managers fit")
 }
 
 fn explored_by_stateright<M>(model: M) -> usize
@@ -129,7 +128,7 @@ impl Model for Packed {
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
-        // The places are those of the explorer's model.
+        // The numbers are the indices of these properties in the explorer's model.
         vec![
             Property::always("consistent", |model, state| !model.0.hits(state, 0)),
             Property::sometimes("committed", |model, state| model.0.hits(state, 1)),
@@ -138,7 +137,7 @@ impl Model for Packed {
     }
 }
 
-/// The specification with its variables as they are named there.
+/// Two-phase commit with the variables of its TLA+ specification.
 struct Plain;
 
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
@@ -177,9 +176,9 @@ impl Model for Plain {
 
     fn init_states(&self) -> Vec<State> {
         vec![State {
-            rm_state: vec![Rm::Working; usize::from(RMS)],
+            rm_state: vec![Rm::Working; usize::from(RESOURCE_MANAGERS)],
             tm_state: Tm::Init,
-            tm_prepared: vec![false; usize::from(RMS)],
+            tm_prepared: vec![false; usize::from(RESOURCE_MANAGERS)],
             msgs: BTreeSet::new(),
         }]
     }
@@ -191,7 +190,7 @@ impl Model for Plain {
             }
             actions.push(Action::TmAbort);
         }
-        for rm in 0..RMS {
+        for rm in 0..RESOURCE_MANAGERS {
             if state.tm_state == Tm::Init && state.msgs.contains(&Message::Prepared(rm)) {
                 actions.push(Action::TmRcvPrepared(rm));
             }

@@ -33,11 +33,13 @@ fn main() {
     let solved = rows.lines().filter(|row| row.contains(",yes,")).count();
     assert_eq!(solved, SUBMISSIONS, "every solution solves its task");
     println!("{SUBMISSIONS} submissions of {} tasks graded in {seconds:.1} s", solutions.len());
-    let [small, large] = [300, 3_000].map(|students| filling_s(students, &solutions[0]));
+    let [small, large] = [300, 3_000].map(|students| seconds_to_fill_gradebook(students, &solutions[0]));
     println!("3,000 students take {:.1} times as long as 300", large / small);
 }
 
-fn filling_s(students: usize, solution: &str) -> f64 {
+/// The seconds that `netsplit grade --into` takes for a class of this size.
+fn seconds_to_fill_gradebook(students: usize, solution: &str) -> f64 {
+    // Writes a CSV file with a row for each student, whose number replaces `#`.
     let file = |name: &str, head: &str, row: &str| {
         let rows = (10_000..10_000 + students).map(|number| row.replace('#', &number.to_string()) + "\n");
         let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);

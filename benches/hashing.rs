@@ -43,7 +43,7 @@ fn lookup(bencher: Bencher, name: &str) {
     });
 }
 
-/// The same, where a lookup asks every node.
+/// Rendezvous hashing scores every node in each lookup, so it gets fewer keys.
 #[divan::bench(sample_count = 5)]
 fn lookup_rendezvous(bencher: Bencher) {
     let placement = placement(Scheme::Rendezvous);

@@ -37,15 +37,15 @@ const CASES: [Case; 19] = [
     ("dequeued twice, 24", LinModel::Queue, || vec![made::dequeued_twice()]),
     ("impossible sum, 25", LinModel::Counter, || vec![made::impossible_sum()]),
     ("swapped pair, 28", LinModel::Queue, || vec![made::hard_queue()]),
-    ("one client, writes, 2,000", LinModel::Register, || vec![in_turn("write", 2_000)]),
-    ("one client, queue, 2,000", LinModel::Queue, || vec![in_turn("enqueue", 1_000) + &in_turn("dequeue", 1_000)]),
+    ("one client, writes, 2,000", LinModel::Register, || vec![serial("write", 2_000)]),
+    ("one client, queue, 2,000", LinModel::Queue, || vec![serial("enqueue", 1_000) + &serial("dequeue", 1_000)]),
     ("two clients, queue, 20,000", LinModel::Queue, || vec![made::long_queue(5_000)]),
     ("50 clients, appends, 2,000", LinModel::Kv, || vec![made::store(2_000, u32::MAX, |key| key)]),
     ("50 clients, stale gets, 2,000", LinModel::Kv, || vec![made::store(2_000, 1_000, |key| key)]),
-    ("Porcupine's etcd", LinModel::CasRegister, || public("etcd", ".log")),
-    ("Porcupine's c01-ok, c10-ok", LinModel::Kv, || public("kv", "-ok.txt")),
-    ("Porcupine's c01-bad, c10-bad", LinModel::Kv, || public("kv", "-bad.txt")),
-    ("Porcupine's c50-bad", LinModel::Kv, || public("hard", "c50-bad.txt")),
+    ("Porcupine's etcd", LinModel::CasRegister, || porcupine_histories("etcd", ".log")),
+    ("Porcupine's c01-ok, c10-ok", LinModel::Kv, || porcupine_histories("kv", "-ok.txt")),
+    ("Porcupine's c01-bad, c10-bad", LinModel::Kv, || porcupine_histories("kv", "-bad.txt")),
+    ("Porcupine's c50-bad", LinModel::Kv, || porcupine_histories("hard", "c50-bad.txt")),
 ];
 
 fn main() {
@@ -62,8 +62,8 @@ fn main() {
     }
 }
 
-/// Porcupine's histories in a folder whose names end so. There are none only if the variable is not set.
-fn public(folder: &str, ending: &str) -> Vec<String> {
+/// Porcupine's histories in `folder` whose names end with `ending`. Empty if `NETSPLIT_HISTORIES` is not set.
+fn porcupine_histories(folder: &str, ending: &str) -> Vec<String> {
     let Some(root) = env::var_os("NETSPLIT_HISTORIES") else { return Vec::new() };
     let folder = Path::new(&root).join(folder);
     let files = fs::read_dir(&folder).into_iter().flatten().flatten();
@@ -76,36 +76,36 @@ fn public(folder: &str, ending: &str) -> Vec<String> {
 }
 
 /// Operations that never overlap, and therefore need no search.
-fn in_turn(f: &str, count: u32) -> String {
+fn serial(f: &str, count: u32) -> String {
     let operation = |n| format!("0 :invoke :{f} {n}\n0 :ok :{f} {n}\n");
     (1..=count).map(operation).collect()
 }
 
-/// The log of a register as that of one key of a store.
+/// Rewrites a register's log for a key-value store with the single key `:k`.
 fn keyed(log: &str) -> String {
     let events = log.lines().filter_map(|line| line.rsplit_once(' '));
     events.map(|(event, value)| format!("{event} [:k {value}]\n")).collect()
 }
 
-/// The results of several runs; a single one of what takes seconds.
-fn repeated<T>(patience: Duration, mut run: impl FnMut() -> T) -> Vec<T> {
+/// Repeats `run` until `time_budget` is spent. The budget is five times as long for the first three runs.
+fn repeated<T>(time_budget: Duration, mut run: impl FnMut() -> T) -> Vec<T> {
     let (began, mut all) = (Instant::now(), vec![run()]);
-    while began.elapsed() < patience * if all.len() < 3 { 5 } else { 1 } {
+    while began.elapsed() < time_budget * if all.len() < 3 { 5 } else { 1 } {
         all.push(run());
     }
     all
 }
 
-/// The check of one history.
+/// The result of checking one history, with the best times to its verdict and to its explanation.
 struct Timed {
     report: Report,
     decided: Duration,
     explained: Duration,
 }
 
-fn timed(history: &Recording, patience: Duration) -> Timed {
+fn timed(history: &Recording, time_budget: Duration) -> Timed {
     let mut last = None;
-    let times = repeated(patience, || {
+    let times = repeated(time_budget, || {
         let (began, failed) = (Instant::now(), Cell::new(None));
         let report =
             history.check(&Limits { on_failure: &|| failed.set(Some(began.elapsed())), ..Limits::of(LIMIT_DEFAULT) });
@@ -125,11 +125,11 @@ fn measure((name, model, texts): &Case) {
     if texts.is_empty() {
         return println!("| {name} | skipped: needs NETSPLIT_HISTORIES |");
     }
-    let patience = Duration::from_secs(1) / texts.len() as u32;
+    let time_budget = Duration::from_secs(1) / texts.len() as u32;
     let read = |text: &String| Recording::read(text, *model, None, &mut drop).expect("it is valid");
     let histories: Vec<Recording> = texts.iter().map(read).collect();
     let before = made::peak_bytes();
-    let all: Vec<Timed> = histories.iter().map(|one| timed(one, patience)).collect();
+    let all: Vec<Timed> = histories.iter().map(|one| timed(one, time_budget)).collect();
     let explored: u64 = all.iter().map(|one| one.report.explored).sum();
     let bytes = match made::peak_bytes().zip(before) {
         Some((peak, before)) if explored >= 1_000_000 => ((peak - before) / explored).to_string(),
@@ -143,8 +143,8 @@ fn measure((name, model, texts): &Case) {
     let decided: Duration = all.iter().map(|one| one.decided).sum();
     let explained: Duration = all.iter().map(|one| one.explained).sum();
     #[cfg(feature = "porcupine")]
-    let rival = porcupine::measure(&texts, &all, patience);
+    let porcupine_result = porcupine::measure(&texts, &all, time_budget);
     #[cfg(not(feature = "porcupine"))]
-    let rival = "not run";
-    println!("| {name} | {result} | {decided:.1?} | {explained:.1?} | {explored} | {bytes} | {rival} |");
+    let porcupine_result = "not run";
+    println!("| {name} | {result} | {decided:.1?} | {explained:.1?} | {explored} | {bytes} | {porcupine_result} |");
 }

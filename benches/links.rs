@@ -1,8 +1,8 @@
 //! What the worst link costs: `cargo bench --bench links`. The promise is 2 s and 300 MB.
 //!
-//! Each climb changes a link at random and keeps a change that makes a sample of the run slower. The link that a climb
-//! ends with is opened whole. Opening every try whole would take hours. A sample misses costs that grow late in a run,
-//! so each lesson also runs to the limit with random parameters.
+//! The search is by hill climbing: mutate a generated (`Forged`) link, and keep the mutation if a shortened run (a
+//! sample) gets slower. Only the final link of a climb is run at full length, since doing so for every try would take
+//! hours. A sample misses costs that grow late in a run, so each lesson also runs to the limit with random parameters.
 
 #[path = "../tests/it/common/forged.rs"]
 mod forged;
@@ -18,12 +18,12 @@ use std::time::Instant;
 const CLIMBS: u64 = 125;
 const TRIES_PER_CLIMB: u64 = 80;
 /// Whole runs with random parameters, for each lesson.
-const SETTINGS: u64 = 25;
+const RANDOM_RUNS_PER_LESSON: u64 = 25;
 /// A sample is this many times shorter than a whole run.
-const SAMPLE: u32 = 40;
+const SAMPLE_DIVISOR: u32 = 40;
 
 /// The processor time that opening a link takes; `None` if the link is refused.
-fn seconds(forged: &Forged, link: &str) -> Option<f64> {
+fn seconds_to_open(forged: &Forged, link: &str) -> Option<f64> {
     let from = Instant::now();
     let before_ns = processor_ns(from);
     let _run = (forged.lesson.open_link)(link).ok()?;
@@ -46,7 +46,7 @@ fn climb(seed: u64, opened: &mut u64) -> Forged {
             Some(_) => best.changed(&mut random),
             None => Forged::random(&mut random),
         };
-        let took = seconds(&next, &next.sample(SAMPLE));
+        let took = seconds_to_open(&next, &next.sample(SAMPLE_DIVISOR));
         *opened += u64::from(took.is_some());
         // The whole link may be too long where its sample is not.
         if took > cost && (next.lesson.load_link)(&next.link()).is_ok() {
@@ -59,16 +59,16 @@ fn climb(seed: u64, opened: &mut u64) -> Forged {
 fn main() {
     let (mut worst, mut opened) = ((0.0, String::new()), 0);
     let climbed = (0..CLIMBS).map(|seed| climb(seed, &mut opened));
-    let untouched = lessons::all()
-        .iter()
-        .flat_map(|lesson| (0..SETTINGS).map(|seed| Forged::untouched(lesson, &mut Random::stream(seed, 1))));
-    let mut whole = 0;
+    let untouched = lessons::all().iter().flat_map(|lesson| {
+        (0..RANDOM_RUNS_PER_LESSON).map(|seed| Forged::untouched(lesson, &mut Random::stream(seed, 1)))
+    });
+    let mut full_runs = 0;
     for forged in climbed.chain(untouched) {
         let (link, before_mb) = (forged.link(), peak_mb());
-        let Some(took) = seconds(&forged, &link) else {
+        let Some(took) = seconds_to_open(&forged, &link) else {
             continue;
         };
-        whole += 1;
+        full_runs += 1;
         let address = format!("#/lesson/{}?run={link}", forged.lesson.about.id);
         if took > 1.0 || peak_mb() > before_mb.max(Some(250)) {
             eprintln!("{took:.2} s, peak {} MB: {address}", peak_mb().unwrap_or(0));
@@ -78,7 +78,7 @@ fn main() {
         }
     }
     println!(
-        "{} samples tried, {opened} opened; {whole} whole runs; the slowest took {:.2} s; peak memory {}\n{}",
+        "{} samples tried, {opened} opened; {full_runs} whole runs; the slowest took {:.2} s; peak memory {}\n{}",
         CLIMBS * TRIES_PER_CLIMB,
         worst.0,
         peak_mb().map_or("unknown".to_owned(), |mb| format!("{mb} MB")),

@@ -1,9 +1,8 @@
 //! Does a step cost the same among a thousand nodes? `cargo bench --bench scale`.
 //!
-//! Every node tells something to a few random others, again and again: once to a few of the twenty
-//! nodes that follow it, and once to a few of all. In the latter each node uses more links the more
-//! nodes there are, and a link remembers where its stream of random numbers stands. Each number of
-//! nodes has a process of its own, whose memory is measured.
+//! Every node periodically gossips to a few random others. In one series it picks them from the twenty nodes that
+//! follow it, and in the other from all nodes. The second uses more links as the cluster grows, and each link stores
+//! the state of its random stream. Each size runs in a child process, whose memory is measured.
 //!
 //! The target is that the time of a step and the memory of a node hardly grow with the number of nodes.
 
@@ -19,19 +18,19 @@ use std::{env, fs};
 const NODES: [u16; 4] = [100, 200, 500, 1_000];
 /// How many steps a node takes part in, on average.
 const STEPS_PER_NODE: u32 = 400;
-/// How many others a node tells something, each time.
-const TOLD: u32 = 3;
+/// How many messages a node sends in each round.
+const FANOUT: u32 = 3;
 /// How many nodes a node with neighbours talks to.
 const NEIGHBOURS: u16 = 20;
-const BEAT: Micros = Micros::from_ms(100);
+const GOSSIP_PERIOD: Micros = Micros::from_ms(100);
 const LINK: LinkSettings = LinkSettings::with_latency(Latency::Uniform(Micros::from_ms(20), Micros::from_ms(60)));
-/// Of so many runs the fastest counts: others use the machine too.
+/// The fastest of this many runs counts, since other programs disturb the timing.
 const RUNS: usize = 3;
 
-/// Tells this program, started by itself, how many nodes to run.
-const ONCE: &str = "NETSPLIT_SCALE_ONCE";
+/// The environment variable that gives a child process its number of nodes and their reach.
+const CHILD_VARIABLE: &str = "NETSPLIT_SCALE_ONCE";
 
-/// Rumours without content.
+/// A gossip protocol that spreads only a counter.
 #[derive(Clone, Debug)]
 struct Rumours {
     nodes: u16,
@@ -53,23 +52,23 @@ impl Protocol for Rumours {
     }
 
     fn boot(&self, (): &mut (), cx: &mut Cx<Self>) -> u64 {
-        let wait = cx.random().span(Micros::ZERO, BEAT);
+        let wait = cx.random().span(Micros::ZERO, GOSSIP_PERIOD);
         cx.arm((), wait);
         0
     }
 
-    fn on_message(&self, heard: &mut u64, (): &mut (), _: NodeId, told: &u64, _: &mut Cx<Self>) {
-        *heard = (*heard).max(*told);
+    fn on_message(&self, highest: &mut u64, (): &mut (), _: NodeId, received: &u64, _: &mut Cx<Self>) {
+        *highest = (*highest).max(*received);
     }
 
-    fn on_timer(&self, heard: &mut u64, (): &mut (), (): (), cx: &mut Cx<Self>) {
-        *heard += 1;
-        for _ in 0..TOLD {
-            let way = 1 + cx.random().below(self.reach.into());
-            let to = (u64::from(cx.me().0) + way) % u64::from(self.nodes);
-            cx.send(NodeId(u16::try_from(to).expect("a node")), *heard);
+    fn on_timer(&self, highest: &mut u64, (): &mut (), (): (), cx: &mut Cx<Self>) {
+        *highest += 1;
+        for _ in 0..FANOUT {
+            let offset = 1 + cx.random().below(self.reach.into());
+            let to = (u64::from(cx.me().0) + offset) % u64::from(self.nodes);
+            cx.send(NodeId(u16::try_from(to).expect("a node")), *highest);
         }
-        cx.arm((), BEAT);
+        cx.arm((), GOSSIP_PERIOD);
     }
 
     fn on_request(&self, _: &mut u64, (): &mut (), (): (), _: &mut Cx<Self>) {}
@@ -87,14 +86,14 @@ fn run(nodes: u16, reach: u16) -> (World<Rumours>, f64) {
     (world, nanoseconds / f64::from(steps))
 }
 
-/// The most memory that this process had, in KiB; nothing where the system does not tell.
+/// The peak memory of this process in KiB, if the system reports it.
 fn peak_kib() -> Option<f64> {
     let status = fs::read_to_string("/proc/self/status").ok()?;
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"))?;
     peak.trim().trim_end_matches(" kB").parse().ok()
 }
 
-fn once(nodes: u16, reach: u16) {
+fn measure_and_print(nodes: u16, reach: u16) {
     let idle = peak_kib().unwrap_or_default();
     let (world, first) = run(nodes, reach);
     let kib = peak_kib().unwrap_or_default() - idle;
@@ -111,19 +110,19 @@ fn once(nodes: u16, reach: u16) {
     );
 }
 
-/// What is to be run, as this program tells itself: nodes and reach.
-fn asked() -> Option<(u16, u16)> {
-    let words = env::var(ONCE).ok()?;
-    let (nodes, reach) = words.split_once(' ')?;
+/// The number of nodes and their reach, if this is a child process.
+fn child_settings() -> Option<(u16, u16)> {
+    let settings = env::var(CHILD_VARIABLE).ok()?;
+    let (nodes, reach) = settings.split_once(' ')?;
     Some((nodes.parse().ok()?, reach.parse().ok()?))
 }
 
-/// How many of so many nodes one may send to.
+/// Maps the size of the cluster to the number of nodes that one node may send to.
 type Reach = fn(u16) -> u16;
 
 fn main() {
-    if let Some((nodes, reach)) = asked() {
-        once(nodes, reach);
+    if let Some((nodes, reach)) = child_settings() {
+        measure_and_print(nodes, reach);
         return;
     }
     let reaches: [(&str, Reach); 2] = [("twenty neighbours", |_| NEIGHBOURS), ("anybody", |nodes| nodes - 1)];
@@ -134,8 +133,8 @@ fn main() {
         );
         for nodes in NODES {
             let program = env::current_exe().expect("a program knows itself");
-            let words = format!("{nodes} {}", reach(nodes));
-            let child = Command::new(program).env(ONCE, words).output();
+            let settings = format!("{nodes} {}", reach(nodes));
+            let child = Command::new(program).env(CHILD_VARIABLE, settings).output();
             let child = child.expect("it starts again");
             assert!(child.status.success(), "{nodes} nodes: {child:?}");
             print!("{}", String::from_utf8_lossy(&child.stdout));

@@ -44,8 +44,8 @@ fn main() -> Fallible<()> {
 fn address(server: &mut Child) -> Fallible<SocketAddr> {
     let mut line = String::new();
     BufReader::new(server.stdout.as_mut().ok_or("no output")?).read_line(&mut line)?;
-    let said: Value = serde_json::from_str(&line).map_err(|_| "the server did not start")?;
-    let port = said["urls"][0].as_str().and_then(|url| {
+    let announcement: Value = serde_json::from_str(&line).map_err(|_| "the server did not start")?;
+    let port = announcement["urls"][0].as_str().and_then(|url| {
         let (_, port) = url.strip_suffix('/')?.rsplit_once(':')?;
         port.parse::<u16>().ok()
     });
@@ -68,9 +68,9 @@ fn first_visit(site: &Path) -> Fallible<Vec<String>> {
 }
 
 fn measure(address: SocketAddr, site: &Path, paths: Vec<String>) -> Fallible<()> {
-    // Only now, so that the server had to raise its own limit.
+    // Raised after the server has started, so that the server does not inherit the higher limit.
     rlimit::increase_nofile_limit((2 * VISITS * CONNECTIONS) as u64)?;
-    let files = paths.into_iter().map(|path| checked(address, site, path));
+    let files = paths.into_iter().map(|path| fetch_and_verify(address, site, path));
     let files = files.collect::<Fallible<Vec<File>>>()?;
     let size_kib = files.iter().map(|file| file.body.len()).sum::<usize>() >> 10;
     println!("a first visit: {} files, {size_kib} KiB", files.len());
@@ -83,7 +83,7 @@ fn measure(address: SocketAddr, site: &Path, paths: Vec<String>) -> Fallible<()>
     }
     alone.sort();
     let alone = alone[VISITS_ALONE / 2];
-    let (failures, together) = at_once(address, &files)?;
+    let (failures, together) = visit_concurrently(address, &files)?;
     println!("{} of {VISITS} succeeded", VISITS - failures.len());
     let ratio = together.div_duration_f64(alone);
     println!("together they took {ratio:.0} times as long as one ({together:.1?}, {alone:.1?})");
@@ -91,7 +91,8 @@ fn measure(address: SocketAddr, site: &Path, paths: Vec<String>) -> Fallible<()>
 }
 
 /// The failures of all visits, and the time until the last had ended.
-fn at_once(address: SocketAddr, files: &[File]) -> io::Result<(Vec<io::Error>, Duration)> {
+fn visit_concurrently(address: SocketAddr, files: &[File]) -> io::Result<(Vec<io::Error>, Duration)> {
+    // The write lock holds all visitors back until every thread has been spawned.
     let gate = RwLock::new(());
     thread::scope(|scope| {
         let closed = gate.write();
@@ -119,7 +120,7 @@ struct File {
 }
 
 /// Compares a response with the file on disk, so that visits need only compare bytes.
-fn checked(address: SocketAddr, site: &Path, path: String) -> Fallible<File> {
+fn fetch_and_verify(address: SocketAddr, site: &Path, path: String) -> Fallible<File> {
     let body = Connection::open(address, Instant::now() + TIMEOUT)?.get(&path)?;
     let index = if path.ends_with('/') { "index.html" } else { "" };
     let expected = fs::read(site.join(format!("{path}{index}")))?;
@@ -158,7 +159,7 @@ struct Connection {
 
 impl Connection {
     fn open(address: SocketAddr, deadline: Instant) -> io::Result<Self> {
-        let stream = BufReader::new(TcpStream::connect_timeout(&address, left(deadline)?)?);
+        let stream = BufReader::new(TcpStream::connect_timeout(&address, time_left(deadline)?)?);
         Ok(Self { stream, deadline })
     }
 
@@ -172,7 +173,7 @@ impl Connection {
     fn get(&mut self, path: &str) -> io::Result<Vec<u8>> {
         let request = format!("GET /{path} HTTP/1.1\r\nHost: localhost\r\nAccept-Encoding: gzip\r\n\r\n");
         let stream = self.stream.get_mut();
-        stream.set_read_timeout(Some(left(self.deadline)?))?;
+        stream.set_read_timeout(Some(time_left(self.deadline)?))?;
         stream.write_all(request.as_bytes())?;
         let mut head = String::new();
         while self.stream.read_line(&mut head)? > "\r\n".len() {}
@@ -185,7 +186,7 @@ impl Connection {
     }
 }
 
-fn left(deadline: Instant) -> io::Result<Duration> {
-    let left = deadline.checked_duration_since(Instant::now());
-    left.ok_or_else(|| io::ErrorKind::TimedOut.into())
+fn time_left(deadline: Instant) -> io::Result<Duration> {
+    let time_left = deadline.checked_duration_since(Instant::now());
+    time_left.ok_or_else(|| io::ErrorKind::TimedOut.into())
 }

@@ -1,4 +1,8 @@
 //! Practice questions, as the page and the command line ask them.
+//!
+//! A [`Moment`] is a stored question: one step of a recorded run. It has a *kind*, such as Raft's `vote`, and within
+//! that a *case*, such as "longer log, older last term". Replaying it gives a [`Marked`]: the question's data and its
+//! answer.
 
 use crate::i18n::{Lang, say};
 use crate::session::{RecordHead, RunReader, Session};
@@ -15,7 +19,7 @@ pub struct Question {
     pub lang: Lang,
     pub marked: Marked,
     pub prompt: Prompt,
-    /// The right options. For a claim, that is what the node can know, and not what is true.
+    /// The right options. For a `Form::Know` question they say what the node can know, and not what is true.
     pub answer: Answer,
     pub explanation: Explanation,
     /// The run, just after the step.
@@ -103,11 +107,11 @@ pub fn draw(mut pool: Vec<Moment>, count: usize, favoured: &[Moment], seed: u64)
     while drawn.len() < count {
         let rank = |index: &usize| {
             let moment = &pool[*index];
-            let of_case = drawn.iter().filter(|it| is_same_case(it, moment)).count();
-            let of_kind = drawn.iter().filter(|it| it.kind == moment.kind).count();
-            let is_due = of_case == 0 && favoured.iter().any(|it| is_same_case(it, moment));
-            // A case may come twice, or the last answer of a short round could be found by elimination.
-            (!is_due, of_kind, of_case / 2, random.below(u64::MAX))
+            let case_count = drawn.iter().filter(|it| is_same_case(it, moment)).count();
+            let kind_count = drawn.iter().filter(|it| it.kind == moment.kind).count();
+            let is_due = case_count == 0 && favoured.iter().any(|it| is_same_case(it, moment));
+            // The lowest rank wins. Halving lets a case come twice, so the last answer cannot be found by elimination.
+            (!is_due, kind_count, case_count / 2, random.below(u64::MAX))
         };
         let Some(index) = (0..pool.len()).min_by_key(rank) else { break };
         drawn.push(pool.swap_remove(index));

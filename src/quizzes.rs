@@ -14,7 +14,7 @@ pub fn is_available(quiz: &Quiz) -> bool {
     quiz.pools.iter().all(|(kind, size)| known.iter().any(|(id, most)| id == kind && size <= most))
 }
 
-/// [`Syllabus::lacking`], and the quizzes that are not available.
+/// The names of everything in a course that this version lacks, including quizzes.
 pub fn lacking(syllabus: &Syllabus, find: fn(&str) -> Option<&'static Entry>) -> Vec<String> {
     let quizzes = syllabus.quizzes.iter().filter(|quiz| !is_available(quiz)).map(Quiz::full_task);
     syllabus.lacking(find, story_names).into_iter().chain(quizzes).collect()
@@ -41,7 +41,7 @@ pub fn score(practice: &Practice, sheet: &AnswerSheet) -> Option<usize> {
     Some(answers.zip(&sheet.answers).filter(|(answer, chosen)| is_right(answer, chosen)).count())
 }
 
-/// The same, after fetching the lesson's questions.
+/// Fetches the lesson's questions, and then calls [`score`].
 #[cfg(target_arch = "wasm32")]
 pub async fn fetch_score(sheet: &AnswerSheet) -> Result<Option<usize>, crate::chunk::Missing> {
     let Some(fetch) = crate::lessons::practice::fetch(&sheet.quiz.lesson) else { return Ok(None) };

@@ -13,13 +13,16 @@ import { serve } from '../tests/e2e/server.mjs';
 const NEXT = '[data-role=suggestion].btn--primary';
 const PLAYING = '[data-role=run][data-playing=true]';
 const SCREEN = { width: 1366, height: 768 };
-/** The longest frame that the app counts in full. Three of them make a picture, which is shown for less. */
+/**
+ * The time between animation frames: the longest that the app counts in full. A picture is taken every three frames.
+ */
 const FRAME_MS = 50;
+/** How long the GIF shows a picture while the run plays. */
 const PICTURE_MS = 80;
 const PAUSE_MS = 2_500;
 /** More pictures than any press takes. */
 const PICTURES_MAX = 200;
-/** The colour of pixels that stay as they were. */
+/** The palette's transparent index, for pixels that are the same as in the previous picture. */
 const CLEAR = 255;
 const EXACT_COLOURS = 16;
 

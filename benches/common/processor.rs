@@ -7,6 +7,6 @@ pub fn processor_ns(from: Instant) -> f64 {
     // The scheduler updates its count when a thread yields.
     std::thread::yield_now();
     let status = std::fs::read_to_string("/proc/self/schedstat").unwrap_or_default();
-    let had = status.split(' ').next().and_then(|had| had.parse().ok());
-    had.unwrap_or_else(|| from.elapsed().as_secs_f64() * 1e9)
+    let on_cpu_ns = status.split(' ').next().and_then(|on_cpu_ns| on_cpu_ns.parse().ok());
+    on_cpu_ns.unwrap_or_else(|| from.elapsed().as_secs_f64() * 1e9)
 }

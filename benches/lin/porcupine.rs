@@ -15,7 +15,7 @@ const MB_MAX: u64 = 2_000;
 enum Op {
     Read(u32),
     Write(u32),
-    /// The last says whether it is known to have succeeded.
+    /// The expected value, the new value, and whether the swap is known to have succeeded.
     Cas(u32, u32, bool),
     Add(u32),
     Enqueue(u32),
@@ -39,7 +39,7 @@ const NIL: u32 = u32::MAX;
 
 impl Model for Object {
     type State = Self;
-    /// With the number of its key.
+    /// The index of the key, and the operation on it.
     type Op = (usize, Op);
     type Metadata = ();
 
@@ -79,8 +79,8 @@ impl Model for Object {
     }
 }
 
-/// The process, type, f, key and value of a line, in the layouts of the benchmark.
-fn event(line: &str) -> Option<[&str; 5]> {
+/// Parses a log line or an EDN map into process, type, operation name (Jepsen's `f`), key and value.
+fn parse_event(line: &str) -> Option<[&str; 5]> {
     if let Some(map) = line.strip_prefix('{') {
         let mut values = map.trim_end_matches('}').split(", ");
         return Some([(); 5].map(|()| {
@@ -103,7 +103,7 @@ fn operations(log: &str) -> Vec<Operation<Object>> {
     let mut add = |call_time, return_time, op| {
         all.push(Operation { client_id: None, call_time, return_time, op, metadata: None })
     };
-    for (now, [process, kind, f, key, value]) in (0..).zip(log.lines().filter_map(event)) {
+    for (now, [process, kind, f, key, value]) in (0..).zip(log.lines().filter_map(parse_event)) {
         let (number, text) = (value.parse().unwrap_or(NIL), value.trim_matches('"'));
         let (key, op) = match f {
             ":read" => (key, Op::Read(number)),
@@ -134,30 +134,30 @@ fn operations(log: &str) -> Vec<Operation<Object>> {
 }
 
 /// The time of the verdicts and how many came before Netsplit's, or the bound that was reached.
-pub fn measure(logs: &[String], own: &[Timed], patience: Duration) -> String {
+pub fn measure(logs: &[String], ours: &[Timed], time_budget: Duration) -> String {
     let (mut total, mut sooner) = (Duration::ZERO, 0);
-    for (log, own) in logs.iter().zip(own) {
-        let (holds, took) = match verdict(operations(log), patience) {
+    for (log, ours) in logs.iter().zip(ours) {
+        let (holds, took) = match verdict(operations(log), time_budget) {
             Ok(found) => found,
             Err(bound) => return bound,
         };
-        match own.report.verdict {
+        match ours.report.verdict {
             Verdict::Linearizable(_) => assert!(holds, "the verdicts differ"),
             Verdict::Not(_) => assert!(!holds, "the verdicts differ"),
             Verdict::GaveUp(_) => {}
         }
         total += took;
-        sooner += u32::from(took < own.decided);
+        sooner += u32::from(took < ours.decided);
     }
     format!("{total:.1?}, sooner on {sooner}")
 }
 
 /// The verdict and its best time. An unfinished search ends with the process.
-fn verdict(operations: Vec<Operation<Object>>, patience: Duration) -> Result<(bool, Duration), String> {
+fn verdict(operations: Vec<Operation<Object>>, time_budget: Duration) -> Result<(bool, Duration), String> {
     let (sender, receiver) = mpsc::channel();
     let began = Instant::now();
     thread::spawn(move || {
-        let runs = repeated(patience, || {
+        let runs = repeated(time_budget, || {
             let began = Instant::now();
             (check_operations(&operations), began.elapsed())
         });

@@ -80,8 +80,8 @@ pub fn source(protocols: &Path, lesson: &str) -> Result<Option<Source>, String> 
     read_with_shared(&folder, protocols).map(Some)
 }
 
-/// The source of the protocol of the lesson in this folder of `lessons/`. One that several lessons run is in the crate of
-/// the same name.
+/// The protocol source of the lesson in this folder of `lessons/`. A protocol that several lessons run is in `crates/`,
+/// under the lesson's name.
 pub fn of_lesson(lesson: &Path) -> Result<Source, String> {
     let crates = lesson.join("../../crates");
     let own = lesson.join("src/protocol");
@@ -100,17 +100,17 @@ fn read_with_shared(folder: &Path, shared: &Path) -> Result<Source, String> {
     let own = files.len();
     let mut next = 0;
     while let Some(file) = files.get(next) {
-        for name in beside(&file.source) {
+        for name in referenced_modules(&file.source) {
             let path = shared.join(format!("{name}.rs"));
             let known = files[own..].iter().any(|file| file.name == name);
-            let nearer = next < own && folder.join(format!("{name}.rs")).is_file();
-            if path.is_file() && !known && !nearer {
+            let is_shadowed = next < own && folder.join(format!("{name}.rs")).is_file();
+            if path.is_file() && !known && !is_shadowed {
                 files.push(read(&path, name, true)?);
             }
         }
         next += 1;
     }
-    Ok(pressed(&files))
+    Ok(render_files(&files))
 }
 
 /// Collects the source files in a folder and the folders in it, without tests.
@@ -143,7 +143,7 @@ fn read(path: &Path, name: String, shared: bool) -> Result<File, String> {
 }
 
 /// The names that follow `super::` and `protocols::` in a source file. They include the shared modules.
-fn beside(source: &str) -> Vec<String> {
+fn referenced_modules(source: &str) -> Vec<String> {
     let code = source.lines().filter(|line| !line.trim_start().starts_with("//"));
     let code: String = code.collect();
     let mut names = Vec::new();
@@ -159,18 +159,20 @@ fn beside(source: &str) -> Vec<String> {
     names
 }
 
-fn pressed(files: &[File]) -> Source {
+/// Renders each file as a `<details>` element, with a nested one for each function.
+fn render_files(files: &[File]) -> Source {
     let mut source = Source { html: String::new(), functions: Vec::new() };
     let papers: BTreeMap<&str, Papers> =
         files.iter().map(|file| (file.name.as_str(), Papers::of(&file.source))).collect();
     for file in files {
         let (name, papers) = (&file.name, Papers::for_file(file, &papers));
         let lines: Vec<&str> = file_doc(&file.source).collect();
+        // A file's title is the first sentence of its top comment.
         let title = lines.join(" ");
         let title = title.split(" # ").next().unwrap_or_default();
         let title = title.split_once(". ").map_or(title, |(first, _)| first);
         let title = title.trim().trim_end_matches('.');
-        let follows = papers.cites(title);
+        let file_cites = papers.cites(title);
         push(
             &mut source.html,
             format_args!(
@@ -181,27 +183,27 @@ fn pressed(files: &[File]) -> Source {
         );
         let mut from = 0;
         for function in rust::functions(&file.source) {
-            plain(&mut source.html, &file.source[from..function.at.start]);
+            write_between_functions(&mut source.html, &file.source[from..function.at.start]);
             from = function.at.end;
             let mut cites = papers.cites(&function.doc);
             if cites.is_empty() && name != "mod" {
-                cites.extend(follows.first().cloned().or_else(|| papers.whole()));
+                cites.extend(file_cites.first().cloned().or_else(|| papers.whole()));
             }
             let text = dedented(&file.source[function.at.clone()]);
             write_function(&mut source.html, &function.name, &cites, &text);
             source.functions.push(Function { file: name.clone(), name: function.name, cites });
         }
-        plain(&mut source.html, &file.source[from..]);
+        write_between_functions(&mut source.html, &file.source[from..]);
         source.html.push_str("</details>\n");
     }
     source
 }
 
 /// Writes the source between two functions.
-fn plain(html: &mut String, text: &str) {
+fn write_between_functions(html: &mut String, text: &str) {
     let text = text.trim_matches('\n');
     if !text.trim().is_empty() {
-        push(html, format_args!("<pre>{}</pre>\n", in_lines(&highlighted(text))));
+        push(html, format_args!("<pre>{}</pre>\n", with_line_spans(&highlighted(text))));
     }
 }
 
@@ -221,11 +223,11 @@ fn write_function(html: &mut String, name: &str, cites: &[Cite], text: &str) {
         }
         html.push_str("</p>");
     }
-    push(html, format_args!("<pre>{}</pre></details>\n", in_lines(&highlighted(text))));
+    push(html, format_args!("<pre>{}</pre></details>\n", with_line_spans(&highlighted(text))));
 }
 
 /// Gives each line's indentation and its rest a span each, so that a long line can wrap under its own beginning.
-fn in_lines(html: &str) -> String {
+fn with_line_spans(html: &str) -> String {
     let (mut all, mut open) = (String::new(), String::new());
     for line in html.split_inclusive('\n') {
         let (indent, rest) = line.split_at(line.len() - line.trim_start_matches(' ').len());
@@ -298,30 +300,30 @@ impl Papers {
         let mut found: Vec<Cite> = Vec::new();
         let mut at = 0;
         while at < words.len() {
-            let (taken, cite) = self.cite_at(&words[at..]);
+            let (consumed, cite) = self.cite_at(&words[at..]);
             found.extend(cite.filter(|cite| !found.contains(cite)));
-            at += taken;
+            at += consumed;
         }
         found
     }
 
-    /// The citation that these words begin with, after how many words it takes; one word when there is
-    /// none, so that the caller goes on with the next.
+    /// Parses a citation at the start of `words`: a listed name ("thesis"), a part ("section 9.6"), or both. Returns
+    /// the number of words consumed, which is 1 if there is no citation.
     fn cite_at(&self, words: &[&str]) -> (usize, Option<Cite>) {
         let named = |(name, url): (&String, &String)| {
             let parts = name.split(' ').count();
-            let is_it = name != "paper"
+            let is_match = name != "paper"
                 && words.len() >= parts
                 && name.split(' ').zip(words).all(|(a, b)| singular(a) == singular(b));
-            is_it.then(|| (parts, name.clone(), url.clone()))
+            is_match.then(|| (parts, name.clone(), url.clone()))
         };
         let longest = self.0.iter().filter_map(named).max_by_key(|found| found.0);
-        let (taken, name, url) = match longest {
-            Some((taken, name, url)) => (taken, name, Some(url)),
+        let (consumed, name, url) = match longest {
+            Some((consumed, name, url)) => (consumed, name, Some(url)),
             None => (0, String::new(), self.0.get("paper").cloned()),
         };
         let is_part = PARTS.iter().any(|part| name.starts_with(part));
-        let part = match words.get(taken..taken + 2) {
+        let part = match words.get(consumed..consumed + 2) {
             Some([kind, number]) if !is_part && number.starts_with(|c: char| c.is_ascii_digit()) => {
                 let kind = singular(kind);
                 PARTS.contains(&kind.as_str()).then(|| format!("{kind} {number}"))
@@ -334,8 +336,8 @@ impl Papers {
             (None, true) => return (1, None),
             (None, false) => name,
         };
-        let taken = taken + 2 * usize::from(part.is_some());
-        (taken, url.map(|url| Cite { label, url }))
+        let consumed = consumed + 2 * usize::from(part.is_some());
+        (consumed, url.map(|url| Cite { label, url }))
     }
 }
 
@@ -361,6 +363,6 @@ mod tests {
     fn a_string_of_two_lines_is_coloured_in_both() {
         let expect = "<span><span></span><span><i class=\"s\">a\n</i></span></span>\
                       <span><span>  </span><span><i class=\"s\">b</i>;</span></span>";
-        assert_eq!(in_lines("<i class=\"s\">a\n  b</i>;"), expect);
+        assert_eq!(with_line_spans("<i class=\"s\">a\n  b</i>;"), expect);
     }
 }

@@ -70,7 +70,7 @@ const MESSAGE_SHAPES: [&str; 6] = ["circle", "square", "diamond", "triangle", "p
 /// The terms of a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Glossary {
-    /// The file, for messages.
+    /// The file's name, for error messages.
     pub file: String,
     /// The terms, in the order of the file.
     pub terms: Vec<Term>,
@@ -115,7 +115,7 @@ impl Glossary {
                 continue;
             }
             let mut term = term(name, colour, shape, forms, line).map_err(at)?;
-            term.on_stage = on_stage_of(on_stage).map_err(at)?;
+            term.on_stage = parse_stage_element(on_stage).map_err(at)?;
             if let Some(other) = glossary.terms.iter().find(|other| other.name == name) {
                 let other = other.line;
                 return Err(at(format!("the term `{name}` stands in line {other} too")));
@@ -126,15 +126,15 @@ impl Glossary {
             let add = glossary.add_plain(forms);
             add.map_err(|problem| format!("{file}:{line}: {problem}"))?;
         }
-        glossary.claims_agree()?;
+        glossary.check_forms_unique()?;
         Ok(glossary)
     }
 
-    /// Adds a kind of message; its letters, or they with its shape, are its own.
+    /// Adds a kind of message. Two kinds may have the same letters only if they name different shapes.
     fn add_kind(&mut self, kind: Kind) -> Result<(), String> {
         let is_same = |other: &Kind| {
-            let either = other.shape.is_empty() || kind.shape.is_empty();
-            other.letters == kind.letters && (either || other.shape == kind.shape)
+            let lacks_shape = other.shape.is_empty() || kind.shape.is_empty();
+            other.letters == kind.letters && (lacks_shape || other.shape == kind.shape)
         };
         if self.kinds.iter().any(is_same) {
             let letters = &kind.letters;
@@ -161,7 +161,7 @@ impl Glossary {
         [("legend", legend.collect()), ("named", named.collect())]
     }
 
-    /// Adds phrases that are not marked; each has to hold a form that would be.
+    /// Adds phrases that stay unmarked, such as "pre-vote". Each must contain a form that would otherwise be marked.
     fn add_plain(&mut self, phrases: [Vec<Form>; 2]) -> Result<(), String> {
         for (lang, phrases) in phrases.into_iter().enumerate() {
             for Form { words, on_request } in phrases {
@@ -199,8 +199,8 @@ impl Glossary {
         }
     }
 
-    /// Whether no two lines claim the same form.
-    fn claims_agree(&self) -> Result<(), String> {
+    /// Refuses a form that is listed twice.
+    fn check_forms_unique(&self) -> Result<(), String> {
         for lang in 0..FILES.len() {
             let mut owners: BTreeMap<String, &str> = BTreeMap::new();
             for term in &self.terms {
@@ -234,7 +234,7 @@ fn term(name: &str, colour: &str, shape: &str, forms: [Vec<Form>; 2], line: usiz
 }
 
 /// Parses the cell that gives the stage element a term refers to.
-fn on_stage_of(cell: &str) -> Result<&'static str, String> {
+fn parse_stage_element(cell: &str) -> Result<&'static str, String> {
     if cell.is_empty() {
         return Ok("");
     }

@@ -47,8 +47,8 @@ pub fn text(lesson: &str, glossary: &Glossary, index: usize, (path, source): (&s
 
 /// The files that [`texts`] reads.
 pub fn sources(lessons: &Path) -> Result<Vec<PathBuf>, String> {
-    let of = |folder: &PathBuf| SOURCES.map(|file| folder.join(file));
-    Ok(folders(lessons)?.iter().flat_map(of).collect())
+    let per_lesson = |folder: &PathBuf| SOURCES.map(|file| folder.join(file));
+    Ok(folders(lessons)?.iter().flat_map(per_lesson).collect())
 }
 
 /// What a lesson's prose is made from.
@@ -63,7 +63,7 @@ pub fn find_file(folder: &Path, name: &str) -> Option<PathBuf> {
     ["recorded", "released", ""].into_iter().map(|part| folder.join(part).join(name)).find(|path| path.exists())
 }
 
-/// The same for a file that tests write, also if they have not done so yet.
+/// The path of a file that tests write, even if it does not exist yet.
 #[doc(hidden)]
 pub fn record_path(folder: &Path, name: &str) -> PathBuf {
     find_file(folder, name).unwrap_or_else(|| folder.join("recorded").join(name))
@@ -71,8 +71,8 @@ pub fn record_path(folder: &Path, name: &str) -> PathBuf {
 
 /// The glossary of every lesson in a folder of lessons: the lesson's name, and its terms.
 pub fn glossaries(lessons: &Path) -> Result<Vec<(String, Glossary)>, String> {
-    let of = |folder: PathBuf| Ok((lesson_name(&folder)?, glossary_of(&folder)?));
-    folders(lessons)?.into_iter().map(of).collect()
+    let per_lesson = |folder: PathBuf| Ok((lesson_name(&folder)?, glossary_of(&folder)?));
+    folders(lessons)?.into_iter().map(per_lesson).collect()
 }
 
 fn glossary_of(folder: &Path) -> Result<Glossary, String> {
@@ -83,7 +83,7 @@ fn glossary_of(folder: &Path) -> Result<Glossary, String> {
 
 /// The stored runs of every lesson: its name, and a line for each run with its name and link.
 pub fn runs(lessons: &Path) -> Result<Vec<(String, String)>, String> {
-    let of = |folder: PathBuf| {
+    let per_lesson = |folder: PathBuf| {
         let path = record_path(&folder, "runs.txt");
         let runs = fs::read_to_string(&path);
         let runs = runs.map_err(|error| {
@@ -92,7 +92,7 @@ pub fn runs(lessons: &Path) -> Result<Vec<(String, String)>, String> {
         })?;
         Ok((lesson_name(&folder)?, runs))
     };
-    folders(lessons)?.into_iter().map(of).collect()
+    folders(lessons)?.into_iter().map(per_lesson).collect()
 }
 
 /// A table for tests in a browser, which can read no folder, as Rust source: (lesson, file, content) of each lesson's
@@ -138,23 +138,24 @@ pub fn indexes(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
     table_of(lessons, "index.txt", "it lists the terms by which a story is found")
 }
 
-/// The same for each lesson's `tile.svg`.
+/// Like [`indexes`], for each lesson's `tile.svg`.
 pub fn tile_pictures(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
     table_of(lessons, "tile.svg", "it is the picture on the lesson's tile")
 }
 
-/// The same for each lesson's `runs.txt`.
+/// Like [`indexes`], for each lesson's `runs.txt`.
 #[doc(hidden)]
 pub fn run_tables(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
     table_of(lessons, "runs.txt", "it lists a lesson's stored runs")
 }
 
-/// A lesson without the file has no row.
-fn table_of(lessons: &Path, name: &str, why: &str) -> Result<(String, Vec<PathBuf>), String> {
+/// Rust source for a table of (lesson, content of the file `name`), and the paths that were read. A lesson without the
+/// file has no row. `purpose` is added to the message of a read error.
+fn table_of(lessons: &Path, name: &str, purpose: &str) -> Result<(String, Vec<PathBuf>), String> {
     let (mut table, mut files) = ("&[\n".to_owned(), Vec::new());
     for folder in folders(lessons)? {
         if let Some((lesson, file)) = folder.file_name().zip(find_file(&folder, name)) {
-            table += &format!("    ({lesson:?}, {:?}),\n", read(&file, why)?);
+            table += &format!("    ({lesson:?}, {:?}),\n", read(&file, purpose)?);
             files.push(file);
         }
     }
@@ -201,6 +202,6 @@ fn folders(parent: &Path) -> Result<Vec<PathBuf>, String> {
     Ok(found)
 }
 
-fn read(path: &Path, why: &str) -> Result<String, String> {
-    fs::read_to_string(path).map_err(|error| format!("{}: {error}; {why}", path.display()))
+fn read(path: &Path, purpose: &str) -> Result<String, String> {
+    fs::read_to_string(path).map_err(|error| format!("{}: {error}; {purpose}", path.display()))
 }

@@ -29,7 +29,7 @@ pub const COLOURS: [(&str, &str); 10] = [
     ("tint-7", "var(--tint-7-ink)"),
 ];
 
-/// The shape that has no sign before the word: a line below it, in the term's colour.
+/// The only shape without an icon before the word: a line below it, in the term's colour.
 const UNDERLINE: &str = "underline";
 
 /// The shapes by name, and how each differs from the ring that `static/panels.css` draws before
@@ -61,13 +61,13 @@ pub const SHAPES: [(&str, &str); 15] = [
 ];
 
 impl Look {
-    /// The look with these names, or which names there are.
+    /// The look with these names. The error lists the valid names.
     pub fn named(colour: &str, shape: &str) -> Result<Self, String> {
         Ok(Self { colour: known("colour", &COLOURS, colour)?, shape: known("shape", &SHAPES, shape)? })
     }
 
     /// The declarations for the word itself.
-    fn word(self) -> String {
+    fn word_css(self) -> String {
         let ink = css(&COLOURS, self.colour);
         match self.colour.strip_prefix("tint-") {
             _ if self.shape != UNDERLINE => format!("color: {ink}"),
@@ -79,8 +79,8 @@ impl Look {
         }
     }
 
-    /// The declarations for the sign before the word.
-    fn sign(self) -> &'static str {
+    /// The declarations for the icon before the word.
+    fn icon_css(self) -> &'static str {
         css(&SHAPES, self.shape)
     }
 }
@@ -105,26 +105,26 @@ pub fn sheet(glossaries: &[(String, Glossary)]) -> Result<String, String> {
     let mut looks: BTreeMap<&str, (Look, String)> = BTreeMap::new();
     for (_, glossary) in glossaries {
         for term in &glossary.terms {
-            let place = format!("{}:{}", glossary.file, term.line);
+            let location = format!("{}:{}", glossary.file, term.line);
             match looks.get(term.name.as_str()) {
                 Some((look, other)) if *look != term.look => {
                     let Look { colour, shape } = look;
                     return Err(format!(
-                        "{place}: the term `{}` looks otherwise in {other} ({colour}, {shape}); \
+                        "{location}: the term `{}` looks otherwise in {other} ({colour}, {shape}); \
                          give it that look, or another name",
                         term.name
                     ));
                 }
                 Some(_) => {}
                 None => {
-                    looks.insert(&term.name, (term.look, place));
+                    looks.insert(&term.name, (term.look, location));
                 }
             }
         }
     }
     let mut rules: BTreeMap<(&str, String), Vec<String>> = BTreeMap::new();
     for (name, (look, _)) in &looks {
-        for (part, css) in [("", look.word()), ("::before", look.sign().to_owned())] {
+        for (part, css) in [("", look.word_css()), ("::before", look.icon_css().to_owned())] {
             let names = rules.entry((part, css)).or_default();
             names.push(format!(".w-{name}"));
         }

@@ -1,4 +1,8 @@
 //! Finds the terms of a glossary in plain prose and marks them: `<b class="w-vote">vote</b>`.
+//!
+//! A *form* is one spelling of a term. Braces in the prose are *requests*: `{votes}` forces a mark, and `{-vote}`
+//! prevents one. Each run of adjacent Markdown text events is handled in three steps: remove the braces, find the
+//! forms, and insert the tags.
 
 use crate::glossary::{Glossary, Term};
 use crate::prose::{Placed, is_chinese};
@@ -7,23 +11,23 @@ use std::ops::Range;
 
 /// The forms of one language, longest first, as the longest wins.
 pub struct Forms<'a> {
-    forms: Vec<Known<'a>>,
+    forms: Vec<Pattern<'a>>,
     /// The language's place in [`crate::prose::FILES`].
     pub(crate) lang: usize,
 }
 
 /// A form or a plain phrase.
 #[derive(Clone, Copy)]
-struct Known<'a> {
+struct Pattern<'a> {
     words: &'a str,
-    /// The term; a plain phrase means none.
+    /// `None` for a plain phrase, which contains a form but must stay unmarked.
     term: Option<&'a Term>,
     on_request: bool,
 }
 
 /// An occurrence of a form in a text.
 #[derive(Clone)]
-struct Found<'a> {
+struct Occurrence<'a> {
     range: Range<usize>,
     term: Option<&'a Term>,
 }
@@ -38,7 +42,7 @@ struct Request {
     is_plain: bool,
 }
 
-/// A change of a text: `drop` bytes go, and HTML comes in their place.
+/// Replaces `drop` bytes at the offset `at` with `html`.
 struct Edit {
     at: usize,
     drop: usize,
@@ -55,10 +59,10 @@ impl<'a> Forms<'a> {
             .terms
             .iter()
             .flat_map(|term| term.forms[lang].iter().map(move |form| (form, term)))
-            .map(|(form, term)| Known { words: &form.words, term: Some(term), on_request: form.on_request })
+            .map(|(form, term)| Pattern { words: &form.words, term: Some(term), on_request: form.on_request })
             .collect();
-        forms.extend(glossary.plain[lang].iter().map(|words| Known { words, term: None, on_request: false }));
-        forms.sort_by_key(|known| std::cmp::Reverse(known.words.len()));
+        forms.extend(glossary.plain[lang].iter().map(|words| Pattern { words, term: None, on_request: false }));
+        forms.sort_by_key(|pattern| std::cmp::Reverse(pattern.words.len()));
         Self { lang, forms }
     }
 
@@ -67,17 +71,17 @@ impl<'a> Forms<'a> {
     pub fn mark<'e>(&self, events: &[Placed<'e>], plain: bool) -> Result<(Vec<Placed<'e>>, Vec<String>), Problem> {
         let mut out = Vec::new();
         let mut names = Vec::new();
-        let mut closed = Vec::new();
+        let mut unmarked_stack = Vec::new();
         let mut rest = events;
         while let Some((placed, after)) = rest.split_first() {
             let run = rest.iter().take_while(|(event, _)| is_text(event)).count();
-            if closed.is_empty() && run > 0 {
+            if unmarked_stack.is_empty() && run > 0 {
                 let (run, after) = rest.split_at(run);
                 out.extend(self.mark_run(run, plain, &mut names)?);
                 rest = after;
                 continue;
             }
-            track(&mut closed, placed)?;
+            track_unmarked(&mut unmarked_stack, placed)?;
             out.push(placed.clone());
             rest = after;
         }
@@ -92,12 +96,12 @@ impl<'a> Forms<'a> {
         names: &mut Vec<String>,
     ) -> Result<Vec<Placed<'e>>, Problem> {
         let text = text_of(run);
-        let in_source = |(at, problem)| (place(run, at), problem);
+        let in_source = |(at, problem)| (source_offset(run, at), problem);
         let (braces, requests) = requests(&text).map_err(in_source)?;
         let run_without = edited(run, braces);
-        let found = self.granted(&text_of(&run_without), &requests, plain);
+        let found = self.find_with_requests(&text_of(&run_without), &requests, plain);
         let mut tags = Vec::new();
-        for Found { range, term } in found.map_err(in_source)? {
+        for Occurrence { range, term } in found.map_err(in_source)? {
             let Some(Term { name, .. }) = term else {
                 continue;
             };
@@ -112,30 +116,34 @@ impl<'a> Forms<'a> {
     }
 
     /// The occurrences of forms in a text without braces, from left to right, after applying the prose's requests.
-    fn granted(&self, text: &str, requests: &[Request], plain: bool) -> Result<Vec<Found<'a>>, Problem> {
+    fn find_with_requests(
+        &self,
+        text: &str,
+        requests: &[Request],
+        plain: bool,
+    ) -> Result<Vec<Occurrence<'a>>, Problem> {
         let mut found = if plain { Vec::new() } else { self.find(text) };
         for request in requests {
-            let grant = self.grant(request, text, &mut found);
-            grant.map_err(|problem| (request.at, problem))?;
+            self.apply_request(request, text, &mut found).map_err(|problem| (request.at, problem))?;
         }
         found.sort_by_key(|found| found.range.start);
         Ok(found)
     }
 
     /// The occurrences of forms in a text without braces, from left to right.
-    fn find(&self, text: &str) -> Vec<Found<'a>> {
+    fn find(&self, text: &str) -> Vec<Occurrence<'a>> {
         let mut found = Vec::new();
         let mut at = 0;
         while let Some(letter) = text[at..].chars().next() {
-            let known = self.forms.iter().filter(|known| !known.on_request);
-            let fits = |known: &Known<'a>| {
-                let end = at + matched(&text[at..], known.words)?;
-                stands_alone(text, &(at..end)).then_some((end, known.term))
+            let patterns = self.forms.iter().filter(|pattern| !pattern.on_request);
+            let fits = |pattern: &Pattern<'a>| {
+                let end = at + match_length(&text[at..], pattern.words)?;
+                stands_alone(text, &(at..end)).then_some((end, pattern.term))
             };
-            match known.copied().find_map(|known| fits(&known)) {
+            match patterns.copied().find_map(|pattern| fits(&pattern)) {
                 Some((end, term)) => {
                     let range = at..end;
-                    found.push(Found { range, term });
+                    found.push(Occurrence { range, term });
                     at = end;
                 }
                 None => at += letter.len_utf8(),
@@ -146,26 +154,27 @@ impl<'a> Forms<'a> {
 
     /// Applies a request from the prose. A redundant request is an error, which keeps needless braces out of the
     /// prose.
-    fn grant(
+    fn apply_request(
         &self,
         Request { range, is_plain, .. }: &Request,
         text: &str,
-        found: &mut Vec<Found<'a>>,
+        found: &mut Vec<Occurrence<'a>>,
     ) -> Result<(), String> {
         let words = &text[range.clone()];
-        let is_whole = |known: &&Known| known.term.is_some() && matched(words, known.words) == Some(words.len());
-        let Some(known) = self.forms.iter().find(is_whole) else {
-            return Err(format!("`{{{words}}}` is no form of a term in the glossary; {LITERAL}"));
+        let is_whole =
+            |pattern: &&Pattern| pattern.term.is_some() && match_length(words, pattern.words) == Some(words.len());
+        let Some(pattern) = self.forms.iter().find(is_whole) else {
+            return Err(format!("`{{{words}}}` is no form of a term in the glossary; {BRACES_HINT}"));
         };
-        let is_marked = |found: &Found| found.range == *range && found.term.is_some();
+        let is_marked = |found: &Occurrence| found.range == *range && found.term.is_some();
         match (found.iter().any(is_marked), is_plain) {
             (true, false) => Err(format!("`{words}` is marked without braces")),
             (false, true) => Err(format!("`{words}` is plain here without braces")),
             _ => {
                 found.retain(|other| other.range.end <= range.start || range.end <= other.range.start);
                 let range = range.clone();
-                let term = known.term.filter(|_| !is_plain);
-                found.push(Found { range, term });
+                let term = pattern.term.filter(|_| !is_plain);
+                found.push(Occurrence { range, term });
                 Ok(())
             }
         }
@@ -173,23 +182,23 @@ impl<'a> Forms<'a> {
 }
 
 /// The hint for braces that are not a request.
-const LITERAL: &str = "braces that are text stand in code";
+const BRACES_HINT: &str = "braces that are text stand in code";
 
-/// Keeps the list of the code, links and headings that are open, in which nothing is marked.
-fn track(closed: &mut Vec<TagEnd>, (event, range): &Placed) -> Result<(), Problem> {
+/// Updates the stack of open elements in which nothing is marked. Refuses hand-written marks and misplaced braces.
+fn track_unmarked(unmarked_stack: &mut Vec<TagEnd>, (event, range): &Placed) -> Result<(), Problem> {
     let problem = match event {
-        Event::Start(tag) if is_closed(&tag.to_end()) => {
-            closed.push(tag.to_end());
+        Event::Start(tag) if forbids_marks(&tag.to_end()) => {
+            unmarked_stack.push(tag.to_end());
             None
         }
-        Event::End(tag) if is_closed(tag) => {
-            closed.pop();
+        Event::End(tag) if forbids_marks(tag) => {
+            unmarked_stack.pop();
             None
         }
         Event::Html(html) | Event::InlineHtml(html) if html.contains("class=\"w-") => {
             Some("a term is marked by hand; write it plainly, and list it in the glossary")
         }
-        Event::Text(text) if closed.last() != Some(&TagEnd::CodeBlock) => text
+        Event::Text(text) if unmarked_stack.last() != Some(&TagEnd::CodeBlock) => text
             .contains(['{', '}'])
             .then_some("no term is marked in a heading or a link, so braces have no place there"),
         _ => None,
@@ -197,7 +206,7 @@ fn track(closed: &mut Vec<TagEnd>, (event, range): &Placed) -> Result<(), Proble
     problem.map_or(Ok(()), |problem| Err((range.start, problem.to_owned())))
 }
 
-fn is_closed(tag: &TagEnd) -> bool {
+fn forbids_marks(tag: &TagEnd) -> bool {
     matches!(tag, TagEnd::CodeBlock | TagEnd::Heading(_) | TagEnd::Image | TagEnd::Link)
 }
 
@@ -218,7 +227,7 @@ fn words<'a>(event: &'a Event) -> &'a str {
 }
 
 /// The source position of the event that contains this byte of a run's text.
-fn place(run: &[Placed], at: usize) -> usize {
+fn source_offset(run: &[Placed], at: usize) -> usize {
     let mut end = 0;
     let event = run.iter().find(|(event, _)| {
         end += words(event).len();
@@ -234,7 +243,7 @@ fn requests(text: &str) -> Result<(Vec<Edit>, Vec<Request>), Problem> {
     while let Some(open) = text[at..].find(['{', '}']).map(|open| at + open) {
         let inside = text[open..].strip_prefix('{');
         let Some((inside, _)) = inside.and_then(|rest| rest.split_once('}')) else {
-            return Err((open, format!("a brace without its other; {LITERAL}")));
+            return Err((open, format!("a brace without its other; {BRACES_HINT}")));
         };
         let words = inside.strip_prefix('-').unwrap_or(inside);
         let close = open + 1 + inside.len();
@@ -247,7 +256,7 @@ fn requests(text: &str) -> Result<(Vec<Edit>, Vec<Request>), Problem> {
     Ok((edits, requests))
 }
 
-/// A run of text events with changes at bytes of its text, which are in order.
+/// Applies edits, sorted by offset, to a run of text events. Events are split where needed.
 fn edited<'e>(run: &[Placed<'e>], edits: Vec<Edit>) -> Vec<Placed<'e>> {
     let mut out = Vec::new();
     let mut edits = edits.into_iter().peekable();
@@ -279,9 +288,9 @@ fn edited<'e>(run: &[Placed<'e>], edits: Vec<Edit>) -> Vec<Placed<'e>> {
     out
 }
 
-/// How many bytes of a text are these words, when it begins with them. They may begin a sentence, and
-/// go on in the next line.
-fn matched(text: &str, words: &str) -> Option<usize> {
+/// The length in bytes of `words` at the start of `text`, if they are there. The first letter may be a capital, and a
+/// space may be a line break.
+fn match_length(text: &str, words: &str) -> Option<usize> {
     let mut rest = text;
     for (index, letter) in words.chars().enumerate() {
         let next = rest.chars().next()?;
@@ -297,11 +306,12 @@ fn matched(text: &str, words: &str) -> Option<usize> {
 /// Whether the words in this range are not part of a longer word. Chinese sets no words apart.
 fn stands_alone(text: &str, range: &Range<usize>) -> bool {
     let (before, words, after) = (&text[..range.start], &text[range.clone()], &text[range.end..]);
-    let joins = |left: Option<char>, right: Option<char>| left.is_some_and(is_of_word) && right.is_some_and(is_of_word);
+    let joins =
+        |left: Option<char>, right: Option<char>| left.is_some_and(is_word_char) && right.is_some_and(is_word_char);
     !joins(before.chars().next_back(), words.chars().next()) && !joins(words.chars().next_back(), after.chars().next())
 }
 
-fn is_of_word(letter: char) -> bool {
+fn is_word_char(letter: char) -> bool {
     letter.is_alphanumeric() && !is_chinese(letter) || matches!(letter, '-' | '_')
 }
 

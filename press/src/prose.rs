@@ -36,7 +36,7 @@ pub struct Section {
 }
 
 impl Section {
-    /// A section that is no prose.
+    /// A section that holds data instead of prose, such as the stage's legend.
     pub fn plain((id, text): (&str, String)) -> Self {
         Self { id: id.to_owned(), title: String::new(), html: text, headings: Vec::new(), terms: Vec::new() }
     }
@@ -55,17 +55,16 @@ pub struct Text {
 }
 
 impl Text {
-    /// The two files that the page fetches: the sections that it shows at first, and the rest. Of the tasks and the
-    /// incident the first has the titles alone, since they are read once they are opened. A file is the name,
-    /// the title and the HTML of each section; each of these ends with ASCII's unit separator, which occurs in
-    /// no text.
+    /// The two files that the page fetches: the sections that it shows at first, and the rest. For tasks and the
+    /// incident, the first file has only the titles. A file lists each section's name, title and HTML, each followed by
+    /// ASCII's unit separator, which occurs in no text.
     pub fn files(&self) -> [String; 2] {
         [true, false].map(|first| {
             let parts = self.sections.iter().filter_map(|section| {
                 let html = match (first, kind(&section.id)) {
                     (true, "task" | "incident") => "",
                     (false, "task" | "incident") => &section.html,
-                    (_, kind) if FIRST.contains(&kind) == first => &section.html,
+                    (_, kind) if FIRST_SHOWN_KINDS.contains(&kind) == first => &section.html,
                     _ => return None,
                 };
                 Some([section.id.as_str(), &section.title, html])
@@ -76,7 +75,7 @@ impl Text {
 }
 
 /// The kinds of sections that the page shows at first.
-const FIRST: [&str; 8] = ["hook", "story", "without", "prompt", "end", "predict", "legend", "named"];
+const FIRST_SHOWN_KINDS: [&str; 8] = ["hook", "story", "without", "prompt", "end", "predict", "legend", "named"];
 
 /// A section's kind, derived from its name.
 fn kind(id: &str) -> &str {
@@ -116,7 +115,7 @@ pub fn sections(file: &str, source: &str, forms: &Forms) -> Result<Vec<Section>,
         let mut section = Section { terms, ..render(source, &section, headings) };
         section.html = chips(&section.html);
         if kind(&section.id) == "story" {
-            section.html = reachable(&section.html, &section.terms);
+            section.html = with_tab_stops(&section.html, &section.terms);
         }
         if section.html.trim().is_empty() {
             return fail("a section with nothing in it");
@@ -138,7 +137,7 @@ fn chips(html: &str) -> String {
 }
 
 /// Makes the first occurrence of each term a tab stop. When it has focus, the stage shows the element it refers to.
-fn reachable(html: &str, terms: &[String]) -> String {
+fn with_tab_stops(html: &str, terms: &[String]) -> String {
     let stop = |html: String, name: &String| {
         let plain = format!("<b class=\"w-{name}\">");
         html.replacen(&plain, &format!("<b class=\"w-{name}\" tabindex=\"0\">"), 1)
@@ -260,7 +259,7 @@ fn render(source: &str, events: &[Placed], headings: Vec<Heading>) -> Section {
         })
         .collect();
     let body = events[title_end + 1..].iter().map(|(event, range)| {
-        if *event == Event::SoftBreak && joins(source, range) {
+        if *event == Event::SoftBreak && breaks_without_space(source, range) {
             Event::Text(CowStr::Borrowed(""))
         } else {
             event.clone()
@@ -275,7 +274,7 @@ fn render(source: &str, events: &[Placed], headings: Vec<Heading>) -> Section {
 
 /// Whether a line break in the source is to leave no space: between Chinese characters, and after
 /// Chinese punctuation. A browser would show a space there, and Chinese has none.
-fn joins(source: &str, line_break: &Range<usize>) -> bool {
+fn breaks_without_space(source: &str, line_break: &Range<usize>) -> bool {
     // The braces around a term are not shown.
     let before = source[..line_break.start].trim_end().trim_end_matches('}');
     let after = source[line_break.end..].trim_start();

@@ -2,7 +2,7 @@
 
 use std::{env, thread};
 
-/// What a thread is given of the limit. glibc's allocator reserves up to half of it for the thread, however little it uses.
+/// The address space to allow for each thread. glibc's allocator reserves up to half of this, even for an idle one.
 const THREAD_BYTES: u64 = 256 << 20;
 
 /// The limit, if there is one.
@@ -20,12 +20,12 @@ pub(super) fn limit_bytes() -> Option<u64> {
 /// Keeps rayon to as many threads as the limit has room for. It must be called before rayon is first used.
 pub(super) fn fit_threads() {
     let Some(limit) = limit_bytes() else { return };
-    let most = usize::try_from(limit / THREAD_BYTES).map_or(usize::MAX, |most| most.max(1));
-    let asked = env::var("RAYON_NUM_THREADS").ok();
-    let asked = asked.and_then(|count| count.parse().ok().filter(|count| *count > 0));
+    let threads_max = usize::try_from(limit / THREAD_BYTES).map_or(usize::MAX, |threads_max| threads_max.max(1));
+    let requested = env::var("RAYON_NUM_THREADS").ok();
+    let requested = requested.and_then(|count| count.parse().ok().filter(|count| *count > 0));
     let cores = || thread::available_parallelism().map_or(1, usize::from);
-    if asked.unwrap_or_else(cores) > most {
+    if requested.unwrap_or_else(cores) > threads_max {
         // A program that calls `cli::main` may have started its own pool, which then stays.
-        let _ = rayon::ThreadPoolBuilder::new().num_threads(most).build_global();
+        let _ = rayon::ThreadPoolBuilder::new().num_threads(threads_max).build_global();
     }
 }

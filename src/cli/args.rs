@@ -1,5 +1,4 @@
-//! The arguments of the command line. Their English words stand here, as the parser takes them; those
-//! in Chinese in `help`.
+//! The arguments of the command line. The doc comments here are the English `--help`; the Chinese is in `help.rs`.
 
 use super::help;
 use super::value::{
@@ -42,7 +41,7 @@ impl Args {
 
 /// The whole command, in the language that was chosen.
 fn command() -> clap::Command {
-    // It is read before all others (`words::choose`); here it is only checked.
+    // `words::choose` has already read `--lang`. It is declared here for the help, and to refuse invalid values.
     let lang = Arg::new("lang").long("lang").global(true).display_order(900);
     let lang = lang.value_name("TAG").value_parser(parse_lang);
     let lang = lang.help("The language of the output, en or zh-CN; by default that of the terminal");

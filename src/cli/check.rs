@@ -16,18 +16,18 @@ use std::ops::Range;
 use std::path::Path;
 use workshop::{Assignment, Checker, LISTED, Report, SOURCE_BYTES_MAX, Trace, line_of};
 
-/// The longest source fits, in any encoding.
+/// Enough for the longest allowed program, in any encoding.
 const FILE_BYTES_MAX: u64 = 1 << 20;
 
 /// A check that has been made.
-struct Checked<'a> {
+struct CheckResult<'a> {
     assignment: &'static Assignment,
     file: &'a Path,
     seeds: Range<u64>,
     report: Report,
-    /// The run of the failure, at its end.
+    /// The failing run, played to its end; `None` if no run failed.
     run: Option<Box<dyn Session>>,
-    /// Of that run. Without a failure, of a run without faults if `--trace` asks for one.
+    /// The trace of the failing run. If none failed and `--trace` is given, the trace of a run without faults.
     trace: Trace,
     is_traced: bool,
 }
@@ -65,10 +65,10 @@ pub(super) fn check(args: &CheckArgs, site: Option<&[u8]>, output: &mut Output) 
     if let Some(run) = &run {
         trace.follow(&**run);
     } else if args.trace {
-        let calm = Checker::new(assignment, program.clone()).calm_scenario();
-        trace.follow(&*calm.play(assignment, &program));
+        let fault_free = Checker::new(assignment, program.clone()).calm_scenario();
+        trace.follow(&*fault_free.play(assignment, &program));
     }
-    let checked = Checked { run, trace, is_traced: args.trace, assignment, file, seeds, report };
+    let checked = CheckResult { run, trace, is_traced: args.trace, assignment, file, seeds, report };
     if checked.is_cut_short() {
         let (why, runs) = (Stop::Interrupted.words(), checked.report.runs);
         warn(&say!("{why} after {runs} of {count} runs", "{why}：共 {count} 次运行，完成了 {runs} 次"));
@@ -108,7 +108,7 @@ fn source(path: &Path) -> Result<String, Failure> {
     })
 }
 
-impl Checked<'_> {
+impl CheckResult<'_> {
     fn is_cut_short(&self) -> bool {
         self.run.is_none() && self.report.runs < self.seeds.end - self.seeds.start
     }
@@ -129,12 +129,12 @@ impl Checked<'_> {
             let word = output.paint(&padded(&say!("holding", "成立"), 9), Colour::Good);
             output.line(&format!("{word}  {id}  {}", name.get(lang())))?;
         }
-        for (cost, own) in assignment.costs.iter().zip(&report.costs) {
+        for (cost, measured) in assignment.costs.iter().zip(&report.costs) {
             let (word, label) = (padded(&say!("cost", "开销"), 9), cost.label(assignment));
             let (label, reference, limit) = (label.get(lang()), cost.reference, cost.limit);
             output.line(&say!(
-                "{word}  {label}: {own} (reference {reference}, limit {limit})",
-                "{word}  {label}：{own}（参考解答 {reference}，上限 {limit}）"
+                "{word}  {label}: {measured} (reference {reference}, limit {limit})",
+                "{word}  {label}：{measured}（参考解答 {reference}，上限 {limit}）"
             ))?;
         }
         let mut colour = Colour::Good;
@@ -155,9 +155,9 @@ impl Checked<'_> {
         let word = output.paint(&padded(&say!("violated", "被违反"), 9), Colour::Bad);
         let (id, name) = (&failure.property, failure.name.get(lang()));
         output.line(&format!("{word}  {id}  {name}"))?;
-        // Editors jump to a place of this form.
-        let place = line_of(&failure.why).map(|line| format!("{}:{line}: ", file_words(self.file)));
-        let why = place.unwrap_or_default() + failure.why.get(lang());
+        // Editors can jump to `FILE:LINE:`.
+        let location = line_of(&failure.why).map(|line| format!("{}:{line}: ", file_words(self.file)));
+        let why = location.unwrap_or_default() + failure.why.get(lang());
         output.line(&one_line(&why))?;
         steps::print_sides(&self.trace, self.is_traced, output)?;
         let seed = failure.scenario.seed;
@@ -184,11 +184,11 @@ impl Checked<'_> {
             json!({ "id": id, "claim": claim.get(lang()), "verdict": verdict })
         });
         let costs = assignment.costs.iter().zip(&report.costs);
-        let costs = costs.map(|(cost, own)| {
+        let costs = costs.map(|(cost, measured)| {
             json!({
                 "id": cost.id(),
                 "label": cost.label(assignment).get(lang()),
-                "value": own,
+                "value": measured,
                 "reference": cost.reference,
                 "limit": cost.limit,
             })

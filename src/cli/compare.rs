@@ -60,7 +60,7 @@ fn known(name: &str) -> Result<(Vec<String>, Compared), Failure> {
     Ok((names.collect(), compared))
 }
 
-/// The runs of links, named by their place and their lesson.
+/// A comparison of the runs behind these links, with names such as `1: raft`.
 fn of_links(links: &[String]) -> Result<(Vec<String>, Compared), Failure> {
     let refused = |error: &LinkError| Failure::Input(link_words(error, None, lang()));
     let mut runs = Vec::new();
@@ -71,7 +71,7 @@ fn of_links(links: &[String]) -> Result<(Vec<String>, Compared), Failure> {
     }
     let compared = Compared::of_links(runs).map_err(|error| refused(&error))?;
     let ids = compared.sides.iter().map(|(opening, _)| opening.about.id);
-    let names = (1..).zip(ids).map(|(place, id)| format!("{place}: {id}"));
+    let names = (1..).zip(ids).map(|(number, id)| format!("{number}: {id}"));
     Ok((names.collect(), compared))
 }
 

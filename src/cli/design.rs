@@ -1,4 +1,7 @@
 //! `netsplit design`: the scorecard of a design.
+//!
+//! A design is a set of `Choices` for a web shop, which cost coins. A `Level`, or a client's *brief*, sets the budget
+//! and the incidents to survive. The scorecard has one `Cell` of results for each incident.
 
 use super::args::DesignArgs;
 use super::output::{Colour, Output, padded};
@@ -15,8 +18,8 @@ use serde_json::{Value, json};
 /// The width of the column of incidents.
 const NAME_WIDTH: usize = 10;
 
-/// A cell with its run.
-struct Tested {
+/// The result of running the design through one incident.
+struct IncidentResult {
     incident: Incident,
     cell: Cell,
     digest: u64,
@@ -44,11 +47,12 @@ pub(super) fn choices() -> String {
 pub(super) fn design(args: &DesignArgs, output: &mut Output) -> Result<Outcome, Failure> {
     let level = args.brief.as_ref().map_or_else(|| Level::parse(args.level.trim()), |id| Level::parse_brief(id.trim()));
     let level = level.map_err(|why| Failure::Input(why.get(lang()).to_owned()))?;
-    let choices = chosen(&args.params)?;
+    let choices = parse_choices(&args.params)?;
     if let Some(why) = level.refusal(choices) {
         return Err(Failure::Input(why.get(lang()).to_owned()));
     }
-    let cells: Vec<Tested> = level.incidents().par_iter().map(|incident| test(level, choices, *incident)).collect();
+    let cells: Vec<IncidentResult> =
+        level.incidents().par_iter().map(|incident| run_incident(level, choices, *incident)).collect();
     let is_won = level.affords(choices) && cells.iter().all(|it| it.cell.reason.is_none());
     match args.json {
         true => output.json(&scorecard_json(level, choices, is_won, &cells))?,
@@ -57,26 +61,26 @@ pub(super) fn design(args: &DesignArgs, output: &mut Output) -> Result<Outcome, 
     Ok(if is_won { Outcome::Held } else { Outcome::Violated })
 }
 
-/// Only the choices are taken, and not the lesson's other parameters.
-fn chosen(pairs: &[String]) -> Result<Choices, Failure> {
+/// Parses the `--param` pairs. Only the design's choices, which come first among the lesson's parameters, are allowed.
+fn parse_choices(pairs: &[String]) -> Result<Choices, Failure> {
     let specs = &OPENING.params[..Choice::all().count()];
     let params = select::with_all(("design", specs), Params::defaults(specs), pairs)?;
     Ok(Choices::of(&params))
 }
 
-fn test(level: Level, choices: Choices, incident: Incident) -> Tested {
+fn run_incident(level: Level, choices: Choices, incident: Incident) -> IncidentResult {
     let trial = level.trial(choices, incident, SEED);
     let cell = trial.cell();
     let run = trial.session(&OPENING, cell.request).expect("an incident strikes only nodes that the design has");
     let link = page_link(OPENING.about.id, &run.link().expect("an incident has a few acts"));
-    Tested { incident, cell, digest: run.digest(), link }
+    IncidentResult { incident, cell, digest: run.digest(), link }
 }
 
-fn print(level: Level, choices: Choices, cells: &[Tested], output: &mut Output) -> Result<(), Failure> {
+fn print(level: Level, choices: Choices, cells: &[IncidentResult], output: &mut Output) -> Result<(), Failure> {
     if let Some(brief) = level.brief() {
         output.line(&(brief.targets.words(lang()) + "\n"))?;
     }
-    for Tested { incident, cell, link, .. } in cells {
+    for IncidentResult { incident, cell, link, .. } in cells {
         let verdict = match cell.reason {
             None => output.paint(&say!("passed", "通过"), Colour::Good),
             Some(_) => output.paint(&say!("FAILED", "失败"), Colour::Bad),
@@ -122,7 +126,7 @@ fn print(level: Level, choices: Choices, cells: &[Tested], output: &mut Output) 
         "\n{passed} of {all} passed, with {spent}. {verdict}",
         "\n{all} 项中通过 {passed} 项，{spent}。{verdict}"
     ))?;
-    for Tested { incident, cell, .. } in cells.iter().filter(|_| passed == all && level.affords(choices)) {
+    for IncidentResult { incident, cell, .. } in cells.iter().filter(|_| passed == all && level.affords(choices)) {
         if let Some(failures) = cell.charged_failures(lang()) {
             output.line(&say!(
                 "What it gives up in {}: {failures}",
@@ -134,9 +138,9 @@ fn print(level: Level, choices: Choices, cells: &[Tested], output: &mut Output) 
     Ok(output.line(&Address::of(level, choices).hash(None))?)
 }
 
-fn scorecard_json(level: Level, choices: Choices, is_won: bool, cells: &[Tested]) -> Value {
+fn scorecard_json(level: Level, choices: Choices, is_won: bool, cells: &[IncidentResult]) -> Value {
     let address = Address::of(level, choices);
-    let cell = |Tested { incident, cell, digest, link }: &Tested| {
+    let cell = |IncidentResult { incident, cell, digest, link }: &IncidentResult| {
         let cause = |it: &Cause| json!({ "target": it.target, "reason": it.reason, "why": cell.explanation_of(*it, choices, lang()) });
         json!({
             "incident": incident.id(),

@@ -63,7 +63,7 @@ fn parse_site(text: &str) -> Result<String, String> {
     }
 }
 
-/// The file for the link that was given in place of a lesson.
+/// Exports the exam whose link was given in place of a lesson's name.
 pub(super) fn of_link(args: &QuestionsArgs) -> Result<String, Failure> {
     let Some((site, query)) = args.lesson.trim().split_once(ADDRESS) else {
         return Err(Failure::Input(say!(
@@ -97,7 +97,7 @@ pub(super) fn of_link(args: &QuestionsArgs) -> Result<String, Failure> {
     file(&exam, &catalog, &site, &args.exam)
 }
 
-/// The file for an exam whose first version has these moments.
+/// Exports a new exam whose first version has these stored questions (`Moment`s).
 pub(super) fn of_moments(
     practice: &Practice,
     moments: &[Moment],

@@ -6,21 +6,26 @@ use kit::session::{Account, AccountLine, Chapter, Narration, Report};
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-fn read(session: &dyn Session) -> (Vec<Rc<Chapter>>, Report) {
+/// The account covers every act from this step on, and treats each as the reader's own.
+const FIRST_STEP: u32 = 0;
+
+/// The account's chapters, and the report on the effects of the last act.
+fn read_account(session: &dyn Session) -> (Vec<Rc<Chapter>>, Report) {
     let mut account = Account::default();
-    account.read(session, 0, 0, lang());
-    let report = Narration::of(session, 0, None).map(|mut narration| {
+    account.read(session, FIRST_STEP, FIRST_STEP, lang());
+    let never_stop = || false;
+    let report = Narration::of(session, FIRST_STEP, None).map(|mut narration| {
         // The first call looks only a little beyond the act, and the second goes on to the present.
-        narration.work(session.status().now, &|| false);
-        narration.work(session.status().now, &|| false);
-        narration.report(session, 0, 0, lang())
+        narration.work(session.status().now, &never_stop);
+        narration.work(session.status().now, &never_stop);
+        narration.report(session, FIRST_STEP, FIRST_STEP, lang())
     });
     (account.chapters(session), report.unwrap_or_default())
 }
 
-/// A star marks the lines that the page shows in bold.
+/// The account as lines of text. A star marks those that the page shows in bold.
 pub(super) fn lines(session: &dyn Session) -> Vec<String> {
-    let (chapters, report) = read(session);
+    let (chapters, report) = read_account(session);
     if chapters.is_empty() {
         return vec![say!(
             "The run has no act to explain; give one with `--script` or `--link`.",
@@ -40,7 +45,7 @@ pub(super) fn lines(session: &dyn Session) -> Vec<String> {
 }
 
 pub(super) fn json(session: &dyn Session) -> Value {
-    let (chapters, report) = read(session);
+    let (chapters, report) = read_account(session);
     let line = |line: &Rc<AccountLine>| {
         let events = Vec::from_iter(line.records.iter().map(|record| record.0));
         json!({ "text": line.sentence, "major": line.is_major, "at_us": line.at.0, "events": events })

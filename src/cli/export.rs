@@ -16,13 +16,13 @@ pub(super) fn print(
     output: &mut Output,
 ) -> Result<(), Failure> {
     if let Some(key) = key {
-        return Ok(output.text(&of_key(session, format, key)?)?);
+        return Ok(output.text(&single_key_history(session, format, key)?)?);
     }
     let export = exported(session, format, lang());
     output.text(&export.text)?;
     output.flush()?;
     match export.caveat {
-        Some(Caveat::Empty) => warn(&empty(session, format)),
+        Some(Caveat::Empty) => warn(&empty_warning(session, format)),
         Some(Caveat::TooLong(fits_until)) => {
             let until = print_span(fits_until);
             warn(&say!(
@@ -35,7 +35,7 @@ pub(super) fn print(
     Ok(())
 }
 
-fn of_key(session: &dyn Session, format: Format, key: &str) -> Result<String, Failure> {
+fn single_key_history(session: &dyn Session, format: Format, key: &str) -> Result<String, Failure> {
     if format != Format::Edn {
         return Err(Failure::Input(say!(
             "only a client history has keys; leave out `--key`, or write `--export edn`",
@@ -57,8 +57,8 @@ fn of_key(session: &dyn Session, format: Format, key: &str) -> Result<String, Fa
     )))
 }
 
-/// Says what is missing, and how to get it.
-fn empty(session: &dyn Session, format: Format) -> String {
+/// The warning for an empty export, with advice on how to get some content.
+fn empty_warning(session: &dyn Session, format: Format) -> String {
     let now = print_span(session.status().now);
     let what = match format {
         Format::Edn => say!(
@@ -68,7 +68,7 @@ fn empty(session: &dyn Session, format: Format) -> String {
         _ => say!("there is next to nothing to export up to {now}", "到 {now} 为止几乎没有可导出的内容"),
     };
     let entry = lessons::find(session.about().id);
-    match entry.and_then(|entry| filling_line(entry, session, format)) {
+    match entry.and_then(|entry| suggested_script_line(entry, session, format)) {
         Some(line) => say!(
             "{what}; add `--script FILE` with a line such as `{line}`",
             "{what}；请加上 `--script 文件`，在其中写入 `{line}` 这样的行"
@@ -80,10 +80,10 @@ fn empty(session: &dyn Session, format: Format) -> String {
     }
 }
 
-/// A line of a script that gives this export some content. It is tried, because not every request does.
-fn filling_line(entry: &Entry, session: &dyn Session, format: Format) -> Option<String> {
+/// A script line that would make this export non-empty. Found by playing each example request in a fresh run.
+fn suggested_script_line(entry: &Entry, session: &dyn Session, format: Format) -> Option<String> {
     let open = || (entry.open)(session.params().clone(), session.seed()).ok();
-    let fills = |line: &String| {
+    let gives_content = |line: &String| {
         open().is_some_and(|mut run| {
             let script = parse(&format!("{line}\n1s end"), &NamesOf(&*run));
             script.is_ok_and(|script| play(&mut *run, &script).is_ok())
@@ -91,5 +91,5 @@ fn filling_line(entry: &Entry, session: &dyn Session, format: Format) -> Option<
         })
     };
     let offers = of_run(&*open()?, Verb::Request).into_iter();
-    offers.map(|offer| format!("0s {}", offer.act)).find(fills)
+    offers.map(|offer| format!("0s {}", offer.act)).find(gives_content)
 }

@@ -22,7 +22,7 @@ const SHRINK_MAX: u32 = 5_000;
 /// The word for every lesson, and for every variant.
 const ALL: &str = "all";
 
-/// A job to run.
+/// One lesson with one set of parameters, to be run on a range of seeds.
 struct Job {
     entry: &'static Entry,
     /// The variant that is to be found, when one was named.
@@ -32,21 +32,21 @@ struct Job {
 }
 
 /// The results of one job's seeds.
-struct Found {
+struct JobResult {
     job: Job,
     runs: u64,
     steps: u64,
-    violations: Vec<Broken>,
-    /// In how many runs each property was not claimed.
+    violations: Vec<FailingSeed>,
+    /// For each property, the number of runs that broke one of its assumptions, so that it promised nothing.
     unclaimed: BTreeMap<&'static str, u64>,
     stopped: Option<Stop>,
 }
 
 /// A seed that violates a property, and the smallest run that was made of it.
-struct Broken {
+struct FailingSeed {
     seed: u64,
     violation: FuzzViolation,
-    small: Option<Minimised>,
+    shrunk: Option<Minimised>,
 }
 
 pub(super) fn fuzz(args: &FuzzArgs, output: &mut Output) -> Result<Outcome, Failure> {
@@ -67,8 +67,8 @@ pub(super) fn fuzz(args: &FuzzArgs, output: &mut Output) -> Result<Outcome, Fail
         all.push(found);
     }
     let held = all.iter().all(|found| found.violations.is_empty());
-    // Each variant is to be found when all of them are asked for.
-    let is_well = if wants_each(args) {
+    // With `--variant all`, success means that every broken variant was caught.
+    let is_success = if wants_all_variants(args) {
         all.iter().all(|found| !found.violations.is_empty() || found.stopped.is_some())
     } else {
         held
@@ -81,25 +81,25 @@ pub(super) fn fuzz(args: &FuzzArgs, output: &mut Output) -> Result<Outcome, Fail
             "lessons": all.iter().map(found_json).collect::<Vec<_>>(),
         }))?;
     }
-    Ok(match (is_well, stopped) {
+    Ok(match (is_success, stopped) {
         (false, _) => Outcome::Violated,
         (true, Some(_)) => Outcome::Undecided,
         (true, None) => Outcome::Held,
     })
 }
 
-fn wants_each(args: &FuzzArgs) -> bool {
+fn wants_all_variants(args: &FuzzArgs) -> bool {
     args.choices.variant.as_deref() == Some(ALL)
 }
 
 fn jobs(args: &FuzzArgs) -> Result<Vec<Job>, Failure> {
     let mut entries: Vec<&'static Entry> =
         if args.lesson == ALL { lessons::all().iter().collect() } else { vec![select::lesson(&args.lesson)?] };
-    // Of all lessons, those that have the variant; when none has it, the lessons themselves refuse it.
+    // Keep the lessons that have the named variant. If none has it, parsing the parameters refuses it later.
     let named = args.choices.variant.as_deref();
-    let has = |entry: &&'static Entry| (entry.breakages)().iter().any(|b| Some(b.variant) == named);
-    if entries.iter().any(has) {
-        entries.retain(has);
+    let has_variant = |entry: &&'static Entry| (entry.breakages)().iter().any(|b| Some(b.variant) == named);
+    if entries.iter().any(has_variant) {
+        entries.retain(has_variant);
     } else if let Some(name) = named {
         select::check_spelling(&entries, name)?;
     }
@@ -112,15 +112,15 @@ fn jobs(args: &FuzzArgs) -> Result<Vec<Job>, Failure> {
     }
     let mut jobs = Vec::new();
     for entry in entries {
-        if wants_each(args) {
+        if wants_all_variants(args) {
             for breakage in (entry.breakages)().iter().copied() {
-                jobs.push(of_variant(entry, breakage, args)?);
+                jobs.push(variant_job(entry, breakage, args)?);
             }
         } else {
             let mut known = (entry.breakages)().iter().copied();
             match known.find(|b| Some(b.variant) == named) {
-                Some(breakage) => jobs.push(of_variant(entry, breakage, args)?),
-                None => jobs.extend(correct(entry, args)?),
+                Some(breakage) => jobs.push(variant_job(entry, breakage, args)?),
+                None => jobs.extend(correct_protocol_jobs(entry, args)?),
             }
         }
     }
@@ -128,18 +128,18 @@ fn jobs(args: &FuzzArgs) -> Result<Vec<Job>, Failure> {
 }
 
 /// The search for a variant: over the seeds declared to expose it, unless others are given.
-fn of_variant(entry: &'static Entry, variant: Breakage, args: &FuzzArgs) -> Result<Job, Failure> {
-    let said = Seeds { from: 0, to: variant.runs_max.into() };
+fn variant_job(entry: &'static Entry, variant: Breakage, args: &FuzzArgs) -> Result<Job, Failure> {
+    let declared = Seeds { from: 0, to: variant.runs_max.into() };
     Ok(Job {
         entry,
         params: select::params_from(entry, &variant, &args.choices)?,
-        seeds: args.seeds.unwrap_or(said),
+        seeds: args.seeds.unwrap_or(declared),
         variant: Some(variant),
     })
 }
 
-/// The runs of the correct protocol; of all lessons, those of each algorithm, track and set of safe options.
-fn correct(entry: &'static Entry, args: &FuzzArgs) -> Result<Vec<Job>, Failure> {
+/// The jobs for the correct protocol. `fuzz all` has one for each algorithm, story and set of safe options.
+fn correct_protocol_jobs(entry: &'static Entry, args: &FuzzArgs) -> Result<Vec<Job>, Failure> {
     let all = if args.lesson == ALL {
         select::fuzzed(entry, &args.choices)?
     } else {
@@ -155,10 +155,11 @@ fn correct(entry: &'static Entry, args: &FuzzArgs) -> Result<Vec<Job>, Failure> 
     Ok(all.into_iter().map(job).collect())
 }
 
-fn search(job: Job, args: &FuzzArgs, deadline: &Deadline) -> Result<Found, Failure> {
+fn search(job: Job, args: &FuzzArgs, deadline: &Deadline) -> Result<JobResult, Failure> {
     let Seeds { from, to } = job.seeds;
     let bar = progress(job.entry.about.id, to - from);
-    let mut found = Found { job, runs: 0, steps: 0, violations: Vec::new(), unclaimed: BTreeMap::new(), stopped: None };
+    let mut found =
+        JobResult { job, runs: 0, steps: 0, violations: Vec::new(), unclaimed: BTreeMap::new(), stopped: None };
     'seeds: for start in (from..to).step_by(BLOCK) {
         if let Some(stop) = deadline.stop() {
             found.stopped = Some(stop);
@@ -178,8 +179,8 @@ fn search(job: Job, args: &FuzzArgs, deadline: &Deadline) -> Result<Found, Failu
             }
             if let Some(violation) = outcome.violation {
                 let seed = outcome.seed;
-                let small = minimised(&found.job, seed, args)?;
-                found.violations.push(Broken { seed, violation, small });
+                let shrunk = minimised(&found.job, seed, args)?;
+                found.violations.push(FailingSeed { seed, violation, shrunk });
                 if !args.keep_going {
                     break 'seeds;
                 }
@@ -194,11 +195,11 @@ fn minimised(job: &Job, seed: u64, args: &FuzzArgs) -> Result<Option<Minimised>,
     if !args.minimise {
         return Ok(None);
     }
-    let small = (job.entry.minimise)(&job.params, seed, &args.disk_faults, SHRINK_MAX);
-    small.map_err(|error| select::refused(&error))
+    let shrunk = (job.entry.minimise)(&job.params, seed, &args.disk_faults, SHRINK_MAX);
+    shrunk.map_err(|error| select::refused(&error))
 }
 
-fn report(found: &Found, output: &mut Output) -> Result<(), Failure> {
+fn report(found: &JobResult, output: &mut Output) -> Result<(), Failure> {
     let (id, variant) = (found.job.entry.about.id, found.job.variant.as_ref());
     let chosen = select::words(found.job.entry.params, &found.job.params);
     let name = variant.map_or_else(|| id.to_owned() + &chosen, |v| format!("{id} {}", v.variant));
@@ -214,8 +215,8 @@ fn report(found: &Found, output: &mut Output) -> Result<(), Failure> {
             "{word}  {name} 种子 {seed}  {property}  第 {step} 步，于 {at}，{acts} 个操作：{why}"
         ))?;
         output.line(&link_line(id, violation))?;
-        if let Some(small) = &broken.small {
-            report_small(found.job.entry, small, output)?;
+        if let Some(shrunk) = &broken.shrunk {
+            report_shrunk(found.job.entry, shrunk, output)?;
         }
     }
     let verdict = match (found.violations.len(), variant) {
@@ -241,7 +242,7 @@ fn report(found: &Found, output: &mut Output) -> Result<(), Failure> {
     Ok(output.line(&say!("{name}: {runs}, {steps} steps, {verdict}", "{name}：{runs}，共 {steps} 步，{verdict}"))?)
 }
 
-fn report_unclaimed(found: &Found, name: &str, output: &mut Output) -> Result<(), Failure> {
+fn report_unclaimed(found: &JobResult, name: &str, output: &mut Output) -> Result<(), Failure> {
     for (property, count) in &found.unclaimed {
         let (word, runs) = (say!("unclaimed", "不作保证"), found.runs);
         let word = output.paint(&word, Colour::Dim);
@@ -263,40 +264,40 @@ fn link_line(id: &str, violation: &FuzzViolation) -> String {
     }
 }
 
-fn report_small(entry: &Entry, small: &Minimised, output: &mut Output) -> Result<(), Failure> {
-    let violation = &small.violation;
-    let chosen = select::words(entry.params, &small.params);
-    let (runs, seed) = (small.runs, small.seed);
+fn report_shrunk(entry: &Entry, shrunk: &Minimised, output: &mut Output) -> Result<(), Failure> {
+    let violation = &shrunk.violation;
+    let chosen = select::words(entry.params, &shrunk.params);
+    let (runs, seed) = (shrunk.runs, shrunk.seed);
     let (acts, step, at) = (violation.acts, violation.step, print_span(violation.at));
     output.line(&say!(
         "shrunk in {runs} runs: {acts} acts, step {step}, at {at}, seed {seed}{chosen}",
         "尝试 {runs} 次后精简为：{acts} 个操作，第 {step} 步，于 {at}，种子 {seed}{chosen}"
     ))?;
-    for line in script_of(entry, small) {
+    for line in script_of(entry, shrunk) {
         output.line(&format!("  {line}"))?;
     }
     Ok(output.line(&link_line(entry.about.id, violation))?)
 }
 
 /// The lines of the script that plays a run again.
-fn script_of(entry: &Entry, small: &Minimised) -> Vec<String> {
-    let link = small.violation.link.as_deref().unwrap_or_default();
+fn script_of(entry: &Entry, shrunk: &Minimised) -> Vec<String> {
+    let link = shrunk.violation.link.as_deref().unwrap_or_default();
     let session = (entry.open_link)(link).ok();
     let script = session.map(|session| json::script(session.as_ref()));
     script.iter().flat_map(|script| script.lines()).map(str::to_owned).collect()
 }
 
-fn found_json(found: &Found) -> Value {
+fn found_json(found: &JobResult) -> Value {
     let entry = found.job.entry;
-    let broken = |broken: &Broken| {
+    let broken = |broken: &FailingSeed| {
         let mut value = violation_json(entry, &broken.violation);
         value["seed"] = json!(broken.seed);
-        value["small"] = broken.small.as_ref().map_or(Value::Null, |small| {
-            let mut value = violation_json(entry, &small.violation);
-            value["seed"] = json!(small.seed);
-            value["runs"] = json!(small.runs);
-            value["params"] = json::params(entry.params, &small.params);
-            value["script"] = json!(script_of(entry, small));
+        value["small"] = broken.shrunk.as_ref().map_or(Value::Null, |shrunk| {
+            let mut value = violation_json(entry, &shrunk.violation);
+            value["seed"] = json!(shrunk.seed);
+            value["runs"] = json!(shrunk.runs);
+            value["params"] = json::params(entry.params, &shrunk.params);
+            value["script"] = json!(script_of(entry, shrunk));
             value
         });
         value

@@ -1,4 +1,7 @@
 //! `netsplit grade`: replays every submission and reports which ones solve their task.
+//!
+//! The files are read into a `Pile` of hand-ins, each hand-in is replayed, and the results become `Marks`. A *doubt* is
+//! something that the teacher must settle, such as whose work a file is. While there is one, no marks are printed.
 
 use super::args::GradeArgs;
 use super::input;
@@ -25,14 +28,14 @@ use std::path::{Path, PathBuf};
 
 /// Rows are graded in blocks of this many, so that the bar moves.
 const BLOCK: usize = 256;
-/// More doubts than these mostly have one cause.
+/// The most doubts to print. A longer list mostly repeats one cause.
 const DOUBTS_SHOWN: usize = 20;
 
 pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) -> Result<Outcome, Failure> {
-    let (syllabus, (book, column)) = (marks::syllabus(args)?, marks::gradebook(args)?);
-    let (pile, is_whole) = read(args, &syllabus.assignments)?;
+    let (syllabus, (class_list, column)) = (marks::syllabus(args)?, marks::gradebook(args)?);
+    let (pile, is_all_read) = read(args, &syllabus.assignments)?;
     let mut programs = Programs::new(site, args.seeds.range());
-    let (checked, is_over) = replay(&pile, &mut programs);
+    let (checked, is_all_replayed) = replay(&pile, &mut programs);
     let losses = code::losses(&checked, lang());
     losses.iter().for_each(|words| warn(words));
     if checked.iter().any(|it| it.is_program() && !it.is_unchecked()) {
@@ -42,24 +45,25 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
     let mut rules = syllabus.rules(lessons::find, &checked);
     rules.counts_sites = args.count_site_runs;
     rules.counts_shared = (args.count_shared_runs || args.ignore_shared_runs).then_some(args.count_shared_runs);
-    let marks = Marks::of(&pile.students, &checked, &rules, book.as_ref(), lang());
-    let (filling, are_marks) = (book.as_ref().zip(column), args.marks || column.is_some());
-    let scale = filling.map_or(Ok(Scale::new(args.max)), |(book, column)| book.scale(column, args.max, &marks, lang()));
+    let marks = Marks::of(&pile.students, &checked, &rules, class_list.as_ref(), lang());
+    let (column_to_fill, wants_marks) = (class_list.as_ref().zip(column), args.marks || column.is_some());
+    let scale = column_to_fill
+        .map_or(Ok(Scale::new(args.max)), |(class_list, column)| class_list.scale(column, args.max, &marks, lang()));
     let mut doubts = marks.doubts(&pile);
     doubts.extend(scale.clone().err());
     let mut account = marks.account(&pile, lang());
     // Marks of half the hand-ins, or of the wrong students, would look like the right ones.
-    if let Some(scale) = scale.ok().filter(|_| !are_marks || is_over && doubts.is_empty()) {
-        let unfilled = book.iter().flat_map(|_| marks.unfilled(lang()));
-        let cells = filling.map(|(book, column)| book.cautions(column, &marks, &scale, lang()));
+    if let Some(scale) = scale.ok().filter(|_| !wants_marks || is_all_replayed && doubts.is_empty()) {
+        let unfilled = class_list.iter().flat_map(|_| marks.unfilled(lang()));
+        let cells = column_to_fill.map(|(class_list, column)| class_list.cautions(column, &marks, &scale, lang()));
         let cautions = [marks.cautions(lang()), cells.unwrap_or_default()].concat();
-        let said = marks.copies(lang()).into_iter().chain(cautions);
-        said.chain(unfilled).for_each(|words| warn(&words));
-        match filling {
-            Some((book, column)) => output.text(&book.filled_file(column, &marks, &scale))?,
+        let warnings = marks.copies(lang()).into_iter().chain(cautions);
+        warnings.chain(unfilled).for_each(|words| warn(&words));
+        match column_to_fill {
+            Some((class_list, column)) => output.text(&class_list.filled_file(column, &marks, &scale))?,
             None => print(args, (&pile, &checked, &marks), output)?,
         }
-        if are_marks {
+        if wants_marks {
             if syllabus.is_empty() {
                 warn(&say!(
                     "seeds were not checked, so a run that was copied from a classmate earns its point; give the course's link with --course",
@@ -70,7 +74,7 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
         }
     }
     doubts.iter().take(DOUBTS_SHOWN).for_each(|doubt| warn(&marks::doubt_words(doubt)));
-    if are_marks && !doubts.is_empty() {
+    if wants_marks && !doubts.is_empty() {
         account += &say!(
             " No marks were printed. Points to settle first: {}.",
             "没有输出成绩：还有 {} 处需要先弄清楚。",
@@ -78,7 +82,7 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
         );
     }
     warn(&account);
-    Ok(match is_whole && losses.is_empty() && doubts.is_empty() {
+    Ok(match is_all_read && losses.is_empty() && doubts.is_empty() {
         true => Outcome::Held,
         false => Outcome::Incomplete,
     })
@@ -104,12 +108,12 @@ fn print(
         (false, true) => output.json(&with_programs(json!({
             "engine": ENGINE_VERSION,
             "solved": marks.findings.iter().filter(|it| it.is_solved).count(),
-            "submissions": graded.map(|(one, finding)| as_json(one, finding, pile)).collect::<Vec<_>>(),
+            "submissions": graded.map(|(submission, finding)| as_json(submission, finding, pile)).collect::<Vec<_>>(),
         })))?,
         (false, false) => {
             output.line(&csv(COLUMNS))?;
-            for (one, finding) in graded {
-                let cells = finding.cells(one, lang());
+            for (submission, finding) in graded {
+                let cells = finding.cells(submission, lang());
                 output.line(&csv(cells.each_ref().map(|cell| &**cell)))?;
             }
         }
@@ -122,13 +126,13 @@ fn replay(pile: &Pile, programs: &mut Programs<'_>) -> (Vec<Checked>, bool) {
     let checker = Checker::new(lessons::find, &lessons::stored_links(), lang());
     let bar = progress(say!("submissions", "提交"), pile.hand_ins.len() as u64);
     let (mut checked, mut done) = (Vec::with_capacity(pile.hand_ins.len()), 0);
-    let check = |one| {
-        let Some(sheet) = AnswerSheet::handed_in(one) else { return checker.check(one) };
+    let check = |submission| {
+        let Some(sheet) = AnswerSheet::handed_in(submission) else { return checker.check(submission) };
         let score = lessons::practice::find(&sheet.quiz.lesson).and_then(|practice| quizzes::score(practice, &sheet));
-        vec![sheet.checked(one, score, lang())]
+        vec![sheet.checked(submission, score, lang())]
     };
-    // Runs are replayed side by side. A program takes all cores by itself.
-    let replayed = |one| Code::of(one, lang()).map_or_else(|| Ok(check(one)), Err);
+    // Runs are replayed in parallel. A program is passed on as `Err` and checked below, since it uses all cores.
+    let replayed = |submission| Code::of(submission, lang()).map_or_else(|| Ok(check(submission)), Err);
     'blocks: for block in pile.hand_ins.chunks(BLOCK) {
         if interrupt::is_asked() {
             break;
@@ -167,6 +171,7 @@ fn read(args: &GradeArgs, assignments: &[String]) -> Result<(Pile, bool), Failur
     let mut intake = Intake::new(&tasks, lang()).with_assignments(assignments).with_columns(columns);
     let read = files.iter().map(|path| intake.add(&file_words(path), &bytes(path)?));
     let mut refused: Vec<String> = read.filter_map(Result::err).collect();
+    // If every file was refused, the last refusal becomes the command's error.
     let last = if refused.len() == files.len() { refused.pop() } else { None };
     refused.iter().for_each(|why| warn(why));
     if let Some(why) = last {
@@ -174,8 +179,8 @@ fn read(args: &GradeArgs, assignments: &[String]) -> Result<(Pile, bool), Failur
     }
     let pile = intake.finish();
     pile.notes.iter().for_each(|note| warn(&note.words));
-    let is_whole = refused.is_empty() && pile.notes.iter().all(|note| !note.is_loss);
-    Ok((pile, is_whole))
+    let is_all_read = refused.is_empty() && pile.notes.iter().all(|note| !note.is_loss);
+    Ok((pile, is_all_read))
 }
 
 fn task_names() -> Vec<TaskName> {
@@ -193,16 +198,16 @@ fn task_names() -> Vec<TaskName> {
 
 fn bytes(path: &Path) -> Result<Vec<u8>, String> {
     let is_zip = path.extension().is_some_and(|it| it.eq_ignore_ascii_case("zip")) && path.is_file();
-    let most = if is_zip { ARCHIVE_BYTES_MAX } else { FILE_BYTES_MAX };
-    let is_large = path.metadata().is_ok_and(|it| it.len() > most);
+    let bytes_max = if is_zip { ARCHIVE_BYTES_MAX } else { FILE_BYTES_MAX };
+    let is_large = path.metadata().is_ok_and(|it| it.len() > bytes_max);
     let bytes =
-        if is_large { Vec::new() } else { input::bytes(path, most).map_err(|error| unreadable(path, &error))? };
-    if is_large || bytes.len() as u64 > most {
+        if is_large { Vec::new() } else { input::bytes(path, bytes_max).map_err(|error| unreadable(path, &error))? };
+    if is_large || bytes.len() as u64 > bytes_max {
         let file = file_words(path);
         return Err(say!(
             "{file} is larger than {} MiB; split it, or unpack it",
             "{file} 超过 {} MiB；请拆成几个文件，或先解压",
-            most >> 20
+            bytes_max >> 20
         ));
     }
     Ok(bytes)
@@ -218,9 +223,9 @@ fn unreadable(path: &Path, error: &io::Error) -> String {
 }
 
 /// The requested files, with the contents of folders sorted by name.
-fn files(asked: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
+fn files(paths: &[PathBuf]) -> Result<Vec<PathBuf>, Failure> {
     let mut files = Vec::new();
-    for path in asked {
+    for path in paths {
         if !path.is_dir() {
             files.push(path.clone());
             continue;
@@ -246,7 +251,7 @@ fn add_folder(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), Failure> {
         if is_systems_own(&entry.file_name().to_string_lossy()) {
             continue;
         }
-        // A link to a folder may lead round in a circle.
+        // Symbolic links to folders are skipped, because they may form a cycle.
         if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
             add_folder(&entry.path(), files)?;
         } else if entry.path().is_file() {
@@ -256,8 +261,8 @@ fn add_folder(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), Failure> {
     Ok(())
 }
 
-fn as_json(one: &Checked, finding: &Finding, pile: &Pile) -> serde_json::Value {
-    let grade = finding.grade(one, lang());
+fn as_json(submission: &Checked, finding: &Finding, pile: &Pile) -> serde_json::Value {
+    let grade = finding.grade(submission, lang());
     let mut value = json!({
         "name": grade.name,
         "task": grade.task,
@@ -266,12 +271,12 @@ fn as_json(one: &Checked, finding: &Finding, pile: &Pile) -> serde_json::Value {
         "steps": grade.run.as_ref().map(|run| run.steps),
         "faults": grade.run.as_ref().map(|run| &run.faults),
         "digest": grade.run.as_ref().map(|run| &run.digest),
-        "file": pile.files[one.file],
+        "file": pile.files[submission.file],
         "copied": finding.copied.map(|of| if of == Copied::Site { "site" } else { "class" }),
     });
-    if one.is_program() {
-        value["property"] = json!(one.property());
-        value["link"] = json!(one.program_address());
+    if submission.is_program() {
+        value["property"] = json!(submission.property());
+        value["link"] = json!(submission.program_address());
     }
     value
 }

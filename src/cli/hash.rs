@@ -23,8 +23,8 @@ const POINTS_MAX: u64 = 20_000_000;
 const TABLE_MAX: u32 = 99_999_989;
 /// The largest file of names, in bytes.
 const FILE_MAX: u64 = 16 << 20;
-/// Characters that editors do not show. UTF-16 without a byte order mark is full of the first.
-const UNSEEN: [char; 7] = ['\0', '\u{ad}', '\u{200b}', '\u{200e}', '\u{200f}', '\u{2060}', '\u{feff}'];
+/// Characters that editors do not show. UTF-16 without a byte order mark is full of `\0`.
+const INVISIBLE: [char; 7] = ['\0', '\u{ad}', '\u{200b}', '\u{200e}', '\u{200f}', '\u{2060}', '\u{feff}'];
 /// The longest key, in bytes.
 const KEY_MAX: u64 = 1 << 20;
 /// The largest number of keys for `bounded`, which keeps them all in memory.
@@ -63,12 +63,12 @@ fn is_decimal(key: &str) -> bool {
 
 pub(super) fn hash(args: &HashArgs, output: &mut Output) -> Result<Outcome, Failure> {
     let scheme = scheme(&args.scheme)?;
-    refuse_strangers(args)?;
+    refuse_unsupported_options(args)?;
     let nodes = Nodes::of(args, scheme)?;
     let finder = finder(scheme, &nodes, settings(args, nodes.count())?)?;
     let mut keys = Keys::stdin();
     if let Finder::Owner(placement @ Placement::Bounded(..)) = &finder {
-        // Loads depend on how many keys there are: all of them first.
+        // A node's capacity depends on the number of keys, so all are read first.
         let keys = keys.read_all()?;
         let mut results = Results::new(args, &nodes, output)?;
         let hashes: Vec<u64> = keys.iter().map(|key| key_hash(key)).collect();
@@ -100,7 +100,7 @@ struct Results<'a> {
     output: &'a mut Output,
     loads: BTreeMap<u32, u64>,
     /// The separator between the previous key and the next in JSON.
-    between: &'static str,
+    separator: &'static str,
 }
 
 impl<'a> Results<'a> {
@@ -108,7 +108,7 @@ impl<'a> Results<'a> {
         if args.json {
             output.line(&format!("{{\"scheme\": {}, \"keys\": [", json!(args.scheme)))?;
         }
-        Ok(Self { args, nodes, output, loads: BTreeMap::new(), between: "" })
+        Ok(Self { args, nodes, output, loads: BTreeMap::new(), separator: "" })
     }
 
     fn add(&mut self, key: &str, owner: u32) -> Result<(), Failure> {
@@ -118,12 +118,12 @@ impl<'a> Results<'a> {
         }
         *self.loads.entry(owner).or_default() += 1;
         let placed = json!({ "key": key, "owner": name });
-        self.output.json_text(&format!("{}{placed}", self.between))?;
-        self.between = ",";
+        self.output.json_text(&format!("{}{placed}", self.separator))?;
+        self.separator = ",";
         Ok(())
     }
 
-    /// With JSON, how many keys each node has; of very many nodes, of those that have some.
+    /// Ends the JSON with each node's number of keys. Above `NODES_MAX` nodes, those without keys are left out.
     fn end(self) -> Result<(), Failure> {
         if !self.args.json {
             return Ok(());
@@ -171,10 +171,10 @@ impl Nodes {
                     "`--weights` 需要一个文件：每行写一个节点的名字和权重"
                 )));
             }
-            // It computes with the number alone.
-            Some(count) if scheme == Some(Scheme::Jump) => Self::Numbered(counted(count, u32::MAX)?),
-            Some(count) => Self::Numbered(counted(count, NODES_MAX as u32)?),
-            None => listed(Path::new(nodes), args.weights)?,
+            // Jump hashing needs only the count, so it allows far more nodes.
+            Some(count) if scheme == Some(Scheme::Jump) => Self::Numbered(checked_count(count, u32::MAX)?),
+            Some(count) => Self::Numbered(checked_count(count, NODES_MAX as u32)?),
+            None => read_node_file(Path::new(nodes), args.weights)?,
         };
         if found.count() == 0 {
             return Err(Failure::Input(say!(
@@ -203,8 +203,8 @@ fn scheme(name: &str) -> Result<Option<Scheme>, Failure> {
     })
 }
 
-/// An option that the scheme does not know would be ignored without a word.
-fn refuse_strangers(args: &HashArgs) -> Result<(), Failure> {
+/// Refuses options that the scheme would silently ignore.
+fn refuse_unsupported_options(args: &HashArgs) -> Result<(), Failure> {
     let options: [(&str, bool, &[&str]); 4] = [
         ("--weights", args.weights, &["rendezvous", "maglev", "ketama"]),
         ("--vnodes", args.vnodes.is_some(), &["ring", "bounded"]),
@@ -214,10 +214,10 @@ fn refuse_strangers(args: &HashArgs) -> Result<(), Failure> {
     for (option, given, schemes) in options {
         if given && !schemes.contains(&&*args.scheme) {
             let scheme = &args.scheme;
-            let takers = schemes.join(&say!(" and ", " 和 "));
+            let supported_by = schemes.join(&say!(" and ", " 和 "));
             return Err(Failure::Input(say!(
-                "`{option}` is for {takers}, not for {scheme}; leave it out",
-                "`{option}` 只用于 {takers}，不用于 {scheme}；请去掉它"
+                "`{option}` is for {supported_by}, not for {scheme}; leave it out",
+                "`{option}` 只用于 {supported_by}，不用于 {scheme}；请去掉它"
             )));
         }
     }
@@ -282,7 +282,7 @@ fn finder(scheme: Option<Scheme>, nodes: &Nodes, settings: Settings) -> Result<F
 }
 
 /// The node count, if it is within the limit.
-fn counted(count: u64, most: u32) -> Result<u32, Failure> {
+fn checked_count(count: u64, most: u32) -> Result<u32, Failure> {
     let fitting = u32::try_from(count).ok().filter(|count| *count <= most);
     fitting.ok_or_else(|| {
         Failure::Input(say!(
@@ -315,7 +315,7 @@ fn check_names(nodes: &str, names: &[String]) -> Result<(), Failure> {
 }
 
 /// The nodes of a file: a name a line, and behind it the weight when they have weights.
-fn listed(path: &Path, has_weights: bool) -> Result<Nodes, Failure> {
+fn read_node_file(path: &Path, has_weights: bool) -> Result<Nodes, Failure> {
     let advice = Advice {
         unreadable: say!(
             "write a number of nodes, or the path of a file with one name per line",
@@ -330,8 +330,8 @@ fn listed(path: &Path, has_weights: bool) -> Result<Nodes, Failure> {
         if written.is_empty() {
             continue;
         }
-        if let Some(unseen) = written.chars().find(|letter| UNSEEN.contains(letter)) {
-            let code = u32::from(unseen);
+        if let Some(invisible) = written.chars().find(|letter| INVISIBLE.contains(letter)) {
+            let code = u32::from(invisible);
             return Err(Failure::Input(say!(
                 "{file}, line {line}: the name holds the invisible character U+{code:04X}, which would change its hash; remove it, and save the file as UTF-8",
                 "{file}，第 {line} 行：名字中有不可见字符 U+{code:04X}，它会改变哈希值；请删掉它，并以 UTF-8 编码保存"
@@ -427,7 +427,7 @@ impl Keys {
             let not_text = |_| unreadable(line, &say!("it is not UTF-8", "它不是 UTF-8 编码"));
             let key = String::from_utf8(bytes).map_err(not_text)?;
             let key = key.trim_end_matches(['\n', '\r']);
-            // Some editors put this mark first.
+            // Some editors begin a file with a byte order mark.
             let key = match line {
                 1 => key.strip_prefix('\u{feff}').unwrap_or(key),
                 _ => key,

@@ -8,7 +8,7 @@ use std::io::Write;
 
 const TEMPLATE: &str = "{about-with-newline}\n用法：{usage}\n\n{all-args}{after-help}";
 
-/// Of the program.
+/// The description of the whole program.
 const ABOUT: &str = "真实的容错算法，以及让它们出错的各种办法：运行与网页上的完全相同。
 
 退出状态：0 表示完成且所有性质成立，1 表示有性质被违反，2 表示用法或输入有误，
@@ -328,15 +328,21 @@ pub(super) fn in_language(command: Command) -> Command {
 fn chinese(mut command: Command) -> Command {
     // The parser's built-in arguments and commands exist only after this call.
     command.build();
-    headed(command).about(ABOUT).mut_args(|argument| translated("*", argument)).mut_subcommands(one)
+    with_chinese_headings(command)
+        .about(ABOUT)
+        .mut_args(|argument| translated("*", argument))
+        .mut_subcommands(translate_subcommand)
 }
 
-/// A command, and those that `help` lists below itself.
-fn one(command: Command) -> Command {
+/// Translates a subcommand and, recursively, its own subcommands.
+fn translate_subcommand(command: Command) -> Command {
     let name = command.get_name().to_owned();
-    let about = COMMANDS.iter().find(|(of, _)| *of == name);
+    let about = COMMANDS.iter().find(|(owner, _)| *owner == name);
     let about = about.map_or("", |(_, about)| *about);
-    let command = headed(command).about(about).mut_args(|argument| translated(&name, argument)).mut_subcommands(one);
+    let command = with_chinese_headings(command)
+        .about(about)
+        .mut_args(|argument| translated(&name, argument))
+        .mut_subcommands(translate_subcommand);
     match &*name {
         "lin" => command.after_help(HISTORIES),
         "hash" => command.after_help(SCHEMES),
@@ -345,11 +351,11 @@ fn one(command: Command) -> Command {
     }
 }
 
-fn headed(command: Command) -> Command {
+fn with_chinese_headings(command: Command) -> Command {
     command.long_about(None).help_template(TEMPLATE).subcommand_help_heading("命令").subcommand_value_name("命令")
 }
 
-/// Prints what is no error: help, or the version.
+/// Prints the help or the version, which clap delivers as an error.
 pub(super) fn print(help: &clap::Error) -> std::io::Result<()> {
     if lang() == Lang::En {
         return help.print();
@@ -367,7 +373,7 @@ pub(super) fn print(help: &clap::Error) -> std::io::Result<()> {
     std::io::stdout().write_all(text.as_bytes())
 }
 
-/// An argument with its help, which names its default and its values as far as they matter.
+/// Gives an argument its Chinese help. That text names defaults and values itself, so clap's lists are hidden.
 fn translated(command: &str, argument: Arg) -> Arg {
     let words = words(command, argument.get_id().as_str());
     let heading = match argument.is_positional() {
@@ -379,11 +385,11 @@ fn translated(command: &str, argument: Arg) -> Arg {
 }
 
 fn words(command: &str, argument: &str) -> &'static str {
-    let of = |command| {
+    let lookup = |command| {
         let mut all = ARGUMENTS.iter();
-        all.find(|(of, name, _)| *of == command && *name == argument)
+        all.find(|(owner, name, _)| *owner == command && *name == argument)
     };
-    of(command).or_else(|| of("*")).map_or("", |words| words.2)
+    lookup(command).or_else(|| lookup("*")).map_or("", |&(_, _, text)| text)
 }
 
 #[cfg(test)]
@@ -398,7 +404,7 @@ mod tests {
         let mut used = Vec::new();
         for command in command.get_subcommands() {
             let name = command.get_name();
-            assert!(COMMANDS.iter().any(|(of, _)| *of == name), "{name}");
+            assert!(COMMANDS.iter().any(|(owner, _)| *owner == name), "{name}");
             for argument in command.get_arguments() {
                 let id = argument.get_id().as_str();
                 assert!(!words(name, id).is_empty(), "{name} {id}");
@@ -406,9 +412,9 @@ mod tests {
             }
         }
         let added = ["help", "version", "lang"];
-        for (of, name, _) in ARGUMENTS {
-            let is_used = used.contains(&((*of).to_owned(), (*name).to_owned()));
-            assert!(is_used || added.contains(name), "{of} {name}");
+        for (owner, name, _) in ARGUMENTS {
+            let is_used = used.contains(&((*owner).to_owned(), (*name).to_owned()));
+            assert!(is_used || added.contains(name), "{owner} {name}");
         }
         let known = |name| command.find_subcommand(name).is_some() || name == "help";
         assert!(COMMANDS.iter().all(|(name, _)| known(*name)));

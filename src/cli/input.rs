@@ -35,12 +35,12 @@ pub(super) fn bytes(path: &Path, bytes_max: u64) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// The text of a file, without the mark that some editors put first.
+/// The text of a UTF-8 file, without its byte order mark.
 pub(super) fn text(path: &Path, bytes_max: u64, advice: &Advice) -> Result<String, Failure> {
     text_or_decoded(path, bytes_max, advice, |_| None)
 }
 
-/// The same, where `decode` may make a text of bytes that are not UTF-8.
+/// Like [`text`], but falls back on `decode` if the bytes are not UTF-8.
 pub(super) fn text_or_decoded(
     path: &Path,
     bytes_max: u64,
@@ -81,9 +81,9 @@ pub(super) fn printable(mut text: String) -> String {
     if text.contains('\r') {
         text = text.replace("\r\n", "\n").replace('\r', "\n");
     }
-    let is_obeyed = |letter: char| letter.is_control() && !matches!(letter, '\n' | '\t');
-    match text.contains(is_obeyed) {
-        true => text.replace(is_obeyed, "\u{fffd}"),
+    let is_terminal_control = |letter: char| letter.is_control() && !matches!(letter, '\n' | '\t');
+    match text.contains(is_terminal_control) {
+        true => text.replace(is_terminal_control, "\u{fffd}"),
         false => text,
     }
 }

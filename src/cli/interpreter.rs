@@ -1,4 +1,4 @@
-//! Python for `check` and `grade`: where its module comes from, and a check on all cores.
+//! Finds the Python interpreter, a WebAssembly module, for `check` and `grade`, and checks a program on all cores.
 
 use super::words::{io_words, say};
 use super::{address_space, input, interrupt, serve, warn};
@@ -13,13 +13,13 @@ use std::{env, fs};
 use workshop::{Assignment, Checker, Program, Report};
 use zip::ZipArchive;
 
-/// Names the file of the module, in place of all that is looked for.
+/// The environment variable that names the module's file, overriding the search for it.
 const VARIABLE: &str = "NETSPLIT_PYTHON";
 /// Many times the size of the module.
 const MODULE_BYTES_MAX: u64 = 16 << 20;
 
 thread_local! {
-    /// An interpreter that has only just started. A process loads one module at most.
+    /// This thread's freshly started interpreter. One is enough, since a process loads at most one module.
     static STARTED: OnceCell<Option<Python>> = const { OnceCell::new() };
 }
 
@@ -33,9 +33,9 @@ impl Interpreter {
     pub fn load(site: Option<&[u8]>) -> Result<Self, String> {
         let named = env::var_os(VARIABLE).filter(|path| !path.is_empty());
         let module = match (named, site) {
-            (Some(path), _) => in_file(Path::new(&path)),
-            (None, Some(zip)) => compiled(&say!("the site in this program", "本程序内置的网站"), carried(zip)),
-            (None, None) => built(Path::new(env!("CARGO_MANIFEST_DIR")), |it| env::var_os(it)),
+            (Some(path), _) => load_file(Path::new(&path)),
+            (None, Some(zip)) => compiled(&say!("the site in this program", "本程序内置的网站"), module_in_zip(zip)),
+            (None, None) => find_built_module(Path::new(env!("CARGO_MANIFEST_DIR")), |it| env::var_os(it)),
         };
         let module = module.map_err(|why| {
             say!(
@@ -73,44 +73,44 @@ impl Interpreter {
     ) -> Option<(Program, Report)> {
         let program = self.program(compile)?;
         let checker = Checker::new(assignment, program.clone());
-        let calm = checker.calm().ok()?;
-        if calm.failure.is_some() {
-            return Some((program, Report::new(0, calm.costs, calm.failure)));
+        let fault_free = checker.calm().ok()?;
+        if fault_free.failure.is_some() {
+            return Some((program, Report::new(0, fault_free.costs, fault_free.failure)));
         }
         let count = seeds.end - seeds.start;
         let (next, passed) = (AtomicU64::new(0), AtomicU64::new(0));
-        // Seeds are taken in order, and each is run to its end, so none below the lowest find is left out.
-        let lowest = AtomicU64::new(count);
+        // Threads take seeds in order and finish each, so no seed below the lowest failing one is skipped.
+        let lowest_failing = AtomicU64::new(count);
         let search = |_: rayon::BroadcastContext<'_>| {
             let checker = Checker::new(assignment, self.program(compile)?);
             while !interrupt::is_asked() {
-                let place = next.fetch_add(1, Relaxed);
-                if place >= lowest.load(Relaxed) {
+                let offset = next.fetch_add(1, Relaxed);
+                if offset >= lowest_failing.load(Relaxed) {
                     break;
                 }
-                if checker.fails(seeds.start + place) == Ok(false) {
+                if checker.fails(seeds.start + offset) == Ok(false) {
                     on_run(passed.fetch_add(1, Relaxed) + 1);
                 } else {
-                    lowest.fetch_min(place, Relaxed);
+                    lowest_failing.fetch_min(offset, Relaxed);
                 }
             }
             Some(())
         };
         let searched: Option<()> = rayon::broadcast(search).into_iter().collect();
         searched?;
-        let report = match lowest.into_inner() {
-            place if place == count => Report::new(passed.into_inner(), calm.costs, None),
-            place => {
-                // A run that fails there and not here was a failure of the host.
-                let failure = checker.failure(seeds.start + place).ok()??;
-                Report::new(place + 1, calm.costs, Some(failure))
+        let report = match lowest_failing.into_inner() {
+            offset if offset == count => Report::new(passed.into_inner(), fault_free.costs, None),
+            offset => {
+                // Replay the failing seed on this thread. If it passes now, the host failed, and not the program.
+                let failure = checker.failure(seeds.start + offset).ok()??;
+                Report::new(offset + 1, fault_free.costs, Some(failure))
             }
         };
         Some((program, report))
     }
 }
 
-/// The module in the bytes from the place of this name.
+/// Compiles the module. `name` says where the bytes came from, for the error message.
 fn compiled(name: &str, bytes: io::Result<Vec<u8>>) -> Result<Module, String> {
     let module = bytes.map_err(|error| io_words(&error)).and_then(|bytes| {
         let module = match address_space::limit_bytes() {
@@ -125,18 +125,18 @@ fn compiled(name: &str, bytes: io::Result<Vec<u8>>) -> Result<Module, String> {
     module.map_err(|why| say!("Python cannot be loaded from {name}: {why}", "无法从 {name} 加载 Python：{why}"))
 }
 
-fn in_file(path: &Path) -> Result<Module, String> {
+fn load_file(path: &Path) -> Result<Module, String> {
     let bytes = input::bytes(path, MODULE_BYTES_MAX);
     compiled(&path.display().to_string(), bytes)
 }
 
 /// This version's module, from the checkout or from a site that `netsplit serve` has built.
-fn built(checkout: &Path, variable: impl Fn(&str) -> Option<OsString>) -> Result<Module, String> {
+fn find_built_module(checkout: &Path, variable: impl Fn(&str) -> Option<OsString>) -> Result<Module, String> {
     let sites = [vec![checkout.join("dist")], serve::all_sites(variable)].concat();
     let made = Some(checkout.join(Module::PATH)).filter(|path| path.exists());
     let mut refusal = None;
     for path in made.into_iter().chain(sites.iter().flat_map(|it| modules(it))) {
-        match in_file(&path) {
+        match load_file(&path) {
             Ok(module) => return Ok(module),
             Err(why) => refusal = refusal.or(Some(why)),
         }
@@ -156,10 +156,10 @@ fn is_module(name: &str) -> bool {
 }
 
 /// The module in the ZIP of a site.
-fn carried(zip: &[u8]) -> io::Result<Vec<u8>> {
+fn module_in_zip(zip: &[u8]) -> io::Result<Vec<u8>> {
     let mut archive = ZipArchive::new(Cursor::new(zip))?;
-    let is_it = |name: &&str| name.strip_prefix("workshop/").is_some_and(is_module);
-    let name = archive.file_names().find(is_it).map(str::to_owned);
+    let is_module_path = |name: &&str| name.strip_prefix("workshop/").is_some_and(is_module);
+    let name = archive.file_names().find(is_module_path).map(str::to_owned);
     let file = archive.by_name(&name.ok_or(io::ErrorKind::NotFound)?)?;
     let mut bytes = Vec::new();
     file.take(MODULE_BYTES_MAX).read_to_end(&mut bytes)?;
@@ -183,7 +183,7 @@ mod tests {
                 fs::write(path, bytes).unwrap();
             };
             let variable = |name: &str| (name == "XDG_CACHE_HOME").then(|| top.path().into());
-            let is_found = || built(&top.path().join("checkout"), variable).is_ok();
+            let is_found = || find_built_module(&top.path().join("checkout"), variable).is_ok();
             assert!(!is_found());
             write(&format!("checkout/{}", Module::PATH), b"older");
             write("netsplit/site-0-0/workshop/python-0.wasm", b"older");
@@ -201,7 +201,7 @@ mod tests {
                 zip.start_file(*name, SimpleFileOptions::default()).unwrap();
                 zip.write_all(name.as_bytes()).unwrap();
             }
-            carried(zip.finish().unwrap().get_ref()).ok()
+            module_in_zip(zip.finish().unwrap().get_ref()).ok()
         };
         let (chunk, module) = ("workshop-1.wasm", "workshop/python-1.wasm");
         let found = site(&[chunk, "workshop/python-1.wasm.br", module]);

@@ -40,7 +40,7 @@ pub(super) fn list(args: &LessonsArgs, output: &mut Output) -> Result<Outcome, F
     Ok(Outcome::Held)
 }
 
-/// One act a line, under the options that it needs.
+/// Prints a lesson's example requests or lies, grouped by the options that they need.
 fn print_offers(entry: &Entry, verb: Verb, title: &str, output: &mut Output) -> Result<(), Failure> {
     let offers = offers::of_lesson(entry, verb);
     if offers.is_empty() {
@@ -105,13 +105,13 @@ fn rule_json(rule: &Rule) -> Value {
     json!({ "id": rule.id, "needed": needed })
 }
 
-/// A rule that can be built: `vote: once, disk`.
+/// Lists the lines from which a learner can assemble a rule of the protocol, as in `vote: once, disk`.
 fn lines_of(rule: &Rule) -> String {
     let lines: Vec<&str> = rule.lines.iter().map(|line| line.id).collect();
     format!("{}: {}", rule.id, lines.join(", "))
 }
 
-/// A parameter with its values, the default first named.
+/// Describes a parameter as `key=default  (values): help`.
 pub(super) fn param_line(spec: &Param) -> String {
     let default = spec.word(spec.default);
     let values = match &spec.kind {

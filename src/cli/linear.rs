@@ -1,4 +1,4 @@
-//! The verdict on a run's history: the Checks tab's, in lines and as JSON.
+//! `netsplit run --history`: whether the run's client history is linearizable, as text and as JSON.
 
 use super::words::{lang, say};
 use crate::lessons;
@@ -6,7 +6,7 @@ use crate::session::words::print_span;
 use crate::session::{LinearCall, LinearVerdict, Linearity, Session};
 use serde_json::{Value, json};
 
-/// How many configurations are explored of each key.
+/// The most states of the search to explore for each key.
 const LIMIT: u64 = 5_000_000;
 
 /// The verdict; `None` if the lesson stores nothing that clients read and write, if there were no requests, or if the

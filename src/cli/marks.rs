@@ -14,7 +14,7 @@ use crate::lessons::design::scorecard::Level;
 use serde_json::{Value, json};
 use std::path::Path;
 
-/// The course of `--course`; without it one that has no lessons.
+/// The course that `--course` links to, or an empty one if the option is absent.
 pub(super) fn syllabus(args: &GradeArgs) -> Result<Syllabus, Failure> {
     let Some(link) = &args.course else {
         return Ok(Syllabus::default());
@@ -52,29 +52,30 @@ fn refusal(path: &Path, why: &str) -> Failure {
     Failure::Input(say!("{file}: {why}", "{file}：{why}"))
 }
 
-fn list(path: &Path, read: fn(&[u8], Lang) -> Result<Gradebook, String>) -> Result<Gradebook, Failure> {
+/// Reads a gradebook or a roster, and warns of anything that had to be guessed.
+fn class_list(path: &Path, read: fn(&[u8], Lang) -> Result<Gradebook, String>) -> Result<Gradebook, Failure> {
     let bytes = input::bytes(path, BYTES_MAX as u64).map_err(|error| refusal(path, &io_words(&error)))?;
-    let list = read(&bytes, lang()).map_err(|why| refusal(path, &why))?;
-    if let Some(guess) = list.guess(lang()) {
+    let class_list = read(&bytes, lang()).map_err(|why| refusal(path, &why))?;
+    if let Some(guess) = class_list.guess(lang()) {
         warn(&say!("{}: {guess}", "{}：{guess}", file_words(path)));
     }
-    Ok(list)
+    Ok(class_list)
 }
 
 /// The list of the class: the gradebook of `--into` with the column to fill, or else the roster.
 pub(super) fn gradebook(args: &GradeArgs) -> Result<(Option<Gradebook>, Option<usize>), Failure> {
-    let roster = args.roster.as_ref().map(|path| list(path, Gradebook::read_roster)).transpose()?;
+    let roster = args.roster.as_ref().map(|path| class_list(path, Gradebook::read_roster)).transpose()?;
     let Some(path) = &args.into else {
         return Ok((roster, None));
     };
-    let book = roster.iter().fold(list(path, Gradebook::read)?, Gradebook::with_roster);
+    let book = roster.iter().fold(class_list(path, Gradebook::read)?, Gradebook::with_roster);
     let column = book.column(args.column.as_deref(), lang());
     let column =
         column.map_err(|why| refusal(path, &say!("{why}; name one with --column", "{why}；请用 --column 指定")))?;
     Ok((Some(book), Some(column)))
 }
 
-/// A doubt, with the option that settles it.
+/// Describes an ambiguity that blocks the marks, and names the option that settles it.
 pub(super) fn doubt_words(doubt: &Doubt) -> String {
     let words = doubt.in_full(lang());
     match doubt.remedy {

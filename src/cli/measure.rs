@@ -16,6 +16,10 @@ use unicode_width::UnicodeWidthStr;
 
 /// Trials are handed to the cores in blocks of this many.
 const BLOCK: usize = 4_096;
+/// The columns of a point's plotted value and its two bounds.
+const PLOTTED_COLUMNS: usize = 3;
+/// The plotted columns, and min, p50, p99, max and mean.
+const ALL_COLUMNS: usize = PLOTTED_COLUMNS + 5;
 
 pub(super) fn measure(args: &MeasureArgs, output: &mut Output) -> Result<Outcome, Failure> {
     let Some(name) = &args.experiment else {
@@ -113,7 +117,7 @@ fn summary_name(summary: Summary) -> &'static str {
 
 /// The column headings for each point's plotted value and its two bounds.
 fn summary_heads(summary: Summary) -> [String; 3] {
-    let (drawn, from, to) = match summary {
+    let (plotted, from, to) = match summary {
         Summary::Mean => (say!("mean", "均值"), say!("95% from", "95% 下限"), say!("to", "上限")),
         Summary::RootMeanSquare => {
             (say!("root mean square", "均方根"), say!("95% from", "95% 下限"), say!("to", "上限"))
@@ -121,7 +125,7 @@ fn summary_heads(summary: Summary) -> [String; 3] {
         Summary::Share => (say!("share", "比例"), say!("95% from", "95% 下限"), say!("to", "上限")),
         Summary::Median => (say!("median", "中位数"), "p10".to_owned(), "p90".to_owned()),
     };
-    [drawn, from, to]
+    [plotted, from, to]
 }
 
 fn report(measurement: &Measurement, output: &mut Output) -> Result<(), Failure> {
@@ -133,14 +137,14 @@ fn report(measurement: &Measurement, output: &mut Output) -> Result<(), Failure>
         "{id}: {title}, {trials} trials per point, seed {seed}",
         "{id}：{title}，每个点试验 {trials} 次，种子 {seed}"
     ))?;
-    output.line(&say!("y: {}", "y：{}", axis_words(&experiment.y)))?;
+    output.line(&say!("y: {}", "y：{}", axis_label(&experiment.y)))?;
     let mut rows = vec![head(experiment)];
     for (index, series) in series.iter().enumerate() {
         for point in 0..measurement.xs().len() {
             let mut row = vec![series.label.get(lang()).to_owned(), number(measurement.xs()[point])];
             row.extend(cells(measurement.sample(index, point), experiment.summary));
-            let said = measurement.theory(index, point).into_iter();
-            row.extend(said.map(|value| value.map_or_else(|| "-".to_owned(), number)));
+            let predicted = measurement.theory(index, point).into_iter();
+            row.extend(predicted.map(|value| value.map_or_else(|| "-".to_owned(), number)));
             rows.push(row);
         }
     }
@@ -156,7 +160,7 @@ fn report(measurement: &Measurement, output: &mut Output) -> Result<(), Failure>
     Ok(())
 }
 
-fn axis_words(axis: &Axis) -> String {
+fn axis_label(axis: &Axis) -> String {
     let label = axis.label.get(lang());
     match axis.unit {
         "" => label.to_owned(),
@@ -165,11 +169,11 @@ fn axis_words(axis: &Axis) -> String {
 }
 
 fn head(experiment: &Experiment) -> Vec<String> {
-    let drawn = summary_heads(experiment.summary);
+    let plotted = summary_heads(experiment.summary);
     let unit = experiment.x.unit;
     let x = format!("x {unit}").trim_end().to_owned();
     let mut head = vec![say!("series", "系列"), x, say!("trials", "试验次数")];
-    head.extend(drawn);
+    head.extend(plotted);
     // Trials that yield 0 or 1 need no further statistics.
     if experiment.summary != Summary::Share {
         head.extend([say!("min", "最小"), "p50".to_owned(), "p99".to_owned()]);
@@ -182,17 +186,17 @@ fn head(experiment: &Experiment) -> Vec<String> {
 /// How many trials yielded a number, and their statistics; dashes if none did.
 fn cells(sample: Option<Sample>, summary: Summary) -> Vec<String> {
     let all = |sample: &Sample| {
-        let drawn = [sample.value, sample.low, sample.high];
+        let plotted = [sample.value, sample.low, sample.high];
         let more = [sample.min, sample.p50, sample.p99, sample.max, sample.mean];
-        drawn.into_iter().chain(more).map(number).collect()
+        plotted.into_iter().chain(more).map(number).collect()
     };
-    let numbers: Vec<String> = sample.as_ref().map_or_else(|| vec!["-".to_owned(); 8], all);
-    let shown = if summary == Summary::Share { 3 } else { 8 };
+    let numbers: Vec<String> = sample.as_ref().map_or_else(|| vec!["-".to_owned(); ALL_COLUMNS], all);
+    let shown = if summary == Summary::Share { PLOTTED_COLUMNS } else { ALL_COLUMNS };
     let trials = sample.map_or(0, |sample| sample.trials).to_string();
     std::iter::once(trials).chain(numbers.into_iter().take(shown)).collect()
 }
 
-/// A number with about four digits that count.
+/// Formats a number with about four significant digits.
 fn number(value: f64) -> String {
     match value.abs() {
         size if size < 1e-12 => "0".to_owned(),
@@ -226,7 +230,7 @@ fn measured_json(measurement: &Measurement, stopped: Option<Stop>) -> Value {
     let series = (experiment.series)(measurement.params());
     let theory =
         experiment.theory.iter().map(|theory| json!({ "label": theory.label.get(lang()), "series": theory.about }));
-    let places = (0..series.len()).flat_map(|series| (0..measurement.xs().len()).map(move |point| (series, point)));
+    let indices = (0..series.len()).flat_map(|series| (0..measurement.xs().len()).map(move |point| (series, point)));
     json!({
         "engine": ENGINE_VERSION,
         "experiment": experiment.id,
@@ -239,7 +243,7 @@ fn measured_json(measurement: &Measurement, stopped: Option<Stop>) -> Value {
         "y": axis(&experiment.y),
         "series": series.iter().map(|series| json!({ "label": series.label.get(lang()) })).collect::<Vec<_>>(),
         "theory": theory.collect::<Vec<_>>(),
-        "points": places.map(|(series, point)| point_json(measurement, series, point)).collect::<Vec<_>>(),
+        "points": indices.map(|(series, point)| point_json(measurement, series, point)).collect::<Vec<_>>(),
     })
 }
 

@@ -55,7 +55,7 @@ use words::say;
 enum Outcome {
     Held,
     Violated,
-    /// A bound was reached before it was known.
+    /// A limit was reached before the result was known.
     Undecided,
     /// Some of the input was unusable, which has already been reported.
     Incomplete,
@@ -65,7 +65,7 @@ enum Outcome {
 enum Failure {
     /// One line that describes the error and how to fix it.
     Input(String),
-    /// Standard output took no more.
+    /// Writing to standard output failed.
     Output(std::io::Error),
 }
 
@@ -164,12 +164,12 @@ fn bad_input(message: &str) -> ExitCode {
 
 /// Diagnostics are kept short and free of terminal control characters, whatever they quote.
 fn warn(message: &str) {
-    const LETTERS_MAX: usize = 2_000;
+    const CHARS_MAX: usize = 2_000;
     /// The end of a long message is kept too, because it holds the advice.
     const TAIL: usize = 500;
     let mut message = input::one_line(message);
-    let places = || message.char_indices().map(|(at, _)| at);
-    if let (Some(from), Some(to)) = (places().nth(LETTERS_MAX - TAIL), places().nth_back(TAIL))
+    let char_offsets = || message.char_indices().map(|(at, _)| at);
+    if let (Some(from), Some(to)) = (char_offsets().nth(CHARS_MAX - TAIL), char_offsets().nth_back(TAIL))
         && from < to
     {
         message.replace_range(from..to, " ... ");

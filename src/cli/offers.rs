@@ -1,4 +1,5 @@
-//! The requests and lies that a lesson takes, in the words of scripts.
+//! Example script lines (*offers*) for a lesson's client requests and Byzantine faults (*lies*). `netsplit lessons`
+//! lists them, and errors in scripts suggest them.
 
 use super::select;
 use crate::i18n::{Text, text};
@@ -7,12 +8,15 @@ use crate::session::words::{Names, NamesOf, describe};
 use crate::session::{EDITION, ParamKind, Params, Session, VARIANT};
 use crate::sim::{Input, Lie, NodeFault, NodeId, Payload};
 
-/// An act whose words differ from lesson to lesson.
+/// A script verb whose arguments differ from lesson to lesson.
 #[derive(Copy, Clone)]
 pub(super) enum Verb {
     Request,
     Lie,
 }
+
+/// Lie 0 makes a node honest again.
+const HONEST: Lie = Lie(0);
 
 /// An example of a request or a lie.
 pub(super) struct Offer {
@@ -20,13 +24,15 @@ pub(super) struct Offer {
     pub act: String,
     /// The parameters of a run that takes it.
     pub params: Params,
-    /// The same as options, each after a space; empty for the defaults.
+    /// `params` as command-line options, each after a space; empty for the defaults.
     pub options: String,
 }
 
 impl Offer {
-    /// What it has in common with offers that differ only in their node, or in the numbers of a request.
-    fn form(&self, verb: Verb) -> String {
+    /// The key for removing duplicates. It is equal for offers that differ only in their node, or in a request's
+    /// numbers.
+    fn dedup_key(&self, verb: Verb) -> String {
+        // Skip the verb and the node: `request C1 put x 1` gives `put x 1`.
         let words = self.act.splitn(3, ' ').last().unwrap_or_default();
         match verb {
             // A lie that names its receiver, as in `2=attack`, is the same for every receiver.
@@ -58,14 +64,14 @@ fn settings(entry: &Entry) -> Vec<Params> {
     all
 }
 
-/// One example of each form, in the first setting that offers it.
+/// A lesson's distinct offers, each with the simplest settings that allow it.
 pub(super) fn of_lesson(entry: &Entry, verb: Verb) -> Vec<Offer> {
     let runs = settings(entry).into_iter();
     let runs = runs.filter_map(|params| (entry.open)(params, 1).ok());
     distinct(runs.flat_map(|run| of_run(&*run, verb)), verb)
 }
 
-/// One example of each form that this run offers.
+/// The distinct offers of one run.
 pub(super) fn of_run(run: &dyn Session, verb: Verb) -> Vec<Offer> {
     let names = NamesOf(run);
     let mut acts: Vec<String> = Vec::new();
@@ -80,7 +86,7 @@ pub(super) fn of_run(run: &dyn Session, verb: Verb) -> Vec<Offer> {
         Verb::Lie => {
             for (node, ..) in run.nodes() {
                 let lies = run.lies(node).into_iter().map(|choice| choice.lie);
-                let inputs = lies.filter(|lie| *lie != Lie(0)).map(NodeFault::Lie);
+                let inputs = lies.filter(|lie| *lie != HONEST).map(NodeFault::Lie);
                 acts.extend(inputs.map(|fault| describe(&Input::node(node, fault), &names)));
             }
         }
@@ -91,8 +97,8 @@ pub(super) fn of_run(run: &dyn Session, verb: Verb) -> Vec<Offer> {
 }
 
 fn distinct(offers: impl Iterator<Item = Offer>, verb: Verb) -> Vec<Offer> {
-    let mut forms = std::collections::BTreeSet::new();
-    offers.filter(|it| forms.insert(it.form(verb))).collect()
+    let mut keys = std::collections::BTreeSet::new();
+    offers.filter(|it| keys.insert(it.dedup_key(verb))).collect()
 }
 
 /// The offers that need the same options, together.
@@ -104,11 +110,11 @@ pub(super) fn by_options(offers: &[Offer]) -> impl Iterator<Item = (&str, Vec<&s
     })
 }
 
-/// The names of a run, with its lesson's offers as the advice for a wrong request or lie.
+/// Resolves a script's names as [`NamesOf`] does, and suggests the lesson's offers for an unknown request or lie.
 pub(super) struct Advised<'a>(pub NamesOf<'a>, pub &'a Entry);
 
 impl Advised<'_> {
-    fn advice(&self, verb: Verb, without: Text) -> Text {
+    fn advice(&self, verb: Verb, if_no_offers: Text) -> Text {
         let offers = of_lesson(self.1, verb);
         let (mut en, mut zh) = (Vec::new(), Vec::new());
         for (options, acts) in by_options(&offers) {
@@ -121,7 +127,7 @@ impl Advised<'_> {
             zh.push(group.zh);
         }
         match offers[..] {
-            [] => without,
+            [] => if_no_offers,
             _ => Text::made(
                 format!("write one like these: {}", en.join("; ")),
                 format!("请仿照其中一个来写：{}", zh.join("；")),
@@ -152,13 +158,14 @@ impl Names for Advised<'_> {
     }
 
     fn request_advice(&self) -> Option<Text> {
-        let without = Text::new("this lesson takes no requests, so remove the line", "本课不接受请求，请删去这一行");
-        Some(self.advice(Verb::Request, without))
+        let if_no_offers =
+            Text::new("this lesson takes no requests, so remove the line", "本课不接受请求，请删去这一行");
+        Some(self.advice(Verb::Request, if_no_offers))
     }
 
     fn lie_advice(&self) -> Option<Text> {
-        let without =
+        let if_no_offers =
             Text::new("no node can lie in this lesson, so remove the line", "本课的节点不会说谎，请删去这一行");
-        Some(self.advice(Verb::Lie, without))
+        Some(self.advice(Verb::Lie, if_no_offers))
     }
 }

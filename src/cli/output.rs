@@ -13,7 +13,7 @@ pub(super) struct Output {
     coloured: bool,
 }
 
-/// The meaning of a colour.
+/// A colour, named by its meaning. The value is its ANSI code.
 #[derive(Copy, Clone)]
 pub(super) enum Colour {
     Good = 32,
@@ -72,7 +72,7 @@ pub(super) fn padded(text: &str, width: usize) -> String {
     format!("{text}{}", spaces(text, width))
 }
 
-/// The same with the spaces before it.
+/// Like [`padded`], with leading spaces.
 pub(super) fn aligned_right(text: &str, width: usize) -> String {
     format!("{}{text}", spaces(text, width))
 }
@@ -82,13 +82,13 @@ fn spaces(text: &str, width: usize) -> String {
 }
 
 /// A progress bar on standard error, if that is a terminal: how many of `count` are done.
-pub(super) fn progress(of: impl Into<Cow<'static, str>>, count: u64) -> ProgressBar {
+pub(super) fn progress(label: impl Into<Cow<'static, str>>, count: u64) -> ProgressBar {
     if !io::stderr().is_terminal() {
         return ProgressBar::hidden();
     }
     let bar = ProgressBar::with_draw_target(Some(count), ProgressDrawTarget::stderr_with_hz(10));
     let style = ProgressStyle::with_template("{msg} {wide_bar} {human_pos}/{human_len} {eta}");
-    bar.set_message(of);
+    bar.set_message(label);
     match style {
         Ok(style) => bar.with_style(style),
         Err(_) => bar,
@@ -96,13 +96,13 @@ pub(super) fn progress(of: impl Into<Cow<'static, str>>, count: u64) -> Progress
 }
 
 /// A counter on standard error, if that is a terminal, for work with no known total.
-pub(super) fn counter(of: &str, what: &str) -> ProgressBar {
+pub(super) fn counter(label: &str, what: &str) -> ProgressBar {
     if !io::stderr().is_terminal() {
         return ProgressBar::hidden();
     }
     let bar = ProgressBar::with_draw_target(None, ProgressDrawTarget::stderr_with_hz(10));
     let style = ProgressStyle::with_template("{msg} {human_pos} ({per_sec}, {elapsed})");
-    bar.set_message(say!("{of}: {what}", "{of}：{what}"));
+    bar.set_message(say!("{label}: {what}", "{label}：{what}"));
     match style {
         Ok(style) => bar.with_style(style),
         Err(_) => bar,

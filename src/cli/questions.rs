@@ -25,7 +25,7 @@ pub(super) fn questions(args: &QuestionsArgs, output: &mut Output) -> Result<Out
         ))
     })?;
     let seed = args.seed.unwrap_or(1);
-    let moments = chosen(practice, args, seed)?;
+    let moments = select_questions(practice, args, seed)?;
     if args.exam.export.is_some() {
         output.text(&exam::of_moments(practice, &moments, seed, &args.exam)?)?;
         return Ok(Outcome::Held);
@@ -38,7 +38,8 @@ pub(super) fn questions(args: &QuestionsArgs, output: &mut Output) -> Result<Out
     Ok(Outcome::Held)
 }
 
-fn chosen(practice: &Practice, args: &QuestionsArgs, seed: u64) -> Result<Vec<Moment>, Failure> {
+/// The stored questions (`Moment`s) that `--kind` and `--count` select.
+fn select_questions(practice: &Practice, args: &QuestionsArgs, seed: u64) -> Result<Vec<Moment>, Failure> {
     let (lesson, mut pool) = (practice.lesson.about.id, practice.moments());
     if let Some(name) = &args.kind {
         let ids = Vec::from_iter(practice.kinds.iter().map(|kind| kind.id));
@@ -72,7 +73,7 @@ fn text(question: &Question) -> String {
     joined(sentences, lang().pick(" ", ""))
 }
 
-fn page(question: &Question) -> String {
+fn page_address(question: &Question) -> String {
     format!("#/lesson/{}?practice={}", question.run.about().id, address_name(question.practice, &question.moment))
 }
 
@@ -93,13 +94,18 @@ fn as_json(question: &Question) -> Value {
         "reason": question.explanation.reason,
         "link": page_link(lesson, moment.link),
         "twin": moment.twin.map(|link| page_link(lesson, link)),
-        "page": page(question),
+        "page": page_address(question),
     })
 }
 
 fn print(question: &Question, output: &mut Output) -> std::io::Result<()> {
     let prompt = &question.prompt;
-    output.line(&format!("{}  {}\n{}", id(question), output.paint(&page(question), Colour::Dim), text(question)))?;
+    output.line(&format!(
+        "{}  {}\n{}",
+        id(question),
+        output.paint(&page_address(question), Colour::Dim),
+        text(question)
+    ))?;
     if !prompt.headings.is_empty() {
         output.line(&format!("    {}", prompt.headings.join(" | ")))?;
     }
@@ -111,7 +117,7 @@ fn print(question: &Question, output: &mut Output) -> std::io::Result<()> {
     output.line(&format!("{}\n", question.explanation.reason))
 }
 
-/// A value that fills several columns of a table is followed by `~` in the others.
+/// One row of a question's table. A value that spans several columns is followed by `~` in the others.
 fn row(field: &Field) -> String {
     let cells = field.values.iter().map(|it| {
         let caption = if it.caption.is_empty() { String::new() } else { format!("[{}] ", it.caption) };

@@ -70,7 +70,7 @@ pub(super) fn run(args: &RunArgs, output: &mut Output) -> Result<Outcome, Failur
     })
 }
 
-/// Refuses a link of the workshop, whose run is no lesson's.
+/// Refuses a link from the Python workshop, which holds a program instead of a lesson's run.
 pub(super) fn refuse_code(link: &str) -> Result<(), Failure> {
     if !carries_code(link_value(link)) {
         return Ok(());
@@ -101,19 +101,20 @@ fn play_file(path: &Path, entry: &Entry, session: &mut dyn Session, until: Optio
         too_large: say!("shorten the script", "请缩短脚本"),
     };
     let text = input::printable(input::text(path, TEXT_BYTES_MAX as u64, &advice)?);
-    let wrong = |why: String| Failure::Input(say!("{name}, {why}", "{name}，{why}"));
+    let script_error = |why: String| Failure::Input(say!("{name}, {why}", "{name}，{why}"));
     let names = Advised(NamesOf(session), entry);
-    let mut script = parse(&text, &names).map_err(|error| wrong(error.words(lang())))?;
+    let mut script = parse(&text, &names).map_err(|error| script_error(error.words(lang())))?;
     let end = until.unwrap_or_else(|| end_of(&script));
     script.acts.retain(|timed| timed.at <= end);
     script.end = None;
+    // Acts are played one by one, so that an ignored request can be reported with its line.
     for timed in std::mem::take(&mut script.acts) {
         let (line, is_request) = (timed.line, matches!(timed.act, Act::Input(Input::Request(..))));
         script.acts = vec![timed];
         match play(session, &script) {
             Ok(()) => {}
             Err(error) if error.is_limit() => return Ok(false),
-            Err(error) => return Err(wrong(error.words(lang()))),
+            Err(error) => return Err(script_error(error.words(lang()))),
         }
         if let Some(why) = is_request.then(|| untaken::reason(session)).flatten() {
             warn(&say!(
@@ -216,7 +217,7 @@ fn history_line(operation: &Operation) -> String {
     format!("{began}..{ended}  {name} #{}  {request}  {outcome}", operation.op)
 }
 
-/// A run's place on the page.
+/// The address of a run on the page.
 pub(super) fn page_link(lesson: &str, link: &str) -> String {
     format!("#/lesson/{lesson}?run={link}")
 }
@@ -261,7 +262,7 @@ pub(super) fn property_head(verdict: &'static str, colour: Colour, kind: Kind, o
 }
 
 fn property_line(session: &dyn Session, view: &PropertyView, output: &Output) -> String {
-    let told = |mark: &crate::checks::Mark, why: &Text| {
+    let when_and_why = |mark: &crate::checks::Mark, why: &Text| {
         let (at, step, why) = (print_span(mark.at), mark.step, why.get(lang()));
         say!("at {at}, step {step}: {why}", "于 {at}，第 {step} 步：{why}")
     };
@@ -272,8 +273,8 @@ fn property_line(session: &dyn Session, view: &PropertyView, output: &Output) ->
             Colour::Good,
             session.exception(view.id).map(|it| it.get(lang()).to_owned()).unwrap_or_default(),
         ),
-        Verdict::Violated(mark, why) => ("violated", Colour::Bad, told(mark, why)),
-        Verdict::Witnessed(mark, why) => ("witnessed", Colour::Good, told(mark, why)),
+        Verdict::Violated(mark, why) => ("violated", Colour::Bad, when_and_why(mark, why)),
+        Verdict::Witnessed(mark, why) => ("witnessed", Colour::Good, when_and_why(mark, why)),
         Verdict::Unclaimed(mark, why) => {
             let (at, step, why) = (print_span(mark.at), mark.step, why.get(lang()));
             let since = say!(

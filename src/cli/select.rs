@@ -59,14 +59,14 @@ pub(super) fn check_spelling(entries: &[&Entry], name: &str) -> Result<(), Failu
 /// The parameters that were chosen, the others at their defaults.
 pub(super) fn params(entry: &Entry, choices: &Choices) -> Result<Params, Failure> {
     let named = [("nodes", &choices.nodes), ("variant", &choices.variant)];
-    chosen(entry, Params::defaults(entry.params), named, choices)
+    apply_choices(entry, Params::defaults(entry.params), named, choices)
 }
 
 /// The settings of [`Entry::fuzzed`] with the chosen parameters on top, without duplicates.
 pub(super) fn fuzzed(entry: &Entry, choices: &Choices) -> Result<Vec<Params>, Failure> {
     let named = [("nodes", &choices.nodes), ("variant", &choices.variant)];
     let all = entry.fuzzed().into_iter();
-    let all = all.map(|params| chosen(entry, params, named, choices));
+    let all = all.map(|params| apply_choices(entry, params, named, choices));
     let mut different: Vec<Params> = Vec::new();
     for params in all {
         let params = params?;
@@ -77,14 +77,15 @@ pub(super) fn fuzzed(entry: &Entry, choices: &Choices) -> Result<Vec<Params>, Fa
     Ok(different)
 }
 
-/// The parameters in which a variant is looked for, but for those that were chosen.
+/// The parameters that expose a broken variant, with the user's choices on top.
 pub(super) fn params_from(entry: &Entry, breakage: &Breakage, choices: &Choices) -> Result<Params, Failure> {
     let params =
         Params::defaults(entry.params).with_each(entry.params, breakage.params).map_err(|error| refused(&error))?;
-    chosen(entry, params, [("nodes", &choices.nodes)], choices)
+    apply_choices(entry, params, [("nodes", &choices.nodes)], choices)
 }
 
-fn chosen<const N: usize>(
+/// Applies the options in `named`, such as `--nodes`, and then every `--param`. Refuses a key that both set.
+fn apply_choices<const N: usize>(
     entry: &Entry,
     mut params: Params,
     named: [(&str, &Option<String>); N],
@@ -106,7 +107,7 @@ fn chosen<const N: usize>(
     with_all((id, specs), params, &choices.params)
 }
 
-/// The parameters that are not at their defaults, as they are chosen: ` --param KEY=VALUE` of each.
+/// The parameters that differ from their defaults, each as ` --param KEY=VALUE`.
 pub(super) fn words(specs: &[Param], params: &Params) -> String {
     let changed = specs.iter().filter_map(|spec| {
         let value = params.get(specs, spec.key);
@@ -142,8 +143,8 @@ fn with((id, specs): (&str, &[Param]), params: &Params, key: &str, value: &str) 
         return Err(no_such_param(id, specs, key));
     };
     let refused = || {
-        let takes = takes(spec, value);
-        Failure::Input(say!("`{key}` cannot be `{value}`; {takes}", "`{key}` 不能是 `{value}`；{takes}"))
+        let value_advice = value_advice(spec, value);
+        Failure::Input(say!("`{key}` cannot be `{value}`; {value_advice}", "`{key}` 不能是 `{value}`；{value_advice}"))
     };
     let value = spec.parse(value).ok_or_else(refused)?;
     params.with(specs, key, value).map_err(|_| refused())
@@ -159,7 +160,7 @@ fn no_such_param(id: &str, specs: &[Param], key: &str) -> Failure {
 }
 
 /// What values a parameter takes, as an instruction.
-fn takes(spec: &Param, given: &str) -> String {
+fn value_advice(spec: &Param, given: &str) -> String {
     match &spec.kind {
         ParamKind::Choice(choices) => {
             let names: Vec<&str> = choices.iter().map(|choice| choice.name).collect();
@@ -197,7 +198,7 @@ pub(super) fn with_unit(number: impl Display, unit: &str) -> String {
     format!("{number} {unit}").trim_end().to_owned()
 }
 
-/// A refusal of parameters that were checked one by one already.
+/// The error for parameters that a lesson refuses. It is terse, because each was already checked by itself.
 pub(super) fn refused(error: &ParamError) -> Failure {
     Failure::Input(match error {
         ParamError::NoSuchParam(key) => {

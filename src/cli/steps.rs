@@ -7,9 +7,11 @@ use std::io;
 use workshop::Trace;
 use workshop::trace::{Effect, EffectKind, Event, Fate, Sent, Step};
 
-/// Without `--trace`, a long line keeps so many characters of its start and of its end.
+/// Without `--trace`, a long line keeps this many characters of its start and of its end.
 const START_CHARS: usize = 140;
 const END_CHARS: usize = 100;
+/// A line is shortened only if that omits more than this.
+const OMITTED_BYTES_MIN: usize = 40;
 
 /// Every step, with whole values.
 pub(super) fn print_all(trace: &Trace, output: &mut Output) -> io::Result<()> {
@@ -23,27 +25,30 @@ pub(super) fn print_all(trace: &Trace, output: &mut Output) -> io::Result<()> {
     }
 }
 
-pub(super) fn print_sides(trace: &Trace, is_whole: bool, output: &mut Output) -> io::Result<()> {
+/// Prints the steps that led to a failure. A contradiction has two *sides*, one for each conflicting event. Any other
+/// failure has one.
+pub(super) fn print_sides(trace: &Trace, keeps_long_lines: bool, output: &mut Output) -> io::Result<()> {
     for side in trace.sides() {
         let title = side.title.get(lang());
         output.line(&say!("{title}:", "{title}："))?;
         for line in side.steps.iter().flat_map(|step| lines(trace, step)) {
-            output.line(&if is_whole { line } else { folded(&line) })?;
+            output.line(&if keeps_long_lines { line } else { shortened(&line) })?;
         }
     }
     Ok(())
 }
 
-fn folded(line: &str) -> String {
+fn shortened(line: &str) -> String {
     let from = line.char_indices().nth(START_CHARS);
     let until = line.char_indices().nth_back(END_CHARS);
-    let Some(((from, _), (until, _))) = from.zip(until).filter(|(a, b)| a.0 + 40 < b.0) else {
+    let Some(((from, _), (until, _))) = from.zip(until).filter(|(a, b)| a.0 + OMITTED_BYTES_MIN < b.0) else {
         return line.to_owned();
     };
     let (start, count, end) = (&line[..from], line[from..until].chars().count(), &line[until..]);
     say!("{start}… ({count} more with --trace) …{end}", "{start}…（另有 {count} 个字符，可用 --trace 查看）…{end}")
 }
 
+/// A heading for a step, and a line for each of its effects.
 fn lines(trace: &Trace, step: &Step) -> Vec<String> {
     let (number, at, heading) = (step.number, step.at, trace.heading(step, lang()));
     let origin = match step.origin().map(|it| (it.step, it.line)) {
@@ -51,8 +56,9 @@ fn lines(trace: &Trace, step: &Step) -> Vec<String> {
         Some((step, None)) => say!(" (from step {step})", "（来自第 {step} 步）"),
         None => String::new(),
     };
-    let whole = &trace.steps()[trace.steps().partition_point(|it| it.record < step.record)];
-    let part = match (step.effects.len(), whole.effects.len()) {
+    // A side may hold only some of a step's effects.
+    let full_step = &trace.steps()[trace.steps().partition_point(|it| it.record < step.record)];
+    let part = match (step.effects.len(), full_step.effects.len()) {
         (shown, all) if shown == all => String::new(),
         (shown, all) => say!(" [{shown} of {all} effects]", "［{all} 项效果中的 {shown} 项］"),
     };

@@ -1,4 +1,5 @@
-//! Requests of a script that their node did not take. The engine allows them, so only the node's reaction shows it.
+//! Detects a script's requests that their node refused or ignored. The engine delivers every request, so only the
+//! node's reaction shows this.
 
 use super::words::{lang, say};
 use crate::session::export::note_values;
@@ -12,8 +13,9 @@ const REFUSALS: [&str; 13] = [
     "queue-full", "refused", "rejected", "too-many",
 ];
 
-/// Why the run's last act had no effect, if it is such a request. The run must stand right after it.
+/// Why the run's last act had no effect, if it was a refused or ignored request. Call this right after the act.
 pub(super) fn reason(session: &mut dyn Session) -> Option<String> {
+    // The last two records, newest first.
     let rows = session.events(None, 2, None, &[], lang());
     let step = session.status().step.checked_sub(1)?;
     let Input::Request(node, payload) = session.script().at_step(step)?.input.clone() else { return None };

@@ -26,25 +26,25 @@ pub(super) fn words(error: &clap::Error) -> String {
 /// The parser's own message, on one line.
 fn english(error: &clap::Error) -> String {
     let text = error.to_string();
-    let telling =
+    let is_informative =
         |line: &&str| !line.is_empty() && !line.starts_with("Usage:") && !line.starts_with("For more information");
-    let lines: Vec<&str> = text.lines().map(str::trim).filter(telling).collect();
+    let lines: Vec<&str> = text.lines().map(str::trim).filter(is_informative).collect();
     let lines = lines.join(" ");
     lines.replace("error: ", "").replace(" tip: ", "; ")
 }
 
-/// The same in Chinese, which the parser does not support; `None` for errors it may add in future.
+/// The message in Chinese, which clap does not support; `None` for kinds of error without a translation.
 fn chinese(error: &clap::Error) -> Option<String> {
     let get = |kind| error.get(kind).map(text);
     let argument = || get(ContextKind::InvalidArg);
     let value = || get(ContextKind::InvalidValue);
     Some(match error.kind() {
         ErrorKind::InvalidSubcommand => {
-            let hint = meant(get(ContextKind::SuggestedSubcommand));
+            let hint = did_you_mean(get(ContextKind::SuggestedSubcommand));
             format!("没有 `{}` 这个命令{hint}", get(ContextKind::InvalidSubcommand)?)
         }
         ErrorKind::UnknownArgument => {
-            let hint = meant(get(ContextKind::SuggestedArg));
+            let hint = did_you_mean(get(ContextKind::SuggestedArg));
             format!("不认识 `{}`{hint}", argument()?)
         }
         ErrorKind::MissingRequiredArgument => format!("还缺少 `{}`", argument()?),
@@ -74,7 +74,7 @@ fn chinese(error: &clap::Error) -> Option<String> {
     })
 }
 
-fn meant(suggested: Option<String>) -> String {
+fn did_you_mean(suggested: Option<String>) -> String {
     suggested.map_or_else(String::new, |name| format!("（是否想写 `{name}`？）"))
 }
 

@@ -26,7 +26,7 @@ macro_rules! say {
 }
 pub(super) use say;
 
-/// A file as it is spoken of.
+/// A file's name in messages, where `-` is standard input.
 pub(super) fn file_words(path: &Path) -> String {
     if path == Path::new("-") { say!("standard input", "标准输入") } else { path.display().to_string() }
 }
@@ -46,36 +46,36 @@ pub(super) fn io_words(error: &io::Error) -> String {
     chinese.to_owned()
 }
 
-/// Chooses the language from arguments that are not parsed yet, since what is wrong with them is
-/// said in it already. Gives the others back: `help` takes nothing but names of commands.
+/// Sets the language before clap runs, so that usage errors are translated too. Returns the arguments without a valid
+/// `--lang`, because the `help` command accepts only names of commands.
 pub(super) fn choose(mut arguments: Vec<OsString>) -> Result<Vec<OsString>, String> {
-    let first = asked(&arguments).and_then(|(place, tag)| Some((place, Lang::from_tag(tag)?)));
+    let first = find_lang_option(&arguments).and_then(|(position, tag)| Some((position, Lang::from_tag(tag)?)));
     let lang = first.as_ref().map(|(_, lang)| *lang);
-    if let Some((place, _)) = first {
-        arguments.drain(place);
+    if let Some((position, _)) = first {
+        arguments.drain(position);
     }
     let _ = LANG.set(lang.or_else(locale).unwrap_or_default());
-    if lang.is_some() && asked(&arguments).is_some() {
+    if lang.is_some() && find_lang_option(&arguments).is_some() {
         return Err(say!("`--lang` is given twice; leave one out", "`--lang` 写了两次；请去掉一个"));
     }
     Ok(arguments)
 }
 
 /// The value of `--lang`, in either form, and the position of the option and its value.
-fn asked(arguments: &[OsString]) -> Option<(Range<usize>, &str)> {
+fn find_lang_option(arguments: &[OsString]) -> Option<(Range<usize>, &str)> {
     let words = arguments.iter().map(|argument| argument.to_str());
     let words: Vec<Option<&str>> = words.take_while(|word| *word != Some("--")).collect();
-    words.iter().enumerate().find_map(|(place, word)| {
+    words.iter().enumerate().find_map(|(position, word)| {
         let rest = word.as_ref()?.strip_prefix("--lang")?;
         match rest.strip_prefix('=') {
-            Some(tag) => Some((place..place + 1, tag)),
-            None if rest.is_empty() => Some((place..place + 2, (*words.get(place + 1)?)?)),
+            Some(tag) => Some((position..position + 1, tag)),
+            None if rest.is_empty() => Some((position..position + 2, (*words.get(position + 1)?)?)),
             None => None,
         }
     })
 }
 
-/// The first of these that is set decides, as POSIX has it (IEEE 1003.1, 8.2).
+/// The locale's language. The first variable that is set decides, as in POSIX (IEEE 1003.1, 8.2).
 fn locale() -> Option<Lang> {
     let mut set = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().filter_map(|name| std::env::var(name).ok());
     let locale = set.find(|value| !value.is_empty())?;
@@ -94,7 +94,7 @@ mod tests {
     fn the_language_is_found_in_arguments_that_are_not_parsed_yet() {
         let check = |line: &str, expect: Option<&str>| {
             let words: Vec<OsString> = line.split(' ').map(OsString::from).collect();
-            assert_eq!(asked(&words).map(|(_, tag)| tag), expect, "{line}");
+            assert_eq!(find_lang_option(&words).map(|(_, tag)| tag), expect, "{line}");
         };
         check("netsplit run raft --lang zh", Some("zh"));
         check("netsplit --lang=zh-CN run", Some("zh-CN"));

@@ -1,4 +1,4 @@
-//! The questions that an exam can have. The page adds a lesson's once it has fetched them.
+//! The questions that an exam can choose from, grouped by lesson and kind. The page adds lessons as it fetches them.
 
 use super::item::Item;
 use super::{Exam, GUIDE, Row};
@@ -23,18 +23,21 @@ pub struct Pool {
     pub entries: Vec<Entry>,
 }
 
+/// One question of a pool.
 pub struct Entry {
     /// See [`Row::names`].
     pub name: String,
-    /// The index of its case. Each fixed question is a case of its own.
+    /// The index of its case: a group of interchangeable questions. Each fixed question is a case of its own.
     pub case: usize,
     source: Source,
-    /// In the order of [`Lang::ALL`]. Wording a moment replays its run, so that is done once.
+    /// The rendered question in each of [`Lang::ALL`]. It is cached, because rendering replays a run.
     items: [OnceCell<Item>; 2],
 }
 
 enum Source {
+    /// A practice question about a step of a recorded run.
     Moment(&'static Practice, Moment),
+    /// A fixed question: a section `quiz.ID` of the lesson's prose, in both languages.
     Guide([&'static Section; 2]),
 }
 
@@ -72,7 +75,7 @@ impl Pool {
 }
 
 impl Catalog {
-    /// That of all lessons.
+    /// The catalog of all lessons.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn whole() -> Self {
         use crate::lessons;
@@ -94,9 +97,10 @@ impl Catalog {
             }
         }
         // On the page, a section may also be there as a title without its text.
-        let [first, second] = prose.map(|sections| sections.iter().filter(|(.., html)| !html.is_empty()));
-        let fixed = first
-            .filter_map(|it| Some((it.0.strip_prefix("quiz.")?, [it, second.clone().find(|other| other.0 == it.0)?])));
+        let [english, chinese] = prose.map(|sections| sections.iter().filter(|(.., html)| !html.is_empty()));
+        // Pair each section `quiz.ID` with its translation.
+        let fixed = english
+            .filter_map(|it| Some((it.0.strip_prefix("quiz.")?, [it, chinese.clone().find(|other| other.0 == it.0)?])));
         let entries =
             fixed.enumerate().map(|(case, (name, both))| Entry::new(name.to_owned(), case, Source::Guide(both)));
         self.pools.push(Pool { about, kind: GUIDE, entries: entries.collect() });

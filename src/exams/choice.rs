@@ -1,11 +1,14 @@
-//! Choosing an exam's questions. No version has a question twice, and a moment repeats only once its case has run out.
+//! Chooses an exam's questions.
+//!
+//! A row holds one question for each version, all from one *case*: a group of interchangeable questions. No version has
+//! a question twice, and versions share a question only if its case has no unused one left.
 
 use super::catalog::Pool;
 use super::{Catalog, Exam, GUIDE, Row};
 use crate::sim::Random;
 
 impl Exam {
-    /// Earlier versions keep their questions, except for repetitions that are no longer needed.
+    /// Sets the number of versions. Existing ones keep their questions, except for repeats that can now be avoided.
     pub fn set_versions(&mut self, versions: usize, catalog: &Catalog, random: &mut Random) {
         self.versions = versions;
         self.rows.iter_mut().for_each(|row| row.names.truncate(versions));
@@ -13,19 +16,19 @@ impl Exam {
             let pool = catalog.pool(&self.rows[index]);
             self.fill(index, pool, case_of(&self.rows[index], pool), random);
         }
-        catalog.pools.iter().for_each(|pool| self.use_up(pool));
+        catalog.pools.iter().for_each(|pool| self.replace_repeats(pool));
     }
 
-    /// Whether a row has a moment that another version has too. A fixed question is no moment.
+    /// Whether a row has a question that another version has too. The guide's fixed questions do not count.
     pub fn repeats(&self, row: &Row, catalog: &Catalog) -> bool {
-        row.kind != GUIDE && row.names.iter().any(|name| self.uses(catalog.pool(row), name) > 1)
+        row.kind != GUIDE && row.names.iter().any(|name| self.use_count(catalog.pool(row), name) > 1)
     }
 
     fn rows_of(&self, pool: &Pool) -> impl Iterator<Item = &Row> {
         self.rows.iter().filter(move |row| pool.has(row))
     }
 
-    fn uses(&self, pool: &Pool, name: &str) -> usize {
+    fn use_count(&self, pool: &Pool, name: &str) -> usize {
         self.rows_of(pool).flat_map(|row| &row.names).filter(|it| *it == name).count()
     }
 
@@ -34,19 +37,19 @@ impl Exam {
         for version in self.rows[index].names.len()..self.versions {
             let is_free = |name: &&String| self.rows_of(pool).all(|row| row.names.get(version) != Some(*name));
             let free = names(pool, case).filter(is_free);
-            let name = free.min_by_key(|name| (self.uses(pool, name), random.below(u64::MAX)));
+            let name = free.min_by_key(|name| (self.use_count(pool, name), random.below(u64::MAX)));
             self.rows[index].names.push(name.expect("a case has no more rows than questions").clone());
         }
     }
 
-    /// Puts moments that have become free in the place of repeated ones.
-    fn use_up(&mut self, pool: &Pool) {
+    /// Replaces repeated questions with unused ones of the same case, starting with the last version.
+    fn replace_repeats(&mut self, pool: &Pool) {
         for version in (1..self.versions).rev() {
             for index in 0..self.rows.len() {
                 let row = &self.rows[index];
                 if pool.has(row)
-                    && self.uses(pool, &row.names[version]) > 1
-                    && let Some(unused) = names(pool, case_of(row, pool)).find(|name| self.uses(pool, name) == 0)
+                    && self.use_count(pool, &row.names[version]) > 1
+                    && let Some(unused) = names(pool, case_of(row, pool)).find(|name| self.use_count(pool, name) == 0)
                 {
                     self.rows[index].names[version].clone_from(unused);
                 }
@@ -69,31 +72,32 @@ impl Exam {
 
     /// Removes a pool's last questions, or adds some of its least used cases, up to [`Self::count_max`].
     pub fn set_count(&mut self, pool: &Pool, count: usize, random: &mut Random) {
-        let mut seen = 0;
+        let mut pool_rows = 0;
         self.rows.retain(|row| {
-            seen += usize::from(pool.has(row));
-            !pool.has(row) || seen <= count
+            pool_rows += usize::from(pool.has(row));
+            !pool.has(row) || pool_rows <= count
         });
-        for _ in seen..count.min(self.count_max(pool)) {
+        for _ in pool_rows..count.min(self.count_max(pool)) {
             let case = self.open_cases(pool).min_by_key(|(_, rows)| (*rows, random.below(u64::MAX)));
             let index = self.rows.iter().rposition(|row| pool.has(row)).map_or(self.rows.len(), |last| last + 1);
             self.rows.insert(index, Row { lesson: pool.about.id.into(), kind: pool.kind.into(), names: Vec::new() });
             self.fill(index, pool, case.expect("the pool has questions left").0, random);
         }
-        self.use_up(pool);
+        self.replace_repeats(pool);
     }
 
     /// Replaces a question in all versions, unless the exam has its whole pool. Cases take turns, the least used first.
     pub fn replace(&mut self, index: usize, catalog: &Catalog, random: &mut Random) {
         let pool = catalog.pool(&self.rows[index]);
-        let old = case_of(&self.rows[index], pool);
-        let next = self.open_cases(pool).min_by_key(|&(case, rows)| (case == old, rows, case < old));
+        let old_case = case_of(&self.rows[index], pool);
+        // Prefer another case, then the one with the fewest rows, then the next after the old one.
+        let next = self.open_cases(pool).min_by_key(|&(case, rows)| (case == old_case, rows, case < old_case));
         let Some((case, _)) = next else { return };
         // The old row stays meanwhile, so that no version gets the same question again.
         self.rows.push(Row { names: Vec::new(), ..self.rows[index].clone() });
         self.fill(self.rows.len() - 1, pool, case, random);
         self.rows.swap_remove(index);
-        self.use_up(pool);
+        self.replace_repeats(pool);
     }
 
     /// The cases that have a question left, each with its number of rows.

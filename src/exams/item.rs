@@ -11,17 +11,17 @@ pub struct Item {
     pub summary: String,
     /// All that stands above the options.
     pub stem: String,
-    /// Each with whether it is right.
+    /// Each option's HTML, and whether it is right.
     pub options: Vec<(String, bool)>,
     pub is_choose_all: bool,
     /// Whether the options must keep their order.
     pub is_ordered: bool,
     pub reason: String,
-    /// A fixed question has none.
+    /// `None` for a fixed question from a lesson's guide.
     pub origin: Option<Origin>,
 }
 
-/// The moment that a question is about, in plain text.
+/// The step of a recorded run that a question is about. Its texts are not HTML.
 pub struct Origin {
     pub case_title: &'static str,
     /// See [`address_name`].

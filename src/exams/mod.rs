@@ -1,6 +1,10 @@
 //! Exams on paper and banks for Moodle, as the page and the command line write them.
 //!
-//! An [`Exam`] names its questions, and a [`Catalog`] words each as an [`item::Item`], which `paper` and `moodle` lay out.
+//! An [`Exam`] lists the names of its questions. A [`Catalog`] renders each as an [`item::Item`], which `paper` and
+//! `moodle` lay out.
+//!
+//! A question is either a *moment*, which is a step of a recorded run, or a *fixed question* from a lesson's guide.
+//! Moments of one *case* test the same reasoning, so an exam's versions (A, B, …) use different moments of one case.
 
 pub mod catalog;
 mod choice;
@@ -16,7 +20,7 @@ use crate::i18n::Lang;
 pub use catalog::Catalog;
 pub use link::ADDRESS;
 
-/// One for each letter.
+/// Versions are named A to Z.
 pub const VERSIONS_MAX: usize = 26;
 /// How many questions a link takes. With all versions, it then stays below 8,000 characters.
 pub const QUESTIONS_MAX: usize = 50;
@@ -24,7 +28,7 @@ pub const TITLE_CHARS_MAX: usize = 80;
 /// The kind of the fixed questions in a lesson's guide.
 pub const GUIDE: &str = "guide";
 
-/// It names every question of every version, so neither a larger pool nor another way of drawing changes it.
+/// An exam. It names every question of every version, so it stays the same when lessons gain questions.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Exam {
     /// It may be empty.
@@ -61,15 +65,17 @@ impl Exam {
         lessons
     }
 
-    /// The indices of the rows, as a version prints them. A case often has one answer, which neighbours should not find
-    /// under the same number. Printed exams depend on this order, so it must never change.
+    /// The order in which a version prints the rows. Each lesson's rows are rotated by the version, because questions
+    /// of one case often share their answer, and neighbours could copy it. Printed exams depend on this order, so it
+    /// must never change.
     pub fn order(&self, version: usize) -> Vec<usize> {
         let mut order = Vec::new();
         for lesson in self.lessons() {
-            let mut own = Vec::from_iter((0..self.rows.len()).filter(|index| self.rows[*index].lesson == lesson));
-            let shift = version % own.len();
-            own.rotate_left(shift);
-            order.extend(own);
+            let mut lesson_rows =
+                Vec::from_iter((0..self.rows.len()).filter(|index| self.rows[*index].lesson == lesson));
+            let shift = version % lesson_rows.len();
+            lesson_rows.rotate_left(shift);
+            order.extend(lesson_rows);
         }
         order
     }

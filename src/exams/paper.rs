@@ -49,8 +49,8 @@ impl Paper<'_> {
         );
         for version in 0..self.exam.versions {
             html += &format!("<div class=\"paper\">\n{}\n", self.head(version));
-            for (place, index) in self.exam.order(version).into_iter().enumerate() {
-                html += &(self.question(version, place, &self.exam.rows[index]) + "\n");
+            for (position, index) in self.exam.order(version).into_iter().enumerate() {
+                html += &(self.question(version, position, &self.exam.rows[index]) + "\n");
             }
             html += "</div>\n";
         }
@@ -66,10 +66,10 @@ impl Paper<'_> {
         }
     }
 
-    /// Such as `B-3`, so that a loose page shows its version. `B3` would be a node's name.
-    pub fn number(&self, version: usize, place: usize) -> String {
+    /// A question's printed number, such as `B-3`, so that a loose page shows its version. `B3` would be a node's name.
+    pub fn number(&self, version: usize, position: usize) -> String {
         String::from_iter((self.exam.versions > 1).then(|| format!("{}-", version_letter(version))))
-            + &(place + 1).to_string()
+            + &(position + 1).to_string()
     }
 
     fn item(&self, version: usize, row: &Row) -> &Item {
@@ -94,9 +94,9 @@ impl Paper<'_> {
                 )
             ),
             Part::Key => {
-                let answers = self.exam.order(version).into_iter().enumerate().map(|(place, index)| {
+                let answers = self.exam.order(version).into_iter().enumerate().map(|(position, index)| {
                     let letters = right_letters(self.item(version, &self.exam.rows[index]));
-                    format!("<li>{} <b>{letters}</b></li>", self.number(version, place))
+                    format!("<li>{} <b>{letters}</b></li>", self.number(version, position))
                 });
                 format!("<ul class=\"paper__answers\">{}</ul>", String::from_iter(answers))
             }
@@ -104,8 +104,8 @@ impl Paper<'_> {
         format!("<div class=\"paper__head\"><h2><bdi>{}</bdi> <span>{name}</span></h2>{below}</div>", self.title())
     }
 
-    /// A question, or in the key its answer. `place` counts from zero.
-    pub fn question(&self, version: usize, place: usize, row: &Row) -> String {
+    /// A question, or in the key its answer. `position` counts from zero.
+    pub fn question(&self, version: usize, position: usize, row: &Row) -> String {
         let item = self.item(version, row);
         let shown =
             item.options.iter().enumerate().filter(|(_, (_, is_right))| *is_right || self.part == Part::Questions);
@@ -121,11 +121,12 @@ impl Paper<'_> {
         let lesson = encode_text(self.catalog.pool(row).about.title.get(self.exam.lang));
         format!(
             "<div class=\"paper__question\"><h3>{}. <small>{lesson}</small></h3>{body}</div>",
-            self.number(version, place)
+            self.number(version, position)
         )
     }
 
-    /// A run's link is too long to type, so the question's short address is the one that is written out.
+    /// The key's links to where a question comes from. Only the question's short address is printed in full, since a
+    /// run's link is too long to type.
     fn source(&self, lesson: &str, origin: Option<&Origin>) -> String {
         let (lang, site) = (self.exam.lang, self.site);
         let link = |to: &str, text: &str| {

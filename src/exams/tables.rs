@@ -1,21 +1,22 @@
-//! What a question gives, as HTML tables without colour.
+//! The data that a student needs to answer a question, as HTML tables without colour.
 
 use crate::i18n::say;
 use crate::questions::{Question, Told, event_title};
 use html_escape::encode_text;
 use practice::{Field, Form, Value};
 
-/// The node's state and the event that it must handle, or else the whole system and further facts.
+/// The tables of a question: the node's state and the event that it must handle. A `WorkOut` question shows the whole
+/// system and further facts instead.
 pub fn given(question: &Question) -> String {
     let Question { prompt, lang, .. } = question;
     let tables = if question.kind().form == Form::WorkOut {
         grid(&prompt.headings, &prompt.state) + &fields("", &prompt.event)
     } else {
-        let own = match prompt.role.as_str() {
+        let state_title = match prompt.role.as_str() {
             "" => say!(*lang, "Your state", "你的状态"),
             role => say!(*lang, "Your state ({role})", "你的状态（{role}）"),
         };
-        fields(&own, &prompt.state) + &fields(&event(question).unwrap_or_default(), &prompt.event)
+        fields(&state_title, &prompt.state) + &fields(&event(question).unwrap_or_default(), &prompt.event)
     };
     format!("<div class=\"paper__given\">{tables}</div>")
 }
@@ -41,7 +42,7 @@ fn cell(columns: u16, html: &str) -> String {
     if columns > 1 { format!("<td colspan=\"{columns}\">{html}</td>") } else { format!("<td>{html}</td>") }
 }
 
-/// Without fields there is no table: the question's first sentences say what has happened.
+/// A table with a row for each field, or an empty string if there are none.
 fn fields(title: &str, fields: &[Field]) -> String {
     let row = |it: &Field| format!("<tr>{}{}</tr>", header("row", &it.label), cell(1, &values(&it.values)));
     let rows = String::from_iter(fields.iter().map(row));

@@ -1,24 +1,27 @@
 //! A counter that does not exist until something is added to it. A read of it then answers nil, which is not the same as
 //! 0, since adds can cancel.
+//!
+//! The model wraps the engine's [`Counter`], and forwards the search's pruning hints (`helps`, `defers` and so on) to
+//! it.
 
 use super::datum::Datum;
 use super::edn::Wrong;
 use super::hand::Described;
-use super::operation::{History, history, of_count};
+use super::operation::{History, counter_operation, history};
 use super::pair::Call;
 use crate::checks::linearizable::{Answer, Counter, Model, Operation, Part, counter};
 use crate::i18n::{Text, text};
 
 /// A [`Counter`], and whether it exists at first.
 #[derive(Clone, Debug)]
-pub(super) struct Created {
+pub(super) struct LazyCounter {
     pub counter: Counter,
     pub exists: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Input {
-    Of(counter::Input),
+    Plain(counter::Input),
     /// A read that answered nil.
     ReadNil,
 }
@@ -27,10 +30,11 @@ pub(super) fn is_read_as_nil(call: &Call) -> bool {
     call.f == "read" && matches!(call.end, Some((_, Datum::Nil)))
 }
 
-pub(super) fn of_created(calls: &mut [Call]) -> Result<History<Created>, Wrong> {
+/// Translates calls into this model's operations.
+pub(super) fn lazy_counter_history(calls: &mut [Call]) -> Result<History<LazyCounter>, Wrong> {
     history(calls, |call| match is_read_as_nil(call) {
         true => Ok((Input::ReadNil, Some(Some(0)))),
-        false => of_count(call).map(|(input, output)| (Input::Of(input), output)),
+        false => counter_operation(call).map(|(input, output)| (Input::Plain(input), output)),
     })
 }
 
@@ -38,15 +42,15 @@ impl Input {
     /// For the plain counter, a read of nil is a read of 0.
     fn plain(&self) -> counter::Input {
         match self {
-            Self::Of(input) => input.clone(),
+            Self::Plain(input) => input.clone(),
             Self::ReadNil => counter::Input::Read,
         }
     }
 }
 
 /// Asks the plain counter about a history. What is impossible for it is impossible here too.
-fn as_plain<T>(history: &[Part<'_, Created>], ask: impl Fn(&[Part<'_, Counter>]) -> T) -> T {
-    let plain = |Part { operation, .. }: &Part<'_, Created>| Operation {
+fn as_plain<T>(history: &[Part<'_, LazyCounter>], query: impl Fn(&[Part<'_, Counter>]) -> T) -> T {
+    let plain = |Part { operation, .. }: &Part<'_, LazyCounter>| Operation {
         client: operation.client,
         called: operation.called,
         input: operation.input.plain(),
@@ -54,10 +58,10 @@ fn as_plain<T>(history: &[Part<'_, Created>], ask: impl Fn(&[Part<'_, Counter>])
     };
     let operations: Vec<Operation<Counter>> = history.iter().map(plain).collect();
     let parts = operations.iter().zip(history).map(|(operation, part)| part.of(operation));
-    ask(&parts.collect::<Vec<_>>())
+    query(&parts.collect::<Vec<_>>())
 }
 
-impl Model for Created {
+impl Model for LazyCounter {
     type Input = Input;
     type Output = Option<i128>;
     /// The count, and whether the counter exists.
@@ -71,7 +75,7 @@ impl Model for Created {
         let (count, output) = self.counter.apply(count, &input.plain())?;
         match input {
             Input::ReadNil if *exists => None,
-            Input::Of(counter::Input::Add(_)) => Some(((count, true), output)),
+            Input::Plain(counter::Input::Add(_)) => Some(((count, true), output)),
             _ => Some(((count, *exists), output)),
         }
     }
@@ -103,7 +107,7 @@ impl Model for Created {
     }
 }
 
-impl Described for Created {
+impl Described for LazyCounter {
     fn describe(&self, (count, exists): &Self::State, input: &Input) -> Text {
         match exists {
             true => self.counter.describe(count, &input.plain()),
@@ -120,12 +124,12 @@ mod tests {
     #[test]
     fn timeouts_are_judged_as_without_reductions() {
         for seed in 0..2_000 {
-            let history = random_history::<Created>(seed, |below| match below(6) {
+            let history = random_history::<LazyCounter>(seed, |below| match below(6) {
                 0 => (Input::ReadNil, Some(0)),
-                1 | 2 => (Input::Of(counter::Input::Read), Some(i128::from(below(3)))),
-                _ => (Input::Of(counter::Input::Add(i64::from(below(4)) - 1)), None),
+                1 | 2 => (Input::Plain(counter::Input::Read), Some(i128::from(below(3)))),
+                _ => (Input::Plain(counter::Input::Add(i64::from(below(4)) - 1)), None),
             });
-            assert_agrees(&Created { counter: Counter::default(), exists: false }, &history);
+            assert_agrees(&LazyCounter { counter: Counter::default(), exists: false }, &history);
         }
     }
 }

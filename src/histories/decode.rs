@@ -3,9 +3,8 @@
 use super::event::Event;
 use super::{Reading, read};
 
-/// The text of a history file: UTF-8, or UTF-16 with its byte order mark. What says nothing about an operation, such as
-/// another line of a log or the reason for a failure, may be in any encoding. `None` if an operation cannot be
-/// decoded: values that differ would then look the same.
+/// Decodes a history file: UTF-8, or UTF-16 with a byte order mark. Invalid UTF-8 is tolerated outside operations, such
+/// as in other lines of a log. Within an operation it gives `None`, since different values could then look equal.
 pub fn decoded(bytes: Vec<u8>) -> Option<String> {
     let bytes = match String::from_utf8(bytes) {
         Ok(text) => return Some(text),
@@ -14,17 +13,17 @@ pub fn decoded(bytes: Vec<u8>) -> Option<String> {
     match &bytes[..] {
         [0xff, 0xfe, rest @ ..] => return utf16(rest, u16::from_le_bytes),
         [0xfe, 0xff, rest @ ..] => return utf16(rest, u16::from_be_bytes),
-        // An archive may hold lines of a log as they are.
+        // A binary file, such as a tar archive, is refused even if it contains readable lines of a log.
         _ if bytes.contains(&0) => return None,
         _ => {}
     }
     let text = String::from_utf8_lossy(&bytes).into_owned();
-    let is_whole = match read::events(&text, &Reading::PLAIN) {
-        Ok(told) => !told.events.is_empty() && !told.events.iter().any(has_damage),
-        // A mistake in a line without damage has its own message.
+    let is_usable = match read::events(&text, &Reading::PLAIN) {
+        Ok(parsed) => !parsed.events.is_empty() && !parsed.events.iter().any(has_damage),
+        // A syntax error in a line that decoded well is left for the parser to report.
         Err(wrong) => (1..).zip(text.lines()).any(|(line, it)| line == wrong.line && !is_damaged(it)),
     };
-    is_whole.then_some(text)
+    is_usable.then_some(text)
 }
 
 fn is_damaged(text: &str) -> bool {

@@ -16,14 +16,14 @@ pub const DRAWN_MAX: usize = 100;
 
 // Lengths in pixels.
 const GAP: usize = 10;
-const LANE: usize = 36;
-const BAR: usize = 26;
-const LINE: usize = 18;
+const LANE_HEIGHT: usize = 36;
+const BAR_HEIGHT: usize = 26;
+const LINE_HEIGHT: usize = 18;
 
 /// The operations that a drawing highlights.
 #[derive(Copy, Clone)]
 pub enum Marks<'a> {
-    /// The witness or the core of a verdict.
+    /// A verdict's proof: a valid order (the witness), or the operations that cannot be ordered (the core).
     Verdict(&'a Verdict),
     /// An order that the reader is trying.
     Tried(&'a [usize]),
@@ -42,15 +42,15 @@ pub(super) struct Marked<'a> {
 }
 
 /// The class, fill, stroke and stroke width of a bar.
-type Look = [&'static str; 4];
-const PLAIN: Look = ["plain", "#f0f0f0", "#767676", "1"];
-const ORDERED: Look = ["ordered", "#def3e6", "#1a7047", "1"];
-const CORE: Look = ["core", "#fde5e2", "#b3261e", "3"];
+type BarStyle = [&'static str; 4];
+const PLAIN: BarStyle = ["plain", "#f0f0f0", "#767676", "1"];
+const ORDERED: BarStyle = ["ordered", "#def3e6", "#1a7047", "1"];
+const CORE: BarStyle = ["core", "#fde5e2", "#b3261e", "3"];
 
 struct Bar {
     row: Row,
     label: String,
-    look: Look,
+    style: BarStyle,
     /// The numbers of its first and last event. An unknown end comes after all events.
     events: [u64; 2],
     /// Its left and right edge.
@@ -75,24 +75,24 @@ impl Recording {
             Marks::Verdict(verdict) => verdict_name(verdict, lang),
             Marks::Tried(_) => HistoryStrings::of(lang).your_order,
         };
-        self.drawn(&marked, lang)
+        self.render_svg(&marked, lang)
     }
 
-    pub(super) fn drawn(&self, marks: &Marked<'_>, lang: Lang) -> String {
+    pub(super) fn render_svg(&self, marks: &Marked<'_>, lang: Lang) -> String {
         let excerpt = self.excerpt(marks).into_iter();
-        let mut bars: Vec<Bar> = excerpt.map(|place| self.bar(place, marks, lang)).collect();
+        let mut bars: Vec<Bar> = excerpt.map(|index| self.bar(index, marks, lang)).collect();
         bars.sort_by_key(|bar| (bar.row.process, bar.events));
         let names = bars.iter().map(|bar| text_width(&bar.row.client(lang)));
         let left = names.max().unwrap_or(0) + 2 * GAP;
-        let right = spread(&mut bars, left) + GAP;
+        let right = lay_out_bars(&mut bars, left) + GAP;
         let title = format!("{} · {}", marks.title, self.model.name());
-        let (mut body, mut y) = (text(GAP, LINE, &title), LINE);
+        let (mut body, mut y) = (text(GAP, LINE_HEIGHT, &title), LINE_HEIGHT);
         let mut previous: Option<&Bar> = None;
         for bar in &bars {
-            // The parts of a drain overlap within one process, so each gets a lane.
-            let precedes = |it: &Bar| it.row.process == bar.row.process && it.events != bar.events;
-            if !previous.is_some_and(precedes) {
-                y += LANE;
+            // A new lane for each client, and for each of the simultaneous dequeues that a `drain` was split into.
+            let shares_lane = |it: &Bar| it.row.process == bar.row.process && it.events != bar.events;
+            if !previous.is_some_and(shares_lane) {
+                y += LANE_HEIGHT;
                 body += &text(GAP, y, &bar.row.client(lang));
                 body += &format!("<path d='M{left} {y}H{right}' stroke='#ddd'/>\n");
             }
@@ -100,13 +100,13 @@ impl Recording {
             previous = Some(bar);
         }
         let mut width = right.max(GAP + text_width(&title));
-        y += LINE;
+        y += LINE_HEIGHT;
         for line in self.legend(&bars, lang) {
-            y += LINE;
+            y += LINE_HEIGHT;
             body += &text(GAP, y, &line);
             width = width.max(GAP + text_width(&line));
         }
-        let (width, height, tag) = (width + GAP, y + LINE, lang.tag());
+        let (width, height, tag) = (width + GAP, y + LINE_HEIGHT, lang.tag());
         format!(
             "<svg xmlns='http://www.w3.org/2000/svg' class='lanes' role='img' lang='{tag}' \
              width='{width}' height='{height}' viewBox='0 0 {width} {height}' \
@@ -115,7 +115,7 @@ impl Recording {
         )
     }
 
-    /// The places to draw: all, or the beginning of the witness, or the core and its surroundings.
+    /// The indices of the operations to draw: all, the beginning of the witness, or the core and its surroundings.
     fn excerpt(&self, marks: &Marked<'_>) -> Vec<usize> {
         let (count, Marked { order, core, .. }) = (self.calls.len(), marks);
         match marks.stuck {
@@ -124,29 +124,29 @@ impl Recording {
             Some(stuck) => {
                 let core = &core[core.len().saturating_sub(LISTED_MAX)..];
                 let near = (stuck.saturating_sub(LISTED_MAX / 2)..count).take(LISTED_MAX);
-                near.filter(|place| !core.contains(place)).chain(core.iter().copied()).collect()
+                near.filter(|index| !core.contains(index)).chain(core.iter().copied()).collect()
             }
             None => (0..LISTED_MAX).collect(),
         }
     }
 
-    fn bar(&self, place: usize, marks: &Marked<'_>, lang: Lang) -> Bar {
+    fn bar(&self, index: usize, marks: &Marked<'_>, lang: Lang) -> Bar {
         let Marked { order, core, .. } = marks;
-        let (call, row) = (&self.calls[place], self.row(place, lang));
-        let (label, look) = match order.iter().position(|it| *it == place) {
+        let (call, row) = (&self.calls[index], self.row(index, lang));
+        let (label, style) = match order.iter().position(|it| *it == index) {
             Some(nth) => (format!("{}. {}", nth + 1, row.label()), ORDERED),
-            None if core.contains(&place) => (format!("× {}", row.label()), CORE),
+            None if core.contains(&index) => (format!("× {}", row.label()), CORE),
             None => (row.label(), PLAIN),
         };
         let end = call.end.as_ref().map_or(u64::MAX, |(point, _)| point.nth);
-        Bar { row, label, look, events: [call.called.nth, end], edges: [0, 0] }
+        Bar { row, label, style, events: [call.called.nth, end], edges: [0, 0] }
     }
 
     fn legend(&self, bars: &[Bar], lang: Lang) -> Vec<String> {
         let strings = HistoryStrings::of(lang);
         let mut lines = vec![strings.legend_time.to_owned()];
-        for (look, line) in [(ORDERED, strings.legend_order), (CORE, strings.legend_core)] {
-            if bars.iter().any(|bar| bar.look == look) {
+        for (style, line) in [(ORDERED, strings.legend_order), (CORE, strings.legend_core)] {
+            if bars.iter().any(|bar| bar.style == style) {
                 lines.push(line.to_owned());
             }
         }
@@ -160,22 +160,22 @@ impl Recording {
 
 impl Bar {
     fn svg(&self, middle: usize, lang: Lang) -> String {
-        let [class, fill, stroke, thickness] = self.look;
+        let [class, fill, stroke, thickness] = self.style;
         let [x, right] = self.edges;
-        let (y, width) = (middle - BAR / 2, right - x);
+        let (y, width) = (middle - BAR_HEIGHT / 2, right - x);
         let dashes = self.row.returned_line.map_or("5 3", |_| "none");
         let name = escaped(&self.row.name(lang)).into_owned();
         let label = text(x + GAP, middle, &self.label);
         format!(
             "<g class='lanes__{class}'><title>{name}</title>\
-             <rect x='{x}' y='{y}' width='{width}' height='{BAR}' rx='4' fill='{fill}' \
+             <rect x='{x}' y='{y}' width='{width}' height='{BAR_HEIGHT}' rx='4' fill='{fill}' \
              stroke='{stroke}' stroke-width='{thickness}' stroke-dasharray='{dashes}'/>{label}</g>\n"
         )
     }
 }
 
 /// Sets the edges of the bars in the order of their events, from `x` on. Returns the last edge.
-fn spread(bars: &mut [Bar], mut x: usize) -> usize {
+fn lay_out_bars(bars: &mut [Bar], mut x: usize) -> usize {
     let mut events: Vec<(u64, usize)> = Vec::new();
     for (index, bar) in bars.iter().enumerate() {
         events.extend(bar.events.map(|event| (event, index)));

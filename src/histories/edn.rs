@@ -3,7 +3,7 @@
 use super::datum::Datum;
 use crate::i18n::{Text, text};
 
-/// What is wrong, at which line, with what to do about it.
+/// An error or a warning about one line of a history.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Wrong {
     /// The line, from 1.
@@ -12,7 +12,7 @@ pub struct Wrong {
     pub why: Text,
 }
 
-/// Values inside of values, at most.
+/// The deepest nesting of values.
 const DEPTH_MAX: u32 = 64;
 
 pub(super) struct Reader<'a> {
@@ -54,7 +54,7 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Whether nothing follows in the list that was entered, which is left then, or in the text.
+    /// Whether the entered list ends here, consuming its closing bracket. Outside a list, whether the text ends.
     fn is_end(&mut self) -> Result<bool, Wrong> {
         let Some((close, line)) = self.entered else {
             return Ok(self.peek().is_none());
@@ -69,7 +69,7 @@ impl<'a> Reader<'a> {
                 "the list that begins at line {line} is closed by `{other}`; write `{close}`",
                 "第 {line} 行开始的列表用 `{other}` 结束；请写 `{close}`"
             )),
-            // A file that was cut off here looks whole but for this.
+            // The missing bracket is the only sign of a file that was cut off between two entries.
             None => self.wrong(text!(
                 "the list that begins at line {line} does not end; if nothing is missing, write `{close}` after its last value",
                 "第 {line} 行开始的列表没有结束；如果内容没有缺失，请在最后补上 `{close}`"
@@ -98,7 +98,7 @@ impl<'a> Reader<'a> {
         self.wrong(text!("values are nested too deeply; flatten them", "值嵌套过深；请减少嵌套的层数"))
     }
 
-    /// Spaces, commas, comments, and values behind `#_`, which are comments as well.
+    /// Skips spaces, commas, comments, and values that `#_` discards.
     fn skip(&mut self, depth: u32) -> Result<(), Wrong> {
         while let Some(letter) = self.peek() {
             if letter.is_whitespace() || letter == ',' {

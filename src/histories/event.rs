@@ -1,4 +1,6 @@
 //! The events of a history: invocations and completions, one per line.
+//!
+//! The names are Jepsen's: a `process` is a client, `f` is the operation, and the type `info` means an unknown outcome.
 
 use super::datum::Datum;
 use super::edn::Wrong;
@@ -33,7 +35,7 @@ impl Event {
     /// The invocation that this event completes. A read asks with no value, or with only the key of `[key value]`.
     pub fn invocation(&self) -> Self {
         let value = match &self.value {
-            _ if !is_question(&self.f) => self.value.clone(),
+            _ if !is_query(&self.f) => self.value.clone(),
             Datum::List(pair) if pair.len() == 2 && self.key.is_none() => {
                 Datum::List(vec![pair[0].clone(), Datum::Nil])
             }
@@ -44,9 +46,9 @@ impl Event {
 }
 
 /// The content of one history entry.
-pub(super) struct Found {
+pub(super) struct ParsedEntry {
     pub line: u64,
-    /// Its index and time, if given: entries are in the order of the first that they have.
+    /// Its fields `index` and `time`, if given. They serve only to warn of entries that are out of order.
     pub order: [Option<i64>; 2],
     /// `None` when it is no event of a client, such as a fault that was injected.
     pub event: Option<Event>,
@@ -64,7 +66,7 @@ pub(super) fn is_tuple(text: &str) -> bool {
 }
 
 /// An event from a vector that holds process, type, f and value.
-pub(super) fn of_tuple(line: u64, datum: &Datum) -> Result<Found, Wrong> {
+pub(super) fn parse_tuple(line: u64, datum: &Datum) -> Result<ParsedEntry, Wrong> {
     let parts = match datum {
         Datum::List(items) if items.len() >= 3 => [0, 1, 2, 3].map(|at| items.get(at).cloned()),
         _ => {
@@ -75,12 +77,12 @@ pub(super) fn of_tuple(line: u64, datum: &Datum) -> Result<Found, Wrong> {
             return Err(Wrong { line, why });
         }
     };
-    let (order, event) = (Default::default(), of_parts(line, parts)?);
-    Ok(Found { line, order, event })
+    let (order, event) = (Default::default(), parse_parts(line, parts)?);
+    Ok(ParsedEntry { line, order, event })
 }
 
-/// An event from a map.
-pub(super) fn of_entry(mut entry: Entry<'_>, object: Object, unread: &mut Unread) -> Result<Found, Wrong> {
+/// Parses an event from a map. The fields that are left over go to `unread`.
+pub(super) fn parse_entry(mut entry: Entry<'_>, object: Object, unread: &mut Unread) -> Result<ParsedEntry, Wrong> {
     const TOP: &[Within] = &[Within::Entry];
     let line = entry.line;
     let order = ["index", "time"].map(|name| match value_of(entry.exactly(name)) {
@@ -105,18 +107,19 @@ pub(super) fn of_entry(mut entry: Entry<'_>, object: Object, unread: &mut Unread
         given = entry.first(Role::Output, TOP, &[]);
     }
     let parts = [process, kind, f, given.clone()].map(|it| it.map(|it: Field| it.value));
-    let mut event = of_parts(line, parts)?;
+    let mut event = parse_parts(line, parts)?;
     if let Some(event) = &mut event {
         event.key = key.map(|it| it.value);
         if let Some(reply) = reply {
             let version = value_of(entry.first(Role::Version, TOP, &["version"]));
-            let told = [(); 2].map(|()| Some(event.value.clone()));
-            let [asked, answer] = versioned::folded(is_question(&event.f), told, version, reply);
-            event.value = if is_call { asked } else { answer }.unwrap_or(Datum::Nil);
+            // An event has one value, which is the argument in a call and the answer otherwise.
+            let values = [(); 2].map(|()| Some(event.value.clone()));
+            let [argument, answer] = versioned::merge_version(is_query(&event.f), values, version, reply);
+            event.value = if is_call { argument } else { answer }.unwrap_or(Datum::Nil);
         }
-        // Jepsen's reasons for an outcome that the type has told.
+        // These fields only explain an outcome that `type` already gives.
         entry.remove(TOP, &["error", "exception"]);
-        let read = Understood {
+        let understood = Understood {
             f: &event.f,
             has_key: event.key.is_some(),
             is_request: is_call,
@@ -124,17 +127,17 @@ pub(super) fn of_entry(mut entry: Entry<'_>, object: Object, unread: &mut Unread
             is_answered: object.is_answered(&event.f),
             given: given.as_ref(),
         };
-        unread.note(entry, &read);
+        unread.note(entry, &understood);
     }
-    Ok(Found { line, order, event })
+    Ok(ParsedEntry { line, order, event })
 }
 
 /// An event without a key; `None` if it is not of a client.
-fn of_parts(line: u64, [process_of, kind_of, f, value]: [Option<Datum>; 4]) -> Result<Option<Event>, Wrong> {
-    let Some(process) = process(line, process_of.as_ref())? else {
+fn parse_parts(line: u64, [process_field, type_field, f, value]: [Option<Datum>; 4]) -> Result<Option<Event>, Wrong> {
+    let Some(process) = process(line, process_field.as_ref())? else {
         return Ok(None);
     };
-    let kind = kind(line, kind_of.as_ref().and_then(Datum::name))?;
+    let kind = kind(line, type_field.as_ref().and_then(Datum::name))?;
     let Some(f) = f.as_ref().and_then(Datum::name) else {
         if value.as_ref().is_some_and(is_transaction) {
             let why = text!(
@@ -149,11 +152,11 @@ fn of_parts(line: u64, [process_of, kind_of, f, value]: [Option<Datum>; 4]) -> R
         );
         return Err(Wrong { line, why });
     };
-    Ok(Some(Event { line, process, kind, f: usual_name(f), key: None, value: value.unwrap_or(Datum::Nil) }))
+    Ok(Some(Event { line, process, kind, f: canonical_name(f), key: None, value: value.unwrap_or(Datum::Nil) }))
 }
 
 /// Jepsen's test of causal consistency calls the first read of a key `read-init`.
-pub(super) fn usual_name(f: &str) -> String {
+pub(super) fn canonical_name(f: &str) -> String {
     if f == "read-init" { "read" } else { f }.to_owned()
 }
 
@@ -167,7 +170,7 @@ pub(super) fn is_transaction(value: &Datum) -> bool {
 }
 
 /// Whether an operation takes no value, and answers with one.
-pub(super) fn is_question(f: &str) -> bool {
+pub(super) fn is_query(f: &str) -> bool {
     matches!(f, "read" | "get" | "dequeue" | "drain")
 }
 

@@ -1,4 +1,7 @@
-//! Which field of a history's entries is which.
+//! Finds the fields of a history's entries by their [`Role`].
+//!
+//! Programs name their fields differently: the answer may be in `output`, `result` or `reply.val`. A role is read from
+//! the field that the user names with `--field ROLE=NAME`, or else from one with a usual name.
 
 use super::datum::Datum;
 use super::edn::Wrong;
@@ -17,7 +20,7 @@ pub(super) enum Role {
     Status,
     Call,
     Return,
-    /// Nothing.
+    /// The field is irrelevant.
     Ignore,
 }
 
@@ -47,14 +50,14 @@ pub(crate) struct Fields(Vec<(Role, String)>);
 impl Fields {
     pub(super) const NONE: &Self = &Self(Vec::new());
 
-    /// Reads `ROLE=NAME`, several times with commas between. Messages quote `--field`, so that may stand there too.
+    /// Parses comma-separated `ROLE=NAME` pairs. `--field` separates too, since users paste it from error messages.
     pub(crate) fn parse(written: &str) -> Result<Self, Text> {
         let mut fields = Self::default();
         let written = written.replace("--field", ",");
         let all = written.split([',', '，']).map(str::trim);
         for one in all.filter(|one| !one.is_empty()) {
             let (role, name) = one.split_once('=').unwrap_or_default();
-            let role = ROLES.iter().find(|it| is_same(it.0, role));
+            let role = ROLES.iter().find(|it| is_same_name(it.0, role));
             let Some((word, role)) = role.filter(|_| !name.is_empty() && !name.contains('=')) else {
                 let roles = ROLES.map(|it| it.0).join(", ");
                 return Err(text!(
@@ -88,12 +91,12 @@ impl Fields {
 
     fn ignores(&self, field: &Field) -> bool {
         let mut ignored = self.0.iter().filter(|it| it.0 == Role::Ignore);
-        ignored.any(|(_, name)| is_same(name, &field.path) || is_same(name, field.name()))
+        ignored.any(|(_, name)| is_same_name(name, &field.path) || is_same_name(name, field.name()))
     }
 }
 
 /// Whether two names are the same, in any case and with or without `_`, `-` and spaces.
-pub(super) fn is_same(one: &str, other: &str) -> bool {
+pub(super) fn is_same_name(one: &str, other: &str) -> bool {
     fn letters(name: &str) -> impl Iterator<Item = u8> {
         let kept = name.bytes().filter(|it| !matches!(it, b'_' | b'-' | b' '));
         kept.map(|it| it.to_ascii_lowercase())
@@ -101,7 +104,7 @@ pub(super) fn is_same(one: &str, other: &str) -> bool {
     letters(one).eq(letters(other))
 }
 
-/// The map that holds a field.
+/// Where a field is: at the top of an entry, or in its nested `input` or `output` map.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub(super) enum Within {
     Entry,
@@ -129,7 +132,7 @@ impl Field {
             Within::Entry => &self.path,
             _ => self.name(),
         };
-        within.contains(&self.within) && names.iter().any(|it| is_same(it, name))
+        within.contains(&self.within) && names.iter().any(|it| is_same_name(it, name))
     }
 }
 
@@ -139,6 +142,7 @@ pub(super) struct Entry<'a> {
     pub fields: &'a Fields,
     /// The fields that the user has named.
     pub named: Vec<(Role, Field)>,
+    /// The other fields that have not been read yet.
     pub rest: Vec<Field>,
 }
 
@@ -146,15 +150,15 @@ impl<'a> Entry<'a> {
     pub fn new(line: u64, mut datum: Datum, fields: &'a Fields) -> Self {
         let mut named = Vec::new();
         for (role, path) in fields.named() {
-            if let Some((map, at)) = holder(&mut datum, path) {
+            if let Some((map, at)) = locate(&mut datum, path) {
                 let (within, path, value) = (Within::Entry, path.clone(), map[at].1.clone());
                 named.push((*role, Field { within, path, value }));
             }
         }
         // One field may hold both what is written and what is read.
-        let is_shared = |role, path: &str| role == Role::Output && is_same(path, "value");
+        let is_shared = |role, path: &str| role == Role::Output && is_same_name(path, "value");
         for (_, path) in fields.named().filter(|it| !is_shared(it.0, &it.1)) {
-            if let Some((map, at)) = holder(&mut datum, path) {
+            if let Some((map, at)) = locate(&mut datum, path) {
                 map.remove(at);
             }
         }
@@ -184,7 +188,8 @@ impl<'a> Entry<'a> {
         }
     }
 
-    /// The field of a role, left in place: the one that the user named, or else the first of these names.
+    /// The field of a role, without consuming it: the one that the user named, or else one of `names`. Fields that are
+    /// not nil are preferred, and then nested ones.
     pub fn peek(&self, role: Role, within: &[Within], names: &[&str]) -> Option<&Field> {
         if self.fields.has(role) {
             return self.named.iter().find(|it| it.0 == role).map(|it| &it.1);
@@ -193,7 +198,7 @@ impl<'a> Entry<'a> {
         all.min_by_key(|it| (it.value == Datum::Nil, it.within == Within::Entry))
     }
 
-    /// Reads the field of a role. Others of these names remain if they say something else.
+    /// Consumes the field of a role. Other fields among `names` stay unread if they hold a different value.
     pub fn first(&mut self, role: Role, within: &[Within], names: &[&str]) -> Option<Field> {
         let field = self.peek(role, within, names)?.clone();
         let adds_nothing = |it: &Field| it.value == field.value || it.value == Datum::Nil;
@@ -201,17 +206,17 @@ impl<'a> Entry<'a> {
         Some(field)
     }
 
-    /// The same, but refuses if another field of these names could be meant as well.
+    /// Like [`Self::first`], but fails if another field among `names` could be meant as well.
     pub fn only(&mut self, role: Role, within: &[Within], names: &[&str]) -> Result<Option<Field>, Wrong> {
         let Some(field) = self.first(role, within, names) else {
             return Ok(None);
         };
-        let is_rival = |it: &&Field| {
+        let is_conflicting = |it: &&Field| {
             let is_alike = discriminant(&it.value) == discriminant(&field.value);
             it.is(within, names) && (is_alike || role == Role::Value)
         };
-        match self.rest.iter().find(is_rival) {
-            Some(rival) if !self.fields.has(role) => Err(either(self.line, role, &field, rival)),
+        match self.rest.iter().find(is_conflicting) {
+            Some(conflicting) if !self.fields.has(role) => Err(ambiguity_error(self.line, role, &field, conflicting)),
             _ => Ok(Some(field)),
         }
     }
@@ -234,25 +239,25 @@ pub(super) fn value_of(field: Option<Field>) -> Option<Datum> {
 }
 
 /// The map that holds the field at a path, and the field's index in it.
-fn holder<'a>(datum: &'a mut Datum, path: &str) -> Option<(&'a mut Vec<(Datum, Datum)>, usize)> {
+fn locate<'a>(datum: &'a mut Datum, path: &str) -> Option<(&'a mut Vec<(Datum, Datum)>, usize)> {
     let Datum::Map(pairs) = datum else {
         return None;
     };
     let index = |name: &str| {
         let mut names = pairs.iter().map(|pair| pair.0.name().unwrap_or_default());
         let exact = names.clone().position(|it| it == name);
-        exact.or_else(|| names.position(|it| is_same(it, name)))
+        exact.or_else(|| names.position(|it| is_same_name(it, name)))
     };
     if let Some(at) = index(path) {
         return Some((pairs, at));
     }
     let (outer, inner) = path.split_once('.')?;
     let at = index(outer)?;
-    holder(&mut pairs[at].1, inner)
+    locate(&mut pairs[at].1, inner)
 }
 
 /// Refuses an entry in which two fields could have one role.
-pub(super) fn either(line: u64, role: Role, one: &Field, other: &Field) -> Wrong {
+pub(super) fn ambiguity_error(line: u64, role: Role, one: &Field, other: &Field) -> Wrong {
     let (role, one, other) = (role.name(), &one.path, &other.path);
     let why = text!(
         "the operation's {role} could be in `{one}` or in `{other}`, and they differ; write `--field {role}={one}` or `--field {role}={other}`",

@@ -1,10 +1,15 @@
-//! An order that a reader tries by hand, one operation at a time.
+//! Checks an order of operations that a reader builds by hand, and explains why a step is not allowed.
+//!
+//! An order is a list of indices of operations. A step can contradict real time, its client's own order, or the model.
 
 use super::operation::History;
 use super::pair::Point;
 use super::{Recording, clipped, legible};
 use crate::checks::linearizable::{Bag, Bank, Counter, Lock, Model, Queue, Register, Value, bag};
 use crate::i18n::{Lang, Text, say, text};
+
+/// The longest description of a state in a message.
+const STATE_CHARS_MAX: usize = 200;
 
 impl Recording {
     /// Explains why `next` cannot follow `order`; `None` if it can. Every step of `order` must have passed
@@ -20,9 +25,9 @@ impl Recording {
                 "这违反实时顺序：{earlier}在{name}开始之前就已结束，必须排在前面。"
             ));
         }
-        let ranks = |place| self.rank(place).zip(self.rank(next));
-        let is_before = |place| ranks(place).is_some_and(|(one, own)| one.client == own.client && one < own);
-        if let Some((earlier, _)) = self.missing(order).find(|(place, _)| is_before(*place)) {
+        let ranks = |index| self.rank(index).zip(self.rank(next));
+        let is_before = |index| ranks(index).is_some_and(|(one, own)| one.client == own.client && one < own);
+        if let Some((earlier, _)) = self.missing(order).find(|(index, _)| is_before(*index)) {
             let earlier = self.row(earlier, lang).name(lang);
             return Some(say!(
                 lang,
@@ -31,7 +36,7 @@ impl Recording {
             ));
         }
         let state = self.judge.obstacle(order, next)?;
-        let state = legible(&clipped(state.get(lang), 200));
+        let state = legible(&clipped(state.get(lang), STATE_CHARS_MAX));
         Some(say!(
             lang,
             "The model rules this out: {name} cannot happen while {state}.",
@@ -47,7 +52,7 @@ impl Recording {
     /// The answered operations that an order lacks, with their ends.
     fn missing(&self, order: &[usize]) -> impl Iterator<Item = (usize, Point)> {
         let all = self.calls.iter().enumerate();
-        all.filter(|(place, _)| !order.contains(place)).filter_map(|(place, call)| Some((place, call.end.as_ref()?.0)))
+        all.filter(|(index, _)| !order.contains(index)).filter_map(|(index, call)| Some((index, call.end.as_ref()?.0)))
     }
 }
 
@@ -59,9 +64,9 @@ pub(super) fn obstacle<M: Described>(
     next: usize,
 ) -> Option<Text> {
     let mut state = model.start();
-    let of_key = order.iter().filter(|place| keys[**place] == keys[next]);
-    for place in of_key.chain([&next]) {
-        let operation = &operations[*place];
+    let same_key = order.iter().filter(|index| keys[**index] == keys[next]);
+    for index in same_key.chain([&next]) {
+        let operation = &operations[*index];
         let answer = operation.answer.as_ref();
         match model.apply(&state, &operation.input) {
             Some((after, output)) if answer.is_none_or(|it| it.output == output) => state = after,

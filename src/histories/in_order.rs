@@ -1,8 +1,11 @@
-//! Keeps each client's operations in order where the order of the events does not; `touch` says where that is.
+//! Checks linearizability when equal timestamps hide the order of a client's own operations.
 //!
-//! The usual search comes first. A history that fails there fails anyway, and most orders that it finds can be kept.
-//! Next come two likely orders of the tied events. Last, a slower search has the clients' progress in its states. Ties
-//! can link keys, which are then no longer independent: that search takes them together once their orders conflict.
+//! If a client's write returns at time 5 and its next read is called at 5, the two seem to overlap, yet the write must
+//! come first. `touch.rs` gives such *tied* operations a [`Rank`] within their client. The check has three stages:
+//!
+//! 1. Search without ranks. A failure is final, and an order that is found can usually be repaired.
+//! 2. Try two likely orders of the tied events.
+//! 3. Run a slower search whose states include each client's latest rank.
 
 use super::Recording;
 use super::touch::Rank;
@@ -14,8 +17,8 @@ use std::rc::Rc;
 
 impl Recording {
     /// The rank of an operation, if it is tied.
-    pub(super) fn rank(&self, place: usize) -> Option<Rank> {
-        self.ties.ranks.get(&self.calls[place].called.nth).copied()
+    pub(super) fn rank(&self, index: usize) -> Option<Rank> {
+        self.ties.ranks.get(&self.calls[index].called.nth).copied()
     }
 
     /// Searches for an order in a history with ties.
@@ -26,35 +29,37 @@ impl Recording {
             Verdict::Linearizable(order) => order,
             Verdict::GaveUp(_) => return Report { verdict, explored },
             Verdict::Not(mut found) => {
-                match self.mended(&found.order, &keys) {
+                match self.repaired(&found.order, &keys) {
                     Ok(order) => found.order = order,
                     Err(_) => found.is_longest = false,
                 }
                 return Report { verdict: Verdict::Not(found), explored };
             }
         };
-        let mut kept = self.mended(&order, &keys).ok();
-        let quiet = Limits { effort: 0, on_failure: &|| (), ..*limits };
+        let mut valid_order = self.repaired(&order, &keys).ok();
+        let verdict_only = Limits { effort: 0, on_failure: &|| (), ..*limits };
         for guess in &self.ties.guesses {
-            if kept.is_none() {
-                let report = self.judge.check_moved(guess, &quiet);
+            if valid_order.is_none() {
+                let report = self.judge.check_moved(guess, &verdict_only);
                 explored += report.explored;
                 if let Verdict::Linearizable(order) = report.verdict {
-                    kept = self.mended(&order, &keys).ok();
+                    valid_order = self.repaired(&order, &keys).ok();
                 }
             }
         }
-        match kept {
+        match valid_order {
             Some(order) => Report { verdict: Verdict::Linearizable(order), explored },
             None => self.check_with_ranks(&keys, explored, limits),
         }
     }
 
+    /// Stage 3. Each key starts as a group that is searched alone. Ties can link keys, so groups whose orders conflict
+    /// are merged, and the search is repeated.
     fn check_with_ranks(&self, keys: &[usize], mut explored: u64, limits: &Limits<'_>) -> Report {
-        let operation = |(place, call): (usize, &super::pair::Call)| Operation {
+        let operation = |(index, call): (usize, &super::pair::Call)| Operation {
             client: call.process,
             called: call.called.nth,
-            input: Step { place, key: keys[place], rank: self.rank(place), is_answered: call.end.is_some() },
+            input: Step { index, key: keys[index], rank: self.rank(index), is_answered: call.end.is_some() },
             answer: call.end.as_ref().map(|(end, _)| Answer { at: end.nth, output: true }),
         };
         let mut groups = keys.to_vec();
@@ -64,10 +69,10 @@ impl Recording {
             let report = check_by_key_within(&Ranked(Rc::from(steps)), &history, &groups, limits);
             explored += report.explored;
             let verdict = match report.verdict {
-                Verdict::Linearizable(order) => match self.mended(&order, &groups) {
+                Verdict::Linearizable(order) => match self.repaired(&order, &groups) {
                     Ok(order) => Verdict::Linearizable(order),
                     Err(conflicts) => {
-                        unite(&mut groups, &conflicts);
+                        merge_groups(&mut groups, &conflicts);
                         continue;
                     }
                 },
@@ -79,51 +84,55 @@ impl Recording {
 
     /// Delays operations of an order until every client's are in order. Real time and the order within each group are
     /// kept. If that is impossible, it gives the sets of groups that wait for each other.
-    fn mended(&self, order: &[usize], groups: &[usize]) -> Result<Vec<usize>, Vec<BTreeSet<usize>>> {
-        let end = |place: usize| self.calls[place].end.as_ref().map(|it| it.0.nth);
-        let ranked = |place: &usize| Some((self.rank(*place)?, *place));
-        let answered = order.iter().filter(|place| end(**place).is_some());
-        let mut due: BTreeSet<(Rank, usize)> = answered.filter_map(ranked).collect();
-        let (mut mended, mut waiting, mut conflicts) = (Vec::new(), Vec::new(), Vec::new());
+    fn repaired(&self, order: &[usize], groups: &[usize]) -> Result<Vec<usize>, Vec<BTreeSet<usize>>> {
+        let end = |index: usize| self.calls[index].end.as_ref().map(|it| it.0.nth);
+        let ranked = |index: &usize| Some((self.rank(*index)?, *index));
+        let answered = order.iter().filter(|index| end(**index).is_some());
+        // The answered, ranked operations that have not been placed yet.
+        let mut unplaced: BTreeSet<(Rank, usize)> = answered.filter_map(ranked).collect();
+        let (mut repaired, mut waiting, mut conflicts) = (Vec::new(), Vec::new(), Vec::new());
         for next in order.iter().map(Some).chain([None]) {
             let called = next.map(|next| self.calls[*next].called.nth);
-            let is_late = |place: &usize| called.is_none_or(|called| end(*place).is_some_and(|end| end < called));
+            // An operation cannot be delayed past one that was called after it returned, or past the end.
+            let is_late = |index: &usize| called.is_none_or(|called| end(*index).is_some_and(|end| end < called));
             if waiting.iter().any(is_late) {
-                conflicts.push(waiting.iter().map(|place| groups[*place]).collect());
-                for one in waiting.drain(..).filter_map(|place| ranked(&place)) {
-                    due.remove(&one);
+                conflicts.push(waiting.iter().map(|index| groups[*index]).collect());
+                for one in waiting.drain(..).filter_map(|index| ranked(&index)) {
+                    unplaced.remove(&one);
                 }
             }
             waiting.extend(next);
+            // Place every waiting operation that nothing blocks, until no more can be placed.
             let mut before = usize::MAX;
             while waiting.len() < before {
                 before = waiting.len();
                 let mut blocked = BTreeSet::new();
-                waiting.retain(|place| {
+                waiting.retain(|index| {
                     let earlier = |rank: Rank| (Rank { number: 0, ..rank }, 0)..(rank, 0);
-                    let is_early = self.rank(*place).is_some_and(|it| due.range(earlier(it)).next().is_some());
-                    if is_early || blocked.contains(&groups[*place]) {
-                        blocked.insert(groups[*place]);
+                    let awaits_predecessor =
+                        self.rank(*index).is_some_and(|it| unplaced.range(earlier(it)).next().is_some());
+                    if awaits_predecessor || blocked.contains(&groups[*index]) {
+                        blocked.insert(groups[*index]);
                         return true;
                     }
-                    if let Some(one) = ranked(place) {
-                        due.remove(&one);
+                    if let Some(one) = ranked(index) {
+                        unplaced.remove(&one);
                     }
-                    mended.push(*place);
+                    repaired.push(*index);
                     false
                 });
             }
         }
-        if conflicts.is_empty() { Ok(mended) } else { Err(conflicts) }
+        if conflicts.is_empty() { Ok(repaired) } else { Err(conflicts) }
     }
 }
 
-/// Makes one group of each set. A group has the smallest number of those that it was made of.
-fn unite(groups: &mut [usize], sets: &[BTreeSet<usize>]) {
+/// Merges the groups in each set (union-find). A merged group keeps the smallest of their numbers.
+fn merge_groups(groups: &mut [usize], sets: &[BTreeSet<usize>]) {
     let mut parents = BTreeMap::new();
     let root = |parents: &BTreeMap<usize, usize>, group: usize| {
-        let line = std::iter::successors(Some(group), |it| parents.get(it).copied());
-        line.last().unwrap_or(group)
+        let ancestors = std::iter::successors(Some(group), |it| parents.get(it).copied());
+        ancestors.last().unwrap_or(group)
     };
     for set in sets {
         let mut roots: BTreeSet<usize> = set.iter().map(|it| root(&parents, *it)).collect();
@@ -135,17 +144,17 @@ fn unite(groups: &mut [usize], sets: &[BTreeSet<usize>]) {
     }
 }
 
-/// A model with its history, in numbers, so that the slower search is compiled once. State 0 is the first.
+/// A model and its history with states and operations as indices, so that stage 3 is not generic. State 0 is initial.
 pub(super) trait Steps {
-    /// The state after the operation at a place, and whether its answer fits; `None` if it cannot happen.
-    fn step(&self, state: usize, place: usize) -> Option<(usize, bool)>;
+    /// The state after the operation at `index`, and whether its answer fits; `None` if it cannot happen.
+    fn step(&self, state: usize, index: usize) -> Option<(usize, bool)>;
     /// See [`Model::observes`].
-    fn observes(&self, place: usize) -> bool;
+    fn observes(&self, index: usize) -> bool;
     /// The bytes of the states that were numbered since the last call.
-    fn grown(&self) -> usize;
+    fn take_new_bytes(&self) -> usize;
 }
 
-/// What a numbered state takes beside its own size, about.
+/// The approximate memory that an interned state needs beyond its own size.
 const OVERHEAD_BYTES: usize = 64;
 
 /// The [`Steps`] of any model.
@@ -178,18 +187,18 @@ impl<'a, M: Model> Numbered<'a, M> {
 }
 
 impl<M: Model> Steps for Numbered<'_, M> {
-    fn step(&self, state: usize, place: usize) -> Option<(usize, bool)> {
-        let Operation { input, answer, .. } = &self.operations[place];
+    fn step(&self, state: usize, index: usize) -> Option<(usize, bool)> {
+        let Operation { input, answer, .. } = &self.operations[index];
         let (after, output) = self.model.apply(&self.states.borrow()[state], input)?;
         Some((self.number(after), answer.as_ref().is_none_or(|it| it.output == output)))
     }
 
-    fn observes(&self, place: usize) -> bool {
-        let Operation { input, answer, .. } = &self.operations[place];
+    fn observes(&self, index: usize) -> bool {
+        let Operation { input, answer, .. } = &self.operations[index];
         answer.as_ref().is_some_and(|it| self.model.observes(input, &it.output))
     }
 
-    fn grown(&self) -> usize {
+    fn take_new_bytes(&self) -> usize {
         self.bytes.take()
     }
 }
@@ -206,10 +215,10 @@ impl fmt::Debug for Ranked<'_> {
 
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 struct Step {
-    place: usize,
+    index: usize,
     key: usize,
     rank: Option<Rank>,
-    /// Otherwise it may take effect after later operations of its client.
+    /// An unanswered operation may take effect after later operations of its client.
     is_answered: bool,
 }
 
@@ -250,16 +259,16 @@ impl Model for Ranked<'_> {
             _ => ranks.clone(),
         };
         let key = step.key as u64;
-        let (after, fits) = self.0.step(states.get(key), step.place)?;
+        let (after, fits) = self.0.step(states.get(key), step.index)?;
         Some(([states.with(key, after), ranks], fits))
     }
 
     fn observes(&self, step: &Step, _: &bool) -> bool {
-        step.rank.is_none() && self.0.observes(step.place)
+        step.rank.is_none() && self.0.observes(step.index)
     }
 
     fn weight(&self, state: &Self::State) -> usize {
         let own = state.iter().map(|it| (it.0.capacity() + 1) * size_of::<(u64, usize)>());
-        own.sum::<usize>() + self.0.grown()
+        own.sum::<usize>() + self.0.take_new_bytes()
     }
 }

@@ -1,6 +1,6 @@
-//! Which object a history is of, and the check.
+//! Builds the model that the user chose, and hides its type behind the trait object [`Judge`].
 
-use super::counter::{self, Created};
+use super::counter::{self, LazyCounter};
 use super::datum::Datum;
 use super::edn::Reader;
 use super::hand::{self, Described};
@@ -19,17 +19,17 @@ use std::collections::BTreeMap;
 pub(super) trait Judge {
     /// Searches for an order.
     fn check(&self, limits: &Limits<'_>) -> Report;
-    /// The same with some events at other indices.
+    /// Searches for an order after moving some events. `moves` maps their old indices to new ones.
     fn check_moved(&self, moves: &BTreeMap<u64, u64>, limits: &Limits<'_>) -> Report;
     /// The key of each operation, as a number.
     fn keys(&self) -> Vec<usize>;
-    /// The model and the operations, as numbers.
+    /// The model and the operations, for the search in `in_order.rs`.
     fn steps(&self) -> Box<dyn Steps + '_>;
     /// Describes the state after `order`, if that state rules out the operation `next`.
     fn obstacle(&self, order: &[usize], next: usize) -> Option<Text>;
 }
 
-/// A model need not be fit for several threads, so each makes its own.
+/// `F` creates the model. Models need not be `Sync`, so each thread creates its own.
 impl<M, F> Judge for (F, History<M>)
 where
     M: Described<Input: Sync, Output: Sync>,
@@ -52,15 +52,18 @@ where
     }
 
     fn keys(&self) -> Vec<usize> {
-        numbered(&self.1.1)
+        let (_, (_, keys)) = self;
+        numbered(keys)
     }
 
     fn steps(&self) -> Box<dyn Steps + '_> {
-        Box::new(Numbered::new(self.0(), &self.1.0))
+        let (model, (operations, _)) = self;
+        Box::new(Numbered::new(model(), operations))
     }
 
     fn obstacle(&self, order: &[usize], next: usize) -> Option<Text> {
-        hand::obstacle(&self.0(), &self.1, order, next)
+        let (model, history) = self;
+        hand::obstacle(&model(), history, order, next)
     }
 }
 
@@ -71,7 +74,7 @@ fn check<M: Described<Input: Sync, Output: Sync>>(
     limits: &Limits<'_>,
 ) -> Report {
     #[cfg(not(target_arch = "wasm32"))]
-    let helper = |turns: &[Turn<'_>]| super::threads::side_by_side(model, operations, turns, limits);
+    let helper = |turns: &[Turn<'_>]| super::threads::search_in_parallel(model, operations, turns, limits);
     #[cfg(target_arch = "wasm32")]
     let helper = |_: &[Turn<'_>]| Vec::new();
     check_by_key_helped(&model(), operations, keys, limits, &helper)
@@ -87,45 +90,45 @@ fn numbered(keys: &[Option<Datum>]) -> Vec<usize> {
 /// Translates calls into the operations of a model. `first` is the initial value.
 pub(super) fn judge(object: Object, first: &Datum, calls: &mut [Call]) -> Result<Box<dyn Judge>, Refusal> {
     let Object::Of(model) = object else {
-        return Ok(boxed(versioned::Versioned::default, versioned::of_store(calls)?));
+        return Ok(boxed(versioned::Versioned::default, versioned::store_history(calls)?));
     };
     let register = |first: Content, history| boxed(move || Register::holding(first.clone()), history);
     let lock = |lock: Lock, history| boxed(move || lock.clone(), history);
     Ok(match model {
         LinModel::Register | LinModel::CasRegister => {
-            let history = operation::of_register(calls, model == LinModel::CasRegister)?;
+            let history = operation::register_history(calls, model == LinModel::CasRegister)?;
             register(content(first), history)
         }
         LinModel::Kv => {
             let first = operation::not_empty(content(first));
-            register(first, operation::of_store(calls)?)
+            register(first, operation::store_history(calls)?)
         }
-        LinModel::Lock => lock(Lock::default(), operation::of_lock(calls, false)?),
-        LinModel::FencedLock => lock(Lock::default(), operation::of_lock(calls, true)?),
-        LinModel::ReentrantLock => lock(Lock::reentrant(), operation::of_lock(calls, false)?),
+        LinModel::Lock => lock(Lock::default(), operation::lock_history(calls, false)?),
+        LinModel::FencedLock => lock(Lock::default(), operation::lock_history(calls, true)?),
+        LinModel::ReentrantLock => lock(Lock::reentrant(), operation::lock_history(calls, false)?),
         LinModel::Semaphore => {
             let permits = usize::try_from(number(model, first, 1)?).unwrap_or(usize::MAX);
-            lock(Lock::semaphore(permits), operation::of_lock(calls, false)?)
+            lock(Lock::semaphore(permits), operation::lock_history(calls, false)?)
         }
-        LinModel::Queue => boxed(Queue::default, operation::of_queue(calls)?),
-        LinModel::UnorderedQueue => boxed(|| Bag, several::of_bag(calls)?),
+        LinModel::Queue => boxed(Queue::default, operation::queue_history(calls)?),
+        LinModel::UnorderedQueue => boxed(|| Bag, several::bag_history(calls)?),
         LinModel::Set => {
-            let (set, history) = set::shared(several::of_set(calls)?);
+            let (set, history) = set::shared(several::set_history(calls)?);
             boxed(move || set.clone(), history)
         }
         LinModel::Counter => {
             let (counter, exists) = (Counter::from(number(model, first, 0)?), *first != Datum::Nil);
             match calls.iter().any(counter::is_read_as_nil) {
                 true => {
-                    let created = Created { counter, exists };
-                    boxed(move || created.clone(), counter::of_created(calls)?)
+                    let created = LazyCounter { counter, exists };
+                    boxed(move || created.clone(), counter::lazy_counter_history(calls)?)
                 }
-                false => boxed(move || counter.clone(), operation::of_counter(calls)?),
+                false => boxed(move || counter.clone(), operation::counter_history(calls)?),
             }
         }
         LinModel::Bank => {
             let first = several::first_balances(first).map_err(Refusal::Initial)?;
-            let history = several::of_bank(calls, &first)?;
+            let history = several::bank_history(calls, &first)?;
             let bank = Bank { first };
             boxed(move || bank.clone(), history)
         }
@@ -144,7 +147,7 @@ pub(super) fn initial(model: Object, written: Option<&str>) -> Result<Datum, Ref
     let Some(written) = written else {
         return Ok(Datum::Nil);
     };
-    let takes_none = [
+    let always_start_empty = [
         LinModel::Lock,
         LinModel::FencedLock,
         LinModel::ReentrantLock,
@@ -152,7 +155,7 @@ pub(super) fn initial(model: Object, written: Option<&str>) -> Result<Datum, Ref
         LinModel::UnorderedQueue,
         LinModel::Set,
     ];
-    if model == Object::VersionedKv || takes_none.map(Object::Of).contains(&model) {
+    if model == Object::VersionedKv || always_start_empty.map(Object::Of).contains(&model) {
         let model = model.name();
         return Err(Refusal::Initial(text!(
             "the model {model} begins empty; leave the initial value out",

@@ -68,7 +68,7 @@ pub(crate) struct Reading<'a> {
     /// The initial value, as EDN.
     pub initial: Option<&'a str>,
     pub fields: &'a Fields,
-    /// Whether a history is refused that gives only each client's order. Linearizability needs more.
+    /// Whether to refuse a history without real-time order, which linearizability needs.
     pub needs_times: bool,
 }
 
@@ -106,14 +106,14 @@ impl Recording {
         Self::read_as(text, &Reading { model, initial, fields, needs_times: true }, warn)
     }
 
-    /// The same with every option.
-    pub(crate) fn read_as(text: &str, how: &Reading<'_>, warn: &mut dyn FnMut(Wrong)) -> Result<Self, Refusal> {
-        let Reading { model, initial, fields, .. } = *how;
-        let told = read::events(text, how)?;
-        if told.events.is_empty() && told.others == 0 {
-            return Err(told.unread.map_or(Refusal::Empty, preceded));
+    /// Like [`Self::read`], with all options.
+    pub(crate) fn read_as(text: &str, options: &Reading<'_>, warn: &mut dyn FnMut(Wrong)) -> Result<Self, Refusal> {
+        let Reading { model, initial, fields, .. } = *options;
+        let parsed = read::events(text, options)?;
+        if parsed.events.is_empty() && parsed.others == 0 {
+            return Err(parsed.skipped_lines.map_or(Refusal::Empty, leading_text_refusal));
         }
-        doubt(&told, warn);
+        warn_of_odd_lines(&parsed, warn);
         if fields.has(fields::Role::Version) && model != Object::VersionedKv {
             let why = text!(
                 "only the model `versioned-kv` reads a version; use it, or write `--field ignore=NAME`",
@@ -122,35 +122,36 @@ impl Recording {
             return Err(Wrong { line: 1, why }.into());
         }
         if !fields.is_empty() || model == Object::VersionedKv {
-            check_decoded(&told)?;
+            check_decoded(&parsed)?;
         }
-        let unread = told.fields.judge(&told.events, fields, initial.unwrap_or_default())?;
-        unread.into_iter().chain(told.overlap).for_each(&mut *warn);
-        let mut calls = pair::calls(&told.events)?;
-        for call in calls.iter_mut().filter(|_| !told.clients.is_empty()) {
-            call.process = told.clients[call.process as usize];
+        let unread = parsed.fields.judge(&parsed.events, fields, initial.unwrap_or_default())?;
+        unread.into_iter().chain(parsed.overlap).for_each(&mut *warn);
+        let mut calls = pair::calls(&parsed.events)?;
+        // Each record was paired as a process of its own. Restore the real clients.
+        for call in calls.iter_mut().filter(|_| !parsed.clients.is_empty()) {
+            call.process = parsed.clients[call.process as usize];
         }
         operation::split_keys(&mut calls)?;
         let mut calls = several::without_drains(calls)?;
         let initial = judge::initial(model, initial)?;
         let judge = judge::judge(model, &initial, &mut calls)?;
-        if !told.events.iter().any(|one| one.kind == event::Kind::Ok) {
+        if !parsed.events.iter().any(|one| one.kind == event::Kind::Ok) {
             let why = text!(
                 "no operation succeeded, so the verdict says nothing about the system; check that the clients could reach it",
                 "没有任何操作成功，所以结论说明不了系统的好坏；请检查客户端能否连上它"
             );
-            let line = told.events.last().map_or(1, |last| last.line);
+            let line = parsed.events.last().map_or(1, |last| last.line);
             warn(Wrong { line, why });
         }
         Ok(Self {
             model,
-            events: told.events.len(),
+            events: parsed.events.len(),
             calls,
-            ties: told.ties,
+            ties: parsed.ties,
             initial,
-            unnamed: told.unnamed,
+            unnamed: parsed.unnamed,
             #[cfg(target_arch = "wasm32")]
-            is_untimed: told.is_untimed,
+            is_untimed: parsed.is_untimed,
             judge,
         })
     }
@@ -173,7 +174,7 @@ impl Recording {
         self.calls.len()
     }
 
-    /// The number of clients that began one of those.
+    /// The number of clients with an operation that did not fail.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn clients(&self) -> usize {
         self.calls.iter().map(|call| call.process).collect::<std::collections::BTreeSet<_>>().len()
@@ -186,7 +187,7 @@ impl Recording {
 }
 
 /// Refuses events that were taken for lines of a log because of what stands before them.
-fn preceded((line, _): (u64, u64)) -> Refusal {
+fn leading_text_refusal((line, _): (u64, u64)) -> Refusal {
     let why = text!(
         "this looks like an event of EDN or JSON, but other text comes before it; remove that text",
         "这像是 EDN 或 JSON 的事件，但它前面还有别的内容；请去掉那些内容"
@@ -194,9 +195,9 @@ fn preceded((line, _): (u64, u64)) -> Refusal {
     Refusal::History(Wrong { line, why })
 }
 
-/// [`decoded`] vouches only for the fields that are read without options.
-fn check_decoded(told: &read::Told) -> Result<(), Wrong> {
-    let Some(&event::Event { line, .. }) = told.events.iter().find(|it| decode::has_damage(it)) else {
+/// Refuses events with undecodable bytes. [`decoded`] checks only the fields that are read by default.
+fn check_decoded(parsed: &read::Parsed) -> Result<(), Wrong> {
+    let Some(&event::Event { line, .. }) = parsed.events.iter().find(|it| decode::has_damage(it)) else {
         return Ok(());
     };
     let why = text!(
@@ -207,15 +208,15 @@ fn check_decoded(told: &read::Told) -> Result<(), Wrong> {
 }
 
 /// Warns of skipped lines and of events that seem out of order.
-fn doubt(told: &read::Told, warn: &mut dyn FnMut(Wrong)) {
-    if let Some((line, count)) = told.unread {
+fn warn_of_odd_lines(parsed: &read::Parsed, warn: &mut dyn FnMut(Wrong)) {
+    if let Some((line, count)) = parsed.skipped_lines {
         let why = text!(
             "this looks like an event written as a map or a vector, but the file is a log; lines of this kind left out: {count}. If they belong to the history, write all events in one format",
             "这像是写成映射或向量的事件，而日志里没有这种写法；略过了 {count} 行。如果它们属于历史，请把所有事件写成同一种格式"
         );
         warn(Wrong { line, why });
     }
-    if let Some(line) = told.is_late {
+    if let Some(line) = parsed.out_of_order_line {
         let why = text!(
             "its index or time is smaller than that of the event before it. The events are taken in the order of the file; sort them if they happened in another order",
             "它的 index 或 time 比前一个事件小。检查以文件中的顺序为准；如果那不是实际发生的顺序，请先排序"

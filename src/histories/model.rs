@@ -1,6 +1,6 @@
 //! The models that a history can be checked against.
 
-use super::event::is_question;
+use super::event::is_query;
 use crate::i18n::Text;
 
 /// The kind of object that the clients used.
@@ -32,7 +32,8 @@ pub enum LinModel {
     Bank,
 }
 
-/// A model as the command line and the page offer it. Programs match on [`LinModel`], so that gets no more variants.
+/// Any model that the command line and the page offer. New ones go here, because a new variant of the public
+/// [`LinModel`] would break programs that match on it.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Object {
     Of(LinModel),
@@ -69,7 +70,7 @@ impl Object {
 
     /// Whether an operation that succeeds has an answer.
     pub(super) fn is_answered(self, f: &str) -> bool {
-        is_question(f) || (self == Self::Of(LinModel::FencedLock) && f == "acquire")
+        is_query(f) || (self == Self::Of(LinModel::FencedLock) && f == "acquire")
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::datum::Datum;
 use super::edn::Wrong;
-use super::event::{is_question, is_transaction};
+use super::event::{is_query, is_transaction};
 use super::pair::Call;
 use crate::checks::linearizable::{
     Answer, Counter, Lock, Model, Operation, Queue, Register, Value, counter, lock, queue, register,
@@ -16,6 +16,7 @@ pub(super) type Translated<M> = (<M as Model>::Input, Option<<M as Model>::Outpu
 /// The operations of a history, and the key of each.
 pub(super) type History<M> = (Vec<Operation<M>>, Vec<Option<Datum>>);
 
+/// Translates every call with `translate`, keeping its client, key and position in the history.
 pub(super) fn history<M: Model>(
     calls: &mut [Call],
     translate: impl Fn(&mut Call) -> Result<Translated<M>, Wrong>,
@@ -35,8 +36,8 @@ pub(super) fn history<M: Model>(
     Ok((operations, keys))
 }
 
-/// A register; with compare-and-set or without.
-pub(super) fn of_register(calls: &mut [Call], has_cas: bool) -> Result<History<Register>, Wrong> {
+/// Translates calls on a register, with or without compare-and-set.
+pub(super) fn register_history(calls: &mut [Call], has_cas: bool) -> Result<History<Register>, Wrong> {
     history(calls, |call| {
         if has_cas {
             check_known(call, "cas-register", &["read", "write", "cas"])?;
@@ -49,17 +50,17 @@ pub(super) fn of_register(calls: &mut [Call], has_cas: bool) -> Result<History<R
         } else {
             check_known(call, "register", &["read", "write"])?;
         }
-        check_one(call)?;
+        check_single_object(call)?;
         match &*call.f {
             "read" => Ok(read(call)),
-            "write" => Ok((register::Input::Write(content(&call.asked)), written(call)?)),
+            "write" => Ok((register::Input::Write(content(&call.argument)), write_output(call)?)),
             _ => cas(call),
         }
     })
 }
 
-/// A store of values by key, of which an empty text is as good as none.
-pub(super) fn of_store(calls: &mut [Call]) -> Result<History<Register>, Wrong> {
+/// Translates calls on a key-value store, where an empty string counts as no value.
+pub(super) fn store_history(calls: &mut [Call]) -> Result<History<Register>, Wrong> {
     const KNOWN: [&str; 6] = ["get", "read", "put", "write", "cas", "append"];
     history(calls, |call| {
         if !KNOWN.contains(&&*call.f) {
@@ -70,16 +71,16 @@ pub(super) fn of_store(calls: &mut [Call]) -> Result<History<Register>, Wrong> {
         }
         let (input, output) = match &*call.f {
             "get" | "read" => read(call),
-            "put" | "write" => (register::Input::Write(content(&call.asked)), written(call)?),
+            "put" | "write" => (register::Input::Write(content(&call.argument)), write_output(call)?),
             "cas" => cas(call)?,
-            _ => (appended(call)?, written(call)?),
+            _ => (append_input(call)?, write_output(call)?),
         };
         Ok((without_empty(input), output.map(answer_without_empty)))
     })
 }
 
-/// A lock or a semaphore; a fenced one answers with a token.
-pub(super) fn of_lock(calls: &mut [Call], is_fenced: bool) -> Result<History<Lock>, Wrong> {
+/// Translates calls on a lock or a semaphore. A fenced lock answers with a token.
+pub(super) fn lock_history(calls: &mut [Call], is_fenced: bool) -> Result<History<Lock>, Wrong> {
     history(calls, |call| {
         check_known(call, "lock", &["acquire", "release"])?;
         if let (true, "acquire", Some((_, Datum::Number(token)))) = (is_fenced, &*call.f, &call.end) {
@@ -91,39 +92,39 @@ pub(super) fn of_lock(calls: &mut [Call], is_fenced: bool) -> Result<History<Loc
                 "`{}` 的答复是 false；被拒绝的操作请写成 fail",
                 call.f
             );
-            return Err(wrong_answer(call, why));
+            return Err(error_at_answer(call, why));
         }
-        if call.asked != Datum::Nil {
-            // It may be which lock is meant: taken as one, several would give a wrong verdict.
+        if call.argument != Datum::Nil {
+            // The value may name one of several locks, and treating them as one would give a wrong verdict.
             let why = text!(
                 "`{}` has the value {}, but a lock takes none; leave it out, or, if there are several locks, write which one as `key`",
                 "`{}` 的值是 {}，而锁的操作没有值；请去掉，如果有多个锁，请用 `key` 指明是哪一个",
                 call.f,
-                call.asked
+                call.argument
             );
             return Err(wrong(call, why));
         }
-        done(call)?;
-        let done = call.end.as_ref().map(|_| ());
+        check_acknowledgement(call)?;
+        let output = call.end.as_ref().map(|_| ());
         match &*call.f {
-            "acquire" => Ok((lock::Input::Acquire(call.process), done)),
-            _ => Ok((lock::Input::Release(call.process), done)),
+            "acquire" => Ok((lock::Input::Acquire(call.process), output)),
+            _ => Ok((lock::Input::Release(call.process), output)),
         }
     })
 }
 
-/// A queue.
-pub(super) fn of_queue(calls: &mut [Call]) -> Result<History<Queue>, Wrong> {
+/// Translates calls on a FIFO queue.
+pub(super) fn queue_history(calls: &mut [Call]) -> Result<History<Queue>, Wrong> {
     history(calls, |call| {
         check_known(call, "queue", &["enqueue", "dequeue"])?;
-        check_one(call)?;
+        check_single_object(call)?;
         match &*call.f {
             "enqueue" => {
-                let Some(value) = content(&call.asked) else {
+                let Some(value) = content(&call.argument) else {
                     let why = text!("`enqueue` has no value; write one", "入队的操作没有值；请写出一个值");
                     return Err(wrong(call, why));
                 };
-                done(call)?;
+                check_acknowledgement(call)?;
                 let output = call.end.as_ref().map(|_| queue::Output::Done);
                 Ok((queue::Input::Enqueue(value), output))
             }
@@ -136,14 +137,14 @@ pub(super) fn of_queue(calls: &mut [Call]) -> Result<History<Queue>, Wrong> {
     })
 }
 
-/// A counter.
-pub(super) fn of_counter(calls: &mut [Call]) -> Result<History<Counter>, Wrong> {
-    history(calls, |call| of_count(call))
+/// Translates calls on a counter.
+pub(super) fn counter_history(calls: &mut [Call]) -> Result<History<Counter>, Wrong> {
+    history(calls, |call| counter_operation(call))
 }
 
 /// One operation on a counter.
-pub(super) fn of_count(call: &Call) -> Result<Translated<Counter>, Wrong> {
-    match (&*call.f, &call.asked) {
+pub(super) fn counter_operation(call: &Call) -> Result<Translated<Counter>, Wrong> {
+    match (&*call.f, &call.argument) {
         ("read", _) => match &call.end {
             None => Ok((counter::Input::Read, None)),
             Some((_, Datum::Number(count))) => Ok((counter::Input::Read, Some(Some(i128::from(*count))))),
@@ -153,7 +154,7 @@ pub(super) fn of_count(call: &Call) -> Result<Translated<Counter>, Wrong> {
                     "the counter was read as {other}; write a whole number from {least} to {most}",
                     "计数器读到的是 {other}；请写一个从 {least} 到 {most} 的整数"
                 );
-                Err(wrong_answer(call, why))
+                Err(error_at_answer(call, why))
             }
         },
         ("add" | "increment", Datum::Number(amount)) => add(call, *amount),
@@ -176,7 +177,7 @@ pub(super) fn of_count(call: &Call) -> Result<Translated<Counter>, Wrong> {
 }
 
 fn add(call: &Call, amount: i64) -> Result<Translated<Counter>, Wrong> {
-    done(call)?;
+    check_acknowledgement(call)?;
     Ok((counter::Input::Add(amount), call.end.as_ref().map(|_| None)))
 }
 
@@ -186,13 +187,13 @@ fn read(call: &Call) -> Translated<Register> {
     (register::Input::Read, output)
 }
 
-fn written(call: &Call) -> Result<Option<register::Output>, Wrong> {
-    done(call)?;
+fn write_output(call: &Call) -> Result<Option<register::Output>, Wrong> {
+    check_acknowledgement(call)?;
     Ok(call.end.as_ref().map(|_| register::Output::Done))
 }
 
 fn cas(call: &Call) -> Result<Translated<Register>, Wrong> {
-    let pair = match &call.asked {
+    let pair = match &call.argument {
         Datum::List(pair) => &pair[..],
         _ => &[],
     };
@@ -203,7 +204,7 @@ fn cas(call: &Call) -> Result<Translated<Register>, Wrong> {
     let is_swapped = match &call.end {
         Some((_, Datum::Bool(false))) => false,
         _ => {
-            done(call)?;
+            check_acknowledgement(call)?;
             true
         }
     };
@@ -212,8 +213,8 @@ fn cas(call: &Call) -> Result<Translated<Register>, Wrong> {
     Ok((input, call.end.as_ref().map(|_| output)))
 }
 
-fn appended(call: &Call) -> Result<register::Input, Wrong> {
-    match &call.asked {
+fn append_input(call: &Call) -> Result<register::Input, Wrong> {
+    match &call.argument {
         Datum::Text(text) => Ok(register::Input::Append(text.clone())),
         _ => Err(wrong(
             call,
@@ -222,17 +223,17 @@ fn appended(call: &Call) -> Result<register::Input, Wrong> {
     }
 }
 
-/// Takes the keys from the values, where it is certain that they are keys: every value is a pair, even that of an
-/// operation that takes none.
+/// Splits `[key value]` arguments, if they certainly hold keys: every argument is a pair, even that of an operation
+/// that takes no value, as in `read [:x nil]`.
 pub(super) fn split_keys(calls: &mut [Call]) -> Result<(), Wrong> {
-    let is_keyed = |call: &Call| match &call.asked {
-        _ if call.key.is_some() || is_transaction(&call.asked) => false,
+    let is_keyed = |call: &Call| match &call.argument {
+        _ if call.key.is_some() || is_transaction(&call.argument) => false,
         Datum::List(all) if call.f == "cas" => matches!(all[..], [_, Datum::List(_)] | [_, _, _]),
-        asked => is_pair(asked),
+        argument => is_pair(argument),
     };
     let takes_none = |call: &Call| {
-        let is_nil = matches!(&call.asked, Datum::List(pair) if pair.last() == Some(&Datum::Nil));
-        is_nil && (is_question(&call.f) || call.f == "acquire")
+        let is_nil = matches!(&call.argument, Datum::List(pair) if pair.last() == Some(&Datum::Nil));
+        is_nil && (is_query(&call.f) || call.f == "acquire")
     };
     match calls.iter().all(is_keyed) && calls.iter().any(takes_none) {
         true => calls.iter_mut().try_for_each(split_key),
@@ -253,7 +254,7 @@ fn split_key(call: &mut Call) -> Result<(), Wrong> {
         Datum::List(all) if is_cas && all.len() == 3 => Some((all[0].clone(), Datum::List(all[1..].to_vec()))),
         _ => None,
     };
-    let Some((key, asked)) = part(&call.asked) else {
+    let Some((key, argument)) = part(&call.argument) else {
         let why = text!(
             "the event has no key; write `key`, or [KEY VALUE] as the value",
             "事件没有键；请写出 `key`，或把值写成 [键 值]"
@@ -262,8 +263,8 @@ fn split_key(call: &mut Call) -> Result<(), Wrong> {
     };
     if let Some((point, answer)) = &mut call.end {
         match part(answer) {
-            Some((of, value)) if of == key => *answer = value,
-            // That it was done needs no key.
+            Some((answer_key, value)) if answer_key == key => *answer = value,
+            // A bare acknowledgement of a `cas` need not repeat the key.
             None if is_cas && matches!(answer, Datum::Nil | Datum::Bool(_)) => {}
             _ => {
                 let why = text!(
@@ -275,21 +276,21 @@ fn split_key(call: &mut Call) -> Result<(), Wrong> {
             }
         }
     }
-    (call.key, call.asked) = (Some(key), asked);
+    (call.key, call.argument) = (Some(key), argument);
     Ok(())
 }
 
 /// Checks that the call concerns a single object. A pair looks like Jepsen's independent keys, and treating many
 /// objects as one would give a confident but wrong verdict.
-pub(super) fn check_one(call: &Call) -> Result<(), Wrong> {
-    let has_pair = match (&*call.f, &call.asked) {
+pub(super) fn check_single_object(call: &Call) -> Result<(), Wrong> {
+    let has_pair = match (&*call.f, &call.argument) {
         // Its own pair holds the expected value and the new value.
         ("cas", Datum::List(items)) => items.iter().any(is_pair),
-        (_, asked) => is_pair(asked),
+        (_, argument) => is_pair(argument),
     };
     let (line, pair) = match &call.end {
         _ if call.key.is_some() => return Ok(()),
-        _ if has_pair => (call.called.line, &call.asked),
+        _ if has_pair => (call.called.line, &call.argument),
         Some((point, answer)) if call.f != "cas" && is_pair(answer) => (point.line, answer),
         _ => return Ok(()),
     };
@@ -300,16 +301,16 @@ pub(super) fn check_one(call: &Call) -> Result<(), Wrong> {
     Err(Wrong { line, why })
 }
 
-/// Such an operation can only confirm completion: its response is empty, true, or an echo of the request.
-pub(super) fn done(call: &Call) -> Result<(), Wrong> {
+/// Checks the answer of an operation that returns nothing: it must be nil, true, or an echo of the request.
+pub(super) fn check_acknowledgement(call: &Call) -> Result<(), Wrong> {
     match &call.end {
         None | Some((_, Datum::Nil | Datum::Bool(true))) => Ok(()),
-        Some((_, answer)) if *answer == call.asked => Ok(()),
+        Some((_, answer)) if *answer == call.argument => Ok(()),
         Some((point, answer)) => {
-            let (f, asked, line) = (&call.f, &call.asked, point.line);
+            let (f, argument, line) = (&call.f, &call.argument, point.line);
             let why = text!(
-                "`{f}` of {asked} answers {answer}; write {asked} or nothing",
-                "`{f}` 的值是 {asked}，答复却是 {answer}；答复请写 {asked}，或者不写"
+                "`{f}` of {argument} answers {answer}; write {argument} or nothing",
+                "`{f}` 的值是 {argument}，答复却是 {answer}；答复请写 {argument}，或者不写"
             );
             Err(Wrong { line, why })
         }
@@ -353,7 +354,7 @@ pub(super) fn check_known(call: &Call, model: &str, known: &[&str]) -> Result<()
 }
 
 pub(super) fn unknown(call: &Call, model: &str, known: &[&str]) -> Wrong {
-    if matches!(&*call.f, "txn" | "transaction") || is_transaction(&call.asked) {
+    if matches!(&*call.f, "txn" | "transaction") || is_transaction(&call.argument) {
         let why = text!(
             "`{}` is a transaction of several operations, which cannot be checked here; Jepsen's Elle checks those",
             "`{}` 是由多个操作组成的事务，这里无法检查；请用 Jepsen 的 Elle",
@@ -375,7 +376,7 @@ pub(super) fn unknown(call: &Call, model: &str, known: &[&str]) -> Wrong {
 }
 
 /// A refusal that names the line of a call's answer.
-pub(super) fn wrong_answer(call: &Call, why: Text) -> Wrong {
+pub(super) fn error_at_answer(call: &Call, why: Text) -> Wrong {
     let line = call.end.as_ref().map_or(call.called, |(end, _)| *end).line;
     Wrong { line, why }
 }

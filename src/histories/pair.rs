@@ -10,16 +10,17 @@ use std::collections::BTreeMap;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Call {
     pub process: u64,
+    /// The operation's name, such as `write`.
     pub f: String,
     pub key: Option<Datum>,
-    /// Its argument.
-    pub asked: Datum,
+    /// The value that was passed, or nil.
+    pub argument: Datum,
     pub called: Point,
     /// The response and its time; `None` if the outcome is unknown.
     pub end: Option<(Point, Datum)>,
 }
 
-/// An event's position in its file, and its zero-based index.
+/// An event's zero-based index in the history, and its line in the file.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) struct Point {
     pub nth: u64,
@@ -42,55 +43,55 @@ pub(super) fn calls(events: &[Event]) -> Result<Vec<Call>, Wrong> {
     for (nth, event) in (0..).zip(events) {
         let point = Point { nth, line: event.line };
         if event.kind == Kind::Invoke {
-            check_free(event, processes.get(&event.process), &calls)?;
+            check_idle(event, processes.get(&event.process), &calls)?;
             processes.insert(event.process, Process::Waits(calls.len()));
             calls.push(Call {
                 process: event.process,
                 f: event.f.clone(),
                 key: event.key.clone(),
-                asked: event.value.clone(),
+                argument: event.value.clone(),
                 called: point,
                 end: None,
             });
             continue;
         }
-        let place = match processes.remove(&event.process) {
-            Some(Process::Waits(place)) => place,
+        let index = match processes.remove(&event.process) {
+            Some(Process::Waits(index)) => index,
             // An unknown outcome means nothing when there is no pending call.
             before if event.kind == Kind::Info => {
                 processes.extend(before.map(|before| (event.process, before)));
                 continue;
             }
-            _ => return Err(ends_nothing(event)),
+            _ => return Err(unmatched_completion(event)),
         };
-        let call = &mut calls[place];
+        let call = &mut calls[index];
         check_same(event, call)?;
         match event.kind {
             Kind::Ok => call.end = Some((point, event.value.clone())),
-            Kind::Fail => failed.push(place),
+            Kind::Fail => failed.push(index),
             _ => {
                 processes.insert(event.process, Process::Lost(event.line));
             }
         }
     }
     let mut is_kept = vec![true; calls.len()];
-    for place in failed {
-        is_kept[place] = false;
+    for index in failed {
+        is_kept[index] = false;
     }
     let kept = calls.into_iter().zip(is_kept).filter(|(_, kept)| *kept);
     Ok(kept.map(|(call, _)| call).collect())
 }
 
-/// A process does one thing at a time, and none after one whose end it does not know.
-fn check_free(event: &Event, process: Option<&Process>, calls: &[Call]) -> Result<(), Wrong> {
+/// Refuses an invocation by a process whose previous call is still pending, or ended with an unknown outcome.
+fn check_idle(event: &Event, process: Option<&Process>, calls: &[Call]) -> Result<(), Wrong> {
     let number = event.process;
     let why = match process {
         None => return Ok(()),
-        Some(Process::Waits(place)) => text!(
+        Some(Process::Waits(index)) => text!(
             "process {number} begins an operation before the one at line {} has ended; write how that one ended, or give this one another process",
             "进程 {number} 在第 {} 行发起的操作还没有结束，这里又发起了操作；请写出前一个操作\
              如何结束，或给这个操作另一个进程号",
-            calls[*place].called.line
+            calls[*index].called.line
         ),
         Some(Process::Lost(line)) => text!(
             "process {number} begins an operation after its last one ended in info at line {line}; a client continues as a new process after info, so give this one another process",
@@ -102,7 +103,7 @@ fn check_free(event: &Event, process: Option<&Process>, calls: &[Call]) -> Resul
     Err(Wrong { line, why })
 }
 
-fn ends_nothing(event: &Event) -> Wrong {
+fn unmatched_completion(event: &Event) -> Wrong {
     let why = text!(
         "process {} gets an answer without having begun an operation; write its invoke first. If the history has no invocations at all, only sequential and causal consistency can be checked",
         "进程 {} 没有发起操作就得到了答复；请在此之前写出它的 invoke。如果整个历史都没有 invoke，就只能检查顺序一致性和因果一致性",

@@ -1,9 +1,12 @@
-//! From a text to events: Jepsen's log, EDN, or JSON, whichever it is.
+//! Detects whether a text is Jepsen's log, EDN or JSON, and parses it into events.
+//!
+//! An entry of EDN or JSON is either one event (`event.rs`), or a *record* of a whole operation with both of its times
+//! (`record.rs`). Records are turned into events once all have been read.
 
 use super::Reading;
 use super::datum::Datum;
 use super::edn::{Reader, Wrong};
-use super::event::{self, Event, Found, Kind};
+use super::event::{self, Event, Kind, ParsedEntry};
 use super::fields::Entry;
 use super::record::{self, Record};
 use super::touch::{self, Ties};
@@ -14,23 +17,23 @@ use serde_json::{Deserializer, Value};
 
 /// A parsed history.
 #[derive(Default, PartialEq, Debug)]
-pub(super) struct Told {
+pub(super) struct Parsed {
     /// The events of clients, in order.
     pub events: Vec<Event>,
-    /// How many events were of others, such as a fault that was injected.
+    /// The number of events that belong to no client, such as injected faults.
     pub others: u64,
     /// The first line of a log that looks like an event in another form and was left out, and how many
     /// there are.
-    pub unread: Option<(u64, u64)>,
+    pub skipped_lines: Option<(u64, u64)>,
     /// The first line that, by its own index or time, belongs before the preceding one.
-    pub is_late: Option<u64>,
+    pub out_of_order_line: Option<u64>,
     /// The index and time of the last event, if given.
     order: [Option<i64>; 2],
-    /// Where the history has a record for each operation: the client of each process of the events.
+    /// The client of each record. A record's events have its index as their process.
     pub clients: Vec<u64>,
     /// The first line of such a record that names no client.
     pub unnamed: Option<u64>,
-    /// The order of their operations that the events do not hold.
+    /// The order of each client's operations, where equal timestamps hide it.
     pub ties: Ties,
     /// The warning about a client whose order is not known.
     pub overlap: Option<Wrong>,
@@ -43,51 +46,54 @@ pub(super) struct Told {
 }
 
 /// The events of a text, in order.
-pub(super) fn events(text: &str, how: &Reading<'_>) -> Result<Told, Wrong> {
+pub(super) fn events(text: &str, options: &Reading<'_>) -> Result<Parsed, Wrong> {
     // Some editors begin a file with a byte order mark, which has no bearing on the content.
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     // Some programs end lines with a carriage return alone.
     if text.contains('\r') {
-        return events(&text.replace("\r\n", "\n").replace('\r', "\n"), how);
+        return events(&text.replace("\r\n", "\n").replace('\r', "\n"), options);
     }
-    let (skipped, body) = without_frame(text);
+    // The first two characters after any `[` and comments decide the format.
+    let (skipped, body) = trim_comments(text);
     let inside = body.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '[');
-    let mut letters = without_frame(inside).1.trim_start().chars();
+    let mut letters = trim_comments(inside).1.trim_start().chars();
     let first = letters.next();
     let second = letters.find(|letter| !letter.is_whitespace());
-    let mut told = match (first, second) {
-        (Some('{'), Some('"')) if text.lines().any(is_remark) => {
-            let lines = text.lines().map(|line| if is_remark(line) { "" } else { line });
-            json(&lines.collect::<Vec<_>>().join("\n"), how)
+    let mut parsed = match (first, second) {
+        (Some('{'), Some('"')) if text.lines().any(is_comment) => {
+            let lines = text.lines().map(|line| if is_comment(line) { "" } else { line });
+            json(&lines.collect::<Vec<_>>().join("\n"), options)
         }
-        (Some('{'), Some('"')) => json(text, how),
-        (Some('{' | '(' | '#' | ';'), _) => edn(body, skipped + 1, how),
-        _ if body.trim_start().starts_with('[') => edn(body, skipped + 1, how),
+        (Some('{'), Some('"')) => json(text, options),
+        (Some('{' | '(' | '#' | ';'), _) => edn(body, skipped + 1, options),
+        _ if body.trim_start().starts_with('[') => edn(body, skipped + 1, options),
         _ => log(text),
     }?;
-    if !told.events.is_empty() && told.events.iter().all(|event| event.kind != Kind::Invoke) && !how.needs_times {
+    // In a history of completions only, each gets an invocation right before it.
+    if !parsed.events.is_empty() && parsed.events.iter().all(|event| event.kind != Kind::Invoke) && !options.needs_times
+    {
         let invoked = |end: Event| [end.invocation(), end];
-        (told.events, told.is_untimed) = (told.events.into_iter().flat_map(invoked).collect(), true);
+        (parsed.events, parsed.is_untimed) = (parsed.events.into_iter().flat_map(invoked).collect(), true);
     }
-    let records = std::mem::take(&mut told.records);
+    let records = std::mem::take(&mut parsed.records);
     if !records.is_empty() {
         if records.iter().all(|record| record.is_open) {
-            told.fields.check_returns()?;
+            parsed.fields.check_returns()?;
         }
-        // A field of the first record may be one that all have.
+        // Skip the first record: every field is new there, so a new field suggests nothing.
         let open = records.iter().skip(1).filter(|record| record.is_open);
         let lines = open.filter_map(|record| Some(record.events.first()?.1.line));
-        told.fields.check_open(&lines.collect::<Vec<_>>())?;
-        told.clients = records.iter().map(|it| it.client.unwrap_or(0)).collect();
+        parsed.fields.check_open(&lines.collect::<Vec<_>>())?;
+        parsed.clients = records.iter().map(|it| it.client.unwrap_or(0)).collect();
         let unnamed = records.iter().find(|it| it.client.is_none());
-        told.unnamed = unnamed.and_then(|it| Some(it.events.first()?.1.line));
-        (told.events, told.ties) = touch::events(records, &mut told.overlap);
+        parsed.unnamed = unnamed.and_then(|it| Some(it.events.first()?.1.line));
+        (parsed.events, parsed.ties) = touch::events(records, &mut parsed.overlap);
     }
-    Ok(told)
+    Ok(parsed)
 }
 
 /// Whether a line is a comment as people add them to JSON, or a fence of Markdown.
-fn is_remark(line: &str) -> bool {
+fn is_comment(line: &str) -> bool {
     let line = line.trim();
     // In EDN, `#` also begins tags, sets and skipped values.
     let is_hash = line.starts_with('#') && !line.starts_with("#_") && !line.contains(['{', '[']);
@@ -95,49 +101,49 @@ fn is_remark(line: &str) -> bool {
     is_hash || is_block || ["//", "# ", "```"].iter().any(|it| line.starts_with(it))
 }
 
-/// A text without the remarks and empty lines at its ends, and the number of those at its start. Between them, a
-/// line of EDN may belong to a string.
-fn without_frame(text: &str) -> (u64, &str) {
-    let is_frame = |line: &&str| line.trim().is_empty() || is_remark(line);
-    let before = text.split_inclusive('\n').take_while(is_frame);
+/// Trims comments and empty lines from both ends, and counts the lines trimmed from the start. Lines in the middle
+/// stay, since they may be part of an EDN string.
+fn trim_comments(text: &str) -> (u64, &str) {
+    let is_trimmed = |line: &&str| line.trim().is_empty() || is_comment(line);
+    let before = text.split_inclusive('\n').take_while(is_trimmed);
     let (count, start) = before.fold((0, 0), |(count, at), line| (count + 1, at + line.len()));
     let text = &text[start..];
-    let after = text.split_inclusive('\n').rev().take_while(is_frame);
+    let after = text.split_inclusive('\n').rev().take_while(is_trimmed);
     (count, &text[..text.len() - after.map(str::len).sum::<usize>()])
 }
 
-impl Told {
+impl Parsed {
     /// Adds an entry of EDN or JSON. The first decides whether they are events or records.
-    fn enter(&mut self, line: u64, datum: Datum, how: &Reading<'_>) -> Result<(), Wrong> {
+    fn enter(&mut self, line: u64, datum: Datum, options: &Reading<'_>) -> Result<(), Wrong> {
         if self.records.is_empty() && !matches!(datum, Datum::Map(_)) {
-            self.add(event::of_tuple(line, &datum)?);
+            self.add(event::parse_tuple(line, &datum)?);
             return Ok(());
         }
-        let entry = Entry::new(line, datum, how.fields);
+        let entry = Entry::new(line, datum, options.fields);
         let is_first = self.events.is_empty() && self.others == 0;
         if is_first && self.records.is_empty() && record::is_untimed(&entry) {
-            self.is_untimed = !how.needs_times;
-            if how.needs_times && entry.rest.iter().all(|field| field.path != "process") {
+            self.is_untimed = !options.needs_times;
+            if options.needs_times && entry.rest.iter().all(|field| field.path != "process") {
                 return Err(record::lacks_times(line));
             }
         }
         if !self.records.is_empty() || self.is_untimed || (is_first && record::is_record(&entry)) {
             let nth = self.records.len() as u64;
-            self.records.push(record::of_entry(entry, (nth, self.is_untimed), how.model, &mut self.fields)?);
+            self.records.push(record::parse_entry(entry, (nth, self.is_untimed), options.model, &mut self.fields)?);
         } else {
-            let found = event::of_entry(entry, how.model, &mut self.fields)?;
+            let found = event::parse_entry(entry, options.model, &mut self.fields)?;
             self.add(found);
         }
         Ok(())
     }
 
-    fn add(&mut self, found: Found) {
-        let Found { line, order, event } = found;
+    fn add(&mut self, found: ParsedEntry) {
+        let ParsedEntry { line, order, event } = found;
         // The index decides where there is one: Jepsen's threads read the clock before they get their index.
         let mut both = order.iter().zip(self.order);
         let first = both.find_map(|(now, before)| now.zip(before));
         if first.is_some_and(|(now, before)| now < before) {
-            self.is_late = self.is_late.or(Some(line));
+            self.out_of_order_line = self.out_of_order_line.or(Some(line));
         }
         self.order = order;
         match event {
@@ -148,31 +154,31 @@ impl Told {
 }
 
 /// Maps or vectors one after another, or in one list.
-fn edn(text: &str, line: u64, how: &Reading<'_>) -> Result<Told, Wrong> {
+fn edn(text: &str, line: u64, options: &Reading<'_>) -> Result<Parsed, Wrong> {
     let mut reader = Reader::new(text, line);
-    let mut told = Told::default();
+    let mut parsed = Parsed::default();
     if !event::is_tuple(text) {
         reader.enter()?;
     }
     while let Some((line, datum)) = reader.next()? {
-        told.enter(line, datum, how)?;
+        parsed.enter(line, datum, options)?;
     }
     if let Some((line, _)) = reader.next()? {
         let why = text!("there is more text after the list; remove it", "列表之后还有内容；请去掉");
         return Err(Wrong { line, why });
     }
-    Ok(told)
+    Ok(parsed)
 }
 
 /// Objects one after another, or in one array.
-fn json(text: &str, how: &Reading<'_>) -> Result<Told, Wrong> {
+fn json(text: &str, options: &Reading<'_>) -> Result<Parsed, Wrong> {
     let objects: Vec<&RawValue> = if text.trim_start().starts_with('[') {
-        serde_json::from_str(text).map_err(no_json)?
+        serde_json::from_str(text).map_err(json_error)?
     } else {
         let stream = Deserializer::from_str(text).into_iter();
-        stream.collect::<Result<_, _>>().map_err(no_json)?
+        stream.collect::<Result<_, _>>().map_err(json_error)?
     };
-    let mut told = Told::default();
+    let mut parsed = Parsed::default();
     // A parsed value is a slice of the text, so its offset gives its line.
     let (mut line, mut counted) = (1, 0);
     for object in objects {
@@ -180,13 +186,13 @@ fn json(text: &str, how: &Reading<'_>) -> Result<Told, Wrong> {
         let newlines = text[counted..at].bytes().filter(|byte| *byte == b'\n');
         line += newlines.count() as u64;
         counted = at;
-        let value = serde_json::from_str(object.get()).map_err(|error| Wrong { line, ..no_json(error) })?;
-        told.enter(line, datum(value), how)?;
+        let value = serde_json::from_str(object.get()).map_err(|error| Wrong { line, ..json_error(error) })?;
+        parsed.enter(line, datum(value), options)?;
     }
-    Ok(told)
+    Ok(parsed)
 }
 
-fn no_json(error: serde_json::Error) -> Wrong {
+fn json_error(error: serde_json::Error) -> Wrong {
     // The parser says where and why in English alone.
     let why = Text::made(
         format!("this is not valid JSON: {error}; correct it there"),
@@ -213,7 +219,7 @@ fn datum(value: Value) -> Datum {
     }
 }
 
-/// A number that is no whole one as it is written. JSON knows one kind of number: 1.0 is 1.
+/// Converts a number that is not written as an `i64`. JSON has one kind of number, so 1.0 is 1.
 fn decimal(written: &str) -> Datum {
     let whole = written.strip_suffix(".0").and_then(|whole| whole.parse().ok());
     whole.map_or_else(|| Datum::decimal(written), Datum::Number)
@@ -221,32 +227,32 @@ fn decimal(written: &str) -> Datum {
 
 /// Jepsen's log: one line `process type f value` per event, after the logger's prefix. Other kinds of line are
 /// interspersed.
-fn log(text: &str) -> Result<Told, Wrong> {
-    let mut told = Told::default();
+fn log(text: &str) -> Result<Parsed, Wrong> {
+    let mut parsed = Parsed::default();
     for (line, written) in (1..).zip(text.lines()) {
-        if let Some(found) = logged(line, written)? {
-            told.add(found);
+        if let Some(found) = parse_log_line(line, written)? {
+            parsed.add(found);
         } else if is_other_form(written) {
-            let (first, count) = told.unread.unwrap_or((line, 0));
-            told.unread = Some((first, count + 1));
+            let (first, count) = parsed.skipped_lines.unwrap_or((line, 0));
+            parsed.skipped_lines = Some((first, count + 1));
         }
     }
-    Ok(told)
+    Ok(parsed)
 }
 
 /// The event of a line, if it has one.
-fn logged(line: u64, written: &str) -> Result<Option<Found>, Wrong> {
-    let words = event_of_line(written);
+fn parse_log_line(line: u64, written: &str) -> Result<Option<ParsedEntry>, Wrong> {
+    let words = strip_log_prefix(written);
     let event = |event| {
         let order = Default::default();
-        Ok(Some(Found { line, order, event }))
+        Ok(Some(ParsedEntry { line, order, event }))
     };
     let mut fields = words.split_whitespace();
     let (Some(process), Some(kind)) = (fields.next(), fields.next()) else {
         return Ok(None);
     };
     if is_number(process) && kind.starts_with(':') {
-        return event(Some(logged_event(line, words)?));
+        return event(Some(parse_log_event(line, words)?));
     }
     if process.starts_with(':') && is_kind(kind) {
         return event(None);
@@ -274,7 +280,7 @@ fn logged(line: u64, written: &str) -> Result<Option<Found>, Wrong> {
 /// Whether a log line may hold an event as a map or a vector. These are not parsed, since Jepsen's printout of its
 /// own verdict is full of them.
 fn is_other_form(written: &str) -> bool {
-    let words = event_of_line(written);
+    let words = strip_log_prefix(written);
     let is_map = words.starts_with('{') && words.contains("process") && words.contains("type");
     is_map || (event::is_tuple(words) && words.split_whitespace().any(is_kind))
 }
@@ -286,17 +292,17 @@ fn is_other_form(written: &str) -> bool {
 /// - `INFO [...] jepsen worker 0 - jepsen.util 0 :invoke :read nil`
 /// - `... [jepsen worker 0] jepsen.util: 0 :invoke :read nil`
 /// - `... [jepsen worker 0] jepsen.print: 0 :invoke :read nil`
-fn event_of_line(written: &str) -> &str {
+fn strip_log_prefix(written: &str) -> &str {
     let begins = written.trim_start();
     if begins.split_whitespace().next().is_some_and(is_number) {
         return begins;
     }
-    let speakers = ["jepsen.util", "jepsen.print"];
-    let spoken = speakers.iter().filter_map(|speaker| {
-        let at = written.find(speaker)?;
-        Some((at, &written[at + speaker.len()..]))
+    let loggers = ["jepsen.util", "jepsen.print"];
+    let after_logger = loggers.iter().filter_map(|logger| {
+        let at = written.find(logger)?;
+        Some((at, &written[at + logger.len()..]))
     });
-    let first = spoken.min_by_key(|(at, _)| *at);
+    let first = after_logger.min_by_key(|(at, _)| *at);
     first.map_or(begins, |(_, rest)| {
         let rest = rest.strip_prefix(':').unwrap_or(rest).trim_start();
         rest.strip_prefix("- ").unwrap_or(rest).trim_start()
@@ -307,14 +313,14 @@ fn is_kind(word: &str) -> bool {
     matches!(word, ":invoke" | ":ok" | ":fail" | ":info")
 }
 
-/// Whether it is meant as the number of a process, be it one or not: an event must not be lost as a
-/// line of another kind because its number is wrong.
+/// Whether a word looks like a process number. Invalid ones, such as -1, count too, so that their lines are reported
+/// instead of skipped.
 fn is_number(word: &str) -> bool {
     let digits = word.strip_prefix('-').unwrap_or(word);
     !digits.is_empty() && digits.bytes().all(|digit| digit.is_ascii_digit())
 }
 
-fn logged_event(line: u64, words: &str) -> Result<Event, Wrong> {
+fn parse_log_event(line: u64, words: &str) -> Result<Event, Wrong> {
     let mut reader = Reader::new(words, line);
     let mut field = || Ok(reader.next()?.map(|(_, datum)| datum));
     let process = event::process(line, field()?.as_ref())?;
@@ -324,7 +330,7 @@ fn logged_event(line: u64, words: &str) -> Result<Event, Wrong> {
     let value = field()?;
     match (process, f.as_ref().and_then(Datum::name), value) {
         (Some(process), Some(f), Some(value)) => {
-            Ok(Event { line, process, kind, f: event::usual_name(f), key: None, value })
+            Ok(Event { line, process, kind, f: event::canonical_name(f), key: None, value })
         }
         _ => Err(Wrong {
             line,

@@ -1,9 +1,13 @@
-//! Histories with one record for each operation, which holds the times of its call and its return, as Porcupine's do.
+//! Parses histories that have one record for each operation, as those of the checker Porcupine do. For example:
+//! `{"client": 1, "op": "get", "key": "a", "call": 30, "output": "x", "return": 40}`.
+//!
+//! Fields are found by their usual names, at the top or in nested `input` and `output` maps. Each record becomes an
+//! invocation and, if its outcome is known, a completion. Fields that are left over go to [`Unread`].
 
 use super::datum::Datum;
 use super::edn::Wrong;
 use super::event::{self, Event, Kind};
-use super::fields::{Entry, Field, Role, Within, is_same, value_of};
+use super::fields::{Entry, Field, Role, Within, is_same_name, value_of};
 use super::model::{LinModel, Object};
 use super::unread::{Understood, Unread};
 use super::versioned;
@@ -45,7 +49,7 @@ pub(super) fn is_untimed(first: &Entry<'_>) -> bool {
     let has = |role, names| first.peek(role, TOP, names).is_some();
     let has_named = |name: &str| first.rest.iter().any(|it| it.path == name);
     let mut fields = first.rest.iter().chain(first.named.iter().map(|it| &it.1));
-    let is_start = |word: &str| ["invoke", "call", "start", "begin", "request"].iter().any(|it| is_same(it, word));
+    let is_start = |word: &str| ["invoke", "call", "start", "begin", "request"].iter().any(|it| is_same_name(it, word));
     let is_event = has_named("type") && (has_named("process") || first.fields.has(Role::Client));
     has(Role::Client, CLIENT)
         && !(is_event || has(Role::Call, CALL) || has(Role::Return, RETURN) || first.fields.has(Role::Call))
@@ -62,7 +66,7 @@ pub(super) fn lacks_times(line: u64) -> Wrong {
 
 /// Reads the `nth` record, of a history with times or without. Its events get that number as their process, because such
 /// histories need not tell clients apart.
-pub(super) fn of_entry(
+pub(super) fn parse_entry(
     mut entry: Entry<'_>,
     (nth, is_untimed): (u64, bool),
     object: Object,
@@ -72,38 +76,39 @@ pub(super) fn of_entry(
     let client = value_of(entry.first(Role::Client, TOP, CLIENT));
     let client = client.map(|it| event::process(line, Some(&it)));
     let client = client.transpose()?;
-    let (called, returned) = if is_untimed { by_place(&entry, nth)? } else { times(&mut entry)? };
+    let (called, returned) = if is_untimed { sequential_times(&entry, nth)? } else { times(&mut entry)? };
     open_input(&mut entry);
     let key = value_of(entry.only(Role::Key, REQUEST, &["key"])?);
     let f = name(&mut entry, key.is_some())?;
-    let is_question = event::is_question(&f);
-    let (asked, answer, is_bare) = values(&mut entry, &f, object)?;
+    let is_query = event::is_query(&f);
+    let (argument, answer, is_bare) = values(&mut entry, &f, object)?;
     let reply = (object == Object::VersionedKv).then(|| versioned::reply(&mut entry, REPLY));
     let status = outcome(&mut entry, answer.as_ref())?;
     // Without times, only its missing answer shows that a read never returned.
-    let status = if is_untimed && is_question && answer.is_none() { Kind::Info } else { status };
+    let status = if is_untimed && is_query && answer.is_none() { Kind::Info } else { status };
     let is_done = status == Kind::Ok && returned.is_some();
-    if let Some(answer) = answer.as_ref().filter(|_| is_question && is_done && is_bare) {
+    if let Some(answer) = answer.as_ref().filter(|_| is_query && is_done && is_bare) {
         unread.note_answer(line, answer);
     }
-    let [request, response] = contents(&mut entry, is_question, [&asked, &answer], reply)?;
+    let [request, response] = event_values(&mut entry, is_query, [&argument, &answer], reply)?;
     let is_answered = object.is_answered(&f);
     let gives_answer = is_answered && is_done;
-    let read = Understood {
+    let understood = Understood {
         f: &f,
         has_key: key.is_some(),
         is_request: status != Kind::Fail,
         is_done,
         is_answered,
-        given: if gives_answer { &answer } else { &asked }.as_ref(),
+        given: if gives_answer { &answer } else { &argument }.as_ref(),
     };
-    unread.note(entry, &read);
+    unread.note(entry, &understood);
     let event = |kind, value: Option<Datum>| {
         let (f, key, value) = (f.clone(), key.clone(), value.unwrap_or(Datum::Nil));
         Event { line, process: nth, kind, f, key, value }
     };
     let call = (called, event(Kind::Invoke, request));
     let events = match (status, returned) {
+        // The record's process is not a client, as with `:nemesis`.
         _ if client == Some(None) => Vec::new(),
         (Kind::Fail, _) => vec![call, (called, event(Kind::Fail, None))],
         (Kind::Ok, Some(at)) => vec![call, (at, event(Kind::Ok, response))],
@@ -123,21 +128,22 @@ fn open_input(entry: &mut Entry<'_>) {
     }
 }
 
-/// The values of the two events. `reply` is given if the model has versions.
-fn contents(
+/// The values of the invocation and the completion. `reply` is `Some` only for `versioned-kv`, and then holds the
+/// record's error code, if any.
+fn event_values(
     entry: &mut Entry<'_>,
-    is_question: bool,
-    [asked, answer]: [&Option<Field>; 2],
+    is_query: bool,
+    [argument, answer]: [&Option<Field>; 2],
     reply: Option<Option<Datum>>,
 ) -> Result<[Option<Datum>; 2], Wrong> {
-    let is_silent = |it: &Datum| !is_question && matches!(it.name(), Some("" | "ok" | "OK"));
-    let told = [value_of(asked.clone()), value_of(answer.clone()).filter(|it| !is_silent(it))];
-    let Some(reply) = reply else { return Ok(told) };
-    let side = if is_question { REPLY } else { REQUEST };
+    let is_acknowledgement = |it: &Datum| !is_query && matches!(it.name(), Some("" | "ok" | "OK"));
+    let plain_values = [value_of(argument.clone()), value_of(answer.clone()).filter(|it| !is_acknowledgement(it))];
+    let Some(reply) = reply else { return Ok(plain_values) };
+    let side = if is_query { REPLY } else { REQUEST };
     let version = value_of(entry.only(Role::Version, side, &["version"])?);
     // Go writes every field of a struct, also on the side where it means nothing.
     entry.remove(&[Within::Input, Within::Output], &["version"]);
-    Ok(versioned::folded(is_question, told, version, reply))
+    Ok(versioned::merge_version(is_query, plain_values, version, reply))
 }
 
 /// The name of the operation.
@@ -147,7 +153,7 @@ fn name(entry: &mut Entry<'_>, has_key: bool) -> Result<String, Wrong> {
         Some(Datum::Number(code @ 0..3)) if has_key => Some(["get", "put", "append"][*code as usize]),
         named => named.as_ref().and_then(Datum::name),
     };
-    f.map(|f| event::usual_name(&f.to_lowercase())).ok_or_else(|| {
+    f.map(|f| event::canonical_name(&f.to_lowercase())).ok_or_else(|| {
         let why = text!(
             "the record names no operation; write `op` as a name, such as \"read\", or beside a `key` as 0 (get), 1 (put) or 2 (append). `--field op=NAME` reads another field",
             "记录没有说明是什么操作；请把 `op` 写成名称，例如 \"read\"，或在有 `key` 时写成 0（get）、1（put）或 2（append）。用 `--field op=字段名` 可以改读别的字段"
@@ -172,13 +178,13 @@ fn values(entry: &mut Entry<'_>, f: &str, object: Object) -> Result<Values, Wron
         None if is_named || answer.as_ref().is_some_and(|it| it.value != Datum::Nil) => {
             is_bare = !is_named && object != Object::Of(LinModel::Bank);
         }
-        None if event::is_question(f) => {
+        None if event::is_query(f) => {
             answer = entry.only(Role::Value, REQUEST, &["value", "input"])?.or(answer);
         }
         None => {}
     }
-    let asked = if event::is_question(f) {
-        // A question takes no value, but Go writes every field of a struct.
+    let argument = if event::is_query(f) {
+        // A query takes no value, but Go writes every field of a struct.
         entry.remove(&[Within::Input], &["value"]);
         if is_named {
             entry.remove(TOP, &["value"]);
@@ -187,12 +193,12 @@ fn values(entry: &mut Entry<'_>, f: &str, object: Object) -> Result<Values, Wron
     } else {
         entry.only(Role::Value, REQUEST, &["value", "input"])?
     };
-    Ok((asked, answer, is_bare))
+    Ok((argument, answer, is_bare))
 }
 
-/// Whether an output is a map around the answer. A `read` may also answer with a map.
+/// Whether an output is a map around the answer. A `understood` may also answer with a map.
 fn is_wrapper(output: &Datum, f: &str) -> bool {
-    let is_value = |pair: &(Datum, Datum)| pair.0.name().is_some_and(|it| is_same(it, "value"));
+    let is_value = |pair: &(Datum, Datum)| pair.0.name().is_some_and(|it| is_same_name(it, "value"));
     matches!(output, Datum::Map(pairs) if f != "read" || pairs.iter().any(is_value))
 }
 
@@ -216,8 +222,8 @@ fn times(entry: &mut Entry<'_>) -> Result<(i128, Option<i128>), Wrong> {
     Err(Wrong { line, why })
 }
 
-/// Times that put the records of a history without any one after the other.
-fn by_place(entry: &Entry<'_>, nth: u64) -> Result<(i128, Option<i128>), Wrong> {
+/// Makes up times for a history without any, so that its records follow each other in the order of the file.
+fn sequential_times(entry: &Entry<'_>, nth: u64) -> Result<(i128, Option<i128>), Wrong> {
     if entry.peek(Role::Call, TOP, CALL).is_none() {
         return Ok((2 * i128::from(nth), Some(2 * i128::from(nth) + 1)));
     }
@@ -252,8 +258,8 @@ fn outcome(entry: &mut Entry<'_>, answer: Option<&Field>) -> Result<Kind, Wrong>
             "timeout" | "unknown" => Kind::Info,
             _ => event::kind(line, Some(&name))?,
         };
-        let denial = flags.iter().find(|flag| flag.value == Datum::Bool(false));
-        return match denial.filter(|_| kind == Kind::Ok && !entry.fields.has(Role::Status)) {
+        let false_flag = flags.iter().find(|flag| flag.value == Datum::Bool(false));
+        return match false_flag.filter(|_| kind == Kind::Ok && !entry.fields.has(Role::Status)) {
             Some(Field { path, .. }) => {
                 let why = text!(
                     "the record's status is {name}, but `{path}` is false; write `--field status=NAME` for the field that says whether it took effect, or `--field ignore={path}`",
@@ -264,20 +270,21 @@ fn outcome(entry: &mut Entry<'_>, answer: Option<&Field>) -> Result<Kind, Wrong>
             None => Ok(kind),
         };
     }
+    // Without a status, the operation succeeded, unless a field beside or inside the answer reports an error.
     let inside = match answer.map(|it| &it.value) {
         Some(Datum::Map(pairs)) => &pairs[..],
         _ => &[],
     };
     let inside = inside.iter().filter_map(|(key, value)| Some((key.name()?, value)));
     let beside = errors.iter().chain(&flags).map(|it| (it.name(), &it.value));
-    let is_trouble = |(name, value): &(&str, &Datum)| {
-        let is_among = |names: &[&str]| names.iter().any(|it| is_same(it, name));
+    let reports_error = |(name, value): &(&str, &Datum)| {
+        let is_among = |names: &[&str]| names.iter().any(|it| is_same_name(it, name));
         match value {
             Datum::Bool(false) => is_among(FLAGS),
             _ => is_among(ERRORS) && *value != &Datum::Nil && !matches!(value.name(), Some("" | "OK")),
         }
     };
-    let Some((name, value)) = beside.chain(inside).find(is_trouble) else {
+    let Some((name, value)) = beside.chain(inside).find(reports_error) else {
         return Ok(Kind::Ok);
     };
     let why = match versioned::is_reply(value) {

@@ -9,12 +9,14 @@ use crate::strings::HistoryStrings;
 
 /// The most operations in a list for people.
 pub const LISTED_MAX: usize = 40;
+const LABEL_CHARS_MAX: usize = 48;
+const KEY_CHARS_MAX: usize = 16;
 
 /// A paragraph of an explanation.
 pub struct Passage<'a> {
     /// Its text.
     pub words: String,
-    /// The operations to list below it.
+    /// The indices of the operations to list below it.
     pub places: &'a [usize],
 }
 
@@ -50,9 +52,9 @@ impl Row {
 
     /// Its key and its words, short enough for a bar or a button.
     pub fn label(&self) -> String {
-        let words = clipped(&self.words, 48);
+        let words = clipped(&self.words, LABEL_CHARS_MAX);
         match &self.key {
-            Some(key) => format!("{}: {words}", clipped(key, 16)),
+            Some(key) => format!("{}: {words}", clipped(key, KEY_CHARS_MAX)),
             None => words,
         }
     }
@@ -95,9 +97,9 @@ pub fn verdict_name(verdict: &Verdict, lang: Lang) -> &'static str {
 }
 
 impl Recording {
-    /// The operation at a place.
-    pub fn row(&self, place: usize, lang: Lang) -> Row {
-        let call = &self.calls[place];
+    /// The operation with this index, for display.
+    pub fn row(&self, index: usize, lang: Lang) -> Row {
+        let call = &self.calls[index];
         Row {
             process: call.process,
             key: call.key.as_ref().map(|key| legible(&key.to_string())),
@@ -112,7 +114,7 @@ impl Recording {
         self.cost(report.explored, seconds, lang)
     }
 
-    /// The same for a check that is no search.
+    /// The size of the history and the time of a check that needed no search.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn size(&self, seconds: f64, lang: Lang) -> String {
         let (all, unknown, ms) = (self.operations(), self.pending(), (seconds * 1_000.0) as u64);
@@ -123,7 +125,7 @@ impl Recording {
         )
     }
 
-    /// The same for a search that explored so many configurations.
+    /// The size of the history, and the configurations and time that its search took.
     pub(crate) fn cost(&self, explored: u64, seconds: f64, lang: Lang) -> String {
         let (all, unknown) = (self.operations(), self.pending());
         let ms = (seconds * 1_000.0) as u64;
@@ -153,6 +155,7 @@ impl Recording {
             Verdict::Linearizable(_) | Verdict::GaveUp(_) => {}
             Verdict::Not(found) => {
                 add(&self.first_failure(found, lang), &[]);
+                // The core is a small set of operations that cannot be ordered.
                 match found.core.len() {
                     1 => add(strings.core_one, &found.core),
                     _ => add(strings.core, &found.core),
@@ -160,10 +163,10 @@ impl Recording {
                 if !found.is_smallest {
                     add(strings.not_smallest, &[]);
                 }
-                if let Some(note) = self.unwritten(found, advice, lang) {
+                if let Some(note) = self.initial_value_hint(found, advice, lang) {
                     add(&note, &[]);
                 }
-                let reads_nil = |place: &usize| self.value_read(*place) == Some(&Datum::Nil);
+                let reads_nil = |index: &usize| self.value_read(*index) == Some(&Datum::Nil);
                 if found.core.iter().any(reads_nil) {
                     add(strings.nil_note, &[]);
                 }
@@ -197,16 +200,21 @@ impl Recording {
     }
 
     /// The answer to a read, if the model holds a single value for each key.
-    fn value_read(&self, place: usize) -> Option<&Datum> {
+    fn value_read(&self, index: usize) -> Option<&Datum> {
         use LinModel::{CasRegister, Kv, Register};
-        let call = &self.calls[place];
+        let call = &self.calls[index];
         let (_, answer) = call.end.as_ref()?;
         let is_read = matches!(&*call.f, "read" | "get");
         (is_read && matches!(self.model, Object::Of(Register | CasRegister | Kv))).then_some(answer)
     }
 
     /// Suggests an initial value when a single read is to blame.
-    fn unwritten(&self, found: &Counterexample, advice: &dyn Fn(&str) -> String, lang: Lang) -> Option<String> {
+    fn initial_value_hint(
+        &self,
+        found: &Counterexample,
+        advice: &dyn Fn(&str) -> String,
+        lang: Lang,
+    ) -> Option<String> {
         let [only] = found.core[..] else {
             return None;
         };
@@ -221,11 +229,12 @@ impl Recording {
     }
 
     /// Whether the operation releases a lock that only another process can be holding.
-    fn is_foreign_release(&self, place: usize) -> bool {
-        let release = &self.calls[place];
+    fn is_foreign_release(&self, index: usize) -> bool {
+        let release = &self.calls[index];
         let ("release", Some((end, _))) = (&*release.f, &release.end) else {
             return false;
         };
+        // Acquires minus releases so far, by this process or by all others.
         let held = |is_own: bool| -> i64 {
             let before = self.calls.iter().take_while(|call| call.called < *end);
             before
@@ -240,13 +249,13 @@ impl Recording {
 
 fn words(call: &Call, lang: Lang) -> String {
     let mut words = call.f.clone();
-    if call.asked != Datum::Nil {
-        words = format!("{words} {}", call.asked);
+    if call.argument != Datum::Nil {
+        words = format!("{words} {}", call.argument);
     }
-    let is_question = super::event::is_question(&call.f);
+    let is_query = super::event::is_query(&call.f);
     match &call.end {
         None => words.push_str(lang.pick(" (outcome unknown)", "（结果未知）")),
-        Some((_, answer)) if is_question || (*answer != Datum::Nil && *answer != call.asked) => {
+        Some((_, answer)) if is_query || (*answer != Datum::Nil && *answer != call.argument) => {
             words = format!("{words} -> {answer}");
         }
         Some(_) => {}

@@ -1,4 +1,8 @@
-//! A set whose states share their memory. The engine's set copies each state, so n adds take n² bytes there.
+//! The checker's model of a set, as a persistent data structure. The engine's set copies each state, so n adds take n²
+//! bytes there.
+//!
+//! The history's values are numbered, and a state is a bit set stored as a binary tree. A change copies only the path
+//! to one leaf. The methods of [`Model`] after `apply` only prune the search or measure its memory.
 
 use super::growing;
 use super::hand::{Described, listed, written};
@@ -9,10 +13,11 @@ use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-/// The numbers in a leaf.
-const LEAF: usize = 64;
+/// How many numbers a leaf covers, with one bit each.
+const LEAF_BITS: usize = 64;
 
-/// A set of the numbers below some `span`, as a binary tree. Equal sets have equal trees: no node is empty.
+/// A set of numbers below `capacity`, a power of two that callers pass in. No node is empty, so equal sets have equal
+/// trees.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Default, Debug)]
 pub(super) struct Members(Option<Arc<Node>>);
 
@@ -43,7 +48,7 @@ impl Members {
         Self((word != 0).then(|| Arc::new(Node { word, halves })))
     }
 
-    fn fork(halves: [Self; 2]) -> Self {
+    fn branch(halves: [Self; 2]) -> Self {
         let mixed = |word: u64| (word ^ word >> 31).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(27);
         let word = mixed(mixed(!halves[0].word()).wrapping_add(halves[1].word()));
         let is_empty = halves.iter().all(|half| half.0.is_none());
@@ -51,70 +56,70 @@ impl Members {
     }
 
     /// The set of these numbers, which ascend.
-    fn of(numbers: &[usize], span: usize) -> Self {
-        if span == LEAF || numbers.is_empty() {
-            return Self::leaf(numbers.iter().fold(0, |word, it| word | 1 << (it % LEAF)));
+    fn of(numbers: &[usize], capacity: usize) -> Self {
+        if capacity == LEAF_BITS || numbers.is_empty() {
+            return Self::leaf(numbers.iter().fold(0, |word, it| word | 1 << (it % LEAF_BITS)));
         }
-        let (low, high) = numbers.split_at(numbers.partition_point(|it| it % span < span / 2));
-        Self::fork([low, high].map(|half| Self::of(half, span / 2)))
+        let (low, high) = numbers.split_at(numbers.partition_point(|it| it % capacity < capacity / 2));
+        Self::branch([low, high].map(|half| Self::of(half, capacity / 2)))
     }
 
-    fn has(&self, number: usize, span: usize) -> bool {
-        self.0.as_ref().is_some_and(|node| match span {
-            LEAF => node.word >> (number % LEAF) & 1 == 1,
-            _ => node.halves[number % span / (span / 2)].has(number, span / 2),
+    fn has(&self, number: usize, capacity: usize) -> bool {
+        self.0.as_ref().is_some_and(|node| match capacity {
+            LEAF_BITS => node.word >> (number % LEAF_BITS) & 1 == 1,
+            _ => node.halves[number % capacity / (capacity / 2)].has(number, capacity / 2),
         })
     }
 
     /// The set with a number added that it lacks, or removed that it has.
-    fn flipped(&self, number: usize, span: usize) -> Self {
-        if span == LEAF {
-            return Self::leaf(self.word() ^ 1 << (number % LEAF));
+    fn flipped(&self, number: usize, capacity: usize) -> Self {
+        if capacity == LEAF_BITS {
+            return Self::leaf(self.word() ^ 1 << (number % LEAF_BITS));
         }
         let mut halves = self.halves();
-        let half = &mut halves[number % span / (span / 2)];
-        *half = half.flipped(number, span / 2);
-        Self::fork(halves)
+        let half = &mut halves[number % capacity / (capacity / 2)];
+        *half = half.flipped(number, capacity / 2);
+        Self::branch(halves)
     }
 
-    pub(super) fn count(&self, span: usize) -> u32 {
+    pub(super) fn count(&self, capacity: usize) -> u32 {
         match &self.0 {
-            Some(node) if span > LEAF => node.halves.iter().map(|half| half.count(span / 2)).sum(),
+            Some(node) if capacity > LEAF_BITS => node.halves.iter().map(|half| half.count(capacity / 2)).sum(),
             _ => self.word().count_ones(),
         }
     }
 
     /// The numbers that only one of the two sets has, ascending.
-    pub(super) fn differences(&self, other: &Self, span: usize) -> Vec<usize> {
+    pub(super) fn differences(&self, other: &Self, capacity: usize) -> Vec<usize> {
         if self == other {
             return Vec::new();
         }
-        if span == LEAF {
+        if capacity == LEAF_BITS {
             let bits = self.word() ^ other.word();
-            return (0..LEAF).filter(|bit| bits >> *bit & 1 == 1).collect();
+            return (0..LEAF_BITS).filter(|bit| bits >> *bit & 1 == 1).collect();
         }
         let (one, other) = (self.halves(), other.halves());
-        let [mut low, high] = [0, 1].map(|nth: usize| one[nth].differences(&other[nth], span / 2));
-        low.extend(high.into_iter().map(|number| number + span / 2));
+        let [mut low, high] = [0, 1].map(|nth: usize| one[nth].differences(&other[nth], capacity / 2));
+        low.extend(high.into_iter().map(|number| number + capacity / 2));
         low
     }
 
-    /// The first of those.
-    fn first_difference(&self, other: &Self, span: usize) -> Option<usize> {
+    /// The smallest number that only one of the two sets has.
+    fn first_difference(&self, other: &Self, capacity: usize) -> Option<usize> {
         if self == other {
             return None;
         }
-        if span == LEAF {
+        if capacity == LEAF_BITS {
             return Some((self.word() ^ other.word()).trailing_zeros() as usize);
         }
         let (one, other) = (self.halves(), other.halves());
-        (0..2).find_map(|nth: usize| Some(nth * span / 2 + one[nth].first_difference(&other[nth], span / 2)?))
+        (0..2).find_map(|nth: usize| Some(nth * capacity / 2 + one[nth].first_difference(&other[nth], capacity / 2)?))
     }
 
-    fn is_subset(&self, other: &Self, span: usize) -> bool {
+    fn is_subset(&self, other: &Self, capacity: usize) -> bool {
         match (&self.0, &other.0) {
-            (Some(one), Some(other)) if span > LEAF => {
-                (0..2).all(|nth| one.halves[nth].is_subset(&other.halves[nth], span / 2))
+            (Some(one), Some(other)) if capacity > LEAF_BITS => {
+                (0..2).all(|nth| one.halves[nth].is_subset(&other.halves[nth], capacity / 2))
             }
             (Some(_), None) => false,
             _ => self.word() & !other.word() == 0,
@@ -133,9 +138,9 @@ pub(super) enum Input {
 /// A set of the values that occur in one history.
 #[derive(Clone, Debug)]
 pub(super) struct SharedSet {
-    /// In order.
+    /// Sorted. A value's index here is its number.
     values: Arc<[Value]>,
-    span: usize,
+    capacity: usize,
     first: Members,
     /// The answers that have to be explained, once it is fitted to a history.
     reads: Option<Vec<Members>>,
@@ -151,9 +156,9 @@ pub(super) fn shared((operations, keys): History<Set>) -> (SharedSet, History<Sh
         values.extend(operation.answer.iter().flat_map(|it| &it.output).flatten());
     }
     let values: Arc<[Value]> = values.into_iter().cloned().collect();
-    let span = values.len().next_power_of_two().max(LEAF);
+    let capacity = values.len().next_power_of_two().max(LEAF_BITS);
     let number = |value: &Value| values.partition_point(|it| it < value);
-    let members = |read: BTreeSet<Value>| Members::of(&read.iter().map(number).collect::<Vec<_>>(), span);
+    let members = |read: BTreeSet<Value>| Members::of(&read.iter().map(number).collect::<Vec<_>>(), capacity);
     let translated = |operation: Operation<Set>| Operation {
         client: operation.client,
         called: operation.called,
@@ -169,14 +174,14 @@ pub(super) fn shared((operations, keys): History<Set>) -> (SharedSet, History<Sh
     };
     let operations = operations.into_iter().map(translated).collect();
     let (first, reads) = Default::default();
-    (SharedSet { values, span, first, reads }, (operations, keys))
+    (SharedSet { values, capacity, first, reads }, (operations, keys))
 }
 
 impl SharedSet {
     fn of(&self, numbers: impl Iterator<Item = usize>) -> Members {
         let mut numbers: Vec<usize> = numbers.collect();
         numbers.sort_unstable();
-        Members::of(&numbers, self.span)
+        Members::of(&numbers, self.capacity)
     }
 }
 
@@ -205,8 +210,8 @@ impl Model for SharedSet {
     fn apply(&self, state: &Members, input: &Input) -> Option<(Members, Self::Output)> {
         Some(match *input {
             Input::Read => (state.clone(), Some(state.clone())),
-            Input::Add(it) if !state.has(it, self.span) => (state.flipped(it, self.span), None),
-            Input::Remove(it) if state.has(it, self.span) => (state.flipped(it, self.span), None),
+            Input::Add(it) if !state.has(it, self.capacity) => (state.flipped(it, self.capacity), None),
+            Input::Remove(it) if state.has(it, self.capacity) => (state.flipped(it, self.capacity), None),
             _ => (state.clone(), None),
         })
     }
@@ -217,12 +222,12 @@ impl Model for SharedSet {
 
     fn helps(&self, input: &Input, _: &Members) -> bool {
         match (input, &self.reads) {
-            (Input::Add(number), Some(reads)) => reads.iter().any(|it| it.has(*number, self.span)),
+            (Input::Add(number), Some(reads)) => reads.iter().any(|it| it.has(*number, self.capacity)),
             _ => true,
         }
     }
 
-    /// As in the engine's [`Set`], which says why.
+    /// An unanswered add or remove can wait until a read needs it, as in the engine's [`Set`].
     fn defers(&self, _: &Input) -> bool {
         true
     }
@@ -232,34 +237,34 @@ impl Model for SharedSet {
             return false;
         };
         // The first test is the cheaper by far.
-        state.has(number, self.span) != read.has(number, self.span)
-            && state.first_difference(read, self.span) == Some(number)
+        state.has(number, self.capacity) != read.has(number, self.capacity)
+            && state.first_difference(read, self.capacity) == Some(number)
     }
 
-    /// A new state has one new node on each level. Each has two counts and a word of the allocator beside it.
+    /// The bytes of a new state: one node on each level, each with two reference counts and the allocator's header.
     fn weight(&self, _: &Members) -> usize {
-        (1 + (self.span / LEAF).ilog2() as usize) * (size_of::<Node>() + 3 * size_of::<usize>())
+        (1 + (self.capacity / LEAF_BITS).ilog2() as usize) * (size_of::<Node>() + 3 * size_of::<usize>())
     }
 
     /// The first read of a value that was never added. Without removes, any other failure is found too.
     fn absurd(&self, history: &[Part<'_, Self>]) -> Vec<u32> {
         let added = self.of(history.iter().filter_map(added));
         let reads = history.iter().filter_map(|part| Some((read(part)?, part.place())));
-        let absurd = reads.filter(|((read, _), _)| !read.is_subset(&added, self.span));
+        let absurd = reads.filter(|((read, _), _)| !read.is_subset(&added, self.capacity));
         let first = absurd.map(|((_, at), place)| (at, place)).min();
-        let other = || growing::decide(history, self.span)?.err();
+        let other = || growing::decide(history, self.capacity)?.err();
         first.map(|(_, place)| place).or_else(other).into_iter().collect()
     }
 
     fn evident(&self, history: &[Part<'_, Self>]) -> Option<Vec<u32>> {
-        growing::decide(history, self.span)?.ok()
+        growing::decide(history, self.capacity)?.ok()
     }
 
     /// A value may as well be there from the start if it is added before any read begins, is in every read, and is
     /// never removed.
     fn fitted(&self, history: &[Part<'_, Self>]) -> Self {
         let reading = history.iter().filter(|part| read(part).is_some());
-        let begins = reading.clone().map(|part| part.operation.called).min();
+        let first_read_call = reading.clone().map(|part| part.operation.called).min();
         let reads: Vec<Members> = reading.filter_map(|part| Some(read(part)?.0.clone())).collect();
         let removed = self.of(history.iter().filter_map(|part| match part.operation.input {
             Input::Remove(number) => Some(number),
@@ -267,9 +272,12 @@ impl Model for SharedSet {
         }));
         let is_early = |part: &&Part<'_, Self>| {
             let answer = part.operation.answer.as_ref();
-            answer.is_some_and(|answer| begins.is_none_or(|begins| answer.at.max(part.operation.called) < begins))
+            answer.is_some_and(|answer| {
+                first_read_call.is_none_or(|first_read_call| answer.at.max(part.operation.called) < first_read_call)
+            })
         };
-        let stays = |it: &usize| !removed.has(*it, self.span) && reads.iter().all(|read| read.has(*it, self.span));
+        let stays =
+            |it: &usize| !removed.has(*it, self.capacity) && reads.iter().all(|read| read.has(*it, self.capacity));
         let first = self.of(history.iter().filter(is_early).filter_map(added).filter(stays));
         Self { first, reads: Some(reads), ..self.clone() }
     }
@@ -277,7 +285,7 @@ impl Model for SharedSet {
 
 impl Described for SharedSet {
     fn describe(&self, state: &Members, _: &Input) -> Text {
-        let held = self.values.iter().enumerate().filter(|it| state.has(it.0, self.span));
+        let held = self.values.iter().enumerate().filter(|it| state.has(it.0, self.capacity));
         let members = listed(held.map(|it| written(it.1)));
         text!("the set is [{members}]", "集合为 [{members}]")
     }

@@ -3,31 +3,32 @@
 use super::datum::Datum;
 use super::edn::Wrong;
 use super::operation::{
-    History, check_known, check_one, content, done, history, is_pair, unknown, wrong, wrong_answer,
+    History, check_acknowledgement, check_known, check_single_object, content, error_at_answer, history, is_pair,
+    unknown, wrong,
 };
 use super::pair::Call;
 use crate::checks::linearizable::{Bag, Bank, Set, Value, bag, bank, set};
 use crate::i18n::{Text, text};
 use std::collections::BTreeSet;
 
-/// A set.
-pub(super) fn of_set(calls: &mut [Call]) -> Result<History<Set>, Wrong> {
+/// Translates calls on a set.
+pub(super) fn set_history(calls: &mut [Call]) -> Result<History<Set>, Wrong> {
     history(calls, |call| {
         if call.f == "read" {
-            // Its answer may be a pair of members, but what it asks may not.
-            if is_pair(&call.asked) && call.end.as_ref().is_none_or(|end| end.1 != call.asked) {
-                check_one(call)?;
+            // A pair as the answer is just two members, but a pair as the argument suggests `[key value]`.
+            if is_pair(&call.argument) && call.end.as_ref().is_none_or(|end| end.1 != call.argument) {
+                check_single_object(call)?;
             }
             let read = call.end.as_ref().map(|(_, answer)| members(call, answer));
             return Ok((set::Input::Read, read.transpose()?.map(Some)));
         }
         check_known(call, "set", &["add", "remove", "read"])?;
-        check_one(call)?;
+        check_single_object(call)?;
         let input = match &*call.f {
             "add" => set::Input::Add(value(call)?),
             _ => set::Input::Remove(value(call)?),
         };
-        done(call)?;
+        check_acknowledgement(call)?;
         Ok((input, call.end.as_ref().map(|_| None)))
     })
 }
@@ -41,36 +42,36 @@ fn members(call: &Call, answer: &Datum) -> Result<BTreeSet<Value>, Wrong> {
                 "the set was read as {answer}; write its members, as in [1 2]",
                 "集合读到的是 {answer}；请写出其中的元素，例如 [1 2]"
             );
-            return Err(wrong_answer(call, why));
+            return Err(error_at_answer(call, why));
         }
     };
     Ok(items.iter().filter_map(content).collect())
 }
 
 fn value(call: &Call) -> Result<Value, Wrong> {
-    content(&call.asked).ok_or_else(|| {
+    content(&call.argument).ok_or_else(|| {
         let f = &call.f;
         let why = text!("`{f}` has no value; write one", "`{f}` 没有值；请写出一个值");
         wrong(call, why)
     })
 }
 
-/// A queue that keeps no order. Unless one was found empty, each value is for itself, and gets a key
-/// of its own.
-pub(super) fn of_bag(calls: &mut [Call]) -> Result<History<Bag>, Wrong> {
+/// Translates calls on an unordered queue. Unless a dequeue found it empty, values are independent, so each gets a key
+/// of its own and is checked separately.
+pub(super) fn bag_history(calls: &mut [Call]) -> Result<History<Bag>, Wrong> {
     let finds_nothing = |call: &Call| call.f == "dequeue" && matches!(&call.end, Some((_, Datum::Nil)));
-    let is_split = !calls.iter().any(finds_nothing);
+    let is_keyed_by_value = !calls.iter().any(finds_nothing);
     let (operations, mut keys) = history::<Bag>(calls, |call| {
         check_known(call, "unordered-queue", &["enqueue", "dequeue", "drain"])?;
-        check_one(call)?;
+        check_single_object(call)?;
         match (&*call.f, &call.end) {
             ("enqueue", end) => {
-                done(call)?;
+                check_acknowledgement(call)?;
                 Ok((bag::Input::Enqueue(value(call)?), end.as_ref().map(|_| ())))
             }
             (_, Some((_, taken))) => Ok((bag::Input::Dequeue(content(taken)), Some(()))),
-            // It can only have taken what nobody else tells of.
-            (_, None) if is_split => Ok((bag::Input::Dequeue(None), None)),
+            // A dequeue with an unknown outcome can only have taken a value that no other returned.
+            (_, None) if is_keyed_by_value => Ok((bag::Input::Dequeue(None), None)),
             (_, None) => {
                 let why = text!(
                     "the result of this `dequeue` is unknown, and another found the queue empty: the two cannot be checked together; use the model `queue` if the queue keeps order",
@@ -80,19 +81,19 @@ pub(super) fn of_bag(calls: &mut [Call]) -> Result<History<Bag>, Wrong> {
             }
         }
     })?;
-    if is_split {
+    if is_keyed_by_value {
         for (key, operation) in keys.iter_mut().zip(&operations) {
             let (bag::Input::Enqueue(value) | bag::Input::Dequeue(Some(value))) = &operation.input else {
                 continue;
             };
-            let of_value = Datum::Text(format!("{value:?}"));
-            *key = Some(Datum::List(vec![key.take().unwrap_or(Datum::Nil), of_value]));
+            let value_key = Datum::Text(format!("{value:?}"));
+            *key = Some(Datum::List(vec![key.take().unwrap_or(Datum::Nil), value_key]));
         }
     }
     Ok((operations, keys))
 }
 
-/// A `drain` takes everything out, one after another while it lasts: as many calls of `dequeue`.
+/// Replaces each `drain` with one concurrent `dequeue` for each value that it returned.
 pub(super) fn without_drains(calls: Vec<Call>) -> Result<Vec<Call>, Wrong> {
     let mut all = Vec::new();
     for call in calls {
@@ -109,7 +110,7 @@ pub(super) fn without_drains(calls: Vec<Call>) -> Result<Vec<Call>, Wrong> {
         };
         all.extend(items.iter().map(|item| Call {
             f: "dequeue".to_owned(),
-            asked: Datum::Nil,
+            argument: Datum::Nil,
             end: Some((*point, item.clone())),
             key: call.key.clone(),
             ..call
@@ -118,8 +119,8 @@ pub(super) fn without_drains(calls: Vec<Call>) -> Result<Vec<Call>, Wrong> {
     Ok(all)
 }
 
-/// Accounts, which are those of `first`.
-pub(super) fn of_bank(calls: &mut [Call], first: &bank::Balances) -> Result<History<Bank>, Wrong> {
+/// Translates calls on a bank with these initial balances.
+pub(super) fn bank_history(calls: &mut [Call], initial: &bank::Balances) -> Result<History<Bank>, Wrong> {
     history(calls, |call| match &*call.f {
         "read" => {
             let Some((point, answer)) = &call.end else {
@@ -127,29 +128,29 @@ pub(super) fn of_bank(calls: &mut [Call], first: &bank::Balances) -> Result<Hist
             };
             // Transfers keep the total: the right one fits every order, and a wrong one fits none.
             if let Datum::Number(total) = answer {
-                let due: i128 = first.values().map(|balance| i128::from(*balance)).sum();
+                let expected: i128 = initial.values().map(|balance| i128::from(*balance)).sum();
                 let read = bank::Balances::from([(Value::Text("total".to_owned()), *total)]);
-                let told = (i128::from(*total) != due).then_some(Some(read));
-                return Ok((bank::Input::Read, told));
+                let impossible_output = (i128::from(*total) != expected).then_some(Some(read));
+                return Ok((bank::Input::Read, impossible_output));
             }
             let line = point.line;
-            let read = balances(answer, &|name| known_account(name, first));
+            let read = balances(answer, &|name| known_account(name, initial));
             let read = read.map_err(|why| Wrong { line, why })?;
             Ok((bank::Input::Read, Some(Some(read))))
         }
         "transfer" => {
-            let parts = ["from", "to", "amount"].map(|name| call.asked.get(name));
+            let parts = ["from", "to", "amount"].map(|name| call.argument.get(name));
             let [Some(from), Some(to), Some(Datum::Number(amount))] = parts else {
                 let why = text!(
                     "`transfer` of {}: write {{:from A, :to B, :amount N}}",
                     "`transfer` 的值是 {}；请写成 {{:from A, :to B, :amount N}}",
-                    call.asked
+                    call.argument
                 );
                 return Err(wrong(call, why));
             };
-            let known = |name| known_account(name, first).map_err(|why| wrong(call, why));
+            let known = |name| known_account(name, initial).map_err(|why| wrong(call, why));
             let input = bank::Input::Transfer(known(from)?, known(to)?, *amount);
-            done(call)?;
+            check_acknowledgement(call)?;
             Ok((input, call.end.as_ref().map(|_| None)))
         }
         _ => Err(unknown(call, "bank", &["transfer", "read"])),
@@ -166,8 +167,8 @@ fn account(name: &Datum) -> Value {
 }
 
 /// An account without an initial balance would fail every history, through no fault of the bank.
-fn known_account(name: &Datum, first: &bank::Balances) -> Result<Value, Text> {
-    let known = Some(account(name)).filter(|account| first.contains_key(account));
+fn known_account(name: &Datum, initial: &bank::Balances) -> Result<Value, Text> {
+    let known = Some(account(name)).filter(|account| initial.contains_key(account));
     known.ok_or_else(|| {
         text!(
             "the account {name} has no initial balance; give every account one in the initial value, as in {{0 10, 1 20}}",
@@ -176,12 +177,12 @@ fn known_account(name: &Datum, first: &bank::Balances) -> Result<Value, Text> {
     })
 }
 
-/// What accounts have at first.
+/// Parses the initial balances.
 pub(super) fn first_balances(datum: &Datum) -> Result<bank::Balances, Text> {
     balances(datum, &|name| Ok(account(name)))
 }
 
-/// What accounts have, from a map.
+/// Parses a map from accounts to balances.
 fn balances(datum: &Datum, account: &dyn Fn(&Datum) -> Result<Value, Text>) -> Result<bank::Balances, Text> {
     let malformed = || {
         text!(

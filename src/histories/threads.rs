@@ -1,4 +1,7 @@
-//! Takes the keys' turns side by side. The page has no threads, and goes without.
+//! Searches several keys of a history in parallel. Native only: the page has no threads.
+//!
+//! The checker works in rounds. In each, a key gets a [`Turn`], which is a search within a budget. [`Taken`] is its
+//! result.
 
 use crate::checks::linearizable::{Limits, Model, Operation, Taken, Turn};
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
@@ -6,13 +9,14 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
 use std::time::Duration;
 
-/// A round with fewer configurations in all is over before threads would pay.
+/// Threads do not pay for a round whose total budget of configurations is below this.
 const BUDGET_MIN: u64 = 50_000;
-/// The time between two looks at the clock.
-const PAUSE: Duration = Duration::from_millis(10);
+/// How often the deadline is checked.
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
-/// The results of a round's turns, up to the first that fails. The threads share the memory of one search.
-pub(super) fn side_by_side<M: Model<Input: Sync, Output: Sync>>(
+/// The results of a round's turns, up to the first that fails. The memory limit is divided among the threads. The
+/// caller runs any turn that it needs and that has no result.
+pub(super) fn search_in_parallel<M: Model<Input: Sync, Output: Sync>>(
     model: &(dyn Fn() -> M + Sync),
     operations: &[Operation<M>],
     turns: &[Turn<'_>],
@@ -39,18 +43,18 @@ pub(super) fn side_by_side<M: Model<Input: Sync, Output: Sync>>(
         }
         sender.send((nth, taken)).ok();
     };
-    let mut all: Vec<_> = turns.iter().map(|_| None).collect();
+    let mut results: Vec<_> = turns.iter().map(|_| None).collect();
     thread::scope(|scope| {
         let (sender, receiver) = mpsc::channel();
         for sender in vec![sender; count] {
-            // Where no thread is to be had, the check takes the turns itself.
+            // If no thread can be spawned, the caller runs the turns itself.
             let started = thread::Builder::new().spawn_scoped(scope, || work(sender));
             started.ok();
         }
-        // Only this thread may ask for the time.
+        // `limits.is_late` is not `Sync`, so this thread polls it for the workers.
         loop {
-            match receiver.recv_timeout(PAUSE) {
-                Ok((nth, taken)) => all[nth] = taken,
+            match receiver.recv_timeout(POLL_INTERVAL) {
+                Ok((nth, taken)) => results[nth] = taken,
                 Err(RecvTimeoutError::Timeout) => {}
                 Err(RecvTimeoutError::Disconnected) => break,
             }
@@ -59,7 +63,7 @@ pub(super) fn side_by_side<M: Model<Input: Sync, Output: Sync>>(
             }
         }
     });
-    all
+    results
 }
 
 fn thread_count(turns: &[Turn<'_>]) -> usize {

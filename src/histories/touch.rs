@@ -1,8 +1,9 @@
-//! From the times of records to an order of events.
+//! Sorts the calls and returns of timed records into one sequence of events.
 //!
-//! Operations whose times touch overlap, unless they are of one client. Where a single client ends one operation and
-//! begins the next at some time, an order of the events says just that. Where two clients do so, none does: either
-//! would also order an operation of one before an operation of the other. Such [`Ties`] are left to `in_order`.
+//! Two operations *touch* if one returns at the very time at which the other is called. They count as concurrent,
+//! unless they belong to one client. If only one client's operations touch at some time, the sequence can express that:
+//! other calls, its return, its call, other returns. With two such clients, every sequence would also order one
+//! client's operation before the other's. These [`Ties`] are left to `in_order.rs`.
 
 use super::edn::Wrong;
 use super::event::{Event, Kind};
@@ -27,51 +28,55 @@ pub(super) struct Ties {
     pub guesses: [BTreeMap<u64, u64>; 2],
 }
 
-/// An event of a record.
+/// The call or the return of a record.
 #[derive(Copy, Clone)]
-struct Moment {
+struct Endpoint {
     time: i128,
     record: usize,
     is_end: bool,
     rank: Option<Rank>,
 }
 
-/// The events in the order of their times. `doubt` tells of a client whose order is not known.
-pub(super) fn events(records: Vec<Record>, doubt: &mut Option<Wrong>) -> (Vec<Event>, Ties) {
-    let ranks = ranks(&records, doubt);
-    let mut moments = Vec::new();
+/// The events in the order of their times. `warning` is set if some client's own order cannot be determined.
+pub(super) fn events(records: Vec<Record>, warning: &mut Option<Wrong>) -> (Vec<Event>, Ties) {
+    let ranks = ranks(&records, warning);
+    let mut endpoints = Vec::new();
     for (record, (one, rank)) in records.iter().zip(ranks).enumerate() {
         let ends = one.events.iter().zip([false, true]);
-        moments.extend(ends.map(|(&(time, _), is_end)| Moment { time, record, is_end, rank }));
+        endpoints.extend(ends.map(|(&(time, _), is_end)| Endpoint { time, record, is_end, rank }));
     }
-    moments.sort_by_key(|it| (it.time, it.is_end));
+    endpoints.sort_by_key(|it| (it.time, it.is_end));
     let (mut ties, mut tied, mut start) = (Ties::default(), BTreeMap::new(), 0);
-    for instant in moments.chunk_by_mut(|one, other| one.time == other.time) {
-        let clients = touching(instant);
-        let rank = |it: &Moment| it.rank.filter(|it| clients.binary_search(&it.client).is_ok());
+    for instant in endpoints.chunk_by_mut(|one, other| one.time == other.time) {
+        let clients = touching_clients(instant);
+        let rank = |it: &Endpoint| it.rank.filter(|it| clients.binary_search(&it.client).is_ok());
         if clients.len() == 1 {
+            // Other clients' calls, then this client's events by rank, then other clients' returns.
             instant.sort_by_key(|it| (it.is_end && rank(it).is_none(), rank(it), it.is_end));
         } else if clients.len() > 1 {
             tied.extend(instant.iter().filter_map(|it| Some((it.record, rank(it)?))));
             for (guess, is_by_calls) in ties.guesses.iter_mut().zip([false, true]) {
-                let order = guessed(instant, is_by_calls).into_iter();
+                let order = guess_order(instant, is_by_calls).into_iter();
                 guess.extend(order.map(|nth| start + nth as u64).zip(start..));
             }
         }
         start += instant.len() as u64;
     }
-    let calls = (0..).zip(&moments).filter(|(_, it)| !it.is_end);
+    let calls = (0..).zip(&endpoints).filter(|(_, it)| !it.is_end);
     ties.ranks = calls.filter_map(|(nth, it)| Some((nth, *tied.get(&it.record)?))).collect();
-    let mut left: Vec<_> = records.into_iter().map(|it| it.events.into_iter()).collect();
-    let events = moments.iter().filter_map(|it| left[it.record].next());
+    let mut remaining: Vec<_> = records.into_iter().map(|it| it.events.into_iter()).collect();
+    let events = endpoints.iter().filter_map(|it| remaining[it.record].next());
     (events.map(|(_, event)| event).collect(), ties)
 }
 
 /// The clients that end an operation at an instant and begin a later one, in order.
-fn touching(instant: &[Moment]) -> Vec<u64> {
+fn touching_clients(instant: &[Endpoint]) -> Vec<u64> {
     let mut all: Vec<_> = instant.iter().filter_map(|it| Some((it.rank?, it.is_end))).collect();
     all.sort_unstable();
-    let pairs = all.windows(2).filter(|it| it[0].0.client == it[1].0.client && it[0].1 && !it[1].1);
+    let pairs = all.windows(2).filter(|pair| {
+        let ((rank, is_end), (next_rank, next_is_end)) = (pair[0], pair[1]);
+        rank.client == next_rank.client && is_end && !next_is_end
+    });
     let mut clients: Vec<u64> = pairs.map(|it| it[0].0.client).collect();
     clients.dedup();
     clients
@@ -79,27 +84,32 @@ fn touching(instant: &[Moment]) -> Vec<u64> {
 
 /// An order of the events of an instant. A client's return and its next call stay together, and such pairs are in the
 /// order of the file. Other calls come first, and other returns last.
-fn guessed(instant: &[Moment], is_by_calls: bool) -> Vec<usize> {
+fn guess_order(instant: &[Endpoint], is_by_calls: bool) -> Vec<usize> {
     let mut order: Vec<usize> = (0..instant.len()).collect();
     order.sort_by_key(|nth| (instant[*nth].rank, instant[*nth].is_end));
-    let mut turns: Vec<usize> = instant.iter().map(|it| if it.is_end { usize::MAX } else { 0 }).collect();
+    let mut sort_keys: Vec<usize> = instant.iter().map(|it| if it.is_end { usize::MAX } else { 0 }).collect();
     for pair in order.windows(2) {
         let [end, call] = [instant[pair[0]], instant[pair[1]]];
         let clients = end.rank.zip(call.rank);
         if clients.is_some_and(|(one, other)| one.client == other.client) && end.is_end && !call.is_end {
-            let turn = 1 + if is_by_calls { call.record } else { end.record };
-            (turns[pair[0]], turns[pair[1]]) = (turn, turn);
+            let sort_key = 1 + if is_by_calls { call.record } else { end.record };
+            (sort_keys[pair[0]], sort_keys[pair[1]]) = (sort_key, sort_key);
         }
     }
-    order.sort_by_key(|nth| turns[*nth]);
+    order.sort_by_key(|nth| sort_keys[*nth]);
     order
 }
 
-/// The times of an answered operation's call and return, and the index of its record.
-type Span = (i128, i128, usize);
+/// An answered operation's times, and the index of its record.
+#[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Span {
+    called: i128,
+    returned: i128,
+    record: usize,
+}
 
 /// The rank of each record. Those that failed have none, nor have those of a client that does several things at once.
-fn ranks(records: &[Record], doubt: &mut Option<Wrong>) -> Vec<Option<Rank>> {
+fn ranks(records: &[Record], warning: &mut Option<Wrong>) -> Vec<Option<Rank>> {
     let mut clients: BTreeMap<u64, (Vec<Span>, Vec<_>)> = BTreeMap::new();
     for (nth, record) in records.iter().enumerate() {
         let Some(client) = record.client else {
@@ -108,7 +118,9 @@ fn ranks(records: &[Record], doubt: &mut Option<Wrong>) -> Vec<Option<Rank>> {
         let (answered, unknown) = clients.entry(client).or_default();
         match &record.events[..] {
             [call] => unknown.push((call.0, nth)),
-            [call, end] if end.1.kind == Kind::Ok => answered.push((call.0, end.0, nth)),
+            [call, end] if end.1.kind == Kind::Ok => {
+                answered.push(Span { called: call.0, returned: end.0, record: nth })
+            }
             _ => {}
         }
     }
@@ -117,25 +129,29 @@ fn ranks(records: &[Record], doubt: &mut Option<Wrong>) -> Vec<Option<Rank>> {
         // Only the file can order operations that take no time, and only if it is in order.
         let is_in_order = answered.is_sorted();
         answered.sort_unstable();
-        if let Some(pair) = answered.windows(2).find(|it| it[1].0 < it[0].1) {
-            let ends =
-                |it: &Span| answered.binary_search_by_key(&it.1, |next| next.0).is_ok_and(|at| answered[at] != *it);
-            if doubt.is_none() && answered.iter().any(ends) {
-                let line = |span: Span| records[span.2].events[0].1.line;
-                *doubt = Some(overlap(client, line(pair[1]), line(pair[0])));
+        if let Some(pair) = answered.windows(2).find(|it| it[1].called < it[0].returned) {
+            let touches_another = |it: &Span| {
+                answered.binary_search_by_key(&it.returned, |next| next.called).is_ok_and(|at| answered[at] != *it)
+            };
+            if warning.is_none() && answered.iter().any(touches_another) {
+                let line = |span: Span| records[span.record].events[0].1.line;
+                *warning = Some(overlap(client, line(pair[1]), line(pair[0])));
             }
             continue;
         }
+        // Answered operations get odd numbers, so that unanswered ones fit between them on even numbers.
         let mut number = 0;
         for (at, span) in answered.iter().enumerate() {
-            let is_twin = at > 0 && (answered[at - 1].0, answered[at - 1].1) == (span.0, span.1);
-            if is_in_order || !is_twin {
+            let has_same_times =
+                at > 0 && (answered[at - 1].called, answered[at - 1].returned) == (span.called, span.returned);
+            if is_in_order || !has_same_times {
                 number = 2 * at + 1;
             }
-            ranks[span.2] = Some(Rank { client, number });
+            ranks[span.record] = Some(Rank { client, number });
         }
         for (called, nth) in unknown {
-            let is_before = |it: &Span| it.1 <= called && (it.0 < called || (is_in_order && it.2 < nth));
+            let is_before =
+                |it: &Span| it.returned <= called && (it.called < called || (is_in_order && it.record < nth));
             let number = 2 * answered.partition_point(is_before);
             ranks[nth] = Some(Rank { client, number });
         }

@@ -1,23 +1,32 @@
-//! The fields that were not read. All are named, and one that may decide the verdict gets the history refused.
+//! Guards against a wrong verdict that comes from fields which the parser did not read.
+//!
+//! For example, ignoring `"applied": false` would turn a failed write into a successful one. Each leftover field is
+//! judged by its name and value (`vocabulary.rs`), first within its entry and then across the history. If it could
+//! change the verdict, the history is refused until `--field` says what it is. Other leftover fields only get a
+//! warning.
 
 use super::datum::Datum;
 use super::edn::Wrong;
-use super::event::{Event, Kind, is_question};
-use super::fields::{Entry, Field, Fields, Role, Within, either};
-use super::vocabulary::{Hint, hint, is_blank, is_report, says_absent, says_badly, says_well};
+use super::event::{Event, Kind, is_query};
+use super::fields::{Entry, Field, Fields, Role, Within, ambiguity_error};
+use super::vocabulary::{Hint, hint, is_blank, is_report, means_absent, means_failure, means_success};
 use crate::i18n::{Text, text};
 use std::collections::BTreeMap;
 
 /// The most names in a message.
 const NAMED_MAX: usize = 12;
 
+// Indices into the arrays of `Tally`.
+const ARGUMENT: usize = 0;
+const ANSWER: usize = 1;
+
 /// What was read from an entry.
 pub(super) struct Understood<'a> {
     pub f: &'a str,
     pub has_key: bool,
-    /// Whether it tells of a request that may have taken effect.
+    /// Whether the entry holds a request that may have taken effect.
     pub is_request: bool,
-    /// Whether it is taken to tell of a success.
+    /// Whether the entry was read as a success.
     pub is_done: bool,
     /// Whether that success must come with an answer.
     pub is_answered: bool,
@@ -35,7 +44,7 @@ impl Understood<'_> {
     }
 
     fn is_change(&self) -> bool {
-        self.is_request && !is_question(self.f)
+        self.is_request && !is_query(self.f)
     }
 
     /// Whether the value of a field is already part of what was read.
@@ -53,14 +62,15 @@ struct Tally {
     hint: Hint,
     line: u64,
     first: Datum,
-    /// The first line where it would mean another object, if it is a key.
+    /// If the field may be a key: the first line where its value differs from `first`.
     other_key: Option<u64>,
-    /// For a request's value and for an answer: the first line that has this field and lacks that.
-    instead: [Option<u64>; 2],
-    /// Whether some line has both, so that this field is something else.
-    beside: [bool; 2],
-    /// The first answer that it stood beside as text, that text, and the refusal that is due if only the text was written.
-    rival: Option<(Datum, Datum, Wrong)>,
+    /// The first line that has this field but no `ARGUMENT` or `ANSWER`, which the field may therefore hold.
+    stands_in_at: [Option<u64>; 2],
+    /// Whether some line has both this field and the `ARGUMENT` or `ANSWER`, which rules that out.
+    occurs_beside: [bool; 2],
+    /// From the first entry where this field holds text beside an answer: the answer, the text, and a refusal. The
+    /// refusal applies if some request wrote the text and none wrote the answer.
+    other_answer: Option<(Datum, Datum, Wrong)>,
 }
 
 /// The unread fields of a history.
@@ -69,43 +79,43 @@ pub(super) struct Unread {
     tallies: BTreeMap<String, Tally>,
     /// The first refusal that a single entry justifies.
     refusal: Option<Wrong>,
-    /// Answers that may be no values, each with the refusal that is due unless such a value was written.
-    odd: BTreeMap<Datum, Wrong>,
+    /// Answers that look like a status, such as "ok". Each has a refusal that applies unless such a value was written.
+    suspicious: BTreeMap<Datum, Wrong>,
     /// The roles whose named field occurs.
     found: Vec<Role>,
 }
 
 impl Unread {
     /// Notes what remains of an entry.
-    pub fn note(&mut self, entry: Entry<'_>, read: &Understood<'_>) {
+    pub fn note(&mut self, entry: Entry<'_>, understood: &Understood<'_>) {
         let line = entry.line;
         for (role, _) in &entry.named {
             if !self.found.contains(role) {
                 self.found.push(*role);
             }
         }
-        let role = read.role().filter(|role| !entry.fields.has(*role));
+        let role = understood.role().filter(|role| !entry.fields.has(*role));
         for field in entry.rest.iter().filter(|it| it.value != Datum::Nil) {
             let tally = self.tallies.entry(field.path.clone());
             let tally = tally.or_insert_with(|| Tally::new(line, field));
-            tally.count(line, field, role, read);
+            tally.count(line, field, role, understood);
             if self.refusal.is_none() {
-                self.refusal = objection(line, field, tally.hint, role, read);
+                self.refusal = objection(line, field, tally.hint, role, understood);
             }
         }
     }
 
-    /// Notes the answer to a question, which may be a report on the question or a wrapper of the answer.
+    /// Notes a query's answer if it looks like a status or a wrapping map, instead of the value that was read.
     pub fn note_answer(&mut self, line: u64, Field { path, value, .. }: &Field) {
         let (kind, inner) = match value {
             Datum::Map(_) => (Datum::Map(Vec::new()), format!("{path}.NAME")),
             Datum::Bool(_) => (Datum::Bool(true), "NAME".to_owned()),
-            _ if says_well(value) || says_badly(value) || says_absent(value) || is_report(value) => {
+            _ if means_success(value) || means_failure(value) || means_absent(value) || is_report(value) => {
                 (value.clone(), "NAME".to_owned())
             }
             _ => return,
         };
-        self.odd.entry(kind).or_insert_with(|| {
+        self.suspicious.entry(kind).or_insert_with(|| {
             let why = text!(
                 "`{path}` is {value}, which nothing wrote and which may not be the value that was read; write `--field output={path}` if it is, or else name the right field with `--field output={inner}`",
                 "`{path}` 是 {value}，没有操作写入过它，它也未必是读到的值；如果是，请写 `--field output={path}`，否则请用 `--field output={inner}` 指明正确的字段"
@@ -114,12 +124,12 @@ impl Unread {
         });
     }
 
-    /// Refuses a record without a return, on one of these lines, that is the first to have a field like a time.
+    /// `lines` hold records without a return time. Refuses one in which an unknown, time-like field first appears.
     pub fn check_open(&self, lines: &[u64]) -> Result<(), Wrong> {
         let is_suspect =
             |(_, it): &(&String, &Tally)| it.hint == Hint::None && is_time(&it.first) && lines.contains(&it.line);
         let suspect = self.tallies.iter().find(is_suspect);
-        suspect.map_or(Ok(()), |(name, tally)| Err(may_be(tally.line, Role::Return, name)))
+        suspect.map_or(Ok(()), |(name, tally)| Err(possible_role_error(tally.line, Role::Return, name)))
     }
 
     /// Refuses records without any return if one of their fields may be its time.
@@ -147,18 +157,19 @@ impl Unread {
             let line = events.first().map_or(1, |first| first.line);
             return Err(Wrong { line, why });
         }
-        let is_unwritten = |odd: &Datum| {
+        let is_unwritten = |suspicious: &Datum| {
             let mut requests = events.iter().filter(|it| it.kind == Kind::Invoke);
-            !initial.contains(odd.name().unwrap_or("\0")) && !requests.any(|it| holds_like(&it.value, odd))
+            !initial.contains(suspicious.name().unwrap_or("\0"))
+                && !requests.any(|it| contains_similar(&it.value, suspicious))
         };
         let mut tallied = self.tallies.iter();
         let refusal = (self.refusal.clone())
             .or_else(|| tallied.find_map(|(name, tally)| tally.objection(name)))
             .or_else(|| {
-                let mut rivals = self.tallies.values().filter_map(|tally| tally.rival.as_ref());
-                Some(rivals.find(|(answer, text, _)| is_unwritten(answer) && !is_unwritten(text))?.2.clone())
+                let mut other_answers = self.tallies.values().filter_map(|tally| tally.other_answer.as_ref());
+                Some(other_answers.find(|(answer, text, _)| is_unwritten(answer) && !is_unwritten(text))?.2.clone())
             })
-            .or_else(|| Some(self.odd.iter().find(|it| is_unwritten(it.0))?.1.clone()));
+            .or_else(|| Some(self.suspicious.iter().find(|it| is_unwritten(it.0))?.1.clone()));
         let names = self.names();
         match refusal {
             Some(Wrong { line, why }) if self.tallies.len() > 1 => {
@@ -191,13 +202,13 @@ fn is_time(value: &Datum) -> bool {
     value.to_string().trim_start_matches('"').starts_with(|it: char| it.is_ascii_digit())
 }
 
-/// Whether a request's value holds this word, or like it a map or a truth value.
-fn holds_like(value: &Datum, odd: &Datum) -> bool {
-    match (value, odd) {
-        (Datum::List(all), _) => all.iter().any(|it| holds_like(it, odd)),
+/// Whether a request's value contains `suspicious`. Any two maps match, and so do any two booleans.
+fn contains_similar(value: &Datum, suspicious: &Datum) -> bool {
+    match (value, suspicious) {
+        (Datum::List(all), _) => all.iter().any(|it| contains_similar(it, suspicious)),
         (Datum::Map(_), Datum::Map(_)) | (Datum::Bool(_), Datum::Bool(_)) => true,
-        (Datum::Map(all), _) => all.iter().any(|it| holds_like(&it.1, odd)),
-        _ => value == odd,
+        (Datum::Map(all), _) => all.iter().any(|it| contains_similar(&it.1, suspicious)),
+        _ => value == suspicious,
     }
 }
 
@@ -208,77 +219,80 @@ impl Tally {
             line,
             first: field.value.clone(),
             other_key: None,
-            instead: [None; 2],
-            beside: [false; 2],
-            rival: None,
+            stands_in_at: [None; 2],
+            occurs_beside: [false; 2],
+            other_answer: None,
         }
     }
 
-    fn count(&mut self, line: u64, field: &Field, role: Option<Role>, read: &Understood<'_>) {
-        let may_be_key = self.hint == Hint::Scope || (self.hint == Hint::Key && !read.has_key);
-        if may_be_key && read.is_request && field.value != self.first {
+    fn count(&mut self, line: u64, field: &Field, role: Option<Role>, understood: &Understood<'_>) {
+        let may_be_key = self.hint == Hint::Scope || (self.hint == Hint::Key && !understood.has_key);
+        if may_be_key && understood.is_request && field.value != self.first {
             self.other_key.get_or_insert(line);
         }
-        let takes_none = matches!(read.f, "acquire" | "release" | "increment" | "decrement");
-        let nth = match role {
-            Some(Role::Output) if field.within != Within::Input => 1,
-            Some(Role::Value) if field.within != Within::Output && !takes_none => 0,
+        let takes_none = matches!(understood.f, "acquire" | "release" | "increment" | "decrement");
+        let slot = match role {
+            Some(Role::Output) if field.within != Within::Input => ANSWER,
+            Some(Role::Value) if field.within != Within::Output && !takes_none => ARGUMENT,
             _ => return,
         };
-        let is_other = matches!(self.hint, Hint::Circumstance | Hint::Success | Hint::Outcome | Hint::Error);
+        let is_metadata = matches!(self.hint, Hint::Circumstance | Hint::Success | Hint::Outcome | Hint::Error);
         let is_text = field.value.name().is_some_and(|text| !text.is_empty());
-        if let Some(given) = read.given.filter(|it| nth == 1 && is_text && !is_other && !is_blank(&it.value)) {
-            self.rival.get_or_insert_with(|| {
-                (given.value.clone(), field.value.clone(), either(line, Role::Output, given, field))
+        if let Some(given) =
+            understood.given.filter(|it| slot == ANSWER && is_text && !is_metadata && !is_blank(&it.value))
+        {
+            self.other_answer.get_or_insert_with(|| {
+                (given.value.clone(), field.value.clone(), ambiguity_error(line, Role::Output, given, field))
             });
         }
-        if read.given.is_some() {
-            self.beside[nth] = true;
-        } else if !is_other && !says_well(&field.value) {
-            self.instead[nth].get_or_insert(line);
+        if understood.given.is_some() {
+            self.occurs_beside[slot] = true;
+        } else if !is_metadata && !means_success(&field.value) {
+            self.stands_in_at[slot].get_or_insert(line);
         }
     }
 
     /// The refusal that the whole history justifies.
     fn objection(&self, name: &str) -> Option<Wrong> {
-        let instead = |nth: usize| self.instead[nth].filter(|_| !self.beside[nth]);
-        let all = [(instead(0), Role::Value), (instead(1), Role::Output), (self.other_key, Role::Key)];
+        let stands_in_at = |slot: usize| self.stands_in_at[slot].filter(|_| !self.occurs_beside[slot]);
+        let all =
+            [(stands_in_at(ARGUMENT), Role::Value), (stands_in_at(ANSWER), Role::Output), (self.other_key, Role::Key)];
         let mut all = all.into_iter();
-        all.find_map(|(line, role)| Some(may_be(line?, role, name)))
+        all.find_map(|(line, role)| Some(possible_role_error(line?, role, name)))
     }
 }
 
 /// The refusal that one field of one entry justifies. `role` is that of `read.given`, unless the user has named it.
-fn objection(line: u64, field: &Field, hint: Hint, role: Option<Role>, read: &Understood<'_>) -> Option<Wrong> {
+fn objection(line: u64, field: &Field, hint: Hint, role: Option<Role>, understood: &Understood<'_>) -> Option<Wrong> {
     let Field { within, path, value } = field;
-    if hint == Hint::Circumstance || read.repeats(value) {
+    if hint == Hint::Circumstance || understood.repeats(value) {
         return None;
     }
-    let is_asked = *within != Within::Output && read.is_change();
+    let is_write_argument = *within != Within::Output && understood.is_change();
     let is_set = !is_blank(value) || (hint == Hint::Condition && *value == Datum::Number(0));
-    if matches!(hint, Hint::Condition | Hint::Lifetime) && is_asked && is_set {
+    if matches!(hint, Hint::Condition | Hint::Lifetime) && is_write_argument && is_set {
         let why = text!(
             "`{path}` is not read, but it may decide whether the operation takes effect, or for how long; use the model `versioned-kv` for puts with a version, `cas` with [FROM TO] for an expected value, or `--field ignore={path}` if it has no bearing",
             "`{path}` 没有读取，但它可能决定操作是否生效、生效多久；带版本号的 put 请用模型 `versioned-kv`，带期望值的写入请写成 `cas` 和 [旧值 新值]，如果它无关紧要，请写 `--field ignore={path}`"
         );
         return Some(Wrong { line, why });
     }
-    if read.is_done && denies_success(value, hint, read) {
-        return Some(may_be(line, Role::Status, path));
+    if understood.is_done && denies_success(value, hint, understood) {
+        return Some(possible_role_error(line, Role::Status, path));
     }
-    let is_rival = match role {
+    let competes_for_role = match role {
         Some(Role::Output) => matches!(hint, Hint::Value | Hint::Answer) && *within != Within::Input,
-        Some(_) => hint == Hint::Value && is_asked,
+        Some(_) => hint == Hint::Value && is_write_argument,
         None => false,
     };
-    let says_more = !is_blank(value) && !says_well(value) && !says_absent(value);
-    let is_nil = read.given.is_none_or(|it| it.value == Datum::Nil);
-    match (role, read.given) {
-        (Some(role), Some(given)) if is_rival && (says_more || (is_nil && *value == Datum::Number(0))) => {
-            Some(either(line, role, given, field))
+    let has_content = !is_blank(value) && !means_success(value) && !means_absent(value);
+    let is_nil = understood.given.is_none_or(|it| it.value == Datum::Nil);
+    match (role, understood.given) {
+        (Some(role), Some(given)) if competes_for_role && (has_content || (is_nil && *value == Datum::Number(0))) => {
+            Some(ambiguity_error(line, role, given, field))
         }
-        (Some(role), None) if is_rival && says_more => Some(may_be(line, role, path)),
-        _ if *within == Within::Input && hint == Hint::None && read.is_request && says_more => {
+        (Some(role), None) if competes_for_role && has_content => Some(possible_role_error(line, role, path)),
+        _ if *within == Within::Input && hint == Hint::None && understood.is_request && has_content => {
             let why = text!(
                 "`{path}` is an argument of the operation, but is not read; give it a role, as in `--field value={path}`, or write `--field ignore={path}` if it has no bearing",
                 "`{path}` 是操作的参数，却没有读取；请指定它的角色，例如 `--field value={path}`，如果它无关紧要，请写 `--field ignore={path}`"
@@ -290,24 +304,25 @@ fn objection(line: u64, field: &Field, hint: Hint, role: Option<Role>, read: &Un
 }
 
 /// Whether a field may say that an operation did not end as it was taken to.
-fn denies_success(value: &Datum, hint: Hint, read: &Understood<'_>) -> bool {
-    let found_nothing =
-        read.is_answered && read.given.is_none_or(|it| it.value == Datum::Nil || it.value.name() == Some(""));
-    if says_absent(value) || *value == Datum::Number(404) {
+fn denies_success(value: &Datum, hint: Hint, understood: &Understood<'_>) -> bool {
+    let found_nothing = understood.is_answered
+        && understood.given.is_none_or(|it| it.value == Datum::Nil || it.value.name() == Some(""));
+    // Numbers are read as HTTP statuses, or as 0 for success.
+    if means_absent(value) || *value == Datum::Number(404) {
         return matches!(hint, Hint::Outcome | Hint::Answer) && !found_nothing;
     }
     match (hint, value) {
-        _ if says_badly(value) => true,
+        _ if means_failure(value) => true,
         (Hint::Outcome, Datum::Number(code)) => !matches!(code, 0 | 200..300),
-        (Hint::Outcome, _) => !says_well(value) && *value != Datum::Bool(true) && value.name() != Some(""),
-        (Hint::Error, _) => !is_blank(value) && !says_well(value),
+        (Hint::Outcome, _) => !means_success(value) && *value != Datum::Bool(true) && value.name() != Some(""),
+        (Hint::Error, _) => !is_blank(value) && !means_success(value),
         (Hint::Timeout, _) => *value == Datum::Bool(true),
         (Hint::Success | Hint::Answer, Datum::Bool(false)) => !found_nothing,
         _ => false,
     }
 }
 
-fn may_be(line: u64, role: Role, name: &str) -> Wrong {
+fn possible_role_error(line: u64, role: Role, name: &str) -> Wrong {
     let role = role.name();
     let why = text!(
         "`{name}` is not read, but it may be the operation's {role} and decide the verdict; write `--field {role}={name}` if it is, or else `--field ignore={name}`",

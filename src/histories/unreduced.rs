@@ -5,7 +5,7 @@ use oorandom::Rand32;
 
 const LIMIT: u64 = 100_000;
 
-/// A model that only tells what its operations do.
+/// Wraps a model, and leaves out all of its hints for pruning the search.
 #[derive(Clone, Debug)]
 struct Unreduced<M>(M);
 
@@ -23,7 +23,8 @@ impl<M: Model> Model for Unreduced<M> {
     }
 }
 
-/// Up to eight operations, of which a third time out. `draw` makes one, from random numbers below a given one.
+/// Up to eight operations, of which a third time out. `draw` makes each one, and is given `below(n)`, which returns a
+/// random number in `0..n`.
 pub(super) fn random_history<M: Model>(
     seed: u64,
     draw: impl Fn(&mut dyn FnMut(u32) -> u32) -> (M::Input, M::Output),
@@ -42,13 +43,13 @@ pub(super) fn random_history<M: Model>(
 
 /// Checks that the verdict, the first failure and the core are those of the unreduced search, and that the order holds.
 pub(super) fn assert_agrees<M: Model>(model: &M, history: &[Operation<M>]) {
-    let same = |one: &Operation<M>| Operation {
+    let to_unreduced = |one: &Operation<M>| Operation {
         client: one.client,
         called: one.called,
         input: one.input.clone(),
         answer: one.answer.clone(),
     };
-    let plain: Vec<Operation<Unreduced<M>>> = history.iter().map(same).collect();
+    let plain: Vec<Operation<Unreduced<M>>> = history.iter().map(to_unreduced).collect();
     match (check(model, history, LIMIT).verdict, check(&Unreduced(model.clone()), &plain, LIMIT).verdict) {
         (Verdict::Linearizable(order), Verdict::Linearizable(_)) => assert_explains(model, history, &order, None),
         (Verdict::Not(found), Verdict::Not(expect)) => {
@@ -61,17 +62,17 @@ pub(super) fn assert_agrees<M: Model>(model: &M, history: &[Operation<M>]) {
 
 /// Checks that an order explains every answer, or those before the return of `stuck`.
 fn assert_explains<M: Model>(model: &M, history: &[Operation<M>], order: &[usize], stuck: Option<usize>) {
-    let returned = |place: usize| history[place].answer.as_ref().map(|answer| (answer.at, place));
+    let returned = |index: usize| history[index].answer.as_ref().map(|answer| (answer.at, index));
     let end = stuck.and_then(returned).unwrap_or((u64::MAX, 0));
-    let known = |place: usize| history[place].answer.as_ref().filter(|answer| (answer.at, place) < end);
+    let required_answer = |index: usize| history[index].answer.as_ref().filter(|answer| (answer.at, index) < end);
     let (mut state, mut clock) = (model.start(), 0_u64);
-    for (nth, place) in order.iter().enumerate() {
-        let (after, output) = model.apply(&state, &history[*place].input).expect("the order is possible");
+    for (nth, index) in order.iter().enumerate() {
+        let (after, output) = model.apply(&state, &history[*index].input).expect("the order is possible");
         state = after;
-        clock = clock.max(history[*place].called);
-        let fits = known(*place).is_none_or(|answer| answer.output == output && clock <= answer.at);
-        assert!(fits && !order[..nth].contains(place), "{order:?} for {history:?}");
+        clock = clock.max(history[*index].called);
+        let fits = required_answer(*index).is_none_or(|answer| answer.output == output && clock <= answer.at);
+        assert!(fits && !order[..nth].contains(index), "{order:?} for {history:?}");
     }
-    let is_whole = (0..history.len()).all(|place| known(place).is_none() || order.contains(&place));
-    assert!(is_whole, "{order:?} for {history:?}");
+    let has_all_required = (0..history.len()).all(|index| required_answer(index).is_none() || order.contains(&index));
+    assert!(has_all_required, "{order:?} for {history:?}");
 }

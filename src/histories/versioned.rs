@@ -7,7 +7,7 @@ use super::datum::Datum;
 use super::edn::Wrong;
 use super::fields::{Entry, Role, Within};
 use super::hand::{Described, written};
-use super::operation::{History, Translated, check_known, content, history, not_empty, wrong, wrong_answer};
+use super::operation::{History, Translated, check_known, content, error_at_answer, history, not_empty, wrong};
 use super::pair::Call;
 use crate::checks::linearizable::register::Content;
 use crate::checks::linearizable::{Model, Part};
@@ -16,13 +16,13 @@ use crate::i18n::{Text, text};
 /// One key of the store. It begins without a value, at version 0.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Versioned {
-    /// Versions that a history shows, each with the time by which the key has reached it. Both ascend.
+    /// Pairs of an observed version and the time by which the key had reached it. Both ascend.
     reached: Vec<(u64, u64)>,
 }
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Input {
-    /// With whether the answer tells the version.
+    /// The flag says whether the answer includes the version.
     Get(bool),
     /// The value, the expected version, and the reply. One state allows several replies, so the model must know which
     /// to give. The effect does not depend on it.
@@ -34,7 +34,7 @@ pub(super) enum Reply {
     Stored,
     /// The key has another version.
     Version,
-    /// The same, and it was never written.
+    /// The put expected a version above 0, but the key was never written.
     NoKey,
     /// Either stored or not, but decided before the return.
     Maybe,
@@ -58,10 +58,10 @@ impl Model for Versioned {
     fn apply(&self, state: &Self::State, input: &Input) -> Option<(Self::State, Output)> {
         let (held, version) = state;
         Some(match input {
-            Input::Get(tells) => (state.clone(), Output::Holds(held.clone(), tells.then_some(*version))),
-            Input::Put(value, expected, told) => {
+            Input::Get(has_version) => (state.clone(), Output::Holds(held.clone(), has_version.then_some(*version))),
+            Input::Put(value, expected, recorded) => {
                 let fits = expected == version;
-                let reply = match told {
+                let reply = match recorded {
                     Reply::Maybe => Reply::Maybe,
                     _ if fits => Reply::Stored,
                     Reply::NoKey if *version == 0 => Reply::NoKey,
@@ -87,7 +87,7 @@ impl Model for Versioned {
     }
 
     fn fitted(&self, history: &[Part<'_, Self>]) -> Self {
-        let shown = |part: &Part<'_, Self>| {
+        let observed_version = |part: &Part<'_, Self>| {
             let answer = part.operation.answer.as_ref().filter(|_| part.is_needed)?;
             let version = match (&part.operation.input, &answer.output) {
                 (_, Output::Holds(_, version)) => (*version)?,
@@ -96,7 +96,7 @@ impl Model for Versioned {
             };
             Some((version, answer.at.max(part.operation.called)))
         };
-        let mut reached: Vec<(u64, u64)> = history.iter().filter_map(shown).collect();
+        let mut reached: Vec<(u64, u64)> = history.iter().filter_map(observed_version).collect();
         reached.sort_unstable();
         let mut earliest = u64::MAX;
         for (_, at) in reached.iter_mut().rev() {
@@ -114,7 +114,7 @@ impl Described for Versioned {
     }
 }
 
-fn error(value: &Datum) -> Option<Reply> {
+fn parse_error_reply(value: &Datum) -> Option<Reply> {
     match value.name()? {
         "ErrVersion" => Some(Reply::Version),
         "ErrNoKey" => Some(Reply::NoKey),
@@ -125,10 +125,10 @@ fn error(value: &Datum) -> Option<Reply> {
 
 /// Whether a value is one of the errors that this model reads as an answer.
 pub(super) fn is_reply(value: &Datum) -> bool {
-    error(value).is_some()
+    parse_error_reply(value).is_some()
 }
 
-/// Reads such an error from an entry.
+/// Takes `ErrVersion`, `ErrNoKey` or `ErrMaybe` out of an entry, so that it counts as an answer and not as a failure.
 pub(super) fn reply(entry: &mut Entry<'_>, within: &[Within]) -> Option<Datum> {
     let mut named = entry.named.iter_mut();
     if let Some((_, status)) = named.find(|it| it.0 == Role::Status && is_reply(&it.1.value)) {
@@ -140,28 +140,30 @@ pub(super) fn reply(entry: &mut Entry<'_>, within: &[Within]) -> Option<Datum> {
     replies.into_iter().next().map(|it| it.value)
 }
 
-/// An operation's value and answer, with a version and an error that stood in fields of their own.
-pub(super) fn folded(
+/// Merges the separate version and error fields into `[argument, answer]`. The version joins a put's argument or a
+/// get's answer, as `{:value V, :version N}`. An error replaces the answer, except that a get's `ErrNoKey` is version
+/// 0.
+pub(super) fn merge_version(
     is_get: bool,
-    [asked, answer]: [Option<Datum>; 2],
+    [argument, answer]: [Option<Datum>; 2],
     version: Option<Datum>,
     reply: Option<Datum>,
 ) -> [Option<Datum>; 2] {
-    let with = |value: Option<Datum>, version: Option<Datum>| {
+    let with_version = |value: Option<Datum>, version: Option<Datum>| {
         let Some(version) = version else { return value };
         let pairs = [("value", value.unwrap_or(Datum::Nil)), ("version", version)];
         Some(Datum::map(pairs.map(|(name, it)| (Datum::Keyword(name.to_owned()), it)).into()))
     };
-    match (is_get, reply.as_ref().and_then(error)) {
-        (false, _) => [with(asked, version), reply.or(answer)],
-        (true, None) => [asked, with(answer, version)],
-        (true, Some(Reply::NoKey)) => [asked, with(answer, Some(Datum::Number(0)))],
-        (true, Some(_)) => [asked, reply],
+    match (is_get, reply.as_ref().and_then(parse_error_reply)) {
+        (false, _) => [with_version(argument, version), reply.or(answer)],
+        (true, None) => [argument, with_version(answer, version)],
+        (true, Some(Reply::NoKey)) => [argument, with_version(answer, Some(Datum::Number(0)))],
+        (true, Some(_)) => [argument, reply],
     }
 }
 
 /// Translates calls. A value with its version is a map of `value` and `version`.
-pub(super) fn of_store(calls: &mut [Call]) -> Result<History<Versioned>, Wrong> {
+pub(super) fn store_history(calls: &mut [Call]) -> Result<History<Versioned>, Wrong> {
     history(calls, |call| {
         check_known(call, "versioned-kv", &["get", "put"])?;
         if call.key.is_none() {
@@ -170,9 +172,9 @@ pub(super) fn of_store(calls: &mut [Call]) -> Result<History<Versioned>, Wrong> 
         match &call.end {
             _ if call.f == "put" => put(call),
             None => Ok((Input::Get(false), None)),
-            Some((_, answer)) if is_reply(answer) => Err(strange(call, answer)),
+            Some((_, answer)) if is_reply(answer) => Err(unexpected_answer(call, answer)),
             Some((_, answer)) => {
-                let (value, version) = parts(call, answer)?;
+                let (value, version) = value_and_version(call, answer)?;
                 Ok((Input::Get(version.is_some()), Some(Output::Holds(value, version))))
             }
         }
@@ -180,7 +182,7 @@ pub(super) fn of_store(calls: &mut [Call]) -> Result<History<Versioned>, Wrong> 
 }
 
 fn put(call: &Call) -> Result<Translated<Versioned>, Wrong> {
-    let (value, Some(version)) = parts(call, &call.asked)? else {
+    let (value, Some(version)) = value_and_version(call, &call.argument)? else {
         let why = text!(
             "the put has no version; write the one that it expects as `version`, name its field with `--field version=NAME`, or use the model `kv`",
             "这个 put 没有版本号；请把它期望的版本号写在 `version` 中，或用 `--field version=字段名` 指明字段，或改用模型 `kv`"
@@ -190,14 +192,14 @@ fn put(call: &Call) -> Result<Translated<Versioned>, Wrong> {
     let Some((_, answer)) = &call.end else {
         return Ok((Input::Put(value, version, Reply::Stored), None));
     };
-    let is_echo = *answer == call.asked || Some(answer) == call.asked.get("value");
+    let is_echo = *answer == call.argument || Some(answer) == call.argument.get("value");
     let is_done = matches!(answer, Datum::Nil | Datum::Bool(true)) || matches!(answer.name(), Some("ok" | "OK"));
-    let reply = error(answer).or((is_echo || is_done).then_some(Reply::Stored));
-    let reply = reply.ok_or_else(|| strange(call, answer))?;
+    let reply = parse_error_reply(answer).or((is_echo || is_done).then_some(Reply::Stored));
+    let reply = reply.ok_or_else(|| unexpected_answer(call, answer))?;
     Ok((Input::Put(value, version, reply), Some(Output::Put(reply))))
 }
 
-fn parts(call: &Call, both: &Datum) -> Result<(Content, Option<u64>), Wrong> {
+fn value_and_version(call: &Call, both: &Datum) -> Result<(Content, Option<u64>), Wrong> {
     let value = not_empty(content(both.get("value").unwrap_or(&Datum::Nil)));
     match both.get("version") {
         None => Ok((not_empty(content(both)), None)),
@@ -212,13 +214,13 @@ fn parts(call: &Call, both: &Datum) -> Result<(Content, Option<u64>), Wrong> {
     }
 }
 
-fn strange(call: &Call, answer: &Datum) -> Wrong {
+fn unexpected_answer(call: &Call, answer: &Datum) -> Wrong {
     let f = &call.f;
     let why = text!(
         "`{f}` answers {answer}; write `err` as OK or ErrNoKey, or for a put also as ErrVersion or ErrMaybe",
         "`{f}` 的答复是 {answer}；`err` 请写 OK 或 ErrNoKey，put 还可以写 ErrVersion 或 ErrMaybe"
     );
-    wrong_answer(call, why)
+    error_at_answer(call, why)
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! What the name or the value of a field suggests. A suggestion can get a history refused, but never decides a verdict.
 
 use super::datum::Datum;
-use super::fields::is_same;
+use super::fields::is_same_name;
 
 /// What a name suggests that its field holds.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -49,13 +49,13 @@ const TIMEOUT: &str = "timeout timed timedout";
 const SUCCESS: &str = "ok success successful succeeded applied committed ack acked acknowledged done completed swapped \
     acquired granted found exists";
 
-const WELL: &str = "ok okay success succeeded successful done committed applied completed ack";
+const PASSED: &str = "ok okay success succeeded successful done committed applied completed ack";
 const ABSENT: &str = "notfound nokey errnokey missing absent empty none nil null";
-const BADLY: &str = "fail failed failure err error timeout timedout unknown info pending indeterminate maybe aborted \
+const FAILED: &str = "fail failed failure err error timeout timedout unknown info pending indeterminate maybe aborted \
     rejected refused conflict unavailable cancelled canceled 失败 超时";
 
-fn lists(list: &str, word: &str) -> bool {
-    list.split(' ').any(|it| is_same(it, word))
+fn has_word(list: &str, word: &str) -> bool {
+    list.split(' ').any(|it| is_same_name(it, word))
 }
 
 /// The words of a name, as in `if_match`, `mod-revision` and `PrevValue`.
@@ -70,26 +70,28 @@ fn words(name: &str) -> Vec<String> {
     spaced.split_whitespace().map(str::to_owned).collect()
 }
 
+/// Classifies a field by the words of its name. The first rule that matches wins, so `client_version` is a circumstance
+/// and `prev_version` a condition. `lock_id` is classified by `lock`.
 pub(super) fn hint(name: &str) -> Hint {
     let words = words(name);
     let [first, last] = [words.first(), words.last()].map(|it| it.map_or("", |it| it));
-    let any = |list| words.iter().any(|word| lists(list, word));
-    let is_id = is_same(last, "id");
-    let is_of = |list| lists(list, if is_id { first } else { last });
+    let any = |list| words.iter().any(|word| has_word(list, word));
+    let is_id = is_same_name(last, "id");
+    let subject_in = |list| has_word(list, if is_id { first } else { last });
     let hints = [
-        (lists(ERROR, last), Hint::Error),
-        (lists(CIRCUMSTANCE, first), Hint::Circumstance),
+        (has_word(ERROR, last), Hint::Error),
+        (has_word(CIRCUMSTANCE, first), Hint::Circumstance),
         (any(CONDITION), Hint::Condition),
         (any(LIFETIME), Hint::Lifetime),
-        (lists(OUTCOME, last), Hint::Outcome),
+        (has_word(OUTCOME, last), Hint::Outcome),
         (any(ERROR), Hint::Error),
         (any(TIMEOUT), Hint::Timeout),
-        (lists(SUCCESS, last), Hint::Success),
-        (is_of(KEY), Hint::Key),
-        (is_of(SCOPE), Hint::Scope),
-        (lists(VALUE, last), Hint::Value),
-        (lists(ANSWER, last), Hint::Answer),
-        (lists(CIRCUMSTANCE, last), Hint::Circumstance),
+        (has_word(SUCCESS, last), Hint::Success),
+        (subject_in(KEY), Hint::Key),
+        (subject_in(SCOPE), Hint::Scope),
+        (has_word(VALUE, last), Hint::Value),
+        (has_word(ANSWER, last), Hint::Answer),
+        (has_word(CIRCUMSTANCE, last), Hint::Circumstance),
     ];
     hints.iter().find(|it| it.0).map_or(Hint::None, |it| it.1)
 }
@@ -101,24 +103,24 @@ pub(super) fn is_blank(value: &Datum) -> bool {
 }
 
 /// Whether it is a word for success.
-pub(super) fn says_well(value: &Datum) -> bool {
-    value.name().is_some_and(|word| lists(WELL, word))
+pub(super) fn means_success(value: &Datum) -> bool {
+    value.name().is_some_and(|word| has_word(PASSED, word))
 }
 
 /// Whether it is a report that begins with a word for success or failure, such as "error: connection refused".
 pub(super) fn is_report(value: &Datum) -> bool {
     let first = value.name().and_then(|text| text.split_once([':', ' ', '：']));
-    first.is_some_and(|(word, _)| lists(WELL, word) || lists(BADLY, word))
+    first.is_some_and(|(word, _)| has_word(PASSED, word) || has_word(FAILED, word))
 }
 
 /// Whether it is a word for a value that is not there.
-pub(super) fn says_absent(value: &Datum) -> bool {
-    value.name().is_some_and(|word| lists(ABSENT, word))
+pub(super) fn means_absent(value: &Datum) -> bool {
+    value.name().is_some_and(|word| has_word(ABSENT, word))
 }
 
 /// Whether it is a word for failure or doubt, or an error as Go names them: `ErrVersion`.
-pub(super) fn says_badly(value: &Datum) -> bool {
+pub(super) fn means_failure(value: &Datum) -> bool {
     let word = value.name().unwrap_or_default();
-    let of_go = word.strip_prefix("Err");
-    lists(BADLY, word) || of_go.is_some_and(|rest| rest.starts_with(char::is_uppercase))
+    let after_err = word.strip_prefix("Err");
+    has_word(FAILED, word) || after_err.is_some_and(|rest| rest.starts_with(char::is_uppercase))
 }

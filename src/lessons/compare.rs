@@ -51,7 +51,7 @@ pub enum Strikes {
     Leader,
     /// This node crashes.
     Node(NodeId),
-    /// This server is cut off from as many others.
+    /// This server is cut off from the others. The number is how many servers there are in all.
     CutOff(NodeId, u16),
 }
 
@@ -66,6 +66,7 @@ impl Fault {
                 Input::Partition(vec![vec![node], others.collect()])
             }
         };
+        // `times: 0` repeats forever.
         Input::Every(Box::new(Schedule { every: self.every, times: 0, input, undo_after: Some(self.lasts) }))
     }
 }

@@ -8,7 +8,7 @@ const fn side((en, zh): (&'static str, &'static str), lesson: &'static str, sett
     Side { name: Text::new(en, zh), lesson, settings }
 }
 
-/// Twenty clients that ask in vain for two seconds, with this way to wait.
+/// A run of the retry lesson with twenty clients and the given backoff settings.
 macro_rules! crowd {
     ($en:literal, $zh:literal, $backoff:literal) => {
         side(

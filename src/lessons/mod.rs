@@ -1,4 +1,7 @@
 //! The lessons: one crate each in `lessons/`, and one line each in the list that is `lessons!` below.
+//!
+//! On the page, a lesson has two chunks. One holds its [`Opening`], which is enough to start a run. The other, for the
+//! lab, holds its full [`Entry`], with searches and experiments.
 
 mod compare;
 mod comparisons;
@@ -21,7 +24,7 @@ use core::pin::Pin;
 /// A chunk that is being fetched. Each is boxed: one future for all lessons would grow the first visit with every lesson.
 type Fetch<T> = Pin<Box<dyn Future<Output = Result<&'static T, Missing>>>>;
 
-/// What a lesson's chunk of the lab holds.
+/// The contents of a lesson's lab chunk: its entry, and the function that starts a search for failures (a *hunt*).
 type Whole = (&'static Entry, &'static BeginHunt);
 
 /// A lesson's position in the course, from zero.
@@ -72,26 +75,26 @@ macro_rules! lessons {
         /// A one-sentence summary of a lesson.
         pub fn summary(about: &About, lang: Lang) -> &'static str {
             static SUMMARIES: &[Text] = &[$($lesson::SUMMARY,)*];
-            position(about.id).map_or("", |place| SUMMARIES[place].get(lang))
+            position(about.id).map_or("", |index| SUMMARIES[index].get(lang))
         }
 
         /// The question that a lesson answers.
         #[cfg(target_arch = "wasm32")]
         pub(crate) fn question(about: &About, lang: Lang) -> &'static str {
             static QUESTIONS: &[Text] = &[$($lesson::LISTED_QUESTION,)*];
-            position(about.id).map_or("", |place| QUESTIONS[place].get(lang))
+            position(about.id).map_or("", |index| QUESTIONS[index].get(lang))
         }
 
         /// The stories of a lesson, in the order of its tracks; none if no lesson has that name.
         pub fn stories(lesson: &str) -> &'static [Story] {
             static STORIES: &[&[Story]] = &[$($lesson::LISTED_STORIES,)*];
-            position(lesson).map_or(&[], |place| STORIES[place])
+            position(lesson).map_or(&[], |index| STORIES[index])
         }
 
-        /// The title of the story at this place in a lesson; the lesson's own if it has only one.
-        pub fn story_title(about: &'static About, place: usize, lang: Lang) -> &'static str {
+        /// The title of the story with this index in a lesson; the lesson's own if it has only one.
+        pub fn story_title(about: &'static About, index: usize, lang: Lang) -> &'static str {
             static TRACKS: &[&[Track]] = &[$($lesson::TRACKS,)*];
-            let track = position(about.id).and_then(|lesson| TRACKS[lesson].get(place));
+            let track = position(about.id).and_then(|lesson| TRACKS[lesson].get(index));
             track.map_or(&about.title, |track| &track.title).get(lang)
         }
 
@@ -107,7 +110,7 @@ macro_rules! lessons {
             Some(Box::pin(async { Ok(whole.await?.0) }))
         }
 
-        /// The same, with the way to share its hunts.
+        /// Like [`fetch_entry`], but also gives the function that starts a search for failures.
         pub(crate) fn fetch_whole(id: &str) -> Option<Fetch<Whole>> {
             static FETCHES: &[fn() -> Fetch<Whole>] = &[$(|| Box::pin($lab()),)*];
             Some(FETCHES[position(id)?]())

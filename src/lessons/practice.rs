@@ -2,6 +2,8 @@
 
 use practice::Practice;
 
+/// The id of each kind of question, with its number of questions. `pools` has a line for each question, which begins
+/// with that id.
 const fn count<const KINDS: usize>(practice: &Practice) -> [(&'static str, u32); KINDS] {
     let mut sizes = [("", 0); KINDS];
     let mut kind = 0;
@@ -16,12 +18,12 @@ const fn count<const KINDS: usize>(practice: &Practice) -> [(&'static str, u32);
 const fn lines_with_first_word(mut text: &[u8], word: &[u8]) -> u32 {
     let mut count = 0;
     // What is left of the word, for as long as the line matches it.
-    let mut awaited = Some(word);
+    let mut unmatched = Some(word);
     while let [byte, rest @ ..] = text {
-        if let (b' ', Some([])) = (*byte, awaited) {
+        if let (b' ', Some([])) = (*byte, unmatched) {
             count += 1;
         }
-        awaited = match awaited {
+        unmatched = match unmatched {
             _ if *byte == b'\n' => Some(word),
             Some([next, left @ ..]) if *next == *byte => Some(left),
             _ => None,

@@ -12,7 +12,7 @@ static INDEXES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/index.rs")
 /// A story that was found.
 pub struct Hit {
     pub about: &'static About,
-    /// Its place among the stories of that lesson.
+    /// Its index among the stories of that lesson.
     pub story: usize,
     /// The term or title that fits best.
     pub term: &'static str,
@@ -23,17 +23,17 @@ pub struct Hit {
 enum Fit {
     Same,
     /// The term has the query's words.
-    Words,
+    QueryInTerm,
     /// The query has the term's words, as "what is split brain?" does.
-    Within,
+    TermInQuery,
     /// The query is the beginning of some words of the term.
-    Begun,
+    Prefix,
 }
 
 /// Lower case, with single spaces for punctuation, and a space at each end. Chinese has no spaces between its words, so
 /// each character counts as one.
-fn plain(text: &str) -> String {
-    let mut plain = String::from(" ");
+fn normalised(text: &str) -> String {
+    let mut normalised = String::from(" ");
     for letter in text.chars() {
         // A Chinese keyboard may give Latin letters their full-width forms.
         let letter = match u32::from(letter) {
@@ -42,24 +42,24 @@ fn plain(text: &str) -> String {
         };
         let is_chinese = ('\u{3400}'..='\u{9fff}').contains(&letter);
         if letter.is_ascii_alphanumeric() || ('À'..='ω').contains(&letter) {
-            plain.push(letter.to_ascii_lowercase());
-        } else if !plain.ends_with(' ') {
-            plain.push(' ');
+            normalised.push(letter.to_ascii_lowercase());
+        } else if !normalised.ends_with(' ') {
+            normalised.push(' ');
         }
         if is_chinese {
-            plain.extend([letter, ' ']);
+            normalised.extend([letter, ' ']);
         }
     }
-    plain.trim_end().to_owned() + " "
+    normalised.trim_end().to_owned() + " "
 }
 
 fn fit(query: &str, term: &str) -> Option<Fit> {
-    let term = plain(term);
+    let term = normalised(term);
     let fits = [
         (term == query, Fit::Same),
-        (term.contains(query), Fit::Words),
-        (term.len() > 1 && query.contains(&term), Fit::Within),
-        (term.contains(query.trim_end()), Fit::Begun),
+        (term.contains(query), Fit::QueryInTerm),
+        (term.len() > 1 && query.contains(&term), Fit::TermInQuery),
+        (term.contains(query.trim_end()), Fit::Prefix),
     ];
     fits.into_iter().find(|it| it.0).map(|it| it.1)
 }
@@ -76,24 +76,24 @@ fn terms(lesson: &str, story: &str) -> Vec<&'static str> {
 
 /// The stories that fit a query: the best first, and otherwise in the order of the course.
 pub fn search(query: &str) -> Vec<Hit> {
-    let (query, mut found) = (plain(query), Vec::<(Fit, Hit)>::new());
+    let (query, mut found) = (normalised(query), Vec::<(Fit, Hit)>::new());
     for about in abouts().iter().filter(|_| query.len() > 1) {
-        for (place, story) in stories(about.id).iter().enumerate() {
+        for (story_index, story) in stories(about.id).iter().enumerate() {
             let mut all = terms(about.id, story.name);
-            all.extend(Lang::ALL.map(|lang| story_title(about, place, lang)));
-            if place == 0 {
+            all.extend(Lang::ALL.map(|lang| story_title(about, story_index, lang)));
+            if story_index == 0 {
                 all.extend(Lang::ALL.map(|lang| about.title.get(lang)));
             }
             let fits = all.into_iter().filter_map(|term| Some((fit(&query, term)?, term)));
             if let Some((fit, term)) = fits.min_by_key(|it| it.0) {
-                let hit = Hit { about, story: place, term };
+                let hit = Hit { about, story: story_index, term };
                 found.insert(found.partition_point(|it| it.0 <= fit), (fit, hit));
             }
         }
     }
     // "CAP" is a term, so it does not also mean "capacity".
-    let is_whole = found.first().is_some_and(|it| it.0 == Fit::Same);
-    found.retain(|it| !is_whole || it.0 != Fit::Begun);
+    let has_exact_match = found.first().is_some_and(|it| it.0 == Fit::Same);
+    found.retain(|it| !has_exact_match || it.0 != Fit::Prefix);
     found.into_iter().map(|it| it.1).collect()
 }
 

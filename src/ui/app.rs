@@ -1,4 +1,4 @@
-//! The app: which page the address asks for, and the settings that all of it shares.
+//! The root component. It picks the page for the URL's hash, and provides the settings to all components.
 
 use super::browser::chunks::{self, Chunk, use_chunks};
 use super::browser::deferred::Deferred;
@@ -42,7 +42,7 @@ pub fn App() -> Html {
     });
     let detour = enrolment::detour(&route);
     use_effect_with(detour.clone(), |detour| {
-        // Refused only while the page is being left anyway.
+        // The redirect fails only while the page is being left anyway.
         let _ = detour.as_ref().map(|to| window().location().replace(to));
     });
     let page = match route {
@@ -53,10 +53,10 @@ pub fn App() -> Html {
         }
         Route::NotFound if asks_my_story(&hash) => html! { <ChunkPage key={visit} chunk={chunks::STORY_CHUNK} /> },
         Route::Lesson(route) if chunks::opener(&route.id).is_some() => {
-            // Each address is a run of its own, and so a page of its own.
+            // Each navigation opens a new run, so the key makes Yew mount a new page.
             html! { <OneLesson key={visit} {route} /> }
         }
-        Route::Page(page, detail) => beside(page, detail, settings.lang),
+        Route::Page(page, detail) => non_lesson_page(page, detail, settings.lang),
         Route::Lesson(_) | Route::NotFound => not_found(Strings::of(settings.lang)),
     };
     let prefs = Prefs { settings: *settings, set };
@@ -73,24 +73,24 @@ struct ChunkPageProps {
 #[component]
 fn ChunkPage(props: &ChunkPageProps) -> Html {
     let lang = use_prefs().lang();
-    let coming = use_chunks(match props.chunk {
+    let placeholder = use_chunks(match props.chunk {
         Chunk::Home => &[Chunk::Home],
         chunks::STORY_CHUNK => &[chunks::STORY_CHUNK, Chunk::Actions, Chunk::Tools],
         _ => &[Chunk::Lesson(DESIGN), chunks::DESIGNER_CHUNK, Chunk::Actions],
     });
     let page = match props.chunk {
-        _ if coming.is_some() => None,
+        _ if placeholder.is_some() => None,
         Chunk::Home => HOME_SLOT.get().map(|home| (home.page)(lang)),
         chunks::STORY_CHUNK => STORY_SLOT.get().map(|story| (story.page)()),
         _ => DESIGNER_SLOT.get().map(|designer| (designer.page)()),
     };
-    page.unwrap_or_else(|| html! { <Shell class="page">{ coming.unwrap_or_default() }</Shell> })
+    page.unwrap_or_else(|| html! { <Shell class="page">{ placeholder.unwrap_or_default() }</Shell> })
 }
 
 /// The properties of [`OneLesson`].
 #[derive(PartialEq, Properties)]
 struct OneLessonProps {
-    /// Its lesson exists.
+    /// The route of a lesson that is known to exist.
     route: LessonRoute,
 }
 
@@ -101,15 +101,15 @@ fn OneLesson(props: &OneLessonProps) -> Html {
     let mut needed: Vec<Chunk> = chunks::opener(&route.id).map(Chunk::Lesson).into_iter().collect();
     let with_links = needs_links(&route);
     needed.extend(with_links.then_some(Chunk::Links));
-    // Decided once: the reader's first action makes a moment to keep.
+    // Decided at the first render only, so that saving the run after the reader acts cannot swap the page.
     let from_start = use_prefs().settings.from_start;
-    let plays = *use_state(|| !with_links && route.id != workshop::ID && autoplays(&route, from_start));
-    needed.extend((!plays).then_some(Chunk::Actions));
-    if let Some(coming) = use_chunks(&needed) {
-        return html! { <Shell class="page" title="">{ coming }</Shell> };
+    let is_autoplay = *use_state(|| !with_links && route.id != workshop::ID && autoplays(&route, from_start));
+    needed.extend((!is_autoplay).then_some(Chunk::Actions));
+    if let Some(placeholder) = use_chunks(&needed) {
+        return html! { <Shell class="page" title="">{ placeholder }</Shell> };
     }
     let workshop = WORKSHOP_SLOT.get().filter(|_| route.id == workshop::ID);
-    match (workshop, ACTIONS_SLOT.get().filter(|_| !plays)) {
+    match (workshop, ACTIONS_SLOT.get().filter(|_| !is_autoplay)) {
         (Some(workshop), _) => (workshop.page)(route),
         (None, Some(actions)) => (actions.run_page)(route),
         (None, None) => html! { <LessonPage {route} /> },
@@ -128,8 +128,7 @@ fn current_hash() -> AttrValue {
     site_url::asked().into()
 }
 
-/// The location that the address requests, and how often the reader has gone to another. A page may rewrite its own
-/// address, so the same location can be a new visit.
+/// The URL's hash, and a count of navigations. A page may rewrite its own URL, so a new visit can have the same hash.
 #[hook]
 fn use_hash() -> (AttrValue, usize) {
     let hash = use_state(|| (current_hash(), 0));
@@ -169,19 +168,19 @@ fn use_language_of(route: &Route, settings: &UseStateHandle<Settings>) {
 fn title(route: &Route, settings: Settings) -> String {
     let strings: &Strings = Strings::of(settings.lang);
     let name = strings.site_name;
-    let of = |id: &str| lessons::abouts().iter().find(|about| about.id == id);
+    let find_lesson = |id: &str| lessons::abouts().iter().find(|about| about.id == id);
     match route {
         Route::Home => format!("{name} · {}", strings.promise),
         Route::Page(page, detail) => {
             let page = page_name(strings, *page);
-            match of(detail) {
+            match find_lesson(detail) {
                 Some(about) => format!("{} · {page} · {name}", about.title.get(settings.lang)),
                 None => format!("{page} · {name}"),
             }
         }
-        Route::Lesson(route) => match of(&route.id) {
+        Route::Lesson(route) => match find_lesson(&route.id) {
             Some(about) => format!("{} · {name}", about.title.get(settings.lang)),
-            // It names itself.
+            // The workshop sets its own title.
             None if route.id == workshop::ID => name.to_owned(),
             None => format!("{} · {name}", strings.not_found_title),
         },
@@ -190,11 +189,11 @@ fn title(route: &Route, settings: Settings) -> String {
     }
 }
 
-/// A page beside the lessons.
-fn beside(page: Page, detail: String, lang: Lang) -> Html {
+/// A page that is not a lesson. `detail` is the rest of its URL: a subpath or a query.
+fn non_lesson_page(page: Page, detail: String, lang: Lang) -> Html {
     let detail = AttrValue::from(detail);
-    let is_of_course = page == Page::Course || page == Page::Tasks && !detail.is_empty();
-    let course = is_of_course.then(|| detail.clone());
+    let is_course_page = page == Page::Course || page == Page::Tasks && !detail.is_empty();
+    let course = is_course_page.then(|| detail.clone());
     html! {
         <Shell key={page.name()} class="page" {course}>
             <PageLoader {page} {lang} {detail} />

@@ -21,13 +21,15 @@ use web_sys::HtmlElement;
 /// fails to load is requested again by the component that needs it, which informs the reader.
 pub fn begin() {
     spawn_local(async {
-        if let Some(lesson) = ready().await {
+        if let Some(lesson) = fetch_initial_content().await {
             prepare(lesson).await;
         }
         next_task().await;
         let document = web_sys::window().and_then(|window| window.document());
-        let made = document.as_ref().and_then(|document| document.create_element("body").ok());
-        let Some((document, body)) = document.zip(made.and_then(|made| made.dyn_into::<HtmlElement>().ok())) else {
+        let new_body = document.as_ref().and_then(|document| document.create_element("body").ok());
+        let Some((document, body)) =
+            document.zip(new_body.and_then(|new_body| new_body.dyn_into::<HtmlElement>().ok()))
+        else {
             return;
         };
         deferred::begin();
@@ -37,8 +39,8 @@ pub fn begin() {
     });
 }
 
-/// Fetches the initial content for the address. Returns the lesson that it shows running live.
-async fn ready() -> Option<&'static str> {
+/// Fetches the chunks and the prose that the URL's page needs first. Returns the lesson that will autoplay, if any.
+async fn fetch_initial_content() -> Option<&'static str> {
     let hash = site_url::asked();
     match Route::parse(&hash) {
         _ if asks_designer(&hash) => None,
@@ -53,15 +55,15 @@ async fn ready() -> Option<&'static str> {
             let with_links = needs_links(&route);
             needed.extend(with_links.then_some(Chunk::Links));
             let settings = Settings::load();
-            let lives = !with_links && autoplays(&route, settings.from_start);
-            match lives {
-                // The network is idle while the page is built.
+            let is_autoplay = !with_links && autoplays(&route, settings.from_start);
+            match is_autoplay {
+                // Autoplay can start without this chunk, so only prefetch it, while the page is being built.
                 true => Chunk::Actions.ahead(),
                 false => needed.push(Chunk::Actions),
             }
             fetch_all(&needed).await.ok()?;
             texts::fetch(id, route.lang.unwrap_or(settings.lang), false).await;
-            lives.then_some(id)
+            is_autoplay.then_some(id)
         }
         Route::Page(..) | Route::NotFound => None,
     }

@@ -1,5 +1,7 @@
-//! Where the page is cut into chunks, and which slots each chunk fills. Slots stand beside the code that reads them, so
-//! that no layer imports a later one.
+//! Declares the page's chunks, and connects each to the rest of the page once it has loaded.
+//!
+//! A chunk exports a table of functions. Loading it stores that table in a *slot*: a static that is declared beside the
+//! code that calls the functions, so that no layer imports a later one. `wear` adds a chunk's CSS to the document.
 
 use super::browser::chunks::{
     CLASS_CHUNK, Chunk, DESIGNER_CHUNK, PRACTICE_CHUNK, READING_CHUNK, STORY_CHUNK, WORKSHOP_CHUNK,
@@ -34,13 +36,13 @@ kit::chunk! {
 
 kit::chunk! {
     pages;
-    /// The pages beside the lessons.
+    /// The pages other than lessons.
     fn fetch_pages() -> &'static Pages { &PAGES }
 }
 
 kit::chunk! {
     actions;
-    /// What answers the reader in a lesson.
+    /// The code that handles the reader's input in a lesson.
     fn fetch_actions() -> &'static Actions { &ACTIONS }
 }
 
@@ -64,7 +66,7 @@ kit::chunk! {
 
 kit::chunk! {
     class;
-    /// Grading and packing.
+    /// Grading homework, and building course packages.
     fn fetch_class() -> &'static ClassParts { &CLASS }
 }
 
@@ -135,7 +137,7 @@ pub async fn load(chunk: Chunk) -> Result<(), Missing> {
     Ok(())
 }
 
-/// A page in one piece has every chunk, and its styles, from the start.
+/// Fills every slot, in a build that is not split into chunks.
 #[cfg(not(feature = "split"))]
 pub fn fill_all() {
     static FILLED: std::sync::Once = std::sync::Once::new();

@@ -1,4 +1,4 @@
-// In which order tests are tried, and what a run says at its end.
+// Runs the end-to-end tests, retries the failed ones, and writes the summary.
 
 const PROBLEM_CHARS_MAX = 400;
 

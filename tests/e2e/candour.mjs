@@ -1,10 +1,12 @@
-// The page says what is so: a broken property, its causes, the current task, and names that are whole.
+// The page reports a violation with its causes, keeps the current task in view, and truncates no name.
+//
+// `.climax` is the card that announces a violation.
 
 import assert from 'node:assert/strict';
 import { AT_START, INSPECTING, LAPTOP, PHONE } from './browser.mjs';
 import { LESSONS } from './lessons.mjs';
 
-/** Retry at its double charge. */
+/** Plays the lesson Retry until the customer is charged twice. */
 async function chargedTwice(visits, options) {
   const lesson = await visits.visit({ ...AT_START, ...LAPTOP, ...options, path: '#/lesson/retry?show=task.charged-twice', clock: true });
   await lesson.page.locator('.banner .btn--primary').click();

@@ -1,4 +1,4 @@
-// What teachers and students do, for the tests of a term and of a package.
+// Helpers that act as a teacher or a student, for the tests of courses, grading and SCORM packages.
 
 import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

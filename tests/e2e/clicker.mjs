@@ -1,4 +1,4 @@
-// A clicker's other buttons, and a phone that discards its tab.
+// Presenter mode with a clicker (a presentation remote), and restoring a run after the browser discards its tab.
 
 import assert from 'node:assert/strict';
 import { AT_START, LAPTOP } from './browser.mjs';
@@ -23,7 +23,7 @@ export default {
     const { digest } = await lesson.pause();
     await page.evaluate(() => {
       document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
-      // What is not kept by now is lost.
+      // A discarded tab gets no further event, so later writes must not count.
       Storage.prototype.setItem = () => {};
     });
     await page.reload();

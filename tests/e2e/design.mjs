@@ -1,4 +1,7 @@
 // Design a system: the editor, the scorecard, a cell's run, the search, and handing in.
+//
+// A scorecard has a cell for each incident that the design must survive. A brief is a scenario with its own targets and
+// budget. `findings` lists axe's accessibility violations.
 
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
@@ -6,6 +9,7 @@ import { LAPTOP, PHONE } from './browser.mjs';
 import { written } from './classroom.mjs';
 import { netsplit } from './cli.mjs';
 
+/** A design that fails only the cache's incident in level 4. */
 const STORM = 'servers=2&checks=shallow&retries=backoff&key=on&payment=breaker&fallback=on';
 const WINNING =
   'servers=2&checks=deep&retries=backoff&key=on&payment=breaker&fallback=on&queue=bounded&caches=2&standby=semi&failover=on&backup=log&zones=2&fencing=on';
@@ -70,6 +74,7 @@ export default {
     assert.deepEqual(await failed(page), cells.filter((cell) => !cell.passed).map((cell) => cell.incident));
     assert.deepEqual(await findings(page), []);
     await role(page, 'watch').click();
+    // Seeks to a sentence of the account, and returns the rows of the piles that the stage draws there.
     const rowsOfBricks = async (sentence) => {
       await sentence.click();
       await sentence.and(page.locator('[aria-current]')).waitFor();

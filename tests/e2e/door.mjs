@@ -1,4 +1,7 @@
 // The front door: the home page, the bar, and how the pages beside the lessons open.
+//
+// The hero is the small live run at the top of the home page. The option `calm` asks for reduced motion. `findings`
+// lists axe's accessibility violations.
 
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';

@@ -1,4 +1,4 @@
-// What a user wrote outlasts a link, a closed dialog and any number of replacements.
+// A user's courses, stories, designs and programs survive reloads, other tabs, deletion and a full storage.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -7,6 +7,7 @@ import { LAPTOP } from './browser.mjs';
 import { fromRowMenu, toView } from './classroom.mjs';
 
 const released = (file) => new URL(`../it/released/${file}`, import.meta.url);
+/** The contents of localStorage as release 0.1.6 wrote them. */
 const OF_0_1_6 = JSON.parse(await readFile(released('storage-0.1.6.json'), 'utf8'));
 const names = (page) => page.locator('.my-courses li b').allTextContents();
 const inRow = (page, name, control) => page.getByRole('group', { name, exact: true }).getByText(control);
@@ -130,6 +131,7 @@ export default {
   async 'what a full browser refused is saved once there is room'(visits) {
     const page = await withStored(visits, {}, '#/teach/courses');
     await page.evaluate(() => {
+      // Fills the storage completely, with ever smaller items.
       for (let size = 1 << 22, count = 0; size > 0; count += 1) {
         try {
           localStorage.setItem(`filler${count}`, 'x'.repeat(size));

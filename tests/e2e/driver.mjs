@@ -16,6 +16,7 @@ const SCRIPT = join(import.meta.dirname, '../../xtask/driver.mjs');
 
 // A program that starts only if it is whole. Random bytes do not compress, so the archive is unpacked in many pieces.
 const PROGRAM = Buffer.from(`#!/bin/sh\ntail -n 1 "$0" | grep -q '^end$'\nexit\n${randomBytes(1 << 20).toString('base64')}\nend\n`);
+/** A zip entry made on Unix (3), whose file mode is in the upper 16 bits of its attributes. */
 const EXECUTABLE = [PROGRAM, { os: 3, attrs: 0o100755 << 16 }];
 
 export default {

@@ -22,6 +22,7 @@ function holdChunks() {
   };
 }
 
+/** Holds back only the chunk `tools`, which has the menus, until `release` is called. */
 function holdMenus() {
   const released = new Promise((release) => (globalThis.release = release));
   const { fetch } = globalThis;
@@ -48,7 +49,10 @@ async function pressNext([selector, done]) {
   return name;
 }
 
-/** A press that waits is given its chunks and must come to something; the next one finds a page without them again. */
+/**
+ * A test that presses every control while the chunks are held back. If a press shows a loading state, the chunks are
+ * released, and loading must end without an error. The page is then opened again, with the chunks held back.
+ */
 const everyControl = (screen) => async (visits) => {
   const { page } = await visits.visit({ ...FIRST, ...screen });
   const [done, waited] = [[], []];

@@ -1,4 +1,6 @@
 // What a lecture needs of the page: several stories in a lesson, and its usual acts close at hand.
+//
+// `unasked` turns off the story's questions. `onward` presses Continue.
 
 import assert from 'node:assert/strict';
 import { AT_START, LAPTOP, PHONE } from './browser.mjs';
@@ -12,7 +14,7 @@ async function open(visits, address, screen = LAPTOP) {
   return lesson;
 }
 
-/** The same in free play, once its nodes have started. */
+/** A lesson in free play, once its nodes have started. */
 async function inPlay(visits, address) {
   const lesson = await open(visits, address);
   await lesson.unasked();
@@ -28,6 +30,7 @@ async function storiesInPicker(lesson) {
   return stories;
 }
 
+/** Waits until the account contains this text. */
 const told = (page, hasText) => page.locator('[data-role=caused]', { hasText }).waitFor();
 
 export default {

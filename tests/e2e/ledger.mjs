@@ -1,4 +1,8 @@
 // What a SCORM package keeps when requests are lost or tabs compete. These tests open no page.
+//
+// The `Ledger` reports solved tasks to the learning platform (LMS), and keeps a copy in the browser's storage. `tracks`
+// are the SCORM values on the platform's server. A short run fits into one response of the report; a long one needs
+// several.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -12,13 +16,16 @@ const { Ledger } = await import(addressOf((await sourceOf('ledger.js')).replace(
 
 const TASKS = ['raft/a', 'raft/b', 'raft/c'];
 const COURSE = { query: 'l=raft', tasks: TASKS };
+/** A made-up link of a run. Different values of `first` give different links. */
 const runOf = (length, first) => `2.${Array.from({ length }, (_, nth) => ((first + nth * nth) % 31).toString(36)).join('')}`;
 const SHORT = Object.fromEntries(TASKS.map((task, nth) => [task, runOf(80, nth)]));
 const LONG = Object.fromEntries(TASKS.map((task, nth) => [task, runOf(900 - 300 * nth, nth)]));
 const lines = (runs, tasks = TASKS) => tasks.map((task) => `${task}=${runs[task]}`);
 
+/** The server's values for a new attempt by the student s1. */
 const attempt = (tracks = {}) => ({ 'cmi.core.student_id': 's1', ...tracks });
 
+/** A stand-in for one browser's localStorage, as the getter that `Ledger` takes. */
 function browser(stored = []) {
   const items = new Map(stored);
   return () => ({ getItem: (key) => items.get(key) ?? null, setItem: (key, value) => items.set(key, value), removeItem: (key) => items.delete(key) });
@@ -43,7 +50,7 @@ function check(tracks, runs, tasks = TASKS) {
   assert.deepEqual(runsIn(tracks), lines(runs, tasks));
 }
 
-/** Numbers below a bound, the same for each seed. */
+/** A seeded generator (linear congruential) of random integers below a bound. */
 function dice(seed) {
   let state = seed;
   return (bound) => ((state = (Math.imul(state, 1664525) + 1013904223) >>> 0) >>> 12) % bound;

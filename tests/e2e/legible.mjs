@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { LAPTOP, NO_WORKER, PHONE } from './browser.mjs';
 
+/** `letters` is the smallest font size allowed, in pixels, and `controls` the largest number of visible controls. */
 export const SCREENS = [
   { name: 'laptop', size: LAPTOP, isPresented: false, letters: 14, controls: 21 },
   { name: 'phone', size: PHONE, isPresented: false, letters: 13, controls: 10 },
@@ -12,7 +13,11 @@ export const SCREENS = [
   { name: 'projector', size: { width: 1280, height: 720 }, isPresented: true, letters: 720 / 40, lettersMedian: 720 / 38, controls: 16 },
 ];
 
-/** Runs in the page. */
+/**
+ * Runs in the page, and measures the current card. In the result, `share` is the part of the screen that the drawing
+ * covers, `letters` its smallest font size, `nameless` the number of unlabelled nodes, `overlaps` the texts that
+ * something covers, and `places` the positions of the stage and of Continue.
+ */
 export function measure() {
   const svg = document.querySelector('.stage__svg');
   // Every pair of texts is compared, and asking the browser for a box is slow.
@@ -21,7 +26,8 @@ export function measure() {
   const isShown = (it) => it.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && box(it).width > 0;
   const all = (selector, root = svg) => [...root.querySelectorAll(selector)].filter(isShown);
   const middle = (it) => [box(it).x + box(it).width / 2, box(it).y + box(it).height / 2];
-  // A node that the card leaves out keeps its place.
+  // The screen box of an SVG rectangle, inset by 5 units. It measures nodes that the card hides, which still take up
+  // room.
   const place = ({ x, y, width, height }) => {
     const [from, to] = [5, -5].map((inset, end) => new DOMPoint(x.baseVal.value + end * width.baseVal.value + inset, y.baseVal.value + end * height.baseVal.value + inset).matrixTransform(svg.getScreenCTM()));
     return { left: from.x, top: from.y, right: to.x, bottom: to.y };
@@ -43,14 +49,15 @@ export function measure() {
     return others.filter((it) => meet(ink(text), inner(it))).map((it) => `${text.textContent} / ${owner(it).textContent}`);
   });
 
-  // Pins take no pointer, so they are given one to see what is on top there.
+  // `elementFromPoint` skips pins, which ignore pointer events. So those are turned on while checking that no pin is
+  // covered.
   const notes = svg.querySelector('.play-marks:has(.pin)') ?? svg.querySelector('.notes');
   notes.style.pointerEvents = 'auto';
   const pins = [...all('.pin'), ...all('.logs--main .logs__pin, .chart__pin', document)].filter((pin) => pin.contains(document.elementFromPoint(...middle(pin))));
   notes.style.pointerEvents = '';
   const controls = all('button, a[href], input, select, summary, [role=slider]', document).filter((it) => {
     const hit = document.elementFromPoint(...middle(it));
-    // Messages and lines of the account can be pressed, but are what is read, like the stage.
+    // Messages and lines of the account can be pressed, but count as content and not as controls.
     return !svg.contains(it) && !it.closest('.in-flight, .caused') && hit && (it.contains(hit) || hit.contains(it));
   });
   const onward = box(document.querySelector('.story__onward, [data-role=start-again], .playground__try .btn'));
@@ -71,7 +78,9 @@ export function measure() {
   };
 }
 
-/** What is wrong with a card, in words. Only a lesson with zones has pins, and promises that no words overlap. */
+/**
+ * The problems in `seen`, a result of `measure`. Only a lesson with zones has pins, and must have no overlapping text.
+ */
 export function flaws(seen, screen, zones) {
   const numbers = Array.from({ length: seen.sentences }, (_, k) => String(k + 1));
   return [

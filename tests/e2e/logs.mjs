@@ -1,4 +1,6 @@
-// The table of logs.
+// The table that shows the servers' replicated logs, one row for each server.
+//
+// The option `calm` asks for reduced motion, and `unasked` turns off the story's questions.
 
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';

@@ -24,7 +24,7 @@ export function player(tracks, post, refused = /^$/) {
     try {
       post(changed);
     } catch {
-      // Moodle does not tell.
+      // Moodle reports success even if the request fails.
     }
     return 'true';
   };

@@ -1,4 +1,7 @@
 // My story: collecting moments, editing them, and presenting them from a link, a file or a course.
+//
+// A moment is one slide of a teacher's own story: a step of a run, with a title and sentences. `findings` lists axe's
+// accessibility violations.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';

@@ -1,4 +1,8 @@
 // Free play: the run is the learner's, a tool takes one gesture, and the page says what followed the act.
+//
+// A *hand* is a way to use the tools: mouse, touch or keyboard. A *pick* is the `data-pick` of a node, link or message,
+// such as `node-0`. The option `alive` turns autoplay on or off. `unasked` turns off the story's questions. `onward`
+// presses Continue. `findings` lists axe's accessibility violations.
 
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
@@ -6,6 +10,7 @@ import { AT_START, LAPTOP, PHONE } from './browser.mjs';
 import { ACT, KEEP_CUTS } from './lesson.mjs';
 import { letters } from './letters.mjs';
 
+/** The explanation of what the last act caused. */
 const CAUSED = '[data-role=caused]';
 /** A line of the account, unlike "This has made no difference so far". */
 const TOLD = `${CAUSED} .account__line`;
@@ -28,7 +33,7 @@ function placeOf(pick) {
   return [x, y];
 }
 
-/** A hand that presses places of the screen. */
+/** A hand that clicks or taps at screen coordinates, with `pressAt`. */
 function pointer(screen, pressAt) {
   return {
     screen,
@@ -116,6 +121,7 @@ async function usesEachTool(visits, hand) {
   await page.locator('[data-tool][aria-pressed=true]').waitFor({ state: 'detached' });
 }
 
+/** Presses where a moving message was 300 ms earlier, as a person would. Nine of ten presses must drop it. */
 async function catches(visits, hand) {
   const lesson = await inPlay(visits, hand.screen);
   const { page } = lesson;

@@ -1,4 +1,6 @@
 // The playgrounds: a few presses give two outcomes, on every screen.
+//
+// The option `calm` asks for reduced motion. `findings` lists axe's accessibility violations.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -25,6 +27,7 @@ async function open(visits, path, options = {}) {
   return lesson;
 }
 
+/** Presses a control, and fast-forwards until the run pauses. */
 async function watch(lesson, selector) {
   assert.ok(await lesson.inView(selector), `${selector} is in view`);
   await lesson.page.locator(selector).click();
@@ -32,7 +35,7 @@ async function watch(lesson, selector) {
   await lesson.skipTo(RESTS, PRESS_MS_MAX);
 }
 
-/** With the safeguard, and without. */
+/** The texts of both sides' outcomes: with the safeguard, then without it. */
 async function outcomes(lesson) {
   await lesson.skipTo(OUTCOME);
   return Promise.all([0, 1].map((side) => lesson.page.innerText(`${OUTCOME}[data-side="${side}"]`)));
@@ -69,7 +72,7 @@ function recorded(id, lang) {
   return lang === 'en' ? sides.slice(0, 2) : sides.slice(2, 4);
 }
 
-/** The presses on a phone, then the other side on each screen. Lessons take turns at language and theme. */
+/** Presses the suggestions on a phone, then checks the other side on each screen. Language and theme vary by lesson. */
 async function playsEverywhere(visits, about) {
   const turn = LESSONS.indexOf(about);
   const lang = turn % 3 === 2 ? 'zh' : 'en';

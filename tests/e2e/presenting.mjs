@@ -1,8 +1,9 @@
-// A lecture by clicker: whole summaries and reasons, and the way from story to story.
+// Presenter mode, driven by a clicker (a presentation remote): questions, summaries, and moving between stories.
 
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 
+/** A lecture hall's projector, with reduced motion (`calm`) and time that the test can fast-forward (`clock`). */
 const HALL = { width: 1280, height: 720, clock: true, calm: true, before: prepareHall };
 const SLIDE = '[data-role=slide]';
 
@@ -14,6 +15,7 @@ function prepareHall() {
   });
 }
 
+/** Presses a key of the clicker, and waits for the navigation and the animation that follow. */
 async function click(lesson, key) {
   await lesson.page.keyboard.press(key);
   await lesson.rendered();

@@ -8,7 +8,10 @@ import { saved, teacher } from './classroom.mjs';
 
 const DIST = resolve(process.env.NETSPLIT_DIST ?? join(import.meta.dirname, '../../dist'));
 const COURSE = 'l=raft:two-terms&v=1';
-/** An address for documentation. Nothing is sent to it. */
+/**
+ * The server's address in the classroom's network. It is from a range reserved for documentation, and nothing is sent
+ * to it.
+ */
 const ROOM = 'http://192.0.2.7:8000';
 const WARNING = /Other machines cannot open.*--host 0\.0\.0\.0/;
 

@@ -5,7 +5,10 @@ import { findings } from './access.mjs';
 import { LAPTOP, PHONE } from './browser.mjs';
 import { LESSONS } from './lessons.mjs';
 
+/** How far below the window's top a section lies when its address is opened. */
+const SECTION_TOP_PX = 60;
 const FIGURE = '[data-role=figure]';
+/** The page, once it has finished loading. */
 const WHOLE = '[data-role=reading][aria-busy=false]';
 
 const cardsOf = (id) => LESSONS.find((lesson) => lesson.id === id).stories.flatMap((story) => story.cards);
@@ -60,7 +63,7 @@ export default {
     const lesson = await open(visits, 'retry?read=lost.known-key');
     const { page } = lesson;
     const card = page.locator('[data-card=known-key]');
-    assert.ok(Math.abs((await top(card)) - 60) < 10);
+    assert.ok(Math.abs((await top(card)) - SECTION_TOP_PX) < 10);
     const [story, replay] = [0, 1].map((nth) => card.locator('[role=img]').nth(nth));
     assert.match(await story.getAttribute('aria-label'), /charged\D*1×/);
     const before = await height(page);
@@ -87,7 +90,7 @@ export default {
     const { page } = lesson;
     await lesson.show('more');
     assert.match(page.url(), /raft\?read=story.reads&story=reads$/);
-    assert.ok(Math.abs((await top(page.locator('.reader [data-story=reads]'))) - 60) < 10);
+    assert.ok(Math.abs((await top(page.locator('.reader [data-story=reads]'))) - SECTION_TOP_PX) < 10);
     await page.locator('.reader__contents a').first().click();
     assert.match(page.url(), /\?read=rules&story=reads$/);
     const rules = await page.locator('.rules').boundingBox();

@@ -1,4 +1,5 @@
-// A course as a SCORM package, in an LMS that scorm-again plays, and in a mock of Moodle.
+// A course as a SCORM package, on two stand-ins for a learning platform (LMS): the library scorm-again, and a mock of
+// Moodle.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -15,7 +16,7 @@ const FOLDER = 'lms/content/7/';
 const TYPES = { html: 'text/html', js: 'text/javascript', css: 'text/css', svg: 'image/svg+xml' };
 const PLAYER = '<!doctype html><link rel="icon" href="data:,"><style>iframe { width: 100%; height: 95vh }</style><script src="api.js"></script>';
 
-/** An LMS as Moodle serves it: no folder has an index, and wasm has no type of its own. */
+/** Serves a package's files as Moodle does: no folder has an index, and wasm has no media type of its own. */
 async function lms(visits, page, files) {
   const api = await readFile(new URL('../../node_modules/scorm-again/dist/scorm12.min.js', import.meta.url));
   const own = { 'lms/player.html': PLAYER, 'lms/api.js': api };
@@ -27,7 +28,7 @@ async function lms(visits, page, files) {
   });
 }
 
-/** Opens the package for a student; gives the frame of the course. */
+/** Opens the package for a student under scorm-again, and returns the frame of the course. */
 async function launched(visits, page, id, suspended = '') {
   await page.goto(`${visits.address}lms/player.html`);
   await page.evaluate(([id, suspended]) => {
@@ -39,6 +40,7 @@ async function launched(visits, page, id, suspended = '') {
   return page.frames().at(-1);
 }
 
+/** The SCORM values that scorm-again has recorded. */
 const recorded = (page) => page.evaluate(() => window.API.renderCMIToJSONObject().cmi);
 
 /** A mock of Moodle that holds the package. `tracks` is what its server has; `cut` takes the network away, or gives it back. */
@@ -76,8 +78,10 @@ async function played(visits, page, tracks, { top = 0, width = 1200 } = {}) {
 
 /** Keeps a task as the course's page does when it is solved. */
 const keep = (frame, lesson, task) => frame.evaluate(([lesson, task]) => parent.netsplitStorage.setItem(`netsplit.solved.${lesson}`, task), [lesson, task]);
+/** Waits until the package's status bar shows this text. */
 const bar = (page, text) => page.frameLocator('iframe').locator('[role=status]').filter({ hasText: text }).waitFor();
 
+/** Opens the lesson Raft in the course's frame. */
 async function raft(page, frame) {
   await frame.locator('[data-lesson=raft]').getByRole('link', { name: /Open the lesson/ }).click();
   return new Lesson(Object.assign(frame, { mouse: page.mouse, keyboard: page.keyboard }), page.context());

@@ -8,12 +8,14 @@ import { SPARE_CLIENTS } from './lesson.mjs';
 const TASK = '.task--asked';
 const RESTS = '[data-role=run][data-playing=false]';
 
+/** For each condition of the current task, whether it is met. */
 async function met(lesson) {
   // The conditions are read five times a second.
   await lesson.page.waitForTimeout(250);
   return lesson.page.locator(`${TASK} [data-met]`).evaluateAll((all) => all.map((it) => it.dataset.met === 'true'));
 }
 
+/** Presses Skip, which plays until a condition changes. Returns which conditions are then met. */
 async function skipToChange(lesson) {
   await lesson.page.click('[data-role=skip]');
   await lesson.rendered();

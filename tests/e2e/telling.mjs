@@ -1,11 +1,13 @@
-// How a card is told: its title first, its sentences as they happen, and the ways to see it again.
+// How a story's card appears: its title first, then each sentence when its event happens. Also its replays.
+//
+// The option `calm` asks for reduced motion, and `unasked` turns off the story's questions.
 
 import assert from 'node:assert/strict';
 import { AT_START, LAPTOP } from './browser.mjs';
 
 const STANDS = '[data-role=run][data-playing=false]';
 
-/** A card of each converted lesson that can be replayed without something. */
+/** For each of these lessons, a card that offers "Replay without …". */
 const REPLAYS = { raft: 'leader', paxos: 'inherit', voting: 'pass-on', 'consistent-hashing': 'newcomer' };
 
 function open(visits, name) {
@@ -21,7 +23,10 @@ async function atCard(visits, name, card) {
   return lesson;
 }
 
-/** Presses Continue, and returns each sight of the column until the run stops: the card, and which sentences show. */
+/**
+ * Presses Continue, and returns each state of the story's column until the run stops: `card` is the visible card, and
+ * `told` the numbers of its visible sentences, such as '12'.
+ */
 function sights(page) {
   return page.evaluate(async (stands) => {
     const isShown = (element) => element?.checkVisibility({ visibilityProperty: true });
@@ -134,7 +139,7 @@ const told = {
     await page.locator('[data-tool=drop]').click();
     const reply = '[data-pick^=message][aria-label*="→ C1"]';
     await lesson.skipTo(reply);
-    // It waits halfway.
+    // While the tool Drop is chosen, a message waits halfway along its link.
     await lesson.skip(1_000);
     await page.locator(reply).click({ force: true });
     await lesson.skipTo('.climax');

@@ -1,4 +1,4 @@
-// A term: a course, students, a platform's download, and marks in the gradebook.
+// A teacher's whole workflow: making a course, students' hand-ins, a platform's download, and marks in the gradebook.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -8,6 +8,7 @@ import { AT_START, NO_WORKER } from './browser.mjs';
 import { fromRowMenu, grader, saved, solve, teacher, toView, written } from './classroom.mjs';
 import { printed } from './cli.mjs';
 
+/** Moodle's grading worksheet. Each `#` stands for a grade that is to be filled in. */
 const WORKSHEET = [
   'Identifier,Full name,Email address,Grade,Maximum Grade,Last modified (grade)',
   'Participant 7001,张三,s1@example.org,#,10.00,-',

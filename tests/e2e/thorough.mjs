@@ -1,5 +1,6 @@
-// What the two tests of every.mjs sample, in full: each skin, both projectors, every rule and stored run, a finger, and Firefox.
-// These run for the lessons of THOROUGH in select.mjs, and with --thorough for any lesson.
+// The full set of tests for a lesson, of which every.mjs runs a sample: both languages and themes, both projectors,
+// every rule and stored run, touch, and Firefox. They run for the lessons of THOROUGH in select.mjs, and with
+// --thorough for any lesson.
 
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
@@ -27,7 +28,10 @@ async function checkTabs(visits, lesson, skin) {
   return visit;
 }
 
-/** Steps through the first moments in presenter mode. The walk measures only where a card stops the run. */
+/**
+ * Checks the font sizes in presenter mode over the run's first steps. walk.mjs measures only where a card stops the
+ * run.
+ */
 async function checkHall(visits, { id }) {
   const path = `#/lesson/${id}`;
   let visit;

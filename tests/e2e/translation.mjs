@@ -15,7 +15,7 @@ function translator() {
       if (!text.data.trim() || !text.isConnected || text.parentElement.closest('font, svg, script, style, textarea, option, [translate=no]')) continue;
       let words = text.data;
       for (let next; (next = text.nextSibling) instanceof Text; remove.call(next)) words += next.data;
-      // Edge uses none where a heading holds only text.
+      // Edge's translator adds no <font> to a heading that holds only text.
       if (text.parentElement.matches('h2') && text.parentNode.childNodes.length === 1) {
         text.parentElement.setAttribute('_msttexthash', '1');
         if (words !== words.toUpperCase()) text.parentElement.replaceChildren(words.toUpperCase());
@@ -39,7 +39,10 @@ async function said({ page }, selector = 'body') {
   return page.$eval(selector, (it) => it.innerText.toUpperCase().replaceAll(/\s+/g, ' '));
 }
 
-/** Does the same in a translated page and in a plain one: after each step, they say the same. */
+/**
+ * Performs the steps on a translated page and on a plain one. Each step is [action, selector]: after the action, that
+ * element must have the same text on both.
+ */
 async function alike(visits, path, steps) {
   const options = { ...AT_START, ...LAPTOP, path, clock: true };
   const [plain, translated] = [await visits.visit(options), await visits.visit(options)];

@@ -1,4 +1,7 @@
 // The tray, the flat menus and the chooser of a partition: press a thing, then its act.
+//
+// The option `calm` asks for reduced motion. The option `alive` turns autoplay on or off. `findings` lists axe's
+// accessibility violations.
 
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
@@ -11,6 +14,7 @@ const MESSAGE = `${TRAY} [data-thing^=message]`;
 const REQUEST = `${TRAY} [data-role=request]`;
 const RUN_BUTTON = '.transport__play';
 const CUTS = '.link--cut, .link--half';
+/** A task of PBFT that takes several one-way cuts, and has many messages in flight. */
 const TWO_VIEWS = 'pbft?task=views';
 
 /** A lesson whose run moves only when the test skips time. */

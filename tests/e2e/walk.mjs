@@ -10,12 +10,12 @@ import { SCREENS, flaws, measure } from './legible.mjs';
 
 /** How much of the screen the drawing takes at the median card, if the lesson has zones. */
 const SHARE_MIN = 0.38;
-/** By how much a stage has more texts than another, to count as fuller. */
+/** A stage counts as fuller than another if it has more than this many times as many texts. */
 const FULLER = 1.1;
 /** The longest that one press of Continue may play. */
 const PRESS_MS_MAX = 35_000;
 
-/** A window on the full screen cannot be resized. */
+/** Gives the page `measure`, and disables full screen, in which a window cannot be resized. */
 const PREPARE = `globalThis.measure = ${measure}; Element.prototype.requestFullscreen = async () => {};`;
 
 /** Runs in the page: measures the card on this screen in the page's language, in the other one, or in both. */
@@ -46,7 +46,7 @@ async function inLanguages({ size, isPresented, languages }) {
   return [...first, { lang: root.lang, ...globalThis.measure() }];
 }
 
-/** Runs in the page: presses Continue if it is to, and says where the story then stands. */
+/** Runs in the page: presses Continue if `isPressed`, waits until the run stops, and returns the state of the story. */
 async function standing({ isPressed, isHurried, most_ms }) {
   const find = (selector) => document.querySelector(selector);
   const speed = find('.transport__speed input');
@@ -69,7 +69,7 @@ function wordiest(prose, cards) {
   return cards.toSorted((one, other) => length(other) - length(one))[0];
 }
 
-/** A visit that goes from screen to screen. */
+/** Plays a lesson's stories, and measures their cards on each screen. */
 class Walk {
   /** What was measured: `card`, `screen`, `zones` and `seen`. */
   rows = [];
@@ -119,6 +119,7 @@ function assertLegible(id, rows, isThorough) {
     const seen = own.map((row) => row.seen);
     const median = (key) => seen.map((it) => it[key]).sort((a, b) => a - b)[seen.length >> 1];
     const share = median('share');
+    // The smallest font size, and the largest number of controls.
     const [letters, controls] = [Math.min(...seen.map((it) => it.letters)), Math.max(...seen.map((it) => it.controls))];
     if (process.env.NETSPLIT_FIGURES) console.log(id, screen.name, { measured: seen.length, share, letters, controls });
     // On a projector a long caption takes its room from the stage. A card about logs or a chart gives them the most room.
@@ -127,7 +128,7 @@ function assertLegible(id, rows, isThorough) {
       assert.equal(places.size, 1, `${screen.name}: the stage and Continue stay in their places, and were at ${[...places]}`);
     }
 
-    // The hardest cards have no median.
+    // The usual walk measures only the hardest cards, so its medians would mean nothing.
     if (!isThorough) continue;
     if (own.every((row) => row.zones)) assert.ok(share >= SHARE_MIN, `${screen.name}: the drawing takes ${share} of the screen`);
     assert.ok(median('letters') >= (screen.lettersMedian ?? 0), `${screen.name}: the median card has letters of ${median('letters')} px`);

@@ -1,4 +1,7 @@
 // The workshop: a student writes a node in Python, and watches it fail.
+//
+// The option `calm` asks for reduced motion. The hook `watched` gets the page before it opens. `findings` lists axe's
+// accessibility violations.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -11,7 +14,7 @@ const TESTS = join(import.meta.dirname, '../../crates/workshop/tests');
 const ELECTION = await readFile(join(TESTS, 'solutions/election/reference.py'), 'utf8');
 /** A vote that arrives twice counts twice. */
 const WRONG = ELECTION.replace('node.votes = {me}', 'node.votes = [me]').replace('votes.add(', 'votes.append(');
-/** 500 runs on a busy machine. */
+/** The time allowed for a check of 500 runs, on a busy machine. */
 const CHECK_MS = 200_000;
 
 const role = (page, name) => page.locator(`[data-role=${name}]`);
@@ -66,6 +69,10 @@ async function inEditor(page, locator) {
   }, await locator.elementHandle());
 }
 
+/**
+ * Checks that the failure shows the steps of both leaders, and that the repeated vote leads to the line that counted
+ * it.
+ */
 async function fromBothSidesToTheLine(page) {
   const sides = await role(page, 'sides').locator('> *').all();
   assert.equal(sides.length, 2);

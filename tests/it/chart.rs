@@ -1,4 +1,4 @@
-//! The numbers under the stage are those of the run, and a moment has the same however one comes to it.
+//! The chart below the stage: its numbers match the run, and are the same after playing, rewinding or opening a link.
 
 use netsplit::i18n::Lang;
 use netsplit::lessons;
@@ -8,7 +8,7 @@ use netsplit::sim::{Input, Micros, NodeFault, NodeId};
 
 const SERVICE: NodeId = NodeId(0);
 
-/// A run of one of the parts of a lesson.
+/// A run with the parameters of the story at index `track`.
 fn open(id: &str, track: usize) -> Box<dyn Session> {
     let entry = lessons::find(id).expect("the lesson is on the map");
     let defaults = Params::defaults(entry.params);
@@ -23,6 +23,7 @@ fn open(id: &str, track: usize) -> Box<dyn Session> {
     run
 }
 
+/// The retry storm, in which twenty clients call one service.
 fn storm() -> Box<dyn Session> {
     open("retry", 1)
 }
@@ -53,12 +54,12 @@ fn value(run: &dyn Session, label: &str) -> usize {
     value.expect("there is such a line").expect("it is a number")
 }
 
-fn until(run: &mut dyn Session, ms: u64) {
+fn run_until(run: &mut dyn Session, ms: u64) {
     run.advance(Micros::from_ms(ms), u32::MAX);
 }
 
 /// How many messages of the last second went to the service, and how many came from it.
-fn counted(run: &dyn Session) -> (usize, usize) {
+fn calls_and_answers(run: &dyn Session) -> (usize, usize) {
     let now = run.status().now;
     let from = now - Micros::from_s(1);
     let diagram = run.space_time(from, now, usize::MAX);
@@ -72,8 +73,8 @@ fn counted(run: &dyn Session) -> (usize, usize) {
 #[test]
 fn the_lines_are_what_was_sent_and_answered() {
     let mut run = storm();
-    until(&mut *run, 5_000);
-    let (calls, answers) = counted(&*run);
+    run_until(&mut *run, 5_000);
+    let (calls, answers) = calls_and_answers(&*run);
     assert!(calls > 20, "{calls} calls");
     assert_eq!(value(&*run, "offered"), calls);
     assert_eq!(value(&*run, "goodput"), answers);
@@ -83,15 +84,15 @@ fn the_lines_are_what_was_sent_and_answered() {
 #[test]
 fn the_lines_part_while_the_service_is_frozen_and_meet_again() {
     let mut run = storm();
-    until(&mut *run, 5_000);
+    run_until(&mut *run, 5_000);
     run.inject(Input::node(SERVICE, NodeFault::Pause)).expect("it runs");
-    until(&mut *run, 6_400);
+    run_until(&mut *run, 6_400);
     assert_eq!(value(&*run, "goodput"), 0);
     assert!(value(&*run, "offered") > 50, "retries add to the load");
     run.inject(Input::node(SERVICE, NodeFault::Resume)).expect("it is paused");
-    until(&mut *run, 6_500);
+    run_until(&mut *run, 6_500);
     assert!(value(&*run, "queue") > 50, "what was sent meanwhile waits");
-    until(&mut *run, 40_000);
+    run_until(&mut *run, 40_000);
     assert!(value(&*run, "goodput") >= 30 && value(&*run, "queue") < 10);
 }
 
@@ -104,7 +105,7 @@ fn a_window_grows_to_half_a_minute() {
         line.expect("there is such a line").points
     };
     for (ms, count) in [(1_000, 5), (9_000, 37), (20_000, 81), (30_000, 121), (50_000, 121)] {
-        until(&mut *run, ms);
+        run_until(&mut *run, ms);
         let points = points(&*run);
         assert_eq!(points.len(), count, "after {ms} ms");
         let is_within = |(x, y): &(f64, f64)| (0.0..=1.0).contains(x) && (0.0..=1.0).contains(y);
@@ -114,37 +115,37 @@ fn a_window_grows_to_half_a_minute() {
 
 #[test]
 fn a_moment_has_the_same_numbers_however_one_comes_to_it() {
-    for (mut run, acts) in [(storm(), "pause"), (open("consistent-hashing", 1), "join")] {
-        let mut seen = Vec::new();
+    for (mut run, act_name) in [(storm(), "pause"), (open("consistent-hashing", 1), "join")] {
+        let mut snapshots = Vec::new();
         for ms in (0..6_000).step_by(130) {
-            until(&mut *run, ms);
+            run_until(&mut *run, ms);
             if ms == 2_600 {
-                let input = match acts {
+                let input = match act_name {
                     "pause" => Input::node(SERVICE, NodeFault::Pause),
                     _ => joins(&*run),
                 };
                 run.inject(input).expect("it can be done");
             }
             let status = run.status();
-            seen.push((status.step, status.now, chart(&*run)));
+            snapshots.push((status.step, status.now, chart(&*run)));
         }
-        for (_, now, then) in seen.iter().rev().step_by(3) {
+        for (_, now, expected) in snapshots.iter().rev().step_by(3) {
             run.seek_time(*now);
-            assert_eq!(chart(&*run), *then, "back at {now}");
+            assert_eq!(chart(&*run), *expected, "back at {now}");
         }
-        // What is done in the past begins a branch, and changes nothing of what was.
+        // An act in the past starts a branch, and leaves the first branch unchanged.
         run.seek_time(Micros::from_ms(1_300));
         run.inject(Input::node(NodeId(1), NodeFault::Crash)).expect("it is up");
-        until(&mut *run, 5_000);
-        assert_ne!(chart(&*run), seen.last().expect("there are some").2);
+        run_until(&mut *run, 5_000);
+        assert_ne!(chart(&*run), snapshots.last().expect("there are some").2);
         let link = run.link().expect("it is short");
         let again = lessons::find(run.about().id).map(|entry| (entry.open_link)(&link));
         let again = again.expect("it is a lesson").expect("it opens");
         assert_eq!(chart(&*again), chart(&*run), "from its link");
         assert!(run.switch_branch(0));
-        let (_, now, then) = seen.last().expect("there are some");
+        let (_, now, expected) = snapshots.last().expect("there are some");
         run.seek_time(*now);
-        assert_eq!(chart(&*run), *then, "on the first branch");
+        assert_eq!(chart(&*run), *expected, "on the first branch");
     }
 }
 
@@ -159,7 +160,7 @@ fn joins(run: &dyn Session) -> Input {
 #[test]
 fn the_bars_fill_while_keys_change_hands() {
     let mut run = open("consistent-hashing", 1);
-    until(&mut *run, 500);
+    run_until(&mut *run, 500);
     assert!(bars(chart(&*run)).iter().all(|bar| bar.share == 0.0));
     run.inject(joins(&*run)).expect("it can be asked");
     let mut shares = Vec::new();
@@ -182,7 +183,7 @@ fn the_bars_fill_while_keys_change_hands() {
 fn a_run_without_numbers_has_no_chart() {
     for (id, track) in [("raft", 0), ("retry", 0), ("consistent-hashing", 0)] {
         let mut run = open(id, track);
-        until(&mut *run, 1_000);
+        run_until(&mut *run, 1_000);
         assert_eq!(run.chart(Lang::En), None, "{id}");
     }
 }

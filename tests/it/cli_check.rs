@@ -1,7 +1,7 @@
-//! `netsplit check` as a student meets it.
+//! `netsplit check`, which runs a student's Python program under random faults: its reports, links and refusals.
 
-use crate::common::cli::{assert_refused, fed, program, text};
-use crate::common::programs::{checked, reference, starter};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
+use crate::common::programs::{check_report, reference, starter};
 use netsplit::checks::Verdict;
 use netsplit::session::words::link_value;
 use netsplit::sim::digest_hex;
@@ -10,7 +10,7 @@ use std::process::Output;
 use workshop::{Assignment, Checker, CodeLink, LISTED, Program};
 
 fn check(args: &[&str], source: &[u8]) -> Output {
-    fed(program().arg("check").args(args), source)
+    run_with_stdin(program().arg("check").args(args), source)
 }
 
 fn compiled(source: &str) -> Program {
@@ -21,21 +21,21 @@ fn compiled(source: &str) -> Program {
 #[test]
 fn the_election_passes_with_each_property_and_its_cost() {
     let output = check(&["election", "-", "--seeds", "7..10"], reference("election").as_bytes());
-    let said = text(&output.stdout);
-    assert_eq!((output.status.code(), text(&output.stderr)), (Some(0), ""), "{said}");
-    assert!(said.starts_with("election  seeds 7..10, language version "), "{said}");
-    assert!(said.ends_with("\nno failure in 3 runs\n"), "{said}");
+    let printed = text(&output.stdout);
+    assert_eq!((output.status.code(), text(&output.stderr)), (Some(0), ""), "{printed}");
+    assert!(printed.starts_with("election  seeds 7..10, language version "), "{printed}");
+    assert!(printed.ends_with("\nno failure in 3 runs\n"), "{printed}");
     let election = Assignment::named("election").unwrap();
     for (id, ..) in election.properties() {
-        assert!(said.contains(&format!("\nholding    {id}  ")), "{said}");
+        assert!(printed.contains(&format!("\nholding    {id}  ")), "{printed}");
     }
     let (reference, limit) = (election.costs[0].reference, election.costs[0].limit);
-    assert!(said.contains(&format!("(reference {reference}, limit {limit})")), "{said}");
+    assert!(printed.contains(&format!("(reference {reference}, limit {limit})")), "{printed}");
 }
 
 #[test]
 fn many_threads_find_what_one_finds_and_the_link_plays_it() {
-    // The starter's failure blames a restart, which starts a long second search. Once is enough for that.
+    // The starter's failure blames a restart, which starts a long second search. So only one case uses a starter.
     let cases = [
         ("exactly-once", ADDS_AGAIN, 0),
         ("exactly-once", ADDS_AGAIN, 1_000),
@@ -43,14 +43,14 @@ fn many_threads_find_what_one_finds_and_the_link_plays_it() {
     ];
     for (id, source, first) in cases {
         let checker = Checker::new(Assignment::named(id).unwrap(), compiled(source));
-        let alone = workshop::check(&checker, first..first + 500, &mut |_| {}).unwrap();
+        let single_threaded = workshop::check(&checker, first..first + 500, &mut |_| {}).unwrap();
         let seeds = format!("{first}..{}", first + 500);
         let args = ["check", id, "-", "--json", "--seeds", &seeds];
-        let output = fed(program().args(args).env("RAYON_NUM_THREADS", "6"), source.as_bytes());
+        let output = run_with_stdin(program().args(args).env("RAYON_NUM_THREADS", "6"), source.as_bytes());
         assert_eq!(output.status.code(), Some(1));
         let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
-        let (found, expect) = (&report["failure"], alone.failure.unwrap());
-        assert_eq!(report["runs"], alone.runs);
+        let (found, expect) = (&report["failure"], single_threaded.failure.unwrap());
+        assert_eq!(report["runs"], single_threaded.runs);
         assert_eq!(found["seed"], expect.scenario.seed);
         assert_eq!(found["why"], *expect.why.en);
         let address = found["link"].as_str().unwrap();
@@ -68,19 +68,19 @@ fn many_threads_find_what_one_finds_and_the_link_plays_it() {
 fn a_failure_has_its_acts_and_a_link_that_only_the_page_opens() {
     let starter = check(&["unique-ids", "--starter"], b"").stdout;
     let output = check(&["unique-ids", "-"], &starter);
-    let said = text(&output.stdout);
-    assert_eq!(output.status.code(), Some(1), "{said}");
+    let printed = text(&output.stdout);
+    assert_eq!(output.status.code(), Some(1), "{printed}");
     for part in ["\nviolated   unique  ", " crash S", "\ndigest ", "\nfails in run "] {
-        assert!(said.contains(part), "{part} in {said}");
+        assert!(printed.contains(part), "{part} in {printed}");
     }
-    assert!(!said.contains("holding"), "{said}");
-    let link = said.lines().find(|line| line.starts_with('#')).unwrap();
+    assert!(!printed.contains("holding"), "{printed}");
+    let link = printed.lines().find(|line| line.starts_with('#')).unwrap();
     for args in [
         &["run", "workshop", "--link", link][..],
         &["run", "raft", "--link", link, "--export", "csv"],
         &["compare", link, link],
     ] {
-        assert_refused(&fed(program().args(args), b""), args, "carries Python code");
+        assert_refused(&run_with_stdin(program().args(args), b""), args, "carries Python code");
     }
 }
 
@@ -90,11 +90,11 @@ fn an_error_names_its_line_and_gives_the_terminal_no_orders() {
     let source = "\ndef on_request(req):\n    raise ValueError('\\x1b[2Jgone')\n";
     std::fs::write(folder.path().join("mine.py"), source).unwrap();
     let args = ["check", "exactly-once", "mine.py"];
-    let output = fed(program().current_dir(&folder).args(args), b"");
-    let said = text(&output.stdout);
+    let output = run_with_stdin(program().current_dir(&folder).args(args), b"");
+    let printed = text(&output.stdout);
     assert_eq!(output.status.code(), Some(1));
-    assert!(said.contains("\nmine.py:3: ") && said.contains("gone"), "{said}");
-    assert!(!said.contains('\x1b'), "{said:?}");
+    assert!(printed.contains("\nmine.py:3: ") && printed.contains("gone"), "{printed}");
+    assert!(!printed.contains('\x1b'), "{printed:?}");
 }
 
 #[test]
@@ -102,21 +102,21 @@ fn a_failure_that_fits_no_link_is_still_reported() {
     let mut random = oorandom::Rand32::new(1);
     let noise: String = (0..39_000).map(|_| random.rand_range(33..127) as u8 as char).collect();
     let output = check(&["exactly-once", "-"], format!("1 / 0\n#{noise}").as_bytes());
-    let said = text(&output.stdout);
+    let printed = text(&output.stdout);
     assert_eq!(output.status.code(), Some(1));
-    assert!(said.contains("ZeroDivisionError") && said.contains("too long for a link"), "{said}");
+    assert!(printed.contains("ZeroDivisionError") && printed.contains("too long for a link"), "{printed}");
 }
 
 #[test]
 fn a_file_gives_the_same_however_it_was_saved() {
     let source = "# 请求到达时\ndef on_request(req):\n    1 / 0\n";
-    let wide = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
+    let utf16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
     let gbk = b"# \xc7\xeb\xc7\xf3\xb5\xbd\xb4\xef\xca\xb1\ndef on_request(req):\n    1 / 0\n";
-    let expect = checked("exactly-once", "0..1", source.as_bytes());
+    let expect = check_report("exactly-once", "0..1", source.as_bytes());
     assert_eq!(expect.0["failure"]["line"], 3);
     let windows = format!("\u{feff}{}", source.replace('\n', "\r\n"));
-    for file in [windows.as_bytes(), &wide(&windows), &wide(source), gbk] {
-        assert_eq!(checked("exactly-once", "0..1", file), expect, "{file:?}");
+    for file in [windows.as_bytes(), &utf16(&windows), &utf16(source), gbk] {
+        assert_eq!(check_report("exactly-once", "0..1", file), expect, "{file:?}");
     }
 }
 
@@ -137,7 +137,7 @@ fn what_cannot_be_checked_is_refused() {
 fn a_missing_or_outdated_interpreter_names_the_command_that_makes_it() {
     for (file, why) in [("none.wasm", "none.wasm"), ("Cargo.toml", "not the one of this version")] {
         let args = ["check", "election", "-"];
-        let output = fed(program().args(args).env("NETSPLIT_PYTHON", file), b"");
+        let output = run_with_stdin(program().args(args).env("NETSPLIT_PYTHON", file), b"");
         assert_refused(&output, &args, why);
         assert_refused(&output, &args, "`cargo xtask workshop` makes it");
         assert_refused(&output, &args, "run `netsplit serve` once");
@@ -156,12 +156,12 @@ fn the_help_lists_the_assignments() {
 fn an_invisible_character_is_named_with_its_line() {
     let source = "def on_first_start():\n    disk.total = 0\n    disk.total\u{200b} += 1\n";
     let output = check(&["exactly-once", "-"], source.as_bytes());
-    let said = text(&output.stdout);
+    let printed = text(&output.stdout);
     let named = "<U+200B>. Line 3 has an invisible character, U+200B, in column 15.";
-    assert!(said.contains(named), "{said}");
+    assert!(printed.contains(named), "{printed}");
 }
 
-/// With `--features wasmtime` this tries the reservations of the nodes too.
+/// With `--features wasmtime` this also covers the address space that each node's interpreter reserves.
 #[test]
 #[cfg(target_os = "linux")]
 fn four_gigabytes_of_address_space_are_enough_on_many_cores() {
@@ -171,15 +171,15 @@ fn four_gigabytes_of_address_space_are_enough_on_many_cores() {
         limited.arg(program().get_program());
         limited.args(["check", id, "-", "--json", "--seeds", "0..8"]);
         limited.envs([("RAYON_NUM_THREADS", "128"), ("MALLOC_ARENA_MAX", "1024")]);
-        let output = fed(limited.env("LC_ALL", "C"), source.as_bytes());
+        let output = run_with_stdin(limited.env("LC_ALL", "C"), source.as_bytes());
         assert_eq!(text(&output.stderr), "");
         let report = serde_json::from_slice(&output.stdout).unwrap();
-        let free = checked(id, "0..8", source.as_bytes());
-        assert_eq!((report, output.status.code()), free);
+        let unlimited = check_report(id, "0..8", source.as_bytes());
+        assert_eq!((report, output.status.code()), unlimited);
     }
 }
 
-/// It adds again when a request is repeated.
+/// A wrong solution of `exactly-once`: it adds the amount again when a request is repeated.
 const ADDS_AGAIN: &str = "\
 def on_first_start():
     disk.total = 0
@@ -190,36 +190,37 @@ def on_request(req):
     reply(req, disk.total)
 ";
 
+/// The sides of a failure are the two steps that conflict: here a request and its repeat.
 #[test]
 fn a_failure_shows_both_sides_and_a_trace_shows_every_step_whole() {
-    let said = |more: &[&str]| {
+    let printed = |more: &[&str]| {
         let args = [&["exactly-once", "-"], more].concat();
         let output = check(&args, ADDS_AGAIN.as_bytes());
         assert_eq!(output.status.code(), Some(1));
         text(&output.stdout).to_owned()
     };
-    let (brief, whole) = (said(&[]), said(&["--trace"]));
-    for said in [&brief, &whole] {
+    let (brief, whole) = (printed(&[]), printed(&["--trace"]));
+    for printed in [&brief, &whole] {
         for part in [
             ", a repeat of step ",
             "\n    line 4    print:  [2Jadds ",
             "\n    line 5    disk.total: 0 → ",
             "\n    line 7    sends reply(",
         ] {
-            assert!(said.contains(part), "{part} in {said}");
+            assert!(printed.contains(part), "{part} in {printed}");
         }
-        assert!(!said.contains('\x1b'), "{said:?}");
+        assert!(!printed.contains('\x1b'), "{printed:?}");
     }
-    let (long, sign, start) = ("x".repeat(400), " more with --trace)", ": S1 starts\n");
-    assert!(brief.contains(sign) && !brief.contains(&long), "{brief}");
-    assert!(!whole.contains(sign) && whole.contains(&long), "{whole}");
+    let (long, omission_hint, start) = ("x".repeat(400), " more with --trace)", ": S1 starts\n");
+    assert!(brief.contains(omission_hint) && !brief.contains(&long), "{brief}");
+    assert!(!whole.contains(omission_hint) && whole.contains(&long), "{whole}");
     assert!(whole.contains(start) && !brief.contains(start));
-    assert!(said(&["--lang", "zh"]).contains("\n    第 5 行   disk.total：0 → "));
+    assert!(printed(&["--lang", "zh"]).contains("\n    第 5 行   disk.total：0 → "));
 }
 
 #[test]
 fn json_has_the_sides_and_on_request_the_trace() {
-    let (report, _) = checked("exactly-once", "0..50", ADDS_AGAIN.as_bytes());
+    let (report, _) = check_report("exactly-once", "0..50", ADDS_AGAIN.as_bytes());
     assert!(report["trace"].is_null());
     let sides = report["failure"]["sides"].as_array().unwrap();
     let last = sides[1]["steps"].as_array().unwrap().iter();

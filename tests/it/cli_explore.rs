@@ -1,6 +1,6 @@
 //! `netsplit explore` as a user meets it: the built program, its output, and its exit status.
 
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use serde_json::Value;
 use std::process::Output;
 
@@ -9,7 +9,7 @@ fn explore(args: &[&str]) -> Output {
 }
 
 fn run(args: &[&str]) -> Output {
-    fed(program().args(args), b"")
+    run_with_stdin(program().args(args), b"")
 }
 
 /// What was printed with `--json`, and the exit status.
@@ -125,7 +125,7 @@ fn one_property_alone_is_looked_at() {
     assert_eq!(found["properties"].as_array().map(Vec::len), Some(1));
     assert_eq!(found["properties"][0]["verdict"], "witnessed");
     refused(&["raft", "--property", "leadr"], "did you mean `leader`?");
-    // What comes about eventually is not a claim about states.
+    // `explore` checks single states, so it cannot check a liveness property.
     refused(&["raft", "--property", "progress"], "has no property `progress` that `explore` can check");
 }
 

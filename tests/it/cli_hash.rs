@@ -1,13 +1,13 @@
-//! `netsplit hash` as a user meets it.
+//! `netsplit hash`, which assigns keys to nodes: reference values, balance, lists of nodes, and refusals.
 
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::process::Output;
 
 fn hash(args: &[&str], keys: &[u8]) -> Output {
-    fed(program().arg("hash").args(args), keys)
+    run_with_stdin(program().arg("hash").args(args), keys)
 }
 
 /// The owners of keys, in their order.
@@ -63,7 +63,7 @@ fn ketama_places_keys_as_libketama_does() {
 
 #[test]
 fn ketama_counts_and_orders_as_libketama_does() {
-    // Both have the point of user:67, and the list has them in either order.
+    // These two servers share the point of the ring that owns user:67. Their order in the list must not break the tie.
     let servers = ["10.0.2.53:11211", "10.0.2.161:11211"];
     let owner = |name: &str, servers: [&str; 2]| {
         let file = nodes_file(name, &servers.join("\n"));
@@ -94,9 +94,9 @@ fn a_name_or_key_that_is_not_what_it_seems_is_pointed_out() {
     let unseen = nodes_file("unseen.txt", "alpha\nbeta\u{200b}\n");
     refused(&["ring", "--nodes", &unseen], b"a", "line 2: the name holds the invisible character U+200B");
     let output = hash(&["ring", "--nodes", &nodes_file("row.txt", "alpha,beta")], b"a\rb\r");
-    let said = text(&output.stderr);
-    assert!(said.contains("`alpha,beta` is taken as the name of one node"), "{said}");
-    assert!(said.contains("holds a carriage return"), "{said}");
+    let stderr = text(&output.stderr);
+    assert!(stderr.contains("`alpha,beta` is taken as the name of one node"), "{stderr}");
+    assert!(stderr.contains("holds a carriage return"), "{stderr}");
 }
 
 #[test]
@@ -117,10 +117,10 @@ fn weights_give_a_node_its_share() {
 #[test]
 fn a_mark_at_the_beginning_is_part_of_no_name_and_no_key() {
     let plain = nodes_file("plain.txt", "a\nb\nc\n");
-    let marked = nodes_file("marked.txt", "\u{feff}a\nb\nc\n");
+    let with_bom = nodes_file("marked.txt", "\u{feff}a\nb\nc\n");
     let all = keys(50);
     let ring = |file: &String| owners(&["ring", "--nodes", file], &all);
-    assert_eq!(ring(&plain), ring(&marked));
+    assert_eq!(ring(&plain), ring(&with_bom));
     let jump = |input: &str| text(&hash(&["jump", "--nodes", "1000"], input.as_bytes()).stdout).to_owned();
     assert_eq!(jump("\u{feff}7\n"), jump("7\n"));
 }
@@ -146,7 +146,8 @@ fn every_scheme_spreads_keys_over_all_nodes_and_repeats_itself() {
             *loads.entry(owner.clone()).or_insert(0) += 1;
         }
         assert_eq!(loads.len(), 10, "{scheme}");
-        // The ring deviates most, by a tenth: five times that, and what chance adds.
+        // The mean load is 200. The ring's loads deviate most, by a tenth. The range allows five times that, plus
+        // sampling noise.
         assert!(loads.values().all(|load| (90..330).contains(load)), "{scheme}: {loads:?}");
         assert_eq!(found, owners(&args, &keys(2_000)), "{scheme}");
     }

@@ -1,9 +1,9 @@
 //! The languages of the command line.
 
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use serde_json::Value;
 
-/// Every command in the forms that say something to people, with what it reads.
+/// Command lines that print text for people, each with its standard input.
 const COMMANDS: &[(&[&str], &str)] = &[
     (&["--help"], ""),
     (&["lessons"], ""),
@@ -34,15 +34,15 @@ fn is_chinese(text: &str) -> bool {
 #[test]
 fn every_command_speaks_the_language_that_is_asked_for() {
     for (args, input) in COMMANDS {
-        let said = |lang: &str| {
-            let output = fed(program().args(*args).args(["--lang", lang]), input.as_bytes());
-            // Only a grading ends with an account.
-            let account = text(&output.stderr);
-            assert_eq!(account.lines().count(), usize::from(*args == ["grade", "-"]), "{args:?} in {lang}: {account}");
-            let said = text(&output.stdout).to_owned() + account;
-            (said, output.status.code())
+        let printed = |lang: &str| {
+            let output = run_with_stdin(program().args(*args).args(["--lang", lang]), input.as_bytes());
+            // Only `grade` writes to standard error: a summary of one line.
+            let stderr = text(&output.stderr);
+            assert_eq!(stderr.lines().count(), usize::from(*args == ["grade", "-"]), "{args:?} in {lang}: {stderr}");
+            let printed = text(&output.stdout).to_owned() + stderr;
+            (printed, output.status.code())
         };
-        let ((english, status), (chinese, status_zh)) = (said("en"), said("zh-CN"));
+        let ((english, status), (chinese, status_zh)) = (printed("en"), printed("zh-CN"));
         assert_eq!(status, status_zh, "{args:?}");
         assert!(!is_chinese(&english), "{args:?}: {english}");
         assert!(is_chinese(&chinese), "{args:?}: {chinese}");
@@ -63,25 +63,25 @@ fn english_lines(text: &str) -> Vec<&str> {
 
 #[test]
 fn without_a_choice_the_locale_of_the_terminal_decides() {
-    let title = |variables: &[(&str, &str)], args: &[&str]| {
+    let prints_chinese = |variables: &[(&str, &str)], args: &[&str]| {
         let mut program = program();
         program.env_remove("LC_ALL").env_remove("LC_MESSAGES").env_remove("LANG");
         program.envs(variables.iter().copied()).arg("lessons").args(args);
-        is_chinese(text(&fed(&mut program, b"").stdout))
+        is_chinese(text(&run_with_stdin(&mut program, b"").stdout))
     };
-    assert!(!title(&[], &[]));
-    assert!(title(&[("LANG", "zh_CN.UTF-8")], &[]));
-    assert!(title(&[("LANG", "en_US.UTF-8"), ("LC_MESSAGES", "zh_CN")], &[]));
-    assert!(!title(&[("LANG", "zh_CN.UTF-8"), ("LC_ALL", "C")], &[]));
-    assert!(!title(&[("LANG", "de_DE.UTF-8")], &[]));
-    assert!(!title(&[("LANG", "zh_CN.UTF-8")], &["--lang", "en"]));
-    assert!(title(&[("LC_ALL", "C")], &["--lang", "zh"]));
+    assert!(!prints_chinese(&[], &[]));
+    assert!(prints_chinese(&[("LANG", "zh_CN.UTF-8")], &[]));
+    assert!(prints_chinese(&[("LANG", "en_US.UTF-8"), ("LC_MESSAGES", "zh_CN")], &[]));
+    assert!(!prints_chinese(&[("LANG", "zh_CN.UTF-8"), ("LC_ALL", "C")], &[]));
+    assert!(!prints_chinese(&[("LANG", "de_DE.UTF-8")], &[]));
+    assert!(!prints_chinese(&[("LANG", "zh_CN.UTF-8")], &["--lang", "en"]));
+    assert!(prints_chinese(&[("LC_ALL", "C")], &["--lang", "zh"]));
 }
 
 #[test]
 fn what_is_wrong_is_said_in_the_language_too() {
     let check = |args: &[&str], expect: &str| {
-        let output = fed(program().args(args).args(["--lang", "zh-CN"]), b"");
+        let output = run_with_stdin(program().args(args).args(["--lang", "zh-CN"]), b"");
         assert_refused(&output, args, expect);
     };
     check(&[], "没有给出命令");
@@ -105,12 +105,12 @@ fn what_is_wrong_is_said_in_the_language_too() {
     check(&["hash", "ring", "--nodes", "0"], "没有给出任何节点");
     check(&["lin", "--model", "stack", "-"], "请从 `register`");
     let read = |args: &[&str], input: &str, expect: &str| {
-        let output = fed(program().args(args).args(["--lang", "zh"]), input.as_bytes());
+        let output = run_with_stdin(program().args(args).args(["--lang", "zh"]), input.as_bytes());
         assert_refused(&output, args, expect);
     };
     read(&["grade", "-", "--course", "l=raft"], "", "课程的链接已损坏");
     read(&["lin", "--model", "lock", "-"], "0 ok :acquire nil", "漏写了冒号");
-    let output = fed(program().args(["run", "--lang", "tlh", "raft"]), b"");
+    let output = run_with_stdin(program().args(["run", "--lang", "tlh", "raft"]), b"");
     assert_refused(&output, &[], "write en or zh-CN");
 }
 
@@ -118,19 +118,19 @@ fn what_is_wrong_is_said_in_the_language_too() {
 fn names_that_scripts_rely_on_are_the_same_in_every_language() {
     let run = |lang: &str| {
         let args = ["run", "raft", "--until", "2s", "--json", "--lang", lang];
-        let output = fed(program().args(args), b"");
+        let output = run_with_stdin(program().args(args), b"");
         let mut value: Value = serde_json::from_slice(&output.stdout).expect("JSON");
         let properties = value["properties"].as_array_mut().expect("an array");
-        let of = |property: &mut Value| property.as_object_mut()?.remove("why");
-        let told: Vec<Value> = properties.iter_mut().filter_map(of).collect();
-        (value, told)
+        let take_reason = |property: &mut Value| property.as_object_mut()?.remove("why");
+        let reasons: Vec<Value> = properties.iter_mut().filter_map(take_reason).collect();
+        (value, reasons)
     };
     let ((english, why), (chinese, why_zh)) = (run("en"), run("zh-CN"));
     assert_eq!(english, chinese, "all but what is for people is the same");
     assert!(!why.is_empty() && why != why_zh, "{why:?} {why_zh:?}");
     let table = |lang: &str| {
         let submission = "a,lost-entry,xyz\n".as_bytes();
-        let output = fed(program().args(["grade", "-", "--lang", lang]), submission);
+        let output = run_with_stdin(program().args(["grade", "-", "--lang", lang]), submission);
         text(&output.stdout).to_owned()
     };
     let (english, chinese) = (table("en"), table("zh-CN"));
@@ -141,6 +141,6 @@ fn names_that_scripts_rely_on_are_the_same_in_every_language() {
 #[test]
 fn columns_of_submissions_may_be_named_in_chinese() {
     let submissions = "链接,姓名,任务\nxyz,张三,lost-entry\n".as_bytes();
-    let output = fed(program().args(["grade", "-"]), submissions);
+    let output = run_with_stdin(program().args(["grade", "-"]), submissions);
     assert!(text(&output.stdout).contains("张三,lost-entry,no"));
 }

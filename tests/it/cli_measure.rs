@@ -1,11 +1,11 @@
 //! `netsplit measure` as a user meets it: the built program, its output, and its exit status.
 
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use serde_json::Value;
 use std::process::Output;
 
 fn netsplit(args: &[&str], threads: &str) -> Output {
-    fed(program().args(args).env("RAYON_NUM_THREADS", threads), b"")
+    run_with_stdin(program().args(args).env("RAYON_NUM_THREADS", threads), b"")
 }
 
 /// Measures with `--json`.
@@ -21,6 +21,7 @@ fn refused(args: &[&str], expect: &str) {
     assert_refused(&netsplit(&[&["measure"], args].concat(), "1"), args, expect);
 }
 
+/// The arguments for an experiment of the Raft paper: how long it takes to replace a crashed leader.
 const PAPER: [&str; 9] = [
     "raft-election-time",
     "--param",
@@ -42,13 +43,13 @@ fn one_range_of_timeouts_is_one_point() {
     let points = measured["points"].as_array().expect("points");
     assert_eq!((points.len(), &points[0]["x"]), (1, &5.0.into()));
     let keys = ["min", "p10", "p50", "p90", "p99", "max"];
-    let of = |key: &str| points[0][key].as_f64().expect("a number");
-    assert!(keys.map(of).is_sorted(), "{:?}", keys.map(of));
-    assert!((of("min")..of("max")).contains(&of("mean")));
+    let statistic = |key: &str| points[0][key].as_f64().expect("a number");
+    assert!(keys.map(statistic).is_sorted(), "{:?}", keys.map(statistic));
+    assert!((statistic("min")..statistic("max")).contains(&statistic("mean")));
     assert_eq!(points[0]["trials"], 1000);
-    assert_eq!(of("value"), of("p50"), "the median is drawn");
+    assert_eq!(statistic("value"), statistic("p50"), "the median is drawn");
     // Nobody can notice the crash sooner: the last heartbeat was at most half a timeout ago.
-    assert!(of("min") >= 75.0, "{}", of("min"));
+    assert!(statistic("min") >= 75.0, "{}", statistic("min"));
 }
 
 #[test]
@@ -60,22 +61,23 @@ fn numbers_depend_on_the_seed_and_not_on_threads() {
     assert_ne!(once["points"], other["points"]);
 }
 
+/// Each of the three series has a theoretical curve. A fourth curve, a common mistake, belongs to no series.
 #[test]
 fn theory_stands_beside_what_was_measured() {
     let measured = json(&["raft-split-vote", "--trials", "50"], "2");
-    let labels = |key: &str| measured[key].as_array().map(Vec::len);
-    assert_eq!((labels("series"), labels("theory")), (Some(3), Some(4)));
+    let count = |key: &str| measured[key].as_array().map(Vec::len);
+    assert_eq!((count("series"), count("theory")), (Some(3), Some(4)));
     let mistakes = measured["theory"].as_array().expect("theory").iter();
     let mistakes = mistakes.filter(|theory| theory["series"].is_null());
     assert_eq!(mistakes.count(), 1);
     let points = measured["points"].as_array().expect("points");
     assert_eq!(points.len(), 30);
     for point in points {
-        let said = point["theory"].as_array().expect("theory");
-        let about = usize::try_from(point["series"].as_u64().expect("an index")).expect("small");
-        let silent = (0..3).filter(|index| said[*index].is_null());
-        assert!(silent.eq((0..3).filter(|index| *index != about)));
-        assert!(said[3].is_f64(), "a mistake is beside every line");
+        let predictions = point["theory"].as_array().expect("theory");
+        let series = usize::try_from(point["series"].as_u64().expect("an index")).expect("small");
+        let without_prediction = (0..3).filter(|index| predictions[*index].is_null());
+        assert!(without_prediction.eq((0..3).filter(|index| *index != series)));
+        assert!(predictions[3].is_f64(), "a mistake is beside every line");
         let range = point["low"].as_f64().expect("low")..=point["high"].as_f64().expect("high");
         assert!(range.contains(&point["value"].as_f64().expect("a share")));
     }

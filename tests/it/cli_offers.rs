@@ -1,6 +1,8 @@
 //! The requests and lies that `netsplit lessons` lists.
+//!
+//! A *lie* is an act that makes a node misbehave. An *offer* is a listed act, with the parameters under which it works.
 
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use netsplit::lessons::{self, Entry};
 use netsplit::session::words::{NamesOf, describe, parse, play};
 use netsplit::session::{Params, Session};
@@ -8,7 +10,7 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 
 fn printed(args: &[&str]) -> String {
-    text(&fed(program().args(args), b"").stdout).to_owned()
+    text(&run_with_stdin(program().args(args), b"").stdout).to_owned()
 }
 
 /// Each lesson, with its entry in `netsplit lessons --json`.
@@ -90,7 +92,7 @@ fn a_refused_request_or_lie_is_answered_with_the_list() {
     for (entry, lesson) in listed() {
         for (kind, line, lang) in [("requests", "1s request 1 help", "en"), ("lies", "1s lie 1 help", "zh-CN")] {
             let args = ["run", entry.about.id, "--script", "-", "--lang", lang];
-            let output = fed(program().args(args), line.as_bytes());
+            let output = run_with_stdin(program().args(args), line.as_bytes());
             assert_refused(&output, &args, "`help`");
             for (act, _) in offers(&lesson, kind) {
                 assert_refused(&output, &args, &format!("`{act}`"));
@@ -104,7 +106,7 @@ fn a_refused_request_or_lie_is_answered_with_the_list() {
         ("voting", "-", "with `--param mode=quorum`: `request C1 add"),
     ] {
         let args = ["run", lesson, "--script", input];
-        let output = fed(program().args(args), b"1s request 1 help");
+        let output = run_with_stdin(program().args(args), b"1s request 1 help");
         assert_refused(&output, &args, expect);
     }
 }

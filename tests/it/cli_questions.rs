@@ -1,4 +1,5 @@
-//! `netsplit questions`. The answers of four kinds are worked out again here, from the papers' rules and `given` alone.
+//! `netsplit questions`, which prints practice questions. For four kinds, the tests work out the answers independently,
+//! from the papers' rules and the question's field `given`.
 
 use crate::common::cli::{assert_refused, program, text};
 use serde_json::{Value, json};
@@ -31,7 +32,7 @@ fn numbers(list: &Value) -> Vec<u64> {
 }
 
 /// A log's last term and index, by which Raft compares logs.
-fn end(log: &Value) -> (u64, u64) {
+fn last_term_and_index(log: &Value) -> (u64, u64) {
     let terms = numbers(log);
     (terms.last().copied().unwrap_or(0), terms.len() as u64)
 }
@@ -40,7 +41,9 @@ fn end(log: &Value) -> (u64, u64) {
 fn electable(question: &Value) -> BTreeMap<String, Vec<u64>> {
     let logs = question["given"]["logs"].as_object().unwrap();
     assert_eq!(logs.len(), 5);
-    let winners = logs.iter().filter(|(_, own)| logs.values().filter(|other| end(other) <= end(own)).count() >= 3);
+    let winners = logs.iter().filter(|(_, own)| {
+        logs.values().filter(|other| last_term_and_index(other) <= last_term_and_index(own)).count() >= 3
+    });
     winners.map(|(name, log)| (name.clone(), numbers(log))).collect()
 }
 
@@ -67,12 +70,13 @@ fn a_question_has_its_fields_in_each_form() {
 fn a_vote_goes_to_an_up_to_date_candidate_once_in_a_term() {
     for it in pool("raft", "vote") {
         let (given, request) = (&it["given"], &it["given"]["request"]);
-        let (own, asked) = (number(&given["term"]), number(&request["term"]));
+        let (own, request_term) = (number(&given["term"]), number(&request["term"]));
         let is_free = given["voted_for"].is_null() || given["voted_for"] == request["from"];
-        let is_up_to_date = (number(&request["last_term"]), number(&request["last_index"])) >= end(&given["log"]);
-        let expect = match (asked > own || asked == own && is_free) && is_up_to_date {
+        let is_up_to_date =
+            (number(&request["last_term"]), number(&request["last_index"])) >= last_term_and_index(&given["log"]);
+        let expect = match (request_term > own || request_term == own && is_free) && is_up_to_date {
             true => "grant",
-            false if asked > own => "refuse-and-change-term",
+            false if request_term > own => "refuse-and-change-term",
             false => "refuse-and-keep-term",
         };
         assert_eq!(it["answer"], json!([expect]), "{it}");

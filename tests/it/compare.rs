@@ -1,6 +1,6 @@
-//! Runs side by side: they go through the same, and what differs between them is what the page says.
+//! Runs side by side, and `netsplit compare`: all get the same acts, and their counts differ as the page says.
 
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use netsplit::lessons::{self, COMPARISONS, Compared};
 use netsplit::session::{SideBySide, Tally};
 use netsplit::sim::{Input, Micros, NodeFault, NodeId};
@@ -8,17 +8,17 @@ use serde_json::Value;
 
 const UNTIL: Micros = Micros::from_s(60);
 
-fn begun(id: &str, seed: u64) -> SideBySide {
+fn start_comparison(id: &str, seed: u64) -> SideBySide {
     let comparison = COMPARISONS.iter().find(|comparison| comparison.id == id);
     let find = |lesson: &str| lessons::find(lesson).map(|entry| entry.opening);
     let compared = Compared::known(comparison.expect(id), &find);
     compared.expect("the lessons take the settings").begin(seed)
 }
 
-/// What each run has come to after a minute, with several seeds.
-fn each(id: &str, check: impl Fn(&[Tally])) {
+/// Plays a comparison for a minute with each of three seeds, and passes its runs' counts to `check`.
+fn for_each_seed(id: &str, check: impl Fn(&[Tally])) {
     for seed in 1..=3 {
-        let mut runs = begun(id, seed);
+        let mut runs = start_comparison(id, seed);
         assert!(runs.advance(UNTIL, u32::MAX));
         let tallies: Vec<Tally> = runs.sides().map(|(_, tally)| *tally).collect();
         check(&tallies);
@@ -27,7 +27,7 @@ fn each(id: &str, check: impl Fn(&[Tally])) {
 
 #[test]
 fn raft_and_multi_paxos_cost_and_give_about_the_same() {
-    each("raft-paxos", |tallies| {
+    for_each_seed("raft-paxos", |tallies| {
         let [raft, paxos] = tallies else { panic!("two runs") };
         assert!(raft.answers.abs_diff(paxos.answers) * 50 < raft.answers, "{raft:?} {paxos:?}");
         assert!(raft.messages.abs_diff(paxos.messages) * 10 < raft.messages, "{raft:?} {paxos:?}");
@@ -38,7 +38,7 @@ fn raft_and_multi_paxos_cost_and_give_about_the_same() {
 
 #[test]
 fn without_pre_vote_a_server_that_returns_costs_answers() {
-    each("pre-vote", |tallies| {
+    for_each_seed("pre-vote", |tallies| {
         let [without, with] = tallies else { panic!("two runs") };
         assert!(without.answers + 50 < with.answers, "{without:?} {with:?}");
     });
@@ -46,19 +46,19 @@ fn without_pre_vote_a_server_that_returns_costs_answers() {
 
 #[test]
 fn waiting_saves_messages_and_costs_no_answers() {
-    each("backoffs", |tallies| {
+    for_each_seed("backoffs", |tallies| {
         let [none, fixed, exponential, ..] = tallies else { panic!("five runs") };
         assert!(none.messages > fixed.messages * 9 / 5, "{none:?} {fixed:?}");
         assert!(fixed.messages > exponential.messages, "{fixed:?} {exponential:?}");
-        let few = tallies.iter().map(|tally| tally.answers).min();
-        let many = tallies.iter().map(|tally| tally.answers).max();
-        assert!(many.unwrap() - few.unwrap() < 40, "{tallies:?}");
+        let fewest = tallies.iter().map(|tally| tally.answers).min();
+        let most = tallies.iter().map(|tally| tally.answers).max();
+        assert!(most.unwrap() - fewest.unwrap() < 40, "{tallies:?}");
     });
 }
 
 #[test]
 fn what_is_done_strikes_all_of_them_at_one_time() {
-    let mut runs = begun("pre-vote", 1);
+    let mut runs = start_comparison("pre-vote", 1);
     runs.advance(Micros::from_s(1), u32::MAX);
     let crash = Input::node(NodeId(4), NodeFault::Crash);
     runs.act(&crash);
@@ -72,9 +72,9 @@ fn what_is_done_strikes_all_of_them_at_one_time() {
 
 #[test]
 fn the_counts_are_those_of_the_trace_in_parts_too() {
-    let mut at_once = begun("raft-paxos", 2);
+    let mut at_once = start_comparison("raft-paxos", 2);
     at_once.advance(UNTIL, u32::MAX);
-    let mut in_parts = begun("raft-paxos", 2);
+    let mut in_parts = start_comparison("raft-paxos", 2);
     while !in_parts.advance(UNTIL, 100) {}
     for ((run, a), (other, b)) in at_once.sides().zip(in_parts.sides()) {
         assert_eq!((a, run.digest()), (b, other.digest()));
@@ -89,7 +89,7 @@ fn the_counts_are_those_of_the_trace_in_parts_too() {
 
 #[test]
 fn all_stop_where_one_of_them_is_at_its_limit() {
-    let mut runs = begun("backoffs", 1);
+    let mut runs = start_comparison("backoffs", 1);
     assert!(runs.advance(Micros::from_s(3_600), u32::MAX));
     assert!(runs.is_over());
     let (now, times) = (runs.now(), runs.sides().map(|(run, _)| run.status().now));
@@ -98,7 +98,7 @@ fn all_stop_where_one_of_them_is_at_its_limit() {
 }
 
 fn compare(args: &[&str]) -> std::process::Output {
-    fed(program().arg("compare").args(args), b"")
+    run_with_stdin(program().arg("compare").args(args), b"")
 }
 
 fn json(args: &[&str]) -> Value {
@@ -110,11 +110,11 @@ fn json(args: &[&str]) -> Value {
 #[test]
 fn links_are_compared_with_the_seed_and_acts_of_the_first() {
     let known = json(&["pre-vote", "--until", "20s"]);
-    let link = |place: usize| known["runs"][place]["link"].as_str().expect("a link").to_owned();
-    // Both hold all that was done, so the same comes about.
+    let link = |index: usize| known["runs"][index]["link"].as_str().expect("a link").to_owned();
+    // Each link contains all acts, so comparing the links gives the same numbers.
     let again = json(&[&link(0), &link(1), "--until", "20s"]);
-    for place in 0..2 {
-        let (a, b) = (&known["runs"][place], &again["runs"][place]);
+    for index in 0..2 {
+        let (a, b) = (&known["runs"][index], &again["runs"][index]);
         for key in ["messages", "bytes", "answers", "silence_us", "link"] {
             assert_eq!(a[key], b[key], "{key}");
         }

@@ -1,6 +1,6 @@
 //! The last sentence of an account: after a crash, a drop, a partition and its heal, in five lessons' playgrounds.
 
-use crate::free_play::{act, assert_says, strike, told_after};
+use crate::free_play::{act, assert_contains_in_order, fault_message, report_after};
 use netsplit::lessons;
 use netsplit::sim::MessageFault;
 use testkit::suites::playground::Trial;
@@ -18,10 +18,10 @@ fn assert_concludes(lesson: &str, rows: &[(&str, &str, u64, &str)]) {
             act(&mut *run, acts);
         }
         if !dropped.is_empty() {
-            strike(&mut *run, dropped, MessageFault::Drop);
+            fault_message(&mut *run, dropped, MessageFault::Drop);
         }
-        let report = told_after(&mut *run, *ms);
-        assert_says(&report.conclusion.unwrap(), &[expected]);
+        let report = report_after(&mut *run, *ms);
+        assert_contains_in_order(&report.conclusion.unwrap(), &[expected]);
     }
 }
 

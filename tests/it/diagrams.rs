@@ -25,12 +25,12 @@ fn unanswered() -> Box<dyn Session> {
     session.advance(Micros::from_ms(10), STEPS_MAX);
     let crash = Input::node(SERVICE, NodeFault::Crash);
     session.inject(crash).expect("it is up");
-    ask(&mut *session, "pay 5");
+    send_request(&mut *session, "pay 5");
     session.advance(Micros::from_s(10), STEPS_MAX);
     session
 }
 
-fn ask(session: &mut dyn Session, words: &str) {
+fn send_request(session: &mut dyn Session, words: &str) {
     let request = session.parse_request(words).expect("it is a request");
     let request = Input::Request(CLIENT, request);
     session.inject(request).expect("the client is up");
@@ -38,13 +38,13 @@ fn ask(session: &mut dyn Session, words: &str) {
 
 #[test]
 fn a_call_is_a_span_and_its_attempts_are_its_parts() {
-    let told = spans(&*unanswered());
-    let [call, attempts @ ..] = &told[..] else {
+    let all_spans = spans(&*unanswered());
+    let [call, attempts @ ..] = &all_spans[..] else {
         panic!("there is a call");
     };
     assert_eq!((call.id, call.parent), (SpanId(0), None));
     assert_eq!((call.name.as_str(), call.words.as_str()), ("C1", "pay 5 #1"));
-    assert!(attempts.len() > 1, "it tried again: {told:?}");
+    assert!(attempts.len() > 1, "it tried again: {all_spans:?}");
     for (number, attempt) in (1..).zip(attempts) {
         assert_eq!(attempt.parent, Some(call.id));
         assert!(attempt.start >= call.start && attempt.end <= call.end);
@@ -63,27 +63,27 @@ fn a_call_is_a_span_and_its_attempts_are_its_parts() {
 #[test]
 fn an_answer_ends_the_attempt_and_the_call() {
     let mut session = open("retry", 1);
-    ask(&mut *session, "pay 5");
+    send_request(&mut *session, "pay 5");
     session.advance(Micros::from_s(1), STEPS_MAX);
-    let told = spans(&*session);
+    let all_spans = spans(&*session);
     let ends = |span: &Span| (span.failed, span.outcome.clone());
     let paid = (false, "charged, receipt 1".to_owned());
-    assert_eq!(told.iter().map(ends).collect::<Vec<_>>(), [paid.clone(), paid]);
-    assert_eq!(told[0].end, told[1].end);
+    assert_eq!(all_spans.iter().map(ends).collect::<Vec<_>>(), [paid.clone(), paid]);
+    assert_eq!(all_spans[0].end, all_spans[1].end);
 }
 
 #[test]
 fn what_a_client_was_at_when_it_crashed_failed() {
     let mut session = open("retry", 1);
-    ask(&mut *session, "pay 5");
+    send_request(&mut *session, "pay 5");
     session.advance(Micros::from_ms(20), STEPS_MAX);
     let is_open = |span: &Span| span.end.is_none();
     assert!(spans(&*session).iter().all(is_open));
     let crash = Input::node(CLIENT, NodeFault::Crash);
     session.inject(crash).expect("it is up");
-    let told = spans(&*session);
-    assert_eq!(told.len(), 2);
-    for span in &told {
+    let all_spans = spans(&*session);
+    assert_eq!(all_spans.len(), 2);
+    for span in &all_spans {
         assert!(span.failed && span.end == Some(Micros::from_ms(20)));
     }
 }
@@ -92,11 +92,11 @@ fn what_a_client_was_at_when_it_crashed_failed() {
 fn spans_rewind_with_the_run_and_differ_by_branch() {
     let mut session = unanswered();
     let (end, all) = (session.status().step, spans(&*session));
-    // The same run again, which knows nothing yet of what is to come.
+    // A second copy of the run, which only steps forwards, shows what each rewind must give.
     let mut fresh = open("retry", 1);
     fresh.advance(Micros::from_ms(10), STEPS_MAX);
     fresh.inject(Input::node(SERVICE, NodeFault::Crash)).expect("it is up");
-    ask(&mut *fresh, "pay 5");
+    send_request(&mut *fresh, "pay 5");
     let begin = fresh.status().step;
     for step in begin..=end {
         session.seek(step);
@@ -115,7 +115,7 @@ fn spans_rewind_with_the_run_and_differ_by_branch() {
     assert!(zh.iter().zip(&all).all(|(zh, en)| zh.id == en.id && zh.words != en.words));
 }
 
-/// A Raft run of so long among nine servers.
+/// A run of nine Raft servers, played for `seconds`.
 fn nine_servers(seconds: u64) -> Box<dyn Session> {
     let entry = lessons::find("raft").expect("the lesson is there");
     let params = Params::defaults(entry.params);
@@ -150,7 +150,7 @@ fn a_crowded_diagram_leaves_out_the_commonest_and_says_how_many() {
     let session = nine_servers(60);
     let all = session.space_time(Micros::ZERO, session.status().now, usize::MAX);
     let count = |diagram: &SpaceTime| diagram.arrows.len() + diagram.points.len();
-    let of = |diagram: &SpaceTime, sort| {
+    let count_of_sort = |diagram: &SpaceTime, sort| {
         let sorts = diagram.sorts();
         sorts.iter().find(|known| known.0 == sort).map_or(0, |known| known.1)
     };
@@ -160,9 +160,9 @@ fn a_crowded_diagram_leaves_out_the_commonest_and_says_how_many() {
     assert_eq!(count(&thin) + left_out, count(&all));
     assert!((200..=600).contains(&count(&thin)), "{}", count(&thin));
     let votes = Sort::Message("V+");
-    assert!(of(&all, votes) > 0, "{:?}", all.sorts());
-    assert_eq!(of(&thin, votes), of(&all, votes), "an election stays whole");
-    // What is looked at stays, and so does what is drawn already when the window moves.
+    assert!(count_of_sort(&all, votes) > 0, "{:?}", all.sorts());
+    assert_eq!(count_of_sort(&thin, votes), count_of_sort(&all, votes), "an election stays whole");
+    // Thinning keeps an arrow that the caller asks it to keep.
     let lost = all.arrows.iter().find(|a| !thin.arrows.contains(a)).expect("left out");
     let mut wanted = all.clone();
     wanted.thin(400, |id| id == lost.sent);
@@ -171,6 +171,7 @@ fn a_crowded_diagram_leaves_out_the_commonest_and_says_how_many() {
     assert_eq!(few.thin(400, |_| false), 0);
 }
 
+/// A `Sieve` is the diagram's filter, and a `Sort` is a kind of event that it can hide.
 #[test]
 fn a_sieve_keeps_a_node_and_hides_a_sort() {
     let session = nine_servers(2);
@@ -197,24 +198,25 @@ fn two_branches_differ_after_they_part_and_not_before() {
     session.seek_time(Micros::from_ms(1_000));
     session.inject(Input::node(NodeId(0), NodeFault::Crash)).expect("it is up");
     session.advance(Micros::from_s(2), STEPS_MAX);
-    let [main, grown] = &session.branches()[..] else {
+    let [main, fork] = &session.branches()[..] else {
         panic!("there are two branches");
     };
-    let (_, _, parted) = grown.parent.expect("it grew from the first");
-    let of = |id| session.branch_space_time(id, Micros::ZERO, Micros::from_s(2), usize::MAX);
-    let (one, other) = (of(main.id), of(grown.id));
+    let (_, _, forked_at) = fork.parent.expect("it grew from the first");
+    let diagram_of = |id| session.branch_space_time(id, Micros::ZERO, Micros::from_s(2), usize::MAX);
+    let (one, other) = (diagram_of(main.id), diagram_of(fork.id));
     for (this, that) in [(&one, &other), (&other, &one)] {
+        // The items that only the first of the two diagrams has.
         let news = this.news(that);
         assert!(news.count() > 0);
         for arrow in this.arrows.iter().filter(|arrow| news.has(arrow.sent)) {
-            assert!(arrow.end_at >= parted, "{arrow:?}");
+            assert!(arrow.end_at >= forked_at, "{arrow:?}");
         }
         for point in this.points.iter().filter(|point| news.has(point.0)) {
-            assert!(point.2 >= parted, "{point:?}");
+            assert!(point.2 >= forked_at, "{point:?}");
         }
     }
     assert_eq!(one.news(&one).count(), 0);
     assert!(one.down.is_empty());
-    assert_eq!(other.down, [(NodeId(0), parted, Micros::from_s(2))]);
+    assert_eq!(other.down, [(NodeId(0), forked_at, Micros::from_s(2))]);
     assert_eq!(session.branch_space_time(9, Micros::ZERO, Micros::MAX, 9), SpaceTime::default());
 }

@@ -11,12 +11,12 @@ const SEEDS: u64 = 12;
 
 const RUN: Micros = Micros::from_ms(20_000);
 
-fn again_and_again(every_ms: u64, input: Input) -> Input {
+fn repeated(every_ms: u64, input: Input) -> Input {
     Input::Every(Box::new(Schedule { every: Micros::from_ms(every_ms), times: 0, input, undo_after: None }))
 }
 
-/// What a run violates in which the disks of all servers do this again and again, while servers crash and start
-/// again, and clients ask.
+/// The properties that a run violates when every server's disk has `fault` repeatedly, while servers crash and restart
+/// and clients send requests. The periods differ by server, so that the faults meet in many orders.
 fn violated(lesson: &str, fault: DiskFault, seed: u64) -> Vec<&'static str> {
     let entry = lessons::find(lesson).expect("the lesson is there");
     // The last algorithm of Paxos chooses many values, so it keeps writing.
@@ -26,16 +26,16 @@ fn violated(lesson: &str, fault: DiskFault, seed: u64) -> Vec<&'static str> {
     run.advance(Micros::from_ms(1), u32::MAX);
     let mut acts = Vec::new();
     let servers = run.nodes().into_iter().filter(|(_, _, is_server)| *is_server);
-    for (place, (id, ..)) in (1..).zip(servers) {
+    for (number, (id, ..)) in (1..).zip(servers) {
         let disk = NodeFault::Disk(fault);
-        acts.push(again_and_again(500 + 130 * place, Input::node(id, disk)));
-        acts.push(again_and_again(1_700 + 310 * place, Input::node(id, NodeFault::Crash)));
+        acts.push(repeated(500 + 130 * number, Input::node(id, disk)));
+        acts.push(repeated(1_700 + 310 * number, Input::node(id, NodeFault::Crash)));
         // A power failure takes all servers down at once.
-        acts.push(again_and_again(6_000, Input::node(id, NodeFault::Crash)));
-        acts.push(again_and_again(350, Input::node(id, NodeFault::Restart)));
+        acts.push(repeated(6_000, Input::node(id, NodeFault::Crash)));
+        acts.push(repeated(350, Input::node(id, NodeFault::Restart)));
     }
-    for (place, ask) in (1..).zip(run.requests()) {
-        acts.push(again_and_again(400 + 90 * place, Input::Request(ask.node, ask.request)));
+    for (number, choice) in (1..).zip(run.requests()) {
+        acts.push(repeated(400 + 90 * number, Input::Request(choice.node, choice.request)));
     }
     for act in acts {
         run.inject(act).expect("it is allowed");
@@ -46,7 +46,7 @@ fn violated(lesson: &str, fault: DiskFault, seed: u64) -> Vec<&'static str> {
     broken.map(|view| view.id).collect()
 }
 
-/// In how many of the runs something is violated, and what.
+/// The seeds whose runs violate a property, each with the violated properties.
 fn violations(lesson: &str, fault: DiskFault) -> Vec<(u64, Vec<&'static str>)> {
     let all = (0..SEEDS).map(|seed| (seed, violated(lesson, fault, seed)));
     all.filter(|(_, broken)| !broken.is_empty()).collect()

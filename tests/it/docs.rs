@@ -1,6 +1,6 @@
-//! What the manual repeats of the program is what the program says.
+//! The manual's reference of commands and its table of limits agree with the program.
 
-use crate::common::cli::{fed, program, text};
+use crate::common::cli::{program, run_with_stdin, text};
 use netsplit::homework::intake::{DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX, UNPACKED_BYTES_MAX};
 use netsplit::session::words::TEXT_BYTES_MAX;
 use netsplit::session::{BRANCHES_MAX, LINK_CHARS_MAX, STEPS_MAX};
@@ -8,7 +8,7 @@ use netsplit::sim::IN_FLIGHT_MAX;
 use std::fs;
 
 fn help(arguments: &[&str]) -> String {
-    let output = fed(program().args(arguments), b"");
+    let output = run_with_stdin(program().args(arguments), b"");
     assert!(output.status.success(), "{arguments:?}");
     let lines = text(&output.stdout).lines();
     lines.map(|line| line.trim_end().replace("netsplit.exe", "netsplit") + "\n").collect()

@@ -1,4 +1,7 @@
-//! *Continue* in stories that the reader has disturbed, and over all lessons together.
+//! The button *Continue*, which plays a story to its next card: its pace, and what it does after the reader's own
+//! faults.
+//!
+//! `press` presses it once. `hurried` lists the messages that passed too quickly to be read.
 
 use netsplit::i18n::Lang;
 use netsplit::lessons;
@@ -23,6 +26,7 @@ fn a_run_at_one_speed_hurries_and_is_caught() {
     assert!(found.iter().any(|words| is_followed(words)), "{found:?}");
 }
 
+/// The ids of the cards that the run has reached.
 fn reached(run: &dyn Session) -> Vec<&'static str> {
     let story = run.story().into_iter();
     story.filter(|step| step.reached.is_some()).map(|step| step.id).collect()
@@ -79,9 +83,9 @@ fn another_crash_leaves_the_story_where_it_is() {
     assert!(run.story().iter().all(|step| !step.skipped));
 }
 
-/// Goes on with the story to its end, and repairs what is broken where it can not go on; the step at which that did
-/// not help.
-fn walk(run: &mut dyn Session) -> Option<&'static str> {
+/// Presses *Continue* to the story's end, and repairs all faults whenever it is stuck. Returns the card that could not
+/// be reached even so, if any.
+fn finish_story(run: &mut dyn Session) -> Option<&'static str> {
     let mut repaired = None;
     while let Some(pressed) = press(run) {
         if pressed.driven == Driven::Arrived {
@@ -102,7 +106,7 @@ fn walk(run: &mut dyn Session) -> Option<&'static str> {
 #[test]
 fn whoever_breaks_something_early_can_go_on_with_the_story() {
     const SERVERS_MAX: usize = 5;
-    let (mut tried, mut lost) = (0, Vec::new());
+    let (mut tried, mut stuck) = (0, Vec::new());
     for entry in share(lessons::all().iter().collect()) {
         for (story, params) in tracks(entry).into_iter().enumerate() {
             let servers = open(entry, &params, 1).nodes();
@@ -113,17 +117,17 @@ fn whoever_breaks_something_early_can_go_on_with_the_story() {
                 press(&mut *run);
                 tried += 1;
                 if run.inject(Input::node(node, NodeFault::Crash)).is_ok()
-                    && let Some(step) = walk(&mut *run)
+                    && let Some(step) = finish_story(&mut *run)
                 {
-                    lost.push(format!("{} {story} {name}: {step}", entry.about.id));
+                    stuck.push(format!("{} {story} {name}: {step}", entry.about.id));
                 }
             }
         }
     }
-    // A step that tells of something the crash has made impossible can not come about any more.
-    assert!(lost.len() * 3 < tried, "{tried} were tried: {lost:#?}");
+    // A crash can make the event of a card impossible, so some stories stay stuck: fewer than a third may.
+    assert!(stuck.len() * 3 < tried, "{tried} were tried: {stuck:#?}");
     // Raft's first story takes whoever is elected. The others need certain servers in certain terms.
-    assert!(!lost.iter().any(|lost| lost.starts_with("raft 0")), "{lost:#?}");
+    assert!(!stuck.iter().any(|stuck| stuck.starts_with("raft 0")), "{stuck:#?}");
 }
 
 #[test]
@@ -143,7 +147,7 @@ fn a_story_that_can_not_go_on_says_so_at_once() {
 
 #[test]
 fn what_is_worth_seeing_is_played_to_and_ends_where_a_leap_would() {
-    let (mut events, mut seen) = (0, 0);
+    let (mut events, mut played_visibly) = (0, 0);
     for entry in lessons::all() {
         every(entry, |entry, run| {
             for _ in 0..5 {
@@ -161,9 +165,9 @@ fn what_is_worth_seeing_is_played_to_and_ends_where_a_leap_would() {
                 }
                 assert_eq!(run.status().step, step, "{}", entry.about.id);
                 events += 1;
-                seen += u32::from(took_us > MESSAGE_US_MIN / 2);
+                played_visibly += u32::from(took_us > MESSAGE_US_MIN / 2);
             }
         });
     }
-    assert!(events > 40 && seen > events / 2, "{seen} of {events} were played to");
+    assert!(events > 40 && played_visibly > events / 2, "{played_visibly} of {events} were played to");
 }

@@ -1,13 +1,13 @@
-//! The state explorer on running protocol code: what it finds is a run like any other.
+//! The state explorer on the lessons' protocols: it finds each variant's violation, as a run that can be replayed.
 
-use crate::common::explored::{NONE, chosen, explored, is_violated, on_two, view};
+use crate::common::explored::{ZERO_BUDGETS, explored, in_parallel, is_violated, lesson_with, view};
 use netsplit::checks::{Kind, Verdict};
 use netsplit::explore::{Bounds, Budgets, Stopped};
 use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::session::{ExploreAsk, ExploreFind};
 
-/// The find opens as an ordinary run, in which the property breaks in the last step.
+/// Checks that a counterexample's link opens as a run whose last step violates the property.
 #[track_caller]
 fn assert_replays(id: &str, property: &str, find: &ExploreFind) {
     let entry = lessons::find(id).expect("there is such a lesson");
@@ -29,10 +29,10 @@ fn assert_replays(id: &str, property: &str, find: &ExploreFind) {
     assert_eq!(run.script().0.len(), find.inputs as usize);
 }
 
-/// The nearest violation is of this property, so many actions away.
+/// Checks that the shortest counterexample violates `property`, has `actions` actions, and replays.
 #[track_caller]
-fn check(id: &str, words: &[(&str, &str)], budgets: Budgets, property: &str, actions: u32) {
-    let outcome = explored(id, words, budgets, 1_000_000);
+fn check(id: &str, settings: &[(&str, &str)], budgets: Budgets, property: &str, actions: u32) {
+    let outcome = explored(id, settings, budgets, 1_000_000);
     assert_eq!(outcome.stopped, Stopped::Violated, "{:?}", outcome.progress);
     let broken = outcome.properties.iter();
     let broken = broken.filter(|(_, kind, find)| *kind == Kind::Always && find.is_some());
@@ -47,13 +47,13 @@ const VOTES_TWICE: [(&str, &str); 2] = [("nodes", "3"), ("variant", "vote-not-pe
 
 #[test]
 fn raft_without_its_vote_on_disk_elects_two_leaders() {
-    let budgets = Budgets { timers: 2, crashes: 1, ..NONE };
+    let budgets = Budgets { timers: 2, crashes: 1, ..ZERO_BUDGETS };
     check("raft", &VOTES_TWICE, budgets, "election-safety", 8);
 }
 
 #[test]
 fn what_takes_a_crash_is_not_found_without_one() {
-    let budgets = Budgets { timers: 2, ..NONE };
+    let budgets = Budgets { timers: 2, ..ZERO_BUDGETS };
     let outcome = explored("raft", &VOTES_TWICE, budgets, 1_000_000);
     assert_eq!(outcome.stopped, Stopped::Complete);
     let found = |(_, kind, find): &(_, Kind, Option<_>)| *kind == Kind::Always && find.is_some();
@@ -63,29 +63,29 @@ fn what_takes_a_crash_is_not_found_without_one() {
 
 #[test]
 fn raft_without_its_check_of_logs_loses_what_was_committed() {
-    let words = [("nodes", "3"), ("variant", "no-up-to-date-check")];
-    let budgets = Budgets { timers: 2, requests: 1, ..NONE };
-    check("raft", &words, budgets, "leader-completeness", 10);
+    let settings = [("nodes", "3"), ("variant", "no-up-to-date-check")];
+    let budgets = Budgets { timers: 2, requests: 1, ..ZERO_BUDGETS };
+    check("raft", &settings, budgets, "leader-completeness", 10);
 }
 
 #[test]
 fn raft_whose_term_is_written_after_its_vote_elects_two_leaders() {
-    let words = [("nodes", "3"), ("variant", "term-vote-apart")];
-    let budgets = Budgets { timers: 2, crashes: 1, ..NONE };
-    check("raft", &words, budgets, "election-safety", 8);
+    let settings = [("nodes", "3"), ("variant", "term-vote-apart")];
+    let budgets = Budgets { timers: 2, crashes: 1, ..ZERO_BUDGETS };
+    check("raft", &settings, budgets, "election-safety", 8);
 }
 
 #[test]
 fn raft_that_repeats_no_vote_takes_one_back() {
-    let words = [("nodes", "3"), ("variant", "revote-refused")];
-    let budgets = Budgets { timers: 1, duplicates: 1, ..NONE };
-    check("raft", &words, budgets, "vote-stands", 4);
+    let settings = [("nodes", "3"), ("variant", "revote-refused")];
+    let budgets = Budgets { timers: 1, duplicates: 1, ..ZERO_BUDGETS };
+    check("raft", &settings, budgets, "vote-stands", 4);
 }
 
 #[test]
 fn correct_raft_holds_in_every_state_within_the_budgets() {
     for (crashes, timers, requests) in [(1, 1, 0), (0, 1, 1)] {
-        let budgets = Budgets { timers, crashes, requests, ..NONE };
+        let budgets = Budgets { timers, crashes, requests, ..ZERO_BUDGETS };
         let outcome = explored("raft", &[("nodes", "3")], budgets, 1_000_000);
         assert_eq!(outcome.stopped, Stopped::Complete);
         for (id, kind, find) in &outcome.properties {
@@ -102,47 +102,47 @@ fn correct_raft_holds_in_every_state_within_the_budgets() {
 
 #[test]
 fn paxos_whose_quorums_need_not_meet_chooses_two_values() {
-    let words = [("nodes", "3"), ("variant", "quorums-apart")];
-    let budgets = Budgets { requests: 2, ..NONE };
-    check("paxos", &words, budgets, "one-chosen", 12);
+    let settings = [("nodes", "3"), ("variant", "quorums-apart")];
+    let budgets = Budgets { requests: 2, ..ZERO_BUDGETS };
+    check("paxos", &settings, budgets, "one-chosen", 12);
 }
 
 #[test]
 fn a_liar_is_believed_by_whoever_takes_the_first_answer() {
-    let words = [("mode", "majority"), ("variant", "first-answer")];
-    let budgets = Budgets { requests: 1, lies: 1, ..NONE };
-    check("voting", &words, budgets, "right-output", 5);
-    let correct = explored("voting", &words[..1], budgets, 1_000_000);
+    let settings = [("mode", "majority"), ("variant", "first-answer")];
+    let budgets = Budgets { requests: 1, lies: 1, ..ZERO_BUDGETS };
+    check("voting", &settings, budgets, "right-output", 5);
+    let correct = explored("voting", &settings[..1], budgets, 1_000_000);
     assert_eq!(correct.stopped, Stopped::Complete);
 }
 
 #[test]
 fn a_payment_without_a_key_is_charged_for_its_copy_too() {
-    let words = [("variant", "no-key")];
-    let budgets = Budgets { requests: 1, duplicates: 1, timers: 2, ..NONE };
-    check("retry", &words, budgets, "charged-once", 6);
+    let settings = [("variant", "no-key")];
+    let budgets = Budgets { requests: 1, duplicates: 1, timers: 2, ..ZERO_BUDGETS };
+    check("retry", &settings, budgets, "charged-once", 6);
     let correct = explored("retry", &[], budgets, 1_000_000);
     assert_eq!(correct.stopped, Stopped::Complete);
-    let seen = |(id, _, find): &(_, Kind, Option<_>)| *id == "known-key" && find.is_some();
-    assert!(correct.properties.iter().any(seen), "the copy came, and was not charged");
+    let is_repeat_recognised = |(id, _, find): &(_, Kind, Option<_>)| *id == "known-key" && find.is_some();
+    assert!(correct.properties.iter().any(is_repeat_recognised), "the copy came, and was not charged");
 }
 
 #[test]
 fn a_search_is_the_same_each_time_and_may_look_at_one_property_alone() {
-    let budgets = Budgets { timers: 2, requests: 1, ..NONE };
-    let words = [("nodes", "3")];
-    let all = explored("raft", &words, budgets, 20_000);
-    assert_eq!(all, explored("raft", &words, budgets, 20_000));
+    let budgets = Budgets { timers: 2, requests: 1, ..ZERO_BUDGETS };
+    let settings = [("nodes", "3")];
+    let all = explored("raft", &settings, budgets, 20_000);
+    assert_eq!(all, explored("raft", &settings, budgets, 20_000));
     assert_eq!(all.stopped, Stopped::States);
-    let (entry, params) = chosen("raft", &words);
-    let ask = |property: Option<&str>| ExploreAsk {
+    let (entry, params) = lesson_with("raft", &settings);
+    let options = |property: Option<&str>| ExploreAsk {
         seed: 1,
-        budgets: Budgets { timers: 1, requests: 1, ..NONE },
+        budgets: Budgets { timers: 1, requests: 1, ..ZERO_BUDGETS },
         bounds: Bounds::default(),
         property: property.map(str::to_owned),
     };
     let run = |property| {
-        let outcome = (entry.explore)(&params, &ask(property), &mut |_| None, &on_two);
+        let outcome = (entry.explore)(&params, &options(property), &mut |_| None, &in_parallel);
         outcome.expect("these parameters are allowed")
     };
     let (one, all) = (run(Some("election-safety")), run(None));
@@ -150,5 +150,3 @@ fn a_search_is_the_same_each_time_and_may_look_at_one_property_alone() {
     assert_eq!(ids, ["election-safety"]);
     assert!(one.progress.distinct <= all.progress.distinct && all.properties.len() > 1);
 }
-
-// A small protocol, for what each kind of act does.

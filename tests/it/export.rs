@@ -35,7 +35,7 @@ fn run() -> Box<dyn Session> {
     run
 }
 
-/// What `netsplit` says of a text on its standard input.
+/// Runs `netsplit` on `input`. Returns the exit status, and standard output followed by standard error.
 fn netsplit(arguments: &[&str], input: &str) -> (i32, String) {
     let mut child = Command::new(env!("CARGO_BIN_EXE_netsplit"))
         .args(arguments)
@@ -93,7 +93,7 @@ fn clocks_grow_and_what_is_received_was_sent_before() {
         let clock: BTreeMap<String, u64> = serde_json::from_str(clock).expect("a clock");
         let before = last.entry(host).or_default();
         assert_eq!(clock[host], before.get(host).unwrap_or(&0) + 1, "{pair:?}");
-        assert!(before.iter().all(|(of, count)| clock[of] >= *count), "{pair:?}");
+        assert!(before.iter().all(|(clock_host, count)| clock[clock_host] >= *count), "{pair:?}");
         *before = clock.clone();
         if let Some((_, rest)) = pair[1].split_once(" receives from ") {
             let from = rest.split(':').next().expect("a sender");
@@ -126,7 +126,11 @@ fn shiviz_hosts(file: &str) -> Result<BTreeMap<&str, Vec<Clock>>, &'static str> 
     Ok(hosts)
 }
 
-/// The rules of ShiViz's graph (`js/model/modelGraph.js`). It defines the last two, but does not call their check.
+/// Checks a log against the rules of ShiViz's graph (`js/model/modelGraph.js`). A host numbers its events 1, 2, 3, and
+/// each vector clock is the maximum of the host's previous clock and the clocks of the events that it has just learnt
+/// of.
+///
+/// ShiViz defines the last two rules below, but does not enforce them.
 fn shiviz_reads(file: &str) -> Result<(), &'static str> {
     let hosts = shiviz_hosts(file)?;
     for (host, clocks) in &hosts {
@@ -136,12 +140,13 @@ fn shiviz_reads(file: &str) -> Result<(), &'static str> {
                 return Err("own counts are not 1, 2, 3");
             }
             let mut implied = before.clone();
-            let is_news = |(of, count): &(&String, &usize)| of != host && before.get(*of) < Some(*count);
-            for (other, count) in clock.iter().filter(is_news) {
+            let has_advanced =
+                |(clock_host, count): &(&String, &usize)| clock_host != host && before.get(*clock_host) < Some(*count);
+            for (other, count) in clock.iter().filter(has_advanced) {
                 let events = hosts.get(other.as_str()).ok_or("an unknown host")?;
                 let cause = count.checked_sub(1).and_then(|at| events.get(at));
-                for (of, count) in cause.ok_or("an unknown event")? {
-                    let known = implied.entry(of.clone()).or_default();
+                for (clock_host, count) in cause.ok_or("an unknown event")? {
+                    let known = implied.entry(clock_host.clone()).or_default();
                     *known = (*known).max(*count);
                 }
             }

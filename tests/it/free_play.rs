@@ -1,4 +1,7 @@
-//! Free play, in cases whose answers are known: what followed an act, Undo, sides, bands, and the conditions of tasks.
+//! Free play, in which the learner injects faults: the account of each act, *Undo*, and how partitions and messages are
+//! drawn. Other modules share the helpers at the top.
+//!
+//! On a `Board`, a *figure* is a drawn node, and the *rift* the line between the sides of a partition.
 
 use kit::board::{BandKind, Board, Layout, Showing, Strip};
 use kit::session::{Account, Chapter, Narration, Playable, ReadingClock, Report, Viewing, reasons, remedies};
@@ -25,14 +28,14 @@ pub fn wait(run: &mut dyn Session, ms: u64) {
 }
 
 /// Raft, with S5 as its leader.
-pub fn led() -> Box<dyn Session> {
+pub fn raft_with_leader() -> Box<dyn Session> {
     let mut run = open("raft", &[]);
     wait(&mut *run, 400);
     assert!(run.scene(Micros::ZERO, Lang::En).nodes[4].glance.crowned);
     run
 }
 
-/// Does the acts of a script now.
+/// Injects the acts of `script`, which are separated by semicolons, at the current time.
 pub fn act(run: &mut dyn Session, script: &str) {
     for line in script.split(';') {
         for act in parse(&format!("0s {line}"), &NamesOf(run)).expect("the script is sound").acts {
@@ -42,8 +45,8 @@ pub fn act(run: &mut dyn Session, script: &str) {
     }
 }
 
-/// Runs on until a message with these words is on its way, and does this to it.
-pub fn strike(run: &mut dyn Session, words: &str, fault: MessageFault) {
+/// Steps until a message whose label contains `words` is in flight, and applies `fault` to it.
+pub fn fault_message(run: &mut dyn Session, words: &str, fault: MessageFault) {
     loop {
         let mut messages = run.scene(Micros::ZERO, Lang::En).messages.into_iter();
         if let Some(message) = messages.find(|message| message.lost.is_none() && message.words.contains(words)) {
@@ -53,8 +56,8 @@ pub fn strike(run: &mut dyn Session, words: &str, fault: MessageFault) {
     }
 }
 
-/// What the page says so long after the last act.
-pub fn told_after(run: &mut dyn Session, ms: u64) -> Report {
+/// Plays for `ms`, and returns the page's report on the last act.
+pub fn report_after(run: &mut dyn Session, ms: u64) -> Report {
     let mut narration = Narration::of(run, 0, None).expect("there is an act");
     let before = run.digest();
     assert!(narration.work(run.status().now, &|| false));
@@ -64,6 +67,7 @@ pub fn told_after(run: &mut dyn Session, ms: u64) -> Report {
     narration.report(run, 0, 0, Lang::En)
 }
 
+/// The account's chapters. Each has a title that names an act, and lines about what followed it.
 pub fn chapters(run: &dyn Session) -> Vec<Rc<Chapter>> {
     let mut account = Account::default();
     account.read(run, 0, 0, Lang::En);
@@ -74,21 +78,23 @@ pub fn title(run: &dyn Session) -> String {
     chapters(run).last().expect("there is an act").title.clone()
 }
 
-/// The lines of the last chapter, after so much more time.
+/// Plays for `ms`, and returns the lines of the account's last chapter as one text.
 pub fn lines_after(run: &mut dyn Session, ms: u64) -> String {
     wait(run, ms);
     let last = chapters(run).pop().expect("there is an act");
     Vec::from_iter(last.lines.iter().map(|line| &*line.sentence)).join(" ")
 }
 
+/// Asserts that `text` contains all `parts`, in this order.
 #[track_caller]
-pub fn assert_says(text: &str, parts: &[&str]) {
+pub fn assert_contains_in_order(text: &str, parts: &[&str]) {
     let mut rest = text;
     for part in parts {
         rest = rest.split_once(part).unwrap_or_else(|| panic!("“{part}” is not in its place in: {text}")).1;
     }
 }
 
+/// Lays out the stage. `resting` means that the run is paused, so that messages make room for one another.
 pub fn board(run: &dyn Session, size: Point, resting: bool) -> Board {
     let (staging, mut layout) = (run.staging(Micros::from_ms(40), None, Lang::En), Layout::default());
     layout.update(&staging, size);
@@ -97,25 +103,28 @@ pub fn board(run: &dyn Session, size: Point, resting: bool) -> Board {
 
 #[test]
 fn a_crashed_leader_is_followed_by_an_election_and_only_once_that_has_happened() {
-    let mut run = led();
+    let mut run = raft_with_leader();
     act(&mut *run, "crash S5");
-    let early = told_after(&mut *run, 1);
+    let early = report_after(&mut *run, 1);
     assert_eq!([title(&*run), lines_after(&mut *run, 0)], ["You crashed S5", ""]);
     assert!(early.next_at.is_some() && early.ending.is_none(), "more is to come: {early:?}");
-    let report = told_after(&mut *run, 600);
-    assert_says(&early.conclusion.unwrap(), &["No running server leads"]);
-    assert_says(&lines_after(&mut *run, 0), &["starts an election for term 2", "becomes leader of term 2"]);
-    assert_says(&report.conclusion.unwrap(), &["S2 leads and reaches 4 of 5"]);
+    let report = report_after(&mut *run, 600);
+    assert_contains_in_order(&early.conclusion.unwrap(), &["No running server leads"]);
+    assert_contains_in_order(
+        &lines_after(&mut *run, 0),
+        &["starts an election for term 2", "becomes leader of term 2"],
+    );
+    assert_contains_in_order(&report.conclusion.unwrap(), &["S2 leads and reaches 4 of 5"]);
     assert_eq!(report.ending, None);
 }
 
 #[test]
 fn a_harmless_act_changes_nothing_though_it_shifts_later_draws() {
-    let mut run = led();
+    let mut run = raft_with_leader();
     act(&mut *run, "crash S5");
-    strike(&mut *run, "RequestVote", MessageFault::Duplicate);
-    let report = told_after(&mut *run, 2_000);
-    assert_says(&lines_after(&mut *run, 0), &["arrives as a copy"]);
+    fault_message(&mut *run, "RequestVote", MessageFault::Duplicate);
+    let report = report_after(&mut *run, 2_000);
+    assert_contains_in_order(&lines_after(&mut *run, 0), &["arrives as a copy"]);
     assert_eq!((report.ending, report.next_at), (None, None), "nothing more is to come");
 }
 
@@ -125,20 +134,26 @@ fn the_outcome_is_how_the_latest_request_ended_even_if_the_act_did_not_change_th
     act(&mut *run, "request P1 propose 1");
     wait(&mut *run, 1);
     act(&mut *run, "crash A2");
-    assert_eq!(told_after(&mut *run, 1).request.as_deref(), Some("P1 has no answer to “propose 1”"));
-    assert_eq!(told_after(&mut *run, 500).request.as_deref(), Some("P1: “propose 1” ended with “1 is chosen”"));
+    assert_eq!(report_after(&mut *run, 1).request.as_deref(), Some("P1 has no answer to “propose 1”"));
+    assert_eq!(report_after(&mut *run, 500).request.as_deref(), Some("P1: “propose 1” ended with “1 is chosen”"));
     act(&mut *run, "crash A3");
-    assert_eq!(told_after(&mut *run, 500).request, None, "that answer came before this act");
+    assert_eq!(report_after(&mut *run, 500).request, None, "that answer came before this act");
 }
 
 #[test]
 fn the_outcome_tells_an_answer_from_a_wait_and_from_giving_up() {
-    let mut run = led();
+    let mut run = raft_with_leader();
     act(&mut *run, "crash S1; request C1 put x 1");
-    assert_says(&told_after(&mut *run, 2_000).request.expect("it ended"), &["“write x = 1” ended with"]);
+    assert_contains_in_order(&report_after(&mut *run, 2_000).request.expect("it ended"), &["“write x = 1” ended with"]);
     act(&mut *run, "crash S2; crash S3; request C1 put x 2");
-    assert_says(&told_after(&mut *run, 2_000).request.expect("it waits"), &["has no answer to “write x = 2”"]);
-    assert_says(&told_after(&mut *run, 20_000).request.expect("it ended"), &["gave up on “write x = 2”"]);
+    assert_contains_in_order(
+        &report_after(&mut *run, 2_000).request.expect("it waits"),
+        &["has no answer to “write x = 2”"],
+    );
+    assert_contains_in_order(
+        &report_after(&mut *run, 20_000).request.expect("it ended"),
+        &["gave up on “write x = 2”"],
+    );
 }
 
 #[test]
@@ -147,7 +162,7 @@ fn a_client_that_crashes_is_told_to_lose_its_answer() {
     act(&mut *run, "request C1 pay 5");
     wait(&mut *run, 1);
     act(&mut *run, "crash C1");
-    assert_says(&lines_after(&mut *run, 2_000), &["from S to C1 is lost, because C1 is down"]);
+    assert_contains_in_order(&lines_after(&mut *run, 2_000), &["from S to C1 is lost, because C1 is down"]);
 }
 
 #[test]
@@ -155,24 +170,27 @@ fn where_answers_are_only_counted_only_the_totals_are_said_to_stay() {
     let mut run = open("load-balancing", &[]);
     wait(&mut *run, 100);
     act(&mut *run, "cut S1-S2");
-    let ending = told_after(&mut *run, 500).ending.expect("servers do not talk to each other");
-    assert_says(&ending, &["No clear change in the totals so far."]);
+    let ending = report_after(&mut *run, 500).ending.expect("servers do not talk to each other");
+    assert_contains_in_order(&ending, &["No clear change in the totals so far."]);
 }
 
 #[test]
 fn a_lost_reply_is_charged_twice_without_a_key_and_why_says_so_in_five_sentences() {
     let entry = lessons::find("retry").expect("the lesson is on the map");
     let variant = entry.variants().next().expect("it has a variant").value;
-    for (settings, told) in [(vec![], "does not charge again"), (vec![("variant", variant)], "is broken")] {
+    for (settings, expected) in [(vec![], "does not charge again"), (vec![("variant", variant)], "is broken")] {
         let mut run = open("retry", &settings);
         act(&mut *run, "request C1 pay 5");
-        strike(&mut *run, "S → C1", MessageFault::Drop);
-        assert_says(&title(&*run), &["You dropped “paid", "from S to C1"]);
-        assert_says(&lines_after(&mut *run, 2_000), &["to C1 is lost", told]);
-        let record = chapters(&*run)[1].lines.iter().find(|it| it.sentence.contains(told)).map(|it| it.records[0]);
+        fault_message(&mut *run, "S → C1", MessageFault::Drop);
+        assert_contains_in_order(&title(&*run), &["You dropped “paid", "from S to C1"]);
+        assert_contains_in_order(&lines_after(&mut *run, 2_000), &["to C1 is lost", expected]);
+        let record = chapters(&*run)[1].lines.iter().find(|it| it.sentence.contains(expected)).map(|it| it.records[0]);
         let why = reasons(&*run, &run.why(record.expect("it happened"), Lang::En), 0, Lang::En);
         assert!(why.len() <= 5, "{why:?}");
-        assert_says(&why.into_iter().map(|it| it.sentence).collect::<String>(), &["You dropped", "is lost"]);
+        assert_contains_in_order(
+            &why.into_iter().map(|it| it.sentence).collect::<String>(),
+            &["You dropped", "is lost"],
+        );
     }
 }
 
@@ -181,9 +199,9 @@ fn a_delayed_answer_is_told_when_it_arrives() {
     let mut run = open("retry", &[]);
     act(&mut *run, "request C1 pay 5");
     let delay = MessageFault::Delay(Micros::from_ms(30));
-    strike(&mut *run, "S → C1", delay);
+    fault_message(&mut *run, "S → C1", delay);
     assert_eq!(lines_after(&mut *run, 29), "");
-    assert_says(&lines_after(&mut *run, 1_000), &["from S to C1 arrives", "ends with"]);
+    assert_contains_in_order(&lines_after(&mut *run, 1_000), &["from S to C1 arrives", "ends with"]);
 }
 
 #[test]
@@ -192,25 +210,28 @@ fn a_shift_too_small_to_tell_is_not_called_nothing() {
     act(&mut *run, "request C1 pay 5");
     wait(&mut *run, 1);
     act(&mut *run, "slow S 5ms");
-    let report = told_after(&mut *run, 1_000);
-    assert_says(report.ending.as_ref().unwrap_or_else(|| panic!("little changed: {report:?}")), &["apart from when"]);
+    let report = report_after(&mut *run, 1_000);
+    assert_contains_in_order(
+        report.ending.as_ref().unwrap_or_else(|| panic!("little changed: {report:?}")),
+        &["apart from when"],
+    );
 }
 
 #[test]
 fn a_copy_that_is_lost_is_told() {
     let mut run = open("retry", &[]);
     act(&mut *run, "request C1 pay 5; crash S");
-    strike(&mut *run, "C1 → S", MessageFault::Duplicate);
-    assert_says(&lines_after(&mut *run, 100), &["2 messages", "are lost, because S is down"]);
+    fault_message(&mut *run, "C1 → S", MessageFault::Duplicate);
+    assert_contains_in_order(&lines_after(&mut *run, 100), &["2 messages", "are lost, because S is down"]);
 }
 
 #[test]
 fn an_act_that_only_keeps_something_from_happening_is_not_called_harmless() {
     let mut run = open("paxos", &[]);
     act(&mut *run, "request P1 propose 1; slow L1 30s");
-    assert_eq!(told_after(&mut *run, 1_000).ending, None);
+    assert_eq!(report_after(&mut *run, 1_000).ending, None);
     assert!(!lines_after(&mut *run, 0).contains("L1"));
-    assert_says(&lines_after(&mut *run, 40_000), &["L1 learns"]);
+    assert_contains_in_order(&lines_after(&mut *run, 40_000), &["L1 learns"]);
 }
 
 #[test]
@@ -231,13 +252,13 @@ fn nine_in_ten_crashes_before_a_request_get_more_than_nothing_new() {
                 continue;
             };
             run.inject(request).expect("it was checked");
-            // The request's own line is no news.
-            let is_told = (0..30).any(|_| {
+            // One line only names the request, so a consequence is a second line.
+            let has_consequence = (0..30).any(|_| {
                 wait(&mut *run, 1_000);
                 chapters(&*run).last().is_some_and(|it| it.lines.len() > 1)
             });
             crashes += 1;
-            silent.extend((!is_told).then(|| format!("{}: {name}", entry.about.id)));
+            silent.extend((!has_consequence).then(|| format!("{}: {name}", entry.about.id)));
         }
     }
     assert!(crashes > 60 && silent.len() * 10 <= crashes, "of {crashes}: {silent:?}");
@@ -249,7 +270,7 @@ fn a_request_shows_the_crash_that_came_before_it() {
     act(&mut *run, "crash M1");
     let choice = run.requests().remove(0);
     run.inject(Input::Request(choice.node, choice.request)).expect("it is offered");
-    assert_says(&lines_after(&mut *run, 2_000), &["is lost, because M1 is down", "ends with"]);
+    assert_contains_in_order(&lines_after(&mut *run, 2_000), &["is lost, because M1 is down", "ends with"]);
 }
 
 #[test]
@@ -262,9 +283,9 @@ fn a_partition_in_three_names_its_groups_and_the_further_links() {
 
 #[test]
 fn undo_leaves_the_run_as_if_the_act_had_never_been() {
-    let (mut run, mut plain) = (led(), led());
+    let (mut run, mut plain) = (raft_with_leader(), raft_with_leader());
     act(&mut *run, "cut S5-S1");
-    let report = told_after(&mut *run, 900);
+    let report = report_after(&mut *run, 900);
     assert_eq!(title(&*run), "You cut the link between S5 and S1");
     run.digest();
     run.take_back(report.step, report.at);
@@ -277,7 +298,7 @@ fn undo_leaves_the_run_as_if_the_act_had_never_been() {
 
 #[test]
 fn every_lasting_fault_has_a_repair_after_which_it_has_none() {
-    let mut run = led();
+    let mut run = raft_with_leader();
     act(&mut *run, "crash S1; pause S2; cut S3>S4");
     run.inject(Input::node(NodeId(2), NodeFault::Slow(Micros(5_000)))).expect("it runs");
     let found = remedies(&*run, &run.staging(Micros::ZERO, None, Lang::En), Lang::En);
@@ -291,11 +312,14 @@ fn every_lasting_fault_has_a_repair_after_which_it_has_none() {
 
 #[test]
 fn interleaved_sides_move_apart_and_no_lost_message_passes_the_rift() {
-    let mut run = led();
-    let home = board(&*run, LAPTOP, false).figures;
+    let mut run = raft_with_leader();
+    let original_figures = board(&*run, LAPTOP, false).figures;
     act(&mut *run, "partition S2,S5 | S1,S3,S4");
     let parted = board(&*run, LAPTOP, true);
-    assert!(parted.ground.contains("rift") && parted.figures.iter().zip(&home).any(|(new, old)| new.area != old.area));
+    assert!(
+        parted.ground.contains("rift")
+            && parted.figures.iter().zip(&original_figures).any(|(new, old)| new.area != old.area)
+    );
     assert!(parted.words().any(|words| words.starts_with("2 of 5")), "the small side has its verdict");
     let mut lost = 0;
     for _ in 0..200 {
@@ -305,10 +329,10 @@ fn interleaved_sides_move_apart_and_no_lost_message_passes_the_rift() {
             let at = message.position(run.status().now);
             let distance = |node| distance(node, at);
             let nearest = scene.nodes[..5].iter().min_by_key(|node| distance(node)).expect("there are servers");
-            let is_few = |id: NodeId| [1, 4].contains(&id.0);
+            let is_in_minority = |id: NodeId| [1, 4].contains(&id.0);
             // The client reaches both sides, and the ground round it belongs to the nearer one.
             if distance(&scene.nodes[5]) > distance(nearest) {
-                assert_eq!(is_few(nearest.id), is_few(message.from), "{}", message.words);
+                assert_eq!(is_in_minority(nearest.id), is_in_minority(message.from), "{}", message.words);
                 lost += 1;
             }
         }
@@ -316,7 +340,7 @@ fn interleaved_sides_move_apart_and_no_lost_message_passes_the_rift() {
     assert!(lost > 50, "only {lost} lost messages were seen");
     act(&mut *run, "heal all");
     let areas = |figures: Vec<kit::board::Figure>| figures.into_iter().map(|figure| figure.area).collect::<Vec<_>>();
-    assert_eq!(areas(board(&*run, LAPTOP, false).figures), areas(home));
+    assert_eq!(areas(board(&*run, LAPTOP, false).figures), areas(original_figures));
 }
 
 #[test]
@@ -325,13 +349,13 @@ fn paused_every_kind_in_flight_is_named_and_a_broadcast_once() {
         let mut run = open("paxos", &[]);
         act(&mut *run, "request P1 propose 1");
         let prepares = board(&*run, size, false);
-        let labels = prepares.couriers.iter().filter(|courier| courier.look.has_words()).count();
-        assert_eq!((prepares.couriers.len(), labels), (5, 1));
+        let labels = prepares.sprites.iter().filter(|sprite| sprite.look.has_words()).count();
+        assert_eq!((prepares.sprites.len(), labels), (5, 1));
         while run.step() {
             let board = board(&*run, size, true);
-            let all = || board.scene.messages.iter().zip(&board.couriers);
+            let all = || board.scene.messages.iter().zip(&board.sprites);
             for (message, _) in all() {
-                let is_named = all().any(|(other, courier)| other.glyph == message.glyph && courier.look.has_words());
+                let is_named = all().any(|(other, sprite)| other.glyph == message.glyph && sprite.look.has_words());
                 assert!(is_named, "{size:?}: {}", message.words);
             }
         }
@@ -340,7 +364,7 @@ fn paused_every_kind_in_flight_is_named_and_a_broadcast_once() {
 
 #[test]
 fn the_strip_has_the_states_as_bands_and_is_filled_by_what_followed_the_act() {
-    let mut run = led();
+    let mut run = raft_with_leader();
     act(&mut *run, "partition S4,S5 | S1,S2,S3");
     let since = run.status().now;
     for _ in 0..12 {
@@ -391,7 +415,7 @@ fn messages_wait_halfway_only_to_be_caught_and_the_clock_changes_no_step() {
     assert_eq!(digests[0], digests[1]);
 }
 
-/// How far a place is from a plate, which counts from near its edges.
+/// The distance from a point to a plate, measured from 40 px inside the nearer of its left and right edges.
 fn distance(node: &kit::scene::SceneNode, to: Point) -> Option<u32> {
     let inner = (node.radius - 40.0).max(0.0);
     [-inner, inner].map(|x| Point { x: node.at.x + x, ..node.at }.distance(to) as u32).into_iter().min()
@@ -399,7 +423,7 @@ fn distance(node: &kit::scene::SceneNode, to: Point) -> Option<u32> {
 
 #[test]
 fn a_write_can_be_sent_to_the_deposed_leader() {
-    let mut run = led();
+    let mut run = raft_with_leader();
     act(&mut *run, "partition S5 | S1,S2,S3,S4");
     wait(&mut *run, 1_000);
     act(&mut *run, "request C1 put x 7 at S5");
@@ -415,7 +439,7 @@ fn a_write_can_be_sent_to_the_deposed_leader() {
 
 #[test]
 fn one_fault_on_several_messages_is_one_act() {
-    let mut run = led();
+    let mut run = raft_with_leader();
     while run.scene(Micros::ZERO, Lang::En).messages.len() < 4 {
         run.step();
     }

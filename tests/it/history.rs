@@ -1,4 +1,4 @@
-//! The client history: what clients asked and were told, read from the trace.
+//! The client history (requests and their outcomes) and the time spans of faults, both read from the trace.
 
 use netsplit::i18n::Lang;
 use netsplit::lessons;
@@ -22,21 +22,21 @@ fn history(session: &dyn Session) -> Vec<Operation> {
     session.history(usize::MAX, Lang::En)
 }
 
-fn told(words: &str) -> Outcome {
+fn answered(words: &str) -> Outcome {
     Outcome::Answered(words.to_owned())
 }
 
 #[test]
 fn it_tells_answered_unknown_and_pending_apart() {
     let operations = history(&*session());
-    let told_of = |index: usize| {
+    let summary = |index: usize| {
         let operation: &Operation = &operations[index];
         (operation.op, operation.request.as_str(), &operation.outcome)
     };
     assert_eq!(operations.len(), 3);
-    assert_eq!(told_of(0), (1, "write x = 1", &told("written")));
-    assert_eq!(told_of(1), (2, "write x = 2", &Outcome::Unknown));
-    assert_eq!(told_of(2), (3, "read x", &Outcome::Pending));
+    assert_eq!(summary(0), (1, "write x = 1", &answered("written")));
+    assert_eq!(summary(1), (2, "write x = 2", &Outcome::Unknown));
+    assert_eq!(summary(2), (3, "read x", &Outcome::Pending));
     for operation in &operations {
         assert_eq!((operation.client, operation.name.as_str()), (NodeId(5), "C1"));
         let pending = operation.outcome == Outcome::Pending;
@@ -59,7 +59,7 @@ fn its_moments_are_those_of_the_trace() {
     session.seek(end.step);
     assert_eq!(history(&*session)[0].outcome, Outcome::Pending, "before the answer");
     session.seek(end.step + 1);
-    assert_eq!(history(&*session)[0].outcome, told("written"), "right after it");
+    assert_eq!(history(&*session)[0].outcome, answered("written"), "right after it");
 }
 
 #[test]
@@ -103,7 +103,7 @@ fn faults(session: &dyn Session, since: Micros, count: usize) -> Vec<String> {
     found.into_iter().map(span).collect()
 }
 
-/// The faults of a script, and of each as it is written: from when to when it lasted.
+/// Checks the time spans of a script's faults, written as `"1s..2s"`, or as `"1s.."` for one that still lasts.
 #[track_caller]
 fn check_faults(script: &str, expect: &[&str]) {
     let found = faults(&*played(script), Micros::ZERO, usize::MAX);
@@ -162,6 +162,7 @@ fn links_are_cut_for_as_long_as_a_fault_says_so() {
         "partition 5,1,2",
     ];
     let (mut parted, mut whole) = (0, 0);
+    // Every sequence of three of the eight acts.
     for (a, b, c) in (0..512).map(|k| (k / 64, k / 8 % 8, k % 8)) {
         let acts = [ACTS[a], ACTS[b], ACTS[c]];
         let script = format!("0s {}\n1ms {}\n2ms {}\n2ms end", acts[0], acts[1], acts[2]);
@@ -169,8 +170,8 @@ fn links_are_cut_for_as_long_as_a_fault_says_so() {
         let links = session.scene(Micros::ZERO, Lang::En).links;
         let is_cut = links.iter().any(|link| link.cut_ab || link.cut_ba);
         let spans = session.faults(Micros::ZERO, usize::MAX, Lang::En);
-        let is_said = spans.iter().any(|span| span.until.is_none());
-        assert_eq!(is_said, is_cut, "{script}\n{spans:?}");
+        let has_open_fault = spans.iter().any(|span| span.until.is_none());
+        assert_eq!(has_open_fault, is_cut, "{script}\n{spans:?}");
         *(if is_cut { &mut parted } else { &mut whole }) += 1;
     }
     assert!(parted > 100 && whole > 50, "{parted} {whole}");
@@ -184,8 +185,8 @@ fn what_a_schedule_does_and_undoes_is_a_fault_each_time() {
 #[test]
 fn what_lasts_is_told_however_much_came_after_it() {
     let session = played("100ms crash S5\n200ms every 100ms x20 undo 10ms: pause S1\n3s end");
-    let told = |since_ms, count| faults(&*session, Micros::from_ms(since_ms), count);
-    assert_eq!(told(0, usize::MAX).len(), 21);
-    assert_eq!(told(0, 1), ["100ms..", "2.2s..2.21s"]);
-    assert_eq!(told(2_150, 9), ["100ms..", "2.2s..2.21s"]);
+    let spans = |since_ms, count| faults(&*session, Micros::from_ms(since_ms), count);
+    assert_eq!(spans(0, usize::MAX).len(), 21);
+    assert_eq!(spans(0, 1), ["100ms..", "2.2s..2.21s"]);
+    assert_eq!(spans(2_150, 9), ["100ms..", "2.2s..2.21s"]);
 }

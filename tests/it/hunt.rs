@@ -1,11 +1,15 @@
-//! "Find me a failure": what it finds is a failure, wherever it begins, and what it says of its
-//! search is so.
+//! *Find me a failure*, which the code calls a hunt: it continues a run many times with random faults, and shrinks the
+//! first violation. These tests check that its failures are real, and that its report is accurate.
 
 use netsplit::checks::Verdict;
 use netsplit::i18n::Lang;
 use netsplit::lessons::{self, Entry};
 use netsplit::session::{HuntAsk, HuntEnd, HuntReport, HuntStop, Params, Session, Unjudged};
 use netsplit::sim::{DiskFault, Input, LinkChange, LinkTo, MessageFault, Micros, NodeFault, NodeId};
+
+// Values of the parameter `variant`.
+const RAFT_NO_UP_TO_DATE_CHECK: i64 = 2;
+const RETRY_NEVER_HALF_OPENS: i64 = 4;
 
 fn entry(lesson: &str) -> &'static Entry {
     lessons::find(lesson).expect("the lesson is there")
@@ -17,18 +21,18 @@ fn opened(lesson: &str, params: &[(&str, i64)]) -> Box<dyn Session> {
     (entry.open)(params.expect("the parameters are there"), 1).expect("they are allowed")
 }
 
-fn hunted(session: &dyn Session, ask: &HuntAsk) -> HuntReport {
+fn search_from(session: &dyn Session, options: &HuntAsk) -> HuntReport {
     let link = session.link().expect("a short run fits into a link");
     let entry = entry(session.about().id);
-    (entry.hunt)(&link, ask, &mut |_| true).expect("the link opens")
+    (entry.hunt)(&link, options, &mut |_| true).expect("the link opens")
 }
 
-fn ask(runs_max: u32) -> HuntAsk {
+fn options(runs_max: u32) -> HuntAsk {
     HuntAsk { property: None, runs_max, disk_faults: Vec::new(), explore: None, shrink_max: 400 }
 }
 
-/// What the reader does to a run.
-type Mischief = fn(&dyn Session) -> Input;
+/// A fault that the reader injects before the search.
+type EarlierFault = fn(&dyn Session) -> Input;
 
 fn client(session: &dyn Session) -> NodeId {
     let nodes = session.nodes();
@@ -38,7 +42,7 @@ fn client(session: &dyn Session) -> NodeId {
 
 #[test]
 fn what_the_reader_broke_before_is_not_held_against_a_correct_protocol() {
-    let broken: [(&str, Mischief); 4] = [
+    let broken: [(&str, EarlierFault); 4] = [
         ("a client is down", |session| Input::node(client(session), NodeFault::Crash)),
         ("a client is paused", |session| Input::node(client(session), NodeFault::Pause)),
         ("nothing arrives", |_| Input::Link(LinkTo::All, LinkChange::Loss(1_000_000))),
@@ -49,7 +53,7 @@ fn what_the_reader_broke_before_is_not_held_against_a_correct_protocol() {
         session.seek_time(Micros::from_s(2));
         let input = input(session.as_ref());
         session.inject(input).unwrap_or_else(|error| panic!("{what}: {error:?}"));
-        let report = hunted(session.as_ref(), &ask(8));
+        let report = search_from(session.as_ref(), &options(8));
         assert_eq!(report.end, HuntEnd::Nothing, "{what}");
         assert_eq!(report.runs, 8, "{what}");
     }
@@ -69,16 +73,16 @@ fn a_message_that_is_held_travels_on_before_progress_is_asked_for() {
     let held = message(session.as_ref()).expect("one is on its way");
     let hold = Input::Message(held, MessageFault::Hold);
     session.inject(hold).expect("it is in flight");
-    assert_eq!(hunted(session.as_ref(), &ask(4)).end, HuntEnd::Nothing);
+    assert_eq!(search_from(session.as_ref(), &options(4)).end, HuntEnd::Nothing);
 }
 
 #[test]
 fn a_mistake_is_found_even_where_the_reader_broke_things_before() {
-    let mut session = opened("raft", &[("variant", 2)]);
+    let mut session = opened("raft", &[("variant", RAFT_NO_UP_TO_DATE_CHECK)]);
     session.seek_time(Micros::from_s(1));
     let crash = Input::node(client(session.as_ref()), NodeFault::Crash);
     session.inject(crash).expect("it is up");
-    let report = hunted(session.as_ref(), &ask(200));
+    let report = search_from(session.as_ref(), &options(200));
     let HuntEnd::Found(find) = report.end else {
         panic!("nothing was found in {} runs", report.runs);
     };
@@ -92,8 +96,8 @@ fn a_mistake_is_found_even_where_the_reader_broke_things_before() {
 
 #[test]
 fn what_does_not_come_about_is_made_small_from_the_start_of_a_run_too() {
-    let session = opened("retry", &[("variant", 4)]);
-    let report = hunted(session.as_ref(), &HuntAsk { shrink_max: 2_000, ..ask(200) });
+    let session = opened("retry", &[("variant", RETRY_NEVER_HALF_OPENS)]);
+    let report = search_from(session.as_ref(), &HuntAsk { shrink_max: 2_000, ..options(200) });
     let HuntEnd::Found(find) = report.end else {
         panic!("nothing was found in {} runs", report.runs);
     };
@@ -106,25 +110,25 @@ fn a_report_says_what_was_passed_over_and_why_it_stopped() {
     let stored = (entry.stored)();
     let run = stored.iter().find(|run| run.name == "variant.reads-one");
     let session = (entry.open_link)(&run.expect("it is stored").link).expect("it opens");
-    let report = hunted(session.as_ref(), &ask(3));
+    let report = search_from(session.as_ref(), &options(3));
     assert_eq!(report.passed_over.len(), 1, "{:?}", report.passed_over);
     assert_eq!(report.stopped, HuntStop::Runs);
-    let only = HuntAsk { property: Some(report.passed_over[0].clone()), ..ask(3) };
-    assert_eq!(hunted(session.as_ref(), &only).end, HuntEnd::BrokenAlready);
+    let only = HuntAsk { property: Some(report.passed_over[0].clone()), ..options(3) };
+    assert_eq!(search_from(session.as_ref(), &only).end, HuntEnd::BrokenAlready);
 
     let session = opened("raft", &[]);
     let link = session.link().expect("it fits into a link");
-    let mut looks = 0;
-    let look = &mut |_| {
-        looks += 1;
-        looks < 3
+    let mut polls = 0;
+    let should_continue = &mut |_| {
+        polls += 1;
+        polls < 3
     };
     let raft = self::entry("raft");
-    let report = (raft.hunt)(&link, &ask(50), look).expect("the link opens");
+    let report = (raft.hunt)(&link, &options(50), should_continue).expect("the link opens");
     assert_eq!((report.runs, report.stopped), (2, HuntStop::Time));
 }
 
-/// Many clients that wait in line need longer than the quiet time that a pace foresees.
+/// A queue of many clients takes longer to drain than the fault-free time that the fuzzer plans at the end of a run.
 #[test]
 fn a_correct_protocol_is_waited_for_until_its_line_is_worked_off() {
     let entry = entry("retry");
@@ -139,18 +143,18 @@ fn a_correct_protocol_is_waited_for_until_its_line_is_worked_off() {
 
 #[test]
 fn a_history_without_anything_to_compare_with_is_told_from_one_that_nobody_began() {
-    let judged = |session: &dyn Session| {
+    let linearizability = |session: &dyn Session| {
         let link = session.link().expect("a short run fits into a link");
         (entry("voting").linearity)(&link, 10_000, Lang::En)
     };
     // Majority voting: a module computes, and keeps nothing.
     let mut session = opened("voting", &[("mode", 0)]);
-    assert_eq!(judged(session.as_ref()), Err(Unjudged::NoCalls));
+    assert_eq!(linearizability(session.as_ref()), Err(Unjudged::NoCalls));
     let request = session.requests().swap_remove(0);
     let asked = Input::Request(request.node, request.request);
     session.inject(asked).expect("it can be asked");
     session.advance(Micros::from_s(5), 10_000);
-    assert_eq!(judged(session.as_ref()), Err(Unjudged::NoModel));
+    assert_eq!(linearizability(session.as_ref()), Err(Unjudged::NoModel));
 }
 
 #[test]
@@ -159,8 +163,8 @@ fn disks_lie_only_on_request_and_only_after_the_moment_of_the_search() {
     // Later than the end of any plan that begins at time zero.
     session.seek_time(Micros::from_s(60));
     let end = |disk_faults| {
-        let ask = HuntAsk { disk_faults, shrink_max: 1, ..ask(12) };
-        hunted(session.as_ref(), &ask).end
+        let options = HuntAsk { disk_faults, shrink_max: 1, ..options(12) };
+        search_from(session.as_ref(), &options).end
     };
     assert_eq!(end(vec![]), HuntEnd::Nothing);
     assert_eq!(end(vec![DiskFault::Tears]), HuntEnd::Nothing);
@@ -176,28 +180,28 @@ fn disks_lie_only_on_request_and_only_after_the_moment_of_the_search() {
 fn scouts_find_what_one_thread_finds() {
     use netsplit::session::{Hunter, Scouting};
     let entry = lessons::find("raft").expect("the lesson is there");
-    let ask = HuntAsk { property: None, runs_max: 40, disk_faults: Vec::new(), explore: None, shrink_max: 30 };
+    let options = HuntAsk { property: None, runs_max: 40, disk_faults: Vec::new(), explore: None, shrink_max: 30 };
     let mut ends = Vec::new();
     for variant in 0..8 {
         let params = Params::defaults(entry.params).with(entry.params, "variant", variant);
         let link = (entry.open)(params.unwrap(), 5).unwrap().link().unwrap();
-        let alone = (entry.hunt)(&link, &ask, &mut |_| true).unwrap();
-        let is_found = matches!(alone.end, HuntEnd::Found(_));
-        ends.push((is_found, alone.runs));
-        let hunter = Hunter::of::<lessons::raft::RaftLesson>(&link, &ask).unwrap();
-        let mut scouting = Scouting::new(ask.runs_max);
-        // Three scouts, of which the one with the first run reports last.
+        let single_threaded = (entry.hunt)(&link, &options, &mut |_| true).unwrap();
+        let is_found = matches!(single_threaded.end, HuntEnd::Found(_));
+        ends.push((is_found, single_threaded.runs));
+        let hunter = Hunter::of::<lessons::raft::RaftLesson>(&link, &options).unwrap();
+        let mut scouting = Scouting::new(options.runs_max);
+        // A scout is one worker of a parallel search. Of these three, the one with the first run reports last.
         for first in [2, 1, 0] {
             assert!(!scouting.is_over());
-            for run in (first..ask.runs_max).step_by(3) {
+            for run in (first..options.runs_max).step_by(3) {
                 scouting.take(hunter.scout(run));
             }
         }
         assert!(scouting.is_over());
-        assert_eq!(scouting.cleared().runs + u32::from(is_found), alone.runs);
-        assert_eq!(hunter.hunt(scouting.cleared(), &mut |_| true), alone);
+        assert_eq!(scouting.cleared().runs + u32::from(is_found), single_threaded.runs);
+        assert_eq!(hunter.hunt(scouting.cleared(), &mut |_| true), single_threaded);
     }
-    assert_eq!(ends[0], (false, ask.runs_max), "the correct protocol");
+    assert_eq!(ends[0], (false, options.runs_max), "the correct protocol");
     let is_late_find = |&(is_found, runs): &(bool, u32)| is_found && runs > 3;
     assert!(ends.iter().any(is_late_find), "{ends:?}");
 }

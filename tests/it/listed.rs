@@ -16,6 +16,7 @@ fn every_famous_failure_has_its_run() {
 
 #[test]
 fn tracks_and_safe_options_are_fuzzed() {
+    // A parameter's value in each of the configurations that are fuzzed.
     let values = |id, key| -> Vec<i64> {
         let entry = lessons::find(id).expect("the lesson is there");
         let all = entry.fuzzed().into_iter();
@@ -43,6 +44,7 @@ fn every_folder_of_a_lesson_is_listed() {
     }
 }
 
+/// A track is the title and the parameters of a story. A story is listed with one minute for each card, plus three.
 #[test]
 fn each_track_is_a_story_with_the_minutes_of_its_cards() {
     for entry in lessons::all() {
@@ -51,15 +53,15 @@ fn each_track_is_a_story_with_the_minutes_of_its_cards() {
             let params = defaults.with_each(entry.params, settings).unwrap();
             (entry.open)(params, 1).unwrap().story().len() + 3
         };
-        let right: Vec<usize> = match (entry.tracks)() {
+        let expected: Vec<usize> = match (entry.tracks)() {
             [] => vec![minutes(&[])],
             tracks => tracks.iter().map(|track| minutes(track.params)).collect(),
         };
         let stories = lessons::stories(id);
         let listed: Vec<usize> = stories.iter().map(|it| it.minutes.into()).collect();
-        assert_eq!(listed, right, "the minutes in `STORIES` of {id}");
-        for (place, story) in stories.iter().enumerate() {
-            assert!(stories[..place].iter().all(|one| one.name != story.name));
+        assert_eq!(listed, expected, "the minutes in `STORIES` of {id}");
+        for (index, story) in stories.iter().enumerate() {
+            assert!(stories[..index].iter().all(|one| one.name != story.name));
         }
     }
 }
@@ -83,11 +85,11 @@ fn the_stored_runs_of_the_first_release_are_all_kept() {
 
 #[test]
 fn a_course_of_every_task_fits_into_a_scorm_package() {
-    let of_lesson = |entry: &lessons::Entry| {
+    let task_ids = |entry: &lessons::Entry| {
         let (id, tasks) = (entry.about.id, (entry.tasks)().into_iter());
         tasks.map(move |task| format!("{id}/{task}"))
     };
-    let tasks: Vec<String> = lessons::all().iter().flat_map(of_lesson).collect();
+    let tasks: Vec<String> = lessons::all().iter().flat_map(task_ids).collect();
     let refusal = netsplit::homework::scorm::refusal(&tasks, netsplit::i18n::Lang::En);
     assert_eq!(refusal, None, "docs/limits.md says that every course fits");
 }

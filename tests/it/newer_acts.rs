@@ -1,6 +1,7 @@
-//! Links with an act that an earlier release would take for another.
+//! A request to a chosen server is an act that earlier releases would misread. Its link therefore carries parameters
+//! that they refuse.
 
-use crate::common::cli::{fed, program};
+use crate::common::cli::{program, run_with_stdin};
 use netsplit::lessons;
 use netsplit::session::Params;
 use netsplit::sim::digest_hex;
@@ -12,7 +13,7 @@ fn only_a_request_to_a_chosen_server_gives_a_link_that_earlier_releases_refuse()
         [("request C1 put x 1", false), ("request C1 put x 1 at S2", true), ("every 1s: request C1 get x at S1", true)]
     {
         let script = format!("1s {act}\n2s end");
-        let output = fed(program().args(["run", "raft", "--script", "-", "--json"]), script.as_bytes());
+        let output = run_with_stdin(program().args(["run", "raft", "--script", "-", "--json"]), script.as_bytes());
         let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
         let link = report["link"].as_str().unwrap().rsplit('=').next().unwrap();
         // Earlier releases check the parameters just as the link has them.

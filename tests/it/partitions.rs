@@ -1,6 +1,9 @@
 //! How cuts of several links are named and drawn.
+//!
+//! The *wall* (CSS class `rift`) is the line between the sides of a partition. Where no wall can be drawn, the sides
+//! are tinted instead (`halos`).
 
-use crate::free_play::{LAPTOP, act, board, led, open, title, wait};
+use crate::free_play::{LAPTOP, act, board, open, raft_with_leader, title, wait};
 use kit::board::{Board, Layout, Showing, intersection};
 use kit::session::{Playable, TableView};
 use netsplit::i18n::Lang;
@@ -15,7 +18,7 @@ fn cuts_between_two_groups_are_named_by_the_groups() {
         ("S1-S3; cut S1-S4; cut S2-S3", "You cut 3 links"),
         ("S1-S2; cut S2-S3; cut S1-S3; cut S4-S5", "You cut 4 links"),
     ] {
-        let mut run = led();
+        let mut run = raft_with_leader();
         act(&mut *run, &format!("cut {cuts}"));
         assert_eq!(title(&*run), expected);
     }
@@ -52,6 +55,7 @@ fn wall(board: &Board) -> Option<Vec<(Point, Point)>> {
     Some(numbers.chunks(4).map(|it| (Point { x: it[0], y: it[1] }, Point { x: it[2], y: it[3] })).collect())
 }
 
+/// Whether a link's path, taken as 20 straight pieces, crosses the wall.
 fn crosses(way: Way, wall: &[(Point, Point)]) -> bool {
     let at = |k: u8| way.at(f64::from(k) / 20.0);
     (0..20).any(|k| wall.iter().any(|line| intersection(*line, (at(k), at(k + 1))).is_some()))
@@ -78,6 +82,7 @@ fn no_split_of_the_five_algorithms_has_an_open_link_through_its_wall() {
     for lesson in ["retry", "voting", "paxos", "raft", "consistent-hashing"] {
         let start = testkit::suites::playground::Trial::new(netsplit::lessons::find(lesson).unwrap().opening, 0).run;
         let (nodes, mut walls, mut tinted) = (start.nodes().len() as u16, [0; 2], [0; 2]);
+        // Every division into two groups: bit n of `split` is the side of node n.
         for split in 1..1 << (nodes - 1) {
             let (some, others): (Vec<_>, Vec<_>) = (0..nodes).map(NodeId).partition(|id| split >> id.0 & 1 == 1);
             let mut run = start.fork().unwrap();
@@ -100,7 +105,7 @@ fn no_split_of_the_five_algorithms_has_an_open_link_through_its_wall() {
                     continue;
                 };
                 walls[screen] += 1;
-                // A gap in the wall is no excuse, so the wall is also drawn as it would be with all links cut.
+                // An open link must not pass through a gap either. Cutting all links gives the wall without gaps.
                 let mut closed = staging.clone();
                 closed.scene.links.iter_mut().for_each(|link| (link.cut_ab, link.cut_ba) = (true, true));
                 let whole = self::wall(&Board::new(closed, &layout, showing)).unwrap();

@@ -1,10 +1,17 @@
-//! Playgrounds, in cases whose answers are known. Each lesson's own tests play all orders of its presses.
+//! Playgrounds, in cases whose answers are known. Each lesson's own tests play all orders of its suggestions.
+//!
+//! A `Trial` uses a playground as a learner does: `press(n)` presses the suggested act at index n, and `watch` plays
+//! until the run pauses. Outcomes come in pairs: with the safeguard, then without it. The *horizon* is the time by
+//! which the last act has had its consequences.
 
-use crate::free_play::{act, assert_says, strike, wait};
+use crate::free_play::{act, assert_contains_in_order, fault_message, wait};
 use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::sim::{MessageFault, Micros, NodeId};
 use testkit::suites::playground::Trial;
+
+/// The side of a playground that runs the protocol with its safeguard.
+const WITH_SAFEGUARD: usize = 0;
 
 fn open(id: &str, side: usize) -> Trial {
     Trial::new(lessons::find(id).expect("the lesson is on the map").opening, side)
@@ -20,7 +27,7 @@ fn the_switch_replays_the_learners_own_acts() {
     for side in [0, 1] {
         let mut trial = open("retry", side);
         act(&mut *trial.run, "request C1 pay 7");
-        strike(&mut *trial.run, "pay 7", MessageFault::Duplicate);
+        fault_message(&mut *trial.run, "pay 7", MessageFault::Duplicate);
         assert_eq!(outcomes(&mut trial), ["charged once", "charged twice"]);
         assert!(trial.view().has_own_acts && trial.view().missing.1.is_empty());
     }
@@ -28,9 +35,9 @@ fn the_switch_replays_the_learners_own_acts() {
 
 #[test]
 fn a_message_is_matched_by_what_it_is_and_not_by_its_number() {
-    let mut trial = open("primary-backup", 0);
+    let mut trial = open("primary-backup", WITH_SAFEGUARD);
     act(&mut *trial.run, "request C1 put x 9");
-    strike(&mut *trial.run, "written", MessageFault::Drop);
+    fault_message(&mut *trial.run, "written", MessageFault::Drop);
     outcomes(&mut trial);
     let [(one, lost), (other, also_lost)] = [(); 2].map(|()| {
         trial.player.switch(&mut *trial.run);
@@ -44,20 +51,20 @@ fn a_message_is_matched_by_what_it_is_and_not_by_its_number() {
 
 #[test]
 fn an_act_without_a_counterpart_is_named() {
-    let mut trial = open("raft", 0);
-    for place in [0, 2] {
-        assert!(trial.press(place));
+    let mut trial = open("raft", WITH_SAFEGUARD);
+    for suggestion in [0, 2] {
+        assert!(trial.press(suggestion));
         trial.watch();
     }
     // Without random timeouts, there is no second leader to cut off.
     let (side, titles) = trial.view().missing;
     assert_eq!((side, titles.len()), (1, 1));
-    assert_says(&titles[0], &["You cut S"]);
+    assert_contains_in_order(&titles[0], &["You cut S"]);
 }
 
 #[test]
 fn undo_takes_back_a_whole_press() {
-    let mut trial = open("hdfs", 0);
+    let mut trial = open("hdfs", WITH_SAFEGUARD);
     let start = (trial.view(), trial.run.digest());
     assert!(trial.press(0) && trial.press(1));
     trial.wait(Micros(1));
@@ -69,7 +76,7 @@ fn undo_takes_back_a_whole_press() {
 
 #[test]
 fn undoing_the_payment_leaves_its_reply_to_be_lost_again() {
-    let mut trial = open("retry", 0);
+    let mut trial = open("retry", WITH_SAFEGUARD);
     assert!(trial.press(0));
     let armed = trial.view();
     assert_eq!(armed.awaited, Some((NodeId(0), NodeId(3), MessageFault::Drop)));
@@ -81,19 +88,19 @@ fn undoing_the_payment_leaves_its_reply_to_be_lost_again() {
 
 #[test]
 fn a_lease_that_has_expired_is_not_blamed_on_a_write() {
-    let mut trial = open("cache", 0);
+    let mut trial = open("cache", WITH_SAFEGUARD);
     trial.wait(Micros::from_s(3));
     assert!(trial.press(1));
     trial.watch();
-    let told = trial.player.explanation(&*trial.run, Lang::En).expect("the press is explained");
-    let sentences: Vec<&str> = told.consequences.iter().map(|it| &*it.sentence).collect();
+    let explanation = trial.player.explanation(&*trial.run, Lang::En).expect("the press is explained");
+    let sentences: Vec<&str> = explanation.consequences.iter().map(|it| &*it.sentence).collect();
     assert!(sentences.iter().all(|it| !it.contains("write")), "{sentences:?}");
-    assert_says(sentences[0], &["has expired"]);
+    assert_contains_in_order(sentences[0], &["has expired"]);
 }
 
 #[test]
 fn both_outcomes_follow_a_run_that_ends_after_the_horizon() {
-    let mut trial = open("paxos", 0);
+    let mut trial = open("paxos", WITH_SAFEGUARD);
     act(&mut *trial.run, "slow P1 400ms; request P1 propose 1");
     assert_eq!(outcomes(&mut trial)[0], "nobody has the seat yet");
     wait(&mut *trial.run, 30_000);
@@ -106,12 +113,12 @@ fn both_outcomes_follow_a_run_that_ends_after_the_horizon() {
 
 #[test]
 fn before_the_horizon_only_a_violation_is_judged() {
-    let mut trial = open("raft", 0);
+    let mut trial = open("raft", WITH_SAFEGUARD);
     assert!(trial.press(0));
     trial.watch();
     let [with, without] = trial.present().map(|it| (it.words, it.is_good));
     assert_eq!((with, without), (("S4 takes over".into(), None), ("nobody takes over".into(), None)));
-    let mut trial = open("retry", 0);
+    let mut trial = open("retry", WITH_SAFEGUARD);
     assert!(trial.press(0) && trial.press(1));
     trial.wait(Micros::from_ms(700));
     assert_eq!((trial.present().map(|it| it.is_good), trial.view().is_settled), ([None, Some(false)], false));
@@ -119,7 +126,7 @@ fn before_the_horizon_only_a_violation_is_judged() {
 
 #[test]
 fn beyond_the_limit_both_sides_stay_at_one_named_moment() {
-    let mut trial = open("raft", 0);
+    let mut trial = open("raft", WITH_SAFEGUARD);
     act(&mut *trial.run, "crash S2");
     while trial.run.record_count() < 51_000 {
         wait(&mut *trial.run, 1_000);
@@ -134,7 +141,7 @@ fn beyond_the_limit_both_sides_stay_at_one_named_moment() {
 #[test]
 fn a_press_during_another_ends_that_and_acts_at_once() {
     let [hasty, patient] = [false, true].map(|watches| {
-        let mut trial = open("paxos", 0);
+        let mut trial = open("paxos", WITH_SAFEGUARD);
         assert!(trial.press(0));
         if watches {
             trial.watch();
@@ -147,7 +154,7 @@ fn a_press_during_another_ends_that_and_acts_at_once() {
 
 #[test]
 fn the_race_takes_the_place_of_earlier_presses_which_stay_as_a_branch() {
-    let (mut alone, mut later) = (open("paxos", 0), open("paxos", 0));
+    let (mut alone, mut later) = (open("paxos", WITH_SAFEGUARD), open("paxos", WITH_SAFEGUARD));
     assert!(alone.press(3) && later.press(0) && later.press(3));
     let times: Vec<_> = alone.run.script().0.iter().map(|act| act.at).collect();
     assert_eq!(times, [times[0]; 2]);
@@ -157,7 +164,7 @@ fn the_race_takes_the_place_of_earlier_presses_which_stay_as_a_branch() {
 
 #[test]
 fn where_nothing_moves_after_a_fault_the_request_is_pointed_at() {
-    let mut trial = open("voting", 0);
+    let mut trial = open("voting", WITH_SAFEGUARD);
     act(&mut *trial.run, "crash M2");
     trial.present();
     let view = trial.view();

@@ -55,7 +55,7 @@ fn rows_of_messages_are_the_same() {
         let named = messages! { wanted, match message {
             value => {
                 kind: Data, exchange: Asks, letters: "S", handler: "on_store",
-                label: ("a", "b"), badge: (value.to_string(), Tint(1)), description: ("c {value}", "d {value}"),
+                label: ("a", "b"), chip: (value.to_string(), Tint(1)), description: ("c {value}", "d {value}"),
             }
         }};
         assert_eq!(positional, named);

@@ -1,5 +1,5 @@
-//! Schedules after reports about real systems, which stand in the first lines of the scripts: the correct protocols
-//! do the right thing in each.
+//! Fault schedules modelled on published reports about real systems. Each script cites its report in its first lines.
+//! The correct protocols must stay safe in all of them.
 
 use netsplit::checks::Verdict;
 use netsplit::i18n::Lang;
@@ -39,34 +39,34 @@ fn violated(run: &dyn Session) -> Vec<&'static str> {
 }
 
 /// A run of the correct protocol, in which nothing may be violated.
-fn sound(lesson: &str, settings: &[(&str, &str)], script: &str) -> Box<dyn Session> {
+fn played_safely(lesson: &str, settings: &[(&str, &str)], script: &str) -> Box<dyn Session> {
     let run = played(lesson, settings, script);
     assert_eq!(violated(&*run), [""; 0], "{settings:?}");
     run
 }
 
-/// When nodes noted something with these words, and all that they said, in order.
-fn told(run: &dyn Session, words: &str) -> Vec<(Micros, String)> {
+/// The time and text of each note that contains `words`, oldest first.
+fn notes_with(run: &dyn Session, words: &str) -> Vec<(Micros, String)> {
     let rows = run.events(None, usize::MAX, None, &[EventKind::Note], Lang::En);
     let rows = rows.into_iter().rev().map(|row| (row.at, row.words));
-    rows.filter(|(_, told)| told.contains(words)).collect()
+    rows.filter(|(_, text)| text.contains(words)).collect()
 }
 
 /// Who became leader, in order, as `S1 of term 1`.
 fn leaders(run: &dyn Session) -> Vec<String> {
-    let won = told(run, "becomes leader").into_iter();
+    let won = notes_with(run, "becomes leader").into_iter();
     won.map(|(_, words)| words.replace(": becomes leader", "")).collect()
 }
 
-/// Whether what clients were told could come from one copy.
+/// Whether the clients' history is linearizable.
 fn is_linearizable(run: &dyn Session) -> bool {
     let entry = lessons::find(run.about().id).expect("the lesson is there");
     let link = run.link().expect("a short run fits into a link");
-    let judged = (entry.linearity)(&link, 10_000, Lang::En).expect("the lesson keeps a register");
-    matches!(judged.verdict, LinearVerdict::Yes(_))
+    let result = (entry.linearity)(&link, 10_000, Lang::En).expect("the lesson keeps a register");
+    matches!(result.verdict, LinearVerdict::Yes(_))
 }
 
-/// What clients were told last, after a history that has to be linearizable.
+/// The outcome of the last request. Asserts that the history is linearizable.
 fn last_answer(run: &dyn Session) -> Outcome {
     assert!(is_linearizable(run));
     let mut history = run.history(usize::MAX, Lang::En);
@@ -80,12 +80,12 @@ fn answered(words: &str) -> Outcome {
 #[test]
 fn a_cut_link_makes_two_servers_depose_each_other_unless_they_ask_first() {
     let script = include_str!("../../lessons/raft/scripts/half-cut.txt");
-    let to_and_fro = leaders(&*sound("raft", &[("nodes", "3")], script));
+    let to_and_fro = leaders(&*played_safely("raft", &[("nodes", "3")], script));
     assert!(to_and_fro.len() > 15, "{to_and_fro:?}");
     for pair in to_and_fro.windows(2) {
         assert_ne!(pair[0][..2], pair[1][..2], "S1 and S3 take turns");
     }
-    let run = sound("raft", &[("nodes", "3"), ("pre_vote", "on")], script);
+    let run = played_safely("raft", &[("nodes", "3"), ("pre_vote", "on")], script);
     assert_eq!(leaders(&*run), ["S3 of term 1"]);
 }
 
@@ -93,16 +93,16 @@ fn a_cut_link_makes_two_servers_depose_each_other_unless_they_ask_first() {
 fn a_deaf_leader_stays_unless_it_checks_its_quorum() {
     let script = published!("raft", "deaf-leader");
     for pre_vote in ["off", "on"] {
-        let run = sound("raft", &[("nodes", "3"), ("pre_vote", pre_vote)], script);
+        let run = played_safely("raft", &[("nodes", "3"), ("pre_vote", pre_vote)], script);
         assert_eq!(leaders(&*run), ["S1 of term 1"]);
         assert_eq!(last_answer(&*run), Outcome::Unknown, "C1 gave up");
     }
     let checked = [("nodes", "3"), ("check_quorum", "on")];
-    let run = sound("raft", &checked, script);
+    let run = played_safely("raft", &checked, script);
     assert_eq!(last_answer(&*run), answered("written"));
     assert!(leaders(&*run).len() > 20, "S1 goes on to depose others");
     let both = [checked[0], checked[1], ("pre_vote", "on")];
-    let run = sound("raft", &both, script);
+    let run = played_safely("raft", &both, script);
     assert_eq!(last_answer(&*run), answered("written"));
     assert_eq!(leaders(&*run), ["S1 of term 1", "S3 of term 2"]);
 }
@@ -110,19 +110,19 @@ fn a_deaf_leader_stays_unless_it_checks_its_quorum() {
 #[test]
 fn a_deaf_follower_deposes_every_leader_unless_it_asks_first() {
     let script = published!("raft", "deaf-follower");
-    assert!(leaders(&*sound("raft", &[], script)).len() > 20);
-    let run = sound("raft", &[("pre_vote", "on")], script);
+    assert!(leaders(&*played_safely("raft", &[], script)).len() > 20);
+    let run = played_safely("raft", &[("pre_vote", "on")], script);
     assert_eq!(leaders(&*run), ["S1 of term 1"]);
 }
 
 #[test]
 fn a_server_that_comes_back_deposes_the_leader_unless_it_asked_first() {
     let script = published!("raft", "rejoin");
-    let run = sound("raft", &[("nodes", "3")], script);
-    let deposed = told(&*run, "S1: steps down");
+    let run = played_safely("raft", &[("nodes", "3")], script);
+    let deposed = notes_with(&*run, "S1: steps down");
     let back = Micros::from_ms(10_100);
     assert!(deposed.first().is_some_and(|(at, _)| *at > back));
-    let run = sound("raft", &[("nodes", "3"), ("pre_vote", "on")], script);
+    let run = played_safely("raft", &[("nodes", "3"), ("pre_vote", "on")], script);
     assert_eq!(leaders(&*run), ["S1 of term 1"]);
 }
 
@@ -130,7 +130,7 @@ fn a_server_that_comes_back_deposes_the_leader_unless_it_asked_first() {
 fn old_messages_sleeping_leaders_and_wrong_clocks_make_no_read_stale() {
     let check = |script, value| {
         for reads in ["log", "index", "lease"] {
-            let run = sound("raft", &[("nodes", "3"), ("reads", reads)], script);
+            let run = played_safely("raft", &[("nodes", "3"), ("reads", reads)], script);
             assert_eq!(last_answer(&*run), answered(value), "{reads}");
         }
     };
@@ -158,9 +158,9 @@ fn a_lease_on_a_slow_clock_and_a_leader_that_asks_nobody_make_reads_stale() {
 fn a_pre_vote_is_refused_to_an_old_log_and_not_for_ever_to_the_former_leader() {
     let check = |script, winner, variant| {
         let settings = [("nodes", "3"), ("pre_vote", "on"), ("variant", variant)];
-        let run = sound("raft", &settings[..2], script);
+        let run = played_safely("raft", &settings[..2], script);
         assert_eq!(leaders(&*run), ["S1 of term 1", winner]);
-        assert_eq!(told(&*run, "S3: starts an election"), []);
+        assert_eq!(notes_with(&*run, "S3: starts an election"), []);
         let broken = violated(&*played("raft", &settings, script));
         assert_eq!(broken, ["pre-vote-holds"], "{variant}");
     };
@@ -176,8 +176,8 @@ fn late_messages_and_restarts_choose_no_second_value() {
         let settings = [("nodes", "3"), ("proposers", "2"), ("ballot_timeout_ms", timeout), ("variant", variant)];
         let broken = violated(&*played("paxos", &settings, script));
         assert!(broken.contains(&"one-chosen"), "{variant}");
-        let run = sound("paxos", &settings[..3], script);
-        let learned = told(&*run, "learns that");
+        let run = played_safely("paxos", &settings[..3], script);
+        let learned = notes_with(&*run, "learns that");
         let chosen = format!("learns that value {value} is chosen");
         assert!(!learned.is_empty());
         assert!(learned.iter().all(|(_, words)| words.contains(&chosen)), "{learned:?}");
@@ -201,9 +201,9 @@ fn a_no_op_commits_the_entries_of_earlier_terms() {
         70ms fire 2 election timeout
         2s end";
     let commits = |no_op| {
-        let run = sound("raft", &[("nodes", "3"), ("no_op", no_op)], script);
+        let run = played_safely("raft", &[("nodes", "3"), ("no_op", no_op)], script);
         assert_eq!(leaders(&*run), ["S1 of term 1", "S2 of term 2"]);
-        told(&*run, "S2: commits").pop().map(|(_, words)| words)
+        notes_with(&*run, "S2: commits").pop().map(|(_, words)| words)
     };
     assert_eq!(commits("off"), None);
     // The write has index 2, between the no-ops of the two leaders.

@@ -1,4 +1,4 @@
-//! A run as people use it: sought both ways, branched, shared, and never broken by a bad link.
+//! `Session`: seeking forwards and backwards, branches, shared links, and damaged links.
 
 use netsplit::lessons;
 use netsplit::session::{Advance, LinkError, Params, STEPS_MAX, Session};
@@ -25,7 +25,7 @@ fn crash(node: u16) -> Input {
     Input::node(NodeId(node), NodeFault::Crash)
 }
 
-/// One second of a cluster that loses its leader, in the middle of which node 3 is paused.
+/// One second of Raft. The leader crashes at 400 ms, and S1 to S3 are paused at 700 ms.
 fn eventful(seed: u64) -> Box<dyn Session> {
     let mut session = raft(seed);
     run_to(&mut *session, Micros::from_ms(400));
@@ -33,7 +33,7 @@ fn eventful(seed: u64) -> Box<dyn Session> {
     session.inject(leader).expect("a leader is elected within 400 ms");
     run_to(&mut *session, Micros::from_ms(700));
     for id in 0..3 {
-        // Whoever is up; the leader that crashed is refused.
+        // Pausing is refused if this node is the crashed leader.
         let _ = session.inject(Input::node(NodeId(id), NodeFault::Pause));
     }
     run_to(&mut *session, Micros::from_s(1));
@@ -44,20 +44,20 @@ fn eventful(seed: u64) -> Box<dyn Session> {
 fn every_step_back_is_where_the_run_has_been() {
     let mut session = eventful(3);
     let end = session.status().step;
-    let mut seen = vec![session.digest()];
+    let mut digests = vec![session.digest()];
     while session.step_back() {
-        seen.push(session.digest());
+        digests.push(session.digest());
     }
     assert_eq!(session.status().step, 0);
-    seen.reverse();
+    digests.reverse();
     // The last two are the same step, seen at its own time and at the time of the view.
-    for (step, expect) in (0..=end).zip(&seen) {
+    for (step, expect) in (0..=end).zip(&digests) {
         session.seek(step);
         assert_eq!(session.digest(), *expect, "at step {step}");
         assert_eq!(session.status().step, step);
     }
     session.seek(end);
-    assert_eq!(Some(&session.digest()), seen.last());
+    assert_eq!(Some(&session.digest()), digests.last());
 }
 
 #[test]
@@ -136,12 +136,12 @@ fn the_space_time_diagram_shows_who_was_down_and_what_was_lost() {
     };
     assert_eq!(since, Micros::from_ms(400));
     assert_eq!(until, Micros::from_s(1));
-    let to_it = |lost| {
+    let first_sent_to_leader = |lost| {
         let found = all.arrows.iter().find(|arrow| arrow.to == node && arrow.lost == lost);
         found.map(|arrow| arrow.sent_at)
     };
-    assert!(to_it(true).is_some_and(|sent_at| sent_at + Micros::from_ms(30) >= since));
-    assert!(to_it(false).is_some_and(|sent_at| sent_at < since));
+    assert!(first_sent_to_leader(true).is_some_and(|sent_at| sent_at + Micros::from_ms(30) >= since));
+    assert!(first_sent_to_leader(false).is_some_and(|sent_at| sent_at < since));
     // Before the crash nothing is known of it.
     session.seek_time(Micros::from_ms(399));
     let before = session.space_time(Micros::ZERO, Micros::from_s(1), usize::MAX);
@@ -194,9 +194,9 @@ fn foreign_links_are_told_apart() {
     assert_eq!(error(&link[..link.len() - 1]), LinkError::Damaged);
     assert_eq!(error(&format!("{link}A")), LinkError::Damaged);
     assert_eq!(error(&format!("{}。", &link[..link.len() - 1])), LinkError::Damaged);
-    for stuck in ["。", "%E3%80%82", ")", ").", ".", ">,", "，请看", " and so on"] {
-        let lesson = netsplit::session::lesson_of(&format!("{link}{stuck}"));
-        assert_eq!(lesson, netsplit::session::lesson_of(&link), "{stuck}");
+    for suffix in ["。", "%E3%80%82", ")", ").", ".", ">,", "，请看", " and so on"] {
+        let lesson = netsplit::session::lesson_of(&format!("{link}{suffix}"));
+        assert_eq!(lesson, netsplit::session::lesson_of(&link), "{suffix}");
         assert!(lesson.is_ok());
     }
     assert_eq!(error(&"x".repeat(1_000_000)), LinkError::TooLong);
@@ -205,8 +205,7 @@ fn foreign_links_are_told_apart() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
-    /// Whatever happens to a link on its way, opening it is an answer, never a panic; and what
-    /// opens is the run that was sent.
+    /// A mutated link never causes a panic. If it opens, it gives the original run.
     #[test]
     fn a_mutated_link_is_refused_or_the_same(
         seed in 0_u64..4,
@@ -231,7 +230,7 @@ proptest! {
         }
     }
 
-    /// A link whose checksum holds but whose content is noise is an answer too.
+    /// The link has a valid checksum and random content.
     #[test]
     fn a_forged_link_never_panics(noise in proptest::collection::vec(any::<u8>(), 0..300)) {
         let link = netsplit::session::seal_link(&noise);
@@ -246,7 +245,7 @@ fn chinese_words_stand_together_and_latin_names_apart() {
     use netsplit::session::words::{Act, NamesOf, parse};
     let mut session = raft(1);
     run_to(&mut *session, Micros::from_ms(10));
-    let told = |session: &mut dyn Session, act: &str| {
+    let chinese_text = |session: &mut dyn Session, act: &str| {
         let text = parse(&format!("10ms {act}"), &NamesOf(session)).expect("the act is sound");
         let Some(Act::Input(input)) = text.acts.into_iter().next().map(|act| act.act) else {
             panic!("{act} is an input");
@@ -255,11 +254,11 @@ fn chinese_words_stand_together_and_latin_names_apart() {
         let row = session.events(None, 1, None, &[], Lang::Zh);
         row.into_iter().next().expect("it is told").words
     };
-    let role = told(&mut *session, "every 5s: pause leader");
+    let role = chinese_text(&mut *session, "every 5s: pause leader");
     assert!(role.contains("暂停领导者"), "{role}");
-    let role = told(&mut *session, "every 5s: skew leader +40ms");
+    let role = chinese_text(&mut *session, "every 5s: skew leader +40ms");
     assert!(role.contains("领导者的时钟拨动 40 ms"), "{role}");
-    let node = told(&mut *session, "pause 1");
+    let node = chinese_text(&mut *session, "pause 1");
     assert!(node.contains("暂停 S1"), "{node}");
 }
 

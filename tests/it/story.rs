@@ -1,4 +1,4 @@
-//! The answer to a question is what the run then does.
+//! A story's questions ask the reader to predict the run. The right answer must be what the run then does.
 
 use netsplit::i18n::Lang;
 use netsplit::lessons;
@@ -6,22 +6,27 @@ use netsplit::session::{Advance, Params, Session};
 use netsplit::sim::{Input, Micros, NodeFault, NodeId};
 use testkit::suites::story::tracks;
 
+// Values of the parameter `variant`.
+const CORRECT: i64 = 0;
+const PAXOS_VOTES_IGNORED: i64 = 2;
+const RETRY_NO_BUDGET: i64 = 3;
+
 fn open(id: &str, seed: u64) -> Box<dyn Session> {
     let entry = lessons::find(id).expect("the lesson is on the map");
     (entry.open)(Params::defaults(entry.params), seed).expect("defaults are allowed")
 }
 
-/// The answer is not told from a table: it is what the run then does.
+/// The answer is computed from the run, so it varies with the seed.
 #[test]
 fn the_first_leader_is_who_was_foretold() {
-    let mut told_apart = std::collections::BTreeSet::new();
+    let mut distinct_answers = std::collections::BTreeSet::new();
     for seed in 1..60 {
         let mut session = open("raft", seed);
         assert_eq!(session.advance(Micros::from_s(5), 100_000), Advance::Question);
         let question = session.prediction().expect("the run stopped for a question");
         assert_eq!(question.id, "first-leader");
         let right = session.answer(1).expect("the question can be answered").right;
-        told_apart.insert(right);
+        distinct_answers.insert(right);
         session.set_questions(false);
         session.advance(Micros::from_s(3), 100_000);
         let events = session.events(None, usize::MAX, None, &[], Lang::En);
@@ -38,14 +43,14 @@ fn the_first_leader_is_who_was_foretold() {
         };
         assert!(words.starts_with(&expect), "seed {seed}: foretold {expect}, but {words}");
     }
-    assert!(told_apart.len() > 2, "the answer depends on the run");
+    assert!(distinct_answers.len() > 2, "the answer depends on the run");
 }
 
-/// The right answer is what the run does, not what the rules say: a variant has another.
+/// A broken variant behaves differently, so it has another right answer.
 #[test]
 fn what_a_rival_proposes_depends_on_its_rules() {
     let entry = lessons::find("paxos").expect("the lesson is on the map");
-    for (variant, expect) in [(0, "1, which is chosen"), (2, "2, its own")] {
+    for (variant, expect) in [(CORRECT, "1, which is chosen"), (PAXOS_VOTES_IGNORED, "2, its own")] {
         for seed in 1..10 {
             let params = Params::defaults(entry.params).with(entry.params, "variant", variant);
             let params = params.expect("the lesson has this variant");
@@ -90,10 +95,10 @@ fn a_retry_storm_ends_with_budgets_and_goes_on_without() {
             let question = run.prediction().expect("a question comes up");
             assert_eq!(question.id, "does-it-recover");
             let right = run.answer(0).expect("it can be answered").right;
-            let said = question.options[right].get(Lang::En);
-            assert!(said.starts_with(expect), "{variant}, seed {seed}: {said}");
+            let answer_text = question.options[right].get(Lang::En);
+            assert!(answer_text.starts_with(expect), "{variant}, seed {seed}: {answer_text}");
         }
     };
-    check(0, "yes");
-    check(3, "no,");
+    check(CORRECT, "yes");
+    check(RETRY_NO_BUDGET, "no,");
 }

@@ -1,6 +1,9 @@
 //! The history strip, in cases whose answers are known.
+//!
+//! A lane is the row of one node, or of all others. An arrow is a message: its `lanes` are (sender, receiver), and its
+//! `times` are (sent, ended).
 
-use crate::free_play::{act, led, open, wait};
+use crate::free_play::{act, open, raft_with_leader, wait};
 use kit::board::{BandKind, Ending, Lanes, Strip};
 use kit::session::Playable;
 use netsplit::i18n::Lang;
@@ -12,7 +15,8 @@ fn lanes(run: &dyn Session, from: Micros, count: usize) -> Lanes {
     run.lanes(Stretch { from, span: run.status().now - from }, &[], count, Lang::En)
 }
 
-/// How many messages from servers a lane has got by the first answer that decides something, that one included.
+/// How many messages from servers have reached `lane` up to and including the first deciding one, such as the reply
+/// that completes a majority.
 fn answers_by_decision(lanes: &Lanes, lane: usize) -> usize {
     let arrived = lanes.arrows.iter().filter(|it| it.lanes.1 == lane && it.ending == Ending::Arrived);
     let decided = arrived.clone().filter(|it| it.is_deciding).map(|it| it.times.1).min().expect("an answer decides");
@@ -33,7 +37,7 @@ fn a_majority_is_drawn_whole_however_few_lanes_there_are() {
 
 #[test]
 fn a_commit_that_rests_on_the_replies_to_heartbeats_shows_them() {
-    let mut run = led();
+    let mut run = raft_with_leader();
     let since = run.status().now;
     wait(&mut *run, 200);
     assert_eq!(lanes(&*run, since, 6).arrows, [], "heartbeats alone");

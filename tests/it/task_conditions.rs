@@ -1,6 +1,6 @@
-//! The live conditions of tasks.
+//! The checklist of a task's conditions, which the page updates while the run plays.
 
-use crate::free_play::{act, assert_says, led, open, wait};
+use crate::free_play::{act, assert_contains_in_order, open, raft_with_leader, wait};
 use kit::entry::living_run_with;
 use kit::session::Playable;
 use netsplit::i18n::Lang;
@@ -13,12 +13,12 @@ fn a_task_that_lacks_only_time_says_when_it_will_be_solved() {
     let unmet = |run: &dyn Session| {
         run.conditions("no-leader", Lang::En).into_iter().filter(|it| !it.is_met).collect::<Vec<_>>()
     };
-    assert_says(&unmet(&*led())[0].words, &["S5"]);
+    assert_contains_in_order(&unmet(&*raft_with_leader())[0].words, &["S5"]);
     let mut run = open("raft", &[]);
     act(&mut *run, "partition S1,S2 | S3,S4 | S5");
     wait(&mut *run, 4_000);
     let [time] = &unmet(&*run)[..] else { panic!("{:?}", unmet(&*run)) };
-    assert_says(&time.words, &["4 s of 10 s"]);
+    assert_contains_in_order(&time.words, &["4 s of 10 s"]);
     run.advance(time.met_at.expect("only time is missing"), u32::MAX);
     run.step();
     assert!(run.tasks().iter().any(|task| task.id == "no-leader" && task.solved.is_some()));
@@ -32,7 +32,7 @@ fn a_task_that_is_to_show_something_does_not_call_it_broken() {
         (name, param.and_then(|it| it.parse(value)).expect(name))
     });
     let conditions = open("self-healing", &settings).conditions("two-run", Lang::En);
-    assert_says(&conditions[0].words, &["bring this about", "runs twice"]);
+    assert_contains_in_order(&conditions[0].words, &["bring this about", "runs twice"]);
 }
 
 #[test]

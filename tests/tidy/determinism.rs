@@ -1,4 +1,5 @@
-//! What would make a run differ from its replay.
+//! Forbids what would make a run differ from its replay: real clocks, hash maps, threads, unseeded randomness, the
+//! platform's maths, floats in state, and `usize` in hashed or serialised types.
 
 use super::Breach;
 use super::source::{Source, closing, is_word, words};
@@ -8,11 +9,11 @@ const FOLDERS: [&str; 7] = ["sim", "protocols", "checks", "explore", "internal",
 
 const CLOCK: &str = "a run's time is virtual, in whole microseconds (sim::Micros): what a real \
     clock says differs in every replay";
-const HASHED: &str = "its order differs from run to run and between targets, and so would a \
+const HASH_ORDER: &str = "its order differs from run to run and between targets, and so would a \
     replay: use a BTree collection or a vector";
 const THREAD: &str = "threads finish in another order in every replay, and the page has none; \
     only crates/engine/src/explore may spread whole runs over them";
-const DRAWN: &str = "random numbers come from sim::Random, seeded by the run: anything else can \
+const UNSEEDED: &str = "random numbers come from sim::Random, seeded by the run: anything else can \
     not be had again in a replay";
 const LIBM: &str = "a native maths library and wasm's differ in the last bit, and so would a \
     replay: use the libm crate";
@@ -21,15 +22,15 @@ const FLOAT: &str = "state holds no floats: they are neither Eq nor Hash, and wh
 const USIZE: &str = "usize has 32 bits in wasm and 64 natively, so digests and links would differ \
     between targets: use u16, u32 or u64";
 
-const WORDS: [(&str, &str); 8] = [
+const FORBIDDEN_WORDS: [(&str, &str); 8] = [
     ("Instant", CLOCK),
     ("SystemTime", CLOCK),
-    ("HashMap", HASHED),
-    ("HashSet", HASHED),
-    ("RandomState", HASHED),
-    ("thread_rng", DRAWN),
-    ("getrandom", DRAWN),
-    ("rand", DRAWN),
+    ("HashMap", HASH_ORDER),
+    ("HashSet", HASH_ORDER),
+    ("RandomState", HASH_ORDER),
+    ("thread_rng", UNSEEDED),
+    ("getrandom", UNSEEDED),
+    ("rand", UNSEEDED),
 ];
 
 /// Methods of floats that go through the target's maths library.
@@ -44,24 +45,24 @@ pub fn breaches(source: &Source) -> Vec<Breach> {
     };
     let mut all = Vec::new();
     for (at, word) in source.words() {
-        let rule = WORDS.iter().find(|(name, _)| *name == word).map(|(_, rule)| *rule);
+        let rule = FORBIDDEN_WORDS.iter().find(|(name, _)| *name == word).map(|(_, rule)| *rule);
         let rule = rule.or_else(|| is_maths(&source.code, at, word).then_some(LIBM));
         let is_thread = word == "thread" && source.code[..at].ends_with("std::");
         let rule = rule.or((is_thread && folder != "explore").then_some(THREAD));
         all.extend(rule.map(|rule| (at, word, rule)));
     }
     for item in items(&source.code) {
-        let is_state = folder != "session" || item.is_written;
+        let is_state = folder != "session" || item.is_hashed_or_serialised;
         for (at, word) in words(&source.code[item.body.0..item.body.1]) {
             let at = item.body.0 + at;
             match word {
                 "f32" | "f64" if is_state => all.push((at, word, FLOAT)),
-                "usize" if item.is_written => all.push((at, word, USIZE)),
+                "usize" if item.is_hashed_or_serialised => all.push((at, word, USIZE)),
                 _ => {}
             }
         }
     }
-    // What a test computes for itself decides no run.
+    // Test code is exempt, since it does not affect runs.
     all.retain(|(at, ..)| !source.is_test(*at));
     let breach = |(at, word, rule): (usize, &str, &'static str)| Breach {
         path: source.path.to_owned(),
@@ -83,8 +84,9 @@ fn is_maths(code: &str, at: usize, word: &str) -> bool {
 
 /// A struct or an enum.
 struct Item {
-    /// Whether it derives what makes it part of digests, links or hashes.
-    is_written: bool,
+    /// Whether it derives `Serialize`, `Deserialize` or `Hash`.
+    is_hashed_or_serialised: bool,
+    /// The byte offsets of its opening and closing brackets.
     body: (usize, usize),
 }
 
@@ -94,9 +96,9 @@ fn items(code: &str) -> Vec<Item> {
         if !matches!(word, "struct" | "enum") {
             continue;
         }
-        // Attributes and visibility stand between the end of what comes before and the word.
+        // The item's attributes are between the end of the previous item and the keyword.
         let head_from = code[..at].rfind(['{', '}', ';']).map_or(0, |end| end + 1);
-        let is_written =
+        let is_hashed_or_serialised =
             words(&code[head_from..at]).any(|(_, word)| matches!(word, "Serialize" | "Deserialize" | "Hash"));
         let name_from = at + word.len();
         if code[name_from..].trim_start().bytes().next().is_none_or(|byte| !is_word(byte)) {
@@ -107,7 +109,7 @@ fn items(code: &str) -> Vec<Item> {
         };
         let body = (open, closing(code, open).max(open));
         if code.as_bytes()[open] != b';' {
-            found.push(Item { is_written, body });
+            found.push(Item { is_hashed_or_serialised, body });
         }
     }
     found
@@ -126,7 +128,7 @@ mod tests {
     fn each_forbidden_word_is_caught_in_each_folder() {
         for folder in FOLDERS {
             let path = format!("src/{folder}/a.rs");
-            for (word, rule) in WORDS {
+            for (word, rule) in FORBIDDEN_WORDS {
                 check(&path, &format!("\nlet a = {word}::b();"), &[(2, word, rule)]);
             }
         }

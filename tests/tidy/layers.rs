@@ -1,10 +1,14 @@
-//! Arrows between folders point down only. Cargo sees to those between crates, and this to those within one.
+//! Checks that each folder imports only from the layers below it. Cargo enforces this between crates, and this rule
+//! within one.
+//!
+//! A file *names* a folder if any path in its code leads there, and that dependency is an *arrow*. Paths are found in
+//! the text, from `crate::`, a crate's name, or a chain of `super::`.
 
 use super::Breach;
 use super::session::SESSION;
 use super::source::{Source, closing, is_word, words};
 
-/// Each folder with those that it may name. `i18n` and `scene` are leaves beside the tower.
+/// Each folder, with the folders that it may import from.
 const MAY_NAME: [(&str, &[&str]); 16] = [
     ("sim", &[]),
     ("i18n", &[]),
@@ -20,10 +24,10 @@ const MAY_NAME: [(&str, &[&str]); 16] = [
     ("homework", &["sim", "session", "lessons", "i18n"]),
     ("histories", &["checks", "session", "strings", "i18n"]),
     ("strings", &["sim", "checks", "session", "i18n"]),
-    ("ui", BELOW_THE_FACES),
-    ("cli", BELOW_THE_FACES),
+    ("ui", BELOW_UI_AND_CLI),
+    ("cli", BELOW_UI_AND_CLI),
 ];
-const BELOW_THE_FACES: &[&str] = &[
+const BELOW_UI_AND_CLI: &[&str] = &[
     "sim",
     "protocols",
     "checks",
@@ -61,7 +65,7 @@ const IN_UI: [&str; 10] =
     ["model", "browser", "widgets", "site", "stage", "lab", "inspector", "column", "lesson_page", "pages"];
 /// The loose files of `ui`. They stand above all folders, and may name each other.
 const UI_TOP: [&str; 3] = ["app", "startup", "wiring"];
-/// It may name anything, and nothing may name it.
+/// The folder of released paths. It may import anything, and nothing may import it.
 const UI_COMPAT: &str = "src/ui/compat/";
 const UI: &str = "src/ui/";
 /// The files that name a later layer, each for the sake of a released item.
@@ -153,10 +157,10 @@ pub fn breaches(source: &Source) -> Vec<Breach> {
         }
     }
     let known = MAY_NAME.iter().find(|(known, _)| Some(*known) == folder);
-    if let Some((folder, may)) = known {
+    if let Some((folder, allowed)) = known {
         for (at, named) in folders_named(source) {
             let is_folder = MAY_NAME.iter().any(|(folder, _)| *folder == named);
-            if is_folder && named != *folder && !may.contains(&named) {
+            if is_folder && named != *folder && !allowed.contains(&named) {
                 all.push(breach(at, named, ARROW));
             }
         }
@@ -166,7 +170,7 @@ pub fn breaches(source: &Source) -> Vec<Breach> {
     all
 }
 
-/// Where a rule is broken, the name that breaks it, and the rule.
+/// A breach: its byte offset, the offending name, and the rule.
 type Found<'a> = (usize, &'a str, &'static str);
 
 fn session_breaches<'a>(source: &'a Source) -> Vec<Found<'a>> {
@@ -179,7 +183,7 @@ fn ui_breaches<'a>(source: &'a Source) -> Vec<Found<'a>> {
         return Vec::new();
     }
     let may_name = |name: &str| match IN_UI.iter().position(|known| *known == name) {
-        Some(place) => Some(IN_UI[..place].to_vec()),
+        Some(index) => Some(IN_UI[..index].to_vec()),
         None => UI_TOP.contains(&name).then(|| [&IN_UI[..], &UI_TOP].concat()),
     };
     let mut found = breaches_within(source, UI, may_name);
@@ -192,11 +196,12 @@ fn ui_breaches<'a>(source: &'a Source) -> Vec<Found<'a>> {
 }
 
 fn homework_breaches<'a>(source: &'a Source) -> Vec<Found<'a>> {
-    let place = |name: &str| IN_HOMEWORK.iter().position(|known| *known == name);
-    breaches_within(source, HOMEWORK, |name| Some(IN_HOMEWORK[..place(name)?].to_vec()))
+    let index = |name: &str| IN_HOMEWORK.iter().position(|known| *known == name);
+    breaches_within(source, HOMEWORK, |name| Some(IN_HOMEWORK[..index(name)?].to_vec()))
 }
 
-/// The arrows within a folder that point up or through its re-exports. `may_name` knows its layers.
+/// Finds a file's imports from a later layer of `folder`, or through the folder's re-exports. `may_name` gives the
+/// layers that a layer may import, or `None` for a name that is not a layer.
 fn breaches_within<'a>(
     source: &'a Source,
     folder: &str,
@@ -208,59 +213,60 @@ fn breaches_within<'a>(
     };
     let root = folder.rsplit('/').nth(1).filter(|name| *name != "src").unwrap_or("crate");
     let own = inside.split(['/', '.']).next().unwrap_or(inside);
-    let Some(may) = may_name(own) else {
+    let Some(allowed) = may_name(own) else {
         return vec![(0, own, UNLISTED)];
     };
     let code = &source.code;
     let mut named = Vec::new();
     for (at, word) in source.words() {
+        // If a path reaches the folder's root here, by name or by enough `super`s, find where that prefix ends.
         let end = if word == root && !code[..at].ends_with("super::") {
             // `api::session` is a file, not the top.
             (!code[..at].ends_with("api::")).then_some(at + word.len())
         } else if word == "super" && !code[..at].ends_with("super::") {
-            let (ups, end) = climb(code, at);
+            let (supers, end) = count_supers(code, at);
             let is_nested = source.is_test(at) && !inside.ends_with("tests.rs");
-            (ups == depth(inside) + usize::from(is_nested)).then_some(end)
+            (supers == depth(inside) + usize::from(is_nested)).then_some(end)
         } else {
             None
         };
         if let Some(end) = end {
-            named.extend(heads(code, end));
+            named.extend(next_segments(code, end));
             named.extend(code[end..].starts_with("::*").then_some((end, "*")));
         }
     }
-    let judged = |(at, name): (usize, &'a str)| match may_name(name) {
+    let to_breach = |(at, name): (usize, &'a str)| match may_name(name) {
         None => Some((at, name, REEXPORT)),
-        Some(_) => (name != own && !may.contains(&name)).then_some((at, name, ARROW)),
+        Some(_) => (name != own && !allowed.contains(&name)).then_some((at, name, ARROW)),
     };
-    named.into_iter().filter_map(judged).collect()
+    named.into_iter().filter_map(to_breach).collect()
 }
 
-/// What stands directly below the crate in the paths of the code, with where.
+/// The top-level modules that the file's paths lead to, with byte offsets: `sim` for `crate::sim::World`.
 fn folders_named<'a>(source: &'a Source) -> Vec<(usize, &'a str)> {
     let mut named = Vec::new();
-    let is_of_a_lesson = source.path.starts_with("lessons/");
-    // All that stands at the top of a lesson's crate is the lesson, but for its protocols.
+    let is_in_lesson = source.path.starts_with("lessons/");
+    // In a lesson's crate, every top-level module but the protocol belongs to the layer `lessons`.
     let own = |(at, name): (usize, &'a str)| match name {
         "protocol" | "protocols" => (at, "protocols"),
-        _ if is_of_a_lesson => (at, "lessons"),
+        _ if is_in_lesson => (at, "lessons"),
         _ => (at, name),
     };
     for (at, root) in source.words() {
         let after = at + root.len();
         let is_path = source.code[after..].starts_with("::");
-        if is_of_a_lesson && root == "kit" && is_path {
+        if is_in_lesson && root == "kit" && is_path {
             named.push((at, "session"));
         } else if matches!(root, "engine" | "kit") {
-            named.extend(heads(&source.code, after));
+            named.extend(next_segments(&source.code, after));
         } else if matches!(root, "crate" | "netsplit") {
-            let all = heads(&source.code, after).into_iter().map(own);
+            let all = next_segments(&source.code, after).into_iter().map(own);
             named.extend(all);
         } else if root == "super" && !source.code[..at].ends_with("super::") {
-            let (ups, after) = climb(&source.code, at);
-            // A module within the file makes one step more.
-            if ups >= depth(source.path) {
-                named.extend(heads(&source.code, after).into_iter().map(own));
+            let (supers, after) = count_supers(&source.code, at);
+            // `>=`, because an inline module needs one more `super` to reach the crate's root.
+            if supers >= depth(source.path) {
+                named.extend(next_segments(&source.code, after).into_iter().map(own));
             }
         }
     }
@@ -275,20 +281,20 @@ fn depth(path: &str) -> usize {
 }
 
 /// How many `super`s follow each other, and where the last ends.
-fn climb(code: &str, mut at: usize) -> (usize, usize) {
-    let mut ups = 0;
+fn count_supers(code: &str, mut at: usize) -> (usize, usize) {
+    let mut supers = 0;
     while code[at..].starts_with("super") {
-        ups += 1;
+        supers += 1;
         at += "super".len();
         if code[at..].starts_with("::super") {
             at += "::".len();
         }
     }
-    (ups, at)
+    (supers, at)
 }
 
-/// The names after `::` at this place: one, or those that begin the items of a group.
-fn heads(code: &str, at: usize) -> Vec<(usize, &str)> {
+/// The path segments that follow the `::` at this offset: `a` for `::a::b`, and `a` and `c` for `::{a::b, c}`.
+fn next_segments(code: &str, at: usize) -> Vec<(usize, &str)> {
     let Some(rest) = code[at..].strip_prefix("::") else {
         return Vec::new();
     };
@@ -402,9 +408,9 @@ mod tests {
 
     #[test]
     fn the_arrows_of_session_have_no_cycle() {
-        for (place, (name, may)) in IN_SESSION.iter().enumerate() {
-            let is_earlier = |named: &&str| IN_SESSION[..place].iter().any(|row| row.0 == *named);
-            assert!(may.iter().all(is_earlier), "{name} names a later row");
+        for (index, (name, allowed)) in IN_SESSION.iter().enumerate() {
+            let is_earlier = |named: &&str| IN_SESSION[..index].iter().any(|row| row.0 == *named);
+            assert!(allowed.iter().all(is_earlier), "{name} names a later row");
         }
     }
 

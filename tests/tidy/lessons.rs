@@ -1,13 +1,13 @@
-//! Every lesson is listed, and told in both languages.
+//! Checks that every lesson is registered, has prose in both languages, and does not use `include_str!`.
 
 use super::Breach;
 use super::source::{Source, closing, words};
 use std::collections::BTreeSet;
 
-const LIST: &str = "src/lessons/mod.rs";
+const LIST_FILE: &str = "src/lessons/mod.rs";
 const LISTED: &str = "a lesson that `lessons!` does not list is on no map and in no test: add \
     its line, or take the folder away";
-const TOLD: &str = "every lesson is told in English and Chinese, or half its readers find nothing";
+const BOTH_LANGUAGES: &str = "every lesson is told in English and Chinese, or half its readers find nothing";
 const SCRIPTS: &str = "a script that a lesson includes itself is in the page, where every first \
     visit waits for it: the kit's `script!`, `task!` and `mistake!` keep it out";
 const LANGUAGES: [&str; 2] = ["en.md", "zh-CN.md"];
@@ -15,10 +15,10 @@ const LANGUAGES: [&str; 2] = ["en.md", "zh-CN.md"];
 const TEMPLATE: &str = "xtask/template/";
 const COPY: &str = "lessons/my-protocol/";
 
-/// Folders of lessons that are not listed or lack a language, and what a copy of the template would break. `files` is
-/// the whole house.
+/// Finds lessons that are not listed or lack a language, and rules that a copy of the template would break. `files` has
+/// the path and the text of every file in the repository.
 pub fn breaches(files: &[(String, String)]) -> Vec<Breach> {
-    let list = files.iter().find(|(path, _)| path == LIST).map_or("", |(_, text)| text);
+    let list = files.iter().find(|(path, _)| path == LIST_FILE).map_or("", |(_, text)| text);
     let listed = listed(list);
     let folders: BTreeSet<&str> =
         files.iter().filter_map(|(path, _)| Some(path.strip_prefix("lessons/")?.split_once('/')?.0)).collect();
@@ -27,12 +27,12 @@ pub fn breaches(files: &[(String, String)]) -> Vec<Breach> {
     for folder in folders {
         if !listed.contains(&folder.replace('-', "_")) {
             let found = format!("`{folder}` is not in `lessons!`");
-            all.push(breach(LIST.to_owned(), &found, LISTED));
+            all.push(breach(LIST_FILE.to_owned(), &found, LISTED));
         }
         for language in LANGUAGES {
             let path = format!("lessons/{folder}/{language}");
             if !files.iter().any(|(other, text)| *other == path && !text.trim().is_empty()) {
-                all.push(breach(path, "missing or empty", TOLD));
+                all.push(breach(path, "missing or empty", BOTH_LANGUAGES));
             }
         }
     }
@@ -40,7 +40,7 @@ pub fn breaches(files: &[(String, String)]) -> Vec<Breach> {
     all
 }
 
-/// What a file of the template would break in a lesson's folder, besides what it breaks where it is.
+/// The additional breaches that a file of the template would have once it is copied into `lessons/`.
 fn in_template(path: &str, text: &str) -> Vec<Breach> {
     let Some(inside) = path.strip_prefix(TEMPLATE) else {
         return Vec::new();
@@ -51,7 +51,7 @@ fn in_template(path: &str, text: &str) -> Vec<Breach> {
     here.filter(|breach| !known.contains(breach)).collect()
 }
 
-/// Files that a lesson includes by itself.
+/// Finds `include_str!` in a lesson's source.
 pub fn in_code(source: &Source) -> Vec<Breach> {
     if !source.path.starts_with("lessons/") || source.module().is_none() {
         return Vec::new();
@@ -66,9 +66,9 @@ pub fn in_code(source: &Source) -> Vec<Breach> {
     includes.map(breach).collect()
 }
 
-/// The words in the list of lessons.
+/// The identifiers inside the call of `lessons!`.
 fn listed(list: &str) -> BTreeSet<String> {
-    let code = Source::new(LIST, list).code;
+    let code = Source::new(LIST_FILE, list).code;
     let from = code.find("\nlessons!").unwrap_or(code.len());
     let open = code[from..].find('{').map_or(code.len(), |open| from + open);
     words(&code[open..closing(&code, open)]).map(|(_, word)| word.to_owned()).collect()
@@ -82,7 +82,7 @@ mod tests {
         lessons! {\n    raft: \"raft\",\n}\nfn gossip() {}";
 
     fn check(folders: &[(&str, &[&str])], expect: &[(&str, &str)]) {
-        let mut files = vec![(LIST.to_owned(), MOD.to_owned())];
+        let mut files = vec![(LIST_FILE.to_owned(), MOD.to_owned())];
         for (folder, names) in folders {
             let file = |name: &&str| (format!("lessons/{folder}/{name}"), "x".to_owned());
             files.extend(names.iter().map(file));
@@ -95,7 +95,7 @@ mod tests {
     #[test]
     fn a_lesson_that_is_not_listed_is_caught() {
         check(&[("raft", &LANGUAGES)], &[]);
-        check(&[("raft", &LANGUAGES), ("gossip", &LANGUAGES)], &[(LIST, LISTED)]);
+        check(&[("raft", &LANGUAGES), ("gossip", &LANGUAGES)], &[(LIST_FILE, LISTED)]);
     }
 
     #[test]
@@ -122,7 +122,7 @@ mod tests {
 
     #[test]
     fn a_language_that_is_missing_is_caught() {
-        check(&[("raft", &["en.md", "mod.rs"])], &[("lessons/raft/zh-CN.md", TOLD)]);
-        check(&[("raft", &["zh-CN.md"])], &[("lessons/raft/en.md", TOLD)]);
+        check(&[("raft", &["en.md", "mod.rs"])], &[("lessons/raft/zh-CN.md", BOTH_LANGUAGES)]);
+        check(&[("raft", &["zh-CN.md"])], &[("lessons/raft/en.md", BOTH_LANGUAGES)]);
     }
 }

@@ -1,6 +1,5 @@
-//! Rules of the house that no compiler holds: the arrows between folders, determinism, sizes,
-//! both languages everywhere. Each rule is a pure function from (path, source) to breaches, and
-//! each is shown to catch what it is for.
+//! Checks the repository's conventions that the compiler cannot: layering, determinism, sizes, and text in both
+//! languages. Each rule is a pure function from paths and texts to breaches, with a test that shows that it can fail.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod determinism;
@@ -66,23 +65,23 @@ fn breaches(path: &str, text: &str) -> Vec<Breach> {
     all
 }
 
-/// Folders that are made, not written.
-const MADE: [&str; 5] = ["target", "dist", "node_modules", "test-results", ".git"];
-/// What tools write for themselves.
+/// Generated folders, which are skipped.
+const GENERATED: [&str; 5] = ["target", "dist", "node_modules", "test-results", ".git"];
+/// Lock files, which are skipped.
 const LOCKS: [&str; 2] = ["Cargo.lock", "package-lock.json"];
 
-/// Every text file of the house, as (path from its root, text).
-fn tree(folder: &Path, root: &Path, files: &mut Vec<(String, String)>) {
+/// Adds every text file below `folder` to `files`, as (path from `root`, text).
+fn collect_files(folder: &Path, root: &Path, files: &mut Vec<(String, String)>) {
     let entries = fs::read_dir(folder).expect("the house can be read");
     let mut paths: Vec<_> = entries.map(|entry| entry.expect("it can be read").path()).collect();
     paths.sort();
     for path in paths {
         let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-        if MADE.contains(&name) || LOCKS.contains(&name) {
+        if GENERATED.contains(&name) || LOCKS.contains(&name) {
             continue;
         }
         if path.is_dir() {
-            tree(&path, root, files);
+            collect_files(&path, root, files);
         } else if let Ok(text) = fs::read_to_string(&path) {
             let inside = path.strip_prefix(root).expect("it is below the root");
             files.push((inside.to_string_lossy().replace('\\', "/"), text));
@@ -94,7 +93,7 @@ fn tree(folder: &Path, root: &Path, files: &mut Vec<(String, String)>) {
 fn the_house_is_tidy() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut files = Vec::new();
-    tree(root, root, &mut files);
+    collect_files(root, root, &mut files);
     assert!(files.len() > 50, "the house was looked at");
     let mut all: Vec<Breach> = files.iter().flat_map(|(path, text)| breaches(path, text)).collect();
     all.extend(lessons::breaches(&files));
@@ -104,8 +103,8 @@ fn the_house_is_tidy() {
     let paths: Vec<&str> = files.iter().map(|(path, _)| path.as_str()).collect();
     all.extend(names::breaches(&paths));
     all.extend(session::breaches(&paths));
-    let words: Vec<String> = all.iter().map(Breach::to_string).collect();
-    assert!(words.is_empty(), "{} breaches:\n{}", words.len(), words.join("\n"));
+    let report: Vec<String> = all.iter().map(Breach::to_string).collect();
+    assert!(report.is_empty(), "{} breaches:\n{}", report.len(), report.join("\n"));
 }
 
 #[test]
@@ -114,7 +113,7 @@ fn a_breach_says_where_what_and_why() {
         panic!("one breach");
     };
     assert_eq!((breach.path.as_str(), breach.line), ("src/sim/x.rs", 2));
-    let words = breach.to_string();
-    assert!(words.starts_with("src/sim/x.rs:2: `Instant`: "), "{words}");
-    assert!(words.contains("replay"), "{words}");
+    let report = breach.to_string();
+    assert!(report.starts_with("src/sim/x.rs:2: `Instant`: "), "{report}");
+    assert!(report.contains("replay"), "{report}");
 }

@@ -1,5 +1,5 @@
-//! Rust source as the rules see it: comments and literals blanked, so that words in them raise no
-//! alarm, and every byte where it was.
+//! A minimal Rust scanner for the rules. It replaces comments and the contents of literals with spaces, so that they
+//! cause no false alarms and byte offsets stay the same.
 
 use super::Breach;
 
@@ -7,11 +7,11 @@ use super::Breach;
 pub struct Source<'a> {
     /// Its path from the root.
     pub path: &'a str,
-    /// As it is.
+    /// The original text.
     pub text: &'a str,
     /// The same length, with comments and the insides of literals as spaces.
     pub code: String,
-    /// The parts of it that are compiled for tests only.
+    /// The byte ranges that are compiled only for tests.
     tests: Vec<(usize, usize)>,
 }
 
@@ -125,9 +125,9 @@ fn test_parts(path: &str, code: &str) -> Vec<(usize, usize)> {
     code.match_indices("#[cfg(test)]").map(part).collect()
 }
 
-/// How many bytes, from `at`, a comment or a literal takes, and how many of them at either end are
-/// kept; `None` when neither begins there.
-fn blank_at(bytes: &[u8], at: usize) -> Option<(usize, usize)> {
+/// If a comment or a literal begins at `at`: its length, and that of its opening delimiter, which is not blanked (0 for
+/// a comment).
+fn comment_or_literal_at(bytes: &[u8], at: usize) -> Option<(usize, usize)> {
     let rest = &bytes[at..];
     let is_inside_word = at > 0 && is_word(bytes[at - 1]);
     match rest {
@@ -135,11 +135,11 @@ fn blank_at(bytes: &[u8], at: usize) -> Option<(usize, usize)> {
             let length = rest.iter().position(|byte| *byte == b'\n').unwrap_or(rest.len());
             Some((length, 0))
         }
-        [b'/', b'*', ..] => Some((block_comment(rest), 0)),
-        [b'"', ..] => Some((quoted(rest, b'"'), 1)),
+        [b'/', b'*', ..] => Some((block_comment_len(rest), 0)),
+        [b'"', ..] => Some((quoted_len(rest, b'"'), 1)),
         [b'r', b'"' | b'#', ..] if !is_inside_word => raw_string(rest, 1),
         [b'b', b'r', b'"' | b'#', ..] if !is_inside_word => raw_string(rest, 2),
-        [b'\'', b'\\', ..] => Some((quoted(rest, b'\''), 1)),
+        [b'\'', b'\\', ..] => Some((quoted_len(rest, b'\''), 1)),
         [b'\'', ..] => {
             // A character, unless it is a lifetime: then no quote closes it.
             let text = core::str::from_utf8(&rest[1..]).ok()?;
@@ -150,7 +150,7 @@ fn blank_at(bytes: &[u8], at: usize) -> Option<(usize, usize)> {
     }
 }
 
-fn block_comment(rest: &[u8]) -> usize {
+fn block_comment_len(rest: &[u8]) -> usize {
     let (mut depth, mut at) = (0_usize, 0);
     while at < rest.len() {
         match &rest[at..] {
@@ -165,7 +165,7 @@ fn block_comment(rest: &[u8]) -> usize {
     at
 }
 
-fn quoted(rest: &[u8], quote: u8) -> usize {
+fn quoted_len(rest: &[u8], quote: u8) -> usize {
     let mut at = 1;
     while at < rest.len() && rest[at] != quote {
         at += if rest[at] == b'\\' { 2 } else { 1 };
@@ -173,7 +173,7 @@ fn quoted(rest: &[u8], quote: u8) -> usize {
     (at + 1).min(rest.len())
 }
 
-/// Kept whole but for its inside, so that its quotes still pair up.
+/// The length of a raw string, and that of its opening delimiter. `prefix` is the length of `r` or `br`.
 fn raw_string(rest: &[u8], prefix: usize) -> Option<(usize, usize)> {
     let hashes = rest[prefix..].iter().take_while(|byte| **byte == b'#').count();
     let open = prefix + hashes;
@@ -191,14 +191,14 @@ fn blanked(text: &str) -> String {
     let mut code = bytes.to_vec();
     let mut at = 0;
     while at < bytes.len() {
-        let Some((length, kept)) = blank_at(bytes, at) else {
+        let Some((length, open_len)) = comment_or_literal_at(bytes, at) else {
             at += 1;
             continue;
         };
-        // A raw string keeps its prefix in front, and as many bytes less one behind.
-        let behind = if kept > 1 && bytes[at] == b'b' { kept - 2 } else { kept };
-        let behind = if kept > 1 && bytes[at] == b'r' { kept - 1 } else { behind };
-        for byte in &mut code[at + kept..(at + length).saturating_sub(behind).max(at + kept)] {
+        // A raw string's closing delimiter is as long as its opening one without the `br` or `r`.
+        let close_len = if open_len > 1 && bytes[at] == b'b' { open_len - 2 } else { open_len };
+        let close_len = if open_len > 1 && bytes[at] == b'r' { open_len - 1 } else { close_len };
+        for byte in &mut code[at + open_len..(at + length).saturating_sub(close_len).max(at + open_len)] {
             if *byte != b'\n' {
                 *byte = b' ';
             }

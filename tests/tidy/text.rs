@@ -1,4 +1,5 @@
-//! What readers read: in both languages, each with its own punctuation. Two documents have a maximum length.
+//! Checks user-facing text: that it exists in English and Chinese, with the same variables and the right punctuation.
+//! Also limits the length of ARCHITECTURE.md and CHANGELOG.md.
 
 use super::Breach;
 use super::source::Source;
@@ -11,7 +12,7 @@ const EMPTY: &str = "a text that is empty in one language is a hole in the page"
 const HALF_WIDTH: &str = "beside a Chinese character stands full-width punctuation \
     (，。；：！？（）): half-width marks there look like a mistake";
 
-const APART: &str = "both languages of a text made at run time use the same variables, or one of \
+const VARIABLES_DIFFER: &str = "both languages of a text made at run time use the same variables, or one of \
     them says less";
 const ARCHITECTURE_WORDS_MAX: usize = 3_000;
 const CHANGELOG_LINES_MAX: usize = 290;
@@ -20,9 +21,9 @@ const LONG_ARCHITECTURE: &str = "ARCHITECTURE.md has at most 3,000 words, so tha
 const LONG_CHANGELOG: &str = "CHANGELOG.md has at most 290 lines: say only what a user gains or \
     must do";
 
-/// What makes a text at run time, whose first two literals are the two languages; the last is a row
-/// of the kit's `phrases!`.
-const MADE: [&str; 3] = ["say!(", "text!(", "=> say("];
+/// The calls whose first two literals are an English and a Chinese format string. The last is a row of the kit's
+/// `phrases!`.
+const FORMAT_CALLS: [&str; 3] = ["say!(", "text!(", "=> say("];
 
 /// True for Chinese characters.
 fn is_han(letter: char) -> bool {
@@ -34,8 +35,8 @@ fn is_chinese(letter: char) -> bool {
     is_han(letter) || matches!(letter, '\u{3000}'..='\u{303f}' | '\u{ff00}'..='\u{ff65}')
 }
 
-/// The first half-width mark beside a Chinese character. A stop within `...` or before a letter (a
-/// file name), and the colons of an address, are none.
+/// The first ASCII punctuation mark beside a Chinese character, with its neighbours. Dots in `...` or a file name, and
+/// the colons of a URL, are allowed.
 fn half_width(text: &str) -> Option<String> {
     let letters: Vec<char> = text.chars().collect();
     let at_or_space = |at: usize| letters.get(at).copied().unwrap_or(' ');
@@ -77,16 +78,16 @@ pub fn in_code(source: &Source) -> Vec<Breach> {
         let before = source.code[call + name.len()..*en_at].trim();
         let between = source.code[en_at + 1 + en.len() + 1..*zh_at].trim();
         if before.is_empty() && between == "," {
-            all.extend(in_pair(en, zh).map(|(found, rule)| (*en_at, found, rule)));
+            all.extend(translation_error(en, zh).map(|(found, rule)| (*en_at, found, rule)));
         }
     }
-    for name in MADE {
+    for name in FORMAT_CALLS {
         for (call, _) in source.code.match_indices(name) {
             let first = literals.partition_point(|(at, _)| *at < call);
             if let [(at, en), (_, zh)] = literals[first..].iter().take(2).collect::<Vec<_>>()[..]
-                && (!is_whole(en) || !is_whole(zh) || variables(en) != variables(zh))
+                && (!has_content(en) || !has_content(zh) || variables(en) != variables(zh))
             {
-                all.push((*at, (*en).to_owned(), APART));
+                all.push((*at, (*en).to_owned(), VARIABLES_DIFFER));
             }
         }
     }
@@ -114,13 +115,12 @@ fn variables(format: &str) -> Vec<String> {
     found
 }
 
-/// False where one language has nothing to say.
-fn is_whole(text: &str) -> bool {
+fn has_content(text: &str) -> bool {
     !text.trim().is_empty()
 }
 
-fn in_pair(en: &str, zh: &str) -> Option<(String, &'static str)> {
-    // Both empty is meant: there is nothing to say.
+fn translation_error(en: &str, zh: &str) -> Option<(String, &'static str)> {
+    // A text that is empty in both languages is intentional.
     if en.trim().is_empty() != zh.trim().is_empty() {
         Some(("\"\"".to_owned(), EMPTY))
     } else if en.chars().any(is_chinese) {
@@ -206,7 +206,7 @@ mod tests {
             "say!(\"{} of {}\", \"{0} 的\", a, b)",
         ] {
             let found = rules(apart).into_iter().map(|(_, rule)| rule);
-            assert_eq!(found.collect::<Vec<_>>(), [APART], "{apart}");
+            assert_eq!(found.collect::<Vec<_>>(), [VARIABLES_DIFFER], "{apart}");
         }
         for same in [
             "say!(lang, \"term {term}, {term}\", \"任期 {term}\")",

@@ -20,10 +20,10 @@ fn mean_ms(count: u32, mut run: impl FnMut(u32)) -> f64 {
     (now_ms() - start) / f64::from(count)
 }
 
-/// A trace that is kept, as the page keeps it.
-struct Kept(Vec<Record<Raft>>);
+/// A sink that stores every record, as the page does.
+struct StoredTrace(Vec<Record<Raft>>);
 
-impl Sink<Raft> for Kept {
+impl Sink<Raft> for StoredTrace {
     fn record(&mut self, record: Record<Raft>) {
         self.0.push(record);
     }
@@ -36,7 +36,7 @@ fn handlers_a_second() {
     let raft = Raft { client_period: Micros::from_ms(500), ..Raft::new(5, 1) };
     let config = WorldConfig { seed: 1, link: LinkSettings::with_latency(latency) };
     let mut world = World::new(raft, config);
-    let mut trace = Kept(Vec::new());
+    let mut trace = StoredTrace(Vec::new());
     let steps = 300_000_u32;
     let start = now_ms();
     while world.steps() < steps && world.step(&mut trace) {}
@@ -67,7 +67,8 @@ fn long_run() -> Box<dyn Session> {
     session
 }
 
-/// The target is a ratio of at most 1, and of at most 2 for the ten cells.
+/// Times the scorecards of *Design a system*, in which each cell is the run of one incident. Eight cells should take no
+/// longer than 300,000 steps of Raft, and ten cells at most twice as long as those eight.
 #[wasm_bindgen_test]
 #[ignore = "a benchmark"]
 fn a_scorecard_against_300_000_steps_of_raft() {
@@ -107,17 +108,18 @@ fn repeated(input: Input) -> Input {
     Input::Every(Box::new(Schedule { every: Micros::from_s(1), times: 590, input, undo_after: None }))
 }
 
+/// Prints how long it takes to seek to pseudo-random steps, and to step back.
 fn seek_in(name: &str, mut session: Box<dyn Session>) {
     let steps = session.status().step;
     let mut worst_ms = 0.0_f64;
-    let mut place = 12_345_u32;
+    let mut target_step = 12_345_u32;
     let mean = mean_ms(200, |_| {
-        place = (place.wrapping_mul(7_919) + 12_347) % steps;
+        target_step = (target_step.wrapping_mul(7_919) + 12_347) % steps;
         let start = now_ms();
-        session.seek(place);
+        session.seek(target_step);
         worst_ms = worst_ms.max(now_ms() - start);
     });
-    assert_eq!(session.status().step, place);
+    assert_eq!(session.status().step, target_step);
     let back = mean_ms(100, |_| {
         session.step_back();
     });

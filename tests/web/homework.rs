@@ -1,8 +1,8 @@
 //! What the browser keeps of the homework, and its page, mounted in a browser.
 
-use crate::common::beside::{begin, hash, href, link, page, teach_at, wait_ms};
+use crate::common::beside::{hash, href, link, page, reset_site, teach_at, wait_ms};
 use crate::common::forms::type_into;
-use crate::common::{EN, Mounted, click, document, fresh, keep, press};
+use crate::common::{EN, Mounted, click, document, press, reset_settings, set_stored};
 use js_sys::{Function, Reflect, global};
 use netsplit::homework::file::{self, BYTES_MAX, Homework};
 use netsplit::homework::{Solved, read_kept};
@@ -28,10 +28,10 @@ use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// A storage that refuses, for as long as this lives.
-struct Refusing(JsValue);
+/// Makes every write to the browser's storage fail, until it is dropped. It holds the original `setItem`.
+struct FullStorage(JsValue);
 
-impl Refusing {
+impl FullStorage {
     fn new() -> Self {
         let storage = Reflect::get(&global(), &"Storage".into()).expect("a class");
         let class = Reflect::get(&storage, &"prototype".into()).expect("a prototype");
@@ -42,7 +42,7 @@ impl Refusing {
     }
 }
 
-impl Drop for Refusing {
+impl Drop for FullStorage {
     fn drop(&mut self) {
         let storage = Reflect::get(&global(), &"Storage".into()).expect("a class");
         let class = Reflect::get(&storage, &"prototype".into()).expect("a prototype");
@@ -52,10 +52,10 @@ impl Drop for Refusing {
 
 #[wasm_bindgen_test]
 fn what_storage_refuses_lasts_as_long_as_the_page() {
-    fresh();
+    reset_settings();
     assert!(store::set("try", "kept"));
     {
-        let _refusing = Refusing::new();
+        let _full_storage = FullStorage::new();
         assert!(!store::set("try", "held"));
         assert_eq!(store::get("try").as_deref(), Some("held"));
         assert_eq!(store::get("never"), None);
@@ -68,10 +68,11 @@ fn task(id: &'static str, solved: Option<u32>) -> TaskView {
     TaskView { id, params: &[], fits: true, solved }
 }
 
+/// `keep_solved` returns the newly solved tasks, and whether the storage accepted the write.
 #[wasm_bindgen_test]
 fn a_solved_task_is_kept_with_its_run_and_an_older_one_gets_one() {
-    begin();
-    keep("solved.raft", "lost-entry");
+    reset_site();
+    set_stored("solved.raft", "lost-entry");
     let link = |body: &str| format!("{ENGINE_VERSION}.{body}");
     let abc = link("AbC");
     let run = {
@@ -95,15 +96,15 @@ fn a_solved_task_is_kept_with_its_run_and_an_older_one_gets_one() {
     assert_eq!(keep_solved("raft", &tasks, &other), (vec![], true));
     assert_eq!(solved_before("raft"), both, "the first run stays");
     // A run of version 1 is still graded, and stays.
-    keep("solved.paxos", "two-terms=1.old");
+    set_stored("solved.paxos", "two-terms=1.old");
     assert_eq!(keep_solved("paxos", &tasks, &run), (vec![], true));
     assert_eq!(solved_before("paxos"), read_kept("two-terms=1.old"));
     // A run of a later engine cannot be graded here: this one takes its place.
-    keep("solved.paxos", "two-terms=99.later");
+    set_stored("solved.paxos", "two-terms=99.later");
     assert_eq!(keep_solved("paxos", &tasks, &run), (vec![], true));
     let renewed = read_kept(&format!("two-terms={abc}"));
     assert_eq!(solved_before("paxos"), renewed);
-    let _refusing = Refusing::new();
+    let _full_storage = FullStorage::new();
     let third = [task("two-leaders", Some(2))];
     assert_eq!(keep_solved("raft", &third, &run), (vec!["two-leaders"], false));
     assert_eq!(solved_before("raft").len(), 3, "the page has it");
@@ -111,10 +112,10 @@ fn a_solved_task_is_kept_with_its_run_and_an_older_one_gets_one() {
 
 #[wasm_bindgen_test]
 async fn a_reader_whose_browser_keeps_nothing_is_told_once() {
-    begin();
+    reset_site();
     let entry = lessons::find("raft").expect("raft");
     let acts = Rc::new(RefCell::new(Vec::new()));
-    let (kept, _refusing) = (acts.clone(), Refusing::new());
+    let (kept, _full_storage) = (acts.clone(), FullStorage::new());
     let on = Callback::from(move |act: Command| kept.borrow_mut().push(act));
     let props = |solved: &[&'static str]| {
         yew::props!(netsplit::ui::panels::story_column::Props {
@@ -146,9 +147,9 @@ async fn a_reader_whose_browser_keeps_nothing_is_told_once() {
 
 #[wasm_bindgen_test]
 async fn homework_shows_what_is_solved_and_leads_to_each_task() {
-    begin();
+    reset_site();
     let run = link("raft");
-    keep("solved.raft", &format!("two-terms={run} lost-entry"));
+    set_stored("solved.raft", &format!("two-terms={run} lost-entry"));
     let tasks = page(Page::Tasks, "").await;
     assert_eq!(tasks.text("h1"), EN.homework);
     let total = lessons::all().iter().map(|entry| (entry.tasks)().len()).sum::<usize>();
@@ -163,11 +164,11 @@ async fn homework_shows_what_is_solved_and_leads_to_each_task() {
     assert!(tasks.text("[data-id=lost-entry]").contains(EN.more().no_run));
     assert!(tasks.all("[data-id=lost-entry] button").is_empty());
     assert!(tasks.all("[data-role=unkept]").is_empty());
-    // Each leads to the lesson, set up for it, and says what it asks and how it stands.
+    // Each task links to its lesson, and shows its text and whether it is solved.
     for (id, word) in [("two-terms", EN.more().task_solved), ("two-leaders", EN.more().task_open)] {
         let task = format!("[data-lesson=raft] [data-id={id}]");
-        let way = tasks.one(&format!("{task} h3 a"));
-        assert_eq!(href(&way), format!("#/lesson/raft?task={id}"));
+        let task_link = tasks.one(&format!("{task} h3 a"));
+        assert_eq!(href(&task_link), format!("#/lesson/raft?task={id}"));
         assert_eq!(tasks.text(&format!("{task} .task__light")), word);
         assert!(tasks.text(&format!("{task} details .prose")).len() > 20);
     }
@@ -177,8 +178,8 @@ async fn homework_shows_what_is_solved_and_leads_to_each_task() {
 
 #[wasm_bindgen_test]
 async fn one_task_and_all_that_is_solved_are_handed_in_by_the_same_dialog() {
-    begin();
-    keep("solved.raft", &format!("two-terms={}", link("raft")));
+    reset_site();
+    set_stored("solved.raft", &format!("two-terms={}", link("raft")));
     let tasks = page(Page::Tasks, "").await;
     let open = tasks.one("[data-id=two-terms] .beside__row a");
     for button in ["[data-id=two-terms] [data-role=hand-in]", "[data-role=hand-in-all]"] {
@@ -199,10 +200,10 @@ async fn one_task_and_all_that_is_solved_are_handed_in_by_the_same_dialog() {
 
 #[wasm_bindgen_test]
 async fn a_solved_task_is_handed_in_from_its_lesson() {
-    begin();
+    reset_site();
     store::set("name", "Ada");
     let run = link("raft");
-    keep("solved.raft", &format!("two-terms={run}"));
+    set_stored("solved.raft", &format!("two-terms={run}"));
     hash("#/lesson/raft?task=two-terms");
     let app = Mounted::<App>::with(()).await;
     wait_ms(50).await;
@@ -219,7 +220,7 @@ async fn a_solved_task_is_handed_in_from_its_lesson() {
 
 #[wasm_bindgen_test]
 async fn a_lesson_opens_as_its_task_asks() {
-    begin();
+    reset_site();
     hash("#/lesson/raft?task=break-vote");
     let app = Mounted::<App>::with(()).await;
     wait_ms(50).await;
@@ -248,7 +249,7 @@ async fn copied_by_hand<C: yew::BaseComponent>(page: &Mounted<C>, button: &str) 
     field.value()
 }
 
-/// Chooses a file of this text.
+/// Imports a file with this text, and returns the page's message.
 async fn import(tasks: &Mounted<PageLoader>, text: &str) -> String {
     let choose = Function::new_with_args(
         "input, text",
@@ -266,11 +267,12 @@ async fn import(tasks: &Mounted<PageLoader>, text: &str) -> String {
 
 #[wasm_bindgen_test]
 async fn a_passed_assignment_is_handed_in_forgotten_and_imported() {
-    begin();
-    // A run without parameters or acts, and what follows it.
+    reset_site();
+    // The bytes of a workshop link: a run without parameters or acts, followed by the part that holds the program
+    // `pass`.
     let plain = [b"\x08workshop\0\x07\0\0\0\0\0", &b"0000pass"[..]].concat();
     let run = netsplit::session::seal_link(&plain);
-    keep("workshop.passed.election", &run);
+    set_stored("workshop.passed.election", &run);
     store::set("name", "Ada");
     let tasks = page(Page::Tasks, "py=election,raft&l=&v=1").await;
     assert_eq!(tasks.all(".task").len(), 2);
@@ -289,14 +291,14 @@ async fn a_passed_assignment_is_handed_in_forgotten_and_imported() {
     assert_eq!(tasks.all(".task--solved[data-assignment=election]").len(), 1);
     assert_eq!(store::get("workshop.passed.election"), Some(run));
     // All tests share one storage.
-    keep("workshop.passed.election", "");
+    set_stored("workshop.passed.election", "");
 }
 
 #[wasm_bindgen_test]
 async fn a_file_brings_what_is_missing_and_a_bad_one_loses_nothing() {
-    begin();
+    reset_site();
     let run = link("raft");
-    keep("solved.raft", &format!("two-terms={run}"));
+    set_stored("solved.raft", &format!("two-terms={run}"));
     let lab = LabStrings::EN;
     let tasks = page(Page::Tasks, "").await;
     let solved = |id: &str, link: Option<&String>| Solved { id: id.to_owned(), link: link.cloned() };
@@ -316,9 +318,9 @@ async fn a_file_brings_what_is_missing_and_a_bad_one_loses_nothing() {
             ("of-the-future".to_owned(), vec![solved("one", None)]),
         ],
     };
-    let sound = file::write(&homework);
-    let damaged = &sound[..sound.len() - 20];
-    let newer = sound.replace("\"version\": 1", "\"version\": 2");
+    let valid = file::write(&homework);
+    let damaged = &valid[..valid.len() - 20];
+    let newer = valid.replace("\"version\": 1", "\"version\": 2");
     for (bad, words) in [
         ("name,task,link", lab.import_foreign),
         (damaged, lab.import_damaged),
@@ -328,22 +330,22 @@ async fn a_file_brings_what_is_missing_and_a_bad_one_loses_nothing() {
         assert_eq!(import(&tasks, bad).await, words);
         assert_eq!(solved_before("raft"), read_kept(&format!("two-terms={run}")));
     }
-    let told = |added: &str| {
+    let import_message = |added: &str| {
         let left_out = [fill(lab.left_out, &["2"]), fill(lab.unsolved, &["1"])];
         [&*fill(lab.imported, &[added]), &*left_out.join(" ")].join(" ")
     };
-    assert_eq!(import(&tasks, &sound).await, told("1"));
+    assert_eq!(import(&tasks, &valid).await, import_message("1"));
     assert_eq!(tasks.all(".task--solved").len(), 2);
     let name: Element = tasks.one("[data-role=name]");
     assert_eq!(name.unchecked_ref::<HtmlInputElement>().value(), "Ada");
-    assert_eq!(import(&tasks, &sound).await, told("0"), "it is all there");
+    assert_eq!(import(&tasks, &valid).await, import_message("0"), "it is all there");
 }
 
 #[wasm_bindgen_test]
 async fn what_is_exported_can_be_imported() {
-    begin();
-    keep("solved.raft", &format!("two-terms={}", link("raft")));
-    keep("name", "Ada");
+    reset_site();
+    set_stored("solved.raft", &format!("two-terms={}", link("raft")));
+    set_stored("name", "Ada");
     let tasks = page(Page::Tasks, "").await;
     wait_ms(20).await;
     let export = tasks.one("[data-role=export]");
@@ -362,9 +364,9 @@ async fn what_is_exported_can_be_imported() {
 
 #[wasm_bindgen_test]
 async fn forgetting_asks_first() {
-    begin();
-    keep("solved.retry", "storm");
-    keep("name", "Ada");
+    reset_site();
+    set_stored("solved.retry", "storm");
+    set_stored("name", "Ada");
     let lab = LabStrings::EN;
     let tasks = page(Page::Tasks, "").await;
     tasks.click("[data-role=forget]").await;
@@ -380,18 +382,19 @@ async fn forgetting_asks_first() {
 
 #[wasm_bindgen_test]
 async fn forgetting_leaves_the_next_student_only_the_settings() {
-    begin();
+    reset_site();
     let work =
         ["drafts.design", "drafts.design.k.7", "id.k", "stories", "workshop.draft.raft", "workshop.earlier.raft"];
     for key in work.into_iter().chain(["package.a.raft/b.s1"]) {
-        keep(key, "mine");
+        set_stored(key, "mine");
     }
     {
-        let _refusing = Refusing::new();
+        let _full_storage = FullStorage::new();
         assert!(!store::set("workshop.draft.election", "held by the page"));
     }
-    let of_tab = web_sys::window().and_then(|window| window.session_storage().ok().flatten()).expect("storage");
-    of_tab.set_item("netsplit.moment.1", "own 2.run").expect("stored");
+    let session_storage =
+        web_sys::window().and_then(|window| window.session_storage().ok().flatten()).expect("storage");
+    session_storage.set_item("netsplit.moment.1", "own 2.run").expect("stored");
     let tasks = page(Page::Tasks, "").await;
     tasks.click("[data-role=forget]").await;
     tasks.click("[data-role=forget-all]").await;
@@ -406,8 +409,8 @@ async fn forgetting_leaves_the_next_student_only_the_settings() {
 
 #[wasm_bindgen_test]
 async fn homework_says_when_the_browser_keeps_nothing_and_can_still_be_exported() {
-    begin();
-    let _refusing = Refusing::new();
+    reset_site();
+    let _full_storage = FullStorage::new();
     let run = Callback::from(|()| Some(link("raft")));
     keep_solved("raft", &[task("two-terms", Some(1))], &run);
     let tasks = page(Page::Tasks, "").await;
@@ -419,7 +422,7 @@ async fn homework_says_when_the_browser_keeps_nothing_and_can_still_be_exported(
 
 #[wasm_bindgen_test]
 async fn a_name_is_typed_and_is_no_shortcut() {
-    begin();
+    reset_site();
     hash("#/tasks");
     let app = Mounted::<App>::with(()).await;
     press(&app.one("[data-role=name]"), "?").await;
@@ -433,7 +436,7 @@ async fn a_name_is_typed_and_is_no_shortcut() {
 
 #[wasm_bindgen_test]
 async fn what_is_pasted_is_graded_in_the_words_of_the_command_line() {
-    begin();
+    reset_site();
     let teach = teach_at("#/teach/grade").await;
     let field = teach.one("[data-role=grading] textarea");
     let grade = async |text: &str, count: usize| {
@@ -447,17 +450,17 @@ async fn what_is_pasted_is_graded_in_the_words_of_the_command_line() {
     };
     let run = link("raft");
     let lines = format!("Ada,raft/two-terms,{run}\nBob,two-termz,{run}\nCleo,two-terms,\n");
-    let said = grade(&lines, 3).await;
+    let page_text = grade(&lines, 3).await;
     for words in [
         "the run does not do what the task asks",
         "did you mean `two-terms`?",
         "there is no link; copy it from the page",
         "3 of 3 graded, 0 solved.",
     ] {
-        assert!(said.contains(words), "{words} is not in {said}");
+        assert!(page_text.contains(words), "{words} is not in {page_text}");
     }
-    let said = grade("Ada,two-terms,\n", 1).await;
-    assert!(said.contains("no row has a link to a run"), "{said}");
-    let said = grade("Ada", 0).await;
-    assert!(said.contains("skipped: nothing is handed in here"), "{said}");
+    let page_text = grade("Ada,two-terms,\n", 1).await;
+    assert!(page_text.contains("no row has a link to a run"), "{page_text}");
+    let page_text = grade("Ada", 0).await;
+    assert!(page_text.contains("skipped: nothing is handed in here"), "{page_text}");
 }

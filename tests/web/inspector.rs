@@ -1,8 +1,8 @@
-//! What the inspector shows beyond the state: the client history and the code, in a browser.
+//! The inspector's client history, code, space-time diagram and waterfall, mounted in a browser.
 #![allow(deprecated, reason = "panels that were released as functions are tested through their adapters")]
 
 use crate::common::drawn::{Drawn, drawn};
-use crate::common::{EN, Mounted, click, fresh, press};
+use crate::common::{EN, Mounted, click, press, reset_settings};
 use netsplit::i18n::Lang;
 use netsplit::scene::{Span, SpanId, Tint};
 use netsplit::session::{
@@ -58,7 +58,7 @@ fn row(id: u32, words: &str, kind: EventKind) -> EventRow {
     }
 }
 
-/// A click on something that is drawn, which has no `click()` of its own.
+/// Clicks an SVG element, which has no `click()` method.
 async fn press_pointer(element: &web_sys::Element) {
     let init = web_sys::EventInit::new();
     init.set_bubbles(true);
@@ -69,7 +69,7 @@ async fn press_pointer(element: &web_sys::Element) {
 
 #[wasm_bindgen_test]
 async fn every_tab_opens_by_the_arrow_keys() {
-    fresh();
+    reset_settings();
     let operation = Operation {
         client: NodeId(5),
         name: "C1".to_owned(),
@@ -114,7 +114,7 @@ async fn every_tab_opens_by_the_arrow_keys() {
 
 #[wasm_bindgen_test]
 async fn the_history_has_a_bar_and_a_row_for_each_request() {
-    fresh();
+    reset_settings();
     let moment = |id: u32, ms| Moment { record: RecordId(id), step: id + 1, at: Micros::from_ms(ms) };
     let operation = |client: u16, op, invoked, ended, outcome| Operation {
         client: NodeId(client),
@@ -142,7 +142,7 @@ async fn the_history_has_a_bar_and_a_row_for_each_request() {
     assert_eq!(panel.all("svg g").len(), 2, "a lane for each client");
     let bands: Vec<(f64, f64)> =
         panel.all(".history__fault").iter().map(|band| (number(band, "x"), number(band, "width"))).collect();
-    // 400 ms are 300 wide; the first fault was over before the first request.
+    // The axis draws 400 ms as 300 units. The first fault has no band, since it ended before the first request.
     assert_eq!(bands, [(40.0, 75.0), (85.0, 1.5), (190.0, 150.0)]);
     press_pointer(&panel.one(".op--unknown")).await;
     press_pointer(&panel.one(".op--pending")).await;
@@ -161,7 +161,7 @@ async fn the_history_has_a_bar_and_a_row_for_each_request() {
 
 #[wasm_bindgen_test]
 async fn the_code_has_the_handler_of_the_step_lit() {
-    fresh();
+    reset_settings();
     let file = |name: &str, functions: &[&str]| {
         let function =
             |name: &&str| format!("<details class='code__fn' data-fn='{name}'><summary>{name}</summary></details>");
@@ -224,7 +224,7 @@ fn two_messages() -> SpaceTime {
 
 #[wasm_bindgen_test]
 async fn a_cut_is_moved_by_keys_and_says_at_once_whether_it_is_consistent() {
-    fresh();
+    reset_settings();
     let (on, acts) = recorder();
     let words = |query: EventQuery| {
         let last = query.before.map_or(0, |id| id.0 - 1);
@@ -288,7 +288,7 @@ fn span(id: u32, parent: Option<u32>, start_ms: u64, end_ms: Option<u64>) -> Spa
 
 #[wasm_bindgen_test]
 async fn the_waterfall_has_a_row_for_each_span_that_keys_reach() {
-    fresh();
+    reset_settings();
     let (on, acts) = recorder();
     let spans = vec![span(0, None, 100, None), span(1, None, 150, Some(900)), span(2, Some(0), 200, Some(700))];
     let props = |spans: Vec<Span>| {
@@ -328,7 +328,7 @@ async fn the_waterfall_has_a_row_for_each_span_that_keys_reach() {
 
 #[wasm_bindgen_test]
 async fn a_message_that_takes_minutes_is_drawn_no_longer_than_the_diagram_needs() {
-    fresh();
+    reset_settings();
     let (on, _) = recorder();
     let mut slow = two_messages();
     slow.arrows[0].sent_at = Micros::ZERO;
@@ -346,8 +346,8 @@ async fn a_message_that_takes_minutes_is_drawn_no_longer_than_the_diagram_needs(
     for _ in 0..9 {
         let line = panel.one(".arrow--bound .arrow__line");
         let line = line.get_attribute("d").expect("it is a path");
-        let places = line.split(['M', 'L', ' ']).filter_map(|place| place.parse().ok());
-        let farthest = places.fold(0.0, |far: f64, place: f64| far.max(place.abs()));
+        let coordinates = line.split(['M', 'L', ' ']).filter_map(|coordinate| coordinate.parse().ok());
+        let farthest = coordinates.fold(0.0, |far: f64, coordinate: f64| far.max(coordinate.abs()));
         assert!(farthest > 0.0 && farthest < 10_000.0, "{line}");
         click(&panel.named(EN.actions().zoom_in)).await;
     }

@@ -1,8 +1,9 @@
-//! The Measure tab, mounted in a browser: it runs the experiments themselves.
+//! The Measure tab, mounted in a browser, with two made-up experiments. A `Bench` holds the results, so that they
+//! outlive the tab.
 
 use crate::common::forms::type_into;
 use crate::common::selects::choose;
-use crate::common::{EN, Mounted, click, fresh, press};
+use crate::common::{EN, Mounted, click, press, reset_settings};
 use netsplit::i18n::{Lang, Text, fill};
 use netsplit::scene::Tint;
 use netsplit::session::Params;
@@ -67,7 +68,7 @@ fn props(bench: &Bench) -> Props {
 }
 
 async fn panel(bench: &Bench) -> Mounted<MeasurePanel> {
-    fresh();
+    reset_settings();
     Mounted::<MeasurePanel>::with(props(bench)).await
 }
 
@@ -105,11 +106,12 @@ async fn trials_run_to_their_end_and_are_drawn_and_told() {
     assert_eq!(data(&panel, "done"), "300");
     assert_eq!(panel.all(".plot .plot__point").len(), 6);
     assert_eq!(panel.text(RUN), LabStrings::EN.measure_again);
-    // The same as without a page.
+    // The table shows the same mean as a measurement without the page.
     let mut run = Measurement::new(&EXPERIMENTS[0], Params::defaults(&PARAMS), 1, 50);
     while run.step() {}
     let mean = run.sample(1, 2).expect("measured").value;
-    let row = &cells(&panel)[5 * 8..];
+    let (last_row, cells_per_row) = (5, 8);
+    let row = &cells(&panel)[last_row * cells_per_row..];
     assert_eq!((row[0].as_str(), row[7].as_str()), ("two", "50"));
     assert!((row[1].parse::<f64>().expect("a number") - mean).abs() < 0.06, "{row:?} {mean}");
     assert_eq!(row[4], "115", "what theory says there");
@@ -173,10 +175,10 @@ async fn a_change_starts_anew_and_is_in_the_command() {
 #[wasm_bindgen_test]
 async fn what_a_field_does_not_take_is_said_and_nothing_runs() {
     let panel = panel(&Bench::default()).await;
-    let refuse = async |key: &str, text: &str, said: &str| {
+    let refuse = async |key: &str, text: &str, error: &str| {
         let field = format!("[data-key={key}]");
         type_into(&panel.one(&field), text).await;
-        assert!(panel.text(".field__error").contains(said), "{key}");
+        assert!(panel.text(".field__error").contains(error), "{key}");
         assert!(panel.one(RUN).has_attribute("disabled"), "{key}");
         assert_eq!(panel.one(&field).get_attribute("aria-invalid").as_deref(), Some("true"));
     };

@@ -76,15 +76,15 @@ impl Mounted {
         self.root.query_selector(selector).unwrap().is_some()
     }
 
-    pub fn fact(&self, name: &str) -> Option<String> {
+    pub fn run_attribute(&self, name: &str) -> Option<String> {
         self.find("[data-role=run]").get_attribute(name)
     }
 
     pub fn step(&self) -> u32 {
-        self.fact("data-step").unwrap().parse().unwrap()
+        self.run_attribute("data-step").unwrap().parse().unwrap()
     }
 
-    /// The button whose words begin so, in the first thing that the selector finds.
+    /// The button whose text starts with `words`, in the first element that matches `within`.
     pub fn button(&self, within: &str, words: &str) -> HtmlElement {
         let buttons = self.find(within).query_selector_all("button").unwrap();
         (0..buttons.length())
@@ -99,8 +99,8 @@ impl Mounted {
         settle().await;
     }
 
-    /// Presses the button of the tray whose words begin so.
-    pub async fn break_by(&self, words: &str) {
+    /// Opens the tray, and presses the button whose text starts with `words`.
+    pub async fn press_in_tray(&self, words: &str) {
         self.click("[data-role=act]").await;
         self.button(".tray__acts", words).click();
         settle().await;

@@ -1,10 +1,10 @@
 //! The pages beside the lessons, mounted in a browser: courses, guides, broken on purpose.
 
-use crate::common::beside::{begin, hash, href, link, page, props, teach_at, wait_ms};
+use crate::common::beside::{hash, href, link, page, props, reset_site, teach_at, wait_ms};
 use crate::common::drawn::{Drawn, drawn};
 use crate::common::forms::{fire, type_into};
 use crate::common::selects::choose;
-use crate::common::{EN, Mounted, click, document, keep, press};
+use crate::common::{EN, Mounted, click, document, press, set_stored};
 use netsplit::i18n::{Lang, Text, fill};
 use netsplit::lessons;
 use netsplit::session::{Choice, Params, PropertyView, asked_rule};
@@ -31,7 +31,7 @@ async fn tick(page: &Mounted<PageLoader>, selector: &str, on: bool) {
     fire(&input, "change").await;
 }
 
-/// What the page says of the course.
+/// The editor's section that shows the resulting course.
 const RESULT: &str = "[aria-labelledby=teach-result]";
 
 /// The query of the link that the page gives.
@@ -44,7 +44,7 @@ fn query(teach: &Mounted<PageLoader>) -> String {
 
 #[wasm_bindgen_test]
 async fn a_teacher_gets_a_link_with_just_what_was_chosen() {
-    begin();
+    reset_site();
     let teach = teach_at("#/teach?l=&v=1").await;
     assert!(teach.all("[data-role=course-link]").is_empty());
     assert!(teach.text(RESULT).contains(LabStrings::EN.teach_none));
@@ -81,7 +81,7 @@ async fn a_teacher_gets_a_link_with_just_what_was_chosen() {
     assert!(teach.text(RESULT).contains(zh.teach_result));
     assert!(query(&teach).starts_with("l=raft:two-terms,lost-entry:"));
     drop(teach);
-    // On the site another language opens the lab anew; what was chosen is still chosen.
+    // Changing the language on the site mounts the page again. The choices must survive that.
     let again = Mounted::<PageLoader>::with(props(Page::Teach, "", Lang::Zh)).await;
     assert!(query(&again).starts_with("l=raft:two-terms,lost-entry:"));
     assert!(again.one("[data-choice=two-terms]").unchecked_ref::<HtmlInputElement>().checked());
@@ -93,7 +93,7 @@ async fn a_teacher_gets_a_link_with_just_what_was_chosen() {
 
 #[wasm_bindgen_test]
 async fn each_lesson_offers_its_guide() {
-    begin();
+    reset_site();
     let teach = teach_at("#/teach?l=&v=1").await;
     for entry in lessons::all() {
         let id = entry.about.id;
@@ -107,24 +107,25 @@ async fn each_lesson_offers_its_guide() {
 
 #[wasm_bindgen_test]
 async fn how_long_a_title_may_be_is_said_before_it_is_cut() {
-    begin();
+    reset_site();
     let teach = teach_at("#/teach?l=&v=1").await;
-    let said = |left: usize| fill(LabStrings::EN.teach_title_left, &["80", &left.to_string()]);
-    assert_eq!(teach.text("#help-title"), said(80));
+    let hint = |left: usize| fill(LabStrings::EN.teach_title_left, &["80", &left.to_string()]);
+    assert_eq!(teach.text("#help-title"), hint(80));
     type_into(&teach.one("[data-role=title]"), "第 3 周").await;
-    assert_eq!(teach.text("#help-title"), said(75));
+    assert_eq!(teach.text("#help-title"), hint(75));
     type_into(&teach.one("[data-role=title]"), &"x".repeat(99)).await;
-    assert_eq!(teach.text("#help-title"), said(0));
+    assert_eq!(teach.text("#help-title"), hint(0));
 }
 
 // A course
 
+/// A course whose task `gone` and lesson `gone-too` do not exist.
 const COURSE: &str = "l=raft:two-terms,gone:vote-not-persisted;gone-too;retry:-:-&title=Week%203&lang=en&v=1";
 
 #[wasm_bindgen_test]
 async fn a_course_has_just_its_lessons_tasks_and_variants_and_says_what_is_lacking() {
-    begin();
-    keep("solved.raft", &format!("two-terms={}", link("raft")));
+    reset_site();
+    set_stored("solved.raft", &format!("two-terms={}", link("raft")));
     let course = page(Page::Course, COURSE).await;
     assert_eq!(course.text("h1"), "Week 3");
     let lacking = fill(LabStrings::EN.course_lacks, &["raft/gone, gone-too"]);
@@ -149,7 +150,7 @@ async fn a_course_has_just_its_lessons_tasks_and_variants_and_says_what_is_lacki
 
 #[wasm_bindgen_test]
 async fn a_damaged_course_says_what_to_do() {
-    begin();
+    reset_site();
     let lab = LabStrings::EN;
     for (query, words) in [
         ("l=raft:two-te", lab.course_damaged),
@@ -164,7 +165,7 @@ async fn a_damaged_course_says_what_to_do() {
 
 #[wasm_bindgen_test]
 async fn the_course_that_was_opened_last_is_found_again() {
-    begin();
+    reset_site();
     store::set("course", "");
     hash("#/course");
     let app = Mounted::<App>::with(()).await;
@@ -188,7 +189,7 @@ async fn the_course_that_was_opened_last_is_found_again() {
 
 #[wasm_bindgen_test]
 async fn a_lesson_in_a_course_shows_what_the_course_took_and_leads_back() {
-    begin();
+    reset_site();
     hash(&format!("#/lesson/raft?course={COURSE}"));
     let app = Mounted::<App>::with(()).await;
     wait_ms(50).await;
@@ -218,7 +219,7 @@ async fn a_lesson_in_a_course_shows_what_the_course_took_and_leads_back() {
 
 #[wasm_bindgen_test]
 async fn a_lesson_by_itself_shows_everything() {
-    begin();
+    reset_site();
     hash("#/lesson/raft");
     let app = Mounted::<App>::with(()).await;
     wait_ms(50).await;
@@ -240,7 +241,7 @@ async fn a_lesson_by_itself_shows_everything() {
 
 #[wasm_bindgen_test]
 async fn every_page_has_its_address_its_title_and_its_way_from_home() {
-    begin();
+    reset_site();
     let app = Mounted::<App>::with(()).await;
     let pages = crate::common::beside::PAGES;
     let links =
@@ -274,7 +275,7 @@ async fn every_page_has_its_address_its_title_and_its_way_from_home() {
 
 #[wasm_bindgen_test]
 async fn help_leads_to_them() {
-    begin();
+    reset_site();
     let app = Mounted::<App>::with(()).await;
     press(&app.root, "?").await;
     let links: Vec<String> = app.all("dialog p a:not([data-role=manual])").iter().map(href).collect();
@@ -283,7 +284,7 @@ async fn help_leads_to_them() {
 
 #[wasm_bindgen_test]
 async fn a_course_in_one_language_is_worn_and_not_switched() {
-    begin();
+    reset_site();
     hash("#/course?l=raft&lang=zh-CN&v=1");
     let app = Mounted::<App>::with(()).await;
     wait_ms(20).await;
@@ -292,7 +293,7 @@ async fn a_course_in_one_language_is_worn_and_not_switched() {
     assert!(app.all("[data-role=language]").is_empty());
     assert!(app.text("[data-page=course]").contains(LabStrings::ZH.course_open));
     drop(app);
-    begin();
+    reset_site();
     hash("#/course?l=raft&v=1");
     let app = Mounted::<App>::with(()).await;
     assert_eq!(app.all("[data-role=language]").len(), 1);
@@ -300,7 +301,7 @@ async fn a_course_in_one_language_is_worn_and_not_switched() {
 
 #[wasm_bindgen_test]
 async fn pages_of_what_there_is_not_say_so() {
-    begin();
+    reset_site();
     for (at, detail) in [(Page::Guide, "nothing"), (Page::Broken, "nothing")] {
         let page = page(at, detail).await;
         assert_eq!(page.text("h1"), EN.not_found_title);
@@ -312,7 +313,7 @@ async fn pages_of_what_there_is_not_say_so() {
 
 #[wasm_bindgen_test]
 async fn a_guide_has_notes_solutions_mistakes_variants_and_sources() {
-    begin();
+    reset_site();
     for entry in lessons::all() {
         let id = entry.about.id;
         let guide = page(Page::Guide, id).await;
@@ -344,7 +345,7 @@ async fn a_guide_has_notes_solutions_mistakes_variants_and_sources() {
 
 #[wasm_bindgen_test]
 async fn every_variant_of_every_lesson_is_listed_and_can_be_linked() {
-    begin();
+    reset_site();
     let all = page(Page::Broken, "").await;
     let mut count = 0;
     for entry in lessons::all() {
@@ -368,7 +369,7 @@ async fn every_variant_of_every_lesson_is_listed_and_can_be_linked() {
 
 #[wasm_bindgen_test]
 async fn one_lesson_and_one_variant_can_be_asked_for() {
-    begin();
+    reset_site();
     let raft = page(Page::Broken, "raft/commit-by-counting").await;
     assert_eq!(raft.all("[data-lesson]").len(), 1);
     assert!(raft.one("[data-lesson=raft]").has_attribute("open"));
@@ -382,7 +383,7 @@ static CHOICE: Choice =
 
 #[wasm_bindgen_test]
 async fn a_variant_says_what_it_breaks_how_it_is_found_and_who_had_it() {
-    begin();
+    reset_site();
     static PROSE: [lessons::Section; 2] = [
         ("variant.vote-not-persisted", "t", "<p>It forgets its vote.</p>"),
         ("real.vote-not-persisted", "t", "<p>A system of 2020 had it.</p>"),
@@ -421,7 +422,7 @@ async fn a_variant_says_what_it_breaks_how_it_is_found_and_who_had_it() {
 
 #[wasm_bindgen_test]
 async fn a_breakage_names_a_property_that_its_lesson_has() {
-    begin();
+    reset_site();
     for entry in lessons::all() {
         let defaults = Params::defaults(entry.params);
         let properties = (entry.properties)(&defaults);
@@ -440,14 +441,14 @@ async fn a_breakage_names_a_property_that_its_lesson_has() {
 
 #[wasm_bindgen_test]
 async fn a_course_can_be_changed_by_its_teacher() {
-    begin();
+    reset_site();
     let course = Course {
         title: "一".to_owned(),
         lang: Some(Lang::Zh),
         lessons: vec![Chosen::all("voting"), Chosen::all("gone")],
     };
     let teach = teach_at(&format!("#/teach?{}", course.query())).await;
-    // What this version lacks is in no link that it makes.
+    // The unknown lesson `gone` is left out of the new link.
     tick(&teach, "[data-choice=paxos]", true).await;
     fire(&teach.one("[data-lesson=paxos] [data-role=tasks] [data-role=all]"), "click").await;
     assert_eq!(query(&teach), "l=voting;paxos&title=%E4%B8%80&lang=zh-CN&v=1");

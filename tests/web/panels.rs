@@ -4,7 +4,7 @@
 use crate::common::drawn::{Drawn, drawn};
 use crate::common::forms::type_into;
 use crate::common::selects::choose;
-use crate::common::{EN, Mounted, click, document, fresh, keep, press};
+use crate::common::{EN, Mounted, click, document, press, reset_settings, set_stored};
 use netsplit::checks::{Kind, Mark, Verdict};
 use netsplit::i18n::{Lang, Text, fill};
 use netsplit::lessons;
@@ -85,7 +85,7 @@ fn view(name: &str, term: &str) -> NodeView {
 
 #[wasm_bindgen_test]
 async fn tabs_follow_the_arrow_keys_round_the_ends() {
-    fresh();
+    reset_settings();
     let (on, _) = recorder();
     let props = inspector(on, vec![]);
     let mounted = Mounted::<Inspector>::with(props).await;
@@ -135,9 +135,9 @@ fn inspector(on: Callback<Command>, properties: Vec<PropertyView>) -> netsplit::
 
 #[wasm_bindgen_test]
 async fn what_a_lesson_measures_has_a_tab() {
-    fresh();
+    reset_settings();
     let (on, _) = recorder();
-    // The page read them before; a test has no site to fetch them from.
+    // The site fetches a lesson's prose, but a test has no server to fetch it from.
     netsplit::ui::texts::remember("raft", Lang::En, prose());
     let mounted = Mounted::<Inspector>::with(inspector(on, vec![])).await;
     mounted.click("#tab-measure").await;
@@ -148,12 +148,12 @@ async fn what_a_lesson_measures_has_a_tab() {
 
 #[wasm_bindgen_test]
 async fn a_violation_shows_on_the_tab_whichever_is_open() {
-    fresh();
+    reset_settings();
     let violated = Verdict::Violated(mark(12), Text::new("S1 and S2 lead.", "S1、S2 都是领导者。"));
     let (on, _) = recorder();
-    let calm = Mounted::<Inspector>::with(inspector(on.clone(), vec![])).await;
-    assert!(calm.all(".tabs__alarm").is_empty());
-    drop(calm);
+    let without_violation = Mounted::<Inspector>::with(inspector(on.clone(), vec![])).await;
+    assert!(without_violation.all(".tabs__alarm").is_empty());
+    drop(without_violation);
     let props = inspector(on, vec![property("election-safety", violated)]);
     let mounted = Mounted::<Inspector>::with(props).await;
     assert_eq!(mounted.text("#tab-checks .tabs__alarm"), "1");
@@ -161,7 +161,7 @@ async fn a_violation_shows_on_the_tab_whichever_is_open() {
 
 #[wasm_bindgen_test]
 async fn checks_show_a_violation_and_seek_to_it() {
-    fresh();
+    reset_settings();
     let violated = Verdict::Violated(mark(12), Text::new("S1 and S2 lead.", "S1、S2 都是领导者。"));
     let (on, acts) = recorder();
     let properties = Rc::from([
@@ -183,7 +183,7 @@ async fn checks_show_a_violation_and_seek_to_it() {
 
 #[wasm_bindgen_test]
 async fn state_marks_what_changed_and_what_is_on_disk() {
-    fresh();
+    reset_settings();
     let props = |step, term| {
         yew::props!(netsplit::ui::panels::state::Props {
             views: Rc::from([view("S1", term), view("S2", "1")]),
@@ -204,7 +204,7 @@ async fn state_marks_what_changed_and_what_is_on_disk() {
 
 #[wasm_bindgen_test]
 async fn events_seek_ask_why_and_filter() {
-    fresh();
+    reset_settings();
     let (on, acts) = recorder();
     let asked = Rc::new(RefCell::new(Vec::<EventQuery>::new()));
     let query = {
@@ -235,7 +235,7 @@ async fn events_seek_ask_why_and_filter() {
 
 #[wasm_bindgen_test]
 async fn an_arrow_of_the_space_time_diagram_asks_why_and_the_window_can_be_widened() {
-    fresh();
+    reset_settings();
     let (on, acts) = recorder();
     let windows = Rc::new(RefCell::new(Vec::<Window>::new()));
     let query = {
@@ -288,14 +288,15 @@ fn space_time(until: Micros) -> SpaceTime {
     }
 }
 
-/// A click on something that is drawn, which has no `click()` of its own.
+/// Clicks an SVG element, which has no `click()` method.
 async fn press_pointer(element: &web_sys::Element) {
     crate::common::forms::fire(element, "click").await;
 }
 
 // The story
 
-/// Raft's first two cards, of which the run has come to so many.
+/// The story panel with Raft's first two cards, of which the run has passed `reached`. `way` says whether the run is
+/// paused, playing, driven by *Continue* or stuck, and `showing` which card is shown.
 fn two_cards(reached: usize, way: Way, showing: Showing, on: &Callback<Command>) -> story::Props {
     let step = |index: usize, id| StoryView {
         id,
@@ -313,7 +314,7 @@ fn two_cards(reached: usize, way: Way, showing: Showing, on: &Callback<Command>)
 
 #[wasm_bindgen_test]
 async fn the_story_follows_the_run_and_can_be_turned() {
-    fresh();
+    reset_settings();
     let (on, acts) = recorder();
     let props = |reached, way| two_cards(reached, way, Showing::Latest, &on);
     let mut panel = Mounted::<StoryPanel>::with(props(1, Way::Stands)).await;
@@ -321,7 +322,7 @@ async fn the_story_follows_the_run_and_can_be_turned() {
     assert_eq!(title(&panel), prose().title("story.boot").as_str());
     click(&panel.named(EN.story_continue)).await;
     assert_eq!(*acts.borrow(), [Command::Continue]);
-    // A card that nobody could read yet stays while the reader plays; where the story drives, it may go.
+    // While the reader plays the run, a card stays until there was time to read it.
     panel.update(props(2, Way::Plays)).await;
     yew::scheduler::flush().await;
     assert_eq!(title(&panel), prose().title("story.boot").as_str());
@@ -341,7 +342,7 @@ async fn the_story_follows_the_run_and_can_be_turned() {
 
 #[wasm_bindgen_test]
 async fn a_card_comes_before_its_events_unless_a_question_holds_it_back() {
-    fresh();
+    reset_settings();
     let on = Callback::noop();
     let driven = |showing| two_cards(1, Way::Driven(Haste::Slow), showing, &on);
     let mut panel = Mounted::<StoryPanel>::with(driven(Showing::Coming(1, 0))).await;
@@ -358,7 +359,7 @@ async fn a_card_comes_before_its_events_unless_a_question_holds_it_back() {
 
 #[wasm_bindgen_test]
 async fn a_stored_run_that_is_watched_is_told_in_its_own_words() {
-    fresh();
+    reset_settings();
     let (on, _) = recorder();
     let name = "mistake.majority-commits";
     let props = |watched: Option<&'static str>| story::Props {
@@ -374,7 +375,7 @@ async fn a_stored_run_that_is_watched_is_told_in_its_own_words() {
 
 #[wasm_bindgen_test]
 async fn a_question_explains_itself_only_once_answered() {
-    fresh();
+    reset_settings();
     let (on, acts) = recorder();
     let props = |answer| {
         let prediction =
@@ -413,8 +414,8 @@ async fn a_question_explains_itself_only_once_answered() {
 
 #[wasm_bindgen_test]
 async fn a_solved_task_stays_solved_in_the_next_run() {
-    fresh();
-    keep("solved.raft", "");
+    reset_settings();
+    set_stored("solved.raft", "");
     let (on, acts) = recorder();
     let props = |solved| {
         yew::props!(netsplit::ui::panels::story_column::Props {
@@ -436,8 +437,8 @@ async fn a_solved_task_stays_solved_in_the_next_run() {
     column.update(props(Some(44))).await;
     assert_eq!(column.text(".task__light"), EN.more().task_solved);
     let title = prose().title("task.two-terms");
-    let told = Command::NotifySuccess(fill(EN.actions().task_solved_now, &[&title]));
-    assert_eq!(*acts.borrow(), [told], "told once");
+    let notice = Command::NotifySuccess(fill(EN.actions().task_solved_now, &[&title]));
+    assert_eq!(*acts.borrow(), [notice], "told once");
     column.update(props(None)).await;
     assert_eq!(column.text(".task__light"), EN.more().task_solved);
     assert!(column.text(".task").contains(EN.more().task_solved_before));
@@ -447,7 +448,7 @@ async fn a_solved_task_stays_solved_in_the_next_run() {
 
 #[wasm_bindgen_test]
 async fn a_variant_begins_a_run_of_its_own() {
-    fresh();
+    reset_settings();
     let (on, acts) = recorder();
     let params = Params::defaults(raft().params);
     let shown = netsplit::ui::panels::variants::Props {
@@ -472,7 +473,7 @@ async fn a_variant_begins_a_run_of_its_own() {
 
 #[wasm_bindgen_test]
 async fn the_set_up_refuses_what_is_no_number_and_restarts_with_the_rest() {
-    fresh();
+    reset_settings();
     let (on, acts) = recorder();
     let params = Params::defaults(raft().params);
     let props = yew::props!(netsplit::ui::panels::setup::Props {
@@ -499,7 +500,7 @@ async fn the_set_up_refuses_what_is_no_number_and_restarts_with_the_rest() {
 
 #[wasm_bindgen_test]
 async fn a_choice_has_what_means_something_in_the_run() {
-    fresh();
+    reset_settings();
     let voting = lessons::find("voting").expect("the lesson is there");
     let (on, acts) = recorder();
     let params = Params::defaults(voting.params);
@@ -520,7 +521,7 @@ async fn a_choice_has_what_means_something_in_the_run() {
     let options = panel.all("[data-key=variant] option").len();
     assert!((2..choices.len()).contains(&options), "{options}");
     assert_eq!(options, offered.len());
-    // The second that is there is chosen, whatever its place among all.
+    // The index counts only the variants that are offered.
     choose(&panel.one("select[data-key=variant]"), 1).await;
     click(&panel.one("[type=submit]")).await;
     let params = params.with(voting.params, "variant", offered[1]);

@@ -1,7 +1,7 @@
 //! The page around a lesson, mounted in a browser: home, bar, dialogs, notices.
 
 use crate::common::drawn::{Drawn, DrawnProps, drawn};
-use crate::common::{EN, Mounted, click, document, fresh, press};
+use crate::common::{EN, Mounted, click, document, press, reset_settings};
 use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::session::LinkError;
@@ -19,7 +19,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_test::wasm_bindgen_test;
 use yew::prelude::*;
 
-/// Lets the browser do what it does in tasks of its own.
+/// Waits for the browser's queued tasks, then lets Yew render.
 async fn wait_ms(ms: u32) {
     yew::platform::time::sleep(Duration::from_millis(ms.into())).await;
     yew::scheduler::flush().await;
@@ -29,7 +29,7 @@ async fn wait_ms(ms: u32) {
 
 #[wasm_bindgen_test]
 async fn home_links_every_lesson_with_its_picture_and_its_question() {
-    fresh();
+    reset_settings();
     let app = Mounted::<App>::with(()).await;
     assert_eq!(app.text("h1"), EN.promise);
     assert_eq!(app.all(".home__design a[href='#/lesson/design']").len(), 1);
@@ -45,7 +45,7 @@ async fn home_links_every_lesson_with_its_picture_and_its_question() {
 
 #[wasm_bindgen_test]
 async fn home_shows_a_real_run_whose_reply_can_be_lost_before_it_is_sent() {
-    fresh();
+    reset_settings();
     let app = Mounted::<App>::with(()).await;
     assert_eq!(app.all(".glimpse .message").len(), 1, "a payment flies");
     app.click(".hero__start button").await;
@@ -55,7 +55,7 @@ async fn home_shows_a_real_run_whose_reply_can_be_lost_before_it_is_sent() {
 
 #[wasm_bindgen_test]
 async fn the_language_switch_changes_words_lang_and_what_is_kept() {
-    fresh();
+    reset_settings();
     let app = Mounted::<App>::with(()).await;
     app.click("[data-role=language]").await;
     assert_eq!(app.text("h1"), Strings::ZH.promise);
@@ -71,7 +71,7 @@ async fn the_language_switch_changes_words_lang_and_what_is_kept() {
 
 #[wasm_bindgen_test]
 async fn the_theme_switch_goes_round_and_is_worn() {
-    fresh();
+    reset_settings();
     let app = Mounted::<App>::with(()).await;
     let root = document().document_element().expect("a root");
     let theme = || root.get_attribute("data-theme");
@@ -84,7 +84,7 @@ async fn the_theme_switch_goes_round_and_is_worn() {
 
 #[wasm_bindgen_test]
 async fn an_unknown_address_says_so_and_leads_home() {
-    fresh();
+    reset_settings();
     document().location().expect("a location").set_hash("#/lesson/nothing").expect("a hash");
     let app = Mounted::<App>::with(()).await;
     assert_eq!(app.text("h1"), EN.not_found_title);
@@ -93,7 +93,7 @@ async fn an_unknown_address_says_so_and_leads_home() {
 
 #[wasm_bindgen_test]
 async fn help_opens_and_its_switch_turns_the_keys_off() {
-    fresh();
+    reset_settings();
     let app = Mounted::<App>::with(()).await;
     press(&app.root, "?").await;
     assert!(app.one("dialog").has_attribute("open"));
@@ -110,7 +110,7 @@ async fn help_opens_and_its_switch_turns_the_keys_off() {
 
 // Sharing, notices, the live region
 
-fn of(address: Result<AttrValue, LinkError>) -> Shared {
+fn shared_run(address: Result<AttrValue, LinkError>) -> Shared {
     Shared {
         title: "Raft".into(),
         address,
@@ -121,13 +121,13 @@ fn of(address: Result<AttrValue, LinkError>) -> Shared {
 }
 
 fn shared(address: Result<AttrValue, LinkError>) -> DrawnProps {
-    let shared = of(address);
+    let shared = shared_run(address);
     drawn(move || share_dialog(EN, &shared, &Callback::from(|_| String::new()), Html::default(), &Callback::noop()))
 }
 
 #[wasm_bindgen_test]
 async fn the_share_dialog_shows_link_digest_and_moment() {
-    fresh();
+    reset_settings();
     let address = "https://example.org/#/lesson/raft?run=x";
     let dialog = Mounted::<Drawn>::with(shared(Ok(address.into()))).await;
     let fields = dialog.all("textarea");
@@ -143,7 +143,7 @@ async fn the_share_dialog_shows_link_digest_and_moment() {
 
 #[wasm_bindgen_test]
 async fn what_the_sharer_says_stands_beside_the_run() {
-    fresh();
+    reset_settings();
     let address = "https://example.org/#/lesson/raft?run=x";
     let dialog = Mounted::<Drawn>::with(shared(Ok(address.into()))).await;
     let field = dialog.one("input");
@@ -159,11 +159,12 @@ async fn what_the_sharer_says_stands_beside_the_run() {
     assert!(value(1).contains("&amp;say=x%3D2%20%26%20gone\" title=\"Raft\""), "{}", value(1));
 }
 
+/// The largest QR code that the page draws has version 23, and holds 1,091 bytes.
 #[wasm_bindgen_test]
 async fn an_address_is_a_code_unless_no_phone_could_read_that() {
-    fresh();
+    reset_settings();
     let code = |letters: usize| {
-        let shared = of(Ok("x".repeat(letters).into()));
+        let shared = shared_run(Ok("x".repeat(letters).into()));
         drawn(move || code_dialog(EN, &shared, &Callback::noop()))
     };
     let dialog = Mounted::<Drawn>::with(code(1091)).await;
@@ -176,7 +177,7 @@ async fn an_address_is_a_code_unless_no_phone_could_read_that() {
 
 #[wasm_bindgen_test]
 async fn where_there_is_no_clipboard_the_link_is_selected() {
-    fresh();
+    reset_settings();
     let dialog = Mounted::<Drawn>::with(shared(Ok("https://example.org/".into()))).await;
     let navigator = web_sys::window().expect("a window").navigator();
     let gone = js_sys::Object::new();
@@ -194,7 +195,7 @@ async fn where_there_is_no_clipboard_the_link_is_selected() {
 
 #[wasm_bindgen_test]
 async fn a_run_too_long_for_a_link_says_what_to_do() {
-    fresh();
+    reset_settings();
     let dialog = Mounted::<Drawn>::with(shared(Err(LinkError::TooLong))).await;
     assert!(dialog.all("textarea").is_empty());
     assert_eq!(dialog.text(".notice--bad"), EN.actions().link_too_long);
@@ -202,19 +203,19 @@ async fn a_run_too_long_for_a_link_says_what_to_do() {
 
 #[wasm_bindgen_test]
 async fn a_notice_can_be_taken_away() {
-    fresh();
+    reset_settings();
     let gone = Rc::new(RefCell::new(Vec::new()));
     let kept = gone.clone();
     let taken = Rc::new(Cell::new(false));
     let offer = taken.clone();
-    let told = [Notice {
+    let shown = [Notice {
         id: 4,
         tone: Tone::Bad,
         text: EN.actions().link_damaged.into(),
         offer: Some((EN.actions().run_return.into(), Callback::from(move |_| offer.set(true)))),
     }];
     let on_dismiss = Callback::from(move |id: u32| kept.borrow_mut().push(id));
-    let props = drawn(move || notices(EN, &told, &on_dismiss));
+    let props = drawn(move || notices(EN, &shown, &on_dismiss));
     let notices = Mounted::<Drawn>::with(props).await;
     assert!(notices.text("li").contains(EN.actions().link_damaged));
     click(&notices.named(EN.actions().run_return)).await;
@@ -225,7 +226,7 @@ async fn a_notice_can_be_taken_away() {
 
 #[wasm_bindgen_test]
 async fn the_live_region_says_only_the_latest_of_a_burst() {
-    fresh();
+    reset_settings();
     let props = |text: &'static str| yew::props!(netsplit::ui::live::Props { text });
     let mut live = Mounted::<Live>::with(props("one")).await;
     for text in ["two", "three", "four"] {

@@ -66,9 +66,9 @@ async fn the_usual_acts_are_icons_and_each_has_its_cure() {
         page.button(".menu__quick", name).click();
         settle().await;
     };
-    for (fault, cure) in [("Crash", "Restart"), ("Pause", "Resume")] {
+    for (fault, repair) in [("Crash", "Restart"), ("Pause", "Resume")] {
         act(fault).await;
-        act(cure).await;
+        act(repair).await;
     }
     act("Cut off").await;
     page.click(".sides [type=submit]").await;
@@ -121,22 +121,22 @@ async fn space_plays_and_pauses() {
     // The lesson plays slowly: begin right before something happens.
     run.borrow_mut().advance(next - Micros::from_ms(1), 1);
     let page = mount(run).await;
-    assert_eq!(page.fact("data-playing").as_deref(), Some("false"), "it starts paused");
-    let start = page.fact("data-digest").expect("a run that stands still has its digest");
+    assert_eq!(page.run_attribute("data-playing").as_deref(), Some("false"), "it starts paused");
+    let start = page.run_attribute("data-digest").expect("a run that stands still has its digest");
 
     page.click(".transport__play").await;
     press(&body(), " ").await;
-    assert_eq!(page.fact("data-playing").as_deref(), Some("false"));
+    assert_eq!(page.run_attribute("data-playing").as_deref(), Some("false"));
     press(&body(), " ").await;
-    assert_eq!(page.fact("data-playing").as_deref(), Some("true"));
+    assert_eq!(page.run_attribute("data-playing").as_deref(), Some("true"));
     sleep(Duration::from_millis(700)).await;
     press(&body(), " ").await;
-    let now = page.fact("data-now-us");
+    let now = page.run_attribute("data-now-us");
     assert!(now.as_ref().is_some_and(|us| us.parse::<u64>().unwrap() > 0), "{now:?}");
-    assert_eq!(page.fact("data-playing").as_deref(), Some("false"));
+    assert_eq!(page.run_attribute("data-playing").as_deref(), Some("false"));
     sleep(Duration::from_millis(150)).await;
-    assert_eq!(page.fact("data-now-us"), now, "nothing moves while it is paused");
-    assert_ne!(page.fact("data-digest"), Some(start));
+    assert_eq!(page.run_attribute("data-now-us"), now, "nothing moves while it is paused");
+    assert_ne!(page.run_attribute("data-digest"), Some(start));
 }
 
 #[wasm_bindgen_test]
@@ -147,11 +147,11 @@ async fn arrows_step_both_ways_but_not_from_a_field() {
         press(&body(), "ArrowRight").await;
     }
     assert_eq!(page.step(), start + 3);
-    let digest = page.fact("data-digest");
+    let digest = page.run_attribute("data-digest");
     press(&body(), "ArrowRight").await;
     press(&body(), "ArrowLeft").await;
     assert_eq!(page.step(), start + 3);
-    assert_eq!(page.fact("data-digest"), digest, "the same moment is the same run");
+    assert_eq!(page.run_attribute("data-digest"), digest, "the same moment is the same run");
     press(&page.find(".transport__speed input"), "ArrowLeft").await;
     assert_eq!(page.step(), start + 3, "the slider of the speed has a use of its own for arrows");
 }
@@ -182,7 +182,7 @@ async fn an_act_in_the_past_starts_a_branch_that_can_be_left_again() {
     let run = raft();
     run.borrow_mut().advance(Micros::from_ms(600), 100_000);
     let page = mount(run).await;
-    let end = page.fact("data-digest");
+    let end = page.run_attribute("data-digest");
     let slider = page.find("[role=slider].timeline__track");
     press(&slider, "Home").await;
     // Node 5 starts in the fifth step.
@@ -197,7 +197,7 @@ async fn an_act_in_the_past_starts_a_branch_that_can_be_left_again() {
     page.button(".branch:first-child", "Main run").click();
     settle().await;
     press(&page.find("[role=slider].timeline__track"), "End").await;
-    assert_eq!(page.fact("data-digest"), end, "the run that was left is as it was");
+    assert_eq!(page.run_attribute("data-digest"), end, "the run that was left is as it was");
 }
 
 #[wasm_bindgen_test]
@@ -218,7 +218,7 @@ async fn the_tray_crashes_the_leader_and_restarts_it() {
 async fn halves_are_parted_by_a_line_on_the_stage() {
     let page = mount(raft()).await;
     assert!(!page.has(".split"));
-    page.break_by("Partition").await;
+    page.press_in_tray("Partition").await;
     let confirm = page.button("dialog form", "Cut off");
     assert!(confirm.has_attribute("disabled"), "nothing is chosen yet");
     assert!(!page.has(".split--meant[d^=M]"));
@@ -242,7 +242,7 @@ async fn halves_are_parted_by_a_line_on_the_stage() {
 #[wasm_bindgen_test]
 async fn every_link_is_set_by_one_form_that_changes_what_is_written_alone() {
     let page = mount(raft()).await;
-    page.break_by("Every link").await;
+    page.press_in_tray("Every link").await;
     let fields = page.root.query_selector_all("dialog input[type=number]");
     assert_eq!(fields.unwrap().length(), 4);
     let loss: HtmlInputElement = page.find("dialog input[max='100']").unchecked_into();
@@ -258,24 +258,24 @@ async fn dot_plays_to_the_next_event_and_is_there_at_once_when_pressed_again() {
     let page = mount(raft()).await;
     let (step, _) = page.run.borrow().interesting(1_000).expect("somebody stands");
     press(&body(), ".").await;
-    assert_eq!(page.fact("data-playing").as_deref(), Some("true"));
+    assert_eq!(page.run_attribute("data-playing").as_deref(), Some("true"));
     assert!(page.step() < step, "it is on its way");
     press(&body(), ".").await;
-    assert_eq!(page.fact("data-playing").as_deref(), Some("false"));
+    assert_eq!(page.run_attribute("data-playing").as_deref(), Some("false"));
     assert_eq!(page.step(), step);
-    let digest = page.fact("data-digest").expect("a run that stands still has its digest");
+    let digest = page.run_attribute("data-digest").expect("a run that stands still has its digest");
     drop(page);
 
     let page = mount(raft()).await;
     press(&body(), ".").await;
     for _ in 0..500 {
-        if page.fact("data-playing").as_deref() == Some("false") {
+        if page.run_attribute("data-playing").as_deref() == Some("false") {
             break;
         }
         settle().await;
     }
-    assert_eq!(page.fact("data-playing").as_deref(), Some("false"), "after one press it stops by itself");
-    assert_eq!((page.step(), page.fact("data-digest")), (step, Some(digest)));
+    assert_eq!(page.run_attribute("data-playing").as_deref(), Some("false"), "after one press it stops by itself");
+    assert_eq!((page.step(), page.run_attribute("data-digest")), (step, Some(digest)));
 }
 
 #[wasm_bindgen_test]
@@ -334,7 +334,7 @@ async fn messages_move_while_it_plays() {
 async fn messages_are_where_the_run_has_them_whichever_way_time_goes() {
     let page = mount(raft()).await;
 
-    let (mut seen, mut layout) = (0, Layout::default());
+    let (mut checked, mut layout) = (0, Layout::default());
     let steps = [["ArrowRight"; 40], ["ArrowLeft"; 40], ["ArrowRight"; 40]].concat();
     for key in steps {
         press(&body(), key).await;
@@ -345,9 +345,9 @@ async fn messages_are_where_the_run_has_them_whichever_way_time_goes() {
         layout.update(&staging, STAGE);
         let showing = Showing { now: run.status().now, resting: true, lang: Lang::En, name_of: &|_| None };
         let board = Board::new(staging, &layout, showing);
-        assert_eq!(board.couriers.len(), in_flight);
-        for (message, courier) in board.scene.messages.iter().zip(&board.couriers) {
-            let (_, at) = courier.rest.expect("there is room for it");
+        assert_eq!(board.sprites.len(), in_flight);
+        for (message, sprite) in board.scene.messages.iter().zip(&board.sprites) {
+            let (_, at) = sprite.rest.expect("there is room for it");
             let drawn = page.find(&format!("[data-pick='message-{}']", message.id.0));
             let drawn = drawn.parent_element().expect("its button is in a group");
             let drawn = drawn.get_attribute("transform").unwrap_or_default();
@@ -361,10 +361,10 @@ async fn messages_are_where_the_run_has_them_whichever_way_time_goes() {
                 "message {} is drawn at {drawn}, and is at {at:?}",
                 message.id.0
             );
-            seen += 1;
+            checked += 1;
         }
     }
-    assert!(seen > 100, "{seen} messages were looked at");
+    assert!(checked > 100, "{checked} messages were looked at");
 }
 
 #[wasm_bindgen_test]
@@ -376,8 +376,8 @@ async fn a_damaged_link_says_so_and_offers_the_start() {
     assert_eq!(start.as_deref(), Some("#/lesson/raft"));
 }
 
-/// A run of one of the parts of a lesson, some seconds on.
-fn part(id: &str, track: usize) -> RunCell {
+/// A run of the story at index `track`, played for three seconds.
+fn story_run(id: &str, track: usize) -> RunCell {
     let entry = lessons::find(id).expect("the lesson is there");
     let track = &(entry.tracks)()[track];
     let params = Params::defaults(entry.params).with_each(entry.params, track.params);
@@ -389,7 +389,7 @@ fn part(id: &str, track: usize) -> RunCell {
 
 #[wasm_bindgen_test]
 async fn numbers_stand_under_the_stage_where_a_run_has_them() {
-    let page = mount(part("retry", 1)).await;
+    let page = mount(story_run("retry", 1)).await;
     let chart = page.find(".chart [role=img]");
     let words = |chart: &Element| chart.get_attribute("aria-label").unwrap();
     assert!(words(&chart).contains("can handle 50"), "{}", words(&chart));
@@ -401,12 +401,12 @@ async fn numbers_stand_under_the_stage_where_a_run_has_them() {
     assert_ne!(words(&page.find(".chart [role=img]")), before, "it goes on with the run");
     drop(page);
 
-    let page = mount(part("consistent-hashing", 1)).await;
+    let page = mount(story_run("consistent-hashing", 1)).await;
     let bars = page.find(".chart").query_selector_all("li").unwrap();
     let labels: Vec<String> = (0..bars.length()).filter_map(|k| bars.item(k)?.text_content()).collect();
     assert!(matches!(&labels[..], [one, other] if one.contains("modulo") && other.contains("ring")), "{labels:?}");
     drop(page);
-    let page = mount(part("consistent-hashing", 0)).await;
+    let page = mount(story_run("consistent-hashing", 0)).await;
     assert!(!page.has(".chart"), "the first part compares nothing");
     drop(page);
     assert!(!mount(raft()).await.has(".chart"));

@@ -20,17 +20,17 @@ const ORDINARY_STD_PERCENT: u64 = 108;
 pub enum Budget {
     /// What a first visit to a lesson waits for: about three seconds on a slow phone line.
     First,
-    /// The same for a shared link, which also waits for the chunks `actions` and `links`.
+    /// A first visit through a shared link, which also waits for the chunks `actions` and `links`.
     Link,
-    /// The same for a frame or the first menu, with `tools` too.
+    /// A first visit in an embedded frame, or up to the first menu, which also needs the chunk `tools`.
     Frame,
-    /// The same for a task, with `actions`, `links`, `panels` and the rest of the lesson's text.
+    /// A first visit to a task, which also needs `actions`, `links`, `panels` and the rest of the lesson's text.
     Task,
     /// All that a first visit loads without a click, with what the service worker keeps for offline use.
     Whole,
-    /// Another lesson after it: its chunk.
+    /// The additional download for opening a second lesson.
     Further,
-    /// The lab, and its part for a lesson, after that lesson.
+    /// The additional download for opening a lesson's lab (its experiments and searches).
     Lab,
     /// The workshop's chunk, the interpreter and the editor.
     Workshop,
@@ -52,7 +52,7 @@ impl Budget {
     }
 
     /// The budget's label, to be followed by a lesson name.
-    const fn words(self) -> &'static str {
+    const fn label(self) -> &'static str {
         match self {
             Self::First => "first load of",
             Self::Link => "a link to",
@@ -99,17 +99,17 @@ pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<Strin
     let lab = lab.filter(|file| !first.contains(file)).collect();
     let ahead = site.keys().filter(|file| is_fetched_ahead(file, page, lesson));
     let whole = first.iter().chain(ahead).cloned().collect();
-    let with = |names: &[&str]| {
+    let first_plus = |names: &[&str]| {
         let needs = names.iter().flat_map(|name| plan::needs(&page.chunks, name));
         let chunks = needs.chain(names.iter().copied()).filter_map(chunk);
         first.iter().cloned().chain(chunks).collect()
     };
-    let mut task: BTreeSet<String> = with(&[plan::PANELS]);
+    let mut task: BTreeSet<String> = first_plus(&[plan::PANELS]);
     let more = format!("text/{}.zh-CN.more.txt", lesson.replace('_', "-"));
     task.extend(site.contains_key(&more).then_some(more));
     [
-        (Budget::Link, with(&[plan::ACTIONS, plan::LINKS])),
-        (Budget::Frame, with(&[plan::TOOLS])),
+        (Budget::Link, first_plus(&[plan::ACTIONS, plan::LINKS])),
+        (Budget::Frame, first_plus(&[plan::TOOLS])),
         (Budget::Task, task),
         (Budget::First, first),
         (Budget::Whole, whole),
@@ -119,7 +119,7 @@ pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<Strin
 }
 
 /// The files that only the workshop loads.
-pub fn of_workshop(site: &Site, page: &Page) -> (Budget, BTreeSet<String>) {
+pub fn workshop_files(site: &Site, page: &Page) -> (Budget, BTreeSet<String>) {
     let is_code = |path: &&str| path.ends_with(".js") || path.ends_with(".wasm");
     let paths = site.keys().map(String::as_str);
     let own = paths.filter(|path| path.starts_with(workshop::FOLDER)).filter(is_code);
@@ -137,10 +137,10 @@ fn first_visit(site: &Site, page: &Page, lesson: &str) -> BTreeSet<String> {
     let chunks = plan::needs(&page.chunks, lesson).into_iter().chain([lesson]);
     let chunks: Vec<&str> = chunks.filter_map(|name| page.file(name)).collect();
     let own = path(&lesson.replace('_', "-"), "zh-CN") + "index.html";
-    let mut open = vec![own, format!("{}_bg.wasm", page.stem)];
-    open.extend(chunks.iter().map(|file| (*file).to_owned()));
+    let mut to_visit = vec![own, format!("{}_bg.wasm", page.stem)];
+    to_visit.extend(chunks.iter().map(|file| (*file).to_owned()));
     let is_other_chunk = |path: &str| page.files.iter().any(|(_, file)| file == path);
-    while let Some(path) = open.pop() {
+    while let Some(path) = to_visit.pop() {
         let Some((path, text)) = site.get_key_value(&path) else {
             continue;
         };
@@ -150,7 +150,7 @@ fn first_visit(site: &Site, page: &Page, lesson: &str) -> BTreeSet<String> {
             && let Some(text) = text
         {
             let named = site.keys().filter(|other| names(text, other));
-            open.extend(named.filter(|path| !is_other_chunk(path)).cloned());
+            to_visit.extend(named.filter(|path| !is_other_chunk(path)).cloned());
         }
     }
     reached
@@ -188,26 +188,26 @@ pub fn table(loads: &[Load]) -> String {
 
 /// Returns an error stating the excess if a visit goes over its budget.
 pub fn verdict(loads: &[Load]) -> Result<(), String> {
-    let over = |load: &&Load| total(load).brotli > load.bytes_max();
-    let by = |load: &&Load| total(load).brotli - load.bytes_max();
-    let Some(load) = loads.iter().filter(over).max_by_key(by) else {
+    let is_over = |load: &&Load| total(load).brotli > load.bytes_max();
+    let excess = |load: &&Load| total(load).brotli - load.bytes_max();
+    let Some(load) = loads.iter().filter(is_over).max_by_key(excess) else {
         return Ok(());
     };
     Err(format!(
         "{} {} is {} bytes with brotli, {} over the budget of {}: load later what is not needed by \
          then, or find what grew with `twiggy top` on the .wasm file",
-        load.budget.words(),
+        load.budget.label(),
         load.lesson,
         total(load).brotli,
-        by(&load),
+        excess(&load),
         load.bytes_max()
     ))
 }
 
 fn total(load: &Load) -> Size {
-    let (words, limit) = (load.budget.words(), load.bytes_max());
+    let (label, limit) = (load.budget.label(), load.bytes_max());
     Size {
-        path: format!("{words} {}, of at most {limit} with brotli", load.lesson),
+        path: format!("{label} {}, of at most {limit} with brotli", load.lesson),
         raw: load.sizes.iter().map(|size| size.raw).sum(),
         brotli: load.sizes.iter().map(|size| size.brotli).sum(),
     }
@@ -311,7 +311,7 @@ mod tests {
         assert_eq!(Vec::from_iter(further), ["raft.wasm"]);
         assert_eq!(Vec::from_iter(lab), ["lab.wasm", "links.wasm", "raft_lab.wasm"]);
         let own = ["workshop.wasm", "workshop/python-1.wasm", "workshop/start.js"];
-        assert_eq!(Vec::from_iter(of_workshop(&site, &page).1), own);
+        assert_eq!(Vec::from_iter(workshop_files(&site, &page).1), own);
     }
 
     #[test]
@@ -357,7 +357,7 @@ mod tests {
         ];
         let table = table(&loads);
         assert_eq!(table.lines().count(), 6, "{table}");
-        let has = |words: &str| table.lines().any(|line| line.contains(words));
+        let has = |label: &str| table.lines().any(|line| line.contains(label));
         assert!(has(" 9          3  first load of raft"), "{table}");
         assert!(has(" 3          1  first load of retry"), "{table}");
         assert!(has(" 21          7  the lab of retry"), "{table}");

@@ -21,7 +21,7 @@ pub fn build(tree: &Tree, public_url: Option<&str>) -> Result<Option<&'static st
     for lesson in plan::lessons(&page.chunks) {
         visits.extend(budget::files(&read, &page, lesson).map(|visit| (lesson, visit)));
     }
-    visits.push((plan::WORKSHOP, budget::of_workshop(&read, &page)));
+    visits.push((plan::WORKSHOP, budget::workshop_files(&read, &page)));
     // Visits share the largest files, so each file is compressed only once.
     let files = visits.iter().flat_map(|(_, (_, files))| files.clone());
     let all = sizes(tree, &dist, files.collect())?;

@@ -1,5 +1,6 @@
-//! The page's wasm: compiled once, split at the lessons and at what a first look does not need,
-//! joined to few chunks, and made small.
+//! Builds the page's wasm, in five steps. Cargo compiles one module. `wasm-split` cuts it into hundreds of *pieces*.
+//! `wasm-merge` joins those into the few *chunks* that `plan.rs` chooses. `wasm-bindgen` writes the page's script, and
+//! `wasm-opt` shrinks each file.
 
 use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
@@ -16,12 +17,12 @@ use crate::wasm;
 
 /// The file name prefix of the page's script and wasm.
 pub const PAGE: &str = "netsplit-web";
-/// The module under whose name the splitter lets chunks import.
+/// The module name from which the splitter's pieces import.
 const SPLIT: &str = "__wasm_split";
-/// The module under whose name joined chunks import, as `chunks.js` gives it.
-const GIVEN: &str = "e";
+/// The module name from which merged chunks import. `chunks.js` provides it.
+const HOST_MODULE: &str = "e";
 /// Loads chunks.
-const GLUE: &str = include_str!("../chunks.js");
+const LOADER: &str = include_str!("../chunks.js");
 /// Starts the page.
 const START: &str = include_str!("../start.js");
 
@@ -52,7 +53,7 @@ const SMALL: [&str; 9] = [
     "--reorder-functions-by-name",
 ];
 
-/// How the rest is made small: in two thirds of the time, 1 % larger.
+/// The optimisations for all other chunks. They take two thirds of the time, and the output is 1 % larger.
 pub const QUICK: [&str; 4] = ["--zero-filled-memory", "--low-memory-unused", "-Oz", "--reorder-functions-by-name"];
 
 /// The page's files in `dist`.
@@ -103,6 +104,7 @@ pub fn build(tree: &Tree, dist: &Path) -> Result<Page, String> {
     run::stream(&mut split)?;
     let script = read(&work.join(format!("{SPLIT}.js")))?;
     let data_ends = |path: &Path| wasm::data_ends(&fs::read(path).map_err(|error| io_error(path, &error))?);
+    // The first data segment holds the constants. A piece with data beyond it has mutable statics.
     let constants_end = data_ends(&compiled)?.first().copied().unwrap_or_default();
     let has_variables = |piece: &str| {
         let ends = data_ends(&work.join(format!("{piece}.wasm")));
@@ -114,20 +116,20 @@ pub fn build(tree: &Tree, dist: &Path) -> Result<Page, String> {
     bindgen.args(["--target", "web", "--keep-lld-exports", "--no-typescript"]);
     bindgen.arg("--out-dir").arg(&work).arg(work.join(format!("{PAGE}.wasm")));
     run::stream(&mut bindgen)?;
-    shrink(tree, &work, &by_effort(&chunks))?;
+    shrink(tree, &work, &optimisation_jobs(&chunks))?;
     let page = put(tree, &work, dist, chunks)?;
     Ok(Page { has_small_std, has_warnings, ..page })
 }
 
 /// Each wasm file with its optimisation flags. The slowest come first, so that the build does not end up waiting on a
 /// single core.
-fn by_effort(chunks: &Chunks) -> Vec<(String, &'static [&'static str])> {
+fn optimisation_jobs(chunks: &Chunks) -> Vec<(String, &'static [&'static str])> {
     let lessons = plan::lessons(chunks);
-    let is_first = |name: &&String| {
+    let is_in_first_visit = |name: &&String| {
         let needed = |lesson: &&str| plan::needs(chunks, lesson).contains(&name.as_str());
         *name == plan::ACTIONS || lessons.contains(&name.as_str()) || lessons.iter().any(needed)
     };
-    let (first, rest): (Vec<_>, Vec<_>) = chunks.keys().partition(is_first);
+    let (first, rest): (Vec<_>, Vec<_>) = chunks.keys().partition(is_in_first_visit);
     let page = (format!("{PAGE}_bg"), &SMALL[..]);
     let first = first.into_iter().map(|name| (name.clone(), &SMALL[..]));
     let rest = rest.into_iter().map(|name| (name.clone(), &QUICK[..]));
@@ -176,8 +178,8 @@ fn join(tree: &Tree, work: &Path, chunks: &Chunks) -> Result<(), String> {
     run::quietly(tree.command("node").current_dir(work).arg(tree.path("xtask/merge.mjs")).arg(list))
 }
 
-/// Gives wasm-merge's arguments for one chunk. Each piece takes memory, table and stack pointer from the page; a first module
-/// takes them once and passes them on, or else the chunk would get several memories.
+/// Returns wasm-merge's arguments for one chunk. Every piece imports the page's memory, table and stack pointer. This
+/// writes a module that imports them once and re-exports them, or the chunk would get several memories.
 fn prepare_merge(work: &Path, chunk: &str, pieces: &[String]) -> Result<Vec<String>, String> {
     let mut imports = Vec::new();
     for piece in pieces {
@@ -190,11 +192,11 @@ fn prepare_merge(work: &Path, chunk: &str, pieces: &[String]) -> Result<Vec<Stri
         }
     }
     let first = work.join(format!("{chunk}.imports.wasm"));
-    fs::write(&first, wasm::passing_on(GIVEN, &imports)).map_err(|error| io_error(&first, &error))?;
+    fs::write(&first, wasm::passing_on(HOST_MODULE, &imports)).map_err(|error| io_error(&first, &error))?;
     let mut arguments = Vec::from_iter(FEATURES.iter().map(|it| (*it).to_owned()));
     arguments.extend([format!("{chunk}.imports.wasm"), SPLIT.to_owned()]);
-    for (place, piece) in pieces.iter().enumerate() {
-        arguments.extend([format!("{piece}.wasm"), format!("c{place}")]);
+    for (index, piece) in pieces.iter().enumerate() {
+        arguments.extend([format!("{piece}.wasm"), format!("c{index}")]);
     }
     arguments.extend(["-g".to_owned(), "-o".to_owned(), format!("{chunk}.wasm")]);
     Ok(arguments)
@@ -203,13 +205,15 @@ fn prepare_merge(work: &Path, chunk: &str, pieces: &[String]) -> Result<Vec<Stri
 /// Makes wasm files small, as many at once as there are cores.
 fn shrink(tree: &Tree, work: &Path, files: &[(String, &'static [&'static str])]) -> Result<(), String> {
     run::announce("Smaller wasm", "wasm-opt shrinks the page and its chunks, several at once (a minute)");
-    run::with_progress("files shrunk", files, |(name, how)| optimise(tree, &work.join(format!("{name}.wasm")), how))
+    run::with_progress("files shrunk", files, |(name, opt_flags)| {
+        optimise(tree, &work.join(format!("{name}.wasm")), opt_flags)
+    })
 }
 
 /// Makes one wasm file small, in place.
-pub fn optimise(tree: &Tree, file: &Path, how: &[&str]) -> Result<(), String> {
+pub fn optimise(tree: &Tree, file: &Path, opt_flags: &[&str]) -> Result<(), String> {
     let mut opt = setup::wasm_opt(tree);
-    run::quietly(opt.args(FEATURES).args(how).arg(file).arg("-o").arg(file))
+    run::quietly(opt.args(FEATURES).args(opt_flags).arg(file).arg("-o").arg(file))
 }
 
 /// Writes the chunks to `dist` under content-hashed names, then the page that references them.
@@ -222,7 +226,7 @@ fn put(tree: &Tree, work: &Path, dist: &Path, chunks: Chunks) -> Result<Page, St
         let path = work.join(format!("{chunk}.wasm"));
         let mut bytes = fs::read(&path).map_err(|error| io_error(&path, &error))?;
         if chunk == plan::LINKS {
-            bytes.extend(wasm::custom("files", &listed(&page, plan::is_listed_by_links)));
+            bytes.extend(wasm::custom("files", &manifest_json(&page, plan::is_listed_by_links)));
         }
         let file = format!("{}-{}.wasm", chunk.replace('_', "-"), hashed(&bytes));
         page.hashes.insert(file.clone(), integrity(&bytes));
@@ -231,36 +235,36 @@ fn put(tree: &Tree, work: &Path, dist: &Path, chunks: Chunks) -> Result<Page, St
         page.files.push((chunk, file));
     }
     let script = work.join(format!("{PAGE}.js"));
-    let glued = glued(&read(&script)?, &page)? + START;
-    fs::write(&script, &glued).map_err(|error| io_error(&script, &error))?;
+    let with_loader = with_loader(&read(&script)?, &page)? + START;
+    fs::write(&script, &with_loader).map_err(|error| io_error(&script, &error))?;
     let wasm = work.join(format!("{PAGE}_bg.wasm"));
     let bytes = fs::read(&wasm).map_err(|error| io_error(&wasm, &error))?;
-    page.stem = format!("{PAGE}-{}", hashed(&(glued, bytes)));
-    let given = format!("./{PAGE}_bg.js");
-    let hashes = scripts::put(tree, (&script, &wasm, &given), dist, &page.stem)?;
+    page.stem = format!("{PAGE}-{}", hashed(&(with_loader, bytes)));
+    let import_key = format!("./{PAGE}_bg.js");
+    let hashes = scripts::put(tree, (&script, &wasm, &import_key), dist, &page.stem)?;
     page.hashes.extend(hashes);
     Ok(page)
 }
 
 /// wasm-bindgen's script, with the chunk loader replacing the imports of the splitter's script (one per split point,
 /// all with the same name).
-fn glued(script: &str, page: &Page) -> Result<String, String> {
+fn with_loader(script: &str, page: &Page) -> Result<String, String> {
     let is_import = |line: &str| line.starts_with("import * as ") && line.contains(SPLIT);
-    let given = format!("\"./{SPLIT}.js\": ");
-    let mut out = GLUE.replace("{files}", &listed(page, |name| !plan::is_listed_by_links(name)));
-    let mut is_given = false;
+    let import_key = format!("\"./{SPLIT}.js\": ");
+    let mut out = LOADER.replace("{files}", &manifest_json(page, |name| !plan::is_listed_by_links(name)));
+    let mut has_replaced = false;
     for line in script.lines().filter(|line| !is_import(line)) {
-        match line.trim_start().starts_with(&given) {
+        match line.trim_start().starts_with(&import_key) {
             false => out += line,
-            true if is_given => continue,
+            true if has_replaced => continue,
             true => {
-                is_given = true;
-                out += &format!("{given}SPLITS,");
+                has_replaced = true;
+                out += &format!("{import_key}SPLITS,");
             }
         }
         out.push('\n');
     }
-    match is_given {
+    match has_replaced {
         true => Ok(out),
         false => {
             Err(format!("wasm-bindgen made another script than this knows how to complete: it gives no {SPLIT}.js"))
@@ -269,7 +273,7 @@ fn glued(script: &str, page: &Page) -> Result<String, String> {
 }
 
 /// The file, the hash and the dependencies of each wanted chunk, as JSON.
-fn listed(page: &Page, is_wanted: fn(&str) -> bool) -> String {
+fn manifest_json(page: &Page, is_wanted: fn(&str) -> bool) -> String {
     let one = |(chunk, file): &(String, String)| {
         let needs = plan::needs(&page.chunks, chunk);
         let words = [file.as_str(), page.hash(file)].into_iter().chain(needs);
@@ -280,7 +284,7 @@ fn listed(page: &Page, is_wanted: fn(&str) -> bool) -> String {
     format!("{{{}}}", files.join(","))
 }
 
-/// Eight digits that differ when the content does.
+/// A short content hash, as eight hexadecimal digits.
 pub fn hashed(content: &impl Hash) -> String {
     let mut hasher = DefaultHasher::new();
     content.hash(&mut hasher);
@@ -317,19 +321,19 @@ mod tests {
     fn the_script_loads_its_chunks_instead_of_importing_the_splitters() {
         let imports = "import * as import1 from \"./__wasm_split.js\"\n\
             import * as import2 from \"./__wasm_split.js\"\n";
-        let given = "  \"./__wasm_split.js\": import1,\n  \"./__wasm_split.js\": import2,\n";
-        let script = format!("{imports}let wasm;\nuse({{\n{given}}});\n");
-        let glued = glued(&script, &page()).unwrap();
-        assert!(!glued.contains("import * as"), "{glued}");
+        let import_key = "  \"./__wasm_split.js\": import1,\n  \"./__wasm_split.js\": import2,\n";
+        let script = format!("{imports}let wasm;\nuse({{\n{import_key}}});\n");
+        let with_loader = with_loader(&script, &page()).unwrap();
+        assert!(!with_loader.contains("import * as"), "{with_loader}");
         let file = "\"raft\": [\"raft-1.wasm\", \"sha256-r\", \"shared\"],";
-        assert!(glued.contains(file), "{glued}");
+        assert!(with_loader.contains(file), "{with_loader}");
         let end = "let wasm;\nuse({\n\"./__wasm_split.js\": SPLITS,\n});\n";
-        assert!(glued.ends_with(end), "{glued}");
+        assert!(with_loader.ends_with(end), "{with_loader}");
     }
 
     #[test]
     fn a_script_of_another_wasm_bindgen_is_an_error() {
-        assert!(glued("let wasm;", &page()).is_err());
+        assert!(with_loader("let wasm;", &page()).is_err());
     }
 
     #[test]

@@ -1,7 +1,8 @@
-//! `trunk-hook`: the page's wasm in one piece, the lessons' texts and the workshop, for the site that trunk has staged.
+//! The hook that trunk runs in each development build. It adds the page's wasm (not split into chunks), the lessons'
+//! texts and the workshop to trunk's staging folder.
 //!
-//! Trunk's own pipeline for Rust runs wasm-bindgen on every change of any file, which takes seconds, and does not know
-//! the project's tools. So `index.html` skips it, and this binds the wasm only when cargo has made a new one.
+//! Trunk's own Rust pipeline runs wasm-bindgen after any change of any file, which takes seconds, and does not know the
+//! project's tools. So `index.html` skips it, and this hook runs wasm-bindgen only when the wasm has changed.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -42,17 +43,17 @@ pub fn complete(tree: &Tree) -> Result<(), String> {
     let staged = trunks_folder("TRUNK_STAGING_DIR")?;
     let is_release = env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "release");
     setup::ready_to_compile(tree)?;
-    // First, since a mistake in the prose shows in a moment.
+    // The prose is rendered first, because that is quick and so reports mistakes early.
     site::press(tree, &staged)?;
-    let (folder, stem) = bound(tree, is_release)?;
+    let (folder, stem) = compile_and_bind(tree, is_release)?;
     site::link_all(&folder, &staged)?;
     let index = staged.join("index.html");
     let mut html = fs::read_to_string(&index).map_err(|error| io_error(&index, &error))?;
-    let is_first = html.contains(RELOAD_SOCKET) && !is_release && !workshop::was_made(tree);
+    let defers_workshop = html.contains(RELOAD_SOCKET) && !is_release && !workshop::was_made(tree);
     let failure = tree.compiled(WORKSHOP_FAILURE);
-    if is_first && failure.exists() {
+    if defers_workshop && failure.exists() {
         workshop::warn(&format!("{} says why", failure.display()));
-    } else if is_first {
+    } else if defers_workshop {
         write(&staged.join(WORKSHOP_STATE), "pending")?;
         html = html.replacen(
             "</head>",
@@ -64,7 +65,7 @@ pub fn complete(tree: &Tree) -> Result<(), String> {
         workshop::warn(&problem);
     }
     let public_url = env::var("TRUNK_PUBLIC_URL").unwrap_or_else(|_| "./".into());
-    let html = started(&html, &format!("{public_url}{stem}"))?;
+    let html = with_start_script(&html, &format!("{public_url}{stem}"))?;
     write(&index, &html)
 }
 
@@ -73,14 +74,14 @@ pub fn add_workshop(tree: &Tree) -> Result<(), String> {
     let dist = trunks_folder("TRUNK_DIST_DIR")?;
     let staged_state = trunks_folder("TRUNK_STAGING_DIR")?.join(WORKSHOP_STATE);
     // Each edit starts this task again, until the workshop is there.
-    let _turn = tree.lock("workshop");
+    let _lock = tree.lock("workshop");
     // The address of the site should stay the last thing on the screen, so only a failure is shown in full.
     run::say(
         "The workshop follows in about a minute. For that, Node and the packages of package-lock.json are installed, \
          and curl if it is missing, which may ask for your password.",
     );
     let made = run::quietly(xtask()?.arg("workshop"));
-    // Trunk is about to replace the served site by a staged one.
+    // Waits up to 10 s for trunk to replace the served site with the staged one, which would discard these files.
     for _ in (0..50).take_while(|_| staged_state.exists()) {
         thread::sleep(Duration::from_millis(200));
     }
@@ -96,7 +97,7 @@ pub fn add_workshop(tree: &Tree) -> Result<(), String> {
 }
 
 /// Compiles the page. Gives the folder of its script and its wasm, and the name that they share.
-fn bound(tree: &Tree, is_release: bool) -> Result<(PathBuf, String), String> {
+fn compile_and_bind(tree: &Tree, is_release: bool) -> Result<(PathBuf, String), String> {
     let (profile, arguments) = match is_release {
         true => ("web", ["--profile", "web"]),
         // The feature of the tests in the browser, so that both use one build of the library.
@@ -108,19 +109,19 @@ fn bound(tree: &Tree, is_release: bool) -> Result<(PathBuf, String), String> {
     let wasm = tree.compiled(&format!("{TARGET}/{profile}/{PAGE}.wasm"));
     let made = wasm.metadata().and_then(|file| Ok((file.modified()?, file.len())));
     let stem = format!("{PAGE}-{}", hashed(&made.map_err(|error| io_error(&wasm, &error))?));
-    let all = tree.compiled(&format!("xtask/bound-{profile}"));
-    let folder = all.join(&stem);
+    let cache = tree.compiled(&format!("xtask/bound-{profile}"));
+    let folder = cache.join(&stem);
     if !folder.exists() {
-        // What is there is of an older wasm, or was broken off.
-        let _ = fs::remove_dir_all(&all);
-        let work = all.join("work");
-        bind(tree, &wasm, &work, &stem, is_release)?;
+        // Removes the output of older or interrupted builds.
+        let _ = fs::remove_dir_all(&cache);
+        let work = cache.join("work");
+        run_bindgen(tree, &wasm, &work, &stem, is_release)?;
         fs::rename(&work, &folder).map_err(|error| io_error(&folder, &error))?;
     }
     Ok((folder, stem))
 }
 
-fn bind(tree: &Tree, wasm: &Path, folder: &Path, stem: &str, is_release: bool) -> Result<(), String> {
+fn run_bindgen(tree: &Tree, wasm: &Path, folder: &Path, stem: &str, is_release: bool) -> Result<(), String> {
     let mut bindgen = tree.command("wasm-bindgen");
     bindgen.args(["--target", "web", "--no-typescript", "--out-name", stem]);
     run::stream(bindgen.arg("--out-dir").arg(folder).arg(wasm))?;
@@ -131,8 +132,8 @@ fn bind(tree: &Tree, wasm: &Path, folder: &Path, stem: &str, is_release: bool) -
     Ok(())
 }
 
-/// The page with the script that starts it. The lab finds that script by its `modulepreload`.
-fn started(html: &str, stem: &str) -> Result<String, String> {
+/// Adds the script that starts the app to `html`. The lab finds that script by its `modulepreload` link.
+fn with_start_script(html: &str, stem: &str) -> Result<String, String> {
     let (head, rest) = html.split_once("</head>").ok_or("index.html has no </head>")?;
     Ok(format!(
         "{head}<link rel=\"modulepreload\" href=\"{stem}.js\">\n\
@@ -146,9 +147,9 @@ mod tests {
 
     #[test]
     fn the_page_is_started_from_its_head() {
-        let html = started("<head></head><body>", "./a-1").expect("it has a head");
+        let html = with_start_script("<head></head><body>", "./a-1").expect("it has a head");
         assert!(html.starts_with("<head><link rel=\"modulepreload\" href=\"./a-1.js\">"), "{html}");
         assert!(html.ends_with("from \"./a-1.js\"; if (!isUnfit) await start();</script>\n</head><body>"), "{html}");
-        assert!(started("<body>", "./a-1").is_err());
+        assert!(with_start_script("<body>", "./a-1").is_err());
     }
 }

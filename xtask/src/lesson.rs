@@ -25,7 +25,8 @@ const MANIFEST: &str = "Cargo.toml";
 const LESSONS: &str = "src/lessons/mod.rs";
 const PRACTICE: &str = "src/lessons/practice.rs";
 
-/// A lesson's pools of questions, and a test that fills them. Its code includes that file, so a new lesson has an empty one.
+/// The file of a lesson's practice questions, and the test that writes it. The lesson includes that file at compile
+/// time, so a new lesson starts with an empty one.
 const POOLS: (&str, &str) = ("recorded/practice.txt", "practice::no_answer_can_be_guessed");
 
 /// What a checkout needs to build the site and to run the end-to-end tests.
@@ -35,8 +36,8 @@ const SOURCES: [&str; 19] = [
     "lessons", "package-lock.json", "package.json", "patches", "press", "src", "static", "tests", "xtask",
 ];
 
-/// A lesson's records and the tests that write them, in order: the second reads the first. They are not copied, since
-/// a link holds its lesson's name.
+/// A lesson's recorded results, each with the test that writes it. The second test reads the first file. They are not
+/// copied from the template, because recorded links contain the lesson's name.
 #[rustfmt::skip]
 const RECORDS: [(&str, &str); 4] = [
     ("runs.txt", "tasks::the_links_of_stored_runs_are_those_in_the_file"),
@@ -58,7 +59,7 @@ struct Names {
 }
 
 impl Names {
-    fn of(id: &str) -> Self {
+    fn from_id(id: &str) -> Self {
         let capital = |word: &str| word[..1].to_uppercase() + &word[1..];
         Self {
             id: id.to_owned(),
@@ -68,9 +69,9 @@ impl Names {
         }
     }
 
-    /// A text of the template with these names for its own.
+    /// Replaces each form of the template's name in `text` with this lesson's.
     fn renamed(&self, text: &str) -> String {
-        let template = Self::of(TEMPLATE_ID);
+        let template = Self::from_id(TEMPLATE_ID);
         text.replace(&template.id, &self.id)
             .replace(&template.snake, &self.snake)
             .replace(&template.pascal, &self.pascal)
@@ -83,8 +84,8 @@ pub fn write(tree: &Tree, id: &str) -> Result<(), String> {
     add(tree, id)?;
     let package = format!("lesson-{id}");
     // The formatting depends on the names that were substituted.
-    if let Some(words) = setup::rustfmt(tree) {
-        run::stream(tree.command("cargo").args(words).args(["--package", &package]))?;
+    if let Some(arguments) = setup::rustfmt(tree) {
+        run::stream(tree.command("cargo").args(arguments).args(["--package", &package]))?;
     }
     record(tree, id)?;
     run::say(&format!(
@@ -114,7 +115,7 @@ pub fn record(tree: &Tree, id: &str) -> Result<(), String> {
 /// Writes the lesson's files, and its lines in the lists.
 fn add(tree: &Tree, id: &str) -> Result<(), String> {
     let files = files(tree, id).map_err(|problem| format!("{problem}; nothing was written"))?;
-    files.iter().try_for_each(|(file, text)| put(&tree.path(file), text))
+    files.iter().try_for_each(|(file, text)| write_file(&tree.path(file), text))
 }
 
 /// Makes a new lesson in a copy of the checkout, builds that site, and plays the lesson in a browser.
@@ -122,16 +123,16 @@ pub fn sweep(tree: &Tree) -> Result<(), String> {
     const ID: &str = "two-words";
     setup::ready(tree, &[Need::Wasm, Need::Npm, Need::Chrome, Need::Trunk, Need::Bindgen])?;
     run::announce("A new lesson", "it is made, built and played in a copy of this checkout");
-    // Below this checkout, Node finds its packages. The copy's build outlasts the copy.
+    // The copy is inside this checkout, so that Node finds `node_modules`. Its build folder is kept between runs.
     let [top, compiled] = ["checkout", "target"].map(|name| tree.path("target/xtask/new-lesson").join(name));
     let _ = fs::remove_dir_all(&top);
     copy(tree, &top, &SOURCES)?;
     let dist = compiled.join("site");
     fs::create_dir_all(&dist).map_err(|error| io_error(&dist, &error))?;
-    let run_in_copy = |mut command: Command, words: &[&str]| {
+    let run_in_copy = |mut command: Command, arguments: &[&str]| {
         command.current_dir(&top).env("CARGO_TARGET_DIR", &compiled).env("NETSPLIT_DIST", &dist);
         command.env("NETSPLIT_CLI", compiled.join(format!("debug/netsplit{EXE_SUFFIX}")));
-        run::stream(command.args(words))
+        run::stream(command.args(arguments))
     };
     // Only the page needs to be fast, and optimising takes most of a build's time.
     let unoptimised = || {
@@ -163,7 +164,7 @@ fn copy(tree: &Tree, top: &Path, paths: &[&str]) -> Result<(), String> {
 
 /// The text of every file that a new lesson adds or changes, by its path in the checkout.
 fn files(tree: &Tree, id: &str) -> Result<BTreeMap<String, String>, String> {
-    let names = Names::of(id);
+    let names = Names::from_id(id);
     if plan::is_reserved(id) || names.snake.ends_with(plan::PRACTICE_OF) {
         return Err(format!("`{id}` names a part of the page: choose another name"));
     }
@@ -179,7 +180,7 @@ fn files(tree: &Tree, id: &str) -> Result<BTreeMap<String, String>, String> {
         let text = tree.read(&format!("{TEMPLATE}/{file}"))?;
         files.insert(format!("lessons/{id}/{file}"), names.renamed(&text));
     }
-    files.insert(MANIFEST.to_owned(), depending(&tree.read(MANIFEST)?, id)?);
+    files.insert(MANIFEST.to_owned(), with_dependency(&tree.read(MANIFEST)?, id)?);
     files.insert(format!("lessons/{id}/{}", POOLS.0), String::new());
     for (file, list, row) in [
         (LESSONS, "lessons!", format!("{0}, {0}_lab: lesson_{0};", names.snake)),
@@ -221,7 +222,7 @@ fn with_last_row(source: &str, opening: &str, row: &str) -> Option<String> {
 }
 
 /// The top `Cargo.toml` with one more lesson among its dependencies, in its place.
-fn depending(manifest: &str, id: &str) -> Result<String, String> {
+fn with_dependency(manifest: &str, id: &str) -> Result<String, String> {
     let line = format!("lesson-{id}.path = \"lessons/{id}\"");
     let mut lines: Vec<&str> = manifest.lines().collect();
     let is_lesson = |line: &&str| line.starts_with("lesson-");
@@ -232,7 +233,7 @@ fn depending(manifest: &str, id: &str) -> Result<String, String> {
     Ok(lines.join("\n") + "\n")
 }
 
-fn put(path: &Path, text: &str) -> Result<(), String> {
+fn write_file(path: &Path, text: &str) -> Result<(), String> {
     if let Some(folder) = path.parent() {
         fs::create_dir_all(folder).map_err(|error| io_error(folder, &error))?;
     }
@@ -286,7 +287,7 @@ mod tests {
 
     #[test]
     fn a_name_is_changed_in_every_form() {
-        let all = Names::of("primary-backup").renamed("my-protocol my_protocol MyProtocol My protocol");
+        let all = Names::from_id("primary-backup").renamed("my-protocol my_protocol MyProtocol My protocol");
         assert_eq!(all, "primary-backup primary_backup PrimaryBackup Primary backup");
     }
 
@@ -342,10 +343,10 @@ mod tests {
     fn a_dependency_is_listed_in_its_place() {
         let line = |id: &str| format!("lesson-{id}.path = \"lessons/{id}\"\n");
         let manifest = |lines: String| format!("[dependencies]\nkit = 1\n{lines}libm = 1\n");
-        let with = |id| depending(&manifest(line("raft")), id).unwrap();
+        let with = |id| with_dependency(&manifest(line("raft")), id).unwrap();
         assert_eq!(with("paxos"), manifest(line("paxos") + &line("raft")));
         assert_eq!(with("zab"), manifest(line("raft") + &line("zab")));
-        assert!(depending("[dependencies]\n", "zab").is_err());
+        assert!(with_dependency("[dependencies]\n", "zab").is_err());
     }
 
     #[test]

@@ -24,25 +24,25 @@ pub fn path(name: &str, lang: &str) -> String {
     }
 }
 
-/// How the site's addresses begin.
+/// The style of the site's URLs, chosen by `--public-url`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Links {
-    /// As deep as the page lies: the files work below any address.
+    /// Relative URLs such as `../../`, which work wherever the site is hosted.
     Relative,
-    /// With this path.
+    /// URLs that start with this path, such as `/sub/`.
     Path(String),
-    /// As deep as the page lies, where a whole address is not called for; it is known to be this.
-    Whole(String),
+    /// The site's absolute URL is known. Metadata uses it, and other links stay relative.
+    Absolute(String),
 }
 
 impl Links {
     /// Parses the value of `--public-url`.
     pub fn parse(public_url: Option<&str>) -> Self {
-        let ended = |url: &str| format!("{}/", url.trim_end_matches('/'));
+        let with_slash = |url: &str| format!("{}/", url.trim_end_matches('/'));
         match public_url {
             None | Some("./") => Self::Relative,
-            Some(url) if url.starts_with('/') => Self::Path(ended(url)),
-            Some(url) => Self::Whole(ended(url)),
+            Some(url) if url.starts_with('/') => Self::Path(with_slash(url)),
+            Some(url) => Self::Absolute(with_slash(url)),
         }
     }
 
@@ -55,35 +55,35 @@ impl Links {
         }
     }
 
-    /// An address of the site, whole where that is known.
-    fn to(&self, path: &str) -> String {
+    /// The URL of a path in the site: absolute if possible.
+    fn href(&self, path: &str) -> String {
         match self {
-            Self::Whole(site) => format!("{site}{path}"),
+            Self::Absolute(site) => format!("{site}{path}"),
             _ => format!("{ROOT}{path}"),
         }
     }
 
     /// The metadata in a page's head.
-    pub fn head(&self, shot: &Snapshot) -> String {
-        let Snapshot { name, lang, .. } = shot;
-        let here = self.to(&path(name, lang));
-        let picture = self.to(&picture(shot));
-        let (heading, description) = (escaped(&shot.heading), escaped(&shot.description));
+    pub fn head(&self, snapshot: &Snapshot) -> String {
+        let Snapshot { name, lang, .. } = snapshot;
+        let here = self.href(&path(name, lang));
+        let picture = self.href(&picture(snapshot));
+        let (heading, description) = (escaped(&snapshot.heading), escaped(&snapshot.description));
         let mut head = format!("<link rel=\"canonical\" href=\"{here}\">\n");
         let _ = writeln!(head, "<link rel=\"apple-touch-icon\" href=\"{ROOT}{PICTURES}/icon.png\">");
         let others = LANGS.map(|lang| (lang, lang));
         for (tag, lang) in others.into_iter().chain([("x-default", "en")]) {
-            let to = self.to(&path(name, lang));
-            let _ = writeln!(head, "<link rel=\"alternate\" hreflang=\"{tag}\" href=\"{to}\">");
+            let href = self.href(&path(name, lang));
+            let _ = writeln!(head, "<link rel=\"alternate\" hreflang=\"{tag}\" href=\"{href}\">");
         }
-        if shot.name != HOME && self.oembed(shot).is_some() {
-            let to = self.to(&format!("{OEMBED}/{name}.{lang}.json"));
+        if snapshot.name != HOME && self.oembed(snapshot).is_some() {
+            let href = self.href(&format!("{OEMBED}/{name}.{lang}.json"));
             let _ = writeln!(
                 head,
-                "<link rel=\"alternate\" type=\"application/json+oembed\" href=\"{to}\" title=\"{heading}\">"
+                "<link rel=\"alternate\" type=\"application/json+oembed\" href=\"{href}\" title=\"{heading}\">"
             );
         }
-        let graph = [
+        let open_graph = [
             ("og:type", "website"),
             ("og:site_name", "Netsplit"),
             ("og:title", &heading),
@@ -94,57 +94,57 @@ impl Links {
             ("og:image:height", "630"),
             ("og:locale", if lang == "en" { "en_GB" } else { "zh_CN" }),
         ];
-        for (property, content) in graph {
+        for (property, content) in open_graph {
             let _ = writeln!(head, "<meta property=\"{property}\" content=\"{content}\">");
         }
         // The rest of the card's content comes from the tags above.
         head += "<meta name=\"twitter:card\" content=\"summary_large_image\">\n";
-        let _ = writeln!(head, "<script type=\"application/ld+json\">{}</script>", self.resource(shot));
+        let _ = writeln!(head, "<script type=\"application/ld+json\">{}</script>", self.json_ld(snapshot));
         head
     }
 
     /// The page as schema.org describes it.
-    fn resource(&self, shot: &Snapshot) -> String {
-        let Snapshot { name, lang, minutes, .. } = shot;
+    fn json_ld(&self, snapshot: &Snapshot) -> String {
+        let Snapshot { name, lang, minutes, .. } = snapshot;
         let kind = if name == HOME { "WebSite" } else { "LearningResource" };
         let mut fields = vec![
             ("@context", "https://schema.org".to_owned()),
             ("@type", kind.to_owned()),
-            ("name", shot.heading.clone()),
-            ("description", shot.description.clone()),
+            ("name", snapshot.heading.clone()),
+            ("description", snapshot.description.clone()),
             ("inLanguage", lang.clone()),
-            ("url", self.to(&path(name, lang))),
-            ("image", self.to(&picture(shot))),
+            ("url", self.href(&path(name, lang))),
+            ("image", self.href(&picture(snapshot))),
         ];
         if name != HOME {
             fields.push(("learningResourceType", "interactive simulation".to_owned()));
             fields.push(("timeRequired", format!("PT{minutes}M")));
         }
-        let line = |(key, value): &(&str, String)| format!("{}:{}", quoted(key), quoted(value));
+        let line = |(key, value): &(&str, String)| format!("{}:{}", json_string(key), json_string(value));
         let lines: Vec<String> = fields.iter().map(line).collect();
         format!("{{{},\"isAccessibleForFree\":true}}", lines.join(","))
     }
 
     /// The response for a page that embeds the lesson (oEmbed 1.0, type `rich`). `None` if absolute URLs are not
     /// known.
-    pub fn oembed(&self, shot: &Snapshot) -> Option<String> {
-        let Self::Whole(site) = self else { return None };
-        let Snapshot { name, lang, .. } = shot;
+    pub fn oembed(&self, snapshot: &Snapshot) -> Option<String> {
+        let Self::Absolute(site) = self else { return None };
+        let Snapshot { name, lang, .. } = snapshot;
         let frame = format!(
             "<iframe src=\"{site}{}#/lesson/{name}?embed=1\" title=\"{}\" width=\"800\" height=\"{FRAME_HEIGHT}\"></iframe>",
             path(name, lang),
-            escaped(&shot.heading)
+            escaped(&snapshot.heading)
         );
         let fields = [
             ("version", "1.0"),
             ("type", "rich"),
             ("provider_name", "Netsplit"),
             ("provider_url", site),
-            ("title", &shot.heading),
-            ("thumbnail_url", &self.to(&picture(shot))),
+            ("title", &snapshot.heading),
+            ("thumbnail_url", &self.href(&picture(snapshot))),
             ("html", &frame),
         ]
-        .map(|(key, value)| format!("{}:{}", quoted(key), quoted(value)));
+        .map(|(key, value)| format!("{}:{}", json_string(key), json_string(value)));
         let sizes =
             format!("\"width\":800,\"height\":{FRAME_HEIGHT},\"thumbnail_width\":1200,\"thumbnail_height\":630");
         Some(format!("{{{},{sizes}}}\n", fields.join(",")))
@@ -152,7 +152,7 @@ impl Links {
 
     /// The list of pages for search engines. `None` where whole addresses are not known.
     pub fn sitemap(&self, lessons: &[String]) -> Option<String> {
-        let Self::Whole(site) = self else { return None };
+        let Self::Absolute(site) = self else { return None };
         let mut out = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
             <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\" xmlns:xhtml=\"http://www.w3.org/1999/xhtml\">\n"
             .to_owned();
@@ -160,8 +160,8 @@ impl Links {
             let others: String = LANGS
                 .iter()
                 .map(|lang| {
-                    let to = path(name, lang);
-                    format!("<xhtml:link rel=\"alternate\" hreflang=\"{lang}\" href=\"{site}{to}\"/>")
+                    let href = path(name, lang);
+                    format!("<xhtml:link rel=\"alternate\" hreflang=\"{lang}\" href=\"{site}{href}\"/>")
                 })
                 .collect();
             for lang in LANGS {
@@ -173,12 +173,12 @@ impl Links {
 }
 
 /// The file of a page's picture, relative to the site.
-fn picture(shot: &Snapshot) -> String {
-    format!("{PICTURES}/{}.{}.png", shot.name, shot.lang)
+fn picture(snapshot: &Snapshot) -> String {
+    format!("{PICTURES}/{}.{}.png", snapshot.name, snapshot.lang)
 }
 
 /// A JSON string that is safe to embed in a script.
-fn quoted(text: &str) -> String {
+fn json_string(text: &str) -> String {
     let mut out = String::from('"');
     for letter in text.chars() {
         match letter {
@@ -198,7 +198,7 @@ fn quoted(text: &str) -> String {
 mod tests {
     use super::*;
 
-    fn shot(name: &str) -> Snapshot {
+    fn snapshot(name: &str) -> Snapshot {
         Snapshot {
             name: name.into(),
             lang: "zh-CN".into(),
@@ -212,10 +212,10 @@ mod tests {
 
     #[test]
     fn addresses_are_as_deep_as_their_page_or_whole() {
-        let check = |url: Option<&str>, depth, root: &str, to: &str| {
+        let check = |url: Option<&str>, depth, root: &str, href: &str| {
             let links = Links::parse(url);
             assert_eq!(links.root(depth), root, "{url:?}");
-            assert_eq!(links.to("raft/"), to, "{url:?}");
+            assert_eq!(links.href("raft/"), href, "{url:?}");
         };
         check(None, 0, "./", "@root/raft/");
         check(Some("./"), 2, "../../", "@root/raft/");
@@ -226,7 +226,7 @@ mod tests {
     #[test]
     fn the_head_tells_search_engines_and_chats() {
         let links = Links::parse(Some("https://a.example/"));
-        let head = links.head(&shot("raft"));
+        let head = links.head(&snapshot("raft"));
         let parts = [
             "rel=\"canonical\" href=\"https://a.example/zh-CN/raft/\"",
             "hreflang=\"en\" href=\"https://a.example/raft/\"",
@@ -241,14 +241,14 @@ mod tests {
         for part in parts {
             assert!(head.contains(part), "{part} is not in\n{head}");
         }
-        let home = links.head(&shot(HOME));
+        let home = links.head(&snapshot(HOME));
         assert!(home.contains("\"@type\":\"WebSite\"") && !home.contains("oembed"), "{home}");
     }
 
     #[test]
     fn what_needs_whole_addresses_is_left_out_without_them() {
         let links = Links::parse(Some("https://a.example/"));
-        let oembed = links.oembed(&shot("raft")).unwrap();
+        let oembed = links.oembed(&snapshot("raft")).unwrap();
         let frame = "<iframe src=\\\"https://a.example/zh-CN/raft/#/lesson/raft?embed=1\\\"".replace('<', "\\u003c");
         assert!(oembed.contains(&frame), "{oembed}");
         assert_eq!(oembed.matches("489").count(), 2, "{oembed}");
@@ -256,8 +256,8 @@ mod tests {
         assert_eq!(sitemap.matches("<loc>").count(), 4);
         assert!(sitemap.contains("<loc>https://a.example/zh-CN/raft/</loc>"), "{sitemap}");
         for links in [Links::Relative, Links::Path("/sub/".into())] {
-            assert_eq!((links.oembed(&shot("raft")), links.sitemap(&[])), (None, None));
-            assert!(!links.head(&shot("raft")).contains("oembed"));
+            assert_eq!((links.oembed(&snapshot("raft")), links.sitemap(&[])), (None, None));
+            assert!(!links.head(&snapshot("raft")).contains("oembed"));
         }
     }
 }

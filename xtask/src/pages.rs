@@ -76,58 +76,58 @@ impl Snapshot {
 }
 
 /// Writes the pages into `dist`. `html` is the page that they are made of, with [`ROOT`] where an address of the site
-/// begins. `of_workshop` lists the files that the workshop's pages ask for at once.
+/// begins. `workshop_files` lists the files that the workshop's pages ask for at once.
 pub fn write(
     tree: &Tree,
     dist: &Path,
     links: &Links,
     html: &str,
     lessons: &[String],
-    of_workshop: &str,
+    workshop_files: &str,
 ) -> Result<(), String> {
     let app = html.replace(ROOT, &links.root(0));
-    put(&dist.join("index.html"), &app)?;
-    let taken = tree.path("target/xtask/pages");
+    write_file(&dist.join("index.html"), &app)?;
+    let captures = tree.path("target/xtask/pages");
     run::announce("The pages", "a browser keeps what each address shows first, so that it can be read at once");
     let mut node = browser::node(tree);
-    node.arg(tree.path("xtask/pages.mjs")).arg(dist).arg(&taken).args(lessons);
+    node.arg(tree.path("xtask/pages.mjs")).arg(dist).arg(&captures).args(lessons);
     run::stream(&mut node)?;
     let home_style =
         format!("<style>{}</style>", styles::short(&(tree.read("static/tiles.css")? + &tree.read("static/home.css")?)));
     let mut inline = Inline::default();
     for lang in LANGS {
-        let light = inline.seal(&workshop(html, lang, of_workshop, links)?)?;
-        put(&dist.join(path(WORKSHOP, lang)).join("index.html"), &light)?;
+        let workshop_html = inline.seal(&workshop(html, lang, workshop_files, links)?)?;
+        write_file(&dist.join(path(WORKSHOP, lang)).join("index.html"), &workshop_html)?;
         for name in [HOME].into_iter().chain(lessons.iter().map(String::as_str)) {
-            let file = taken.join(format!("{name}.{lang}.html"));
-            let shot = fs::read_to_string(&file).map_err(|error| io_error(&file, &error))?;
-            let mut shot = Snapshot::parse(name, lang, &shot)
+            let file = captures.join(format!("{name}.{lang}.html"));
+            let snapshot = fs::read_to_string(&file).map_err(|error| io_error(&file, &error))?;
+            let mut snapshot = Snapshot::parse(name, lang, &snapshot)
                 .ok_or_else(|| format!("{} is not what pages.mjs writes", file.display()))?;
             if name == HOME {
-                shot.body.insert_str(0, &home_style);
+                snapshot.body.insert_str(0, &home_style);
             }
-            let text = shot.lesson().map(|lesson| text(dist, lesson, lang));
-            let page = page(html, &shot, &text.transpose()?.unwrap_or_default(), links)?;
-            put(&dist.join(path(name, lang)).join("index.html"), &inline.seal(&page)?)?;
-            if let (Some(_), Some(oembed)) = (shot.lesson(), links.oembed(&shot)) {
-                put(&dist.join(format!("{OEMBED}/{name}.{lang}.json")), &oembed)?;
+            let text = snapshot.lesson().map(|lesson| text(dist, lesson, lang));
+            let page = page(html, &snapshot, &text.transpose()?.unwrap_or_default(), links)?;
+            write_file(&dist.join(path(name, lang)).join("index.html"), &inline.seal(&page)?)?;
+            if let (Some(_), Some(oembed)) = (snapshot.lesson(), links.oembed(&snapshot)) {
+                write_file(&dist.join(format!("{OEMBED}/{name}.{lang}.json")), &oembed)?;
             }
         }
     }
-    put(&dist.join(NOT_FOUND), &inline.seal(&not_found(links))?)?;
+    write_file(&dist.join(NOT_FOUND), &inline.seal(&not_found(links))?)?;
     for (file, text) in inline.files() {
-        put(&dist.join(file), &text)?;
+        write_file(&dist.join(file), &text)?;
     }
     match links.sitemap(lessons) {
-        Some(sitemap) => put(&dist.join("sitemap.xml"), &sitemap),
+        Some(sitemap) => write_file(&dist.join("sitemap.xml"), &sitemap),
         None => Ok(()),
     }
 }
 
-/// It is shown at any depth, so it needs no other file, and has no relative link.
+/// The 404 page. Hosts serve it for any path, so it loads no other file and has no relative link.
 fn not_found(links: &Links) -> String {
     let root = escaped(match links {
-        Links::Path(root) | Links::Whole(root) => root.as_str(),
+        Links::Path(root) | Links::Absolute(root) => root.as_str(),
         Links::Relative => "/",
     });
     format!(
@@ -144,7 +144,7 @@ fn text(dist: &Path, lesson: &str, lang: &str) -> Result<String, String> {
     fs::read_to_string(&file).map_err(|error| io_error(&file, &error))
 }
 
-fn put(path: &Path, text: &str) -> Result<(), String> {
+fn write_file(path: &Path, text: &str) -> Result<(), String> {
     let at = |error: std::io::Error| io_error(path, &error);
     if let Some(folder) = path.parent() {
         fs::create_dir_all(folder).map_err(at)?;
@@ -153,16 +153,16 @@ fn put(path: &Path, text: &str) -> Result<(), String> {
 }
 
 /// One page: `html` with its metadata, its initial view and the lesson's prose.
-fn page(html: &str, shot: &Snapshot, text: &str, links: &Links) -> Result<String, String> {
+fn page(html: &str, snapshot: &Snapshot, text: &str, links: &Links) -> Result<String, String> {
     let boot = between(html, BOOT)?;
-    let head = format!("{}{}</head>", links.head(shot), whole_at_once(shot));
-    let page = html.replacen(boot, &body(shot, text, boot), 1).replacen("</head>", &head, 1);
-    let page = match shot.lesson() {
+    let head = format!("{}{}</head>", links.head(snapshot), render_blocker(snapshot));
+    let page = html.replacen(boot, &body(snapshot, text, boot), 1).replacen("</head>", &head, 1);
+    let page = match snapshot.lesson() {
         Some(lesson) => with_own_files(&page, lesson)?,
         None => page,
     };
-    let words = (&*shot.title, &*shot.description);
-    addressed(&page, &shot.name, &shot.lang, words, links)
+    let words = (&*snapshot.title, &*snapshot.description);
+    with_metadata(&page, &snapshot.name, &snapshot.lang, words, links)
 }
 
 /// A page of the workshop. It only starts the app, since there is nothing to read before that runs.
@@ -175,11 +175,11 @@ fn workshop(html: &str, lang: &str, files: &str, links: &Links) -> Result<String
     };
     let own = format!("{FILES}{files}</script>");
     let page = html.replacen(between(html, (FILES, "</script>"))?, &own, 1);
-    addressed(&page, WORKSHOP, lang, words, links)
+    with_metadata(&page, WORKSHOP, lang, words, links)
 }
 
-/// `html` as the page in the folder of this name and language.
-fn addressed(
+/// Fills in the language, title, description and root URL for the page `name`.
+fn with_metadata(
     html: &str,
     name: &str,
     lang: &str,
@@ -193,11 +193,11 @@ fn addressed(
         (HOME, _) => " data-page=\"#/\"".to_owned(),
         _ => format!(" data-page=\"#/lesson/{name}\""),
     };
-    let begins = format!("<html lang=\"{lang}\" data-root=\"{ROOT}\"{own}>");
+    let html_tag = format!("<html lang=\"{lang}\" data-root=\"{ROOT}\"{own}>");
     let title = format!("<title>{}</title>", escaped(title));
     let description = format!("<meta name=\"description\" content=\"{}\">", escaped(description));
     let page = html
-        .replacen("<html lang=\"en\">", &begins, 1)
+        .replacen("<html lang=\"en\">", &html_tag, 1)
         .replacen(between(html, ("<title>", "</title>"))?, &title, 1)
         .replacen(between(html, ("<meta name=\"description\"", ">"))?, &description, 1)
         .replacen(FILES, &(slim(START) + FILES), 1);
@@ -208,14 +208,14 @@ fn addressed(
 fn with_own_files(page: &str, lesson: &str) -> Result<String, String> {
     let all = between(page, (FILES, "</script>"))?;
     let own = format!("\"/{lesson}\":");
-    let others = |line: &&str| !line.starts_with("\"/") || line.starts_with(&own);
-    let kept: String = all.split_inclusive('\n').filter(others).collect();
+    let is_kept = |line: &&str| !line.starts_with("\"/") || line.starts_with(&own);
+    let kept: String = all.split_inclusive('\n').filter(is_kept).collect();
     Ok(page.replacen(all, &kept, 1))
 }
 
-/// The first paint waits for the first words of the page: else the stage comes a moment before them.
-fn whole_at_once(shot: &Snapshot) -> String {
-    let words = match shot.lesson() {
+/// A tag that delays the first paint until the page's opening text is parsed, so that it appears with the stage.
+fn render_blocker(snapshot: &Snapshot) -> String {
+    let words = match snapshot.lesson() {
         Some(_) => "panel-story",
         None => "promise",
     };
@@ -250,19 +250,19 @@ fn between<'a>(text: &'a str, (from, to): (&str, &str)) -> Result<&'a str, Strin
 }
 
 /// The page's content until the app loads.
-fn body(shot: &Snapshot, text: &str, boot: &str) -> String {
-    let without = between(boot, ("<noscript>", "</noscript>")).unwrap_or_default();
-    let waiting = boot.replace(without, "").replace(BOOT.0, "<div class=\"boot\">").replace(BOOT.1, "</div>");
-    let mut out = format!("<div id=\"boot\">\n{waiting}\n{without}\n<div class=\"before\">");
-    out += &rooted(&shot.body, &shot.lang);
+fn body(snapshot: &Snapshot, text: &str, boot: &str) -> String {
+    let noscript = between(boot, ("<noscript>", "</noscript>")).unwrap_or_default();
+    let waiting = boot.replace(noscript, "").replace(BOOT.0, "<div class=\"boot\">").replace(BOOT.1, "</div>");
+    let mut out = format!("<div id=\"boot\">\n{waiting}\n{noscript}\n<div class=\"before\">");
+    out += &with_static_links(&snapshot.body, &snapshot.lang);
     if !text.is_empty() {
-        out += &reading(text, &shot.lang);
-        // The app reads it from here: it waits for no other file.
+        out += &story_html(text, &snapshot.lang);
+        // Embeds the prose, which saves the app a request. HTML forbids U+001F, so its visible symbol replaces it.
         let _ = write!(
             out,
             "<script type=\"text/plain\" id=\"text\" data-text=\"{} {}\">{}</script>",
-            shot.name,
-            shot.lang,
+            snapshot.name,
+            snapshot.lang,
             text.replace('\u{1f}', "\u{241f}")
         );
     }
@@ -270,7 +270,7 @@ fn body(shot: &Snapshot, text: &str, boot: &str) -> String {
 }
 
 /// The body, with links that work before the app has loaded.
-fn rooted(body: &str, lang: &str) -> String {
+fn with_static_links(body: &str, lang: &str) -> String {
     let home = path(HOME, lang);
     let mut out = String::new();
     let mut rest = body;
@@ -290,8 +290,8 @@ fn rooted(body: &str, lang: &str) -> String {
     out + rest
 }
 
-/// The words of the lesson's story, one card below the other.
-fn reading(text: &str, lang: &str) -> String {
+/// The lesson's story as plain HTML. `text` holds an id, a title and a body for each section, separated by U+001F.
+fn story_html(text: &str, lang: &str) -> String {
     let title = match lang {
         "en" => "The lesson to read",
         _ => "本课文字",
@@ -317,7 +317,7 @@ mod tests {
         <script type=\"application/json\" id=\"files\">{\n\"/paxos\":{},\n\"/raft\":{},\n\"all\":{}}</script>\n</head>\n<body>\n\
         <main class=\"boot\" id=\"boot\">\n<p>Loading</p>\n<noscript><p>No</p></noscript>\n</main>\n</body></html>";
 
-    fn shot(name: &str, lang: &str) -> Snapshot {
+    fn snapshot(name: &str, lang: &str) -> Snapshot {
         Snapshot {
             name: name.into(),
             lang: lang.into(),
@@ -334,7 +334,7 @@ mod tests {
     #[test]
     fn a_page_lies_in_its_folder_and_has_what_the_address_shows_first() {
         let text = "hook\u{1f}Hook\u{1f}<p>One</p>\u{1f}predict.a\u{1f}Ask\u{1f}<p>Two</p>\u{1f}";
-        let page = page(HTML, &shot("raft", "zh-CN"), text, &Links::Relative).unwrap();
+        let page = page(HTML, &snapshot("raft", "zh-CN"), text, &Links::Relative).unwrap();
         let parts = [
             "<html lang=\"zh-CN\" data-root=\"../../\" data-page=\"#/lesson/raft\">",
             "<title>Raft · Netsplit</title>",
@@ -374,7 +374,7 @@ mod tests {
 
     #[test]
     fn the_home_page_without_a_language_has_its_readers() {
-        let page = |lang| page(HTML, &shot(HOME, lang), "", &Links::Path("/sub/".into())).unwrap();
+        let page = |lang| page(HTML, &snapshot(HOME, lang), "", &Links::Path("/sub/".into())).unwrap();
         assert!(page("en").contains("<html lang=\"en\" data-root=\"/sub/\">"));
         assert!(page("zh-CN").contains("<html lang=\"zh-CN\" data-root=\"/sub/\" data-page=\"#/\">"));
     }
@@ -392,7 +392,7 @@ mod tests {
     fn a_page_without_its_marks_is_refused() {
         for mark in ["<title>", "<meta name=\"description\"", FILES, "<main class=\"boot\""] {
             let html = HTML.replace(mark, "<p");
-            assert!(page(&html, &shot("raft", "en"), "", &Links::Relative).is_err(), "{mark}");
+            assert!(page(&html, &snapshot("raft", "en"), "", &Links::Relative).is_err(), "{mark}");
         }
     }
 

@@ -1,9 +1,9 @@
-//! Which file of the site each piece of the split page goes into.
+//! Decides which chunk, or downloadable file, each piece of the split wasm goes into.
 //!
-//! The splitter makes a file for each split point, and one for each set of split points that share
-//! something: hundreds, where there are many lessons. They are joined into a few. A piece that every
-//! lesson needs goes to one shared chunk. A piece that only some need is copied into each of them, so
-//! that a first visit does not grow with the number of lessons. The rest goes by who else needs it.
+//! A *split point* is a function declared with `kit::chunk!`. The splitter makes one *piece* for each split point, and
+//! one for each set of split points that share code: hundreds in all. A piece that every lesson needs goes into one
+//! shared chunk. A piece that only some lessons need is copied into each of them, so that a first visit does not grow
+//! with the number of lessons. Other pieces are grouped by the parts of the page that need them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -47,11 +47,11 @@ const PAGES: &str = "pages";
 /// The chunk that grades.
 const CLASS: &str = "class";
 /// The chunks of the page that are no lessons, besides the lab.
-const NO_LESSONS: [&str; 12] =
+const NON_LESSON_CHUNKS: [&str; 12] =
     [HOME, ACTIONS, PANELS, PRACTICE, READING, STORY, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
-const LAB_OF: &str = "_lab";
+const LAB_SUFFIX: &str = "_lab";
 
 /// Maps the name of each file from the splitter to the names of the split points that need it.
 pub type Pieces = BTreeMap<String, BTreeSet<String>>;
@@ -90,32 +90,35 @@ fn declared<'a>(line: &'a str, begin: &str) -> Option<&'a str> {
     line.strip_prefix(begin)?.split(' ').next()
 }
 
-/// Joins the pieces to chunks. A piece that `has_variables` is never copied: loading it again would reset them.
+/// Assigns each piece to its target chunks. The targets start as the lessons that need the piece. Its `others` users
+/// then either get a copy or share one chunk. A piece that `has_variables` (mutable statics) is never copied, because
+/// loading it again would reset them.
 pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
-    let all: BTreeSet<&str> = pieces.values().flat_map(lessons_of).collect();
+    let all: BTreeSet<&str> = pieces.values().flat_map(lessons_among).collect();
     let mut chunks = Chunks::new();
     for (file, needed_by) in pieces {
-        let mut homes = lessons_of(needed_by);
-        let is_common = homes == all;
+        let mut targets = lessons_among(needed_by);
+        let is_common = targets == all;
         // A lesson's questions, and the lab's part for it, are fetched after the lesson.
-        let others = needed_by.iter().filter(|name| !homes.contains(lesson_of(name)));
+        let others = needed_by.iter().filter(|name| !targets.contains(lesson_of(name)));
         let mut others: BTreeSet<String> = others.cloned().collect();
         // Grading runs programs too, and loads the workshop for it.
         if others.contains(WORKSHOP) {
             others.remove(CLASS);
         }
-        // These take a copy rather than move a piece to a chunk that other pages load.
+        // These chunks get their own copy, so that they add nothing to a chunk that other pages load.
         let mut copiers = vec![WORKSHOP, DESIGNER, READING, STORY];
         copiers.retain(|name| !has_variables(file) && others.remove(*name));
-        // So does practice: once, however many lessons' questions need the piece.
-        let practice = Vec::from_iter(needed_by.iter().filter(|name| is_of_practice(name) && others.contains(*name)));
+        // Practice gets a copy too: just one, however many lessons' questions need the piece.
+        let practice =
+            Vec::from_iter(needed_by.iter().filter(|name| is_practice_chunk(name) && others.contains(*name)));
         if !practice.is_empty() && !has_variables(file) {
             copiers.push(if let [only] = practice[..] { only } else { PRACTICE });
-            others.retain(|name| !is_of_practice(name));
+            others.retain(|name| !is_practice_chunk(name));
         }
-        // It takes a copy of what it shares.
+        // The reader's first click waits for `actions`, so that chunk gets its own copy.
         if others.remove(ACTIONS) {
-            homes.insert(ACTIONS);
+            targets.insert(ACTIONS);
             // Only an action opens the panels and the tools, so they need no copy.
             if others.iter().all(|name| [PANELS, TOOLS].contains(&name.as_str())) {
                 others.clear();
@@ -123,51 +126,53 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
         }
         // A shared link waits for this chunk, so it takes a copy of what it shares with the home page.
         if others.contains(HOME) && others.remove(LINKS) {
-            homes.insert(LINKS);
+            targets.insert(LINKS);
         }
-        // What the pages share with just one of these is copied, so that the other two do not wait for it.
-        let is_of_pages = |name: &&String| [PAGES, CLASS].contains(&name.as_str());
-        let rest = Vec::from_iter(others.iter().filter(|name| !is_of_pages(name)));
+        // If `pages` or `class` share a piece with only one of home, tools and panels, it is copied, so that the other
+        // two do not download it.
+        let is_pages_or_class = |name: &&String| [PAGES, CLASS].contains(&name.as_str());
+        let rest = Vec::from_iter(others.iter().filter(|name| !is_pages_or_class(name)));
         let sharer = [HOME, TOOLS, PANELS].into_iter().find(|name| rest == [name]);
         if let Some(sharer) = sharer.filter(|_| others.len() > 1 && !has_variables(file)) {
             others.clear();
-            homes.extend([sharer, COURSES]);
+            targets.extend([sharer, COURSES]);
         }
         if !others.is_empty() {
-            homes.insert(chunk_of(&others));
+            targets.insert(common_chunk(&others));
         }
-        copiers.retain(|name| !homes.iter().any(|home| wanted(name).contains(home)));
-        homes.extend(copiers);
-        if homes.len() > 1 && (is_common || has_variables(file)) {
-            homes = [SHARED].into();
+        // A chunk needs no copy if one of its dependencies has the piece.
+        copiers.retain(|name| !targets.iter().any(|target| dependencies(name).contains(target)));
+        targets.extend(copiers);
+        if targets.len() > 1 && (is_common || has_variables(file)) {
+            targets = [SHARED].into();
         }
-        for home in homes {
-            chunks.entry(home.to_owned()).or_default().push(file.clone());
+        for target in targets {
+            chunks.entry(target.to_owned()).or_default().push(file.clone());
         }
     }
     chunks
 }
 
 /// The lessons among these split points.
-fn lessons_of(needed_by: &BTreeSet<String>) -> BTreeSet<&str> {
+fn lessons_among(needed_by: &BTreeSet<String>) -> BTreeSet<&str> {
     let names = needed_by.iter().map(String::as_str);
-    names.filter(|name| !is_of_lab(name) && !is_of_practice(name) && !NO_LESSONS.contains(name)).collect()
+    names.filter(|name| !is_lab_chunk(name) && !is_practice_chunk(name) && !NON_LESSON_CHUNKS.contains(name)).collect()
 }
 
 /// The chunk for a piece that these split points need, none of which is a lesson.
-fn chunk_of(needed_by: &BTreeSet<String>) -> &str {
+fn common_chunk(needed_by: &BTreeSet<String>) -> &str {
     let mut names = needed_by.iter().map(String::as_str);
     if let (Some(only), None) = (names.next(), names.next()) {
         return only;
     }
     let mut names = needed_by.iter().map(String::as_str);
-    if names.clone().all(is_of_lab) {
+    if names.clone().all(is_lab_chunk) {
         return LAB;
     }
     // *Reading*, *Practice* and *My story* are among these only for a piece with variables, of which they cannot take a copy.
     let is_in_lesson_page =
-        names.clone().any(|name| [TOOLS, PANELS, READING, STORY].contains(&name) || is_of_practice(name));
-    match (names.any(is_of_lab), is_in_lesson_page) {
+        names.clone().any(|name| [TOOLS, PANELS, READING, STORY].contains(&name) || is_practice_chunk(name));
+    match (names.any(is_lab_chunk), is_in_lesson_page) {
         _ if needed_by.contains(HOME) => BASE,
         _ if needed_by.contains(LINKS) => LINKS,
         (true, true) => PARTS,
@@ -178,28 +183,28 @@ fn chunk_of(needed_by: &BTreeSet<String>) -> &str {
 }
 
 /// Whether a chunk is the lab or a lesson's part of it.
-fn is_of_lab(name: &str) -> bool {
-    name == LAB || name.ends_with(LAB_OF)
+fn is_lab_chunk(name: &str) -> bool {
+    name == LAB || name.ends_with(LAB_SUFFIX)
 }
 
 /// Whether a chunk is the tab *Practice* or a lesson's questions.
-fn is_of_practice(name: &str) -> bool {
+fn is_practice_chunk(name: &str) -> bool {
     name == PRACTICE || name.ends_with(PRACTICE_OF)
 }
 
 fn lesson_of(name: &str) -> &str {
-    name.strip_suffix(LAB_OF).or(name.strip_suffix(PRACTICE_OF)).unwrap_or(name)
+    name.strip_suffix(LAB_SUFFIX).or(name.strip_suffix(PRACTICE_OF)).unwrap_or(name)
 }
 
 /// The chunks that must be there for one to work, besides itself.
 pub fn needs<'a>(chunks: &'a Chunks, chunk: &str) -> Vec<&'a str> {
-    let wanted = wanted(chunk);
+    let dependencies = dependencies(chunk);
     let names = chunks.keys().map(String::as_str);
-    names.filter(|name| wanted.contains(name)).collect()
+    names.filter(|name| dependencies.contains(name)).collect()
 }
 
-/// The chunks that one needs, if the plan has them.
-fn wanted(chunk: &str) -> Vec<&str> {
+/// The dependencies of a chunk, including any that this build does not produce.
+fn dependencies(chunk: &str) -> Vec<&str> {
     match chunk {
         SHARED => vec![],
         BASE | ACTIONS | LINKS => vec![SHARED],
@@ -207,16 +212,16 @@ fn wanted(chunk: &str) -> Vec<&str> {
         PARTS => vec![SHARED, BASE, LINKS],
         FACES | ANALYSIS => vec![SHARED, BASE, LINKS, PARTS],
         PANELS | TOOLS | PRACTICE => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
-        READING => [wanted(PANELS), vec![PANELS]].concat(),
-        STORY => [wanted(TOOLS), vec![TOOLS]].concat(),
+        READING => [dependencies(PANELS), vec![PANELS]].concat(),
+        STORY => [dependencies(TOOLS), vec![TOOLS]].concat(),
         LAB => vec![SHARED, BASE, LINKS, PARTS, ANALYSIS],
         COURSES => vec![SHARED, BASE, LINKS, PARTS, FACES, ANALYSIS],
-        CLASS => [wanted(WORKSHOP), vec![WORKSHOP]].concat(),
-        DESIGNER => [wanted(COURSES), vec![COURSES, DESIGN, ACTIONS]].concat(),
-        _ if is_of_practice(chunk) => [wanted(PRACTICE), vec![PRACTICE, lesson_of(chunk)]].concat(),
-        _ if NO_LESSONS.contains(&chunk) => [wanted(COURSES), vec![COURSES]].concat(),
-        _ => match chunk.strip_suffix(LAB_OF) {
-            Some(lesson) => [wanted(LAB), vec![LAB, lesson]].concat(),
+        CLASS => [dependencies(WORKSHOP), vec![WORKSHOP]].concat(),
+        DESIGNER => [dependencies(COURSES), vec![COURSES, DESIGN, ACTIONS]].concat(),
+        _ if is_practice_chunk(chunk) => [dependencies(PRACTICE), vec![PRACTICE, lesson_of(chunk)]].concat(),
+        _ if NON_LESSON_CHUNKS.contains(&chunk) => [dependencies(COURSES), vec![COURSES]].concat(),
+        _ => match chunk.strip_suffix(LAB_SUFFIX) {
+            Some(lesson) => [dependencies(LAB), vec![LAB, lesson]].concat(),
             None => vec![SHARED],
         },
     }
@@ -230,12 +235,12 @@ pub fn is_for_all(chunk: &str) -> bool {
 
 /// Whether the page has a chunk of its own with this name, which a lesson therefore cannot have.
 pub fn is_reserved(name: &str) -> bool {
-    [SHARED, BASE, PARTS, FACES, ANALYSIS, COURSES, LAB].contains(&name) || NO_LESSONS.contains(&name)
+    [SHARED, BASE, PARTS, FACES, ANALYSIS, COURSES, LAB].contains(&name) || NON_LESSON_CHUNKS.contains(&name)
 }
 
 /// Whether [`LINKS`] names a chunk's file, and not the page's script, which every first visit loads.
 pub fn is_listed_by_links(chunk: &str) -> bool {
-    is_of_lab(chunk) || is_of_practice(chunk) || [WORKSHOP, DESIGNER, READING].contains(&chunk)
+    is_lab_chunk(chunk) || is_practice_chunk(chunk) || [WORKSHOP, DESIGNER, READING].contains(&chunk)
 }
 
 /// The names of the lessons in a plan: those that the lab has a part for.
@@ -246,7 +251,7 @@ pub fn lessons(chunks: &Chunks) -> Vec<&str> {
 
 /// Whether a chunk is a lesson's.
 pub fn is_lesson(chunks: &Chunks, chunk: &str) -> bool {
-    chunks.contains_key(&format!("{chunk}{LAB_OF}"))
+    chunks.contains_key(&format!("{chunk}{LAB_SUFFIX}"))
 }
 
 #[cfg(test)]
@@ -277,11 +282,14 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
 
     #[test]
     fn any_two_pages_load_the_variables_that_they_share() {
-        for (one, other) in NO_LESSONS.iter().flat_map(|one| NO_LESSONS.map(|other| (*one, other))) {
+        for (one, other) in NON_LESSON_CHUNKS.iter().flat_map(|one| NON_LESSON_CHUNKS.map(|other| (*one, other))) {
             let pieces = Pieces::from([("piece".to_owned(), set(&[one, other])), ("raft".to_owned(), set(&["raft"]))]);
             let plan = chunks(&pieces, |_| true);
-            let (home, _) = plan.iter().find(|(_, files)| files[0] == "piece").expect("it is in a chunk");
-            assert!(home == one || wanted(one).contains(&home.as_str()), "{one} shares with {other} in {home}");
+            let (target, _) = plan.iter().find(|(_, files)| files[0] == "piece").expect("it is in a chunk");
+            assert!(
+                target == one || dependencies(one).contains(&target.as_str()),
+                "{one} shares with {other} in {target}"
+            );
         }
     }
 
@@ -305,7 +313,7 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
     }
 
     /// The chunks that get a piece which these split points need, on a site of three lessons.
-    fn homes(names: &[&str], has_variables: bool) -> String {
+    fn targets(names: &[&str], has_variables: bool) -> String {
         let lessons = ["paxos", "raft", "retry"];
         let mut pieces: Pieces = lessons.map(|name| (name.into(), set(&[name]))).into();
         pieces.insert("it".into(), set(names));
@@ -316,16 +324,16 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
 
     #[test]
     fn practice_takes_copies_and_adds_nothing_to_a_lesson() {
-        let check = |names: &[&str], expect: &str| assert_eq!(homes(names, false), expect, "{names:?}");
+        let check = |names: &[&str], expect: &str| assert_eq!(targets(names, false), expect, "{names:?}");
         check(&["raft_practice"], "raft_practice");
         check(&["raft", "raft_practice"], "raft");
         check(&["paxos", "raft_practice"], "paxos raft_practice");
         check(&["paxos_practice", "raft_practice"], PRACTICE);
         check(&[PRACTICE, "raft_practice"], PRACTICE);
         check(&["raft_lab", "raft_practice"], "raft_lab raft_practice");
-        let with_variables = homes(&["paxos_practice", "raft_practice"], true);
+        let with_variables = targets(&["paxos_practice", "raft_practice"], true);
         for chunk in ["raft", PRACTICE, &with_variables] {
-            assert!(wanted("raft_practice").contains(&chunk), "{chunk} is loaded before the questions");
+            assert!(dependencies("raft_practice").contains(&chunk), "{chunk} is loaded before the questions");
         }
     }
 
@@ -333,16 +341,19 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
     fn pages_that_grade_quizzes_have_what_they_share_with_the_questions() {
         for (page, has_variables) in [(CLASS, false), (CLASS, true), (PAGES, false), (PAGES, true)] {
             let users = [page, PRACTICE, "raft_practice"];
-            let homes = homes(&users, has_variables);
+            let targets = targets(&users, has_variables);
             for user in users {
-                assert!(homes.split(' ').any(|home| home == user || wanted(user).contains(&home)), "{user}: {homes}");
+                assert!(
+                    targets.split(' ').any(|target| target == user || dependencies(user).contains(&target)),
+                    "{user}: {targets}"
+                );
             }
         }
     }
 
     #[test]
     fn a_lesson_gets_only_the_pieces_that_it_needs() {
-        let check = |names: &[&str], expect: &str| assert_eq!(homes(names, false), expect);
+        let check = |names: &[&str], expect: &str| assert_eq!(targets(names, false), expect);
         check(&["raft_lab"], "raft_lab");
         check(&["raft", "raft_lab"], "raft");
         check(&["lab", "raft_lab"], "lab");
@@ -365,7 +376,7 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
     #[test]
     fn the_workshop_moves_no_piece_to_a_chunk_that_more_visits_load() {
         let check = |other: &[&str], expect: &str| {
-            assert_eq!(homes(&[other, &[WORKSHOP]].concat(), false), expect);
+            assert_eq!(targets(&[other, &[WORKSHOP]].concat(), false), expect);
         };
         check(&[], "workshop");
         check(&["raft"], "raft workshop");
@@ -374,34 +385,34 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         check(&["lab", "tools"], PARTS);
         check(&["links"], LINKS);
         check(&["paxos", "raft", "retry"], SHARED);
-        assert_eq!(homes(&["lab", WORKSHOP], true), ANALYSIS);
+        assert_eq!(targets(&["lab", WORKSHOP], true), ANALYSIS);
         assert!(!is_for_all(WORKSHOP));
     }
 
     #[test]
     fn no_task_waits_for_reading() {
-        assert_eq!(homes(&[READING], false), READING);
-        assert_eq!(homes(&[READING, "home"], false), "home reading");
-        assert_eq!(homes(&[READING, PANELS], false), PANELS);
-        assert!(wanted(READING).contains(&PANELS) && !wanted(PANELS).contains(&READING));
+        assert_eq!(targets(&[READING], false), READING);
+        assert_eq!(targets(&[READING, "home"], false), "home reading");
+        assert_eq!(targets(&[READING, PANELS], false), PANELS);
+        assert!(dependencies(READING).contains(&PANELS) && !dependencies(PANELS).contains(&READING));
     }
 
     #[test]
     fn the_first_action_waits_for_one_chunk() {
-        assert_eq!(homes(&[ACTIONS, "home", "tools"], false), "actions base");
-        assert_eq!(homes(&[ACTIONS, "raft"], false), "actions raft");
-        assert_eq!(homes(&[ACTIONS, "pages"], true), SHARED);
-        assert_eq!(wanted(ACTIONS), [SHARED]);
-        assert_eq!(homes(&[ACTIONS, PANELS, TOOLS], false), ACTIONS);
-        assert!([PANELS, TOOLS].iter().all(|it| wanted(it).contains(&ACTIONS)));
+        assert_eq!(targets(&[ACTIONS, "home", "tools"], false), "actions base");
+        assert_eq!(targets(&[ACTIONS, "raft"], false), "actions raft");
+        assert_eq!(targets(&[ACTIONS, "pages"], true), SHARED);
+        assert_eq!(dependencies(ACTIONS), [SHARED]);
+        assert_eq!(targets(&[ACTIONS, PANELS, TOOLS], false), ACTIONS);
+        assert!([PANELS, TOOLS].iter().all(|it| dependencies(it).contains(&ACTIONS)));
     }
 
     #[test]
     fn variables_are_loaded_once() {
-        assert_eq!(homes(&["paxos", "raft"], true), SHARED);
-        assert_eq!(homes(&["pages", "tools"], true), FACES);
-        assert_eq!(homes(&["raft", "raft_lab"], true), "raft");
-        assert_eq!(homes(&["class", "workshop"], true), WORKSHOP);
+        assert_eq!(targets(&["paxos", "raft"], true), SHARED);
+        assert_eq!(targets(&["pages", "tools"], true), FACES);
+        assert_eq!(targets(&["raft", "raft_lab"], true), "raft");
+        assert_eq!(targets(&["class", "workshop"], true), WORKSHOP);
     }
 
     #[test]

@@ -8,7 +8,7 @@ pub fn ask_for_bar(cargo: &mut Command) {
 }
 
 /// How far a build is, if this is cargo's bar: `Building [==>   ] 12/340: syn, serde`.
-pub fn of_bar(bar: &str) -> Option<String> {
+pub fn parse_bar(bar: &str) -> Option<String> {
     let counts = bar.split_once("Building")?.1.split_once("] ")?.1;
     let (done, all) = counts.split([':', ' ']).next()?.split_once('/')?;
     Some(format!("{} of {} crates and build scripts", done.parse::<u32>().ok()?, all.parse::<u32>().ok()?))
@@ -21,8 +21,8 @@ mod tests {
     #[test]
     fn only_the_bar_of_a_build_is_read() {
         for bar in ["    Building [=>   ] 12/340: syn, a(build.rs)  ", "\x1b[96m    Building\x1b[0m [   ] 12/340   "] {
-            assert_eq!(of_bar(bar).as_deref(), Some("12 of 340 crates and build scripts"));
+            assert_eq!(parse_bar(bar).as_deref(), Some("12 of 340 crates and build scripts"));
         }
-        assert_eq!(of_bar("Building dependency tree... [50%] a/b"), None);
+        assert_eq!(parse_bar("Building dependency tree... [50%] a/b"), None);
     }
 }

@@ -1,4 +1,4 @@
-//! Child processes: announced beforehand and never left silent.
+//! Runs child processes, and prints what they do: the command, its output, and the elapsed time while it is silent.
 
 use std::env;
 use std::io::{self, BufReader, IsTerminal, Read, Write};
@@ -16,12 +16,12 @@ use crate::progress;
 const HEARTBEAT: Duration = Duration::from_secs(15);
 
 /// Durations shorter than this are not worth reporting.
-const WORTH_TELLING: Duration = Duration::from_secs(2);
+const REPORTED_DURATION_MIN: Duration = Duration::from_secs(2);
 
 /// Prints a line, and carries on if the pipe has been closed, as in `cargo xtask setup | head`.
 pub fn tell(line: &str) {
     if cfg!(test) {
-        // Only this is captured, and so kept out of the report of a real run.
+        // The test harness captures only `println!`.
         return println!("{line}");
     }
     let _ = writeln!(io::stdout(), "{line}");
@@ -39,7 +39,7 @@ pub fn announce(what: &str, why: &str) {
 
 /// Runs a command and shows its output; the error describes the failure.
 pub fn stream(command: &mut Command) -> Result<(), String> {
-    let shown = shown(command);
+    let command_line = command_line(command);
     let started = Instant::now();
     let succeeded = if is_cargo(command) {
         // Its output passes through a pipe, where it would have no colours.
@@ -48,14 +48,14 @@ pub fn stream(command: &mut Command) -> Result<(), String> {
         }
         watch(command, tell)?
     } else {
-        tell(&format!("    $ {shown}"));
-        let _heartbeat = Heartbeat::start(&shown);
-        command.status().map_err(|error| format!("`{shown}` could not start: {error}"))?.success()
+        tell(&format!("    $ {command_line}"));
+        let _heartbeat = Heartbeat::start(&command_line);
+        command.status().map_err(|error| format!("`{command_line}` could not start: {error}"))?.success()
     };
     if !succeeded {
-        return Err(format!("`{shown}` failed; its own words are above"));
+        return Err(format!("`{command_line}` failed; its own words are above"));
     }
-    if started.elapsed() >= WORTH_TELLING {
+    if started.elapsed() >= REPORTED_DURATION_MIN {
         tell(&format!("    done in {} s", started.elapsed().as_secs()));
     }
     Ok(())
@@ -65,13 +65,13 @@ fn is_cargo(command: &Command) -> bool {
     command.get_program() == "cargo"
 }
 
-/// Runs a command. Its words and its output are shown only if it fails.
+/// Runs a command. The command line and its output are shown only if it fails.
 pub fn quietly(command: &mut Command) -> Result<(), String> {
     let mut output = String::new();
     match lines(command, &mut |line| output.extend(["\n", line])) {
         Ok(true) => Ok(()),
-        Ok(false) => Err(format!("`{}` failed:{output}", shown(command))),
-        Err(error) => Err(format!("`{}` could not start: {error}", shown(command))),
+        Ok(false) => Err(format!("`{}` failed:{output}", command_line(command))),
+        Err(error) => Err(format!("`{}` could not start: {error}", command_line(command))),
     }
 }
 
@@ -95,31 +95,31 @@ pub fn with_progress<T: Sync>(
 
 /// Starts a command that goes on until it is stopped, with its output on the screen.
 pub fn start(command: &mut Command) -> Result<Child, String> {
-    let shown = shown(command);
-    tell(&format!("    $ {shown}"));
-    command.spawn().map_err(|error| format!("`{shown}` could not start: {error}"))
+    let command_line = command_line(command);
+    tell(&format!("    $ {command_line}"));
+    command.spawn().map_err(|error| format!("`{command_line}` could not start: {error}"))
 }
 
 /// Runs a command, hands each line of both its outputs to `on_line` as it comes, and returns whether it succeeded.
 pub fn watch(command: &mut Command, mut on_line: impl FnMut(&str)) -> Result<bool, String> {
-    let shown = shown(command);
-    tell(&format!("    $ {shown}"));
+    let command_line = command_line(command);
+    tell(&format!("    $ {command_line}"));
     if is_cargo(command) {
         progress::ask_for_bar(command);
     }
-    let heartbeat = Heartbeat::start(&shown);
+    let heartbeat = Heartbeat::start(&command_line);
     let watched = output(command, &mut |text, is_line| {
         if is_line {
             on_line(text);
         }
         if !is_line || text.contains("Finished") {
-            heartbeat.set_progress(progress::of_bar(text));
+            heartbeat.set_progress(progress::parse_bar(text));
         }
     });
-    watched.map_err(|error| format!("`{shown}` could not run: {error}"))
+    watched.map_err(|error| format!("`{command_line}` could not run: {error}"))
 }
 
-/// Like [`watch`], without a word of its own.
+/// Like [`watch`], but prints neither the command nor the elapsed time.
 pub fn lines(command: &mut Command, on_line: &mut dyn FnMut(&str)) -> io::Result<bool> {
     output(command, &mut |text, is_line| {
         if is_line {
@@ -133,7 +133,7 @@ pub fn lines(command: &mut Command, on_line: &mut dyn FnMut(&str)) -> io::Result
 fn output(command: &mut Command, on_piece: &mut dyn FnMut(&str, bool)) -> io::Result<bool> {
     let (reader, writer) = io::pipe()?;
     let child = command.stdout(writer.try_clone()?).stderr(writer).spawn();
-    // The pipe ends only when the command has let go of it too.
+    // `command` still holds the pipe's write end. It must drop it, or reading would never end.
     command.stdout(Stdio::null()).stderr(Stdio::null());
     let mut child = child?;
     split_output(reader, on_piece)?;
@@ -142,23 +142,23 @@ fn output(command: &mut Command, on_piece: &mut dyn FnMut(&str, bool)) -> io::Re
 
 fn split_output(reader: impl Read, on_piece: &mut dyn FnMut(&str, bool)) -> io::Result<()> {
     const ERASE_LINE: &str = "\x1b[K";
-    let mut hand_on =
+    let mut emit =
         |piece: &[u8], is_line| on_piece(String::from_utf8_lossy(piece).trim_start_matches(ERASE_LINE), is_line);
     let mut piece = Vec::new();
-    let mut is_returned = false;
+    let mut follows_carriage_return = false;
     for byte in BufReader::new(reader).bytes() {
         let byte = byte?;
         match byte {
-            b'\n' => hand_on(&std::mem::take(&mut piece), true),
+            b'\n' => emit(&std::mem::take(&mut piece), true),
             // The piece stays, since a line may end with both characters.
-            b'\r' => hand_on(&piece, false),
-            _ if is_returned => piece = vec![byte],
+            b'\r' => emit(&piece, false),
+            _ if follows_carriage_return => piece = vec![byte],
             _ => piece.push(byte),
         }
-        is_returned = byte == b'\r';
+        follows_carriage_return = byte == b'\r';
     }
     if !piece.is_empty() {
-        hand_on(&piece, !is_returned);
+        emit(&piece, !follows_carriage_return);
     }
     Ok(())
 }
@@ -167,17 +167,17 @@ fn split_output(reader: impl Read, on_piece: &mut dyn FnMut(&str, bool)) -> io::
 pub fn compile(cargo: &mut Command) -> Result<bool, String> {
     let mut has_warned = false;
     let succeeded = watch(cargo, |line| {
-        has_warned |= counts_warnings(line);
+        has_warned |= is_warning_summary(line);
         tell(line);
     })?;
     match succeeded {
         true => Ok(has_warned),
-        false => Err(format!("`{}` failed; its own words are above", shown(cargo))),
+        false => Err(format!("`{}` failed; its own words are above", command_line(cargo))),
     }
 }
 
 /// Whether this is cargo's line that sums up the warnings of a crate, and not one about its network, say.
-fn counts_warnings(line: &str) -> bool {
+fn is_warning_summary(line: &str) -> bool {
     line.contains("warning") && line.contains(") generated ")
 }
 
@@ -193,7 +193,7 @@ pub fn ask(command: &mut Command) -> Option<String> {
 /// Does the work for each item, in order, as many at once as there are cores. The error is one of those that occurred.
 pub fn on_all_cores<T: Sync>(items: &[T], work: impl Fn(&T) -> Result<(), String> + Sync) -> Result<(), String> {
     let next = AtomicUsize::new(0);
-    let work_off = || {
+    let worker = || {
         while let Some(item) = items.get(next.fetch_add(1, Ordering::Relaxed)) {
             work(item)?;
         }
@@ -201,14 +201,14 @@ pub fn on_all_cores<T: Sync>(items: &[T], work: impl Fn(&T) -> Result<(), String
     };
     let cores = thread::available_parallelism().map_or(2, usize::from);
     thread::scope(|scope| {
-        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(work_off)).collect();
+        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(worker)).collect();
         let mut ended = threads.into_iter().map(|thread| thread.join());
         ended.try_for_each(|end| end.unwrap_or_else(|panic| resume_unwind(panic)))
     })
 }
 
 /// The command as one would type it, without the middle of a long list of files.
-fn shown(command: &Command) -> String {
+fn command_line(command: &Command) -> String {
     let words = [command.get_program()].into_iter().chain(command.get_args());
     let mut words: Vec<_> = words.map(|word| word.to_string_lossy()).collect();
     if words.len() > 40 {
@@ -224,10 +224,10 @@ pub struct Heartbeat {
 }
 
 impl Heartbeat {
-    /// Starts to count. The first three words of `shown` name the work.
-    pub fn start(shown: &str) -> Self {
+    /// Starts to count. The first three words of `command_line` name the work.
+    pub fn start(command_line: &str) -> Self {
         let (updates, received) = channel();
-        let name = shown.split(' ').take(3).collect::<Vec<_>>().join(" ");
+        let name = command_line.split(' ').take(3).collect::<Vec<_>>().join(" ");
         let thread = thread::spawn(move || beat(&name, &received));
         Self { updates: Some(updates), thread: Some(thread) }
     }
@@ -278,7 +278,7 @@ mod tests {
 
     #[test]
     fn only_a_long_command_is_shown_without_its_middle() {
-        let of = |count: u32| shown(Command::new("join").args((1..=count).map(|n| n.to_string())));
+        let of = |count: u32| command_line(Command::new("join").args((1..=count).map(|n| n.to_string())));
         assert_eq!(of(3), "join 1 2 3");
         assert_eq!(of(400), "join 1 2 3 4 5 6 7 8 9 10 11 ... 398 399 400");
     }
@@ -314,9 +314,9 @@ mod tests {
 
     #[test]
     fn only_warnings_about_the_code_count() {
-        assert!(counts_warnings("warning: `netsplit` (lib test) generated 1 warning"));
-        assert!(counts_warnings("warning: `xtask` (bin \"xtask\") generated 2 warnings (1 duplicate)"));
-        assert!(!counts_warnings("warning: spurious network error (2 tries remaining)"));
+        assert!(is_warning_summary("warning: `netsplit` (lib test) generated 1 warning"));
+        assert!(is_warning_summary("warning: `xtask` (bin \"xtask\") generated 2 warnings (1 duplicate)"));
+        assert!(!is_warning_summary("warning: spurious network error (2 tries remaining)"));
     }
 
     #[test]

@@ -1,7 +1,7 @@
-//! The page's script and its wasm, made smaller together: a first visit waits for both.
+//! Minifies the page's script, and shortens the names by which the wasm imports its functions.
 //!
-//! wasm-bindgen gives every function of the browser that the wasm calls a long name with sixteen random
-//! digits, in the script and in the wasm. Nothing compresses them, so both files get short names instead.
+//! wasm-bindgen gives each import a long name with sixteen random digits, in both files. Those compress badly, and a
+//! first visit waits for both files.
 
 use std::fs;
 use std::path::Path;
@@ -10,11 +10,11 @@ use crate::policy::integrity;
 use crate::tree::Tree;
 use crate::wasm;
 
-/// Puts the page's script and its wasm into `dist`, under this name. The wasm takes functions from the script
-/// under the name `given`. Returns the name and the hash of each file.
+/// Writes `{stem}.js` and `{stem}_bg.wasm` into `dist`, and returns the name and hash of each. `import_module` is the
+/// module name under which the wasm imports the script.
 pub fn put(
     tree: &Tree,
-    (script, wasm, given): (&Path, &Path, &str),
+    (script, wasm, import_module): (&Path, &Path, &str),
     dist: &Path,
     stem: &str,
 ) -> Result<Vec<(String, String)>, String> {
@@ -23,35 +23,35 @@ pub fn put(
     terser.args(["--module", "--mangle", "--compress", "passes=3"]);
     let output = terser.output().map_err(|error| format!("terser could not be run: {error}"))?;
     if !output.status.success() {
-        let said = String::from_utf8_lossy(&output.stderr);
-        return Err(format!("terser could not shorten {}: {said}", script.display()));
+        let message = String::from_utf8_lossy(&output.stderr);
+        return Err(format!("terser could not shorten {}: {message}", script.display()));
     }
     let bytes = fs::read(wasm).map_err(|error| format!("{}: {error}", wasm.display()))?;
-    let (bytes, names) = wasm::shortened(&bytes, given)?;
+    let (bytes, names) = wasm::shortened(&bytes, import_module)?;
     let script = renamed(&output.stdout, &names);
     let script = String::from_utf8_lossy(&script).replace("{integrity}", &integrity(&bytes));
     let mut hashes = Vec::new();
-    for (end, bytes) in [(".js", script.into_bytes()), ("_bg.wasm", bytes)] {
-        hashes.push((format!("{stem}{end}"), integrity(&bytes)));
-        let path = dist.join(format!("{stem}{end}"));
+    for (suffix, bytes) in [(".js", script.into_bytes()), ("_bg.wasm", bytes)] {
+        hashes.push((format!("{stem}{suffix}"), integrity(&bytes)));
+        let path = dist.join(format!("{stem}{suffix}"));
         fs::write(&path, bytes).map_err(|error| format!("{}: {error}", path.display()))?;
     }
     Ok(hashes)
 }
 
-/// The same script with short names for these.
+/// Replaces each identifier that is in `names` with the short name for its index.
 fn renamed(script: &[u8], names: &[Vec<u8>]) -> Vec<u8> {
     let mut out = Vec::with_capacity(script.len());
-    for part in script.chunk_by(|a, b| is_of_a_name(*a) == is_of_a_name(*b)) {
-        match names.iter().position(|name| name == part) {
-            Some(place) => out.extend(wasm::short(place).bytes()),
-            None => out.extend(part),
+    for token in script.chunk_by(|a, b| is_identifier_byte(*a) == is_identifier_byte(*b)) {
+        match names.iter().position(|name| name == token) {
+            Some(index) => out.extend(wasm::short(index).bytes()),
+            None => out.extend(token),
         }
     }
     out
 }
 
-fn is_of_a_name(byte: u8) -> bool {
+fn is_identifier_byte(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || byte == b'_' || byte == b'$'
 }
 

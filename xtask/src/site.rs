@@ -1,5 +1,5 @@
-//! The site as files: the page with its chunks, its styles, what the lessons say, and the service
-//! worker that keeps what was opened.
+//! Builds the static site: the wasm and its chunks, the HTML pages with their styles, the lessons' texts, and the
+//! service worker for offline use.
 
 mod offline;
 
@@ -19,7 +19,7 @@ use crate::workshop;
 pub use offline::is_fetched_ahead;
 
 /// The lesson shown on the home page; matches `FIRST` in `src/ui/pages/home.rs`.
-const HOME: &str = "retry";
+const HOME_LESSON: &str = "retry";
 /// The service worker.
 pub const OFFLINE: &str = "offline.js";
 
@@ -34,16 +34,16 @@ pub fn build(tree: &Tree, dist: &Path, public_url: Option<&str>) -> Result<Page,
     press(tree, dist)?;
     workshop::put(tree, dist)?;
     let (read, place) = (|source: &str| tree.read(source), |source: &str| placed(tree, dist, source));
-    let html = index(&tree.read("index.html")?, ROOT, &page, read, place)?;
+    let html = expand_trunk_links(&tree.read("index.html")?, ROOT, &page, read, place)?;
     let html = styles::join(&html, dist)?;
     let lessons: Vec<String> = plan::lessons(&page.chunks).iter().map(|lesson| lesson.replace('_', "-")).collect();
     let links = Links::parse(public_url);
-    pages::write(tree, dist, &links, &html, &lessons, &of_workshop(&page))?;
+    pages::write(tree, dist, &links, &html, &lessons, &workshop_preloads(&page))?;
     offline::write(tree, dist, &page)?;
     Ok(page)
 }
 
-/// Writes what the lessons say, the sources of their protocols and the style sheet of their terms into a site.
+/// Runs `press`, which renders the lessons' prose, their protocols' source and a style sheet into `site`.
 pub fn press(tree: &Tree, site: &Path) -> Result<(), String> {
     let mut press = tree.command("cargo");
     press.args(["run", "--quiet", "--package", "netsplit-press"]);
@@ -58,12 +58,12 @@ fn placed(tree: &Tree, dist: &Path, source: &str) -> Result<String, String> {
     Ok(name.to_string_lossy().into_owned())
 }
 
-/// The page's source with its trunk links expanded; these are marked `data-trunk`, as described in trunk's guide.
-/// `place` adds a file to the site and returns its name there.
+/// Expands the `<link data-trunk …>` tags of `index.html`, as trunk would. `place` copies a file into the site and
+/// returns its name there.
 ///
-/// `read` gives the text of an inline script. Compiled into this program, an edit of it would make cargo replace the
-/// program while `serve` runs, which Windows forbids.
-fn index(
+/// `read` loads an inline script at run time. With `include_str!`, editing the script would make cargo replace this
+/// program while `serve` runs it, which Windows forbids.
+fn expand_trunk_links(
     source: &str,
     public: &str,
     page: &Page,
@@ -72,12 +72,12 @@ fn index(
 ) -> Result<String, String> {
     let mut html = String::new();
     for line in source.lines() {
-        let is_trunks = line.trim_start().starts_with("<link data-trunk ");
+        let is_trunk_link = line.trim_start().starts_with("<link data-trunk ");
         // Script comments are only for readers of the source.
         if line.trim_start().starts_with("//") {
             continue;
         }
-        if !is_trunks {
+        if !is_trunk_link {
             html += &line.replace("rel=\"manifest\" href=\"", &format!("rel=\"manifest\" href=\"{public}"));
             html.push('\n');
             continue;
@@ -88,7 +88,7 @@ fn index(
         }
         let rel = attribute(line, "rel").unwrap_or_default();
         if rel == "rust" {
-            html += &start(public, page);
+            html += &startup_html(public, page);
             continue;
         }
         let href = attribute(line, "href").ok_or_else(|| format!("no file is named in {line}"))?;
@@ -117,19 +117,19 @@ fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
 
 /// The page's start-up code. It requests the wasm and the chunks that the URL needs in parallel with the script,
 /// which would otherwise request them one after another.
-fn start(public: &str, page: &Page) -> String {
+fn startup_html(public: &str, page: &Page) -> String {
     let files = |names: &[&str]| -> BTreeSet<&str> {
         let needs = names.iter().flat_map(|name| plan::needs(&page.chunks, name));
         let chunks = needs.filter(|chunk| *chunk != plan::SHARED).chain(names.iter().copied());
         chunks.filter_map(|chunk| page.file(chunk)).collect()
     };
-    let line = |key: &str, files| listed(page, key, files);
+    let line = |key: &str, files| preload_entry(page, key, files);
     let lesson = |name: &&str| line(&format!("/{}", name.replace('_', "-")), files(&[name]));
     let mut lines: Vec<String> = plan::lessons(&page.chunks).iter().map(lesson).collect();
     let (script, wasm) = (format!("{}.js", page.stem), format!("{}_bg.wasm", page.stem));
     let all = page.file(plan::SHARED).into_iter().chain([wasm.as_str()]);
     lines.extend([
-        line("/", files(&[HOME, plan::HOME])),
+        line("/", files(&[HOME_LESSON, plan::HOME])),
         line("actions", files(&[plan::ACTIONS])),
         line("links", files(&[plan::LINKS])),
         line("tools", files(&[plan::TOOLS])),
@@ -145,32 +145,33 @@ fn start(public: &str, page: &Page) -> String {
     )
 }
 
-/// One address with its files and their hashes, for `ahead.js`.
-fn listed(page: &Page, key: &str, files: BTreeSet<&str>) -> String {
+/// One JSON entry for the preloader, `ahead.js`: a route, and the files that it needs with their hashes.
+fn preload_entry(page: &Page, key: &str, files: BTreeSet<&str>) -> String {
     let file = |file: &&str| format!("{file:?}:{:?}", page.hash(file));
     let files: Vec<String> = files.iter().map(file).collect();
     format!("{key:?}:{{{}}}", files.join(","))
 }
 
-/// The list for the workshop's own pages. Under its address, `ahead.js` would ask for a lesson's text too.
-fn of_workshop(page: &Page) -> String {
+/// The preload list of the workshop's pages. It uses the key "all", because `ahead.js` would take a route for a lesson
+/// and request its text.
+fn workshop_preloads(page: &Page) -> String {
     let wasm = format!("{}_bg.wasm", page.stem);
     let chunks = plan::needs(&page.chunks, plan::WORKSHOP).into_iter();
     let files = chunks.chain([plan::WORKSHOP, plan::ACTIONS]).filter_map(|chunk| page.file(chunk));
-    format!("{{{}}}", listed(page, "all", files.chain([&*wasm]).collect()))
+    format!("{{{}}}", preload_entry(page, "all", files.chain([&*wasm]).collect()))
 }
 
 /// The element that lists the files of each address for `ahead.js`, an address a line.
 pub const FILES: &str = "<script type=\"application/json\" id=\"files\">";
 
-/// A script without comments and indents: every page has it within itself.
+/// Strips comments and indentation from a script that is inlined in every page.
 pub fn slim(script: &str) -> String {
     let lines = script.lines().map(str::trim_start);
     let code = lines.filter(|line| !["//", "/*", "* ", "*/"].iter().any(|mark| line.starts_with(mark)));
     code.map(|line| format!("{line}\n")).collect()
 }
 
-/// Gives one folder all the files of another: as links where that is possible, since it takes no time.
+/// Hard-links every file below `from` into `to`, or copies it where that fails.
 pub fn link_all(from: &Path, to: &Path) -> Result<(), String> {
     for file in files_below(from, "")? {
         let (from, to) = (from.join(&file), to.join(&file));
@@ -232,7 +233,7 @@ mod tests {
     #[test]
     fn links_for_trunk_become_what_they_stand_for() {
         let mut placed = Vec::new();
-        let html = index(SOURCE, "/sub/", &page(), read, |source| {
+        let html = expand_trunk_links(SOURCE, "/sub/", &page(), read, |source| {
             placed.push(source.to_owned());
             Ok(source.replace("static/", ""))
         })
@@ -257,16 +258,16 @@ mod tests {
     #[test]
     fn only_the_pages_of_the_workshop_name_its_chunk() {
         let all = r#"{"all":{"base.wasm":"","netsplit-web-1_bg.wasm":"","shared.wasm":"","workshop.wasm":""}}"#;
-        assert_eq!(of_workshop(&page()), all);
-        assert!(!start("./", &page()).contains("workshop"));
+        assert_eq!(workshop_preloads(&page()), all);
+        assert!(!startup_html("./", &page()).contains("workshop"));
     }
 
     #[test]
     fn a_link_that_nobody_knows_is_an_error() {
         let place = |source: &str| Ok(source.to_owned());
         let unknown = "<link data-trunk rel=\"sass\" href=\"a\">";
-        assert!(index(unknown, "./", &page(), read, place).is_err());
+        assert!(expand_trunk_links(unknown, "./", &page(), read, place).is_err());
         let nameless = "<link data-trunk rel=\"css\">";
-        assert!(index(nameless, "./", &page(), read, place).is_err());
+        assert!(expand_trunk_links(nameless, "./", &page(), read, place).is_err());
     }
 }

@@ -1,5 +1,5 @@
-//! The style sheets of the site, written into each page. A first visit over a slow network then waits for the page
-//! alone: a sheet of its own would be one more way there and back, and neither words nor scripts begin before it.
+//! Minifies the site's style sheets and inlines them in the page. A separate sheet would cost a round trip, during
+//! which the browser shows no text and runs no script.
 
 use std::fs;
 use std::path::Path;
@@ -13,7 +13,7 @@ pub fn join(html: &str, dist: &Path) -> Result<String, String> {
     let mut sheet = String::new();
     let mut page = String::new();
     let mut rest = html;
-    let mut place = None;
+    let mut first_link_at = None;
     while let Some(from) = rest.find(LINK) {
         let (before, link) = rest.split_at(from);
         let end = link.find('>').ok_or("a link to a style sheet does not end")? + 1;
@@ -24,11 +24,11 @@ pub fn join(html: &str, dist: &Path) -> Result<String, String> {
         sheet += &short(&text);
         fs::remove_file(&path).map_err(|error| io_error(&path, &error))?;
         page += before;
-        place.get_or_insert(page.len());
+        first_link_at.get_or_insert(page.len());
         rest = &link[end..];
     }
     page += rest;
-    let at = place.ok_or("the page names no style sheet")?;
+    let at = first_link_at.ok_or("the page names no style sheet")?;
     page.insert_str(at, &format!("<style>{sheet}</style>"));
     Ok(page)
 }
@@ -48,8 +48,8 @@ pub fn short(css: &str) -> String {
         } else if next.is_whitespace() {
             rest = rest.trim_start();
             let before = out.chars().next_back();
-            let between = |at: Option<char>| at.is_none_or(|at| matches!(at, '{' | '}' | ';' | ','));
-            if !between(before) && !between(rest.chars().next()) {
+            let is_separator = |at: Option<char>| at.is_none_or(|at| matches!(at, '{' | '}' | ';' | ','));
+            if !is_separator(before) && !is_separator(rest.chars().next()) {
                 out.push(' ');
             }
         } else {

@@ -7,25 +7,25 @@ use wasmparser::{DataKind, ImportSectionReader, Operator, Parser, Payload};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Import {
     name: String,
-    of: EntityType,
+    entity_type: EntityType,
 }
 
-fn damaged(error: impl std::fmt::Display) -> String {
+fn parse_error(error: impl std::fmt::Display) -> String {
     format!("a wasm file cannot be read: {error}")
 }
 
 fn payloads(wasm: &[u8]) -> Result<Vec<Payload<'_>>, String> {
     let payloads = Parser::new(0).parse_all(wasm);
-    payloads.collect::<Result<_, _>>().map_err(damaged)
+    payloads.collect::<Result<_, _>>().map_err(parse_error)
 }
 
 /// The imports of a section, each with its module.
 fn entries(section: ImportSectionReader<'_>) -> Result<Vec<(&str, Import)>, String> {
     let mut all = Vec::new();
     for import in section.into_imports() {
-        let import = import.map_err(damaged)?;
-        let (name, of) = (import.name.to_owned(), import.ty.try_into().map_err(damaged)?);
-        all.push((import.module, Import { name, of }));
+        let import = import.map_err(parse_error)?;
+        let (name, entity_type) = (import.name.to_owned(), import.ty.try_into().map_err(parse_error)?);
+        all.push((import.module, Import { name, entity_type }));
     }
     Ok(all)
 }
@@ -39,7 +39,7 @@ pub fn imports(wasm: &[u8]) -> Result<Vec<Import>, String> {
             all.extend(entries(section)?.into_iter().map(|(_, import)| import));
         }
     }
-    match all.iter().find(|import| matches!(import.of, EntityType::Function(_))) {
+    match all.iter().find(|import| matches!(import.entity_type, EntityType::Function(_))) {
         Some(Import { name, .. }) => Err(format!("a chunk imports `{name}`, which no chunk may")),
         None => Ok(all),
     }
@@ -53,7 +53,7 @@ pub fn data_ends(wasm: &[u8]) -> Result<Vec<usize>, String> {
             continue;
         };
         for segment in segments {
-            let segment = segment.map_err(damaged)?;
+            let segment = segment.map_err(parse_error)?;
             let offset = match segment.kind {
                 DataKind::Active { offset_expr, .. } => offset_expr.get_operators_reader().read().ok(),
                 DataKind::Passive => None,
@@ -70,20 +70,20 @@ pub fn data_ends(wasm: &[u8]) -> Result<Vec<usize>, String> {
 
 /// A wasm file that imports these from the module `from`, and exports them again under their names.
 pub fn passing_on(from: &str, imports: &[Import]) -> Vec<u8> {
-    let (mut taken, mut given, mut kinds) = (ImportSection::new(), ExportSection::new(), Vec::new());
-    for Import { name, of } in imports {
-        let kind = match of {
+    let (mut import_section, mut export_section, mut kinds) = (ImportSection::new(), ExportSection::new(), Vec::new());
+    for Import { name, entity_type } in imports {
+        let kind = match entity_type {
             EntityType::Table(_) => ExportKind::Table,
             EntityType::Memory(_) => ExportKind::Memory,
             EntityType::Global(_) => ExportKind::Global,
             _ => ExportKind::Func,
         };
-        taken.import(from, name, *of);
-        given.export(name, kind, kinds.iter().filter(|other| **other == kind).count() as u32);
+        import_section.import(from, name, *entity_type);
+        export_section.export(name, kind, kinds.iter().filter(|other| **other == kind).count() as u32);
         kinds.push(kind);
     }
     let mut module = Module::new();
-    module.section(&taken).section(&given);
+    module.section(&import_section).section(&export_section);
     module.finish()
 }
 
@@ -94,14 +94,14 @@ pub fn shortened(wasm: &[u8], from: &str) -> Result<(Vec<u8>, Vec<Vec<u8>>), Str
     for payload in payloads(wasm)? {
         if let Payload::ImportSection(section) = payload {
             let mut shorter = ImportSection::new();
-            for (of_module, Import { mut name, of }) in entries(section)? {
-                if of_module == from {
+            for (module_name, Import { mut name, entity_type }) in entries(section)? {
+                if module_name == from {
                     let known = names.iter().position(|known| known == name.as_bytes());
-                    let place = known.unwrap_or(names.len());
+                    let index = known.unwrap_or(names.len());
                     names.extend(known.is_none().then(|| name.into_bytes()));
-                    name = short(place);
+                    name = short(index);
                 }
-                shorter.import(of_module, &name, of);
+                shorter.import(module_name, &name, entity_type);
             }
             module.section(&shorter);
         } else if let Some((id, range)) = payload.as_section() {
@@ -119,10 +119,10 @@ pub fn custom(name: &str, text: &str) -> Vec<u8> {
     bytes
 }
 
-/// The short name at a place: `a` to `z`, then `ba` and so on.
-pub fn short(place: usize) -> String {
-    let last = char::from(b'a' + (place % 26) as u8);
-    match place / 26 {
+/// The short name for an index: `a` to `z`, then `ba` and so on.
+pub fn short(index: usize) -> String {
+    let last = char::from(b'a' + (index % 26) as u8);
+    match index / 26 {
         0 => last.to_string(),
         before => short(before) + &last.to_string(),
     }
@@ -136,7 +136,7 @@ mod tests {
     fn all() -> Vec<Import> {
         let global = |mutable| EntityType::Global(GlobalType { val_type: ValType::I32, mutable, shared: false });
         let all = [("base", global(false)), ("__stack_pointer", global(true))];
-        all.map(|(name, of)| Import { name: name.into(), of }).into()
+        all.map(|(name, entity_type)| Import { name: name.into(), entity_type }).into()
     }
 
     #[test]
@@ -155,8 +155,8 @@ mod tests {
 
     #[test]
     fn what_no_chunk_may_import_is_named() {
-        let (name, of) = ("call".into(), EntityType::Function(3));
-        assert!(imports(&passing_on("e", &[Import { name, of }])).unwrap_err().contains("call"));
+        let (name, entity_type) = ("call".into(), EntityType::Function(3));
+        assert!(imports(&passing_on("e", &[Import { name, entity_type }])).unwrap_err().contains("call"));
     }
 
     #[test]

@@ -1,4 +1,5 @@
-//! `workshop`: the interpreter of students' Python, and the files that the site has in `workshop/`.
+//! Builds the workshop, where students write Python: the interpreter, and the site's files in `workshop/`. The output
+//! is cached under a hash of its sources.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,26 +11,26 @@ use crate::setup::npm;
 use crate::site::{self, files_below};
 use crate::tree::Tree;
 
-/// The folder of its files in the site.
+/// The workshop's folder in the site.
 pub const FOLDER: &str = "workshop/";
-/// Where it is made. Not in cargo's target folder, which can be moved: the command line and the tests look here.
-const MADE: &str = "target/workshop";
+/// The output folder. It ignores `CARGO_TARGET_DIR`, because the command line and the tests look here.
+const OUTPUT: &str = "target/workshop";
 const INTERPRETER: &str = "python.wasm";
-/// Below [`MADE`], the site's files are in a folder named by this and the hash of the sources.
-const SITE: &str = "site-";
-const PUBLISHED: &str = "node_modules/@micropython/micropython-webassembly-pyscript/micropython.wasm";
+/// Below [`OUTPUT`], the site's files are in a folder named by this and the hash of the sources.
+const SITE_PREFIX: &str = "site-";
+const UPSTREAM_WASM: &str = "node_modules/@micropython/micropython-webassembly-pyscript/micropython.wasm";
 const SCRIPT: &str = "xtask/workshop.mjs";
-/// What it is made of: these files, and all in these folders.
+/// The sources: these files, and everything in these folders.
 const SOURCE_FILES: [&str; 3] = ["package-lock.json", "crates/python/netsplit.pyi", SCRIPT];
 const SOURCE_FOLDERS: [&str; 2] = ["crates/rewrite/", "static/workshop/"];
 
-/// Makes it, unless it is made of these sources already. Gives the folder of the site's files.
+/// Builds the workshop unless it is up to date. Returns the folder with the site's files.
 pub fn ready(tree: &Tree) -> Result<PathBuf, String> {
-    let site = site_of(tree)?;
-    if !is_made(tree, &site) {
+    let site = site_folder(tree)?;
+    if !is_up_to_date(tree, &site) {
         npm::ready(tree)?;
         // Another task may be making it too.
-        let work = tree.path(MADE).join(format!("work-{}", process::id()));
+        let work = tree.path(OUTPUT).join(format!("work-{}", process::id()));
         let made = make(tree, &work).and_then(|()| publish(tree, &work, &site));
         let _ = fs::remove_dir_all(&work);
         made?;
@@ -37,22 +38,22 @@ pub fn ready(tree: &Tree) -> Result<PathBuf, String> {
     Ok(site)
 }
 
-/// Puts its files into a site.
+/// Adds the workshop's files to the site in `dist`.
 pub fn put(tree: &Tree, dist: &Path) -> Result<(), String> {
     site::link_all(&ready(tree)?, &dist.join(FOLDER))
 }
 
-/// Whether it has ever been made in this checkout. Making it again takes only seconds.
+/// Whether the workshop has been built in this checkout before. A rebuild takes only seconds.
 pub fn was_made(tree: &Tree) -> bool {
-    tree.path(MADE).join(INTERPRETER).is_file()
+    tree.path(OUTPUT).join(INTERPRETER).is_file()
 }
 
-/// Says why a site for development lacks it. The lessons work without.
+/// Warns that the development site has no workshop. The lessons still work.
 pub fn warn(problem: &str) {
     run::tell(&format!("warning: the site has no workshop ({problem}); `cargo xtask workshop` makes it"));
 }
 
-/// Runs the long sweeps of the assignments, on the faster of the two native hosts.
+/// Runs the assignments' long tests, with wasmtime for speed.
 pub fn sweep(tree: &Tree) -> Result<(), String> {
     ready(tree)?;
     let mut cargo = tree.command("cargo");
@@ -62,7 +63,7 @@ pub fn sweep(tree: &Tree) -> Result<(), String> {
 }
 
 /// The folder for the site's files that the present sources make.
-fn site_of(tree: &Tree) -> Result<PathBuf, String> {
+fn site_folder(tree: &Tree) -> Result<PathBuf, String> {
     let mut files = Vec::from(SOURCE_FILES.map(str::to_owned));
     for folder in SOURCE_FOLDERS {
         files.extend(files_below(&tree.path(folder), folder)?);
@@ -72,10 +73,10 @@ fn site_of(tree: &Tree) -> Result<PathBuf, String> {
         fs::read(&path).map_err(|error| io_error(&path, &error))
     };
     let contents: Vec<Vec<u8>> = files.iter().map(read).collect::<Result<_, _>>()?;
-    Ok(tree.path(MADE).join(SITE.to_owned() + &hashed(&contents)))
+    Ok(tree.path(OUTPUT).join(SITE_PREFIX.to_owned() + &hashed(&contents)))
 }
 
-fn is_made(tree: &Tree, site: &Path) -> bool {
+fn is_up_to_date(tree: &Tree, site: &Path) -> bool {
     site.is_dir() && was_made(tree)
 }
 
@@ -88,24 +89,25 @@ fn make(tree: &Tree, work: &Path) -> Result<(), String> {
     let interpreter = work.join(INTERPRETER);
     let mut cargo = tree.command("cargo");
     cargo.args(["run", "--package", "netsplit-rewrite", "--"]);
-    run::stream(cargo.arg(PUBLISHED).arg(&interpreter))?;
+    run::stream(cargo.arg(UPSTREAM_WASM).arg(&interpreter))?;
     let mut node = tree.command("node");
-    run::stream(node.arg(SCRIPT).arg(interpreter).arg(work.join(SITE)))
+    run::stream(node.arg(SCRIPT).arg(interpreter).arg(work.join(SITE_PREFIX)))
 }
 
 /// Moves what was made into place, so that no reader sees half a file.
 fn publish(tree: &Tree, work: &Path, site: &Path) -> Result<(), String> {
-    let made = tree.path(MADE);
-    // A folder that stayed would vouch for an interpreter of other sources.
+    let made = tree.path(OUTPUT);
+    // Removes the folders of other hashes. If their sources came back, they would make this interpreter look up to
+    // date.
     let entries = fs::read_dir(&made).map_err(|error| io_error(&made, &error))?;
     for entry in entries.flatten() {
-        if entry.file_name().to_string_lossy().starts_with(SITE) && entry.path() != site {
+        if entry.file_name().to_string_lossy().starts_with(SITE_PREFIX) && entry.path() != site {
             let _ = fs::remove_dir_all(entry.path());
         }
     }
     let interpreter = made.join(INTERPRETER);
     fs::rename(work.join(INTERPRETER), &interpreter).map_err(|error| io_error(&interpreter, &error))?;
-    match fs::rename(work.join(SITE), site) {
+    match fs::rename(work.join(SITE_PREFIX), site) {
         Err(error) if !site.is_dir() => Err(io_error(site, &error)),
         _ => Ok(()),
     }
@@ -126,12 +128,12 @@ mod tests {
         let tree = Tree::at(&top);
         let in_folders = SOURCE_FOLDERS.map(|folder| format!("{folder}deep/file"));
         let sources = [SOURCE_FILES.map(str::to_owned).as_slice(), &in_folders].concat();
-        let is_fresh = || is_made(&tree, &site_of(&tree).unwrap());
+        let is_fresh = || is_up_to_date(&tree, &site_folder(&tree).unwrap());
         let made = |text: &str| {
-            let work = tree.path(MADE).join("work");
+            let work = tree.path(OUTPUT).join("work");
             write(&work.join(INTERPRETER), text);
-            write(&work.join(SITE).join("start.js"), text);
-            publish(&tree, &work, &site_of(&tree).unwrap()).unwrap();
+            write(&work.join(SITE_PREFIX).join("start.js"), text);
+            publish(&tree, &work, &site_folder(&tree).unwrap()).unwrap();
             assert!(is_fresh());
             assert_eq!(tree.read("target/workshop/python.wasm").unwrap(), text);
         };
@@ -146,7 +148,7 @@ mod tests {
                 made(text);
             }
         }
-        fs::remove_file(tree.path(MADE).join(INTERPRETER)).unwrap();
+        fs::remove_file(tree.path(OUTPUT).join(INTERPRETER)).unwrap();
         assert!(!is_fresh());
         made("again");
         fs::remove_dir_all(top).unwrap();

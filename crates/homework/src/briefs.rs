@@ -1,11 +1,12 @@
-//! The briefs that a course sets in *Design a system*. Each is a task whose id has all its terms.
+//! The briefs that a course sets in *Design a system*. A brief lists requirements that a student's design must meet. It
+//! is a task whose id encodes those requirements, and a teacher may add a title and a story.
 //!
-//! In a course's address they are `b=TASK:TITLE:STORY;…`, with the teacher's words percent-encoded.
+//! In a course's address, briefs are written `b=TASK:TITLE:STORY;…`, with the title and the story percent-encoded.
 
 use crate::query::{decoded, encoded, pack, unpack};
 use crate::syntax::is_name;
 
-/// The lesson that they belong to.
+/// The id of the lesson that briefs belong to.
 pub const LESSON: &str = "design";
 pub const TITLE_CHARS_MAX: usize = 60;
 pub const STORY_CHARS_MAX: usize = 300;
@@ -34,6 +35,7 @@ impl Wording {
         fits.then(|| Self { title: title.clone(), story: story.clone() })
     }
 
+    /// The title and the story, compressed for a link.
     pub fn packed(&self) -> String {
         pack(&[&self.title, &self.story])
     }
@@ -43,19 +45,22 @@ impl Wording {
     }
 }
 
+/// A brief that a course assigns.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SetBrief {
     pub task: String,
     pub wording: Wording,
 }
 
-/// The words are encoded twice, so that their colons stay apart from those of the list even if an app has encoded these.
+/// The value of `b=`. A `:` or `;` within a title or story is encoded twice, so that it differs from the list's
+/// separators even after an app has percent-encoded those.
 pub(crate) fn write(briefs: &[SetBrief]) -> String {
-    let word = |text: &str| encoded(&text.replace('%', "%25").replace(':', "%3A").replace(';', "%3B"));
-    let one = |it: &SetBrief| format!("{}:{}:{}", it.task, word(&it.wording.title), word(&it.wording.story));
+    let escape = |text: &str| encoded(&text.replace('%', "%25").replace(':', "%3A").replace(';', "%3B"));
+    let one = |it: &SetBrief| format!("{}:{}:{}", it.task, escape(&it.wording.title), escape(&it.wording.story));
     Vec::from_iter(briefs.iter().map(one)).join(";")
 }
 
+/// Parses the value of `b=`. `None` if it is damaged or repeats a task.
 pub(crate) fn read(list: &str) -> Option<Vec<SetBrief>> {
     let mut all: Vec<SetBrief> = Vec::new();
     for one in decoded(list)?.split(';') {

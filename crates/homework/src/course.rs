@@ -30,8 +30,8 @@ pub struct Course {
 
 /// A course's selection from a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[allow(missing_docs)]
 pub struct Chosen {
-    /// The lesson.
     pub lesson: String,
     /// Its tasks; without them, all.
     pub tasks: Option<Vec<String>>,
@@ -44,7 +44,7 @@ pub struct Chosen {
 pub enum Trouble {
     /// Characters are missing or changed.
     Damaged,
-    /// It is of a form that came later.
+    /// It has a later format version.
     Newer,
 }
 
@@ -99,10 +99,12 @@ fn names(list: Option<&str>) -> Option<Option<Vec<String>>> {
     }
 }
 
-/// A course's selection from a lesson, as written in its link: the only course support in a lesson's initial load.
+/// A course's selection from one lesson, read directly from the query. A lesson's first download uses this instead of
+/// the full parser in [`Course::read`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Part {
     query: String,
+    /// The lesson's item in `l=`: `LESSON:TASKS:VARIANTS`.
     own: String,
 }
 
@@ -149,8 +151,9 @@ impl Part {
         value(&self.query, "hide").is_some()
     }
 
-    fn has(&self, place: usize, name: &str) -> bool {
-        let list = self.own.split(':').nth(place).unwrap_or_default();
+    /// Whether the list at `field_index` of `LESSON:TASKS:VARIANTS` includes `name`.
+    fn has(&self, field_index: usize, name: &str) -> bool {
+        let list = self.own.split(':').nth(field_index).unwrap_or_default();
         list.is_empty() || list.split(',').any(|known| known == name)
     }
 }
@@ -178,8 +181,8 @@ impl Course {
         // Apps that pass links on may have re-encoded their punctuation.
         let list = decoded(value(query, "l")?)?;
         let lessons: Vec<Chosen> = list.split(';').map(Chosen::read).collect::<Option<_>>()?;
-        let twice = |at: usize| lessons[..at].iter().any(|one| one.lesson == lessons[at].lesson);
-        if (0..lessons.len()).any(twice) {
+        let is_repeated = |at: usize| lessons[..at].iter().any(|one| one.lesson == lessons[at].lesson);
+        if (0..lessons.len()).any(is_repeated) {
             return None;
         }
         let title = decoded(value(query, "title").unwrap_or_default())?;

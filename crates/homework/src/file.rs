@@ -28,9 +28,9 @@ pub struct Homework {
 pub enum Refusal {
     /// It is larger than [`BYTES_MAX`].
     Oversized,
-    /// It is something else.
+    /// It is not a homework file.
     Foreign,
-    /// It is of a form that came later.
+    /// It has a later format version.
     Newer,
     /// Something in it is missing or changed.
     Damaged,
@@ -63,15 +63,15 @@ pub fn write(homework: &Homework) -> String {
     serde_json::to_string_pretty(&file).unwrap_or_default()
 }
 
-/// The homework of a file's text. Everything in it is looked at before any of it is taken.
+/// Parses a file. One invalid entry makes the whole file invalid.
 pub fn read(text: &str) -> Result<Homework, Refusal> {
-    checked(parsed(text)?).ok_or(Refusal::Damaged)
+    validate(parse_file(text)?).ok_or(Refusal::Damaged)
 }
 
 /// The submissions in a file, each with its name, task and link. A damaged submission loses its own grade without
 /// affecting the rest of the file.
 pub fn submissions(text: &str) -> Result<Vec<[String; 3]>, Refusal> {
-    let File { name, solved, .. } = parsed(text)?;
+    let File { name, solved, .. } = parse_file(text)?;
     // Every row repeats the name and the lesson, so their length must be bounded.
     let shortened = |text: String| text.chars().take(NAME_CHARS_MAX).collect::<String>();
     let name = shortened(name);
@@ -84,7 +84,7 @@ pub fn submissions(text: &str) -> Result<Vec<[String; 3]>, Refusal> {
     Ok(tasks.map(line).collect())
 }
 
-fn parsed(text: &str) -> Result<File, Refusal> {
+fn parse_file(text: &str) -> Result<File, Refusal> {
     if text.len() > BYTES_MAX {
         return Err(Refusal::Oversized);
     }
@@ -104,7 +104,7 @@ fn parsed(text: &str) -> Result<File, Refusal> {
     serde_json::from_value(value).map_err(|_| Refusal::Damaged)
 }
 
-fn checked(file: File) -> Option<Homework> {
+fn validate(file: File) -> Option<Homework> {
     if file.name.chars().count() > NAME_CHARS_MAX {
         return None;
     }
@@ -112,8 +112,8 @@ fn checked(file: File) -> Option<Homework> {
     for (lesson, tasks) in file.solved {
         let mut solved = Vec::new();
         for (id, link) in tasks {
-            let sound = is_name(&id) && link.as_ref().is_none_or(|link| is_run_of(link, &lesson));
-            if !sound {
+            let is_valid = is_name(&id) && link.as_ref().is_none_or(|link| is_run_of(link, &lesson));
+            if !is_valid {
                 return None;
             }
             solved.push(Solved { id, link });
@@ -127,12 +127,12 @@ fn checked(file: File) -> Option<Homework> {
     Some(Homework { name, lessons })
 }
 
-/// Whether a link is whole and of that lesson. One of another version of the engine may be kept:
+/// Whether `link` is undamaged and belongs to `lesson`. A link from another version of the engine is accepted, since
 /// that version can grade it.
 fn is_run_of(link: &str, lesson: &str) -> bool {
     // Stored entries are separated by spaces.
-    let plain = !link.contains(char::is_whitespace);
-    plain
+    let has_no_spaces = !link.contains(char::is_whitespace);
+    has_no_spaces
         && match lesson_of(link) {
             Ok(of) => of == lesson,
             Err(LinkError::OtherVersion(_)) => true,

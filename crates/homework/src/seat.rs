@@ -1,9 +1,12 @@
-//! A student's own seeds. They are a name tag on a run, and no secret: the key is in the course's address.
+//! Gives each student of a course their own range of seeds, a `Seat`, so that a run shows who made it.
+//!
+//! A seed's upper 56 bits are a hash of the course's key and the student's ID. They are no secret, since the key is in
+//! the course's address.
 
 use xxhash_rust::xxh64::xxh64;
 
 /// The bits of a seed that the student chooses. Some tasks cannot be solved with every seed.
-const FREE: u64 = 0xff;
+const FREE_BITS: u64 = 0xff;
 
 /// The 256 seeds of one student in one course.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -12,17 +15,17 @@ pub struct Seat(u64);
 impl Seat {
     /// The seat of the student with this ID, in the course with this key.
     pub fn of(key: &str, id: &str) -> Self {
-        Self(xxh64(plain_id(id).as_bytes(), xxh64(key.as_bytes(), 0)) & !FREE)
+        Self(xxh64(plain_id(id).as_bytes(), xxh64(key.as_bytes(), 0)) & !FREE_BITS)
     }
 
     /// The seat that has this seed.
     pub(crate) const fn holding(seed: u64) -> Self {
-        Self(seed & !FREE)
+        Self(seed & !FREE_BITS)
     }
 
     /// The student's seed that has the same last eight bits as this one.
     pub const fn seed(self, like: u64) -> u64 {
-        self.0 | like & FREE
+        self.0 | like & FREE_BITS
     }
 
     /// Whether a seed is the student's.

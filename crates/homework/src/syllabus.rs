@@ -37,13 +37,13 @@ pub struct Syllabus {
     pub course: Course,
     /// The lessons of which it has only some stories, each with the names of those.
     pub stories: Vec<(String, Vec<String>)>,
-    /// What each student's own seeds are made from, with their ID.
+    /// The key that is hashed with a student's ID to give that student's own seeds.
     pub key: Option<String>,
     /// Whether its lessons offer no solutions.
     pub hides_solutions: bool,
     /// The IDs of its assignments, each of which is the task `workshop/ID`.
     pub assignments: Vec<String>,
-    /// They count only while it has their lesson.
+    /// The teacher's own tasks for *Design a system*. They count only while the course has that lesson.
     #[doc(hidden)]
     pub briefs: Vec<SetBrief>,
     /// The teacher's own stories, each packed as in its link. They earn no marks.
@@ -51,7 +51,7 @@ pub struct Syllabus {
     pub own_stories: Vec<String>,
     /// What the teacher tells students about handing in, as plain text.
     pub instructions: String,
-    /// At most one for each lesson. They count only while it has their lesson.
+    /// At most one quiz for each lesson. A quiz counts only while the course has its lesson.
     #[doc(hidden)]
     pub quizzes: Vec<Quiz>,
 }
@@ -65,7 +65,7 @@ impl Syllabus {
         };
         let version = version(value(query, "quiz").is_some());
         let course = match value(query, "l") {
-            // A course by itself cannot be without lessons, so one stands in while the rest is read.
+            // `Course::read` refuses an empty list of lessons, so it gets a placeholder.
             None if value(query, "py").is_some() => {
                 Course { lessons: Vec::new(), ..Course::read(&format!("l={ID}&{query}"))? }
             }
@@ -94,9 +94,9 @@ impl Syllabus {
             hides_solutions,
             assignments: assignments.ok_or(Trouble::Damaged)?,
         };
-        let is_sound = syllabus.quizzes.iter().all(|quiz| syllabus.has_lesson(&quiz.lesson))
+        let is_valid = syllabus.quizzes.iter().all(|quiz| syllabus.has_lesson(&quiz.lesson))
             && syllabus.stories.iter().all(|(lesson, names)| syllabus.allows_stories(lesson, names));
-        is_sound.then_some(syllabus).ok_or(Trouble::Damaged)
+        is_valid.then_some(syllabus).ok_or(Trouble::Damaged)
     }
 
     fn has_lesson(&self, lesson: &str) -> bool {
@@ -114,7 +114,7 @@ impl Syllabus {
         self.quizzes.iter().find(|quiz| quiz.lesson == lesson)
     }
 
-    /// Sets a quiz in place of its lesson's earlier one. If it lacks that lesson, it takes nothing else of it.
+    /// Sets a lesson's quiz, replacing any earlier one. A missing lesson is added without tasks, variants or stories.
     #[doc(hidden)]
     pub fn set_quiz(&mut self, quiz: Quiz) {
         if !self.has_lesson(&quiz.lesson) {
@@ -145,7 +145,7 @@ impl Syllabus {
         if lesson == briefs::LESSON { &self.briefs } else { &[] }
     }
 
-    /// The same with a brief, in place of any with the same terms. `None` if its address would be too long.
+    /// Adds a brief, replacing any with the same task id. `None` if the address would be too long.
     #[doc(hidden)]
     pub fn with_brief(mut self, brief: SetBrief) -> Option<Self> {
         if self.course.lessons.iter().all(|it| it.lesson != briefs::LESSON) {
@@ -156,8 +156,8 @@ impl Syllabus {
         Self::read(&self.query()).is_ok().then_some(self)
     }
 
-    /// The same with a teacher's story. An empty course takes that story's lessons, without their tasks. `None` if its
-    /// address would be too long.
+    /// Adds a teacher's story. An empty course also gets `lessons`, without their tasks. `None` if the address would be
+    /// too long.
     #[doc(hidden)]
     pub fn with_story(mut self, packed: String, lessons: &[&str]) -> Option<Self> {
         if self.is_empty() {
@@ -238,7 +238,7 @@ impl Syllabus {
         rules
     }
 
-    /// What it names and this version lacks: lessons, and all else as `lesson/name`.
+    /// The items of the course that this version of the site lacks, each as `lesson` or `lesson/name`.
     pub fn lacking(&self, find: Find, stories_of: fn(&str) -> Vec<&'static str>) -> Vec<String> {
         let mut lacking = Vec::new();
         for chosen in &self.course.lessons {
@@ -247,17 +247,17 @@ impl Syllabus {
                 continue;
             };
             let stories = self.stories.iter().find(|(id, _)| *id == chosen.lesson);
-            for (asked, there) in [
+            for (wanted, available) in [
                 (chosen.tasks.as_ref(), (entry.tasks)()),
                 (chosen.variants.as_ref(), entry.variants().map(|it| it.name).collect()),
                 (stories.map(|it| &it.1), stories_of(&chosen.lesson)),
             ] {
-                let gone = asked.into_iter().flatten().filter(|name| !there.contains(&&***name));
-                lacking.extend(gone.map(|name| format!("{}/{name}", chosen.lesson)));
+                let missing = wanted.into_iter().flatten().filter(|name| !available.contains(&&***name));
+                lacking.extend(missing.map(|name| format!("{}/{name}", chosen.lesson)));
             }
         }
-        let gone = self.assignments.iter().filter(|id| !is_assignment(id));
-        lacking.extend(gone.map(|id| format!("{ID}/{id}")));
+        let missing = self.assignments.iter().filter(|id| !is_assignment(id));
+        lacking.extend(missing.map(|id| format!("{ID}/{id}")));
         lacking
     }
 

@@ -9,23 +9,23 @@ pub fn submission(name: &str, lesson: &str, task: &str, address: &str) -> String
     csv([&*one_line(name), &format!("{lesson}/{task}"), &one_line(address)])
 }
 
-const FORMULA_SIGNS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
+const FORMULA_STARTS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
 
-/// A row of CSV, without the end of the line. A spreadsheet would run a cell that begins as a formula does, so
-/// it gets the mark by which they know a text; a terminal would obey some letters, so they are left out.
+/// A row of CSV, without the line ending. A cell that begins like a formula gets a leading `'`, so that spreadsheets do
+/// not run it. Control characters other than newlines are removed, since a terminal would act on them.
 pub fn csv<'a>(cells: impl IntoIterator<Item = &'a str>) -> String {
-    let is_obeyed = |letter: char| (letter.is_control() && letter != '\n') || letter == '\u{feff}';
+    let is_unsafe = |letter: char| (letter.is_control() && letter != '\n') || letter == '\u{feff}';
     let cell = |text: &str| {
-        let text = text.replace(is_obeyed, "");
+        let text = text.replace(is_unsafe, "");
         // Some spreadsheets split at semicolons, and then honour no quote in the middle of a line.
-        let mut marked = String::new();
+        let mut escaped = String::new();
         for piece in text.split_inclusive([';', '\n']) {
             let start = piece.trim_start_matches(|it: char| it.is_whitespace() || it == '"');
-            marked.extend([if start.starts_with(FORMULA_SIGNS) { "'" } else { "" }, piece]);
+            escaped.extend([if start.starts_with(FORMULA_STARTS) { "'" } else { "" }, piece]);
         }
-        match marked.contains([',', '"', '\n']) || marked.contains(";'") {
-            true => format!("\"{}\"", marked.replace('"', "\"\"")),
-            false => marked,
+        match escaped.contains([',', '"', '\n']) || escaped.contains(";'") {
+            true => format!("\"{}\"", escaped.replace('"', "\"\"")),
+            false => escaped,
         }
     };
     let cells: Vec<String> = cells.into_iter().map(cell).collect();

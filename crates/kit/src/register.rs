@@ -1,4 +1,5 @@
-//! The register's commands and answers in words, for every lesson whose servers keep one.
+//! Formats and parses the commands and replies of a key-value register (put, get, compare-and-swap), for all lessons
+//! that use one.
 
 use crate::scene::{Glance, Shape};
 use crate::session::ViewRow;
@@ -8,7 +9,7 @@ use engine::protocols::client::{Client, ClientNote};
 use engine::protocols::register::{Command, Key, Reply, Value};
 use engine::sim::{NodeId, Protocol, Slot};
 
-/// A command, as short as on a whiteboard.
+/// A command in short notation: `x=1`, `x?` or `x:1→2`.
 pub fn command(command: Command) -> String {
     match command {
         Command::Put { key, value } => format!("{key}={value}"),
@@ -18,7 +19,7 @@ pub fn command(command: Command) -> String {
     }
 }
 
-/// A command as it fits the cell of a log.
+/// Like [`command`], but without a swap's expected value, so that it fits a log's cell.
 pub fn short(asked: Command) -> String {
     match asked {
         Command::Cas { key, value, .. } => format!("{key}→{value}"),

@@ -1,4 +1,7 @@
 //! How a lesson declares one kind of question.
+//!
+//! A *claim* is a question of the form [`Form::Know`]: a statement about the system, which the learner judges from one
+//! node's point of view.
 
 use crate::{Field, Outcome, Prompt, View};
 use engine::i18n::Lang;
@@ -81,7 +84,7 @@ impl Case {
         Self { id, answer: None, en, zh }
     }
 
-    /// The same with its right option. Every case of a claim has [`YES`], [`NO`] or [`CANNOT_TELL`].
+    /// Sets the option that is always right in this case. For a claim, it is [`YES`], [`NO`] or [`CANNOT_TELL`].
     pub const fn answered(self, option: &'static str) -> Self {
         Self { answer: Some(option), ..self }
     }
@@ -95,8 +98,8 @@ impl Case {
 /// The right options.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Answer {
-    /// Their ids.
     pub ids: Vec<String>,
 }
 
@@ -170,7 +173,7 @@ pub struct KindInfo {
 }
 
 impl KindInfo {
-    /// Those of `K`.
+    /// The constants of `K`.
     pub const fn of<K: Kind>() -> Self {
         Self {
             id: K::ID,
@@ -183,7 +186,7 @@ impl KindInfo {
     }
 }
 
-/// A value of any [`Kind`].
+/// A [`Kind`]'s value as a trait object.
 #[allow(missing_docs)]
 pub trait Given {
     fn ask(&self, lang: Lang) -> Prompt;

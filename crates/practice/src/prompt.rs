@@ -131,7 +131,7 @@ impl Field {
         Self::new(id, label, [Value::words(words)])
     }
 
-    /// The same, with these words if it has no values.
+    /// Shows `words` as a placeholder if the field has no values.
     pub fn or(mut self, words: &str) -> Self {
         if self.values.is_empty() {
             self.values.push(Value::words(words));
@@ -165,12 +165,12 @@ impl Value {
         Self { tint: Some(tint), ..Self::words(words) }
     }
 
-    /// The same below a caption.
+    /// Adds a caption above the value.
     pub fn captioned(self, caption: impl ToString) -> Self {
         Self { caption: caption.to_string(), ..self }
     }
 
-    /// The same across several columns of a table, as an operation that lasts.
+    /// Makes the value span several columns of a table, as for an operation that takes time.
     pub fn spanning(self, columns: u16) -> Self {
         Self { columns, ..self }
     }

@@ -1,4 +1,4 @@
-//! A run without monitors, whose last step can be put to a lesson's kinds.
+//! Replays a run without monitors, and turns its last step into a practice question with its answer.
 
 use crate::step::{effects, handler_node};
 use crate::{Answer, Field, Form, Given, Kind, Outcome, View};
@@ -9,7 +9,7 @@ use engine::sim::{Input, MessageFault, NodeFault, Payload, What};
 use kit::session::script::Entry;
 use kit::session::{Params, Taught};
 
-/// A step as one kind sees it.
+/// The question that one [`Kind`] makes of a step, with the right answer.
 pub struct Marked {
     /// The node whose handler ran.
     pub me: NodeId,
@@ -25,11 +25,11 @@ pub struct Marked {
 pub trait Simulation {
     /// Applies an act, or else takes the world's own next step.
     fn step(&mut self, act: Option<&Entry>);
-    /// When that own step is due.
+    /// When the world's next event is due.
     fn next_at(&self) -> Option<Micros>;
     /// The question that the last step gives, if any.
     fn mark(&self, kind: usize, variation: u8, lang: Lang) -> Option<Marked>;
-    /// How a protocol with other parameters would have answered it.
+    /// The answer if the last step's handler is run again with other parameters, such as a broken variant.
     fn answer_with(&self, params: &Params, kind: usize, variation: u8) -> Option<Answer>;
     /// See [`Kind::reveal`].
     fn reveal(&self, kind: usize, variation: u8, node: NodeId, lang: Lang) -> Option<Field>;
@@ -39,7 +39,7 @@ pub trait Simulation {
     /// The acts that depend on the state: each request, each timer's firing, each lie, and each message's loss.
     #[cfg(not(target_arch = "wasm32"))]
     fn offers(&self) -> Vec<Input>;
-    /// The loss of each message so far, with the time at which it was sent.
+    /// For each message sent so far, its time of sending and the input that would drop it.
     #[cfg(not(target_arch = "wasm32"))]
     fn losses(&self) -> Vec<(Micros, Input)>;
     /// A hash of all that has set off a node's handlers, with the times.
@@ -47,7 +47,7 @@ pub trait Simulation {
     fn inputs_digest(&self, node: NodeId) -> u64;
 }
 
-/// A value of a [`Kind`] for the protocol `P`.
+/// A [`Kind`]'s value as a trait object that can read the answer from a step of the protocol `P`.
 pub trait Marker<P: Protocol>: Given {
     fn mark(&self, outcome: &Outcome<'_, P>, lang: Lang) -> Option<(Answer, String)>;
     fn reveal(&self, node: &Slot<P>, lang: Lang) -> Option<Field>;

@@ -4,6 +4,7 @@ use engine::sim::{Effects, Input, Micros, NodeId, Protocol, Record, What, World}
 
 /// What one node has when one of its handlers is about to run.
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct View<'a, P: Protocol> {
     /// The configuration, which every node knows.
     pub protocol: &'a P,
@@ -11,7 +12,6 @@ pub struct View<'a, P: Protocol> {
     pub me: NodeId,
     /// Its memory; `None` if it is starting.
     pub node: Option<&'a P::Node>,
-    /// Its disk.
     pub disk: &'a P::Disk,
     /// The time. A kind that shows times is searched without faults of clocks.
     pub now: Micros,
@@ -79,6 +79,7 @@ impl<'a, P: Protocol> View<'a, P> {
 /// What came of a step. The answer to [`crate::Form::Do`] reads neither `world` nor `trace`: the other fields are also
 /// filled from each broken variant's handler, to find the wrong options that are real mistakes.
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Outcome<'a, P: Protocol> {
     /// The node.
     pub me: NodeId,
@@ -88,7 +89,6 @@ pub struct Outcome<'a, P: Protocol> {
     pub disk: &'a P::Disk,
     /// The messages that it sent, with their receivers.
     pub sends: &'a [(NodeId, P::Message)],
-    /// Its notes.
     pub notes: &'a [P::Note],
     /// The requests that it ended: see [`Effects::replies`].
     pub replies: &'a [(u64, Option<P::Reply>)],

@@ -1,4 +1,8 @@
-//! The interpreter: starting it, calling its prelude, and copying it.
+//! A sandboxed MicroPython interpreter that can be started, called and copied.
+//!
+//! Every call goes to `entry` in the prelude, our Python code around the student's program, and returns one string. A
+//! call is limited by its fuel: a budget of loop iterations and function calls. Arguments cross through the bridge that
+//! MicroPython has for JavaScript. A `Machine` is the WebAssembly instance that executes the call.
 
 use crate::machine::{Export, Halt, Machine, Runtime};
 use crate::translate::{Refusal, translate};
@@ -16,11 +20,13 @@ const VALUE_BYTES: i32 = 12;
 const INTEGER: i32 = 3;
 const TEXT: i32 = 5;
 
-/// What `entry` in `loader.py` does itself, and the fuel for one module.
+/// The operation that loads a module. `loader.py` handles it, so it is not an `Op`.
 const LOAD: i32 = 8;
 const LOAD_FUEL: u32 = 50_000_000;
+/// Precedes a traceback in the result of a call.
+const TRACEBACK_MARKER: &str = "\0e";
 /// How a traceback begins a line of the program.
-const FRAME: &str = "File \"node.py\", line ";
+const FRAME_PREFIX: &str = "File \"node.py\", line ";
 
 type Page = Rc<[u8; PAGE_BYTES]>;
 
@@ -52,9 +58,9 @@ pub enum Op {
 pub struct Call<'a> {
     /// What to do.
     pub op: Op,
-    /// The text that goes with it.
+    /// The operation's text: a message or request as JSON, a timer's name, a saved disk, or the source.
     pub text: &'a str,
-    /// The number that goes with it.
+    /// For `Message`, the sender. For `Boot`, the number of servers times 256, plus this server's number.
     pub number: i32,
     /// The seed of `random`.
     pub seed: i32,
@@ -100,7 +106,9 @@ pub struct Done {
 struct Bridge {
     /// Room for a result and five arguments.
     values: i32,
+    /// The bridge's handle of the Python function `entry`.
     entry: i32,
+    /// The C function of `sys.exit`, which the sandbox calls to raise the exception that stops a program.
     raiser: i32,
 }
 
@@ -152,7 +160,7 @@ impl Python {
         })
     }
 
-    /// Runs a module. The result is its failure.
+    /// Loads a module. Returns `None` on success, and otherwise the failed call.
     fn load(&mut self, name: &str, source: &str) -> Option<Done> {
         let done = self.enter([LOAD, name.len() as i32, 0, 0], &[name, source].concat(), LOAD_FUEL);
         Some(done).filter(|done| done.stop.is_some() || !done.text.is_empty())
@@ -168,14 +176,14 @@ impl Python {
         Rc::clone(&self.runtime)
     }
 
-    /// Calls the prelude with so much fuel.
+    /// Calls the prelude. Line numbers in a traceback refer to the student's source.
     pub fn call(&mut self, call: Call<'_>, fuel: u32) -> Done {
         let numbers = [call.op as i32, call.number, call.seed, call.now_ms];
         let mut done = match call.op {
             Op::Compile | Op::Trace if !self.is_released => self.compile(call, fuel),
             _ => self.enter(numbers, call.text, fuel),
         };
-        if let Some(at) = done.text.rfind("\0e").filter(|_| !self.lines.is_empty()) {
+        if let Some(at) = done.text.rfind(TRACEBACK_MARKER).filter(|_| !self.lines.is_empty()) {
             let traceback = done.text.split_off(at);
             done.text += &in_source_lines(&traceback, &self.lines);
         }
@@ -186,8 +194,8 @@ impl Python {
         let is_traced = call.op == Op::Trace;
         let translation = match translate(call.text, is_traced) {
             Ok(translation) => translation,
-            Err(Refusal { line, words }) => {
-                let text = format!("\0eTraceback (most recent call last):\n  {FRAME}{line}\n{words}\n");
+            Err(Refusal { line, message }) => {
+                let text = format!("\0eTraceback (most recent call last):\n  {FRAME_PREFIX}{line}\n{message}\n");
                 return Done { text, stop: None, fuel: 0 };
             }
         };
@@ -210,6 +218,7 @@ impl Python {
         };
         let returned = enter(machine, bridge, numbers, text, given);
         let [reason, left] = [Export::Reason, Export::Fuel].map(|it| run(machine, it, &[]));
+        // The numbers are those of `Reason` in `crates/rewrite`.
         done.stop = match reason {
             Ok(0) if returned.is_ok() => None,
             Ok(1) => Some(Stop::Fuel),
@@ -228,11 +237,12 @@ impl Python {
         done
     }
 
+    /// The machine that holds this interpreter. A fresh copy first borrows one, and writes its pages into it.
     fn machine(&mut self) -> Option<&mut dyn Machine> {
         if self.live.is_none() {
             let mut machine = self.runtime.lend()?;
-            for (place, page) in self.pages.get_mut().iter().enumerate() {
-                machine.write(place * PAGE_BYTES, &page[..]);
+            for (index, page) in self.pages.get_mut().iter().enumerate() {
+                machine.write(index * PAGE_BYTES, &page[..]);
             }
             self.live = Some(machine);
         }
@@ -245,8 +255,8 @@ impl Clone for Python {
         let mut pages = self.pages.borrow_mut();
         if let Some(machine) = &self.live {
             let mut now = [0; PAGE_BYTES];
-            let page = |(place, old): (usize, &Page)| {
-                machine.read(place * PAGE_BYTES, &mut now);
+            let page = |(index, old): (usize, &Page)| {
+                machine.read(index * PAGE_BYTES, &mut now);
                 match is_same(old, &now) {
                     true => Rc::clone(old),
                     false => Rc::new(now),
@@ -273,18 +283,19 @@ impl Drop for Python {
     }
 }
 
+/// Replaces the translation's line numbers in a traceback by those of the source.
 fn in_source_lines(traceback: &str, lines: &[u32]) -> String {
-    let mut frames = traceback.split(FRAME);
+    let mut frames = traceback.split(FRAME_PREFIX);
     let mut text = frames.next().unwrap_or_default().to_owned();
     for frame in frames {
         let rest = frame.trim_start_matches(|it: char| it.is_ascii_digit());
         let line: usize = frame[..frame.len() - rest.len()].parse().unwrap_or(1);
-        text += &format!("{FRAME}{}{rest}", lines[line.clamp(1, lines.len()) - 1]);
+        text += &format!("{FRAME_PREFIX}{}{rest}", lines[line.clamp(1, lines.len()) - 1]);
     }
     text
 }
 
-/// In wasm, `==` compares byte by byte.
+/// Compares two pages. In wasm, `==` goes byte by byte, so this takes 16 bytes at a time there.
 fn is_same(one: &[u8; PAGE_BYTES], other: &[u8; PAGE_BYTES]) -> bool {
     if cfg!(not(target_arch = "wasm32")) {
         return one == other;
@@ -303,8 +314,8 @@ fn run(machine: &mut dyn Machine, export: Export, args: &[i32]) -> Result<i32, H
     machine.call(export as usize, all)
 }
 
-/// An address from the interpreter, if so many bytes from it on lie within its memory.
-fn within(at: i32, bytes: usize) -> Result<usize, Halt> {
+/// Checks that `bytes` bytes from the untrusted address `at` lie within the memory.
+fn checked_address(at: i32, bytes: usize) -> Result<usize, Halt> {
     let fits = |at: &usize| *at > 0 && bytes <= MEMORY_BYTES.saturating_sub(*at);
     let at = usize::try_from(at).ok().filter(|at| *at < MEMORY_BYTES);
     at.filter(fits).ok_or(Halt::Trap)
@@ -314,18 +325,19 @@ fn within(at: i32, bytes: usize) -> Result<usize, Halt> {
 fn put(machine: &mut dyn Machine, text: &str) -> Result<i32, Halt> {
     let bytes = i32::try_from(text.len() + 1).map_err(|_| Halt::Trap)?;
     let at = run(machine, Export::Malloc, &[bytes])?;
-    machine.write(within(at, text.len() + 1)?, text.as_bytes());
+    machine.write(checked_address(at, text.len() + 1)?, text.as_bytes());
     Ok(at)
 }
 
-/// The same for a name, which ends with a zero.
+/// Copies a name into the interpreter as a zero-terminated C string.
 fn put_name(machine: &mut dyn Machine, name: &str) -> Result<i32, Halt> {
     put(machine, &format!("{name}\0"))
 }
 
+/// Reads a value of the bridge: its kind, and two words of content.
 fn value(machine: &dyn Machine, at: i32) -> Result<[i32; 3], Halt> {
     let mut words = [[0; 4]; 3];
-    machine.read(within(at, VALUE_BYTES as usize)?, words.as_flattened_mut());
+    machine.read(checked_address(at, VALUE_BYTES as usize)?, words.as_flattened_mut());
     Ok(words.map(i32::from_le_bytes))
 }
 
@@ -366,7 +378,7 @@ fn enter(machine: &mut dyn Machine, bridge: Bridge, numbers: [i32; 4], text: &st
         return Err(Halt::Trap);
     };
     let length = usize::try_from(length).map_err(|_| Halt::Trap)?;
-    let at = within(at, length)?;
+    let at = checked_address(at, length)?;
     let mut bytes = vec![0; length];
     machine.read(at, &mut bytes);
     String::from_utf8(bytes).or_else(|it| Ok(String::from_utf8_lossy(it.as_bytes()).into_owned()))

@@ -1,5 +1,8 @@
 //! The Python that makes MicroPython's types and modules behave as CPython's. A node has little memory, so a program
 //! gets only the definitions that it names, and those that these name.
+//!
+//! The selection works on plain words, without parsing. Each library file is split into top-level statements, and one
+//! is kept if its name occurs in the program. Kept code is then scanned in turn, until nothing is added.
 
 use std::collections::BTreeSet;
 
@@ -56,7 +59,7 @@ pub const FILES: &[(&str, &str)] = files![
 /// A top-level statement.
 struct Block<'a> {
     text: &'a str,
-    /// It is kept if one of these is a word of the program or of kept code, or if it has none.
+    /// The names that it defines. It is kept if the program or other kept code mentions one, or if there are none.
     names: Vec<&'a str>,
     is_kept: bool,
 }
@@ -71,41 +74,43 @@ struct File<'a> {
 pub fn needed(program: &str) -> Vec<(String, String)> {
     let file = |&(stem, text)| File { module: module(stem), blocks: blocks(text), is_used: false };
     let mut files: Vec<File> = FILES.iter().map(file).collect();
-    let (mut known, mut imports) = (BTreeSet::new(), Vec::new());
-    let mut new = vec![program];
-    while !new.is_empty() {
-        for line in new.drain(..).flat_map(code) {
-            known.extend(words(line));
+    let (mut mentioned, mut imports) = (BTreeSet::new(), Vec::new());
+    let mut unscanned = vec![program];
+    while !unscanned.is_empty() {
+        for line in unscanned.drain(..).flat_map(code_lines) {
+            mentioned.extend(words(line));
             imports.extend(line.contains("import").then_some(line));
         }
         for file in &mut files {
-            let is_named = |block: &Block| block.names.iter().any(|name| known.contains(name));
+            let is_named = |block: &Block| block.names.iter().any(|name| mentioned.contains(name));
+            // A file in `builtins/` is never imported. It is used if something that it adds to a built-in is mentioned.
             file.is_used = match file.module.contains('/') {
                 true => file.blocks.iter().any(|it| it.text.contains("extend(") && is_named(it)),
                 false => imports.iter().any(|line| is_imported(&file.module, line)),
             };
             for block in file.blocks.iter_mut().filter(|it| file.is_used && !it.is_kept) {
                 block.is_kept = block.names.is_empty() || is_named(block);
-                new.extend(block.is_kept.then_some(block.text));
+                unscanned.extend(block.is_kept.then_some(block.text));
             }
         }
     }
     files.retain(|file| file.is_used);
     let mut ordered = Vec::new();
     while !files.is_empty() {
-        take(&mut files, 0, &mut ordered);
+        move_in_import_order(&mut files, 0, &mut ordered);
     }
     ordered
 }
 
-fn take(files: &mut Vec<File>, place: usize, ordered: &mut Vec<(String, String)>) {
-    let file = files.remove(place);
+/// Moves a file to `ordered`, after its parent package and the files that it imports.
+fn move_in_import_order(files: &mut Vec<File>, index: usize, ordered: &mut Vec<(String, String)>) {
+    let file = files.remove(index);
     let kept = file.blocks.iter().filter(|block| block.is_kept);
     let source: String = kept.map(|block| block.text).collect();
     let parent = file.module.split_once('.').map(|it| it.0);
     for line in source.lines().filter(|it| it.starts_with("import ") || it.starts_with("from ")).chain(parent) {
-        while let Some(place) = files.iter().position(|it| is_imported(&it.module, line)) {
-            take(files, place, ordered);
+        while let Some(index) = files.iter().position(|it| is_imported(&it.module, line)) {
+            move_in_import_order(files, index, ordered);
         }
     }
     ordered.push((file.module, source));
@@ -127,7 +132,7 @@ fn words(line: &str) -> impl Iterator<Item = &str> {
 }
 
 /// The lines that are no comments, and no docstrings of one line.
-fn code(text: &str) -> impl Iterator<Item = &str> {
+fn code_lines(text: &str) -> impl Iterator<Item = &str> {
     let is_docstring = |it: &str| it.starts_with("\"\"\"") && it.ends_with(".\"\"\"");
     text.lines().map(str::trim).filter(move |it| !it.starts_with('#') && !is_docstring(it))
 }
@@ -138,8 +143,8 @@ fn blocks(text: &str) -> Vec<Block<'_>> {
     let text = after_docstring.map_or(text, |it| it.1);
     let (mut starts, mut at, mut is_decorated) = (Vec::new(), 0, false);
     for line in text.split_inclusive('\n') {
-        let goes_on = ["else:", "elif ", "except", "finally:"].iter().any(|it| line.starts_with(it));
-        if line.starts_with(|it: char| it.is_alphabetic() || it == '_' || it == '@') && !goes_on {
+        let continues_statement = ["else:", "elif ", "except", "finally:"].iter().any(|it| line.starts_with(it));
+        if line.starts_with(|it: char| it.is_alphabetic() || it == '_' || it == '@') && !continues_statement {
             starts.extend((!is_decorated).then_some(at));
             is_decorated = line.starts_with('@');
         }
@@ -164,10 +169,10 @@ fn names(block: &str) -> Vec<&str> {
         } else if !line.starts_with(['@', ' ', ')']) {
             let mut words = words(line);
             let first = words.next().unwrap_or_default();
-            let is_set = [" = ", ": "].iter().any(|it| line[first.len()..].starts_with(it));
+            let is_assignment = [" = ", ": "].iter().any(|it| line[first.len()..].starts_with(it));
             match first {
                 "def" | "class" => names.extend(words.next()),
-                _ if is_set && !first.starts_with("__") => names.push(first),
+                _ if is_assignment && !first.starts_with("__") => names.push(first),
                 _ => {}
             }
             break;

@@ -1,4 +1,4 @@
-//! What a host provides: instances of the module.
+//! The interface to a WebAssembly host, such as a browser or wasmi, which provides instances of MicroPython's module.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -18,7 +18,7 @@ pub const EXPORTS: [(&str, usize, bool); 11] = [
     ("reason", 0, true),
 ];
 
-/// The places in [`EXPORTS`].
+/// Indexes into [`EXPORTS`].
 #[derive(Copy, Clone)]
 pub(crate) enum Export {
     Constructors,
@@ -69,7 +69,8 @@ impl Runtime {
         Rc::new(Self { make: Box::new(make), spare: RefCell::default(), has_failed: Cell::new(false) })
     }
 
-    /// Whether the host failed since this was last asked. No verdict of that time counts.
+    /// Returns and clears the flag that the host itself has failed. If it was set, results since the last call are
+    /// void.
     pub fn take_failure(&self) -> bool {
         self.has_failed.take()
     }
@@ -83,7 +84,7 @@ impl Runtime {
         (self.make)()
     }
 
-    /// A machine with any memory.
+    /// A spare machine, or a new one. The caller must overwrite its memory.
     pub(crate) fn lend(&self) -> Option<Box<dyn Machine>> {
         self.spare.borrow_mut().pop().or_else(|| self.fresh())
     }

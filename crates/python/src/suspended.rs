@@ -1,12 +1,12 @@
-//! Functions whose call runs none of their lines: coroutines and generators.
+//! Finds handlers that were written as coroutines or generators. Calling such a function runs none of its body.
 
 use ruff_python_ast::visitor::{Visitor, walk_expr, walk_stmt};
 use ruff_python_ast::{Expr, Mod, Stmt};
 use ruff_python_parser::{Mode, ParseOptions, parse_unchecked};
 use ruff_text_size::TextSize;
 
-/// The line of the first `async` or `yield` that makes a top-level function with one of these names such a one. The
-/// source must have compiled. A function that is decorated or replaced later is left out, since something may drive it.
+/// The line of the first `async def` or `yield` in the top-level functions with these names. The source must have
+/// compiled. A function that is decorated or reassigned later is skipped, since a wrapper may drive it.
 #[doc(hidden)]
 pub fn suspending_line(source: &str, names: &[&str]) -> Option<u32> {
     (source.contains("async") || source.contains("yield")).then_some(())?;
@@ -14,7 +14,7 @@ pub fn suspending_line(source: &str, names: &[&str]) -> Option<u32> {
     let Mod::Module(module) = parsed.syntax() else {
         return None;
     };
-    let place = |name: &&str| {
+    let suspension_offset = |name: &&str| {
         let binds = |statement: &&Stmt| match statement {
             Stmt::FunctionDef(function) => function.name.as_str() == *name,
             Stmt::Assign(it) => it.targets.iter().any(|it| matches!(it, Expr::Name(it) if it.id.as_str() == *name)),
@@ -25,10 +25,11 @@ pub fn suspending_line(source: &str, names: &[&str]) -> Option<u32> {
         first.visit_body(&function.body);
         first.0.filter(|_| function.decorator_list.is_empty())
     };
-    let at = names.iter().filter_map(place).min()?.to_usize();
+    let at = names.iter().filter_map(suspension_offset).min()?.to_usize();
     Some(source[..at].matches('\n').count() as u32 + 1)
 }
 
+/// Finds the offset of a function's first `yield`, ignoring nested functions.
 struct FirstYield(Option<TextSize>);
 
 impl Visitor<'_> for FirstYield {

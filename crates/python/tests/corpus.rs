@@ -15,7 +15,8 @@ use std::{env, fs};
 /// The file of the silent differences that are known.
 const UNMENDED: &str = "unmended";
 const FUEL: u32 = 100_000_000;
-/// An exception is known by the first of these that it is, since this Python has fewer classes.
+/// Begins every program. A snippet prints `= VALUE`, or `! CLASS: MESSAGE` if it raises. The class is the first in this
+/// list that matches, since our Python has fewer classes of exceptions.
 const HEAD: &str = "import json
 def _failed(error):
     for kind in (NotImplementedError, KeyError, IndexError, TypeError, ValueError, AttributeError, NameError, ImportError,
@@ -70,7 +71,7 @@ fn blocks() -> Vec<Block> {
     all
 }
 
-/// One result for each snippet. An error between them, `!!`, is that of all later ones.
+/// One result for each snippet. An error outside any snippet, marked `!!`, is the result of all later snippets.
 fn results<'a>(lines: impl Iterator<Item = &'a str>, block: &Block) -> Vec<String> {
     let is_result = |line: &&str| ["= ", "! ", "!! "].iter().any(|it| line.starts_with(it));
     let mut all: Vec<_> = lines.filter(is_result).map(str::to_owned).collect();
@@ -80,7 +81,7 @@ fn results<'a>(lines: impl Iterator<Item = &'a str>, block: &Block) -> Vec<Strin
 }
 
 /// What CPython 3.11 gives. In the record, each block's results follow its file and the hash of its program.
-fn of_cpython(blocks: &[Block]) -> Vec<Vec<String>> {
+fn recorded_cpython_results(blocks: &[Block]) -> Vec<Vec<String>> {
     let name =
         |block: &Block| format!("{} {:016x}", block.file, xxhash_rust::xxh64::xxh64(block.program.as_bytes(), 0));
     let file = path("tests/cpython.txt");
@@ -119,14 +120,16 @@ fn in_cpython(blocks: &[&Block]) -> Vec<Vec<String>> {
     blocks.iter().map(|block| results(lines.by_ref().take_while(|it| *it != "."), block)).collect()
 }
 
-fn here(python: &Python, block: &Block) -> Vec<String> {
+fn in_sandbox(python: &Python, block: &Block) -> Vec<String> {
     let mut python = python.clone();
     let mut done = python.call(Call::new(Op::Compile, &block.program), FUEL);
     if done.text.is_empty() {
         let mut boot = Call::new(Op::Boot, "");
+        // A cluster of one server (times 256), of which this is number 1.
         (boot.number, boot.seed) = (256 + 1, 1);
         done = python.call(boot, FUEL);
     }
+    // The output's records begin with `p` for a printed line, and `e` for a traceback.
     let line = |record: &str| match record.split_at_checked(1)? {
         ("p", text) => Some(text.to_owned()),
         ("e", traceback) => Some(format!("!! {}", traceback.trim().lines().rev().collect::<Vec<_>>().join(" <"))),
@@ -136,20 +139,22 @@ fn here(python: &Python, block: &Block) -> Vec<String> {
     results(lines.iter().map(String::as_str), block)
 }
 
-fn class(result: &str) -> &str {
+fn exception_class(result: &str) -> &str {
     result.trim_start_matches(['!', ' ']).split(':').next().unwrap()
 }
 
 #[derive(PartialEq, Debug)]
 enum Outcome {
     Agrees,
+    /// Our Python raises an error that CPython does not.
     Raises,
+    /// Our Python differs from CPython without raising an error.
     Silent,
 }
 
 fn outcome(theirs: &str, ours: &str) -> Outcome {
     match (theirs.starts_with('!'), ours.starts_with('!')) {
-        (true, true) if class(theirs) == class(ours) => Outcome::Agrees,
+        (true, true) if exception_class(theirs) == exception_class(ours) => Outcome::Agrees,
         (_, true) => Outcome::Raises,
         _ if theirs == ours => Outcome::Agrees,
         _ => Outcome::Silent,
@@ -165,8 +170,8 @@ fn interpreters() -> [Python; 2] {
 fn what_differs_from_cpython_raises_an_error() {
     let (blocks, [python, _]) = (blocks(), interpreters());
     let (mut count, mut silent, mut raising, mut known) = (0, 0, Vec::new(), String::new());
-    for (block, theirs) in blocks.iter().zip(of_cpython(&blocks)) {
-        for ((code, theirs), ours) in block.snippets.iter().zip(theirs).zip(here(&python, block)) {
+    for (block, theirs) in blocks.iter().zip(recorded_cpython_results(&blocks)) {
+        for ((code, theirs), ours) in block.snippets.iter().zip(theirs).zip(in_sandbox(&python, block)) {
             count += 1;
             let is_reached = !theirs.starts_with("!!") && !ours.starts_with("!!");
             let (file, outcome) = (&block.file, outcome(&theirs, &ours));
@@ -178,7 +183,7 @@ fn what_differs_from_cpython_raises_an_error() {
                 Outcome::Agrees => {}
                 Outcome::Raises => raising.push((block, code, ours)),
                 Outcome::Silent if file == UNMENDED => {
-                    let theirs = theirs.strip_prefix("= ").unwrap_or(class(&theirs));
+                    let theirs = theirs.strip_prefix("= ").unwrap_or(exception_class(&theirs));
                     known += &format!("| `{code}` | `{theirs}` | `{}` |\n", &ours[2..]);
                 }
                 Outcome::Silent => silent += 1,
@@ -203,14 +208,14 @@ fn table(raising: &[(&Block, &String, String)]) -> String {
     let mut text = "| About | Example | Error |\n| --- | --- | --- |\n".to_owned();
     for (block, code, ours) in raising {
         // The words of an exception are its repr, or are followed by a traceback.
-        let (_, words) = ours.split(" <").next().unwrap().split_once(": ").unwrap_or_default();
-        let words = match ours.starts_with("!!") {
-            true => words,
-            false => &words[1..words.len() - 1],
+        let (_, message) = ours.split(" <").next().unwrap().split_once(": ").unwrap_or_default();
+        let message = match ours.starts_with("!!") {
+            true => message,
+            false => &message[1..message.len() - 1],
         };
-        let error = match words.strip_prefix("unlike CPython, this Python ") {
+        let error = match message.strip_prefix("unlike CPython, this Python ") {
             Some(lack) => format!(" | `{}` |\n", lack.replace('|', "\\|")),
-            None => format!(" | `{}: {}` |\n", class(ours), words.replace('|', "\\|")),
+            None => format!(" | `{}: {}` |\n", exception_class(ours), message.replace('|', "\\|")),
         };
         if !text.contains(&error) {
             text += &format!("| {} | `{}`{error}", block.file.replace('_', " "), code.replace('|', "\\|"));
@@ -235,6 +240,6 @@ fn the_released_language_shows_that_a_silent_difference_is_found() {
     let program = format!("{HEAD}print('= ' + repr({{1: 1}}.keys() == {{1}}))");
     let (file, snippets) = (String::new(), vec![String::new()]);
     let block = Block { file, snippets, program };
-    let outcomes = interpreters().map(|python| outcome("= True", &here(&python, &block)[0]));
+    let outcomes = interpreters().map(|python| outcome("= True", &in_sandbox(&python, &block)[0]));
     assert_eq!(outcomes, [Outcome::Agrees, Outcome::Silent]);
 }

@@ -1,4 +1,5 @@
-//! The globals that count, the function that stops a program, and the host's way to both.
+//! Adds the means to stop a runaway program: counters in WebAssembly globals, a `stop` function, and exports through
+//! which the host resets and reads the counters.
 
 use crate::Done;
 use crate::code::{add, function, instructions, when};
@@ -26,7 +27,9 @@ pub enum Reason {
 }
 
 pub struct Control {
+    /// How much work the program may still do, counted mainly in loop iterations and calls.
     pub fuel: GlobalId,
+    /// How many more calls may be nested.
     pub depth: GlobalId,
     /// Set while an exception unwinds the C stack.
     pub thrown: GlobalId,
@@ -35,8 +38,9 @@ pub struct Control {
     /// `stop(reason, may_raise)` raises an exception on the spot, or else asks the interpreter to raise one.
     pub stop: FunctionId,
     reason: GlobalId,
+    /// How often `stop` has been called since `reset`.
     stops: GlobalId,
-    /// The place in the table of the C function of `sys.exit`, which the host finds out.
+    /// The table index of the C function of `sys.exit`, which `stop` calls to raise. The host passes it to `reset`.
     raiser: GlobalId,
 }
 
@@ -56,15 +60,16 @@ impl Control {
         });
         let exit = module.types.add(&[I32, I32], &[I32]);
         let stop = function(module, &[I32, I32], &[], |code, params| {
-            // The first reason stays.
-            code.global_get(reason).local_get(params[0]);
+            let (new_reason, may_raise) = (params[0], params[1]);
+            // reason = if reason != 0 { reason } else { new_reason }
+            code.global_get(reason).local_get(new_reason);
             code.global_get(reason).select(None).global_set(reason);
             add(code, stops, 1);
             code.global_get(stops).i32_const(STOPS_MAX);
             when(code.binop(BinaryOp::I32GtS), |code| _ = code.unreachable());
             code.i32_const(GRACE_FUEL).global_set(fuel);
             add(code, depth, GRACE_DEPTH);
-            code.local_get(params[1]).if_else(
+            code.local_get(may_raise).if_else(
                 None,
                 |code| {
                     code.i32_const(0).i32_const(0).global_get(raiser);
@@ -99,6 +104,7 @@ impl Control {
         });
         let fuel = function(module, &[], &[I32], |code, _| _ = code.global_get(self.fuel));
         let reason = function(module, &[], &[I32], |code, _| {
+            // if reason != 0 { reason } else { thrown * Escaped }
             code.global_get(self.reason).global_get(self.thrown);
             code.i32_const(Reason::Escaped as i32).binop(BinaryOp::I32Mul);
             code.global_get(self.reason).select(None);

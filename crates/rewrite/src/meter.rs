@@ -1,6 +1,7 @@
-//! Counts work and depth in MicroPython's own functions, unwinds them, and makes their results the same in every host.
+//! Instruments MicroPython's WebAssembly functions, so that a program stops at the same point in every host.
 //!
-//! One unit of fuel is a turn of a loop, an entry of a counted function, or 64 bytes copied or filled.
+//! The added code counts fuel and call depth, returns early while an exception is unwinding the stack, and gives every
+//! NaN the same bits. One unit of fuel is a loop iteration, a call of a counted function, or 64 bytes copied or filled.
 
 use crate::Done;
 use crate::code::{add, callees, function, instructions, sequences, when, zero};
@@ -14,24 +15,27 @@ use walrus::ir::{
 };
 use walrus::{FunctionId, GlobalId, InstrSeqBuilder, Module};
 
+const BYTES_PER_FUEL_LOG2: i32 = 6;
+
 type Functions = BTreeSet<FunctionId>;
 
 struct Meter<'a> {
     control: &'a Control,
-    /// These catch exceptions, so a stop cannot raise one in their own frame.
+    /// The functions that catch exceptions. A stop must not raise one in their own frame.
     catching: Functions,
-    /// Every chain of calls that comes back to itself passes one of these.
+    /// The functions whose calls use up fuel and depth. Every recursion passes through one of them.
     counted: Functions,
-    /// After a call of one of these, an exception may be under way.
+    /// The functions that may return with an exception under way, which their callers must check for.
     throwing: Functions,
     /// Takes fuel for a number of bytes, and leaves that number on the stack.
-    bulk: FunctionId,
+    charge_bytes: FunctionId,
     /// Give every NaN the same bits.
     nan_64: FunctionId,
     nan_32: FunctionId,
 }
 
-/// The blocks round a function's body. A branch to `unwind` returns zero.
+/// The blocks around a rewritten body, nested as `entry { out { unwind { body } push zero } restore depth }`. A normal
+/// return branches to the end of `out`. An exception branches to the end of `unwind`, and so returns zero.
 #[derive(Copy, Clone)]
 struct Exits {
     entry: InstrSeqId,
@@ -40,7 +44,7 @@ struct Exits {
 }
 
 pub fn instrument(module: &mut Module, originals: &[FunctionId], control: &Control, replaced: &Replaced) -> Done<()> {
-    // The second thing that this function makes is a dict.
+    // The constructor of dicts has no name in the module, but it is the second function that `proxy_c_init` calls.
     let new_dict = callees(module, module.exports.get_func("proxy_c_init")?)[1];
     let meter = Meter::new(module, originals, control, replaced);
     for id in originals {
@@ -79,32 +83,36 @@ impl<'a> Meter<'a> {
         let calls = originals.iter().map(|id| (*id, callees(module, *id)));
         let calls: BTreeMap<_, _> = calls.collect();
         let calls_any = |id: &FunctionId, of: &Functions| calls[id].iter().any(|it| of.contains(it));
-        let has = |id: &FunctionId, is: fn(&Instr) -> bool| instructions(module, *id).any(is);
-        let those = |is: &dyn Fn(&FunctionId) -> bool| -> Functions { originals.iter().copied().filter(is).collect() };
-        let catching = those(&|id| calls_any(id, &replaced.catching));
+        let has = |id: &FunctionId, predicate: fn(&Instr) -> bool| instructions(module, *id).any(predicate);
+        let functions_where = |predicate: &dyn Fn(&FunctionId) -> bool| -> Functions {
+            originals.iter().copied().filter(predicate).collect()
+        };
+        let catching = functions_where(&|id| calls_any(id, &replaced.catching));
         // Added functions are not counted, so that a released program takes the fuel that it took. Every cycle through
         // them passes a counted function.
         let published = calls.iter().filter(|(id, _)| !is_added(module, **id));
         let published: BTreeMap<_, Vec<_>> =
             published.map(|(id, all)| (*id, all.iter().map(|it| original(module, *it)).collect())).collect();
-        let counted = those(&|id| {
+        let counted = functions_where(&|id| {
             published.contains_key(id)
                 && (catching.contains(id) || has(id, Instr::is_call_indirect) || recurses(&published, *id))
         });
-        let mut throwing = those(&|id| counted.contains(id) || has(id, |it| it.is_loop() || it.is_call_indirect()));
+        let mut throwing =
+            functions_where(&|id| counted.contains(id) || has(id, |it| it.is_loop() || it.is_call_indirect()));
         throwing.extend(&replaced.throwing);
         loop {
-            let more = those(&|id| !throwing.contains(id) && calls_any(id, &throwing));
+            let more = functions_where(&|id| !throwing.contains(id) && calls_any(id, &throwing));
             if more.is_empty() {
                 break;
             }
             throwing.extend(more);
         }
-        let bulk = function(module, &[I32], &[I32], |code, params| {
+        let charge_bytes = function(module, &[I32], &[I32], |code, params| {
             code.global_get(control.fuel).local_get(params[0]);
-            code.i32_const(6).binop(B::I32ShrU).binop(B::I32Sub);
+            code.i32_const(BYTES_PER_FUEL_LOG2).binop(B::I32ShrU).binop(B::I32Sub);
             code.global_set(control.fuel).local_get(params[0]);
         });
+        // if x == x { x } else { the canonical NaN }
         let nan_64 = function(module, &[F64], &[F64], |code, params| {
             code.local_get(params[0]).f64_const(f64::from_bits(0x7ff8 << 48));
             code.local_get(params[0]).local_get(params[0]);
@@ -115,7 +123,7 @@ impl<'a> Meter<'a> {
             code.local_get(params[0]).local_get(params[0]);
             code.binop(B::F32Eq).select(None);
         });
-        Self { control, catching, counted, throwing, bulk, nan_64, nan_32 }
+        Self { control, catching, counted, throwing, charge_bytes, nan_64, nan_32 }
     }
 
     fn rewrite(&self, module: &mut Module, id: FunctionId) {
@@ -127,6 +135,7 @@ impl<'a> Meter<'a> {
         let out = builder.dangling_instr_seq(result).id();
         let unwind = builder.dangling_instr_seq(None).id();
         let (control, is_counted) = (self.control, self.counted.contains(&id));
+        // Emits code that decrements a counter, and stops the program once it is negative.
         let count = |code: &mut InstrSeqBuilder, left: GlobalId, reason: Reason| {
             add(code, left, -1);
             code.global_get(left).i32_const(0).binop(B::I32LtS);
@@ -159,21 +168,21 @@ impl<'a> Meter<'a> {
         }
     }
 
-    /// Writes an instruction with what has to come before and after it.
+    /// Copies an instruction, with its instrumentation. Whatever left the function now branches to `exits.out`.
     fn copy(&self, code: &mut InstrSeqBuilder, mut instr: Instr, exits: Exits) {
-        let leave = |target: &mut InstrSeqId| {
+        let redirect_exit = |target: &mut InstrSeqId| {
             if *target == exits.entry {
                 *target = exits.out;
             }
         };
         match &mut instr {
             Instr::Return(_) => instr = Br { block: exits.out }.into(),
-            Instr::Br(Br { block }) | Instr::BrIf(BrIf { block }) => leave(block),
+            Instr::Br(Br { block }) | Instr::BrIf(BrIf { block }) => redirect_exit(block),
             Instr::BrTable(table) => {
-                table.blocks.iter_mut().for_each(leave);
-                leave(&mut table.default);
+                table.blocks.iter_mut().for_each(redirect_exit);
+                redirect_exit(&mut table.default);
             }
-            Instr::MemoryCopy(_) | Instr::MemoryFill(_) => _ = code.call(self.bulk),
+            Instr::MemoryCopy(_) | Instr::MemoryFill(_) => _ = code.call(self.charge_bytes),
             _ => {}
         }
         code.instr(instr.clone());

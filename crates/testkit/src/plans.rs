@@ -1,4 +1,4 @@
-//! What a lesson adds to the random plans of a search.
+//! Samples the lesson-specific faults (`further_faults`) that a lesson adds to a random search's fault schedules.
 
 use engine::explore::{Planned, random::Setting};
 use engine::sim::{Input, Micros, NodeId, Random};
@@ -7,7 +7,7 @@ use kit::session::{Params, Taught};
 /// For how long these plans have faults.
 pub const FAULTS_FOR: Micros = Micros::from_s(10);
 
-/// What a lesson adds to each of a hundred plans with these servers and clients. It must come while faults are allowed.
+/// The lesson's additional faults for each of 100 seeds. Panics unless all come before [`FAULTS_FOR`].
 pub fn plans<L: Taught>(params: &Params, servers: &[NodeId], clients: &[NodeId]) -> Vec<Vec<Planned>> {
     let setting = Setting {
         servers: servers.to_vec(),
@@ -25,12 +25,12 @@ pub fn plans<L: Taught>(params: &Params, servers: &[NodeId], clients: &[NodeId])
     plans
 }
 
-/// The faults of all those plans.
+/// The inputs of all [`plans`], in one list.
 pub fn further_faults<L: Taught>(params: &Params, servers: &[NodeId], clients: &[NodeId]) -> Vec<Input> {
     plans::<L>(params, servers, clients).into_iter().flatten().map(|act| act.input).collect()
 }
 
-/// The same with the lesson's default parameters.
+/// [`further_faults`] with the lesson's default parameters.
 pub fn usual_faults<L: Taught>(servers: &[NodeId], clients: &[NodeId]) -> Vec<Input> {
     further_faults::<L>(&Params::defaults(L::PARAMS), servers, clients)
 }

@@ -8,10 +8,10 @@ use kit::session::{MessageOf, NoteOf, Params, ReplyOf, Run, Session, Taught};
 
 /// A run at the end of its script.
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Played<L: Taught> {
     /// The run, as the page has it.
     pub run: Run<L>,
-    /// Its world.
     pub world: World<L::P>,
     /// All that happened, in order.
     pub records: Vec<Record<L::P>>,

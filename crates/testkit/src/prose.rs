@@ -9,10 +9,10 @@ use netsplit_press::prose::{FILES, Text};
 /// A section of prose: its name, its title, and its body as HTML.
 pub type Told = (&'static str, &'static str, &'static str);
 
-/// The prose in English and Chinese.
+/// A lesson's rendered prose. Both arrays have English first, and then Chinese.
 pub(crate) struct Prose {
     texts: &'static [Text; 2],
-    told: [Vec<Told>; 2],
+    sections_by_lang: [Vec<Told>; 2],
 }
 
 impl Tested {
@@ -31,11 +31,11 @@ impl Tested {
             };
             // It lasts as long as the test program.
             let texts: &'static [Text; 2] = Box::leak(Box::new([0, 1].map(text)));
-            let told = texts.each_ref().map(|text| {
+            let sections_by_lang = texts.each_ref().map(|text| {
                 let sections = text.sections.iter();
                 sections.map(|section| (&*section.id, &*section.title, &*section.html)).collect()
             });
-            Prose { texts, told }
+            Prose { texts, sections_by_lang }
         })
     }
 
@@ -46,7 +46,7 @@ impl Tested {
 
     /// The sections of its prose, in order.
     pub fn prose(&self, lang: Lang) -> &[Told] {
-        &self.rendered().told[lang.pick(0, 1)]
+        &self.rendered().sections_by_lang[lang.pick(0, 1)]
     }
 
     /// The source of its protocol, as the Code tab shows it.

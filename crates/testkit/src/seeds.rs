@@ -1,10 +1,13 @@
-//! Runs of many seeds, on both cores of a small machine.
+//! Runs a test over many seeds on two threads, and decides how many seeds it gets.
+//!
+//! A test states its `full` count. By default a twentieth of that is run. `NETSPLIT_ALL` asks for the full count, and
+//! `NETSPLIT_SWEEP` for a *long sweep*, which multiplies the count of random runs.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 
-/// Hands the seeds from zero on to two threads, until one says that it has seen enough.
-fn on_two_threads(seeds: u64, enough: impl Fn(u64) -> bool + Sync) {
+/// Calls `should_stop` with the seeds `0..seeds` on two threads, until it returns true.
+fn on_two_threads(seeds: u64, should_stop: impl Fn(u64) -> bool + Sync) {
     let next = AtomicU64::new(0);
     thread::scope(|scope| {
         for _ in 0..2 {
@@ -14,7 +17,7 @@ fn on_two_threads(seeds: u64, enough: impl Fn(u64) -> bool + Sync) {
                     if seed >= seeds {
                         return;
                     }
-                    if enough(seed) {
+                    if should_stop(seed) {
                         next.store(seeds, Ordering::Relaxed);
                     }
                 }
@@ -23,9 +26,9 @@ fn on_two_threads(seeds: u64, enough: impl Fn(u64) -> bool + Sync) {
     });
 }
 
-/// How many times its stated number of runs a long sweep makes.
+/// The factor by which a long sweep multiplies `full`.
 const SWEEP_TIMES: u64 = 8;
-/// By how much [`all_hold`] divides that number outside a long sweep.
+/// Outside a long sweep, [`all_hold`] runs at most `full` divided by this.
 const HOLD_DIVISOR: u64 = 3;
 
 fn is_set(variable: &str) -> bool {

@@ -5,8 +5,8 @@ use kit::session::experiment::{Experiment, Sample, trial_seed};
 use kit::session::measurement::Measurement;
 
 /// An experiment with its settings. Its trials are those of `netsplit measure`, from seed 1.
+#[allow(missing_docs)]
 pub struct Trials<'a> {
-    /// The experiment.
     pub experiment: &'a Experiment,
     /// Its parameters.
     pub params: Params,
@@ -20,13 +20,13 @@ impl<'a> Trials<'a> {
         Self { experiment, params }
     }
 
-    /// The same for the one of these experiments that has this name.
+    /// Like [`Self::of`], for the experiment with this `id`.
     pub fn named(experiments: &'a [Experiment], id: &str, settings: &[(&str, i64)]) -> Self {
         let found = experiments.iter().find(|experiment| experiment.id == id);
         Self::of(found.unwrap_or_else(|| panic!("there is no experiment {id}")), settings)
     }
 
-    /// The results of so many trials at a point; `None` for one that does not end.
+    /// The result of each trial of a series at `x`; `None` for a trial that does not end.
     pub fn results(&self, series: usize, x: f64, trials: u32) -> impl Iterator<Item = Option<f64>> {
         let points = (self.experiment.points)(&self.params);
         let point = points.iter().position(|at| (at - x).abs() < 1e-9);
@@ -35,7 +35,7 @@ impl<'a> Trials<'a> {
             .map(move |trial| (self.experiment.trial)(&self.params, series, x, trial_seed(1, series, point, trial)))
     }
 
-    /// The same, where every trial must end.
+    /// Like [`Self::results`], but panics if a trial does not end.
     pub fn values(&self, series: usize, x: f64, trials: u32) -> Vec<f64> {
         let values: Option<Vec<f64>> = self.results(series, x, trials).collect();
         values.expect("every trial ends")
@@ -47,13 +47,13 @@ impl<'a> Trials<'a> {
         Sample::of(self.experiment.summary, &values).expect("there are trials")
     }
 
-    /// The summary of those among so many trials that end.
+    /// Runs `trials` trials, and summarises those that end.
     pub fn sample_of_ended(&self, series: usize, x: f64, trials: u32) -> Sample {
         let values: Vec<f64> = self.results(series, x, trials).flatten().collect();
         Sample::of(self.experiment.summary, &values).expect("a trial ends")
     }
 
-    /// What the formulas about a series say at a point. Those about none are the common mistakes.
+    /// The values at `x` of the formulas for the series `about`. `None` selects the formulas that show common mistakes.
     pub fn formulas(&self, about: Option<usize>, x: f64) -> impl Iterator<Item = Option<f64>> {
         let theories = self.experiment.theory.iter().filter(move |theory| theory.about == about);
         theories.map(move |theory| (theory.value)(&self.params, x))
@@ -61,7 +61,7 @@ impl<'a> Trials<'a> {
 }
 
 impl Trials<'static> {
-    /// So many trials at every point of every series.
+    /// Runs `trials` trials at every point of every series.
     pub fn measured(self, trials: u32) -> Measurement {
         let mut run = Measurement::new(self.experiment, self.params, 1, trials);
         while run.step() {}
@@ -91,9 +91,9 @@ pub fn gives(
 pub fn measures(experiment: &Experiment, settings: &[(&str, i64)], series: usize, known: &[(f64, f64)]) {
     let (id, trials) = (experiment.id, Trials::of(experiment, settings));
     for &(x, y) in known {
-        for said in trials.formulas(Some(series), x) {
-            let said = said.expect("the formula covers the point");
-            assert!((said - y).abs() <= 0.006 * y, "{id} at {x}: the formula gives {said}");
+        for predicted in trials.formulas(Some(series), x) {
+            let predicted = predicted.expect("the formula covers the point");
+            assert!((predicted - y).abs() <= 0.006 * y, "{id} at {x}: the formula gives {predicted}");
         }
         let sample = trials.sample_of_ended(series, x, experiment.trials);
         let margin = 0.03 * y + 1e-9;
@@ -120,12 +120,12 @@ pub fn holds(run: &Measurement, series: usize, point: usize, value: f64) -> bool
     (sample.low - 1e-9..=sample.high + 1e-9).contains(&value)
 }
 
-/// How many of a line's points have a formula's value within their 95 % interval, of how many.
+/// How many points of a series have the formula's value within their 95 % interval, and how many points there are.
 pub fn within(run: &Measurement, series: usize, theory: usize) -> (usize, usize) {
     let points = 0..run.xs().len();
     let held = points.clone().filter(|&point| {
-        let said = run.theory(series, point)[theory].expect("it says something everywhere");
-        holds(run, series, point, said)
+        let predicted = run.theory(series, point)[theory].expect("it says something everywhere");
+        holds(run, series, point, predicted)
     });
     (held.count(), points.len())
 }

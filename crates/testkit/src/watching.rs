@@ -1,4 +1,4 @@
-//! Scripted runs, and what their properties come to.
+//! Helpers that play scripted runs and return their properties' verdicts.
 
 use engine::checks::{Verdict, Watch};
 use engine::explore::drive;
@@ -7,18 +7,18 @@ use engine::sim::{Input, Micros, Protocol, World, WorldConfig};
 use kit::Setting;
 use kit::session::{LinearVerdict, Session, Taught, Wording, linearity};
 
-/// Each of these requests is read as it is written, and what is wrong is not read.
+/// Asserts that each request in `right` parses and prints back unchanged, and that none in `wrong` parses.
 pub fn requests_read_back<L: Wording>(right: &[&str], wrong: &[&str]) {
-    let again = |words: &str| Some(L::print_request(&L::parse_request(words)?));
+    let round_trip = |words: &str| Some(L::print_request(&L::parse_request(words)?));
     for words in right {
-        assert_eq!(again(words).as_deref(), Some(*words));
+        assert_eq!(round_trip(words).as_deref(), Some(*words));
     }
     for words in wrong {
-        assert_eq!(again(words), None, "{words}");
+        assert_eq!(round_trip(words), None, "{words}");
     }
 }
 
-/// What properties come to in a run of so many seconds, with acts at these times in milliseconds.
+/// Runs for `until_s` seconds with `acts`, whose times are in milliseconds. Returns the watches with their verdicts.
 pub fn watched<P: Protocol>(
     protocol: P,
     config: WorldConfig,
@@ -34,7 +34,7 @@ pub fn watched<P: Protocol>(
     watches
 }
 
-/// The properties of which that is the verdict.
+/// The ids of the properties whose verdicts satisfy the predicate `is`.
 pub fn ids<P: Protocol>(watches: &[Watch<P>], is: fn(&Verdict) -> bool) -> Vec<&'static str> {
     let found = watches.iter().filter(|watch| is(&watch.verdict));
     found.map(|watch| watch.id).collect()
@@ -45,8 +45,8 @@ pub fn failures<L: Taught>(settings: &[Setting], seed: u64, script: &str) -> Vec
     let run = crate::played::<L>(settings, seed, script).run;
     let views = run.properties().into_iter();
     let violated = views.filter(|view| matches!(view.verdict, Verdict::Violated(..)));
-    let judged = linearity::<L>(&run.link().expect("the run fits a link"), 100_000, Lang::En);
-    let history = match judged.expect("the run has a history").verdict {
+    let report = linearity::<L>(&run.link().expect("the run fits a link"), 100_000, Lang::En);
+    let history = match report.expect("the run has a history").verdict {
         LinearVerdict::Yes(_) => None,
         LinearVerdict::No(_) => Some("history"),
         LinearVerdict::GaveUp => panic!("the history is too hard for a test"),

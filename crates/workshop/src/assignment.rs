@@ -1,4 +1,5 @@
-//! The ten assignments. A link names one by its place here, so the order stays.
+//! The ten assignments: their servers, requests, properties and cost limits. Links hold an index into `ASSIGNMENTS`, so
+//! its order must not change.
 
 use crate::cost::{Cost, Measure};
 use crate::listed::{LISTED, Listed};
@@ -16,7 +17,7 @@ pub(crate) enum Retry {
     Same,
     /// It asks the next server.
     Next,
-    /// The same, and it begins with the server that answered last.
+    /// It asks the next server, and begins each new request at the server that answered last.
     Leader,
     /// It gives up. A server is given each request at most once.
     Never,
@@ -32,13 +33,15 @@ pub struct Assignment {
     pub starter: &'static str,
     /// What is measured without faults.
     pub costs: &'static [Cost],
+    /// The task as Markdown, in English and Chinese.
     pub(crate) texts: [&'static str; 2],
     pub(crate) servers: u16,
     pub(crate) clients: u16,
-    /// Clients take these in turn. Without any, there is one client, which only looks on.
+    /// The types of requests, which clients cycle through. If it is empty, the only client just observes.
     pub(crate) ops: &'static [Op],
     pub(crate) retry: Retry,
     pub(crate) rules: &'static [&'static Rule],
+    /// The faults and the load under which a program is checked.
     pub(crate) trial: Trial,
 }
 
@@ -85,7 +88,7 @@ impl Assignment {
         self.on(5).unwrap_or(self).servers
     }
 
-    /// The same on another number of servers than the listed one, if it is ever run so.
+    /// The version of this assignment with a larger cluster, if it has one of this size.
     pub(crate) fn on(&self, servers: u16) -> Option<&'static Self> {
         ON_FIVE.iter().find(|it| *it == self && it.servers == servers)
     }
@@ -94,22 +97,24 @@ impl Assignment {
         self.rules.iter().any(|rule| rule.id == rules::ONE_LEADER.id)
     }
 
+    /// Its index in `ASSIGNMENTS`.
     pub(crate) fn place(&self) -> usize {
         ASSIGNMENTS.iter().position(|it| it == self).unwrap_or_default()
     }
 
-    /// The request that comes after `count` others.
+    /// Draws the run's request number `count`, from zero.
     pub(crate) fn ask(&self, count: u32, random: &mut Random) -> Ask {
         let op = self.ops[count as usize % self.ops.len()];
         let server = random.below(self.servers.into()) as u16;
         let amount = random.between(1, 9) as i16;
-        let is_down = self.trial.ending == Ending::Reads && random.below(5) < 2;
+        // Only the counter, whose runs end with reads, also gets negative amounts: two in five.
+        let is_decrement = self.trial.ending == Ending::Reads && random.below(5) < 2;
         Ask {
             op,
             server: if op == Op::Commit { 0 } else { server },
             value: match op {
                 Op::Read | Op::Id => 0,
-                Op::Add if is_down => -amount,
+                Op::Add if is_decrement => -amount,
                 Op::Add => amount,
                 // The first proposal must not be one that a program can guess.
                 Op::Propose => (count % 3_000) as i16 * 10 + amount,
@@ -119,7 +124,7 @@ impl Assignment {
     }
 }
 
-/// What most assignments have, and the files of one.
+/// An assignment with the default settings, and the files for this id.
 macro_rules! usual {
     ($id:literal) => {
         Assignment {
@@ -140,7 +145,7 @@ macro_rules! usual {
     };
 }
 
-const SPREADS: &[&Rule] = &[&rules::ANSWERS, &rules::NOT_INVENTED, &rules::REACHES_ALL, &rules::FALLS_SILENT];
+const BROADCAST_RULES: &[&Rule] = &[&rules::ANSWERS, &rules::NOT_INVENTED, &rules::REACHES_ALL, &rules::FALLS_SILENT];
 
 /// Every assignment, the easiest first.
 #[rustfmt::skip]
@@ -164,7 +169,7 @@ pub static ASSIGNMENTS: [Assignment; 10] = [
     Assignment {
         servers: 5,
         ops: &[Op::Broadcast, Op::Broadcast, Op::Broadcast, Op::Read],
-        rules: SPREADS,
+        rules: BROADCAST_RULES,
         // Every server may pass a value on to all, as textbooks do. Thrift is the next assignment.
         costs: &[Cost::new(Measure::Messages, 120, 1_500)],
         trial: Trial { requests: 8, ending: Ending::Reads, ..Trial::USUAL },
@@ -173,7 +178,7 @@ pub static ASSIGNMENTS: [Assignment; 10] = [
     Assignment {
         servers: 25,
         ops: &[Op::Broadcast, Op::Broadcast, Op::Broadcast, Op::Read],
-        rules: SPREADS,
+        rules: BROADCAST_RULES,
         costs: &[Cost::new(Measure::Messages, 778, 1_600), Cost::new(Measure::Bytes, 32_579, 70_000), Cost::new(Measure::SpreadMs, 550, 1_100)],
         trial: Trial { requests: 6, calm_requests: 80, ending: Ending::Reads, ..Trial::USUAL },
         ..usual!("cheap-broadcast")
@@ -245,6 +250,6 @@ const RAFT: Assignment = Assignment {
     ..usual!("raft")
 };
 
-/// The assignments of which some runs have five servers, as those runs see them.
+/// The five-server versions of Paxos and Raft, which some runs use.
 #[rustfmt::skip]
 static ON_FIVE: [Assignment; 2] = [Assignment { servers: 5, ..PAXOS }, Assignment { servers: 5, ..RAFT }];

@@ -1,4 +1,9 @@
-//! The check of a program: one run without faults, its costs, and then harsh runs until one fails.
+//! Checks a student's program: first without faults ("calm"), which measures its costs, and then under faults, seed by
+//! seed, until a run fails.
+//!
+//! A seed selects a `Climate`, which is a profile of faults. Some climates have a `Twist`: five servers instead of
+//! three, or random numbers that repeat. Some seeds have extra runs, in which a correct program may make no progress.
+//! Those count mainly if they show a contradiction: a violation of safety, such as two leaders in one term.
 
 use crate::assignment::Assignment;
 use crate::cost::Meter;
@@ -20,7 +25,8 @@ use serde::{Deserialize, Serialize};
 pub const RUNS_DEFAULT: u64 = 500;
 /// The property that a cost above its limit violates.
 const COST: &str = "cost";
-/// One seed in so many also has a run with a long outage. No list of climates has a multiple of this length.
+/// Every 13th seed also has a run with a long outage. No list of climates has a length that 13 divides, so these seeds
+/// meet every climate.
 const OUTAGE_EVERY: u64 = 13;
 /// The most runs, the most work, and the most work in one run, that the search for a clearer failure takes.
 const FURTHER_RUNS: u64 = 150;
@@ -106,21 +112,22 @@ pub fn check(checker: &Checker, seeds: Range<u64>, on_run: &mut dyn FnMut(u64)) 
 #[derive(Clone)]
 pub struct Checker {
     workshop: Workshop,
-    /// Whether the assignment's twist is unfair to the program. It is found out when a run first needs it.
-    is_excused: OnceCell<bool>,
+    /// Whether the program need not survive its assignment's twist: it is written for three servers only, or its ids
+    /// have enough random bits. Computed on first use.
+    is_exempt: OnceCell<bool>,
 }
 
 impl Checker {
     /// A check of this program.
     pub fn new(assignment: &'static Assignment, program: Program) -> Self {
-        Self { workshop: Workshop::new(assignment, program), is_excused: OnceCell::new() }
+        Self { workshop: Workshop::new(assignment, program), is_exempt: OnceCell::new() }
     }
 
     /// Runs without faults, and measures the costs.
     pub fn calm(&self) -> Result<Calm, Unavailable> {
-        if let failure @ Some(_) = self.refusal() {
+        if let failure @ Some(_) = self.suspended_handler_failure() {
             let costs = Vec::new();
-            return self.trusted(Calm { costs, failure });
+            return self.unless_host_failed(Calm { costs, failure });
         }
         let assignment = self.workshop.assignment;
         let runs = assignment.costs.iter().map(|cost| cost.runs()).max().unwrap_or(1);
@@ -133,7 +140,7 @@ impl Checker {
             });
             if tried.violated().is_some() {
                 let (costs, failure) = (Vec::new(), shrunk(tried));
-                return self.trusted(Calm { costs, failure });
+                return self.unless_host_failed(Calm { costs, failure });
             }
             for (sum, cost) in sums.iter_mut().zip(assignment.costs) {
                 *sum += meter.read(cost.measure, &tried.world);
@@ -154,11 +161,12 @@ impl Checker {
                 scenario,
             }
         });
-        self.trusted(Calm { costs, failure })
+        self.unless_host_failed(Calm { costs, failure })
     }
 
-    /// A handler that would never run. It is no error within a run, since released links must play as they did.
-    fn refusal(&self) -> Option<Failure> {
+    /// The failure for a handler that is a coroutine or a generator, and so never runs. This is checked outside the
+    /// run, because released links must play as they did.
+    fn suspended_handler_failure(&self) -> Option<Failure> {
         let line = self.workshop.program.suspending_line()?;
         Some(Failure {
             property: rules::RUNS.id.to_owned(),
@@ -177,30 +185,30 @@ impl Checker {
         trial::follow(&self.workshop, 0, plan, |_| ()).scenario()
     }
 
-    /// Whether the harsh run of this seed violates a property.
+    /// Whether a run under the faults of this seed violates a property.
     pub fn fails(&self, seed: u64) -> Result<bool, Unavailable> {
         Ok(self.violated(seed)?.is_some())
     }
 
-    /// The id of that property.
+    /// The id of the property that is violated under the faults of this seed.
     pub fn violated(&self, seed: u64) -> Result<Option<&'static str>, Unavailable> {
-        self.trusted(self.harsh(seed, |_| ()).violated())
+        self.unless_host_failed(self.run_seed(seed, |_| ()).violated())
     }
 
-    /// That violation, shrunk. A later seed's run takes its place if it shows a contradiction where this one only does
-    /// too much work, or the same violation without a restart.
+    /// The violation under this seed, shrunk. A later seed's run replaces it if that is easier to understand: it shows
+    /// a contradiction instead of too much work, or the same violation without a restart.
     pub fn failure(&self, seed: u64) -> Result<Option<Failure>, Unavailable> {
-        self.trusted(self.clearest(seed))
+        self.unless_host_failed(self.clearest_failure(seed))
     }
 
-    fn trusted<T>(&self, result: T) -> Result<T, Unavailable> {
+    fn unless_host_failed<T>(&self, result: T) -> Result<T, Unavailable> {
         match self.workshop.program.runtime().is_some_and(|it| it.take_failure()) {
             true => Err(Unavailable),
             false => Ok(result),
         }
     }
 
-    /// The world of a twist, unless the program is not written for it.
+    /// The set-up with a twist applied. `None` if the program or the assignment is not meant for five servers.
     fn twisted(&self, twist: Twist) -> Option<Workshop> {
         let mut workshop = self.workshop.clone();
         match twist {
@@ -211,15 +219,15 @@ impl Checker {
         Some(workshop)
     }
 
-    /// The run of a seed, or a further one if only that fails. The delays of its second have no bound, so only a
-    /// contradiction counts there.
-    fn harsh(&self, seed: u64, adapt: impl Fn(&mut Plan)) -> Tried {
+    /// Makes a seed's main run, and then its extra runs. Returns the first whose failure counts, or else the main run.
+    fn run_seed(&self, seed: u64, adapt: impl Fn(&mut Plan)) -> Tried {
         let (first, second) = trial::climates_of(self.workshop.assignment, seed);
-        let tried = self.under(first, seed, &adapt);
+        let tried = self.run_in_climate(first, seed, &adapt);
         if tried.violated().is_some() {
             return tried;
         }
-        let second = second.map(|climate| self.under(climate, seed, &adapt));
+        let second = second.map(|climate| self.run_in_climate(climate, seed, &adapt));
+        // Delays have no bound in a second run, so a lack of progress is no failure there.
         let second = second.filter(|it| it.violated().is_some_and(rules::is_contradiction));
         let further = second.or_else(|| self.long_outage(seed, tried.longest_timer, &adapt));
         further.or_else(|| self.short_run(seed, &adapt)).unwrap_or(tried)
@@ -227,7 +235,7 @@ impl Checker {
 
     /// The short run of a seed, if it has one and that shows a contradiction, or a commit that lacks a vote.
     fn short_run(&self, seed: u64, adapt: &dyn Fn(&mut Plan)) -> Option<Tried> {
-        let tried = self.under(trial::short_climate_of(self.workshop.assignment, seed)?, seed, adapt);
+        let tried = self.run_in_climate(trial::short_climate_of(self.workshop.assignment, seed)?, seed, adapt);
         let property = tried.violated()?;
         (rules::is_contradiction(property) || property == rules::EVERY_YES.id).then_some(tried)
     }
@@ -240,18 +248,18 @@ impl Checker {
             adapt(&mut plan);
             trial::follow(&self.workshop, seed, plan, |_| ())
         };
-        let counts = |it: &Tried| {
+        let failure_counts = |it: &Tried| {
             it.violated().is_some_and(|id| !assignment.trial.minority_fails || rules::is_contradiction(id))
         };
         let tried = (seed % OUTAGE_EVERY == OUTAGE_EVERY - 1).then(|| run(timer))?;
         // The outage itself may lead to a longer timer. Twice that also outlasts one that doubles with each retry.
         let is_outlasted = tried.longest_timer <= timer + Micros::from_ms(trial::DELAY_MAX_MS);
-        Some(if is_outlasted { tried } else { run(tried.longest_timer + tried.longest_timer) }).filter(counts)
+        Some(if is_outlasted { tried } else { run(tried.longest_timer + tried.longest_timer) }).filter(failure_counts)
     }
 
-    /// A run in a climate. One with a twist that fails is replaced by the same without it, if that fails too or the
-    /// twist was unfair to the program.
-    fn under(&self, climate: &Climate, seed: u64, adapt: &dyn Fn(&mut Plan)) -> Tried {
+    /// Runs in a climate. A failure with a twist counts only if it is a contradiction, needs the twist, and is fair to
+    /// the program. Otherwise the run without the twist is returned.
+    fn run_in_climate(&self, climate: &Climate, seed: u64, adapt: &dyn Fn(&mut Plan)) -> Tried {
         let plan = |workshop: &Workshop| {
             let mut plan = trial::harsh(workshop.assignment, climate, seed);
             adapt(&mut plan);
@@ -261,7 +269,7 @@ impl Checker {
         let Some((twist, workshop)) = climate.twist.and_then(|it| Some((it, self.twisted(it)?))) else {
             return run(&self.workshop);
         };
-        let is_excused = || match twist {
+        let is_exempt = || match twist {
             Twist::FiveServers => size::two_suffice(&workshop),
             Twist::Unlucky => luck::suffices(&workshop),
         };
@@ -270,18 +278,19 @@ impl Checker {
             return twisted;
         };
         let plain = run(&self.workshop);
-        let counts = plain.violated().is_none()
+        let failure_counts = plain.violated().is_none()
             && rules::is_contradiction(property)
-            && !self.is_excused.get_or_init(is_excused)
+            && !self.is_exempt.get_or_init(is_exempt)
             && !(matches!(twist, Twist::FiveServers) && size::ballots_collide(&workshop, seed, plan(&workshop)));
-        if counts { twisted } else { plain }
+        if failure_counts { twisted } else { plain }
     }
 
-    /// The first run from this seed on that is wanted, within a bound.
+    /// Searches from this seed on for a run that `is_wanted`, within a budget. With `spares_memory`, servers pause
+    /// instead of crashing and restarting.
     fn look_further(&self, seed: u64, spares_memory: bool, is_wanted: impl Fn(&Tried) -> bool) -> Option<Tried> {
         let mut work = 0;
         for seed in (0..FURTHER_RUNS).map(|count| seed.wrapping_add(count)) {
-            let tried = self.harsh(seed, |plan| {
+            let tried = self.run_seed(seed, |plan| {
                 (plan.spares_memory, plan.work_max) = (spares_memory, Some(FURTHER_WORK_A_RUN));
             });
             work += tried.world.work();
@@ -295,12 +304,12 @@ impl Checker {
     }
 
     /// The failure of a seed, or one that leads more directly to the mistake.
-    fn clearest(&self, seed: u64) -> Option<Failure> {
-        let mut tried = self.harsh(seed, |_| ());
-        // Servers that disagree often keep telling each other so.
+    fn clearest_failure(&self, seed: u64) -> Option<Failure> {
+        let mut tried = self.run_seed(seed, |_| ());
+        // Too much work is often a symptom: servers that disagree keep telling each other so.
         if tried.outcome.violated.as_ref()?.text == rules::TOO_MUCH_WORK {
-            let is_real = |it: &Tried| it.violated().is_some_and(rules::is_contradiction);
-            tried = self.look_further(seed, false, is_real).unwrap_or(tried);
+            let is_contradiction = |it: &Tried| it.violated().is_some_and(rules::is_contradiction);
+            tried = self.look_further(seed, false, is_contradiction).unwrap_or(tried);
         }
         let (seed, property) = (tried.seed, tried.violated());
         let failure = shrunk(tried)?;
@@ -308,9 +317,9 @@ impl Checker {
             return Some(failure);
         }
         let is_restart = |input: &Input| matches!(input, Input::Node(_, NodeFault::Restart));
-        // The words blame a restart, though a crash may only have lost messages or time.
-        let needs_none =
+        // The explanation blames a restart, but the crash may only have cost messages or time. Try pauses instead.
+        let fails_without_restart =
             |it: &Tried| it.violated() == property && !it.outcome.script.iter().any(|act| is_restart(&act.input));
-        self.look_further(seed, true, needs_none).map_or(Some(failure), shrunk)
+        self.look_further(seed, true, fails_without_restart).map_or(Some(failure), shrunk)
     }
 }

@@ -7,11 +7,11 @@ use engine::i18n::{Text, text};
 use engine::sim::{Micros, NodeId, Record, What, World};
 use std::collections::BTreeMap;
 
-/// How often the spreading of a value is looked at.
+/// How often servers are probed for whether a broadcast value has reached them.
 const PROBE_EVERY: Micros = Micros::from_ms(25);
-/// So long after the last add, a message carries no news.
+/// A message that is sent this long after the last add counts as idle traffic.
 const IDLE_AFTER: Micros = Micros::from_s(2);
-/// Reading disks takes so much work at most. After that, every step of a server counts as a write.
+/// The budget for comparing disks. Once it is spent, every step of a server counts as a write.
 const READING_WORK_MAX: u64 = 1_500_000;
 
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -79,7 +79,7 @@ impl Cost {
         }
     }
 
-    /// A time depends on luck, so it is the mean of several runs.
+    /// How many runs the cost is averaged over. Times vary with the seed, so they take several.
     pub(crate) fn runs(&self) -> u32 {
         match self.measure {
             Measure::LeaderlessMs | Measure::RequestMs => 5,
@@ -88,7 +88,7 @@ impl Cost {
     }
 }
 
-/// Watches a run.
+/// Measures the costs of a run, step by step.
 #[derive(Default)]
 pub(crate) struct Meter {
     /// The number of messages of each type, and their bytes.
@@ -97,14 +97,15 @@ pub(crate) struct Meter {
     /// When the last add began, and the largest message that was sent well after it.
     added_at: Micros,
     idle_bytes: u64,
+    /// Each server's last known disk. A change counts as a write.
     disks: Vec<String>,
     disk_writes: u64,
     reading_work: u64,
-    /// The sum of the times of answers, less that of their requests.
+    /// The total latency of all requests: each subtracts its start time, and adds the time of its answer.
     waited_us: i64,
     requests: i64,
     leader_at: Option<Micros>,
-    /// The first value that is broadcast: when, and how many servers in a row are known to have it.
+    /// The first broadcast value, when it was requested, and how many servers, from S1 on, are known to have it.
     spreading: Option<(i64, Micros, u16)>,
     probed_at: Micros,
 }
@@ -140,14 +141,14 @@ impl Meter {
         }
         let is_wanted = |measure| world.protocol().assignment.costs.iter().any(|cost| cost.measure == measure);
         if is_wanted(Measure::DiskWrites) {
-            self.read_disk(world, records[0].node());
+            self.count_disk_write(world, records[0].node());
         }
         if is_wanted(Measure::SpreadMs) {
             self.probe(world);
         }
     }
 
-    fn read_disk(&mut self, world: &World<Workshop>, id: Option<NodeId>) {
+    fn count_disk_write(&mut self, world: &World<Workshop>, id: Option<NodeId>) {
         self.disks.resize(world.protocol().assignment.servers.into(), String::new());
         let Some((known, id)) = id.and_then(|id| Some((self.disks.get_mut(id.index())?, id))) else {
             return;
@@ -162,10 +163,12 @@ impl Meter {
         known.clone_from(&reading.text);
     }
 
+    /// Reads from copies of the servers, to see how far the first broadcast value has spread.
     fn probe(&mut self, world: &World<Workshop>) {
         let servers = world.protocol().assignment.servers;
         let is_due = world.now() >= self.probed_at + PROBE_EVERY;
-        let Some((value, _, reached)) = self.spreading.as_mut().filter(|it| is_due && it.2 < servers) else {
+        let Some((value, _, reached)) = self.spreading.as_mut().filter(|(_, _, reached)| is_due && *reached < servers)
+        else {
             return;
         };
         self.probed_at = world.now();

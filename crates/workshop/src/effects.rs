@@ -1,4 +1,7 @@
-//! Reads what a call of the prelude returned. A program can write anything there.
+//! Parses the output of a Python handler into its effects. A program can forge that output, so all of it is validated.
+//!
+//! The output is a list of records, separated by the byte 0. A record is one letter for its kind, followed by fields
+//! that are separated by the byte 1. These are not the engine's `Record`s.
 
 use crate::error::Error;
 use crate::json::{cut, is_valid};
@@ -7,7 +10,7 @@ use engine::sim::Micros;
 /// The most that one handler may put out.
 pub const BYTES_MAX: usize = 100_000;
 pub const COUNT_MAX: usize = 500;
-/// The properties keep every answer of a run.
+/// Replies have a lower limit, because the monitors keep every reply of a run.
 pub const REPLY_BYTES_MAX: usize = 4_000;
 /// The most characters in the type of a message, and in the name of a timer or a role.
 pub const NAME_CHARS_MAX: usize = 60;
@@ -16,10 +19,13 @@ const DELAY_MAX: Micros = Micros::from_s(86_400);
 
 /// Nodes and clients are numbered from one here, as in the program.
 pub enum Effect<'a> {
+    /// The receiver, the message's type, and the message as JSON.
     Send(u16, &'a str, &'a str),
+    /// The client, the number of its request, and the answer as JSON.
     Reply(u16, u32, &'a str),
+    /// An event for the monitors, such as "leader": its type, and its fields as JSON.
     Announce(&'a str, &'a str),
-    /// It has called `can_commit` for this transaction. The answer is not the program's to give.
+    /// The program called `can_commit` for this transaction. The host computes the result, so it cannot be forged.
     Vote(i32),
     SetTimer(&'a str, Micros),
     CancelTimer(&'a str),
@@ -27,10 +33,10 @@ pub enum Effect<'a> {
     Role(String),
 }
 
-/// The records of an output: each letter with the rest.
+/// Splits an output into records: the letter of each, and its unparsed fields.
 pub fn records(output: &str) -> impl Iterator<Item = (u8, &str)> {
     let records = output.split('\0');
-    // A record is struck out where its call raised an error.
+    // A `-` cancels a record whose call, such as `send`, raised an error.
     let records = records.filter(|record| !record.starts_with('-'));
     records.filter_map(|record| Some((*record.as_bytes().first()?, record.get(1..)?)))
 }
@@ -40,7 +46,7 @@ pub fn traceback(output: &str) -> Option<&str> {
     records(output).find_map(|(letter, rest)| (letter == b'e').then_some(rest))
 }
 
-/// The first things that were printed, in an output that cannot be used otherwise.
+/// The first lines that a handler printed. They are shown even if it failed.
 pub fn prints(output: &str) -> impl Iterator<Item = String> {
     let prints = records(output).filter(|(letter, _)| *letter == b'p');
     prints.map(|(_, text)| cut(text, PRINT_CHARS_MAX)).take(20)
@@ -75,7 +81,7 @@ pub fn effect(letter: u8, rest: &str) -> Result<Effect<'_>, Error> {
             _ => return Err(Error::NoRequest),
         },
         b'a' => Effect::Announce(name(first)?, json(second, "announce", first)?),
-        // Only a delay beyond all bounds is no number of this type.
+        // A delay fails to parse only if it is far too long.
         b't' => Effect::SetTimer(name(second)?, first.parse().map_or(DELAY_MAX, Micros).min(DELAY_MAX)),
         b'v' => Effect::Vote(first.parse().map_err(|_| Error::Damaged)?),
         b'c' => Effect::CancelTimer(name(first)?),
@@ -92,7 +98,8 @@ fn name(text: &str) -> Result<&str, Error> {
     }
 }
 
-/// MicroPython writes an infinite number as it would print it. In the released language, it does so with any object.
+/// Checks that the argument of `function` is valid JSON. MicroPython writes an infinite number as `inf`, and the Python
+/// of release 0.1.1 writes any object as it would print it.
 fn json<'a>(text: &'a str, function: &str, kind: &str) -> Result<&'a str, Error> {
     match (is_valid(text), kind) {
         (true, _) => Ok(text),

@@ -1,4 +1,4 @@
-//! How a program fails by itself, and the words for it.
+//! The errors of a student's program, such as exceptions and exceeded limits, and their messages and hints.
 
 use crate::effects::{BYTES_MAX, COUNT_MAX, NAME_CHARS_MAX, REPLY_BYTES_MAX, traceback};
 use crate::invisible::{self, Invisible};
@@ -12,9 +12,12 @@ use serde::Serialize;
 pub enum Error {
     /// An exception: its line in the program, and Python's own words.
     Raised(Option<u32>, String),
+    /// The handler used up its budget of work, at this line.
     Endless(Option<u32>),
     TooDeep(Option<u32>),
+    /// The program used a real clock or JavaScript, at this line.
     Unavailable(Option<u32>),
+    /// The interpreter's memory is full or corrupt.
     Broken,
     /// The function on this line is never called, and has nearly the name of this handler, which is missing.
     Misspelt(u32, &'static str),
@@ -25,7 +28,9 @@ pub enum Error {
     LongReply,
     TooMuch,
     TooManyTimers,
+    /// The handler's output cannot be parsed.
     Damaged,
+    /// The program announced "can_commit" instead of calling that function.
     OwnVote,
 }
 
@@ -59,16 +64,16 @@ impl Error {
             Self::Misspelt(line, _) => Some(line),
             _ => None,
         };
-        // An open bracket is noticed only behind the last line.
+        // The source up to the failing line. For an unclosed bracket, Python names a line beyond the end.
         let lines: Vec<_> = source.lines().take(line.unwrap_or(0) as usize).collect();
-        let all = invisible::all_in(source);
-        let cause = all.iter().find(|it| it.line == lines.len());
-        let cause = cause.or_else(|| all.iter().find(|it| self.names(it)));
+        let invisibles = invisible::all_in(source);
+        let cause = invisibles.iter().find(|it| it.line == lines.len());
+        let cause = cause.or_else(|| invisibles.iter().find(|it| self.mentions(it)));
         let Text { en, zh } = match (self, cause) {
             // The usual hint would mislead.
             (Self::Raised(_, words), Some(cause)) => cause.after(&Text::same(words.clone())),
-            (_, Some(cause)) => cause.after(&self.what(&lines)),
-            (_, None) => invisible::noted(self.what(&lines), source),
+            (_, Some(cause)) => cause.after(&self.description(&lines)),
+            (_, None) => invisible::noted(self.description(&lines), source),
         };
         match Some(lines.len()).filter(|line| *line > 0) {
             Some(line) => Text::made(format!("{node}, line {line}: {en}"), format!("{node}，第 {line} 行：{zh}")),
@@ -76,8 +81,8 @@ impl Error {
         }
     }
 
-    /// Whether it is about the name that this character stands in.
-    fn names(&self, invisible: &Invisible) -> bool {
+    /// Whether the exception mentions the identifier that contains this invisible character.
+    fn mentions(&self, invisible: &Invisible) -> bool {
         let Self::Raised(_, words) = self else {
             return false;
         };
@@ -85,8 +90,8 @@ impl Error {
         names.any(|name| name == invisible.name)
     }
 
-    /// `lines` end with the one that failed.
-    fn what(&self, lines: &[&str]) -> Text {
+    /// The message and its hint, without a location. `lines` is the source up to and including the failing line.
+    fn description(&self, lines: &[&str]) -> Text {
         match self {
             Self::Raised(_, words) => match hint(words, lines) {
                 Some(Text { en, zh }) => Text::made(format!("{words}. {en}"), format!("{words}。{zh}")),
@@ -145,7 +150,7 @@ fn leading_number(text: &str) -> Option<u32> {
     text.split(|it: char| !it.is_ascii_digit()).next()?.parse().ok()
 }
 
-/// The line of the program that the words of a violated property name.
+/// Extracts the line number from a violation's message, such as "S1, line 3: …".
 pub fn line_of(why: &Text) -> Option<u32> {
     let (place, _) = why.en.split_once(':')?;
     leading_number(place.split_once(", line ")?.1)
@@ -153,7 +158,7 @@ pub fn line_of(why: &Text) -> Option<u32> {
 
 static TOO_DEEP: Text = Text::new("Calls are nested too deeply. Use a loop.", "调用嵌套太深。请改用循环。");
 
-/// Each hint after the words of the exceptions that it is for.
+/// Each hint, after the fragments of exception messages that select it. The first match wins.
 #[rustfmt::skip]
 static HINTS: &[(&[&str], Text)] = &[
     (&["Expected an indented block"], Text::new("After a colon, the next line must be indented.", "冒号后面的下一行必须缩进。")),
@@ -190,7 +195,7 @@ fn hint(words: &str, lines: &[&str]) -> Option<Text> {
         return Some(Text::new("This line has full-width punctuation. Use ASCII.", "这一行有全角标点，请改用半角。"));
     }
     if words.starts_with("SyntaxError") {
-        return Some(syntax_hint(bare(code)));
+        return Some(syntax_hint(without_comment(code)));
     }
     if let Some((_, name)) = words.split_once("'dict' object has no attribute ") {
         let name = name.trim_matches('\'');
@@ -202,12 +207,12 @@ fn hint(words: &str, lines: &[&str]) -> Option<Text> {
     if words.contains("recursion depth") || words.contains("pystack exhausted") {
         return Some(TOO_DEEP.clone());
     }
-    let found = HINTS.iter().find(|(of, _)| of.iter().any(|it| words.contains(it)));
+    let found = HINTS.iter().find(|(fragments, _)| fragments.iter().any(|it| words.contains(it)));
     found.map(|(_, hint)| hint.clone())
 }
 
 /// A line without its comment.
-fn bare(line: &str) -> &str {
+fn without_comment(line: &str) -> &str {
     line.split('#').next().unwrap_or_default().trim()
 }
 

@@ -5,28 +5,29 @@ use engine::i18n::{Text, text};
 
 /// An invisible character in a program.
 pub struct Invisible {
-    letter: char,
+    character: char,
     pub line: usize,
     column: usize,
-    /// The name that it stands in, as an editor shows it.
+    /// The identifier that contains it, as an editor shows that identifier.
     pub name: String,
 }
 
 impl Invisible {
-    /// These words, and then where it is.
-    pub fn after(&self, words: &Text) -> Text {
-        let (code, line, column) = (code(self.letter), self.line, self.column);
-        let own = text!(
+    /// Appends a sentence with this character's position to an error message.
+    pub fn after(&self, message: &Text) -> Text {
+        let (code, line, column) = (code(self.character), self.line, self.column);
+        let position = text!(
             "Line {line} has an invisible character, {code}, in column {column}. Type that line again.",
             "第 {line} 行第 {column} 列有一个看不见的字符 {code}。请重新输入这一行。"
         );
-        let joined =
-            |words: &str, own: &str, stop| format!("{}{stop}{own}", spelt(words.trim_end_matches(['.', '。'])));
-        Text::made(joined(&words.en, &own.en, ". "), joined(&words.zh, &own.zh, "。"))
+        let joined = |message: &str, position: &str, stop| {
+            format!("{}{stop}{position}", made_visible(message.trim_end_matches(['.', '。'])))
+        };
+        Text::made(joined(&message.en, &position.en, ". "), joined(&message.zh, &position.zh, "。"))
     }
 }
 
-/// The words of a failure, with the first invisible character of the program, unless they name one already.
+/// Adds the program's first invisible character to a failure's message, unless that already names one.
 pub fn noted(why: Text, source: &str) -> Text {
     let all = all_in(source);
     match all.first() {
@@ -46,24 +47,24 @@ enum Within {
     Triple(char),
 }
 
-/// The first of each line that can change what a program does: in its code and its strings, but not in comments.
+/// The first invisible character of each line, in code or in a string. Comments are skipped.
 pub fn all_in(source: &str) -> Vec<Invisible> {
     let (mut all, mut within) = (Vec::new(), Within::Code);
     for (line, text) in (1..).zip(source.lines()) {
-        let letters: Vec<char> = text.chars().collect();
+        let characters: Vec<char> = text.chars().collect();
         let mut at = 0;
-        while let Some(&letter) = letters.get(at) {
-            let counts = match within {
+        while let Some(&character) = characters.get(at) {
+            let can_matter = match within {
                 Within::Code => true,
                 // Emoji and some scripts need such characters after their letters.
-                Within::Quotes(_) => !letter.is_whitespace() && letters[at - 1].is_ascii(),
+                Within::Quotes(_) => !character.is_whitespace() && characters[at - 1].is_ascii(),
                 Within::Comment | Within::Triple(_) => false,
             };
             let is_first = all.last().is_none_or(|it: &Invisible| it.line < line);
-            if counts && is_first && is_invisible(letter) {
-                all.push(Invisible { letter, line, column: at + 1, name: name_at(&letters, at) });
+            if can_matter && is_first && is_invisible(character) {
+                all.push(Invisible { character, line, column: at + 1, name: name_at(&characters, at) });
             }
-            let (next, taken) = step(within, &letters[at..]);
+            let (next, taken) = step(within, &characters[at..]);
             (within, at) = (next, at + taken);
         }
         if !matches!(within, Within::Triple(_)) {
@@ -73,7 +74,7 @@ pub fn all_in(source: &str) -> Vec<Invisible> {
     all
 }
 
-/// Where the start of `rest` leads, and how many of its letters that takes.
+/// One step of the lexer at the start of `rest`: the next state, and how many characters it consumes.
 fn step(within: Within, rest: &[char]) -> (Within, usize) {
     match (within, rest) {
         (Within::Code, ['#', ..]) => (Within::Comment, 1),
@@ -88,35 +89,35 @@ fn step(within: Within, rest: &[char]) -> (Within, usize) {
     }
 }
 
-fn name_at(letters: &[char], at: usize) -> String {
+fn name_at(characters: &[char], at: usize) -> String {
     let ends = |it: &char| it.is_ascii() && !it.is_ascii_alphanumeric() && *it != '_';
-    let before = letters[..at].rsplit(ends).next().unwrap_or_default();
-    let after = letters[at..].split(ends).next().unwrap_or_default();
+    let before = characters[..at].rsplit(ends).next().unwrap_or_default();
+    let after = characters[at..].split(ends).next().unwrap_or_default();
     let name = before.iter().chain(after);
     name.filter(|it| !is_invisible(**it)).collect()
 }
 
 /// Controls, other spaces than ASCII's, and Unicode's default ignorable code points.
-fn is_invisible(letter: char) -> bool {
-    let is_blank = letter.is_control() || letter.is_whitespace();
-    (is_blank && !letter.is_ascii_whitespace())
+fn is_invisible(character: char) -> bool {
+    let is_blank = character.is_control() || character.is_whitespace();
+    (is_blank && !character.is_ascii_whitespace())
         || matches!(
-            u32::from(letter),
+            u32::from(character),
             0xad | 0x34f | 0x61c | 0x115f | 0x1160 | 0x17b4 | 0x17b5 | 0x180b..=0x180f | 0x200b..=0x200f
                 | 0x202a..=0x202e | 0x2060..=0x206f | 0x3164 | 0xfe00..=0xfe0f | 0xfeff | 0xffa0
                 | 0xe0000..=0xe0fff
         )
 }
 
-fn code(letter: char) -> String {
-    format!("U+{:04X}", u32::from(letter))
+fn code(character: char) -> String {
+    format!("U+{:04X}", u32::from(character))
 }
 
-/// A text in which they can be seen.
-fn spelt(text: &str) -> String {
-    let shown = |letter| match is_invisible(letter) {
-        true => format!("<{}>", code(letter)),
-        false => letter.to_string(),
+/// Writes out the invisible characters of a text, as in `<U+200B>`.
+fn made_visible(text: &str) -> String {
+    let shown = |character| match is_invisible(character) {
+        true => format!("<{}>", code(character)),
+        false => character.to_string(),
     };
     text.chars().map(shown).collect()
 }

@@ -4,7 +4,7 @@ use core::fmt;
 use serde::de::{Deserializer, IgnoredAny, MapAccess, Visitor};
 use serde_json::value::RawValue;
 
-/// A value that is shown whole is cut beyond so many characters all the same.
+/// The limit for values that are otherwise shown in full.
 pub const WHOLE_CHARS_MAX: usize = 100_000;
 
 pub fn is_valid(text: &str) -> bool {
@@ -40,11 +40,12 @@ pub fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     found.map(|field| field.1)
 }
 
+/// Parses an integer.
 pub fn whole(text: &str) -> Option<i64> {
     text.parse().ok()
 }
 
-/// The numbers of a list of whole numbers.
+/// Parses a list of integers.
 pub fn wholes(text: &str) -> Option<Vec<i64>> {
     let items: Vec<&RawValue> = serde_json::from_str(text).ok()?;
     items.iter().map(|item| whole(item.get())).collect()
@@ -73,9 +74,10 @@ pub fn python(text: &str) -> String {
                 written += &piece.replace("false", "False");
             }
         }
-        let counts = !(is_escaped && piece.len() == 1);
-        is_string ^= counts && piece.ends_with('"');
-        is_escaped = counts && piece.ends_with('\\');
+        // Each piece ends with a quote or a backslash, which is escaped if it directly follows an escaping backslash.
+        let is_delimiter = !(is_escaped && piece.len() == 1);
+        is_string ^= is_delimiter && piece.ends_with('"');
+        is_escaped = is_delimiter && piece.ends_with('\\');
     }
     cut(&written, WHOLE_CHARS_MAX)
 }
@@ -87,7 +89,7 @@ pub fn call(kind: &str, text: &str) -> String {
     cut(&format!("{kind}({})", own.join(", ")), WHOLE_CHARS_MAX)
 }
 
-/// One line of at most so many characters, which can move no cursor and turn no text round.
+/// Truncates a text with `…`. Control characters, line breaks and bidirectional overrides become spaces.
 pub fn cut(text: &str, chars_max: usize) -> String {
     let plain = |it: char| match it {
         '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => ' ',

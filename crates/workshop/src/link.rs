@@ -17,8 +17,8 @@ pub(crate) fn appendix(program: &Program) -> Vec<u8> {
 /// A link with code, read but not run.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct CodeLink {
-    /// The assignment.
     pub assignment: &'static Assignment,
     /// The program.
     pub source: String,

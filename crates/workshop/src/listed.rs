@@ -5,12 +5,12 @@ use engine::i18n::Text;
 /// An assignment in a list.
 #[derive(PartialEq, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Listed {
     /// Its name in addresses and on the command line.
     pub id: &'static str,
     /// The lesson that prepares for it.
     pub lesson: &'static str,
-    /// Its title.
     pub title: Text,
 }
 

@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 /// The longest source.
 pub const SOURCE_BYTES_MAX: usize = 40_000;
+/// Fuel is the interpreter's budget of work for one call.
 const COMPILE_FUEL: u32 = 20_000_000;
 const HANDLER_FUEL: u32 = 2_000_000;
 /// A traced handler also compares all variables after each of its lines.
@@ -49,7 +50,8 @@ pub fn clean_source(text: &str) -> Result<String, SourceError> {
     }
 }
 
-/// A function that was meant to be a handler. Otherwise a misspelt `on_start` would only show as a wrong algorithm.
+/// Finds a function that is never called, and whose name is close to that of a missing handler. Otherwise a misspelt
+/// `on_start` would only show as a wrong algorithm.
 fn misspelt(source: &str) -> Option<Error> {
     // Such a program may call its functions by names that it computes.
     if ["globals(", "getattr(", "eval("].iter().any(|it| source.contains(it)) {
@@ -72,7 +74,7 @@ pub struct Program {
     pub(crate) compiled: Rc<Result<Python, Error>>,
     /// The interpreter before it compiled the source.
     started: Option<Rc<Python>>,
-    /// For one handler.
+    /// The fuel for one call of a handler.
     pub(crate) fuel: u32,
 }
 
@@ -94,7 +96,7 @@ impl Program {
         }
     }
 
-    /// The same program, whose calls also report its changes and their lines. The released language has none.
+    /// The program compiled so that handlers also report their changes, with lines. `None` in release 0.1.1's Python.
     pub(crate) fn traced(&self) -> Option<Self> {
         let started = self.started.as_ref().filter(|it| !it.is_released())?;
         Some(Self::compile(started, self.source.clone(), Op::Trace))
@@ -119,7 +121,7 @@ impl Program {
         Some(self.started.as_ref()?.runtime())
     }
 
-    /// The program of a run that was given none.
+    /// A placeholder, which fails when it is run.
     pub(crate) fn missing() -> Self {
         Self { source: "".into(), compiled: Rc::new(Err(Error::Broken)), started: None, fuel: 0 }
     }

@@ -12,8 +12,8 @@ use serde::{Deserialize, Serialize};
 /// The seed and the acts of a run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Scenario {
-    /// The seed.
     pub seed: u64,
     /// Whether clients make requests of their own accord.
     pub is_busy: bool,

@@ -1,4 +1,4 @@
-//! From a run that fails to a short one that shows the same violation.
+//! Shrinks a failing run to a short one with the same violation, by adapting the engine's shrinker to the workshop.
 
 use crate::check::Failure;
 use crate::invisible;
@@ -17,12 +17,13 @@ use std::rc::Rc;
 const SHRINK_RUNS: u32 = 400;
 const SHRINK_WORK: u64 = 25_000_000;
 
-/// The violation of a run, if it has one.
+/// The shrunk failure of a finished run. `None` if the run violated nothing.
 pub fn shrunk(tried: Tried) -> Option<Failure> {
     let Tried { world, seed, outcome, struck, .. } = tried;
     let workshop = world.protocol();
     let violation = outcome.violated?;
-    let origin = Rc::new(Start { workshop: workshop.clone(), seed, struck: RefCell::new(struck), work: Cell::new(0) });
+    let origin =
+        Rc::new(Rerunner { workshop: workshop.clone(), seed, struck: RefCell::new(struck), work: Cell::new(0) });
     let case = Case {
         origin: origin.clone(),
         from: Micros::ZERO,
@@ -47,17 +48,18 @@ pub fn shrunk(tried: Tried) -> Option<Failure> {
     })
 }
 
-/// The start of a run.
-struct Start {
+/// Reruns the program from the start, with each list of acts that the shrinker proposes.
+struct Rerunner {
     workshop: Workshop,
     seed: u64,
-    /// Those of the last run that failed, whose acts the shrinker goes on with.
+    /// The messages that faults hit in the last failing run. Removing an act renumbers messages, so the next attempt
+    /// finds them again by their content.
     struck: RefCell<Struck>,
     work: Cell<u64>,
 }
 
-impl Origin for Start {
-    /// All properties watch, since playing a failure stops at the first violation of any.
+impl Origin for Rerunner {
+    /// Monitors all properties, and not just `only`, since the replay of a failure stops at the first violation of any.
     fn attempt(&self, acts: &[Planned], until: Micros, only: Option<&str>) -> Attempt {
         let plan = Plan::again(acts, until, self.struck.borrow().clone());
         let Tried { outcome, struck, world, .. } = trial::follow(&self.workshop, self.seed, plan, |_| ());

@@ -3,10 +3,10 @@
 /// A paragraph or an item of a list. Code stands between backticks.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Block {
     /// Whether it is an item.
     pub is_item: bool,
-    /// Its text.
     pub text: &'static str,
 }
 

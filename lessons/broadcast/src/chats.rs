@@ -7,7 +7,8 @@ pub const P1: NodeId = NodeId(0);
 pub const P2: NodeId = NodeId(1);
 pub const P3: NodeId = NodeId(2);
 
-/// Longer than a question and its answer take, and short enough for the confirmation to come before a retry.
+/// The delay of the slow link. A question and its answer take less than this on other links, and the slow copy is still
+/// confirmed before its author repeats it.
 pub const SLOW: Latency = Latency::Fixed(Micros::from_ms(400));
 /// The fault of the core story and of the playground.
 pub const SLOW_LINK: Input = Input::Link(LinkTo::OneWay(P1, P3), LinkChange::Latency(SLOW));
@@ -35,28 +36,28 @@ pub fn unconfirmed(world: &World<Broadcast>, id: NodeId) -> impl Iterator<Item =
 /// Whether two members show the same posts, in whatever order.
 pub fn have_same_posts(world: &World<Broadcast>, one: NodeId, other: NodeId) -> bool {
     let (one, other) = (chat(world, one), chat(world, other));
-    // An entry stands at about the same place in both, so the search goes outwards from there.
-    let has = |(place, entry): (usize, &Entry)| {
+    // An entry has about the same index in both chats, so the search starts at that index and moves outwards.
+    let is_in_other = |(index, entry): (usize, &Entry)| {
         let is_at = |at: Option<usize>| at.and_then(|at| other.get(at)) == Some(entry);
-        (0..other.len()).any(|away| is_at(Some(place + away)) || is_at(place.checked_sub(away)))
+        (0..other.len()).any(|distance| is_at(Some(index + distance)) || is_at(index.checked_sub(distance)))
     };
-    one.len() == other.len() && one.iter().enumerate().all(has)
+    one.len() == other.len() && one.iter().enumerate().all(is_in_other)
 }
 
-/// Whether the entry at this place of a chat is an answer whose question does not stand above it.
-pub fn is_early_answer(world: &World<Broadcast>, id: NodeId, place: usize) -> bool {
+/// Whether the entry at `index` in a member's chat is an answer that comes before its question.
+pub fn is_early_answer(world: &World<Broadcast>, id: NodeId, index: usize) -> bool {
     let chat = chat(world, id);
-    let Kind::Answer { to } = chat[place].kind else {
+    let Kind::Answer { to } = chat[index].kind else {
         return false;
     };
-    let asker = world.protocol().before(chat[place].author);
-    !chat[..place].iter().rev().any(|it| (it.author, it.nth) == (asker, to))
+    let asker = world.protocol().before(chat[index].author);
+    !chat[..index].iter().rev().any(|it| (it.author, it.nth) == (asker, to))
 }
 
 /// The first member that shows an answer before its question.
 pub fn overtaken(world: &World<Broadcast>) -> Option<NodeId> {
-    let has_one = |id: &NodeId| (0..chat(world, *id).len()).any(|it| is_early_answer(world, *id, it));
-    world.ids().find(has_one)
+    let has_early_answer = |id: &NodeId| (0..chat(world, *id).len()).any(|it| is_early_answer(world, *id, it));
+    world.ids().find(has_early_answer)
 }
 
 /// Whether all members run, and nothing is on its way or will be repeated.

@@ -21,6 +21,10 @@ static DELAYS: [Param; 2] = [
         help: ("This part is exponential, and independent for each message.", "这部分服从指数分布，各消息相互独立。")),
 ];
 
+// The series, by index.
+const FIFO_ORDER: usize = 0;
+const CAUSAL_ORDER: usize = 1;
+
 #[rustfmt::skip]
 pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     id: "broadcast-overtake",
@@ -36,12 +40,23 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     trial: is_shown_first,
     summary: Summary::Share,
     theory: &[
-        Theory { label: Text::new("the answer arrives first", "回答先到达"), tint: Tint(5), about: Some(0), value: arrives_first },
-        Theory { label: Text::new("never", "从不"), tint: Tint(3), about: Some(1), value: |_, _| Some(0.0) },
+        Theory {
+            label: Text::new("the answer arrives first", "回答先到达"),
+            tint: Tint(5),
+            about: Some(FIFO_ORDER),
+            value: arrives_first,
+        },
+        Theory {
+            label: Text::new("never", "从不"),
+            tint: Tint(3),
+            about: Some(CAUSAL_ORDER),
+            value: |_, _| Some(0.0),
+        },
     ],
     trials: 2_000,
 }];
 
+/// One trial, in which P1 asks and P2 answers: 1 if a member shows the answer first, otherwise 0.
 fn is_shown_first(params: &Params, series: usize, answer_ms: f64, seed: u64) -> Option<f64> {
     let broadcast = Broadcast {
         members: 3,
@@ -61,7 +76,9 @@ fn is_shown_first(params: &Params, series: usize, answer_ms: f64, seed: u64) -> 
     Some(f64::from(overtaken(&world).is_some()))
 }
 
-/// The direct copy's tail must outlast d + t, and then each of the other two tails, which it does with probability ½.
+/// The probability that the answer reaches P3 before the question. A delay is d plus an exponential tail. The tail from
+/// P1 to P3 must outlast d + t, and then each of the two tails on the way through P2. It has no memory, so it outlasts
+/// each of those with probability ½.
 fn arrives_first(params: &Params, answer_ms: f64) -> Option<f64> {
     let ms = |key| params.get(&DELAYS, key) as f64;
     Some(libm::exp(-(ms("least_ms") + answer_ms) / ms("tail_ms")) / 4.0)

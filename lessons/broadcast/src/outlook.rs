@@ -1,4 +1,4 @@
-//! Whose posts can still reach whom.
+//! The sentence that says, after a fault, whether new posts can still reach every running member.
 
 use crate::protocol::{Broadcast, Order, SEQUENCER};
 use engine::i18n::{Lang, say};
@@ -9,6 +9,7 @@ use kit::{hears, is_awake};
 /// Whether what one member sends to all gets to another, directly or by relay.
 fn spreads(world: &World<Broadcast>, from: NodeId, to: NodeId) -> bool {
     let mut senders = vec![from];
+    // With relay, a member that receives the post becomes a sender too. Each round adds at most one.
     for _ in world.ids().filter(|_| world.protocol().relays()) {
         let is_new = |id: &NodeId| !senders.contains(id) && senders.iter().any(|it| hears(world, *it, *id));
         senders.extend(world.ids().find(is_new));
@@ -51,6 +52,7 @@ pub fn outlook(world: &World<Broadcast>, lang: Lang) -> Outlook {
     Outlook::new(None, words)
 }
 
+/// The caption for one side of a partition.
 pub fn side(world: &World<Broadcast>, nodes: &[NodeId], lang: Lang) -> &'static str {
     match world.protocol().order {
         Order::Total if !nodes.contains(&SEQUENCER) => lang.pick("no sequencer", "没有定序者"),

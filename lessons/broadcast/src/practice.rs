@@ -18,8 +18,10 @@ const IGNORE: &str = "ignore";
 /// The ids of the fields for held posts. A question has no more of them than this.
 const HELD: [&str; 2] = ["first-held", "second-held"];
 
+/// What the learner is given: the member's state, and the post that arrives.
 #[derive(Serialize)]
 struct Deliver {
+    /// How many posts of each author the member has shown.
     shown: Vec<u32>,
     held: Vec<GivenPost>,
     post: GivenPost,
@@ -45,13 +47,13 @@ fn post_name(author: NodeId, number: u32) -> String {
     format!("P{author} #{number}")
 }
 
-fn counts(vector: &[u32]) -> Vec<Value> {
+fn count_chips(vector: &[u32]) -> Vec<Value> {
     let members = (0..).map(NodeId).zip(vector);
     members.map(|(id, count)| Value::chip(count, colour(id)).captioned(format!("P{id}"))).collect()
 }
 
 impl GivenPost {
-    fn of(post: &Post, members: usize) -> Self {
+    fn new(post: &Post, members: usize) -> Self {
         let order = match (post.needs, post.place) {
             (Some(needs), _) => GivenOrder::Causal { needs: needs[..members].to_vec() },
             (_, Some(place)) => GivenOrder::Total { place },
@@ -79,13 +81,15 @@ impl GivenPost {
         )
     }
 
-    /// Names a post that this one waits for, for the reasons.
+    /// The name of a post that must be shown before this one; `None` if none is missing.
     fn awaited(&self, shown: &[u32], lang: Lang) -> Option<String> {
-        let next_of =
+        let first_missing =
             |id: NodeId, needed: u32| (shown[id.index()] < needed).then(|| post_name(id, shown[id.index()] + 1));
         match &self.order {
-            GivenOrder::Fifo => next_of(self.author, self.number - 1),
-            GivenOrder::Causal { needs } => (0..).zip(needs).find_map(|(id, needed)| next_of(NodeId(id), *needed)),
+            GivenOrder::Fifo => first_missing(self.author, self.number - 1),
+            GivenOrder::Causal { needs } => {
+                (0..).zip(needs).find_map(|(id, needed)| first_missing(NodeId(id), *needed))
+            }
             GivenOrder::Total { place } => {
                 let next = shown.iter().sum::<u32>() + 1;
                 (next < *place).then(|| say!(lang, "the post in place {next}", "{next} 号位置的帖子"))
@@ -118,13 +122,13 @@ impl Kind for Deliver {
     fn given(view: &View<'_, Broadcast>) -> Option<Self> {
         let (_, Message::Post(post)) = view.message()? else { return None };
         let (disk, members) = (view.disk, usize::from(view.protocol.members));
-        let fits = (1..=HELD.len()).contains(&disk.held.len()) && (2..=9).contains(&disk.chat.len());
+        let is_suitable_size = (1..=HELD.len()).contains(&disk.held.len()) && (2..=9).contains(&disk.chat.len());
         // For a copy of a held post, both holding back and discarding could be defended.
         let is_held = disk.held.iter().any(|it| it.id == post.id);
-        (fits && !is_held).then(|| Self {
+        (is_suitable_size && !is_held).then(|| Self {
             shown: disk.shown[..members].to_vec(),
-            held: disk.held.iter().map(|it| GivenPost::of(it, members)).collect(),
-            post: GivenPost::of(post, members),
+            held: disk.held.iter().map(|it| GivenPost::new(it, members)).collect(),
+            post: GivenPost::new(post, members),
         })
     }
 
@@ -143,7 +147,7 @@ impl Kind for Deliver {
         let GivenPost { author, number, .. } = self.post;
         let situation = say!(lang, "Post #{number} of P{author} arrives.", "P{author} 的第 {number} 号帖子到了。");
         let mut prompt = Prompt::new(situation, say!(lang, "{setting} What do you do now?", "{setting}你现在怎么做？"))
-            .state(Field::new("shown", lang.pick("posts shown", "已显示帖子数"), counts(&self.shown)));
+            .state(Field::new("shown", lang.pick("posts shown", "已显示帖子数"), count_chips(&self.shown)));
         for (id, post) in HELD.into_iter().zip(&self.held) {
             prompt = prompt.state(post.field(id, lang.pick("held back", "暂存"), lang));
         }

@@ -1,4 +1,6 @@
-//! The claims. The monitors record for themselves what each author had seen, and ignore the numbers and vectors of posts.
+//! The properties of broadcast: no duplicates; FIFO, causal and total order; no needless waiting; and agreement. The
+//! order monitors do not trust the numbers and vectors in posts. They record what each author had shown when it posted.
+//! `with_goal` keeps the released form of a monitor for grading tasks; that form ignores losses of data.
 
 use crate::BroadcastLesson as This;
 use crate::chats::chat;
@@ -18,27 +20,27 @@ use litemap::LiteMap;
 
 type Step<'a> = &'a [Record<Broadcast>];
 
-/// A name and a claim.
-type Words = [Text; 2];
+/// A property's name, and the sentence that states it.
+type PropertyText = [Text; 2];
 
 #[rustfmt::skip]
-const ONCE: Words = [Text::new("No duplicates or inventions", "不重复，不捏造"), Text::new(
+const ONCE: PropertyText = [Text::new("No duplicates or inventions", "不重复，不捏造"), Text::new(
     "A member shows only what was posted, and shows it once.", "成员只显示确实有人发过的帖子，而且只显示一次。")];
 #[rustfmt::skip]
-const FIFO: Words = [Text::new("FIFO order", "FIFO 顺序"), Text::new(
+const FIFO: PropertyText = [Text::new("FIFO order", "FIFO 顺序"), Text::new(
     "A member shows a post only after the earlier posts of its author.", "成员显示一个帖子之前，已经显示了同一作者更早的帖子。")];
 #[rustfmt::skip]
-const CAUSAL: Words = [Text::new("Causal order", "因果序"), Text::new(
+const CAUSAL: PropertyText = [Text::new("Causal order", "因果序"), Text::new(
     "A member shows a post only after all that its author had posted or shown before it.",
     "成员显示一个帖子之前，已经显示了其作者此前发过或显示过的所有帖子。")];
 #[rustfmt::skip]
-const TOTAL: Words = [Text::new("Total order", "全序"), Text::new(
+const TOTAL: PropertyText = [Text::new("Total order", "全序"), Text::new(
     "No two members show different posts at the same place of their chats.", "任意两个成员的聊天记录，同一位置上不会是不同的帖子。")];
 #[rustfmt::skip]
-const PROMPT: Words = [Text::new("No needless waiting", "不作无谓的等待"), Text::new(
+const PROMPT: PropertyText = [Text::new("No needless waiting", "不作无谓的等待"), Text::new(
     "A member holds a post back only while it lacks one that must come first.", "只有还缺必须排在前面的帖子时，成员才会暂存一个帖子。")];
 #[rustfmt::skip]
-const AGREEMENT: Words = [Text::new("All or none", "要么都有，要么都没有"), Text::new(
+const AGREEMENT: PropertyText = [Text::new("All or none", "要么都有，要么都没有"), Text::new(
     "After the last fault, what one running member shows, all running members show, and they stop repeating it to each other.",
     "最后一次故障之后，一个运行中的成员显示的帖子，所有运行中的成员都会显示，彼此也不再重发。")];
 
@@ -61,11 +63,15 @@ impl Claims for This {
 
     fn properties(params: &Params) -> Vec<Watch<Broadcast>> {
         let Broadcast { order, spread, .. } = Self::protocol(params);
-        let once = remember_notes(|left: &mut Showings, _, step: Step| shown_too_often(left, step, true));
-        let goal = remember_notes(|left: &mut Showings, _, step: Step| shown_too_often(left, step, false));
+        let once =
+            remember_notes(|left: &mut ShowingsLeft, _, step: Step| shown_too_often(left, step, Repeats::Possible));
+        let goal =
+            remember_notes(|left: &mut ShowingsLeft, _, step: Step| shown_too_often(left, step, Repeats::Unexpected));
         let mut all = vec![always("once", ONCE, once).with_goal(goal)];
         if order >= Order::Fifo {
-            let goal = remember_notes(|pasts: &mut Pasts, _, step: Step| pasts.record(step, Order::Fifo, false));
+            let goal = remember_notes(|history: &mut CausalHistory, _, step: Step| {
+                history.record(step, Order::Fifo, Repeats::Unexpected)
+            });
             all.push(always("fifo", FIFO, remember_notes(out_of_fifo_order)).with_goal(goal));
         }
         if order >= Order::Causal {
@@ -79,27 +85,40 @@ impl Claims for This {
             _ => all.push(always("prompt", PROMPT, remember_notes(held_needlessly))),
         }
         if spread == Spread::Relay {
-            let [name, claim] = AGREEMENT;
+            let [name, statement] = AGREEMENT;
             let text = Text::new("All running members show the same posts.", "所有运行中的成员显示的帖子相同。");
-            all.push(Watch::eventually("agreement", name, claim, settles(text, agree)));
+            all.push(Watch::eventually("agreement", name, statement, settles(text, agree)));
         }
         all
     }
 }
 
-fn always(id: &'static str, [name, claim]: Words, monitor: impl Monitor<Broadcast>) -> Watch<Broadcast> {
-    Watch::always(id, name, claim, monitor)
+fn always(id: &'static str, [name, statement]: PropertyText, monitor: impl Monitor<Broadcast>) -> Watch<Broadcast> {
+    Watch::always(id, name, statement, monitor)
+}
+
+/// How a monitor counts an entry that is posted or shown again, as can happen after a disk has lost data.
+#[derive(Copy, Clone, PartialEq)]
+enum Repeats {
+    /// Every entry is taken to be unique.
+    Unexpected,
+    /// An entry that is posted again is a further post. For the order, a post that is shown again counts once.
+    Possible,
+}
+
+fn repeats_in(world: &World<Broadcast>) -> Repeats {
+    if world.last_data_loss().is_some() { Repeats::Possible } else { Repeats::Unexpected }
 }
 
 /// For each entry that was posted, how often each member may still show it.
-type Showings = LiteMap<Entry, [u8; MEMBERS_MAX]>;
+type ShowingsLeft = LiteMap<Entry, [u8; MEMBERS_MAX]>;
 
-/// An author that has lost data may post an entry again. With `adds_up`, each of those posts may be shown.
-fn shown_too_often(all: &mut Showings, step: Step, adds_up: bool) -> Option<Text> {
+/// Reports an entry that a member shows more often than it was posted.
+fn shown_too_often(all: &mut ShowingsLeft, step: Step, repeats: Repeats) -> Option<Text> {
     for (id, note) in notes(step) {
         match *note {
             Note::Posted(entry) => {
-                let left = all.get(&entry).copied().filter(|_| adds_up).unwrap_or_default();
+                let left = all.get(&entry).copied().filter(|_| repeats == Repeats::Possible).unwrap_or_default();
                 all.insert(entry, left.map(|count| count.saturating_add(1)));
             }
             Note::Shown(entry) => match all.get_mut(&entry).filter(|left| left[id.index()] > 0) {
@@ -123,90 +142,92 @@ fn shown_too_often(all: &mut Showings, step: Step, adds_up: bool) -> Option<Text
 
 /// What each member has shown, and what each author had when it posted. Counts are enough while FIFO order holds.
 #[derive(Clone, Hash, Default)]
-struct Pasts {
+struct CausalHistory {
     shown: [Vector; MEMBERS_MAX],
-    before: LiteMap<Entry, Vector>,
+    /// For each entry, how many posts of each member precede it causally.
+    predecessors: LiteMap<Entry, Vector>,
     /// How many posts each member has written, whatever its disk says.
     posted: Vector,
-    /// What `before` had for the entries that were posted again.
+    /// What `predecessors` had for the entries that were posted again.
     replaced: Vec<(Entry, Vector)>,
 }
 
 /// The author of a post that must come before this entry in this order, and that is not among those shown.
-fn lacking(shown: &Vector, entry: Entry, before: &Vector, order: Order) -> Option<NodeId> {
+fn missing_author(shown: &Vector, entry: Entry, predecessors: &Vector, order: Order) -> Option<NodeId> {
     let counts = |author: &NodeId| order >= Order::Causal || *author == entry.author;
     let mut authors = (0..MEMBERS_MAX as u16).map(NodeId).filter(counts);
-    authors.find(|author| shown[author.index()] < before[author.index()])
+    authors.find(|author| shown[author.index()] < predecessors[author.index()])
 }
 
-impl Pasts {
+impl CausalHistory {
     /// Counts an entry that a member shows. Returns the author of a post that it should have shown first.
     fn show(&mut self, id: NodeId, entry: Entry, order: Order, may_repeat: bool) -> Option<NodeId> {
         let (shown, author) = (self.shown[id.index()], entry.author.index());
-        let mut before = self.before.get(&entry)?;
-        // Of several posts that look alike, it is taken to be the last one that the member may show.
+        let mut predecessors = self.predecessors.get(&entry)?;
+        // If the entry was posted several times, assume the latest posting whose predecessors are all shown.
         for (other, older) in self.replaced.iter().rev() {
-            if may_repeat && *other == entry && lacking(&shown, entry, before, order).is_some() {
-                before = older;
+            if may_repeat && *other == entry && missing_author(&shown, entry, predecessors, order).is_some() {
+                predecessors = older;
             }
         }
         self.shown[id.index()][author] = match may_repeat {
-            true => shown[author].max(before[author] + 1),
+            true => shown[author].max(predecessors[author] + 1),
             false => shown[author] + 1,
         };
-        lacking(&shown, entry, before, order)
+        missing_author(&shown, entry, predecessors, order)
     }
 
-    /// Records a step, and describes the first entry in it that was shown too early for this order. With `may_repeat`,
-    /// as after a loss of data, a number may be used again, and a post that is shown again counts once.
-    fn record(&mut self, step: Step, order: Order, may_repeat: bool) -> Option<Text> {
+    /// Records a step, and describes the first entry in it that was shown too early for this order.
+    fn record(&mut self, step: Step, order: Order, repeats: Repeats) -> Option<Text> {
+        let may_repeat = repeats == Repeats::Possible;
         let mut early = None;
         for (id, note) in notes(step) {
             match *note {
                 Note::Posted(entry) => {
-                    let mut before = self.shown[id.index()];
-                    before[id.index()] = if may_repeat { self.posted[id.index()] } else { entry.nth - 1 };
+                    let mut predecessors = self.shown[id.index()];
+                    predecessors[id.index()] = if may_repeat { self.posted[id.index()] } else { entry.nth - 1 };
                     self.posted[id.index()] += 1;
-                    if let Some(older) = self.before.insert(entry, before) {
+                    if let Some(older) = self.predecessors.insert(entry, predecessors) {
                         self.replaced.push((entry, older));
                     }
                 }
                 Note::Shown(entry) => {
-                    let by = self.show(id, entry, order, may_repeat);
-                    early = early.or(by.map(|by| (id, entry, by)));
+                    let missing_from = self.show(id, entry, order, may_repeat);
+                    early = early.or(missing_from.map(|missing_from| (id, entry, missing_from)));
                 }
                 _ => {}
             }
         }
-        let (id, entry, by) = early?;
+        let (id, entry, missing_from) = early?;
         Some(both(|lang| {
             let words = label(entry, lang);
             say!(
                 lang,
-                "P{id} showed “{words}” without a post of P{by} that came before it.",
-                "P{id} 显示了“{words}”，却还没有显示 P{by} 在它之前发的一个帖子。"
+                "P{id} showed “{words}” without a post of P{missing_from} that came before it.",
+                "P{id} 显示了“{words}”，却还没有显示 P{missing_from} 在它之前发的一个帖子。"
             )
         }))
     }
 }
 
-fn out_of_fifo_order(pasts: &mut Pasts, world: &World<Broadcast>, step: Step) -> Option<Text> {
-    pasts.record(step, Order::Fifo, world.last_data_loss().is_some())
+fn out_of_fifo_order(history: &mut CausalHistory, world: &World<Broadcast>, step: Step) -> Option<Text> {
+    history.record(step, Order::Fifo, repeats_in(world))
 }
 
-fn out_of_causal_order(pasts: &mut Pasts, world: &World<Broadcast>, step: Step) -> Option<Text> {
-    pasts.record(step, Order::Causal, world.last_data_loss().is_some())
+fn out_of_causal_order(history: &mut CausalHistory, world: &World<Broadcast>, step: Step) -> Option<Text> {
+    history.record(step, Order::Causal, repeats_in(world))
 }
 
-fn held_needlessly(pasts: &mut Pasts, world: &World<Broadcast>, step: Step) -> Option<Text> {
+fn held_needlessly(history: &mut CausalHistory, world: &World<Broadcast>, step: Step) -> Option<Text> {
     let (order, (id, _)) = (world.protocol().order, notes(step).next()?);
-    // Showing a post too early is another property's matter.
-    pasts.record(step, order, world.last_data_loss().is_some());
+    // The result is ignored: the order properties report a post that is shown too early.
+    history.record(step, order, repeats_in(world));
     // A member lacks a post again once its disk has lost it.
     let shown = &world.slot(id)?.disk.shown;
     let mut entries = held(world, id).iter().map(|post| post.entry);
-    let entry =
-        entries.find(|entry| pasts.before.get(entry).and_then(|it| lacking(shown, *entry, it, order)).is_none())?;
+    let entry = entries.find(|entry| {
+        history.predecessors.get(entry).and_then(|it| missing_author(shown, *entry, it, order)).is_none()
+    })?;
     Some(both(|lang| {
         let words = label(entry, lang);
         say!(
@@ -217,7 +238,7 @@ fn held_needlessly(pasts: &mut Pasts, world: &World<Broadcast>, step: Step) -> O
     }))
 }
 
-/// A member shows a post at a place where the chat of another has a different one.
+/// After a loss of data: the member that shows a post in this step has a chat that conflicts with another's.
 fn chats_differ(world: &World<Broadcast>, step: Step) -> Option<Text> {
     let id = kit::told(step, |id, note| matches!(note, Note::Shown(_)).then_some(id))?;
     world.last_data_loss()?;
@@ -233,7 +254,8 @@ fn chats_differ(world: &World<Broadcast>, step: Step) -> Option<Text> {
 /// The first entry that was shown at each place, and how many each member has shown.
 type Places = (Vec<Entry>, Vector);
 
-/// After a loss of data, the count of what a member has shown is no place in its chat. So the chats decide.
+/// After a loss of data, a member's chat may be shorter than the count of posts that it has shown. So a conflict
+/// between the counted positions is then checked against the actual chats.
 fn out_of_total_order(places: &mut Places, world: &World<Broadcast>, step: Step) -> Option<Text> {
     let text = at_another_place(places, step)?;
     if world.last_data_loss().is_some() { chats_differ(world, step) } else { Some(text) }

@@ -137,7 +137,8 @@ impl Lesson for This {
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))
     }
-    /// A question and its answer, with their relays and confirmations, take at most eight delays.
+    /// A question and its answer, with their relays and confirmations, take at most eight delays. Each is at most 1½
+    /// times the mean, which makes twelve means.
     fn pace(params: &Params) -> Micros {
         let chosen = params.of(&PARAMS);
         let exchange = Micros(12 * chosen.ms("latency_ms").0) + chosen.ms("answer_ms");

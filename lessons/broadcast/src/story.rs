@@ -1,4 +1,4 @@
-//! The teaching, and what the three stories share.
+//! Lists the stories on causal order, reliable broadcast and total order, and holds their shared helpers.
 
 mod causal;
 mod reliable;
@@ -35,6 +35,7 @@ fn members(seen: &Seen<'_, Broadcast>) -> Option<Subject> {
     Some(Subject::Nodes(seen.world.ids().collect()))
 }
 
+/// A pin on the message that carries a post between two members. `Seen` is what a card can point at.
 fn post(seen: &Seen<'_, Broadcast>, from: NodeId, to: NodeId) -> Option<Subject> {
     seen.message(|it| (it.from, it.to) == (from, to) && !matches!(it.payload, Message::Got(_)))
 }

@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks on broadcast: make posts overtake each other, wait, go missing or appear twice. Also the runs that refute
+//! common mistakes, such as that TCP's order is enough.
 
 use crate::BroadcastLesson as This;
 use crate::chats::{P1, P2, P3, chat, have_same_posts, held, is_over, overtaken};
@@ -7,8 +8,8 @@ use engine::sim::{Record, World};
 use kit::session::{Refutation, Task};
 use kit::{is_down, mistake, noted, notes, task};
 
-/// The arrival itself is shown too.
-const SHOWN_WITH_THREE: usize = 4;
+/// The posts shown in one step: the one that arrives, and the three held posts that it releases.
+const ARRIVAL_AND_THREE_HELD: usize = 4;
 
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Broadcast>> {
@@ -21,11 +22,12 @@ pub fn tasks() -> Vec<Task<Broadcast>> {
         }),
         task!("release", settings: ["order" = "causal", "variant" = "none"], |world, step| {
             milestone holds_back(world, 3) => ("a member holds back three posts", "有成员暂存了三个帖子");
-            posts_shown(step) >= SHOWN_WITH_THREE => ("one arrival releases three", "一个帖子到达，同时放行三个");
+            posts_shown(step) >= ARRIVAL_AND_THREE_HELD => ("one arrival releases three", "一个帖子到达，同时放行三个");
         }),
         task!("three-chats", settings: ["order" = "causal", "nodes" = 3, "variant" = "none"], |world, step| {
             all_orders_differ(world) => ("no two chats have the same order", "任意两份聊天记录的顺序都不同");
-            !chat(world, P1).is_empty() && all_have_same_posts(world) => ("all three show the same posts", "三个成员显示的帖子相同");
+            !chat(world, P1).is_empty() && all_have_same_posts(world)
+                => ("all three show the same posts", "三个成员显示的帖子相同");
             posts_shown(step) > 0 => ("both hold just after a post is shown", "某个帖子刚显示时，以上两条都成立");
         }),
         task!("stuck", settings: ["order" = "causal", "spread" = "retry", "variant" = "none"], |world, _| {

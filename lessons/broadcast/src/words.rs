@@ -36,14 +36,14 @@ pub fn label(entry: Entry, lang: Lang) -> String {
     }
 }
 
-/// A vector such as `[1,0,0]`, with at least so many counts.
-pub fn vector(counts: &Vector, least: usize) -> String {
+/// A vector such as `[1,0,0]`. Trailing zeros are dropped, down to a length of `len_min`.
+pub fn vector(counts: &Vector, len_min: usize) -> String {
     let used = counts.iter().rposition(|count| *count > 0).map_or(0, |last| last + 1);
-    let counts = counts[..used.max(least)].iter().map(u32::to_string);
+    let counts = counts[..used.max(len_min)].iter().map(u32::to_string);
     format!("[{}]", kit::strung(counts, ","))
 }
 
-/// What the algorithm has added to a post.
+/// The label of a post in flight: its vector or its position in the total order, if it has one.
 fn heading(post: &Post, lang: Lang) -> String {
     match (post.needs, post.place) {
         (Some(needs), _) if needs.iter().any(|count| *count > 0) => {
@@ -60,7 +60,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     kit::messages! { wanted, match message {
         Message::Post(post) => {
             kind: Data, exchange: Asks, letters: "M", handler: "on_post",
-            label: {heading(post, lang)}, badge: chip(post),
+            label: {heading(post, lang)}, chip: chip(post),
             description: (
                 "post {} of P{}: “{}” ({})",
                 "P{1} 的第 {0} 号帖子：“{2}”（{3}）",
@@ -69,7 +69,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Message::Place(post) => {
             kind: Vote, exchange: Asks, letters: "N", handler: "on_post",
-            label: ("which place?", "排第几？"), badge: chip(post),
+            label: ("which place?", "排第几？"), chip: chip(post),
             description: ("please give “{}” a place", "请为“{}”指定位置", label(post.entry, lang)),
         }
         Message::Got(id) => {

@@ -10,8 +10,8 @@ use kit::session::{Param, Params};
 use kit::sweep::axis;
 use kit::{ask, param};
 
-/// The stream of the arrivals, apart from those of the world.
-const ARRIVALS: u64 = 1 << 40;
+/// The id of the random stream for the reads' arrival times. The world's own streams have lower ids.
+const ARRIVALS_STREAM: u64 = 1 << 40;
 
 #[rustfmt::skip]
 static FILL: [Param; 1] = [
@@ -19,6 +19,10 @@ static FILL: [Param; 1] = [
         label: ("Time from a miss to its store (T)", "从未命中到回填的时间（T）"),
         help: ("Four messages take this long together.", "这是四条消息加起来的用时。")),
 ];
+
+// The series, by index.
+const WITHOUT_LEASES: usize = 0;
+const WITH_LEASES: usize = 1;
 
 #[rustfmt::skip]
 pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
@@ -32,17 +36,27 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
         Series { label: Text::new("without leases", "没有租约"), tint: Tint(5) },
         Series { label: Text::new("with leases", "有租约"), tint: Tint(3) },
     ],
-    trial: herd,
+    trial: count_queries,
     summary: Summary::Mean,
     theory: &[
-        Theory { label: Text::new("1 + λT", "1 + λT"), tint: Tint(5), about: Some(0), value: |params, rate| Some(1.0 + rate * params.get(&FILL, "fill_ms") as f64 / 1e3) },
-        Theory { label: Text::new("one", "一次"), tint: Tint(3), about: Some(1), value: |_, _| Some(1.0) },
+        Theory {
+            label: Text::new("1 + λT", "1 + λT"),
+            tint: Tint(5),
+            about: Some(WITHOUT_LEASES),
+            value: |params, rate| Some(1.0 + rate * params.get(&FILL, "fill_ms") as f64 / 1e3),
+        },
+        Theory {
+            label: Text::new("one", "一次"),
+            tint: Tint(3),
+            about: Some(WITH_LEASES),
+            value: |_, _| Some(1.0),
+        },
     ],
     trials: 300,
 }];
 
 /// The first read finds the cache empty. Others follow at random, until well after the cache is filled.
-fn herd(params: &Params, series: usize, rate: f64, seed: u64) -> Option<f64> {
+fn count_queries(params: &Params, series: usize, rate: f64, seed: u64) -> Option<f64> {
     let fill = params.ms(&FILL, "fill_ms");
     let protocol = LookAside {
         apps: 4,
@@ -58,7 +72,7 @@ fn herd(params: &Params, series: usize, rate: f64, seed: u64) -> Option<f64> {
     let link = LinkSettings::with_latency(Latency::Fixed(Micros(fill.0 / 4)));
     let mut world = World::new(protocol, WorldConfig { seed, link });
     let gaps = Latency::Exponential(Micros::ZERO, Micros((1e6 / rate) as u64));
-    let (mut random, mut at) = (Random::stream(seed, ARRIVALS), Micros::ZERO);
+    let (mut random, mut at) = (Random::stream(seed, ARRIVALS_STREAM), Micros::ZERO);
     for app in apps.into_iter().cycle() {
         if at > fill + fill {
             break;

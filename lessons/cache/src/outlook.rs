@@ -1,4 +1,4 @@
-//! What a read would find now.
+//! The sentence that says, after a fault, whether reads and writes still work, and which price a read gets.
 
 use crate::prices::{cache, is_delete_due, price, stale};
 use crate::protocol::{CACHE, DATABASE, LookAside};
@@ -10,25 +10,28 @@ use kit::{is_awake, phrases, talks};
 
 enum Situation {
     NoCache,
+    /// The cache has this old price, and nothing will remove it.
     Stale(u32),
+    /// This app cannot reach the cache or the database.
     CutOff(NodeId),
+    /// With the cached price, if there is one.
     NoDatabase(Option<u32>),
-    Well,
+    Healthy,
 }
 
 fn situation(world: &World<LookAside>) -> Situation {
     let reaches = |id, server| !is_awake(world, server) || talks(world, id, server);
     let mut apps = world.protocol().app_ids().filter(|id| is_awake(world, *id));
-    let is_for_good = !is_delete_due(world) && world.protocol().lifetime == Micros::ZERO;
+    let is_permanent = !is_delete_due(world) && world.protocol().lifetime == Micros::ZERO;
     if !is_awake(world, CACHE) {
         Situation::NoCache
-    } else if let Some(old) = stale(world).filter(|_| is_for_good) {
+    } else if let Some(old) = stale(world).filter(|_| is_permanent) {
         Situation::Stale(old)
     } else if !is_awake(world, DATABASE) {
         Situation::NoDatabase(cache(world).price)
     } else {
         let cut_off = apps.find(|id| !reaches(*id, CACHE) || !reaches(*id, DATABASE));
-        cut_off.map_or(Situation::Well, Situation::CutOff)
+        cut_off.map_or(Situation::Healthy, Situation::CutOff)
     }
 }
 
@@ -47,7 +50,7 @@ pub fn outlook(world: &World<LookAside>, lang: Lang) -> Outlook {
             "A{} 联系不上数据库，只有命中缓存的读取能完成。", number(id)),
         Situation::CutOff(id) => say("A{} cannot reach the cache, so it can finish neither a read nor a write.",
             "A{} 联系不上缓存，读和写都无法完成。", number(id)),
-        Situation::Well => say("Every running app can reach the cache and the database.", "每个运行中的应用都能联系到缓存和数据库。"),
+        Situation::Healthy => say("Every running app can reach the cache and the database.", "每个运行中的应用都能联系到缓存和数据库。"),
     } };
     Outlook::new(None, sentence)
 }

@@ -47,29 +47,31 @@ pub fn is_delete_due(world: &World<LookAside>) -> bool {
     world.slots()[DATABASE.index()].disk.owes_delete || open(world).any(|it| it.request == Request::Raise)
 }
 
-/// The price that each open read must reach: the highest that had been answered when it began.
+/// Detects reads that return too old a price. Prices only rise, so each read has a floor: the highest price that had
+/// been answered when the read began.
 #[derive(Clone, Hash, Default)]
 pub struct Floors {
     highest: u32,
-    due: LiteMap<(NodeId, u64), u32>,
+    /// The floor of each open read, by its app and operation number.
+    floor: LiteMap<(NodeId, u64), u32>,
 }
 
 impl Floors {
-    /// Takes note of a record. Only the replies that `binds` gives a price for raise the floor of later reads. Returns the
-    /// app, the price and the floor of a read that falls short.
+    /// Processes one record. `new_floor` gives the price of each reply that later reads must not fall below. If the
+    /// record answers a read below its floor, returns the app, the price and the floor.
     pub fn record(
         &mut self,
         record: &Record<LookAside>,
-        binds: fn(Reply) -> Option<u32>,
+        new_floor: fn(Reply) -> Option<u32>,
     ) -> Option<(NodeId, u32, u32)> {
         match record.what {
-            What::Invoked { node, op, request: Request::Read } => _ = self.due.insert((node, op), self.highest),
+            What::Invoked { node, op, request: Request::Read } => _ = self.floor.insert((node, op), self.highest),
             What::Replied { node, op, reply: Some(reply) } => {
-                self.highest = self.highest.max(binds(reply).unwrap_or(0));
-                let (Reply::Read(price), due) = (reply, self.due.remove(&(node, op))?) else {
+                self.highest = self.highest.max(new_floor(reply).unwrap_or(0));
+                let (Reply::Read(price), floor) = (reply, self.floor.remove(&(node, op))?) else {
                     return None;
                 };
-                return (price < due).then_some((node, price, due));
+                return (price < floor).then_some((node, price, floor));
             }
             _ => {}
         }

@@ -1,4 +1,5 @@
-//! The claims. Linearizability is not among them: see the task `backwards`.
+//! The cache's properties: reads see answered writes, one lease is valid at a time, a stale price gets deleted, and
+//! requests are answered. The cache is not linearizable, as the task `backwards` shows.
 
 use crate::CacheLesson as This;
 use crate::prices::{Floors, is_delete_due, open, price, stale};
@@ -71,15 +72,15 @@ impl Claims for This {
 #[derive(Clone, Hash, Default)]
 struct Writes {
     prices: Vec<u32>,
-    /// The place of the last one that was answered.
+    /// The version of the latest write that was answered.
     answered: usize,
-    /// For each open read, that place when it began.
-    due: LiteMap<(NodeId, u64), usize>,
+    /// For each open read, by app and operation number: `answered` when the read began.
+    required: LiteMap<(NodeId, u64), usize>,
 }
 
 impl Writes {
-    /// The place of the last write of a price, from 1; zero for the initial price.
-    fn place(&self, price: u32) -> usize {
+    /// The version of a price: the position of its last write, from 1, or zero for the initial price.
+    fn version(&self, price: u32) -> usize {
         self.prices.iter().rposition(|it| *it == price).map_or(0, |it| it + 1)
     }
 }
@@ -88,13 +89,16 @@ fn missed_a_write(writes: &mut Writes, _: &World<LookAside>, step: Step) -> Opti
     step.iter().find_map(|record| {
         match record.what {
             What::Noted { note: Note::Wrote(price), .. } => writes.prices.push(price),
-            What::Invoked { node, op, request: Request::Read } => _ = writes.due.insert((node, op), writes.answered),
+            What::Invoked { node, op, request: Request::Read } => {
+                _ = writes.required.insert((node, op), writes.answered)
+            }
             What::Replied { reply: Some(Reply::Raised(price)), .. } => {
-                writes.answered = writes.answered.max(writes.place(price));
+                writes.answered = writes.answered.max(writes.version(price));
             }
             What::Replied { node, op, reply: Some(Reply::Read(price)) } => {
-                let due = writes.due.remove(&(node, op))?;
-                return (writes.place(price) < due).then(|| missed(node, price, writes.prices[due - 1]));
+                let required = writes.required.remove(&(node, op))?;
+                return (writes.version(price) < required)
+                    .then(|| stale_read_text(node, price, writes.prices[required - 1]));
             }
             _ => {}
         }
@@ -102,25 +106,25 @@ fn missed_a_write(writes: &mut Writes, _: &World<LookAside>, step: Step) -> Opti
     })
 }
 
-/// The goal of tasks, which takes a lower price for an older one.
+/// The released form of `missed_a_write`, which still grades tasks. It assumes that a lower price is an older one.
 fn read_a_lower_price(floors: &mut Floors, _: &World<LookAside>, step: Step) -> Option<Text> {
     let written = |reply| match reply {
         Reply::Raised(price) => Some(price),
         Reply::Read(_) => None,
     };
-    let (app, read, due) = step.iter().find_map(|record| floors.record(record, written))?;
-    Some(missed(app, read, due))
+    let (app, read, required) = step.iter().find_map(|record| floors.record(record, written))?;
+    Some(stale_read_text(app, read, required))
 }
 
-fn missed(app: NodeId, read: u32, due: u32) -> Text {
+fn stale_read_text(app: NodeId, read: u32, required: u32) -> Text {
     text!(
-        "A{} read {read}, although the write of {due} had been answered before that read began.",
-        "A{} 读到了 {read}，而在这次读取开始之前，写入 {due} 已经得到答复。",
+        "A{} read {read}, although the write of {required} had been answered before that read began.",
+        "A{} 读到了 {read}，而在这次读取开始之前，写入 {required} 已经得到答复。",
         number(app)
     )
 }
 
-/// Remembers the valid lease.
+/// Reports a lease that is granted while another is valid. `valid` tracks that one, and a crash of the cache ends it.
 fn second_lease(valid: &mut Option<u64>, world: &World<LookAside>, step: Step) -> Option<Text> {
     valid.take_if(|_| world.node(CACHE).is_none());
     for (_, note) in notes(step) {

@@ -1,4 +1,4 @@
-//! The teaching, and what the three stories share.
+//! Lists the stories on the late store, the thundering herd and the crashed writer, and holds their shared helpers.
 
 mod herd;
 mod late_store;
@@ -32,8 +32,8 @@ impl Teaching for This {
     }
 }
 
-/// Gives an idle app a request, unless it has had so many.
-fn nth(world: &World<LookAside>, id: NodeId, count: u64, request: Request) -> Option<Input> {
+/// Gives an idle app a request, unless it has already had `count` requests.
+fn nth_request(world: &World<LookAside>, id: NodeId, count: u64, request: Request) -> Option<Input> {
     let is_due = app(world, id)?.open.is_empty() && world.slot(id)?.disk.counter < count;
     is_due.then(|| ask(id, &request))
 }

@@ -34,6 +34,7 @@ impl Picture for CacheLesson {
     fn is_server(_: &World<LookAside>, id: NodeId) -> bool {
         id <= DATABASE
     }
+    /// Apps talk to both servers. The database talks to the cache only if it sends deletes.
     fn is_linked(world: &World<LookAside>, a: NodeId, b: NodeId) -> bool {
         a.min(b) <= DATABASE && (a.max(b) > DATABASE || world.protocol().database_deletes)
     }
@@ -43,7 +44,7 @@ impl Picture for CacheLesson {
 }
 
 /// A fact without a label, which fits the plate of a phone.
-fn bare(id: &'static str, pieces: impl Into<Vec<Piece>>) -> Fact {
+fn unlabelled(id: &'static str, pieces: impl Into<Vec<Piece>>) -> Fact {
     Fact::new(id, "", pieces.into())
 }
 
@@ -78,13 +79,13 @@ fn cache_facts(world: &World<LookAside>, slot: &Slot<LookAside>, lang: Lang, fac
     facts
         .tint(cache.price.map_or(Tint::NEUTRAL, colour))
         .timer(arc(slot, &Timer::Lease).or(arc(slot, &Timer::Lifetime)))
-        .show_as(lang.pick("price", "价格"), bare("price", price))
-        .show_as(lang.pick("valid lease", "有效租约"), bare("lease", lease))
+        .show_as(lang.pick("price", "价格"), unlabelled("price", price))
+        .show_as(lang.pick("valid lease", "有效租约"), unlabelled("lease", lease))
         .inspect(|| [disk_row(lang.pick("last lease", "上一个租约"), slot.disk.counter.to_string())]);
 }
 
 fn database_facts(disk: &Disk, lang: Lang, facts: &mut NodeFacts) {
-    let price = bare("price", [chip(price_chip(disk.price(), lang))]);
+    let price = unlabelled("price", [chip(price_chip(disk.price(), lang))]);
     let queries = Fact::words("queries", lang.pick("queries", "查询次数"), disk.queries.to_string());
     facts
         .tint(colour(disk.price()))
@@ -111,9 +112,9 @@ fn app_facts(app: &App, lang: Lang, facts: &mut NodeFacts) {
         }
         None => Piece::Words(say!(lang, "no price", "没有价格")),
     };
-    facts.role(role).show_as(lang.pick("price", "价格"), bare("price", [price]));
+    facts.role(role).show_as(lang.pick("price", "价格"), unlabelled("price", [price]));
     if let Some(lease) = running.and_then(|it| it.lease) {
-        facts.show_as(lang.pick("lease", "租约"), bare("lease", [chip(lease_chip(lease, lang))]));
+        facts.show_as(lang.pick("lease", "租约"), unlabelled("lease", [chip(lease_chip(lease, lang))]));
     }
     facts.inspect(|| [memory_row(lang.pick("open requests", "未完成的请求数"), app.open.len().to_string())]);
 }

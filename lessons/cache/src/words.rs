@@ -37,7 +37,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         Get { .. } => { kind: Client, exchange: Asks, letters: "G", handler: "on_get", label: ("get", "查缓存") }
         Hit { price, .. } => {
             kind: Client, exchange: Answers, letters: "Y", handler: "on_answer",
-            label: ("hit", "命中"), badge: price_chip(*price, lang),
+            label: ("hit", "命中"), chip: price_chip(*price, lang),
         }
         Miss { lease, .. } => {
             kind: Vote, exchange: Answers, letters: "M", handler: "on_answer",
@@ -50,7 +50,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Price { price, .. } => {
             kind: Data, exchange: Answers, letters: "R", handler: "on_answer",
-            label: ("result", "结果"), badge: price_chip(*price, lang),
+            label: ("result", "结果"), chip: price_chip(*price, lang),
         }
         Store { lease, price, .. } => {
             kind: Data, exchange: Asks, letters: "S", handler: "on_store",
@@ -70,7 +70,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Written { price, .. } => {
             kind: Data, exchange: Answers, letters: "ok", handler: "on_answer",
-            label: ("written", "已写入"), badge: price_chip(*price, lang),
+            label: ("written", "已写入"), chip: price_chip(*price, lang),
         }
         Delete { .. } => {
             kind: Control, exchange: Asks, letters: "D", handler: "on_delete",

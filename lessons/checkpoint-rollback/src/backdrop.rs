@@ -1,4 +1,4 @@
-//! The saved state beside the nodes: lanes of checkpoints, or the memory and the disk of the database.
+//! Draws the saved state beside the nodes: lanes of checkpoints, or the memory and the disk of the database.
 
 mod lanes;
 mod storage;
@@ -15,7 +15,7 @@ const BASELINE: i32 = 6;
 
 /// Something that a card can point at. Processes and pages are numbered from zero.
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub enum Sight {
+pub enum Landmark {
     Headline,
     /// The latest checkpoint of a process.
     Checkpoint(usize),
@@ -23,8 +23,11 @@ pub enum Sight {
     Arrow(usize, usize),
     /// The work that a process loses or keeps.
     Work(usize),
+    /// The recovery line.
     Line,
+    /// A page in memory.
     InMemory(usize),
+    /// A page on disk.
     OnDisk(usize),
     /// The latest record in the log tail.
     Tail,
@@ -39,16 +42,19 @@ pub enum Status {
     Uncommitted,
     Redo,
     Commit,
+    /// A compensation log record, which undoes an update.
     Clr,
     Other,
 }
 
-/// Marks, with a hash of everything that they show.
+/// A drawing in progress.
 #[derive(Default)]
 pub struct Sketch {
     pub marks: Vec<Mark>,
+    /// A hash of the marks, by which the page notices that the drawing has changed.
     pub key: u64,
-    sights: Vec<(Sight, Subject)>,
+    /// Where each part that a card can point at was drawn.
+    landmarks: Vec<(Landmark, Subject)>,
 }
 
 fn point(x: i32, y: i32) -> Point {
@@ -57,8 +63,8 @@ fn point(x: i32, y: i32) -> Point {
 
 /// The part that is drawn on. A unit is about one pixel of a phone.
 pub fn area(mode: Mode) -> Area {
-    let high = if mode == Mode::Wal { 310 } else { 226 };
-    Area { at: point(200, high / 2), size: point(400, high) }
+    let height = if mode == Mode::Wal { 310 } else { 226 };
+    Area { at: point(200, height / 2), size: point(400, height) }
 }
 
 impl Sketch {
@@ -74,18 +80,18 @@ impl Sketch {
     }
 
     /// A rectangle around a centre.
-    fn rect(&mut self, [x, y, wide, high]: [i32; 4], tint: Tint, filled: bool) {
-        let bar = Bar { at: point(x - wide / 2, y), size: point(wide, high), tint, filled };
-        self.add(Mark::Bar(bar), [x, y, wide, high], "", tint);
+    fn rect(&mut self, [x, y, width, height]: [i32; 4], tint: Tint, filled: bool) {
+        let bar = Bar { at: point(x - width / 2, y), size: point(width, height), tint, filled };
+        self.add(Mark::Bar(bar), [x, y, width, height], "", tint);
     }
 
-    fn sight(&mut self, sight: Sight, x: i32, y: i32, radius: f64) {
-        self.sights.push((sight, Subject::Circle(point(x, y), radius)));
+    fn landmark(&mut self, landmark: Landmark, x: i32, y: i32, radius: f64) {
+        self.landmarks.push((landmark, Subject::Circle(point(x, y), radius)));
     }
 
-    /// The last place that shows this.
-    pub fn find(&self, sight: Sight) -> Option<Subject> {
-        let found = self.sights.iter().rfind(|it| it.0 == sight);
+    /// Where a landmark was drawn last.
+    pub fn find(&self, landmark: Landmark) -> Option<Subject> {
+        let found = self.landmarks.iter().rfind(|it| it.0 == landmark);
         found.map(|it| it.1.clone())
     }
 }

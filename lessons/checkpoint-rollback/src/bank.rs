@@ -1,4 +1,5 @@
-//! Queries on a world, shared by the other files.
+//! Reads the bank's state from a world: its nodes, its money and its snapshots. The keeper is the node that collects
+//! snapshots and leads a recovery.
 
 use crate::protocol::{
     ACCOUNTS, Bank, DEPOSIT, Database, Disk, Keeper, Load, Mode, Node, Note, Part, Phase, Process, Stage, balances,
@@ -13,7 +14,7 @@ pub const P1: NodeId = NodeId(0);
 pub const P2: NodeId = NodeId(1);
 pub const DATABASE: NodeId = NodeId(0);
 
-/// Whether a step has such a note. A function pointer keeps the page from holding one loop for each caller.
+/// Whether a step has a matching note. It takes a function pointer, so that it is compiled only once.
 pub fn has_note(records: &Step, is: fn(&Note) -> bool) -> bool {
     kit::noted(records, |_, note| is(note))
 }
@@ -108,7 +109,7 @@ pub fn latest_money(world: &Sim) -> i32 {
 }
 
 /// The snapshot that this step completed.
-pub fn completed<'a>(world: &'a Sim, records: &Step) -> Option<&'a [Part]> {
+pub fn completed_snapshot<'a>(world: &'a Sim, records: &Step) -> Option<&'a [Part]> {
     let unwritten = &keeper(world)?.unwritten;
     let line = if unwritten.is_empty() { &store(world).line } else { unwritten };
     has!(records, Note::Complete(_)).then_some(line)
@@ -125,13 +126,13 @@ pub fn recorded(line: &[Part]) -> (i32, i32) {
 }
 
 /// The index of the latest snapshot that a process has begun.
-pub fn newest(world: &Sim) -> u32 {
+pub fn newest_snapshot(world: &Sim) -> u32 {
     let indices = world.ids().filter_map(|id| Some(process(world, id)?.state.index));
     indices.fold(store(world).complete(), u32::max)
 }
 
 /// If this step confirms a transfer: whether both its pages are on disk.
-pub fn is_in_table(world: &Sim, records: &Step) -> Option<bool> {
+pub fn is_confirmed_on_disk(world: &Sim, records: &Step) -> Option<bool> {
     kit::told(records, |_, note| {
         let Note::Confirmed(_, _, txn, order) = note else {
             return None;

@@ -1,4 +1,5 @@
-//! The experiments and their formulas.
+//! The experiments on recovery, with their formulas: how far a rollback goes, how many payments a snapshot finds in
+//! transit, which checkpoint interval is best, and what redo and log flushes cost. `trials` runs the simulations.
 
 #[cfg(test)]
 mod tests;
@@ -15,9 +16,23 @@ use kit::sweep::{Formula, axis, lines, wrong};
 /// The colours of the series, in order.
 const TINTS: [Tint; 3] = [Tint(5), Tint(3), Tint(7)];
 
+// The indexes of series. An experiment with a single series has only `MEASURED`.
+const MEASURED: usize = 0;
+// `ck-domino`
+const STEPS_INDEPENDENT: usize = 0;
+const STEPS_BY_INDEX: usize = 1;
+const FORCED_CHECKPOINTS: usize = 2;
+// `ck-in-transit`
+const ALL_CHANNELS: usize = 0;
+const INTO_INITIATOR: usize = 1;
+// `ck-lost`
+const EARLY_ANSWER: usize = 0;
+const SAFE_ANSWER: usize = 1;
+
 const THEORY: Text = Text::new("theory", "理论值");
 
-const fn right(series: usize, label: Text, value: Formula) -> Theory {
+/// The correct formula for a series. The kit's `wrong` draws a common misconception beside it.
+const fn theory(series: usize, label: Text, value: Formula) -> Theory {
     Theory { label, tint: TINTS[series], about: Some(series), value }
 }
 
@@ -84,6 +99,7 @@ fn chances(params: &Params, rate: f64) -> (f64, f64) {
     (step, libm::pow(step, count + 1.0))
 }
 
+/// The expected time per unit of work, if crashes come at random with a mean distance of `uptime`.
 fn slowdown(interval: f64, [cost, restart, uptime]: [f64; 3]) -> f64 {
     (uptime + restart) * (libm::exp((interval + cost) / uptime) - 1.0) / interval
 }
@@ -127,16 +143,16 @@ pub static EXPERIMENTS: [Experiment; 7] = [
             )
         },
         trial: |params, series, rate, seed| {
-            let (steps, forced) = trials::domino(series > 0, rate, values(params, &DOMINO), seed);
-            Some(if series == 2 { forced } else { steps })
+            let (steps, forced) = trials::domino(series != STEPS_INDEPENDENT, rate, values(params, &DOMINO), seed);
+            Some(if series == FORCED_CHECKPOINTS { forced } else { steps })
         },
         summary: Summary::Mean,
         theory: &[
-            right(0, Text::new("theory: independent", "理论值：各自独立"), |params, rate| {
+            theory(STEPS_INDEPENDENT, Text::new("theory: independent", "理论值：各自独立"), |params, rate| {
                 let (step, all) = chances(params, rate);
                 Some(step * (1.0 - all) / (1.0 - step))
             }),
-            right(1, Text::new("theory: by index", "理论值：按编号强制"), |params, rate| {
+            theory(STEPS_BY_INDEX, Text::new("theory: by index", "理论值：按编号强制"), |params, rate| {
                 Some(chances(params, rate).0)
             }),
             wrong(Text::new("“The latest states fit”", "“最新的状态总是一致”"), |_, _| Some(0.0)),
@@ -152,12 +168,14 @@ pub static EXPERIMENTS: [Experiment; 7] = [
         points: |_| RATES.to_vec(),
         series: measured,
         trial: |params, _, rate, seed| {
-            let values = values(params, &DOMINO);
-            Some((trials::domino(false, rate, values, seed).0 > values[0]).into())
+            let settings @ [checkpoints, ..] = values(params, &DOMINO);
+            let forces = false;
+            let (steps, _) = trials::domino(forces, rate, settings, seed);
+            Some((steps > checkpoints).into())
         },
         summary: Summary::Share,
         theory: &[
-            right(0, THEORY, |params, rate| Some(chances(params, rate).1)),
+            theory(MEASURED, THEORY, |params, rate| Some(chances(params, rate).1)),
             wrong(Text::new("“Some checkpoint survives”", "“总有检查点可用”"), |_, _| Some(0.0)),
         ],
         trials: 1_000,
@@ -178,18 +196,22 @@ pub static EXPERIMENTS: [Experiment; 7] = [
         trial: |params, series, ms, seed| {
             let [nodes, rate] = values(params, &TRANSIT);
             let counts = trials::in_transit(nodes as u16, rate, ms / 1e3, seed);
-            Some(if series == 0 { counts.iter().sum() } else { *counts.first()? })
+            Some(if series == ALL_CHANNELS { counts.iter().sum() } else { *counts.first()? })
         },
         summary: Summary::Mean,
         theory: &[
-            right(0, Text::new("theory: all channels", "理论值：所有信道"), |params, ms| {
+            theory(ALL_CHANNELS, Text::new("theory: all channels", "理论值：所有信道"), |params, ms| {
                 let [nodes, rate] = values(params, &TRANSIT);
                 Some(rate * ms / 1e3 * nodes * (nodes - 1.0))
             }),
-            right(1, Text::new("theory: into the initiator", "理论值：通向发起者"), |params, ms| {
-                let [nodes, rate] = values(params, &TRANSIT);
-                Some(2.0 * rate * ms / 1e3 * (nodes - 1.0))
-            }),
+            theory(
+                INTO_INITIATOR,
+                Text::new("theory: into the initiator", "理论值：通向发起者"),
+                |params, ms| {
+                    let [nodes, rate] = values(params, &TRANSIT);
+                    Some(2.0 * rate * ms / 1e3 * (nodes - 1.0))
+                },
+            ),
             wrong(Text::new("“Channels are empty”", "“信道是空的”"), |_, _| Some(0.0)),
         ],
         trials: 1_000,
@@ -205,7 +227,7 @@ pub static EXPERIMENTS: [Experiment; 7] = [
         trial: |params, _, interval, seed| trials::slowdown(interval, values(params, &INTERVAL), seed),
         summary: Summary::Mean,
         theory: &[
-            right(0, THEORY, |params, interval| Some(slowdown(interval, values(params, &INTERVAL)))),
+            theory(MEASURED, THEORY, |params, interval| Some(slowdown(interval, values(params, &INTERVAL)))),
             wrong(Text::new("“More often is better”", "“越频繁越好”"), |params, interval| {
                 let [_, restart, uptime] = values(params, &INTERVAL);
                 Some(slowdown(interval, [0.0, restart, uptime]))
@@ -227,7 +249,7 @@ pub static EXPERIMENTS: [Experiment; 7] = [
         },
         summary: Summary::Mean,
         theory: &[
-            right(0, THEORY, |params, interval| {
+            theory(MEASURED, THEORY, |params, interval| {
                 let [rate, duration] = values(params, &REDO);
                 Some(rate * (interval / 2.0 + duration))
             }),
@@ -254,15 +276,15 @@ pub static EXPERIMENTS: [Experiment; 7] = [
             )
         },
         trial: |params, series, ms, seed| {
-            let variant = if series == 0 { Variant::AckBeforeLog } else { Variant::None };
+            let variant = if series == EARLY_ANSWER { Variant::AckBeforeLog } else { Variant::None };
             Some(trials::lost(variant, ms / 1e3, values(params, &LOST)[0], seed))
         },
         summary: Summary::Mean,
         theory: &[
-            right(0, Text::new("theory: early answer", "理论值：提前答复"), |params, ms| {
+            theory(EARLY_ANSWER, Text::new("theory: early answer", "理论值：提前答复"), |params, ms| {
                 Some(values(params, &LOST)[0] * ms / 2e3)
             }),
-            right(1, Text::new("theory: safe answer", "理论值：刷盘后答复"), |_, _| Some(0.0)),
+            theory(SAFE_ANSWER, Text::new("theory: safe answer", "理论值：刷盘后答复"), |_, _| Some(0.0)),
             wrong(Text::new("“A whole interval”", "“整个间隔”"), |params, ms| {
                 Some(values(params, &LOST)[0] * ms / 1e3)
             }),
@@ -280,7 +302,7 @@ pub static EXPERIMENTS: [Experiment; 7] = [
         trial: |_, _, ms, seed| Some(trials::wait(ms / 1e3, seed) * 1e3),
         summary: Summary::Mean,
         theory: &[
-            right(0, THEORY, |_, ms| Some(ms / 2.0)),
+            theory(MEASURED, THEORY, |_, ms| Some(ms / 2.0)),
             wrong(Text::new("“A whole interval”", "“整个间隔”"), |_, ms| Some(ms)),
         ],
         trials: 1_000,

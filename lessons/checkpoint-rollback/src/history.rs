@@ -38,10 +38,11 @@ impl Model for Accounts {
 
 /// Judges the requests to the database. Payments between processes promise no single copy, so they are left out.
 pub fn judge(records: &mut dyn Iterator<Item = &Record<Bank>>, limit: u64) -> Judged {
-    let asked = |request: &Request| match *request {
+    // All accounts form one object, so every operation has the same key, `()`.
+    let to_operation = |request: &Request| match *request {
         Request::Move(order) => Some(((), Some((order.amount.into(), order.from.into(), order.to.into())))),
         Request::Audit => Some(((), None)),
         _ => None,
     };
-    judged(&Accounts, &recorded(records, asked, |reply: &Reply| Told::Answer(*reply)), limit)
+    judged(&Accounts, &recorded(records, to_operation, |reply: &Reply| Told::Answer(*reply)), limit)
 }

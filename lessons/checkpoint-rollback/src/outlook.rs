@@ -1,4 +1,5 @@
-//! What the bank can still do, given who runs and who reaches whom.
+//! The sentence that says, after a fault, what the bank can still do. K is the keeper, which leads recoveries, and D is
+//! the database.
 
 use crate::CheckpointLesson as This;
 use crate::bank::{DATABASE, Sim, is_recovering, latest_money, total};
@@ -29,7 +30,7 @@ pub fn outlook(world: &Sim, lang: Lang) -> Outlook {
     let troubled = || (0..=keeper.0).map(NodeId).filter_map(|id| Some((id, trouble(world, id, lang)?)));
     let (node, cause) = troubled().min_by_key(|(id, _)| is_awake(world, *id)).unwrap_or((keeper, String::new()));
     if bank.mode == Mode::Wal {
-        let near = (1..=2).filter(|id| talks(world, DATABASE, NodeId(*id))).count();
+        let reachable = (1..=2).filter(|id| talks(world, DATABASE, NodeId(*id))).count();
         return Outlook::new(
             Some(node),
             cause
@@ -40,7 +41,11 @@ pub fn outlook(world: &Sim, lang: Lang) -> Outlook {
                         "D is recovering from its log, and takes no requests yet.",
                         "D 正在从日志中恢复，暂不受理请求。"
                     ),
-                    true => say!(lang, "D can serve {near} of 2 clients.", "D 能为 2 个客户端中的 {near} 个服务。"),
+                    true => say!(
+                        lang,
+                        "D can serve {reachable} of 2 clients.",
+                        "D 能为 2 个客户端中的 {reachable} 个服务。"
+                    ),
                 },
         );
     }
@@ -50,57 +55,58 @@ pub fn outlook(world: &Sim, lang: Lang) -> Outlook {
             (open, all) = (open + u32::from(hears(world, from, to)), all + 1);
         }
     }
-    let (near, count) = (bank.process_ids().filter(|id| talks(world, keeper, *id)).count(), bank.processes);
-    let (sum, due) = (latest_money(world), total(world));
-    // After any further fault, it matters more whom K reaches.
-    let is_only_crash = is_down(world, node) && near + 1 == usize::from(count);
-    if bank.mode == Mode::Checkpoints && is_only_crash && sum > due {
+    let (reachable, count) = (bank.process_ids().filter(|id| talks(world, keeper, *id)).count(), bank.processes);
+    let (sum, initial_total) = (latest_money(world), total(world));
+    // Double-counted money is reported only after a single crash. With more faults, whom K reaches matters more.
+    let is_only_crash = is_down(world, node) && reachable + 1 == usize::from(count);
+    if bank.mode == Mode::Checkpoints && is_only_crash && sum > initial_total {
         return Outlook::new(
             Some(node),
             say!(
                 lang,
-                "{cause}The latest states hold {sum} coins, not {due}: a forgotten payment counts twice.",
-                "{cause}最新的状态共有 {sum} 枚，而不是 {due} 枚：被忘记的付款算了两次。"
+                "{cause}The latest states hold {sum} coins, not {initial_total}: a forgotten payment counts twice.",
+                "{cause}最新的状态共有 {sum} 枚，而不是 {initial_total} 枚：被忘记的付款算了两次。"
             ),
         );
     }
     let can_record =
         bank.process_ids().all(|id| hears(world, id, keeper)) && (open == all || bank.variants.has(Variant::NoMarkers));
-    let (en, zh) = match (near == count.into(), can_record || bank.mode == Mode::Checkpoints) {
+    let (en, zh) = match (reachable == count.into(), can_record || bank.mode == Mode::Checkpoints) {
         (true, true) => ("enough for a recovery", "足以完成恢复"),
         (true, false) => ("but no new snapshot can finish", "但新的快照无法完成"),
         (false, true) => ("so no new recovery can finish", "新的恢复无法完成"),
         (false, false) => ("so no new snapshot or recovery can finish", "新的快照和恢复都无法完成"),
     };
-    let end = lang.pick(en, zh);
+    let consequence = lang.pick(en, zh);
     Outlook::new(
         Some(node),
         match cause.is_empty() {
             true => say!(
                 lang,
-                "{open} of {all} channels are open. K is in touch with {near} of {count} processes, {end}.",
-                "{open}/{all} 条信道畅通。K 与 {near}/{count} 个进程互通，{end}。"
+                "{open} of {all} channels are open. K is in touch with {reachable} of {count} processes, {consequence}.",
+                "{open}/{all} 条信道畅通。K 与 {reachable}/{count} 个进程互通，{consequence}。"
             ),
             false if !is_awake(world, keeper) => say!(
                 lang,
-                "{cause}K is not running and hears no process, {end}.",
-                "{cause}K 没有运行，收不到进程的消息，{end}。"
+                "{cause}K is not running and hears no process, {consequence}.",
+                "{cause}K 没有运行，收不到进程的消息，{consequence}。"
             ),
             false => say!(
                 lang,
-                "{cause}K is in touch with {near} of {count} processes, {end}.",
-                "{cause}K 与 {near}/{count} 个进程互通，{end}。"
+                "{cause}K is in touch with {reachable} of {count} processes, {consequence}.",
+                "{cause}K 与 {reachable}/{count} 个进程互通，{consequence}。"
             ),
         },
     )
 }
 
+/// The caption for one side of a partition.
 pub fn side(world: &Sim, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let bank = world.protocol();
-    let (near, all) = (bank.process_ids().filter(|id| nodes.contains(id)).count(), bank.processes);
+    let (reachable, all) = (bank.process_ids().filter(|id| nodes.contains(id)).count(), bank.processes);
     match (bank.mode, nodes.contains(&bank.keeper())) {
         (Mode::Wal, has_database) => (!has_database).then(|| say!(lang, "no D: no answers", "没有 D：得不到答复")),
-        (_, true) => Some(say!(lang, "K and {near} of {all} processes", "K 和 {near}/{all} 个进程")),
-        (_, false) => (near > 0).then(|| say!(lang, "no K: cannot recover", "没有 K：无法恢复")),
+        (_, true) => Some(say!(lang, "K and {reachable} of {all} processes", "K 和 {reachable}/{all} 个进程")),
+        (_, false) => (reachable > 0).then(|| say!(lang, "no K: cannot recover", "没有 K：无法恢复")),
     }
 }

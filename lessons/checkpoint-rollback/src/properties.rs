@@ -1,4 +1,5 @@
-//! The lesson's claims: recovery restores a consistent state, and money is conserved.
+//! The properties of recovery: it restores a consistent state, conserves money, and keeps committed transfers. Their
+//! monitors are in `claims`.
 
 pub mod claims;
 #[cfg(test)]
@@ -64,7 +65,8 @@ impl Claims for This {
         });
         all
     }
-    /// Monitors scan the log and the outboxes. Reports take memory. The engine may copy a faulty disk in any step.
+    /// Estimates the cost of a step, for the limits on a run. It grows with the log and the outboxes, which monitors
+    /// scan; with a faulty disk, which the engine may copy in any step; and with the reports in flight.
     fn step_work(world: &Sim) -> u64 {
         let mut work = 0;
         for (id, slot) in world.ids().zip(world.slots()) {
@@ -141,7 +143,7 @@ fn properties() -> Vec<Watch<Bank>> {
         ), remember(claims::undone)),
         Watch::sometimes("twice-redone", Text::new("Recovery is interrupted", "恢复被打断"), Text::new(
             "A server crashes during recovery, and recovery still finishes.", "服务器在恢复期间崩溃，恢复仍然完成。",
-        ), remember(|seen, world, records| claims::interrupted(seen, world, records, 1))),
+        ), remember(|state, world, records| claims::interrupted(state, world, records, 1))),
         Watch::eventually("resumed", Text::new("Work resumes", "继续工作"), Text::new(
             "After the last fault, all servers work again.", "最后一次故障之后，所有服务器都会继续工作。",
         ), progress(|world, _| is_working(world).then_some(Text::new("All servers are running.", "所有服务器都在工作。")))),

@@ -223,11 +223,19 @@ impl Lesson for This {
     }
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let mode = Self::protocol(params).mode;
+        // The values are positions among each parameter's choices.
+        const BY_INDEX: i64 = 1;
+        const COLOURS: i64 = 1;
+        const RING: i64 = 1;
+        const NO_MARKERS: i64 = 1;
+        const UNORDERED: i64 = 2;
+        const IN_PLACE: i64 = 3;
+        const FIRST_WAL_VARIANT: i64 = 4;
         match (key, value) {
-            ("policy", 1) => mode == Mode::Checkpoints,
-            ("cut", 1) | ("variant", 1 | 2) => mode == Mode::Snapshots,
-            ("edges", 1) | ("variant", 3) => mode != Mode::Wal,
-            ("variant", 4..) => mode == Mode::Wal,
+            ("policy", BY_INDEX) => mode == Mode::Checkpoints,
+            ("cut", COLOURS) | ("variant", NO_MARKERS | UNORDERED) => mode == Mode::Snapshots,
+            ("edges", RING) | ("variant", IN_PLACE) => mode != Mode::Wal,
+            ("variant", FIRST_WAL_VARIANT..) => mode == Mode::Wal,
             _ => true,
         }
     }

@@ -1,10 +1,10 @@
-//! The teaching, and what the three stories share.
+//! Lists the stories on the domino effect, snapshots and the write-ahead log, and holds their shared helpers.
 
 mod domino;
 mod snapshots;
 mod wal;
 
-use super::backdrop::{Sight, sketch};
+use super::backdrop::{Landmark, sketch};
 use super::bank::{P1, Sim, is_working, process};
 use super::{CheckpointLesson as This, experiments, tasks};
 use crate::protocol::{Bank, Load, Message, Mode, Request, Transfer};
@@ -43,8 +43,8 @@ impl Teaching for This {
             for to in bank.process_ids().filter(|to| bank.has_channel(id, *to)) {
                 all.push((id, Request::Pay(transfer(3, from, to.0 as u8))));
             }
-            let is_alone = bank.mode == Mode::Checkpoints;
-            all.push((id, if is_alone { Request::Checkpoint(from) } else { Request::Snapshot(from) }));
+            let is_uncoordinated = bank.mode == Mode::Checkpoints;
+            all.push((id, if is_uncoordinated { Request::Checkpoint(from) } else { Request::Snapshot(from) }));
         }
         all
     }
@@ -55,7 +55,7 @@ pub fn transfer(amount: u8, from: u8, to: u8) -> Transfer {
 }
 
 /// A payment, unless its channel has carried one since the payer's latest checkpoint.
-fn pay_once(world: &Sim, amount: u8, from: u8, to: u8) -> Option<Input> {
+fn pay_once(world: &Sim, Transfer { amount, from, to }: Transfer) -> Option<Input> {
     let (id, channel) = (NodeId(from.into()), usize::from(to));
     let saved = world.slot(id)?.disk.checkpoints.last().map_or(0, |state| state.sent[channel]);
     let is_due = is_working(world) && process(world, id)?.state.sent[channel] == saved;
@@ -66,17 +66,18 @@ fn keeper(seen: &Seen<'_, Bank>) -> NodeId {
     seen.world.protocol().keeper()
 }
 
-/// A fact of every process, already on the way to the card.
-fn of_all(seen: &Seen<'_, Bank>, fact: &'static str) -> Subject {
+/// A pin on one fact of every process. It shows even before the run has reached the card.
+fn fact_of_all(seen: &Seen<'_, Bank>, fact: &'static str) -> Subject {
     Subject::Facts(seen.world.protocol().process_ids().collect(), fact)
 }
 
-/// A part of the backdrop. After a reader's own faults, the backdrop may lack what the card expects.
-fn sight(seen: &Seen<'_, Bank>, sight: Sight) -> Option<Subject> {
-    seen.node(P1).map(|p1| sketch(seen.world, Lang::En).find(sight).unwrap_or(p1))
+/// A pin on a part of the backdrop. It falls back to P1, since a learner's own faults may have removed that part.
+fn landmark(seen: &Seen<'_, Bank>, landmark: Landmark) -> Option<Subject> {
+    seen.node(P1).map(|p1| sketch(seen.world, Lang::En).find(landmark).unwrap_or(p1))
 }
 
-fn pays(seen: &Seen<'_, Bank>, from: NodeId) -> Option<Subject> {
+/// A pin on a payment from this process, or else on the process.
+fn payment_from(seen: &Seen<'_, Bank>, from: NodeId) -> Option<Subject> {
     seen.message(|it| it.from == from && matches!(it.payload, Message::Data(_, _, Load::Payment(_))))
         .or(seen.node(from))
 }

@@ -1,7 +1,8 @@
-//! The tasks, and the stored runs that refute common mistakes.
+//! The tasks on recovery: cause a domino effect, catch money in a snapshot, interrupt a recovery, and break each faulty
+//! variant. Also the runs that refute common mistakes. K is the keeper, and D the database.
 
 use super::CheckpointLesson as This;
-use super::bank::{DATABASE, P2, Sim, Step, has, is_in_table, is_recovering, money, process, store, total};
+use super::bank::{DATABASE, P2, Sim, Step, has, is_confirmed_on_disk, is_recovering, money, process, store, total};
 use super::properties::claims::{Interruptions, caught, fullest, interrupted, to_the_start, unreal};
 use crate::protocol::{Bank, Counts, Entry, Note};
 use engine::checks::Monitor;
@@ -64,13 +65,18 @@ pub fn refutations() -> Vec<Refutation<Bank>> {
     vec![
         mistake!("last-checkpoint", script: "zigzag", settings: [], |_, step| has!(step, Note::Restored { lost: 1.., .. })),
         mistake!("alone", script: "orphan", settings: [], |_, step| has!(step, Note::Orphan(..))),
-        mistake!("more", script: "many", settings: ["rate" = 20, "gap_ms" = 600], |_, step| has!(step, Note::Restored { lost: 2.., .. })),
-        mistake!("detects", script: "unnoticed", settings: [], when_lasting::<Bank>(Micros::from_s(3), |world| is_down(world, P2) && !is_recovering(world))),
-        mistake!("balances", script: "catch", settings: [SNAPSHOTS;], |world, _| money(world).is_some_and(|(held, _)| held < total(world))),
+        mistake!("more", script: "many", settings: ["rate" = 20, "gap_ms" = 600],
+            |_, step| has!(step, Note::Restored { lost: 2.., .. })),
+        mistake!("detects", script: "unnoticed", settings: [],
+            when_lasting::<Bank>(Micros::from_s(3), |world| is_down(world, P2) && !is_recovering(world))),
+        mistake!("balances", script: "catch", settings: [SNAPSHOTS;],
+            |world, _| money(world).is_some_and(|(held, _)| held < total(world))),
         mistake!("instant", script: "unreal", settings: [SNAPSHOTS;], solves "unreal"),
         mistake!("noon", script: "break-markers", settings: [SNAPSHOTS; "variant" = "no-markers"], breaks "snapshot-sums"),
-        mistake!("table", script: "build-log", settings: [WAL;], |world, step| is_in_table(world, step) == Some(false)),
-        mistake!("aborts", script: "half-undone.tempting", settings: [WAL;], |_, step| has!(step, Note::Logged(_, Entry::Clr(..)))),
+        mistake!("table", script: "build-log", settings: [WAL;],
+            |world, step| is_confirmed_on_disk(world, step) == Some(false)),
+        mistake!("aborts", script: "half-undone.tempting", settings: [WAL;],
+            |_, step| has!(step, Note::Logged(_, Entry::Clr(..)))),
         mistake!("retry", script: "break-sync", settings: [WAL; "variant" = "sync-retried"], breaks "durable"),
         mistake!("any-disk", script: "lying-disk", settings: [WAL;], breaks "durable"),
     ]
@@ -87,6 +93,7 @@ fn answered() -> impl Monitor<Bank> {
 struct Progress {
     /// The balances that have occurred together since the snapshot began.
     balances: Vec<Counts>,
+    /// Whether a snapshot has recorded balances that never occurred together.
     is_unreal: bool,
     interruptions: Interruptions,
     has_survived_two_crashes: bool,

@@ -13,7 +13,7 @@ const NEVER: Micros = Micros::from_s(1_000_000);
 /// The random stream of a trial. Nodes and links use lower numbers.
 const STREAM: u64 = 1 << 33;
 
-fn span(seconds: f64) -> Micros {
+fn from_seconds(seconds: f64) -> Micros {
     Micros((seconds * 1e6) as u64)
 }
 
@@ -65,10 +65,10 @@ impl Trial {
     fn transfer_until_crash(&mut self, rate: f64, from: f64, until: f64) {
         let (mut at, mut payer) = (from + self.random.unit() / rate, 0);
         while at < until {
-            self.act(span(at), &ask(NodeId(1), &Request::Move(transfer(1, payer, 1 - payer))));
+            self.act(from_seconds(at), &ask(NodeId(1), &Request::Move(transfer(1, payer, 1 - payer))));
             (at, payer) = (at + 1.0 / rate, 1 - payer);
         }
-        self.crash_and_recover(span(until), DATABASE);
+        self.crash_and_recover(from_seconds(until), DATABASE);
     }
 }
 
@@ -77,25 +77,25 @@ impl Trial {
 pub fn domino(forces: bool, rate: f64, [count, turn, delay]: [f64; 3], seed: u64) -> (f64, f64) {
     let bank = Bank {
         forces,
-        pay_every: Some(span(1.0 / rate)),
-        gap: span(2.0 * turn),
+        pay_every: Some(from_seconds(1.0 / rate)),
+        gap: from_seconds(2.0 * turn),
         resend: NEVER,
         ..Bank::new(Mode::Checkpoints, 2)
     };
     let mut trial = Trial::new(bank, INSTANT, seed);
     for link in [LinkTo::OneWay(P1, P2), LinkTo::OneWay(P2, P1)] {
-        trial.act(Micros::ZERO, &Input::Link(link, LinkChange::Latency(Latency::Fixed(span(delay)))));
+        trial.act(Micros::ZERO, &Input::Link(link, LinkChange::Latency(Latency::Fixed(from_seconds(delay)))));
     }
-    trial.crash_and_recover(span((count + 1.0) * turn - 1e-4), NodeId((count as u16 + 1) % 2));
+    trial.crash_and_recover(from_seconds((count + 1.0) * turn - 1e-4), NodeId((count as u16 + 1) % 2));
     (trial.count(|note| matches!(note, Note::Orphan(..))), trial.count(|note| *note == Note::Forced))
 }
 
 /// The number of payments that one snapshot records in the channels into each process.
 pub fn in_transit(processes: u16, rate: f64, delay: f64, seed: u64) -> Vec<f64> {
-    let pay_every = Some(span(1.0 / (rate * f64::from(processes - 1))));
+    let pay_every = Some(from_seconds(1.0 / (rate * f64::from(processes - 1))));
     let bank = Bank { pay_every, gap: NEVER, resend: NEVER, ..Bank::new(Mode::Snapshots, processes) };
-    let mut trial = Trial::new(bank, span(delay), seed);
-    trial.act(span(delay), &ask(P1, &Request::Snapshot(0)));
+    let mut trial = Trial::new(bank, from_seconds(delay), seed);
+    trial.act(from_seconds(delay), &ask(P1, &Request::Snapshot(0)));
     trial.run(NEVER, |world| store(world).complete() > 0);
     store(&trial.world).line.iter().map(|part| part.caught.len() as f64).collect()
 }
@@ -104,15 +104,15 @@ pub fn in_transit(processes: u16, rate: f64, delay: f64, seed: u64) -> Vec<f64> 
 pub fn slowdown(interval: f64, [cost, restart, uptime]: [f64; 3], seed: u64) -> Option<f64> {
     const CHECKPOINTS: u32 = 10;
     let bank = Bank {
-        gap: span(interval),
-        cost: span(cost),
-        restart: span(restart),
+        gap: from_seconds(interval),
+        cost: from_seconds(cost),
+        restart: from_seconds(restart),
         resend: Micros(10),
         ..Bank::new(Mode::Checkpoints, 1)
     };
     let mut trial = Trial::new(bank, INSTANT, seed);
     loop {
-        let crash_at = trial.world.now() + span(-uptime * libm::log(1.0 - trial.random.unit()));
+        let crash_at = trial.world.now() + from_seconds(-uptime * libm::log(1.0 - trial.random.unit()));
         if trial.run(crash_at, |world| process(world, P1).is_some_and(|node| node.state.index == CHECKPOINTS)) {
             return Some(trial.world.now().0 as f64 / process(&trial.world, P1)?.state.work.0 as f64);
         }
@@ -121,13 +121,16 @@ pub fn slowdown(interval: f64, [cost, restart, uptime]: [f64; 3], seed: u64) -> 
 }
 
 fn fast_database(flush: f64) -> Bank {
-    Bank { step: INSTANT, flush: span(flush), gap: NEVER, ..Bank::new(Mode::Wal, 0) }
+    Bank { step: INSTANT, flush: from_seconds(flush), gap: NEVER, ..Bank::new(Mode::Wal, 0) }
 }
 
 /// The number of transaction records that redo reads. A transfer has three records.
 pub fn redone(interval: f64, rate: f64, duration: f64, seed: u64) -> f64 {
-    let mut trial =
-        Trial::new(Bank { gap: span(interval), cost: span(duration), ..fast_database(1e-4) }, INSTANT, seed);
+    let mut trial = Trial::new(
+        Bank { gap: from_seconds(interval), cost: from_seconds(duration), ..fast_database(1e-4) },
+        INSTANT,
+        seed,
+    );
     let crash_at = interval + duration + interval * trial.random.unit();
     trial.transfer_until_crash(rate / 3.0, interval - 0.2, crash_at);
     let is_checkpoint = |lsn| matches!(store(&trial.world).log_from(lsn), [(_, Entry::Checkpoint(..)), ..]);
@@ -146,7 +149,7 @@ pub fn lost(variant: Variant, flush: f64, rate: f64, seed: u64) -> f64 {
 /// The time from a request until its commit record is on disk.
 pub fn wait(flush: f64, seed: u64) -> f64 {
     let mut trial = Trial::new(fast_database(flush), INSTANT, seed);
-    let asked_at = span(flush * trial.random.unit());
+    let asked_at = from_seconds(flush * trial.random.unit());
     trial.act(asked_at, &ask(NodeId(1), &Request::Move(transfer(1, 0, 1))));
     trial.run(NEVER, |world| matches!(store(world).log.last(), Some((_, Entry::Commit(..)))));
     (trial.world.now() - asked_at).0 as f64 / 1e6

@@ -27,12 +27,12 @@ pub fn last<T>(list: &[T], count: usize) -> &[T] {
     &list[list.len().saturating_sub(count)..]
 }
 
-fn listed(count: usize, item: &dyn Fn(usize) -> String) -> String {
+fn list_last(count: usize, item: &dyn Fn(usize) -> String) -> String {
     joined((count.saturating_sub(LISTED_MAX)..count).map(item), ", ")
 }
 
-pub fn accounts(place: usize, page: &Page) -> String {
-    let ([one, other], first) = (page.values, 2 * place + 1);
+pub fn accounts(page_index: usize, page: &Page) -> String {
+    let ([one, other], first) = (page.values, 2 * page_index + 1);
     format!("A{first}={one} A{}={other}", first + 1)
 }
 
@@ -47,18 +47,18 @@ fn part(part: &Part) -> String {
 }
 
 /// The tab on a plate: what a node does, where that is not its normal work.
-fn tab(world: &Sim, id: NodeId, lang: Lang) -> &'static str {
+fn status_label(world: &Sim, id: NodeId, lang: Lang) -> &'static str {
     match world.node(id) {
         Some(Node::Client(node)) if !node.queue.is_empty() => lang.pick("waits", "等待"),
         Some(Node::Process(node)) if node.phase != Phase::Running => lang.pick("stopped", "已停止"),
-        Some(Node::Process(node)) if has_returned(world, id, node) => lang.pick("rolled back", "已回滚"),
+        Some(Node::Process(node)) if is_rolled_back(world, id, node) => lang.pick("rolled back", "已回滚"),
         Some(Node::Keeper(_) | Node::Database(_)) if is_recovering(world) => lang.pick("recovering", "恢复中"),
         _ => "",
     }
 }
 
 /// Whether a process is still in a saved state that the latest recovery restored.
-fn has_returned(world: &Sim, id: NodeId, node: &Process) -> bool {
+fn is_rolled_back(world: &Sim, id: NodeId, node: &Process) -> bool {
     let (bank, state) = (world.protocol(), &node.state);
     let Some(part) = store(world).line.get(id.index()) else {
         return false;
@@ -73,7 +73,10 @@ fn has_returned(world: &Sim, id: NodeId, node: &Process) -> bool {
 
 pub fn facts(world: &Sim, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let (Some(slot), bank) = (world.slot(id), world.protocol()) else { return };
-    facts.role(tab(world, id, lang)).timer(arc(slot, &Timer::Checkpoint)).inspect(|| variables(world, id, lang));
+    facts
+        .role(status_label(world, id, lang))
+        .timer(arc(slot, &Timer::Checkpoint))
+        .inspect(|| variables(world, id, lang));
     facts.tint(match &slot.node {
         None | Some(Node::Client(_)) => Tint::NEUTRAL,
         Some(Node::Process(node)) if node.phase == Phase::Running => {
@@ -93,39 +96,42 @@ pub fn facts(world: &Sim, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     plates::show(world, id, lang, facts);
 }
 
+/// The rows of a node in the State tab.
 fn variables(world: &Sim, id: NodeId, lang: Lang) -> Vec<ViewRow> {
+    const ON_DISK: bool = true;
+    const IN_MEMORY: bool = false;
     let (bank, disk, mut rows) = (world.protocol(), &world.slots()[id.index()].disk, Vec::new());
     let mut add = |name, value: String, durable| rows.push(row(name, value, durable));
-    let log = |log: &[(Lsn, Entry)]| listed(log.len(), &|at| format!("{} {}", log[at].0, entry(&log[at].1, lang)));
-    let pages = |pages: &[Page]| listed(pages.len(), &|at| accounts(at, &pages[at]));
+    let log = |log: &[(Lsn, Entry)]| list_last(log.len(), &|at| format!("{} {}", log[at].0, entry(&log[at].1, lang)));
+    let pages = |pages: &[Page]| list_last(pages.len(), &|at| accounts(at, &pages[at]));
     if id > bank.keeper() {
-        add("op", disk.op.to_string(), true);
+        add("op", disk.op.to_string(), ON_DISK);
     } else if bank.mode == Mode::Wal {
-        add("pages", pages(&disk.pages), true);
-        add("log", log(&disk.log), true);
-        add("master", disk.master.to_string(), true);
+        add("pages", pages(&disk.pages), ON_DISK);
+        add("log", log(&disk.log), ON_DISK);
+        add("master", disk.master.to_string(), ON_DISK);
     } else {
-        add("epoch", disk.epoch.to_string(), true);
+        add("epoch", disk.epoch.to_string(), ON_DISK);
         let (line, saved) = (&disk.line, &disk.checkpoints);
         match id == bank.keeper() {
-            true => add("line", listed(line.len(), &|at| part(&line[at])), true),
+            true => add("line", list_last(line.len(), &|at| part(&line[at])), ON_DISK),
             false => add(
                 "checkpoints",
-                listed(saved.len(), &|at| numbered(&format!("#{}:", saved[at].index), saved[at].balance)),
-                true,
+                list_last(saved.len(), &|at| numbered(&format!("#{}:", saved[at].index), saved[at].balance)),
+                ON_DISK,
             ),
         }
     }
     if let Some(Node::Database(db)) = world.node(id) {
-        add("buffer", pages(&db.buffer), false);
-        add("tail", log(&db.tail), false);
+        add("buffer", pages(&db.buffer), IN_MEMORY);
+        add("tail", log(&db.tail), IN_MEMORY);
     }
     if let Some(state) = process(world, id).map(|node| &node.state) {
-        add("balance", state.balance.to_string(), false);
+        add("balance", state.balance.to_string(), IN_MEMORY);
         for (name, counts) in [("sent[]", &state.sent), ("received[]", &state.received)] {
-            add(name, listed(bank.processes.into(), &|at| counts[at].to_string()), false);
+            add(name, list_last(bank.processes.into(), &|at| counts[at].to_string()), IN_MEMORY);
         }
-        add("work", state.work.to_string(), false);
+        add("work", state.work.to_string(), IN_MEMORY);
     }
     rows
 }
@@ -175,6 +181,7 @@ impl Picture for This {
     fn is_server(world: &Sim, id: NodeId) -> bool {
         id <= world.protocol().keeper()
     }
+    /// Two processes are linked if they share a channel. Any other link has a process or the database at one end.
     fn is_linked(world: &Sim, a: NodeId, b: NodeId) -> bool {
         let bank = world.protocol();
         match a.max(b) < bank.keeper() {

@@ -10,6 +10,8 @@ use engine::sim::{Lie, NodeId};
 use kit::phrases;
 use kit::session::{Handled, LieChoice, MessageRow, NoteRow, Params, Returned, Wanted, Wording};
 
+/// A `Lie` is a misbehaviour that the learner turns on in a node. This value turns `FAILING_WRITES` off.
+const SOUND_WRITES: Lie = Lie(0);
 static FAILING: Text = Text::new("its page writes fail", "数据页写入失败");
 const FAILING_WORD: &str = "failing-writes";
 
@@ -43,7 +45,7 @@ impl Wording for This {
             Request::Move(order) => ("A", order),
             _ => return verb.to_owned(),
         };
-        format!("{verb} {} ({name}{}→{name}{})", order.amount, shown(order.from), shown(order.to))
+        format!("{verb} {} ({name}{}→{name}{})", order.amount, one_based(order.from), one_based(order.to))
     }
     fn reply(reply: &Reply, lang: Lang) -> String {
         phrases! { lang, match reply {
@@ -60,16 +62,16 @@ impl Wording for This {
         Some((crate::protocol::ACCOUNTS as u16, crate::protocol::DEPOSIT))
     }
     fn parse_request(words: &str) -> Option<Request> {
-        let place = |word: &str| u8::try_from(word.parse::<u32>().ok()?.checked_sub(1)?).ok();
+        let index = |word: &str| u8::try_from(word.parse::<u32>().ok()?.checked_sub(1)?).ok();
         let order = |amount: &str, ends: &str| {
             let (from, to) = ends.split_once('>')?;
-            Some(transfer(amount.parse::<u32>().ok()?.try_into().ok()?, place(from)?, place(to)?))
+            Some(transfer(amount.parse::<u32>().ok()?.try_into().ok()?, index(from)?, index(to)?))
         };
         Some(match words.split_whitespace().collect::<Vec<_>>()[..] {
             ["pay", amount, ends] => Request::Pay(order(amount, ends)?),
             ["move", amount, ends] => Request::Move(order(amount, ends)?),
-            ["checkpoint", at] => Request::Checkpoint(place(at)?),
-            ["snapshot", at] => Request::Snapshot(place(at)?),
+            ["checkpoint", at] => Request::Checkpoint(index(at)?),
+            ["snapshot", at] => Request::Snapshot(index(at)?),
             ["audit"] => Request::Audit,
             _ => return None,
         })
@@ -78,11 +80,11 @@ impl Wording for This {
         let (verb, order) = match request {
             Request::Pay(order) => ("pay", order),
             Request::Move(order) => ("move", order),
-            Request::Checkpoint(at) => return numbered("checkpoint", shown(*at)),
-            Request::Snapshot(at) => return numbered("snapshot", shown(*at)),
+            Request::Checkpoint(at) => return numbered("checkpoint", one_based(*at)),
+            Request::Snapshot(at) => return numbered("snapshot", one_based(*at)),
             Request::Audit => return "audit".to_owned(),
         };
-        format!("{verb} {} {}>{}", order.amount, shown(order.from), shown(order.to))
+        format!("{verb} {} {}>{}", order.amount, one_based(order.from), one_based(order.to))
     }
     fn lies(world: &Sim, node: NodeId) -> Vec<LieChoice> {
         if world.protocol().mode != Mode::Wal || node != DATABASE {
@@ -90,7 +92,7 @@ impl Wording for This {
         }
         vec![
             LieChoice { label: FAILING.clone(), lie: FAILING_WRITES },
-            LieChoice { label: Text::new("its page writes succeed", "数据页写入正常"), lie: Lie(0) },
+            LieChoice { label: Text::new("its page writes succeed", "数据页写入正常"), lie: SOUND_WRITES },
         ]
     }
     fn lie(_: &Sim, lie: Lie, lang: Lang) -> Option<String> {
@@ -151,7 +153,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Data(_, _, Load::Payment(it)) => {
             kind: Data, exchange: Asks, letters: "$", handler: "on_data",
-            label: ("pay", "付款"), badge: (coins(it.amount, lang), MONEY),
+            label: ("pay", "付款"), chip: (coins(it.amount, lang), MONEY),
             description: {with("payment of", "付款", &it.amount)},
         }
         Data(_, _, Load::Marker(index, _)) => {
@@ -284,16 +286,16 @@ pub fn note(note: &Note, world: Option<&Sim>, lang: Lang) -> NoteRow {
             text: (
                 "confirms the transfer of {} from A{} to A{}",
                 "确认从 A{1} 到 A{2} 的转账，金额为 {0}",
-                it.amount, shown(it.from), shown(it.to),
+                it.amount, one_based(it.from), one_based(it.to),
             ),
             timeline_mark: Commit,
         }
         PageWritten(page) => {
-            rank: Detail, text: ("writes page {} to disk", "把数据页 {} 写入磁盘", shown(*page)),
+            rank: Detail, text: ("writes page {} to disk", "把数据页 {} 写入磁盘", one_based(*page)),
             history_label: ("page written", "写入数据页"),
         }
         PageLost(page) => {
-            rank: Major, text: ("fails to write page {} to disk", "未能把数据页 {} 写入磁盘", shown(*page)),
+            rank: Major, text: ("fails to write page {} to disk", "未能把数据页 {} 写入磁盘", one_based(*page)),
         }
         SyncFailed => {
             rank: Major, text: ("learns from a sync that a page write has failed", "在同步时得知有数据页写入失败"),
@@ -308,7 +310,7 @@ pub fn note(note: &Note, world: Option<&Sim>, lang: Lang) -> NoteRow {
             text: (
                 "redoes the change to A{} in log record {lsn}",
                 "重做日志记录 {lsn} 对 A{} 的修改",
-                shown(it.account),
+                one_based(it.account),
             ),
             history_label: ("redo", "重做"), begins_state: ("redoes", "重做"), tint: CONTROL,
         }
@@ -319,8 +321,8 @@ pub fn note(note: &Note, world: Option<&Sim>, lang: Lang) -> NoteRow {
 }
 
 /// Readers count accounts, pages and processes from one.
-fn shown(place: u8) -> u32 {
-    u32::from(place) + 1
+fn one_based(index: u8) -> u32 {
+    u32::from(index) + 1
 }
 
 pub fn numbered(words: &str, number: u32) -> String {
@@ -332,7 +334,7 @@ pub fn entry(entry: &Entry, lang: Lang) -> String {
     let (en, zh) = match entry {
         Entry::Update(change) | Entry::Clr(change, _) => {
             let Change { account, before, after, .. } = change;
-            return format!("A{} {:+}", shown(*account), after - before);
+            return format!("A{} {:+}", one_based(*account), after - before);
         }
         Entry::Commit(..) => ("commit", "提交"),
         Entry::Abort(..) => ("abort", "中止"),

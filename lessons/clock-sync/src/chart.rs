@@ -1,4 +1,5 @@
-//! The main picture: each server's estimate and interval around true time.
+//! The main picture: a horizontal time axis with true time in the middle. Each server has a row, with a dot for its
+//! estimate, a box for its interval, and a tick for its last write's stamp.
 
 use crate::clocks::{error_us, interval, is_outside, ms, server, true_us};
 use crate::protocol::{ClockSync, S1};
@@ -9,14 +10,15 @@ use kit::scene::{Align, Area, Bar, Mark, Point, Subject, Tint};
 
 /// A unit is a pixel on a phone.
 pub const AREA: Area = Area { at: Point { x: 195.0, y: 70.0 }, size: Point { x: 390.0, y: 140.0 } };
-/// Where true time is, and how far the axis reaches to each side.
+/// The x of true time, how far the axis reaches to each side, and the axis's y.
 const MIDDLE: f64 = 195.0;
 const REACH: f64 = 165.0;
-const AXIS: f64 = 120.0;
-/// The axis spans this to each side, with one row or with two; or else twice as much, and so on.
-const SCALES_MS_MIN: [i64; 2] = [150, 100];
+const AXIS_Y: f64 = 120.0;
+/// The least time that the axis spans to each side. It is doubled until every row fits.
+const ONE_ROW_SCALE_MS: i64 = 150;
+const TWO_ROWS_SCALE_MS: i64 = 100;
 /// The radius of the circle that a card draws round a place.
-const PINNED: f64 = 9.0;
+const PIN_RADIUS: f64 = 9.0;
 const WRONG: Tint = Tint(6);
 
 /// What is drawn of a running server, in milliseconds ahead of true time.
@@ -37,7 +39,7 @@ pub struct Chart {
 }
 
 impl Chart {
-    pub fn of(world: &World<ClockSync>) -> Self {
+    pub fn new(world: &World<ClockSync>) -> Self {
         let ahead = |us| ms(us - true_us(world));
         let row = |id| {
             let stamp = server(world, id)?.write.and_then(|it| it.stamped).map(|(stamp, _)| ahead(stamp));
@@ -46,8 +48,8 @@ impl Chart {
         };
         let rows: Vec<Row> = world.protocol().server_ids().filter_map(row).collect();
         let extent = |row: &Row| row.interval.map_or(row.error.abs(), |(from, to)| from.abs().max(to.abs()));
-        let (furthest, mut scale_ms) =
-            (rows.iter().map(extent).max().unwrap_or(0), SCALES_MS_MIN[usize::from(world.protocol().has_writes)]);
+        let furthest = rows.iter().map(extent).max().unwrap_or(0);
+        let mut scale_ms = if world.protocol().has_writes { TWO_ROWS_SCALE_MS } else { ONE_ROW_SCALE_MS };
         while scale_ms < furthest {
             scale_ms *= 2;
         }
@@ -68,21 +70,22 @@ impl Chart {
     }
 
     pub fn estimate(&self, id: NodeId) -> Option<Subject> {
-        Some(Subject::Circle(self.at(id, self.row(id)?.error), PINNED))
+        Some(Subject::Circle(self.at(id, self.row(id)?.error), PIN_RADIUS))
     }
 
     pub fn earliest(&self, id: NodeId) -> Option<Subject> {
-        Some(Subject::Circle(self.at(id, self.row(id)?.interval?.0), PINNED))
+        Some(Subject::Circle(self.at(id, self.row(id)?.interval?.0), PIN_RADIUS))
     }
 
     pub fn latest(&self, id: NodeId) -> Option<Subject> {
-        Some(Subject::Circle(self.at(id, self.row(id)?.interval?.1), PINNED))
+        Some(Subject::Circle(self.at(id, self.row(id)?.interval?.1), PIN_RADIUS))
     }
 
-    /// A row's error and the ends of its interval. Of two rows, each says how far ahead its next stamp would be.
+    /// The labels of a row: its error, and the ends of its interval. With two rows, only the right end is labelled,
+    /// with how far ahead of true time the next stamp would be.
     fn labels(&self, row: &Row, tint: Tint, lang: Lang) -> Vec<Mark> {
         let Point { x, y } = self.at(row.id, row.error);
-        // Two rows have headings. A single one has its words near the dot, but clear of the line of true time.
+        // With two rows, the error is a heading at the left. With one, it is near the dot, clear of the middle line.
         let (place, align) = match (self.has_two_rows, row.error < 0) {
             (true, _) => ((12.0, y - 14.0), Align::Start),
             (false, true) => (((x + 42.0).min(MIDDLE - 4.0), y + 26.0), Align::End),
@@ -104,7 +107,7 @@ impl Chart {
     pub fn marks(&self, lang: Lang) -> Vec<Mark> {
         let (plain, scale) = (Tint::NEUTRAL, self.scale_ms);
         let mut marks = vec![
-            bar(Point { x: MIDDLE - REACH, y: AXIS }, 2.0 * REACH, 1.0, plain, true),
+            bar(Point { x: MIDDLE - REACH, y: AXIS_Y }, 2.0 * REACH, 1.0, plain, true),
             Mark::label((MIDDLE, 14.0), Align::Middle, say!(lang, "true time", "真实时间"), plain),
             Mark::label((MIDDLE - REACH, 136.0), Align::Start, format!("−{scale} ms"), plain),
             Mark::label((MIDDLE + REACH, 136.0), Align::End, format!("+{scale} ms"), plain),
@@ -117,14 +120,17 @@ impl Chart {
             }
             marks.push(Mark::Dot { at, radius: 4.5, tint });
             marks.extend(self.labels(row, tint, lang));
-            if let Some(((from, to), ahead)) = row.interval.zip(row.stamp).filter(|it| it.1.abs() <= scale) {
+            if let Some(((from, to), ahead)) = row.interval.zip(row.stamp).filter(|(_, ahead)| ahead.abs() <= scale) {
                 let Point { x, y } = self.at(row.id, ahead);
                 // A stamp that the interval has left behind keeps clear of the row's heading.
                 let (height, gap, down) = if ahead + 5 < from { (10.0, 4.0, 7.0) } else { (24.0, 16.0, 12.0) };
                 marks.push(bar(Point { x, y }, 2.5, height, colour(row.id), true));
-                // Its label stands beside the interval, beyond a pin's circle and below its number.
+                // The stamp gets a label only at or beyond an end of the interval, and only if the label fits the
+                // chart.
                 let side = [(ahead >= to, x + gap, Align::Start), (ahead <= from, x - gap, Align::End)];
-                if let Some((_, x, align)) = side.into_iter().find(|it| it.0 && (55.0..340.0).contains(&it.1)) {
+                if let Some((_, x, align)) =
+                    side.into_iter().find(|(is_beyond, x, _)| *is_beyond && (55.0..340.0).contains(x))
+                {
                     marks.push(Mark::label((x, y + down), align, say!(lang, "stamp", "时间戳"), colour(row.id)));
                 }
             }

@@ -1,4 +1,4 @@
-//! The clocks as only the reader sees them: beside true time.
+//! Compares the nodes' clocks with true time, which the simulator knows and no server does.
 
 use crate::protocol::{CLIENT, Client, ClockSync, Interval, Node, Server, TIME, Variant};
 use engine::sim::{Input, NodeFault, NodeId, Record, What, World};
@@ -46,12 +46,13 @@ pub fn estimate_us(world: &World<ClockSync>, id: NodeId) -> i64 {
     interval(world, id).map_or(wall_us(world, id), |it| it.estimate_us)
 }
 
-/// How far that is ahead of true time.
+/// How far a server's estimate is ahead of true time.
 pub fn error_us(world: &World<ClockSync>, id: NodeId) -> i64 {
     estimate_us(world, id) - true_us(world)
 }
 
-/// How long a server's last write waited. That is not stored, but follows from the measurement that it was stamped by.
+/// The commit wait of a server's last write. It is not stored, so it is recomputed: the width of the interval when the
+/// write was stamped, plus the drift allowance.
 pub fn waited_us(protocol: &ClockSync, server: &Server) -> Option<i64> {
     let write = server.write.filter(|it| it.is_committed && !protocol.variants.has(Variant::NoWait))?;
     let (stamp_us, since_us) = write.stamped?;

@@ -1,4 +1,4 @@
-//! The experiment: what rare polling costs each write.
+//! The experiment: how the commit wait of a write grows when its server synchronises less often.
 
 use crate::protocol::{CLIENT, ClockSync, Note, Request, S1, Variant};
 use engine::i18n::Text;
@@ -9,8 +9,8 @@ use kit::session::{Param, Params};
 use kit::sweep::axis;
 use kit::{ask, param, told};
 
-/// The stream of the write's moment, apart from those of the world.
-const MOMENT: u64 = 1 << 40;
+/// The id of the random stream for the time of the write. The world's own streams have lower ids.
+const WRITE_TIME_STREAM: u64 = 1 << 40;
 
 #[rustfmt::skip]
 static SETTINGS: [Param; 2] = [
@@ -21,6 +21,9 @@ static SETTINGS: [Param; 2] = [
         label: ("Drift allowance (ρ)", "漂移上限（ρ）"),
         help: ("10,000 is 1 %. Spanner's paper uses 200.", "10000 即 1%。Spanner 的论文用的是 200。")),
 ];
+
+// The series, by index.
+const MEASURED: usize = 0;
 
 #[rustfmt::skip]
 pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
@@ -33,7 +36,12 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(2) }],
     trial: wait_ms,
     summary: Summary::Mean,
-    theory: &[Theory { label: Text::new("((1+ρ)δ + ρP) / (1−ρ)", "((1+ρ)δ + ρP) / (1−ρ)"), tint: Tint(2), about: Some(0), value: mean_wait_ms }],
+    theory: &[Theory {
+        label: Text::new("((1+ρ)δ + ρP) / (1−ρ)", "((1+ρ)δ + ρP) / (1−ρ)"),
+        tint: Tint(2),
+        about: Some(MEASURED),
+        value: mean_wait_ms,
+    }],
     trials: 300,
 }];
 
@@ -48,7 +56,7 @@ fn wait_ms(params: &Params, _: usize, poll_s: f64, seed: u64) -> Option<f64> {
     let protocol = ClockSync { has_writes: true, poll, allowance_ppm, variants: Variant::None.into() };
     let link = LinkSettings::with_latency(Latency::Fixed(Micros(params.ms(&SETTINGS, "trip_ms").0 / 2)));
     let mut world = World::new(protocol, WorldConfig { seed, link });
-    let at = Micros::from_s(1) + Micros(Random::stream(seed, MOMENT).below(poll.0));
+    let at = Micros::from_s(1) + Micros(Random::stream(seed, WRITE_TIME_STREAM).below(poll.0));
     world.run_until(at, &mut ());
     world.apply(&ask(CLIENT, &Request::Write(S1)), at, &mut ());
     loop {

@@ -1,4 +1,6 @@
-//! The claims, and the two assumptions about clocks on which they rest.
+//! The properties: intervals contain true time, and later writes get larger stamps. Both assume that the time server is
+//! right, and that no clock drifts by more than the allowance. Once an assumption is broken, `unless` withdraws the
+//! guarantee, and `regardless` still reports whether it would have been violated.
 
 use crate::ClockSyncLesson as This;
 use crate::clocks::{Step, client, interval, is_outside, is_time_server_wrong, ms, runaway, server, true_us};
@@ -53,21 +55,23 @@ impl Claims for This {
 
     fn properties(params: &Params) -> Vec<Watch<ClockSync>> {
         let all_have_one = Text::new("Every server has an interval.", "每台服务器都有区间。");
-        let contains = remember(|was_breached: &mut bool, world, step| {
-            *was_breached |= breach(world, step).is_some();
-            missed(world, step).filter(|_| !*was_breached)
+        let contains = remember(|was_broken: &mut bool, world, step| {
+            *was_broken |= broken_assumption(world, step).is_some();
+            misses_true_time(world, step).filter(|_| !*was_broken)
         });
         let mut all = vec![
-            property(CONTAINS, contains).unless(sometimes(breach)).regardless(sometimes(missed)),
+            property(CONTAINS, contains).unless(sometimes(broken_assumption)).regardless(sometimes(misses_true_time)),
             property(SYNCHRONISED, settles(all_have_one, all_have_intervals)),
         ];
         if Self::protocol(params).has_writes {
-            let order = remember(|(was_breached, last): &mut (bool, Option<i64>), world, step| {
-                *was_breached |= breach(world, step).is_some();
-                reversed(last, world, step).filter(|_| !*was_breached)
+            let order = remember(|(was_broken, last): &mut (bool, Option<i64>), world, step| {
+                *was_broken |= broken_assumption(world, step).is_some();
+                stamps_out_of_order(last, world, step).filter(|_| !*was_broken)
             });
             let is_done = Text::new("No write waits.", "没有写入在等待。");
-            all.push(property(ORDER, order).unless(sometimes(breach)).regardless(remember(reversed)));
+            all.push(
+                property(ORDER, order).unless(sometimes(broken_assumption)).regardless(remember(stamps_out_of_order)),
+            );
             all.push(property(ANSWERED, settles(is_done, |world| client(world).is_some_and(|it| it.queue.is_empty()))));
         }
         all
@@ -78,14 +82,14 @@ fn all_have_intervals(world: &World<ClockSync>) -> bool {
     world.protocol().server_ids().all(|id| server(world, id).is_some_and(|it| it.sample.is_some()))
 }
 
-fn breach(world: &World<ClockSync>, _: Step) -> Option<Text> {
+fn broken_assumption(world: &World<ClockSync>, _: Step) -> Option<Text> {
     match runaway(world) {
         Some(id) => Some(text!("S{}'s clock drifted by more than the allowance.", "S{} 的时钟漂移超过了上限。", id.0)),
         None => is_time_server_wrong(world).then(|| Text::new("T's clock was changed.", "T 的时钟被改动了。")),
     }
 }
 
-fn missed(world: &World<ClockSync>, _: Step) -> Option<Text> {
+fn misses_true_time(world: &World<ClockSync>, _: Step) -> Option<Text> {
     let id = world.protocol().server_ids().find(|id| is_outside(world, *id))?;
     let (it, now) = (interval(world, id)?, true_us(world));
     // Rounded up, so that a miss is never one of zero.
@@ -100,8 +104,9 @@ fn missed(world: &World<ClockSync>, _: Step) -> Option<Text> {
     })
 }
 
-/// The client begins a write only when the last one is answered, or lost in a crash.
-fn reversed(last: &mut Option<i64>, world: &World<ClockSync>, step: Step) -> Option<Text> {
+/// Reports a stamp that is not larger than the `last` one. That suffices, because the client begins a write only when
+/// the previous one is answered, or lost in a crash.
+fn stamps_out_of_order(last: &mut Option<i64>, world: &World<ClockSync>, step: Step) -> Option<Text> {
     let stamp_us = answers(step).find_map(|(.., reply)| reply)?.stamp_us;
     let earlier_us = last.replace(stamp_us).filter(|earlier_us| *earlier_us >= stamp_us)?;
     // A client that has lost its disk uses a number again, and gets the answer to the earlier write.

@@ -1,4 +1,4 @@
-//! The teaching, and what the two stories share.
+//! Lists the stories on clock error and on the commit wait, and holds their shared helpers.
 
 mod commit_wait;
 mod wrong;
@@ -67,7 +67,7 @@ impl Teaching for This {
 }
 
 /// Sets the delay of one direction of a link, unless it is that already.
-fn delay(world: &World<ClockSync>, from: NodeId, to: NodeId, ms: u64) -> Option<Input> {
+fn set_delay_ms(world: &World<ClockSync>, from: NodeId, to: NodeId, ms: u64) -> Option<Input> {
     let latency = Latency::Fixed(Micros::from_ms(ms));
     let input = Input::Link(LinkTo::OneWay(from, to), LinkChange::Latency(latency));
     (world.network().settings(from, to).latency != latency).then_some(input)
@@ -78,7 +78,7 @@ fn synchronise(world: &World<ClockSync>, id: NodeId) -> Option<Input> {
     server(world, id)?.asked_us.is_none().then(|| ask(id, &Request::Sync))
 }
 
-/// A part of a server's row in the chart.
-fn charted(seen: &Seen<'_, ClockSync>, part: fn(&Chart, NodeId) -> Option<Subject>, id: NodeId) -> Option<Subject> {
-    seen.once_card_reached(part(&Chart::of(seen.world), id).unwrap_or(Subject::node(id)))
+/// A pin on a part of a server's row in the chart, or on the server if that part is not drawn.
+fn chart_pin(seen: &Seen<'_, ClockSync>, part: fn(&Chart, NodeId) -> Option<Subject>, id: NodeId) -> Option<Subject> {
+    seen.once_card_reached(part(&Chart::new(seen.world), id).unwrap_or(Subject::node(id)))
 }

@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks on clocks: make a synchronised clock wrong, push true time out of an interval, and lengthen or break the
+//! commit wait. Also the runs that refute common mistakes, such as that a synchronised clock is exact.
 
 use crate::ClockSyncLesson as This;
 use crate::clocks::{Step, error_us, interval, is_outside, ms, touches_clock};
@@ -29,7 +30,7 @@ pub fn tasks() -> Vec<Task<ClockSync>> {
         }),
         task!("escape", settings: ["variant" = "none", "mode" = "sync"], |world, _| {
             milestone interval(world, S1).is_some() => ("S1 has an interval", "S1 有了区间");
-            // Clocks also drift between steps, where nothing is graded: `once` keeps the box empty until the next.
+            // Clocks also drift between steps, but only steps are graded. `once` ticks this line only at a step.
             once is_outside(world, S1) => ("true time is outside it", "真实时间在区间之外");
         }),
         task!("wait", settings: ["variant" = "none", "mode" = "commit", "allowance_ppm" = 10_000], |_, step, it: Progress| {

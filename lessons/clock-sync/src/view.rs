@@ -1,4 +1,4 @@
-//! The picture: the nodes say what they know, and the chart what only the reader knows.
+//! The picture: plates show what each node knows, and the chart compares that with true time.
 
 use crate::ClockSyncLesson;
 use crate::chart::{AREA, Chart};
@@ -16,31 +16,27 @@ impl Picture for ClockSyncLesson {
     const SHOWS_CLOCKS: bool = true;
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
-        let chart =
-            |wide, tall| Zone::of(Form::Backdrop(AREA), []).on_laptop(Spot::dots(wide)).on_phone(Spot::dots(tall));
+        let chart = Zone::of(Form::Backdrop(AREA), []).on_phone(Spot::on_stage().x(0.0..=1.0).y(0.66..=1.0));
         if !Self::protocol(params).has_writes {
-            let one = |id, [wide, tall]: [[f64; 2]; 2], rows: u8| {
-                let spot =
-                    |[x, y]: [f64; 2], width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
-                Zone::of(Form::Line, [id]).on_laptop(spot(wide, 210.0, rows)).on_phone(spot(tall, 164.0, rows.min(3)))
-            };
             return vec![
-                one(TIME, [[0.0, 0.139], [0.0, 0.0]], 1),
-                one(S1, [[1.0, 0.0], [1.0, 0.47]], 4),
-                chart([0.1, 0.42, 0.9, 1.0], [0.0, 0.66, 1.0, 1.0]),
+                Zone::of(Form::Line, [TIME])
+                    .on_laptop(Spot::on_stage().x(0.0).y(0.139).box_width_px(210.0).box_rows(1))
+                    .on_phone(Spot::on_stage().x(0.0).y(0.0).box_width_px(164.0).box_rows(1)),
+                Zone::of(Form::Line, [S1])
+                    .on_laptop(Spot::on_stage().x(1.0).y(0.0).box_width_px(210.0).box_rows(4))
+                    .on_phone(Spot::on_stage().x(1.0).y(0.47).box_width_px(164.0).box_rows(3)),
+                chart.on_laptop(Spot::on_stage().x(0.1..=0.9).y(0.42..=1.0)),
             ];
         }
-        let line = |nodes: [NodeId; 2], wide, tall| {
-            Zone::of(Form::Line, nodes)
-                .on_laptop(Spot::on_stage().x(0.0..=0.4).y(wide).box_width_px(200.0).box_rows(2))
-                .on_phone(Spot::on_stage().x(0.0..=1.0).y(tall).box_width_px(170.0).box_rows(2))
-        };
+        let laptop_row = Spot::on_stage().x(0.0..=0.4).box_width_px(200.0).box_rows(2);
+        let phone_row = Spot::on_stage().x(0.0..=1.0).box_width_px(170.0).box_rows(2);
         vec![
-            line([CLIENT, TIME], 0.02, 0.0),
-            line([S1, S2], 1.0, 0.52),
-            chart([0.54, 0.0, 1.0, 1.0], [0.0, 0.66, 1.0, 1.0]),
+            Zone::of(Form::Line, [CLIENT, TIME]).on_laptop(laptop_row.y(0.02)).on_phone(phone_row.y(0.0)),
+            Zone::of(Form::Line, [S1, S2]).on_laptop(laptop_row.y(1.0)).on_phone(phone_row.y(0.52)),
+            chart.on_laptop(Spot::on_stage().x(0.54..=1.0).y(0.0..=1.0)),
         ]
     }
+
     fn kind(_: &World<ClockSync>, id: NodeId, lang: Lang) -> NodeKind {
         match id {
             TIME => NodeKind::new(Pictogram::Globe, lang.pick("Time server", "时间服务器")),
@@ -55,7 +51,7 @@ impl Picture for ClockSyncLesson {
             _ => format!("S{}", id.0),
         }
     }
-    /// The time server is none, so that random faults leave its clock alone.
+    /// The time server does not count as a server, so that random faults leave its clock alone.
     fn is_server(_: &World<ClockSync>, id: NodeId) -> bool {
         matches!(id, S1 | S2)
     }
@@ -70,10 +66,10 @@ impl Picture for ClockSyncLesson {
         })
     }
     fn backdrop_key(world: &World<ClockSync>) -> u64 {
-        key_of(&Chart::of(world))
+        key_of(&Chart::new(world))
     }
     fn backdrop(world: &World<ClockSync>, (): &mut (), lang: Lang) -> Backdrop {
-        Backdrop { marks: Chart::of(world).marks(lang).into(), views: Vec::new() }
+        Backdrop { marks: Chart::new(world).marks(lang).into(), views: Vec::new() }
     }
 }
 

@@ -25,7 +25,7 @@ pub fn signed(us: i64) -> String {
     }
 }
 
-/// How a clock stands to true time.
+/// A clock's error in words, such as "30 ms behind".
 pub fn error(ahead_ms: i64, lang: Lang) -> String {
     phrases! { lang, match ahead_ms {
         0 => say("right", "准确"),
@@ -132,7 +132,7 @@ impl Wording for ClockSyncLesson {
         let is_named = |request: &Request| Self::print_request(request) == words.trim();
         [Request::Sync, Request::Read, Request::Write(S1), Request::Write(S2)].into_iter().find(is_named)
     }
-    /// A checker would take `write` for a register's.
+    /// Exported histories say `commit`, because a history checker would read `write` as a write to a register.
     fn export_request(request: &Request) -> String {
         Self::print_request(request).replace("write", "commit")
     }

@@ -11,11 +11,15 @@ use kit::session::{Param, Params};
 use kit::sweep::axis;
 use kit::{ask, param};
 
-/// The stream of the choice of a replica, apart from those of the world.
-const CHOICE: u64 = 1 << 40;
+// The indexes of the series.
+const WITHOUT_TOKEN: usize = 0;
+const WITH_TOKEN: usize = 1;
+
+/// The random stream that picks the replica to read from. Nodes and links use lower numbers.
+const REPLICA_STREAM: u64 = 1 << 40;
 
 #[rustfmt::skip]
-static LAG: [Param; 2] = [
+static PARAMS: [Param; 2] = [
     param!("nodes", 2..=3, default: 3,
         label: ("Replicas (N)", "副本数（N）"),
         help: ("The read goes to a random one.", "读取随机发往其中一个。")),
@@ -30,29 +34,32 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     title: Text::new("How often a client misses its own write", "客户端读不到自己写入的频率"),
     x: axis(Text::new("Time from the write to the read (t)", "从写入到读取的时间（t）"), "ms"),
     y: axis(Text::new("Share of reads that miss the write", "读不到该写入的比例"), ""),
-    params: &LAG,
+    params: &PARAMS,
     points: |_| vec![0.0, 25.0, 50.0, 100.0, 200.0, 300.0, 500.0],
     series: |_| vec![
         Series { label: Text::new("without a token", "没有令牌"), tint: Tint(5) },
         Series { label: Text::new("with a token", "有令牌"), tint: Tint(3) },
     ],
-    trial: misses,
+    trial: misses_own_write,
     summary: Summary::Share,
     theory: &[
-        Theory { label: Text::new("the replica is behind", "副本尚未收到"), tint: Tint(5), about: Some(0), value: is_behind },
-        Theory { label: Text::new("never", "从不"), tint: Tint(3), about: Some(1), value: |_, _| Some(0.0) },
+        Theory { label: Text::new("the replica is behind", "副本尚未收到"), tint: Tint(5), about: Some(WITHOUT_TOKEN),
+            value: miss_probability },
+        Theory { label: Text::new("never", "从不"), tint: Tint(3), about: Some(WITH_TOKEN), value: |_, _| Some(0.0) },
     ],
     trials: 2_000,
 }];
 
-/// Only copies take time.
-fn misses(params: &Params, series: usize, after_ms: f64, seed: u64) -> Option<f64> {
-    let chosen = params.of(&LAG);
+/// One trial: a client writes x at R1, and reads it `after_ms` later at a random replica. Returns 1 if the read finds
+/// nothing, and else 0. Only the copies between replicas have any latency.
+fn misses_own_write(params: &Params, series: usize, after_ms: f64, seed: u64) -> Option<f64> {
+    let chosen = params.of(&PARAMS);
+    let reads_own_writes = *[false, true].get(series)?;
     let store = Store {
         replicas: chosen.count("nodes"),
         clients: 1,
         level: Level::Eventual,
-        guarantees: [*[false, true].get(series)?, false, false, false],
+        guarantees: [reads_own_writes, false, false, false],
         resend: Micros::from_s(600),
         period: Micros::ZERO,
         variants: Variants::NONE,
@@ -60,7 +67,7 @@ fn misses(params: &Params, series: usize, after_ms: f64, seed: u64) -> Option<f6
     let lag = LinkChange::Latency(Latency::Exponential(Micros::ZERO, chosen.ms("lag_ms")));
     let links = store.replica_ids().skip(1).map(|to| Input::Link(LinkTo::OneWay(R1, to), lag));
     let (client, at) = (store.client(1), Micros::from_ms(after_ms as u64));
-    let replica = NodeId(Random::stream(seed, CHOICE).below(store.replicas.into()) as u16);
+    let replica = NodeId(Random::stream(seed, REPLICA_STREAM).below(store.replicas.into()) as u16);
     let link = LinkSettings::with_latency(Latency::Fixed(Micros::ZERO));
     let mut world = World::new(store, WorldConfig { seed, link });
     while world.step(&mut ()) {}
@@ -75,8 +82,8 @@ fn misses(params: &Params, series: usize, after_ms: f64, seed: u64) -> Option<f6
     Some(f64::from(session(&world, client).last?.value.is_none()))
 }
 
-/// The read goes to another replica, and the copy is still on its way there.
-fn is_behind(params: &Params, after_ms: f64) -> Option<f64> {
-    let get = |key| params.get(&LAG, key) as f64;
+/// The probability that the read goes to another replica than R1, and that the copy has not arrived there yet.
+fn miss_probability(params: &Params, after_ms: f64) -> Option<f64> {
+    let get = |key| params.get(&PARAMS, key) as f64;
     Some((1.0 - 1.0 / get("nodes")) * libm::exp(-after_ms / get("lag_ms")))
 }

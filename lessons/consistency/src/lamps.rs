@@ -12,11 +12,17 @@ use engine::sim::{NodeId, Record, What, World};
 use kit::remember_notes;
 use kit::scene::Lamp;
 
+// The indexes of the lamps on the stage.
+pub const LINEARIZABLE: usize = 0;
+pub const SEQUENTIAL: usize = 1;
+pub const CAUSAL: usize = 2;
+pub const COPIES_AGREE: usize = 3;
+
 /// The longest history that is judged. With three clients, no search of so many operations comes near `LIMITS`.
 const OPERATIONS_MAX: usize = 100;
 const LIMITS: Limits<'static> = Limits { effort: 0, ..Limits::of(1_000_000) };
 
-/// The level of each lamp, the id and the name of the property that puts it out, and what that says.
+/// For each lamp that judges the history: its level, and the id, name and description of the property that puts it out.
 #[rustfmt::skip]
 const LAMPS: [(Level, &str, Text, Text); 3] = [
     (Level::Linearizable, "not-linearizable", Text::new("Not linearizable", "不可线性化"), Text::new(
@@ -33,7 +39,7 @@ struct Call {
     command: Command,
     /// The number of the record at which it began.
     called: u32,
-    /// The same for its end, with the value that it read or wrote.
+    /// The number of the record at which it ended, and the value that it read or wrote.
     answer: Option<(u32, Option<Value>)>,
 }
 
@@ -41,12 +47,12 @@ struct Call {
 #[derive(Clone, Hash, Default)]
 pub struct History {
     calls: Vec<Call>,
-    /// Whether it has stopped recording.
+    /// Whether recording has stopped, because the history grew too long or a value was written twice.
     pub is_cut_short: bool,
 }
 
 impl History {
-    /// Takes note of these records. Returns whether a read has ended, since nothing else can put a lamp out.
+    /// Adds the operations in these records. Returns whether a read has ended, since nothing else can put a lamp out.
     pub fn record<'a>(&mut self, records: impl IntoIterator<Item = &'a Record<Store>>) -> bool {
         let mut has_read = false;
         for record in records {
@@ -90,6 +96,7 @@ impl History {
     }
 }
 
+/// A call as the causal and sequential checkers take it; `None` for an unanswered read.
 fn access(call: &Call) -> Option<Access> {
     let (kind, value) = match (call.command, call.answer) {
         (Command::Put { value, .. }, Some(_)) => (AccessKind::Write, value),
@@ -99,6 +106,7 @@ fn access(call: &Call) -> Option<Access> {
     Some(Access { client: call.client.0.into(), key: call.command.key().0.into(), value, kind })
 }
 
+/// A call as the linearizability checker takes it.
 fn operation(call: &Call) -> (Operation<Register>, Key) {
     let (key, input) = register_input(&call.command);
     let answer = call.answer.and_then(|(at, value)| {
@@ -112,11 +120,11 @@ fn operation(call: &Call) -> (Operation<Register>, Key) {
     (Operation { client, called, input, answer }, key)
 }
 
-/// Hits when the lamp at this place goes out.
+/// A monitor that hits when the lamp with the index `LAMP` goes out.
 pub fn goes_out<const LAMP: usize>() -> impl Monitor<Store> {
     remember_notes(|history: &mut History, _, step: Step| {
-        let (level, _, _, claim) = &LAMPS[LAMP];
-        (history.record(step) && history.fails(*level, &crate::protocol::KEYS)).then(|| claim.clone())
+        let (level, _, _, description) = &LAMPS[LAMP];
+        (history.record(step) && history.fails(*level, &crate::protocol::KEYS)).then(|| description.clone())
     })
 }
 
@@ -131,21 +139,22 @@ fn is_cut_short(history: &mut History, _: &World<Store>, step: Step) -> Option<T
 /// For each lamp, the property that puts it out.
 pub fn properties() -> [Watch<Store>; 3] {
     fn watch<const LAMP: usize>() -> Watch<Store> {
-        let (_, id, name, claim) = LAMPS[LAMP].clone();
-        Watch::sometimes(id, name, claim, goes_out::<LAMP>()).unless(remember_notes(is_cut_short))
+        let (_, id, name, description) = LAMPS[LAMP].clone();
+        Watch::sometimes(id, name, description, goes_out::<LAMP>()).unless(remember_notes(is_cut_short))
     }
-    [watch::<0>(), watch::<1>(), watch::<2>()]
+    [watch::<LINEARIZABLE>(), watch::<SEQUENTIAL>(), watch::<CAUSAL>()]
 }
 
+/// A lamp is lit until a violation of its level is found. If the history is cut short first, its state is unknown.
 pub fn lamps(world: &World<Store>, properties: &[Watch<Store>], lang: Lang) -> Vec<Lamp> {
     let is_lit = |lamp: usize| match properties.iter().find(|it| it.id == LAMPS[lamp].1)?.verdict {
         Verdict::Unclaimed(..) => None,
         ref verdict => Some(*verdict == Verdict::Pending),
     };
     vec![
-        Lamp::new(lang.pick("linearizable", "可线性化"), is_lit(0)),
-        Lamp::new(lang.pick("sequential", "顺序一致"), is_lit(1)),
-        Lamp::new(lang.pick("causal", "因果一致"), is_lit(2)),
+        Lamp::new(lang.pick("linearizable", "可线性化"), is_lit(LINEARIZABLE)),
+        Lamp::new(lang.pick("sequential", "顺序一致"), is_lit(SEQUENTIAL)),
+        Lamp::new(lang.pick("causal", "因果一致"), is_lit(CAUSAL)),
         Lamp::new(lang.pick("copies agree", "副本相同"), Some(copies_agree(world))),
     ]
 }

@@ -13,25 +13,25 @@ use engine::sim::{NodeId, World};
 use kit::notes;
 use litemap::LiteMap;
 
-/// Says that a client's read has missed a write.
-fn missed(world: &World<Store>, client: NodeId, key: Key, [read, due]: [Option<Value>; 2], why: Text) -> Text {
-    let (number, read, due) = (world.protocol().number(client), content(key, read), content(key, due));
+/// The report that a client has `read` one value and missed the `expected` one.
+fn missed(world: &World<Store>, client: NodeId, key: Key, [read, expected]: [Option<Value>; 2], why: Text) -> Text {
+    let (number, read, expected) = (world.protocol().number(client), content(key, read), content(key, expected));
     kit::both(|lang| {
         let why = why.get(lang);
         engine::i18n::say!(
             lang,
-            "C{number} read {read} and missed {due}, {why}.",
-            "C{number} 读到 {read}，漏掉了 {due}，{why}。"
+            "C{number} read {read} and missed {expected}, {why}.",
+            "C{number} 读到 {read}，漏掉了 {expected}，{why}。"
         )
     })
 }
 
-/// For each client, how many of its writes something causally follows.
+/// A vector clock: for each client, how many of its writes are in the causal past.
 type Clock = [u32; CLIENTS_MAX];
 
 /// A write that a client has begun.
 #[derive(Clone, Hash)]
-struct Begun {
+struct BegunWrite {
     key: Key,
     value: Value,
     clock: Clock,
@@ -39,20 +39,21 @@ struct Begun {
     is_known: bool,
 }
 
-/// Each client's clock, and its writes with theirs.
+/// The state of the causal monitor: each client's vector clock, and its writes with their clocks.
 #[derive(Clone, Hash, Default)]
 pub struct Causes {
     clocks: [Clock; CLIENTS_MAX],
-    writes: [Vec<Begun>; CLIENTS_MAX],
+    writes: [Vec<BegunWrite>; CLIENTS_MAX],
 }
 
 impl Causes {
     /// Adds a read to a client's past. Returns a write in that past which causally follows the one that was read.
     fn read(&mut self, client: usize, key: Key, value: Option<Value>, by_value: bool) -> Option<Value> {
-        let is_it = |it: &Begun| Some(it.value) == value && (by_value || it.key == key);
+        let is_source = |it: &BegunWrite| Some(it.value) == value && (by_value || it.key == key);
+        // The write that was read: its client, its clock, and its number among the writes of that client.
         let source = self.writes.iter_mut().enumerate().find_map(|(writer, writes)| {
-            let last = writes.iter().rposition(is_it)?;
-            let first = if by_value { last } else { writes.iter().position(is_it)? };
+            let last = writes.iter().rposition(is_source)?;
+            let first = if by_value { last } else { writes.iter().position(is_source)? };
             writes[first].is_known = true;
             Some((writer, writes[first].clock, writes[last].clock[writer]))
         });
@@ -66,13 +67,14 @@ impl Causes {
         latest.find(|it| Some(it.value) != value && follows(&it.clock)).map(|it| it.value)
     }
 
-    /// With `by_value`, a value names the last write that had it, and every write counts as soon as it begins.
+    /// Checks the reads of a step. With `by_value`, a value stands for the last write that had it, and every write
+    /// counts as soon as it begins.
     fn record(&mut self, by_value: bool, world: &World<Store>, step: Step) -> Option<Text> {
         notes(step).find_map(|(id, note)| match *note {
             Note::Began(Command::Put { key, value }) => {
                 let client = index(world, id);
                 self.clocks[client][client] += 1;
-                self.writes[client].push(Begun { key, value, clock: self.clocks[client], is_known: by_value });
+                self.writes[client].push(BegunWrite { key, value, clock: self.clocks[client], is_known: by_value });
                 None
             }
             Note::Finished(Command::Put { .. }, _) => {
@@ -80,21 +82,21 @@ impl Causes {
                 None
             }
             Note::Finished(Command::Get { key }, value) => {
-                let due = self.read(index(world, id), key, value, by_value)?;
+                let expected = self.read(index(world, id), key, value, by_value)?;
                 let why = Text::new("which that read causally follows", "而那次写入在因果上先于这次读取");
-                Some(missed(world, id, key, [value, Some(due)], why))
+                Some(missed(world, id, key, [value, Some(expected)], why))
             }
             _ => None,
         })
     }
 }
 
-pub fn against_causes(causes: &mut Causes, world: &World<Store>, step: Step) -> Option<Text> {
+pub fn causal_violation(causes: &mut Causes, world: &World<Store>, step: Step) -> Option<Text> {
     causes.record(false, world, step)
 }
 
-/// The goal of tasks.
-pub fn against_causes_by_value(causes: &mut Causes, world: &World<Store>, step: Step) -> Option<Text> {
+/// The released form of [`causal_violation`]. Tasks keep using it, so that no earlier result changes.
+pub fn causal_violation_by_value(causes: &mut Causes, world: &World<Store>, step: Step) -> Option<Text> {
     causes.record(true, world, step)
 }
 
@@ -106,34 +108,38 @@ pub struct Sequence {
 }
 
 impl Sequence {
-    /// Moves a client on to the write that it has read. If that is behind it, returns the write that it has missed.
+    /// Advances a client's position to the write that it has read. If that write was overwritten before the position,
+    /// returns the value that the client has missed.
     fn read(&mut self, client: usize, key: Key, value: Option<Value>) -> Option<Value> {
         let (past, future) = self.writes.split_at(self.positions[client] as usize);
-        let due = past.iter().rfind(|it| it.0 == key).map(|it| it.1);
-        if due == value {
+        let expected = past.iter().rfind(|it| it.0 == key).map(|it| it.1);
+        if expected == value {
             return None;
         }
         let Some(ahead) = future.iter().position(|it| it.0 == key && Some(it.1) == value) else {
-            return due;
+            return expected;
         };
         self.positions[client] += ahead as u32 + 1;
         None
     }
 
-    /// With `is_timed`, an operation also follows all that any client had finished when it began.
-    fn record(&mut self, is_timed: bool, world: &World<Store>, step: Step) -> Option<Text> {
+    /// Checks a step for sequential consistency. With `in_real_time` it checks linearizability: an operation must also
+    /// follow all that any client had finished when it began.
+    fn record(&mut self, in_real_time: bool, world: &World<Store>, step: Step) -> Option<Text> {
         notes(step).find_map(|(id, note)| {
             match *note {
                 Note::Accepted(_, write) => self.writes.push((write.key, write.value)),
-                Note::Began(_) if is_timed => self.positions[index(world, id)] = self.positions.into_iter().max()?,
+                Note::Began(_) if in_real_time => {
+                    self.positions[index(world, id)] = self.positions.into_iter().max()?
+                }
                 Note::Finished(Command::Put { key, value }, _) => {
                     let own = self.writes.iter().rposition(|it| *it == (key, value))? + 1;
                     let position = &mut self.positions[index(world, id)];
                     *position = (own as u32).max(*position);
                 }
                 Note::Finished(Command::Get { key }, value) => {
-                    let due = self.read(index(world, id), key, value)?;
-                    let why = match is_timed {
+                    let expected = self.read(index(world, id), key, value)?;
+                    let why = match in_real_time {
                         true => Text::new(
                             "which had taken effect before that read began",
                             "而那次写入在这次读取开始之前就已生效",
@@ -143,7 +149,7 @@ impl Sequence {
                             "而 R1 把那次写入排在了这个客户端已见过的内容之前",
                         ),
                     };
-                    return Some(missed(world, id, key, [value, Some(due)], why));
+                    return Some(missed(world, id, key, [value, Some(expected)], why));
                 }
                 _ => {}
             }
@@ -152,18 +158,18 @@ impl Sequence {
     }
 }
 
-pub fn against_sequence(sequence: &mut Sequence, world: &World<Store>, step: Step) -> Option<Text> {
+pub fn sequential_violation(sequence: &mut Sequence, world: &World<Store>, step: Step) -> Option<Text> {
     sequence.record(false, world, step)
 }
 
-pub fn against_time(sequence: &mut Sequence, world: &World<Store>, step: Step) -> Option<Text> {
+pub fn linearizable_violation(sequence: &mut Sequence, world: &World<Store>, step: Step) -> Option<Text> {
     sequence.record(true, world, step)
 }
 
-/// For each key, the write with the largest stamp among some.
+/// A lower bound for later operations: for each key, the write with the largest stamp that a client has made or read.
 type Floor = [Option<(Stamp, Value)>; KEYS.len()];
 
-/// A write that a replica has accepted, and what its client had then.
+/// A write that a replica has accepted, with its client's floor at that time.
 #[derive(Copy, Clone)]
 struct Accepted {
     key: Key,
@@ -178,7 +184,9 @@ impl Hash for Accepted {
     }
 }
 
-/// What each client has written, or what it has read; and the writes.
+/// The state of the monitor of one session guarantee. Depending on the guarantee, a client's floor rises with its
+/// writes or with its reads. Either the client's reads must not fall below that floor, or replicas must order its
+/// writes after it.
 #[derive(Clone, Hash, Default)]
 pub struct Floors {
     clients: [Floor; CLIENTS_MAX],
@@ -189,7 +197,8 @@ pub struct Floors {
 }
 
 impl Floors {
-    /// The goal of tasks: a value names the last write that had it, and a loss of data changes nothing.
+    /// The released form of the monitor, which tasks keep using: a value stands for the last write that had it, and a
+    /// loss of data changes nothing.
     pub fn by_value() -> Self {
         Self { by_value: true, ..Self::default() }
     }
@@ -197,39 +206,41 @@ impl Floors {
     /// Checks one session guarantee.
     pub fn record(&mut self, guarantee: Guarantee, world: &World<Store>, step: Step) -> Option<Text> {
         use Guarantee::{MonotonicReads, ReadYourWrites, WritesFollowReads};
-        let binds_reads = matches!(guarantee, ReadYourWrites | MonotonicReads);
-        let is_of_reads = matches!(guarantee, MonotonicReads | WritesFollowReads);
-        let has_lost = !self.by_value && world.last_data_loss().is_some();
+        let constrains_reads = matches!(guarantee, ReadYourWrites | MonotonicReads);
+        let rises_with_reads = matches!(guarantee, MonotonicReads | WritesFollowReads);
+        let has_lost_data = !self.by_value && world.last_data_loss().is_some();
         notes(step).find_map(|(id, note)| {
             if let Note::Accepted(client, write) = *note {
                 self.accept(world, client, write);
             }
             match *note {
-                Note::Accepted(_, write) | Note::Applied(write) if !binds_reads => {
+                Note::Accepted(_, write) | Note::Applied(write) if !constrains_reads => {
                     self.too_early(world, step, id, write)
                 }
                 Note::Finished(command, value) => {
                     let (key, is_read) = (command.key(), matches!(command, Command::Get { .. }));
                     let floor = self.clients[index(world, id)][usize::from(key.0)];
+                    // The write that this operation made or read. Of several with this value, a read takes the oldest
+                    // that reaches the floor.
                     let own = value.and_then(|value| {
                         let writes = || self.accepted(key, value).map(move |it| (it.stamp, value));
                         writes().filter(|it| is_read && Some(*it) >= floor).min().or(writes().next())
                     });
-                    let due = floor.filter(|due| match own {
-                        // A replica that has lost data gives a stamp again. That is neither smaller nor larger.
-                        Some(own) if has_lost && own.0 == due.0 => !is_of_reads && own != *due,
+                    let expected = floor.filter(|expected| match own {
+                        // A replica that has lost data reuses stamps, so two writes may tie.
+                        Some(own) if has_lost_data && own.0 == expected.0 => !rises_with_reads && own != *expected,
                         _ => own < floor,
                     });
                     // After a loss of data, a client's last write may have a smaller stamp than an earlier one.
-                    let is_last = has_lost && guarantee == ReadYourWrites && !is_read;
+                    let replaces_floor = has_lost_data && guarantee == ReadYourWrites && !is_read;
                     self.clients[index(world, id)][usize::from(key.0)] =
-                        if is_last { own } else { own.filter(|_| is_read == is_of_reads).max(floor) };
-                    let (_, due) = due.filter(|_| is_read && binds_reads)?;
-                    let why = match is_of_reads {
+                        if replaces_floor { own } else { own.filter(|_| is_read == rises_with_reads).max(floor) };
+                    let (_, expected) = expected.filter(|_| is_read && constrains_reads)?;
+                    let why = match rises_with_reads {
                         true => Text::new("which it had read before", "而它此前已经读到过那个值"),
                         false => Text::new("which it had written itself", "而那个值是它自己写入的"),
                     };
-                    Some(missed(world, id, key, [value, Some(due)], why))
+                    Some(missed(world, id, key, [value, Some(expected)], why))
                 }
                 _ => None,
             }
@@ -254,17 +265,17 @@ impl Floors {
         }
     }
 
-    /// Whether a replica has a write without, or with a stamp not above, one that must come before it.
+    /// Reports a write that a replica has applied before a write in its floor, or whose stamp is not larger.
     fn too_early(&self, world: &World<Store>, step: Step, id: NodeId, write: Write) -> Option<Text> {
         let floor = self.accepted(write.key, write.value).find(|it| it.stamp == write.stamp)?.floor;
-        KEYS.into_iter().zip(floor).find_map(|(key, due)| {
-            let (due, value) = due?;
-            let is_enough = |it: Write| it.key == key && it.stamp >= due;
+        KEYS.into_iter().zip(floor).find_map(|(key, expected)| {
+            let (expected, value) = expected?;
+            let is_enough = |it: Write| it.key == key && it.stamp >= expected;
             // Its disk may have lost what it applied in this very step.
             let applies = |note: &Note| matches!(*note, Note::Accepted(_, it) | Note::Applied(it) if is_enough(it));
-            let has = stored(world, id).latest[usize::from(key.0)].is_some_and(is_enough)
+            let has_earlier_write = stored(world, id).latest[usize::from(key.0)].is_some_and(is_enough)
                 || kit::noted(step, |_, note| applies(note));
-            if has && write.stamp > due {
+            if has_earlier_write && write.stamp > expected {
                 return None;
             }
             let (own, before) = (content(write.key, Some(write.value)), content(key, Some(value)));

@@ -1,4 +1,4 @@
-//! Who can still be served, at the chosen level.
+//! Tells the learner which clients can still be served under the present faults, at the chosen level.
 
 use crate::protocol::{Level, PRIMARY, Store};
 use crate::store::replica_of;
@@ -38,9 +38,9 @@ pub fn outlook(world: &World<Store>, lang: Lang) -> Outlook {
     if let Some((id, words)) = clients.find_map(|id| Some((id, obstacle(world, id, lang)?))) {
         return Outlook::new(Some(id), words);
     }
-    let mut ways = store.replica_ids().flat_map(|from| store.replica_ids().map(move |to| (from, to)));
-    let accepts = |id| store.level < Level::Sequential || id == PRIMARY;
-    let words = match ways.find(|(from, to)| from != to && accepts(*from) && !hears(world, *from, *to)) {
+    let mut links = store.replica_ids().flat_map(|from| store.replica_ids().map(move |to| (from, to)));
+    let accepts_writes = |id| store.level < Level::Sequential || id == PRIMARY;
+    let words = match links.find(|(from, to)| from != to && accepts_writes(*from) && !hears(world, *from, *to)) {
         Some((from, to)) => say!(
             lang,
             "Every running client reaches its replica, but copies cannot get from R{from} to R{to}.",

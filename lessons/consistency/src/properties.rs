@@ -1,6 +1,8 @@
-//! The claims of each level and guarantee.
+//! The properties: one for each consistency level and session guarantee, and two on liveness.
 
-use crate::monitors::{Floors, against_causes, against_causes_by_value, against_sequence, against_time};
+use crate::monitors::{
+    Floors, causal_violation, causal_violation_by_value, linearizable_violation, sequential_violation,
+};
 use crate::protocol::{Guarantee, Level, Request, Store};
 use crate::setup::BROKEN;
 use crate::store::{CLIENTS_MAX, Step, copies_agree, index, session};
@@ -14,7 +16,7 @@ use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
 use kit::{given, progress, remember_notes};
 
-/// The id, the name and the claim of a property.
+/// The id, the name and the description of a property.
 type Row = (&'static str, Text, Text);
 
 #[rustfmt::skip]
@@ -72,13 +74,15 @@ impl Claims for This {
         let Store { level, guarantees, .. } = Self::protocol(params);
         let mut all = Vec::new();
         if level >= Level::Linearizable {
-            all.push(always(LINEARIZABLE, remember_notes(against_time)));
+            all.push(always(LINEARIZABLE, remember_notes(linearizable_violation)));
         }
         if level >= Level::Sequential {
-            all.push(always(SEQUENTIAL, remember_notes(against_sequence)));
+            all.push(always(SEQUENTIAL, remember_notes(sequential_violation)));
         }
         if level >= Level::Causal || guarantees == [true; 4] {
-            all.push(always(CAUSAL, remember_notes(against_causes)).with_goal(remember_notes(against_causes_by_value)));
+            all.push(
+                always(CAUSAL, remember_notes(causal_violation)).with_goal(remember_notes(causal_violation_by_value)),
+            );
         }
         let chosen = [
             Guarantee::ReadYourWrites,
@@ -88,9 +92,11 @@ impl Claims for This {
         ];
         for (guarantee, row) in chosen.into_iter().zip(SESSION) {
             if level == Level::Eventual && guarantees[guarantee as usize] {
-                let watch = always(row, Kept(guarantee, Floors::default()));
+                let watch = always(row, SessionMonitor { guarantee, floors: Floors::default() });
                 all.push(match guarantee {
-                    Guarantee::ReadYourWrites => watch.with_goal(Kept(guarantee, Floors::by_value())),
+                    Guarantee::ReadYourWrites => {
+                        watch.with_goal(SessionMonitor { guarantee, floors: Floors::by_value() })
+                    }
                     _ => watch,
                 });
             }
@@ -120,43 +126,48 @@ pub fn command(request: Request) -> Option<Command> {
     }
 }
 
-fn always((id, name, claim): Row, monitor: impl Monitor<Store>) -> Watch<Store> {
-    Watch::always(id, name, claim, monitor)
+fn always((id, name, description): Row, monitor: impl Monitor<Store>) -> Watch<Store> {
+    Watch::always(id, name, description, monitor)
 }
 
-fn eventually((id, name, claim): Row, monitor: impl Monitor<Store>) -> Watch<Store> {
-    Watch::eventually(id, name, claim, monitor)
+fn eventually((id, name, description): Row, monitor: impl Monitor<Store>) -> Watch<Store> {
+    Watch::eventually(id, name, description, monitor)
 }
 
 /// Watches one session guarantee.
 #[derive(Clone, Hash)]
-struct Kept(Guarantee, Floors);
+struct SessionMonitor {
+    guarantee: Guarantee,
+    floors: Floors,
+}
 
-impl Monitor<Store> for Kept {
+impl Monitor<Store> for SessionMonitor {
     const NEEDS_NOTES: bool = true;
 
     fn observe(&mut self, world: &World<Store>, step: Step) -> Signal {
-        self.1.record(self.0, world, step).map_or(Signal::Quiet, Signal::Hit)
+        self.floors.record(self.guarantee, world, step).map_or(Signal::Quiet, Signal::Hit)
     }
 }
 
-/// The last fault or cure, and the operation that each client had open then.
+/// Hits once every operation that was open at the last fault or repair has been answered.
 #[derive(Clone, Hash, Default)]
 struct Answered {
-    since: Option<RecordId>,
+    last_fault: Option<RecordId>,
+    /// For each client, the number of that operation while it is still open.
     open: [Option<u64>; CLIENTS_MAX],
 }
 
 impl Monitor<Store> for Answered {
     fn observe(&mut self, world: &World<Store>, _: Step) -> Signal {
-        let is_new = core::mem::replace(&mut self.since, world.last_fault()) != self.since;
+        let is_new_fault = core::mem::replace(&mut self.last_fault, world.last_fault()) != self.last_fault;
         for id in world.protocol().client_ids() {
-            let (now, then) = (session(world, id).open.map(|it| it.1.op), &mut self.open[index(world, id)]);
-            *then = now.filter(|_| is_new || now == *then);
+            let (open_now, open_at_fault) =
+                (session(world, id).open.map(|it| it.1.op), &mut self.open[index(world, id)]);
+            *open_at_fault = open_now.filter(|_| is_new_fault || open_now == *open_at_fault);
         }
         match self.open == [None; CLIENTS_MAX] {
             true => Signal::Hit(Text::new("No request is open.", "没有未完成的请求。")),
-            false if is_new => Signal::Reset,
+            false if is_new_fault => Signal::Reset,
             false => Signal::Quiet,
         }
     }

@@ -27,7 +27,7 @@ pub fn replica_of(world: &World<Store>, client: NodeId) -> NodeId {
     world.protocol().replica_of(client, session(world, client))
 }
 
-/// A client's place in arrays.
+/// A client's index, from zero.
 pub fn index(world: &World<Store>, client: NodeId) -> usize {
     usize::from(world.protocol().number(client)) - 1
 }
@@ -49,7 +49,7 @@ pub fn requests(world: &World<Store>) -> u64 {
     clients.map(|id| session(world, id).requests).sum()
 }
 
-/// What a read that ended in this step returned.
+/// The result of the read that ended in this step, if one did. The inner `None` is an empty key.
 pub fn read(step: Step) -> Option<Option<Value>> {
     kit::told(step, |_, note| match note {
         Note::Finished(Command::Get { .. }, value) => Some(*value),
@@ -57,7 +57,7 @@ pub fn read(step: Step) -> Option<Option<Value>> {
     })
 }
 
-/// Makes one direction of a link take so long, unless it does.
+/// Sets the latency of one direction of a link; `None` if it is already set.
 pub fn slow(world: &World<Store>, from: NodeId, to: NodeId, ms: u64) -> Option<Input> {
     let latency = Latency::Fixed(Micros::from_ms(ms));
     let change = Input::Link(LinkTo::OneWay(from, to), LinkChange::Latency(latency));

@@ -1,4 +1,4 @@
-//! The teaching, and what the three stories share.
+//! What the stories on levels, CAP and sessions share: scripted requests, pins, and the question of what a read finds.
 
 mod cap;
 mod levels;
@@ -8,7 +8,7 @@ use crate::protocol::Request::{Move, Read, Write};
 use crate::protocol::{KEYS, Note, Request, Store};
 use crate::store::{R1, R2, Step, X, is_idle, read, replica_of, requests, session, slow, stored};
 use crate::words::content;
-use crate::{ConsistencyLesson as This, experiment, outlook, tasks};
+use crate::{ConsistencyLesson as This, experiment, lamps, outlook, tasks};
 use engine::i18n::{Lang, Text, say};
 use engine::protocols::register::Command;
 use engine::sim::{Input, Micros, NodeId, World};
@@ -20,16 +20,16 @@ use kit::{Question, ask, noted};
 type Script = kit::session::story::Script<Store>;
 type Card = kit::session::story::Card<Store>;
 
-/// Requests in order, each with the number of its client. A card makes those of its story as far as its own.
+/// A story's requests in order, each with the number of its client. Each card plays a longer prefix of them.
 type Requests = [(u16, Request)];
 
 /// How long a copy takes in the stories: longer than five requests, and short enough to be confirmed before a resend.
 const COPY_MS: u64 = 900;
 
-const LINEARIZABLE: Subject = Subject::Lamp(0);
-const SEQUENTIAL: Subject = Subject::Lamp(1);
-const CAUSAL: Subject = Subject::Lamp(2);
-const AGREE: Subject = Subject::Lamp(3);
+const LINEARIZABLE: Subject = Subject::Lamp(lamps::LINEARIZABLE);
+const SEQUENTIAL: Subject = Subject::Lamp(lamps::SEQUENTIAL);
+const CAUSAL: Subject = Subject::Lamp(lamps::CAUSAL);
+const AGREE: Subject = Subject::Lamp(lamps::COPIES_AGREE);
 
 impl Teaching for This {
     kit::teaching!([levels, cap, sessions], tasks);
@@ -56,12 +56,12 @@ fn c2(seen: &Seen<'_, Store>) -> NodeId {
     seen.world.protocol().client(2)
 }
 
-fn values(seen: &Seen<'_, Store>) -> Option<Subject> {
+fn replica_values(seen: &Seen<'_, Store>) -> Option<Subject> {
     seen.once_card_reached(Subject::Facts(seen.world.protocol().replica_ids().collect(), "values"))
 }
 
 /// What has become of the read of the client with this number.
-fn read_of(world: &World<Store>, number: u16, lang: Lang) -> String {
+fn describe_read(world: &World<Store>, number: u16, lang: Lang) -> String {
     let session = session(world, world.protocol().client(number));
     match session.last.filter(|_| session.open.is_none()) {
         Some(it) => say!(lang, "C{number} reads {}", "C{number} 读到 {}", content(it.command.key(), it.value)),
@@ -70,43 +70,51 @@ fn read_of(world: &World<Store>, number: u16, lang: Lang) -> String {
 }
 
 /// The first of these requests that has not been made, once all earlier ones are answered.
-fn next(world: &World<Store>, all: &Requests) -> Option<Input> {
+fn next_request(world: &World<Store>, all: &Requests) -> Option<Input> {
     let (number, request) = all.get(requests(world) as usize).filter(|_| is_idle(world))?;
     Some(ask(world.protocol().client(*number), request))
 }
 
+/// Slows the link between R1 and R2 in both directions, and then makes the next request.
 fn with_slow_copies(world: &World<Store>, all: &Requests) -> Option<Input> {
     let slowed = slow(world, R1, R2, COPY_MS).or(slow(world, R2, R1, COPY_MS));
-    slowed.or(next(world, all))
+    slowed.or(next_request(world, all))
 }
 
+/// Whether exactly `count` requests have been made, and all are answered.
 fn is_done(world: &World<Store>, count: u64) -> bool {
     requests(world) == count && is_idle(world)
 }
 
+/// Whether request number `count` is a read that ends in this step with an empty key.
 fn finds_nothing(world: &World<Store>, step: Step, count: u64) -> bool {
     requests(world) == count && read(step) == Some(None)
 }
 
-const FOUND: &[Text] = &[
+// The indexes of the options below.
+const NOTHING: usize = 0;
+const VALUE_OF_R1: usize = 1;
+const NO_ANSWER: usize = 2;
+
+const READ_OPTIONS: &[Text] = &[
     Text::new("nothing", "空值"),
     Text::new("the value that R1 has", "R1 上的值"),
     Text::new("no answer within five seconds", "五秒内没有答复"),
 ];
 
 /// A question on what a read finds.
-fn found(id: &'static str, when: fn(&World<Store>, Step) -> bool) -> Prediction<Store> {
+fn read_question(id: &'static str, when: fn(&World<Store>, Step) -> bool) -> Prediction<Store> {
     Question::<Store>::new(id)
         .asked_when(when)
-        .options(|_| FOUND.to_vec())
-        .answer(|_, step| Some(read(step)?.is_some().into()))
+        .options(|_| READ_OPTIONS.to_vec())
+        .answer(|_, step| Some(if read(step)?.is_some() { VALUE_OF_R1 } else { NOTHING }))
         .within(Micros::from_s(5))
-        .otherwise(2)
+        .otherwise(NO_ANSWER)
 }
 
 /// Whether the client with this number begins to read x at R2, which lacks the value that R1 has.
 fn reads_x_at_r2(world: &World<Store>, step: Step, number: u16) -> bool {
-    let (client, has_x) = (world.protocol().client(number), |id| stored(world, id).latest[0].is_some());
+    let (client, has_x) = (world.protocol().client(number), |id| stored(world, id).latest[usize::from(X.0)].is_some());
     noted(step, |id, note| id == client && *note == Note::Began(Command::Get { key: X }))
         && replica_of(world, client) == R2
         && has_x(R1)

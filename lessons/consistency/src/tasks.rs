@@ -1,7 +1,8 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks, in which the learner provokes old reads or long waits, and the runs that refute mistakes about the
+//! levels.
 
 use crate::ConsistencyLesson as This;
-use crate::lamps::{History, goes_out};
+use crate::lamps::{CAUSAL, History, LINEARIZABLE, goes_out};
 use crate::protocol::{KEYS, Level, Note, Store};
 use crate::store::{R1, Step, read, stored};
 use engine::checks::Monitor;
@@ -11,17 +12,14 @@ use kit::session::{Refutation, Task};
 use kit::{Memory, checklist, mistake, task};
 use litemap::LiteMap;
 
-/// The places of two lamps.
-const LINEARIZABLE: usize = 0;
-const CAUSAL: usize = 2;
-
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Store>> {
     vec![
         task!("old-read", settings: ["mode" = "sequential", "variant" = "none"], not_linearizable()),
         task!("no-order", settings: ["mode" = "causal", "variant" = "none"], |_, _, it: Progress| {
             milestone it.has_written => ("a write is answered", "有写入得到答复");
-            it.puts_out(Level::Sequential), impossible_if it.history.is_cut_short => ("the lamp “sequential” is out", "“顺序一致”灯熄灭");
+            it.violates(Level::Sequential), impossible_if it.history.is_cut_short
+                => ("the lamp “sequential” is out", "“顺序一致”灯熄灭");
         }),
         task!("two-keys", settings: ["mode" = "eventual", "monotonic_writes" = "off", "variant" = "none"], |_, step, it: Progress| {
             is_each_key_sequential(&it.history) => ("x alone is sequential, and so is y", "x 和 y 单独看都顺序一致");
@@ -34,7 +32,8 @@ pub fn tasks() -> Vec<Task<Store>> {
             milestone !it.waiting.is_empty() => ("a replica lets a read wait", "副本让一次读取等待");
             it.has_waited_long => ("that read is answered, at least 1 s later", "至少 1 秒之后，这次读取得到答复");
         }),
-        task!("sticky", settings: ["mode" = "eventual", "own_writes" = "on", "variant" = "sticky-timer"], breaks "own-writes"),
+        task!("sticky", settings: ["mode" = "eventual", "own_writes" = "on", "variant" = "sticky-timer"],
+            breaks "own-writes"),
         task!("forget", settings: ["mode" = "causal", "variant" = "token-in-memory"], breaks "causal"),
         task!("local-read", settings: ["mode" = "linearizable", "variant" = "local-read"], not_linearizable()),
         task!("build-token", settings: ["rule" = "token", "mode" = "causal", "variant" = "none"], |world, step| {
@@ -57,7 +56,8 @@ pub fn refutations() -> Vec<Refutation<Store>> {
 fn not_linearizable() -> impl Monitor<Store> {
     checklist!(|_, _, it: Progress| {
         milestone it.has_written => ("a write is answered", "有写入得到答复");
-        it.puts_out(Level::Linearizable), impossible_if it.history.is_cut_short => ("the lamp “linearizable” is out", "“可线性化”灯熄灭");
+        it.violates(Level::Linearizable), impossible_if it.history.is_cut_short
+            => ("the lamp “linearizable” is out", "“可线性化”灯熄灭");
     })
 }
 
@@ -93,7 +93,8 @@ impl Memory<Store> for Progress {
 }
 
 impl Progress {
-    fn puts_out(&self, level: Level) -> bool {
+    /// Whether a read has just ended, and the history now violates this level.
+    fn violates(&self, level: Level) -> bool {
         self.has_new_read && self.history.fails(level, &KEYS)
     }
 }

@@ -19,16 +19,19 @@ impl Picture for ConsistencyLesson {
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let store = Self::protocol(params);
         let rows = 1 + u8::from(uses_tokens(&store));
-        let row = |nodes: Vec<NodeId>, wide_y, tall_y| {
-            let (wide_px, tall_px) = if nodes.len() > 2 { (140.0, 114.0) } else { (180.0, 132.0) };
-            let wide = Spot::on_stage().x(0.0..=0.39).y(wide_y).box_width_px(wide_px).box_rows(rows);
-            Zone::of(Form::Line, nodes)
-                .on_laptop(wide)
-                .on_phone(Spot::on_stage().x(0.0..=1.0).y(tall_y).box_width_px(tall_px).box_rows(rows))
+        let laptop_row = |count: u16| {
+            Spot::on_stage().x(0.0..=0.39).box_width_px(if count > 2 { 140.0 } else { 180.0 }).box_rows(rows)
+        };
+        let phone_row = |count: u16| {
+            Spot::on_stage().x(0.0..=1.0).box_width_px(if count > 2 { 114.0 } else { 132.0 }).box_rows(rows)
         };
         vec![
-            row(store.replica_ids().collect(), 0.02, 0.0),
-            row(store.client_ids().collect(), 1.0, if rows > 1 { 0.7 } else { 0.62 }),
+            Zone::of(Form::Line, store.replica_ids())
+                .on_laptop(laptop_row(store.replicas).y(0.02))
+                .on_phone(phone_row(store.replicas).y(0.0)),
+            Zone::of(Form::Line, store.client_ids())
+                .on_laptop(laptop_row(store.clients).y(1.0))
+                .on_phone(phone_row(store.clients).y(if rows > 1 { 0.7 } else { 0.62 })),
             Zone::of(Form::History, [])
                 .on_laptop(Spot::on_stage().x(0.535..=0.99).y(0.1..=0.9))
                 .on_phone(Spot::on_stage().x(0.02..=0.98).y(0.79..=0.995)),
@@ -152,13 +155,13 @@ fn client_facts(world: &World<Store>, id: NodeId, lang: Lang, facts: &mut NodeFa
         .show_as(lang.pick("operation", "操作"), Fact::new("last", "", last));
     if uses_tokens(store) {
         let counts = |counts| vector(counts, store.replicas);
-        let (token, is_kept) = (session.token(), !store.variants.has(Variant::TokenInMemory));
+        let (token, is_durable) = (session.token(), !store.variants.has(Variant::TokenInMemory));
         let token = Piece::Words(say!(lang, "token {}", "令牌 {}", counts(&token)));
         let token = Fact::new("token", "", vec![token]);
-        facts.show(if is_kept { token.on_disk() } else { token }).inspect(|| {
+        facts.show(if is_durable { token.on_disk() } else { token }).inspect(|| {
             [
-                row(lang.pick("token: written", "令牌：写过的"), counts(&session.written), is_kept),
-                row(lang.pick("token: read", "令牌：读过的"), counts(&session.read), is_kept),
+                row(lang.pick("token: written", "令牌：写过的"), counts(&session.written), is_durable),
+                row(lang.pick("token: read", "令牌：读过的"), counts(&session.read), is_durable),
             ]
         });
     }

@@ -19,14 +19,14 @@ pub fn chip(key: Key, value: Option<Value>) -> (String, Tint) {
     (content(key, value), Tint::cycle(value.unwrap_or(0).into()))
 }
 
-/// A vector such as `[1,0]`, with at least so many counts.
-pub fn vector(counts: &Vector, least: u16) -> String {
+/// A vector such as `[1,0]`. Trailing zeros are left out, down to `min_len` counts.
+pub fn vector(counts: &Vector, min_len: u16) -> String {
     let used = counts.iter().rposition(|count| *count > 0).map_or(0, |last| last + 1);
-    let counts = counts[..used.max(least.into())].iter().map(u32::to_string);
+    let counts = counts[..used.max(min_len.into())].iter().map(u32::to_string);
     format!("[{}]", kit::strung(counts, ","))
 }
 
-fn asking(operation: &Operation, lang: Lang) -> Capsule {
+fn request_capsule(operation: &Operation, lang: Lang) -> Capsule {
     let needs = match operation.needs == Vector::default() {
         true => String::new(),
         false => say!(lang, ", needs {}", "，依赖 {}", vector(&operation.needs, 2)),
@@ -44,11 +44,11 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     kit::messages! { wanted, match message {
         Message::Ask(operation) => {
             kind: Client, exchange: Asks, letters: "Q", handler: "on_ask",
-            label: {asking(operation, lang)},
+            label: {request_capsule(operation, lang)},
         }
         Message::Answer(it) if matches!(it.command, Command::Get { .. }) => {
             kind: Client, exchange: Answers, letters: "A", handler: "on_answer",
-            label: ("found", "读到"), badge: chip(it.command.key(), it.value),
+            label: ("found", "读到"), chip: chip(it.command.key(), it.value),
         }
         Message::Answer(_) => {
             kind: Client, exchange: Answers, letters: "A", handler: "on_answer",
@@ -56,7 +56,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Message::Copy(write) => {
             kind: Data, exchange: Asks, letters: "C", handler: "on_copy",
-            label: ("copy", "复制"), badge: chip(write.key, Some(write.value)),
+            label: ("copy", "复制"), chip: chip(write.key, Some(write.value)),
             description: (
                 "copy of {}, with stamp {} of R{}",
                 "复制 {}，时间戳 {}，来自 R{}",
@@ -77,7 +77,7 @@ pub fn note(note: &Note, world: Option<&World<Store>>, lang: Lang) -> NoteRow {
     let number = |world: &World<Store>, id: &NodeId| world.protocol().number(*id);
     kit::notes! { world, lang, match note {
         Began(command) => { rank: Detail, text: ("begins to {}", "开始{}", register::request(command, lang)) }
-        // The narration tells replies by itself.
+        // Only a detail, because the narration already reports every reply.
         Finished(Command::Get { key }, value) => {
             rank: Detail, text: ("has read {}", "读到 {}", content(*key, *value)),
             timeline_mark: Commit,

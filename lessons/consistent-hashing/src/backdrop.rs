@@ -1,5 +1,6 @@
-//! The ring itself: 100,000 keys as density, points as ticks, the stored keys as dots, and the
-//! schemes side by side.
+//! Draws the ring. From the outside in: a band whose thickness shows the density of 100,000 keys and whose colour shows
+//! their owners; a tick for each point of a node; a dot for each stored key; and a summary in the middle. Angles are in
+//! turns. The file also compares the placement schemes for the State tab. `idea` draws the first story's simpler ring.
 
 use super::Ch;
 use super::census::{Census, Change, Count, KEYS, PARTS, Part};
@@ -16,31 +17,30 @@ use kit::scene::{Align, Mark, Point, Subject, Tint, decimal, on_circle};
 use kit::session::{Backdrop, NodeView, ViewRow};
 use kit::{is_down, key_of, memory_row, phrases};
 
-/// Where the density begins; it grows outward.
-const DENSITY_FROM: f64 = 128.0;
-/// How thick it is where there are as many keys as on average.
-const DENSITY: f64 = 11.0;
-/// Where keys that move are marked.
+/// The inner radius of the density band, which grows outward.
+const BAND_RADIUS: f64 = 128.0;
+/// The band's thickness at the mean density.
+const MEAN_THICKNESS: f64 = 11.0;
+/// The radius at which moving keys are marked.
 const MOVES_AT: f64 = 147.0;
-/// The ticks of points, inside.
+/// The inner and the outer radius of the ticks.
 const TICKS: (f64, f64) = (118.0, 127.0);
-/// The followed keys.
+/// The radius at which keys are drawn as dots.
 const DOTS_AT: f64 = 109.0;
 /// How far lines of words are apart. Letters keep their size, so this is what they need on a phone.
-const LINE: f64 = 23.0;
+const LINE_GAP: f64 = 23.0;
 /// The words in the middle of the ring, for a card to point at.
 pub const MIDDLE: Subject = Subject::Circle(CENTRE, 75.0);
 
-/// The cache key: the change that is shown, since the configuration of a run stays the same, the keys that are drawn,
-/// and what the middle speaks of.
+/// A hash of all that the drawing depends on and that can change during a run.
 pub fn key(world: &World<Ch>) -> u64 {
     let keys = is_idea(world.protocol()).then(|| idea::keys(world));
     let middle = (member_down(world), is_looked_up(world));
-    key_of(&(Change::of(world), keys, drawn(world), stored(world), middle))
+    key_of(&(Change::of(world), keys, named_keys(world), stored(world), middle))
 }
 
-/// The story's key, and the other followed keys once they are stored or asked for.
-fn drawn(world: &World<Ch>) -> Vec<Key> {
+/// The keys that are drawn with their names: the story's, and any of the first `FOLLOWED` that is stored or requested.
+fn named_keys(world: &World<Ch>) -> Vec<Key> {
     let keys = idea::keys(world).into_iter().map(|(key, _)| key);
     let others = keys.filter(|key| *key != STORY_KEY && key.0 < FOLLOWED);
     [STORY_KEY].into_iter().chain(others).collect()
@@ -48,7 +48,7 @@ fn drawn(world: &World<Ch>) -> Vec<Key> {
 
 /// Some ticks and stretches at an angle, for a card to point at.
 pub fn part_of_ring(at: f64) -> Subject {
-    Subject::Circle(on_circle(CENTRE, DENSITY_FROM + 2.0, at), 16.0)
+    Subject::Circle(on_circle(CENTRE, BAND_RADIUS + 2.0, at), 16.0)
 }
 
 /// Whether a router is working on a request for the story's key.
@@ -85,7 +85,7 @@ pub fn circled(world: &World<Ch>, keys_at: f64, radius: f64) -> Vec<Mark> {
     for key in stored(world) {
         if first.owner(key) != ring_now(world).and_then(|ring| ring.owner(key)) {
             let centre = on_circle(CENTRE, keys_at, turns(key_hash(&key.to_string())));
-            // One arc cannot end where it begins.
+            // An arc cannot be a full circle, so two halves are drawn.
             marks.extend([0.0, 0.5].map(|from| Mark::Arc {
                 centre,
                 radius,
@@ -107,9 +107,9 @@ pub fn last_change(config: &Ch, change: &Change) -> Change {
     }
 }
 
-/// Who joins or leaves in such a change, if it is a single node.
+/// Names the node that joins or leaves, if there is exactly one.
 pub fn headline(change: &Change, lang: Lang) -> Option<String> {
-    let (id, joins) = change.who()?;
+    let (id, joins) = change.joiner_or_leaver()?;
     let how = (joins, change.real);
     Some(phrases! { lang, match how {
         (true, true) => say("S{id} is joining", "S{id} 正在加入"),
@@ -143,7 +143,7 @@ fn summary(world: &World<Ch>, census: &mut Census, change: &Change, lang: Lang) 
         );
     }
     let copies = ring_now(world).map_or(0, |ring| ring.replicas(STORY_KEY).len());
-    let is_filled = drawn(world).len() == usize::from(FOLLOWED);
+    let is_filled = named_keys(world).len() == usize::from(FOLLOWED);
     match (scheme, config.settings_used().vnodes) {
         (Scheme::Ring, 2..) if is_filled && copies > 1 => say!(
             lang,
@@ -180,7 +180,7 @@ fn points_and_moves(world: &World<Ch>, change: &Change, lang: Lang) -> String {
     }
 }
 
-/// Words with their middle at a place.
+/// A text that is centred on a point.
 pub fn label(at: Point, text: String, tint: Tint) -> Mark {
     Mark::label((at.x, at.y + 5.6), Align::Middle, text, tint)
 }
@@ -188,9 +188,9 @@ pub fn label(at: Point, text: String, tint: Tint) -> Mark {
 /// Lines of words in the middle of the ring.
 pub fn in_the_middle(words: &str) -> Vec<Mark> {
     let mut at = CENTRE;
-    at.y -= LINE * (words.lines().count() + 1) as f64 / 2.0;
+    at.y -= LINE_GAP * (words.lines().count() + 1) as f64 / 2.0;
     let line = |line: &str| {
-        at.y += LINE;
+        at.y += LINE_GAP;
         label(at, line.to_owned(), Tint::NEUTRAL)
     };
     words.lines().map(line).collect()
@@ -201,7 +201,7 @@ pub fn backdrop(world: &World<Ch>, census: &mut Census, lang: Lang) -> Backdrop 
     let Some(change) = Change::of(world) else {
         let half = |from| Mark::Arc {
             centre: CENTRE,
-            radius: DENSITY_FROM,
+            radius: BAND_RADIUS,
             width: 2.0,
             from,
             to: from + 0.5,
@@ -216,12 +216,12 @@ pub fn backdrop(world: &World<Ch>, census: &mut Census, lang: Lang) -> Backdrop 
     }
     let counts = census.counts(config, &change);
     let down = member_down(world);
-    let subject = if change.real { change.who().map(|(id, _)| id) } else { down };
+    let subject = if change.real { change.joiner_or_leaver().map(|(id, _)| id) } else { down };
     let mut marks = match subject.filter(|_| goes_clockwise(config)) {
         Some(id) => stretches(config, &change, id),
         None => [density(&census.parts(config, &change), &change), ticks(config, &change.now, None)].concat(),
     };
-    marks.extend(followed(world));
+    marks.extend(key_dots(world));
     // The circles would suggest that the crash has moved these keys.
     if down.is_none() {
         marks.extend(circled(world, DOTS_AT, 7.5));
@@ -233,7 +233,7 @@ pub fn backdrop(world: &World<Ch>, census: &mut Census, lang: Lang) -> Backdrop 
 }
 
 fn leaver(change: &Change) -> Option<NodeId> {
-    change.who().filter(|(_, joins)| change.real && !joins).map(|(id, _)| id)
+    change.joiner_or_leaver().filter(|(_, joins)| change.real && !joins).map(|(id, _)| id)
 }
 
 /// Whether each key belongs to the next point.
@@ -245,31 +245,33 @@ fn goes_clockwise(config: &Ch) -> bool {
 fn stretches(config: &Ch, change: &Change, id: NodeId) -> Vec<Mark> {
     let members = if change.now.contains(&id) { &change.now } else { &change.next };
     let arc = |radius, width, from, to, tint| Mark::Arc { centre: CENTRE, radius, width, from, to, tint };
-    let bare = [0.0, 0.5].map(|from| arc(DENSITY_FROM, 2.0, from, from + 0.5, Tint::NEUTRAL));
+    let bare = [0.0, 0.5].map(|from| arc(BAND_RADIUS, 2.0, from, from + 0.5, Tint::NEUTRAL));
     let own = idea::arcs(config, members).into_iter().filter(|it| it.2 == id);
-    let own = own.map(|(from, to, _)| arc(DENSITY_FROM + DENSITY / 2.0, DENSITY, from, to, tint(id)));
+    let own = own.map(|(from, to, _)| arc(BAND_RADIUS + MEAN_THICKNESS / 2.0, MEAN_THICKNESS, from, to, tint(id)));
     bare.into_iter().chain(own).chain(ticks(config, members, Some(id))).collect()
 }
 
-/// The story's key and the next points clockwise, evenly spaced, while it matters where that key goes.
+/// A magnified piece of the ring, with the story's key and the next four points, evenly spaced. It replaces the summary
+/// while the key's owner leaves, while the key is requested with a member down, and at the start of a run with
+/// replicas.
 fn close_up(world: &World<Ch>, change: &Change, lang: Lang) -> Option<Vec<Mark>> {
     const RADIUS: f64 = 240.0;
     let (config, leaver) = (world.protocol(), leaver(change));
     let owner = ring_now(world)?.owner(STORY_KEY)?;
-    let matters = match member_down(world) {
+    let is_relevant = match member_down(world) {
         _ if change.real => leaver == Some(owner),
         Some(_) => is_looked_up(world),
         None => config.replicas > 1 && stored(world).len() < 2 && change.now == first_members(config),
     };
-    if !matters || !goes_clockwise(config) {
+    if !is_relevant || !goes_clockwise(config) {
         return None;
     }
     let ring = ring_of(config, &change.now);
     let next = ring.walk(key_hash(&STORY_KEY.to_string())).take(4);
     let next: Vec<NodeId> = next.map(|node| change.now[node as usize]).collect();
-    let heir = next.iter().position(|id| Some(*id) != leaver)?;
+    let next_owner = next.iter().position(|id| Some(*id) != leaver)?;
     // A request may concern every replica, so its arrow passes them all.
-    let end = if is_looked_up(world) { next.len() } else { heir + 1 };
+    let end = if is_looked_up(world) { next.len() } else { next_owner + 1 };
     let centre = Point { x: CENTRE.x, y: CENTRE.y + RADIUS };
     let angle = |place: usize| (place as f64 - 2.0) * 0.018;
     let at = |above: f64, place| on_circle(centre, RADIUS + above, angle(place));
@@ -295,11 +297,11 @@ fn density(parts: &[Part], change: &Change) -> Vec<Mark> {
     let turns = |place: usize| place as f64 / PARTS as f64;
     for (place, part) in parts.iter().enumerate() {
         let owner = change.now.get(usize::from(part.owner)).copied();
-        let width = DENSITY * f64::from(part.keys) / mean;
+        let width = MEAN_THICKNESS * f64::from(part.keys) / mean;
         let mut arc = |radius, width, tint| {
             marks.push(Mark::Arc { centre: CENTRE, radius, width, from: turns(place), to: turns(place + 1), tint });
         };
-        arc(DENSITY_FROM + width / 2.0, width, owner.map_or(Tint::NEUTRAL, tint));
+        arc(BAND_RADIUS + width / 2.0, width, owner.map_or(Tint::NEUTRAL, tint));
         if change.real && part.moved > 0 {
             let moved = f64::from(part.moved) / f64::from(part.keys.max(1));
             arc(MOVES_AT, 2.0 + 4.0 * moved, Tint::NEUTRAL);
@@ -354,11 +356,11 @@ fn ticks(config: &Ch, members: &[NodeId], only: Option<NodeId>) -> Vec<Mark> {
     members.iter().zip(at).filter(|(id, _)| only.is_none_or(|it| it == **id)).map(tick).collect()
 }
 
-fn followed(world: &World<Ch>) -> Vec<Mark> {
+fn key_dots(world: &World<Ch>) -> Vec<Mark> {
     let ring = ring_now(world);
     let mut marks = Vec::new();
     let unnamed = stored(world).into_iter().filter(|key| key.0 >= FOLLOWED);
-    for key in unnamed.chain(drawn(world)) {
+    for key in unnamed.chain(named_keys(world)) {
         let place = turns(key_hash(&key.to_string()));
         let owner = ring.and_then(|ring| ring.owner(key));
         marks.push(Mark::Dot {

@@ -14,17 +14,17 @@ pub const KEYS: u32 = 100_000;
 /// Into how many equal parts the ring is cut for drawing; a power of two.
 pub const PARTS: usize = 128;
 /// The number of cached placements: the current and next for every scheme, and those of the previous step.
-const REMEMBERED: usize = 18;
+const PLACEMENTS_MAX: usize = 18;
 
-/// The ring of now, and the one that comes next.
+/// A change of membership: the members before and after it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Change {
     /// The members now.
     pub now: Vec<NodeId>,
-    /// The members next: of the ring that is prepared, else those with one more that joins or, when
-    /// all have joined, without the last.
+    /// The members of the ring that is being prepared. Without one, [`Self::of`] imagines that the first spare joins,
+    /// or, if there is no spare, that the last member leaves.
     pub next: Vec<NodeId>,
-    /// True when a ring is prepared; else the change is only imagined.
+    /// Whether the change is shown as really happening, as when the keeper prepares a ring.
     pub real: bool,
 }
 
@@ -51,7 +51,7 @@ impl Change {
     }
 
     /// The node that joins or leaves, if there is only one: (node, joins).
-    pub fn who(&self) -> Option<(NodeId, bool)> {
+    pub fn joiner_or_leaver(&self) -> Option<(NodeId, bool)> {
         let only = |some: &[NodeId], others: &[NodeId]| {
             let mut rest = some.iter().filter(|id| !others.contains(id));
             rest.next().filter(|_| rest.next().is_none()).copied()
@@ -64,27 +64,27 @@ impl Change {
     }
 }
 
-/// The owner of each key, by the place of a node in the list of members.
+/// The owner of each key, as an index into the list of members.
 type Owners = Rc<[u8]>;
 
 /// How many changes are remembered: the one on the ring, and the one of the chart.
-const CHANGES: usize = 2;
+const CHANGES_MAX: usize = 2;
 
-/// Remembers placements: members change seldom, and scenes are asked for all the time.
+/// A cache of placements, since every scene needs them and the members seldom change.
 #[derive(Default, Debug)]
 pub struct Census {
     hashes: Rc<[u64]>,
-    known: Vec<Known>,
+    cached: Vec<Cached>,
     /// Every scheme's counts for the most recently requested ring changes.
     counted: Vec<(Change, Rc<[Count]>)>,
 }
 
-/// One placement that is remembered.
+/// One cached placement.
 #[derive(Debug)]
-struct Known {
+struct Cached {
     scheme: Scheme,
     /// Points per node, the load factor, and the deliberate bugs.
-    told: (u32, u32, Variants<Variant>),
+    parameters: (u32, u32, Variants<Variant>),
     members: Vec<NodeId>,
     owners: Owners,
 }
@@ -92,7 +92,7 @@ struct Known {
 /// How one scheme distributes the keys.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Count {
-    /// How many keys each member of now has.
+    /// How many keys each member has before the change.
     pub loads: Vec<u32>,
     /// How many keys get another node.
     pub moved: u32,
@@ -120,14 +120,15 @@ impl Census {
 
     fn owners(&mut self, config: &Ch, scheme: Scheme, members: &[NodeId]) -> Owners {
         let settings = config.settings_used();
-        let told = (settings.vnodes, settings.load_percent, config.variants);
+        let parameters = (settings.vnodes, settings.load_percent, config.variants);
         let hashes = self.hashes();
-        let is = |known: &Known| known.scheme == scheme && known.told == told && known.members == members;
-        if let Some(place) = self.known.iter().position(is) {
+        let is_wanted =
+            |cached: &Cached| cached.scheme == scheme && cached.parameters == parameters && cached.members == members;
+        if let Some(index) = self.cached.iter().position(is_wanted) {
             // The most recently used entry is evicted last.
-            let found = self.known.remove(place);
+            let found = self.cached.remove(index);
             let owners = found.owners.clone();
-            self.known.push(found);
+            self.cached.push(found);
             return owners;
         }
         let names: Vec<String> = members.iter().map(|id| node_label(*id)).collect();
@@ -136,22 +137,22 @@ impl Census {
         let owners = placement.assign(&hashes).into_iter();
         // There are at most ten nodes.
         let owners: Owners = owners.map(|node| u8::try_from(node).unwrap_or(0)).collect();
-        if self.known.len() >= REMEMBERED {
-            self.known.remove(0);
+        if self.cached.len() >= PLACEMENTS_MAX {
+            self.cached.remove(0);
         }
-        self.known.push(Known { scheme, told, members: members.to_vec(), owners: owners.clone() });
+        self.cached.push(Cached { scheme, parameters, members: members.to_vec(), owners: owners.clone() });
         owners
     }
 
     /// How each scheme distributes the keys, in the order of [`Scheme::ALL`]. All queries to one census use the same
     /// configuration.
     pub fn counts(&mut self, config: &Ch, change: &Change) -> Rc<[Count]> {
-        if let Some((_, counts)) = self.counted.iter().find(|(known, _)| known == change) {
+        if let Some((_, counts)) = self.counted.iter().find(|(cached, _)| cached == change) {
             return counts.clone();
         }
         let counts = Scheme::ALL.map(|scheme| self.count(config, scheme, change));
         let counts: Rc<[Count]> = counts.into();
-        if self.counted.len() >= CHANGES {
+        if self.counted.len() >= CHANGES_MAX {
             self.counted.remove(0);
         }
         self.counted.push((change.clone(), counts.clone()));
@@ -180,11 +181,11 @@ impl Census {
         let mut parts = vec![Part::default(); PARTS];
         let mut loads = vec![0_u32; PARTS * members];
         for (hash, (from, to)) in self.hashes().iter().zip(now.iter().zip(&*next)) {
-            let place = (hash >> (64 - PARTS.trailing_zeros())) as usize;
+            let index = (hash >> (64 - PARTS.trailing_zeros())) as usize;
             let (from, to) = (usize::from(*from), usize::from(*to));
-            parts[place].keys += 1;
-            parts[place].moved += u32::from(change.now.get(from) != change.next.get(to));
-            loads[place * members + from] += 1;
+            parts[index].keys += 1;
+            parts[index].moved += u32::from(change.now.get(from) != change.next.get(to));
+            loads[index * members + from] += 1;
         }
         for (part, loads) in parts.iter_mut().zip(loads.chunks(members)) {
             let most = (0..).zip(loads).max_by_key(|(_, load)| **load);
@@ -234,9 +235,9 @@ mod tests {
 
     #[test]
     fn who_joins_or_leaves_is_told() {
-        assert_eq!(change(5, 6).who(), Some((NodeId(5), true)));
-        assert_eq!(change(6, 5).who(), Some((NodeId(5), false)));
-        assert_eq!(change(5, 7).who(), None);
-        assert_eq!(change(5, 5).who(), None);
+        assert_eq!(change(5, 6).joiner_or_leaver(), Some((NodeId(5), true)));
+        assert_eq!(change(6, 5).joiner_or_leaver(), Some((NodeId(5), false)));
+        assert_eq!(change(5, 7).joiner_or_leaver(), None);
+        assert_eq!(change(5, 5).joiner_or_leaver(), None);
     }
 }

@@ -14,9 +14,17 @@ use kit::phrases;
 use kit::scene::{Chart, ChartBar, ChartPlot};
 use kit::session::{Past, Sampling};
 
+/// The only column of a sample that is used.
+const MEMBERS: usize = 0;
+
 /// The data sampled from a run: the membership, one bit per node. It rarely changes.
-pub const SAMPLING: Sampling<Ch> =
-    Sampling { every: Micros(1), read: |world| [ring_now(world).map_or(0, |ring| mask(&ring.members.nodes)), 0, 0] };
+pub const SAMPLING: Sampling<Ch> = Sampling {
+    every: Micros(1),
+    read: |world| {
+        let members = ring_now(world).map_or(0, |ring| mask(&ring.members.nodes));
+        [members, 0, 0]
+    },
+};
 
 fn mask(members: &[NodeId]) -> u32 {
     members.iter().fold(0, |mask, id| mask | (1 << id.0))
@@ -50,20 +58,20 @@ pub fn chart(world: &World<Ch>, past: &Past<'_>, census: &mut Census, lang: Lang
     };
     let is_shown = |(it, _): &(Scheme, f64)| [Scheme::Modulo, Scheme::Ring, config.scheme_used()].contains(it);
     let bars: Vec<ChartBar> = Scheme::ALL.into_iter().zip(moved).filter(is_shown).map(bar).collect();
-    let title = title(latest.and_then(|(change, _)| change.who()), lang);
-    let told = bars.iter().map(|bar| format!("{} {}", bar.label, bar.value));
-    let told = told.collect::<Vec<_>>().join(lang.pick(", ", "，"));
+    let title = title(latest.and_then(|(change, _)| change.joiner_or_leaver()), lang);
+    let bar_texts = bars.iter().map(|bar| format!("{} {}", bar.label, bar.value));
+    let bar_texts = bar_texts.collect::<Vec<_>>().join(lang.pick(", ", "，"));
     Some(Chart {
-        words: format!("{title}{}{told}", lang.pick(": ", "：")),
+        words: format!("{title}{}{bar_texts}", lang.pick(": ", "：")),
         title,
         plot: ChartPlot::Bars(bars),
-        // Each scheme has a column of its own there.
+        // No table is needed, since the State tab has a column for each scheme.
         table: Vec::new(),
     })
 }
 
-fn title(who: Option<(NodeId, bool)>, lang: Lang) -> String {
-    phrases! { lang, match who {
+fn title(joiner_or_leaver: Option<(NodeId, bool)>, lang: Lang) -> String {
+    phrases! { lang, match joiner_or_leaver {
         Some((id, true)) => say("S{id} joins: of 100,000 keys, moved so far", "S{id} 加入：十万个键中目前已移动的比例"),
         Some((id, false)) => say("S{id} leaves: of 100,000 keys, moved so far", "S{id} 离开：十万个键中目前已移动的比例"),
         None => say("How many of 100,000 keys move when the ring changes", "环改变时，十万个键中被移动的比例"),
@@ -73,14 +81,14 @@ fn title(who: Option<(NodeId, bool)>, lang: Lang) -> String {
 /// The change that is being prepared, or else the last that there was, and how much of it is done.
 fn latest(world: &World<Ch>, past: &Past<'_>) -> Option<(Change, f64)> {
     let keeper = world.slot(world.protocol().keeper())?;
-    let now = past.here()[0];
+    let now = past.here()[MEMBERS];
     if let Some(pending) = &keeper.disk.pending
         && now != 0
     {
         let change = Change { now: members(now), next: pending.view.members.nodes.clone(), real: true };
         return Some((change, handed_over(world, pending)));
     }
-    let mut before = past.changes().map(|sample| sample[0]);
+    let mut before = past.changes().map(|sample| sample[MEMBERS]);
     let before = before.find(|mask| *mask != now && *mask != 0)?;
     let change = Change { now: members(before), next: members(now), real: true };
     Some((change, 1.0))
@@ -94,8 +102,8 @@ fn handed_over(world: &World<Ch>, next: &Pending) -> f64 {
     };
     let (mut all, mut done) = (0_u32, 0_u32);
     for key in world.protocol().key_ids() {
-        let news = next.view.replicas(key).iter();
-        for id in news.filter(|id| !ring.replicas(key).contains(id)) {
+        let next_replicas = next.view.replicas(key).iter();
+        for id in next_replicas.filter(|id| !ring.replicas(key).contains(id)) {
             all += 1;
             done += u32::from(has_fetched(world, *id, next.view.epoch(), key));
         }

@@ -1,4 +1,5 @@
-//! Why the keys have survived a fault, or what the router waits for.
+//! The last sentences of the explanation after a fault. If a ring change or a client is blocked, they say by which
+//! node. Otherwise they say how the system recovered, and how many keys can be read. R1 is the keeper of the ring.
 
 use crate::Ch;
 use crate::outlook::{has, sentence, talk};
@@ -9,36 +10,38 @@ use kit::session::Aftermath;
 
 pub fn conclusion(aftermath: &Aftermath<Ch>, lang: Lang) -> String {
     let world = aftermath.world;
-    match (stuck(world, lang), queued(world, lang)) {
+    match (blocked_change(world, lang), blocked_client(world, lang)) {
         (Some(change), Some(queue)) => change + lang.pick(" ", "") + &queue,
         (Some(words), None) | (None, Some(words)) => words,
         (None, None) => {
-            let reason =
-                waited(aftermath, lang).or_else(|| membership(aftermath, lang)).or_else(|| after_drop(aftermath, lang));
+            let reason = delayed_change(aftermath, lang)
+                .or_else(|| membership(aftermath, lang))
+                .or_else(|| after_drop(aftermath, lang));
             reason.map_or_else(String::new, |reason| reason + lang.pick(" ", "")) + &sentence(world, lang)
         }
     }
 }
 
 /// A request for a key of a node out of reach, which holds up its client's other requests.
-fn queued(world: &World<Ch>, lang: Lang) -> Option<String> {
+fn blocked_client(world: &World<Ch>, lang: Lang) -> Option<String> {
     let keeper = world.protocol().keeper();
     world.protocol().client_ids().filter(|id| talk(world, keeper, *id)).find_map(|id| {
         let Node::Client(client) = world.node(id)? else { return None };
         let key = client.waiting.filter(|_| !client.queue.is_empty())?.op.key();
-        let away = *world.slot(keeper)?.disk.view.replicas(key).iter().find(|it| !talk(world, keeper, **it))?;
+        let unreachable = *world.slot(keeper)?.disk.view.replicas(key).iter().find(|it| !talk(world, keeper, **it))?;
         Some(say!(
             lang,
-            "The client has no answer for {key}, whose node S{away} is out of reach, and its further requests wait behind that one.",
-            "{key} 所在的 S{away} 联系不上，客户端对这个键的请求还没有答复，后续请求都排在它后面等待。"
+            "The client has no answer for {key}, whose node S{unreachable} is out of reach, and its further requests wait behind that one.",
+            "{key} 所在的 S{unreachable} 联系不上，客户端对这个键的请求还没有答复，后续请求都排在它后面等待。"
         ))
     })
 }
 
-/// A requested change, and perhaps a read, that went through after messages to a node were lost.
-fn waited(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
+/// Describes a join or leave that was committed although a `Fetch` to some node was lost. If a `Read` to that node was
+/// lost too, and its key was served later, the sentence mentions the read.
+fn delayed_change(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
     aftermath.notes().find(|(_, note)| matches!(note, Note::Joins(_) | Note::Leaves(_)))?;
-    let (mut source, mut done, mut read, mut served) = (None, None, None, None);
+    let (mut lost_fetch_to, mut waited_for, mut lost_read, mut retried_read) = (None, None, None, None);
     for (at, record) in aftermath.records.iter().enumerate() {
         match &record.what {
             What::Lost { message: lost, to, .. } => {
@@ -47,23 +50,23 @@ fn waited(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
                     _ => None,
                 });
                 match sent {
-                    Some(Message::Fetch { .. }) => source = Some(*to),
-                    Some(Message::Read { key, .. }) => read = Some((*to, *key)),
+                    Some(Message::Fetch { .. }) => lost_fetch_to = Some(*to),
+                    Some(Message::Read { key, .. }) => lost_read = Some((*to, *key)),
                     _ => {}
                 }
             }
             What::Noted { note, .. } => match note {
-                Note::Proposes(_) => (source, done) = (None, None),
-                Note::Commits(_) => done = source,
-                Note::ClientGaveUp(_) => read = None,
-                Note::Served(key, ..) if read.is_some_and(|it: (_, Key)| it.1 == *key) => served = read,
+                Note::Proposes(_) => (lost_fetch_to, waited_for) = (None, None),
+                Note::Commits(_) => waited_for = lost_fetch_to,
+                Note::ClientGaveUp(_) => lost_read = None,
+                Note::Served(key, ..) if lost_read.is_some_and(|it: (_, Key)| it.1 == *key) => retried_read = lost_read,
                 _ => {}
             },
             _ => {}
         }
     }
-    let id = done?;
-    let also = if served.is_some_and(|it| it.0 == id) { lang.pick(" and the read", "和读请求") } else { "" };
+    let id = waited_for?;
+    let also = if retried_read.is_some_and(|it| it.0 == id) { lang.pick(" and the read", "和读请求") } else { "" };
     Some(say!(
         lang,
         "The change{also} waited for S{id}, and went through when tried again.",
@@ -72,7 +75,7 @@ fn waited(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
 }
 
 /// A key that the next ring needs, and that only nodes out of reach have.
-fn stuck(world: &World<Ch>, lang: Lang) -> Option<String> {
+fn blocked_change(world: &World<Ch>, lang: Lang) -> Option<String> {
     let config = world.protocol();
     let keeper = &world.slot(config.keeper())?.disk;
     keeper.pending.as_ref()?.view.members.nodes.iter().find_map(|id| {
@@ -89,7 +92,7 @@ fn stuck(world: &World<Ch>, lang: Lang) -> Option<String> {
     })
 }
 
-/// What has become of the node that the router last gave up, or heard again.
+/// Describes the node that the keeper last suspected of having failed, or heard from again.
 fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
     let keeper = &aftermath.world.slot(aftermath.world.protocol().keeper())?.disk;
     let is_member = |id: &NodeId| keeper.view.contains(*id);
@@ -113,7 +116,8 @@ fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
 
 /// The rule that makes up for a dropped message.
 fn after_drop(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
-    Some(match aftermath.dropped?.2 {
+    let (_, _, message) = aftermath.dropped?;
+    Some(match message {
         Message::Ping | Message::Pong(..) => say!(
             lang,
             "R1 gives a node up only after {} pings in a row without an answer.",

@@ -1,4 +1,4 @@
-//! The lesson's experiments on its placement schemes.
+//! Two experiments: how many keys a join moves under each placement scheme, and how virtual nodes even out the shares.
 
 use crate::protocol::placement::{Placement, Ring, Scheme, Settings, key_hash};
 use engine::i18n::Text;
@@ -31,6 +31,12 @@ static SHARE_PARAMS: [Param; 1] = [Param {
     default: 50,
 }];
 
+// The series of `hashing-join` are in the order of `Scheme::ALL`.
+const MODULO: usize = 0;
+const RING: usize = 1;
+/// The only series of `hashing-shares`.
+const RING_SHARES: usize = 0;
+
 /// The experiments.
 pub static EXPERIMENTS: [Experiment; 2] = [
     Experiment {
@@ -47,13 +53,13 @@ pub static EXPERIMENTS: [Experiment; 2] = [
             Theory {
                 label: Text::new("the new node's share", "新节点应得的份额"),
                 tint: Tint(2),
-                about: Some(1),
+                about: Some(RING),
                 value: |_, n| Some(1.0 / (n + 1.0)),
             },
             Theory {
                 label: Text::new("all but one share", "只有一份不动"),
                 tint: Tint(1),
-                about: Some(0),
+                about: Some(MODULO),
                 value: |_, n| Some(n / (n + 1.0)),
             },
         ],
@@ -72,7 +78,7 @@ pub static EXPERIMENTS: [Experiment; 2] = [
         theory: &[Theory {
             label: Text::new("arcs of random length", "弧长随机"),
             tint: Tint(2),
-            about: Some(0),
+            about: Some(RING_SHARES),
             value: |params, v| {
                 let n = params.get(&SHARE_PARAMS, "nodes") as f64;
                 Some(libm::sqrt((n - 1.0) / (n * v + 1.0)))

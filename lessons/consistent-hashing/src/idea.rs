@@ -5,7 +5,7 @@ use super::Ch;
 use super::backdrop::{circled, headline, in_the_middle, label, last_change, moved};
 use super::census::Change;
 use super::properties::{ring_now, ring_of};
-use super::story::idea::WALKS;
+use super::story::idea::WALKING_KEY;
 use super::view::{CENTRE, NODES_OUT, tint};
 use crate::protocol::placement::{Scheme, key_hash};
 use crate::protocol::{Key, Node, node_label};
@@ -16,18 +16,18 @@ use kit::session::Place;
 
 /// The radius and thickness of the band that shows each node's range.
 const BAND: (f64, f64) = (133.0, 14.0);
-/// A point: from where to where it reaches across the band, and how wide it is, in turns.
+/// The tick of a node's point: its inner radius, its outer radius, and its width in turns.
 const POINT: (f64, f64, f64) = (108.0, 148.0, 0.009);
-/// Where keys are, and where they walk.
+/// The radius of the keys' dots, and of the arrow from a key to its owner.
 const KEYS_AT: f64 = 115.0;
-/// The names of keys.
+/// The radius of the keys' names.
 const NAMES_AT: f64 = 95.0;
-/// Where the arc is marked that a node will take over.
+/// The radius of the arc that a joining node will take over.
 const NEXT_AT: f64 = 145.0;
-/// The names of points.
+/// The radius of the nodes' names.
 const POINTS_AT: f64 = 163.0;
 
-/// The system of this part: as little of it as there can be.
+/// The minimal system of the first story.
 pub fn system(base: Ch) -> Ch {
     let mut settings = base.settings;
     settings.vnodes = 1;
@@ -47,7 +47,7 @@ pub fn system(base: Ch) -> Ch {
     }
 }
 
-/// True for that system: no other has a single router.
+/// Whether this is the first story's system, the only one with a single router.
 pub fn is_idea(config: &Ch) -> bool {
     config.routers == 1
 }
@@ -57,7 +57,7 @@ pub fn places(config: &Ch) -> Vec<Place> {
     let place = |at, radius| Place { at, radius };
     let node = |id| {
         let at = point(config, id);
-        place(on_circle(CENTRE, reach(at), at), 33.0)
+        place(on_circle(CENTRE, node_distance(at), at), 33.0)
     };
     let mut places: Vec<Place> = config.storage_ids().map(node).collect();
     places.push(place(CENTRE, 33.0));
@@ -66,12 +66,12 @@ pub fn places(config: &Ch) -> Vec<Place> {
 }
 
 /// The distance from the centre of a node whose point is at this angle.
-fn reach(at: f64) -> f64 {
+fn node_distance(at: f64) -> f64 {
     let way = on_circle(Point::default(), 1.0, at);
     1.0 / libm::hypot(way.x / NODES_OUT.x, way.y / NODES_OUT.y)
 }
 
-/// A place of the ring as an angle.
+/// A hash as an angle, in turns: its fraction of 2^64.
 pub fn turns(place: u64) -> f64 {
     place as f64 / 18_446_744_073_709_551_616.0
 }
@@ -82,7 +82,7 @@ fn point(config: &Ch, id: NodeId) -> f64 {
     ring.points().next().map_or(0.0, |point| turns(point.at))
 }
 
-/// The points of these members, clockwise, each with the angle at which its arc begins: at the point before.
+/// The arcs that these members own, clockwise, as start angle, end angle and owner. An arc ends at its owner's point.
 pub fn arcs(config: &Ch, members: &[NodeId]) -> Vec<(f64, f64, NodeId)> {
     let ring = ring_of(config, members);
     let points = ring.points();
@@ -92,7 +92,7 @@ pub fn arcs(config: &Ch, members: &[NodeId]) -> Vec<(f64, f64, NodeId)> {
         return Vec::new();
     };
     let arc = |(at, id): &(f64, NodeId)| {
-        // The arc of a node that is alone has to end before it begins.
+        // An arc cannot be a full circle, so that of a single node stops just short.
         let arc = (before.max(at - 0.999), *at, *id);
         before = *at;
         arc
@@ -108,17 +108,18 @@ pub fn keys(world: &World<Ch>) -> Vec<(Key, bool)> {
         let mut slots = world.slots().iter();
         slots.any(|slot| slot.disk.item(key).is_some())
     };
-    let asks = |node: &Node, key| {
+    let client_awaits = |node: &Node, key| {
         let waiting = node.client().and_then(|client| client.waiting);
         waiting.is_some_and(|waiting| waiting.op.key() == key)
     };
-    let looks = |node: &Node, key| {
+    let router_handles = |node: &Node, key| {
         let router = node.router();
         router.is_some_and(|router| router.calls.iter().any(|call| call.op.key() == key))
     };
     let keys = world.protocol().key_ids();
-    let keys = keys.map(|key| (key, nodes().any(|node| looks(node, key))));
-    keys.filter(|(key, looked)| *looked || is_stored(*key) || nodes().any(|node| asks(node, *key))).collect()
+    let keys = keys.map(|key| (key, nodes().any(|node| router_handles(node, key))));
+    keys.filter(|(key, is_looked_up)| *is_looked_up || is_stored(*key) || nodes().any(|node| client_awaits(node, *key)))
+        .collect()
 }
 
 /// The percentage of the ring that each member owns; nothing where keys are placed without the ring.
@@ -136,14 +137,14 @@ pub fn point_of(config: &Ch, id: NodeId) -> Subject {
     Subject::Circle(on_circle(CENTRE, 159.0, point(config, id)), 21.0)
 }
 
-/// The same with the whole tick, where no key is in the way.
+/// A larger circle than [`point_of`], which includes the whole tick. It suits a point with no key nearby.
 pub fn whole_point_of(config: &Ch, id: NodeId) -> Subject {
     Subject::Circle(on_circle(CENTRE, 140.0, point(config, id)), 37.0)
 }
 
 /// Where the story's key sets out, for a card to point at.
-pub fn way_of_the_story() -> Subject {
-    let place = turns(key_hash(&WALKS.to_string()));
+pub fn walking_key_pin() -> Subject {
+    let place = turns(key_hash(&WALKING_KEY.to_string()));
     Subject::Circle(on_circle(CENTRE, 105.0, place), 27.0)
 }
 
@@ -177,18 +178,18 @@ fn summary(world: &World<Ch>, change: &Change, lang: Lang) -> String {
     }
 }
 
-/// The ring.
+/// Draws the ring of the first story.
 pub fn marks(world: &World<Ch>, change: &Change, lang: Lang) -> Vec<Mark> {
     let config = world.protocol();
     let is_ring = config.scheme_used() == Scheme::Ring;
     let arcs = if is_ring { arcs(config, &change.now) } else { Vec::new() };
-    let mut marks: Vec<Mark> = arcs.iter().flat_map(|arc| owned(*arc)).collect();
+    let mut marks: Vec<Mark> = arcs.iter().flat_map(|arc| arc_marks(*arc)).collect();
     if change.real && is_ring {
         marks.extend(taken_over(config, change));
     }
-    for (key, looked) in keys(world) {
+    for (key, is_looked_up) in keys(world) {
         let place = turns(key_hash(&key.to_string()));
-        if looked {
+        if is_looked_up {
             marks.extend(way(place, &arcs));
         }
         marks.extend(dot(world, key, place));
@@ -203,7 +204,7 @@ fn arc(radius: f64, width: f64, (from, to): (f64, f64), id: NodeId) -> Mark {
 }
 
 /// The arc that a node owns, the point where it ends, and the node's name.
-fn owned((from, to, id): (f64, f64, NodeId)) -> [Mark; 3] {
+fn arc_marks((from, to, id): (f64, f64, NodeId)) -> [Mark; 3] {
     let (inner, outer, wide) = POINT;
     let across = (to - wide / 2.0, to + wide / 2.0);
     [arc(BAND.0, BAND.1, (from, to), id), arc((inner + outer) / 2.0, outer - inner, across, id), name(to, id)]
@@ -221,7 +222,7 @@ fn taken_over(config: &Ch, change: &Change) -> Vec<Mark> {
     marks.flatten().collect()
 }
 
-/// The way of a key, clockwise to the first point.
+/// An arrow from a key's angle, clockwise to the first point.
 fn way(place: f64, arcs: &[(f64, f64, NodeId)]) -> Option<Mark> {
     let next = arcs.iter().find(|(_, to, _)| *to >= place);
     let first = arcs.first().map(|(_, to, id)| (to + 1.0, *id));

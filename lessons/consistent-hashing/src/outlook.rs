@@ -34,8 +34,8 @@ fn routes(world: &World<Ch>) -> Vec<(NodeId, &View)> {
         let heard = config.storage_ids().filter(talks).map(view);
         let latest = heard.max_by_key(|ring| ring.epoch());
         if let Some(latest) = latest.filter(|_| config.client_ids().any(|id| talks(&id))) {
-            let is_news = learns && latest.epoch() > view(router).epoch();
-            routes.push((router, if is_news { latest } else { view(router) }));
+            let is_newer = learns && latest.epoch() > view(router).epoch();
+            routes.push((router, if is_newer { latest } else { view(router) }));
         }
     }
     routes
@@ -50,7 +50,7 @@ fn admits(world: &World<Ch>, id: NodeId, ring: &View) -> bool {
         || next.any(|next| next.prepared && next.view.epoch() == ring.epoch())
 }
 
-/// How many stored keys can be read and with what margin, and then whatever else is amiss.
+/// Says how many stored keys can be read, and from how many nodes. It then names blocked writes and missing routers.
 pub fn sentence(world: &World<Ch>, lang: Lang) -> String {
     let (config, routes, stored) = (world.protocol(), routes(world), stored(world));
     if routes.is_empty() {
@@ -66,21 +66,22 @@ pub fn sentence(world: &World<Ch>, lang: Lang) -> String {
             "能联系到的路由器还没有环，所以任何键都无法读写。"
         );
     }
-    // Whether a request for the key can come to this replica, and find the ring as `is_fit` wants it.
+    // Whether some router can send this replica a request for the key, using a ring for which `is_fit` holds.
     let serves = |id: NodeId, key: Key, is_fit: &dyn Fn(&View) -> bool| {
         routes.iter().any(|(router, ring)| {
             ring.replicas(key).contains(&id) && talk(world, *router, id) && admits(world, id, ring) && is_fit(ring)
         })
     };
-    let sources = |key: &Key| config.storage_ids().filter(|id| serves(*id, *key, &|_| has(world, *id, *key))).count();
-    let writes = |id, key| {
+    let readable_copies =
+        |key: &Key| config.storage_ids().filter(|id| serves(*id, *key, &|_| has(world, *id, *key))).count();
+    let can_write = |id, key| {
         serves(id, key, &|ring| ring.replicas(key).iter().all(|to| talk(world, id, *to) && admits(world, *to, ring)))
     };
-    let blocked = config.key_ids().filter(|key| !config.storage_ids().any(|id| writes(id, *key))).count();
-    let (readable, all) = (stored.iter().filter(|key| sources(key) > 0).count(), stored.len());
+    let blocked = config.key_ids().filter(|key| !config.storage_ids().any(|id| can_write(id, *key))).count();
+    let (readable, all) = (stored.iter().filter(|key| readable_copies(key) > 0).count(), stored.len());
     let count =
         say!(lang, "{readable} of {all} stored keys can be read", "已存的 {all} 个键中有 {readable} 个可以读取");
-    let mut words = match stored.iter().map(|key| (sources(key), key)).min() {
+    let mut words = match stored.iter().map(|key| (readable_copies(key), key)).min() {
         None if blocked == 0 => say!(
             lang,
             "No key is stored, but every node that a write needs is there.",
@@ -114,8 +115,8 @@ pub fn sentence(world: &World<Ch>, lang: Lang) -> String {
 pub fn side(world: &World<Ch>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let (config, stored) = (world.protocol(), stored(world));
     let (here, all) = (stored.iter().filter(|key| nodes.iter().any(|id| has(world, *id, **key))).count(), stored.len());
-    let is_told = all > 0 && nodes.iter().any(|id| config.is_storage(*id));
-    is_told.then(|| say!(lang, "has {here} of {all} stored keys", "存有 {all} 个键中的 {here} 个"))
+    let has_caption = all > 0 && nodes.iter().any(|id| config.is_storage(*id));
+    has_caption.then(|| say!(lang, "has {here} of {all} stored keys", "存有 {all} 个键中的 {here} 个"))
 }
 
 #[test]
@@ -132,7 +133,7 @@ fn a_key_can_be_read_until_its_last_replica_crashes() {
     for (id, expected) in [(3, "at least 2"), (1, "k1 from only one"), (4, "0 of 1")] {
         let crash = Input::node(NodeId(id), NodeFault::Crash);
         world.apply(&crash, Micros::from_ms(300), sink);
-        let told = sentence(&world, Lang::En);
-        assert!(told.contains(expected), "{told}");
+        let text = sentence(&world, Lang::En);
+        assert!(text.contains(expected), "{text}");
     }
 }

@@ -17,76 +17,87 @@ use kit::session::NodeFacts;
 /// The colours belong to the nodes, so a key's chip has none.
 pub const KEY: Tint = Tint::NEUTRAL;
 
-/// The ring, with so many of its units round the middle.
-fn ring(x: f64, y: f64, wide: [f64; 4], tall: [f64; 4]) -> Zone {
-    let size = Point { x, y };
-    let form = Form::Backdrop(Area { at: CENTRE, size });
-    Zone::of(form, []).on_laptop(Spot::dots(wide)).on_phone(Spot::dots(tall))
+/// In the first story each storage node stands near its only point on the ring.
+fn idea_zones(config: &Ch) -> Vec<Zone> {
+    let laptop = Spot::on_stage().box_width_px(180.0).box_rows(1);
+    let phone = Spot::on_stage().box_width_px(114.0).box_rows(1);
+    let storage = config.storage_ids().zip([
+        (laptop.x(1.0).y(1.0), phone.x(0.5).y(1.0)),
+        (laptop.x(1.0).y(0.55), phone.x(1.0).y(1.0)),
+        (laptop.x(0.2).y(0.0), phone.x(0.5).y(0.0)),
+        (laptop.x(1.0).y(0.1), phone.x(1.0).y(0.0)),
+        (laptop.x(0.21).y(1.0), phone.x(0.0).y(1.0)),
+    ]);
+    let mut zones: Vec<_> =
+        storage.map(|(id, (laptop, phone))| Zone::of(Form::Line, [id]).on_laptop(laptop).on_phone(phone)).collect();
+    zones.extend([
+        Zone::of(Form::Line, [config.keeper()])
+            .on_laptop(laptop.x(0.0).y(0.57))
+            .on_phone(phone.x(0.0).y(0.62).box_width_px(112.0)),
+        Zone::of(Form::Line, config.client_ids())
+            .on_laptop(laptop.x(0.0).y(1.0).box_width_px(140.0))
+            .on_phone(phone.x(0.0).y(0.0)),
+        Zone::of(Form::Backdrop(Area { at: CENTRE, size: Point { x: 350.0, y: 336.0 } }), [])
+            .on_laptop(Spot::on_stage().x(0.29..=0.79).y(0.01..=0.99))
+            .on_phone(Spot::on_stage().x(0.34..=1.0).y(0.22..=0.755)),
+    ]);
+    zones
 }
 
-fn spot([x, y]: [f64; 2], width_px: f64, rows: u8) -> Spot {
-    Spot::on_stage().x(x).y(y).box_width_px(width_px).box_rows(rows)
-}
-
-/// In the first part each node stands near its point. Later the nodes have points everywhere, and stand in two rows
-/// with the routers between them.
+/// Except in the first story, the storage nodes stand in two rows, with the routers and clients between them.
 pub fn zones(config: &Ch) -> Vec<Zone> {
-    let one = |id, wide, tall| Zone::of(Form::Line, [id]).on_laptop(wide).on_phone(tall);
-    let line = |ids: &[NodeId], wide, tall| Zone::of(Form::Line, ids.to_vec()).on_laptop(wide).on_phone(tall);
-    let (keeper, clients): (_, Vec<_>) = (config.keeper(), config.client_ids().collect());
     if is_idea(config) {
-        let places = [
-            ([1.0, 1.0], [0.5, 1.0]),
-            ([1.0, 0.55], [1.0, 1.0]),
-            ([0.2, 0.0], [0.5, 0.0]),
-            ([1.0, 0.1], [1.0, 0.0]),
-            ([0.21, 1.0], [0.0, 1.0]),
-        ];
-        let storage = config.storage_ids().zip(places);
-        let mut zones: Vec<_> =
-            storage.map(|(id, (wide, tall))| one(id, spot(wide, 180.0, 1), spot(tall, 114.0, 1))).collect();
-        zones.extend([
-            one(keeper, spot([0.0, 0.57], 180.0, 1), spot([0.0, 0.62], 112.0, 1)),
-            line(&clients, spot([0.0, 1.0], 140.0, 1), spot([0.0, 0.0], 114.0, 1)),
-            ring(350.0, 336.0, [0.29, 0.01, 0.79, 0.99], [0.34, 0.22, 1.0, 0.755]),
-        ]);
-        return zones;
+        return idea_zones(config);
     }
+    let keeper = config.keeper();
     let storage: Vec<_> = config.storage_ids().collect();
     let (upper, lower) =
         storage.split_at(storage.len().div_ceil(2) - usize::from(config.replicas == 1 && storage.len() == 7));
     // The spares come last, and a card leaves them out unless it concerns them.
     let row = |ids: &[NodeId], y| {
         let members = ids.partition_point(|id| id.0 < config.members);
-        let part = |places: Range<usize>| {
-            let x = |place: usize| if ids.len() > 1 { place as f64 / (ids.len() - 1) as f64 } else { 0.5 };
+        let part = |indexes: Range<usize>| {
+            let x = |index: usize| if ids.len() > 1 { index as f64 / (ids.len() - 1) as f64 } else { 0.5 };
             // With one copy, keys go from member to member: the spares stand between two, to leave room for an arrow.
-            let (from, to) = match (config.replicas, members, ids.len(), places.start) {
-                (1, 2, 4, 0) => (x(0), x(3)),
-                (1, 2, 4, _) => (x(1), x(2)),
-                _ => (x(places.start), x(places.end.saturating_sub(1))),
+            let has_spares_inside = config.replicas == 1 && members == 2 && ids.len() == 4;
+            let (from, to) = match indexes.start {
+                0 if has_spares_inside => (x(0), x(3)),
+                _ if has_spares_inside => (x(1), x(2)),
+                _ => (x(indexes.start), x(indexes.end.saturating_sub(1))),
             };
             let wide = Spot::on_stage().x(0.54 + 0.46 * from..=0.54 + 0.46 * to).y(y).box_width_px(124.0).box_rows(2);
-            line(&ids[places], wide, Spot::on_stage().x(from..=to).y(y).box_width_px(85.0).box_rows(1))
+            Zone::of(Form::Line, ids[indexes].to_vec())
+                .on_laptop(wide)
+                .on_phone(Spot::on_stage().x(from..=to).y(y).box_width_px(85.0).box_rows(1))
         };
         [part(0..members), part(members..ids.len()).aside()]
     };
-    let beside = f64::from(config.clients - 1);
+    let extra_clients = f64::from(config.clients - 1);
     let mut zones = Vec::from([row(upper, 0.0), row(lower, 1.0)].as_flattened());
     zones.extend([
-        one(keeper, spot([0.57, 0.5], 140.0, 2), spot([0.0, 0.5], 112.0, 1)).aside(),
-        one(NodeId(keeper.0 + 1), spot([1.0, 0.66], 124.0, 0), spot([0.0, 0.715], 112.0, 0)).aside(),
-        line(
-            &clients,
-            Spot::on_stage()
-                .x(1.0)
-                .y(0.34..=0.34 + 0.16 * beside)
-                .box_width_px(124.0)
-                .box_rows(u8::from(config.clients == 1)),
-            Spot::on_stage().x(0.0..=0.28 * beside).y(0.285).box_width_px(112.0 - 36.0 * beside),
-        )
-        .aside(),
-        ring(302.0, 302.0, [0.0, 0.02, 0.425, 0.98], [0.46, 0.255, 0.99, 0.745]),
+        Zone::of(Form::Line, [keeper])
+            .on_laptop(Spot::on_stage().x(0.57).y(0.5).box_width_px(140.0).box_rows(2))
+            .on_phone(Spot::on_stage().x(0.0).y(0.5).box_width_px(112.0).box_rows(1))
+            .aside(),
+        Zone::of(Form::Line, [NodeId(keeper.0 + 1)])
+            .on_laptop(Spot::on_stage().x(1.0).y(0.66).box_width_px(124.0))
+            .on_phone(Spot::on_stage().x(0.0).y(0.715).box_width_px(112.0))
+            .aside(),
+        Zone::of(Form::Line, config.client_ids())
+            .on_laptop(
+                Spot::on_stage()
+                    .x(1.0)
+                    .y(0.34..=0.34 + 0.16 * extra_clients)
+                    .box_width_px(124.0)
+                    .box_rows(u8::from(config.clients == 1)),
+            )
+            .on_phone(
+                Spot::on_stage().x(0.0..=0.28 * extra_clients).y(0.285).box_width_px(112.0 - 36.0 * extra_clients),
+            )
+            .aside(),
+        Zone::of(Form::Backdrop(Area { at: CENTRE, size: Point { x: 302.0, y: 302.0 } }), [])
+            .on_laptop(Spot::on_stage().x(0.0..=0.425).y(0.02..=0.98))
+            .on_phone(Spot::on_stage().x(0.46..=0.99).y(0.255..=0.745)),
     ]);
     zones
 }
@@ -132,8 +143,8 @@ pub fn node(world: &World<Ch>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         let members = say!(lang, "{nodes} nodes", "{nodes} 个节点");
         facts.show(Fact::words("members", lang.pick("knows", "已知"), members));
         // In the first part the router does no more than pass requests on.
-        let keeps = id == config.keeper() && !is_idea(config);
-        if keeps {
+        let shows_keeper = id == config.keeper() && !is_idea(config);
+        if shows_keeper {
             facts.role(lang.pick("keeper", "管理者")).crowned(true);
             facts.timer(arc(slot, &Timer::Heartbeat));
         }
@@ -141,7 +152,7 @@ pub fn node(world: &World<Ch>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         if !is_idea(config) && (epoch > 1 || slot.disk.pending.is_some()) {
             let label = lang.pick("uses ring", "环的编号");
             facts.show(Fact::words("ring", label, epoch.to_string()).on_disk());
-        } else if keeps {
+        } else if shows_keeper {
             let job = lang.pick("decides who joins", "决定谁能加入");
             facts.show(Fact::words("job", "", job));
         }
@@ -210,7 +221,7 @@ fn storage(world: &World<Ch>, id: NodeId, slot: &Slot<Ch>, lang: Lang, facts: &m
         let count = say!(lang, "{count}", "{count} 个");
         facts.show(Fact::words("gained", lang.pick("gained", "新增"), count));
     }
-    let key = in_demand(world);
+    let key = key_in_focus(world);
     let has = |slot: &Slot<Ch>| slot.disk.item(key).is_some();
     let part = |en, zh| Fact::new("part", lang.pick(en, zh), vec![chip(key)]);
     let replicas = ring_now(world).map_or(&[][..], |ring| ring.replicas(key));
@@ -229,7 +240,7 @@ fn storage(world: &World<Ch>, id: NodeId, slot: &Slot<Ch>, lang: Lang, facts: &m
 }
 
 /// The key whose replicas the plates name: one on the ring that a client asks for, or else the story's.
-fn in_demand(world: &World<Ch>) -> Key {
+fn key_in_focus(world: &World<Ch>) -> Key {
     let nodes = world.slots().iter().filter_map(|slot| slot.node.as_ref());
     let mut asked = nodes.filter_map(|node| Some(Node::client(node)?.waiting?.op.key()));
     asked.find(|key| key.0 < FOLLOWED).unwrap_or(STORY_KEY)

@@ -1,4 +1,5 @@
-//! The claims: properties of keys on nodes that join, leave and crash.
+//! The properties of the ring: acknowledged writes stay readable, a change of members moves no key needlessly, and
+//! loads and shares stay within their bounds.
 
 use super::setup::BROKEN;
 use super::{Ch, HashingLesson};
@@ -58,7 +59,7 @@ impl Claims for HashingLesson {
         }
         wiped(id, random.span(Micros::ZERO, setting.faults_for - setting.pace)).into()
     }
-    /// A register of each key.
+    /// Checks the history with each key as a separate register.
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Ch>>, limit: u64) -> Option<Judged> {
         let content = |value: hashing::Value| Some(Value::Number(i64::from(value)));
         let asked = |request: &Request| match *request {
@@ -77,7 +78,7 @@ impl Claims for HashingLesson {
     }
 }
 
-/// Every property, with nothing seen of it yet.
+/// The properties of all schemes.
 fn properties() -> Vec<Watch<Ch>> {
     vec![
         Watch::always(
@@ -184,7 +185,7 @@ fn failed_over(_: NodeId, note: &Note) -> Option<Text> {
     Some(text!("The request for {key} went on to S{to}, a replica.", "{key} 改向副本 S{to} 请求。"))
 }
 
-/// Remembers the keeper's epoch, which falls only with a loss on its disk.
+/// Reports that the keeper's epoch has fallen, which happens only if its disk loses data.
 fn ring_lost(epoch: &mut u64, world: &World<Ch>, _: &[Record<Ch>]) -> Option<Text> {
     let now = ring_now(world)?.epoch();
     (now < core::mem::replace(epoch, now))
@@ -214,10 +215,12 @@ fn on_no_disk(acknowledged: &mut Acknowledged, world: &World<Ch>, records: &[Rec
 /// Tracks acknowledged writes, and looks for a key that cannot be read back as acknowledged.
 fn unreadable(acknowledged: &mut Acknowledged, world: &World<Ch>, records: &[Record<Ch>]) -> Option<Text> {
     acknowledge(acknowledged, records);
-    told(records, |id, note| missed(acknowledged, world, id, note)).or_else(|| lost(acknowledged, world))
+    told(records, |id, note| stale_read(acknowledged, world, id, note))
+        .or_else(|| on_no_running_replica(acknowledged, world))
 }
 
-fn lost(acknowledged: &Acknowledged, world: &World<Ch>) -> Option<Text> {
+/// Reports an acknowledged write that no running replica has, although fewer nodes have failed than it has copies.
+fn on_no_running_replica(acknowledged: &Acknowledged, world: &World<Ch>) -> Option<Text> {
     let view = ring_now(world)?;
     let promised = usize::from(world.protocol().replicas).min(view.members.nodes.len());
     acknowledged.iter().find_map(|(key, version)| {
@@ -227,7 +230,7 @@ fn lost(acknowledged: &Acknowledged, world: &World<Ch>) -> Option<Text> {
             let item = slot.and_then(|slot| slot.disk.item(*key));
             item.is_some_and(|item| item.version >= *version)
         };
-        // So it is after nearly every step; then nothing more need be looked at.
+        // The usual case: a running replica has the write.
         if replicas.iter().any(has) {
             return None;
         }
@@ -261,7 +264,8 @@ fn lost(acknowledged: &Acknowledged, world: &World<Ch>) -> Option<Text> {
     })
 }
 
-fn missed(acknowledged: &Acknowledged, world: &World<Ch>, id: NodeId, note: &Note) -> Option<Text> {
+/// Reports a read in the current ring that misses the last acknowledged write.
+fn stale_read(acknowledged: &Acknowledged, world: &World<Ch>, id: NodeId, note: &Note) -> Option<Text> {
     let Note::Served(key, epoch, found) = note else {
         return None;
     };
@@ -313,7 +317,7 @@ fn unbalanced(world: &World<Ch>, records: &[Record<Ch>]) -> Option<Text> {
     let config = world.protocol();
     let members = &committed(world, records)?.members.nodes;
     let ring = ring_of(config, members);
-    // The claim is about the points that were asked for.
+    // The bound uses the configured number of points, even if a broken variant uses fewer.
     let promised = 1.0 + 5.5 / libm::sqrt(f64::from(config.settings.vnodes));
     let fair = 1e6 / members.len().max(1) as f64;
     let mut shares = members.iter().zip(ring.shares_ppm());

@@ -23,27 +23,27 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     kit::messages! { wanted, match message {
         Ask(number, asked) => {
             kind: Client, exchange: Asks, letters: "C", handler: "on_ask",
-            label: {verb(*asked, lang).to_owned()}, badge: chip(&asked.key()),
+            label: {verb(*asked, lang).to_owned()}, chip: chip(&asked.key()),
             description: ("request {number}: {}", "请求 {number}：{}", op(*asked)),
         }
         Answer(number, reply @ (Reply::Written(key, _) | Reply::Found(key, _))) => {
             kind: Client, exchange: Answers, letters: "A", handler: "on_client_message",
-            label: {result(reply)}, badge: chip(key),
+            label: {result(reply)}, chip: chip(key),
             description: ("answer {number}: {}", "答复 {number}：{}", This::reply(reply, lang)),
         }
         Read { epoch, key, .. } => {
             kind: Data, exchange: Asks, letters: "R", handler: "on_read",
-            label: ("read", "读取"), badge: chip(key),
+            label: ("read", "读取"), chip: chip(key),
             description: ("read {key}, ring {epoch}", "读取 {key}，环 {epoch}"),
         }
         Write { epoch, key, value, .. } => {
             kind: Data, exchange: Asks, letters: "W", handler: "on_write",
-            label: ("write", "写入"), badge: chip(key),
+            label: ("write", "写入"), chip: chip(key),
             description: ("write {key} = {value}, ring {epoch}", "写入 {key} = {value}，环 {epoch}"),
         }
         Done(_, reply @ (Reply::Written(key, _) | Reply::Found(key, _))) => {
             kind: Data, exchange: Answers, letters: "ok", handler: "on_done",
-            label: {result(reply)}, badge: chip(key),
+            label: {result(reply)}, chip: chip(key),
             description: {This::reply(reply, lang)},
         }
         Refused(_, Refusal::Stale(Members { epoch, .. })) => {
@@ -59,7 +59,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         // The Code tab shows `admit`, since the point of interest is which writes may be stored.
         Store { key, item, .. } => {
             kind: Data, exchange: Asks, letters: "S", handler: "admit",
-            label: ("copy", "复制"), badge: chip(key),
+            label: ("copy", "复制"), chip: chip(key),
             description: ("store {key} = {}", "存储副本 {key} = {}", item.value),
         }
         Stored(_) => {
@@ -104,7 +104,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Transfer(_, items) if items.len() == 1 => {
             kind: Data, exchange: Answers, letters: "T", handler: "on_transfer",
-            label: ("copy", "复制"), badge: chip(&items[0].0),
+            label: ("copy", "复制"), chip: chip(&items[0].0),
             description: ("hands 1 keys over: {}", "移交 1 个键：{}", items[0].0),
         }
         Transfer(_, items) => {

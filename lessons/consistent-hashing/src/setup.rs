@@ -140,7 +140,7 @@ fn is_idea(params: &Params) -> bool {
 }
 
 /// Whether the story is `virtual-nodes`.
-pub fn tells_leaving(params: &Params) -> bool {
+pub fn is_virtual_nodes_story(params: &Params) -> bool {
     params.place(&PARAMS, "story", &[false, true])
 }
 
@@ -202,16 +202,16 @@ impl Lesson for HashingLesson {
         let latency = Latency::Uniform(Micros(mean / 2), Micros(mean + mean / 2));
         WorldConfig { seed, link: LinkSettings::with_latency(latency) }
     }
-    /// The idea has its own numbers of everything, and of the rules that can be left out only the ring itself.
+    /// The first story's system has fixed sizes, and `modulo` is its only broken variant.
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         match key {
             _ if !is_idea(params) => true,
-            "variant" => value <= 1,
+            "variant" => value <= Variant::Modulo as i64,
             "nodes" | "vnodes" | "replicas" | "load_percent" | "clients" | "story" => false,
             _ => true,
         }
     }
-    /// Until a crash is noticed, and the ring has changed.
+    /// The time until a crash is noticed and the ring has changed.
     fn pace(params: &Params) -> Micros {
         let config = Self::protocol(params);
         Micros(config.heartbeat.0 * u64::from(config.silent_max + 1))

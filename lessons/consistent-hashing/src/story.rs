@@ -1,4 +1,5 @@
-//! The teaching, and what the three stories share.
+//! Lists the stories on the basic ring, a replicated system and virtual nodes, and holds their shared pins, acts and
+//! questions.
 
 pub mod idea;
 mod system;
@@ -60,19 +61,19 @@ impl Teaching for HashingLesson {
         }
         if is_idea(config) {
             // The first request is the one that the lesson shows before its story begins.
-            let is_it = |(_, request): &(NodeId, Request)| idea::walks(*request);
-            let place = all.iter().position(is_it).unwrap_or(0);
-            all[..=place].rotate_right(1);
+            let is_story_write = |(_, request): &(NodeId, Request)| idea::walks(*request);
+            let index = all.iter().position(is_story_write).unwrap_or(0);
+            all[..=index].rotate_right(1);
         }
         all
     }
 }
 
-fn tells_idea(params: &Params) -> bool {
+fn is_idea_story(params: &Params) -> bool {
     is_idea(&HashingLesson::protocol(params))
 }
 
-/// Also the stories' fallback, since a reader who interferes may come to a card by another way.
+/// A pin on the summary inside the ring. It also stands in for a pin whose target a learner's own acts have removed.
 fn middle(seen: &Seen<'_, Ch>) -> Option<Subject> {
     seen.once_card_reached(MIDDLE)
 }
@@ -134,7 +135,7 @@ fn is_idle(world: &World<Ch>) -> bool {
     clients.all(|client| client.waiting.is_none())
 }
 
-/// A client that is asked again and again would never be done.
+/// Lets the client write every key, unless it is busy: a card repeats its act, which would keep refilling the queue.
 fn fill_when_idle(world: &World<Ch>) -> Option<Input> {
     is_idle(world).then(|| client_asks(world, Request::Fill)).flatten()
 }
@@ -159,13 +160,19 @@ fn moved_question() -> Prediction<Ch> {
         .answer(|world, records| {
             committed(world, records)?;
             let (moved, keys) = (moved(world)?, usize::from(world.protocol().keys));
-            Some(usize::from(moved > keys / 3) + usize::from(moved > 2 * keys / 3))
+            Some(if moved > 2 * keys / 3 {
+                MOST_MOVE
+            } else if moved > keys / 3 {
+                SOME_MOVE
+            } else {
+                FEW_MOVE
+            })
         })
         .within(Micros::from_s(5))
-        .otherwise(3)
+        .otherwise(JOIN_FAILS)
 }
 
-/// The ring before the one that has just been committed, as a node has it that has not heard yet.
+/// The previous ring, read from a node that has not yet heard of the latest commit.
 fn ring_before(world: &World<Ch>) -> Option<&View> {
     let now = ring_now(world)?.epoch();
     let views = world.slots().iter().map(|slot| &slot.disk.view);
@@ -187,6 +194,12 @@ fn joins(world: &World<Ch>, records: &[Record<Ch>]) -> bool {
     noted(records, |_, note| matches!(note, Note::Proposes(next) if next.nodes.len() == members + 1))
 }
 
+// The options of `shares_of_the_keys`.
+const FEW_MOVE: usize = 0;
+const SOME_MOVE: usize = 1;
+const MOST_MOVE: usize = 2;
+const JOIN_FAILS: usize = 3;
+
 fn shares_of_the_keys(world: &World<Ch>) -> Vec<Text> {
     let keys = world.protocol().keys;
     let (third, most) = (keys / 3, 2 * keys / 3);
@@ -197,6 +210,10 @@ fn shares_of_the_keys(world: &World<Ch>) -> Vec<Text> {
         Text::new("the node fails to join", "该节点未能加入"),
     ]
 }
+
+// The options of `members_or_nobody`.
+const NOBODY: usize = 0;
+const FIRST_MEMBER: usize = 1;
 
 fn members_or_nobody(world: &World<Ch>) -> Vec<Text> {
     let nobody = Text::new("nobody within five seconds", "五秒内没有节点应答");

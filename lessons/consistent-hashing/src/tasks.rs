@@ -1,4 +1,6 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks on the ring: add a node, read past a crashed owner, take down all replicas of a key, and break each faulty
+//! variant. Also the runs that refute common mistakes. The `*_label` functions word a line of a task's checklist, with
+//! the present state in brackets.
 
 use super::outlook::{has, stored};
 use super::properties::{committed, ring_now, written};
@@ -21,17 +23,20 @@ const SOURCES: usize = 3;
 pub fn tasks() -> Vec<Task<Ch>> {
     vec![
         task!("take-in", settings: [PLACED; "variant" = "none"], |world, _, it: Progress| {
-            milestone it.best_spare(world).is_some_and(|id| it.sources(id) >= SOURCES) => (|lang| it.spare_words(world, lang));
+            milestone it.best_spare(world).is_some_and(|id| it.sources(id) >= SOURCES)
+                => (|lang| it.spare_label(world, lang));
             it.has_joined => ("a ring with that node takes effect", "包含该节点的环生效");
         }),
         task!("read-on", settings: [PLACED; "variant" = "none"], |world, step| {
-            milestone key_to_read(world).is_some() => (|lang| stored_words(world, lang));
-            milestone key_to_read(world).is_some_and(|key| is_owner_down(world, key)) => (|lang| owner_words(world, lang));
+            milestone key_to_read(world).is_some() => (|lang| stored_label(world, lang));
+            milestone key_to_read(world).is_some_and(|key| is_owner_down(world, key))
+                => (|lang| owner_label(world, lang));
             reads_past_the_owner(world, step) => ("another node answers a read with its value", "另一个节点应答读取，给出它的值");
         }),
         task!("out-of-reach", settings: [PLACED; "variant" = "none"], |world, _, it: Progress| {
-            milestone !it.acknowledged.is_empty() => (|lang| it.acknowledged_words(world, lang));
-            it.acknowledged.iter().any(|key| replicas_left(world, *key).is_empty()) => (|lang| it.replica_words(world, lang));
+            milestone !it.acknowledged.is_empty() => (|lang| it.acknowledged_label(world, lang));
+            it.acknowledged.iter().any(|key| replicas_left(world, *key).is_empty())
+                => (|lang| it.replica_label(world, lang));
         }),
         task!("break-modulo", settings: [PLACED; "variant" = "modulo"], breaks "affected-arcs"),
         task!("break-points", settings: [PLACED; "variant" = "one-point"], breaks "balance"),
@@ -46,11 +51,13 @@ pub fn tasks() -> Vec<Task<Ch>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Ch>> {
     vec![
-        mistake!("modulo-is-fine", script: "break-modulo", settings: ["variant" = "modulo"], |world, step| committed(world, step).is_some() && most_moved(world)),
-        mistake!("relieves-all", script: "relieves-one", settings: ["variant" = "one-point"], when_remembered(relieves_one_only)),
+        mistake!("modulo-is-fine", script: "break-modulo", settings: ["variant" = "modulo"],
+            |world, step| committed(world, step).is_some() && most_moved(world)),
+        mistake!("relieves-all", script: "relieves-one", settings: ["variant" = "one-point"],
+            when_remembered(relieves_one_only)),
         mistake!("writes-go-on", script: "write-waits", settings: [], when_remembered(write_waits)),
         mistake!("all-at-once", script: "old-ring", settings: [], when_remembered(refused_then_written)),
-        mistake!("crash-moves", script: "back-in-time", settings: [], when_remembered(back_in_time)),
+        mistake!("crash-moves", script: "back-in-time", settings: [], when_remembered(returns_before_ring_changes)),
         mistake!("last-node", script: "one-has-all", settings: ["variant" = "last-node"], when_remembered(one_has_all)),
     ]
 }
@@ -102,17 +109,17 @@ impl Progress {
         keys
     }
 
-    fn spare_words(&self, world: &World<Ch>, lang: Lang) -> String {
+    fn spare_label(&self, world: &World<Ch>, lang: Lang) -> String {
         let spare = self.best_spare(world).filter(|id| self.sources(*id) > 0);
         let state = spare.map(|id| say!(lang, "S{id}, from {}", "S{id} 已从 {} 个节点接管", self.sources(id)));
         with_state(lang, "a spare node takes keys from at least 3 nodes", "备用节点从至少 3 个节点接管键", state)
     }
 
-    fn acknowledged_words(&self, world: &World<Ch>, lang: Lang) -> String {
-        with_state(lang, "a write is acknowledged", "写入得到确认", places(world, &self.weakest_first(world), lang))
+    fn acknowledged_label(&self, world: &World<Ch>, lang: Lang) -> String {
+        with_state(lang, "a write is acknowledged", "写入得到确认", locations(world, &self.weakest_first(world), lang))
     }
 
-    fn replica_words(&self, world: &World<Ch>, lang: Lang) -> String {
+    fn replica_label(&self, world: &World<Ch>, lang: Lang) -> String {
         let state = self.weakest_first(world).first().and_then(|key| {
             let left = replicas_left(world, *key);
             (!left.is_empty()).then(|| say!(lang, "{key} still has {}", "{key} 还剩 {}", labels(&left)))
@@ -148,23 +155,23 @@ fn reads_past_the_owner(world: &World<Ch>, step: &[Record<Ch>]) -> bool {
     })
 }
 
-fn stored_words(world: &World<Ch>, lang: Lang) -> String {
-    with_state(lang, "a key is stored", "存有一个键", places(world, key_to_read(world).as_slice(), lang))
+fn stored_label(world: &World<Ch>, lang: Lang) -> String {
+    with_state(lang, "a key is stored", "存有一个键", locations(world, key_to_read(world).as_slice(), lang))
 }
 
-fn owner_words(world: &World<Ch>, lang: Lang) -> String {
+fn owner_label(world: &World<Ch>, lang: Lang) -> String {
     let state =
         key_to_read(world).and_then(|key| Some(say!(lang, "S{} owns {key}", "{key} 归 S{}", owner(world, key)?)));
     with_state(lang, "its owner is down, but still in the ring", "它的归属节点已宕机，但仍在环中", state)
 }
 
 /// Where the first three of these keys are stored.
-fn places(world: &World<Ch>, keys: &[Key], lang: Lang) -> Option<String> {
-    let place = |key: &Key| {
+fn locations(world: &World<Ch>, keys: &[Key], lang: Lang) -> Option<String> {
+    let location = |key: &Key| {
         let holders = world.protocol().storage_ids().filter(|id| has(world, *id, *key));
         say!(lang, "{key} is on {}", "{key} 存于 {}", joined(holders.map(node_label), " "))
     };
-    (!keys.is_empty()).then(|| strung(keys.iter().take(3).map(place), lang.pick("; ", "；")))
+    (!keys.is_empty()).then(|| strung(keys.iter().take(3).map(location), lang.pick("; ", "；")))
 }
 
 fn with_state(lang: Lang, en: &'static str, zh: &'static str, state: Option<String>) -> String {
@@ -215,7 +222,7 @@ fn refused_then_written(was_refused: &mut bool, _: &World<Ch>, step: &[Record<Ch
 }
 
 /// A node that crashed serves a value again before a new ring is proposed.
-fn back_in_time(crashed: &mut Option<NodeId>, _: &World<Ch>, step: &[Record<Ch>]) -> bool {
+fn returns_before_ring_changes(crashed: &mut Option<NodeId>, _: &World<Ch>, step: &[Record<Ch>]) -> bool {
     for record in step {
         match &record.what {
             What::Input { .. } | What::Spoiled { .. } => *crashed = record.crashed().or(*crashed),

@@ -29,16 +29,16 @@ impl Picture for HashingLesson {
         if is_idea(&config) {
             return idea::places(&config);
         }
-        let stored = config.members + config.spares;
+        let storage_count = config.members + config.spares;
         let corner = |side: f64| Point { x: CENTRE.x + side * NODES_OUT.x, y: CENTRE.y + side * NODES_OUT.y };
-        let storage = scene::ring(stored, corner(-1.0), corner(1.0));
+        let storage = scene::ring(storage_count, corner(-1.0), corner(1.0));
         // The keeper talks to every node; the other routers are placed clear of the traffic.
         let others = (1..config.routers).map(|k| Point { x: 800.0 - 76.0 * f64::from(k), y: 556.0 });
         // With equally many nodes on each side, one sits at the bottom centre, where its caption needs room.
-        let aside = u16::from(stored.is_multiple_of(2) && !config.clients.is_multiple_of(2));
-        let clients = scene::row(config.clients + aside, 582.0);
+        let empty_seats = u16::from(storage_count.is_multiple_of(2) && !config.clients.is_multiple_of(2));
+        let clients = scene::row(config.clients + empty_seats, 582.0);
         let place = |radius| move |at| Place { at, radius };
-        let small = if stored > 8 { 27.0 } else { 33.0 };
+        let small = if storage_count > 8 { 27.0 } else { 33.0 };
         storage
             .into_iter()
             .map(place(small))
@@ -95,55 +95,57 @@ pub fn tint(id: NodeId) -> Tint {
 
 /// What the State tab lists of a node: what is on its disk, and then what is in its memory.
 pub fn rows(config: &Ch, id: NodeId, slot: &Slot<Ch>, lang: Lang) -> Vec<ViewRow> {
-    let (disk, keeps, mut rows) = (&slot.disk, id == config.keeper(), Vec::new());
+    const ON_DISK: bool = true;
+    const IN_MEMORY: bool = false;
+    let (disk, is_keeper, mut rows) = (&slot.disk, id == config.keeper(), Vec::new());
     let mut add = |en, zh, value: String, durable| rows.push(row(lang.pick(en, zh), value, durable));
     let pending = joined(disk.pending.iter().map(|next| members(&next.view.members)), "");
     if config.is_storage(id) {
         let items = config.key_ids().filter_map(|key| Some(format!("{key}={}", disk.item(key)?.value)));
-        add("items", "存储的键", joined(items, " "), true);
-        add("ring", "环", members(&disk.view.members), true);
-        add("next ring", "下一个环", pending, true);
-        add("in sync for", "已同步到环", disk.synced_epoch.to_string(), true);
+        add("items", "存储的键", joined(items, " "), ON_DISK);
+        add("ring", "环", members(&disk.view.members), ON_DISK);
+        add("next ring", "下一个环", pending, ON_DISK);
+        add("in sync for", "已同步到环", disk.synced_epoch.to_string(), ON_DISK);
     } else if config.is_router(id) {
-        add("members", "成员", members(&disk.view.members), true);
-        if keeps {
-            add("next members", "下一批成员", pending, true);
-            add("wanted", "应有的成员", or_nobody(&disk.wanted), true);
+        add("members", "成员", members(&disk.view.members), ON_DISK);
+        if is_keeper {
+            add("next members", "下一批成员", pending, ON_DISK);
+            add("wanted", "应有的成员", node_list(&disk.wanted), ON_DISK);
         }
     } else {
-        add("requests", "请求次数", disk.sequence.to_string(), true);
+        add("requests", "请求次数", disk.sequence.to_string(), ON_DISK);
     }
     match &slot.node {
         Some(Node::Storage(storage)) => {
             let missing = storage.fetch.iter().flat_map(|fetch| &fetch.missing);
             let waits = |write: &Write| format!("{} ({})", write.key, labels(&write.waiting));
-            add("missing", "缺少的键", joined(missing.map(Key::to_string), " "), false);
-            add("writes waiting", "等待中的写入", joined(storage.writes.iter().map(waits), " "), false);
+            add("missing", "缺少的键", joined(missing.map(Key::to_string), " "), IN_MEMORY);
+            add("writes waiting", "等待中的写入", joined(storage.writes.iter().map(waits), " "), IN_MEMORY);
         }
         Some(Node::Router(router)) => {
             let call = |call: &Call| format!("{} ×{}", op(call.op), call.attempts);
-            add("calls", "调用", joined(router.calls.iter().map(call), " "), false);
-            if keeps {
+            add("calls", "调用", joined(router.calls.iter().map(call), " "), IN_MEMORY);
+            if is_keeper {
                 let silent = (0..).map(NodeId).zip(&router.silent).filter(|(_, pings)| **pings > 1);
                 let silent = silent.map(|(id, pings)| format!("S{id}: {pings}"));
-                add("unanswered pings", "未答复的 ping", joined(silent, " "), false);
-                add("prepared", "已准备好", or_nobody(&router.prepared), false);
+                add("unanswered pings", "未答复的 ping", joined(silent, " "), IN_MEMORY);
+                add("prepared", "已准备好", node_list(&router.prepared), IN_MEMORY);
             }
         }
         Some(Node::Client(client)) => {
             let waiting = client.waiting.iter().map(|it| format!("#{} {}", it.number, op(it.op)));
-            add("waits for", "等待中", joined(waiting, ""), false);
-            add("queue", "队列", client.queue.len().to_string(), false);
+            add("waits for", "等待中", joined(waiting, ""), IN_MEMORY);
+            add("queue", "队列", client.queue.len().to_string(), IN_MEMORY);
         }
         None => {}
     }
     rows
 }
 
-fn or_nobody(nodes: &[NodeId]) -> String {
+fn node_list(nodes: &[NodeId]) -> String {
     joined(nodes.iter().map(|id| node_label(*id)), " ")
 }
 
 fn members(members: &Members) -> String {
-    format!("{}: {}", members.epoch, or_nobody(&members.nodes))
+    format!("{}: {}", members.epoch, node_list(&members.nodes))
 }

@@ -33,24 +33,24 @@ impl Wording for HashingLesson {
             Reply::Found(key, Some(item)) => format!("{key} = {}", item.value),
         } }
     }
-    /// `put k1 5`, `get k1`, `fill`, `join S6`, `leave S2`.
     fn export_reply(reply: &Reply) -> Option<Returned> {
         let Reply::Found(_, item) = reply else {
             return None;
         };
         Some(Returned::Value(item.map(|item| item.value.into())))
     }
+    /// `put k1 5`, `get k1`, `fill`, `join S6`, `leave S2`.
     fn parse_request(words: &str) -> Option<Request> {
         let words: Vec<&str> = words.split_whitespace().collect();
         Some(match words[..] {
             ["put", key, value] => {
                 let value = value.parse().ok()?;
-                Request::Do(Op::Put(Key(numbered(key, "k")?), value))
+                Request::Do(Op::Put(Key(parse_index(key, "k")?), value))
             }
-            ["get", key] => Request::Do(Op::Get(Key(numbered(key, "k")?))),
+            ["get", key] => Request::Do(Op::Get(Key(parse_index(key, "k")?))),
             ["fill"] => Request::Fill,
-            ["join", node] => Request::Join(NodeId(numbered(node, "S")?)),
-            ["leave", node] => Request::Leave(NodeId(numbered(node, "S")?)),
+            ["join", node] => Request::Join(NodeId(parse_index(node, "S")?)),
+            ["leave", node] => Request::Leave(NodeId(parse_index(node, "S")?)),
             _ => return None,
         })
     }
@@ -98,8 +98,8 @@ pub fn labels(nodes: &[NodeId]) -> String {
     names.join(" ")
 }
 
-/// A name of a letter and a number from one, as a number from zero.
-fn numbered(word: &str, letter: &str) -> Option<u16> {
+/// The index in a name: `k1` gives 0. Leading zeros and signs are refused.
+fn parse_index(word: &str, letter: &str) -> Option<u16> {
     let digits = word.strip_prefix(letter)?;
     let number: u16 = digits.parse().ok()?;
     let plain = number.to_string() == digits;

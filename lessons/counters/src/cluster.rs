@@ -11,6 +11,8 @@ pub type Record = sim::Record<Counters>;
 pub const R1: NodeId = NodeId(0);
 pub const R2: NodeId = NodeId(1);
 
+pub const HONEST: Lie = Lie(0);
+
 /// The disks of all replicas, including those that are down.
 pub fn disks(world: &World) -> impl Iterator<Item = (NodeId, &Disk)> {
     let disks = world.slots().iter().map(|slot| &slot.disk);
@@ -58,7 +60,7 @@ pub fn has_spread(world: &World) -> bool {
 }
 
 /// Whether a replica is down with updates that exist neither on another disk nor in a message.
-pub fn is_away(world: &World, id: NodeId) -> bool {
+pub fn is_down_with_only_copy(world: &World, id: NodeId) -> bool {
     let Some(slot) = world.slot(id).filter(|slot| slot.node.is_none()) else {
         return false;
     };
@@ -78,7 +80,7 @@ pub fn unacked(world: &World, id: NodeId) -> impl Iterator<Item = NodeId> {
 
 /// Whether no node lies at the moment.
 pub fn is_honest(world: &World) -> bool {
-    world.slots().iter().all(|slot| slot.lie == Lie(0))
+    world.slots().iter().all(|slot| slot.lie == HONEST)
 }
 
 /// The state of a running client.

@@ -13,6 +13,19 @@ use kit::session::Param;
 use kit::session::experiment::{Axis, Experiment, Summary, Theory};
 use kit::sweep::{axis, lines, wrong};
 
+// The series of the experiment on last-writer-wins.
+const LAST_WRITER_WINS: usize = 0;
+const G_COUNTER: usize = 1;
+
+// The first series of the experiment on gossip.
+const PUSH: usize = 0;
+const PULL: usize = 1;
+
+// The first series of the experiment on delivery. The last one sends states.
+const SENT_ONCE: usize = 0;
+const RESENT: usize = 1;
+const DEDUPLICATED: usize = 2;
+
 #[rustfmt::skip]
 static REPLICAS: [Param; 1] = [param!("nodes", 2..=8, default: 2,
     label: ("Replicas (n)", "副本数（n）"),
@@ -35,12 +48,16 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         params: &REPLICAS,
         points: |_| vec![0.1, 0.2, 0.5, 1.0, 2.0, 3.0, 5.0, 10.0],
         series: |_| lines(&TINTS, [Text::new("last writer wins", "最后写入者胜"), Text::new("G-counter", "G-Counter（只增）")]),
-        trial: |params, series, load, seed| Some(trials::lost_share(series == 0, params.count(&REPLICAS, "nodes"), load, seed)),
+        trial: |params, series, load, seed| {
+            Some(trials::lost_share(series == LAST_WRITER_WINS, params.count(&REPLICAS, "nodes"), load, seed))
+        },
         summary: Summary::Mean,
         theory: &[
-            Theory { label: Text::new("last writer wins, in theory", "最后写入者胜：理论值"), tint: TINTS[0], about: Some(0),
+            Theory { label: Text::new("last writer wins, in theory", "最后写入者胜：理论值"),
+                tint: TINTS[LAST_WRITER_WINS], about: Some(LAST_WRITER_WINS),
                 value: |params, load| Some(theory::lost_share(params.count(&REPLICAS, "nodes"), load)) },
-            Theory { label: Text::new("nothing lost", "毫无丢失"), tint: TINTS[1], about: Some(1), value: |_, _| Some(0.0) },
+            Theory { label: Text::new("nothing lost", "毫无丢失"),
+                tint: TINTS[G_COUNTER], about: Some(G_COUNTER), value: |_, _| Some(0.0) },
             wrong(Text::new("“Only one replica counts”", "“只有一个副本算数”"),
                 |params, _| Some(1.0 - 1.0 / f64::from(params.count(&REPLICAS, "nodes")))),
         ],
@@ -60,9 +77,11 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         trial: |_, series, n, seed| trials::rounds(series, n as u16, seed),
         summary: Summary::Mean,
         theory: &[
-            Theory { label: Text::new("push, exact mean", "推：精确期望"), tint: TINTS[0], about: Some(0),
+            Theory { label: Text::new("push, exact mean", "推：精确期望"),
+                tint: TINTS[PUSH], about: Some(PUSH),
                 value: |_, n| Some(theory::rounds(Gossip::Push, n)) },
-            Theory { label: Text::new("pull, exact mean", "拉：精确期望"), tint: TINTS[1], about: Some(1),
+            Theory { label: Text::new("pull, exact mean", "拉：精确期望"),
+                tint: TINTS[PULL], about: Some(PULL),
                 value: |_, n| Some(theory::rounds(Gossip::Pull, n)) },
             wrong(Text::new("“Push doubles every round”", "“推：每轮翻一倍”"),
                 |_, n| Some(libm::log(n) / core::f64::consts::LN_2)),
@@ -80,12 +99,16 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         params: &DUPLICATION,
         points: |_| vec![0.0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6],
         series: |_| lines(&TINTS, [Text::new("sent once", "只发一次"), Text::new("resent", "重发"), Text::new("resent and deduplicated", "重发并去重"), Text::new("states", "状态")]),
-        trial: |params, series, loss, seed| trials::times_counted(series, loss, params.count(&DUPLICATION, "duplication"), seed),
+        trial: |params, series, loss, seed| {
+            trials::times_counted(series, loss, params.count(&DUPLICATION, "duplication"), seed)
+        },
         summary: Summary::Mean,
         theory: &[
-            Theory { label: Text::new("sent once, in theory", "只发一次：理论值"), tint: TINTS[0], about: Some(0),
+            Theory { label: Text::new("sent once, in theory", "只发一次：理论值"),
+                tint: TINTS[SENT_ONCE], about: Some(SENT_ONCE),
                 value: |params, loss| Some((1.0 - loss) * (1.0 + f64::from(params.count(&DUPLICATION, "duplication")) / 100.0)) },
-            Theory { label: Text::new("resent, in theory", "重发：理论值"), tint: TINTS[1], about: Some(1),
+            Theory { label: Text::new("resent, in theory", "重发：理论值"),
+                tint: TINTS[RESENT], about: Some(RESENT),
                 value: |_, loss| Some(1.0 / (1.0 - loss)) },
             wrong(Text::new("“Resending alone is enough”", "“只要重发就够了”"),
                 |_, _| Some(1.0)),

@@ -1,14 +1,14 @@
-//! Where updates can still spread and who can still count, given who runs and who reaches whom.
+//! Tells the learner where updates can still spread, and which clients can still count, under the present faults.
 
-use crate::cluster::{World, client, disks, is_away};
+use crate::cluster::{HONEST, World, client, disks, is_down_with_only_copy};
 use crate::protocol::{FLIPS, Gossip, Mode, Reply, Variant};
 use engine::i18n::{Lang, say};
-use engine::sim::{Lie, NodeId, Slot};
+use engine::sim::{NodeId, Slot};
 use kit::session::Outlook;
 use kit::{hears, is_awake, talks};
 
 /// Whether updates can go straight from one replica to another.
-fn passes(world: &World, from: NodeId, to: NodeId) -> bool {
+fn passes_updates(world: &World, from: NodeId, to: NodeId) -> bool {
     let counters = world.protocol();
     let is_discarded =
         counters.checksum && counters.has_slots() && world.slot(from).is_some_and(|slot| slot.lie == FLIPS);
@@ -21,20 +21,25 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
     let awake: Vec<_> = counters.replica_ids().filter(|id| is_awake(world, *id)).collect();
     // Operations are never passed on.
     let hops_max = if counters.mode == Mode::Op { 1 } else { awake.len() };
-    let gap = |hops| {
+    // The first pair of running replicas between which an update cannot travel within `hops` messages.
+    let unreachable_pair = |hops| {
         awake.iter().find_map(|from| {
             let mut reached = vec![*from];
             for _ in 0..hops {
                 reached = awake
                     .iter()
                     .copied()
-                    .filter(|to| reached.iter().any(|by| by == to || passes(world, *by, *to)))
+                    .filter(|to| reached.iter().any(|by| by == to || passes_updates(world, *by, *to)))
                     .collect();
             }
             Some((*from, *awake.iter().find(|to| !reached.contains(to))?))
         })
     };
-    let spread = match (gap(1).map(|straight| (straight, gap(hops_max))), awake.len(), counters.replicas) {
+    let spread = match (
+        unreachable_pair(1).map(|direct| (direct, unreachable_pair(hops_max))),
+        awake.len(),
+        counters.replicas,
+    ) {
         (Some((_, Some((from, to)))), ..) => {
             say!(lang, "Updates cannot get from R{from} to R{to}.", "更新无法从 R{from} 传到 R{to}。")
         }
@@ -54,8 +59,9 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
             "更新能在 {all} 个副本中的 {up} 个之间传播。"
         ),
     };
-    let roams = counters.variants.has(Variant::RetriesElsewhere);
-    let is_served = |id: &NodeId| awake.iter().any(|to| (roams || *to == counters.home(*id)) && talks(world, *id, *to));
+    let retries_elsewhere = counters.variants.has(Variant::RetriesElsewhere);
+    let is_served =
+        |id: &NodeId| awake.iter().any(|to| (retries_elsewhere || *to == counters.home(*id)) && talks(world, *id, *to));
     let (served, all) = (world.ids().skip(counters.replicas.into()).filter(is_served).count(), counters.clients);
     let trouble =
         counters.replica_ids().find_map(|id| Some((id, trouble(world, id, served == usize::from(all), lang)?)));
@@ -71,10 +77,11 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
     Outlook::new(trouble.map(|(id, _)| id), spread + &end)
 }
 
-/// What is wrong with a replica. Lesser troubles are told only while all clients `are_served`.
+/// What is wrong with a replica. A lost disk or a wrong clock is reported only while all clients `are_served`.
 fn trouble(world: &World, id: NodeId, are_served: bool, lang: Lang) -> Option<&'static str> {
     let (counters, Slot { disk, lie, clock, .. }) = (world.protocol(), world.slot(id)?);
-    let lies = *lie != Lie(0) && counters.has_slots() && is_awake(world, id);
+    let lies = *lie != HONEST && counters.has_slots() && is_awake(world, id);
+    // Two signs that an empty disk was wiped: a client holds its confirmation, or a slot of an earlier disk exists.
     let was_served = |it| {
         client(world, it)
             .is_some_and(|it| it.replica == id && it.waiting.is_none() && matches!(it.last, Some(Reply::Counted(1..))))
@@ -88,7 +95,7 @@ fn trouble(world: &World, id: NodeId, are_served: bool, lang: Lang) -> Option<&'
         () if lies => {
             lang.pick("sends false counts, which others can take for true", "发出错误的计数，其他副本可能信以为真")
         }
-        () if counters.has_slots() && is_away(world, id) => {
+        () if counters.has_slots() && is_down_with_only_copy(world, id) => {
             lang.pick("is down with updates that no other replica has", "已宕机，它的一些更新别的副本都没有")
         }
         () if !are_served => return None,

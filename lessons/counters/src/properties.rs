@@ -114,7 +114,8 @@ impl Claims for This {
         all
     }
 
-    /// States and deltas refill an empty disk. It is that of a replica without clients, since a retry could count twice.
+    /// Half of the random plans wipe the last replica, if states or deltas can refill it. It must have no client, since
+    /// a retry after a wipe could count twice.
     fn further_faults(params: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
         let counters = Self::protocol(params);
         let id = NodeId(counters.replicas - 1);
@@ -125,7 +126,7 @@ impl Claims for This {
         }
     }
 
-    /// Every wiped disk can leave entries behind, and an unreachable peer makes outboxes grow.
+    /// Estimates the cost of a step. It grows as wiped disks leave entries behind, and as outboxes fill up.
     fn step_work(world: &World) -> u64 {
         const USUAL_ENTRIES: u64 = 80;
         let sizes = disks(world).map(|(_, disk)| {
@@ -179,7 +180,7 @@ impl Ledger {
     }
 
     /// The updates that must survive.
-    fn owed(&self) -> Count {
+    fn must_survive(&self) -> Count {
         self.confirmed.zip(self.answered, i64::max).zip(self.wiped, i64::saturating_sub)
     }
 }
@@ -207,27 +208,30 @@ fn is_wipe(records: &[Record]) -> bool {
 }
 
 /// Whether a step only moved messages. Most steps do, and they change no count.
-fn is_routine(records: &[Record]) -> bool {
+fn only_moves_messages(records: &[Record]) -> bool {
     records.iter().all(|record| {
         matches!(record.what, What::Sent { .. } | What::Delivered { .. } | What::Lost { .. } | What::Fired { .. })
     })
 }
 
 fn no_lost_add(ledger: &mut Ledger, world: &World, records: &[Record]) -> Option<Text> {
-    if is_routine(records) {
+    if only_moves_messages(records) {
         return None;
     }
     ledger.observe(world, records);
-    let (left, owed) = (on_disks(world), ledger.owed());
-    // A counter without N is judged by its value, so that a subtraction that survives raises no alarm.
-    let is_lost =
-        if world.protocol().variants.has(Variant::OneMap) { left.value() != owed.value() } else { !left.covers(owed) };
+    let (stored, must_survive) = (on_disks(world), ledger.must_survive());
+    // This variant has no separate count of subtractions, so only its net value can be compared.
+    let is_lost = if world.protocol().variants.has(Variant::OneMap) {
+        stored.value() != must_survive.value()
+    } else {
+        !stored.covers(must_survive)
+    };
     is_lost.then(|| {
         text!(
             "The confirmed updates come to {}, but merging all disks gives {}.",
             "已确认的更新合计为 {}，但合并所有磁盘得到的是 {}。",
-            count(owed),
-            count(left)
+            count(must_survive),
+            count(stored)
         )
     })
 }
@@ -240,7 +244,8 @@ fn only_copy_wiped(ledger: &mut Ledger, world: &World, records: &[Record]) -> Op
     ))
 }
 
-/// Remembers the messages between replicas that were on their way at the last wipe: one may still bring the update.
+/// Reports a confirmed update that a wipe has destroyed. It first waits for the messages that were between replicas at
+/// the last wipe, since one may still carry the update.
 fn lost_for_good((ledger, awaited): &mut (Ledger, Vec<MessageId>), world: &World, records: &[Record]) -> Option<Text> {
     only_copy_wiped(ledger, world, records)?;
     let flights = world.in_flight();
@@ -254,7 +259,7 @@ fn lost_for_good((ledger, awaited): &mut (Ledger, Vec<MessageId>), world: &World
 }
 
 fn never_over(ledger: &mut Ledger, world: &World, records: &[Record]) -> Option<Text> {
-    if is_routine(records) {
+    if only_moves_messages(records) {
         return None;
     }
     ledger.observe(world, records);
@@ -268,7 +273,7 @@ fn never_over(ledger: &mut Ledger, world: &World, records: &[Record]) -> Option<
 }
 
 fn own_slot(world: &World, records: &[Record]) -> Option<Text> {
-    if is_routine(records) {
+    if only_moves_messages(records) {
         return None;
     }
     disks(world).find_map(|(owner, disk)| {
@@ -285,8 +290,8 @@ fn own_slot(world: &World, records: &[Record]) -> Option<Text> {
 }
 
 /// A replica whose counts fell in this step, with the counts before.
-fn fell(totals: &mut Vec<Count>, world: &World, records: &[Record]) -> Option<(NodeId, Count)> {
-    if is_routine(records) {
+fn fallen_counts(totals: &mut Vec<Count>, world: &World, records: &[Record]) -> Option<(NodeId, Count)> {
+    if only_moves_messages(records) {
         return None;
     }
     totals.resize(world.protocol().replicas.into(), Count::default());
@@ -298,7 +303,7 @@ fn fell(totals: &mut Vec<Count>, world: &World, records: &[Record]) -> Option<(N
 }
 
 fn grows(totals: &mut Vec<Count>, world: &World, records: &[Record]) -> Option<Text> {
-    let (id, before) = fell(totals, world, records).filter(|_| !is_wipe(records))?;
+    let (id, before) = fallen_counts(totals, world, records).filter(|_| !is_wipe(records))?;
     Some(text!(
         "The counts of R{id} went back from {} to {}.",
         "R{id} 的计数从 {} 倒退到了 {}。",
@@ -308,7 +313,7 @@ fn grows(totals: &mut Vec<Count>, world: &World, records: &[Record]) -> Option<T
 }
 
 fn counts_wiped(totals: &mut Vec<Count>, world: &World, records: &[Record]) -> Option<Text> {
-    let (id, _) = fell(totals, world, records).filter(|_| is_wipe(records))?;
+    let (id, _) = fallen_counts(totals, world, records).filter(|_| is_wipe(records))?;
     Some(text!("the disk of R{id} was wiped.", "R{id} 的磁盘被清空了。"))
 }
 
@@ -338,7 +343,7 @@ impl Monitor<Counters> for Converge {
             return Signal::Reset;
         }
         let total = total(world, R1);
-        if total.covers(self.0.owed()) && self.0.begun.covers(total) && agree(world) {
+        if total.covers(self.0.must_survive()) && self.0.begun.covers(total) && agree(world) {
             Signal::Hit(match total.covers(self.0.confirmed) {
                 true => SAME,
                 false => Text::new(

@@ -1,10 +1,12 @@
-//! The teaching, and what the three stories share.
+//! What the stories on states, deltas and operations share: actions, pins, and the questions on gossip.
 
 mod deltas;
 mod operations;
 mod states;
 
-use super::cluster::{R1, R2, Record, World, agree, client, disks, is_away, is_honest, merged, own, total, unacked};
+use super::cluster::{
+    R1, R2, Record, World, agree, client, disks, is_down_with_only_copy, is_honest, merged, own, total, unacked,
+};
 use super::{CountersLesson, experiments, outlook, tasks};
 use crate::protocol::Request::{Add, Read, Sub};
 use crate::protocol::{Count, Counters, Message, Note, Reply, Request};
@@ -44,12 +46,12 @@ fn confirms(records: &[Record], amount: i64) -> bool {
     answers(records).any(|(.., reply)| reply == Some(&Reply::Counted(amount)))
 }
 
-/// Whether R1 sends such a message in this step.
-fn first_sends(records: &[Record], is: fn(&Message) -> bool) -> bool {
-    records.first().and_then(Record::node) == Some(R1) && sent(records).any(|(_, message)| is(message))
+/// Whether R1 sends a matching message in this step.
+fn r1_sends(records: &[Record], is_match: fn(&Message) -> bool) -> bool {
+    records.first().and_then(Record::node) == Some(R1) && sent(records).any(|(_, message)| is_match(message))
 }
 
-fn is_news(message: &Message) -> bool {
+fn is_nonempty_delta(message: &Message) -> bool {
     matches!(message, Message::Delta(_, sealed) if !sealed.counter.slots().is_empty())
 }
 
@@ -63,8 +65,8 @@ fn is_split(world: &World) -> bool {
 }
 
 /// Drops the newest message that matches.
-fn drop_one(world: &World, is: fn(NodeId, &Message) -> bool) -> Option<Input> {
-    let flights = world.in_flight().iter().filter(|(_, flight)| is(flight.from, &flight.payload));
+fn drop_one(world: &World, is_match: fn(NodeId, &Message) -> bool) -> Option<Input> {
+    let flights = world.in_flight().iter().filter(|(_, flight)| is_match(flight.from, &flight.payload));
     flights.map(|(id, _)| *id).max().map(|id| Input::Message(id, MessageFault::Drop))
 }
 
@@ -73,39 +75,39 @@ fn drops(_: &World, records: &[Record]) -> bool {
 }
 
 /// Whether a message brings a count to another replica.
-fn informs(message: &Message) -> bool {
+fn carries_count(message: &Message) -> bool {
     match message {
         Message::State(sealed) => !sealed.counter.slots().is_empty(),
-        other => is_news(other) || matches!(other, Message::Latest(..)),
+        other => is_nonempty_delta(other) || matches!(other, Message::Latest(..)),
     }
 }
 
 /// A fact of every replica.
-fn all(seen: &Seen<'_, Counters>, fact: &'static str) -> Option<Subject> {
+fn fact_of_all(seen: &Seen<'_, Counters>, fact: &'static str) -> Option<Subject> {
     seen.once_card_reached(Subject::Facts(seen.world.protocol().replica_ids().collect(), fact))
 }
 
 /// A fact of every replica but R1.
-fn others(seen: &Seen<'_, Counters>, fact: &'static str) -> Option<Subject> {
+fn fact_of_peers(seen: &Seen<'_, Counters>, fact: &'static str) -> Option<Subject> {
     seen.once_card_reached(Subject::Facts(seen.world.protocol().peers(R1).collect(), fact))
 }
 
 /// A fact of the replica that has counted an update.
-fn counted(seen: &Seen<'_, Counters>, fact: &'static str) -> Option<Subject> {
+fn fact_of_updated(seen: &Seen<'_, Counters>, fact: &'static str) -> Option<Subject> {
     seen.noted(|note| matches!(note, Note::Counted(_))).map(|id| Subject::fact(id, fact))
 }
 
-fn asks(seen: &Seen<'_, Counters>) -> Option<Subject> {
+fn client_request(seen: &Seen<'_, Counters>) -> Option<Subject> {
     seen.carrying(|it| matches!(it, Message::Ask(..)))
 }
 
-fn news(seen: &Seen<'_, Counters>) -> Option<Subject> {
-    seen.message(|it| it.from == R1 && !it.lost && informs(it.payload))
+fn count_from_r1(seen: &Seen<'_, Counters>) -> Option<Subject> {
+    seen.message(|it| it.from == R1 && !it.lost && carries_count(it.payload))
 }
 
-/// The latest count that has arrived on such a way.
-fn brought(seen: &Seen<'_, Counters>, is: &dyn Fn(NodeId, NodeId) -> bool) -> Option<Subject> {
-    seen.message(|it| is(it.from, it.to) && it.arrived && informs(it.payload))
+/// The latest message with a count that has arrived, among those whose sender and receiver match.
+fn arrived_count(seen: &Seen<'_, Counters>, is_match: &dyn Fn(NodeId, NodeId) -> bool) -> Option<Subject> {
+    seen.message(|it| is_match(it.from, it.to) && it.arrived && carries_count(it.payload))
 }
 
 fn highest_value(world: &World, lang: Lang) -> String {
@@ -120,35 +122,39 @@ fn gossip_questions(_: &Params) -> Vec<Prediction<Counters>> {
         Question::<Counters>::new("cut-off")
             .asked_when(adds_while_split)
             .options(yes_or_no)
-            .answer(|_, records| answers(records).next().map(|_| 0))
+            .answer(|_, records| answers(records).next().map(|_| WILL))
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
         Question::<Counters>::new("after-merge")
             .asked_when(reunites)
             .options(merge_options)
             .answer(merge_outcome)
             .within(Micros::from_s(30))
-            .otherwise(3),
+            .otherwise(NO_AGREEMENT),
         Question::<Counters>::new("lost-gossip")
             .asked_when(|world, records| drops(world, records) && !agree(world))
             .options(yes_or_no)
             .answer(completes)
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
         Question::<Counters>::new("down")
-            .asked_when(crashes_with_news)
+            .asked_when(crashes_with_only_copy)
             .options(yes_or_no)
             .answer(completes)
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
         Question::<Counters>::new("lie")
             .asked_when(stops_lying)
             .options(yes_or_no)
-            .answer(|world, _| (!is_poisoned(world)).then_some(0))
+            .answer(|world, _| (!is_poisoned(world)).then_some(WILL))
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
     ]
 }
+
+// The indexes of the options below.
+const WILL: usize = 0;
+const WILL_NOT: usize = 1;
 
 fn yes_or_no(_: &World) -> Vec<Text> {
     vec![Text::new("yes", "会"), Text::new("no", "不会")]
@@ -162,12 +168,12 @@ fn adds_while_split(world: &World, records: &[Record]) -> bool {
     adds(records) && is_split(world)
 }
 
-fn crashes_with_news(world: &World, records: &[Record]) -> bool {
-    records.iter().filter_map(Record::crashed).any(|id| is_away(world, id))
+fn crashes_with_only_copy(world: &World, records: &[Record]) -> bool {
+    records.iter().filter_map(Record::crashed).any(|id| is_down_with_only_copy(world, id))
 }
 
 fn completes(world: &World, _: &[Record]) -> Option<usize> {
-    is_complete(world).then_some(0)
+    is_complete(world).then_some(WILL)
 }
 
 /// Whether the replicas agree on the sum of all contributions.
@@ -188,6 +194,12 @@ fn reunites(world: &World, records: &[Record]) -> bool {
     }
 }
 
+// The indexes of the options below.
+const ONE_SIDE_WINS: usize = 0;
+const EXACT_SUM: usize = 1;
+const COUNTED_TWICE: usize = 2;
+const NO_AGREEMENT: usize = 3;
+
 fn merge_options(world: &World) -> Vec<Text> {
     let [one, other, sum] = values(world);
     vec![
@@ -201,9 +213,9 @@ fn merge_options(world: &World) -> Vec<Text> {
 fn merge_outcome(world: &World, _: &[Record]) -> Option<usize> {
     let exceeds_owner = disks(world).any(|(id, disk)| !own(world, id).covers(merged(world).get(disk.identity(id))));
     if exceeds_owner {
-        return Some(2);
+        return Some(COUNTED_TWICE);
     }
-    agree(world).then(|| usize::from(is_complete(world)))
+    agree(world).then(|| if is_complete(world) { EXACT_SUM } else { ONE_SIDE_WINS })
 }
 
 /// Both lies raise a count to at least a million.

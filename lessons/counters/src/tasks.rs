@@ -1,7 +1,8 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks, in which the learner makes replicas disagree, lose an update or count it twice, and the runs that refute
+//! mistakes about merging.
 
 use super::CountersLesson as This;
-use super::cluster::{R1, Record, World, agree, client, disks, is_away, is_honest, own, total};
+use super::cluster::{R1, Record, World, agree, client, disks, is_down_with_only_copy, is_honest, own, total};
 use super::properties::Ledger;
 use crate::protocol::{Count, Counters, Identity, Reply, Request};
 use engine::checks::Monitor;
@@ -18,9 +19,10 @@ pub fn tasks() -> Vec<Task<Counters>> {
             reads_differ(world) => ("their clients have both read those values", "它们的客户端都读到了各自的值");
         }),
         task!("away", settings: ["mode" = "state", "variant" = "none", "fan" = "all"], |world, _, it: Progress| {
-            milestone it.hider(world).is_some()
+            milestone it.hidden_owner(world).is_some()
                 => ("a replica is down with an addition that no other has", "有副本宕机，它的一次累加别的副本都没有");
-            milestone it.hider(world).is_some_and(|id| !is_down(world, id)) => ("it restarts with its disk", "它带着磁盘重启");
+            milestone it.hidden_owner(world).is_some_and(|id| !is_down(world, id))
+                => ("it restarts with its disk", "它带着磁盘重启");
             it.has_hidden_spread(world) => ("the addition reaches every replica", "这次累加传到所有副本");
         }),
         task!("below-zero", settings: ["mode" = "state", "variant" = "none", "fan" = "all", "kind" = "pn"], |world, _, it: Progress| {
@@ -30,7 +32,8 @@ pub fn tasks() -> Vec<Task<Counters>> {
         }),
         task!("poison", settings: ["mode" = "state", "variant" = "none", "fan" = "all", "lies" = "all", "checksum" = "on"], |world, _, it: Progress| {
             is_honest(world) => ("no replica lies now", "现在没有副本说谎");
-            milestone totals(world).any(|count| it.is_false(count)) => ("a replica has merged a false count", "有副本合并了错误的计数");
+            milestone totals(world).any(|count| it.is_false(count))
+                => ("a replica has merged a false count", "有副本合并了错误的计数");
             it.is_false(total(world, R1)) && agree(world) => ("all replicas hold the same false value", "所有副本持有同一个错误的值");
         }),
         task!("lww", settings: ["mode" = "state", "variant" = "plain-lww"], breaks "no-lost-add"),
@@ -55,14 +58,16 @@ fn agree_again() -> impl Monitor<Counters> {
 pub fn refutations() -> Vec<Refutation<Counters>> {
     vec![
         mistake!("merge-is-sum", script: "double", settings: ["variant" = "merge-adds"], breaks "never-over"),
-        mistake!("lower-the-slot", script: "variant.one-map", settings: ["variant" = "one-map", "nodes" = 2], breaks "no-lost-add"),
+        mistake!("lower-the-slot", script: "variant.one-map", settings: ["variant" = "one-map", "nodes" = 2],
+            breaks "no-lost-add"),
         mistake!("eventual-loses", script: "lossy", settings: ["fan" = "all"], when_remembered(seven_despite_losses)),
         mistake!("fresh-reads", script: "apart", settings: [], |world, _| reads_differ(world) && is_split(world)),
         mistake!("guards-stock", script: "below-zero", settings: ["fan" = "all"], when_remembered(oversold_apart)),
         mistake!("retry-anywhere", script: "twice", settings: ["variant" = "retries-elsewhere"], breaks "never-over"),
-        mistake!("sum-of-copies", script: "seven", settings: ["fan" = "all"], |world, _| is_seven(world)),
-        mistake!("largest-wins", script: "seven", settings: ["nodes" = 2], |world, _| is_seven(world)),
-        mistake!("needs-locks", script: "alone", settings: [], |world, step| answers(step).next().is_some() && is_first_alone(world)),
+        mistake!("sum-of-copies", script: "seven", settings: ["fan" = "all"], |world, _| all_count_seven(world)),
+        mistake!("largest-wins", script: "seven", settings: ["nodes" = 2], |world, _| all_count_seven(world)),
+        mistake!("needs-locks", script: "alone", settings: [],
+            |world, step| answers(step).next().is_some() && only_r1_runs(world)),
     ]
 }
 
@@ -81,7 +86,7 @@ struct Progress {
 impl Memory<Counters> for Progress {
     fn observe(&mut self, world: &World, step: &[Record]) {
         self.ledger.observe(world, step);
-        if let Some((id, disk)) = disks(world).find(|(id, _)| is_away(world, *id)) {
+        if let Some((id, disk)) = disks(world).find(|(id, _)| is_down_with_only_copy(world, *id)) {
             self.hidden = Some((disk.identity(id), own(world, id)));
         }
         for record in step {
@@ -99,7 +104,7 @@ impl Memory<Counters> for Progress {
 
 impl Progress {
     /// The replica that owns the hidden slot, unless it has lost its disk.
-    fn hider(&self, world: &World) -> Option<NodeId> {
+    fn hidden_owner(&self, world: &World) -> Option<NodeId> {
         let (owner, _) = self.hidden?;
         disks(world).find(|(id, disk)| disk.identity(*id) == owner).map(|(id, _)| id)
     }
@@ -136,17 +141,17 @@ fn is_split(world: &World) -> bool {
     world.network().cuts().next().is_some()
 }
 
-fn is_first_alone(world: &World) -> bool {
+fn only_r1_runs(world: &World) -> bool {
     world.protocol().peers(R1).all(|id| is_down(world, id))
 }
 
-fn is_seven(world: &World) -> bool {
+fn all_count_seven(world: &World) -> bool {
     agree(world) && total(world, R1).value() == 7
 }
 
 fn seven_despite_losses(has_lost: &mut bool, world: &World, step: &[Record]) -> bool {
     *has_lost |= step.iter().any(|record| matches!(record.what, What::Lost { .. }));
-    *has_lost && is_seven(world)
+    *has_lost && all_count_seven(world)
 }
 
 /// The stock is negative after buyers checked it on replicas that could not reach each other.

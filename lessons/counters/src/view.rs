@@ -16,8 +16,8 @@ use kit::session::{Backdrop, Lesson, NodeFacts, NodeView, Params, Picture, ViewR
 use kit::{badged, blank, disk_row, joined, key_of, row, row_if};
 use litemap::LiteMap;
 
-/// The largest number of former slots that a replica shows.
-const SHOWN_MAX: usize = 4;
+/// The most slots of wiped disks that a replica shows.
+const FORMER_SLOTS_MAX: usize = 4;
 
 const VALUE: Column = Column::fact("value", ("value", "值"));
 const SLOTS: &[Column] = &[Column::fact("slots", ("slots", "槽位")), VALUE];
@@ -77,7 +77,7 @@ impl Picture for CountersLesson {
         Self::is_server(world, a.max(b)) || world.protocol().home(a.max(b)) == a.min(b)
     }
 
-    /// The rows cannot frame a replica's own slot.
+    /// A node's compact drawing. It is written by hand, because the default cannot frame a replica's own slot.
     fn glance(world: &World, id: NodeId, lang: Lang) -> Glance {
         if !Self::is_server(world, id) {
             return blank(Shape::Square);
@@ -133,7 +133,7 @@ pub fn tint(id: NodeId) -> Tint {
 }
 
 /// The colour of a message with no slot, one slot or several.
-fn carried(counter: &Counter) -> Tint {
+fn message_tint(counter: &Counter) -> Tint {
     match counter.slots() {
         [] => Tint::NEUTRAL,
         [(owner, _)] => tint(owner.node),
@@ -168,7 +168,7 @@ fn cells(world: &World, disk: &Disk) -> Vec<Cell> {
             solid: held == latest.get(owner),
         }
     };
-    current().chain(former.take(SHOWN_MAX)).map(cell).collect()
+    current().chain(former.take(FORMER_SLOTS_MAX)).map(cell).collect()
 }
 
 fn client_rows(client: &Client, lang: Lang) -> Vec<ViewRow> {

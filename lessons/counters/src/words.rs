@@ -132,12 +132,12 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         State(it) => {
             kind: Data, exchange: Asks, letters: "G", handler: "merge",
-            label: ("gossip", "Gossip"), badge: counts(&it.counter, lang),
+            label: ("gossip", "Gossip"), chip: counts(&it.counter, lang),
             description: {state(&it.counter)},
         }
         Delta(interval, it) if interval.since.is_none() => {
             kind: Data, exchange: Asks, letters: "G", handler: "merge",
-            label: ("whole state", "完整状态"), badge: counts(&it.counter, lang),
+            label: ("whole state", "完整状态"), chip: counts(&it.counter, lang),
             description: {state(&it.counter)},
         }
         Delta(_, it) if it.counter.slots().is_empty() => {
@@ -147,7 +147,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Delta(_, it) => {
             kind: Data, exchange: Asks, letters: "D", handler: "merge",
-            label: ("delta", "增量"), badge: counts(&it.counter, lang),
+            label: ("delta", "增量"), chip: counts(&it.counter, lang),
             description: {delta(&it.counter)},
         }
         Pull => {
@@ -157,7 +157,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Latest(total, (at, writer)) => {
             kind: Data, exchange: Asks, letters: "G", handler: "receive",
-            label: ("gossip", "Gossip"), badge: (short(total.value()), tint(NodeId(*writer))),
+            label: ("gossip", "Gossip"), chip: (short(total.value()), tint(NodeId(*writer))),
             description: ("value {}, written at {} ms", "值 {}，写于 {} ms", total.value(), at / 1_000),
         }
         DeltaAck(..) => {
@@ -171,7 +171,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
                 [amount] => say!(lang, "operation {}", "操作 {}", signed(amount)),
                 _ => say!(lang, "{} operations from", "{} 个操作，始于", amounts.len()),
             }},
-            badge: numbered(first),
+            chip: numbered(first),
             description: (
                 "operations from #{}: {}",
                 "从 #{} 起的操作：{}",
@@ -180,7 +180,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         OpAck(last) => {
             kind: Data, exchange: Acks, letters: "K", handler: "on_operation_ack",
-            label: ("acknowledged", "确认"), badge: numbered(last),
+            label: ("acknowledged", "确认"), chip: numbered(last),
             description: ("acknowledgement up to #{}", "确认到 #{}", last.sequence),
         }
     }}

@@ -3,13 +3,13 @@
 // The unit tests run natively only.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
-mod books;
 mod outlook;
 mod properties;
 pub mod protocol;
 #[doc(hidden)]
 pub mod scorecard;
 mod setup;
+mod state;
 mod story;
 mod tasks;
 mod view;

@@ -1,7 +1,7 @@
 //! What the shop can still do, given who runs and who reaches whom.
 
-use crate::books::{self, ShopWorld};
 use crate::protocol::{BALANCER, PRIMARY, PROVIDER, Part, STANDBY, Standby, USERS};
+use crate::state::{self, ShopWorld};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::session::Outlook;
@@ -12,15 +12,16 @@ pub fn outlook(world: &ShopWorld, lang: Lang) -> Outlook {
     if !talks(world, USERS, BALANCER) {
         return about(BALANCER, say!(lang, "The users and the balancer cannot talk.", "用户和均衡器无法互通。"));
     }
-    let (design, mut servers) = (&world.protocol().design, books::servers(world));
-    let mut count_with = |partner: &dyn Fn(NodeId) -> NodeId| {
+    let (design, mut servers) = (&world.protocol().design, state::servers(world));
+    // Follows the path of an order. Each call drops the servers that cannot take the next hop, and counts the rest.
+    let mut keep_servers_reaching = |partner: &dyn Fn(NodeId) -> NodeId| {
         servers.retain(|id| talks(world, *id, partner(*id)));
         servers.len()
     };
-    if count_with(&|_| BALANCER) == 0 {
+    if keep_servers_reaching(&|_| BALANCER) == 0 {
         return about(BALANCER, say!(lang, "The balancer reaches no server.", "均衡器联系不上任何服务器。"));
     }
-    if design.has_raft() && !books::has_majority(world) {
+    if design.has_raft() && !state::has_majority(world) {
         return Outlook::new(
             None,
             say!(
@@ -30,15 +31,15 @@ pub fn outlook(world: &ShopWorld, lang: Lang) -> Outlook {
             ),
         );
     }
-    if count_with(&|id| books::disk(world, id).primary()) == 0 {
+    if keep_servers_reaching(&|id| state::disk(world, id).primary()) == 0 {
         let words =
             say!(lang, "No server can store an order in its primary now.", "现在没有服务器能把订单存进它的主库。");
-        return about(books::acting_primary(world), words);
+        return about(state::acting_primary(world), words);
     }
-    if design.standby == Standby::Sync && books::acting_primary(world) == PRIMARY && !talks(world, PRIMARY, STANDBY) {
+    if design.standby == Standby::Sync && state::acting_primary(world) == PRIMARY && !talks(world, PRIMARY, STANDBY) {
         return about(PRIMARY, say!(lang, "The primary cannot get orders to its standby.", "主库无法把订单交给备库。"));
     }
-    let (count, all) = (count_with(&|_| PROVIDER), design.servers);
+    let (count, all) = (keep_servers_reaching(&|_| PROVIDER), design.servers);
     let caches = design.nodes(|part| matches!(part, Part::Cache(_)));
     match count {
         0 => about(PROVIDER, say!(lang, "No order can be charged now.", "现在无法为订单扣款。")),

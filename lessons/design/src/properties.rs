@@ -1,11 +1,14 @@
-//! The promises of a shop. Each is claimed only if the design earns it.
+//! The shop's properties: no confirmed order is lost or charged twice, there is one primary, and the shop recovers.
+//!
+//! A property is checked only if the design has the mechanism that guarantees it, such as an idempotency key. With the
+//! setting `strict`, a lost order or a double charge is a violation in any design.
 
 use crate::DesignLesson as This;
-use crate::books::{self, ShopWorld};
 use crate::protocol::{
     Design, Message, Node, Note, Orders, PRIMARY, Payment, STANDBY, Shop, Standby, USERS, is_order, table_to_be,
 };
 use crate::setup::{BROKEN, DRIFT_MAX_PPM, PARAMS};
+use crate::state::{self, ShopWorld};
 use engine::checks::{Monitor, Signal, Watch, sometimes};
 use engine::i18n::{Text, text};
 use engine::sim::{Input, Record, What};
@@ -17,7 +20,7 @@ pub type Records<'a> = &'a [Record<Shop>];
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
-    const SERVICES: &'static [Service<Shop>] = &[Service::of_stream("served", orders)];
+    const SERVICES: &'static [Service<Shop>] = &[Service::of_stream("served", order_traffic)];
     const REQUEST_BYTES: usize = 20;
     const REQUEST_WORK: u64 = 10;
     #[rustfmt::skip]
@@ -31,13 +34,14 @@ impl Claims for This {
 
     fn properties(params: &Params) -> Vec<Watch<Shop>> {
         let (design, is_strict) = (Self::protocol(params).design, params.is_on(&PARAMS, "strict"));
-        let mut all = vec![kept(is_strict), once(design.has_key || is_strict)];
+        let mut all = vec![orders_kept(is_strict), charged_once(design.has_key || is_strict)];
         all.extend(design.has_fencing.then(one_primary));
-        all.extend(recovers(&design).then(served));
-        all.extend(design.has_fallback.then(charged));
+        all.extend(can_recover(&design).then(shop_recovers));
+        all.extend(design.has_fallback.then(every_order_paid));
         all
     }
 
+    /// Estimates the memory of queues, logs and timers, in units of 200 bytes. Each factor is the size of one item.
     fn weight(world: &ShopWorld) -> usize {
         let bytes = |slot: &engine::sim::Slot<Shop>| {
             let work = match &slot.node {
@@ -52,7 +56,7 @@ impl Claims for This {
 }
 
 /// The order that a step confirms to its user.
-pub fn confirms(records: Records) -> Option<u32> {
+pub fn confirmed_order(records: Records) -> Option<u32> {
     told(records, |_, note| match *note {
         Note::Ended { call, is_served: true } if is_order(call.request) => Some(call.request),
         _ => None,
@@ -60,7 +64,7 @@ pub fn confirms(records: Records) -> Option<u32> {
 }
 
 /// Why the shop no longer promises to keep its orders, from this step on.
-fn excuse(world: &ShopWorld, records: Records) -> Option<Text> {
+fn broken_assumption(world: &ShopWorld, records: Records) -> Option<Text> {
     let design = &world.protocol().design;
     if design.has_failover && design.standby == Standby::Async {
         return Some(Text::new(
@@ -81,25 +85,26 @@ fn excuse(world: &ShopWorld, records: Records) -> Option<Text> {
 #[derive(Clone, Default, Hash)]
 pub struct LostOrder {
     confirmed: Orders,
-    /// Whether it stops looking at the first [`excuse`].
-    takes_excuses: bool,
-    is_excused: bool,
+    /// Whether it stops looking at the first [`broken_assumption`].
+    heeds_assumptions: bool,
+    is_assumption_broken: bool,
 }
 
 impl Monitor<Shop> for LostOrder {
     fn observe(&mut self, world: &ShopWorld, records: Records) -> Signal {
-        self.is_excused = self.is_excused || self.takes_excuses && excuse(world, records).is_some();
-        let is_new = confirms(records).is_some_and(|order| self.confirmed.insert(order));
-        let is_replaced = notes(records)
+        self.is_assumption_broken =
+            self.is_assumption_broken || self.heeds_assumptions && broken_assumption(world, records).is_some();
+        let is_new = confirmed_order(records).is_some_and(|order| self.confirmed.insert(order));
+        let is_table_replaced = notes(records)
             .any(|(_, note)| matches!(note, Note::TakesOver | Note::Elected { .. } | Note::Deletes { .. }));
-        if self.is_excused || !(is_new || is_replaced || data_loss(world, records).is_some()) {
+        if self.is_assumption_broken || !(is_new || is_table_replaced || data_loss(world, records).is_some()) {
             return Signal::Quiet;
         }
         // Databases that have forgotten their terms can elect a leader whose term is not the highest.
         let elected = told(records, |id, note| matches!(note, Note::Elected { .. }).then_some(id));
         let kept = match elected.filter(|_| world.last_data_loss().is_some()) {
-            Some(leader) => table_to_be(books::disk(world, leader)),
-            None => books::kept(world),
+            Some(leader) => table_to_be(state::disk(world, leader)),
+            None => state::kept(world),
         };
         let lost = self.confirmed.without(&kept);
         lost.iter().next().map_or(Signal::Quiet, |order| {
@@ -111,15 +116,16 @@ impl Monitor<Shop> for LostOrder {
     }
 }
 
-fn kept(is_strict: bool) -> Watch<Shop> {
+fn orders_kept(is_strict: bool) -> Watch<Shop> {
     let name = Text::new("Orders are kept", "订单都在");
-    let claim = Text::new("The primary has every confirmed order.", "主库里有每一笔已确认的订单。");
-    let watch = Watch::always("kept", name, claim, LostOrder { takes_excuses: !is_strict, ..LostOrder::default() });
-    if is_strict { watch } else { watch.unless(sometimes(excuse)).regardless(LostOrder::default()) }
+    let statement = Text::new("The primary has every confirmed order.", "主库里有每一笔已确认的订单。");
+    let watch =
+        Watch::always("kept", name, statement, LostOrder { heeds_assumptions: !is_strict, ..LostOrder::default() });
+    if is_strict { watch } else { watch.unless(sometimes(broken_assumption)).regardless(LostOrder::default()) }
 }
 
 /// The order that a step charges.
-fn charges(records: Records) -> Option<u32> {
+fn charged_order(records: Records) -> Option<u32> {
     told(records, |_, note| match *note {
         Note::Charges { order } | Note::ChargesAgain { order } => Some(order),
         _ => None,
@@ -128,12 +134,12 @@ fn charges(records: Records) -> Option<u32> {
 
 /// Hits when one order number is charged twice.
 fn charged_again(charged: &mut Orders, _: &ShopWorld, records: Records) -> Option<Text> {
-    let order = charges(records)?;
+    let order = charged_order(records)?;
     (!charged.insert(order)).then(|| text!("order {order} was charged twice", "订单 {order} 被扣了两次款"))
 }
 
 /// The order that the users place in a step.
-fn places(records: Records) -> Option<u32> {
+fn placed_order(records: Records) -> Option<u32> {
     let call = records.iter().find_map(|record| match &record.what {
         What::Sent { from, payload, .. } if *from == USERS => payload.call(),
         _ => None,
@@ -146,14 +152,14 @@ fn places(records: Records) -> Option<u32> {
 fn is_under_way(world: &ShopWorld, records: Records, order: u32) -> bool {
     let is_about = |message: &Message| message.call().is_some_and(|call| call.request == order);
     let holds = |id| {
-        books::disk(world, id).orders.contains(order)
-            || books::server(world, id).is_some_and(|server| {
+        state::disk(world, id).orders.contains(order)
+            || state::server(world, id).is_some_and(|server| {
                 server.workers.keys().any(|call| call.request == order)
                     || server.queue.iter().any(|(call, _)| call.request == order)
             })
     };
     world.in_flight().values().any(|flight| flight.sent < records[0].id && is_about(&flight.payload))
-        || books::servers(world).into_iter().any(holds)
+        || state::servers(world).into_iter().any(holds)
 }
 
 /// The charges so far. Users who have lost data give new orders the numbers of old ones.
@@ -161,44 +167,44 @@ fn is_under_way(world: &ShopWorld, records: Records, order: u32) -> bool {
 struct Charges {
     /// The numbers whose latest order was charged.
     charged: Orders,
-    may_repeat: bool,
-    /// A number for each unpaid order that was under way when a new order got that number.
+    may_reuse_numbers: bool,
+    /// The numbers of unpaid orders that were under way when their number was reused. Each allows one more charge.
     owed: Vec<u32>,
 }
 
-/// Hits when one order is charged twice.
-fn charged_twice(seen: &mut Charges, world: &ShopWorld, records: Records) -> Option<Text> {
-    seen.may_repeat |= world.last_data_loss().is_some_and(|loss| loss.node == USERS);
-    if seen.may_repeat
-        && let Some(order) = places(records)
+/// Hits when one order is charged twice. Unlike [`charged_again`], it tells apart orders that share a number.
+fn charged_twice(charges: &mut Charges, world: &ShopWorld, records: Records) -> Option<Text> {
+    charges.may_reuse_numbers |= world.last_data_loss().is_some_and(|loss| loss.node == USERS);
+    if charges.may_reuse_numbers
+        && let Some(order) = placed_order(records)
     {
-        if !seen.charged.contains(order) && is_under_way(world, records, order) {
-            seen.owed.push(order);
+        if !charges.charged.contains(order) && is_under_way(world, records, order) {
+            charges.owed.push(order);
         }
-        seen.charged.remove(order);
+        charges.charged.remove(order);
     }
-    let order = charges(records)?;
-    if let Some(place) = seen.owed.iter().position(|owed| *owed == order) {
-        seen.owed.remove(place);
+    let order = charged_order(records)?;
+    if let Some(index) = charges.owed.iter().position(|owed| *owed == order) {
+        charges.owed.remove(index);
         return None;
     }
-    charged_again(&mut seen.charged, world, records)
+    charged_again(&mut charges.charged, world, records)
 }
 
-fn once(is_claimed: bool) -> Watch<Shop> {
+fn charged_once(is_guaranteed: bool) -> Watch<Shop> {
     let name = Text::new("Charged once", "只扣一次款");
-    let claim = Text::new("No order is charged twice.", "任何订单都不会被扣两次款。");
-    if is_claimed {
-        let watch = Watch::always("once", name, claim, kit::remember(charged_twice));
+    let statement = Text::new("No order is charged twice.", "任何订单都不会被扣两次款。");
+    if is_guaranteed {
+        let watch = Watch::always("once", name, statement, kit::remember(charged_twice));
         return watch.with_goal(remember_notes(charged_again));
     }
     let no_key =
         |_: &ShopWorld, _: Records| Some(Text::new("this design has no idempotency key.", "这个设计没有幂等键。"));
-    let watch = Watch::always("once", name, claim, sometimes(|_, _| None));
+    let watch = Watch::always("once", name, statement, sometimes(|_, _| None));
     watch.unless(sometimes(no_key)).regardless(kit::remember(charged_twice))
 }
 
-fn drifts(world: &ShopWorld, records: Records) -> Option<Text> {
+fn excessive_drift(world: &ShopWorld, records: Records) -> Option<Text> {
     kit::inputs(records).next()?;
     let mut clocks = [PRIMARY].into_iter().chain(world.protocol().design.monitor()).filter_map(|id| world.slot(id));
     let is_off = clocks.any(|slot| slot.clock.drift_ppm().abs() > DRIFT_MAX_PPM);
@@ -208,61 +214,61 @@ fn drifts(world: &ShopWorld, records: Records) -> Option<Text> {
 }
 
 fn two_primaries(world: &ShopWorld, _: Records) -> Option<Text> {
-    let are_two = books::serves(world, STANDBY) && books::serves(world, PRIMARY);
+    let are_two = state::serves(world, STANDBY) && state::serves(world, PRIMARY);
     are_two.then(|| Text::new("D1 and D2 would both accept an order", "D1 和 D2 都会接受订单"))
 }
 
 fn one_primary() -> Watch<Shop> {
     let name = Text::new("One primary", "只有一个主库");
-    let claim = Text::new("At most one database accepts orders at a time.", "同一时刻最多只有一个数据库接受订单。");
+    let statement = Text::new("At most one database accepts orders at a time.", "同一时刻最多只有一个数据库接受订单。");
     let on_good_clocks = |has_drifted: &mut bool, world: &ShopWorld, records: Records| {
-        *has_drifted |= drifts(world, records).is_some();
+        *has_drifted |= excessive_drift(world, records).is_some();
         two_primaries(world, records).filter(|_| !*has_drifted)
     };
-    let watch = Watch::always("one-primary", name, claim, kit::remember(on_good_clocks));
-    watch.unless(sometimes(drifts)).regardless(sometimes(two_primaries))
+    let watch = Watch::always("one-primary", name, statement, kit::remember(on_good_clocks));
+    watch.unless(sometimes(excessive_drift)).regardless(sometimes(two_primaries))
 }
 
 /// An endless queue can stay full for ever, and a worker without a timeout can wait for ever.
-fn recovers(design: &Design) -> bool {
+fn can_recover(design: &Design) -> bool {
     design.is_queue_bounded && design.payment != Payment::Wait
 }
 
-/// The order that ends in a step, or else whether one is open.
-fn orders(world: &ShopWorld, records: Records) -> Option<Traffic> {
+/// For measuring availability: the result of the order that ends in this step, or else whether an order is open.
+fn order_traffic(world: &ShopWorld, records: Records) -> Option<Traffic> {
     let ended = told(records, |_, note| match *note {
         Note::Ended { call, is_served } if is_order(call.request) => Some(Traffic::ended(is_served)),
         _ => None,
     });
-    let is_one_open = || books::users(world).is_some_and(|users| users.open.keys().any(|call| is_order(call.request)));
+    let is_one_open = || state::users(world).is_some_and(|users| users.open.keys().any(|call| is_order(call.request)));
     ended.or_else(|| is_one_open().then_some(Traffic::Asked))
 }
 
-fn served() -> Watch<Shop> {
+fn shop_recovers() -> Watch<Shop> {
     let name = Text::new("The shop recovers", "网店会恢复");
-    let claim = Text::new("After the last fault, an order is confirmed.", "最后一次故障之后，会有订单得到确认。");
-    let seen = |_: &ShopWorld, records: Records| {
-        confirms(records).map(|_| Text::new("an order was confirmed", "有订单得到确认"))
+    let statement = Text::new("After the last fault, an order is confirmed.", "最后一次故障之后，会有订单得到确认。");
+    let confirmation = |_: &ShopWorld, records: Records| {
+        confirmed_order(records).map(|_| Text::new("an order was confirmed", "有订单得到确认"))
     };
-    Watch::eventually("served", name, claim, progress(seen))
+    Watch::eventually("served", name, statement, progress(confirmation))
 }
 
-/// It keeps its own list of the confirmed orders, since the users may lose theirs.
+/// Hits while a confirmed order is unpaid. It keeps its own list of those confirmed, since the users may lose theirs.
 fn unpaid(confirmed: &mut Orders, world: &ShopWorld, records: Records) -> Option<Text> {
-    if let Some(order) = confirms(records) {
+    if let Some(order) = confirmed_order(records) {
         confirmed.insert(order);
     }
-    (!confirmed.is_within(books::charged(world))).then(|| Text::new("", ""))
+    (!confirmed.is_within(state::charged(world))).then(|| Text::new("", ""))
 }
 
-fn charged() -> Watch<Shop> {
+fn every_order_paid() -> Watch<Shop> {
     let name = Text::new("Every order is paid", "每笔订单都扣了款");
-    let claim = Text::new("Every confirmed order is charged in the end.", "每一笔已确认的订单最终都会扣款。");
-    let is_paid = |world: &ShopWorld| books::confirmed(world).is_within(books::charged(world));
+    let statement = Text::new("Every confirmed order is charged in the end.", "每一笔已确认的订单最终都会扣款。");
+    let is_paid = |world: &ShopWorld| state::confirmed(world).is_within(state::charged(world));
     Watch::eventually(
         "charged",
         name,
-        claim,
+        statement,
         settles(Text::new("no confirmed order is unpaid", "没有未扣款的已确认订单"), is_paid),
     )
     .except_while(kit::remember(unpaid))

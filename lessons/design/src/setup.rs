@@ -19,7 +19,7 @@ static ABOUT: About = About {
 /// The largest drift of a clock that fencing allows for.
 pub const DRIFT_MAX_PPM: i32 = 50_000;
 
-/// What all shops here share. A task must name no setting twice, so their differences are not in it.
+/// The settings that the next three designs share. It has none that they override: a task must name no setting twice.
 #[rustfmt::skip]
 const USUAL: &[Setting] = given![
     "servers" = 2, "retries" = "backoff", "key" = "on", "payment" = "breaker", "fallback" = "on", "database" = "small",
@@ -31,8 +31,9 @@ const ONE_SITE: &[Setting] = given![
 ];
 /// A shop that survives the first three incidents. Its retries make a storm of the fourth.
 pub const RETRYING: &[Setting] = given![USUAL, ONE_SITE; "queue" = "endless"];
+/// [`RETRYING`] with bounded queues, which prevent the storm.
 pub const BOUNDED: &[Setting] = given![USUAL, ONE_SITE; "queue" = "bounded"];
-/// A shop that survives all eight.
+/// A shop that survives the incidents of all eight levels.
 #[rustfmt::skip]
 pub const WINNING: &[Setting] = given![
     USUAL; "queue" = "bounded", "checks" = "deep", "caches" = 2, "standby" = "semi", "failover" = "on", "backup" = "log",
@@ -193,7 +194,7 @@ pub static PARAMS: [Param; 20] = [
         )),
 ];
 
-/// A choice whose need is not met has no effect.
+/// The design that the settings describe. Failover without a standby, and fencing without failover, have no effect.
 fn design(params: &Params) -> Design {
     let chosen = params.of(&PARAMS);
     let standby = chosen.place("standby", &[Standby::Off, Standby::Async, Standby::Sync, Standby::Semi, Standby::Raft]);
@@ -249,9 +250,11 @@ impl Lesson for This {
     }
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let Ok(changed) = params.with(&PARAMS, key, value) else { return false };
+        const IGNORES_KEY: i64 = 1;
+        const IGNORES_LEASE: i64 = 2;
         match (key, value) {
-            ("variant", 1) => design(params).has_key,
-            ("variant", 2) => design(params).has_fencing,
+            ("variant", IGNORES_KEY) => design(params).has_key,
+            ("variant", IGNORES_LEASE) => design(params).has_fencing,
             _ => !Choices::of(&changed).unmet().any(|need| need.choice.param().key == key),
         }
     }

@@ -1,9 +1,9 @@
-//! The teaching, and the storm that the story and a task look for.
+//! Registers the lesson's story, tasks and requests, and detects the retry storm that the story leads to.
 
 mod shop;
 
-use crate::books::{self, ShopWorld};
 use crate::protocol::{Node, Request, Shop, USERS};
+use crate::state::{self, ShopWorld};
 use crate::{DesignLesson as This, outlook, tasks, view};
 use engine::i18n::Lang;
 use engine::sim::{Input, NodeId};
@@ -25,11 +25,11 @@ impl Teaching for This {
     }
     /// A search repeats the requests of the start, so a deletion is offered only once there is something to delete.
     fn requests(world: &ShopWorld) -> Vec<(NodeId, Request)> {
-        let is_open = books::disk(world, USERS).is_open.unwrap_or(world.protocol().is_open);
+        let is_open = state::disk(world, USERS).is_open.unwrap_or(world.protocol().is_open);
         let mut all = vec![(USERS, Request::Order)];
-        if books::confirmed(world).count() > 0 {
+        if state::confirmed(world).count() > 0 {
             all.push((USERS, if is_open { Request::Close } else { Request::Open }));
-            all.push((books::acting_primary(world), Request::Delete));
+            all.push((state::acting_primary(world), Request::Delete));
             all.extend(world.protocol().design.backup().map(|backup| (backup, Request::Restore)));
         }
         all
@@ -42,14 +42,16 @@ fn cache(world: &ShopWorld) -> Option<NodeId> {
 }
 
 /// How many pages the first cache holds, if it runs.
-fn pages(world: &ShopWorld) -> Option<usize> {
+fn cached_pages(world: &ShopWorld) -> Option<usize> {
     match world.node(cache(world)?)? {
         Node::Cache(cache) => Some(cache.pages()),
         _ => None,
     }
 }
 
+const NEARLY_ALL_PAGES: usize = 95;
+
 /// Every node runs, the cache is nearly full, and yet nobody is served.
 pub fn is_storm(world: &ShopWorld) -> bool {
-    books::serves_nobody(world) && everybody_runs(world, &[]) && pages(world) >= Some(95)
+    state::serves_nobody(world) && everybody_runs(world, &[]) && cached_pages(world) >= Some(NEARLY_ALL_PAGES)
 }

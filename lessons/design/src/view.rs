@@ -1,4 +1,5 @@
-//! The picture: the parts of the shop, three lamps, and one request that has words.
+//! The picture: the parts of the shop and three lamps. Only the messages of one followed request, and votes, are
+//! labelled.
 
 mod chart;
 mod plates;
@@ -9,8 +10,8 @@ pub(crate) use chart::{SENT, SERVED};
 pub use plates::facts;
 
 use crate::DesignLesson as This;
-use crate::books::{self, ShopWorld, TARGET_PERCENT};
 use crate::protocol::{BALANCER, Message, PRIMARY, PROVIDER, Part, STANDBY, Shop, USERS};
+use crate::state::{self, ShopWorld, TARGET_PERCENT};
 use engine::checks::Watch;
 use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId};
@@ -27,17 +28,17 @@ pub const FAILED: Tint = Tint(6);
 const PAYMENT: Tint = Tint(7);
 
 pub fn name(shop: &Shop, id: NodeId) -> String {
-    let (letters, place) = match shop.design.part(id) {
+    let (letters, index) = match shop.design.part(id) {
         Part::Users => ("U", None),
         Part::Balancer => ("B", None),
         Part::Provider => ("P", None),
-        Part::Database(place) => ("D", Some(place)),
-        Part::Server(place) => ("S", Some(place)),
-        Part::Cache(place) => ("C", Some(place)),
+        Part::Database(index) => ("D", Some(index)),
+        Part::Server(index) => ("S", Some(index)),
+        Part::Cache(index) => ("C", Some(index)),
         Part::Monitor => ("M", None),
         Part::Backup => ("BK", None),
     };
-    place.map_or(letters.to_owned(), |place| format!("{letters}{}", place + 1))
+    index.map_or(letters.to_owned(), |index| format!("{letters}{}", index + 1))
 }
 
 impl Picture for This {
@@ -67,41 +68,42 @@ impl Picture for This {
     fn is_server(_: &ShopWorld, id: NodeId) -> bool {
         id != USERS
     }
-    /// The links that a calm run uses, and the monitor's. The stage takes a part without an open link to be cut off from all, so
-    /// while the databases are parted, each is linked to all that can use it.
+    /// Draws the links that a run without faults uses, and the monitor's. The stage shows a node without a working link
+    /// as isolated, so during a partition between the databases, each is linked to every node that could use it.
     fn is_linked(world: &ShopWorld, a: NodeId, b: NodeId) -> bool {
         let (design, low, high) = (&world.protocol().design, a.min(b), a.max(b));
         match (design.part(low), design.part(high)) {
             (Part::Users, Part::Balancer) | (Part::Database(_), Part::Database(_) | Part::Monitor) => true,
             (_, Part::Server(_)) if low == BALANCER || low == PROVIDER => true,
             (Part::Database(_), Part::Server(_) | Part::Backup) => {
-                books::disk(world, high).primary() == low
+                state::disk(world, high).primary() == low
                     || design.databases() > 1 && world.network().cut(PRIMARY, STANDBY).is_some()
             }
-            (server @ Part::Server(_), Part::Cache(place)) => server.side().map(|it| it % design.caches) == Some(place),
+            (server @ Part::Server(_), Part::Cache(index)) => server.side().map(|it| it % design.caches) == Some(index),
             _ => false,
         }
     }
     /// The lamps read the disks of the users and of the provider, so they cannot tell once a disk has lost data.
     fn lamps(world: &ShopWorld, _: &[Watch<Shop>], lang: Lang) -> Vec<Lamp> {
         let is_known = world.last_data_loss().is_none();
-        let in_all = books::final_percent(world);
-        let serves = |percent| percent >= TARGET_PERCENT && (in_all.is_some() || books::backlog(world).is_none());
-        let is_paid = in_all.is_none() || books::confirmed(world).is_within(books::charged(world));
+        let final_percent = state::final_percent(world);
+        let serves =
+            |percent| percent >= TARGET_PERCENT && (final_percent.is_some() || state::backlog(world).is_none());
+        let is_paid = final_percent.is_none() || state::confirmed(world).is_within(state::charged(world));
         vec![
-            Lamp::new(lang.pick("served", "服务正常"), in_all.or(books::served_percent(world)).map(serves)),
-            Lamp::new(lang.pick("orders kept", "订单都在"), is_known.then(|| books::lost(world).count() == 0)),
+            Lamp::new(lang.pick("served", "服务正常"), final_percent.or(state::served_percent(world)).map(serves)),
+            Lamp::new(lang.pick("orders kept", "订单都在"), is_known.then(|| state::lost(world).count() == 0)),
             Lamp::new(
                 lang.pick("charged once", "只扣一次款"),
-                is_known.then(|| is_paid && books::charged_twice(world).count() == 0),
+                is_known.then(|| is_paid && state::charged_twice(world).count() == 0),
             ),
         ]
     }
     /// A single zone is drawn only while it is offline.
     fn sites(world: &ShopWorld, lang: Lang) -> Vec<Site> {
         let site = |zone| {
-            let nodes = books::zone(world, zone);
-            let is_offline = books::is_offline(world, *nodes.first()?);
+            let nodes = state::zone(world, zone);
+            let is_offline = state::is_offline(world, *nodes.first()?);
             let label = match (zone, is_offline) {
                 (0, false) => lang.pick("Zone A", "可用区 A"),
                 (0, true) => lang.pick("Zone A: offline", "可用区 A：掉线"),
@@ -119,6 +121,6 @@ impl Picture for This {
     }
     fn is_background(world: &ShopWorld, message: &InFlight<Shop>) -> bool {
         let is_election = matches!(*message.payload, Message::Raft(RequestVote(_) | RequestVoteReply(_)));
-        !is_election && message.payload.call().is_none_or(|call| call.request != books::followed(world))
+        !is_election && message.payload.call().is_none_or(|call| call.request != state::followed(world))
     }
 }

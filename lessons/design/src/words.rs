@@ -1,9 +1,9 @@
 //! The shop's messages, notes and requests in words.
 
 use crate::DesignLesson as This;
-use crate::books::ShopWorld;
 use crate::protocol::{Call, Message, Note, Part, Request, Shop, Timer, Wait, is_order};
 use crate::scorecard::{Address, Choices, Level};
+use crate::state::ShopWorld;
 use crate::view::{FAILED, ORDER, WARNING, name};
 use ::raft::protocol as raft;
 use engine::i18n::{Lang, say};
@@ -12,7 +12,7 @@ use kit::phrases;
 use kit::scene::Tint;
 use kit::session::{Handled, MessageRow, NoteRow, Wanted, Wording};
 
-fn chip(call: &Call) -> (String, Tint) {
+fn request_badge(call: &Call) -> (String, Tint) {
     (call.request.to_string(), ORDER)
 }
 
@@ -38,27 +38,27 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     kit::messages! { wanted, match message {
         Ask(call, _) if call.attempt > 1 => {
             kind: Client, exchange: Asks, letters: "R", handler: "on_message",
-            label: ("try {}:", "第 {} 次：", call.attempt), badge: chip(call),
+            label: ("try {}:", "第 {} 次：", call.attempt), chip: request_badge(call),
         }
         Ask(call, _) if is_order(call.request) => {
             kind: Client, exchange: Asks, letters: "O", handler: "on_message",
-            label: ("order", "订单"), badge: chip(call),
+            label: ("order", "订单"), chip: request_badge(call),
         }
         Ask(call, _) => {
             kind: Client, exchange: Asks, letters: "V", handler: "on_message",
-            label: ("request", "请求"), badge: chip(call),
+            label: ("request", "请求"), chip: request_badge(call),
         }
         Answer(call, false) => {
             kind: Client, exchange: Answers, letters: "no", handler: "on_message",
-            label: ("failed", "失败"), badge: chip(call),
+            label: ("failed", "失败"), chip: request_badge(call),
         }
         Answer(call, true) if is_order(call.request) => {
             kind: Client, exchange: Answers, letters: "A", handler: "on_message",
-            label: ("confirmed", "已确认"), badge: chip(call),
+            label: ("confirmed", "已确认"), chip: request_badge(call),
         }
         Answer(call, true) => {
             kind: Client, exchange: Answers, letters: "A", handler: "on_message",
-            label: ("page for", "页面"), badge: chip(call),
+            label: ("page for", "页面"), chip: request_badge(call),
         }
         Probe => { kind: Periodic, exchange: Asks, letters: "P", handler: "on_message", label: ("probe", "探测") }
         Healthy => {
@@ -67,15 +67,15 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Get(call, _) => {
             kind: Data, exchange: Asks, letters: "G", handler: "on_message",
-            label: ("look up", "查缓存"), badge: chip(call),
+            label: ("look up", "查缓存"), chip: request_badge(call),
         }
         Got(call, true) => {
             kind: Data, exchange: Answers, letters: "Y", handler: "on_message",
-            label: ("hit", "命中"), badge: chip(call),
+            label: ("hit", "命中"), chip: request_badge(call),
         }
         Got(call, false) => {
             kind: Data, exchange: Answers, letters: "M", handler: "on_message",
-            label: ("miss", "未命中"), badge: chip(call),
+            label: ("miss", "未命中"), chip: request_badge(call),
         }
         Put(page) => {
             kind: Data, exchange: Asks, letters: "W", handler: "on_message",
@@ -83,31 +83,31 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Query(call) if is_order(call.request) => {
             kind: Data, exchange: Asks, letters: "Q", handler: "on_message",
-            label: ("store", "保存"), badge: chip(call),
+            label: ("store", "保存"), chip: request_badge(call),
         }
         Query(call) => {
             kind: Data, exchange: Asks, letters: "Q", handler: "on_message",
-            label: ("read", "读取"), badge: chip(call),
+            label: ("read", "读取"), chip: request_badge(call),
         }
         Queried(call, true) => {
             kind: Data, exchange: Answers, letters: "D", handler: "on_message",
-            label: ("done", "完成"), badge: chip(call),
+            label: ("done", "完成"), chip: request_badge(call),
         }
         Queried(call, false) => {
             kind: Data, exchange: Answers, letters: "no", handler: "on_message",
-            label: ("not primary", "不是主库"), badge: chip(call),
+            label: ("not primary", "不是主库"), chip: request_badge(call),
         }
         Charge(call) => {
             kind: Vote, exchange: Asks, letters: "C", handler: "on_message",
-            label: ("charge", "扣款"), badge: chip(call),
+            label: ("charge", "扣款"), chip: request_badge(call),
         }
         Charged(call) => {
             kind: Vote, exchange: Answers, letters: "$", handler: "on_message",
-            label: ("charged", "已扣款"), badge: chip(call),
+            label: ("charged", "已扣款"), chip: request_badge(call),
         }
         Declined(call) => {
             kind: Vote, exchange: Answers, letters: "no", handler: "on_message",
-            label: ("declined", "卡被拒"), badge: chip(call),
+            label: ("declined", "卡被拒"), chip: request_badge(call),
         }
         Ship(from, entries) => {
             kind: Data, exchange: Asks, letters: "S", handler: "on_message",
@@ -174,12 +174,16 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
 
 pub fn note(note: &Note, world: Option<&ShopWorld>, lang: Lang) -> NoteRow {
     use Note::*;
-    let of = |call: &Call| request_name(call.request, lang);
+    let title = |call: &Call| request_name(call.request, lang);
     kit::notes! { world, lang, match note {
-        Ended { call, is_served: true } => { rank: Detail, text: ("gets the answer to {}", "收到{} 的答复", of(call)) }
-        Ended { call, is_served: false } => { rank: Detail, text: ("gives up on {}", "放弃{}", of(call)) }
-        TimedOut { call } => { rank: Detail, text: ("has no answer to {} in time", "没有按时收到{} 的答复", of(call)) }
-        NoServer { call } => { rank: Detail, text: ("has no server for {}", "没有服务器可以处理{}", of(call)) }
+        Ended { call, is_served: true } => {
+            rank: Detail, text: ("gets the answer to {}", "收到{} 的答复", title(call)),
+        }
+        Ended { call, is_served: false } => { rank: Detail, text: ("gives up on {}", "放弃{}", title(call)) }
+        TimedOut { call } => {
+            rank: Detail, text: ("has no answer to {} in time", "没有按时收到{} 的答复", title(call)),
+        }
+        NoServer { call } => { rank: Detail, text: ("has no server for {}", "没有服务器可以处理{}", title(call)) }
         Removes { server } => {
             rank: Major, text: ("stops using {}", "不再使用 {}", name(world.protocol(), *server)),
             timeline_mark: Role,
@@ -188,12 +192,13 @@ pub fn note(note: &Note, world: Option<&ShopWorld>, lang: Lang) -> NoteRow {
             rank: Major, text: ("uses {} again", "重新使用 {}", name(world.protocol(), *server)),
             timeline_mark: Role,
         }
-        Queues { call, .. } => { rank: Detail, text: ("queues {}", "让{} 排队", of(call)) }
+        Queues { call, .. } => { rank: Detail, text: ("queues {}", "让{} 排队", title(call)) }
         Refuses { call, .. } => {
-            rank: Detail, text: ("refuses {}, because its queue is full", "队列已满，拒绝{}", of(call)),
+            rank: Detail, text: ("refuses {}, because its queue is full", "队列已满，拒绝{}", title(call)),
         }
         Fails { call, wait } => {
-            rank: Detail, text: ("fails {} for want of {}", "处理{} 失败，原因在{}", of(call), wait_name(*wait, lang)),
+            rank: Detail,
+            text: ("fails {} for want of {}", "处理{} 失败，原因在{}", title(call), wait_name(*wait, lang)),
         }
         Defers { order } => { rank: Detail, text: ("will charge order {order} later", "稍后再为订单 {order} 扣款") }
         BreakerOpens => {
@@ -239,7 +244,7 @@ pub fn note(note: &Note, world: Option<&ShopWorld>, lang: Lang) -> NoteRow {
             rank: Detail, text: ("declines the card of order {order}", "拒绝订单 {order} 的银行卡"),
         }
         ToldOfCard { call } => {
-            rank: Detail, text: ("learns that the card of {} is declined", "得知{} 的银行卡被拒", of(call)),
+            rank: Detail, text: ("learns that the card of {} is declined", "得知{} 的银行卡被拒", title(call)),
         }
         Stands { term } => {
             rank: Major, text: ("stands for election in term {term}", "参加任期 {term} 的竞选"),
@@ -256,6 +261,9 @@ pub fn note(note: &Note, world: Option<&ShopWorld>, lang: Lang) -> NoteRow {
     }}
 }
 
+/// Level numbers from this one on stand for the built-in briefs.
+const FIRST_BRIEF: u8 = 10;
+
 /// The requests without arguments, as scripts write them.
 const PLAIN: [(&str, Request); 8] = [
     ("order", Request::Order),
@@ -270,7 +278,7 @@ const PLAIN: [(&str, Request); 8] = [
 
 impl Wording for This {
     fn timer(timer: &Timer, lang: Lang) -> String {
-        let of = |call: &Call| request_name(call.request, lang);
+        let title = |call: &Call| request_name(call.request, lang);
         phrases! { lang, match timer {
             Timer::Tick => say("periodic timer", "周期定时器"),
             Timer::Raft(raft::Timer::Election) => say("election timeout", "选举超时"),
@@ -279,10 +287,14 @@ impl Wording for This {
             Timer::Beat | Timer::Raft(_) => say("heartbeat timer", "心跳定时器"),
             Timer::Work => say("end of a query", "查询结束"),
             Timer::Alone => say("standby timeout", "等待备库超时"),
-            Timer::Retry(call) => say("retry of {}", "重试{}", of(call)),
-            Timer::Timeout(call) => say("timeout of {}, attempt {}", "{} 第 {} 次尝试超时", of(call), call.attempt),
-            Timer::Refusal(_, call) => say("refusal of {}, attempt {}", "{} 第 {} 次尝试的拒付通知", of(call), call.attempt),
-            Timer::Receipt(_, call) => say("receipt for {}, attempt {}", "{} 第 {} 次尝试的回执", of(call), call.attempt),
+            Timer::Retry(call) => say("retry of {}", "重试{}", title(call)),
+            Timer::Timeout(call) => say("timeout of {}, attempt {}", "{} 第 {} 次尝试超时", title(call), call.attempt),
+            Timer::Refusal(_, call) => say(
+                "refusal of {}, attempt {}",
+                "{} 第 {} 次尝试的拒付通知", title(call), call.attempt),
+            Timer::Receipt(_, call) => say(
+                "receipt for {}, attempt {}",
+                "{} 第 {} 次尝试的回执", title(call), call.attempt),
         }}
     }
     fn request(request: &Request, lang: Lang) -> String {
@@ -295,7 +307,9 @@ impl Wording for This {
             Request::Rush => say("begin a rush", "开始抢购"),
             Request::EndRush => say("end the rush", "结束抢购"),
             Request::DeclineCards => say("decline every seventh card", "每七张卡拒绝一张"),
-            Request::Submit { level: 10.., .. } | Request::SubmitOwn { .. } => say("hand in a design for a brief", "为一份委托提交设计"),
+            Request::Submit { level: FIRST_BRIEF.., .. } | Request::SubmitOwn { .. } => say(
+                "hand in a design for a brief",
+                "为一份委托提交设计"),
             Request::Submit { level, .. } => say("hand in a design for level {level}", "提交第 {level} 关的设计"),
         }}
     }
@@ -338,7 +352,7 @@ impl Wording for This {
             "BK restore",
         ];
         let has_backup = <Self as kit::session::Lesson>::protocol(params).design.backup().is_some();
-        if has_backup { &ALL } else { &ALL[..7] }
+        if has_backup { &ALL } else { &ALL[..ALL.len() - 1] }
     }
     fn handler(world: &ShopWorld, node: NodeId, handled: Handled<'_, Shop>) -> &'static str {
         let (on_message, on_timer) = match world.protocol().design.part(node) {

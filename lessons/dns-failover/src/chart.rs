@@ -9,9 +9,14 @@ use kit::scene::{Chart, ChartLine, ChartPlot, Stroke};
 use kit::session::{Past, Sample, Sampling};
 use kit::strung;
 
+// The columns of a sample. A site's column is `site as usize`.
+const SENT_TO_A: usize = 0;
+const SENT_TO_B: usize = 1;
+pub const WITHOUT_PAGE: usize = 2;
+
 /// One sample per second.
 pub const SAMPLING: Sampling<Dns> = Sampling { every: Micros::from_s(1), read };
-const SHOWN: Micros = Micros::from_s(90);
+const WINDOW: Micros = Micros::from_s(90);
 /// The height of a line that counts all users. A line at the very top would be clipped.
 const HEIGHT: f64 = 0.9;
 
@@ -22,24 +27,24 @@ fn read(world: &World<Dns>) -> Sample {
         if let Outcome::Served(site) | Outcome::TimedOut(site) = outcome {
             counts[site as usize] += 1;
         }
-        counts[2] += u32::from(!matches!(outcome, Outcome::Served(_)));
+        counts[WITHOUT_PAGE] += u32::from(!matches!(outcome, Outcome::Served(_)));
     }
     counts
 }
 
 /// The strip for this number of users.
 pub fn chart(users: u16, past: &Past<'_>, lang: Lang) -> Chart {
-    let line = |k: usize, label, tint, stroke| ChartLine {
+    let line = |column: usize, label, tint, stroke| ChartLine {
         label,
-        value: past.here()[k].to_string(),
+        value: past.here()[column].to_string(),
         tint,
         stroke,
-        points: past.points(SHOWN.min(past.now), &|at| f64::from(past.at(at)[k]) / f64::from(users) * HEIGHT),
+        points: past.points(WINDOW.min(past.now), &|at| f64::from(past.at(at)[column]) / f64::from(users) * HEIGHT),
     };
     let lines = vec![
-        line(2, lang.pick("failed", "失败"), FAILED, Stroke::Filled),
-        line(1, lang.pick("sent to B", "前往 B"), SITES[1], Stroke::Plain),
-        line(0, lang.pick("sent to A", "前往 A"), SITES[0], Stroke::Plain),
+        line(WITHOUT_PAGE, lang.pick("failed", "失败"), FAILED, Stroke::Filled),
+        line(SENT_TO_B, lang.pick("sent to B", "前往 B"), SITES[SENT_TO_B], Stroke::Plain),
+        line(SENT_TO_A, lang.pick("sent to A", "前往 A"), SITES[SENT_TO_A], Stroke::Plain),
     ];
     let count = |line: &ChartLine| (line.label, line.value.clone());
     let table: Vec<_> = lines.iter().rev().map(count).collect();

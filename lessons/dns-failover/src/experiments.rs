@@ -1,4 +1,5 @@
-//! The experiments. The first runs the whole protocol, and the others run its cache.
+//! The experiments: the failover time, how the old address leaves the caches, the hit rate, and layers of caches. The
+//! first runs the whole protocol, and the others only its cache.
 
 use super::DnsLesson as This;
 use super::parts::resolver;
@@ -11,6 +12,16 @@ use kit::session::experiment::{Axis, Experiment, Summary, Theory};
 use kit::session::{Lesson, Param, Params};
 use kit::sweep::{self, FINE, Formula, axis, lines, points, wrong};
 use kit::{ask, param};
+
+// The indexes of the series that have a formula, two for each experiment.
+pub const ONE_CHECKER: usize = 0;
+pub const THREE_CHECKERS: usize = 1;
+pub const BUSY_CACHE: usize = 0;
+pub const QUIET_CACHE: usize = 1;
+pub const HITS: usize = 0;
+pub const MISSES: usize = 1;
+pub const RESTARTS_TTL: usize = 0;
+pub const KEEPS_REMAINDER: usize = 1;
 
 const TINTS: [Tint; 3] = [Tint(5), Tint(3), Tint(7)];
 /// A random stream that no node or link uses.
@@ -101,12 +112,14 @@ fn failover_time(params: &Params, series: usize, ttl_s: f64, seed: u64) -> Optio
     None
 }
 
+/// The expected failover time: the last checker's detection, plus half of the TTL and of the gap between queries.
 fn mean_time(params: &Params, series: usize, ttl_s: f64) -> f64 {
     let dns = configured(params, series, ttl_s);
     let detection = seconds(dns.detection()) - seconds(dns.probe_every) / f64::from(dns.checkers + 1);
     detection + (ttl_s + seconds(params.ms(&FAILOVER, "gap_ms"))) / 2.0
 }
 
+/// A mistaken formula, which combines the detection time and the TTL as if they were parallel rates.
 fn harmonic(params: &Params, ttl_s: f64) -> Option<f64> {
     let chosen = params.of(&FAILOVER);
     let probes_s = (chosen.number("probe_s") * chosen.number("fails")) as f64;
@@ -122,13 +135,14 @@ fn wait_us(random: &mut Random, load: f64) -> i64 {
 fn holds_old(_: &Params, series: usize, fraction: f64, seed: u64) -> Option<f64> {
     // With one change per trial, a small share would need 100,000 trials to come within 2 %.
     const CHANGES: u32 = 1_000;
+    const QUERIES_PER_TTL: [f64; 2] = [60.0, 2.0];
     let mut random = Random::stream(seed, STREAM);
     let (mut entry, mut miss_us, mut change_us, mut held) = (Entry::new(OLD, 0), 0, 0, 0_u32);
     for _ in 0..CHANGES {
         change_us += (TTL_US * (2.0 + 2.0 * random.unit())) as i64;
         while miss_us < change_us {
             entry = Entry::new(OLD, miss_us);
-            miss_us = entry.expires_us() + wait_us(&mut random, [60.0, 2.0][series]);
+            miss_us = entry.expires_us() + wait_us(&mut random, QUERIES_PER_TTL[series]);
         }
         let answer = entry.fresh(change_us + (fraction * TTL_US) as i64);
         held += u32::from(answer.is_some());
@@ -200,8 +214,10 @@ pub static EXPERIMENTS: [Experiment; 4] = [
         trial: failover_time,
         summary: Summary::Mean,
         theory: &[
-            formula(0, Text::new("expected with one checker", "一个检查器的理论值"), |params, ttl_s| Some(mean_time(params, 0, ttl_s))),
-            formula(1, Text::new("expected with three checkers", "三个检查器的理论值"), |params, ttl_s| Some(mean_time(params, 1, ttl_s))),
+            formula(ONE_CHECKER, Text::new("expected with one checker", "一个检查器的理论值"),
+                |params, ttl_s| Some(mean_time(params, ONE_CHECKER, ttl_s))),
+            formula(THREE_CHECKERS, Text::new("expected with three checkers", "三个检查器的理论值"),
+                |params, ttl_s| Some(mean_time(params, THREE_CHECKERS, ttl_s))),
             wrong(Text::new("“Shorter than either wait”", "“比哪一段等待都短”"), harmonic),
         ],
         // The remaining TTL is uniform, so a mean needs this many trials to come within 2 %.
@@ -218,8 +234,10 @@ pub static EXPERIMENTS: [Experiment; 4] = [
         trial: holds_old,
         summary: Summary::Mean,
         theory: &[
-            formula(0, Text::new("expected for a busy cache", "繁忙缓存的理论值"), |_, x| Some(60.0 / 61.0 * (1.0 - x).max(0.0))),
-            formula(1, Text::new("expected for a quiet cache", "清闲缓存的理论值"), |_, x| Some(2.0 / 3.0 * (1.0 - x).max(0.0))),
+            formula(BUSY_CACHE, Text::new("expected for a busy cache", "繁忙缓存的理论值"),
+                |_, x| Some(60.0 / 61.0 * (1.0 - x).max(0.0))),
+            formula(QUIET_CACHE, Text::new("expected for a quiet cache", "清闲缓存的理论值"),
+                |_, x| Some(2.0 / 3.0 * (1.0 - x).max(0.0))),
             wrong(Text::new("“It takes 24 to 48 hours”", "“传播需要 24 到 48 小时”"), |_, _| Some(1.0)),
         ],
         trials: 200,
@@ -238,8 +256,10 @@ pub static EXPERIMENTS: [Experiment; 4] = [
         },
         summary: Summary::Mean,
         theory: &[
-            formula(0, Text::new("expected hits", "命中的理论值"), |_, load| Some(load / (1.0 + load))),
-            formula(1, Text::new("expected misses", "未命中的理论值"), |_, load| Some(1.0 / (1.0 + load))),
+            formula(HITS, Text::new("expected hits", "命中的理论值"),
+                |_, load| Some(load / (1.0 + load))),
+            formula(MISSES, Text::new("expected misses", "未命中的理论值"),
+                |_, load| Some(1.0 / (1.0 + load))),
             wrong(Text::new("“A low TTL is free”", "“低 TTL 没有代价”"), |_, _| Some(1.0)),
         ],
         trials: 100,
@@ -255,8 +275,10 @@ pub static EXPERIMENTS: [Experiment; 4] = [
         trial: through_layers,
         summary: Summary::Mean,
         theory: &[
-            formula(0, Text::new("half a TTL for each layer", "每层半个 TTL"), |_, layers| Some(layers * f64::from(TTL_S) / 2.0)),
-            formula(1, Text::new("half a TTL in all", "总共半个 TTL"), |_, _| Some(f64::from(TTL_S) / 2.0)),
+            formula(RESTARTS_TTL, Text::new("half a TTL for each layer", "每层半个 TTL"),
+                |_, layers| Some(layers * f64::from(TTL_S) / 2.0)),
+            formula(KEEPS_REMAINDER, Text::new("half a TTL in all", "总共半个 TTL"),
+                |_, _| Some(f64::from(TTL_S) / 2.0)),
             wrong(Text::new("“More layers are faster”", "“层数越多越快”"), |_, layers| Some(f64::from(TTL_S) / layers)),
         ],
         trials: 10_000,

@@ -1,4 +1,4 @@
-//! The monitors. They keep their own expiry times instead of trusting those of the nodes.
+//! The monitors of TTLs, serials and health verdicts. They keep their own expiry times instead of trusting the nodes.
 
 use super::DnsLesson as This;
 use super::parts::{Step, fired, is_expired, local_us, response, zone};
@@ -15,6 +15,7 @@ use kit::{answers, data_loss, is_down, notes};
 #[derive(Copy, Clone, Hash, Default)]
 struct Deadline {
     expires_us: i64,
+    /// After a failed lookup, the time until which the resolver need not try again.
     recheck_us: Option<i64>,
 }
 
@@ -23,23 +24,23 @@ struct Deadline {
 pub struct Deadlines([[Deadline; 2]; 3]);
 
 impl Deadlines {
-    fn of(&mut self, dns: &Dns, id: NodeId, name: Name) -> &mut Deadline {
+    fn deadline_mut(&mut self, dns: &Dns, id: NodeId, name: Name) -> &mut Deadline {
         &mut self.0[usize::from(dns.job(id).1)][name as usize]
     }
 
-    /// Reads a step. Returns whether a resolver fetched an answer in it.
-    fn read(&mut self, world: &World<Dns>, step: &Step) -> bool {
+    /// Updates the deadlines from a step. Returns whether a resolver fetched an answer in it.
+    fn update(&mut self, world: &World<Dns>, step: &Step) -> bool {
         let dns = world.protocol();
         for (id, note) in notes(step) {
             match *note {
                 Note::Fetched(name, answer) => {
                     let floor_s = if answer.data.has_address() { dns.min_ttl_s } else { 0 };
                     let expires_us = after(local_us(world, id), answer.ttl_s.max(floor_s));
-                    *self.of(dns, id, name) = Deadline { expires_us, recheck_us: None };
+                    *self.deadline_mut(dns, id, name) = Deadline { expires_us, recheck_us: None };
                     return true;
                 }
                 Note::AllFailed(name) => {
-                    self.of(dns, id, name).recheck_us = Some(after(local_us(world, id), dns.recheck_s))
+                    self.deadline_mut(dns, id, name).recheck_us = Some(after(local_us(world, id), dns.recheck_s))
                 }
                 _ => {}
             }
@@ -49,13 +50,13 @@ impl Deadlines {
 
     /// Finds a fresh answer of this kind that outlives its TTL.
     pub fn overrun(&mut self, world: &World<Dns>, step: &Step, is_kind: fn(Data) -> bool) -> Option<Text> {
-        let is_new = self.read(world, step);
+        let has_just_fetched = self.update(world, step);
         let (id, name, answer) = response(world, step, Job::Resolver)?;
         if answer.is_stale || !is_kind(answer.data) {
             return None;
         }
-        let (now, expires) = (local_us(world, id), self.of(world.protocol(), id, name).expires_us);
-        if now >= expires && !is_new {
+        let (now, expires) = (local_us(world, id), self.deadline_mut(world.protocol(), id, name).expires_us);
+        if now >= expires && !has_just_fetched {
             return Some(text!(
                 "{} gave a cached answer after its TTL had run out.",
                 "{} 在 TTL 耗尽后仍给出缓存的应答。",
@@ -69,10 +70,10 @@ impl Deadlines {
 
     /// Finds a stale answer that was not a last resort. The client timer must have fired, but its length is not checked.
     pub fn needless_stale(&mut self, world: &World<Dns>, step: &Step) -> Option<Text> {
-        self.read(world, step);
+        self.update(world, step);
         let (id, name, answer) = response(world, step, Job::Resolver).filter(|(.., answer)| answer.is_stale)?;
         let (dns, now) = (world.protocol(), local_us(world, id));
-        let deadline = self.of(dns, id, name);
+        let deadline = self.deadline_mut(dns, id, name);
         let has_tried =
             fired(step) == Some(Timer::Client(name)) || deadline.recheck_us.is_some_and(|until| now < until);
         let is_limited = answer.ttl_s <= STALE_TTL_S && now < after(deadline.expires_us, dns.max_stale_s);
@@ -86,7 +87,7 @@ impl Deadlines {
     }
 }
 
-/// Finds a name server that withholds all addresses. The memory holds each server's last refresh.
+/// Finds a name server that withholds all addresses. `refreshed_us` keeps the time of each server's last refresh.
 pub fn empty_answer(refreshed_us: &mut [i64; 3], world: &World<Dns>, step: &Step) -> Option<Text> {
     let dns = world.protocol();
     let rank = |id| usize::from(dns.job(id).1);
@@ -95,8 +96,8 @@ pub fn empty_answer(refreshed_us: &mut [i64; 3], world: &World<Dns>, step: &Step
     }
     let (id, name, answer) = response(world, step, Job::NameServer)?;
     let has_expired = id != PRIMARY && local_us(world, id) >= after(refreshed_us[rank(id)], dns.expire_s);
-    let is_excused = answer.data == Data::ServFail && (has_expired || zone(world, id).is_none());
-    let is_empty = name == Name::Www && !answer.data.has_address() && !is_excused;
+    let has_no_valid_zone = answer.data == Data::ServFail && (has_expired || zone(world, id).is_none());
+    let is_empty = name == Name::Www && !answer.data.has_address() && !has_no_valid_zone;
     (is_empty && dns.ids(Job::Site).any(|site| !is_down(world, site))).then(|| {
         if world.last_data_loss().is_some() && is_expired(world, id) {
             return text!(
@@ -154,7 +155,7 @@ pub fn verdict_outdated(newest: &mut [[u64; CHECKERS_MAX]; 2], world: &World<Dns
     None
 }
 
-/// The same, but a verdict that the primary's disk has lost was not replaced.
+/// Like [`verdict_outdated`], but starts afresh when the primary's disk loses data: a lost verdict was not replaced.
 pub fn verdict_replaced(newest: &mut [[u64; CHECKERS_MAX]; 2], world: &World<Dns>, step: &Step) -> Option<Text> {
     if data_loss(world, step).is_some_and(|loss| loss.node == PRIMARY) {
         *newest = Default::default();
@@ -164,13 +165,14 @@ pub fn verdict_replaced(newest: &mut [[u64; CHECKERS_MAX]; 2], world: &World<Dns
 
 /// Waits until a site in the record has served every user. A fault or a new address restarts the wait.
 #[derive(Clone, Hash, Default)]
-pub struct ComesOver {
+pub struct UsersFollowRecord {
+    /// The last fault and the record's address when the wait began.
     since: (Option<RecordId>, Option<Data>),
     /// One bit for each user that has been served.
     served: u64,
 }
 
-impl Monitor<Dns> for ComesOver {
+impl Monitor<Dns> for UsersFollowRecord {
     fn observe(&mut self, world: &World<Dns>, step: &Step) -> Signal {
         let www = zone(world, PRIMARY).map(|zone| zone.www);
         let since = (world.last_fault(), www);

@@ -8,11 +8,11 @@ use engine::sim::{NodeId, World};
 use kit::session::Outlook;
 use kit::{hears, is_awake, talks};
 
-/// A phone has room for so many sentences.
+/// The most sentences that fit on a phone.
 const SENTENCES_MAX: usize = 2;
 
 /// Whether a running name server or a cache still gives this site's address.
-fn is_named(world: &World<Dns>, site: Site) -> bool {
+fn is_still_advertised(world: &World<Dns>, site: Site) -> bool {
     world.ids().filter(|id| is_awake(world, *id)).any(|id| {
         let now_us = local_us(world, id);
         let cached = resolver(world, id).and_then(|it| world.protocol().cached(it, now_us));
@@ -23,10 +23,10 @@ fn is_named(world: &World<Dns>, site: Site) -> bool {
     })
 }
 
-/// The gravest shortfalls, and then what all users can still do.
+/// Tells the learner what the faults prevent, the worst first, and then what all users can still do.
 pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
     let (dns, mut all) = (world.protocol(), Vec::new());
-    // Returns whether all nodes with the job can. A user who does not run wants nothing.
+    // Returns whether all nodes with a job pass the test `can`, and adds a sentence if not. Only running users count.
     let mut check = |job, what: &str, can: &dyn Fn(NodeId) -> bool| {
         let ids = || dns.ids(job).filter(|id| job != Job::User || is_awake(world, *id));
         let (some, most) = (ids().filter(|id| can(*id)).count(), ids().count());
@@ -48,7 +48,8 @@ pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
         some == most
     };
     let reach = |site| say!(lang, "reach {}", "连上 {}", letter(site));
-    let open = Site::ALL.map(|site| check(Job::User, &reach(site), &|user| talks(world, user, site.id())));
+    let [all_reach_a, all_reach_b] =
+        Site::ALL.map(|site| check(Job::User, &reach(site), &|user| talks(world, user, site.id())));
     let answers = |server, resolver| talks(world, resolver, server) && !is_expired(world, server);
     let can_look_up = check(
         Job::User,
@@ -74,20 +75,20 @@ pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
             check(Job::Checker, &reach(site), &|id| talks(world, id, site.id()));
         }
     }
-    let closed = Site::ALL[usize::from(open[0])];
-    if can_look_up && open[0] != open[1] && is_named(world, closed) {
+    let cut_off = if all_reach_a { Site::B } else { Site::A };
+    if can_look_up && all_reach_a != all_reach_b && is_still_advertised(world, cut_off) {
         all.push(say!(
             lang,
             "{0} is ready, but users go to {1} for as long as the record or a cache sends them there.",
             "{0} 已就绪，但只要记录或缓存还把用户引向 {1}，他们就仍会访问 {1}。",
-            letter(closed.other()),
-            letter(closed)
+            letter(cut_off.other()),
+            letter(cut_off)
         ));
-    } else if can_look_up && open != [false; 2] {
-        let sites = if open == [true; 2] {
+    } else if can_look_up && (all_reach_a || all_reach_b) {
+        let sites = if all_reach_a && all_reach_b {
             lang.pick("both sites", "A 和 B")
         } else {
-            letter(Site::ALL[usize::from(open[1])])
+            letter(if all_reach_b { Site::B } else { Site::A })
         };
         all.push(say!(
             lang,
@@ -99,7 +100,7 @@ pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
     Outlook::new(None, all.join(lang.pick(" ", "")))
 }
 
-/// The gravest thing that a side lacks.
+/// A label for one side of a partition: the most important thing that its nodes cannot reach.
 pub fn side(world: &World<Dns>, nodes: &[NodeId], lang: Lang) -> Option<&'static str> {
     let dns = world.protocol();
     let lacks = |job, wanted: &dyn Fn(NodeId) -> bool| {

@@ -1,4 +1,4 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! The layout of the stage, and the facts on the plate of each kind of node.
 
 use super::parts::{is_expired, results};
 use super::view::{FAILED, SITES, SUSPECT, is_crowd, rows, tint, ttl_arc};
@@ -12,56 +12,54 @@ use kit::{arc, disk_row};
 
 /// A lookup runs from the users through the resolvers to the name servers: to the right, or on a phone downwards.
 pub fn zones(dns: &Dns, lang: Lang) -> Vec<Zone> {
-    let line = |job, wide, tall| Zone::of(Form::Line, dns.ids(job)).on_laptop(wide).on_phone(tall);
-    let across = |y, count: u16, rows| {
-        Spot::on_stage().x(0.0..=1.0).y(y).box_width_px(if count > 2 { 116.0 } else { 170.0 }).box_rows(rows)
-    };
+    let line = |job| Zone::of(Form::Line, dns.ids(job));
+    let phone_row = |count: u16| Spot::on_stage().x(0.0..=1.0).box_width_px(if count > 2 { 116.0 } else { 170.0 });
     let (is_crowd, has_checkers) = (is_crowd(dns), dns.checkers > 0);
     let users = match is_crowd {
         true => Zone::of(Form::Grid, dns.ids(Job::User))
             .on_laptop(Spot::on_stage().x(0.01..=0.2).y(0.02..=0.62))
             .on_phone(Spot::on_stage().x(0.01..=0.99).y(0.27..=0.39))
             .captioned(lang.pick("Plan: move 30 users, stop A", "计划：迁走 30 个用户，关闭 A")),
-        false => line(
-            Job::User,
-            Spot::on_stage().x(0.0).y(0.0..=if dns.users > 3 { 1.0 } else { 0.66 }).box_width_px(150.0).box_rows(1),
-            across(0.175, dns.users, 1),
-        ),
+        false => line(Job::User)
+            .on_laptop(
+                Spot::on_stage().x(0.0).y(0.0..=if dns.users > 3 { 1.0 } else { 0.66 }).box_width_px(150.0).box_rows(1),
+            )
+            .on_phone(phone_row(dns.users).y(0.175).box_rows(1)),
     };
     let checkers = match dns.checkers {
         ..=3 => Spot::on_stage().x(0.7..=1.0).y(1.0).box_width_px(122.0).box_rows(1),
         _ => Spot::on_stage().x(0.8..=0.98).y(0.98),
     };
-    let low = if dns.resolvers > 2 { 0.65 } else { 0.48 };
+    let last_resolver_y = if dns.resolvers > 2 { 0.65 } else { 0.48 };
     // On a phone, the gaps above and below the resolvers are just high enough for a message.
-    let (middle, resolver_rows, site_rows) = match (is_crowd, has_checkers) {
-        (true, _) => (0.68, 2, 1),
-        (_, true) => (0.592, 1, 0),
-        _ => (0.57, 1, 0),
+    let phone_resolvers = match (is_crowd, has_checkers) {
+        (true, _) => phone_row(dns.resolvers).y(0.68).box_rows(2),
+        (_, true) => phone_row(dns.resolvers).y(0.592).box_rows(1),
+        _ => phone_row(dns.resolvers).y(0.57).box_rows(1),
     };
-    let (right, tall_right) = if has_checkers { (0.46, 0.46) } else { (0.55, 1.0) };
+    let site_rows = u8::from(is_crowd);
+    let laptop_b_x = if has_checkers { 0.46 } else { 0.55 };
+    let phone_b_x = if has_checkers { 0.46 } else { 1.0 };
     vec![
         users,
-        line(
-            Job::Resolver,
-            Spot::on_stage().x(0.47).y(0.0..=low).box_width_px(186.0).box_rows(2),
-            across(middle, dns.resolvers, resolver_rows),
-        ),
-        line(
-            Job::NameServer,
-            Spot::on_stage()
-                .x(1.0)
-                .y(0.0..=if has_checkers { 0.53 } else { 1.0 })
-                .box_width_px(200.0)
-                .box_rows(if has_checkers { 2 } else { 3 }),
-            across(1.0, dns.secondaries + 1, 1),
-        ),
-        line(
-            Job::Site,
-            Spot::on_stage().x(0.24..=right).y(1.0).box_width_px(140.0).box_rows(1),
-            Spot::on_stage().x(0.0..=tall_right).y(0.0).box_width_px(110.0).box_rows(site_rows),
-        ),
-        line(Job::Checker, checkers, Spot::on_stage().x(0.76..=0.98).y(0.0))
+        line(Job::Resolver)
+            .on_laptop(Spot::on_stage().x(0.47).y(0.0..=last_resolver_y).box_width_px(186.0).box_rows(2))
+            .on_phone(phone_resolvers),
+        line(Job::NameServer)
+            .on_laptop(
+                Spot::on_stage()
+                    .x(1.0)
+                    .y(0.0..=if has_checkers { 0.53 } else { 1.0 })
+                    .box_width_px(200.0)
+                    .box_rows(if has_checkers { 2 } else { 3 }),
+            )
+            .on_phone(phone_row(dns.secondaries + 1).y(1.0).box_rows(1)),
+        line(Job::Site)
+            .on_laptop(Spot::on_stage().x(0.24..=laptop_b_x).y(1.0).box_width_px(140.0).box_rows(1))
+            .on_phone(Spot::on_stage().x(0.0..=phone_b_x).y(0.0).box_width_px(110.0).box_rows(site_rows)),
+        line(Job::Checker)
+            .on_laptop(checkers)
+            .on_phone(Spot::on_stage().x(0.76..=0.98).y(0.0))
             .captioned(lang.pick("Checkers", "检查器"))
             .aside(),
     ]
@@ -75,7 +73,7 @@ pub fn facts(world: &World<Dns>, id: NodeId, lang: Lang, facts: &mut NodeFacts) 
     let (dns, slot) = (world.protocol(), &world.slots()[id.index()]);
     facts.inspect(|| rows(world, slot, lang));
     match (dns.job(id).0, &slot.node) {
-        (Job::NameServer, _) => server(world, id, lang, facts),
+        (Job::NameServer, _) => name_server_facts(world, id, lang, facts),
         (Job::Site, node) => {
             facts.tint(SITES[id.index()]);
             if is_crowd(dns) {
@@ -94,7 +92,7 @@ pub fn facts(world: &World<Dns>, id: NodeId, lang: Lang, facts: &mut NodeFacts) 
             let now = slot.clock.read(world.now());
             let colour = dns.cached(www, now).map(|answer| tint(answer.data)).or(dns.stale(www, now).map(|_| SUSPECT));
             facts.tint(colour.unwrap_or(Tint::NEUTRAL)).timer(ttl_arc(www.entry, slot, world.now()));
-            for fact in cache(world, names, slot, lang) {
+            for fact in cache_facts(world, names, slot, lang) {
                 facts.show(fact);
             }
         }
@@ -111,9 +109,9 @@ pub fn facts(world: &World<Dns>, id: NodeId, lang: Lang, facts: &mut NodeFacts) 
     }
 }
 
-fn server(world: &World<Dns>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
+fn name_server_facts(world: &World<Dns>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let (dns, slot) = (world.protocol(), &world.slots()[id.index()]);
-    // With checkers, a card on a phone needs the room that the role's tab would take.
+    // With checkers, the plate omits the role, because a story's card needs that room on a phone.
     let role =
         if id == PRIMARY { lang.pick("primary", "主服务器") } else { lang.pick("secondary", "辅服务器") };
     facts.crowned(id == PRIMARY).inspect(|| [disk_row(lang.pick("role", "角色"), role)]);
@@ -146,7 +144,7 @@ fn server(world: &World<Dns>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     }
 }
 
-/// The unhealthy sites, or else the longer series of failures.
+/// A checker's opinion: the unhealthy sites, or else the site with more failed probes in a row.
 fn verdict(dns: &Dns, checker: &Checker, slot: &Slot<Dns>, lang: Lang) -> (Piece, Tint) {
     let down = |sites| (Piece::Bad(say!(lang, "{sites} unhealthy", "{sites} 不健康")), FAILED);
     match (slot.disk.is_unhealthy, checker.streak) {
@@ -161,7 +159,7 @@ fn verdict(dns: &Dns, checker: &Checker, slot: &Slot<Dns>, lang: Lang) -> (Piece
     }
 }
 
-fn cache(world: &World<Dns>, [www, new]: &[Resolver; 2], slot: &Slot<Dns>, lang: Lang) -> Vec<Fact> {
+fn cache_facts(world: &World<Dns>, [www, new]: &[Resolver; 2], slot: &Slot<Dns>, lang: Lang) -> Vec<Fact> {
     let (dns, now) = (world.protocol(), slot.clock.read(world.now()));
     // Three resolvers on a phone have no room for the label.
     let label = if dns.resolvers > 2 { "" } else { lang.pick("cache", "缓存") };

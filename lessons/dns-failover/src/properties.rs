@@ -1,7 +1,7 @@
 //! The properties of caches, name servers and the failover as a whole.
 
 use super::DnsLesson as This;
-use super::monitors::{ComesOver, Deadlines, empty_answer, serial_misused, verdict_outdated, verdict_replaced};
+use super::monitors::{Deadlines, UsersFollowRecord, empty_answer, serial_misused, verdict_outdated, verdict_replaced};
 use super::parts::{Step, is_in_sync, outcome, served_stale};
 use super::setup::BROKEN;
 use crate::protocol::{Ask, Data, Dns, Job, Name, Note, Outcome, Site};
@@ -18,7 +18,8 @@ impl Claims for This {
     const SERVICES: &'static [Service<Dns>] = &[Service::new("comes-over")
         .only(|ask: &Ask| *ask == Ask::Get(Name::Www))
         .failing_with(|outcome: &Outcome| !matches!(outcome, Outcome::Served(_)))];
-    // Only the serial rests on a disk, and its monitor reports one that falls.
+    // Of what the properties check, only the zone's serial depends on a disk, and its monitor reports one that goes
+    // back.
     const ASSUMES_DURABLE_DISKS: bool = false;
     const PROMISES: &'static [Promise] = &[Promise::new(
         "ttl-kept",
@@ -61,8 +62,9 @@ impl Claims for This {
     }
 }
 
-fn witness(id: &'static str, name: Text, claim: Text, is: fn(&World<Dns>, &Step) -> bool) -> Watch<Dns> {
-    Watch::sometimes(id, name, claim.clone(), seen(claim, is))
+/// A property that is met once `happens` holds for some step.
+fn witness(id: &'static str, name: Text, description: Text, happens: fn(&World<Dns>, &Step) -> bool) -> Watch<Dns> {
+    Watch::sometimes(id, name, description.clone(), seen(description, happens))
 }
 
 #[rustfmt::skip]
@@ -104,7 +106,7 @@ fn properties() -> Vec<Watch<Dns>> {
         Watch::eventually("comes-over", Text::new("Users follow the record", "用户跟随记录"), Text::new(
             "After the last fault or change of address, every user reaches a site in the record.",
             "最后一次故障或地址变更之后，每个用户都能访问到记录中的站点。",
-        ), ComesOver::default()),
+        ), UsersFollowRecord::default()),
         Watch::eventually("one-serial", Text::new("The name servers agree", "域名服务器达成一致"), Text::new(
             "After the last fault, all name servers have the same zone and serial.",
             "最后一次故障之后，所有域名服务器的区域和序列号都相同。",

@@ -266,7 +266,7 @@ impl Lesson for This {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))
     }
 
-    /// A search waits 24 paces for recovery, which is twice the bound on the failover time.
+    /// A twelfth of the longest failover. A search waits 24 paces for recovery, and so allows twice that time.
     fn pace(params: &Params) -> Micros {
         let dns = Self::protocol(params);
         let layers = 1 + u32::from(dns.app_cache == AppCache::Anew);

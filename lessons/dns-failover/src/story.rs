@@ -1,11 +1,11 @@
-//! The teaching, and what the three stories share.
+//! What the stories on a failover, a planned move and zone copies share: visits, edits of the zone, and pins.
 
 mod crowd;
 mod failover;
 mod zone;
 
 use super::parts::{Step, outcome, results, user};
-use super::{DnsLesson as This, experiments, outlook, tasks};
+use super::{DnsLesson as This, chart, experiments, outlook, tasks};
 use crate::protocol::{Ask, Dns, Job, Message, Name, Outcome, PRIMARY, Site};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, World};
@@ -33,7 +33,8 @@ impl Teaching for This {
     }
     fn gauges(_: &World<Dns>, past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
         let name = lang.pick("The number of users whose last visit failed", "上次访问失败的用户数");
-        vec![Gauge::new(name, past.here()[2], "", 1)]
+        let noticeable_change = 1;
+        vec![Gauge::new(name, past.here()[chart::WITHOUT_PAGE], "", noticeable_change)]
     }
 
     /// In a crowd, only the first users take requests.
@@ -44,7 +45,7 @@ impl Teaching for This {
         all.push((dns.id(Job::User, 0), Ask::Get(Name::New)));
         let edits = [Ask::Point(preferred.other()), Ask::Ttl(LOW_TTL_S), Ask::AddNew, Ask::Ttl(dns.ttl_s as u16)];
         all.extend(edits.map(|edit| (PRIMARY, edit)));
-        // The zone track leaves its caches alone, so that negative answers can grow old.
+        // The zone story, which has no checkers, offers no flush, so that negative answers can grow old.
         if dns.checkers > 0 {
             all.extend(dns.ids(Job::Resolver).map(|id| (id, Ask::Flush)));
         }
@@ -61,12 +62,14 @@ fn is_visiting(world: &World<Dns>, rank: u16, name: Name) -> bool {
     visit.is_some_and(|(_, open)| open == name)
 }
 
+/// Makes the user with the index `rank` visit a name, unless that user is down or already doing so.
 fn visit(world: &World<Dns>, rank: u16, name: Name) -> Option<Input> {
     let id = world.protocol().id(Job::User, rank);
     world.node(id)?;
     (!is_visiting(world, rank, name)).then(|| ask(id, &Ask::Get(name)))
 }
 
+/// Asks the primary to edit the zone, unless it is down or the edit `is_done`.
 fn edit(world: &World<Dns>, is_done: bool, request: Ask) -> Option<Input> {
     world.node(PRIMARY)?;
     (!is_done).then(|| ask(PRIMARY, &request))
@@ -86,17 +89,17 @@ fn r1(seen: &Seen<'_, Dns>) -> NodeId {
 }
 
 /// A fact of each node with this job.
-fn each(seen: &Seen<'_, Dns>, job: Job, fact: &'static str) -> Option<Subject> {
+fn fact_of_each(seen: &Seen<'_, Dns>, job: Job, fact: &'static str) -> Option<Subject> {
     seen.facts(&ids(seen, job), fact)
 }
 
-/// The users stay bright while a sentence is about what happens to them.
-fn for_users(seen: &Seen<'_, Dns>, nodes: &[NodeId], fact: &'static str) -> Option<Subject> {
+/// Pins a fact of these nodes. The users are included, so that the stage does not dim them.
+fn fact_with_users(seen: &Seen<'_, Dns>, nodes: &[NodeId], fact: &'static str) -> Option<Subject> {
     seen.facts(&[nodes, ids(seen, Job::User).as_slice()].concat(), fact)
 }
 
 /// The responses about a name that R1 got or gave.
-fn answered(seen: &Seen<'_, Dns>, of: Name) -> Option<Subject> {
+fn r1_responses(seen: &Seen<'_, Dns>, of: Name) -> Option<Subject> {
     let resolver = r1(seen);
     seen.messages(|it| {
         matches!(it.payload, Message::Response { name, .. } if *name == of)
@@ -109,6 +112,10 @@ fn users_served(world: &World<Dns>, lang: Lang) -> String {
     let (served, all) = (results(world).filter(is_served).count(), world.protocol().users);
     say!(lang, "{served} of {all} users get a page", "{all} 个用户中 {served} 个取得页面")
 }
+
+// The indexes of the options below.
+const WILL: usize = 0;
+const WILL_NOT: usize = 1;
 
 fn yes_or_no(_: &World<Dns>) -> Vec<Text> {
     vec![Text::new("yes", "会"), Text::new("no", "不会")]

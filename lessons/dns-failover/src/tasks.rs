@@ -1,4 +1,4 @@
-//! The goals of tasks, and of the runs that refute common mistakes.
+//! The tasks, in which the learner delays, hides or provokes a failover, and the runs that refute mistakes about DNS.
 
 use super::DnsLesson as This;
 use super::parts::{
@@ -12,10 +12,10 @@ use kit::session::{Refutation, Task};
 use kit::{Memory, ask, inputs, is_down, is_well, mistake, noted, reach, sent, task, when_lasting, when_remembered};
 
 const A: NodeId = Site::A.id();
-/// 95 % of the bound kI + τ + T, at a TTL of one minute.
+/// 95 % of the longest failover, which takes 92 s: three probe intervals of 10 s, a timeout of 2 s, and a TTL of 60 s.
 const NEARLY_WORST: Micros = Micros::from_ms(87_400);
 /// The time allowed for a planned move, and the time for which its result is watched.
-const MOVE: Micros = Micros::from_s(10);
+const MOVE_TIME: Micros = Micros::from_s(10);
 
 /// The tasks, in the order of the prose.
 #[rustfmt::skip]
@@ -25,23 +25,25 @@ pub fn tasks() -> Vec<Task<Dns>> {
             "mode" = "failover", "variant" = "none", "ttl_s" = 60, "probe_s" = 10, "fails" = 3, "probe_timeout_s" = 2,
             "app_cache" = "none", "min_ttl_s" = 0
         ], |world, step, it: Attempt| {
-            never it.has_other_fault || asks(world, step, Job::NameServer)
+            never it.has_other_fault || has_request_to(world, step, Job::NameServer)
                 => ("no fault but A's crash, and no request to a name server", "除 A 崩溃外没有其他故障，也不操作域名服务器");
             it.crashed_at.is_some() => ("A crashes", "A 崩溃");
-            milestone it.is_cached_until_late(world) => ("a resolver caches A until 87.4 s after the crash", "有解析器把 A 缓存到崩溃后 87.4 秒");
+            milestone it.is_cached_until_late(world)
+                => ("a resolver caches A until 87.4 s after the crash", "有解析器把 A 缓存到崩溃后 87.4 秒");
             it.since_crash(world.now()) >= NEARLY_WORST && tries_a(step), due it.crashed_at.map(|at| at + NEARLY_WORST)
                 => ("a user tries A that late: {} s so far", "届时仍有用户尝试 A：已过 {} 秒", it.since_crash(world.now()).as_ms() / 1_000);
         }),
         task!("unnoticed", settings: ["variant" = "none", "ttl_s" = 45, "ask_every_s" = 5, "app_cache" = "none"], |world, step, it: Attempt| {
             never matches!(outcome(step), Some(Outcome::TimedOut(_) | Outcome::NoAddress)) => ("no visit fails", "没有失败的访问");
-            never it.has_other_fault || asks(world, step, Job::Resolver)
+            never it.has_other_fault || has_request_to(world, step, Job::Resolver)
                 => ("no fault but A's crash, and no request to a resolver", "除 A 崩溃外没有其他故障，也不操作解析器");
-            points_to_b(world) && it.crashed_at.is_some_and(|at| at - it.at_a_until <= MOVE)
+            points_to_b(world) && it.crashed_at.is_some_and(|at| at - it.at_a_until <= MOVE_TIME)
                 => ("www points to B, and A crashes within 10 s of that", "www 指向 B，此后 10 秒内 A 崩溃");
-            waits MOVE, since it.crashed_at => ("10 s more pass", "再过 10 秒");
+            waits MOVE_TIME, since it.crashed_at => ("10 s more pass", "再过 10 秒");
         }),
         task!("nobody-home", settings: ["variant" = "none", "stale" = "on"], |world, step| {
-            world.protocol().ids(Job::NameServer).all(|id| is_down(world, id)) => ("all name servers are down", "域名服务器全部宕机");
+            world.protocol().ids(Job::NameServer).all(|id| is_down(world, id))
+                => ("all name servers are down", "域名服务器全部宕机");
             served_stale(world, step) => ("a resolver gives an address whose TTL has run out", "解析器给出 TTL 已耗尽的地址");
         }),
         task!("false-alarm", settings: ["mode" = "failover", "variant" = "none", "checkers" = 3, "agree" = "few"], |world, step| {
@@ -63,14 +65,16 @@ pub fn tasks() -> Vec<Task<Dns>> {
             lasts Micros::from_s(60);
         }),
         task!("break-closed", settings: ["mode" = "failover", "variant" = "fail-closed"], breaks "never-empty"),
-        task!("break-verdict", settings: ["mode" = "failover", "variant" = "old-verdict-wins", "checkers" = 1, "ask_every_s" = 0], breaks "newest-verdict"),
+        task!("break-verdict", settings: ["mode" = "failover", "variant" = "old-verdict-wins", "checkers" = 1, "ask_every_s" = 0],
+            breaks "newest-verdict"),
         task!("break-serial", settings: ["mode" = "zone", "variant" = "serial-forgotten"], breaks "same-serial-same-zone"),
         task!("break-negative", settings: ["mode" = "zone", "variant" = "negative-too-long"], breaks "negative-bounded"),
         task!("build-answer", settings: ["rule" = "answer", "variant" = "none", "ask_every_s" = 0], |_, step| {
             noted(step, |_, note| matches!(note, Note::Hit)) => ("a resolver answers from its cache", "解析器用缓存应答");
         }),
         task!("build-transfer", settings: ["rule" = "transfer", "variant" = "none", "probe_s" = 2], |_, step| {
-            noted(step, |_, note| matches!(note, Note::Transferred(_))) => ("a secondary copies a newer zone", "辅服务器复制了较新的区域");
+            noted(step, |_, note| matches!(note, Note::Transferred(_)))
+                => ("a secondary copies a newer zone", "辅服务器复制了较新的区域");
         }),
     ]
 }
@@ -81,15 +85,19 @@ pub fn refutations() -> Vec<Refutation<Dns>> {
     vec![
         mistake!("lower-late", script: "unnoticed.tempting", settings: [],
             |world, step| outcome(step) == Some(Outcome::TimedOut(Site::A)) && zone(world, PRIMARY).is_some_and(|zone| zone.ttl_s == 1)),
-        mistake!("propagates", script: "propagates", settings: ["mode" = "crowd"], left_behind(30)),
+        mistake!("propagates", script: "propagates", settings: ["mode" = "crowd"], left_behind(Micros::from_s(30))),
         mistake!("takes-over", script: "steady", settings: ["mode" = "zone", "ttl_s" = 0, "ask_every_s" = 0],
             |world, step| is_well(world, PRIMARY) && response(world, step, Job::NameServer).is_some_and(|(id, ..)| id != PRIMARY)),
-        mistake!("low-is-free", script: "steady", settings: ["ttl_s" = 0, "ask_every_s" = 0], when_remembered(many_queries)),
+        mistake!("low-is-free", script: "steady", settings: ["ttl_s" = 0, "ask_every_s" = 0],
+            when_remembered(many_queries)),
         mistake!("stop-answering", script: "break-closed", settings: ["variant" = "fail-closed"], breaks "never-empty"),
-        mistake!("more-servers", script: "crash", settings: ["mode" = "crowd", "secondaries" = 2, "checkers" = 5], left_behind(10)),
-        mistake!("forwards", script: "forwards", settings: ["mode" = "zone", "ttl_s" = 0], |_, step| matches!(fired(step), Some(Timer::Try(_)))),
-        mistake!("harmonic", script: "crash", settings: [], left_behind(10)),
-        mistake!("if-empty", script: "break-once", settings: ["variant" = "cached-for-ever"], left_behind(60)),
+        mistake!("more-servers", script: "crash", settings: ["mode" = "crowd", "secondaries" = 2, "checkers" = 5],
+            left_behind(Micros::from_s(10))),
+        mistake!("forwards", script: "forwards", settings: ["mode" = "zone", "ttl_s" = 0],
+            |_, step| matches!(fired(step), Some(Timer::Try(_)))),
+        mistake!("harmonic", script: "crash", settings: [], left_behind(Micros::from_s(10))),
+        mistake!("if-empty", script: "break-once", settings: ["variant" = "cached-for-ever"],
+            left_behind(Micros::from_s(60))),
         mistake!("no-way-back", script: "no-way-back", settings: ["mode" = "zone", "users" = 1, "ttl_s" = 0, "ask_every_s" = 2],
             when_remembered(back_and_forth)),
     ]
@@ -136,7 +144,7 @@ impl Attempt {
 }
 
 /// Whether the learner makes a request of a node with this job.
-fn asks(world: &World<Dns>, step: &Step, job: Job) -> bool {
+fn has_request_to(world: &World<Dns>, step: &Step, job: Job) -> bool {
     inputs(step).any(|input| matches!(input, Input::Request(id, _) if world.protocol().job(*id).0 == job))
 }
 
@@ -157,8 +165,8 @@ fn all_say_b(world: &World<Dns>) -> bool {
 }
 
 /// A user stays with A for this long while every name server says B.
-fn left_behind(seconds: u64) -> impl Monitor<Dns> {
-    when_lasting::<Dns>(Micros::from_s(seconds), |world| all_say_b(world) && is_anyone_at_a(world))
+fn left_behind(span: Micros) -> impl Monitor<Dns> {
+    when_lasting::<Dns>(span, |world| all_say_b(world) && is_anyone_at_a(world))
 }
 
 fn many_queries(count: &mut u32, world: &World<Dns>, step: &Step) -> bool {

@@ -1,7 +1,7 @@
 //! Scripted runs, and the known values of the experiments.
 
 use super::DnsLesson as This;
-use super::experiments::EXPERIMENTS;
+use super::experiments::{EXPERIMENTS, HITS, KEEPS_REMAINDER, MISSES, ONE_CHECKER, RESTARTS_TTL, THREE_CHECKERS};
 use super::monitors::serial_misused;
 use crate::protocol::{Ask, Job, PRIMARY, Site};
 use engine::checks::Verdict;
@@ -27,7 +27,8 @@ fn played(settings: &[Setting], acts: &str) -> Run<This> {
     run
 }
 
-/// Checks the first fact on a node's plate, followed by the serial of its zone.
+/// Plays the acts, and checks the first fact on a node's plate and the serial of its zone. For example, `B #2` means
+/// that www points to B under serial 2.
 #[track_caller]
 fn check(settings: &[Setting], acts: &str, name: &str, words: &str) {
     let run = played(settings, acts);
@@ -156,8 +157,8 @@ fn measured(id: &str, settings: &[Setting], series: usize, x: f64, mean: f64) ->
     let trials = testkit::Trials::named(&EXPERIMENTS, id, settings);
     let sample = trials.sample(series, x);
     assert_near(sample.value, mean);
-    for said in trials.formulas(Some(series), x) {
-        assert_near(said.unwrap(), mean);
+    for predicted in trials.formulas(Some(series), x) {
+        assert_near(predicted.unwrap(), mean);
     }
     sample
 }
@@ -174,16 +175,17 @@ fn measured_failover_times_are_sums() {
     for (ttl_s, mean, longest) in
         [(0.0, 27.0, 32.0), (30.0, 42.0, 62.0), (60.0, 57.0, 92.0), (300.0, 177.0, 332.0), (3_600.0, 1_827.0, 3_632.0)]
     {
-        let sample = measured("dns-failover-time", &[("long", 1)], 0, ttl_s, mean);
+        let sample = measured("dns-failover-time", &[("long", 1)], ONE_CHECKER, ttl_s, mean);
         assert_reaches(sample, 0.98, longest);
     }
 }
 
 #[test]
 fn more_checkers_and_rarer_queries_add_time_and_more_name_servers_save_none() {
-    measured("dns-failover-time", &[], 1, 30.0, 44.5);
-    measured("dns-failover-time", &[], 2, 30.0, 42.0);
-    let sample = measured("dns-failover-time", &[("gap_ms", 1_000)], 0, 60.0, 57.5);
+    const THREE_NAME_SERVERS: usize = 2;
+    measured("dns-failover-time", &[], THREE_CHECKERS, 30.0, 44.5);
+    measured("dns-failover-time", &[], THREE_NAME_SERVERS, 30.0, 42.0);
+    let sample = measured("dns-failover-time", &[("gap_ms", 1_000)], ONE_CHECKER, 60.0, 57.5);
     assert_near(sample.p99, 89.0);
 }
 
@@ -200,8 +202,8 @@ fn the_old_address_drains_within_one_ttl() {
 #[test]
 fn the_hit_rate_grows_with_the_queries_per_ttl() {
     for (load, hits) in [(0.5, 0.333), (1.0, 0.5), (4.0, 0.8), (15.0, 0.9375)] {
-        measured("dns-hit-rate", &[], 0, load, hits);
-        measured("dns-hit-rate", &[], 1, load, 1.0 - hits);
+        measured("dns-hit-rate", &[], HITS, load, hits);
+        measured("dns-hit-rate", &[], MISSES, load, 1.0 - hits);
     }
 }
 
@@ -209,10 +211,10 @@ fn the_hit_rate_grows_with_the_queries_per_ttl() {
 fn only_layers_that_restart_the_ttl_add_time() {
     // Three layers are rarely all at their worst at once.
     for (layers, share) in [(1.0, 0.98), (2.0, 0.98), (3.0, 0.95)] {
-        let anew = measured("dns-layers", &[], 0, layers, 30.0 * layers);
+        let anew = measured("dns-layers", &[], RESTARTS_TTL, layers, 30.0 * layers);
         assert_reaches(anew, share, 60.0 * layers);
     }
-    assert_reaches(measured("dns-layers", &[], 1, 3.0, 30.0), 0.98, 60.0);
+    assert_reaches(measured("dns-layers", &[], KEEPS_REMAINDER, 3.0, 30.0), 0.98, 60.0);
 }
 
 #[test]

@@ -13,7 +13,7 @@ use kit::{disk_row, row_if};
 pub const SITES: [Tint; 2] = [Tint(5), Tint(3)];
 /// The colour of failures.
 pub const FAILED: Tint = Tint(6);
-/// The colour of doubt.
+/// The colour of a stale answer, of failing probes, and of a record that lists both sites.
 pub const SUSPECT: Tint = Tint(1);
 
 pub fn is_crowd(dns: &Dns) -> bool {

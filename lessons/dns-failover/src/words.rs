@@ -70,7 +70,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         Response { name, answer, .. } if answer.data.has_address() => {
             kind: Data, exchange: Answers, letters: "R", handler: "on_address",
             label: ("{} is at", "{} 位于", domain(*name)),
-            badge: (content(answer.data, lang).to_owned(), tint(answer.data)),
+            chip: (content(answer.data, lang).to_owned(), tint(answer.data)),
             description: {answer_words(*answer, lang)},
         }
         Response { name, answer, .. } => {
@@ -119,7 +119,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Transfer(zone) => {
             kind: Control, exchange: Answers, letters: "Z", handler: "on_transfer",
-            label: ("zone", "区域"), badge: (record(Name::Www, zone.www, lang), tint(zone.www)),
+            label: ("zone", "区域"), chip: (record(Name::Www, zone.www, lang), tint(zone.www)),
             description: ("zone #{}", "区域 #{}", zone.serial),
         }
         Connect { .. } => {

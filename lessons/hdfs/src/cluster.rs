@@ -23,7 +23,7 @@ pub fn file(world: &Cluster, block: u16) -> Option<&File> {
     files(world).get(usize::from(block))
 }
 
-/// The holders that the name node counts.
+/// The nodes whose replicas of a block the name node counts as valid.
 pub fn counted(world: &Cluster, block: u16) -> Nodes {
     let known = name_node(world).and_then(|name| name.blocks.get(usize::from(block)));
     known.map_or(Nodes(0), |known| known.live)
@@ -43,7 +43,7 @@ pub fn available(world: &Cluster, block: u16) -> Nodes {
 }
 
 /// The data nodes that are down.
-pub fn fallen(world: &Cluster) -> Nodes {
+pub fn down_nodes(world: &Cluster) -> Nodes {
     world.protocol().data_nodes().only(&|id| is_down(world, id))
 }
 

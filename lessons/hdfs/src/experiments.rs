@@ -11,24 +11,27 @@ use kit::session::{Param, Params};
 use kit::sweep::{self, FINE, Formula, axis, points, wrong};
 use kit::{ask, noted, param};
 
+/// The series that the formulas predict. Where there are two series, it is the one that ignores racks.
+pub const BASELINE: usize = 0;
+
 /// The random stream of a trial. Nodes and links use lower numbers.
 const STREAM: u64 = 1 << 33;
 /// The node that crashes.
 const VICTIM: NodeId = NodeId(0);
 
-/// A cluster that has run up to an act.
-fn after(hdfs: Hdfs, seed: u64, at: Micros, act: &Input) -> Cluster {
+/// A new cluster that has run until `at`, and has then received the input `act`.
+fn cluster_after(hdfs: Hdfs, seed: u64, at: Micros, act: &Input) -> Cluster {
     let mut world = Cluster::new(hdfs, kit::world(seed, Micros::from_ms(2)));
     world.run_until(at, &mut ());
     world.apply(act, at, &mut ());
     world
 }
 
-/// The seconds until a step shows an event.
-fn wait(world: &mut Cluster, shows: &mut dyn FnMut(&Records) -> bool) -> Option<f64> {
+/// Runs until a step passes the test, and returns the seconds that this took. It gives up when the run is an hour old.
+fn seconds_until(world: &mut Cluster, is_awaited: &mut dyn FnMut(&Records) -> bool) -> Option<f64> {
     let (start, mut records) = (world.now(), Vec::new());
     while world.now() < Micros::from_s(3_600) && world.step(&mut records) {
-        if shows(&records) {
+        if is_awaited(&records) {
             return Some((world.now() - start).0 as f64 / 1e6);
         }
         records.clear();
@@ -36,15 +39,15 @@ fn wait(world: &mut Cluster, shows: &mut dyn FnMut(&Records) -> bool) -> Option<
     None
 }
 
-/// Crashes a node at a random moment, and runs until it is dead. Also returns that delay.
+/// Crashes a node at a random time, and runs until the name node declares it dead. Also returns that delay in seconds.
 fn until_dead(hdfs: Hdfs, seed: u64) -> Option<(Cluster, f64)> {
     let at = Random::stream(seed, STREAM).span(hdfs.seconds(5), hdfs.seconds(5 + hdfs.recheck_s));
-    let mut world = after(hdfs, seed, at, &Input::node(VICTIM, NodeFault::Crash));
-    let delay = wait(&mut world, &mut |records| noted(records, |_, note| matches!(note, Note::Dead(_))))?;
+    let mut world = cluster_after(hdfs, seed, at, &Input::node(VICTIM, NodeFault::Crash));
+    let delay = seconds_until(&mut world, &mut |records| noted(records, |_, note| matches!(note, Note::Dead(_))))?;
     Some((world, delay))
 }
 
-fn dead(_: &Params, _: usize, recheck_s: f64, seed: u64) -> Option<f64> {
+fn time_until_dead(_: &Params, _: usize, recheck_s: f64, seed: u64) -> Option<f64> {
     Some(until_dead(Hdfs { recheck_s: recheck_s as u64, ..Hdfs::new(1, 1) }, seed)?.1)
 }
 
@@ -67,7 +70,8 @@ static POWER: [Param; 2] = [FINE, param!("blocks", 100..=20_000, default: 10_000
     label: ("Blocks", "数据块数"),
     help: ("On 100 nodes.", "分布在 100 个节点上。"))];
 
-fn heal(params: &Params, _: usize, live: f64, seed: u64) -> Option<f64> {
+/// The seconds from a node's declared death until all its blocks are copied, with `live` nodes left.
+fn time_to_heal(params: &Params, _: usize, live: f64, seed: u64) -> Option<f64> {
     let mut hdfs = Hdfs { recheck_s: 5, ..Hdfs::new((live as u16 + 1) / 3, 3) };
     let (mut missing, mut random) = (params.count(&HEAL, "blocks"), Random::stream(seed, STREAM + 1));
     // The victim may hold the first, the second or the third replica.
@@ -75,7 +79,7 @@ fn heal(params: &Params, _: usize, live: f64, seed: u64) -> Option<f64> {
         hdfs.preload(hdfs.data_nodes().pick(&mut random)?, &mut random);
         hdfs.initial.pop_if(|holders| !holders.contains(&VICTIM));
     }
-    wait(&mut until_dead(hdfs, seed)?.0, &mut |records| {
+    seconds_until(&mut until_dead(hdfs, seed)?.0, &mut |records| {
         missing -= kit::notes(records).filter(|(_, note)| matches!(note, Note::Copied(..))).count() as u16;
         missing == 0
     })
@@ -86,9 +90,9 @@ fn healing_s(params: &Params, live: f64) -> f64 {
     1.5 * f64::from(params.count(&HEAL, "blocks")) / live + 4.0
 }
 
-/// Places blocks, and returns 1 if one of them lies only on failed nodes. Series 0 ignores racks.
-fn loses(mut hdfs: Hdfs, series: usize, blocks: u16, failed: &[NodeId], random: &mut Random) -> f64 {
-    if series == 0 {
+/// Places blocks with three replicas each. Returns 1 if one of them lies only on failed nodes, and else 0.
+fn loses_a_block(mut hdfs: Hdfs, series: usize, blocks: u16, failed: &[NodeId], random: &mut Random) -> f64 {
+    if series == BASELINE {
         hdfs.variants = Variant::RackBlind.into();
     }
     let mut chosen = Vec::new();
@@ -111,7 +115,7 @@ fn racks(params: &Params) -> Hdfs {
 
 fn rack_loss(params: &Params, series: usize, blocks: f64, seed: u64) -> Option<f64> {
     let failed: Vec<NodeId> = (0..racks(params).per_rack).map(NodeId).collect();
-    Some(loses(racks(params), series, blocks as u16, &failed, &mut Random::stream(seed, STREAM)))
+    Some(loses_a_block(racks(params), series, blocks as u16, &failed, &mut Random::stream(seed, STREAM)))
 }
 
 fn power_cut(params: &Params, series: usize, count: f64, seed: u64) -> Option<f64> {
@@ -119,29 +123,30 @@ fn power_cut(params: &Params, series: usize, count: f64, seed: u64) -> Option<f6
     while failed.len() < count as usize {
         kit::add_once(&mut failed, NodeId(random.below(100) as u16));
     }
-    Some(loses(Hdfs::new(10, 10), series, params.count(&POWER, "blocks"), &failed, &mut random))
+    Some(loses_a_block(Hdfs::new(10, 10), series, params.count(&POWER, "blocks"), &failed, &mut random))
 }
 
-fn copies(_: &Params, _: usize, nodes: f64, seed: u64) -> Option<f64> {
+fn replicas_after_write(_: &Params, _: usize, nodes: f64, seed: u64) -> Option<f64> {
     let hdfs = Hdfs { safe_mode: false, ..Hdfs::new(3, nodes as u16 / 3) };
     let put = ask(NodeId(hdfs.name_node().0 + 1), &Request::Put);
-    let mut world = after(hdfs, seed, Micros::from_s(1), &put);
-    wait(&mut world, &mut |records| reply(records).is_some())?;
+    let mut world = cluster_after(hdfs, seed, Micros::from_s(1), &put);
+    seconds_until(&mut world, &mut |records| reply(records).is_some())?;
     Some(holders(&world, 0).size().into())
 }
 
 /// The probability that three random nodes are all among the failed ones. It is smooth between whole numbers.
-fn all_three(failed: f64, nodes: u16) -> f64 {
+fn all_three_failed(failed: f64, nodes: u16) -> f64 {
     let triples = |count: f64| count * (count - 1.0) * (count - 2.0).max(0.0);
     triples(failed) / triples(nodes.into())
 }
 
-fn any_of(blocks: f64, each: f64) -> Option<f64> {
+/// The probability of losing any block, if each is lost independently with the probability `each`.
+fn any_block_lost(blocks: f64, each: f64) -> Option<f64> {
     Some(1.0 - libm::pow(1.0 - each, blocks))
 }
 
 const fn formula(label: Text, value: Formula) -> Theory {
-    Theory { label, tint: Tint(5), about: Some(0), value }
+    Theory { label, tint: Tint(5), about: Some(BASELINE), value }
 }
 
 fn measured(_: &Params) -> Vec<Series> {
@@ -162,7 +167,7 @@ pub static EXPERIMENTS: [Experiment; 5] = [
     Experiment {
         id: "hdfs-dead", title: Text::new("The time until a node is dead", "判定死亡所需的时间"),
         x: axis(Text::new("Check interval r", "检查间隔 r"), "s"), y: axis(Text::new("Time since the crash", "崩溃后的时间"), "s"),
-        params: &sweep::PARAMS, series: measured, trial: dead, summary: Summary::Mean, trials: 300,
+        params: &sweep::PARAMS, series: measured, trial: time_until_dead, summary: Summary::Mean, trials: 300,
         points: |params| points(params, &[5.0, 30.0, 60.0, 150.0, 300.0], &[15.0, 100.0, 200.0, 250.0]),
         theory: &[
             formula(Text::new("expected", "理论值"), |_, r| Some(2.5 * r + 28.5)),
@@ -172,7 +177,7 @@ pub static EXPERIMENTS: [Experiment; 5] = [
     Experiment {
         id: "hdfs-heal", title: Text::new("The time to heal", "补齐副本所需的时间"),
         x: axis(Text::new("Live nodes L", "存活节点数 L"), ""), y: axis(Text::new("Time until the last copy", "完成全部复制的时间"), "s"),
-        params: &HEAL, series: measured, trial: heal, summary: Summary::Mean, trials: 20,
+        params: &HEAL, series: measured, trial: time_to_heal, summary: Summary::Mean, trials: 20,
         points: |params| points(params, &[8.0, 11.0, 17.0, 26.0, 35.0], &[14.0, 20.0, 23.0, 29.0, 47.0]),
         theory: &[
             formula(Text::new("evenly shared work", "负担均匀时"), |params, live| Some(healing_s(params, live))),
@@ -186,10 +191,10 @@ pub static EXPERIMENTS: [Experiment; 5] = [
         points: |params| points(params, &[8.0, 24.0, 50.0, 100.0, 200.0], &[16.0, 75.0, 150.0, 500.0, 1_000.0]),
         theory: &[
             formula(Text::new("expected for any three", "任意三节点的理论值"), |params, blocks| {
-                any_of(blocks, all_three(racks(params).per_rack.into(), racks(params).name_node().0))
+                any_block_lost(blocks, all_three_failed(racks(params).per_rack.into(), racks(params).name_node().0))
             }),
             wrong(Text::new("“Replicas fall independently”", "“各副本独立放置”"), |params, blocks| {
-                any_of(blocks, 1.0 / f64::from(racks(params).racks.pow(3)))
+                any_block_lost(blocks, 1.0 / f64::from(racks(params).racks.pow(3)))
             }),
         ],
     },
@@ -199,14 +204,15 @@ pub static EXPERIMENTS: [Experiment; 5] = [
         params: &POWER, series: policies, trial: power_cut, summary: Summary::Share, trials: 300,
         points: |params| points(params, &[3.0, 4.0, 5.0, 7.0, 10.0], &[2.0, 6.0, 8.0, 9.0]),
         theory: &[
-            formula(Text::new("expected for any three", "任意三节点的理论值"), |params, lost| any_of(params.count(&POWER, "blocks").into(), all_three(lost, 100))),
-            wrong(Text::new("“The risk of one block”", "“单个数据块的风险”"), |_, lost| Some(all_three(lost, 100))),
+            formula(Text::new("expected for any three", "任意三节点的理论值"),
+                |params, lost| any_block_lost(params.count(&POWER, "blocks").into(), all_three_failed(lost, 100))),
+            wrong(Text::new("“The risk of one block”", "“单个数据块的风险”"), |_, lost| Some(all_three_failed(lost, 100))),
         ],
     },
     Experiment {
         id: "hdfs-copies", title: Text::new("The number of replicas", "副本的数量"),
         x: axis(Text::new("Data nodes", "数据节点数"), ""), y: axis(Text::new("Replicas after a write", "写入后的副本数"), ""),
-        params: &sweep::PARAMS, series: measured, trial: copies, summary: Summary::Mean, trials: 10,
+        params: &sweep::PARAMS, series: measured, trial: replicas_after_write, summary: Summary::Mean, trials: 10,
         points: |params| points(params, &[3.0, 6.0, 9.0, 18.0], &[12.0, 15.0, 24.0]),
         theory: &[
             formula(Text::new("always three", "始终是三个"), |_, _| Some(3.0)),

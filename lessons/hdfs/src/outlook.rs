@@ -1,4 +1,4 @@
-//! What the cluster can still do, given who runs and who reaches whom.
+//! Tells the learner which files can still be read or written under the present faults. NN is the name node.
 
 use super::cluster::{Cluster, files, holders, letter, name_node};
 use crate::protocol::{BAD_NIC, Nodes};
@@ -8,7 +8,7 @@ use kit::session::Outlook;
 use kit::{hears, is_awake, talks};
 
 /// For each closed file, the number of its valid replicas on these nodes, and its block.
-fn replicas(world: &Cluster, on: Nodes) -> Vec<(u16, u16)> {
+fn replica_counts(world: &Cluster, on: Nodes) -> Vec<(u16, u16)> {
     let closed = (0..).zip(files(world));
     let closed = closed.filter(|(_, file)| file.len.is_some() && file.wanted > 0);
     let count = |(block, _)| (Nodes(holders(world, block).0 & on.0).size(), block);
@@ -25,9 +25,10 @@ fn awaits_death(world: &Cluster) -> bool {
 
 pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
     let (name, all) = (world.protocol().name_node(), world.protocol().data_nodes());
+    // Whether some client reaches both the name node and this node. Clients have the ids after the name node.
     let has_client =
         |id| world.ids().any(|client| client > name && talks(world, client, name) && talks(world, client, id));
-    let sound = all.only(&|id| world.slots()[id.index()].lie != BAD_NIC);
+    let healthy = all.only(&|id| world.slots()[id.index()].lie != BAD_NIC);
     if !is_awake(world, name) {
         let words = say!(
             lang,
@@ -36,7 +37,7 @@ pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
         );
         return Outlook::new(Some(name), words);
     }
-    let mut sentence = match replicas(world, sound.only(&has_client)).into_iter().min() {
+    let mut sentence = match replica_counts(world, healthy.only(&has_client)).into_iter().min() {
         _ if !has_client(name) => say!(
             lang,
             "No running client reaches NN, so no read or write can start.",
@@ -61,14 +62,14 @@ pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
             "客户端能访问到每个文件的至少 {count} 个有效副本。"
         ),
     };
-    let is_apart = |id: &NodeId| *id > name && is_awake(world, *id) && !talks(world, *id, name);
+    let is_cut_off_client = |id: &NodeId| *id > name && is_awake(world, *id) && !talks(world, *id, name);
     if has_client(name)
-        && let Some(id) = world.ids().find(is_apart)
+        && let Some(id) = world.ids().find(is_cut_off_client)
     {
         sentence +=
             &say!(lang, " That leaves out C{}, which cannot reach NN.", "C{} 除外，它联系不上 NN。", id.0 - name.0);
     }
-    let (near, all) = (sound.only(&|id| talks(world, id, name)).size(), all.size());
+    let (near, all) = (healthy.only(&|id| talks(world, id, name)).size(), all.size());
     sentence += &say!(
         lang,
         " NN reaches {near} healthy data nodes of {all}.",
@@ -85,8 +86,9 @@ pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
     Outlook::new(None, sentence)
 }
 
+/// A label for one side of a partition: whether it has the name node, and how many files.
 pub fn side(world: &Cluster, nodes: &[NodeId], lang: Lang) -> Option<String> {
-    let counts = replicas(world, Nodes::of(nodes).only(&|id| is_awake(world, id)));
+    let counts = replica_counts(world, Nodes::of(nodes).only(&|id| is_awake(world, id)));
     let (held, all) = (counts.iter().filter(|(count, _)| *count > 0).count(), counts.len());
     (all > 0).then(|| match nodes.contains(&world.protocol().name_node()) {
         true => say!(lang, "has NN and {held} of {all} files", "有 NN 和 {held}/{all} 个文件"),

@@ -1,6 +1,7 @@
-//! The stage in words. It follows one file: its holders are blue, and their tabs say what they have of it.
+//! The layout of the stage, and the facts on the plates. The stage follows one file. Its holders are blue, and the tab
+//! of each (the role label on its plate) says how much of the file it has.
 
-use super::cluster::{Cluster, counted, fallen, file, files, letter, name_node, names, writing};
+use super::cluster::{Cluster, counted, down_nodes, file, files, letter, name_node, names, writing};
 use crate::protocol::{Hdfs, NameNode, Node, Nodes, Order, State};
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId};
@@ -17,15 +18,16 @@ pub const STAMP: Tint = Tint(4);
 /// Each rack is a column. On a phone its plates have no room for facts, so their tabs must say enough.
 pub fn zones(hdfs: &Hdfs, lang: Lang) -> Vec<Zone> {
     let captions = [("Rack 1", "机架 1"), ("Rack 2", "机架 2"), ("Rack 3", "机架 3"), ("Rack 4", "机架 4")];
-    let (wide_px, tall_px) = if hdfs.racks > 3 { (150.0, 76.0) } else { (170.0, 108.0) };
+    let laptop_width_px = if hdfs.racks > 3 { 150.0 } else { 170.0 };
+    let phone_width_px = if hdfs.racks > 3 { 76.0 } else { 108.0 };
     let top = if hdfs.per_rack > 3 { 0.36 } else { 0.42 };
     let rack = |(rack, (en, zh))| {
         let x = f64::from(rack) / f64::from(hdfs.racks - 1);
-        let wide_x = 0.36 + 0.64 * x;
+        let laptop_x = 0.36 + 0.64 * x;
         let nodes = hdfs.data_nodes().only(&|id| hdfs.rack(id) == rack);
         Zone::of(Form::Line, nodes)
-            .on_laptop(Spot::on_stage().x(wide_x).y(0.02..=1.0).box_width_px(wide_px).box_rows(1))
-            .on_phone(Spot::on_stage().x(x).y(top..=1.0).box_width_px(tall_px))
+            .on_laptop(Spot::on_stage().x(laptop_x).y(0.02..=1.0).box_width_px(laptop_width_px).box_rows(1))
+            .on_phone(Spot::on_stage().x(x).y(top..=1.0).box_width_px(phone_width_px))
             .captioned(lang.pick(en, zh))
     };
     let name = hdfs.name_node();
@@ -35,18 +37,17 @@ pub fn zones(hdfs: &Hdfs, lang: Lang) -> Vec<Zone> {
             .on_laptop(Spot::on_stage().x(0.0).y(0.58).box_width_px(232.0).box_rows(3))
             .on_phone(Spot::on_stage().x(1.0).y(0.0).box_width_px(218.0).box_rows(2)),
     );
-    for (k, (y, tall_y)) in (1..=hdfs.clients).zip([(0.0, 0.16), (1.0, 0.0)]) {
-        zones.push(
-            Zone::of(Form::Line, [NodeId(name.0 + k)])
-                .on_laptop(Spot::on_stage().x(0.0).y(y).box_width_px(150.0))
-                .on_phone(Spot::on_stage().x(0.0).y(tall_y).box_width_px(104.0)),
-        );
+    let laptop = Spot::on_stage().x(0.0).box_width_px(150.0);
+    let phone = Spot::on_stage().x(0.0).box_width_px(104.0);
+    let client_spots = [(laptop.y(0.0), phone.y(0.16)), (laptop.y(1.0), phone.y(0.0))];
+    for (number, (laptop, phone)) in (1..=hdfs.clients).zip(client_spots) {
+        zones.push(Zone::of(Form::Line, [NodeId(name.0 + number)]).on_laptop(laptop).on_phone(phone));
     }
     zones
 }
 
 /// The file that the stage follows: the newest that a client wrote, or else the first.
-pub fn followed(world: &Cluster) -> u16 {
+pub fn followed_block(world: &Cluster) -> u16 {
     let count = files(world).len();
     match count > world.protocol().initial.len() {
         true => u16::try_from(count - 1).unwrap_or(0),
@@ -55,7 +56,7 @@ pub fn followed(world: &Cluster) -> u16 {
 }
 
 /// The nodes that have yet to confirm the deletion of their replica of a block.
-pub fn doomed(world: &Cluster, block: u16) -> Nodes {
+pub fn pending_deletes(world: &Cluster, block: u16) -> Nodes {
     let entry = |id: NodeId| name_node(world)?.entries.get(id.index());
     let is_doomed = |id| entry(id).is_some_and(|it| it.orders.contains(&Order::Delete(block)));
     world.protocol().data_nodes().only(&is_doomed)
@@ -75,8 +76,8 @@ pub fn stamp_words(stamp: u32, lang: Lang) -> String {
 }
 
 /// The colour and the tab of a data node.
-pub fn share(world: &Cluster, id: NodeId, lang: Lang) -> (Tint, String) {
-    let (hdfs, block) = (world.protocol(), followed(world));
+pub fn data_node_tab(world: &Cluster, id: NodeId, lang: Lang) -> (Tint, String) {
+    let (hdfs, block) = (world.protocol(), followed_block(world));
     let replica = world.slots()[id.index()].disk.replica(block);
     let is_open = file(world, block).is_some_and(|it| it.len.is_none());
     let (len, all) = (replica.len, hdfs.packets);
@@ -89,14 +90,14 @@ pub fn share(world: &Cluster, id: NodeId, lang: Lang) -> (Tint, String) {
             _ => (Tint::NEUTRAL, String::new()),
         },
         _ if is_outdated(world, id, block) => (FAULT, say!(lang, "outdated", "已过时")),
-        _ if doomed(world, block).has(id) => (EXTRA, say!(lang, "excess", "多余")),
+        _ if pending_deletes(world, block).has(id) => (EXTRA, say!(lang, "excess", "多余")),
         _ if is_open => (DATA, say!(lang, "packet {len}/{all}", "数据包 {len}/{all}")),
         _ => (DATA, file_words(block, lang)),
     }
 }
 
 /// The tab of a client.
-pub fn errand(node: &Node, packets: u16, lang: Lang) -> String {
+pub fn client_tab(node: &Node, packets: u16, lang: Lang) -> String {
     let Some(packet) = node.writing() else {
         return String::new();
     };
@@ -104,7 +105,7 @@ pub fn errand(node: &Node, packets: u16, lang: Lang) -> String {
     say!(lang, "{done}/{packets} stored", "已存 {done}/{packets}")
 }
 
-/// In safe mode, a block's time is that of the start.
+/// Whether a name node in safe mode has restarted. Until safe mode ends, each block's `since` is the time of the boot.
 fn has_restarted(name: &NameNode) -> bool {
     name.blocks.iter().any(|block| block.since > Micros::ZERO)
 }
@@ -120,7 +121,7 @@ pub fn mode(name: &NameNode, lang: Lang) -> &'static str {
 
 /// What a data node stores.
 pub fn stored(world: &Cluster, id: NodeId, lang: Lang) -> Fact {
-    let (disk, block) = (&world.slots()[id.index()].disk, followed(world));
+    let (disk, block) = (&world.slots()[id.index()].disk, followed_block(world));
     let own = disk.replica(block);
     let is_open = writing(world).is_some_and(|packet| packet.block == block);
     let is_changing = is_open || file(world, block).is_some_and(|file| file.stamp > 1);
@@ -140,7 +141,7 @@ pub fn stored(world: &Cluster, id: NodeId, lang: Lang) -> Fact {
         solid: true,
     };
     let mut cells: Vec<Cell> = held.map(cell).collect();
-    // The first cells give way in a full plate, and the tasks are about the first files.
+    // A full plate hides its first cells. The tasks are about the first files, so those go last.
     if cells.len() > 4 {
         cells.reverse();
     }
@@ -149,15 +150,15 @@ pub fn stored(world: &Cluster, id: NodeId, lang: Lang) -> Fact {
 }
 
 /// What the name node knows.
-pub fn books(world: &Cluster, lang: Lang) -> Vec<Fact> {
-    let (block, mut facts) = (followed(world), Vec::new());
+pub fn name_node_facts(world: &Cluster, lang: Lang) -> Vec<Fact> {
+    let (block, mut facts) = (followed_block(world), Vec::new());
     if let (Some(name), Some(file)) = (name_node(world), file(world, block)) {
-        let (live, doomed) = (counted(world, block), doomed(world, block));
-        let extra = doomed.only(&|id| !is_outdated(world, id, block));
+        let (live, pending_deletes) = (counted(world, block), pending_deletes(world, block));
+        let extra = pending_deletes.only(&|id| !is_outdated(world, id, block));
         // A name node that trusts an old report has a holder in both sets.
         let holders = Nodes(live.0 | extra.0);
         let (count, wanted) = (holders.size(), file.wanted);
-        let down = Nodes(live.0 & fallen(world).0);
+        let down = Nodes(live.0 & down_nodes(world).0);
         let tally = say!(lang, "{count} of {wanted} replicas", "{count} 个副本，应有 {wanted}");
         let tally = match count {
             _ if file.len.is_none() => Piece::Words(say!(lang, "being written", "正在写入")),
@@ -171,15 +172,15 @@ pub fn books(world: &Cluster, lang: Lang) -> Vec<Fact> {
         };
         let chip = Piece::Chip(file_words(block, lang), DATA);
         facts.push(Fact::new("count", "", vec![chip, tally]));
-        if doomed.size() > 0 {
+        if pending_deletes.size() > 0 {
             let label = lang.pick("to delete on", "待删除的副本");
-            facts.push(Fact::words("delete", label, names(doomed)));
+            facts.push(Fact::words("delete", label, names(pending_deletes)));
         }
         if file.stamp > 1 {
             let value = vec![Piece::Chip(stamp_words(file.stamp, lang), STAMP)];
             facts.push(Fact::new("stamp", lang.pick("current", "当前"), value).on_disk());
         }
-        facts.extend(silence(world, name, lang));
+        facts.extend(silent_nodes_fact(world, name, lang));
         let unnoticed = down.only(&|id| !name.stale.has(id));
         if unnoticed.size() > 0 {
             let value = vec![Piece::Bad(say!(lang, "{} down", "{} 宕机", names(unnoticed)))];
@@ -195,12 +196,12 @@ pub fn books(world: &Cluster, lang: Lang) -> Vec<Fact> {
     let count = files(world).iter().filter(|file| file.wanted > 0).count();
     let label = lang.pick("file names", "文件名");
     facts.push(Fact::words("files", label, count.to_string()).on_disk());
-    facts.extend(duty(world, block, lang));
+    facts.extend(safe_mode_fact(world, block, lang));
     facts
 }
 
-/// What the name node is there for, or refrains from, while it waits for reports.
-fn duty(world: &Cluster, block: u16, lang: Lang) -> Option<Fact> {
+/// In safe mode: how many replicas the name node must keep, or after a restart, that it copies and deletes nothing yet.
+fn safe_mode_fact(world: &Cluster, block: u16, lang: Lang) -> Option<Fact> {
     let name = name_node(world).filter(|name| name.safe_mode)?;
     let wanted = file(world, block)?.wanted;
     Some(match has_restarted(name) {
@@ -212,7 +213,7 @@ fn duty(world: &Cluster, block: u16, lang: Lang) -> Option<Fact> {
 }
 
 /// The nodes that the name node no longer hears, and for how much cluster time it has not heard the first.
-fn silence(world: &Cluster, name: &NameNode, lang: Lang) -> Option<Fact> {
+fn silent_nodes_fact(world: &Cluster, name: &NameNode, lang: Lang) -> Option<Fact> {
     let hdfs = world.protocol();
     let (nodes, label) = match name.dead.size() {
         0 => (name.stale, lang.pick("stale", "失联")),

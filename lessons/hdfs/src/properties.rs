@@ -1,8 +1,10 @@
-//! The lesson's claims. The monitors compare the name node's decisions with the disks.
+//! The properties: no data is lost, replicas are placed well, and the cluster heals. The monitors compare the name
+//! node's decisions with the disks.
 
 use super::HdfsLesson as This;
 use super::cluster::{
-    Cluster, Records, available, counted, fallen, file, files, find_block, holders, letter, name_node, names, suffice,
+    Cluster, Records, available, counted, down_nodes, file, files, find_block, holders, letter, name_node, names,
+    suffice,
 };
 use super::setup::BROKEN;
 use crate::protocol::{FILES_MAX, File, Hdfs, Message, Node, Nodes, Note, Order, Reply, Timer};
@@ -16,12 +18,12 @@ use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
 use kit::{answers, given, is_well, notes, on_note, remember, seen, sent, told};
 
-/// Function pointers let all monitors of one kind share their code.
-fn shown(en: &'static str, zh: &'static str, is: fn(&Cluster, &Records) -> bool) -> impl Monitor<Hdfs> {
+/// A monitor that hits with this text when `is` holds. It takes a function pointer, so that all uses share their code.
+fn hits_when(en: &'static str, zh: &'static str, is: fn(&Cluster, &Records) -> bool) -> impl Monitor<Hdfs> {
     seen(Text::new(en, zh), is)
 }
 
-fn checked(violation: fn(&Cluster, &Records) -> Option<Text>) -> impl Monitor<Hdfs> {
+fn hits_on(violation: fn(&Cluster, &Records) -> Option<Text>) -> impl Monitor<Hdfs> {
     sometimes(violation)
 }
 
@@ -72,10 +74,10 @@ impl Claims for This {
                     "No order deletes the last valid replica of an existing file.",
                     "任何命令都不会删除现存文件的最后一个有效副本。",
                 ),
-                checked(own_last_deleted),
+                hits_on(own_last_deleted),
             )
-            .with_goal(checked(last_deleted))
-            .unless(amnesia()),
+            .with_goal(hits_on(last_deleted))
+            .unless(journal_loss()),
             Watch::always(
                 "reads-true",
                 text("Reads are complete", "读取完整"),
@@ -83,10 +85,10 @@ impl Claims for This {
                     "A read returns as many packets as the closed file has.",
                     "读取返回的数据包数与已关闭文件的数据包数相同。",
                 ),
-                checked(false_read),
+                hits_on(wrong_read_length),
             )
-            .unless(amnesia())
-            .regardless(checked(false_read)),
+            .unless(journal_loss())
+            .regardless(hits_on(wrong_read_length)),
             Watch::always(
                 "acked-kept",
                 text("Acknowledged packets stay", "已确认的数据包不丢失"),
@@ -96,12 +98,12 @@ impl Claims for This {
                 ),
                 remember(acked_lost),
             )
-            .unless(amnesia()),
+            .unless(journal_loss()),
             Watch::always(
                 "one-a-node",
                 text("One replica per node", "每个节点一个副本"),
                 text("No node is chosen or listed twice for a block.", "同一数据块不会重复选中或列出同一个节点。"),
-                shown("A node counts twice.", "有节点被重复计数。", counts_twice),
+                hits_when("A node counts twice.", "有节点被重复计数。", counts_twice),
             ),
             Watch::always(
                 "spread",
@@ -110,9 +112,9 @@ impl Claims for This {
                     "A block that needs several replicas spans two racks, or waits for a copy.",
                     "需要多个副本的数据块要么跨两个机架，要么正在等待复制。",
                 ),
-                checked(one_rack),
+                hits_on(one_rack),
             )
-            .unless(amnesia()),
+            .unless(journal_loss()),
             Watch::always(
                 "no-needless-copy",
                 text("No needless copy", "没有多余的复制"),
@@ -120,7 +122,7 @@ impl Claims for This {
                     "No copy is ordered if living nodes have already reported enough valid replicas.",
                     "存活节点已报告足够的有效副本时，不会再下令复制。",
                 ),
-                checked(needless_copy),
+                hits_on(needless_copy),
             ),
             Watch::always(
                 "fair-blame",
@@ -138,7 +140,7 @@ impl Claims for This {
                     "The name node sends only replies, and never file data.",
                     "名称节点只发送答复，从不发送文件数据。",
                 ),
-                shown("The name node sent more than a reply.", "名称节点发送了答复以外的消息。", speaks_unasked),
+                hits_when("The name node sent more than a reply.", "名称节点发送了答复以外的消息。", speaks_unasked),
             ),
         ]
         .into_iter()
@@ -147,11 +149,12 @@ impl Claims for This {
     }
 }
 
-fn amnesia() -> impl Monitor<Hdfs> {
+/// Hits once the name node has lost files from its journal, which the protocol assumes never happens.
+fn journal_loss() -> impl Monitor<Hdfs> {
     remember(Journal::loss)
 }
 
-/// The repairs that can be seen, and those that are promised.
+/// The properties on repairs: three that some run should show, and two that every run must reach.
 fn recoveries() -> Vec<Watch<Hdfs>> {
     let text = Text::new;
     vec![
@@ -159,19 +162,19 @@ fn recoveries() -> Vec<Watch<Hdfs>> {
             "recovered-pipeline",
             text("Pipeline recovery", "流水线恢复"),
             text("A write continues without a failed node.", "写入在排除故障节点后继续。"),
-            shown("A block got a new stamp.", "数据块获得了新的世代戳。", on_note!(Note::Restamped(..))),
+            hits_when("A block got a new stamp.", "数据块获得了新的世代戳。", on_note!(Note::Restamped(..))),
         ),
         Watch::sometimes(
             "re-replicated",
             text("A replica is restored", "补齐副本"),
             text("A data node copies a block to another.", "数据节点把数据块复制给另一个节点。"),
-            shown("A copy arrived.", "复制完成。", on_note!(Note::Copied(..))),
+            hits_when("A copy arrived.", "复制完成。", on_note!(Note::Copied(..))),
         ),
         Watch::sometimes(
             "left-safe-mode",
             text("Safe mode ends", "退出安全模式"),
             text("The name node learns enough locations.", "名称节点获知了足够的副本位置。"),
-            shown("Safe mode ended.", "已退出安全模式。", on_note!(Note::LeftSafeMode)),
+            hits_when("Safe mode ended.", "已退出安全模式。", on_note!(Note::LeftSafeMode)),
         ),
         Watch::eventually(
             "healed",
@@ -179,7 +182,7 @@ fn recoveries() -> Vec<Watch<Hdfs>> {
             text("Every block gets all its replicas, on two racks.", "每个数据块都会补齐副本，并跨两个机架。"),
             Settles::new(is_restored, text("No replica is missing.", "副本已补齐。")),
         )
-        .unless(remember(incurable))
+        .unless(remember(cannot_heal))
         .while_true(is_restored),
         Watch::eventually(
             "no-excess",
@@ -191,24 +194,28 @@ fn recoveries() -> Vec<Watch<Hdfs>> {
             Settles::new(|world| !has_excess(world), text("No excess is left.", "没有多余副本。")),
         )
         .while_true(|world| !has_excess(world))
-        .unless(amnesia()),
+        .unless(journal_loss()),
     ]
 }
 
 /// The number of files that the journal has held, and whether it has ever lost one.
 #[derive(Clone, Default, Hash)]
-struct Journal(usize, bool);
+struct Journal {
+    files: usize,
+    has_lost_files: bool,
+}
 
 impl Journal {
     fn loss(&mut self, world: &Cluster, _: &Records) -> Option<Text> {
         let count = files(world).len();
-        *self = Self(count, self.1 || count < self.0);
-        self.1.then(|| Text::new("the name node lost files from its journal.", "名称节点的日志丢失了文件。"))
+        *self = Self { files: count, has_lost_files: self.has_lost_files || count < self.files };
+        self.has_lost_files
+            .then(|| Text::new("the name node lost files from its journal.", "名称节点的日志丢失了文件。"))
     }
 }
 
-/// Waits for a count that finds the cluster in a good state. It starts over at a fault, and when the state is lost
-/// again while a fault lasts.
+/// Hits when `is_good` holds at one of the name node's periodic replica checks. It starts over at each fault, and when
+/// `is_good` stops holding while a fault lasts.
 #[derive(Clone)]
 struct Settles {
     is_good: fn(&Cluster) -> bool,
@@ -232,15 +239,15 @@ impl Hash for Settles {
 
 impl Monitor<Hdfs> for Settles {
     fn observe(&mut self, world: &Cluster, records: &Records) -> Signal {
-        let is_counted = self.journal.loss(world, records).is_none() && is_count(records);
-        let is_troubled = || world.network().cuts().next().is_some() || !world.ids().all(|id| is_well(world, id));
+        let is_check = self.journal.loss(world, records).is_none() && is_replica_check(records);
+        let has_active_fault = || world.network().cuts().next().is_some() || !world.ids().all(|id| is_well(world, id));
         if world.last_fault() != self.last_fault
-            || is_counted && self.was_good && is_troubled() && !(self.is_good)(world)
+            || is_check && self.was_good && has_active_fault() && !(self.is_good)(world)
         {
             (self.last_fault, self.was_good) = (world.last_fault(), false);
             return Signal::Reset;
         }
-        if !is_counted || self.was_good || !(self.is_good)(world) {
+        if !is_check || self.was_good || !(self.is_good)(world) {
             return Signal::Quiet;
         }
         self.was_good = true;
@@ -249,15 +256,15 @@ impl Monitor<Hdfs> for Settles {
 }
 
 /// Why no name node could restore every block.
-fn incurable(journal: &mut Journal, world: &Cluster, records: &Records) -> Option<Text> {
+fn cannot_heal(journal: &mut Journal, world: &Cluster, records: &Records) -> Option<Text> {
     let loss = journal.loss(world, records);
-    if loss.is_some() || !is_count(records) {
+    if loss.is_some() || !is_replica_check(records) {
         return loss;
     }
     if let Some(name) = unavailable(world).map(letter) {
         return Some(text!("no running node has a replica of file {name}.", "运行中的节点都没有文件 {name} 的副本。"));
     }
-    let running = Nodes(world.protocol().data_nodes().0 & !fallen(world).0);
+    let running = Nodes(world.protocol().data_nodes().0 & !down_nodes(world).0);
     let name = letter(find_block(world, &|block, file| file.len.is_some() && !suffice(world, block, running))?);
     Some(text!("too few nodes or racks are left for file {name}.", "剩余的节点或机架不足以存放文件 {name}。"))
 }
@@ -272,10 +279,11 @@ fn is_restored(world: &Cluster) -> bool {
 }
 
 /// Whether the name node has just counted the replicas. Monitors scan all blocks only then.
-fn is_count(records: &Records) -> bool {
+fn is_replica_check(records: &Records) -> bool {
     matches!(records.first().map(|record| &record.what), Some(What::Fired { timer: Timer::Redundancy, .. }))
 }
 
+/// Whether every closed file that still has a running holder has enough of them.
 pub fn is_healed(world: &Cluster) -> bool {
     let lacking = find_block(world, &|block, file| {
         let nodes = available(world, block);
@@ -292,8 +300,8 @@ fn last_deleted(world: &Cluster, records: &Records) -> Option<Text> {
     last_deleted_among(world, records, |_, _| true)
 }
 
-/// A name node that has lost files uses their names again. An open file has replicas only in its pipeline, so any other
-/// belongs to an earlier file.
+/// Like [`last_deleted`], but ignores replicas of an earlier file with the same name: a name node that has lost files
+/// reuses their names. An open file has replicas only in its pipeline, so any other belongs to an earlier file.
 fn own_last_deleted(world: &Cluster, records: &Records) -> Option<Text> {
     match world.last_data_loss() {
         Some(_) => last_deleted_among(world, records, |file, id| file.len.is_some() || file.pipeline.contains(&id)),
@@ -318,7 +326,7 @@ fn last_deleted_among(world: &Cluster, records: &Records, may_hold: fn(&File, No
     })
 }
 
-fn false_read(world: &Cluster, records: &Records) -> Option<Text> {
+fn wrong_read_length(world: &Cluster, records: &Records) -> Option<Text> {
     let Reply::Read(block, got) = *answers(records).next()?.2? else {
         return None;
     };
@@ -372,8 +380,9 @@ pub fn counts_twice(world: &Cluster, records: &Records) -> bool {
     })
 }
 
+/// Reports a block whose replicas share one rack, if it awaits no copy or has just been trimmed to that rack.
 fn one_rack(world: &Cluster, records: &Records) -> Option<Text> {
-    if !is_count(records) {
+    if !is_replica_check(records) {
         return None;
     }
     let hdfs = world.protocol();
@@ -391,7 +400,8 @@ fn one_rack(world: &Cluster, records: &Records) -> Option<Text> {
     ))
 }
 
-/// A replica counts here once its node has reported. No time limit would do, because every report may be lost.
+/// Reports a copy that is ordered although enough replicas exist. A replica counts only once its node has reported. No
+/// time limit would do, because every report may be lost.
 fn needless_copy(world: &Cluster, records: &Records) -> Option<Text> {
     told(records, |_, note| {
         let Note::Copying(block, _) = *note else {
@@ -415,6 +425,8 @@ fn needless_copy(world: &Cluster, records: &Records) -> Option<Text> {
     })
 }
 
+/// Reports a writer that drops only healthy nodes after a checksum error. `faulty` collects the senders of damaged
+/// packets.
 fn wrong_blame(faulty: &mut Nodes, _: &Cluster, records: &Records) -> Option<Text> {
     if sent(records).any(|(_, message)| matches!(message, Message::Write(_, true))) {
         faulty.set(records.last()?.node()?, true);

@@ -1,10 +1,10 @@
-//! The teaching, and what the two stories share.
+//! What the stories on writing and healing share: the requests on offer, and the subjects that their pins point at.
 
 mod healing;
 mod writing;
 
 use crate::cluster::{Cluster, holders, name_node};
-use crate::plates::followed;
+use crate::plates::followed_block;
 use crate::protocol::{Hdfs, Message, Nodes, Order, Request};
 use crate::{HdfsLesson as This, experiments, outlook, tasks};
 use engine::i18n::Lang;
@@ -48,36 +48,37 @@ fn is_ready(world: &Cluster) -> bool {
 }
 
 /// The holders of the block that the stage follows.
-fn held(seen: &Seen<'_, Hdfs>) -> Nodes {
-    holders(seen.world, followed(seen.world))
+fn file_holders(seen: &Seen<'_, Hdfs>) -> Nodes {
+    holders(seen.world, followed_block(seen.world))
 }
 
 /// These nodes, as soon as there are any.
-fn once_any(nodes: Nodes) -> Option<Subject> {
+fn pin_if_any(nodes: Nodes) -> Option<Subject> {
     (nodes.size() > 0).then(|| Subject::Nodes(nodes.collect()))
 }
 
-fn at_end(seen: &Seen<'_, Hdfs>, nodes: Nodes) -> Option<Subject> {
+/// Pins these nodes once the event that the card waits for has happened.
+fn pin_nodes(seen: &Seen<'_, Hdfs>, nodes: Nodes) -> Option<Subject> {
     seen.once_card_reached(Subject::Nodes(nodes.collect()))
 }
 
-/// A fact of the name node. The data nodes that it is about stay bright.
-fn known(seen: &Seen<'_, Hdfs>, fact: &'static str, about: Nodes) -> Option<Subject> {
+/// Pins a fact of the name node. The data nodes in `about` are included, so that the stage does not dim them.
+fn name_node_fact(seen: &Seen<'_, Hdfs>, fact: &'static str, about: Nodes) -> Option<Subject> {
     let name = seen.world.protocol().name_node();
     seen.once_card_reached(Subject::Facts([name].into_iter().chain(about).collect(), fact))
 }
 
-fn count(seen: &Seen<'_, Hdfs>) -> Option<Subject> {
-    known(seen, "count", held(seen))
+fn replica_count(seen: &Seen<'_, Hdfs>) -> Option<Subject> {
+    name_node_fact(seen, "count", file_holders(seen))
 }
 
 fn reports(seen: &Seen<'_, Hdfs>) -> Option<Subject> {
-    let held = held(seen);
-    seen.messages(|it| held.has(it.from) && matches!(it.payload, Message::Report(_, None, _)))
+    let file_holders = file_holders(seen);
+    seen.messages(|it| file_holders.has(it.from) && matches!(it.payload, Message::Report(_, None, _)))
 }
 
 fn copy_order(seen: &Seen<'_, Hdfs>) -> Option<Subject> {
-    let block = followed(seen.world);
+    let block = followed_block(seen.world);
     seen.message(|it| match it.payload {
         Message::Orders(_, orders) => matches!(orders[..], [Order::Copy(of, _), ..] if of == block),
         _ => false,
@@ -85,7 +86,7 @@ fn copy_order(seen: &Seen<'_, Hdfs>) -> Option<Subject> {
 }
 
 fn is_copy(world: &Cluster, message: &Message) -> bool {
-    matches!(message, Message::Data(of, ..) if *of == followed(world))
+    matches!(message, Message::Data(of, ..) if *of == followed_block(world))
 }
 
 fn copy(seen: &Seen<'_, Hdfs>) -> Option<Subject> {

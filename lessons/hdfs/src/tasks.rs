@@ -1,7 +1,8 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks, in which the learner makes files unreadable or misleads the name node (NN), and the runs that refute
+//! mistakes about HDFS.
 
 use super::HdfsLesson as This;
-use super::cluster::{Cluster, Records, available, fallen, file, find_block, holders, name_node, suffice};
+use super::cluster::{Cluster, Records, available, down_nodes, file, find_block, holders, name_node, suffice};
 use crate::protocol::{Hdfs, Nodes, Note, Reply};
 use engine::checks::Monitor;
 use engine::sim::Micros;
@@ -12,8 +13,8 @@ use kit::{Memory, answers, checklist, hears, mistake, noted, notes, task, when, 
 pub fn tasks() -> Vec<Task<Hdfs>> {
     vec![
         task!("unreadable", settings: ["variant" = "none", "replication" = 3], |world, step| {
-            fallen(world).size() == 3
-                => ("exactly 3 data nodes are down: {} now", "恰好 3 个数据节点宕机：目前 {} 个", fallen(world).size());
+            down_nodes(world).size() == 3
+                => ("exactly 3 data nodes are down: {} now", "恰好 3 个数据节点宕机：目前 {} 个", down_nodes(world).size());
             is_file_down(world) => ("they are the holders of one file", "它们正是某个文件的全部持有者");
             reply(step) == Some(Reply::Unreadable) => ("a read then fails", "随后一次读取失败");
         }),
@@ -45,8 +46,10 @@ pub fn tasks() -> Vec<Task<Hdfs>> {
                 => ("a data node recovers at least one packet of it", "数据节点恢复出它的至少一个数据包");
         }),
         task!("break-racks", settings: ["variant" = "rack-blind"], breaks "spread"),
-        task!("break-report", settings: ["variant" = "trusts-old-report", "replication" = 2, "files" = 1, "report_s" = 10], breaks "never-delete-last"),
-        task!("break-stamp", settings: ["variant" = "no-stamp", "racks" = 2, "per_rack" = 2, "files" = 0], breaks "reads-true"),
+        task!("break-report", settings: ["variant" = "trusts-old-report", "replication" = 2, "files" = 1, "report_s" = 10],
+            breaks "never-delete-last"),
+        task!("break-stamp", settings: ["variant" = "no-stamp", "racks" = 2, "per_rack" = 2, "files" = 0],
+            breaks "reads-true"),
         task!("break-returned", settings: ["variant" = "forgets-the-returned", "recheck_s" = 5], breaks "no-needless-copy"),
         task!("break-blame", settings: ["variant" = "blames-the-next"], breaks "fair-blame"),
         task!("build-place", settings: ["rule" = "place", "variant" = "none"], closed()),
@@ -65,10 +68,13 @@ pub fn refutations() -> Vec<Refutation<Hdfs>> {
         mistake!("three-racks", script: "build-place", settings: [], |world, step| {
             written_thrice(step).is_some_and(|block| world.protocol().racks_of(holders(world, block)) == 2)
         }),
-        mistake!("three-at-close", script: "old-stamp", settings: [], |_, step| matches!(reply(step), Some(Reply::Written(_, 2)))),
+        mistake!("three-at-close", script: "old-stamp", settings: [],
+            |_, step| matches!(reply(step), Some(Reply::Written(_, 2)))),
         mistake!("safe-mode", script: "restart", settings: ["safe_mode" = "off"], when::<Hdfs>(copies_intact_block)),
-        mistake!("backup", script: "remove", settings: [], |world, _| file(world, 0).is_some_and(|it| it.wanted == 0) && holders(world, 0).size() == 0),
-        mistake!("harmonic", script: "build-place", settings: [], |world, step| written_thrice(step).is_some_and(|it| available(world, it).size() == 3)),
+        mistake!("backup", script: "remove", settings: [],
+            |world, _| file(world, 0).is_some_and(|it| it.wanted == 0) && holders(world, 0).size() == 0),
+        mistake!("harmonic", script: "build-place", settings: [],
+            |world, step| written_thrice(step).is_some_and(|it| available(world, it).size() == 3)),
         mistake!("first-node", script: "unreadable.tempting", settings: [], when::<Hdfs>(reads_last_replica)),
     ]
 }
@@ -91,7 +97,7 @@ impl Memory<Hdfs> for FalseDeaths {
     fn observe(&mut self, world: &Cluster, step: &Records) {
         for (_, note) in notes(step) {
             match *note {
-                Note::Dead(id) => self.nodes.set(id, fallen(world).size() == 0),
+                Note::Dead(id) => self.nodes.set(id, down_nodes(world).size() == 0),
                 Note::Copied(..) => self.has_copied |= self.nodes.size() > 0,
                 Note::Excess(block, _) => {
                     let held = holders(world, block);
@@ -112,7 +118,7 @@ fn silence_s(world: &Cluster) -> u64 {
 fn false_death_at(world: &Cluster) -> Option<Micros> {
     let hdfs = world.protocol();
     let is_silent = hdfs.data_nodes().any(|id| !hears(world, id, hdfs.name_node()));
-    (is_silent && fallen(world).size() == 0).then(|| world.now() + hdfs.seconds(silence_s(world)))
+    (is_silent && down_nodes(world).size() == 0).then(|| world.now() + hdfs.seconds(silence_s(world)))
 }
 
 /// The reply that a client gave in a step.
@@ -121,7 +127,7 @@ pub fn reply(records: &Records) -> Option<Reply> {
 }
 
 fn is_file_down(world: &Cluster) -> bool {
-    let down = fallen(world);
+    let down = down_nodes(world);
     down.size() > 0 && find_block(world, &|block, _| holders(world, block) == down).is_some()
 }
 
@@ -130,7 +136,7 @@ fn reported(world: &Cluster) -> u16 {
 }
 
 fn is_crash_unnoticed(world: &Cluster) -> bool {
-    fallen(world).size() > 0 && name_node(world).is_some_and(|name| name.dead.size() == 0)
+    down_nodes(world).size() > 0 && name_node(world).is_some_and(|name| name.dead.size() == 0)
 }
 
 /// The block whose write ends with three replicas in this step.

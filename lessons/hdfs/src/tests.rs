@@ -1,8 +1,8 @@
-//! The known values of the experiments, and the checks that no variant reaches.
+//! The known values of the experiments, scripted runs, and the monitors that no broken variant triggers.
 
 use super::HdfsLesson as This;
 use super::cluster::{Cluster, holders};
-use super::experiments::EXPERIMENTS;
+use super::experiments::{BASELINE, EXPERIMENTS};
 use super::properties::{counts_twice, speaks_unasked};
 use crate::protocol::{BAD_NIC, Hdfs, Message, Note, Request};
 use engine::sim::{Input, MessageId, Micros, NodeFault, NodeId, Record, RecordId, What};
@@ -10,17 +10,27 @@ use kit::session::{Lesson, Params};
 use testkit::gives;
 use testkit::requests_read_back;
 
+// The indexes of the experiments.
+const TIME_UNTIL_DEAD: usize = 0;
+const TIME_TO_HEAL: usize = 1;
+const RACK_LOSS: usize = 2;
+const POWER_CUT: usize = 3;
+const REPLICA_COUNT: usize = 4;
+
+/// The series that places replicas by the rack rule.
+const RACK_RULE: usize = 1;
+
 /// The results that `netsplit measure` gets by default at a point of the first series.
 fn trials(experiment: usize, x: f64) -> Vec<f64> {
     let experiment = &EXPERIMENTS[experiment];
-    testkit::Trials::of(experiment, &[]).values(0, x, experiment.trials)
+    testkit::Trials::of(experiment, &[]).values(BASELINE, x, experiment.trials)
 }
 
 #[test]
 fn a_node_is_dead_after_627_to_930_seconds() {
     let known = [(5.0, 41.0), (30.0, 103.5), (60.0, 178.5), (300.0, 778.5)];
-    gives(&EXPERIMENTS[0], &[], (0, 300), &known.map(|(x, y)| (x, y, 0.02 * y)));
-    let mut delays = trials(0, 300.0);
+    gives(&EXPERIMENTS[TIME_UNTIL_DEAD], &[], (BASELINE, 300), &known.map(|(x, y)| (x, y, 0.02 * y)));
+    let mut delays = trials(TIME_UNTIL_DEAD, 300.0);
     delays.sort_by(f64::total_cmp);
     let (least, most) = (delays[0], delays[delays.len() - 1]);
     assert!((627.0..1.02 * 627.0).contains(&least), "{least}");
@@ -29,12 +39,12 @@ fn a_node_is_dead_after_627_to_930_seconds() {
 
 #[test]
 fn a_larger_cluster_heals_faster() {
-    let params = Params::defaults(EXPERIMENTS[1].params);
+    let params = Params::defaults(EXPERIMENTS[TIME_TO_HEAL].params);
     for (live, best) in [(8.0, 49.0), (17.0, 25.2), (35.0, 14.3)] {
-        let times = trials(1, live);
+        let times = trials(TIME_TO_HEAL, live);
         let mean = times.iter().sum::<f64>() / times.len() as f64;
-        let formula = (EXPERIMENTS[1].theory[0].value)(&params, live);
-        assert!(formula.is_some_and(|said| (said - best).abs() < 0.05));
+        let formula = (EXPERIMENTS[TIME_TO_HEAL].theory[0].value)(&params, live);
+        assert!(formula.is_some_and(|predicted| (predicted - best).abs() < 0.05));
         assert!((best..1.4 * best).contains(&mean), "{live}: {mean}");
     }
 }
@@ -43,21 +53,26 @@ fn a_larger_cluster_heals_faster() {
 fn only_the_rack_rule_survives_the_loss_of_a_rack() {
     for (racks, per_rack, blocks, loss) in [(3, 3, 24.0, 0.25), (4, 5, 100.0, 0.586), (10, 20, 1_000.0, 0.58)] {
         let settings = [("fine", 1), ("racks", racks), ("per_rack", per_rack)];
-        gives(&EXPERIMENTS[2], &settings, (0, 1_000), &[(blocks, loss, 0.04)]);
-        gives(&EXPERIMENTS[2], &settings, (1, 50), &[(blocks, 0.0, 0.0)]);
+        gives(&EXPERIMENTS[RACK_LOSS], &settings, (BASELINE, 1_000), &[(blocks, loss, 0.04)]);
+        gives(&EXPERIMENTS[RACK_LOSS], &settings, (RACK_RULE, 50), &[(blocks, 0.0, 0.0)]);
     }
 }
 
 #[test]
 fn the_rack_rule_hardly_helps_in_a_power_cut() {
-    for (series, [three, five, ten]) in [(0, [0.06, 0.461, 0.9994]), (1, [0.054, 0.389, 0.993])] {
-        gives(&EXPERIMENTS[3], &[], (series, 300), &[(3.0, three, 0.035), (5.0, five, 0.07), (10.0, ten, 0.015)]);
+    for (series, [three, five, ten]) in [(BASELINE, [0.06, 0.461, 0.9994]), (RACK_RULE, [0.054, 0.389, 0.993])] {
+        gives(
+            &EXPERIMENTS[POWER_CUT],
+            &[],
+            (series, 300),
+            &[(3.0, three, 0.035), (5.0, five, 0.07), (10.0, ten, 0.015)],
+        );
     }
 }
 
 #[test]
 fn the_mistaken_formulas_are_refuted() {
-    gives(&EXPERIMENTS[4], &[], (0, 5), &[(3.0, 3.0, 0.0), (18.0, 3.0, 0.0)]);
+    gives(&EXPERIMENTS[REPLICA_COUNT], &[], (BASELINE, 5), &[(3.0, 3.0, 0.0), (18.0, 3.0, 0.0)]);
     testkit::mistakes_differ(&EXPERIMENTS);
 }
 
@@ -79,8 +94,10 @@ fn an_unrequested_list_with_a_repeated_node_is_caught() {
     assert!(speaks_unasked(&world, &records));
 }
 
-/// The first client of the default cluster.
+// The nodes that follow the nine data nodes of the default cluster.
+const NAME_NODE: NodeId = NodeId(9);
 const CLIENT: NodeId = NodeId(10);
+const SECOND_CLIENT: NodeId = NodeId(11);
 
 /// A cluster that has left safe mode.
 fn ready(settings: &[(&str, i64)]) -> Cluster {
@@ -118,7 +135,7 @@ fn bad_replicas_are_discarded_except_for_the_last() {
 #[test]
 fn unknown_blocks_are_deleted_after_safe_mode() {
     let mut world = ready(&[("report_s", 10)]);
-    let acts = [NodeFault::Crash, NodeFault::RestartWiped].map(|fault| Input::node(NodeId(9), fault));
+    let acts = [NodeFault::Crash, NodeFault::RestartWiped].map(|fault| Input::node(NAME_NODE, fault));
     let deleted = |notes: Vec<Note>| notes.iter().filter(|note| matches!(note, Note::Deleted(..))).count();
     assert_eq!(deleted(play(&mut world, &acts, 300)), 0);
     assert_eq!(deleted(play(&mut world, &[], 300)), 24);
@@ -127,7 +144,7 @@ fn unknown_blocks_are_deleted_after_safe_mode() {
 #[test]
 fn full_nodes_get_no_replicas() {
     let mut world = ready(&[("files", 0), ("capacity", 1)]);
-    let puts = [CLIENT, NodeId(11)].map(|id| kit::ask(id, &Request::Put));
+    let puts = [CLIENT, SECOND_CLIENT].map(|id| kit::ask(id, &Request::Put));
     for _ in 0..3 {
         play(&mut world, &puts, 200);
     }
@@ -167,7 +184,7 @@ fn the_plate_counts_a_holder_once_though_its_old_report_is_trusted() {
     let settings = kit::given!["variant" = "trusts-old-report", "replication" = 2, "files" = 1, "report_s" = 10];
     let script = "400ms cut NN>D1; 400ms cut NN>D8; 400ms request C1 setrep a 1; 1.6s end";
     let world = testkit::played::<This>(settings, 1, script).world;
-    let facts = crate::plates::books(&world, engine::i18n::Lang::En);
+    let facts = crate::plates::name_node_facts(&world, engine::i18n::Lang::En);
     assert_eq!(facts[0].value[1], kit::scene::Piece::Words("2 replicas, not 1".to_owned()));
 }
 

@@ -65,22 +65,23 @@ impl Picture for HdfsLesson {
 pub fn facts(world: &Cluster, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let hdfs = world.protocol();
     if id < hdfs.name_node() {
-        let (tint, role) = plates::share(world, id, lang);
+        let (tint, role) = plates::data_node_tab(world, id, lang);
         facts.tint(tint).role(role);
         facts.show(plates::stored(world, id, lang));
     } else if id == hdfs.name_node() {
-        for fact in plates::books(world, lang) {
+        for fact in plates::name_node_facts(world, lang) {
             facts.show(fact);
         }
     }
     match world.node(id) {
         Some(Node::Name(name)) => facts.role(plates::mode(name, lang)),
-        Some(client @ Node::Client(_)) => facts.role(plates::errand(client, hdfs.packets, lang)),
+        Some(client @ Node::Client(_)) => facts.role(plates::client_tab(client, hdfs.packets, lang)),
         _ => facts,
     }
     .inspect(|| variables(world, id));
 }
 
+/// The rows of the State tab. `gs` is the generation stamp, and `R` the replication factor.
 fn variables(world: &Cluster, id: NodeId) -> Vec<ViewRow> {
     let (mut rows, files, disk) = (Vec::new(), files(world), &world.slots()[id.index()].disk);
     let mut add = |name, value: String, durable| rows.push(row(name, value, durable));

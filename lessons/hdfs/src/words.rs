@@ -10,6 +10,8 @@ use kit::scene::{Capsule, Tint};
 use kit::session::{Handled, LieChoice, MessageRow, NoteRow, Wanted, Wording};
 use kit::{phrases, strung};
 
+const HONEST: Lie = Lie(0);
+
 #[rustfmt::skip]
 fn order(order: Order, lang: Lang) -> String {
     match order {
@@ -70,7 +72,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Report(_, Some(block), _) => {
             kind: Control, exchange: Answers, letters: "I", handler: "on_report",
-            label: ("report", "报告"), badge: file(block),
+            label: ("report", "报告"), chip: file(block),
             description: ("report on file {}", "文件 {} 的增量报告", name(block)),
         }
         Call(_, Begin(request)) => {
@@ -95,7 +97,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Call(_, Complete(block)) => {
             kind: Client, exchange: Asks, letters: "F", handler: "on_call",
-            label: ("close", "关闭"), badge: file(block),
+            label: ("close", "关闭"), chip: file(block),
             description: ("close file {}", "关闭文件 {}", name(block)),
         }
         Located(_, block, stamp, nodes) => {
@@ -137,27 +139,27 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Read(block, _) => {
             kind: Client, exchange: Asks, letters: "R", handler: "at_data_node",
-            label: ("read", "读取"), badge: file(block),
+            label: ("read", "读取"), chip: file(block),
             description: ("read file {}", "读取文件 {}", name(block)),
         }
         Data(block, _, true) => {
             kind: Data, exchange: Asks, letters: "M", handler: "at_data_node",
-            label: ("damaged", "已损坏"), badge: file(block),
+            label: ("damaged", "已损坏"), chip: file(block),
             description: ("damaged data", "损坏的数据"),
         }
         Data(block, replica, _) => {
             kind: Data, exchange: Asks, letters: "M", handler: "at_data_node",
-            label: {String::new()}, badge: file(block),
+            label: {String::new()}, chip: file(block),
             description: {HdfsLesson::reply(&Reply::Read(*block, replica.len), lang)},
         }
         BadBlock(block, id) => {
             kind: Control, exchange: Asks, letters: "b", handler: "on_bad_block",
-            label: ("damaged", "已损坏"), badge: file(block),
+            label: ("damaged", "已损坏"), chip: file(block),
             description: ("file {0} from D{1} is damaged", "来自 D{1} 的文件 {0} 已损坏", name(block), id),
         }
         InitRecovery(block, stamp) => {
             kind: Vote, exchange: Asks, letters: "N", handler: "on_recovery",
-            label: ("how long?", "有多长？"), badge: file(block),
+            label: ("how long?", "有多长？"), chip: file(block),
             description: {order(Order::Recover(*block, *stamp, Nodes(0)), lang)},
         }
         Found(block, replica) => {
@@ -375,7 +377,7 @@ impl Wording for HdfsLesson {
         let intact = Text::new("send intact data", "发送完好的数据");
         let (lie, label) = match world.slot(node) {
             _ if node >= world.protocol().name_node() => return Vec::new(),
-            Some(it) if it.lie == BAD_NIC => (Lie(0), intact),
+            Some(it) if it.lie == BAD_NIC => (HONEST, intact),
             _ => (BAD_NIC, Text::new("send damaged data", "发送损坏的数据")),
         };
         vec![LieChoice { label, lie }]

@@ -1,4 +1,4 @@
-//! What the detector can still tell, given who runs and who reaches whom.
+//! The sentences that tell the learner what the detector can still notice under the current faults.
 
 use crate::HeartbeatLesson;
 use crate::protocol::{Heartbeat, Node, Swim, Variant};
@@ -12,18 +12,20 @@ fn is_stopped(world: &World<Heartbeat>, id: NodeId) -> bool {
 }
 
 /// How many servers can get their heartbeats to a monitor.
-fn heard(world: &World<Heartbeat>, monitor: NodeId) -> usize {
+fn servers_heard(world: &World<Heartbeat>, monitor: NodeId) -> usize {
     let beats = |id: &NodeId| hears(world, *id, monitor) && !is_stopped(world, *id);
     world.protocol().server_ids().filter(beats).count()
 }
 
-/// Of two monitors, it speaks of the one that hears fewer servers.
+/// Says how many servers the monitor hears, and adds the most serious problem. With two monitors, it describes the one
+/// that hears fewer.
 pub fn outlook(world: &World<Heartbeat>, lang: Lang) -> Outlook {
     let heartbeat = world.protocol();
     if let Some(swim) = &heartbeat.swim {
-        return of_group(world, swim, lang);
+        return swim_outlook(world, swim, lang);
     }
-    let Some(monitor) = heartbeat.monitor_ids().filter(|id| is_awake(world, *id)).min_by_key(|id| heard(world, *id))
+    let Some(monitor) =
+        heartbeat.monitor_ids().filter(|id| is_awake(world, *id)).min_by_key(|id| servers_heard(world, *id))
     else {
         let sentence = say!(
             lang,
@@ -32,7 +34,7 @@ pub fn outlook(world: &World<Heartbeat>, lang: Lang) -> Outlook {
         );
         return Outlook::new(Some(heartbeat.monitor()), sentence);
     };
-    let (name, heard, all) = (HeartbeatLesson::name(world, monitor), heard(world, monitor), heartbeat.servers);
+    let (name, heard, all) = (HeartbeatLesson::name(world, monitor), servers_heard(world, monitor), heartbeat.servers);
     let mut sentence =
         say!(lang, "{name} can hear {heard} of {all} servers.", "{name} 能听到 {all} 台服务器中的 {heard} 台。");
     let alive = || heartbeat.server_ids().filter(|id| !is_down(world, *id) && !is_stopped(world, *id));
@@ -54,16 +56,17 @@ pub fn outlook(world: &World<Heartbeat>, lang: Lang) -> Outlook {
     } else if heartbeat.monitor_ids().any(|id| !is_awake(world, id)) {
         say!(lang, " The other monitor is not running.", "另一个监控器没有运行。")
     } else {
-        timing(world, lang).unwrap_or_default()
+        timing_remark(world, lang).unwrap_or_default()
     };
     Outlook::new(Some(monitor), sentence)
 }
 
-fn of_group(world: &World<Heartbeat>, swim: &Swim, lang: Lang) -> Outlook {
+/// Says how many members run, and names a pair that cannot probe each other, or else one that needs a helper.
+fn swim_outlook(world: &World<Heartbeat>, swim: &Swim, lang: Lang) -> Outlook {
     let awake = || world.ids().filter(|id| is_awake(world, *id));
     let (count, all, has_helpers) = (awake().count(), swim.members, swim.helpers > 0 && swim.ack_timeout < swim.period);
-    let mut rest =
-        say!(lang, " They can all probe each other.", "它们都能互相探测。") + &timing(world, lang).unwrap_or_default();
+    let mut rest = say!(lang, " They can all probe each other.", "它们都能互相探测。")
+        + &timing_remark(world, lang).unwrap_or_default();
     'pairs: for a in awake() {
         for b in awake().filter(|b| *b > a && !talks(world, a, *b)) {
             if !has_helpers || !awake().any(|helper| talks(world, a, helper) && talks(world, helper, b)) {
@@ -86,7 +89,7 @@ fn of_group(world: &World<Heartbeat>, swim: &Swim, lang: Lang) -> Outlook {
 }
 
 /// What the first slow node or wrong clock means for the timeouts.
-fn timing(world: &World<Heartbeat>, lang: Lang) -> Option<String> {
+fn timing_remark(world: &World<Heartbeat>, lang: Lang) -> Option<String> {
     world.ids().filter(|id| is_awake(world, *id)).find_map(|id| {
         let (slot, name) = (world.slot(id)?, HeartbeatLesson::name(world, id));
         let (en, zh) = match slot.clock.drift_ppm() {
@@ -103,6 +106,7 @@ fn timing(world: &World<Heartbeat>, lang: Lang) -> Option<String> {
     })
 }
 
+/// The caption of one side of a partition, which consists of `nodes`.
 pub fn side(world: &World<Heartbeat>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let (heartbeat, awake) = (world.protocol(), || nodes.iter().filter(|id| is_awake(world, **id)));
     let (all, is_heard) =
@@ -111,7 +115,9 @@ pub fn side(world: &World<Heartbeat>, nodes: &[NodeId], lang: Lang) -> Option<St
         _ if heartbeat.swim.is_some() => {
             say!(lang, "{} of {all} members run here", "这一侧有 {}/{all} 个成员运行", awake().count())
         }
-        Some(monitor) => say!(lang, "monitor hears {} of {all}", "监控器听到 {}/{all} 台", heard(world, *monitor)),
+        Some(monitor) => {
+            say!(lang, "monitor hears {} of {all}", "监控器听到 {}/{all} 台", servers_heard(world, *monitor))
+        }
         None if awake().next().is_none() || nodes.iter().any(is_heard) => return None,
         None => say!(lang, "no monitor hears this side", "监控器听不到这一侧"),
     })

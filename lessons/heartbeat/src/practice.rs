@@ -23,10 +23,12 @@ enum Period {
     LastMs(u64),
 }
 
+/// One question: the learner plays a monitor or a server, and is asked whether the node `other` ran in a period.
 #[derive(Serialize)]
 struct Running {
     other: String,
     period: Period,
+    /// Whether the question is "was it down throughout?" rather than "did it run?".
     claims_down: bool,
     /// Whether a suspicion begins now. Otherwise a message arrives.
     times_out: bool,
@@ -62,22 +64,23 @@ impl Kind for Running {
         )
     }
 
+    /// A question arises when a new heartbeat or acknowledgement arrives, or when a trusted node times out.
     fn given(view: &View<'_, Heartbeat>) -> Option<Self> {
-        let (all, first, is_server) = match view.node? {
+        let (all, first_id, is_server) = match view.node? {
             Node::Monitor(monitor) => (&monitor.servers, 0, false),
             Node::Server(server) => (&server.monitors, view.protocol.servers, true),
             Node::Member(_) => return None,
         };
-        let mut others = all.iter().zip((first..).map(NodeId));
+        let mut others = all.iter().zip((first_id..).map(NodeId));
         let ((watched, other_id), arriving) = match view.message() {
             Some((from, Message::Heartbeat { sent_at } | Message::Ack { sent_at })) => {
                 (others.find(|(it, id)| *id == from && it.newest < Some(*sent_at))?, Some(*sent_at))
             }
             Some(_) => return None,
-            None => (others.find(|(it, _)| it.trusted && time(it.fresh_until) <= view.now)?, None),
+            None => (others.find(|(it, _)| it.trusted && true_time(it.fresh_until) <= view.now)?, None),
         };
         let (heard_at, ..) = view.received().find(|(_, from, _)| *from == other_id)?;
-        let sent_at = time(arriving.or(watched.newest)?);
+        let sent_at = true_time(arriving.or(watched.newest)?);
         let asked_ms = is_server.then_some((view.now - sent_at).as_ms());
         let (period, claims_down) = (PERIODS[usize::from(view.variation / 2)], view.variation % 2 == 1);
         let period_start = match period {
@@ -88,7 +91,7 @@ impl Kind for Running {
             _ => return None,
         };
         // An overtaken message does not end a silence, which the question could not show.
-        (heard_at == time(watched.heard_at?)).then(|| Self {
+        (heard_at == true_time(watched.heard_at?)).then(|| Self {
             other: view.name(other_id),
             period,
             claims_down,
@@ -234,6 +237,6 @@ impl Running {
 }
 
 /// In the questions' runs every clock shows the true time, although no node can know that.
-fn time(reading: LocalUs) -> Micros {
+fn true_time(reading: LocalUs) -> Micros {
     Micros(reading.unsigned_abs())
 }

@@ -1,4 +1,6 @@
-//! The claims: no suspicion without a reason, no trust in the dead, no orders in doubt; and in the end the truth.
+//! The properties of the failure detectors. Safety: no node is suspected without a fault, a crashed server is not
+//! trusted for long, and an isolated monitor stops no server. Liveness: after the last fault, exactly the crashed nodes
+//! are suspected. A *watcher* is any node that judges whether another is alive.
 
 mod claims;
 mod group;
@@ -11,7 +13,10 @@ use super::HeartbeatLesson as This;
 use super::HeartbeatLesson;
 use super::setup::BROKEN;
 use crate::protocol::{Distribution, Heartbeat, Member, Node, Note, Status, Watched};
-use claims::{Calm, Each, InTime, MoreTime, NoOrderInDoubt, TooLong, aftermath, delays, seconds, silence_max};
+use claims::{
+    DeadlineExtended, DeadlineMissed, JustifiedSuspicion, NoOrderInDoubt, PerMonitor, TimelyDetection, delay_range,
+    fault_effect_span, seconds, silence_max,
+};
 use core::cell::Cell;
 use engine::checks::{Watch, sometimes};
 use engine::explore::{Planned, random};
@@ -55,7 +60,7 @@ impl Claims for HeartbeatLesson {
         }
     }
 
-    /// One link is slow for a while, so that its heartbeats are old news.
+    /// Slows one link down for a while, so that its heartbeats are outdated when they arrive.
     fn further_faults(_: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
         // The last node is a monitor, if there is one.
         let last = NodeId(setting.servers.len() as u16 - 1);
@@ -80,27 +85,27 @@ impl Claims for HeartbeatLesson {
 pub fn properties(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartbeat>> {
     // The configured timeout, ignoring any variant's effect on it.
     let correct = Heartbeat { variants: Variants::NONE, ..heartbeat.clone() };
-    let (least, most) = delays(link);
+    let (least, most) = delay_range(link);
     let spread = most - least;
-    // A server looks every interval, and takes half of one more for no pause; its answers travel both ways. After a
-    // start, the first answer has to come within a timeout.
+    // A server checks once per interval, and does not treat half an interval more as a pause of its own. The delay
+    // varies on both legs of the round trip. After a start, the first answer must arrive within a timeout.
     let needed = Micros(correct.interval.0 * 3 / 2) + spread + spread;
-    let is_patient = correct.timeout() >= needed.max(most + most);
-    let learns_enough = correct.accrual.as_ref().is_none_or(|accrual| {
+    let timeout_suffices = correct.timeout() >= needed.max(most + most);
+    let learned_timeout_suffices = correct.accrual.as_ref().is_none_or(|accrual| {
         // The monitor's margin over the mean once it has learned that intervals never vary. It does not treat an
         // extra half check interval as a pause, and a window's mean is slightly inaccurate.
-        let varies = (spread.0 + correct.look_every().0 * 3 / 2).cast_signed();
+        let jitter_us = (spread.0 + correct.look_every().0 * 3 / 2).cast_signed();
         // Without a deviation to widen the margin, the mean of the first three intervals must be good enough.
-        let averaged = if accrual.distribution == Distribution::Exponential { 3 } else { accrual.window };
+        let sample_size = if accrual.distribution == Distribution::Exponential { 3 } else { accrual.window };
         let interval = correct.interval.0.cast_signed();
-        let mean = interval - varies / i64::from(averaged);
-        accrual.deadline(mean, accrual.least_deviation.0.cast_signed()) >= interval + varies
+        let mean = interval - jitter_us / i64::from(sample_size);
+        accrual.deadline(mean, accrual.least_deviation.0.cast_signed()) >= interval + jitter_us
     });
     let swim = heartbeat.swim.as_ref();
     let mut all = swim.map_or_else(Vec::new, |_| group::properties());
     all.extend(every_property(&correct, link));
     all.retain(|watch| match watch.id {
-        "calm" | "accurate" => swim.is_none() && is_patient && learns_enough,
+        "calm" | "accurate" => swim.is_none() && timeout_suffices && learned_timeout_suffices,
         "in-time" => swim.is_none(),
         "no-order-in-doubt" => heartbeat.acts,
         "views-agree" => swim.is_some_and(|swim| most + most < swim.period),
@@ -110,14 +115,14 @@ pub fn properties(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
 }
 
 /// A span in seconds, rounded up to a tenth.
-fn bound(span: Micros) -> String {
+fn rounded_up_seconds(span: Micros) -> String {
     seconds(Micros(span.0.next_multiple_of(100_000)))
 }
 
 /// The claim "No trust in the dead", with the bound that the detector keeps.
-fn in_time(heartbeat: &Heartbeat) -> Text {
+fn timely_detection_text(heartbeat: &Heartbeat) -> Text {
     let most = silence_max(heartbeat) + heartbeat.look_every();
-    let (learned, fixed) = (bound(most + heartbeat.interval), bound(most));
+    let (learned, fixed) = (rounded_up_seconds(most + heartbeat.interval), rounded_up_seconds(most));
     match heartbeat.accrual {
         Some(_) => text!(
             "Whatever the monitor has learned, it trusts a dead server for at most {learned} seconds after its last heartbeat was sent.",
@@ -131,7 +136,7 @@ fn in_time(heartbeat: &Heartbeat) -> Text {
 }
 
 fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartbeat>> {
-    let (lately, long) = (bound(aftermath(heartbeat)), bound(silence_max(heartbeat)));
+    let (lately, long) = (rounded_up_seconds(fault_effect_span(heartbeat)), rounded_up_seconds(silence_max(heartbeat)));
     vec![
         Watch::always(
             "calm",
@@ -140,15 +145,15 @@ fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
                 "A node is suspected only if something was wrong with it, the link or a message in the last {lately} seconds, or if the watcher itself was down, slow or had a clock at the wrong rate. That the watcher was paused, or its clock was set, is no reason.",
                 "一个节点被怀疑，必定是最近 {lately} 秒内它、链路或某条消息出过问题，或者观察者自己宕过机、变慢或时钟快慢不准。观察者自己停顿过，或时钟被拨动过，都不是理由。"
             ),
-            Each::new(Calm::new(link)),
+            PerMonitor::new(JustifiedSuspicion::new(link)),
         ),
         Watch::always(
             "in-time",
             Text::new("No trust in the dead", "不信任已宕机的节点"),
-            in_time(heartbeat),
-            Each::new(InTime::default()),
+            timely_detection_text(heartbeat),
+            PerMonitor::new(TimelyDetection::default()),
         )
-        .unless(Each::new(MoreTime::default())).regardless(Each::new(TooLong::default())),
+        .unless(PerMonitor::new(DeadlineExtended::default())).regardless(PerMonitor::new(DeadlineMissed::default())),
         Watch::always(
             "no-order-in-doubt",
             Text::new("No orders in doubt", "有疑不下命令"),
@@ -156,20 +161,20 @@ fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
                 "A monitor that has been cut off from half of its servers or more for {long} seconds orders no server to stop.",
                 "如果监控器已有 {long} 秒听不到半数或更多的服务器，它就不会命令任何服务器停止。"
             ),
-            Each::new(NoOrderInDoubt::default()),
+            PerMonitor::new(NoOrderInDoubt::default()),
         )
-        .unless(Each::new(NoOrderInDoubt::excuses())),
+        .unless(PerMonitor::new(NoOrderInDoubt::tolerated_orders())),
         Watch::sometimes(
             "suspected",
             Text::new("A crash is noticed", "崩溃被发现"),
             Text::new("A server that is down is suspected.", "一台已宕机的服务器受到怀疑。"),
-            sometimes(|world, records| suspected(world, records, true)),
+            sometimes(|world, records| suspected(world, records, /* down */ true)),
         ),
         Watch::sometimes(
             "false-alarm",
             Text::new("A false alarm", "误报"),
             Text::new("A server that is up is suspected.", "一台仍在工作的服务器受到怀疑。"),
-            sometimes(|world, records| suspected(world, records, false)),
+            sometimes(|world, records| suspected(world, records, /* down */ false)),
         ),
         Watch::sometimes(
             "disagree",
@@ -214,7 +219,7 @@ fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
     ]
 }
 
-/// A server that is down, or one that is not, is newly suspected.
+/// Describes a suspicion that begins in this step: of a crashed server if `down`, and otherwise of one that is up.
 fn suspected(world: &World<Heartbeat>, records: &[Record<Heartbeat>], down: bool) -> Option<Text> {
     let node = told(records, |id, note| {
         let node = match note {
@@ -254,60 +259,60 @@ pub(super) fn running_members(world: &World<Heartbeat>) -> impl Iterator<Item = 
 }
 
 /// A monitor's view of a server, or a server's view of a monitor.
-pub(super) fn watched(world: &World<Heartbeat>, watcher: NodeId, of: NodeId) -> Option<&Watched> {
+pub(super) fn watched(world: &World<Heartbeat>, watcher: NodeId, target: NodeId) -> Option<&Watched> {
     match world.node(watcher)? {
-        Node::Monitor(monitor) => monitor.servers.get(of.index()),
+        Node::Monitor(monitor) => monitor.servers.get(target.index()),
         Node::Server(server) if !server.stopped => {
-            server.monitors.get(usize::from(of.0.checked_sub(world.protocol().servers)?))
+            server.monitors.get(usize::from(target.0.checked_sub(world.protocol().servers)?))
         }
         Node::Server(_) | Node::Member(_) => None,
     }
 }
 
-/// Whether a node takes another for alive; `None` while the first does not run, or does not watch the other.
-pub fn trusts(world: &World<Heartbeat>, watcher: NodeId, of: NodeId) -> Option<bool> {
-    if watcher == of || world.slot(watcher)?.power != Power::Up {
+/// Whether `watcher` believes that `target` is alive; `None` if `watcher` is not running or does not watch it.
+pub fn trusts(world: &World<Heartbeat>, watcher: NodeId, target: NodeId) -> Option<bool> {
+    if watcher == target || world.slot(watcher)?.power != Power::Up {
         return None;
     }
     Some(match member(world, watcher) {
-        Some(member) => member.list.get(of.index())?.status == Status::Alive,
-        None => watched(world, watcher, of)?.trusted,
+        Some(member) => member.list.get(target.index())?.status == Status::Alive,
+        None => watched(world, watcher, target)?.trusted,
     })
 }
 
-/// The first running watcher that suspects a node, with that node, for which the condition holds.
+/// The first pair of a running watcher and a node that it suspects for which `holds(watcher, suspect)` is true.
 fn suspicion_where(world: &World<Heartbeat>, holds: &dyn Fn(NodeId, NodeId) -> bool) -> Option<(NodeId, NodeId)> {
     world.ids().zip(world.slots()).find_map(|(watcher, slot)| {
-        let among = |first: u16, all: &[Watched]| {
+        let first_suspect = |first: u16, all: &[Watched]| {
             let mut all = (first..).map(NodeId).zip(all);
-            all.find_map(|(of, watched)| (!watched.trusted && holds(watcher, of)).then_some(of))
+            all.find_map(|(target, watched)| (!watched.trusted && holds(watcher, target)).then_some(target))
         };
-        let of = match slot.node.as_ref().filter(|_| slot.power == Power::Up)? {
-            Node::Monitor(monitor) => among(0, &monitor.servers),
+        let target = match slot.node.as_ref().filter(|_| slot.power == Power::Up)? {
+            Node::Monitor(monitor) => first_suspect(0, &monitor.servers),
             Node::Server(server) if server.stopped => None,
-            Node::Server(server) => among(world.protocol().servers, &server.monitors),
-            Node::Member(member) => {
-                world.ids().find(|of| member.list[of.index()].status != Status::Alive && holds(watcher, *of))
-            }
+            Node::Server(server) => first_suspect(world.protocol().servers, &server.monitors),
+            Node::Member(member) => world
+                .ids()
+                .find(|target| member.list[target.index()].status != Status::Alive && holds(watcher, *target)),
         };
-        Some((watcher, of?))
+        Some((watcher, target?))
     })
 }
 
 /// Whether any running watcher trusts this node.
-fn is_trusted(world: &World<Heartbeat>, of: NodeId) -> bool {
-    world.ids().any(|watcher| trusts(world, watcher, of) == Some(true))
+fn is_trusted(world: &World<Heartbeat>, target: NodeId) -> bool {
+    world.ids().any(|watcher| trusts(world, watcher, target) == Some(true))
 }
 
 fn disagree(world: &World<Heartbeat>) -> bool {
     // One bit a node, so that each suspect is looked up once.
     let checked = Cell::new(0_u64);
     let is_new = |bit: u64| checked.replace(checked.get() | bit) & bit == 0;
-    suspicion_where(world, &|_, of| is_new(1 << of.0) && is_trusted(world, of)).is_some()
+    suspicion_where(world, &|_, target| is_new(1 << target.0) && is_trusted(world, target)).is_some()
 }
 
 fn is_one_sided(world: &World<Heartbeat>) -> bool {
-    suspicion_where(world, &|watcher, of| trusts(world, of, watcher) == Some(true)).is_some()
+    suspicion_where(world, &|watcher, target| trusts(world, target, watcher) == Some(true)).is_some()
 }
 
 /// Whether all nodes have started.
@@ -318,8 +323,8 @@ fn has_begun(world: &World<Heartbeat>) -> bool {
 
 fn complete(world: &World<Heartbeat>) -> Option<Text> {
     let is_listed =
-        |of: NodeId| running_members(world).any(|(_, member)| member.list[of.index()].status != Status::Faulty);
-    let wrong = world.ids().any(|of| is_down(world, of) && (is_trusted(world, of) || is_listed(of)));
+        |target: NodeId| running_members(world).any(|(_, member)| member.list[target.index()].status != Status::Faulty);
+    let wrong = world.ids().any(|target| is_down(world, target) && (is_trusted(world, target) || is_listed(target)));
     (has_begun(world) && !wrong).then(|| Text::new("Nobody trusts a node that is down.", "没有谁信任宕机的节点。"))
 }
 
@@ -331,7 +336,7 @@ fn accurate(world: &World<Heartbeat>) -> Option<Text> {
     };
     let network = world.network();
     let talk = |a, b| network.cut(a, b).is_none() && network.cut(b, a).is_none();
-    let wrong = suspicion_where(world, &|watcher, of| runs(of) && talk(watcher, of)).is_some();
+    let wrong = suspicion_where(world, &|watcher, target| runs(target) && talk(watcher, target)).is_some();
     (has_begun(world) && !wrong).then(|| {
         Text::new("Nobody suspects a node that runs and can be reached.", "没有谁怀疑正在运行、且能联系到的节点。")
     })

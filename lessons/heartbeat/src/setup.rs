@@ -219,20 +219,30 @@ pub static PARAMS: [Param; 21] = [
         )),
 ];
 
+// Values of parameters: each is the position of a choice in `PARAMS` or in `broken!`.
+const MODE_PHI: i64 = 1;
+const SCHEME_SWIM: i64 = 1;
+const ORDER_SHUFFLE: i64 = 0;
+const DELAYS_EXPONENTIAL: i64 = 1;
+const CORRECT: i64 = 0;
+const LATE_COUNTS: i64 = 3;
+const OUTAGES_COUNT: i64 = 5;
+const STALE_ALIVE_DROPPED: i64 = 6;
+
 /// The choices of the parameter `cdf`.
 const DISTRIBUTIONS: [Distribution; 3] = [Distribution::Normal, Distribution::Logistic, Distribution::Exponential];
 
 /// The settings of SWIM, if it is chosen.
 fn swim(params: &Params) -> Option<Swim> {
     let chosen = params.of(&PARAMS);
-    (chosen.get("scheme") == 1).then(|| Swim {
+    (chosen.get("scheme") == SCHEME_SWIM).then(|| Swim {
         members: chosen.count("nodes").max(3),
         period: chosen.ms("period_ms"),
         ack_timeout: chosen.ms("ack_ms"),
         helpers: chosen.count("helpers"),
         retransmit: chosen.count("retransmit"),
         suspicion: chosen.count("suspicion"),
-        shuffles: chosen.get("order") == 0,
+        shuffles: chosen.get("order") == ORDER_SHUFFLE,
         in_step: false,
         variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
     })
@@ -266,7 +276,7 @@ impl Lesson for HeartbeatLesson {
             swim: None,
             interval: chosen.ms("interval_ms"),
             missed: chosen.count("missed"),
-            accrual: (chosen.get("mode") == 1).then(|| Accrual {
+            accrual: (chosen.get("mode") == MODE_PHI).then(|| Accrual {
                 threshold: chosen.count("threshold"),
                 window: chosen.count("window"),
                 least_deviation: chosen.ms("deviation_ms"),
@@ -282,10 +292,10 @@ impl Lesson for HeartbeatLesson {
     /// Most settings apply to only some of the detectors.
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let is_swim = swim(params).is_some();
-        let learns = !is_swim && params.get(&PARAMS, "mode") == 1;
+        let learns = !is_swim && params.get(&PARAMS, "mode") == MODE_PHI;
         match key {
-            "variant" if is_swim => matches!(value, 0 | 6),
-            "variant" => value != 6 && value != if learns { 3 } else { 5 },
+            "variant" if is_swim => matches!(value, CORRECT | STALE_ALIVE_DROPPED),
+            "variant" => value != STALE_ALIVE_DROPPED && value != if learns { LATE_COUNTS } else { OUTAGES_COUNT },
             "threshold" | "window" | "cdf" | "deviation_ms" => learns,
             "mode" | "monitors" | "interval_ms" | "missed" | "act" => !is_swim,
             "period_ms" | "ack_ms" | "helpers" | "retransmit" | "suspicion" | "order" => is_swim,
@@ -301,7 +311,7 @@ impl Lesson for HeartbeatLesson {
         let chosen = params.of(&PARAMS);
         let mean = chosen.ms("latency_ms");
         let mut config = kit::world(seed, mean);
-        if chosen.get("delays") == 1 {
+        if chosen.get("delays") == DELAYS_EXPONENTIAL {
             config.link.latency = Latency::Exponential(Micros::ZERO, mean);
         }
         config

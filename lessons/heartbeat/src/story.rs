@@ -1,4 +1,7 @@
-//! The teaching, and what the three stories share.
+//! Lists the three stories (a fixed timeout, φ and SWIM), and has the conditions, faults and pins that they share.
+//!
+//! In the helpers for pins, `seen` holds the world and the events since the previous card, and the returned `Subject`
+//! is what a sentence of the card points at.
 
 mod phi;
 mod swim;
@@ -41,12 +44,12 @@ fn monitor(seen: &Seen<'_, Heartbeat>) -> NodeId {
     seen.world.protocol().monitor()
 }
 
-fn at_monitor(seen: &Seen<'_, Heartbeat>, fact: &'static str) -> Option<Subject> {
+fn monitor_fact(seen: &Seen<'_, Heartbeat>, fact: &'static str) -> Option<Subject> {
     seen.fact(monitor(seen), fact)
 }
 
-/// The latest message of a server that has arrived, at the card.
-fn heard(seen: &Seen<'_, Heartbeat>, id: NodeId) -> Option<Subject> {
+/// Points at the latest delivered message of a server, once the run has reached the card.
+fn last_arrival_from(seen: &Seen<'_, Heartbeat>, id: NodeId) -> Option<Subject> {
     seen.once_card_reached(seen.message(|it| it.from == id && it.arrived)?)
 }
 
@@ -55,15 +58,15 @@ fn s1_crashes(world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> bool {
 }
 
 fn suspects_s1(world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> bool {
-    is_down(world, S1) && by_monitor(world, records, &Note::Suspected { node: S1 })
+    is_down(world, S1) && monitor_notes(world, records, &Note::Suspected { node: S1 })
 }
 
 fn trusts_s1(world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> bool {
-    by_monitor(world, records, &Note::Trusted { node: S1 })
+    monitor_notes(world, records, &Note::Trusted { node: S1 })
 }
 
 /// Whether the monitor makes this note in a step.
-fn by_monitor(world: &World<Heartbeat>, records: &[Record<Heartbeat>], wanted: &Note) -> bool {
+fn monitor_notes(world: &World<Heartbeat>, records: &[Record<Heartbeat>], wanted: &Note) -> bool {
     let monitor = world.protocol().monitor();
     notes(records).any(|(id, note)| id == monitor && note == wanted)
 }
@@ -71,16 +74,16 @@ fn by_monitor(world: &World<Heartbeat>, records: &[Record<Heartbeat>], wanted: &
 /// Whether the monitor suspects a server, and that server the monitor.
 pub fn suspicion(world: &World<Heartbeat>, server: NodeId) -> [bool; 2] {
     let monitor = world.protocol().monitor();
-    [(monitor, server), (server, monitor)].map(|(watcher, of)| trusts(world, watcher, of) == Some(false))
+    [(monitor, server), (server, monitor)].map(|(watcher, target)| trusts(world, watcher, target) == Some(false))
 }
 
-/// The monitor has to know the server that is to crash.
+/// Crashes S1, but only after the monitor has received a heartbeat from it.
 fn crash_s1(world: &World<Heartbeat>) -> Option<Input> {
     let monitor = world.node(world.protocol().monitor())?.monitor()?;
     let is_known = monitor.servers.first()?.newest.is_some();
     crash(world, S1).filter(|_| is_known)
 }
 
-fn restart(world: &World<Heartbeat>) -> Option<Input> {
+fn restart_s1(world: &World<Heartbeat>) -> Option<Input> {
     is_down(world, S1).then(|| Input::node(S1, NodeFault::Restart))
 }

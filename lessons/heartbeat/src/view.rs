@@ -61,14 +61,14 @@ impl Picture for HeartbeatLesson {
         match id.0.checked_sub(world.protocol().servers) {
             None => format!("S{id}"),
             Some(_) if world.protocol().monitors == 1 => "M".to_owned(),
-            Some(place) => format!("M{}", NodeId(place)),
+            Some(index) => format!("M{}", NodeId(index)),
         }
     }
     fn is_server(_: &World<Heartbeat>, _: NodeId) -> bool {
         true
     }
-    /// Servers talk with each other only in SWIM. But the stage fences in every node without a link, so servers that
-    /// are cut off from the monitor together get a link to the next one.
+    /// Servers talk with each other only in SWIM. However, the stage draws a node without links as a partition of its
+    /// own. So each server that is cut off from the monitor is linked to the next such server, to keep them together.
     fn is_linked(world: &World<Heartbeat>, a: NodeId, b: NodeId) -> bool {
         let heartbeat = world.protocol();
         match heartbeat.swim {
@@ -136,7 +136,7 @@ pub fn facts(world: &World<Heartbeat>, id: NodeId, lang: Lang, facts: &mut NodeF
 /// A node's view of the nodes it watches, in the given order.
 fn watched_rows(watched: &[(NodeId, &Watched)], world: &World<Heartbeat>, now: LocalUs, lang: Lang) -> Vec<ViewRow> {
     let name = |id| HeartbeatLesson::name(world, id);
-    let of = |trusted: bool| {
+    let names_where_trusted_is = |trusted: bool| {
         let found = watched.iter().filter(|(_, watched)| watched.trusted == trusted);
         joined(found.map(|(id, _)| name(*id)), " ")
     };
@@ -146,8 +146,8 @@ fn watched_rows(watched: &[(NodeId, &Watched)], world: &World<Heartbeat>, now: L
         format!("{} {left_ms} ms", name(*id))
     });
     vec![
-        memory_row(lang.pick("trusts", "信任"), of(true)),
-        memory_row(lang.pick("suspects", "怀疑"), of(false)),
+        memory_row(lang.pick("trusts", "信任"), names_where_trusted_is(true)),
+        memory_row(lang.pick("suspects", "怀疑"), names_where_trusted_is(false)),
         memory_row(lang.pick("fresh for another", "仍然新鲜"), joined(fresh, ", ")),
     ]
 }

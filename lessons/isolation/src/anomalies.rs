@@ -25,7 +25,7 @@ pub fn overwritten(disk: &Disk, note: &Note, key: Key) -> Option<[Version; 2]> {
     Some([disk.as_of(key, *read_stamp), disk.as_of(key, stamp - 1)]).filter(|[read, replaced]| read != replaced)
 }
 
-/// A dirty read is of no version, so the other anomalies may go unnoticed after one.
+/// Reports that the checks below may miss an anomaly: they compare versions, and a dirty read returns no version.
 pub fn hidden_by_dirty_read(_: &World, step: Step) -> Option<Text> {
     noted(step, |_, note| matches!(note, Note::ReadUncommitted { .. })).then(|| {
         Text::new(
@@ -35,11 +35,12 @@ pub fn hidden_by_dirty_read(_: &World, step: Step) -> Option<Text> {
     })
 }
 
-/// A task takes every read for that of a stored version.
+/// Like [`lost_update`], but assumes that every read returned a stored version. Tasks and practice questions use it.
 pub fn lost_update_by_stamps(world: &World, step: Step) -> Option<Text> {
     lost_update(&mut UnversionedReads::default(), world, step)
 }
 
+/// Reports a commit that replaces another version of a key than the one that it read last.
 pub fn lost_update(unversioned: &mut UnversionedReads, world: &World, step: Step) -> Option<Text> {
     let found = told(step, |_, note| {
         let Note::Committed { client, reads, writes, .. } = note else { return None };
@@ -65,7 +66,8 @@ pub fn lost_update(unversioned: &mut UnversionedReads, world: &World, step: Step
     found
 }
 
-/// If the versions were ever current together, they were so when the newest of them was written.
+/// Reports a commit that read versions which were never current together. It is enough to check the time at which the
+/// newest of them was written.
 pub fn read_skew(unversioned: &mut UnversionedReads, world: &World, step: Step) -> Option<Text> {
     let found = told(step, |_, note| {
         let Note::Committed { client, reads, .. } = note else { return None };
@@ -89,7 +91,7 @@ pub fn read_skew(unversioned: &mut UnversionedReads, world: &World, step: Step) 
     found
 }
 
-/// The commits by their stamps, with 0 for the opening balances.
+/// The serialization graph. Its vertices are the commits, numbered by their stamps, with 0 for the opening balances.
 #[derive(Clone, Hash, Default)]
 pub struct DependencyGraph {
     /// For each commit, those that must come after it in a serial order.
@@ -105,6 +107,7 @@ impl DependencyGraph {
             *self = Self::default();
         }
         self.successors.resize(commit as usize + 1, Vec::new());
+        // A reader comes after the writer of its version, and before the writer of the next version.
         for &(key, stamp) in reads {
             self.add_edge(stamp, commit);
             if let Some(next) = disk.versions[key as usize].iter().find(|it| (stamp + 1..commit).contains(&it.stamp)) {
@@ -112,6 +115,7 @@ impl DependencyGraph {
             }
             self.readers[key as usize].push(commit);
         }
+        // A writer comes after the previous writer, and after all who have read the key since.
         for &key in writes {
             self.add_edge(disk.as_of(key, commit - 1).stamp, commit);
             for reader in core::mem::take(&mut self.readers[key as usize]) {
@@ -138,6 +142,7 @@ impl DependencyGraph {
     }
 }
 
+/// Reports a commit that closes a cycle in the graph, so that no serial order exists.
 pub fn dependency_cycle(
     (graph, unversioned): &mut (DependencyGraph, UnversionedReads),
     world: &World,

@@ -10,7 +10,11 @@ use kit::session::{Param, Params};
 use kit::sweep::axis;
 use kit::{ask, param};
 
-/// The stream that chooses when the deposits start, apart from those of the world.
+// The indexes of the series.
+const READ_COMMITTED: usize = 0;
+const SNAPSHOT: usize = 1;
+
+/// The random stream that chooses when the deposits start. Nodes and links use lower numbers.
 const START_TIMES: u64 = 1 << 40;
 
 #[rustfmt::skip]
@@ -36,8 +40,9 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     trial: loses_a_deposit,
     summary: Summary::Share,
     theory: &[
-        Theory { label: Text::new("1 − (1 − 4d/W)²", "1 − (1 − 4d/W)²"), tint: Tint(5), about: Some(0), value: overlap_probability },
-        Theory { label: Text::new("never", "从不丢失"), tint: Tint(3), about: Some(1), value: |_, _| Some(0.0) },
+        Theory { label: Text::new("1 − (1 − 4d/W)²", "1 − (1 − 4d/W)²"), tint: Tint(5), about: Some(READ_COMMITTED),
+            value: overlap_probability },
+        Theory { label: Text::new("never", "从不丢失"), tint: Tint(3), about: Some(SNAPSHOT), value: |_, _| Some(0.0) },
     ],
     trials: 1_000,
 }];
@@ -50,7 +55,7 @@ fn overlap_probability(params: &Params, window_ms: f64) -> Option<f64> {
 fn loses_a_deposit(params: &Params, series: usize, window_ms: f64, seed: u64) -> Option<f64> {
     let latency = params.ms(&SETTINGS, "latency_ms");
     let protocol = Isolation {
-        level: if series == 0 { Level::ReadCommitted } else { Level::Snapshot },
+        level: if series == READ_COMMITTED { Level::ReadCommitted } else { Level::Snapshot },
         clients: 2,
         idle_limit: None,
         resend_after: Micros::from_s(1),

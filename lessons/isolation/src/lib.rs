@@ -3,10 +3,10 @@
 mod anomalies;
 mod bank;
 mod experiment;
-mod properties;
-// Public only for this lesson's tests.
 #[cfg(not(test))]
 mod practice;
+mod properties;
+// Public only for this lesson's tests.
 #[doc(hidden)]
 pub mod protocol;
 mod setup;

@@ -1,4 +1,4 @@
-//! The claims of each level, and the lamps, which show the anomalies at every level.
+//! The properties that each isolation level guarantees, and the lamps, which show the anomalies at every level.
 
 use crate::IsolationLesson as This;
 use crate::anomalies::{
@@ -14,6 +14,12 @@ use kit::scene::Lamp;
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
 use kit::{PropertyRow, given, property, remember, settles};
+
+// The indexes of the lamps, and of the rows of `GUARANTEES` and `ANOMALIES`.
+const DIRTY_READ_LAMP: usize = 0;
+pub const LOST_UPDATE_LAMP: usize = 1;
+pub const READ_SKEW_LAMP: usize = 2;
+pub const SERIALIZABLE_LAMP: usize = 3;
 
 #[rustfmt::skip]
 const GUARANTEES: [PropertyRow; 4] = [
@@ -65,6 +71,7 @@ impl Claims for This {
         let protocol = Self::protocol(params);
         let reads_dirty = protocol.variants.has(Variant::DirtyRead);
         let mut all = watches(GUARANTEES, reads_dirty);
+        // Each level gives a prefix of the guarantees.
         all.truncate(match protocol.level {
             Level::ReadCommitted => 1,
             Level::Snapshot => 3,
@@ -78,17 +85,18 @@ impl Claims for This {
 }
 
 fn watches([dirty, lost, skew, cycle]: [PropertyRow; 4], reads_dirty: bool) -> Vec<Watch<Isolation>> {
-    let of_versions = [
+    let version_checks = [
         property(lost, remember(lost_update)).with_goal(sometimes(lost_update_by_stamps)),
         property(skew, remember(read_skew)),
         property(cycle, remember(dependency_cycle)),
     ];
     let qualified =
         |watch: Watch<Isolation>| if reads_dirty { watch.unless(sometimes(hidden_by_dirty_read)) } else { watch };
-    [property(dirty, sometimes(dirty_read))].into_iter().chain(of_versions.map(qualified)).collect()
+    [property(dirty, sometimes(dirty_read))].into_iter().chain(version_checks.map(qualified)).collect()
 }
 
-/// A dirty read is of no version, so after one the last three lamps cannot tell that all is well.
+/// A lamp goes out when its anomaly is found. After a dirty read, the lamps that are still lit show "unknown", because
+/// their checks compare only committed versions.
 pub fn lamps(properties: &[Watch<Isolation>], lang: Lang) -> Vec<Lamp> {
     let labels = [
         lang.pick("no dirty read", "无脏读"),
@@ -101,7 +109,7 @@ pub fn lamps(properties: &[Watch<Isolation>], lang: Lang) -> Vec<Lamp> {
     labels
         .into_iter()
         .zip(found)
-        .map(|(label, is_found)| Lamp::new(label, (is_found || !found[0]).then_some(!is_found)))
+        .map(|(label, is_found)| Lamp::new(label, (is_found || !found[DIRTY_READ_LAMP]).then_some(!is_found)))
         .collect()
 }
 

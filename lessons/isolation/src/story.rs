@@ -1,4 +1,4 @@
-//! The teaching, and what the four stories share.
+//! What the four stories on overlapping transactions share: the clients' requests, actions, and answers to questions.
 
 mod lost_update;
 mod orphan;
@@ -15,12 +15,12 @@ use engine::sim::{Input, Latency, LinkChange, LinkTo, NodeFault, NodeId, Power, 
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
-use kit::{ask, is_awake, talks};
+use kit::{NO, YES, ask, is_awake, talks};
 
 type Script = kit::session::story::Script<Isolation>;
 type Card = kit::session::story::Card<Isolation>;
 
-/// A search makes them in this order, so those that can clash are neighbours.
+/// The requests on offer. A random search makes them in this order, so those that can conflict are neighbours.
 const REQUESTS: [(NodeId, Request); 10] = [
     (C1, Request::Deposit(X, 10)),
     (C2, Request::Deposit(X, 20)),
@@ -106,18 +106,19 @@ fn was_overtaken(world: &World, _: Step) -> bool {
 }
 
 fn yes_if_c2_waits(world: &World, _: Step) -> Option<usize> {
-    if blockers(world, C2).is_empty() { reply(world, C2).map(|_| 0) } else { Some(1) }
+    if blockers(world, C2).is_empty() { reply(world, C2).map(|_| NO) } else { Some(YES) }
 }
 
 const OTHER: Text = Text::new("something else, or no result in time", "其他结果，或不能及时完成");
 const BALANCES: &[Text] = &[Text::new("60", "60"), Text::new("70", "70"), Text::new("80", "80"), OTHER];
+const OTHER_BALANCE: usize = 3;
 
-/// The one of [`BALANCES`] that x has when no request is left.
+/// The index in [`BALANCES`] of x's balance, once no request is left.
 fn final_balance(world: &World, _: Step) -> Option<usize> {
-    is_settled(world).then(|| [60, 70, 80].iter().position(|it| *it == balance(world, X)).unwrap_or(3))
+    is_settled(world).then(|| [60, 70, 80].iter().position(|it| *it == balance(world, X)).unwrap_or(OTHER_BALANCE))
 }
 
-/// The learner's own faults can bring a card about in another way.
+/// What a sentence points at when the learner's own faults have left it without its usual subject.
 fn database_pin(seen: &Seen<'_, Isolation>) -> Option<Subject> {
     seen.node(DB)
 }

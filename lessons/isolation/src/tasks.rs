@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks, in which the learner provokes anomalies, starvation and stuck locks, and the runs that refute mistakes
+//! about isolation.
 
 use crate::IsolationLesson as This;
 use crate::bank::{Step, World, blockers, client, stored, total, transaction};
@@ -11,17 +12,21 @@ use kit::{is_down, mistake, noted, task};
 pub fn tasks() -> Vec<Task<Isolation>> {
     vec![
         task!("too-much", settings: ["variant" = "none", "level" = "read-committed"], |_, step| {
-            never asks_other(step, keeps_total) => ("clients only audit, or move money between x and y", "客户端只对账，或在 x 和 y 之间转账");
+            never asks_other(step, keeps_total)
+                => ("clients only audit, or move money between x and y", "客户端只对账，或在 x 和 y 之间转账");
             milestone once asks_other(step, |it| it != Request::Audit) => ("an audit begins", "有对账开始");
             audits_too_much(step) => ("an audit finds more than 100", "对账结果超过 100");
         }),
         task!("starve", settings: ["variant" = "none", "level" = "snapshot"], |world, step| {
-            never asks_other(step, Request::is_program) => ("clients only deposit, move, audit or withdraw", "客户端只存款、转账、对账或取款");
-            most_conflicts(world) >= 3 => ("one request meets 3 conflicts ({} so far)", "同一个请求遇到 3 次冲突（已有 {} 次）", most_conflicts(world));
+            never asks_other(step, Request::is_program)
+                => ("clients only deposit, move, audit or withdraw", "客户端只存款、转账、对账或取款");
+            most_conflicts(world) >= 3
+                => ("one request meets 3 conflicts ({} so far)", "同一个请求遇到 3 次冲突（已有 {} 次）", most_conflicts(world));
         }),
         task!("dead-reader", settings: ["variant" = "none", "level" = "serializable", "idle_ms" = 0], |world, step| {
             never asks_other(step, Request::is_program) => ("clients only deposit, move, audit or withdraw", "客户端只存款、转账、对账或取款");
-            milestone world.protocol().client_ids().any(|id| is_dead_reader(world, id)) => ("a crashed client holds shared locks only", "已崩溃的客户端只持有共享锁");
+            milestone world.protocol().client_ids().any(|id| is_dead_reader(world, id))
+                => ("a crashed client holds shared locks only", "已崩溃的客户端只持有共享锁");
             waits_for_dead_reader(world) => ("a writer waits for it", "有写入在等它");
             lasts Micros::from_s(5);
         }),
@@ -31,7 +36,8 @@ pub fn tasks() -> Vec<Task<Isolation>> {
         }),
         task!("zombie", settings: ["variant" = "unlock-only", "level" = "snapshot"], breaks "no-lost-update" after |_, step| {
             never asks_other(step, Request::is_program) => ("clients only deposit, move, audit or withdraw", "客户端只存款、转账、对账或取款");
-            once noted(step, |_, note| matches!(note, Note::Expired { .. })) => ("an idle transaction times out", "有空闲的事务超时");
+            once noted(step, |_, note| matches!(note, Note::Expired { .. }))
+                => ("an idle transaction times out", "有空闲的事务超时");
         }),
         task!("build-isolate", settings: ["rule" = "isolate", "variant" = "none", "level" = "snapshot"], |world, step| {
             never asks_other(step, Request::is_program) => ("clients only deposit, move, audit or withdraw", "客户端只存款、转账、对账或取款");
@@ -44,7 +50,8 @@ pub fn tasks() -> Vec<Task<Isolation>> {
 pub fn refutations() -> Vec<Refutation<Isolation>> {
     vec![
         mistake!("adds-up", script: "too-much", settings: ["level" = "read-committed"], solves "too-much"),
-        mistake!("readers-harmless", script: "dead-reader", settings: ["level" = "serializable", "idle_ms" = 0], solves "dead-reader"),
+        mistake!("readers-harmless", script: "dead-reader", settings: ["level" = "serializable", "idle_ms" = 0],
+            solves "dead-reader"),
         mistake!("unlock-suffices", script: "zombie", settings: ["variant" = "unlock-only"], breaks "no-lost-update"),
     ]
 }
@@ -58,7 +65,7 @@ fn keeps_total(request: Request) -> bool {
     matches!(request, Request::Audit | Request::Move { from: Key::X | Key::Y, to: Key::X | Key::Y, .. })
 }
 
-/// Of the programs, only an audit replies with a value.
+/// Whether an audit finds more than the opening total of 100. No other whole transaction replies with a value.
 fn audits_too_much(step: Step) -> bool {
     step.iter().any(|record| matches!(record.what, What::Replied { reply: Some(Answer::Value(101..)), .. }))
 }

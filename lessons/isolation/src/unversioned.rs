@@ -1,4 +1,5 @@
-//! Reads that a commit's stamps do not explain: of an uncommitted write, or of a version that the disk has lost.
+//! Tracks reads that returned no stored version: those of an uncommitted write, or of a version that the disk has lost
+//! since. The checks in `anomalies` identify versions by their commit stamps, and would misjudge such reads.
 
 use crate::bank::{Step, World, database, stored, transaction};
 use crate::protocol::{DB, Key, Note};
@@ -8,7 +9,7 @@ use kit::{data_loss, notes};
 #[derive(Copy, Clone, PartialEq, Hash)]
 pub enum Source {
     Uncommitted,
-    /// A later commit gets its stamp.
+    /// A version that the disk has lost. A later commit reuses its stamp.
     LostVersion,
 }
 
@@ -22,7 +23,7 @@ struct Read {
     index: usize,
 }
 
-/// Those of the open transactions.
+/// The unversioned reads of the open transactions.
 #[derive(Clone, Hash, Default)]
 pub struct UnversionedReads(Vec<Read>);
 
@@ -53,7 +54,8 @@ impl UnversionedReads {
         }
     }
 
-    /// Where a client's last read of a key came from, unless it is the last of `reads` and that version is stored.
+    /// The source of a client's last read of a key; `None` if that read was of a stored version, or there was none.
+    /// `reads` has the key and the stamp of each version that its transaction read.
     pub fn last_source(&self, client: NodeId, key: Key, reads: &[(Key, u32)]) -> Option<Source> {
         let last = reads.iter().rposition(|(read, _)| *read == key);
         let is_last = |read: &&Read| match read.source {

@@ -20,15 +20,16 @@ impl Picture for This {
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let protocol = Self::protocol(params);
-        let (wide_px, tall_px) = if protocol.clients > 2 { (136.0, 120.0) } else { (196.0, 180.0) };
+        let laptop_width_px = if protocol.clients > 2 { 136.0 } else { 196.0 };
+        let phone_width_px = if protocol.clients > 2 { 120.0 } else { 180.0 };
         let right = if protocol.clients > 2 { 0.38 } else { 0.32 };
         vec![
             Zone::of(Form::Line, [DB])
                 .on_laptop(Spot::on_stage().x(0.11).y(0.04).box_width_px(290.0).box_rows(2))
                 .on_phone(Spot::on_stage().x(0.5).y(0.0).box_width_px(270.0).box_rows(2)),
             Zone::of(Form::Line, protocol.client_ids())
-                .on_laptop(Spot::on_stage().x(0.0..=right).y(1.0).box_width_px(wide_px).box_rows(2))
-                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.7).box_width_px(tall_px).box_rows(2)),
+                .on_laptop(Spot::on_stage().x(0.0..=right).y(1.0).box_width_px(laptop_width_px).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.7).box_width_px(phone_width_px).box_rows(2)),
             Zone::of(Form::History, [])
                 .on_laptop(Spot::on_stage().x(0.495..=0.995).y(0.1..=0.9))
                 .on_phone(Spot::on_stage().x(0.02..=0.98).y(0.8..=0.995)),
@@ -54,7 +55,7 @@ impl Picture for This {
     }
 }
 
-/// A bar lasts from a statement's arrival at the database to its answer, so only a wait for a lock makes it long.
+/// One bar for each statement, from its arrival at the database to its answer. Only a wait for a lock makes it long.
 fn history(records: &mut dyn Iterator<Item = &Record<Isolation>>, lang: Lang) -> Vec<Operation> {
     let mut all: Vec<Operation> = Vec::new();
     for record in records {

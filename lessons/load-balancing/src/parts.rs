@@ -25,12 +25,12 @@ pub fn balancer(world: &Site) -> Option<&Balancer> {
     world.protocol().balancer_ids().find_map(|id| balancer_at(world, id))
 }
 
-/// That balancer's view of a server.
+/// The first running balancer's view of a server.
 pub fn backend(world: &Site, id: NodeId) -> Option<&Backend> {
     balancer(world)?.backends.get(id.index())
 }
 
-/// The number of recent choices that the same balancer remembers.
+/// How many recent choices the first running balancer remembers.
 pub fn picks(world: &Site) -> usize {
     balancer(world).map_or(0, |it| it.recent.len())
 }
@@ -67,6 +67,11 @@ fn next_choice(mut world: Site) -> Option<NodeId> {
     }
     chosen(&records)
 }
+
+// The columns of `totals`, which is also the chart's sample.
+pub const ENDED: usize = 0;
+pub const FAILURES: usize = 1;
+pub const LONGEST_QUEUE: usize = 2;
 
 /// The number of requests that have ended, the failures among them, and the length of the longest queue.
 pub fn totals(world: &Site) -> [u32; 3] {

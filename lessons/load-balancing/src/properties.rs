@@ -1,4 +1,5 @@
-//! The claims. Every *always* follows from the rules for any random draws; none is a statistical threshold.
+//! The properties of a load balancer: it spreads requests as its policy says, stops using broken servers, and lets
+//! failures become rare again. Every *always* holds for any random draws; none is a statistical threshold.
 
 mod routing;
 #[cfg(test)]
@@ -52,18 +53,18 @@ impl Claims for This {
 
     fn properties(params: &Params) -> Vec<Watch<Balancing>> {
         let protocol = Self::protocol(params);
-        let mut all = of_policies(users::window(&protocol));
+        let mut all = policy_properties(users::window(&protocol));
         if has_checks(params) {
-            all.extend(of_checks());
+            all.extend(health_check_properties());
         } else {
-            all.push(of_turns());
+            all.push(turns_property());
         }
         all
     }
 }
 
-/// Function pointers let the monitors of broken assumptions share their code.
-fn broken(why: fn(&Site, &Step) -> Option<Text>) -> impl Monitor<Balancing> {
+/// A monitor that hits when an assumption of a property fails. It takes a function pointer, so it is compiled once.
+fn breach(why: fn(&Site, &Step) -> Option<Text>) -> impl Monitor<Balancing> {
     sometimes(why)
 }
 
@@ -87,7 +88,7 @@ fn has_headroom(protocol: &Balancing) -> bool {
 }
 
 #[rustfmt::skip]
-fn of_policies(window: u32) -> Vec<Watch<Balancing>> {
+fn policy_properties(window: u32) -> Vec<Watch<Balancing>> {
     vec![
         Watch::always("one-outcome", Text::new("One outcome per request", "每个请求只有一个结果"), Text::new(
             "A request ends at most once. At a user without faults, it ends within 3.5 s.",
@@ -96,11 +97,12 @@ fn of_policies(window: u32) -> Vec<Watch<Balancing>> {
         Watch::always("ejected-unused", Text::new("Removed servers get nothing", "移出的服务器不接收请求"), Text::new(
             "A drained server gets no request. Outside panic mode, neither does a server that is marked down or ejected.",
             "排空的服务器不接收请求；除恐慌模式外，下线或被摘除的服务器也不接收请求。",
-        ), sometimes(routing::ejected_unused)).unless(broken(routing::forgot)).regardless(remember(routing::drain_forgotten)),
+        ), sometimes(routing::ejected_unused)).unless(breach(routing::balancer_restarted))
+        .regardless(remember(routing::drain_forgotten)),
         Watch::always("fair", Text::new("Round robin is exact", "轮询严格按权重分配"), Text::new(
             "With unchanged candidates and no slow start, round robin gives a server of weight w exactly w requests in every round.",
             "候选服务器不变且没有慢启动时，轮询每轮恰好给权重为 w 的服务器 w 个请求。",
-        ), remember(routing::fair)).unless(broken(routing::forgot)),
+        ), remember(routing::fair)).unless(breach(routing::balancer_restarted)),
         Watch::always("share-bounded", Text::new("No herding", "请求不扎堆"), Text::new(
             "Among several candidates of equal weight, least connections and two choices never pick one that holds six or more open requests and over half of the total.",
             "有多台等权重的候选服务器时，若某台的未完成请求达到六个且超过总数的一半，最少连接和随机二选一都不会选中它。",
@@ -108,7 +110,7 @@ fn of_policies(window: u32) -> Vec<Watch<Balancing>> {
         Watch::eventually("errors-rare", Text::new("Failures become rare", "失败变得罕见"), text!(
             "Counting from 3.5 s after the last fault, eventually at most 5 % of {window} consecutive requests fail.",
             "从最后一次故障后 3.5 秒起计，终会有连续 {window} 个请求，其中至多 5% 失败。"
-        ), users::ErrorsRare::default()).unless(broken(no_headroom)),
+        ), users::ErrorsRare::default()).unless(breach(no_headroom)),
         Watch::eventually("all-used", Text::new("Healthy servers are used", "健康的服务器得到使用"), Text::new(
             "After the last fault, every running server is marked up, and each usable server of the highest current weight gets a request.",
             "最后一次故障之后，运行中的服务器全部上线，当前权重最高的每台可用服务器都得到请求。",
@@ -117,14 +119,14 @@ fn of_policies(window: u32) -> Vec<Watch<Balancing>> {
 }
 
 #[rustfmt::skip]
-fn of_turns() -> Watch<Balancing> {
+fn turns_property() -> Watch<Balancing> {
     Watch::always("turns-kept", Text::new("No server loses its turn", "轮次不会丢失"), Text::new(
         "Round robin keeps all servers that have always been candidates of weight 1 within one request of each other.",
         "对于一直是候选且权重为 1 的服务器，轮询分给它们的请求数至多相差一个。",
-    ), remember(routing::turns_kept)).unless(broken(routing::forgot_or_ramps))
+    ), remember(routing::turns_kept)).unless(breach(routing::restart_or_slow_start))
 }
 
-fn of_checks() -> [Watch<Balancing>; 8] {
+fn health_check_properties() -> [Watch<Balancing>; 8] {
     let event = |id, name, claim: Text, is: fn(&Note) -> bool| {
         Watch::sometimes(
             id,
@@ -152,7 +154,7 @@ fn of_checks() -> [Watch<Balancing>; 8] {
             ),
             sometimes(routing::never_nobody),
         )
-        .unless(broken(no_panic)),
+        .unless(breach(no_panic)),
         Watch::always(
             "errors-bounded",
             Text::new("Five failures are enough", "连续失败五次即停用"),
@@ -162,7 +164,8 @@ fn of_checks() -> [Watch<Balancing>; 8] {
             ),
             remember(routing::errors_bounded),
         )
-        .unless(broken(routing::forgot_or_pardoned)).regardless(remember(routing::ejection_cut_short)),
+        .unless(breach(routing::restart_or_manual_readmission))
+        .regardless(remember(routing::ejection_cut_short)),
         Watch::always(
             "no-flood",
             Text::new("A returning server is spared", "恢复的服务器不被压垮"),
@@ -172,7 +175,7 @@ fn of_checks() -> [Watch<Balancing>; 8] {
             ),
             remember(routing::no_flood),
         )
-        .unless(broken(routing::forgot)),
+        .unless(breach(routing::balancer_restarted)),
         event(
             "ejected",
             Text::new("An ejection", "摘除"),

@@ -268,13 +268,14 @@ impl Lesson for This {
 
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let is = |value: i64, variant| VARIANT_BY_CHOICE.get(value as usize) == Some(&variant);
-        let mut of_checks = PARAMS.iter().skip_while(|spec| spec.key != "check");
+        // The parameters from "check" on concern health checks, except for the last two.
+        let mut health_params = PARAMS.iter().skip_while(|spec| spec.key != "check");
         match key {
             "variant" if is(value, Variant::StartsOver) => !has_checks(params),
             "variant" => has_checks(params) || value == 0 || is(value, Variant::StaleLoad),
             "report_ms" => is(params.get(&PARAMS, "variant"), Variant::StaleLoad),
             "rule" | "edition" => true,
-            _ => has_checks(params) || of_checks.all(|spec| spec.key != key),
+            _ => has_checks(params) || health_params.all(|spec| spec.key != key),
         }
     }
 

@@ -1,4 +1,7 @@
-//! The teaching, and what the two stories share.
+//! Lists the two stories (choosing a server, and health checks), and has the inputs, pins and options that they share.
+//!
+//! In the helpers for pins, `seen` holds the world and the events since the previous card, and the returned `Subject`
+//! is what a sentence of the card points at.
 
 mod choosing;
 mod health;
@@ -18,7 +21,7 @@ const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 /// The number of requests after which the story compares shares.
 const SAMPLE: usize = 150;
-const A_WHILE: Micros = Micros::from_s(4);
+const REPLAY_SPAN: Micros = Micros::from_s(4);
 
 type Script = kit::session::story::Script<Balancing>;
 type Card = kit::session::story::Card<Balancing>;
@@ -45,7 +48,7 @@ impl Teaching for BalancingLesson {
     }
 }
 
-fn strikes(records: &Step, id: NodeId, fault: NodeFault) -> bool {
+fn injects(records: &Step, id: NodeId, fault: NodeFault) -> bool {
     inputs(records).any(|input| *input == Input::node(id, fault))
 }
 
@@ -67,7 +70,7 @@ fn b1(seen: &Seen<'_, Balancing>) -> NodeId {
 }
 
 /// A fact of every server.
-fn of_servers(seen: &Seen<'_, Balancing>, fact: &'static str) -> Option<Subject> {
+fn server_facts(seen: &Seen<'_, Balancing>, fact: &'static str) -> Option<Subject> {
     seen.once_card_reached(Subject::Facts(seen.world.protocol().server_ids().collect(), fact))
 }
 
@@ -75,12 +78,15 @@ fn others(seen: &Seen<'_, Balancing>, one: NodeId) -> Vec<NodeId> {
     seen.world.protocol().server_ids().filter(|id| *id != one).collect()
 }
 
-fn failures(world: &Site, lang: Lang) -> String {
+fn failures_text(world: &Site, lang: Lang) -> String {
     let [ended, failed, _] = totals(world);
     say!(lang, "{failed} of {ended} requests failed", "{ended} 个请求中 {failed} 个失败")
 }
 
-fn shares(_: &Site) -> Vec<Text> {
+// The middle one of `share_options`.
+const ABOUT_AVERAGE: usize = 1;
+
+fn share_options(_: &Site) -> Vec<Text> {
     vec![
         Text::new("well below average", "远低于平均值"),
         Text::new("about average", "接近平均值"),
@@ -88,8 +94,9 @@ fn shares(_: &Site) -> Vec<Text> {
     ]
 }
 
-/// The option of [`shares`] that describes a server once the sample is complete.
-fn share(world: &Site, id: NodeId) -> Option<usize> {
+/// The option of [`share_options`] that describes a server once the sample is complete. "About average" means more than
+/// 2/3 and at most 3/2 of an equal share.
+fn share_answer(world: &Site, id: NodeId) -> Option<usize> {
     let scaled = backend(world, id)?.picked as usize * usize::from(world.protocol().servers);
     (picks(world) >= SAMPLE).then(|| usize::from(3 * scaled > 2 * SAMPLE) + usize::from(2 * scaled > 3 * SAMPLE))
 }

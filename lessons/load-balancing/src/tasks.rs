@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks on load balancing: let one server capture the traffic, hide a crash or maintenance from the users,
+//! overload the site, and break or build the balancer's rules. The refutations are stored runs against common mistakes.
 
 use super::BalancingLesson as This;
 use super::parts::{S3, Site, Step, backend, balancer, chosen, picks};
@@ -9,10 +10,10 @@ use kit::session::{Refutation, Task};
 use kit::{Memory, Setting, checklist, given, is_down, is_well, mistake, noted, notes, task, when};
 
 const USUAL: &[Setting] = given!["mode" = "health", "variant" = "none", "nodes" = 6, "rate" = 24, "work_ms" = 150];
-const UNGUARDED: &[Setting] = given![USUAL; "policy" = "least", "passive" = "off", "latency_ms" = 2];
+const PROBES_ONLY: &[Setting] = given![USUAL; "policy" = "least", "passive" = "off", "latency_ms" = 2];
 
-const OVERLOAD: Micros = Micros::from_s(30);
-const ILLNESS: Micros = Micros::from_s(20);
+const OVERLOAD_FOR: Micros = Micros::from_s(30);
+const MOST_DOWN_FOR: Micros = Micros::from_s(20);
 /// The requests that a crash may cost if few users are to notice it.
 const LOST_MAX: u32 = 4;
 
@@ -20,7 +21,7 @@ const LOST_MAX: u32 = 4;
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Balancing>> {
     vec![
-        task!("captured", settings: [UNGUARDED;], |world, step| {
+        task!("captured", settings: [PROBES_ONLY;], |world, step| {
             balancer(world).is_some() => ("a balancer runs", "有均衡器在运行");
             balancer(world).is_some_and(are_equal) => ("all servers are usable, with equal weights", "所有服务器都可用，且权重相同");
             milestone is_a_third(world, most_picks(world)) => (
@@ -29,8 +30,9 @@ pub fn tasks() -> Vec<Task<Balancing>> {
             chosen(step).and_then(|id| backend(world, id)).is_some_and(|it| is_a_third(world, it.picked))
                 => ("it then gets the latest request too", "此时最新的请求也发给了它");
         }),
-        task!("unseen", settings: [USUAL; "policy" = "round-robin", "passive" = "off", "inter_ms" = 2000, "fall" = 3], |world, _, it: Shielded| {
-            is_usual(world) => ("the users run, and a balancer uses round robin", "用户在运行，且均衡器使用轮询");
+        task!("unseen",
+            settings: [USUAL; "policy" = "round-robin", "passive" = "off", "inter_ms" = 2000, "fall" = 3], |world, _, it: Shielded| {
+            has_round_robin_traffic(world) => ("the users run, and a balancer uses round robin", "用户在运行，且均衡器使用轮询");
             it.victim(world).is_none_or(|server| !it.contains(server))
                 => ("that stays so from before the crash, and the server is not drained", "从崩溃前起一直如此，且没有排空该服务器");
             it.victim(world).is_some_and(is_given_up)
@@ -47,31 +49,39 @@ pub fn tasks() -> Vec<Task<Balancing>> {
         }),
         task!("no-headroom", settings: [USUAL; "policy" = "least", "queue" = 8], |world, step, it: Traffic| {
             balancer(world).is_some() => ("a balancer runs", "有均衡器在运行");
-            are_seats_well(world) => ("every server in use runs at full speed", "正在使用的服务器都全速运行");
+            are_candidates_healthy(world) => ("every server in use runs at full speed", "正在使用的服务器都全速运行");
             it.load.overloaded_since().is_some()
                 => ("full queues refuse 10 % of the requests: {} % so far", "10% 的请求因队列已满被拒绝：目前为 {}%", it.load.busy_pct());
-            waits OVERLOAD, since it.load.overloaded_since() => ("that share is measured long enough", "这一比例的统计时间足够长");
+            waits OVERLOAD_FOR, since it.load.overloaded_since()
+                => ("that share is measured long enough", "这一比例的统计时间足够长");
             ended(step).is_some() => ("one more request then ends", "随后又有一个请求结束");
         }),
         task!("all-ill", settings: [USUAL; "check" = "deep", "orders_pct" = 0], |world, step, it: Traffic| {
-            are_most_down(world) => ("at least 4 servers are marked down: {} now", "至少 4 台服务器已下线：目前 {} 台", marked_down(world));
+            are_most_down(world)
+                => ("at least 4 servers are marked down: {} now", "至少 4 台服务器已下线：目前 {} 台", marked_down(world));
             !it.has_last_failed => ("no request fails", "没有请求失败");
-            waits ILLNESS, since are_most_down(world).then_some(it.ill_since) => ("all this lasts", "以上持续成立");
+            waits MOST_DOWN_FOR, since are_most_down(world).then_some(it.most_down_since)
+                => ("all this lasts", "以上持续成立");
             ended(step).is_some() => ("one more request then ends", "随后又有一个请求结束");
         }),
         task!("break-probes", settings: ["mode" = "health", "variant" = "black-hole"], breaks "errors-bounded"),
-        task!("break-cap", settings: ["mode" = "health", "variant" = "ejects-everyone", "orders_pct" = 80], breaks "never-nobody"),
+        task!("break-cap", settings: ["mode" = "health", "variant" = "ejects-everyone", "orders_pct" = 80],
+            breaks "never-nobody"),
         task!("break-deep", settings: ["mode" = "health", "variant" = "deep-check"], breaks "never-nobody"),
-        task!("break-start", settings: ["mode" = "health", "variant" = "no-slow-start", "policy" = "round-robin"], breaks "no-flood"),
+        task!("break-start", settings: ["mode" = "health", "variant" = "no-slow-start", "policy" = "round-robin"],
+            breaks "no-flood"),
         task!("break-pardon", settings: ["mode" = "health", "variant" = "pardons"], breaks "errors-bounded"),
-        task!("break-turns", settings: ["mode" = "spread", "variant" = "starts-over", "policy" = "round-robin"], breaks "turns-kept"),
-        task!("build-pick", settings: ["rule" = "pick", "mode" = "health", "variant" = "none", "policy" = "least"], serves_on()),
-        task!("build-turn", settings: ["rule" = "turn", "mode" = "spread", "variant" = "none", "policy" = "round-robin"], serves_on()),
+        task!("break-turns", settings: ["mode" = "spread", "variant" = "starts-over", "policy" = "round-robin"],
+            breaks "turns-kept"),
+        task!("build-pick", settings: ["rule" = "pick", "mode" = "health", "variant" = "none", "policy" = "least"],
+            serves_despite_crash()),
+        task!("build-turn", settings: ["rule" = "turn", "mode" = "spread", "variant" = "none", "policy" = "round-robin"],
+            serves_despite_crash()),
     ]
 }
 
 #[rustfmt::skip]
-fn serves_on() -> impl Monitor<Balancing> {
+fn serves_despite_crash() -> impl Monitor<Balancing> {
     checklist!(|world, step| {
         world.protocol().server_ids().any(|id| is_down(world, id)) => ("a server has crashed", "有服务器已崩溃");
         ended(step) == Some(Outcome::Served) => ("a request still succeeds", "仍有请求成功");
@@ -82,12 +92,15 @@ fn serves_on() -> impl Monitor<Balancing> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Balancing>> {
     vec![
-        mistake!("least-is-best", script: "captured", settings: [UNGUARDED;], solves "captured"),
-        mistake!("dead-is-worst", script: "dead-is-worst", settings: [UNGUARDED;], many_fail()),
-        mistake!("one-in-n", script: "captured", settings: [UNGUARDED;], solves "captured"),
-        mistake!("deeper-is-better", script: "break-deep", settings: ["mode" = "health", "variant" = "deep-check"], breaks "never-nobody"),
-        mistake!("eject-all", script: "break-cap", settings: ["mode" = "health", "variant" = "ejects-everyone", "orders_pct" = 80], breaks "never-nobody"),
-        mistake!("age-is-a-detail", script: "herd", settings: ["variant" = "stale-load", "report_ms" = 3000], breaks "share-bounded"),
+        mistake!("least-is-best", script: "captured", settings: [PROBES_ONLY;], solves "captured"),
+        mistake!("dead-is-worst", script: "dead-is-worst", settings: [PROBES_ONLY;], many_fail()),
+        mistake!("one-in-n", script: "captured", settings: [PROBES_ONLY;], solves "captured"),
+        mistake!("deeper-is-better", script: "break-deep", settings: ["mode" = "health", "variant" = "deep-check"],
+            breaks "never-nobody"),
+        mistake!("eject-all", script: "break-cap", settings: ["mode" = "health", "variant" = "ejects-everyone", "orders_pct" = 80],
+            breaks "never-nobody"),
+        mistake!("age-is-a-detail", script: "herd", settings: ["variant" = "stale-load", "report_ms" = 3000],
+            breaks "share-bounded"),
         mistake!("any-node", script: "any-node", settings: ["policy" = "round-robin"], many_fail()),
     ]
 }
@@ -97,20 +110,21 @@ fn many_fail() -> impl Monitor<Balancing> {
 }
 
 fn most_picks(world: &Site) -> u32 {
-    balancer(world).and_then(|by| by.backends.iter().map(|it| it.picked).max()).unwrap_or(0)
+    balancer(world).and_then(|state| state.backends.iter().map(|it| it.picked).max()).unwrap_or(0)
 }
 
 fn is_a_third(world: &Site, picked: u32) -> bool {
     picks(world) == RECENT && picked as usize * 3 >= RECENT
 }
 
-fn are_equal(by: &Balancer) -> bool {
-    by.count(|it| !it.is_usable() || it.weight > 1) == 0
+fn are_equal(state: &Balancer) -> bool {
+    state.count(|it| !it.is_usable() || it.weight > 1) == 0
 }
 
-fn is_usual(world: &Site) -> bool {
+fn has_round_robin_traffic(world: &Site) -> bool {
     let mut users = world.ids().filter(|id| *id > world.protocol().database());
-    balancer(world).is_some_and(|by| by.settings.policy == Policy::RoundRobin) && users.all(|id| is_well(world, id))
+    balancer(world).is_some_and(|state| state.settings.policy == Policy::RoundRobin)
+        && users.all(|id| is_well(world, id))
 }
 
 fn is_given_up(server: &Backend) -> bool {
@@ -122,12 +136,12 @@ fn losses(server: &Backend) -> u32 {
     server.failed + server.open
 }
 
-fn are_seats_well(world: &Site) -> bool {
-    balancer(world).is_some_and(|by| by.seats.iter().all(|seat| is_well(world, seat.id)))
+fn are_candidates_healthy(world: &Site) -> bool {
+    balancer(world).is_some_and(|state| state.seats.iter().all(|seat| is_well(world, seat.id)))
 }
 
 fn marked_down(world: &Site) -> usize {
-    balancer(world).map_or(0, |by| by.count(|it| !it.up))
+    balancer(world).map_or(0, |state| state.count(|it| !it.up))
 }
 
 fn are_most_down(world: &Site) -> bool {
@@ -151,9 +165,9 @@ struct Shielded(u32);
 impl Memory<Balancing> for Shielded {
     fn observe(&mut self, world: &Site, _: &Step) {
         let Some(balancer) = balancer(world) else { return };
-        let is_usual = is_usual(world);
+        let has_round_robin_traffic = has_round_robin_traffic(world);
         for it in &balancer.backends {
-            if it.drained || !is_usual {
+            if it.drained || !has_round_robin_traffic {
                 self.0 |= 1 << it.id.0;
             } else if it.up && is_well(world, it.id) {
                 self.0 &= !(1 << it.id.0);
@@ -167,11 +181,11 @@ impl Shielded {
         self.0 >> server.id.0 & 1 == 1
     }
 
-    /// The crashed server that the lines speak of: one that meets them all, or else the one with the fewest losses.
+    /// The crashed server that the checklist describes: one that meets the goal, or else the one that lost least.
     fn victim<'a>(&self, world: &'a Site) -> Option<&'a Backend> {
-        let is_unseen = |it: &Backend| !self.contains(it) && is_given_up(it) && losses(it) <= LOST_MAX;
+        let meets_goal = |it: &Backend| !self.contains(it) && is_given_up(it) && losses(it) <= LOST_MAX;
         let crashed = balancer(world)?.backends.iter().filter(|it| is_down(world, it.id));
-        crashed.min_by_key(|it| (!is_unseen(it), losses(it)))
+        crashed.min_by_key(|it| (!meets_goal(it), losses(it)))
     }
 }
 
@@ -182,7 +196,7 @@ struct Traffic {
     load: Load,
     has_last_failed: bool,
     /// Every request after this time was served while most servers were marked down.
-    ill_since: Micros,
+    most_down_since: Micros,
 }
 
 impl Memory<Balancing> for Traffic {
@@ -193,7 +207,7 @@ impl Memory<Balancing> for Traffic {
         let Some(outcome) = ended(step) else { return };
         self.has_last_failed = outcome != Outcome::Served;
         if self.has_last_failed || !are_most_down(world) {
-            self.ill_since = world.now();
+            self.most_down_since = world.now();
         }
         if balancer(world).is_some() {
             self.load.count(world, outcome);
@@ -238,7 +252,7 @@ struct Load {
 
 impl Load {
     fn count(&mut self, world: &Site, outcome: Outcome) {
-        if !are_seats_well(world) {
+        if !are_candidates_healthy(world) {
             *self = Self { since: world.now(), ..Self::default() };
         }
         self.all += 1;

@@ -16,11 +16,11 @@ use kit::{arc, memory_row, number};
 pub const LOAD: Tint = Tint(5);
 /// The colour of failures.
 pub const FAILED: Tint = Tint(6);
-const WELL: Tint = Tint(3);
+const HEALTHY: Tint = Tint(3);
 const RAMPING: Tint = Tint(1);
 const DATA: Tint = Tint(2);
 /// More servers than this stand in two rows, on smaller plates.
-const ROOMY: u16 = 10;
+const ONE_ROW_MAX: u16 = 10;
 
 impl Picture for BalancingLesson {
     type Memo = ();
@@ -61,10 +61,10 @@ impl Picture for BalancingLesson {
     fn name(world: &Site, id: NodeId) -> String {
         let (servers, database) = (world.protocol().servers, world.protocol().database().0);
         match id.0 {
-            k if k < servers => format!("S{id}"),
-            k if k < database => format!("B{}", k - servers + 1),
-            k if k == database => "D".to_owned(),
-            k => format!("U{}", k - database),
+            index if index < servers => format!("S{id}"),
+            index if index < database => format!("B{}", index - servers + 1),
+            index if index == database => "D".to_owned(),
+            index => format!("U{}", index - database),
         }
     }
 
@@ -78,7 +78,7 @@ impl Picture for BalancingLesson {
         if high > it.database() {
             return low == it.balancer_of(high);
         }
-        low.0 < it.servers && high.0 >= it.servers && (high < it.database() || it.servers <= ROOMY)
+        low.0 < it.servers && high.0 >= it.servers && (high < it.database() || it.servers <= ONE_ROW_MAX)
     }
 
     fn side(world: &Site, nodes: &[NodeId], lang: Lang) -> Option<String> {
@@ -98,7 +98,7 @@ impl Picture for BalancingLesson {
 pub fn facts(world: &Site, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let protocol = world.protocol();
     let (tint, role) = match (backend(world, id), world.node(id)) {
-        (Some(it), _) => verdict(it, protocol.servers > ROOMY, lang),
+        (Some(it), _) => verdict(it, protocol.servers > ONE_ROW_MAX, lang),
         (_, Some(Node::Balancer(it))) if it.panics => (RAMPING, say!(lang, "panic mode", "恐慌模式")),
         (_, Some(Node::Balancer(it))) => (LOAD, policy_name(it.settings.policy).get(lang).to_owned()),
         _ if id == protocol.database() => (DATA, String::new()),
@@ -119,11 +119,11 @@ fn verdict(it: &Backend, is_crowded: bool, lang: Lang) -> (Tint, String) {
         Backend { ejected: true, .. } => (FAILED, say!(lang, "ejected", "摘除")),
         // The plates of a crowd have no room for facts on a phone.
         Backend { open, .. } if is_crowded => {
-            (if it.ramp_pct < 100 { RAMPING } else { WELL }, say!(lang, "{open} open", "未完成 {open}"))
+            (if it.ramp_pct < 100 { RAMPING } else { HEALTHY }, say!(lang, "{open} open", "未完成 {open}"))
         }
         Backend { ramp_pct: ..100, .. } => (RAMPING, say!(lang, "slow start", "慢启动")),
-        Backend { weight: 2.., .. } => (WELL, say!(lang, "weight {}", "权重 {}", it.weight)),
-        _ => (WELL, String::new()),
+        Backend { weight: 2.., .. } => (HEALTHY, say!(lang, "weight {}", "权重 {}", it.weight)),
+        _ => (HEALTHY, String::new()),
     }
 }
 

@@ -11,10 +11,14 @@ use kit::phrases;
 use kit::scene::Tint;
 use kit::session::{Choice, Handled, LieChoice, MessageRow, NoteRow, Wanted, Wording};
 
-static POLICIES: &[Choice] = PARAMS[3].kind.choices();
-static CHECKS: &[Choice] = PARAMS[16].kind.choices();
+// Indexes into `PARAMS`.
+const POLICY_PARAM: usize = 3;
+const CHECK_PARAM: usize = 16;
 
-/// The lies, with their names in scripts.
+static POLICIES: &[Choice] = PARAMS[POLICY_PARAM].kind.choices();
+static CHECKS: &[Choice] = PARAMS[CHECK_PARAM].kind.choices();
+
+/// The ways in which a server can misbehave, each with its name in scripts and its label.
 static LIES: [(Lie, &str, Text); 2] = [
     (QUICK_ERROR, "quick-error", Text::new("it answers every request at once with an error", "对每个请求立即返回错误")),
     (HANG, "hang", Text::new("it answers probes, but no requests", "只答复探测，不答复请求")),
@@ -47,7 +51,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         // A failure has another kind, so that it stands out from the successes.
         Answer(_, outcome) | Result(_, outcome) => {
             kind: Control, exchange: Answers, letters: "E", handler: "finish",
-            label: {String::new()}, badge: (BalancingLesson::reply(outcome, lang), FAILED),
+            label: {String::new()}, chip: (BalancingLesson::reply(outcome, lang), FAILED),
             description: {BalancingLesson::reply(outcome, lang)},
         }
         Probe(_, Check::Deep) => {
@@ -205,15 +209,15 @@ impl Wording for BalancingLesson {
     }
     fn parse_request(words: &str) -> Option<Ask> {
         let server = |name: &str| name.strip_prefix('S')?.parse::<u16>().ok()?.checked_sub(1).map(NodeId);
-        let place = |choices: &[Choice], name: &str| choices.iter().position(|it| it.name == name);
+        let index = |choices: &[Choice], name: &str| choices.iter().position(|it| it.name == name);
         Some(match words.split(' ').collect::<Vec<_>>()[..] {
             ["page"] => Ask::Send(Kind::Page),
             ["order"] => Ask::Send(Kind::Order),
             ["drain", name] => Ask::Drain(server(name)?),
             ["undrain", name] => Ask::Undrain(server(name)?),
             ["weight", name, weight] => Ask::Weight(server(name)?, weight.parse().ok()?),
-            ["policy", name] => Ask::Policy(Policy::ALL[place(POLICIES, name)?]),
-            ["check", name] => Ask::Check(Check::ALL[place(CHECKS, name)?]),
+            ["policy", name] => Ask::Policy(Policy::ALL[index(POLICIES, name)?]),
+            ["check", name] => Ask::Check(Check::ALL[index(CHECKS, name)?]),
             ["passive", state @ ("on" | "off")] => Ask::Passive(state == "on"),
             _ => return None,
         })
@@ -233,19 +237,22 @@ impl Wording for BalancingLesson {
 
     fn lies(world: &Site, node: NodeId) -> Vec<LieChoice> {
         let lies = LIES.iter().filter(|_| node.0 < world.protocol().servers);
-        lies.map(|it| LieChoice { label: it.2.clone(), lie: it.0 }).collect()
+        lies.map(|(lie, _, label)| LieChoice { label: label.clone(), lie: *lie }).collect()
     }
 
     fn lie(_: &Site, lie: Lie, lang: Lang) -> Option<String> {
-        Some(LIES.iter().find(|it| it.0 == lie)?.2.get(lang).to_owned())
+        let (_, _, label) = LIES.iter().find(|(known, ..)| *known == lie)?;
+        Some(label.get(lang).to_owned())
     }
 
     fn parse_lie(_: &Site, words: &str) -> Option<Lie> {
-        Some(LIES.iter().find(|it| it.1 == words)?.0)
+        let (lie, ..) = LIES.iter().find(|(_, name, _)| *name == words)?;
+        Some(*lie)
     }
 
     fn print_lie(_: &Site, lie: Lie) -> Option<String> {
-        Some(LIES.iter().find(|it| it.0 == lie)?.1.to_owned())
+        let &(_, name, _) = LIES.iter().find(|(known, ..)| *known == lie)?;
+        Some(name.to_owned())
     }
 
     fn handler(world: &Site, node: NodeId, handled: Handled<'_, Balancing>) -> &'static str {

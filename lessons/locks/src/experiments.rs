@@ -18,17 +18,17 @@ pub static EXPERIMENTS: [Experiment; 6] = [PAUSE, DELAY, DRIFT, LIMIT, NOBODY, H
 const TTL: Param = param!("ttl_ms", 1_000..=60_000 "ms", default: 10_000,
     label: ("Lease length T", "租约时长 T"),
     help: ("The holder renews after each third.", "持有者每过三分之一就续期一次。"));
-static OF_PAUSE: [Param; 1] = [TTL];
+static PAUSE_PARAMS: [Param; 1] = [TTL];
 #[rustfmt::skip]
-static OF_DELAY: [Param; 2] = [TTL, param!("write_ms", 100..=60_000 "ms", default: 5_000,
+static DELAY_PARAMS: [Param; 2] = [TTL, param!("write_ms", 100..=60_000 "ms", default: 5_000,
     label: ("Mean delay w of the write", "写入的平均延迟 w"),
     help: ("The delay is exponentially distributed.", "延迟服从指数分布。"))];
 #[rustfmt::skip]
-static OF_DRIFT: [Param; 2] = [TTL, param!("latency_ms", 1..=90 "ms", default: 20,
+static DRIFT_PARAMS: [Param; 2] = [TTL, param!("latency_ms", 1..=90 "ms", default: 20,
     label: ("Message delay d", "消息延迟 d"),
     help: ("Every message takes this long.", "每条消息都耗时这么久。"))];
 #[rustfmt::skip]
-static OF_NOBODY: [Param; 1] = [param!("servers", one of [3, 5, 7], default: 5,
+static NOBODY_PARAMS: [Param; 1] = [param!("servers", one of [3, 5, 7], default: 5,
     label: ("Servers N", "服务器数 N"),
     help: ("A worker needs more than half of them.", "工作节点需要得到其中半数以上的同意。"))];
 
@@ -36,15 +36,19 @@ static OF_NOBODY: [Param; 1] = [param!("servers", one of [3, 5, 7], default: 5,
 const TINTS: [Tint; 2] = [Tint(5), Tint(3)];
 
 /// The formula of a series.
-const fn right(series: usize, label: Text, value: Formula) -> Theory {
+const fn theory_of(series: usize, label: Text, value: Formula) -> Theory {
     Theory { label, tint: TINTS[series], about: Some(series), value }
 }
+
+// The series of an experiment that has only one.
+const MEASURED: usize = 0;
 
 fn one_line(_: &Params) -> Vec<Series> {
     lines(&TINTS, [Text::new("measured", "实测")])
 }
 
-/// The probability that an exponential span outlasts a renewed lease. Its mean is `share` times the lease.
+/// The probability that an exponential span, whose mean is `share` times the lease, outlasts the lease. Renewals come
+/// after each third, so the time left is uniform between 2/3 of the lease and all of it.
 fn outlasts(share: f64) -> f64 {
     3.0 * share * (libm::exp(-2.0 / (3.0 * share)) - libm::exp(-1.0 / share))
 }
@@ -60,7 +64,7 @@ fn no_majority(servers: u16, workers: f64) -> f64 {
 }
 
 static PAUSE_THEORY: [Theory; 2] = [
-    right(0, Text::new("theory", "理论值"), |_, share| Some(outlasts(share))),
+    theory_of(MEASURED, Text::new("theory", "理论值"), |_, share| Some(outlasts(share))),
     wrong(Text::new("“Only pauses over a lease”", "“只有长于租约的暂停”"), |_, share| {
         Some(libm::exp(-1.0 / share))
     }),
@@ -71,18 +75,18 @@ const PAUSE: Experiment = Experiment {
     title: Text::new("How often a pause costs the lease", "暂停导致租约到期的概率"),
     x: axis(Text::new("Mean pause divided by the lease, m/T", "平均暂停与租约时长之比 m/T"), ""),
     y: axis(Text::new("Share of expired leases", "租约到期的比例"), ""),
-    params: &OF_PAUSE,
+    params: &PAUSE_PARAMS,
     points: |_| vec![0.1, 0.2, 0.25, 0.35, 0.5, 0.75, 1.0, 1.5, 2.0],
     series: one_line,
-    trial: |params, _, share, seed| trials::pause(params.ms(&OF_PAUSE, "ttl_ms"), share, seed).map(f64::from),
+    trial: |params, _, share, seed| trials::pause(params.ms(&PAUSE_PARAMS, "ttl_ms"), share, seed).map(f64::from),
     summary: Summary::Share,
     theory: &PAUSE_THEORY,
     trials: 1_000,
 };
 
 static DELAY_THEORY: [Theory; 2] = [
-    right(0, Text::new("theory", "理论值"), |params, delay_s| {
-        let [ttl, mean] = ["ttl_ms", "write_ms"].map(|key| params.get(&OF_DELAY, key) as f64);
+    theory_of(MEASURED, Text::new("theory", "理论值"), |params, delay_s| {
+        let [ttl, mean] = ["ttl_ms", "write_ms"].map(|key| params.get(&DELAY_PARAMS, key) as f64);
         Some(libm::exp(-1_000.0 * delay_s / mean) * outlasts(mean / ttl))
     }),
     wrong(Text::new("“A lock delay is safe”", "“有锁延迟就安全”"), |_, delay_s| {
@@ -95,11 +99,11 @@ const DELAY: Experiment = Experiment {
     title: Text::new("The effect of a lock delay", "锁延迟的效果"),
     x: axis(Text::new("Lock delay D", "锁延迟 D"), "s"),
     y: axis(Text::new("Share of late writes", "写入迟到的比例"), ""),
-    params: &OF_DELAY,
+    params: &DELAY_PARAMS,
     points: |_| vec![0.0, 1.0, 3.0, 5.0, 7.0, 10.0, 15.0, 20.0, 30.0],
     series: one_line,
     trial: |params, _, delay_s, seed| {
-        let [ttl, mean] = ["ttl_ms", "write_ms"].map(|key| params.ms(&OF_DELAY, key));
+        let [ttl, mean] = ["ttl_ms", "write_ms"].map(|key| params.ms(&DELAY_PARAMS, key));
         trials::straggler(ttl, Micros((delay_s * 1e6) as u64), mean, seed).map(f64::from)
     },
     summary: Summary::Share,
@@ -108,12 +112,13 @@ const DELAY: Experiment = Experiment {
 };
 
 static DRIFT_THEORY: [Theory; 2] = [
-    right(0, Text::new("theory", "理论值"), |params, percent| {
-        let [ttl, delay] = ["ttl_ms", "latency_ms"].map(|key| params.get(&OF_DRIFT, key) as f64);
+    theory_of(MEASURED, Text::new("theory", "理论值"), |params, percent| {
+        let [ttl, delay] = ["ttl_ms", "latency_ms"].map(|key| params.get(&DRIFT_PARAMS, key) as f64);
+        // The holder trusts 99 % of the lease. The service starts counting one delay later, on its fast clock.
         Some(0.99 * ttl - delay - ttl / (1.0 + percent / 100.0))
     }),
     wrong(Text::new("“Any drift overlaps”", "“有漂移就重叠”"), |params, percent| {
-        Some(params.get(&OF_DRIFT, "ttl_ms") as f64 * percent / 100.0)
+        Some(params.get(&DRIFT_PARAMS, "ttl_ms") as f64 * percent / 100.0)
     }),
 ];
 
@@ -122,11 +127,11 @@ const DRIFT: Experiment = Experiment {
     title: Text::new("How much drift a lease tolerates", "租约能容忍多大的漂移"),
     x: axis(Text::new("Drift ρ of the service's clock", "锁服务的时钟漂移 ρ"), "%"),
     y: axis(Text::new("Overlap", "重叠时间"), "ms"),
-    params: &OF_DRIFT,
+    params: &DRIFT_PARAMS,
     points: |_| vec![0.0, 0.5, 1.0, 1.21, 1.22, 1.5, 2.0, 3.0, 4.0, 5.0],
     series: one_line,
     trial: |params, _, percent, seed| {
-        let [ttl, delay] = ["ttl_ms", "latency_ms"].map(|key| params.ms(&OF_DRIFT, key));
+        let [ttl, delay] = ["ttl_ms", "latency_ms"].map(|key| params.ms(&DRIFT_PARAMS, key));
         trials::overlap(ttl, delay, libm::round(percent * 10_000.0) as i32, seed)
     },
     summary: Summary::Mean,
@@ -137,7 +142,7 @@ const DRIFT: Experiment = Experiment {
 const LIMIT_TTL_MS: u16 = 10_000;
 
 static LIMIT_THEORY: [Theory; 2] = [
-    right(0, Text::new("theory", "理论值"), |_, delay_ms| {
+    theory_of(MEASURED, Text::new("theory", "理论值"), |_, delay_ms| {
         let ttl = f64::from(LIMIT_TTL_MS);
         Some(libm::ceil(1e6 * (ttl / (0.99 * ttl - delay_ms) - 1.0)))
     }),
@@ -162,8 +167,8 @@ const LIMIT: Experiment = Experiment {
 };
 
 static NOBODY_THEORY: [Theory; 2] = [
-    right(0, Text::new("theory", "理论值"), |params, workers| {
-        Some(no_majority(params.count(&OF_NOBODY, "servers"), workers))
+    theory_of(MEASURED, Text::new("theory", "理论值"), |params, workers| {
+        Some(no_majority(params.count(&NOBODY_PARAMS, "servers"), workers))
     }),
     wrong(Text::new("“Somebody always wins”", "“总有胜者”"), |_, _| Some(0.0)),
 ];
@@ -173,20 +178,26 @@ const NOBODY: Experiment = Experiment {
     title: Text::new("How often nobody wins Redlock", "Redlock 无人胜出的概率"),
     x: axis(Text::new("Competing workers k", "竞争的工作节点数 k"), ""),
     y: axis(Text::new("Share of rounds without a winner", "无人胜出的比例"), ""),
-    params: &OF_NOBODY,
+    params: &NOBODY_PARAMS,
     points: |_| (1..=8).map(f64::from).collect(),
     series: one_line,
     trial: |params, _, workers, seed| {
-        trials::nobody(params.count(&OF_NOBODY, "servers"), workers as u16, seed).map(f64::from)
+        trials::nobody(params.count(&NOBODY_PARAMS, "servers"), workers as u16, seed).map(f64::from)
     },
     summary: Summary::Share,
     theory: &NOBODY_THEORY,
     trials: 1_000,
 };
 
+// The series of `HERD`.
+const WATCH_PREDECESSOR: usize = 0;
+const WATCH_HOLDER: usize = 1;
+
 static HERD_THEORY: [Theory; 2] = [
-    right(0, Text::new("theory: one is woken", "理论：唤醒一个"), |_, n| Some(n - 1.0)),
-    right(1, Text::new("theory: all are woken", "理论：全部唤醒"), |_, n| Some(n * (n - 1.0) / 2.0)),
+    theory_of(WATCH_PREDECESSOR, Text::new("theory: one is woken", "理论：唤醒一个"), |_, n| Some(n - 1.0)),
+    theory_of(WATCH_HOLDER, Text::new("theory: all are woken", "理论：全部唤醒"), |_, n| {
+        Some(n * (n - 1.0) / 2.0)
+    }),
 ];
 
 const HERD: Experiment = Experiment {
@@ -202,7 +213,7 @@ const HERD: Experiment = Experiment {
             [Text::new("watching the predecessor", "监视前驱"), Text::new("watching the holder", "监视持有者")],
         )
     },
-    trial: |_, series, workers, seed| Some(trials::events(series == 1, workers as u16, seed).into()),
+    trial: |_, series, workers, seed| Some(trials::events(series == WATCH_HOLDER, workers as u16, seed).into()),
     summary: Summary::Mean,
     theory: &HERD_THEORY,
     trials: 1,

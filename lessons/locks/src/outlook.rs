@@ -1,4 +1,4 @@
-//! What the workers can still do, given who runs, who reaches whom, and whose clock is wrong.
+//! The sentences that tell the learner what threatens the lock under the current faults, and who can finish a job.
 
 use crate::facts::{book, is_backed, name, owner, worker, workers};
 use crate::protocol::{Locks, Mode, Worker};
@@ -10,14 +10,16 @@ use kit::{hears, is_awake, talks};
 /// A lease allows for clocks whose rates differ by this much.
 const ALLOWANCE_PPM: i32 = 10_000;
 
-fn reach(world: &World<Locks>, id: NodeId) -> usize {
+fn reachable_servers(world: &World<Locks>, id: NodeId) -> usize {
     let servers = world.protocol().server_ids();
     servers.filter(|server| talks(world, id, *server)).count()
 }
 
+/// Two sentences: the most serious threat to the lock, if any, and how many workers can finish a job.
 pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
     let (locks, is_redlock) = (world.protocol(), world.protocol().mode == Mode::Redlock);
-    let can_work = |id: &NodeId| reach(world, *id) >= locks.majority() && talks(world, *id, locks.storage());
+    let can_work =
+        |id: &NodeId| reachable_servers(world, *id) >= locks.majority() && talks(world, *id, locks.storage());
     let jobs = match (locks.worker_ids().filter(can_work).count(), locks.workers) {
         _ if !is_awake(world, locks.storage()) => say!(lang, "No job can finish without S.", "没有 S，作业无法完成。"),
         (0, _) => say!(lang, "No new job can finish.", "新的作业无法完成。"),
@@ -25,13 +27,13 @@ pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
             say!(lang, "{able} of {all} workers can finish a new job.", "{all} 个工作节点中有 {able} 个能完成新作业。")
         }
     };
-    let threat = if is_redlock { keys(world, lang) } else { lease(world, lang) };
-    let (node, first) = match threat.or_else(|| clock(world, lang)) {
+    let threat = if is_redlock { redlock_status(world, lang) } else { lease_threat(world, lang) };
+    let (node, first) = match threat.or_else(|| clock_threat(world, lang)) {
         Some((id, words)) => (Some(id), words),
         None => match locks
             .worker_ids()
             .filter(|id| is_redlock && is_awake(world, *id))
-            .map(|id| reach(world, id))
+            .map(|id| reachable_servers(world, id))
             .min()
         {
             Some(5) => (
@@ -52,8 +54,8 @@ pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
     Outlook::new(node, first + lang.pick(" ", "") + &jobs)
 }
 
-/// How many servers still stand behind a Redlock holder, one without a majority first.
-fn keys(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
+/// Says how many servers still have a Redlock holder's key. It prefers a holder that has lost its majority.
+fn redlock_status(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
     let id = workers(world, Worker::holds).min_by_key(|id| is_backed(world, *id))?;
     let keeps = |server: &NodeId| owner(world, *server).is_some_and(|it| it.worker == id);
     let (who, count) = (name(world, id), world.protocol().server_ids().filter(keeps).count());
@@ -73,7 +75,7 @@ fn keys(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
 }
 
 /// What threatens a lease or a session of the lock service.
-fn lease(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
+fn lease_threat(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
     let (locks, service, entries) = (world.protocol(), Locks::SERVICE, &book(world).entries);
     if !is_awake(world, service) {
         return Some((
@@ -106,8 +108,8 @@ fn lease(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
             ),
         ));
     }
-    let place = entries.iter().position(|entry| !hears(world, entry.owner.worker, service))?;
-    let (id, is_queue) = (entries[place].owner.worker, locks.mode == Mode::Queue);
+    let index = entries.iter().position(|entry| !hears(world, entry.owner.worker, service))?;
+    let (id, is_queue) = (entries[index].owner.worker, locks.mode == Mode::Queue);
     let is_next = |other: &NodeId| {
         talks(world, *other, service)
             && match entries.get(1) {
@@ -116,7 +118,7 @@ fn lease(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
             }
     };
     let then = match locks.worker_ids().find(is_next) {
-        _ if place > 0 => say!(lang, "its place in the queue is lost", "它就失去队列中的位置"),
+        _ if index > 0 => say!(lang, "its place in the queue is lost", "它就失去队列中的位置"),
         Some(next) => say!(lang, "{} can get the lock", "{} 就能获得锁", name(world, next)),
         None => say!(lang, "it loses the lock", "它就失去锁"),
     };
@@ -132,7 +134,8 @@ fn lease(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
     ))
 }
 
-fn clock(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
+/// Says what the first wrong clock of a worker or a lock server does to leases.
+fn clock_threat(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
     let locks = world.protocol();
     locks.worker_ids().chain(locks.server_ids()).find_map(|id| {
         let (clock, is_worker) = (&world.slot(id)?.clock, id > locks.storage());
@@ -160,12 +163,13 @@ fn clock(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
     })
 }
 
-/// What the best-placed running worker of one side reaches.
+/// The caption of one side of a partition: whether its best-connected running worker can lock and write.
 pub fn side(world: &World<Locks>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let locks = world.protocol();
     let here = locks.worker_ids().filter(|id| nodes.contains(id) && is_awake(world, *id));
-    let (count, stores) = here.map(|id| (reach(world, id), talks(world, id, locks.storage()))).max()?;
-    Some(match (count >= locks.majority(), stores) {
+    let (count, reaches_storage) =
+        here.map(|id| (reachable_servers(world, id), talks(world, id, locks.storage()))).max()?;
+    Some(match (count >= locks.majority(), reaches_storage) {
         (false, _) if locks.mode == Mode::Redlock => say!(lang, "{count} of 5: no majority", "{count}/5 台：未过半"),
         (false, _) => say!(lang, "cannot get the lock", "拿不到锁"),
         (true, false) => say!(lang, "can lock, but not write", "能持锁，不能写入"),

@@ -1,4 +1,5 @@
-//! The lesson's claims. The data is safe without clocks, while mutual exclusion depends on them.
+//! The properties of the locks. Fencing keeps the data safe without clocks, while mutual exclusion holds only as long
+//! as the clocks behave. Every waiter gets the lock in the end.
 
 pub mod monitors;
 #[cfg(test)]
@@ -15,8 +16,8 @@ use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
 use kit::{given, remember};
 use monitors::{
-    Freed, Served, exclusion, herd, late_write, lost_update, missing_update, mistimed, out_of_turn, reissued, split,
-    stale_access, two_believe,
+    Freed, Served, exclusion, herd, late_write, lost_update, missing_update, out_of_turn, reissued_token, split_vote,
+    stale_access, timing_breach, two_believe,
 };
 
 impl Claims for This {
@@ -66,25 +67,25 @@ impl Claims for This {
         all
     }
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Locks>>, limit: u64) -> Option<Judged> {
-        let asked = |request: &Request| match request {
+        let to_input = |request: &Request| match request {
             Request::Work | Request::Long => Some(((), counter::Input::Add(1))),
             Request::Look => Some(((), counter::Input::Read)),
         };
-        let answered = |reply: &Reply| match *reply {
+        let to_output = |reply: &Reply| match *reply {
             Reply::Added => Told::Answer(None),
             Reply::Value(value) => Told::Answer(Some(i128::from(value))),
             Reply::Failed => Told::Failed,
         };
-        Some(kit::judged_counter(&counter::Counter::default(), &recorded(records, asked, answered), limit))
+        Some(kit::judged_counter(&counter::Counter::default(), &recorded(records, to_input, to_output), limit))
     }
 }
 
 /// A function that describes an event if a step shows it.
-type Sight = fn(&World<Locks>, &[Record<Locks>]) -> Option<Text>;
+type Detector = fn(&World<Locks>, &[Record<Locks>]) -> Option<Text>;
 
 /// A monitor without memory. All such monitors share one type, which keeps the page small.
-fn on(sight: Sight) -> impl Monitor<Locks> {
-    sometimes(sight)
+fn stateless(detector: Detector) -> impl Monitor<Locks> {
+    sometimes(detector)
 }
 
 #[rustfmt::skip]
@@ -97,25 +98,25 @@ fn safety() -> Vec<Watch<Locks>> {
         Watch::always("no-lost-update", Text::new("No lost update", "更新不丢失"), Text::new(
             "Every accepted write raises the value by one.",
             "每次被接受的写入都使数值加一。",
-        ), remember(missing_update)).regardless(remember(monitors::counts_again)),
+        ), remember(missing_update)).regardless(remember(monitors::value_not_rising)),
         Watch::always("one-holder", Text::new("One holder, rising tokens", "持有者唯一，令牌递增"), Text::new(
             "The service records at most one holder. Its tokens rise, even across a crash.",
             "锁服务至多记录一个持有者。即使发生崩溃，令牌也严格递增。",
-        ), remember(reissued)),
+        ), remember(reissued_token)),
         Watch::always("exclusion", Text::new("Exclusion, if timing holds", "时间假设成立时互斥"), Text::new(
             "No two holders count their leases as valid at once. The claim ends after drift above 0.5 % or a forced \
              expiry. For Redlock, it also ends after a server's clock jump or early restart.",
             "不会有两个持有者同时认为租约有效。漂移超过 0.5% 或租约被强制到期后，不再作此保证；\
              Redlock 服务器时钟跳变或过早重启后也是如此。",
-        ), remember(exclusion)).unless(on(mistimed)).regardless(on(two_believe)),
+        ), remember(exclusion)).unless(stateless(timing_breach)).regardless(stateless(two_believe)),
         Watch::always("in-turn", Text::new("In turn", "按序持锁"), Text::new(
             "A worker takes the lock only when no lower entry is left in the queue.",
             "只有队列中不再有更小的条目时，工作节点才会持锁。",
-        ), on(out_of_turn)),
+        ), stateless(out_of_turn)),
         Watch::always("wakes-one", Text::new("One waiter is woken", "只唤醒一个"), Text::new(
             "The deletion of an entry wakes at most one waiter.",
             "删除一个条目至多唤醒一个等待者。",
-        ), on(|_, records| herd(records, 2))),
+        ), stateless(|_, records| herd(records, 2))),
     ]
 }
 
@@ -125,19 +126,19 @@ fn outcomes() -> Vec<Watch<Locks>> {
         Watch::sometimes("late-write", Text::new("A late write", "迟到的写入"), Text::new(
             "The storage refuses the write of a replaced holder.",
             "存储拒绝已被取代的持有者的写入。",
-        ), on(late_write)),
+        ), stateless(late_write)),
         Watch::sometimes("lost-update", Text::new("A lost update", "更新丢失"), Text::new(
             "The unprotected storage accepts a write that is based on an outdated read.",
             "没有防护的存储接受了基于过时数据的写入。",
-        ), on(lost_update)),
+        ), stateless(lost_update)),
         Watch::sometimes("two-believe", Text::new("Two holders", "两个持有者"), Text::new(
             "An assumption fails, and two holders count their leases as valid at once.",
             "假设不再成立，两个持有者同时认为租约有效。",
-        ), on(two_believe)),
+        ), stateless(two_believe)),
         Watch::sometimes("nobody-wins", Text::new("Nobody wins", "无人胜出"), Text::new(
             "Competing workers take all keys, but none has a majority.",
             "相互竞争的工作节点占满了所有键，却都未占多数。",
-        ), on(split)),
+        ), stateless(split_vote)),
         Watch::eventually("served", Text::new("Every waiter is served", "等待者终将获锁"), Text::new(
             "After the last fault or repair, every waiting worker gets the lock, and a job succeeds. \
              This assumes that a lease lasts long enough for a job. It is pending while a worker has waited for more than \

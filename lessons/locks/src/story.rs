@@ -1,8 +1,11 @@
-//! The teaching, and what the three stories share.
+//! Lists the three stories (leases, ZooKeeper and Redlock), and has the inputs, pins and options that they share.
+//!
+//! In the helpers for pins, `seen` holds the world and the events since the previous card, and the returned `Subject`
+//! is what a sentence of the card points at.
 
 /// Decides a question by the first note that matches one of the patterns.
 macro_rules! by_note {
-    ($($pattern:pat => $option:literal),+) => {
+    ($($pattern:pat => $option:expr),+) => {
         |_, records| kit::told(records, |_, note| match note { $($pattern => Some($option),)+ _ => None })
     };
 }
@@ -15,7 +18,7 @@ use crate::facts::workers;
 use crate::protocol::{Locks, Message, Note, Phase, Request, Worker};
 use crate::{LocksLesson as This, experiments, outlook, tasks};
 use engine::i18n::{Lang, Text};
-use engine::sim::{Input, NodeFault, NodeId, World};
+use engine::sim::{Input, Micros, NodeFault, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Lesson, Outlook, Params, Seen, Teaching};
@@ -37,7 +40,7 @@ impl Teaching for This {
 }
 
 /// Starts a job while fewer than `wanted` healthy workers are busy. Workers ask one by one, so their order is fixed.
-fn job(world: &World<Locks>, wanted: usize, request: Request) -> Option<Input> {
+fn start_job(world: &World<Locks>, wanted: usize, request: Request) -> Option<Input> {
     let healthy = |is: fn(&Worker) -> bool| workers(world, is).filter(|id| is_well(world, *id));
     let is_due = healthy(|node| node.phase != Phase::Idle).count() < wanted
         && healthy(|node| node.phase == Phase::Asking).count() == 0;
@@ -46,17 +49,23 @@ fn job(world: &World<Locks>, wanted: usize, request: Request) -> Option<Input> {
 }
 
 fn long_job(world: &World<Locks>) -> Option<Input> {
-    job(world, 1, Request::Long)
+    start_job(world, 1, Request::Long)
 }
 
-fn hit(world: &World<Locks>, id: NodeId, fault: NodeFault) -> Option<Input> {
+/// The input for a fault, if the node's state allows it.
+fn inject(world: &World<Locks>, id: NodeId, fault: NodeFault) -> Option<Input> {
     Some(Input::node(id, fault)).filter(|input| world.check(input).is_ok())
 }
 
-/// How many seconds a question waits for its answer.
-fn horizon_s(params: &Params) -> u64 {
-    This::protocol(params).ttl.as_ms() / 500 + 6
+/// How long a question waits for its answer.
+fn question_horizon(params: &Params) -> Micros {
+    let two_leases_s = This::protocol(params).ttl.as_ms() / 500;
+    Micros::from_s(two_leases_s + 6)
 }
+
+// Indexes into `yes_or_no`.
+const IT_WILL: usize = 0;
+const IT_WILL_NOT: usize = 1;
 
 fn yes_or_no(_: &World<Locks>) -> Vec<Text> {
     vec![Text::new("yes", "会"), Text::new("no", "不会")]
@@ -66,30 +75,30 @@ fn first_worker(seen: &Seen<'_, Locks>) -> NodeId {
     NodeId(seen.world.protocol().servers + 1)
 }
 
-fn taker(seen: &Seen<'_, Locks>) -> Option<NodeId> {
+fn new_holder(seen: &Seen<'_, Locks>) -> Option<NodeId> {
     seen.noted(|note| matches!(note, Note::Holds(_)))
 }
 
-fn everybody(seen: &Seen<'_, Locks>) -> Option<Subject> {
+fn all_workers(seen: &Seen<'_, Locks>) -> Option<Subject> {
     Some(Subject::Nodes(seen.world.protocol().worker_ids().collect()))
 }
 
-fn read(seen: &Seen<'_, Locks>) -> Option<Subject> {
+fn read_message(seen: &Seen<'_, Locks>) -> Option<Subject> {
     seen.carrying(|it| matches!(it, Message::Read(_)))
 }
 
-fn of_service(seen: &Seen<'_, Locks>, fact: &'static str) -> Option<Subject> {
+fn service_fact(seen: &Seen<'_, Locks>, fact: &'static str) -> Option<Subject> {
     seen.fact(Locks::SERVICE, fact)
 }
 
-fn of_storage(seen: &Seen<'_, Locks>, fact: &'static str) -> Option<Subject> {
+fn storage_fact(seen: &Seen<'_, Locks>, fact: &'static str) -> Option<Subject> {
     seen.fact(seen.world.protocol().storage(), fact)
 }
 
-fn of_first(seen: &Seen<'_, Locks>, fact: &'static str) -> Option<Subject> {
+fn first_worker_fact(seen: &Seen<'_, Locks>, fact: &'static str) -> Option<Subject> {
     seen.fact(first_worker(seen), fact)
 }
 
-fn of_workers(seen: &Seen<'_, Locks>, is: fn(&Worker) -> bool, fact: &'static str) -> Option<Subject> {
+fn worker_facts(seen: &Seen<'_, Locks>, is: fn(&Worker) -> bool, fact: &'static str) -> Option<Subject> {
     seen.once_card_reached(Subject::Facts(workers(seen.world, is).collect(), fact))
 }

@@ -1,8 +1,9 @@
-//! The tasks, and the stored runs that refute common mistakes.
+//! The tasks on locks: provoke a late write, two holders at once and a thundering herd, and break or build the rules.
+//! The refutations are stored runs against beliefs such as "checking the lease before writing is enough".
 
 use super::LocksLesson as This;
 use super::facts::{added, believes, book, fault, is_backed, jumped, watches, worker, workers};
-use super::properties::monitors::{breaks_timing, forgot, herd, late_write, lost_update, two_believe};
+use super::properties::monitors::{breaks_timing, herd, late_write, lost_update, server_restarted, two_believe};
 use crate::protocol::{Locks, Message, Note, Worker};
 use engine::checks::Monitor;
 use engine::sim::{Micros, NodeFault, Record, World};
@@ -12,14 +13,16 @@ use kit::{checklist, crashed, mistake, noted, task, when_remembered};
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Locks>> {
     vec![
-        task!("late-write", settings: ["variant" = "none", "mode" = "lease", "fence" = "token", "check" = "on"], |world, step| {
+        task!("late-write",
+            settings: ["variant" = "none", "mode" = "lease", "fence" = "token", "check" = "on"], |world, step| {
             milestone once noted(step, |_, note| matches!(note, Note::Decided(true)))
                 => ("a holder checks its lease, and decides to write", "持有者检查租约后决定写入");
             milestone is_overtaken(world)
                 => ("S accepts a newer token before a holder's write arrives", "持有者的写入到达之前，S 接受了更新的令牌");
             late_write(world, step).is_some() => ("S refuses that write", "S 拒绝这次写入");
         }),
-        task!("slow-wire", settings: ["variant" = "none", "mode" = "lease", "fence" = "token", "check" = "on"], |world, step| {
+        task!("slow-wire",
+            settings: ["variant" = "none", "mode" = "lease", "fence" = "token", "check" = "on"], |world, step| {
             never matches!(fault(step), Some((_, NodeFault::Pause)))
                 => ("no node has been paused in this run", "这次运行中没有节点被暂停过");
             milestone is_overtaken(world)
@@ -43,13 +46,15 @@ pub fn tasks() -> Vec<Task<Locks>> {
                 => ("a worker trusts a lock that it has lost (a false holder)", "有工作节点已失去锁，却仍然信任它（误认持锁）");
             two_believe(world, step).is_some() => ("two workers trust their leases at once", "两个工作节点同时信任各自的租约");
         }),
-        task!("redlock-amnesia", settings: ["variant" = "none", "mode" = "redlock", "restart_delay_ms" = 0], |world, step| {
-            once forgot(world, step) => ("a server restarts", "有服务器重启");
+        task!("redlock-amnesia",
+            settings: ["variant" = "none", "mode" = "redlock", "restart_delay_ms" = 0], |world, step| {
+            once server_restarted(world, step) => ("a server restarts", "有服务器重启");
             milestone has_false_holder(world)
                 => ("a worker trusts a lock that it has lost (a false holder)", "有工作节点已失去锁，却仍然信任它（误认持锁）");
             two_believe(world, step).is_some() => ("two workers trust their leases at once", "两个工作节点同时信任各自的租约");
         }),
-        task!("redlock-pause", settings: ["variant" = "none", "mode" = "redlock", "fence" = "token", "check" = "on"], |world, step| {
+        task!("redlock-pause",
+            settings: ["variant" = "none", "mode" = "redlock", "fence" = "token", "check" = "on"], |world, step| {
             never breaks_timing(world, step) => (
                 "no server has restarted, no clock has jumped or drifted, and no lease was ended by hand",
                 "没有服务器重启，时钟没有跳变或漂移，也没有手动结束租约"
@@ -58,8 +63,10 @@ pub fn tasks() -> Vec<Task<Locks>> {
                 => ("a holder's keys expire during its job", "持有者的键在作业期间到期");
             lost_update(world, step).is_some() => ("S accepts an outdated write", "S 接受了过时的写入");
         }),
-        task!("break-token", settings: ["variant" = "no-token", "mode" = "lease", "fence" = "token"], breaks "no-stale-access"),
-        task!("break-reads", settings: ["variant" = "writes-only", "mode" = "lease", "fence" = "token"], breaks "no-lost-update"),
+        task!("break-token", settings: ["variant" = "no-token", "mode" = "lease", "fence" = "token"],
+            breaks "no-stale-access"),
+        task!("break-reads", settings: ["variant" = "writes-only", "mode" = "lease", "fence" = "token"],
+            breaks "no-lost-update"),
         task!("break-lease", settings: ["variant" = "lease-from-reply", "mode" = "lease"], breaks "exclusion"),
         task!("break-release", settings: ["variant" = "release-unchecked", "mode" = "lease"], breaks "exclusion"),
         task!("break-recheck", settings: ["variant" = "no-recheck", "mode" = "queue"], breaks "exclusion"),
@@ -68,8 +75,10 @@ pub fn tasks() -> Vec<Task<Locks>> {
             is_behind_itself(world) => ("the same job has a second entry behind it", "同一个作业还有第二个条目排在后面");
             lasts Micros::from_s(11);
         }),
-        task!("build-fence", settings: ["rule" = "fence", "variant" = "none", "mode" = "lease", "fence" = "token"], succeeds()),
-        task!("build-queue", settings: ["rule" = "queue", "variant" = "none", "mode" = "queue", "watch" = "predecessor"], succeeds()),
+        task!("build-fence", settings: ["rule" = "fence", "variant" = "none", "mode" = "lease", "fence" = "token"],
+            succeeds()),
+        task!("build-queue", settings: ["rule" = "queue", "variant" = "none", "mode" = "queue", "watch" = "predecessor"],
+            succeeds()),
     ]
 }
 
@@ -77,12 +86,15 @@ pub fn tasks() -> Vec<Task<Locks>> {
 pub fn refutations() -> Vec<Refutation<Locks>> {
     vec![
         mistake!("check-first", script: "late-write", settings: [], |world, step| late_write(world, step).is_some()),
-        mistake!("holder-knows", script: "holder-knows", settings: [], |_, step| noted(step, |_, note| matches!(note, Note::Lost))),
+        mistake!("holder-knows", script: "holder-knows", settings: [],
+            |_, step| noted(step, |_, note| matches!(note, Note::Lost))),
         mistake!("skew", script: "skew", settings: [], |world, step| added(world, step) && is_skewed(world)),
-        mistake!("writes-suffice", script: "break-reads", settings: ["variant" = "writes-only"], breaks "no-lost-update"),
+        mistake!("writes-suffice", script: "break-reads", settings: ["variant" = "writes-only"],
+            breaks "no-lost-update"),
         mistake!("early-pause", script: "redlock-pause.tempting", settings: ["mode" = "redlock"],
             |_, step| noted(step, |_, note| matches!(note, Note::TooLate))),
-        mistake!("my-turn", script: "break-recheck", settings: ["variant" = "no-recheck", "mode" = "queue"], breaks "in-turn"),
+        mistake!("my-turn", script: "break-recheck", settings: ["variant" = "no-recheck", "mode" = "queue"],
+            breaks "in-turn"),
         mistake!("thread-lock", script: "thread-lock", settings: [], when_remembered(succeeds_after_crash)),
         mistake!("consensus", script: "break-token", settings: ["variant" = "no-token"], breaks "no-lost-update"),
     ]
@@ -101,6 +113,7 @@ fn is_overtaken(world: &World<Locks>) -> bool {
         || workers(world, Worker::holds).filter_map(|id| worker(world, id)).any(|node| node.token < highest)
 }
 
+/// Whether a worker trusts its lease, although no majority of the lock servers counts it as the holder.
 fn has_false_holder(world: &World<Locks>) -> bool {
     world.ids().any(|id| believes(world, id) && !is_backed(world, id))
 }

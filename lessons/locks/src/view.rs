@@ -48,7 +48,7 @@ impl Picture for LocksLesson {
     fn is_server(_: &World<Locks>, _: NodeId) -> bool {
         true
     }
-    /// A card is about a renewal, so the story waits for it.
+    /// No message is background traffic, not even a renewal, because a card of the story is about one.
     fn is_background(_: &World<Locks>, _: &InFlight<Locks>) -> bool {
         false
     }
@@ -67,7 +67,7 @@ pub fn tag(token: Token) -> String {
     if token == 0 { String::new() } else { format!("#{token}") }
 }
 
-/// A worker's crown shows its belief, while its role shows the truth.
+/// A worker wears a crown while it believes that it holds the lock. Its role says whether the lock servers agree.
 pub fn facts(world: &World<Locks>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let Some(slot) = world.slot(id) else { return };
     if let Some(node) = worker(world, id) {
@@ -92,22 +92,26 @@ pub fn facts(world: &World<Locks>, id: NodeId, lang: Lang, facts: &mut NodeFacts
     facts.inspect(|| rows(world, id, slot, lang));
 }
 
+// Whether a row of the inspector survives a crash.
+const ON_DISK: bool = true;
+const IN_MEMORY: bool = false;
+
 fn rows(world: &World<Locks>, id: NodeId, slot: &Slot<Locks>, lang: Lang) -> Vec<ViewRow> {
     let (locks, disk) = (world.protocol(), &slot.disk);
     let number = |label, value: u64, durable| row_if(label, (value > 0).then_some(value), durable);
     let mut rows = Vec::new();
     if id == locks.storage() {
         rows.push(disk_row(lang.pick("value", "数值"), disk.store.value.to_string()));
-        rows.push(number(lang.pick("highest token", "最大令牌"), disk.store.highest, true));
+        rows.push(number(lang.pick("highest token", "最大令牌"), disk.store.highest, ON_DISK));
         rows.extend(disk.store.stamp.map(|stamp| disk_row(lang.pick("stamp", "标记"), name(world, stamp.worker))));
     } else if id > locks.storage() {
-        rows.push(number(lang.pick("attempt", "尝试编号"), disk.attempt, true));
+        rows.push(number(lang.pick("attempt", "尝试编号"), disk.attempt, ON_DISK));
     } else {
         let durable = locks.mode != Mode::Redlock;
         let holder = owner(world, id).map(|owner| name(world, owner.worker));
         rows.push(row_if(lang.pick("holder", "持有者"), holder, durable));
         if durable {
-            rows.push(number(lang.pick("highest token", "最大令牌"), disk.book.generation, true));
+            rows.push(number(lang.pick("highest token", "最大令牌"), disk.book.generation, ON_DISK));
         }
         if locks.mode == Mode::Queue {
             let entries = disk.book.entries.iter().map(|entry| entry_name(entry.token));
@@ -118,8 +122,8 @@ fn rows(world: &World<Locks>, id: NodeId, slot: &Slot<Locks>, lang: Lang) -> Vec
         let left = node.until - slot.clock.monotonic(world.now());
         let has_lease = node.phase >= Phase::Queued;
         rows.push(memory_row(lang.pick("job", "作业"), phase(node.phase, lang).to_owned()));
-        rows.push(number(lang.pick("token", "令牌"), node.token, false));
-        rows.push(row_if(lang.pick("lease left", "租约剩余"), has_lease.then(|| left.to_string()), false));
+        rows.push(number(lang.pick("token", "令牌"), node.token, IN_MEMORY));
+        rows.push(row_if(lang.pick("lease left", "租约剩余"), has_lease.then(|| left.to_string()), IN_MEMORY));
     }
     rows
 }

@@ -124,7 +124,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Created(it) => {
             kind: Vote, exchange: Answers, letters: "C+", handler: "on_granted",
-            label: ("your entry", "你的条目"), badge: entry_chip(it.token),
+            label: ("your entry", "你的条目"), chip: entry_chip(it.token),
             description: ("entry {} is created", "已创建条目 {}", it.token),
         }
         List(_) => {
@@ -143,7 +143,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Exists(_, watched) => {
             kind: Control, exchange: Asks, letters: "X", handler: "on_exists",
-            label: ("watch", "监视"), badge: entry_chip(*watched),
+            label: ("watch", "监视"), chip: entry_chip(*watched),
             description: ("watch entry {watched}", "监视条目 {watched}"),
         }
         Gone(_) => {
@@ -198,13 +198,14 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             description: ("refused", "已拒绝"),
         }
     }};
+    // Token zero means that the worker does not know its entry, and searches the queue for it.
     if matches!(message, Children(0, _)) {
         row.handler = "on_searched";
     }
     row
 }
 
-/// A worker's band says "got the lock", which stays true if its job ends without a note.
+/// A worker's band in the history strip says "got the lock", not "holds", because a job can end without a note.
 pub fn note(note: &Note, world: Option<&World<Locks>>, lang: Lang) -> NoteRow {
     use Note::*;
     let is_queue = world.is_some_and(|world| world.protocol().mode == Mode::Queue);

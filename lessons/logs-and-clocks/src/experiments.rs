@@ -1,4 +1,5 @@
-//! The lesson's experiments on its own log: how often skewed clocks put an effect before its cause.
+//! The experiments on skewed clocks: how often a log lists a receipt before its payment, how far a fast clock pulls
+//! other hybrid clocks ahead, and how often a backup counts money twice.
 
 mod counts;
 #[cfg(test)]
@@ -15,7 +16,7 @@ use kit::{ask, param, sweep};
 
 /// The latency of every message.
 const DELAY: Micros = Micros::from_ms(10);
-/// The random stream of how wrong clocks are; nodes and links have the streams below it.
+/// The random stream of clock errors. Nodes and links use lower numbers.
 const CLOCK_STREAM: u64 = 1 << 33;
 /// Far larger than any clock error, so that samples drawn around it are never negative.
 const FAR: Micros = Micros::from_s(10);
@@ -45,7 +46,7 @@ fn has_early_receipt(banks: u16, pairs: &[(u16, u16)], deviation_ms: f64, seed: 
         let pay = ask(NodeId(*from), &Request::Pay(NodeId(*to)));
         world.apply(&pay, Micros::ZERO, &mut ());
     }
-    // The payment, and the entry about it.
+    // Long enough for the payment to arrive, and for its receipt to reach the collector.
     run(&mut world, DELAY + DELAY + DELAY);
     let collector = world.slot(NodeId(banks));
     collector.is_some_and(|slot| slot.disk.log.has_receipt(Order::Clock, Standing::Early))
@@ -60,30 +61,30 @@ fn all_pairs() -> Vec<(u16, u16)> {
     pairs.filter(|(from, to)| from != to).collect()
 }
 
-/// The probability that a normal number of deviation 1 is greater than this.
-fn greater(than: f64) -> f64 {
-    libm::erfc(than / core::f64::consts::SQRT_2) / 2.0
+/// The probability that a standard normal variable exceeds `threshold`.
+fn normal_tail(threshold: f64) -> f64 {
+    libm::erfc(threshold / core::f64::consts::SQRT_2) / 2.0
 }
 
 /// The delay in deviations of a clock.
-fn delay_in(deviation_ms: f64) -> f64 {
+fn delay_in_deviations(deviation_ms: f64) -> f64 {
     DELAY.0 as f64 / 1_000.0 / deviation_ms
 }
 
 /// One clock is ahead of another by more than the delay: their difference deviates by √2 times as much as one clock.
-fn one_pair(deviation_ms: f64) -> f64 {
-    greater(delay_in(deviation_ms) / core::f64::consts::SQRT_2)
+fn reversal_chance(deviation_ms: f64) -> f64 {
+    normal_tail(delay_in_deviations(deviation_ms) / core::f64::consts::SQRT_2)
 }
 
 /// The probability that `count` normal variables with deviation 1 lie within a range of this width: the minimum can
 /// be anywhere, and all the others lie between it and the end of the range.
-fn within(count: u16, width: f64) -> f64 {
+fn chance_within_range(count: u16, width: f64) -> f64 {
     const STEPS: u32 = 800;
     let step = 16.0 / f64::from(STEPS);
     let at = |k: u32| {
         let least = f64::from(k) * step - 8.0;
         let density = libm::exp(-least * least / 2.0) / libm::sqrt(core::f64::consts::TAU);
-        let other = greater(least) - greater(least + width);
+        let other = normal_tail(least) - normal_tail(least + width);
         density * libm::pow(other, f64::from(count - 1))
     };
     f64::from(count) * step * (0..=STEPS).map(at).sum::<f64>()
@@ -93,14 +94,14 @@ static PAIR_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
-        about: Some(0),
-        value: |_, deviation| Some(one_pair(deviation)),
+        about: Some(MEASURED),
+        value: |_, deviation| Some(reversal_chance(deviation)),
     },
     Theory {
         label: Text::new("“Only one clock is wrong”", "“只有一个时钟不准”"),
         tint: Tint(6),
         about: None,
-        value: |_, deviation| Some(greater(delay_in(deviation))),
+        value: |_, deviation| Some(normal_tail(delay_in_deviations(deviation))),
     },
 ];
 
@@ -108,20 +109,20 @@ static LOG_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
-        about: Some(0),
-        value: |_, deviation| Some(1.0 - within(BANKS, delay_in(deviation))),
+        about: Some(MEASURED),
+        value: |_, deviation| Some(1.0 - chance_within_range(BANKS, delay_in_deviations(deviation))),
     },
     Theory {
         label: Text::new("“Payments are independent”", "“各次付款互相独立”"),
         tint: Tint(6),
         about: None,
-        value: |_, deviation| Some(1.0 - libm::pow(1.0 - one_pair(deviation), 12.0)),
+        value: |_, deviation| Some(1.0 - libm::pow(1.0 - reversal_chance(deviation), 12.0)),
     },
 ];
 
 /// A bank whose clock is ahead pays another: how far the hybrid time of the receipt is ahead of the receiver's own clock, in
 /// milliseconds.
-fn carried_ms(ahead_ms: f64, seed: u64) -> f64 {
+fn hybrid_lead_ms(ahead_ms: f64, seed: u64) -> f64 {
     let link = LinkSettings::with_latency(Latency::Fixed(DELAY));
     let mut world = World::new(Clocks::new(2), WorldConfig { seed, link });
     world.run_until(Micros::ZERO, &mut ());
@@ -138,7 +139,7 @@ static CARRIED_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(MEASURED),
         value: |_, ahead| Some((ahead - DELAY.0 as f64 / 1_000.0).max(0.0)),
     },
     Theory {
@@ -157,12 +158,13 @@ static BACKUP_PARAMS: [Param; 2] = [
         help: ("Adds a line for backups that select entries by hybrid time.", "增加一条线：按混合时间选取日志的备份。")),
 ];
 
-/// The mean time between two payments, and the time up to which the backup has the entries.
+/// The mean time between two payments.
 const PAYS_EVERY: Micros = Micros::from_ms(50);
-const BACKED_UP: Micros = Micros::from_ms(300);
+/// The backup has the entries up to this time.
+const BACKUP_TIME: Micros = Micros::from_ms(300);
 
-/// A bank whose clock is ahead pays another at random moments. Whether a backup of all entries up to a time, by the clock of
-/// each bank, has too much money. Series 1 uses hybrid clocks instead.
+/// Whether a backup has too much money after a bank whose clock is ahead has paid another at random times. The first
+/// series selects the backup's entries by wall clocks, and the second by hybrid clocks.
 fn is_doubled(series: usize, ahead_ms: f64, seed: u64) -> bool {
     let link = LinkSettings::with_latency(Latency::Fixed(DELAY));
     let mut world = World::new(Clocks::new(2), WorldConfig { seed, link });
@@ -176,14 +178,14 @@ fn is_doubled(series: usize, ahead_ms: f64, seed: u64) -> bool {
     let mut random = Random::stream(seed, CLOCK_STREAM);
     let pause = Latency::Exponential(Micros::ZERO, PAYS_EVERY);
     let mut at = pause.draw(&mut random);
-    while at <= BACKED_UP {
+    while at <= BACKUP_TIME {
         run(&mut world, at);
         world.apply(&ask(payer, &Request::Pay(receiver)), at, &mut ());
         at += pause.draw(&mut random);
     }
-    run(&mut world, BACKED_UP + DELAY + DELAY + DELAY);
+    run(&mut world, BACKUP_TIME + DELAY + DELAY + DELAY);
     let log = &world.slots()[world.protocol().collector().index()].disk.log;
-    let is_in = |entry: &&Entry| [entry.clock_us, entry.stamp.hybrid.time_us][series] <= span_us(BACKED_UP);
+    let is_in = |entry: &&Entry| [entry.clock_us, entry.stamp.hybrid.time_us][series] <= span_us(BACKUP_TIME);
     let line = log.iter().filter(is_in).count() as u32;
     Backup::of(log, [Order::Clock, Order::Hybrid][series], line, 2).too_much() > 0
 }
@@ -197,7 +199,7 @@ static DOUBLED_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(MEASURED),
         value: |_, ahead| Some(some_payment(ahead - DELAY.0 as f64 / 1_000.0)),
     },
     Theory {
@@ -209,6 +211,9 @@ static DOUBLED_THEORY: [Theory; 2] = [
 ];
 
 const DEVIATION: Axis = sweep::axis(Text::new("Standard deviation of a clock", "时钟误差的标准差"), "ms");
+
+// The first series, which is the only one in most experiments.
+const MEASURED: usize = 0;
 
 fn measured(_: &Params) -> Vec<Series> {
     vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }]
@@ -256,7 +261,7 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         params: &sweep::PARAMS,
         points: |params| sweep::points(params, &[5.0, 20.0, 50.0, 100.0], &[10.0, 15.0, 35.0, 75.0]),
         series: measured,
-        trial: |_, _, ahead, seed| Some(carried_ms(ahead, seed)),
+        trial: |_, _, ahead, seed| Some(hybrid_lead_ms(ahead, seed)),
         summary: Summary::Mean,
         theory: &CARRIED_THEORY,
         trials: 20,
@@ -288,52 +293,65 @@ pub static EXPERIMENTS: [Experiment; 6] = [
 mod tests {
     use super::*;
 
+    // Indexes into `EXPERIMENTS`.
+    pub(super) const ONE_PAYMENT: usize = 0;
+    pub(super) const WHOLE_LOG: usize = 1;
+    pub(super) const CARRIED: usize = 2;
+    pub(super) const BACKUP: usize = 3;
+
+    // The two formulas of each experiment.
+    const THEORY: usize = 0;
+    const MISTAKE: usize = 1;
+
     /// At how many points a formula lies within the 95 % interval.
-    fn held(experiment: &'static Experiment, theory: usize) -> usize {
+    fn points_on_curve(experiment: &'static Experiment, theory: usize) -> usize {
         let run = testkit::Trials::of(experiment, &[]).measured(experiment.trials);
         let holds = |point: &usize| {
-            let said = run.theory(0, *point)[theory].expect("it says something everywhere");
-            let sample = run.sample(0, *point).expect("every trial ends");
+            let predicted = run.theory(MEASURED, *point)[theory].expect("it says something everywhere");
+            let sample = run.sample(MEASURED, *point).expect("every trial ends");
             // Where nothing ever happens, the interval ends at zero, but for the rounding.
-            (sample.low - 1e-12..=sample.high).contains(&said)
+            (sample.low - 1e-12..=sample.high).contains(&predicted)
         };
         (0..run.xs().len()).filter(holds).count()
     }
 
     #[test]
     fn one_payment_is_reversed_as_often_as_the_formula_says() {
-        assert!(held(&EXPERIMENTS[0], 0) >= 4);
-        assert!(held(&EXPERIMENTS[0], 1) <= 2, "right only where hardly anything is reversed");
+        assert!(points_on_curve(&EXPERIMENTS[ONE_PAYMENT], THEORY) >= 4);
+        assert!(
+            points_on_curve(&EXPERIMENTS[ONE_PAYMENT], MISTAKE) <= 2,
+            "right only where hardly anything is reversed"
+        );
     }
 
     #[test]
     fn a_log_has_something_reversed_as_often_as_the_formula_says() {
-        assert!(held(&EXPERIMENTS[1], 0) >= 3);
-        assert!(held(&EXPERIMENTS[1], 1) <= 2, "the same clocks err for all payments");
+        assert!(points_on_curve(&EXPERIMENTS[WHOLE_LOG], THEORY) >= 3);
+        assert!(points_on_curve(&EXPERIMENTS[WHOLE_LOG], MISTAKE) <= 2, "the same clocks err for all payments");
     }
 
     #[test]
     fn a_fast_clock_carries_others_along_for_what_the_delay_leaves() {
-        assert_eq!(held(&EXPERIMENTS[2], 0), 4);
-        assert_eq!(held(&EXPERIMENTS[2], 1), 0);
+        assert_eq!(points_on_curve(&EXPERIMENTS[CARRIED], THEORY), 4);
+        assert_eq!(points_on_curve(&EXPERIMENTS[CARRIED], MISTAKE), 0);
     }
 
     #[test]
     fn a_backup_by_time_has_too_much_as_often_as_the_formula_says() {
-        assert!(held(&EXPERIMENTS[3], 0) >= 4);
-        assert!(held(&EXPERIMENTS[3], 1) <= 1, "payments take time");
+        assert!(points_on_curve(&EXPERIMENTS[BACKUP], THEORY) >= 4);
+        assert!(points_on_curve(&EXPERIMENTS[BACKUP], MISTAKE) <= 1, "payments take time");
     }
 
     #[test]
     fn formulas_give_the_numbers_of_tables() {
         let check = |got: f64, expect: f64| assert!((got - expect).abs() < 5e-4, "{got}, not {expect}");
-        check(greater(1.0), 0.1587);
+        check(normal_tail(1.0), 0.1587);
         for (deviation, expect) in [(2.0, 0.0002), (5.0, 0.0786), (10.0, 0.2398), (20.0, 0.3618)] {
-            check(one_pair(deviation), expect);
+            check(reversal_chance(deviation), expect);
         }
         // Two clocks: either is ahead of the other.
-        check(1.0 - within(2, 2.0), 2.0 * one_pair(5.0));
+        check(1.0 - chance_within_range(2, 2.0), 2.0 * reversal_chance(5.0));
         // The upper 5 % point of the range of four, from tables of the studentized range.
-        check(1.0 - within(4, 3.633), 0.05);
+        check(1.0 - chance_within_range(4, 3.633), 0.05);
     }
 }

@@ -1,4 +1,5 @@
-//! Which payments and entries can travel, and what the banks' clocks can do to the log.
+//! The sentences that tell the learner which payments and log entries can still travel, and how the banks' clocks can
+//! distort the log.
 
 use crate::protocol::{Clocks, Order, Variant, span_us};
 use engine::i18n::{Lang, say};
@@ -8,7 +9,7 @@ use kit::{hears, is_awake};
 
 pub fn outlook(world: &World<Clocks>, lang: Lang) -> Outlook {
     let (clocks, collector) = (world.protocol(), world.protocol().collector());
-    let last = |at: NodeId, of| world.slots()[at.index()].disk.log.last_of(of);
+    let last_number = |holder: NodeId, bank| world.slots()[holder.index()].disk.log.last_of(bank);
     let names = |is: &dyn Fn(NodeId) -> bool| {
         let names: Vec<String> = clocks.bank_ids().filter(|id| is(*id)).map(|id| format!("B{id}")).collect();
         (!names.is_empty()).then(|| names.join(lang.pick(", ", "、")))
@@ -31,7 +32,7 @@ pub fn outlook(world: &World<Clocks>, lang: Lang) -> Outlook {
         say!(lang, "L cannot get entries from {who}{snapshot}.", "L 收不到 {who} 的条目{snapshot}。")
     } else if let Some(who) = names(&|id| !hears(world, collector, id)) {
         say!(lang, "L cannot confirm entries to {who}{snapshot}.", "L 无法向 {who} 确认条目{snapshot}。")
-    } else if let Some(who) = names(&|id| last(collector, id) > last(id, id)) {
+    } else if let Some(who) = names(&|id| last_number(collector, id) > last_number(id, id)) {
         say!(
             lang,
             "{who} lost entries, so L can mistake new ones for old.",
@@ -40,10 +41,11 @@ pub fn outlook(world: &World<Clocks>, lang: Lang) -> Outlook {
     } else {
         say!(lang, "Every bank can report to L.", "每家银行都能向 L 汇报。")
     };
-    Outlook::new(None, sentence + &of_clocks(world, lang))
+    Outlook::new(None, sentence + &clock_remark(world, lang))
 }
 
-fn of_clocks(world: &World<Clocks>, lang: Lang) -> String {
+/// Says how far the banks' clocks differ, and what that does under the current sort order. Empty if they agree.
+fn clock_remark(world: &World<Clocks>, lang: Lang) -> String {
     let (clocks, slots) = (world.protocol(), world.slots());
     let (banks, order) = (&slots[..clocks.banks.into()], slots[clocks.collector().index()].disk.order);
     if banks.iter().any(|slot| slot.clock.drift_ppm() != 0) {

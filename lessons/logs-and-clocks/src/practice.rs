@@ -7,7 +7,7 @@ use crate::{ClocksLesson, OPENING};
 
 practice::kinds!(ClocksLesson: stamp::Receipt, order::Pair);
 
-/// The bank that has this place in a vector.
-fn bank_name(place: usize) -> String {
-    format!("B{}", place + 1)
+/// The bank that has this index in a vector.
+fn bank_name(index: usize) -> String {
+    format!("B{}", index + 1)
 }

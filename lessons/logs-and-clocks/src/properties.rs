@@ -1,4 +1,5 @@
-//! The claims: Lamport times grow along causes, vectors count them exactly, and the collector gets everything.
+//! The properties of the clocks: Lamport and hybrid times grow from cause to effect, vectors count the causes exactly,
+//! snapshots are consistent, and the collector gets every entry in the end.
 
 mod claims;
 #[cfg(test)]
@@ -9,7 +10,7 @@ use super::ClocksLesson as This;
 use super::setup::BROKEN;
 use super::view::{backup, collected};
 use crate::protocol::{Clocks, Entry, Event, Message, Note};
-use claims::Intact;
+use claims::WhileIntact;
 use engine::checks::{Watch, sometimes};
 use engine::i18n::{Text, text};
 use engine::sim::{NodeId, Power, Record, World};
@@ -48,7 +49,7 @@ impl Claims for ClocksLesson {
             _ => 0,
         });
         let copied = unconfirmed.chain(reports).max().unwrap_or(0);
-        let read = if clocks.backs_up { read(world) } else { 0 };
+        let read = if clocks.backs_up { entries_read(world) } else { 0 };
         flight_scan(world) + (4 * copied + read) as u64
     }
 
@@ -59,7 +60,7 @@ impl Claims for ClocksLesson {
 
 /// How many entries a step may read: those in the backup, if the index knows them. Otherwise, and during a snapshot,
 /// it may read a whole log.
-fn read(world: &World<Clocks>) -> usize {
+fn entries_read(world: &World<Clocks>) -> usize {
     let disk = collected(world).filter(|disk| disk.counts.is_empty());
     let indexed = disk.and_then(|disk| match disk.cut.is_empty() {
         true => disk.log.top(disk.order, disk.line).map(<[usize]>::len),
@@ -83,34 +84,38 @@ pub fn properties(clocks: &Clocks) -> Vec<Watch<Clocks>> {
     all
 }
 
+// The clock that `time_falls` checks.
+const LAMPORT: bool = false;
+const HYBRID: bool = true;
+
 #[rustfmt::skip]
 fn every_property() -> Vec<Watch<Clocks>> {
     vec![
         Watch::always("causes-first", Text::new("Causes have smaller Lamport times", "原因的 Lamport 时间更小"), Text::new(
             "Every event has a greater Lamport time than the event before it at its bank, and than the payment that it received.",
             "每个事件的 Lamport 时间，都大于同一银行的上一个事件，也大于它所收到的付款。",
-        ), Intact::entries(remember(claims::causes_first))).unless(remember(claims::lost_cause))
+        ), WhileIntact::entries(remember(claims::causes_first))).unless(remember(claims::lost_cause))
             .with_goal(remember(claims::causes_first))
-            .regardless(remember(claims::time_falls::<false>)),
+            .regardless(remember(claims::time_falls::<LAMPORT>)),
         Watch::always("vector-exact", Text::new("Vectors are exact", "向量准确"), Text::new(
             "The vector of an event counts exactly those events that could have influenced it.",
             "事件的向量所计的，恰好是所有可能影响过它的事件。",
-        ), Intact::logs(remember(claims::vector_exact))).unless(remember(claims::lost_cause))
+        ), WhileIntact::logs(remember(claims::vector_exact))).unless(remember(claims::lost_cause))
             .with_goal(remember(claims::vector_exact)),
         Watch::always("hybrid-first", Text::new("Causes have smaller hybrid times", "原因的混合时间更小"), Text::new(
             "Every event has a greater hybrid time than the event before it at its bank, and than the payment that it received.",
             "每个事件的混合时间，都大于同一银行的上一个事件，也大于它所收到的付款。",
-        ), Intact::entries(remember(claims::hybrid_first))).unless(remember(claims::lost_cause))
+        ), WhileIntact::entries(remember(claims::hybrid_first))).unless(remember(claims::lost_cause))
             .with_goal(remember(claims::hybrid_first))
-            .regardless(remember(claims::time_falls::<true>)),
+            .regardless(remember(claims::time_falls::<HYBRID>)),
         Watch::always("near", Text::new("Hybrid times stay near the clock", "混合时间接近时钟"), Text::new(
             "No hybrid time is further ahead than the bound of the latest time that the bank's own clock has shown.",
             "混合时间超前于银行自己的时钟曾显示的最晚时间，不会超过上限。",
-        ), remember(claims::near_despite_losses)).with_goal(sometimes(claims::near)),
+        ), remember(claims::beyond_bound_despite_losses)).with_goal(sometimes(claims::beyond_bound)),
         Watch::always("conserved", Text::new("Money is conserved", "总额守恒"), Text::new(
             "Each receipt matches one payment, so the balances and the unreceived payments add up to the initial total.",
             "每笔收款都对应一笔付款，因此余额与尚未收到的付款之和等于初始总额。",
-        ), sometimes(created)),
+        ), sometimes(money_created)),
         Watch::always("cut-consistent", Text::new("Snapshots are consistent", "快照是一致的"), Text::new(
             "A completed snapshot includes the payment for every receipt in it.",
             "在完成的快照中，每条收款都有对应的付款。",
@@ -118,7 +123,7 @@ fn every_property() -> Vec<Watch<Clocks>> {
         Watch::always("money", Text::new("Snapshots conserve money", "快照中的总金额不变"), Text::new(
             "In a completed snapshot, the balances and the money in transit add up to the initial total.",
             "在完成的快照中，余额与在途金额之和等于初始总额。",
-        ), Intact::entries(remember(claims::money))).unless(remember(claims::was_wiped))
+        ), WhileIntact::entries(remember(claims::money))).unless(remember(claims::was_wiped))
             .with_goal(remember(claims::money)),
         Watch::sometimes("effect-first", Text::new("Effect before cause", "结果早于原因"), Text::new(
             "By the clocks, a bank is paid before the other bank pays.",
@@ -139,7 +144,7 @@ fn every_property() -> Vec<Watch<Clocks>> {
         Watch::sometimes("doubled", Text::new("Money that never was", "从未有过的钱"), Text::new(
             "A backup has more money than all banks together.",
             "备份中的钱，多于所有银行的总和。",
-        ), sometimes(doubled)),
+        ), sometimes(backup_has_excess)),
         Watch::eventually("complete", Text::new("The log is complete", "日志完整"), Text::new(
             "After the last fault, the collector gets every entry of every bank.",
             "最后一次故障之后，收集器会得到每家银行的每一个日志条目。",
@@ -168,7 +173,7 @@ pub fn has_collected(records: &[Record<Clocks>]) -> bool {
 }
 
 /// A receipt creates money if its payment is missing or was already received.
-fn created(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
+fn money_created(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
     let &Entry { bank, event, .. } = written(world, records)?;
     let Event::WasPaid { by, entry } = event else {
         return None;
@@ -203,7 +208,7 @@ pub fn concurrent_pair<'a>(world: &'a World<Clocks>, records: &[Record<Clocks>],
     has_collected(records).then(|| newest_pair(world, apart))?
 }
 
-/// The same, whenever the collector got its newest entry.
+/// Like [`concurrent_pair`], but the collector's newest entry may have arrived in an earlier step.
 pub(crate) fn newest_pair(world: &World<Clocks>, apart: u32) -> Option<[&Entry; 2]> {
     let log = &collected(world)?.log;
     let newest = log.last()?;
@@ -248,7 +253,7 @@ fn refused(_: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
     })
 }
 
-fn doubled(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
+fn backup_has_excess(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
     let is_new = noted(records, |_, note| {
         matches!(
             note,

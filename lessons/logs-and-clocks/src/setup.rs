@@ -132,6 +132,17 @@ pub static PARAMS: [Param; 8] = [
         )),
 ];
 
+// The values of the parameter "mode".
+pub const MODE_COUNTERS: i64 = 0;
+pub const MODE_HYBRID: i64 = 1;
+pub const MODE_BACKUP: i64 = 2;
+
+// Values of the parameter "variant": rows of `broken!`. The rows in between belong to the mode "counters".
+const CORRECT: i64 = 0;
+const EQUAL_NOT_COUNTED: i64 = 5;
+const BELIEVES_ALL: i64 = 6;
+const CUT_BY_OWN_WALL: i64 = 7;
+
 impl Lesson for ClocksLesson {
     type P = Clocks;
     const ABOUT: &'static About = &ABOUT;
@@ -151,12 +162,12 @@ impl Lesson for ClocksLesson {
 
     fn protocol(params: &Params) -> Clocks {
         let chosen = params.of(&PARAMS);
-        let is_hybrid = chosen.get("mode") == 1;
+        let is_hybrid = chosen.get("mode") == MODE_HYBRID;
         Clocks {
             banks: chosen.count("nodes"),
             order: if is_hybrid { Order::Hybrid } else { Order::Clock },
             bound: is_hybrid.then(|| chosen.ms("bound_ms")),
-            backs_up: chosen.get("mode") == 2,
+            backs_up: chosen.get("mode") == MODE_BACKUP,
             act_every: chosen.ms("act_ms"),
             variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
@@ -164,18 +175,18 @@ impl Lesson for ClocksLesson {
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))
     }
-    /// Some rules are about one kind of stamps.
+    /// Each mode offers only the variants and settings that concern its kind of clock.
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let mode = params.get(&PARAMS, "mode");
         match key {
             "variant" => match mode {
-                0 => value < 5,
-                1 => matches!(value, 0 | 5 | 6),
-                _ => matches!(value, 0 | 5 | 7),
+                MODE_COUNTERS => value < EQUAL_NOT_COUNTED,
+                MODE_HYBRID => matches!(value, CORRECT | EQUAL_NOT_COUNTED | BELIEVES_ALL),
+                _ => matches!(value, CORRECT | EQUAL_NOT_COUNTED | CUT_BY_OWN_WALL),
             },
-            "bound_ms" => mode == 1,
-            "story" => mode == 0,
-            "rule" => mode == 0 || value == 0,
+            "bound_ms" => mode == MODE_HYBRID,
+            "story" => mode == MODE_COUNTERS,
+            "rule" => mode == MODE_COUNTERS || value == 0,
             _ => true,
         }
     }

@@ -1,4 +1,8 @@
-//! The teaching, and what the four stories share.
+//! Lists the four stories on clocks and backups and the requests that a learner can make, and has the inputs,
+//! conditions, pins and question that the stories share.
+//!
+//! In the helpers for pins, `seen` holds the world and the events since the previous card, and the returned `Subject`
+//! is what a sentence of the card points at.
 
 mod backup;
 mod causes;
@@ -27,7 +31,7 @@ const B3: NodeId = NodeId(2);
 
 /// How far the story sets that clock back, in microseconds.
 const BEHIND_US: i64 = 1_000_000;
-/// The maximum number of lines offered for a backup.
+/// The largest backup that is offered, in entries.
 const LINES_MAX: usize = 7;
 
 impl Teaching for This {
@@ -41,21 +45,21 @@ impl Teaching for This {
     fn requests(world: &World<Clocks>) -> Vec<(NodeId, Request)> {
         let clocks = world.protocol();
         let banks = clocks.banks;
-        let pays = (1..banks).flat_map(move |away| {
+        let pays = (1..banks).flat_map(move |offset| {
             (0..banks).map(move |bank| {
-                let to = NodeId((bank + away) % banks);
+                let to = NodeId((bank + offset) % banks);
                 (NodeId(bank), Request::Pay(to))
             })
         });
         let checks = clocks.bank_ids().map(|bank| (bank, Request::Check));
         let is_hybrid = clocks.goes_by_hybrid();
-        let is_told_of = |order: Order| match order {
+        let suits_mode = |order: Order| match order {
             Order::Lamport | Order::Vector => !is_hybrid,
             Order::Hybrid => is_hybrid,
             Order::Clock | Order::Arrival | Order::Causal => true,
         };
         let orders = Order::ALL.into_iter();
-        let orders = orders.filter(|order| is_told_of(*order) && !sorts_by(world, *order));
+        let orders = orders.filter(|order| suits_mode(*order) && !sorts_by(world, *order));
         let sorts = orders.map(|order| (clocks.collector(), Request::Sort(order)));
         let lines = collected(world).filter(|_| clocks.backs_up);
         let lines = lines.map_or(0, |disk| disk.log.len().min(LINES_MAX));
@@ -105,21 +109,21 @@ fn payment(seen: &Seen<'_, Clocks>) -> Option<Subject> {
     seen.carrying(|it| matches!(it, Message::Payment { .. }))
 }
 
-fn at_banks(seen: &Seen<'_, Clocks>, fact: &'static str) -> Option<Subject> {
+fn bank_facts(seen: &Seen<'_, Clocks>, fact: &'static str) -> Option<Subject> {
     seen.once_card_reached(Subject::Facts(seen.world.protocol().bank_ids().collect(), fact))
 }
 
-/// An entry in the collector's table, or without one the line of the backup.
-fn place(seen: &Seen<'_, Clocks>, entry: Option<(NodeId, u32)>) -> Option<Subject> {
+/// Points at an entry in the collector's table or, for `None`, at the line that ends the backup.
+fn table_row(seen: &Seen<'_, Clocks>, entry: Option<(NodeId, u32)>) -> Option<Subject> {
     seen.once_card_reached(place_in_table(seen.world, entry).unwrap_or(Subject::node(collector(seen))))
 }
 
 fn first_entry(seen: &Seen<'_, Clocks>, bank: NodeId) -> Option<Subject> {
-    place(seen, Some((bank, 1)))
+    table_row(seen, Some((bank, 1)))
 }
 
 fn last_entry(seen: &Seen<'_, Clocks>, bank: NodeId) -> Option<Subject> {
-    place(seen, Some((bank, collected(seen.world).map_or(0, |disk| disk.log.last_of(bank)))))
+    table_row(seen, Some((bank, collected(seen.world).map_or(0, |disk| disk.log.last_of(bank)))))
 }
 
 /// Whether a payment sets out in this step.
@@ -134,7 +138,7 @@ fn is_settled(world: &World<Clocks>) -> bool {
     !flights.any(|flight| !flight.held && is_payment(&flight.payload)) && is_complete(world)
 }
 
-/// The act of paying, once all that happened before is known.
+/// Requests a payment, once earlier payments have arrived and the collector has every entry.
 fn pay(world: &World<Clocks>, from: NodeId, to: NodeId) -> Option<Input> {
     let both_run = world.node(from).is_some() && world.node(to).is_some();
     (both_run && is_settled(world)).then(|| ask(from, &Request::Pay(to)))
@@ -151,8 +155,8 @@ fn sort(world: &World<Clocks>, order: Order) -> Option<Input> {
     (runs && !sorts_by(world, order)).then(|| ask(collector, &Request::Sort(order)))
 }
 
-fn set_back(world: &World<Clocks>) -> Option<Input> {
-    (!is_behind(world)).then(|| Input::node(B2, NodeFault::Skew(-BEHIND_US)))
+fn set_b2_back(world: &World<Clocks>) -> Option<Input> {
+    (!is_b2_behind(world)).then(|| Input::node(B2, NodeFault::Skew(-BEHIND_US)))
 }
 
 /// How far the clock of a bank is ahead of the true time, in microseconds.
@@ -161,7 +165,7 @@ pub fn offset_us(world: &World<Clocks>, id: NodeId) -> i64 {
     slot.map_or(0, |slot| slot.clock.offset_us(world.now()))
 }
 
-fn is_behind(world: &World<Clocks>) -> bool {
+fn is_b2_behind(world: &World<Clocks>) -> bool {
     offset_us(world, B2) <= -BEHIND_US / 2
 }
 
@@ -176,8 +180,8 @@ pub fn lists_receipt(world: &World<Clocks>, wanted: Standing) -> bool {
 }
 
 /// Whether a bank knows of an event at another.
-fn knows(world: &World<Clocks>, id: NodeId, of: NodeId) -> bool {
-    world.node(id).is_some() && clocks(world, id).vector.get(of.index()) > Some(&0)
+fn knows(world: &World<Clocks>, id: NodeId, other: NodeId) -> bool {
+    world.node(id).is_some() && clocks(world, id).vector.get(other.index()) > Some(&0)
 }
 
 /// The question which vector the receiver of a payment will write.
@@ -194,16 +198,19 @@ fn vector_question(id: &'static str) -> Prediction<Clocks> {
         })
         .answer(next_vector)
         .within(Micros::from_s(5))
-        .otherwise(0)
+        .otherwise(IGNORES_PAYMENT)
 }
+
+// The first option of `candidate_vectors`.
+const IGNORES_PAYMENT: usize = 0;
 
 /// The ways a receiver could handle a payment's vector: count only the event itself, take the element-wise maximum,
 /// or add the vectors.
-fn merged(own: &Stamp, payment: &Stamp, bank: NodeId) -> [Stamp; 3] {
-    let with: [fn(u32, u32) -> u32; 3] = [|own, _| own, u32::max, |own, other| own + other];
-    with.map(|with| {
+fn candidate_vectors(own: &Stamp, payment: &Stamp, bank: NodeId) -> [Stamp; 3] {
+    let combine: [fn(u32, u32) -> u32; 3] = [|own, _| own, u32::max, |own, other| own + other];
+    combine.map(|combine| {
         let numbers = own.vector.iter().zip(&payment.vector);
-        let mut vector: Vec<u32> = numbers.map(|(own, other)| with(*own, *other)).collect();
+        let mut vector: Vec<u32> = numbers.map(|(own, other)| combine(*own, *other)).collect();
         if let Some(number) = vector.get_mut(bank.index()) {
             *number += 1;
         }
@@ -211,27 +218,27 @@ fn merged(own: &Stamp, payment: &Stamp, bank: NodeId) -> [Stamp; 3] {
     })
 }
 
-/// The same for the payment that set out last.
+/// The [`candidate_vectors`] for the first payment in flight.
 fn guesses(world: &World<Clocks>) -> Option<[Stamp; 3]> {
     let mut flights = world.in_flight().values();
     let (to, payment) = flights.find_map(|flight| match &*flight.payload {
         Message::Payment { stamp, .. } => Some((flight.to, stamp)),
         _ => None,
     })?;
-    Some(merged(&clocks(world, to), payment, to))
+    Some(candidate_vectors(&clocks(world, to), payment, to))
 }
 
-/// Which of these the receiver has made of it.
+/// The index of the candidate vector that a receiver has written in this step.
 fn next_vector(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<usize> {
     let receipt = written(world, records)?;
     let Event::WasPaid { by, entry } = receipt.event else {
         return None;
     };
     let log = &world.slot(receipt.bank)?.disk.log;
-    let before = log.len().checked_sub(2).and_then(|place| log.get(place));
+    let before = log.len().checked_sub(2).and_then(|index| log.get(index));
     let own = before.map_or_else(|| Stamp::zero(world.protocol().banks), |entry| entry.stamp.clone());
     let payment = entry_of(world, (by, entry))?;
-    let guesses = merged(&own, &payment.stamp, receipt.bank);
+    let guesses = candidate_vectors(&own, &payment.stamp, receipt.bank);
     let mut guesses = guesses.iter();
     guesses.position(|guess| guess.vector == receipt.stamp.vector)
 }

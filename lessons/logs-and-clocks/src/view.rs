@@ -58,7 +58,7 @@ impl Picture for ClocksLesson {
         let backup = backup(world);
         disk.map(|disk| table::backdrop(disk, backup.as_ref(), lang)).unwrap_or_default()
     }
-    /// That the collector has received something.
+    /// The collector's confirmations are background traffic.
     fn is_background(_: &World<Clocks>, message: &InFlight<Clocks>) -> bool {
         matches!(*message.payload, Message::Confirmed(_))
     }
@@ -70,7 +70,7 @@ pub fn collected(world: &World<Clocks>) -> Option<&Disk> {
     Some(&slot.disk)
 }
 
-/// The collector's backup, where it makes one.
+/// The collector's backup, if the run has backups.
 pub fn backup(world: &World<Clocks>) -> Option<Backup> {
     let clocks = world.protocol();
     let disk = collected(world).filter(|_| clocks.backs_up)?;
@@ -80,12 +80,12 @@ pub fn backup(world: &World<Clocks>) -> Option<Backup> {
     })
 }
 
-/// Where the table shows an entry, or without one the end of the backup.
+/// Where the table shows an entry or, for `None`, the end of the backup.
 pub fn place_in_table(world: &World<Clocks>, entry: Option<(NodeId, u32)>) -> Option<Subject> {
-    table::place(collected(world)?, world.protocol().backs_up, entry)
+    table::pin_position(collected(world)?, world.protocol().backs_up, entry)
 }
 
-/// The clocks of a bank; of one that is down, those on its disk.
+/// A bank's logical clocks. While it is down, they are read from its last log entry.
 pub fn clocks(world: &World<Clocks>, id: NodeId) -> Stamp {
     if let Some(Node::Bank(clocks)) = world.node(id) {
         return clocks.clone();

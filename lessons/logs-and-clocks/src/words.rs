@@ -86,14 +86,14 @@ impl Wording for ClocksLesson {
     fn reply(reply: &Never, _: Lang) -> String {
         match *reply {}
     }
-    /// `pay B2`, `check`, `sort lamport`, `backup 3`, `snapshot`, `cut B2 1`, `compare B1 2 B3 1`.
     #[cfg(not(target_arch = "wasm32"))]
     fn more_requests(params: &kit::session::Params) -> &'static [&'static str] {
         match params.get(<Self as kit::session::Lesson>::PARAMS, "mode") {
-            2 => &["L snapshot", "L cut B1 1", "L backup 1"],
+            crate::setup::MODE_BACKUP => &["L snapshot", "L cut B1 1", "L backup 1"],
             _ => &["L sort time", "L sort arrival", "L compare B1 1 B2 1"],
         }
     }
+    /// `pay B2`, `check`, `sort lamport`, `backup 3`, `snapshot`, `cut B2 1`, `compare B1 2 B3 1`.
     fn parse_request(words: &str) -> Option<Request> {
         let words: Vec<&str> = words.split_whitespace().collect();
         let id = |bank: &str| {
@@ -149,12 +149,12 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     kit::messages! { wanted, match message {
         Payment { stamp, tells_hybrid: true, .. } => {
             kind: Data, exchange: Asks, letters: "$", handler: "receipt_stamp",
-            label: ("pay {PAYMENT}", "付款 {PAYMENT}"), badge: (hybrid(stamp.hybrid), STAMP),
+            label: ("pay {PAYMENT}", "付款 {PAYMENT}"), chip: (hybrid(stamp.hybrid), STAMP),
             description: ("payment, hybrid time {}", "付款，混合时间 {}", hybrid(stamp.hybrid)),
         }
         Payment { stamp, .. } => {
             kind: Data, exchange: Asks, letters: "$", handler: "receipt_stamp",
-            label: ("pay · Lamport {}", "付款 · Lamport {}", stamp.time), badge: (vector(stamp), STAMP),
+            label: ("pay · Lamport {}", "付款 · Lamport {}", stamp.time), chip: (vector(stamp), STAMP),
             description: (
                 "payment, Lamport time {}, vector {}",
                 "付款，Lamport 时间 {}，向量 {}",
@@ -178,7 +178,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Snapshot(at) => {
             kind: Control, exchange: Asks, letters: "S", handler: "answer_snapshot",
-            label: ("snapshot", "快照"), badge: (hybrid(*at), STAMP),
+            label: ("snapshot", "快照"), chip: (hybrid(*at), STAMP),
             description: ("snapshot at {}", "在 {} 做快照", hybrid(*at)),
         }
         Count(_, count) => {
@@ -262,13 +262,14 @@ pub fn note(note: &Note, world: Option<&World<Clocks>>, lang: Lang) -> NoteRow {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::setup::{MODE_BACKUP, MODE_COUNTERS, MODE_HYBRID};
     use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, What, WorldConfig};
     use kit::ask;
     use kit::session::{Lesson, Params};
     use testkit::requests_read_back;
 
     /// What the trace says of a payment of B1, whose clock is ahead, in a part of the lesson.
-    fn told(mode: i64, ahead_us: i64) -> Vec<String> {
+    fn trace_lines(mode: i64, ahead_us: i64) -> Vec<String> {
         let params = Params::defaults(ClocksLesson::PARAMS).with(ClocksLesson::PARAMS, "mode", mode);
         let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(10)));
         let mut world = World::new(ClocksLesson::protocol(&params.unwrap()), WorldConfig { seed: 1, link });
@@ -292,15 +293,15 @@ mod tests {
     fn the_trace_tells_the_clock_of_the_chosen_part() {
         let counted =
             ["pays B2 at Lamport time 1", "payment, Lamport time 1, vector 1 0 0", "is paid by B1 at Lamport time 2"];
-        assert_eq!(told(0, 300_000), counted);
+        assert_eq!(trace_lines(MODE_COUNTERS, 300_000), counted);
         let carried = [
             "pays B2 at hybrid time 12:00:00.300 +0",
             "payment, hybrid time 12:00:00.300 +0",
             "is paid by B1 at hybrid time 12:00:00.300 +1",
         ];
-        assert_eq!([told(1, 300_000), told(2, 300_000)], [carried; 2]);
+        assert_eq!([trace_lines(MODE_HYBRID, 300_000), trace_lines(MODE_BACKUP, 300_000)], [carried; 2]);
         assert_eq!(
-            told(1, 2_000_000)[2],
+            trace_lines(MODE_HYBRID, 2_000_000)[2],
             "refuses B1's payment, stamped 12:00:02.000 +0, as too far ahead of its own 12:00:00.010"
         );
     }

@@ -1,4 +1,4 @@
-//! The experiment: what backup attempts are worth.
+//! The experiment: how much time backup attempts save when some workers are slow.
 
 use crate::job::job;
 use crate::protocol::{COORDINATOR, MapReduce, Request, STRAGGLES, Variant};
@@ -12,6 +12,10 @@ use kit::{ask, param};
 
 /// The stream that chooses the stragglers, apart from those of the world.
 const STRAGGLERS: u64 = 1 << 40;
+
+// The indexes of the series.
+const WITHOUT_BACKUPS: usize = 0;
+const WITH_BACKUPS: usize = 1;
 
 #[rustfmt::skip]
 static SETTINGS: [Param; 2] = [
@@ -35,24 +39,30 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
         Series { label: Text::new("without backups", "没有备用尝试"), tint: Tint(5) },
         Series { label: Text::new("with backups", "有备用尝试"), tint: Tint(3) },
     ],
-    trial: seconds,
+    trial: measure_seconds,
     summary: Summary::Mean,
     theory: &[
-        Theory { label: Text::new("s − (s−1)(1−p)ⁿ", "s − (s−1)(1−p)ⁿ"), tint: Tint(5), about: Some(0), value: |params, n| Some(mean(params, n)[0]) },
-        Theory { label: Text::new("s − (s−2)(1−p²)ⁿ − (1−p)ⁿ", "s − (s−2)(1−p²)ⁿ − (1−p)ⁿ"), tint: Tint(3), about: Some(1), value: |params, n| Some(mean(params, n)[1]) },
+        Theory {
+            label: Text::new("s − (s−1)(1−p)ⁿ", "s − (s−1)(1−p)ⁿ"), tint: Tint(5),
+            about: Some(WITHOUT_BACKUPS), value: |params, n| Some(expected_seconds(params, n)[WITHOUT_BACKUPS]),
+        },
+        Theory {
+            label: Text::new("s − (s−2)(1−p²)ⁿ − (1−p)ⁿ", "s − (s−2)(1−p²)ⁿ − (1−p)ⁿ"), tint: Tint(3),
+            about: Some(WITH_BACKUPS), value: |params, n| Some(expected_seconds(params, n)[WITH_BACKUPS]),
+        },
     ],
     trials: 300,
 }];
 
-/// Without backups, and with them.
-fn mean(params: &Params, n: f64) -> [f64; 2] {
+/// The expected time for `n` maps in each series. A backup attempt helps unless it also runs on a straggler.
+fn expected_seconds(params: &Params, n: f64) -> [f64; 2] {
     let (p, s) = (params.get(&SETTINGS, "slow_pct") as f64 / 100.0, params.get(&SETTINGS, "slowdown") as f64);
     let (none_slow, none_slow_twice) = (libm::pow(1.0 - p, n), libm::pow(1.0 - p * p, n));
     [s - (s - 1.0) * none_slow, s - (s - 2.0) * none_slow_twice - none_slow]
 }
 
 /// A job of maps alone, with a spare worker for each. Messages take no time, and nobody is counted as failed.
-fn seconds(params: &Params, series: usize, maps: f64, seed: u64) -> Option<f64> {
+fn measure_seconds(params: &Params, series: usize, maps: f64, seed: u64) -> Option<f64> {
     let protocol = MapReduce {
         workers: 2 * maps as u16,
         maps: maps as u8,
@@ -61,7 +71,7 @@ fn seconds(params: &Params, series: usize, maps: f64, seed: u64) -> Option<f64> 
         slowdown: params.get(&SETTINGS, "slowdown") as u64,
         timeout: Micros::from_s(3_600),
         // Just after the maps on sound workers have finished.
-        backup_after: (series == 1).then_some(Micros(1_000_001)),
+        backup_after: (series == WITH_BACKUPS).then_some(Micros(1_000_001)),
         variants: Variant::None.into(),
     };
     let (workers, mut random) = (protocol.worker_ids(), Random::stream(seed, STRAGGLERS));

@@ -1,4 +1,4 @@
-//! How the job stands, as the reader sees it.
+//! Read-only queries on the progress of the job, and on whether its output files are right.
 
 use crate::protocol::{COORDINATOR, Counts, Disk, INPUT, Job, Line, MapReduce, Node, STORE, Variant, Worker};
 use engine::sim::{NodeId, Record, World};
@@ -39,7 +39,7 @@ pub fn final_lines(world: &World<MapReduce>, reduce: u8) -> Option<Vec<Line>> {
     Some(files.flat_map(|it| it.lines.iter().copied()).collect())
 }
 
-/// What one machine counts.
+/// The correct count of each word in the input.
 pub fn right_counts() -> Counts {
     let count = |word| INPUT.iter().flat_map(|line| line.iter()).filter(|it| **it == word).count() as u8;
     [0, 1, 2].map(count)
@@ -57,6 +57,8 @@ pub fn wrong_lines(world: &World<MapReduce>, reduce: u8) -> Option<Vec<Line>> {
         let both = [lines, final_lines(world, 1 - reduce)?].concat();
         return (sums(&both) != right).then_some(both);
     }
-    right[if reduce == 0 { 1..3 } else { 0..1 }].fill(0);
+    // The first reduce counts word 0 (red), and the second words 1 and 2 (blue and green).
+    let words_of_other_reduce = if reduce == 0 { 1..3 } else { 0..1 };
+    right[words_of_other_reduce].fill(0);
     (sums(&lines) != right).then_some(lines)
 }

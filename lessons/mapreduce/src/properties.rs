@@ -1,9 +1,9 @@
-//! The claims.
+//! MapReduce's properties: the final files are right, each map's words are counted once, and the job ends.
 
 use crate::MapReduceLesson as This;
-use crate::job::{Step, final_lines, has_ended, job, right_counts, wrong_lines};
+use crate::job::{Step, W1, final_lines, has_ended, job, right_counts, wrong_lines};
 use crate::protocol::{COORDINATOR, MapReduce, Request, Variant, line_of};
-use crate::setup::BROKEN;
+use crate::setup::{BROKEN, REDUCES};
 use crate::words::{counts, lines};
 use engine::checks::{Kind, Watch, sometimes};
 use engine::explore::Planned;
@@ -43,7 +43,7 @@ impl Claims for This {
     fn properties(_: &Params) -> Vec<Watch<MapReduce>> {
         let is_done = Text::new("The job has ended, and both files are there.", "作业已经结束，两个文件都在。");
         let has_files =
-            |world: &World<MapReduce>| has_ended(world) && (0..2).all(|it| final_lines(world, it).is_some());
+            |world: &World<MapReduce>| has_ended(world) && (0..REDUCES).all(|it| final_lines(world, it).is_some());
         vec![
             property(RESULT, sometimes(wrong_file)),
             property(COUNTER, sometimes(overcount)),
@@ -54,17 +54,17 @@ impl Claims for This {
     /// The job starts at once, and workers lose their disks while it is likely to run.
     fn further_faults(params: &Params, setting: &Setting, random: &mut Random) -> Vec<Planned> {
         let protocol = Self::protocol(params);
-        let mut acts = vec![Planned { at: Micros::ZERO, input: ask(COORDINATOR, &Request::Start), undo_after: None }];
+        let mut plan = vec![Planned { at: Micros::ZERO, input: ask(COORDINATOR, &Request::Start), undo_after: None }];
         for _ in 0..random.below(4) {
             let at = Micros(protocol.task_time.0 + random.below(protocol.task_time.0 * 2)).min(setting.faults_for);
-            acts.extend(wiped(NodeId(2 + random.below(protocol.workers.into()) as u16), at));
+            plan.extend(wiped(NodeId(W1.0 + random.below(protocol.workers.into()) as u16), at));
         }
-        acts
+        plan
     }
 }
 
 fn wrong_file(world: &World<MapReduce>, _: Step) -> Option<Text> {
-    let (reduce, wrong) = (0..2).find_map(|reduce| Some((reduce, wrong_lines(world, reduce)?)))?;
+    let (reduce, wrong) = (0..REDUCES).find_map(|reduce| Some((reduce, wrong_lines(world, reduce)?)))?;
     let is_random = world.protocol().variants.has(Variant::RandomSplit);
     Some(both(|lang| {
         let (found, right) = (lines(&wrong, lang), counts(right_counts(), lang));

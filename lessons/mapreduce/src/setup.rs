@@ -15,6 +15,8 @@ static ABOUT: About = About {
     after: &["retry", "heartbeat"],
 };
 
+pub const REDUCES: u8 = 2;
+
 broken! {
     Variant::None => { label: ("Correct", "正确的算法") }
     Variant::DirectWrite => {
@@ -124,7 +126,7 @@ impl Lesson for This {
         MapReduce {
             workers: chosen.count("workers"),
             maps: INPUT.len() as u8,
-            reduces: 2,
+            reduces: REDUCES,
             task_time: chosen.ms("task_ms"),
             slowdown: 10,
             timeout: chosen.ms("timeout_ms"),
@@ -135,7 +137,8 @@ impl Lesson for This {
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))
     }
-    /// The quiet time must outlast a timeout, a straggler's step and the whole job on two workers.
+    /// The fault-free end of a random run grows with this. It must outlast a timeout, a straggler's step and the whole
+    /// job on two workers.
     fn pace(params: &Params) -> Micros {
         let us = |key| params.ms(&PARAMS, key).0;
         Micros((us("task_ms") / 3).max(us("timeout_ms") / 2))

@@ -1,4 +1,5 @@
-//! The teaching, and what the three stories share.
+//! Registers MapReduce's three stories, says whether the job can go on, and holds the inputs and pins that the stories
+//! share.
 
 mod straggler;
 mod twice;
@@ -52,7 +53,14 @@ impl Teaching for This {
     }
 }
 
-/// Whether the settings name the story at this place, and have the three workers that its sentences name.
+// Values of the parameter `story`.
+const STRAGGLER_STORY: i64 = 1;
+const TWICE_STORY: i64 = 2;
+
+/// The reduce that writes file 2, which the stories follow.
+const SECOND_REDUCE: u8 = 1;
+
+/// Whether the settings choose this story, and have the three workers that its sentences name.
 fn is_chosen(params: &Params, story: i64) -> bool {
     params.get(This::PARAMS, "story") == story && This::protocol(params).workers == 3
 }
@@ -65,22 +73,22 @@ fn workers(seen: &Seen<'_, MapReduce>) -> Vec<NodeId> {
     seen.world.protocol().worker_ids().collect()
 }
 
-/// The latest order to run this task.
-fn order(seen: &Seen<'_, MapReduce>, wanted: Part) -> Option<Subject> {
+/// The latest message that tells a worker to run this task.
+fn run_message(seen: &Seen<'_, MapReduce>, wanted: Part) -> Option<Subject> {
     seen.message(|it| matches!(it.payload, Message::Run { task, .. } if *task == wanted))
 }
 
 fn rename(seen: &Seen<'_, MapReduce>) -> Option<Subject> {
-    seen.carrying(|it| matches!(it, Message::Rename { reduce: 1, .. }))
+    seen.carrying(|it| matches!(it, Message::Rename { reduce: SECOND_REDUCE, .. }))
 }
 
-/// The reader's own faults can bring a card about in another way.
+/// What a sentence points at if the reader's own faults have removed its usual subject.
 fn coordinator(seen: &Seen<'_, MapReduce>) -> Option<Subject> {
     seen.node(COORDINATOR)
 }
 
 fn second_file(world: &World<MapReduce>, lang: Lang) -> String {
-    match final_lines(world, 1) {
+    match final_lines(world, SECOND_REDUCE) {
         Some(all) => say!(lang, "file 2: {}", "文件 2：{}", lines(&all, lang)),
         None => say!(lang, "no file 2 yet", "还没有文件 2"),
     }

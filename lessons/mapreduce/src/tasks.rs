@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The learner's tasks: undo a finished map, crash a worker at no cost, and make a reduce finish twice. Also the runs
+//! that refute common mistakes about repeated work. `Part` is a map or a reduce.
 
 use crate::MapReduceLesson as This;
 use crate::job::{Step, has_ended};
@@ -18,7 +19,8 @@ pub fn tasks() -> Vec<Task<MapReduce>> {
         task!("spared", settings: ["variant" = "none", "backups" = "off"], |_, _, it: Progress| {
             never it.was_repeated => ("no task is repeated", "没有任务重做");
             milestone it.holders != 0 => ("a map is done", "有 Map 完成");
-            it.has_holder_crashed, impossible_if it.has_ended => ("its worker crashes before the job ends", "它的工作节点在作业结束前崩溃");
+            it.has_holder_crashed, impossible_if it.has_ended
+                => ("its worker crashes before the job ends", "它的工作节点在作业结束前崩溃");
             it.has_ended => ("the job ends", "作业结束");
         }),
         task!("renames", settings: ["variant" = "none", "backups" = "off"], |_, _, it: Progress| {
@@ -37,7 +39,8 @@ pub fn refutations() -> Vec<Refutation<MapReduce>> {
     vec![
         mistake!("done-is-done", script: "back", settings: [], solves "back"),
         mistake!("runs-once", script: "renames", settings: [], solves "renames"),
-        mistake!("any-function", script: "variant.random-split", settings: ["variant" = "random-split"], breaks "result"),
+        mistake!("any-function", script: "variant.random-split", settings: ["variant" = "random-split"],
+            breaks "result"),
     ]
 }
 

@@ -21,15 +21,15 @@ impl Picture for MapReduceLesson {
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let protocol = Self::protocol(params);
-        let (wide_px, tall_px) = if protocol.workers > 3 { (180.0, 90.0) } else { (200.0, 120.0) };
-        let line = |nodes: Vec<NodeId>, edge: f64, y, wide_px, tall_px| {
-            Zone::of(Form::Line, nodes)
-                .on_laptop(Spot::on_stage().x(edge..=1.0 - edge).y(y).box_width_px(wide_px).box_rows(3))
-                .on_phone(Spot::on_stage().x(0.0..=1.0).y(y).box_width_px(tall_px).box_rows(3))
-        };
+        let (worker_laptop_px, worker_phone_px) = if protocol.workers > 3 { (180.0, 90.0) } else { (200.0, 120.0) };
+        let row = Spot::on_stage().x(0.0..=1.0).box_rows(3);
         vec![
-            line(vec![COORDINATOR, STORE], 0.15, 0.02, 240.0, 180.0),
-            line(protocol.worker_ids().collect(), 0.0, 1.0, wide_px, tall_px),
+            Zone::of(Form::Line, [COORDINATOR, STORE])
+                .on_laptop(row.x(0.15..=0.85).y(0.02).box_width_px(240.0))
+                .on_phone(row.y(0.02).box_width_px(180.0)),
+            Zone::of(Form::Line, protocol.worker_ids())
+                .on_laptop(row.y(1.0).box_width_px(worker_laptop_px))
+                .on_phone(row.y(1.0).box_width_px(worker_phone_px)),
         ]
     }
     fn table(params: &Params) -> Option<&'static NodeTable> {

@@ -52,11 +52,11 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     kit::messages! { wanted, match message {
         Run { task, .. } => {
             kind: Control, exchange: Asks, letters: "R", handler: "on_run",
-            label: ("run", "执行"), badge: chip(*task, lang),
+            label: ("run", "执行"), chip: chip(*task, lang),
         }
         Done { task, .. } => {
             kind: Control, exchange: Answers, letters: "D", handler: "on_done",
-            label: ("done", "完成"), badge: chip(*task, lang),
+            label: ("done", "完成"), chip: chip(*task, lang),
         }
         Ping { .. } => { kind: Periodic, exchange: Asks, letters: "P", handler: "on_ping", label: ("ping", "探测") }
         Alive { .. } => {
@@ -130,7 +130,7 @@ pub fn note(note: &Note, world: Option<&World<MapReduce>>, lang: Lang) -> NoteRo
             rank: Major, text: ("ends the job", "结束作业"),
             timeline_mark: Commit, history_label: ("job done", "作业完成"),
         }
-        // A lane has one band, and a worker may run a map during its reduce.
+        // The history strip shows one state at a time. A map may run during a reduce, so it gets only labels.
         Began(it @ Task::Map(_)) => {
             rank: Detail, text: ("begins {}", "开始 {}", task(it)),
             history_label: ("map", "Map"),
@@ -169,6 +169,8 @@ pub fn note(note: &Note, world: Option<&World<MapReduce>>, lang: Lang) -> NoteRo
     }}
 }
 
+/// The simulator models a straggler as a `Lie`, a fault whose meaning the protocol defines. Zero means no fault.
+const FULL_SPEED: Lie = Lie(0);
 const STRAGGLING: &str = "straggles";
 
 impl Wording for MapReduceLesson {
@@ -207,7 +209,7 @@ impl Wording for MapReduceLesson {
     fn lies(_: &World<MapReduce>, node: NodeId) -> Vec<LieChoice> {
         let choices = [
             (Text::new("Work ten times slower", "工作慢十倍"), STRAGGLES),
-            (Text::new("Work at full speed", "全速工作"), Lie(0)),
+            (Text::new("Work at full speed", "全速工作"), FULL_SPEED),
         ];
         choices.into_iter().filter(|_| node > STORE).map(|(label, lie)| LieChoice { label, lie }).collect()
     }

@@ -1,4 +1,4 @@
-//! How the nodes stand, as the learner sees it.
+//! Queries on the state of the whole cluster, shared by the properties, the stories and the picture.
 
 use crate::protocol::{Disk, MessageLog, Node, Producer, View};
 use engine::sim::{NodeId, Record};
@@ -14,7 +14,7 @@ pub fn disk(world: &World, id: NodeId) -> &Disk {
     &world.slots()[id.index()].disk
 }
 
-/// The controller's.
+/// The controller's view, which names the leader and the in-sync set. Other nodes may have older copies.
 pub fn view(world: &World) -> View {
     disk(world, world.protocol().controller()).view
 }
@@ -40,17 +40,18 @@ pub fn occurrences(world: &World, broker: NodeId, number: u32) -> usize {
     disk(world, broker).log.iter().filter(|entry| entry.number == number).count()
 }
 
-/// How many brokers have it.
+/// How many brokers have the record with this number.
 pub fn copies(world: &World, number: u32) -> usize {
     world.protocol().broker_ids().filter(|id| occurrences(world, *id, number) > 0).count()
 }
 
-/// Whether the leader has it, or while nobody leads, any broker.
+/// Whether the leader has the record with this number. While nobody leads, a copy at any broker counts.
 pub fn is_kept(world: &World, number: u32) -> bool {
     view(world).leader.map_or_else(|| copies(world, number), |leader| occurrences(world, leader, number)) > 0
 }
 
-/// Logs that end alike are equal, so the whole of them need not be compared after every step.
+/// Whether all brokers have the same log. Logs with the same length and last entry are equal, so only those are
+/// compared.
 pub fn logs_agree(world: &World) -> bool {
     let last = |id| (disk(world, id).log.len(), disk(world, id).log.last());
     world.protocol().broker_ids().all(|id| last(id) == last(B1))

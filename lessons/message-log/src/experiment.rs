@@ -1,4 +1,4 @@
-//! The experiment: for how long a record that one broker has confirmed is at risk.
+//! The experiment: how often a confirmed record is lost, by how soon after the append the leader crashes.
 
 use crate::cluster::{B1, World, is_kept, producer, view};
 use crate::protocol::{MessageLog, Request, Variant};
@@ -10,10 +10,15 @@ use kit::session::Params;
 use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::sweep::axis;
 
-/// The stream that chooses when the record is sent, apart from those of the world.
-const SEND_TIME: u64 = 1 << 40;
+/// The id of the random stream that chooses when the record is sent. The world uses other ids.
+const SEND_TIME_STREAM: u64 = 1 << 40;
+/// The time between two fetches of a follower.
 const BEAT_MS: u64 = 200;
 const LATENCY: Micros = Micros::from_ms(10);
+
+// The series, by when the leader confirms a record.
+const AT_ONCE: usize = 0;
+const AFTER_COPIES: usize = 1;
 
 #[rustfmt::skip]
 pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
@@ -30,8 +35,9 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     trial: is_confirmed_and_lost,
     summary: Summary::Share,
     theory: &[
-        Theory { label: Text::new("1 − t / 200 ms", "1 − t / 200 ms"), tint: Tint(5), about: Some(0), value: |_, ms| Some((1.0 - ms / BEAT_MS as f64).max(0.0)) },
-        Theory { label: Text::new("never", "从不丢失"), tint: Tint(3), about: Some(1), value: |_, _| Some(0.0) },
+        Theory { label: Text::new("1 − t / 200 ms", "1 − t / 200 ms"), tint: Tint(5), about: Some(AT_ONCE),
+            value: |_, ms| Some((1.0 - ms / BEAT_MS as f64).max(0.0)) },
+        Theory { label: Text::new("never", "从不丢失"), tint: Tint(3), about: Some(AFTER_COPIES), value: |_, _| Some(0.0) },
     ],
     trials: 300,
 }];
@@ -44,10 +50,10 @@ fn is_confirmed_and_lost(_: &Params, series: usize, crash_after_ms: f64, seed: u
         consumers: 0,
         min_in_sync: 2,
         timeout: Micros::from_ms(5 * BEAT_MS),
-        variants: if series == 0 { Variant::AcksOne } else { Variant::None }.into(),
+        variants: if series == AT_ONCE { Variant::AcksOne } else { Variant::None }.into(),
     };
     let send = ask(protocol.producer(), &Request::Send);
-    let sent_at = protocol.beat() + Random::stream(seed, SEND_TIME).span(LATENCY, LATENCY + protocol.beat());
+    let sent_at = protocol.beat() + Random::stream(seed, SEND_TIME_STREAM).span(LATENCY, LATENCY + protocol.beat());
     let crash_at = sent_at + LATENCY + Micros::from_ms(crash_after_ms as u64);
     let mut world =
         World::new(protocol, WorldConfig { seed, link: LinkSettings::with_latency(Latency::Fixed(LATENCY)) });
@@ -55,6 +61,7 @@ fn is_confirmed_and_lost(_: &Params, series: usize, crash_after_ms: f64, seed: u
         world.run_until(at, &mut ());
         world.apply(&input, at, &mut ());
     }
+    // Run until a new leader is elected.
     while view(&world).epoch == 1 && world.step(&mut ()) {}
     Some(f64::from(producer(&world)?.confirmed == [1] && !is_kept(&world, 1)))
 }

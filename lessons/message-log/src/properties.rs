@@ -1,4 +1,5 @@
-//! The claims.
+//! The message log's properties: a confirmed record is never lost, is stored and applied only once, and eventually
+//! reaches the database.
 
 use crate::MessageLogLesson as This;
 use crate::cluster::{B1, Step, World, database, disk, logs_agree, occurrences, producer, view};
@@ -56,6 +57,7 @@ impl Claims for This {
     }
 }
 
+/// What the property `kept` remembers: the records that clients have learned of, and who must have them.
 #[derive(Clone, Hash, Default)]
 struct Exposed {
     /// The offset and the number of each record that was confirmed or delivered. One whose append was lost has no offset.
@@ -80,7 +82,7 @@ fn taken_for_repeat(unappended: &mut Vec<u32>, world: &World, step: Step) -> Opt
     unappended.extend(made_record(step));
     notes(step).find_map(|(_, note)| match *note {
         Note::Appended { number, .. } => {
-            unappended.retain(|own| *own != number);
+            unappended.retain(|other| *other != number);
             None
         }
         Note::Acknowledged { number } if unappended.contains(&number) => Some(text!(
@@ -91,6 +93,8 @@ fn taken_for_repeat(unappended: &mut Vec<u32>, world: &World, step: Step) -> Opt
     })
 }
 
+/// Checks the property `kept`. The logs are searched only after a confirmation, a delivery, a new leader or a loss
+/// of data.
 fn lost_record(exposed: &mut Exposed, world: &World, step: Step) -> Option<Text> {
     let mut has_changed = data_loss(world, step).is_some();
     for (broker, note) in notes(step) {
@@ -108,20 +112,21 @@ fn lost_record(exposed: &mut Exposed, world: &World, step: Step) -> Option<Text>
     repeat.or_else(|| missing_record(&exposed.records, world, exposed.newest_leader.filter(|_| has_changed)?))
 }
 
+/// Describes the first of the `(offset, number)` records that the newest leader lacks.
 fn missing_record(records: &[(Option<u32>, u32)], world: &World, (epoch, leader): (u32, NodeId)) -> Option<Text> {
     // Between two leaders, a record is lost only if no broker has it. A leader that has lost data in a crash is judged
     // only if it returns as the leader.
     let may_be_replaced = is_down(world, leader) && world.last_data_loss().is_some();
-    let is_in_office = disk(world, leader).view.epoch == epoch && !may_be_replaced;
+    let still_leads = disk(world, leader).view.epoch == epoch && !may_be_replaced;
     let &(offset, number) = records.iter().find(|(offset, number)| {
         let has = |id| match offset {
             Some(offset) => disk(world, id).entry(*offset).is_some_and(|entry| entry.number == *number),
             None => occurrences(world, id, *number) > 0,
         };
-        !world.protocol().broker_ids().filter(|id| !is_in_office || *id == leader).any(has)
+        !world.protocol().broker_ids().filter(|id| !still_leads || *id == leader).any(has)
     })?;
     let leader = leader.0 + 1;
-    Some(match (offset, is_in_office) {
+    Some(match (offset, still_leads) {
         (Some(offset), true) => text!(
             "m{number} was confirmed or delivered at offset {offset}, but B{leader}, the leader of epoch {epoch}, does not have it there.",
             "m{number} 曾在偏移量 {offset} 上被确认或投递，但纪元 {epoch} 的领导者 B{leader} 在那里没有它。"
@@ -137,14 +142,14 @@ fn missing_record(records: &[(Option<u32>, u32)], world: &World, (epoch, leader)
     })
 }
 
-/// The producer's numbers. Two records have the same one only after it has lost its counter.
+/// The sequence numbers that the producer has used. It uses one twice only after it has lost its counter.
 #[derive(Clone, Hash, Default)]
-struct Numbers {
+struct SequenceNumbers {
     highest: u32,
     reused: Vec<u32>,
 }
 
-impl Numbers {
+impl SequenceNumbers {
     fn observe(&mut self, step: Step) {
         if let Some(number) = made_record(step) {
             self.reused.extend((number <= self.highest).then_some(number));
@@ -153,11 +158,11 @@ impl Numbers {
     }
 
     fn records_with(&self, number: u32) -> usize {
-        1 + self.reused.iter().filter(|own| **own == number).count()
+        1 + self.reused.iter().filter(|other| **other == number).count()
     }
 }
 
-fn stored_twice(numbers: &mut Numbers, world: &World, step: Step) -> Option<Text> {
+fn stored_twice(numbers: &mut SequenceNumbers, world: &World, step: Step) -> Option<Text> {
     numbers.observe(step);
     told(step, |broker, note| match *note {
         Note::Appended { number, .. } if occurrences(world, broker, number) > numbers.records_with(number) => {
@@ -167,9 +172,9 @@ fn stored_twice(numbers: &mut Numbers, world: &World, step: Step) -> Option<Text
     })
 }
 
-fn applied_twice(numbers: &mut Numbers, world: &World, step: Step) -> Option<Text> {
+fn applied_twice(numbers: &mut SequenceNumbers, world: &World, step: Step) -> Option<Text> {
     numbers.observe(step);
-    let effects = |number| database(world).applied.iter().filter(|own| **own == number).count();
+    let effects = |number| database(world).applied.iter().filter(|other| **other == number).count();
     told(step, |_, note| match *note {
         Note::Applied { number, .. } if effects(number) > numbers.records_with(number) => {
             Some(text!("DB has applied m{number} twice.", "DB 把 m{number} 应用了两次。"))
@@ -195,7 +200,8 @@ fn is_settled(world: &World) -> bool {
         && view(world).committed >= disk(world, B1).end().offset
 }
 
-/// A committed offset does not show this: a reader may commit first, or a new record may take an offset that it has passed.
+/// Whether the database has applied every record of the log. The committed offset cannot tell: a reader may commit
+/// before it applies, or a new record may get an offset that is already committed.
 fn is_log_applied(world: &World) -> bool {
     let applied = &database(world).applied;
     // Both lists are usually in the same order, so one pass suffices.

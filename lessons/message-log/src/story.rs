@@ -1,4 +1,5 @@
-//! The teaching, and what the four stories share.
+//! Lists the message log's stories, says what its leader can do at present, and has the conditions, actions and
+//! pins that the four stories share.
 
 mod acks;
 mod epochs;
@@ -14,7 +15,7 @@ use engine::sim::{Input, NodeFault, NodeId, Power};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Teaching};
-use kit::{ask, is_awake, is_down, noted, talks};
+use kit::{YES, ask, is_awake, is_down, noted, talks};
 
 type Script = kit::session::story::Script<MessageLog>;
 type Card = kit::session::story::Card<MessageLog>;
@@ -100,10 +101,10 @@ fn appends(step: Step) -> bool {
 
 /// Answers a question with "yes" when the producer gets a confirmation.
 fn yes_if_confirmed(_: &World, step: Step) -> Option<usize> {
-    noted(step, |_, note| matches!(note, Note::Acknowledged { .. })).then_some(1)
+    noted(step, |_, note| matches!(note, Note::Acknowledged { .. })).then_some(YES)
 }
 
-/// The request for the record with this number, unless that was made.
+/// Asks the producer for a new record, unless it has already made the one with this number.
 fn send(world: &World, number: u32) -> Option<Input> {
     let producer = world.protocol().producer();
     (disk(world, producer).counter < number).then(|| ask(producer, &Request::Send))
@@ -125,13 +126,14 @@ fn heal(world: &World) -> Option<Input> {
     world.network().cuts().next().map(|_| Input::HealAll)
 }
 
-/// The records of these brokers at an offset.
+/// Pins these brokers' cells at an offset in the table of logs.
 fn cells(seen: &Seen, brokers: &[NodeId], offset: u64) -> Option<Subject> {
     seen.once_card_reached(Subject::Cells(brokers.iter().map(|id| (*id, offset)).collect()))
 }
 
 fn in_sync_set(seen: &Seen) -> Option<Subject> {
-    seen.once_card_reached(Subject::Set(0))
+    const IN_SYNC_SET: usize = 0;
+    seen.once_card_reached(Subject::Set(IN_SYNC_SET))
 }
 
 fn produce(seen: &Seen) -> Option<Subject> {
@@ -150,7 +152,7 @@ fn controller_fact(seen: &Seen, fact: &'static str) -> Option<Subject> {
     seen.fact(seen.world.protocol().controller(), fact)
 }
 
-/// The learner's own faults can bring a card about in another way.
+/// Pins the controller. It is also the fallback when the learner's own faults leave a card nothing else to pin.
 fn controller(seen: &Seen) -> Option<Subject> {
     seen.node(seen.world.protocol().controller())
 }

@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The message log's tasks, in which the learner makes it lose, skip or repeat a record, and the runs that refute
+//! common mistakes about copies, watermarks and readers.
 
 use crate::MessageLogLesson as This;
 use crate::cluster::{Step, World, copies, disk, view};
@@ -23,11 +24,13 @@ pub fn tasks() -> Vec<Task<MessageLog>> {
             never world.last_data_loss().is_some() => ("no disk loses data", "没有磁盘丢失数据");
             milestone lacks_safe_record(world) => ("a broker lacks a record that is within a watermark", "有代理缺少水位线之内的记录");
         }),
-        task!("skip", settings: ["variant" = "commit-first", "brokers" = 1, "consumers" = 2], breaks "no-gap" after |world, _| {
+        task!("skip", settings: ["variant" = "commit-first", "brokers" = 1, "consumers" = 2],
+          breaks "no-gap" after |world, _| {
             never world.last_data_loss().is_some() => ("no disk loses data", "没有磁盘丢失数据");
             milestone view(world).committed > 0 => ("an offset is committed", "有偏移量被提交");
         }),
-        task!("zombie", settings: ["variant" = "no-offset-check", "brokers" = 1, "consumers" = 2], |world, step, it: Effects| {
+        task!("zombie", settings: ["variant" = "no-offset-check", "brokers" = 1, "consumers" = 2],
+          |world, step, it: Effects| {
             never crashed(step) => ("no node crashes", "没有节点崩溃");
             milestone view(world).generation > 1 => ("K replaces the reader", "K 更换了读取者");
             it.has_shared_record => ("C1 and C2 both apply the same record", "C1 和 C2 应用了同一条记录");
@@ -43,7 +46,8 @@ pub fn refutations() -> Vec<Refutation<MessageLog>> {
     vec![
         mistake!("all-is-three", script: "one-copy", settings: ["min_insync" = 1], solves "one-copy"),
         mistake!("beyond-watermark", script: "forget", settings: ["variant" = "cut-to-watermark"], breaks "kept"),
-        mistake!("one-reader", script: "zombie", settings: ["variant" = "no-offset-check", "brokers" = 1, "consumers" = 2], solves "zombie"),
+        mistake!("one-reader", script: "zombie", settings: ["variant" = "no-offset-check", "brokers" = 1, "consumers" = 2],
+            solves "zombie"),
     ]
 }
 
@@ -55,6 +59,7 @@ fn confirms_after_election(world: &World, step: Step) -> bool {
     noted(step, |broker, note| matches!(note, Note::Confirmed { .. }) && disk(world, broker).view.epoch > 1)
 }
 
+/// Whether some broker's log ends before another broker's watermark.
 fn lacks_safe_record(world: &World) -> bool {
     let disks = || world.protocol().broker_ids().map(|id| disk(world, id));
     disks().map(|disk| disk.end().offset).min() < disks().map(|disk| disk.watermark).max()

@@ -8,7 +8,7 @@ use core::ops::Range;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{NodeId, What};
 use kit::scene::{
-    Cell, Column, Fact, Form, LogCell, LogRow, NodeKind, NodeTable, Pictogram, Piece, SceneSet, Spot, Tint, Zone,
+    Cell, Column, Fact, Form, LogCell, LogRow, NodeKind, NodeTable, Pictogram, Piece, Point, SceneSet, Spot, Tint, Zone,
 };
 use kit::session::{Lesson, LogWords, Logs, NodeFacts, Params, Picture};
 use kit::{disk_row, memory_row};
@@ -16,21 +16,34 @@ use kit::{disk_row, memory_row};
 /// How many of its last records a plate shows.
 const RECORDS_SHOWN: usize = 4;
 
-/// A node's place on a wide stage and on a tall one.
-type Place = [[f64; 2]; 2];
+/// Where a node stands, as fractions of the stage's width and height.
+#[derive(Copy, Clone)]
+struct Position {
+    laptop: Point,
+    phone: Point,
+}
 
-/// B1, B2, B3, K, DB, P, C1 and C2.
-#[rustfmt::skip]
-const REPLICATED: [Place; 8] = [
-    [[0.0, 0.78], [0.0, 0.5]], [[0.52, 0.5], [1.0, 0.5]], [[0.52, 1.0], [1.0, 1.0]],
-    [[0.42, 0.0], [1.0, 0.0]], [[1.0, 0.0], [0.5, 1.0]], [[0.0, 0.0], [0.0, 0.0]],
-    [[1.0, 0.75], [0.0, 1.0]], [[0.71, 0.0], [0.5, 0.0]],
+const BROKERS_MAX: usize = 3;
+
+/// The layout with several brokers, in the order of the nodes.
+const REPLICATED: [Position; 8] = [
+    Position { laptop: Point { x: 0.0, y: 0.78 }, phone: Point { x: 0.0, y: 0.5 } }, // B1
+    Position { laptop: Point { x: 0.52, y: 0.5 }, phone: Point { x: 1.0, y: 0.5 } }, // B2
+    Position { laptop: Point { x: 0.52, y: 1.0 }, phone: Point { x: 1.0, y: 1.0 } }, // B3
+    Position { laptop: Point { x: 0.42, y: 0.0 }, phone: Point { x: 1.0, y: 0.0 } }, // controller
+    Position { laptop: Point { x: 1.0, y: 0.0 }, phone: Point { x: 0.5, y: 1.0 } },  // database
+    Position { laptop: Point { x: 0.0, y: 0.0 }, phone: Point { x: 0.0, y: 0.0 } },  // producer
+    Position { laptop: Point { x: 1.0, y: 0.75 }, phone: Point { x: 0.0, y: 1.0 } }, // C1
+    Position { laptop: Point { x: 0.71, y: 0.0 }, phone: Point { x: 0.5, y: 0.0 } }, // C2
 ];
-/// B1, K, DB, P, C1 and C2. With one broker, the consumers are the subject.
-#[rustfmt::skip]
-const SINGLE: [Place; 6] = [
-    [[0.0, 0.5], [0.62, 0.0]], [[1.0, 0.0], [0.0, 1.0]], [[1.0, 1.0], [1.0, 1.0]], [[0.0, 0.0], [0.0, 0.0]],
-    [[0.45, 0.1], [0.0, 0.47]], [[0.45, 0.9], [1.0, 0.47]],
+/// The layout with one broker, which puts the consumers in the middle.
+const SINGLE: [Position; 6] = [
+    Position { laptop: Point { x: 0.0, y: 0.5 }, phone: Point { x: 0.62, y: 0.0 } }, // B1
+    Position { laptop: Point { x: 1.0, y: 0.0 }, phone: Point { x: 0.0, y: 1.0 } },  // controller
+    Position { laptop: Point { x: 1.0, y: 1.0 }, phone: Point { x: 1.0, y: 1.0 } },  // database
+    Position { laptop: Point { x: 0.0, y: 0.0 }, phone: Point { x: 0.0, y: 0.0 } },  // producer
+    Position { laptop: Point { x: 0.45, y: 0.1 }, phone: Point { x: 0.0, y: 0.47 } }, // C1
+    Position { laptop: Point { x: 0.45, y: 0.9 }, phone: Point { x: 1.0, y: 0.47 } }, // C2
 ];
 
 const COLUMNS: &[Column] = &[
@@ -44,17 +57,18 @@ impl Picture for MessageLogLesson {
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let protocol = Self::protocol(params);
-        let places = match usize::from(protocol.brokers) {
+        let positions = match usize::from(protocol.brokers) {
             1 => SINGLE.to_vec(),
-            count => [&REPLICATED[..count], &REPLICATED[3..]].concat(),
+            count => [&REPLICATED[..count], &REPLICATED[BROKERS_MAX..]].concat(),
         };
-        let zone = |(id, [wide, tall]): (NodeId, Place)| {
-            let spot = |[x, y]: [f64; 2], width_px| Spot::on_stage().x(x).y(y).box_width_px(width_px).box_rows(2);
-            let has_offset = protocol.brokers == 1 && [protocol.controller(), protocol.database()].contains(&id);
-            let (wide_px, tall_px) = if has_offset { (220.0, 175.0) } else { (185.0, 120.0) };
-            Zone::of(Form::Line, [id]).on_laptop(spot(wide, wide_px)).on_phone(spot(tall, tall_px))
+        let zone = |(id, Position { laptop, phone }): (NodeId, Position)| {
+            let shows_offset = protocol.brokers == 1 && [protocol.controller(), protocol.database()].contains(&id);
+            let (laptop_px, phone_px) = if shows_offset { (220.0, 175.0) } else { (185.0, 120.0) };
+            Zone::of(Form::Line, [id])
+                .on_laptop(Spot::on_stage().x(laptop.x).y(laptop.y).box_width_px(laptop_px).box_rows(2))
+                .on_phone(Spot::on_stage().x(phone.x).y(phone.y).box_width_px(phone_px).box_rows(2))
         };
-        (0..protocol.brokers + 3 + protocol.consumers).map(NodeId).zip(places).map(zone).collect()
+        (0..protocol.brokers + 3 + protocol.consumers).map(NodeId).zip(positions).map(zone).collect()
     }
     fn table(params: &Params) -> Option<&'static NodeTable> {
         (Self::protocol(params).brokers > 1).then_some(&const { NodeTable::ring(Pictogram::Server, COLUMNS) })
@@ -183,6 +197,7 @@ fn controller_facts(world: &World, lang: Lang, facts: &mut NodeFacts) {
         ("reader", lang.pick("reader", "读取者"), name(view.reader)),
         ("offset", lang.pick("committed offset", "已提交偏移量"), view.committed.to_string()),
     ];
+    // The plate shows the first two rows. With one broker, those are the reader and its offset.
     if world.protocol().brokers == 1 {
         rows.rotate_left(2);
     }

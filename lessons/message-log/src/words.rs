@@ -74,11 +74,11 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Produce { number } => {
             kind: Client, exchange: Asks, letters: "S", handler: "on_produce",
-            label: ("store", "保存"), badge: chip(*number),
+            label: ("store", "保存"), chip: chip(*number),
         }
         Ack { number } => {
             kind: Client, exchange: Answers, letters: "Y", handler: "on_ack",
-            label: ("saved", "已保存"), badge: chip(*number),
+            label: ("saved", "已保存"), chip: chip(*number),
         }
         TooFew => {
             kind: Client, exchange: Answers, letters: "no", handler: "on_message",
@@ -108,7 +108,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Records { entries, .. } => {
             kind: Data, exchange: Answers, letters: "R", handler: "on_records",
-            label: ("copy", "复制"), badge: batch(entries),
+            label: ("copy", "复制"), chip: batch(entries),
         }
         Diverged { limit, .. } => {
             kind: Control, exchange: Answers, letters: "X", handler: "on_diverged",
@@ -126,11 +126,11 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Deliver { number, .. } => {
             kind: Client, exchange: Answers, letters: "D", handler: "on_deliver",
-            label: ("deliver", "投递"), badge: chip(*number),
+            label: ("deliver", "投递"), chip: chip(*number),
         }
         Apply { number, .. } => {
             kind: Data, exchange: Asks, letters: "A", handler: "on_apply",
-            label: ("apply", "应用"), badge: chip(*number),
+            label: ("apply", "应用"), chip: chip(*number),
         }
         Applied { .. } => {
             kind: Data, exchange: Answers, letters: "a", handler: "on_step_done",

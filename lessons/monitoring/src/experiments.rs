@@ -1,5 +1,5 @@
-//! The lesson's experiments on its own monitor: which short outages it detects, and how quickly error budget alerts
-//! fire and clear.
+//! Experiments on the monitor: which short outages it detects, how quickly error budget alerts fire and clear, and
+//! how early it warns of a full disk.
 
 #[cfg(test)]
 mod known;
@@ -7,6 +7,7 @@ mod noise;
 mod real;
 
 use super::setup::GUARD;
+use crate::parts::HONEST;
 use crate::protocol::{Alert, Disks, GUARD_PPM, HOUR, Monitoring, Note, Rule, SCRAPE_EVERY, TREND, Variant};
 use engine::i18n::Text;
 use engine::sim::{
@@ -23,19 +24,34 @@ use kit::sweep::{self};
 const SERVER: NodeId = NodeId(0);
 /// The latency of every message.
 const DELAY: Micros = Micros::from_ms(12);
-/// When a trial begins: the monitor has asked often enough by then.
+/// The earliest start of a trial's fault. The monitor has enough samples by then.
 const BEGIN: Micros = Micros::from_s(3);
-/// The random stream of that moment; nodes and links have the streams below it.
+/// The id of the random stream that chooses when the fault starts. Nodes and links use lower ids.
 const BEGIN_STREAM: u64 = 1 << 33;
 
+// The series of the experiment on short outages, by what detects the outage.
+const BY_PROBES: usize = 0;
+const BY_USERS: usize = 1;
+
+// The series of an experiment that has only one.
+const MEASURED: usize = 0;
+
+// The series of the experiment on when an alert clears.
+const LONG_WINDOW: usize = 0;
+const BOTH_WINDOWS: usize = 1;
+
+// The series of the experiment on disk warnings.
+const BY_TREND: usize = 0;
+const BY_LIMIT: usize = 1;
+
 /// The alert that a trial watches for, and when it fired and cleared.
-struct Lookout {
+struct AlertTimes {
     alert: Alert,
     fires_at: Option<Micros>,
     ends_at: Option<Micros>,
 }
 
-impl Sink<Monitoring> for Lookout {
+impl Sink<Monitoring> for AlertTimes {
     fn record(&mut self, record: Record<Monitoring>) {
         let What::Noted { note, .. } = record.what else {
             return;
@@ -55,7 +71,7 @@ impl Sink<Monitoring> for Lookout {
 /// A world with one server, and an observer that watches it for an alert.
 struct Trial {
     world: World<Monitoring>,
-    seen: Lookout,
+    times: AlertTimes,
 }
 
 impl Trial {
@@ -63,20 +79,20 @@ impl Trial {
         let link = LinkSettings::with_latency(Latency::Fixed(DELAY));
         Self {
             world: World::new(monitoring, WorldConfig { seed, link }),
-            seen: Lookout { alert, fires_at: None, ends_at: None },
+            times: AlertTimes { alert, fires_at: None, ends_at: None },
         }
     }
 
     /// Runs until a time, or until `done`.
-    fn run(&mut self, until: Micros, done: fn(&Lookout) -> bool) {
-        while !done(&self.seen) && self.world.next_at().is_some_and(|next| next < until) {
-            self.world.step(&mut self.seen);
+    fn run(&mut self, until: Micros, done: fn(&AlertTimes) -> bool) {
+        while !done(&self.times) && self.world.next_at().is_some_and(|next| next < until) {
+            self.world.step(&mut self.times);
         }
     }
 
     fn act(&mut self, fault: NodeFault, at: Micros) {
         self.run(at, |_| false);
-        self.world.apply(&Input::node(SERVER, fault), at, &mut self.seen);
+        self.world.apply(&Input::node(SERVER, fault), at, &mut self.times);
     }
 }
 
@@ -85,19 +101,18 @@ fn begin(seed: u64) -> Micros {
     BEGIN + Random::stream(seed, BEGIN_STREAM).span(Micros::ZERO, SCRAPE_EVERY)
 }
 
-/// The server is down for `down_ms` milliseconds. Returns 1 if this is detected, by the monitor's own probes
-/// (series 0) or by the users' metrics.
+/// Takes the server down for `down_ms` milliseconds. Returns 1 if the alert of the series fires, and otherwise 0.
 fn notices(series: usize, down_ms: f64, seed: u64) -> Option<f64> {
     let alert = match series {
-        0 => Alert::Silent { node: SERVER },
+        BY_PROBES => Alert::Silent { node: SERVER },
         _ => Alert::Errors,
     };
     let (from, down) = (begin(seed), Micros::from_ms(down_ms as u64));
     let mut trial = Trial::new(Monitoring::new(1), alert, seed);
     trial.act(NodeFault::Crash, from);
     trial.act(NodeFault::Restart, from + down);
-    trial.run(from + down + BEGIN, |seen| seen.fires_at.is_some());
-    Some(f64::from(u8::from(trial.seen.fires_at.is_some())))
+    trial.run(from + down + BEGIN, |times| times.fires_at.is_some());
+    Some(f64::from(u8::from(trial.times.fires_at.is_some())))
 }
 
 fn ms(span: Micros) -> f64 {
@@ -108,13 +123,13 @@ static NOTICED_THEORY: [Theory; 3] = [
     Theory {
         label: Text::new("theory: health checks", "理论：健康检查"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(BY_PROBES),
         value: |_, down_ms| Some((down_ms / ms(SCRAPE_EVERY) - 2.0).clamp(0.0, 1.0)),
     },
     Theory {
         label: Text::new("theory: users' numbers", "理论：用户的数据"),
         tint: Tint(3),
-        about: Some(1),
+        about: Some(BY_USERS),
         value: |_, down_ms| {
             let every = ms(Monitoring::new(1).ask_every);
             Some((down_ms / every - 1.0).clamp(0.0, 1.0))
@@ -129,7 +144,7 @@ static NOTICED_THEORY: [Theory; 3] = [
 ];
 
 /// A service that promises 99 %, with fifty requests a second so that shares are exact.
-fn promising(variant: Variant) -> Monitoring {
+fn service_with_budget(variant: Variant) -> Monitoring {
     Monitoring {
         ask_every: Micros::from_ms(20),
         budget_ppm: Some(10_000),
@@ -159,44 +174,44 @@ const LONGEST: Micros = Micros(HOUR.0 * 6);
 /// that takes, and the trial at that point.
 fn until_alert(params: &Params, variant: Variant, percent: f64, seed: u64) -> Option<(f64, Trial)> {
     let from = begin(seed);
-    let monitoring = Monitoring { is_eager: is_eager(params), ..promising(variant) };
+    let monitoring = Monitoring { is_eager: is_eager(params), ..service_with_budget(variant) };
     let mut trial = Trial::new(monitoring, first_rule(percent).alert, seed);
     trial.act(NodeFault::Lie(Lie(percent as u16)), from);
-    trial.run(from + LONGEST, |seen| seen.fires_at.is_some());
-    let took = trial.seen.fires_at? - from;
+    trial.run(from + LONGEST, |times| times.fires_at.is_some());
+    let took = trial.times.fires_at? - from;
     Some((took.0 as f64 / 1e6, trial))
 }
 
-/// The failures end when the alert fires: after how many seconds it ends, too.
-fn until_over(params: &Params, series: usize, percent: f64, seed: u64) -> Option<f64> {
-    let variant = [Variant::OneWindow, Variant::None][series];
+/// Stops the failures as soon as the alert fires. Returns the seconds until the alert clears.
+fn until_cleared(params: &Params, series: usize, percent: f64, seed: u64) -> Option<f64> {
+    let variant = if series == LONG_WINDOW { Variant::OneWindow } else { Variant::None };
     let (_, mut trial) = until_alert(params, variant, percent, seed)?;
-    let cured = trial.seen.fires_at?;
-    trial.act(NodeFault::Lie(Lie(0)), cured);
-    trial.run(cured + LONGEST, |seen| seen.ends_at.is_some());
-    Some((trial.seen.ends_at? - cured).0 as f64 / 1e6)
+    let repaired_at = trial.times.fires_at?;
+    trial.act(NodeFault::Lie(HONEST), repaired_at);
+    trial.run(repaired_at + LONGEST, |times| times.ends_at.is_some());
+    Some((trial.times.ends_at? - repaired_at).0 as f64 / 1e6)
 }
 
 /// The rule that fires first at this failure rate: the slow one, if the fast one's limit is never reached.
 fn first_rule(percent: f64) -> Rule {
-    promising(Variant::None).rules()[usize::from(percent * 1e4 <= fast().limit_ppm as f64)]
+    service_with_budget(Variant::None).rules()[usize::from(percent * 1e4 <= fast().limit_ppm as f64)]
 }
 
 /// The rule of the fast alert.
 fn fast() -> Rule {
-    promising(Variant::None).rules()[0]
+    service_with_budget(Variant::None).rules()[0]
 }
 
 fn seconds(span: Micros) -> f64 {
     span.0 as f64 / 1e6
 }
 
-/// How long a window has to be full of such failures until the limit is reached.
+/// For how many seconds `percent` of the requests must fail until a window reaches its rule's limit.
 fn until_limit(window: Micros, percent: f64) -> f64 {
     seconds(window) * (first_rule(percent).limit_ppm as f64 / 1e4) / percent
 }
 
-/// How old the newest sample is on average when the monitor judges, and half a round more until it does.
+/// The monitor's mean delay in seconds: half a round until it takes a sample, and a round until it evaluates it.
 fn lag() -> f64 {
     seconds(SCRAPE_EVERY) * 1.5
 }
@@ -210,7 +225,7 @@ static BEGIN_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(MEASURED),
         value: |params, percent| match real::is_chosen(params) {
             true => Some(real::until_limit(percent) + burn_lag(params)),
             false => Some(until_limit(first_rule(percent).long, percent) + burn_lag(params)),
@@ -225,7 +240,7 @@ static BEGIN_THEORY: [Theory; 2] = [
 ];
 
 /// How long the fast alert goes on after failures that have just reached its limit; `None` if it never fires.
-fn goes_on(window: Micros, percent: f64) -> Option<f64> {
+fn alert_lingers_for(window: Micros, percent: f64) -> Option<f64> {
     (first_rule(percent).alert == fast().alert).then(|| seconds(window) - until_limit(window, percent))
 }
 
@@ -233,14 +248,14 @@ static END_THEORY: [Theory; 3] = [
     Theory {
         label: Text::new("theory: long window", "理论：长窗口"),
         tint: Tint(5),
-        about: Some(0),
-        value: |params, percent| Some(goes_on(fast().long, percent)? + burn_lag(params)),
+        about: Some(LONG_WINDOW),
+        value: |params, percent| Some(alert_lingers_for(fast().long, percent)? + burn_lag(params)),
     },
     Theory {
         label: Text::new("theory: both windows", "理论：长短窗口"),
         tint: Tint(3),
-        about: Some(1),
-        value: |params, percent| Some(goes_on(fast().short, percent)? + burn_lag(params)),
+        about: Some(BOTH_WINDOWS),
+        value: |params, percent| Some(alert_lingers_for(fast().short, percent)? + burn_lag(params)),
     },
     Theory {
         label: Text::new("“It ends with the failures”", "“故障一结束，告警就解除”"),
@@ -266,32 +281,32 @@ static LEAD_PARAMS: [Param; 4] = [
 ];
 
 /// Requests fill the given percentage of a disk per second. Returns how many seconds of warning the monitor gives
-/// before the first request finds no space. Series 0 uses the trend, series 1 a threshold of 90 %.
+/// before the first request finds no space. It warns by the trend, or at a fixed limit of 90 %.
 fn lead(params: &Params, series: usize, percent: f64, seed: u64) -> f64 {
     let chosen = params.of(&LEAD_PARAMS);
     let mut monitoring = Monitoring::new(1);
-    let each = percent * 1e4 * seconds(monitoring.ask_every);
+    let ppm_per_request = percent * 1e4 * seconds(monitoring.ask_every);
     monitoring.disks = Some(Disks {
         ahead: chosen.ms("ahead_ms"),
         is_guarded: chosen.is_on("guard"),
         pending_for: chosen.ms("for_ms"),
-        ..Disks::new(each as u32, series == 0)
+        ..Disks::new(ppm_per_request as u32, series == BY_TREND)
     });
     let mut trial = Trial::new(monitoring, Alert::FullSoon { node: SERVER }, seed);
     let latency = Latency::Uniform(Micros(DELAY.0 / 2), Micros(DELAY.0 * 3 / 2));
     let change = Input::Link(LinkTo::All, LinkChange::Latency(latency));
-    trial.world.apply(&change, Micros::ZERO, &mut trial.seen);
+    trial.world.apply(&change, Micros::ZERO, &mut trial.times);
     let has_failed = |world: &World<Monitoring>| {
         let users = world.node(world.protocol().users());
         users.and_then(|node| node.users())?.log.last().copied()
     };
     while has_failed(&trial.world).is_none_or(|(_, ok)| ok) {
-        trial.world.step(&mut trial.seen);
+        trial.world.step(&mut trial.times);
     }
-    trial.seen.fires_at.map_or(0.0, |at| seconds(trial.world.now() - at))
+    trial.times.fires_at.map_or(0.0, |at| seconds(trial.world.now() - at))
 }
 
-/// The samples that a line needs have to be there first.
+/// The seconds of warning that the trend gives in theory. No warning comes before the samples span `TREND`.
 fn lead_by_trend(params: &Params, percent: f64) -> f64 {
     let chosen = params.of(&LEAD_PARAMS);
     let lead = seconds(chosen.ms("ahead_ms")).min(100.0 / percent - seconds(TREND));
@@ -310,13 +325,13 @@ static LEAD_THEORY: [Theory; 3] = [
     Theory {
         label: Text::new("theory: trend", "理论：趋势"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(BY_TREND),
         value: |params, percent| Some(remaining(params, lead_by_trend(params, percent))),
     },
     Theory {
         label: Text::new("theory: fixed limit", "理论：固定上限"),
         tint: Tint(3),
-        about: Some(1),
+        about: Some(BY_LIMIT),
         value: |params, percent| Some(remaining(params, 10.0 / percent)),
     },
     Theory {
@@ -383,7 +398,7 @@ pub static EXPERIMENTS: [Experiment; 6] = [
                 Series { label: Text::new("both windows", "长短两个窗口"), tint: Tint(3) },
             ]
         },
-        trial: until_over,
+        trial: until_cleared,
         summary: Summary::Mean,
         theory: &END_THEORY,
         trials: 100,
@@ -415,6 +430,14 @@ mod tests {
     use super::*;
     use kit::session::measurement::Measurement;
 
+    // Indexes into `EXPERIMENTS`.
+    pub(super) const SHORT_OUTAGE: usize = 0;
+    pub(super) const BURN_BEGIN: usize = 1;
+    pub(super) const BURN_END: usize = 2;
+    pub(super) const DISK_LEAD: usize = 3;
+    /// The index of the deliberately wrong formula, in an experiment with two series.
+    const MISTAKE: usize = 2;
+
     fn measured(experiment: &'static Experiment, trials: u32) -> Measurement {
         testkit::Trials::of(experiment, &[]).measured(trials)
     }
@@ -423,9 +446,9 @@ mod tests {
     fn errors(run: &Measurement, series: usize, theory: usize) -> Vec<f64> {
         let points = 0..run.xs().len();
         let error = |point| {
-            let said = run.theory(series, point)[theory].expect("it says something everywhere");
+            let predicted = run.theory(series, point)[theory].expect("it says something everywhere");
             let found = run.sample(series, point).expect("every trial ends").value;
-            (found - said).abs()
+            (found - predicted).abs()
         };
         points.map(error).collect()
     }
@@ -436,40 +459,41 @@ mod tests {
 
     #[test]
     fn short_outages_escape_the_monitors_questions_and_not_the_users() {
-        let run = measured(&EXPERIMENTS[0], 400);
-        for series in [0, 1] {
+        let run = measured(&EXPERIMENTS[SHORT_OUTAGE], 400);
+        for series in [BY_PROBES, BY_USERS] {
             let errors = errors(&run, series, series);
             assert!(all_below(&errors, 0.08), "{errors:?}");
         }
-        assert!(!all_below(&errors(&run, 0, 2), 0.5));
+        assert!(!all_below(&errors(&run, BY_PROBES, MISTAKE), 0.5));
     }
 
     #[test]
     fn the_fast_alert_comes_when_the_limit_of_the_hour_is_reached() {
-        let run = measured(&EXPERIMENTS[1], 40);
-        let errors = errors(&run, 0, 0);
+        let run = measured(&EXPERIMENTS[BURN_BEGIN], 40);
+        let (right_formula, wrong_formula) = (0, 1);
+        let errors = errors(&run, MEASURED, right_formula);
         assert!(all_below(&errors, 0.2), "{errors:?}");
-        let mistakes = self::errors(&run, 0, 1);
+        let mistakes = self::errors(&run, MEASURED, wrong_formula);
         assert!(!all_below(&mistakes, 5.0), "{mistakes:?}");
     }
 
     #[test]
     fn a_short_window_ends_the_alert_and_a_long_one_keeps_it() {
-        let run = measured(&EXPERIMENTS[2], 40);
-        for series in [0, 1] {
+        let run = measured(&EXPERIMENTS[BURN_END], 40);
+        for series in [LONG_WINDOW, BOTH_WINDOWS] {
             let errors = errors(&run, series, series);
             assert!(all_below(&errors, 0.3), "{errors:?}");
         }
-        assert!(!all_below(&errors(&run, 0, 2), 5.0));
+        assert!(!all_below(&errors(&run, LONG_WINDOW, MISTAKE), 5.0));
     }
 
     #[test]
     fn a_trend_warns_equally_early_and_a_limit_does_not() {
-        let run = measured(&EXPERIMENTS[3], 20);
-        for series in [0, 1] {
+        let run = measured(&EXPERIMENTS[DISK_LEAD], 20);
+        for series in [BY_TREND, BY_LIMIT] {
             let errors = errors(&run, series, series);
             assert!(all_below(&errors, 0.6), "{errors:?}");
         }
-        assert!(!all_below(&errors(&run, 1, 2), 3.0));
+        assert!(!all_below(&errors(&run, BY_LIMIT, MISTAKE), 3.0));
     }
 }

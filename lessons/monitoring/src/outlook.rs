@@ -15,8 +15,8 @@ fn reached(world: &World<Monitoring>, by: NodeId) -> usize {
 }
 
 pub fn outlook(world: &World<Monitoring>, lang: Lang) -> Outlook {
-    let it = world.protocol();
-    let (users, monitor, all) = (it.users(), it.monitor(), it.servers);
+    let monitoring = world.protocol();
+    let (users, monitor, all) = (monitoring.users(), monitoring.monitor(), monitoring.servers);
     let mut sentence = match is_awake(world, users) {
         true => say!(
             lang,
@@ -26,7 +26,7 @@ pub fn outlook(world: &World<Monitoring>, lang: Lang) -> Outlook {
         ),
         false => say!(lang, "Users cannot send requests", "用户无法发出请求"),
     };
-    sentence += &it
+    sentence += &monitoring
         .server_ids()
         .filter(|id| talks(world, users, *id))
         .find_map(|id| {
@@ -44,12 +44,12 @@ pub fn outlook(world: &World<Monitoring>, lang: Lang) -> Outlook {
             })
         })
         .unwrap_or_default();
-    let (checked, is_heard) = (reached(world, monitor), hears(world, monitor, it.operator()));
-    let rest = match talks(world, monitor, users) {
+    let (checked, can_alert) = (reached(world, monitor), hears(world, monitor, monitoring.operator()));
+    let monitor_status = match talks(world, monitor, users) {
         _ if !is_awake(world, monitor) => {
             say!(lang, "is not running, so no alert can fire or end", "没有运行，无法发出或解除告警")
         }
-        _ if !is_heard => say!(
+        _ if !can_alert => say!(
             lang,
             "can check {checked} of {all}, but cannot alert the operator",
             "能检查 {all} 台中的 {checked} 台，但无法通知运维人员"
@@ -65,17 +65,23 @@ pub fn outlook(world: &World<Monitoring>, lang: Lang) -> Outlook {
             "能检查 {all} 台中的 {checked} 台，也能通知运维人员"
         ),
     };
-    Outlook::new(Some(monitor), say!(lang, "{sentence}. The monitor {rest}.", "{sentence}。监控器{rest}。"))
+    Outlook::new(
+        Some(monitor),
+        say!(lang, "{sentence}. The monitor {monitor_status}.", "{sentence}。监控器{monitor_status}。"),
+    )
 }
 
+/// The label for one side of a partition: what the users, the monitor or the operator can still do there.
 pub fn side(world: &World<Monitoring>, nodes: &[NodeId], lang: Lang) -> Option<String> {
-    let (it, all) = (world.protocol(), world.protocol().servers);
-    Some(match *nodes.iter().filter(|id| **id >= it.users() && is_awake(world, **id)).min()? {
-        id if id == it.users() => say!(lang, "users reach {} of {all}", "用户能联系 {}/{all} 台", reached(world, id)),
-        id if id == it.monitor() => {
+    let (monitoring, all) = (world.protocol(), world.protocol().servers);
+    Some(match *nodes.iter().filter(|id| **id >= monitoring.users() && is_awake(world, **id)).min()? {
+        id if id == monitoring.users() => {
+            say!(lang, "users reach {} of {all}", "用户能联系 {}/{all} 台", reached(world, id))
+        }
+        id if id == monitoring.monitor() => {
             say!(lang, "monitor checks {} of {all}", "监控器能检查 {}/{all} 台", reached(world, id))
         }
-        id if hears(world, it.monitor(), id) => return None,
+        id if hears(world, monitoring.monitor(), id) => return None,
         _ => say!(lang, "no alert can arrive", "收不到告警"),
     })
 }

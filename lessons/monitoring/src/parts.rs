@@ -1,9 +1,12 @@
-//! The parts of the world that everything here speaks of: the users, the monitor and the operator.
+//! Queries on the state of the users, the monitor, the operator and the servers' disks.
 
 use crate::protocol::{Alert, FULL_PPM, Monitor, Monitoring, Operator, Target, Users};
-use engine::sim::{NodeId, World};
+use engine::sim::{Lie, NodeId, World};
 
-/// The users' entry, unless it is down.
+/// A server without a fault. `Lie(n)`, up to 100, makes it fail n % of its requests.
+pub const HONEST: Lie = Lie(0);
+
+/// The node that sends all users' requests, unless it is down.
 pub fn users(world: &World<Monitoring>) -> Option<&Users> {
     world.node(world.protocol().users())?.users()
 }
@@ -41,8 +44,8 @@ pub fn is_alarmed(world: &World<Monitoring>) -> bool {
 
 /// Whether the operator has been woken by an alert about requests that fail.
 pub fn is_woken(world: &World<Monitoring>) -> bool {
-    let mut told = operator(world).into_iter().flat_map(|operator| &operator.firing);
-    told.any(|alert| is_about_failures(*alert))
+    let mut known_alerts = operator(world).into_iter().flat_map(|operator| &operator.firing);
+    known_alerts.any(|alert| is_about_failures(*alert))
 }
 
 /// How full the disk of a server is, in parts per million.

@@ -1,4 +1,4 @@
-//! The claims: failures that hurt users are noticed, nothing counts as healthy until it is known to be, and the
+//! The properties: failures that hurt users are noticed, nothing counts as healthy until it is known to be, and the
 //! monitor's own absence is detected.
 
 mod claims;
@@ -11,8 +11,10 @@ use super::MonitoringLesson as This;
 use super::parts::{all_answer, is_alarmed, is_woken, warns_early};
 use super::setup::BROKEN;
 use crate::protocol::Monitoring;
-use claims::{AllClear, Missed, Noticed, Stale, Told, TrueCounts, always, noticed_within, seconds};
-use disks::{Foreseen, Warranted, guard_delays, is_steady, noise_delays, noise_margin_ppm};
+use claims::{
+    AllClear, DeadMonitorNoticed, NoStaleAlert, Noticed, OperatorInformed, TrueCounts, always, noticed_within, seconds,
+};
+use disks::{Foreseen, NoFalseWarning, guard_delays, is_steady, noise_delays, noise_margin_ppm};
 use engine::checks::{Watch, sometimes};
 use engine::explore::{Planned, random};
 use engine::i18n::{Text, text};
@@ -23,7 +25,7 @@ use kit::{Setting, flight_scan, given, seen};
 
 impl Claims for MonitoringLesson {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
-    // Each property names what excuses it.
+    // Each property checks its own assumptions, so a loss of data does not suspend them all.
     const ASSUMES_DURABLE_DISKS: bool = false;
     const PROMISES: &'static [Promise] = &[
         Promise::new(
@@ -65,12 +67,12 @@ impl Claims for MonitoringLesson {
 /// The properties that the configuration guarantees, in their initial state. With a weak promise to users, half of
 /// their requests can fail for a long time before anyone is paged.
 pub fn properties(monitoring: &Monitoring, link: LinkSettings) -> Vec<Watch<Monitoring>> {
-    let mut all = every_property(link);
+    let mut all = common_properties(link);
     if let Some(within) = noticed_within(monitoring) {
         all.insert(0, noticed(within, link));
     }
     if is_steady(monitoring) {
-        all.extend(of_disks(link));
+        all.extend(disk_properties(link));
     }
     if monitoring.disks.is_some() {
         let name = Text::new("An early warning", "提前预警");
@@ -118,7 +120,7 @@ fn noticed(within: Micros, link: LinkSettings) -> Watch<Monitoring> {
 
 /// The guarantees of a trend-based monitor while disks fill steadily.
 #[rustfmt::skip]
-fn of_disks(link: LinkSettings) -> [Watch<Monitoring>; 2] {
+fn disk_properties(link: LinkSettings) -> [Watch<Monitoring>; 2] {
     [
         always("foreseen", Text::new("A full disk was foreseen", "磁盘写满，事先有预警"), Text::new(
             "When a disk that has filled steadily is full, the monitor has warned of it for five seconds or more.",
@@ -127,12 +129,12 @@ fn of_disks(link: LinkSettings) -> [Watch<Monitoring>; 2] {
         always("no-false-warning", Text::new("No warning far too early", "不过早预警"), Text::new(
             "The monitor warns of a disk that fills steadily only if it will be full within fifteen seconds.",
             "对匀速增长的磁盘，只有当它会在十五秒内写满时，监控器才预警。",
-        ), Warranted::new(link)),
+        ), NoFalseWarning::new(link)),
     ]
 }
 
 #[rustfmt::skip]
-fn every_property(link: LinkSettings) -> Vec<Watch<Monitoring>> {
+fn common_properties(link: LinkSettings) -> Vec<Watch<Monitoring>> {
     vec![
         always("no-false-all-clear", Text::new("No all-clear without data", "没有数据，不解除告警"), Text::new(
             "An alert about failing requests ends only if the monitor has numbers about the users that are hardly older than a second.",
@@ -145,11 +147,11 @@ fn every_property(link: LinkSettings) -> Vec<Watch<Monitoring>> {
         always("no-stale-alert", Text::new("No alert long after the failures", "故障早已过去，告警不再持续"), Text::new(
             "When no request has failed for as long as the short window of an alert, and a second more, no alert about failing requests fires.",
             "如果在告警的短窗口再加一秒的时间内没有请求失败，就不再有关于请求失败的告警。",
-        ), Stale::new(link)),
+        ), NoStaleAlert::new(link)),
         always("missed", Text::new("A dead monitor is missed", "监控器停了，会有人发现"), Text::new(
             "When the monitor has been down or paused for a second and a half, with no report on its way, the operator knows that its reports are missing.",
             "监控器宕机或暂停、且没有报告在途一秒半之后，运维人员就知道它的报告没有来。",
-        ), Missed::default()),
+        ), DeadMonitorNoticed::default()),
         Watch::sometimes("woken", Text::new("The operator is woken", "运维人员被叫醒"), Text::new(
             "The operator hears that too many requests fail.",
             "运维人员得知失败的请求太多。",
@@ -164,7 +166,7 @@ fn every_property(link: LinkSettings) -> Vec<Watch<Monitoring>> {
         Watch::eventually("told", Text::new("The operator knows what fires", "告警最终送达"), Text::new(
             "After the last fault, the operator knows of exactly those alerts that fire at the monitor.",
             "最后一次故障之后，运维人员知道的告警，与监控器发出的完全一致。",
-        ), Told::default()),
+        ), OperatorInformed::default()),
     ]
 }
 

@@ -180,14 +180,23 @@ pub static PARAMS: [Param; 15] = [
 /// How many requests in a million may fail, in the order of the choices of `slo`.
 const BUDGETS_PPM: [u32; 3] = [100_000, 10_000, 1_000];
 
+// The values of choices, which are their positions in `PARAMS` and `VARIANTS`.
+const MODE_BUDGET: i64 = 1;
+const MODE_DISK: i64 = 2;
+const WARNING_TREND: i64 = 0;
+const MEASURE_SERVERS: i64 = 1;
+const HEALTH_DEEP: i64 = 1;
+const VARIANT_ONE_WINDOW: i64 = 4;
+const VARIANT_TWO_SAMPLES: i64 = 6;
+
 /// Whether alerts go by an error budget.
 pub fn has_budget(params: &Params) -> bool {
-    params.get(&PARAMS, "mode") == 1
+    params.get(&PARAMS, "mode") == MODE_BUDGET
 }
 
 /// Whether requests fill the disks of servers.
 pub fn has_disks(params: &Params) -> bool {
-    params.get(&PARAMS, "mode") == 2
+    params.get(&PARAMS, "mode") == MODE_DISK
 }
 
 impl Lesson for MonitoringLesson {
@@ -218,27 +227,27 @@ impl Lesson for MonitoringLesson {
             disks: has_disks(params).then(|| Disks {
                 is_guarded: chosen.is_on("guard"),
                 jitter_ppm: u32::from(chosen.count("jitter")) * 10_000,
-                checks_writes: chosen.get("health") == 1,
-                ..Disks::new(u32::from(chosen.count("write")) * 1_000, chosen.get("warning") == 0)
+                checks_writes: chosen.get("health") == HEALTH_DEEP,
+                ..Disks::new(u32::from(chosen.count("write")) * 1_000, chosen.get("warning") == WARNING_TREND)
             }),
-            at_servers: chosen.get("measure") == 1,
+            at_servers: chosen.get("measure") == MEASURE_SERVERS,
             pending_for: chosen.ms("for_ms"),
             is_eager: false,
             variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
-    /// A fixed share has one window and no budget, and a limit needs no trend.
+    /// Settings and variants about error budgets, disks or trends are offered only in runs that have those.
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let chosen = params.of(&PARAMS);
         match key {
             "variant" => match value {
-                4 => has_budget(params),
-                6 => has_disks(params) && chosen.get("warning") == 0,
+                VARIANT_ONE_WINDOW => has_budget(params),
+                VARIANT_TWO_SAMPLES => has_disks(params) && chosen.get("warning") == WARNING_TREND,
                 _ => true,
             },
             "slo" => has_budget(params),
             "write" | "warning" | "health" | "jitter" => has_disks(params),
-            "guard" => has_disks(params) && chosen.get("warning") == 0,
+            "guard" => has_disks(params) && chosen.get("warning") == WARNING_TREND,
             "rule" => Built::of(&RULES, value).is_none_or(|built| match built.rule.id {
                 "burn" => has_budget(params),
                 _ => !(has_budget(params) || has_disks(params)),

@@ -1,4 +1,5 @@
-//! The teaching, and what the three stories share.
+//! Lists the monitoring stories (a gray failure, an error budget, filling disks), and has the pins and conditions
+//! that they share.
 
 mod budget;
 mod disks;
@@ -32,10 +33,10 @@ impl Teaching for This {
     /// Requests about disks are offered once a disk is half full.
     fn requests(world: &World<Monitoring>) -> Vec<(NodeId, Ask)> {
         let mut servers = world.protocol().server_ids();
-        let is_worth_it = servers.any(|id| used_ppm(world, id) >= FULL_PPM / 2);
+        let is_half_full = servers.any(|id| used_ppm(world, id) >= FULL_PPM / 2);
         let operator = world.protocol().operator();
         let offered = [(operator, Ask::CleanUp), (S1, Ask::Dump(30))];
-        offered.into_iter().filter(|_| is_worth_it).collect()
+        offered.into_iter().filter(|_| is_half_full).collect()
     }
 }
 
@@ -47,8 +48,8 @@ fn at_monitor(seen: &Seen<'_, Monitoring>, fact: &'static str) -> Option<Subject
     seen.fact(seen.world.protocol().monitor(), fact)
 }
 
-/// The operator, at the card.
-fn on_duty(seen: &Seen<'_, Monitoring>) -> Option<Subject> {
+/// Pins the operator.
+fn pin_operator(seen: &Seen<'_, Monitoring>) -> Option<Subject> {
     seen.node(seen.world.protocol().operator())
 }
 
@@ -72,6 +73,6 @@ fn heal(world: &World<Monitoring>) -> Option<Input> {
 
 /// Whether nothing fires, and the operator knows it.
 fn is_all_well(world: &World<Monitoring>) -> bool {
-    let is_calm = operator(world).is_some_and(|operator| operator.firing.is_empty());
-    is_calm && firing(world).is_empty() && monitor(world).is_some()
+    let knows_no_alert = operator(world).is_some_and(|operator| operator.firing.is_empty());
+    knows_no_alert && firing(world).is_empty() && monitor(world).is_some()
 }

@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The monitoring tasks, in which the learner hides a failure from the monitor or provokes a certain alert, and the
+//! runs that refute common mistakes about health checks, error budgets and disk warnings.
 
 use crate::MonitoringLesson as This;
 use crate::parts::{all_answer, firing, is_full, is_woken, operator, used_ppm, users, warns_early};
@@ -11,8 +12,8 @@ use kit::{Memory, checklist, is_well, mistake, noted, task, when_remembered};
 /// How many requests have to fail, and for how long all servers have to look healthy meanwhile.
 const FAILURES: u64 = 5;
 const HEALTHY_FOR: Micros = Micros::from_s(2);
-/// So soon after its first warning a disk must not be full.
-const SUDDEN: Micros = Micros::from_s(4);
+/// A warning is late if it has fired for less than this when the disk is full.
+const WARNING_MIN: Micros = Micros::from_s(4);
 
 /// The tasks; their words are in the prose under `task.<id>`.
 #[rustfmt::skip]
@@ -20,7 +21,8 @@ pub fn tasks() -> Vec<Task<Monitoring>> {
     vec![
         task!("gray", settings: ["variant" = "none"], |world, _, it: Healthy| {
             looks_healthy(world) => ("every server runs well and answers the monitor", "每台服务器都正常运行，并答复监控器");
-            it.failures(world) >= FAILURES => ("five requests fail meanwhile: {} so far", "其间五个请求失败：目前 {} 个", it.failures(world));
+            it.failures(world) >= FAILURES
+                => ("five requests fail meanwhile: {} so far", "其间五个请求失败：目前 {} 个", it.failures(world));
             waits HEALTHY_FOR, since it.since.filter(|_| it.failures(world) >= FAILURES) => ("all this lasts", "以上持续成立");
         }),
         task!("unheard", settings: ["variant" = "none"], |world, _| {
@@ -33,7 +35,8 @@ pub fn tasks() -> Vec<Task<Monitoring>> {
             once fires(step, Alert::SlowBurn)
                 => ("the slow alert fires: over 6 % fail in six hours (72 s here)", "慢速告警发出：六小时（这里是 72 秒）内失败超过 6%");
         }),
-        task!("sudden", settings: ["mode" = "disk", "variant" = "none", "write" = 8, "warning" = "trend"], |world, _, it: Warnings| {
+        task!("sudden", settings: ["mode" = "disk", "variant" = "none", "write" = 8, "warning" = "trend"],
+          |world, _, it: Warnings| {
             it.are_late(world) => ("the monitor has not yet warned of the fullest disk for 4 s", "监控器对最满的磁盘的预警还不到 4 秒");
             world.protocol().server_ids().any(|id| is_full(world, id))
                 => ("that disk is full: now {} %", "这块磁盘写满：现为 {}%", most_used_ppm(world) / 10_000);
@@ -41,16 +44,21 @@ pub fn tasks() -> Vec<Task<Monitoring>> {
         task!("break-all-clear", settings: ["variant" = "no-data-is-fine"], breaks "no-false-all-clear"),
         task!("break-counter", settings: ["variant" = "reset-is-negative"], breaks "true-counts"),
         task!("break-window", settings: ["mode" = "budget", "variant" = "one-window"], breaks "no-stale-alert"),
-        task!("break-trend", settings: ["mode" = "disk", "variant" = "two-samples", "write" = 3, "warning" = "trend"], |world, step| {
-            milestone world.protocol().server_ids().any(|id| is_roomy(world, id)) => ("a disk is less than half full", "一块磁盘还不到半满");
+        task!("break-trend", settings: ["mode" = "disk", "variant" = "two-samples", "write" = 3, "warning" = "trend"],
+          |world, step| {
+            milestone world.protocol().server_ids().any(|id| is_roomy(world, id))
+                => ("a disk is less than half full", "一块磁盘还不到半满");
             warns_too_soon(world, step) => ("the monitor begins to warn of it", "监控器开始对它预警");
         }),
-        task!("two-is-many", settings: ["mode" = "budget", "variant" = "none", "slo" = 99, "nodes" = 1, "ask_ms" = 1200], |world, _| {
-            (1..=2).contains(&failed(world)) => ("only one or two requests fail: {} so far", "只有一两个请求失败：目前 {} 个", failed(world));
+        task!("two-is-many", settings: ["mode" = "budget", "variant" = "none", "slo" = 99, "nodes" = 1, "ask_ms" = 1200],
+          |world, _| {
+            (1..=2).contains(&failed(world))
+                => ("only one or two requests fail: {} so far", "只有一两个请求失败：目前 {} 个", failed(world));
             is_woken(world) => ("an alert about failures wakes the operator", "关于请求失败的告警叫醒运维人员");
         }),
         task!("build-alert", settings: ["rule" = "alert", "mode" = "signals", "variant" = "none", "nodes" = 3], woken()),
-        task!("build-burn", settings: ["rule" = "burn", "mode" = "budget", "variant" = "none", "slo" = 99, "nodes" = 1], woken()),
+        task!("build-burn", settings: ["rule" = "burn", "mode" = "budget", "variant" = "none", "slo" = 99, "nodes" = 1],
+            woken()),
     ]
 }
 
@@ -59,14 +67,17 @@ pub fn tasks() -> Vec<Task<Monitoring>> {
 pub fn refutations() -> Vec<Refutation<Monitoring>> {
     vec![
         mistake!("green-is-healthy", script: "gray", settings: [], solves "gray"),
-        mistake!("gone-is-fixed", script: "break-all-clear", settings: ["variant" = "no-data-is-fine"], breaks "no-false-all-clear"),
+        mistake!("gone-is-fixed", script: "break-all-clear", settings: ["variant" = "no-data-is-fine"],
+            breaks "no-false-all-clear"),
         mistake!("quiet-is-good", script: "quiet-is-good", settings: [], |world, _| failed(world) >= 25 && !is_woken(world)),
         mistake!("an-hour-takes-an-hour", script: "outage", settings: ["mode" = "budget"], |world, step| {
             world.now().0 < HOUR.0 / 2 && fires(step, Alert::FastBurn)
         }),
-        mistake!("same-limit", script: "outage", settings: ["mode" = "budget", "slo" = 90], |world, _| failed(world) >= 75 && firing(world).is_empty()),
+        mistake!("same-limit", script: "outage", settings: ["mode" = "budget", "slo" = 90],
+            |world, _| failed(world) >= 75 && firing(world).is_empty()),
         mistake!("ninety-is-early", script: "ninety", settings: ["mode" = "disk", "warning" = "nearly"], solves "sudden"),
-        mistake!("out-of-range", script: "out-of-range", settings: ["mode" = "disk", "warning" = "nearly", "write" = 1], |world, _| {
+        mistake!("out-of-range", script: "out-of-range", settings: ["mode" = "disk", "warning" = "nearly", "write" = 1],
+          |world, _| {
             warns_early(world) && users(world).is_some_and(|users| users.failed == 0)
         }),
         mistake!("three-strikes", script: "three-strikes", settings: [], when_remembered(overlooked)),
@@ -136,12 +147,12 @@ impl Memory<Monitoring> for Warnings {
 }
 
 impl Warnings {
-    /// Whether the monitor has hardly warned of a full disk or, while none is full, of the fullest.
+    /// Whether a full disk, or the fullest one, has had less than `WARNING_MIN` of warning.
     fn are_late(&self, world: &World<Monitoring>) -> bool {
         let most = most_used_ppm(world);
         let mut fullest =
             world.protocol().server_ids().filter(|id| is_full(world, *id) || used_ppm(world, *id) == most);
-        fullest.any(|id| self.since.get(id.index()).copied().flatten().is_none_or(|at| world.now() - at < SUDDEN))
+        fullest.any(|id| self.since.get(id.index()).copied().flatten().is_none_or(|at| world.now() - at < WARNING_MIN))
     }
 }
 

@@ -23,7 +23,7 @@ pub const FAILED: Tint = Tint(6);
 /// The colour of the operator.
 const OPERATOR: Tint = Tint(2);
 
-/// How many user requests, and samples per node, are worth following.
+/// After this many requests of users, and samples per node, further ones are drawn as background traffic.
 const FIRST_REQUESTS: u64 = 5;
 const FIRST_SAMPLES: usize = 2;
 
@@ -106,11 +106,11 @@ pub fn facts(world: &World<Monitoring>, id: NodeId, lang: Lang, facts: &mut Node
         facts.show(fact);
     }
     let Some(node) = world.node(id) else { return };
-    let (it, alerts) = (world.protocol(), lang.pick("alerts", "告警"));
+    let (monitoring, alerts) = (world.protocol(), lang.pick("alerts", "告警"));
     // The monitor's verdict shows only where the story is about health checks.
-    let is_checked = it.disks.is_none() && it.budget_ppm.is_none();
+    let is_checked = monitoring.disks.is_none() && monitoring.budget_ppm.is_none();
     let passes = target(world, id).is_some_and(|it| !it.samples.is_empty() && is_healthy(it));
-    let is_woken = |operator: &Operator| operator.firing.iter().any(|alert| it.is_urgent(*alert));
+    let is_woken = |operator: &Operator| operator.firing.iter().any(|alert| monitoring.is_urgent(*alert));
     let (tint, role) = match node {
         Node::Server(_) if is_full(world, id) => (FAILED, ""),
         Node::Server(_) if is_checked && passes => (WELL, lang.pick("healthy", "健康")),

@@ -47,7 +47,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Answer { .. } => {
             kind: Client, exchange: Answers, letters: "E", handler: "on_answer",
-            label: ("reply", "答复"), badge: (say!(lang, "error", "出错"), FAILED),
+            label: ("reply", "答复"), chip: (say!(lang, "error", "出错"), FAILED),
             description: ("error", "出错"),
         }
         Scrape { .. } => {

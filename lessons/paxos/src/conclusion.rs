@@ -1,7 +1,8 @@
-//! Why a ballot has survived a fault, or what it waits for.
+//! The sentence that sums up a run after a fault: why a value was chosen anyway, or what a proposer still waits
+//! for.
 
-use crate::outlook::{acceptors, outlook, quorums};
-use crate::protocol::{Message, Mode, Note, Paxos, Phase, Vote};
+use crate::outlook::{count_acceptors, outlook, quorums};
+use crate::protocol::{FIRST_INSTANCE, Message, Mode, Note, Paxos, Phase, Vote};
 use crate::story::chosen;
 use crate::view::{name, value_words};
 use engine::i18n::{Lang, say};
@@ -15,6 +16,7 @@ pub fn conclusion(aftermath: &Aftermath<Paxos>, lang: Lang) -> String {
     let choice = chosen(world).map(|vote| why_chosen(aftermath, vote, lang));
     match (world.protocol().mode, choice, trying(world, lang)) {
         (Mode::Multi, ..) | (_, None, None) => outlook(world, lang).sentence,
+        // A value is chosen, but the proposer that is still trying reaches no quorum.
         (_, Some(choice), Some((trying, false))) => choice + " " + &trying,
         (_, Some(choice), _) => {
             already_chosen(aftermath, lang).or_else(|| after_retry(aftermath, lang)).unwrap_or(choice)
@@ -23,7 +25,8 @@ pub fn conclusion(aftermath: &Aftermath<Paxos>, lang: Lang) -> String {
     }
 }
 
-/// The rival's ballot that had decided the value before the latest one proposed it again.
+/// Explains that a rival's earlier ballot had chosen the value, so a later ballot had to adopt it. `None` if that
+/// did not happen.
 fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
     let (paxos, last) = (aftermath.world.protocol(), chosen(aftermath.world)?);
     let (mut votes, mut first) = (Vec::new(), None);
@@ -31,7 +34,7 @@ fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
         match *note {
             Note::Accepted { vote, .. } if first.is_none() && !votes.contains(&(id, vote)) => {
                 votes.push((id, vote));
-                first = (acceptors(paxos, &|it| votes.contains(&(it, vote))) >= quorums(paxos).1).then_some(vote);
+                first = (count_acceptors(paxos, &|it| votes.contains(&(it, vote))) >= quorums(paxos).1).then_some(vote);
             }
             Note::Proposed { ballot, reported: true, .. } if ballot == last.ballot => {
                 let won = first.filter(|it| it.decree == last.decree && it.ballot.proposer != ballot.proposer)?.ballot;
@@ -50,7 +53,7 @@ fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
     None
 }
 
-/// Why the latest ballot with a quorum was not its proposer's first.
+/// Explains why the winning proposer had to give up an earlier ballot. `None` if it gave up none.
 fn after_retry(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
     let (world, paxos, vote) = (aftermath.world, aftermath.world.protocol(), chosen(aftermath.world)?);
     let (mut failed, mut source) = (None, "");
@@ -70,7 +73,8 @@ fn after_retry(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
     }
     let (id, first, why) = failed?;
     let (who, value, later) = (name(paxos, id), value_words(vote.decree, lang), vote.ballot);
-    let count = acceptors(paxos, &|id: NodeId| world.slots()[id.index()].disk.votes.get(&1) == Some(&vote));
+    let count =
+        count_acceptors(paxos, &|id: NodeId| world.slots()[id.index()].disk.votes.get(&FIRST_INSTANCE) == Some(&vote));
     let all = paxos.acceptors().count();
     Some(say!(
         lang,
@@ -79,6 +83,8 @@ fn after_retry(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
     ))
 }
 
+/// Explains the choice by the first reason that applies: enough promises despite a dropped message, a rival that
+/// stopped too early, or simply enough votes.
 fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
     let (paxos, disk) = (aftermath.world.protocol(), |id: NodeId| &aftermath.world.slots()[id.index()].disk);
     let (value, (promises, votes)) = (value_words(vote.decree, lang), quorums(paxos));
@@ -86,7 +92,7 @@ fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
         aftermath.dropped
     {
         // A vote raises a promise too, so those who voted in this ballot are bound by it.
-        let others = acceptors(paxos, &|id| id != silent && disk(id).promised == *ballot);
+        let others = count_acceptors(paxos, &|id| id != silent && disk(id).promised == *ballot);
         if *ballot == vote.ballot && others >= promises {
             return say!(
                 lang,
@@ -108,7 +114,8 @@ fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
             "{gone} 还没得到足够的票就停止了。只有最先到的 {promises} 个承诺（法定人数）算数，它们都没有报告已接受的值，因此 {winner} 可以让{value} 被选定。"
         );
     }
-    let (count, all) = (acceptors(paxos, &|id| disk(id).votes.get(&1) == Some(&vote)), paxos.acceptors().count());
+    let (count, all) =
+        (count_acceptors(paxos, &|id| disk(id).votes.get(&FIRST_INSTANCE) == Some(&vote)), paxos.acceptors().count());
     say!(
         lang,
         "{count} of {all} acceptors voted for {value}, and {votes} are enough, so it is chosen.",
@@ -116,13 +123,14 @@ fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
     )
 }
 
-/// What a proposer that has not finished waits for, and whether it reaches enough acceptors. One that does comes first.
+/// Of the proposers still trying, takes the one that reaches the most acceptors. Returns what it waits for, and
+/// whether it reaches a quorum.
 fn trying(world: &World<Paxos>, lang: Lang) -> Option<(String, bool)> {
     let (paxos, machine) = (world.protocol(), |id| world.node(id)?.machine());
     let is_trying =
         |id: &NodeId| is_awake(world, *id) && machine(*id).is_some_and(|it| it.proposer.phase != Phase::Idle);
     let reaches =
-        paxos.proposers().filter(is_trying).map(|id| (acceptors(paxos, &|other| talks(world, id, other)), id));
+        paxos.proposers().filter(is_trying).map(|id| (count_acceptors(paxos, &|other| talks(world, id, other)), id));
     let ((reach, id), (promises, votes)) = (reaches.max()?, quorums(paxos));
     let (who, need) = (name(paxos, id), promises.max(votes));
     let words = match reach >= need {

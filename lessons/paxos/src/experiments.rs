@@ -1,4 +1,5 @@
-//! The lesson's experiments: duels with and without backoff, and uncontended ballots.
+//! Experiments on competing proposers: the time and the ballots until a value is chosen, with and without backoff,
+//! and how often the first ballot gets through.
 
 use crate::protocol::{Note, Paxos, Request};
 use engine::i18n::Text;
@@ -7,61 +8,63 @@ use kit::scene::Tint;
 use kit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
 use kit::session::{Param, ParamKind, Params};
 
-const fn param(key: &'static str, label: Text, help: Text, range: (i64, i64), default: i64) -> Param {
-    Param { key, label, help, kind: ParamKind::Range(range.0, range.1, "ms"), default }
-}
-
-const LATENCY: Param = param(
-    "latency_ms",
-    Text::new("Message delay, mean", "消息平均延迟"),
-    Text::new("Each message takes between ½ and 1½ times this.", "实际延迟在其一半到一倍半之间。"),
-    (1, 1_000),
-    12,
-);
+const LATENCY: Param = Param {
+    key: "latency_ms",
+    label: Text::new("Message delay, mean", "消息平均延迟"),
+    help: Text::new("Each message takes between ½ and 1½ times this.", "实际延迟在其一半到一倍半之间。"),
+    kind: ParamKind::Range(1, 1_000, "ms"),
+    default: 12,
+};
 
 static DUEL_PARAMS: [Param; 3] = [
     LATENCY,
-    param(
-        "backoff_ms",
-        Text::new("Random wait after a failed ballot", "提案失败后的随机等待"),
-        Text::new("The limit of the first wait. It doubles each time.", "首次等待的上限，此后逐次加倍。"),
-        (1, 5_000),
-        50,
-    ),
-    param(
-        "within_ms",
-        Text::new("Proposers are asked within", "在此时间内先后被要求提议"),
-        Text::new(
+    Param {
+        key: "backoff_ms",
+        label: Text::new("Random wait after a failed ballot", "提案失败后的随机等待"),
+        help: Text::new("The limit of the first wait. It doubles each time.", "首次等待的上限，此后逐次加倍。"),
+        kind: ParamKind::Range(1, 5_000, "ms"),
+        default: 50,
+    },
+    Param {
+        key: "within_ms",
+        label: Text::new("Proposers are asked within", "在此时间内先后被要求提议"),
+        help: Text::new(
             "Each proposer is asked at a random moment in this span. Zero: all at once.",
             "每个提议者在这段时间内的随机时刻被要求提议；0 表示同时。",
         ),
-        (0, 60_000),
-        20,
-    ),
+        kind: ParamKind::Range(0, 60_000, "ms"),
+        default: 20,
+    },
 ];
 
 static ALONE_PARAMS: [Param; 2] = [
-    param(
-        "latency_ms",
-        Text::new("Message delay", "消息延迟"),
-        Text::new("The same for every message.", "每条消息都相同。"),
-        (1, 1_000),
-        12,
-    ),
-    param(
-        "within_ms",
-        Text::new("The others begin within", "其他提议者在此时间内开始"),
-        Text::new("Each at a random moment in this span.", "各在这段时间内的随机时刻开始。"),
-        (1, 60_000),
-        200,
-    ),
+    Param {
+        key: "latency_ms",
+        label: Text::new("Message delay", "消息延迟"),
+        help: Text::new("The same for every message.", "每条消息都相同。"),
+        kind: ParamKind::Range(1, 1_000, "ms"),
+        default: 12,
+    },
+    Param {
+        key: "within_ms",
+        label: Text::new("The others begin within", "其他提议者在此时间内开始"),
+        help: Text::new("Each at a random moment in this span.", "各在这段时间内的随机时刻开始。"),
+        kind: ParamKind::Range(1, 60_000, "ms"),
+        default: 200,
+    },
 ];
 
 /// A run in which nothing is chosen is given up after this long.
 const GIVE_UP: Micros = Micros::from_s(20);
 const ACCEPTORS: u16 = 5;
 /// The random stream that times are drawn from; worlds use lower-numbered streams.
-const MOMENTS: u64 = 1 << 50;
+const START_TIME_STREAM: u64 = 1 << 50;
+
+// The first series of both experiments on duels. The second has backoff.
+const NO_BACKOFF: usize = 0;
+
+// The only series of the experiment on the first ballot.
+const MEASURED: usize = 0;
 
 /// The experiments.
 pub static EXPERIMENTS: [Experiment; 3] = [
@@ -72,8 +75,8 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         y: Axis { label: Text::new("Until a value is chosen", "到选定为止的时间"), unit: "ms", log: true },
         params: &DUEL_PARAMS,
         points: one_to_eight,
-        series: with_and_without,
-        trial: |params, series, x, seed| Some(duel(params, series, x, seed).0),
+        series: backoff_series,
+        trial: |params, series, x, seed| Some(duel(params, series, x, seed).time_ms),
         summary: Summary::Median,
         theory: &[],
         trials: 200,
@@ -85,8 +88,8 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         y: Axis { label: Text::new("Ballots begun", "发起的提案数"), unit: "", log: false },
         params: &DUEL_PARAMS,
         points: one_to_eight,
-        series: with_and_without,
-        trial: |params, series, x, seed| Some(duel(params, series, x, seed).1),
+        series: backoff_series,
+        trial: |params, series, x, seed| Some(duel(params, series, x, seed).ballots),
         summary: Summary::Mean,
         theory: &[],
         trials: 200,
@@ -106,7 +109,7 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         theory: &[Theory {
             label: Text::new("no rival begins early", "竞争者都开始得晚"),
             tint: Tint(1),
-            about: Some(0),
+            about: Some(MEASURED),
             value: |params, x| {
                 let (delay, within) = delay_and_span(params);
                 let clear = 1.0 - (2 * delay.0) as f64 / within.0 as f64;
@@ -123,7 +126,7 @@ fn one_to_eight(_: &Params) -> Vec<f64> {
     (1..=8).map(f64::from).collect()
 }
 
-fn with_and_without(_: &Params) -> Vec<Series> {
+fn backoff_series(_: &Params) -> Vec<Series> {
     vec![
         Series { label: Text::new("tries again at once", "立即重试"), tint: Tint(2) },
         Series { label: Text::new("waits for a random time", "随机退避"), tint: Tint(1) },
@@ -135,28 +138,28 @@ fn ms(params: &Params, specs: &[Param], key: &str) -> Micros {
 }
 
 /// The outcome of a run in which proposers received requests.
-struct Came {
+struct Outcome {
     /// When a node first learned the chosen value; the run's duration if none did.
     learned_at: Micros,
     /// How many ballots were begun by then.
     ballots: u32,
-    /// The ballot of the first proposer that was abandoned first, if one was.
+    /// Whether a higher ballot preempted one of the first proposer's.
     first_failed: bool,
 }
 
 /// Runs a single decree, with each proposer receiving a request at its given time, until a node learns the chosen
 /// value.
-fn run(paxos: Paxos, latency: Latency, seed: u64, mut moments: Vec<(Micros, NodeId)>) -> Came {
+fn run(paxos: Paxos, latency: Latency, seed: u64, mut start_times: Vec<(Micros, NodeId)>) -> Outcome {
     let link = LinkSettings::with_latency(latency);
     let mut world = World::new(paxos, WorldConfig { seed, link });
-    moments.sort_unstable();
-    let mut moments = moments.into_iter().peekable();
+    start_times.sort_unstable();
+    let mut start_times = start_times.into_iter().peekable();
     let mut records: Vec<Record<Paxos>> = Vec::new();
     let (mut ballots, mut first_failed) = (0, false);
     loop {
         records.clear();
         let next = world.next_at().unwrap_or(Micros::MAX);
-        match moments.next_if(|(at, _)| *at < next) {
+        match start_times.next_if(|(at, _)| *at < next) {
             Some((at, id)) => {
                 let request = Payload::of(&Request::Propose(u32::from(id.0) + 1));
                 world.apply(&Input::Request(id, request), at, &mut records);
@@ -181,7 +184,7 @@ fn run(paxos: Paxos, latency: Latency, seed: u64, mut moments: Vec<(Micros, Node
             break;
         }
     }
-    Came { learned_at: world.now(), ballots, first_failed }
+    Outcome { learned_at: world.now(), ballots, first_failed }
 }
 
 fn proposers(x: f64) -> u16 {
@@ -189,23 +192,29 @@ fn proposers(x: f64) -> u16 {
     libm::round(x.clamp(1.0, 64.0)) as u16
 }
 
-/// Time, in milliseconds, and ballots until a value is chosen.
-fn duel(params: &Params, series: usize, x: f64, seed: u64) -> (f64, f64) {
+/// What it takes until a value is chosen.
+struct DuelCost {
+    time_ms: f64,
+    ballots: f64,
+}
+
+/// Lets `x` proposers compete, each from a random time on.
+fn duel(params: &Params, series: usize, x: f64, seed: u64) -> DuelCost {
     let within = ms(params, &DUEL_PARAMS, "within_ms");
     let mut paxos = Paxos::single(proposers(x), ACCEPTORS, 1);
     paxos.backoff = match series {
-        0 => Micros::ZERO,
+        NO_BACKOFF => Micros::ZERO,
         _ => ms(params, &DUEL_PARAMS, "backoff_ms"),
     };
     let mean = ms(params, &DUEL_PARAMS, "latency_ms").0;
-    // Patience that no undisturbed phase exhausts.
+    // Long enough that no phase times out for delays alone.
     paxos.ballot_timeout = Micros(mean * 8);
     let latency = Latency::Uniform(Micros(mean / 2), Micros(mean + mean / 2));
-    let mut random = Random::stream(seed, MOMENTS);
-    let moments = paxos.proposers().map(|id| (random.span(Micros::ZERO, within), id));
-    let moments = moments.collect();
-    let came = run(paxos, latency, seed, moments);
-    (came.learned_at.0 as f64 / 1_000.0, f64::from(came.ballots))
+    let mut random = Random::stream(seed, START_TIME_STREAM);
+    let start_times = paxos.proposers().map(|id| (random.span(Micros::ZERO, within), id));
+    let start_times = start_times.collect();
+    let outcome = run(paxos, latency, seed, start_times);
+    DuelCost { time_ms: outcome.learned_at.0 as f64 / 1_000.0, ballots: f64::from(outcome.ballots) }
 }
 
 fn delay_and_span(params: &Params) -> (Micros, Micros) {
@@ -219,20 +228,22 @@ fn undisturbed(params: &Params, _: usize, x: f64, seed: u64) -> Option<f64> {
     let (delay, within) = delay_and_span(params);
     let mut paxos = Paxos::single(proposers(x), ACCEPTORS, 1);
     paxos.ballot_timeout = Micros(delay.0 * 8);
-    let mut random = Random::stream(seed, MOMENTS);
-    let moment = |id: NodeId| match id.0 {
+    let mut random = Random::stream(seed, START_TIME_STREAM);
+    let start_time = |id: NodeId| match id.0 {
         0 => (Micros::ZERO, id),
         _ => (random.span(Micros(1), within), id),
     };
-    let moments = paxos.proposers().map(moment).collect();
-    let came = run(paxos, Latency::Fixed(delay), seed, moments);
-    Some(if came.first_failed { 0.0 } else { 1.0 })
+    let start_times = paxos.proposers().map(start_time).collect();
+    let outcome = run(paxos, Latency::Fixed(delay), seed, start_times);
+    Some(if outcome.first_failed { 0.0 } else { 1.0 })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use kit::session::experiment::{Sample, trial_seed};
+
+    const WITH_BACKOFF: usize = 1;
 
     fn sample(experiment: &Experiment, series: usize, x: f64, trials: u32) -> Sample {
         let params = Params::defaults(experiment.params);
@@ -251,7 +262,7 @@ mod tests {
         let params = Params::defaults(alone.params);
         for x in [1.0, 2.0, 4.0, 8.0] {
             let theory = (alone.theory[0].value)(&params, x).expect("the formula is for every x");
-            let sample = sample(alone, 0, x, 2_000);
+            let sample = sample(alone, MEASURED, x, 2_000);
             let inside = (sample.low - 1e-9..=sample.high + 1e-9).contains(&theory);
             assert!(inside, "x = {x}: {theory} is not in {sample:?}");
         }
@@ -262,19 +273,19 @@ mod tests {
         let [.., alone] = &EXPERIMENTS;
         let (delay, within) = delay_and_span(&Params::defaults(alone.params));
         let wrong = libm::pow(1.0 - delay.0 as f64 / within.0 as f64, 3.0);
-        let sample = sample(alone, 0, 4.0, 2_000);
+        let sample = sample(alone, MEASURED, 4.0, 2_000);
         assert!(sample.high < wrong, "{wrong} is not told from {sample:?}");
     }
 
     #[test]
     fn backoff_saves_ballots_when_many_propose() {
         let [time, ballots, _] = &EXPERIMENTS;
-        let (at_once, standing_back) = (sample(ballots, 0, 8.0, 200), sample(ballots, 1, 8.0, 200));
-        assert!(standing_back.high < at_once.low, "{standing_back:?} {at_once:?}");
-        let alone = sample(ballots, 0, 1.0, 50);
+        let (at_once, with_backoff) = (sample(ballots, NO_BACKOFF, 8.0, 200), sample(ballots, WITH_BACKOFF, 8.0, 200));
+        assert!(with_backoff.high < at_once.low, "{with_backoff:?} {at_once:?}");
+        let alone = sample(ballots, NO_BACKOFF, 1.0, 50);
         assert_eq!((alone.min, alone.max), (1.0, 1.0));
         // Prepare, promise, accept, accepted: four delays, of 6 to 18 ms each.
-        let alone = sample(time, 0, 1.0, 50);
+        let alone = sample(time, NO_BACKOFF, 1.0, 50);
         assert!(alone.min >= 24.0 && alone.max <= 72.0 + 20.0, "{alone:?}");
     }
 }

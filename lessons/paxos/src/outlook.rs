@@ -1,6 +1,6 @@
 //! What Paxos can still do, given who runs and who reaches whom.
 
-use crate::protocol::{Message, Mode, Paxos, Roles, Variant, Vote};
+use crate::protocol::{FIRST_INSTANCE, Message, Mode, Paxos, Roles, Variant, Vote};
 use crate::story::{chosen, leads};
 use crate::view::{name, names, value_words};
 use engine::i18n::{Lang, say};
@@ -8,11 +8,12 @@ use engine::sim::{NodeId, World};
 use kit::session::Outlook;
 use kit::{hears, is_awake, talks};
 
-pub fn acceptors(paxos: &Paxos, is: &dyn Fn(NodeId) -> bool) -> usize {
+/// How many acceptors pass a test.
+pub fn count_acceptors(paxos: &Paxos, is: &dyn Fn(NodeId) -> bool) -> usize {
     paxos.acceptors().filter(|id| is(*id)).count()
 }
 
-/// How many acceptors each phase needs, also in a broken variant.
+/// The promises that phase 1 needs and the votes that phase 2 needs, also in a broken variant.
 pub fn quorums(paxos: &Paxos) -> (usize, usize) {
     let is_one_enough = paxos.variants.has(Variant::OnePromiseEnough);
     let promises = if is_one_enough { 1 } else { paxos.quorums.phase_1 };
@@ -26,13 +27,13 @@ fn has_quorum(world: &World<Paxos>, id: NodeId) -> bool {
     let ballot = machine(id).map(|leader| leader.proposer.ballot);
     let obeys =
         |other| paxos.variants.has(Variant::LowerBallotObeyed) || machine(other).map(|it| it.promised) <= ballot;
-    leads(world, id) && acceptors(paxos, &|other| talks(world, id, other) && obeys(other)) >= quorums(paxos).1
+    leads(world, id) && count_acceptors(paxos, &|other| talks(world, id, other) && obeys(other)) >= quorums(paxos).1
 }
 
 pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
     let paxos = world.protocol();
     let (all, (promises, votes)) = (paxos.acceptors().count(), quorums(paxos));
-    let reach = |id| acceptors(paxos, &|other| talks(world, id, other));
+    let reach = |id| count_acceptors(paxos, &|other| talks(world, id, other));
     if paxos.mode == Mode::Multi
         && let Some(id) = paxos.proposers().find(|id| has_quorum(world, *id))
     {
@@ -62,7 +63,7 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
             "A ballot needs {need} of {all} acceptors. {who} can reach at least {least}, enough to complete one.",
             "一轮提案需要 {all} 个接受者中的 {need} 个。{who} 至少能联系上 {least} 个，足以完成提案。"
         ),
-        // One that still hears a leader does not try to lead, so this claims only that it reaches enough.
+        // A proposer that still hears a leader does not try to lead, so the sentence does not say that it will.
         (Some(least), Mode::Multi) => say!(
             lang,
             "No running leader has a quorum. {who} can reach at least {least} of {all} acceptors, enough to lead.",
@@ -84,10 +85,10 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
             }
         ),
     };
-    let is_deaf =
-        |id: &NodeId| paxos.roles(*id) != Roles::ALL && acceptors(paxos, &|from| hears(world, from, *id)) < votes;
+    let hears_no_quorum =
+        |id: &NodeId| paxos.roles(*id) != Roles::ALL && count_acceptors(paxos, &|from| hears(world, from, *id)) < votes;
     if !able.is_empty()
-        && let Some(id) = paxos.learners().find(is_deaf)
+        && let Some(id) = paxos.learners().find(hears_no_quorum)
     {
         sentence += &match is_awake(world, id) {
             true => say!(lang, " But {} cannot hear a quorum.", "但 {} 收不到法定人数的投票。", name(paxos, id)),
@@ -99,11 +100,11 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
             ),
         };
     }
-    Outlook::new(None, choice(world, lang).unwrap_or_default() + &sentence)
+    Outlook::new(None, choice_without_proposer(world, lang).unwrap_or_default() + &sentence)
 }
 
 /// What becomes of a single value whose proposer has stopped: the acceptors choose it, not the proposer.
-fn choice(world: &World<Paxos>, lang: Lang) -> Option<String> {
+fn choice_without_proposer(world: &World<Paxos>, lang: Lang) -> Option<String> {
     let paxos = world.protocol();
     if paxos.mode == Mode::Multi || paxos.proposers().all(|id| is_awake(world, id)) {
         return None;
@@ -119,15 +120,15 @@ fn choice(world: &World<Paxos>, lang: Lang) -> Option<String> {
         })
     };
     let (from, _, vote) = requests().find(|(from, ..)| !is_awake(world, *from))?;
-    let counts = |id| {
+    let has_voted_or_will = |id| {
         world.slot(id).is_some_and(|slot| {
             let is_willing = is_awake(world, id) && slot.disk.promised <= vote.ballot;
             let is_asked = world.network().cut(from, id).is_none() && requests().any(|it| it == (from, id, vote));
-            slot.disk.votes.get(&1) == Some(&vote) || is_willing && is_asked
+            slot.disk.votes.get(&FIRST_INSTANCE) == Some(&vote) || is_willing && is_asked
         })
     };
     let (who, value) = (name(paxos, from), value_words(vote.decree, lang));
-    (acceptors(paxos, &counts) >= quorums(paxos).1).then(|| {
+    (count_acceptors(paxos, &has_voted_or_will) >= quorums(paxos).1).then(|| {
         say!(
             lang,
             "{who} has already sent {value}, so it can be chosen without {who}. ",
@@ -140,7 +141,7 @@ fn choice(world: &World<Paxos>, lang: Lang) -> Option<String> {
 pub fn side(world: &World<Paxos>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let paxos = world.protocol();
     let (all, (promises, votes)) = (paxos.acceptors().count(), quorums(paxos));
-    let count = acceptors(paxos, &|id| nodes.contains(&id) && is_awake(world, id));
+    let count = count_acceptors(paxos, &|id| nodes.contains(&id) && is_awake(world, id));
     let verdict = match (count >= promises, count >= votes) {
         (true, true) => lang.pick(" acceptors: a quorum", "够法定人数"),
         (true, false) => lang.pick(": only phase 1", "只够第一阶段"),

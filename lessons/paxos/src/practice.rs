@@ -13,8 +13,9 @@ use serde::{Serialize, Serializer};
 
 practice::kinds!(PaxosLesson: acceptor::Acceptor, value::Proposal, chosen::Chosen);
 
-/// The values that proposers want, and the highest number of a ballot. They are apart, so that nobody confuses them.
+/// The values that proposers want. They lie above all ballot numbers, so that nobody confuses the two.
 const VALUES: [protocol::Value; 3] = [7, 8, 9];
+/// The highest ballot number in a question.
 const NUMBER_MAX: u64 = 6;
 
 /// A vote for a plain number.

@@ -67,7 +67,7 @@ impl Claims for PaxosLesson {
     }
 }
 
-/// Every property of a run in this mode, with nothing seen of it yet.
+/// Every property of a run in this mode, in its initial state.
 pub fn properties(mode: Mode) -> Vec<Watch<Paxos>> {
     let mut all = vec![
         Watch::always(

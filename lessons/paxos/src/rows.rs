@@ -30,7 +30,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Promise { ballot, votes } => {
             kind: Vote, exchange: Answers, letters: "1b", handler: "on_promise",
-            label: ("promise {ballot} · has", "承诺 {ballot} · 接受过"), badge: chip(votes[votes.len() - 1].1.decree),
+            label: ("promise {ballot} · has", "承诺 {ballot} · 接受过"), chip: chip(votes[votes.len() - 1].1.decree),
             description: {reporting(*ballot, votes[votes.len() - 1], lang)},
         }
         Reject { ballot, promised } => {
@@ -40,7 +40,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Accept { ballot, instance, decree } => {
             kind: Data, exchange: Asks, letters: "2a", handler: "on_accept",
-            label: ("accept {ballot}", "请接受 {ballot}"), badge: chip(*decree),
+            label: ("accept {ballot}", "请接受 {ballot}"), chip: chip(*decree),
             description: (
                 "2a accept {}, ballot {ballot}, instance {instance}",
                 "2a 请接受 {}，编号 {ballot}，实例 {instance}",
@@ -49,7 +49,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Accepted { instance, vote: Vote { ballot, decree } } => {
             kind: Data, exchange: Answers, letters: "2b", handler: "on_accepted",
-            label: ("accepted {ballot}", "已接受 {ballot}"), badge: chip(*decree),
+            label: ("accepted {ballot}", "已接受 {ballot}"), chip: chip(*decree),
             description: (
                 "2b accepted {}, ballot {ballot}, instance {instance}",
                 "2b 已接受 {}，编号 {ballot}，实例 {instance}",
@@ -58,7 +58,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Chosen { decrees } => {
             kind: Control, exchange: Asks, letters: "ok", handler: "learn",
-            label: ("chosen", "已选定"), badge: chip(decrees.last().map_or(Decree::NoOp, |(_, decree)| *decree)),
+            label: ("chosen", "已选定"), chip: chip(decrees.last().map_or(Decree::NoOp, |(_, decree)| *decree)),
             description: {chosen(decrees, lang)},
         }
         Learn { from } => {
@@ -76,7 +76,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         ClientRequest { sequence, command } => {
             kind: Client, exchange: Asks, letters: "C", handler: "on_client_request",
-            label: ("do", "请执行"), badge: chip(asked(*command)),
+            label: ("do", "请执行"), chip: chip(asked(*command)),
             description: {register::asked(*sequence, *command, lang)},
         }
         ClientReply { sequence, reply } => {
@@ -111,7 +111,8 @@ fn chosen(decrees: &[(Instance, Decree)], lang: Lang) -> String {
     }
 }
 
-/// Only a single value is a [`Decree::Value`]. Its phase 2 is a band of its own, while a leader's band spans many commands.
+/// The row of a note. With a single value ([`Decree::Value`]), phase 2 gets a band of its own in the history strip.
+/// With many, the leader's one band spans all its commands.
 pub fn note(note: &Note, world: Option<&World<Paxos>>, lang: Lang) -> NoteRow {
     use Note::*;
     let mut row = kit::notes! { world, lang, match note {

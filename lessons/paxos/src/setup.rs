@@ -2,7 +2,7 @@
 
 use super::PaxosLesson;
 use super::PaxosLesson as This;
-use crate::protocol::{Learning, Mode, Paxos, Quorums, Roles, Variant};
+use crate::protocol::{LEADER_ROLE, Learning, Mode, Paxos, Quorums, Roles, Variant};
 use crate::{rows, view};
 use engine::i18n::Text;
 use engine::sim::{Micros, WorldConfig};
@@ -173,6 +173,10 @@ pub static PARAMS: [Param; 14] = [
         )),
 ];
 
+// Values of the setting `layout`.
+const LAYOUT_USUAL: i64 = 0;
+const LAYOUT_APART: i64 = 1;
+
 impl Lesson for PaxosLesson {
     type P = Paxos;
     const ABOUT: &'static About = &ABOUT;
@@ -184,7 +188,8 @@ impl Lesson for PaxosLesson {
         Text::new("One seat, two buyers, nobody in charge. Who wins?", "两人争一个座位，无人主持，归谁？");
     kit::listed_stories!();
     const PARAMS: &'static [Param] = &PARAMS;
-    const ROLES: &'static [Role] = &[Role::new(0, "leader", Text::new("the leading proposer", "领先的提议者"))];
+    const ROLES: &'static [Role] =
+        &[Role::new(LEADER_ROLE, "leader", Text::new("the leading proposer", "领先的提议者"))];
     // A message takes half a second to watch.
     const SPEED_MILLI: u32 = 25;
     // Accept requests are on their way.
@@ -195,8 +200,8 @@ impl Lesson for PaxosLesson {
         let chosen = params.of(&PARAMS);
         let (mode, acceptors) = (mode(params), chosen.count("nodes"));
         let apart = match chosen.get("layout") {
-            0 => mode == Mode::Single,
-            layout => layout == 1,
+            LAYOUT_USUAL => mode == Mode::Single,
+            layout => layout == LAYOUT_APART,
         };
         let (machines, learning) = if apart {
             let paxos = Paxos::single(chosen.count("proposers"), acceptors, 1);

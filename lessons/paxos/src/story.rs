@@ -1,10 +1,10 @@
-//! The teaching, and what the three stories share.
+//! Lists the Paxos stories (one value, many values, a duel), and has the conditions and pins that they share.
 
 mod duel;
 mod many_values;
 mod one_value;
 
-use crate::protocol::{Message, Mode, Note, Paxos, Phase, Request, Vote};
+use crate::protocol::{FIRST_INSTANCE, Message, Mode, Note, Paxos, Phase, Request, Vote};
 use crate::view::{fruitless, value_words};
 use crate::{PaxosLesson, experiments, outlook, tasks};
 use engine::i18n::{Lang, say};
@@ -18,6 +18,9 @@ use kit::{noted, register, told};
 type Script = kit::session::story::Script<Paxos>;
 type Card = kit::session::story::Card<Paxos>;
 pub type Step<'a> = &'a [Record<Paxos>];
+
+/// The index of "nobody", which `kit::named` puts before the nodes in a question's options.
+const NOBODY: usize = 0;
 
 impl Teaching for PaxosLesson {
     kit::teaching!([one_value, many_values, duel], tasks);
@@ -50,7 +53,7 @@ impl Teaching for PaxosLesson {
 /// The vote that chose instance 1, if one did: a phase-2 quorum of disks holds it.
 pub fn chosen(world: &World<Paxos>) -> Option<Vote> {
     let paxos = world.protocol();
-    let vote = |id: NodeId| world.slot(id)?.disk.votes.get(&1).copied();
+    let vote = |id: NodeId| world.slot(id)?.disk.votes.get(&FIRST_INSTANCE).copied();
     let votes: Vec<Vote> = paxos.acceptors().filter_map(vote).collect();
     let quorum = usize::from(paxos.phase_2_quorum());
     let count = |vote: &&Vote| votes.iter().filter(|other| other == vote).count();
@@ -91,7 +94,8 @@ fn learner(seen: &Seen<'_, Paxos>) -> Option<NodeId> {
     seen.noted(|note| matches!(note, Note::Learned { .. }))
 }
 
-/// One message stands for all of its kind: if possible, that to an acceptor whose arrow crosses no plate.
+/// Pins one matching message as an example. It prefers the one to the second acceptor, whose arrow crosses no
+/// plate.
 fn one_message(seen: &Seen<'_, Paxos>, is: &dyn Fn(&SeenMessage<'_, Paxos>) -> bool) -> Option<Subject> {
     let target = seen.world.protocol().acceptors().nth(1);
     seen.message(|it| is(it) && Some(it.to) == target).or_else(|| seen.message(is))
@@ -120,10 +124,11 @@ fn all_accepts(seen: &Seen<'_, Paxos>) -> Option<Subject> {
 }
 
 fn quorum(seen: &Seen<'_, Paxos>) -> Option<Subject> {
-    seen.once_card_reached(Subject::Set(0))
+    const QUORUM_SET: usize = 0;
+    seen.once_card_reached(Subject::Set(QUORUM_SET))
 }
 
-/// A fact of the learner. The acceptors that it rests on stay bright.
+/// Pins a fact of the node that has learned. The acceptors are included so that they are not dimmed.
 fn learned(seen: &Seen<'_, Paxos>, name: &'static str) -> Option<Subject> {
     let id = learner(seen)?;
     let others = seen.world.protocol().acceptors().filter(|other| *other != id);
@@ -135,7 +140,7 @@ fn chosen_values(world: &World<Paxos>, lang: Lang) -> String {
     if let Some(ballot) = fruitless(world) {
         return say!(lang, "nothing is chosen, even by ballot {ballot}", "编号已升到 {ballot}，仍未选定");
     }
-    let learned = |id| world.slot(id)?.disk.ledger.get(&1).copied();
+    let learned = |id| world.slot(id)?.disk.ledger.get(&FIRST_INSTANCE).copied();
     let mut values = paxos.machine_ids().filter_map(learned).map(|value| value_words(value, lang));
     let Some(first) = values.next() else {
         return say!(lang, "nothing is learned", "尚未得知任何值");
@@ -149,7 +154,7 @@ fn chosen_values(world: &World<Paxos>, lang: Lang) -> String {
 /// Each vote that a majority has cast in instance 1, with the record and the acceptor that completed the majority.
 fn choices<'a>(played: &Played<'a, Paxos>) -> Vec<(&'a Record<Paxos>, NodeId, Vote)> {
     let need = u32::from(played.world.protocol().phase_2_quorum());
-    // In the order of their ballots, with a bit for each acceptor.
+    // Each distinct vote with a bit mask of the acceptors that cast it, sorted by ballot.
     let mut tallies: Vec<(Vote, u32)> = Vec::new();
     let mut chosen = Vec::new();
     for (record, id, note) in played.notes() {
@@ -157,16 +162,16 @@ fn choices<'a>(played: &Played<'a, Paxos>) -> Vec<(&'a Record<Paxos>, NodeId, Vo
             continue;
         };
         // After a wiped disk, one ballot may have two values.
-        let is_before = |it: &(Vote, u32)| it.0 == vote || it.0.ballot < vote.ballot;
-        let place = match tallies.iter().rposition(is_before) {
-            Some(place) if tallies[place].0 == vote => place,
+        let is_before = |(other, _): &(Vote, u32)| *other == vote || other.ballot < vote.ballot;
+        let index = match tallies.iter().rposition(is_before) {
+            Some(index) if tallies[index].0 == vote => index,
             before => {
-                let place = before.map_or(0, |place| place + 1);
-                tallies.insert(place, (vote, 0));
-                place
+                let index = before.map_or(0, |index| index + 1);
+                tallies.insert(index, (vote, 0));
+                index
             }
         };
-        let voters = &mut tallies[place].1;
+        let voters = &mut tallies[index].1;
         let was_short = voters.count_ones() < need;
         *voters |= 1 << id.0;
         if was_short && voters.count_ones() == need {

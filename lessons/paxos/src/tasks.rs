@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The Paxos tasks, such as provoking a duel or getting a broken variant to choose two values, and the runs that
+//! refute common mistakes about promises, votes and leaders.
 
 use crate::PaxosLesson as This;
 use crate::protocol::{Decree, Message, Note, Paxos, Phase, Proposer};
@@ -19,11 +20,14 @@ pub fn tasks() -> Vec<Task<Paxos>> {
             chosen(world).is_some() => (|lang| with_choice("a value is chosen", "有一个值被选定", world, lang));
         }),
         task!("unknown", settings: ["mode" = "single", "variant" = "none"], |world, _| {
-            news(world) == 0 => ("no votes or announcements are on their way (now {})", "没有投票或选定通知在途（目前：{}）", news(world));
-            knowers(world) == 0 => ("no machines know a chosen value (now {})", "没有机器知道选定的值（目前：{}）", knowers(world));
+            votes_in_flight(world) == 0
+                => ("no votes or announcements are on their way (now {})", "没有投票或选定通知在途（目前：{}）", votes_in_flight(world));
+            informed_machines(world) == 0
+                => ("no machines know a chosen value (now {})", "没有机器知道选定的值（目前：{}）", informed_machines(world));
             chosen(world).is_some() => (|lang| with_choice("a value is chosen", "有一个值被选定", world, lang));
         }),
-        task!("duel", settings: ["mode" = "single", "variant" = "none", "proposers" = 5, "backoff_ms" = 0], |world, _, it: Progress| {
+        task!("duel", settings: ["mode" = "single", "variant" = "none", "proposers" = 5, "backoff_ms" = 0],
+          |world, _, it: Progress| {
             chosen(world).is_none() => (|lang| with_choice("nothing is chosen", "尚未选定任何值", world, lang));
             it.abandoned >= 8 => ("8 ballots are abandoned for higher ones (now {})", "8 个提案因更高的编号而放弃（目前：{}）", it.abandoned);
         }),
@@ -44,9 +48,11 @@ pub fn tasks() -> Vec<Task<Paxos>> {
         task!("break-votes", settings: ["mode" = "single", "variant" = "votes-ignored"], breaks "one-chosen"),
         task!("break-quorums", settings: ["mode" = "single", "variant" = "quorums-apart"], breaks "one-chosen"),
         task!("break-ballots", settings: ["mode" = "single", "variant" = "same-ballot"], breaks "one-chosen"),
-        task!("break-accept", settings: ["mode" = "single", "variant" = "accept-promises-nothing", "nodes" = 3, "proposers" = 2], breaks "one-chosen"),
+        task!("break-accept", settings: ["mode" = "single", "variant" = "accept-promises-nothing", "nodes" = 3, "proposers" = 2],
+            breaks "one-chosen"),
         task!("break-restart", settings: ["mode" = "single", "variant" = "ballot-reused", "nodes" = 3], breaks "one-chosen"),
-        task!("build-promise", settings: ["rule" = "promise", "variant" = "none", "mode" = "single", "nodes" = 3], chooses()),
+        task!("build-promise", settings: ["rule" = "promise", "variant" = "none", "mode" = "single", "nodes" = 3],
+            chooses()),
         task!("build-value", settings: ["rule" = "value", "variant" = "none", "mode" = "single", "nodes" = 3], chooses()),
     ]
 }
@@ -100,7 +106,7 @@ impl Progress {
     }
 }
 
-/// A line's words, and how things stand if there is something to tell.
+/// A line of a checklist, followed by the present state in brackets unless `now` is empty.
 fn with_now(asked: &str, now: &str, lang: Lang) -> String {
     if now.is_empty() { asked.to_owned() } else { say!(lang, "{asked} (now {now})", "{asked}（目前：{now}）") }
 }
@@ -119,13 +125,13 @@ fn leaders(world: &World<Paxos>) -> impl Iterator<Item = NodeId> {
 }
 
 /// How many machines know a chosen value, on their disks if they are down.
-fn knowers(world: &World<Paxos>) -> usize {
+fn informed_machines(world: &World<Paxos>) -> usize {
     let knows = |id: &NodeId| world.slot(*id).is_some_and(|slot| !slot.disk.ledger.is_empty());
     world.protocol().machine_ids().filter(knows).count()
 }
 
 /// How many messages in flight could reveal a choice.
-fn news(world: &World<Paxos>) -> usize {
+fn votes_in_flight(world: &World<Paxos>) -> usize {
     let tells = |message: &Message| matches!(message, Message::Accepted { .. } | Message::Chosen { .. });
     world.in_flight().values().filter(|flight| tells(&flight.payload)).count()
 }

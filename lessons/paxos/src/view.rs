@@ -9,7 +9,10 @@ pub use plates::{asked, fruitless, value_tint, value_words};
 use super::PaxosLesson;
 use super::setup::{PARAMS, is_duel, mode};
 use super::words::decree;
-use crate::protocol::{Ballot, Decree, Disk, Instance, Machine, Message, Mode, Paxos, Phase, Roles, Timer, Vote};
+use crate::protocol::{
+    Ballot, Decree, Disk, FIRST_INSTANCE, Instance, LEADER_ROLE, Machine, Message, Mode, Paxos, Phase, Roles, Timer,
+    Vote,
+};
 use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, NodeId, World};
 use kit::register::client_rows;
@@ -152,7 +155,7 @@ pub fn tint(ballot: Ballot) -> Tint {
 /// The acceptors that promised or, for a single value, voted in a proposer's ballot.
 fn dots(paxos: &Paxos, machine: &Machine) -> Vec<Dot> {
     let proposer = &machine.proposer;
-    let votes = machine.tally.get(&1).map_or(&[][..], |votes| votes);
+    let votes = machine.tally.get(&FIRST_INSTANCE).map_or(&[][..], |votes| votes);
     let voted = |of: NodeId| {
         let mut votes = votes.iter();
         votes.any(|(voter, vote)| *voter == of && vote.ballot == proposer.ballot)
@@ -167,13 +170,14 @@ fn dots(paxos: &Paxos, machine: &Machine) -> Vec<Dot> {
 }
 
 /// The leader that a machine can hear, if its ballot is higher than the machine's promise.
-fn ahead(world: &World<Paxos>, id: NodeId, machine: &Machine) -> Option<NodeId> {
-    let leader = world.player(0)?;
+fn newer_leader(world: &World<Paxos>, id: NodeId, machine: &Machine) -> Option<NodeId> {
+    let leader = world.player(LEADER_ROLE)?;
     let proposer = &world.node(leader)?.machine()?.proposer;
     let is_ahead = proposer.phase == Phase::Two && proposer.ballot > machine.promised;
     (is_ahead && kit::reach(world, id, [leader].into_iter()) == 1).then_some(leader)
 }
 
+/// The label for what a machine is doing, such as "phase 1" or "follows S2". It may be empty.
 fn phase(world: &World<Paxos>, id: NodeId, machine: &Machine, disk: &Disk, lang: Lang) -> String {
     let paxos = world.protocol();
     let known = paxos.mode == Mode::Single && !disk.ledger.is_empty();
@@ -194,8 +198,8 @@ fn phase(world: &World<Paxos>, id: NodeId, machine: &Machine, disk: &Disk, lang:
             Some(id) if machine.promised <= machine.heard => {
                 return say!(lang, "follows {}", "跟随 {}", name(paxos, id));
             }
-            // Only a restart takes a ballot that it has tried from its memory.
-            None if disk.tried > machine.proposer.ballot.number => match ahead(world, id, machine) {
+            // The disk has a higher ballot than the memory, so the machine has restarted.
+            None if disk.tried > machine.proposer.ballot.number => match newer_leader(world, id, machine) {
                 Some(leader) => {
                     return say!(lang, "back, will follow {}", "已重启，将跟随 {}", name(paxos, leader));
                 }
@@ -243,6 +247,7 @@ fn timer(mode: Mode, machine: &Machine) -> Option<Timer> {
 }
 
 /// One cell for each instance: solid when known to be chosen, dashed when only accepted.
+/// Returns the last few cells, and how many come before them.
 fn strip(paxos: &Paxos, disk: &Disk) -> (Vec<Cell>, u32) {
     let last = logs::last_instance(disk);
     let first = last.saturating_sub(CELLS_MAX as Instance) + 1;
@@ -284,12 +289,12 @@ fn listed(words: impl Iterator<Item = String>) -> String {
     }
 }
 
-fn valued(instance: &Instance, value: Decree) -> String {
+fn instance_label(instance: &Instance, value: Decree) -> String {
     format!("{instance}: {}", decree(value))
 }
 
 fn voted((instance, vote): (&Instance, &Vote)) -> String {
-    format!("{} ({})", valued(instance, vote.decree), vote.ballot)
+    format!("{} ({})", instance_label(instance, vote.decree), vote.ballot)
 }
 
 fn machine_rows(paxos: &Paxos, roles: Roles, disk: &Disk, machine: Option<&Machine>) -> Vec<ViewRow> {
@@ -304,7 +309,7 @@ fn machine_rows(paxos: &Paxos, roles: Roles, disk: &Disk, machine: Option<&Machi
         rows.push(disk_row("tried", disk.tried.to_string()));
     }
     if roles.proposer || roles.learner {
-        let ledger = disk.ledger.iter().map(|(i, value)| valued(i, *value));
+        let ledger = disk.ledger.iter().map(|(i, value)| instance_label(i, *value));
         rows.push(disk_row("ledger[]", listed(ledger)));
     }
     let Some(machine) = machine else {
@@ -314,7 +319,7 @@ fn machine_rows(paxos: &Paxos, roles: Roles, disk: &Disk, machine: Option<&Machi
         let proposer = &machine.proposer;
         let names = proposer.promises.iter().map(|id| name(paxos, *id));
         let open = proposer.open.iter();
-        let open = open.map(|(i, open)| valued(i, open.decree));
+        let open = open.map(|(i, open)| instance_label(i, open.decree));
         let reported = proposer.reported.iter().map(voted);
         rows.extend([
             memory_row("ballot", joined(ballot(proposer.ballot), "")),

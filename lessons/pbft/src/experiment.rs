@@ -1,4 +1,4 @@
-//! The experiment: how many messages distrust costs.
+//! The experiment: how many messages one decision takes in PBFT, compared with simply trusting the primary.
 
 use crate::protocol::{CLIENT, Pbft, Request, Variant};
 use engine::i18n::Text;
@@ -8,6 +8,10 @@ use kit::scene::Tint;
 use kit::session::Params;
 use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::sweep::axis;
+
+// The indexes of the series.
+const WITH_VOTES: usize = 0;
+const WITHOUT_VOTES: usize = 1;
 
 #[rustfmt::skip]
 pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
@@ -24,18 +28,24 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     trial: messages,
     summary: Summary::Mean,
     theory: &[
-        Theory { label: Text::new("2n(n − 1)", "2n(n − 1)"), tint: Tint(4), about: Some(0), value: |_, n| Some(2.0 * n * (n - 1.0)) },
-        Theory { label: Text::new("n − 1", "n − 1"), tint: Tint(3), about: Some(1), value: |_, n| Some(n - 1.0) },
+        Theory {
+            label: Text::new("2n(n − 1)", "2n(n − 1)"), tint: Tint(4),
+            about: Some(WITH_VOTES), value: |_, n| Some(2.0 * n * (n - 1.0)),
+        },
+        Theory {
+            label: Text::new("n − 1", "n − 1"), tint: Tint(3),
+            about: Some(WITHOUT_VOTES), value: |_, n| Some(n - 1.0),
+        },
     ],
     trials: 3,
 }];
 
-/// One decision without faults.
+/// Counts the messages between replicas for one decision without faults.
 fn messages(_: &Params, series: usize, replicas: f64, seed: u64) -> Option<f64> {
     let protocol = Pbft {
         replicas: replicas as u16,
         waits_for_all: false,
-        votes: series == 0,
+        votes: series == WITH_VOTES,
         liars: 0,
         timeout: Micros::from_s(1),
         variants: Variant::None.into(),

@@ -1,4 +1,5 @@
-//! The claims, which hold while at most f replicas have ever lied or lost data.
+//! PBFT's properties: honest replicas agree, and the client gets a result. Both are guaranteed only while at most f
+//! replicas have ever lied or lost data.
 
 use crate::PbftLesson as This;
 use crate::protocol::lies;
@@ -9,7 +10,7 @@ use engine::checks::{Kind, Watch};
 use engine::explore::Planned;
 use engine::explore::random::Setting;
 use engine::i18n::{Text, say, text};
-use engine::sim::{Input, Lie, Micros, NodeFault, NodeId, Random, Record, What, World};
+use engine::sim::{Input, Micros, NodeFault, NodeId, Random, Record, What, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
 use kit::{PropertyRow, add_once, answers, ask, both, data_loss, given, notes, property, remember, settles, strung};
@@ -40,38 +41,46 @@ impl Claims for This {
         });
         let has_result = |world: &World<Pbft>| client(world).is_some_and(|it| it.result.is_some());
         vec![
-            property(AGREEMENT, agreement).unless(remember(too_many)).regardless(remember(disagreement_regardless)),
+            property(AGREEMENT, agreement)
+                .unless(remember(too_many_faulty))
+                .regardless(remember(disagreement_regardless)),
             property(ANSWERED, settles(Text::new("The client has a result.", "客户端有了结果。"), has_result))
-                .unless(remember(too_many)),
+                .unless(remember(too_many_faulty)),
         ]
     }
 
     /// The one decision is made within a few messages of the request, so these faults are there from the start: a lie,
     /// a replica that nobody hears for some timeouts, and links that lose the first votes.
     fn further_faults(params: &Params, _: &Setting, random: &mut Random) -> Vec<Planned> {
+        const UNHEARD_HALF_TIMEOUTS: u64 = 12;
+        const CUT_HALF_TIMEOUTS: u64 = 1;
         let pbft = Self::protocol(params);
         let at_once = |input, half_timeouts: Option<u64>| Planned {
             at: Micros::ZERO,
             input,
             undo_after: half_timeouts.map(|halves| Micros(pbft.timeout.0 * halves / 2)),
         };
-        let any = |random: &mut Random| NodeId(1 + random.below(pbft.replicas.into()) as u16);
-        let mut acts = Vec::new();
+        let random_replica = |random: &mut Random| NodeId(1 + random.below(pbft.replicas.into()) as u16);
+        let mut plan = Vec::new();
         for id in pbft.replica_ids().filter(|id| pbft.liars & (1 << id.0) != 0) {
             let lie = lies::ALL[random.below(lies::ALL.len() as u64) as usize];
-            acts.extend((random.below(4) > 0).then(|| at_once(Input::node(id, NodeFault::Lie(lie)), None)));
+            plan.extend((random.below(4) > 0).then(|| at_once(Input::node(id, NodeFault::Lie(lie)), None)));
         }
         if random.below(4) > 0 {
-            let unheard = any(random);
-            acts.extend(
-                pbft.replica_ids().filter(|id| *id != unheard).map(|id| at_once(Input::Cut(unheard, id), Some(12))),
+            let unheard = random_replica(random);
+            plan.extend(
+                pbft.replica_ids()
+                    .filter(|id| *id != unheard)
+                    .map(|id| at_once(Input::Cut(unheard, id), Some(UNHEARD_HALF_TIMEOUTS))),
             );
-            let from = any(random);
-            let to = any(random);
-            acts.extend((from != to && from != unheard).then(|| at_once(Input::Cut(from, to), Some(1))));
+            let from = random_replica(random);
+            let to = random_replica(random);
+            plan.extend(
+                (from != to && from != unheard).then(|| at_once(Input::Cut(from, to), Some(CUT_HALF_TIMEOUTS))),
+            );
         }
-        acts.push(at_once(ask(CLIENT, &Request::Send), None));
-        acts
+        plan.push(at_once(ask(CLIENT, &Request::Send), None));
+        plan
     }
 }
 
@@ -79,8 +88,8 @@ impl Claims for This {
 /// others change nearly all that a replica does, so any event that it handles counts.
 fn liar(world: &World<Pbft>, record: &Record<Pbft>) -> Option<NodeId> {
     let id = record.node()?;
-    let is_false = match (world.slot(id)?.lie, &record.what) {
-        (Lie(0), _) => false,
+    let is_lie = match (world.slot(id)?.lie, &record.what) {
+        (lies::HONEST, _) => false,
         (lies::HIDES_PROOF | lies::AGAINST_PROOFS, What::Sent { payload, .. }) => match &**payload {
             Message::ViewChange { proof: None, .. } => replica(world, id).prepared.is_some(),
             Message::NewView { value, changes, .. } => required(changes) == Some(value.other()),
@@ -89,7 +98,7 @@ fn liar(world: &World<Pbft>, record: &Record<Pbft>) -> Option<NodeId> {
         (lies::HIDES_PROOF | lies::AGAINST_PROOFS, _) => false,
         (_, what) => matches!(what, What::Delivered { .. } | What::Fired { .. }),
     };
-    is_false.then_some(id)
+    is_lie.then_some(id)
 }
 
 /// The replicas that have ever lied or lost data, as bits.
@@ -98,16 +107,16 @@ pub struct Faulty(u32);
 
 impl Faulty {
     fn update(&mut self, world: &World<Pbft>, step: Step) {
-        let loser = data_loss(world, step).map(|loss| loss.node);
-        for id in loser.into_iter().chain(step.iter().filter_map(|record| liar(world, record))) {
+        let lost_data = data_loss(world, step).map(|loss| loss.node);
+        for id in lost_data.into_iter().chain(step.iter().filter_map(|record| liar(world, record))) {
             self.0 |= u32::from(id != CLIENT) << id.0;
         }
     }
 
     fn disagreement(&self, world: &World<Pbft>, step: Step) -> Option<Text> {
         let honest = world.protocol().replica_ids().filter(|id| self.0 & (1 << id.0) == 0);
-        let by = |value| honest.clone().find(|id| executed(world, *id) == Some(value));
-        if let Some((a, b)) = by(Value::A).zip(by(Value::B)) {
+        let executor_of = |value| honest.clone().find(|id| executed(world, *id) == Some(value));
+        if let Some((a, b)) = executor_of(Value::A).zip(executor_of(Value::B)) {
             return Some(text!(
                 "R{} executed A and R{} executed B, and neither has lied.",
                 "R{} 执行了 A，R{} 执行了 B，而两者都没有说过谎。",
@@ -115,7 +124,7 @@ impl Faulty {
                 b.0
             ));
         }
-        let value = answers(step).find_map(|(.., reply)| reply.filter(|value| by(**value).is_none()))?;
+        let value = answers(step).find_map(|(.., reply)| reply.filter(|value| executor_of(**value).is_none()))?;
         Some(text!(
             "The client accepted {value:?}, which no honest replica had executed.",
             "客户端接受了 {value:?}，而没有诚实的副本执行过它。"
@@ -128,8 +137,13 @@ pub fn disagreement(faulty: &mut Faulty, world: &World<Pbft>, step: Step) -> Opt
     faulty.disagreement(world, step)
 }
 
-/// Here a replica that only lost data is honest. Remembers what honest replicas executed, since their disks may not.
-fn disagreement_regardless((liars, done): &mut (Faulty, Vec<Value>), world: &World<Pbft>, step: Step) -> Option<Text> {
+/// Hits on a disagreement however many replicas are faulty. A replica that only lost data counts as honest here, so the
+/// monitor remembers what honest replicas executed: their disks may have lost it.
+fn disagreement_regardless(
+    (liars, executed_values): &mut (Faulty, Vec<Value>),
+    world: &World<Pbft>,
+    step: Step,
+) -> Option<Text> {
     for id in step.iter().filter_map(|record| liar(world, record)) {
         liars.0 |= 1 << id.0;
     }
@@ -137,21 +151,21 @@ fn disagreement_regardless((liars, done): &mut (Faulty, Vec<Value>), world: &Wor
         if let Note::Executed(_, value) = note
             && liars.0 & (1 << id.0) == 0
         {
-            add_once(done, *value);
+            add_once(executed_values, *value);
         }
     }
-    let is_backed = answers(step).all(|(.., reply)| reply.is_none_or(|value| done.contains(value)));
-    let forgotten = (done.len() > 1 && world.last_data_loss().is_some()).then_some(Text::new(
+    let is_backed = answers(step).all(|(.., reply)| reply.is_none_or(|value| executed_values.contains(value)));
+    let forgotten = (executed_values.len() > 1 && world.last_data_loss().is_some()).then_some(Text::new(
         "Both A and B were executed, each by a replica that had not lied.",
         "A 和 B 都被执行过，而执行它们的副本当时都没有说过谎。",
     ));
     liars.disagreement(world, if is_backed { &[] } else { step }).or(forgotten)
 }
 
-/// Remembers the replicas that were ever set to lie or lost data, as bits.
-fn too_many(suspects: &mut u32, world: &World<Pbft>, step: Step) -> Option<Text> {
-    let loser = data_loss(world, step).map(|loss| loss.node);
-    for id in world.protocol().replica_ids().filter(|id| lies(world, *id) || loser == Some(*id)) {
+/// Hits once more than f replicas have been set to lie or have lost data. `suspects` remembers them, as a bit set.
+fn too_many_faulty(suspects: &mut u32, world: &World<Pbft>, step: Step) -> Option<Text> {
+    let lost_data = data_loss(world, step).map(|loss| loss.node);
+    for id in world.protocol().replica_ids().filter(|id| lies(world, *id) || lost_data == Some(*id)) {
         *suspects |= 1 << id.0;
     }
     let count = suspects.count_ones();

@@ -1,8 +1,9 @@
-//! The replicas and the client, as the reader sees them.
+//! Read-only queries on the state of the replicas and the client.
 
+use crate::protocol::lies::HONEST;
 use crate::protocol::{CLIENT, Client, Node, Pbft, Replica, Value};
 use engine::i18n::{Lang, say};
-use engine::sim::{Lie, NodeId, Record, World};
+use engine::sim::{NodeId, Record, World};
 
 pub type Step<'a> = &'a [Record<Pbft>];
 
@@ -27,7 +28,7 @@ pub fn executed(world: &World<Pbft>, id: NodeId) -> Option<Value> {
 }
 
 pub fn lies(world: &World<Pbft>, id: NodeId) -> bool {
-    world.slots()[id.index()].lie != Lie(0)
+    world.slots()[id.index()].lie != HONEST
 }
 
 /// The replicas that do not lie now.
@@ -35,7 +36,7 @@ pub fn honest(world: &World<Pbft>) -> Vec<NodeId> {
     world.protocol().replica_ids().filter(|id| !lies(world, *id)).collect()
 }
 
-/// Who of those has executed what.
+/// Says which honest replicas have executed which request, such as "A executed by R2, R3".
 pub fn executions(world: &World<Pbft>, lang: Lang) -> String {
     let part = |value: Value| {
         let ids = honest(world).into_iter().filter(|id| executed(world, *id) == Some(value));

@@ -136,11 +136,13 @@ impl Lesson for This {
 
     fn protocol(params: &Params) -> Pbft {
         let chosen = params.of(&PARAMS);
+        // Bit sets of node ids. Node 0 is the client.
+        let (r1, r2, all_replicas) = (1 << 1, 1 << 2, !1);
         Pbft {
             replicas: chosen.count("nodes"),
             waits_for_all: chosen.is_on("all"),
             votes: chosen.is_on("votes"),
-            liars: chosen.place("liars", &[0b10, 0b100, 0b110, !1]),
+            liars: chosen.place("liars", &[r1, r2, r1 | r2, all_replicas]),
             timeout: chosen.ms("timeout_ms"),
             variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
@@ -148,7 +150,7 @@ impl Lesson for This {
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))
     }
-    /// The quiet time must outlast two of the longest timeouts.
+    /// The fault-free end of a random run grows with this, and must outlast two of the longest timeouts.
     fn pace(params: &Params) -> Micros {
         params.ms(&PARAMS, "timeout_ms")
     }

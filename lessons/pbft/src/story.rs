@@ -1,4 +1,5 @@
-//! The teaching, and what the three stories share.
+//! Registers PBFT's three stories, says whether a quorum is still reachable, and holds the inputs and options that the
+//! stories share.
 
 mod two_proposals;
 mod why_commit;
@@ -57,8 +58,8 @@ fn send(world: &World<Pbft>) -> Option<Input> {
     (!client(world)?.has_asked).then(|| ask(CLIENT, &Request::Send))
 }
 
-/// Makes the first primary tell this lie, unless it does.
-fn corrupt(world: &World<Pbft>, lie: Lie) -> Option<Input> {
+/// Makes the first primary tell this lie, unless it already does.
+fn make_r1_lie(world: &World<Pbft>, lie: Lie) -> Option<Input> {
     (world.slot(R1)?.lie != lie).then(|| Input::node(R1, NodeFault::Lie(lie)))
 }
 
@@ -67,18 +68,27 @@ fn has_changed_view(world: &World<Pbft>) -> bool {
     world.protocol().replica_ids().map(|id| replica(world, id)).any(|it| it.view > 0 && it.accepted.is_some())
 }
 
-/// The reader's own faults can bring a card about in another way.
-fn honest_ones(seen: &Seen<'_, Pbft>) -> Option<Subject> {
+/// What a sentence points at if the reader's own faults have removed its usual subject.
+fn honest_replicas(seen: &Seen<'_, Pbft>) -> Option<Subject> {
     seen.nodes(&honest(seen.world))
 }
 
+/// The options of a question on which request is proposed or executed.
 const REQUESTS: &[Text] =
     &[Text::new("A", "A"), Text::new("B", "B"), Text::new("neither, within five seconds", "五秒内都不会")];
+
+const OPTION_A: usize = 0;
+const OPTION_B: usize = 1;
+const NEITHER: usize = 2;
+
+fn option_for(value: Value) -> usize {
+    if value == Value::B { OPTION_B } else { OPTION_A }
+}
 
 /// The option for what a later view's primary proposes.
 fn next_proposal(_: &World<Pbft>, step: Step) -> Option<usize> {
     told(step, |_, note| match note {
-        Note::Proposed(1.., value) => Some(usize::from(*value == Value::B)),
+        Note::Proposed(1.., value) => Some(option_for(*value)),
         _ => None,
     })
 }

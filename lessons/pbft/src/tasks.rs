@@ -1,11 +1,13 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks: force view changes, and make honest replicas disagree with too many liars or a broken rule. Also the runs
+//! that refute common mistakes about PBFT.
 
 use crate::PbftLesson as This;
+use crate::protocol::lies::HONEST;
 use crate::protocol::{Note, Pbft, Proof, Value};
 use crate::replicas::{Step, replica};
 use engine::checks::Monitor;
 use engine::i18n::{Lang, say};
-use engine::sim::{Input, Lie, NodeFault, Target, What, World};
+use engine::sim::{Input, NodeFault, Target, What, World};
 use kit::session::{Refutation, Task};
 use kit::{Memory, checklist, mistake, task};
 
@@ -13,20 +15,29 @@ use kit::{Memory, checklist, mistake, task};
 pub fn tasks() -> Vec<Task<Pbft>> {
     vec![
         task!("depose", settings: ["variant" = "none", "nodes" = 4, "votes" = "on"], |_, step, it: Progress| {
-            never it.liars != 0 || step.iter().any(|record| record.crashed().is_some()) => ("no node lies or crashes", "没有节点说谎或崩溃");
-            it.highest_proposed > 0 => ("a new primary proposes", "新的主节点发出提议");
+            never it.liars != 0 || step.iter().any(|record| record.crashed().is_some())
+                => ("no node lies or crashes", "没有节点说谎或崩溃");
+            it.highest_proposed_view > 0 => ("a new primary proposes", "新的主节点发出提议");
         }),
         task!("third", settings: ["variant" = "none", "nodes" = 4, "votes" = "on"], |_, _, it: Progress| {
-            it.highest_proposed >= 2 => ("the primary of view 2, or a later one, proposes", "视图 2 或更晚视图的主节点发出提议");
+            it.highest_proposed_view >= 2
+                => ("the primary of view 2, or a later one, proposes", "视图 2 或更晚视图的主节点发出提议");
         }),
         task!("views", settings: ["variant" = "none", "nodes" = 4, "votes" = "on", "all" = "off"], |world, _, it: Progress| {
             milestone it.has_honestly_executed(|_| true) => ("an honest replica executes", "一个诚实的副本执行");
             it.has_two_views() => (|lang| second_view_words(it, world, lang));
         }),
-        task!("pair", settings: ["variant" = "none", "nodes" = 4, "liars" = "both", "votes" = "on", "all" = "off"], split()),
-        task!("five", settings: ["variant" = "two-f-plus-one", "nodes" = 5, "liars" = "r1", "votes" = "on", "all" = "off"], split()),
-        task!("trust", settings: ["variant" = "trusts-new-view", "nodes" = 4, "liars" = "r2", "votes" = "on", "all" = "off"], breaks "agreement"),
-        task!("build-agree", settings: ["rule" = "agree", "variant" = "none", "nodes" = 4, "liars" = "r1", "votes" = "on", "all" = "off"], |_, _, it: Progress| {
+        task!("pair", settings: ["variant" = "none", "nodes" = 4, "liars" = "both", "votes" = "on", "all" = "off"],
+            disagreement()),
+        task!("five",
+            settings: ["variant" = "two-f-plus-one", "nodes" = 5, "liars" = "r1", "votes" = "on", "all" = "off"],
+            disagreement()),
+        task!("trust",
+            settings: ["variant" = "trusts-new-view", "nodes" = 4, "liars" = "r2", "votes" = "on", "all" = "off"],
+            breaks "agreement"),
+        task!("build-agree", settings: [
+            "rule" = "agree", "variant" = "none", "nodes" = 4, "liars" = "r1", "votes" = "on", "all" = "off",
+        ], |_, _, it: Progress| {
             it.is_answered => ("the client gets a result", "客户端得到结果");
         }),
     ]
@@ -35,13 +46,13 @@ pub fn tasks() -> Vec<Task<Pbft>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Pbft>> {
     vec![
-        mistake!("majority", script: "three", settings: ["nodes" = 3], split()),
+        mistake!("majority", script: "three", settings: ["nodes" = 3], disagreement()),
         mistake!("one-round", script: "variant.no-commit", settings: ["variant" = "no-commit"], breaks "agreement"),
         mistake!("guilty", script: "depose", settings: [], solves "depose"),
     ]
 }
 
-fn split() -> impl Monitor<Pbft> {
+fn disagreement() -> impl Monitor<Pbft> {
     checklist!(|_, _, it: Progress| {
         it.has_value(Value::A) => ("an honest replica executes A", "一个诚实的副本执行 A");
         it.has_value(Value::B) => ("an honest replica executes B", "一个诚实的副本执行 B");
@@ -53,7 +64,7 @@ fn split() -> impl Monitor<Pbft> {
 struct Progress {
     /// The replicas that were ever set to lie, as bits.
     liars: u32,
-    highest_proposed: u32,
+    highest_proposed_view: u32,
     /// The view and the request of each replica's execution.
     executed: [Option<Proof>; 6],
     is_answered: bool,
@@ -64,12 +75,14 @@ impl Memory<Pbft> for Progress {
         for record in step {
             match &record.what {
                 What::Input { input, .. } => {
-                    if let Input::Node(Target::Node(id), NodeFault::Lie(Lie(1..))) = **input {
+                    if let Input::Node(Target::Node(id), NodeFault::Lie(lie)) = **input
+                        && lie != HONEST
+                    {
                         self.liars |= 1 << id.0;
                     }
                 }
                 What::Noted { note: Note::Proposed(view, _), .. } => {
-                    self.highest_proposed = self.highest_proposed.max(*view)
+                    self.highest_proposed_view = self.highest_proposed_view.max(*view)
                 }
                 What::Noted { node, note: Note::Executed(view, value) } => {
                     self.executed[node.index()] = Some(Proof { view: *view, value: *value })
@@ -96,7 +109,8 @@ impl Progress {
     }
 }
 
-/// A plate shows the view that a replica is in, which need not be the view of the commits by which it executed.
+/// The label of the second goal of the task `views`. A replica may execute on commits from another view than the one on
+/// its plate. The task then looks solved although it is not, so the label explains why.
 fn second_view_words(progress: &Progress, world: &World<Pbft>, lang: Lang) -> String {
     let goal = lang.pick("another executes by the commits of another view", "另一个凭另一视图的提交票执行");
     let mut honest = world.protocol().replica_ids().filter(|id| progress.liars & (1 << id.0) == 0);

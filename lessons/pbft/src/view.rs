@@ -2,13 +2,16 @@
 
 use crate::PbftLesson;
 use crate::protocol::{CLIENT, Client, Pbft, Timer, Value, required};
-use crate::replicas::{client, lies, replica};
+use crate::replicas::{R1, R2, R3, R4, client, lies, replica};
 use crate::words::{chip, colour, short_lie};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Column, Fact, Form, NodeKind, NodeTable, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture};
 use kit::{arc, layouts, memory_row, row_if};
+
+const PLATE_ROWS: u8 = 3;
+const ON_DISK: bool = true;
 
 const COLUMNS: &[Column] = &[
     Column::fact("view", ("view", "视图")),
@@ -22,17 +25,21 @@ impl Picture for PbftLesson {
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let replicas = Self::protocol(params).replicas;
         if replicas > 4 {
-            return layouts::ring((0..=replicas).map(NodeId), 3);
+            return layouts::ring((0..=replicas).map(NodeId), PLATE_ROWS);
         }
-        let line = |ids: &[u16], y| {
-            Zone::of(Form::Line, ids.iter().copied().map(NodeId))
-                .on_laptop(Spot::on_stage().x(0.24..=1.0).y(y).box_width_px(220.0).box_rows(3))
-                .on_phone(Spot::on_stage().x(0.0..=1.0).y(y).box_width_px(142.0).box_rows(3))
-        };
+        let laptop_row = Spot::on_stage().x(0.24..=1.0).box_width_px(220.0).box_rows(PLATE_ROWS);
+        let phone_row = Spot::on_stage().x(0.0..=1.0).box_width_px(142.0).box_rows(PLATE_ROWS);
+        let row = |ids: &[NodeId]| Zone::of(Form::Line, ids.iter().copied());
         let client = Zone::of(Form::Line, [CLIENT])
             .on_laptop(Spot::on_stage().x(0.0).y(0.5).box_width_px(150.0).box_rows(1))
             .on_phone(Spot::on_stage().x(0.5).y(0.5).box_width_px(110.0).box_rows(1));
-        vec![line(if replicas == 3 { &[1] } else { &[1, 4] }, 0.02), line(&[2, 3], 1.0), client]
+        vec![
+            row(if replicas == 3 { &[R1] } else { &[R1, R4] })
+                .on_laptop(laptop_row.y(0.02))
+                .on_phone(phone_row.y(0.02)),
+            row(&[R2, R3]).on_laptop(laptop_row.y(1.0)).on_phone(phone_row.y(1.0)),
+            client,
+        ]
     }
     fn table(_: &Params) -> Option<&'static NodeTable> {
         Some(&const { NodeTable::ring(Pictogram::Server, COLUMNS) })
@@ -50,7 +57,7 @@ impl Picture for PbftLesson {
         id != CLIENT
     }
     fn is_linked(_: &World<Pbft>, a: NodeId, b: NodeId) -> bool {
-        a.min(b) != CLIENT || a.max(b) == NodeId(1)
+        a.min(b) != CLIENT || a.max(b) == R1
     }
     fn side(world: &World<Pbft>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         let count = nodes.iter().filter(|id| **id != CLIENT).count() as u32;
@@ -115,14 +122,14 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
         (_, None, None) => (lang.pick("accepted", "已接受"), None),
     };
     let request = value.map_or(Fact::words("request", label, "–"), |value| with_chip("request", label, value));
-    facts.inspect(|| [row_if(lang.pick("progress", "进度"), value.map(|it| format!("{label} {it:?}")), true)]);
+    facts.inspect(|| [row_if(lang.pick("progress", "进度"), value.map(|it| format!("{label} {it:?}")), ON_DISK)]);
     let (label, count, needed) = match replica.accepted {
         Some(value) if replica.is_prepared() => {
             (lang.pick("commits", "提交票"), replica.commits.count(value), pbft.quorum())
         }
         _ if replica.is_changing() => {
-            let wishes = replica.changes.iter().filter(|it| it.view == replica.view).count();
-            (lang.pick("votes", "票数"), wishes as u32, pbft.quorum())
+            let view_changes = replica.changes.iter().filter(|it| it.view == replica.view).count();
+            (lang.pick("votes", "票数"), view_changes as u32, pbft.quorum())
         }
         value => (lang.pick("prepares", "准备票"), value.map_or(0, |it| replica.prepares.count(it)), pbft.quorum() - 1),
     };
@@ -139,7 +146,7 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
     facts.inspect(|| {
         let subject = if replica.is_changing() { lang.pick("new view", "新视图") } else { label };
         let tally = pbft.votes.then(|| format!("{subject} {count}/{needed}"));
-        [row_if(lang.pick("tally", "计票"), lie.map(str::to_owned).or(tally), true)]
+        [row_if(lang.pick("tally", "计票"), lie.map(str::to_owned).or(tally), ON_DISK)]
     });
     if let Some(words) = lie {
         facts.show(Fact::new("votes", "", vec![Piece::Bad(words.to_owned())]));
@@ -162,7 +169,7 @@ fn has_two_quorums(world: &World<Pbft>, primary: NodeId) -> bool {
         && pbft.replica_ids().filter(|id| *id != primary && replica(world, *id).is_prepared()).count() == 2
 }
 
-/// A plate has room for these only when a card points at them.
+/// Further facts, which a plate has room for only when a story's card points at them.
 fn details(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let (pbft, replica) = (world.protocol(), replica(world, id));
     let (primary, quorum) = (pbft.primary(replica.view), pbft.quorum());

@@ -1,7 +1,9 @@
 //! The wording of messages, notes and lies.
 
 use crate::PbftLesson;
-use crate::protocol::lies::{AGAINST_PROOFS, HIDES_PROOF, REPEATS_VOTES, SILENT, TWO_PROPOSALS, VOTES_FOR_BOTH};
+use crate::protocol::lies::{
+    AGAINST_PROOFS, HIDES_PROOF, HONEST, REPEATS_VOTES, SILENT, TWO_PROPOSALS, VOTES_FOR_BOTH,
+};
 use crate::protocol::{CLIENT, Message, Note, Pbft, Request, Timer, Value};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Lie, NodeId, World};
@@ -25,19 +27,19 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Propose { value } => {
             kind: Data, exchange: Asks, letters: "PP", handler: "on_propose",
-            label: ("propose", "提议"), badge: chip(*value),
+            label: ("propose", "提议"), chip: chip(*value),
         }
         Prepare { value, .. } => {
             kind: Vote, exchange: Answers, letters: "P", handler: "on_prepare",
-            label: ("prepare", "准备"), badge: chip(*value),
+            label: ("prepare", "准备"), chip: chip(*value),
         }
         Commit { value, .. } => {
             kind: Vote, exchange: Asks, letters: "C", handler: "on_commit",
-            label: ("commit", "提交"), badge: chip(*value),
+            label: ("commit", "提交"), chip: chip(*value),
         }
         ViewChange { view, proof: Some(proof) } => {
             kind: Control, exchange: Answers, letters: "VC", handler: "on_view_change",
-            label: ("view {view}? proof", "换视图 {view}，证明"), badge: chip(proof.value),
+            label: ("view {view}? proof", "换视图 {view}，证明"), chip: chip(proof.value),
         }
         ViewChange { view, proof: None } => {
             kind: Control, exchange: Answers, letters: "VC", handler: "on_view_change",
@@ -45,15 +47,15 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         NewView { view, value, .. } => {
             kind: Control, exchange: Asks, letters: "NV", handler: "on_new_view",
-            label: ("new view {view}", "新视图 {view}"), badge: chip(*value),
+            label: ("new view {view}", "新视图 {view}"), chip: chip(*value),
         }
         Decided { proof } => {
             kind: Data, exchange: Answers, letters: "D", handler: "execute",
-            label: ("decided", "已定"), badge: chip(proof.value),
+            label: ("decided", "已定"), chip: chip(proof.value),
         }
         Reply { value } => {
             kind: Client, exchange: Answers, letters: "R", handler: "on_reply",
-            label: ("executed", "已执行"), badge: chip(*value),
+            label: ("executed", "已执行"), chip: chip(*value),
         }
     }}
 }
@@ -101,21 +103,53 @@ pub fn note(note: &Note, world: Option<&World<Pbft>>, lang: Lang) -> NoteRow {
     }}
 }
 
-/// Each lie with its name in scripts, its label, and what a replica then does.
+struct LieRow {
+    lie: Lie,
+    /// Its name in scripts.
+    name: &'static str,
+    label: Text,
+    /// What the lying replica does.
+    effect: Text,
+}
+
 #[rustfmt::skip]
-const LIES: [(Lie, &str, Text, Text); 7] = [
-    (TWO_PROPOSALS, "two-proposals", Text::new("propose both, then say nothing", "两头提议，然后沉默"),
-        Text::new("as primary it proposes both requests, and it says nothing else", "它当主节点时两头提议，此外一言不发")),
-    (VOTES_FOR_BOTH, "votes-for-both", Text::new("propose both, and vote for both", "两头提议，两头投票"),
-        Text::new("it proposes both requests, and votes for both", "它两头提议，也两头投票")),
-    (REPEATS_VOTES, "repeats-votes", Text::new("vote for both, several times", "两头投票，而且重复投"),
-        Text::new("it proposes both requests, and votes for both several times", "它两头提议，还两头重复投票")),
-    (HIDES_PROOF, "hides-proof", Text::new("hide its proof", "隐瞒自己的证明"),
-        Text::new("its view changes hide what it was prepared for", "它在视图切换时隐瞒自己的证明")),
-    (AGAINST_PROOFS, "against-proofs", Text::new("propose against the proofs", "违背证明来提议"),
-        Text::new("as a new primary it proposes against the proofs", "它当上新的主节点后违背证明来提议")),
-    (SILENT, "silent", Text::new("say nothing", "保持沉默"), Text::new("it says nothing", "它保持沉默")),
-    (Lie(0), "honest", Text::new("be honest", "恢复诚实"), Text::new("it is honest", "它是诚实的")),
+const LIES: [LieRow; 7] = [
+    LieRow {
+        lie: TWO_PROPOSALS, name: "two-proposals",
+        label: Text::new("propose both, then say nothing", "两头提议，然后沉默"),
+        effect: Text::new("as primary it proposes both requests, and it says nothing else",
+            "它当主节点时两头提议，此外一言不发"),
+    },
+    LieRow {
+        lie: VOTES_FOR_BOTH, name: "votes-for-both",
+        label: Text::new("propose both, and vote for both", "两头提议，两头投票"),
+        effect: Text::new("it proposes both requests, and votes for both", "它两头提议，也两头投票"),
+    },
+    LieRow {
+        lie: REPEATS_VOTES, name: "repeats-votes",
+        label: Text::new("vote for both, several times", "两头投票，而且重复投"),
+        effect: Text::new("it proposes both requests, and votes for both several times", "它两头提议，还两头重复投票"),
+    },
+    LieRow {
+        lie: HIDES_PROOF, name: "hides-proof",
+        label: Text::new("hide its proof", "隐瞒自己的证明"),
+        effect: Text::new("its view changes hide what it was prepared for", "它在视图切换时隐瞒自己的证明"),
+    },
+    LieRow {
+        lie: AGAINST_PROOFS, name: "against-proofs",
+        label: Text::new("propose against the proofs", "违背证明来提议"),
+        effect: Text::new("as a new primary it proposes against the proofs", "它当上新的主节点后违背证明来提议"),
+    },
+    LieRow {
+        lie: SILENT, name: "silent",
+        label: Text::new("say nothing", "保持沉默"),
+        effect: Text::new("it says nothing", "它保持沉默"),
+    },
+    LieRow {
+        lie: HONEST, name: "honest",
+        label: Text::new("be honest", "恢复诚实"),
+        effect: Text::new("it is honest", "它是诚实的"),
+    },
 ];
 
 /// A lie in a replica's plate.
@@ -160,18 +194,18 @@ impl Wording for PbftLesson {
     fn lies(world: &World<Pbft>, node: NodeId) -> Vec<LieChoice> {
         let now = world.slot(node).map(|slot| slot.lie);
         let can_lie = world.protocol().liars & (1 << node.0) != 0;
-        let mut all: Vec<_> = LIES.into_iter().filter(|it| can_lie && Some(it.0) != now).collect();
-        // A liar is first offered honesty, which the tool Lie then chooses.
-        all.sort_by_key(|it| it.0 != Lie(0));
-        all.into_iter().map(|(lie, _, label, _)| LieChoice { label, lie }).collect()
+        let mut all: Vec<_> = LIES.into_iter().filter(|it| can_lie && Some(it.lie) != now).collect();
+        // The page's tool Lie applies the first choice, so for a liar that is to be honest again.
+        all.sort_by_key(|it| it.lie != HONEST);
+        all.into_iter().map(|LieRow { lie, label, .. }| LieChoice { label, lie }).collect()
     }
     fn lie(_: &World<Pbft>, lie: Lie, lang: Lang) -> Option<String> {
-        LIES.iter().find(|it| it.0 == lie).map(|it| it.3.get(lang).to_owned())
+        LIES.iter().find(|it| it.lie == lie).map(|it| it.effect.get(lang).to_owned())
     }
     fn parse_lie(_: &World<Pbft>, words: &str) -> Option<Lie> {
-        LIES.iter().find(|it| it.1 == words).map(|it| it.0)
+        LIES.iter().find(|it| it.name == words).map(|it| it.lie)
     }
     fn print_lie(_: &World<Pbft>, lie: Lie) -> Option<String> {
-        LIES.iter().find(|it| it.0 == lie).map(|it| it.1.to_owned())
+        LIES.iter().find(|it| it.lie == lie).map(|it| it.name.to_owned())
     }
 }

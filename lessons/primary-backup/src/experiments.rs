@@ -1,10 +1,10 @@
 //! The lesson's experiments on its own code: how much a fail-over loses without waiting for the backups, the cost of
 //! waiting, and how long the service is unavailable.
 
-use super::store::{book, disk, heard};
+use super::store::{book, disk, find_server_note};
 use crate::protocol::{Mode, Note, PrimaryBackup, Store, Timer, Wait};
 use engine::i18n::Text;
-use engine::protocols::served::{Served, Timer as Of};
+use engine::protocols::served::{Served, Timer as AnyTimer};
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, NodeId, Random, Record, World, WorldConfig};
 use kit::register::FIRST_WRITE;
 use kit::scene::Tint;
@@ -21,7 +21,15 @@ const STREAM: u64 = 1 << 33;
 /// Nothing that a trial waits for takes longer.
 const LIMIT: Micros = Micros::from_s(60);
 
-/// Servers whose view is full and confirmed.
+// The series of the experiment on latency.
+const WITH_BACKUPS: usize = 0;
+const CHAIN: usize = 1;
+const WITHOUT_WAITING: usize = 2;
+
+// The only series of each other experiment.
+const MEASURED: usize = 0;
+
+/// A world with one client, which has run until all servers are members of a confirmed view.
 struct Trial(World<Store>);
 
 impl Trial {
@@ -35,7 +43,7 @@ impl Trial {
         trial
     }
 
-    /// Runs until a step shows this; the time then.
+    /// Runs until `shows` holds for a step, and returns that time. `None` if it takes longer than `LIMIT`.
     fn until(&mut self, shows: impl Fn(&World<Store>, &[Record<Store>]) -> bool) -> Option<Micros> {
         let until = self.0.now() + LIMIT;
         while self.0.next_at().is_some_and(|at| at <= until) {
@@ -48,7 +56,7 @@ impl Trial {
         None
     }
 
-    /// Runs up to a time, and does something then; how many clients were answered on the way.
+    /// Runs until `at`, and applies the input. Returns how many replies clients got meanwhile.
     fn at(&mut self, at: Micros, input: &Input) -> usize {
         let mut records = Vec::new();
         self.0.run_until(at, &mut records);
@@ -56,11 +64,11 @@ impl Trial {
         answers(&records).count()
     }
 
-    /// Until the backup serves in place of the primary.
+    /// Runs until the backup serves in place of the primary, and returns that time.
     fn taken_over(&mut self) -> Option<Micros> {
         self.until(|_, records| {
             let serves = |id, note: &Note| (matches!(note, Note::Serves(_)) && id == BACKUP).then_some(());
-            heard(records, serves).is_some()
+            find_server_note(records, serves).is_some()
         })
     }
 }
@@ -73,7 +81,7 @@ fn ms(span: Micros) -> f64 {
     span.0 as f64 / 1_000.0
 }
 
-fn of_ms(ms: f64) -> Micros {
+fn from_ms(ms: f64) -> Micros {
     Micros((ms * 1_000.0) as u64)
 }
 
@@ -85,25 +93,27 @@ static RATE: [Param; 1] = [Param {
     default: 20,
 }];
 
-/// How many writes come in such a span, on average.
-fn expected(params: &Params, ship_ms: f64) -> f64 {
+/// The mean number of writes between two shipments of records to the backup.
+fn writes_per_shipment(params: &Params, ship_ms: f64) -> f64 {
     params.get(&RATE, "writes_per_s") as f64 * ship_ms / 1_000.0
 }
 
 /// How many answered writes a fail-over loses, when the primary crashes at a random moment between two shipments.
 fn lost(params: &Params, ship_ms: f64, seed: u64) -> Option<f64> {
-    let server = PrimaryBackup { wait: Wait::None, ship_interval: of_ms(ship_ms), ..PrimaryBackup::new(Mode::Pair, 2) };
+    let server =
+        PrimaryBackup { wait: Wait::None, ship_interval: from_ms(ship_ms), ..PrimaryBackup::new(Mode::Pair, 2) };
     let mut trial = Trial::new(server, Latency::Fixed(Micros(1)), seed);
     let client = trial.0.protocol().client_ids().next()?;
     let timers = &trial.0.slot(PRIMARY)?.timers;
-    let shipment = timers.get(&Of::Server(Timer::Ship))?.fire_at;
+    let shipment = timers.get(&AnyTimer::Server(Timer::Ship))?.fire_at;
     let mut random = Random::stream(seed, STREAM);
-    let crash_at = shipment + random.span(Micros::ZERO, of_ms(ship_ms));
+    let crash_at = shipment + random.span(Micros::ZERO, from_ms(ship_ms));
     let rate_per_us = params.get(&RATE, "writes_per_s") as f64 / 1_000_000.0;
     let (mut at, mut answered) = (shipment, 0);
     loop {
-        let share = (random.below(1 << 32) as f64 + 0.5) / (1_u64 << 32) as f64;
-        at += Micros((-libm::log(share) / rate_per_us) as u64);
+        // Writes arrive as a Poisson process, so the gaps between them are exponentially distributed.
+        let uniform = (random.below(1 << 32) as f64 + 0.5) / (1_u64 << 32) as f64;
+        at += Micros((-libm::log(uniform) / rate_per_us) as u64);
         if at >= crash_at {
             break;
         }
@@ -118,11 +128,11 @@ static LOST_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
-        about: Some(0),
-        value: |params, ship_ms| Some(expected(params, ship_ms) / 2.0),
+        about: Some(MEASURED),
+        value: |params, ship_ms| Some(writes_per_shipment(params, ship_ms) / 2.0),
     },
     wrong(Text::new("“All writes of an interval”", "“整个间隔内的写入”"), |params, ship_ms| {
-        Some(expected(params, ship_ms))
+        Some(writes_per_shipment(params, ship_ms))
     }),
 ];
 
@@ -130,14 +140,14 @@ static SPARED_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(MEASURED),
         value: |params, ship_ms| {
-            let writes = expected(params, ship_ms);
+            let writes = writes_per_shipment(params, ship_ms);
             (writes > 0.0).then(|| (1.0 - libm::exp(-writes)) / writes)
         },
     },
     wrong(Text::new("“Always mid-interval”", "“总在间隔正中崩溃”"), |params, ship_ms| {
-        Some(libm::exp(-expected(params, ship_ms) / 2.0))
+        Some(libm::exp(-writes_per_shipment(params, ship_ms) / 2.0))
     }),
 ];
 
@@ -148,12 +158,12 @@ const SPREAD_MS: f64 = 5.0;
 /// How long a client waits for the answer to a write.
 fn latency(series: usize, backups: f64, seed: u64) -> Option<f64> {
     let (mode, wait) = match series {
-        0 => (Mode::Pair, Wait::All),
-        1 => (Mode::Chain, Wait::All),
+        WITH_BACKUPS => (Mode::Pair, Wait::All),
+        CHAIN => (Mode::Chain, Wait::All),
         _ => (Mode::Pair, Wait::None),
     };
     let server = PrimaryBackup { wait, ..PrimaryBackup::new(mode, backups as u16 + 1) };
-    let delays = Latency::Uniform(of_ms(MEAN_MS - SPREAD_MS), of_ms(MEAN_MS + SPREAD_MS));
+    let delays = Latency::Uniform(from_ms(MEAN_MS - SPREAD_MS), from_ms(MEAN_MS + SPREAD_MS));
     let mut trial = Trial::new(server, delays, seed);
     let client = trial.0.protocol().client_ids().next()?;
     let asked_at = trial.0.now() + Micros::from_ms(100);
@@ -164,14 +174,16 @@ fn latency(series: usize, backups: f64, seed: u64) -> Option<f64> {
 
 /// The expected maximum of `backups` round trips, in milliseconds. A round trip is the sum of two uniform delays.
 fn longest_round_trip(backups: f64) -> f64 {
+    // With each delay scaled to 0..1, a round trip has a triangular distribution on 0..2. The mean of the
+    // maximum is the integral of 1 − cdf(x)^backups, computed by the midpoint rule.
     const STEPS: u32 = 2_000;
     let step = 2.0 / f64::from(STEPS);
-    let below = |x: f64| match x < 1.0 {
+    let cdf = |x: f64| match x < 1.0 {
         true => x * x / 2.0,
         false => 1.0 - (2.0 - x) * (2.0 - x) / 2.0,
     };
-    let over = |at: u32| 1.0 - libm::pow(below((f64::from(at) + 0.5) * step), backups);
-    let mean: f64 = (0..STEPS).map(|at| over(at) * step).sum();
+    let chance_longer = |at: u32| 1.0 - libm::pow(cdf((f64::from(at) + 0.5) * step), backups);
+    let mean: f64 = (0..STEPS).map(|at| chance_longer(at) * step).sum();
     2.0 * (MEAN_MS - SPREAD_MS) + 2.0 * SPREAD_MS * mean
 }
 
@@ -179,19 +191,19 @@ static LATENCY_THEORY: [Theory; 4] = [
     Theory {
         label: Text::new("theory: primary and backups", "理论值：一主多备"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(WITH_BACKUPS),
         value: |_, backups| (backups >= 1.0).then(|| 2.0 * MEAN_MS + longest_round_trip(backups)),
     },
     Theory {
         label: Text::new("theory: chain", "理论值：链式"),
         tint: Tint(3),
-        about: Some(1),
+        about: Some(CHAIN),
         value: |_, backups| Some((backups + 2.0) * MEAN_MS),
     },
     Theory {
         label: Text::new("theory: without waiting", "理论值：不等待"),
         tint: Tint(2),
-        about: Some(2),
+        about: Some(WITHOUT_WAITING),
         value: |_, _| Some(2.0 * MEAN_MS),
     },
     wrong(Text::new("“A round trip for each backup”", "“每个备份多一次往返”"), |_, backups| {
@@ -229,7 +241,7 @@ static FAILOVER_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(MEASURED),
         value: |params, missing| Some((missing - 0.5) * ms(ping(params)) + 2.0 * ms(DELAY)),
     },
     wrong(Text::new("“Count from the crash”", "“从崩溃时算起”"), |params, missing| {

@@ -1,4 +1,5 @@
-//! What the servers and the view service can still do, given who runs and who reaches whom.
+//! The sentences on what the servers and the view service can still do, given who runs and who reaches whom. The
+//! view service is the `keeper` node, and its `Book` holds the current view.
 
 use crate::PrimaryBackupLesson as This;
 use crate::protocol::{Book, Mode, Store, Variant, View, Wait};
@@ -17,32 +18,32 @@ fn is_wiped(world: &World<Store>, book: &Book, id: NodeId) -> bool {
 }
 
 /// The first server of the view that cannot get records confirmed, and the one that it waits for.
-fn gap(world: &World<Store>, book: &Book) -> Option<(NodeId, NodeId)> {
+fn blocked_hop(world: &World<Store>, book: &Book) -> Option<(NodeId, NodeId)> {
     book.view.members.iter().find_map(|from| {
         let mut below = world.protocol().server.below(&book.view, *from).into_iter();
         Some((*from, below.find(|to| !talks(world, *from, *to) || is_wiped(world, book, *to))?))
     })
 }
 
-/// What the view can do with a write.
+/// The sentence on whether `first`, the primary or the head of the chain, can take writes.
 fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> String {
     let (server, View { number, members }) = (&world.protocol().server, &book.view);
     let is_chain = server.mode == Mode::Chain;
     let last = members.last().copied().filter(|_| is_chain).unwrap_or(first);
     let is_served = |client| hears(world, client, first) && (hears(world, first, client) || hears(world, last, client));
-    let does = if !is_awake(world, first) {
+    let status = if !is_awake(world, first) {
         say!(lang, "is not running", "没有在运行")
     } else if is_wiped(world, book, first) {
         say!(lang, "has lost its disk", "丢失了磁盘")
     } else if disk(world, first).is_some_and(|disk| disk.seen.number < *number) && !hears(world, server.keeper(), first)
     {
         say!(lang, "cannot get view {number} from the view service", "无法从视图服务得到视图 {number}")
-    } else if let Some((from, to)) = gap(world, book) {
-        let is_hasty = server.wait != Wait::All
+    } else if let Some((from, to)) = blocked_hop(world, book) {
+        let answers_early = server.wait != Wait::All
             || server.variants.has(Variant::AckEarly)
             || server.variants.has(Variant::MajorityEnough);
         // The tail answers by itself, so a chain needs only the way down.
-        let is_stuck = !is_hasty && (!is_chain || !hears(world, from, to));
+        let is_stuck = !answers_early && (!is_chain || !hears(world, from, to));
         let (to, end) =
             (This::name(world, to), if is_stuck { lang.pick(", so they have to wait", "，写入只能等待") } else { "" });
         return say!(
@@ -59,17 +60,17 @@ fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Strin
     } else {
         say!(lang, "can take writes, but has no backup", "可以接受写入，但没有备份")
     };
-    say!(lang, "The {}, S{first}, {does}.", "{} S{first} {does}。", first_role(world, lang))
+    say!(lang, "The {}, S{first}, {status}.", "{} S{first} {status}。", first_role(world, lang))
 }
 
-/// What the view service can do about it.
+/// The sentence on what the view service can do about a failed member; `None` if there is nothing to say.
 fn remedy(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Option<String> {
     let (server, members) = (&world.protocol().server, &book.view.members);
     let is_heard = |id| hears(world, id, server.keeper());
     let is_fit = |id: &NodeId| is_heard(*id) && !is_wiped(world, book, *id);
     let spares: Vec<NodeId> =
         server.replica_ids().filter(|id| !members.contains(id) && talks(world, *id, server.keeper())).collect();
-    let does = if !is_awake(world, server.keeper()) {
+    let status = if !is_awake(world, server.keeper()) {
         say!(lang, "is not running, and can replace nobody", "没有在运行，无法替换任何服务器")
     } else if let Some(lost) = members.iter().find(|id| !is_fit(id)) {
         let can = match members.iter().find(|id| is_fit(id)) {
@@ -84,7 +85,7 @@ fn remedy(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Optio
             true => say!(lang, "hears of S{lost}'s empty disk, and {can}", "能得知 S{lost} 的磁盘已空，{can}"),
             false => say!(lang, "does not hear S{lost}, and {can}", "听不到 S{lost}，{can}"),
         }
-    } else if gap(world, book).is_some_and(|(_, to)| to != server.keeper()) {
+    } else if blocked_hop(world, book).is_some_and(|(_, to)| to != server.keeper()) {
         say!(lang, "hears both, so it drops neither", "两者都听得到，不会移出任何一个")
     } else if let Some(old) = serving(world).iter().find(|id| **id != first) {
         let role = first_role(world, lang);
@@ -94,10 +95,10 @@ fn remedy(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Optio
     } else {
         say!(lang, "can add {} when needed", "可以在需要时加入 {}", listed(&spares, ", "))
     };
-    Some(say!(lang, " The view service {does}.", "视图服务{does}。"))
+    Some(say!(lang, " The view service {status}.", "视图服务{status}。"))
 }
 
-/// Speaks of the view that the view service has decided on.
+/// Describes the view service's current view, which the servers may not know yet.
 pub fn outlook(world: &World<Store>, lang: Lang) -> Option<Outlook> {
     let book = book(world)?;
     let Some(first) = book.view.first() else {
@@ -109,6 +110,7 @@ pub fn outlook(world: &World<Store>, lang: Lang) -> Option<Outlook> {
     Some(Outlook::new(Some(first), sentence))
 }
 
+/// The label for one side of a partition: whether its nodes can keep or form a view.
 pub fn side(world: &World<Store>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let (server, book) = (&world.protocol().server, book(world)?);
     let (is_here, number) = (|id: &NodeId| nodes.contains(id) && is_awake(world, *id), book.view.number);

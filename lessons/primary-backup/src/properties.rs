@@ -6,11 +6,11 @@ mod tests;
 
 use super::PrimaryBackupLesson as This;
 use super::setup::BROKEN;
-use super::store::heard;
+use super::store::find_server_note;
 use crate::protocol::{Note, Store, Wait};
+use claims::{ALL_ANSWERED, ONLY_REPLICATED, drifts_too_far, lost_regardless, on_no_disk, too_much_lost, views_lost};
 pub use claims::{Kept, lost};
 use claims::{confirmed_lost, failed_over, log_is_gone, prefix, stale_read, succession, two_histories};
-use claims::{drifts_too_far, lost_regardless, on_no_disk, too_much_lost, views_lost};
 use engine::checks::linearizable::{Judged, judged_register};
 use engine::checks::{Watch, sometimes};
 use engine::explore::Planned;
@@ -43,7 +43,8 @@ impl Claims for This {
     /// The monitors compare whole logs. Short logs cost no more than the step itself.
     fn step_work(world: &World<Store>) -> u64 {
         const SHORT: usize = 1_024;
-        records_stored(world).saturating_sub(SHORT) as u64 / 96
+        const RECORDS_PER_WORK_UNIT: u64 = 96;
+        records_stored(world).saturating_sub(SHORT) as u64 / RECORDS_PER_WORK_UNIT
     }
 
     /// Automatic and repeated writes lengthen the logs, and the monitors keep copies.
@@ -79,18 +80,22 @@ fn records_stored(world: &World<Store>) -> usize {
     world.slots().iter().map(|slot| slot.disk.server.log.len()).sum()
 }
 
-/// Every property, with nothing seen of it yet.
+/// Every property, in its initial state.
 #[rustfmt::skip]
 pub fn properties() -> Vec<Watch<Store>> {
     vec![
         Watch::always("nothing-lost", Text::new("Nothing answered is lost", "答复过的不会丢失"), Text::new(
             "Every write that was answered or read is in the log of each server that is primary from then on.",
             "凡是答复过或被读到过的写入，此后每个主节点的日志里都有。",
-        ), remember(lost)).unless(remember(too_much_lost::<true>)).regardless(remember(lost_regardless)),
+        ), remember(lost))
+            .unless(remember(too_much_lost::<ALL_ANSWERED>))
+            .regardless(remember(lost_regardless)),
         Watch::always("bounded-loss", Text::new("Only the newest writes are lost", "只会丢失最新的写入"), Text::new(
             "A write that every backup has confirmed is in the log of each server that is primary from then on.",
             "所有备份都确认过的写入，此后每个主节点的日志里都有。",
-        ), remember(confirmed_lost)).unless(remember(too_much_lost::<false>)).regardless(remember(on_no_disk::<false>)),
+        ), remember(confirmed_lost))
+            .unless(remember(too_much_lost::<ONLY_REPLICATED>))
+            .regardless(remember(on_no_disk::<ONLY_REPLICATED>)),
         Watch::always("one-history", Text::new("One history", "只有一份历史"), Text::new(
             "No two different records are answered from the same place of the log.",
             "日志的同一位置上，不会有两条不同的记录得到答复。",
@@ -98,7 +103,8 @@ pub fn properties() -> Vec<Watch<Store>> {
         Watch::always("fresh-read", Text::new("Local reads are fresh", "本地读取不过时"), Text::new(
             "A read under a lease includes every answered write, if all clocks run between half and double speed.",
             "只要所有时钟的速率都在正常值的一半到两倍之间，凭租约的读取就包含所有已答复的写入。",
-        ), remember(stale_read)).unless(sometimes(|world, step| views_lost(world, step).or_else(|| drifts_too_far(world, step)))),
+        ), remember(stale_read))
+            .unless(sometimes(|world, step| views_lost(world, step).or_else(|| drifts_too_far(world, step)))),
         Watch::always("prefix", Text::new("Backups follow", "备份与上游一致"), Text::new(
             "The log of a backup is a beginning of the log that it is copied from.",
             "备份的日志总是其上游日志的开头部分。",
@@ -114,11 +120,11 @@ pub fn properties() -> Vec<Watch<Store>> {
         Watch::sometimes("fenced", Text::new("An old primary is refused", "旧主节点被拒绝"), Text::new(
             "A server that works in an old view is refused by one that knows a newer view.",
             "仍在旧视图中工作的服务器，被知道新视图的服务器拒绝。",
-        ), sometimes(|_, records| heard(records, fenced))),
+        ), sometimes(|_, records| find_server_note(records, fenced))),
         Watch::eventually("progress", Text::new("Progress", "取得进展"), Text::new(
             "When all faults have been repaired and a client sends a request, it is answered.",
             "所有故障都恢复之后，只要有客户端请求，就会得到答复。",
-        ), progress(|_, records| heard(records, answered))).unless(sometimes(log_is_gone)),
+        ), progress(|_, records| find_server_note(records, answered))).unless(sometimes(log_is_gone)),
     ]
 }
 

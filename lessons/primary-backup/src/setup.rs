@@ -177,6 +177,14 @@ pub static PARAMS: [Param; 18] = [
         )),
 ];
 
+/// The role by which scripts and `World::player` find the primary.
+pub const PRIMARY_ROLE: u8 = 0;
+
+// Values of the settings `log_keeps` and `wait`.
+const KEEPS_ONLY_VIEWS: i64 = 0;
+const RESTORES_SERVERS: i64 = 2;
+const WAITS_FOR_ALL: i64 = 0;
+
 impl Lesson for PrimaryBackupLesson {
     type P = Store;
     const ABOUT: &'static About = &ABOUT;
@@ -187,7 +195,7 @@ impl Lesson for PrimaryBackupLesson {
     const QUESTION: Text = Text::new("The backup takes over. Are any writes lost?", "备份接管之后，会有写入丢失吗？");
     kit::listed_stories!();
     const PARAMS: &'static [Param] = &PARAMS;
-    const ROLES: &'static [Role] = &[Role::new(0, "primary", Text::new("the primary", "主节点"))];
+    const ROLES: &'static [Role] = &[Role::new(PRIMARY_ROLE, "primary", Text::new("the primary", "主节点"))];
     // A server is replaced after half a second, which takes some 15 seconds to watch.
     const SPEED_MILLI: u32 = 30;
     const SNAPSHOT_AT: (Micros, Micros) = (Micros::from_ms(210), Micros::from_ms(225));
@@ -216,8 +224,8 @@ impl Lesson for PrimaryBackupLesson {
             dead_pings: chosen.count("dead_pings").into(),
             leases: chosen.is_on("reads"),
             sends_suffix: chosen.is_on("catch_up"),
-            witness: chosen.get("log_keeps") > 0,
-            restores: chosen.get("log_keeps") == 2,
+            witness: chosen.get("log_keeps") > KEEPS_ONLY_VIEWS,
+            restores: chosen.get("log_keeps") == RESTORES_SERVERS,
             forgets_view: chosen.is_on("view_in"),
             variants,
             ..PrimaryBackup::new(mode, members + chosen.count("spares"))
@@ -232,9 +240,9 @@ impl Lesson for PrimaryBackupLesson {
         let dead = Self::protocol(params).server.dead_time();
         dead + dead
     }
-    /// A chain waits for its last server, and some rules are about a primary that sends to all.
+    /// A chain always waits for all its servers, so it is offered no other choice of `wait`.
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let is_chain = Self::protocol(params).server.mode == Mode::Chain;
-        !(is_chain && key == "wait" && value != 0)
+        !(is_chain && key == "wait" && value != WAITS_FOR_ALL)
     }
 }

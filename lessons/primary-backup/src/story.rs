@@ -1,9 +1,10 @@
-//! The teaching, and what both stories share: their questions, some acts, and what their cards point at.
+//! Lists the two stories (a backup takes over, a chain mends itself), and has the questions, actions and pins that
+//! they share. The view service is the `keeper` node, and its `Book` holds the current view.
 
 mod chain;
 mod takeover;
 
-use super::store::{book, disk, heard, replica, said, serving};
+use super::store::{book, disk, find_server_note, replica, server_notes, serving};
 use super::{PrimaryBackupLesson as This, experiments, outlook, tasks};
 use crate::protocol::{Book, Message, Mode, Note, Store, Wait};
 use engine::i18n::{Lang, Text};
@@ -14,7 +15,7 @@ use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::story::Pins;
 use kit::session::{Outlook, Params, Prediction, Seen, Teaching};
-use kit::{NO, Question, register};
+use kit::{NO, Question, YES, register};
 use kit::{ask, crashed, is_down, named, no_or_yes, option_of, restarted};
 
 type Script = kit::session::story::Script<Store>;
@@ -57,7 +58,8 @@ fn answer(seen: &Seen<'_, Store>) -> Option<Subject> {
     seen.carrying(|it| matches!(it, Sent::Answer { .. }))
 }
 
-/// The first hop stands for all: the last would cross the tail's answer.
+/// Pins the forwarding of a write, on its first hop if possible: the last hop's arrow would cross the tail's
+/// answer.
 fn forward(seen: &Seen<'_, Store>) -> Option<Subject> {
     let first = first_member(seen);
     let hop = seen.message(|it| it.from == first && matches!(it.payload, Sent::Server(Message::Forward { .. })));
@@ -72,7 +74,7 @@ fn copy(seen: &Seen<'_, Store>) -> Option<Subject> {
     seen.carrying(|it| matches!(it, Sent::Server(Message::Install { .. } | Message::Fix(..))))
 }
 
-/// A view is worth a sentence from the moment in which it is announced.
+/// Pins the view service's view as soon as it is announced, even before the card is reached.
 fn view(seen: &Seen<'_, Store>) -> Option<Subject> {
     let announced = among_servers(seen, |it| matches!(it, Message::View(_)));
     announced.map(|_| Subject::fact(keeper(seen), "view")).or_else(|| seen.fact(keeper(seen), "view"))
@@ -91,7 +93,7 @@ fn return_pins(seen: &Seen<'_, Store>) -> Pins {
 fn full_view(world: &World<Store>, records: &[Record<Store>]) -> bool {
     let wanted = usize::from(world.protocol().server.members);
     let is_full = |book: &Book| book.confirmed && book.view.members.len() == wanted;
-    book(world).is_some_and(is_full) && said(records).any(|(_, note)| matches!(note, Note::Confirmed(_)))
+    book(world).is_some_and(is_full) && server_notes(records).any(|(_, note)| matches!(note, Note::Confirmed(_)))
 }
 
 fn first_write(world: &World<Store>) -> Option<Input> {
@@ -105,13 +107,13 @@ fn read(world: &World<Store>) -> Option<Input> {
     Some(ask(client, &Command::Get { key: Key(0) }))
 }
 
-/// Whether the first server of the view that counts has just crashed.
+/// Whether the first server of the current view has just crashed.
 fn first_crashed(world: &World<Store>, records: &[Record<Store>]) -> bool {
     let first = book(world).and_then(|book| book.view.first());
     crashed(records) && first.is_some_and(|id| is_down(world, id))
 }
 
-/// A member of the view that counts which is neither first nor last.
+/// A member of the current view that is neither first nor last.
 fn middle(world: &World<Store>) -> Option<NodeId> {
     let members = &book(world)?.view.members;
     (members.len() > 2).then(|| members[1])
@@ -121,6 +123,21 @@ fn middle_crashed(world: &World<Store>, records: &[Record<Store>]) -> bool {
     let is_chain = world.protocol().server.mode == Mode::Chain;
     is_chain && crashed(records) && middle(world).is_some_and(|id| is_down(world, id))
 }
+
+// The options of "when-answered".
+const AFTER_FIRST_SERVER: usize = 0;
+const AFTER_ALL_SERVERS: usize = 1;
+
+// The first option of "successor". The servers follow.
+const NOBODY: usize = 0;
+
+// The options of "gap". They are in the order of `no_or_yes`, so "stuck" shares `somebody_serves`.
+const STAYS_DOWN: usize = 0;
+const SERVES_AGAIN: usize = 1;
+
+// The options of "returns-as".
+const AS_FIRST: usize = 0;
+const BEHIND_FIRST: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Store>> {
     vec![
@@ -134,7 +151,7 @@ fn questions(_: &Params) -> Vec<Prediction<Store>> {
             })
             .answer(answered_when)
             .within(Micros::from_s(5))
-            .otherwise(1),
+            .otherwise(AFTER_ALL_SERVERS),
         Question::<Store>::new("successor")
             .asked_when(|world, records| first_crashed(world, records) && is_confirmed(world) && !may_lose(world))
             .options(|world| {
@@ -143,7 +160,7 @@ fn questions(_: &Params) -> Vec<Prediction<Store>> {
             })
             .answer(successor)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(NOBODY),
         Question::<Store>::new("gap")
             .asked_when(middle_crashed)
             .options(|_| {
@@ -154,7 +171,7 @@ fn questions(_: &Params) -> Vec<Prediction<Store>> {
             })
             .answer(somebody_serves)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(STAYS_DOWN),
         Question::<Store>::new("returns-as")
             .asked_when(|world, records| restarted(world, records) && serving(world).len() == 1)
             .options(|_| {
@@ -165,7 +182,7 @@ fn questions(_: &Params) -> Vec<Prediction<Store>> {
             })
             .answer(returns_as)
             .within(Micros::from_s(5))
-            .otherwise(1),
+            .otherwise(BEHIND_FIRST),
         // A server that replies without waiting has already done so.
         Question::<Store>::new("zombie-write")
             .asked_when(|world, records| deposed_asked(world, records) && deposed_answers(world, records).is_none())
@@ -190,10 +207,10 @@ fn questions(_: &Params) -> Vec<Prediction<Store>> {
 
 /// Resolves to "yes" when a node begins to serve.
 fn somebody_serves(_: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
-    heard(records, |_, note| matches!(note, Note::Serves(_)).then_some(1))
+    find_server_note(records, |_, note| matches!(note, Note::Serves(_)).then_some(SERVES_AGAIN))
 }
 
-/// Whether the view that counts is confirmed.
+/// Whether the view service knows that all members of the current view hold its log.
 fn is_confirmed(world: &World<Store>) -> bool {
     book(world).is_some_and(|book| book.confirmed)
 }
@@ -203,23 +220,23 @@ fn backups_lack_it(world: &World<Store>, records: &[Record<Store>]) -> bool {
     let is_first = |id: &NodeId| serving(world).contains(id) && !is_deposed(world, *id);
     let members = book(world).map_or(0, |book| book.view.members.len());
     let appended = |(id, note): (NodeId, &Note)| matches!(note, Note::Appended(_)) && is_first(&id);
-    members > 1 && said(records).any(appended)
+    members > 1 && server_notes(records).any(appended)
 }
 
 /// Whether all members of a view held the record being acknowledged.
 fn answered_when(world: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
-    heard(records, |id, note| {
+    find_server_note(records, |id, note| {
         let Note::Answered { index, .. } = note else {
             return None;
         };
         let mut members = disk(world, id)?.seen.members.iter();
         let holds = |id: &NodeId| disk(world, *id).is_some_and(|disk| disk.last() >= *index);
-        Some(usize::from(members.all(holds)))
+        Some(if members.all(holds) { AFTER_ALL_SERVERS } else { AFTER_FIRST_SERVER })
     })
 }
 
 fn successor(world: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
-    let serves = heard(records, |id, note| matches!(note, Note::Serves(_)).then_some(id))?;
+    let serves = find_server_note(records, |id, note| matches!(note, Note::Serves(_)).then_some(id))?;
     option_of(world, world.protocol().server.replica_ids(), serves)
 }
 
@@ -227,10 +244,10 @@ fn successor(world: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
 fn returns_as(world: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
     let members = &book(world)?.view.members;
     let grown = members.len() == usize::from(world.protocol().server.members);
-    let confirmed = said(records).any(|(_, note)| matches!(note, Note::Confirmed(_)));
+    let confirmed = server_notes(records).any(|(_, note)| matches!(note, Note::Confirmed(_)));
     let last = *members.last()?;
     let is_serving = serving(world).contains(&last);
-    (grown && confirmed).then(|| usize::from(!is_serving))
+    (grown && confirmed).then_some(if is_serving { AS_FIRST } else { BEHIND_FIRST })
 }
 
 /// Whether a server takes itself for first in a view that is over.
@@ -243,14 +260,14 @@ fn is_deposed(world: &World<Store>, id: NodeId) -> bool {
 }
 
 fn deposed_asked(world: &World<Store>, records: &[Record<Store>]) -> bool {
-    said(records).any(|(id, note)| matches!(note, Note::Appended(_)) && is_deposed(world, id))
+    server_notes(records).any(|(id, note)| matches!(note, Note::Appended(_)) && is_deposed(world, id))
 }
 
 /// Decided with "yes" when a server answers that is deposed.
 fn deposed_answers(world: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
-    heard(records, |id, note| {
+    find_server_note(records, |id, note| {
         let answers = matches!(note, Note::Answered { .. }) && is_deposed(world, id);
-        answers.then_some(1)
+        answers.then_some(YES)
     })
 }
 
@@ -259,11 +276,11 @@ fn may_lose(world: &World<Store>) -> bool {
     world.protocol().server.wait != Wait::All
 }
 
-/// Whether the new first server has all records that a server has that is down.
+/// Resolves to "yes" if the new primary's log is at least as long as that of every crashed server.
 fn survives(world: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
-    let serves = heard(records, |id, note| matches!(note, Note::Serves(_)).then_some(id))?;
+    let serves = find_server_note(records, |id, note| matches!(note, Note::Serves(_)).then_some(id))?;
     let length = |id| disk(world, id).map_or(0, |disk| disk.last());
     let mut down = world.protocol().server.replica_ids();
     let longer = down.any(|id| is_down(world, id) && length(id) > length(serves));
-    Some(usize::from(!longer))
+    Some(if longer { NO } else { YES })
 }

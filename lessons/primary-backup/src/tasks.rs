@@ -1,8 +1,9 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The primary-backup tasks, such as forcing a fail-over, two primaries or a lost write, and the runs that refute
+//! common mistakes about what a backup guarantees.
 
 use super::PrimaryBackupLesson as This;
 use super::properties::{Kept, lost};
-use super::store::{book, said, serving};
+use super::store::{book, server_notes, serving};
 use super::view::listed;
 use crate::protocol::{Happened, Note, Store};
 use engine::checks::Monitor;
@@ -24,7 +25,8 @@ pub fn tasks() -> Vec<Task<Store>> {
             serving(world).len() > 1
                 => ("both believe it at once (now: {})", "两台同时自认为是主节点（现在：{}）", listed(&serving(world), ", "));
         }),
-        task!("lose-one", settings: ["variant" = "none", "mode" = "pair", "wait" = "none", "ship_ms" = 2_000], |world, _, it: Writes| {
+        task!("lose-one", settings: ["variant" = "none", "mode" = "pair", "wait" = "none", "ship_ms" = 2_000],
+          |world, _, it: Writes| {
             milestone it.answered.is_missing_somewhere(world)
                 => ("a write is answered, and a server still lacks it", "一次写入已答复，而有服务器还没有它");
             it.is_one_lost => ("that server becomes primary", "这台服务器成为主节点");
@@ -38,16 +40,18 @@ pub fn tasks() -> Vec<Task<Store>> {
         task!("break-suffix", settings: ["variant" = "keeps-suffix"], breaks "prefix"),
         task!("break-memory", settings: ["variant" = "forgets-and-leads", "wait" = "all"], breaks "nothing-lost"),
         task!("break-disk", settings: ["variant" = "no-disk-identity", "wait" = "all"], breaks "nothing-lost"),
-        task!("build-answer", settings: ["rule" = "answer", "variant" = "none", "mode" = "pair", "servers" = 3, "wait" = "all"], |_, step| {
+        task!("build-answer", settings: ["rule" = "answer", "variant" = "none", "mode" = "pair", "servers" = 3, "wait" = "all"],
+          |_, step| {
             answering(step).next().is_some() => ("a server answers a client", "有服务器答复了客户端");
         }),
-        task!("build-takeover", settings: ["rule" = "takeover", "variant" = "none", "mode" = "pair", "servers" = 3, "wait" = "all"], failover()),
+        task!("build-takeover", settings: ["rule" = "takeover", "variant" = "none", "mode" = "pair", "servers" = 3, "wait" = "all"],
+            failover()),
     ]
 }
 
 fn failover() -> impl Monitor<Store> {
     checklist!(|world, step, it: Primaries| {
-        milestone it.fallen(world).next().is_some() => ("a server that was primary is down", "当过主节点的服务器已宕机");
+        milestone it.crashed_primaries(world).next().is_some() => ("a server that was primary is down", "当过主节点的服务器已宕机");
         milestone serving(world).iter().any(|id| it.is_successor(world, *id)) => ("another server is primary", "另一台服务器是主节点");
         answering(step).any(|id| it.is_successor(world, id)) => ("it answers a client's request", "它答复了客户端的请求");
     })
@@ -58,8 +62,10 @@ pub fn refutations() -> Vec<Refutation<Store>> {
     vec![
         mistake!("replicated", script: "lose-one", settings: ["wait" = "none", "ship_ms" = 2_000], solves "lose-one"),
         mistake!("has-a-backup", script: "empty-backup", settings: [], when_lasting(Micros::from_s(5), nobody_takes_over)),
-        mistake!("fast-timeout", script: "break-alone", settings: ["variant" = "alone", "dead_pings" = 2], breaks "one-history"),
-        mistake!("old-primary-notices", script: "long-deposed", settings: [], when_lasting::<Store>(Micros::from_s(3), |world| serving(world).len() > 1)),
+        mistake!("fast-timeout", script: "break-alone", settings: ["variant" = "alone", "dead_pings" = 2],
+            breaks "one-history"),
+        mistake!("old-primary-notices", script: "long-deposed", settings: [],
+            when_lasting::<Store>(Micros::from_s(3), |world| serving(world).len() > 1)),
         mistake!("two-copies", script: "blocked", settings: [], solves "blocked"),
         mistake!("single-point", script: "no-log-node", settings: [], |world, step| {
             is_down(world, world.protocol().server.keeper()) && answering(step).next().is_some()
@@ -68,8 +74,10 @@ pub fn refutations() -> Vec<Refutation<Store>> {
         mistake!("success-first", script: "success-first", settings: ["variant" = "ack-early"], breaks "nothing-lost"),
         mistake!("same-server", script: "failover", settings: [], solves "failover"),
         mistake!("semi-synchronous", script: "degraded", settings: ["wait" = "at-most"], solves "lose-one"),
-        mistake!("view-in-memory", script: "view-in-memory", settings: ["servers" = 3, "view_in" = "memory"], breaks "nothing-lost"),
-        mistake!("list-as-log", script: "list-as-log", settings: [], |world, step| restarted(world, step) && has_logged_silence(world)),
+        mistake!("view-in-memory", script: "view-in-memory", settings: ["servers" = 3, "view_in" = "memory"],
+            breaks "nothing-lost"),
+        mistake!("list-as-log", script: "list-as-log", settings: [],
+            |world, step| restarted(world, step) && has_logged_silence(world)),
     ]
 }
 
@@ -88,12 +96,12 @@ impl Memory<Store> for Primaries {
 }
 
 impl Primaries {
-    fn fallen(&self, world: &World<Store>) -> impl Iterator<Item = NodeId> {
+    fn crashed_primaries(&self, world: &World<Store>) -> impl Iterator<Item = NodeId> {
         self.served.iter().copied().filter(|id| is_down(world, *id))
     }
 
     fn is_successor(&self, world: &World<Store>, id: NodeId) -> bool {
-        self.fallen(world).any(|other| other != id)
+        self.crashed_primaries(world).any(|other| other != id)
     }
 }
 
@@ -112,7 +120,7 @@ impl Memory<Store> for Writes {
 
 /// The servers that answer a client in this step.
 fn answering(step: &[Record<Store>]) -> impl Iterator<Item = NodeId> {
-    said(step).filter(|(_, note)| matches!(note, Note::Answered { .. })).map(|(id, _)| id)
+    server_notes(step).filter(|(_, note)| matches!(note, Note::Answered { .. })).map(|(id, _)| id)
 }
 
 fn asks_again(world: &World<Store>) -> bool {
@@ -126,7 +134,7 @@ fn runs_unheard(world: &World<Store>) -> bool {
 }
 
 fn is_wrongly_dead(world: &World<Store>, step: &[Record<Store>]) -> bool {
-    said(step).any(|(_, note)| matches!(note, Note::Silent(id) if is_well(world, *id)))
+    server_notes(step).any(|(_, note)| matches!(note, Note::Silent(id) if is_well(world, *id)))
 }
 
 /// The primary is down and a backup runs, but no server serves.

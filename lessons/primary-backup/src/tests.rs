@@ -1,4 +1,5 @@
-//! The verdicts on histories.
+//! Which settings keep the clients' history linearizable under faults. `failures` lists the violated properties of
+//! a run, and "history" if it is not linearizable.
 
 use super::PrimaryBackupLesson as This;
 use kit::session::{Lesson, Params, fuzz};
@@ -53,17 +54,17 @@ fn the_newest_view_must_survive_a_restart() {
 /// S2 takes over and answers a write. Then it loses its disk, and the old primary returns with an older log.
 #[test]
 fn an_old_primary_cannot_fill_a_new_disk() {
-    for (spares, back_s, old) in
+    for (spares, restart_s, first_edition_failures) in
         [(1, 6, &["nothing-lost", "prefix", "history"][..]), (0, 8, &["nothing-lost", "one-history", "history"])]
     {
         let script = format!(
             "1s crash S1\n3s request C1 put x 1\n6s crash S2\n6s wipe S2\n\
-            {back_s}s restart S1\n{}s request C2 get x\n12s end",
-            back_s + 1
+            {restart_s}s restart S1\n{}s request C2 get x\n12s end",
+            restart_s + 1
         );
         for seed in 0..20 {
             let run = |edition| failures::<This>(&[("spares", spares), ("edition", edition)], seed, &script);
-            assert_eq!(run(1), old, "{spares} spares, seed {seed}");
+            assert_eq!(run(1), first_edition_failures, "{spares} spares, seed {seed}");
             assert_eq!(run(2), [""; 0], "{spares} spares, seed {seed}");
         }
     }

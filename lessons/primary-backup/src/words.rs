@@ -5,23 +5,23 @@ use crate::protocol::{Message, Mode, Note, Store, Timer, View};
 use crate::view::{WRITE, badge, colour, listed, tint};
 use engine::i18n::{Lang, say};
 use engine::protocols::register::{Command, Reply};
-use engine::protocols::served::{Message as Sent, Note as Said, Timer as Of};
+use engine::protocols::served::{Message as Sent, Note as AnyNote, Timer as AnyTimer};
 use engine::sim::{NodeId, World};
 use kit::scene::Capsule;
 use kit::session::{Handled, MessageRow, NoteRow, Picture, Wanted, Wording};
 use kit::{phrases, register};
 
 impl Wording for PrimaryBackupLesson {
-    fn timer(timer: &Of<Timer>, lang: Lang) -> String {
+    fn timer(timer: &AnyTimer<Timer>, lang: Lang) -> String {
         phrases! { lang, match timer {
-            Of::Retry => say("client retry timer", "客户端重试定时器"),
-            Of::Next => say("next request timer", "下次请求定时器"),
-            Of::Server(Timer::Ping) => say("heartbeat timer", "心跳定时器"),
-            Of::Server(Timer::Resend) => say("resend timer", "重发定时器"),
-            Of::Server(Timer::Ship) => say("shipment timer", "发送定时器"),
-            Of::Server(Timer::WaitMax(index)) => say("longest wait for record {index}", "第 {index} 条记录的等待上限"),
-            Of::Server(Timer::Dead(id)) => say("silence of S{id}", "S{id} 静默定时器"),
-            Of::Server(Timer::Alone) => say("silence of the primary", "主节点静默定时器"),
+            AnyTimer::Retry => say("client retry timer", "客户端重试定时器"),
+            AnyTimer::Next => say("next request timer", "下次请求定时器"),
+            AnyTimer::Server(Timer::Ping) => say("heartbeat timer", "心跳定时器"),
+            AnyTimer::Server(Timer::Resend) => say("resend timer", "重发定时器"),
+            AnyTimer::Server(Timer::Ship) => say("shipment timer", "发送定时器"),
+            AnyTimer::Server(Timer::WaitMax(index)) => say("longest wait for record {index}", "第 {index} 条记录的等待上限"),
+            AnyTimer::Server(Timer::Dead(id)) => say("silence of S{id}", "S{id} 静默定时器"),
+            AnyTimer::Server(Timer::Alone) => say("silence of the primary", "主节点静默定时器"),
         } }
     }
     register::wording!();
@@ -40,13 +40,13 @@ impl Wording for PrimaryBackupLesson {
             }
             Handled::Message(handled) => message(handled, Wanted::Style).handler,
             Handled::Timer(timer) => match timer {
-                Of::Retry => "on_retry",
-                Of::Next => "on_next",
-                Of::Server(Timer::Ping) => "on_ping_timer",
-                Of::Server(Timer::Resend | Timer::Ship) => "supply",
-                Of::Server(Timer::WaitMax(_)) => "on_wait_max",
-                Of::Server(Timer::Dead(_)) => "on_dead",
-                Of::Server(Timer::Alone) => "on_alone",
+                AnyTimer::Retry => "on_retry",
+                AnyTimer::Next => "on_next",
+                AnyTimer::Server(Timer::Ping) => "on_ping_timer",
+                AnyTimer::Server(Timer::Resend | Timer::Ship) => "supply",
+                AnyTimer::Server(Timer::WaitMax(_)) => "on_wait_max",
+                AnyTimer::Server(Timer::Dead(_)) => "on_dead",
+                AnyTimer::Server(Timer::Alone) => "on_alone",
             },
             Handled::Request(_) if is_server => "on_request",
             Handled::Request(_) => "on_user_request",
@@ -71,10 +71,11 @@ pub fn first_role(world: &World<Store>, lang: Lang) -> &'static str {
 pub fn message(message: &Sent<Message>, wanted: Wanted) -> MessageRow {
     use {Message::*, Sent::*};
     let lang = wanted.lang();
-    let (value, of) = (|command| (register::short(command), tint(command)), |view| (badge(view, lang), colour(view)));
+    let command_badge = |command| (register::short(command), tint(command));
+    let view_badge = |view| (badge(view, lang), colour(view));
     let asked = |command| match command {
         Command::Get { .. } => Capsule::new(register::request(&command, lang)),
-        _ => Capsule::new(lang.pick("write", "写入")).with_chip(value(command)),
+        _ => Capsule::new(lang.pick("write", "写入")).with_chip(command_badge(command)),
     };
     kit::messages! { wanted, match message {
         Ask { sequence, command } => {
@@ -84,7 +85,7 @@ pub fn message(message: &Sent<Message>, wanted: Wanted) -> MessageRow {
         }
         Answer { sequence, reply: reply @ Reply::Value(Some(value)) } => {
             kind: Client, exchange: Answers, letters: "R", handler: "on_reply",
-            label: ("found", "读到"), badge: (value.to_string(), WRITE),
+            label: ("found", "读到"), chip: (value.to_string(), WRITE),
             description: {register::answered(*sequence, *reply, lang)},
         }
         Answer { sequence, reply } => {
@@ -141,17 +142,17 @@ pub fn message(message: &Sent<Message>, wanted: Wanted) -> MessageRow {
         }
         Server(Admit(_, new)) => {
             kind: Control, exchange: Asks, letters: "V", handler: "on_admit",
-            label: ("begin", "开始"), badge: of(new.number),
+            label: ("begin", "开始"), chip: view_badge(new.number),
             description: ("the new disk is admitted; it is now view {}", "新磁盘已获接纳；现在是视图 {}", new.number),
         }
         Server(View(new)) => {
             kind: Control, exchange: Asks, letters: "V", handler: "on_view",
-            label: ("begin", "开始"), badge: of(new.number),
+            label: ("begin", "开始"), chip: view_badge(new.number),
             description: {described(new, lang)},
         }
         Server(Refuse(new)) => {
             kind: Control, exchange: Answers, letters: "no", handler: "on_refuse",
-            label: ("refused:", "拒绝："), badge: of(new.number),
+            label: ("refused:", "拒绝："), chip: view_badge(new.number),
             description: ("refused: it is now view {}", "拒绝：现在是视图 {}", new.number),
         }
         Server(Link(new)) => {
@@ -182,7 +183,7 @@ pub fn message(message: &Sent<Message>, wanted: Wanted) -> MessageRow {
         Server(Forward { view, after, records, .. }) => {
             kind: Data, exchange: Asks, letters: "F", handler: "on_forward",
             label: {match records.last() {
-                Some(record) => Capsule::new(lang.pick("store", "保存")).with_chip(value(record.asked.command)),
+                Some(record) => Capsule::new(lang.pick("store", "保存")).with_chip(command_badge(record.asked.command)),
                 None => Capsule::new(lang.pick("nothing new", "没有新记录")),
             }},
             description: (
@@ -210,8 +211,8 @@ fn announced(world: &World<Store>, View { number, members }: &View, lang: Lang) 
     say!(lang, "announces view {number}, {what}", "宣布视图 {number}，{what}")
 }
 
-pub fn note(note: &Said<Note>, world: Option<&World<Store>>, lang: Lang) -> NoteRow {
-    use {Note::*, Said::*};
+pub fn note(note: &AnyNote<Note>, world: Option<&World<Store>>, lang: Lang) -> NoteRow {
+    use {AnyNote::*, Note::*};
     let name = |world, id: &NodeId| PrimaryBackupLesson::name(world, *id);
     kit::notes! { world, lang, match note {
         Server(Decided(new)) => {

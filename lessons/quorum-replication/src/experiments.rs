@@ -1,4 +1,5 @@
-//! The lesson's experiments on its own code: how likely a read is to be stale, and the cost of alternative choices.
+//! The experiments on quorums: how often reads are stale, what "the latest write wins" loses, what sloppy quorums gain
+//! and cost, and how many conflicting values remain.
 
 mod theory;
 mod trials;
@@ -37,6 +38,18 @@ fn measured(_: &Params) -> Vec<Series> {
     vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }]
 }
 
+/// The index of the series in an experiment that has only one.
+const MEASURED: usize = 0;
+// The series of "quorum-stale".
+const READS_ONE: usize = 0;
+const READS_TWO: usize = 1;
+// The series of "quorum-sloppy".
+const HOMES_ONLY: usize = 0;
+const WITH_STAND_INS: usize = 1;
+// The series of "quorum-siblings".
+const WITH_DOTS: usize = 0;
+const ONE_VECTOR: usize = 1;
+
 /// The colours of the series, in order.
 const TINTS: [Tint; 2] = [Tint(5), Tint(3)];
 
@@ -51,8 +64,8 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         points: |_| vec![0.0, 2.0, 5.0, 10.0, 15.0, 20.0, 30.0, 40.0],
         series: |_| lines(&TINTS, [Text::new("R = 1", "R = 1"), Text::new("R = 2", "R = 2")]),
         trial: |params, series, after, seed| {
-            let r = if series == 0 { 1 } else { 2 };
-            Some(trials::yes(trials::is_stale(params, r, after, seed)))
+            let r = if series == READS_ONE { 1 } else { 2 };
+            Some(trials::one_if(trials::is_stale(params, r, after, seed)))
         },
         summary: Summary::Share,
         theory: &theory::STALE,
@@ -66,7 +79,7 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         params: &VERSIONS,
         points: |_| vec![1.0, 2.0, 3.0, 4.0, 5.0, 7.0, 10.0],
         series: measured,
-        trial: |params, _, versions, seed| Some(trials::yes(trials::is_within(params, versions as u32, seed))),
+        trial: |params, _, versions, seed| Some(trials::one_if(trials::is_within(params, versions as u32, seed))),
         summary: Summary::Share,
         theory: &theory::VERSIONS,
         trials: 4_000,
@@ -79,7 +92,7 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         params: &SKEW,
         points: |_| vec![0.1, 0.2, 0.3, 0.5, 0.7, 1.0, 2.0],
         series: measured,
-        trial: |params, _, ahead, seed| Some(trials::yes(trials::is_lost(params, ahead, seed))),
+        trial: |params, _, ahead, seed| Some(trials::one_if(trials::is_lost(params, ahead, seed))),
         summary: Summary::Share,
         theory: &theory::SKEW,
         trials: 4_000,
@@ -95,8 +108,8 @@ pub static EXPERIMENTS: [Experiment; 6] = [
             lines(&TINTS, [Text::new("homes only", "只用原有服务器"), Text::new("with two stand-ins", "另有两台替补")])
         },
         trial: |_, series, up, seed| {
-            let answered = trials::written(series == 1, up, seed).is_some();
-            Some(trials::yes(answered))
+            let answered = trials::try_write(series == WITH_STAND_INS, up, seed).is_some();
+            Some(trials::one_if(answered))
         },
         summary: Summary::Share,
         theory: &theory::SLOPPY,
@@ -111,8 +124,9 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         points: |_| vec![0.5, 0.6, 0.7, 0.8, 0.9],
         series: measured,
         trial: |_, _, up, seed| {
-            let world = trials::written(true, up, seed)?;
-            Some(trials::yes(trials::misses(world, seed)))
+            let is_sloppy = true;
+            let world = trials::try_write(is_sloppy, up, seed)?;
+            Some(trials::one_if(trials::misses(world, seed)))
         },
         summary: Summary::Share,
         theory: &theory::PRICE,
@@ -134,7 +148,7 @@ pub static EXPERIMENTS: [Experiment; 6] = [
                 ],
             )
         },
-        trial: |_, series, writes, seed| Some(trials::values_left(series == 1, writes as u32, seed)),
+        trial: |_, series, writes, seed| Some(trials::values_left(series == ONE_VECTOR, writes as u32, seed)),
         summary: Summary::Mean,
         theory: &theory::SIBLINGS,
         trials: 10,
@@ -151,24 +165,24 @@ mod tests {
     #[test]
     fn reads_are_stale_as_often_as_the_formulas_say() {
         let [stale, versions, ..] = &EXPERIMENTS;
-        measures(stale, &[], 0, &[(0.0, 0.667), (10.0, 0.245), (20.0, 0.0902), (40.0, 0.0122)]);
-        measures(stale, &[], 1, &[(0.0, 0.302), (10.0, 0.0408)]);
-        measures(stale, &[("w", 2)], 0, &[(0.0, 0.302)]);
-        measures(stale, &[("w", 2)], 1, &[(0.0, 0.0)]);
-        measures(stale, &[("nodes", 5), ("w", 2)], 1, &[(0.0, 0.222)]);
-        measures(versions, &[], 0, &[(1.0, 0.333), (2.0, 0.556), (3.0, 0.704), (5.0, 0.868), (10.0, 0.983)]);
-        measures(versions, &[("nodes", 5), ("w", 2), ("r", 2)], 0, &[(2.0, 0.91)]);
+        measures(stale, &[], READS_ONE, &[(0.0, 0.667), (10.0, 0.245), (20.0, 0.0902), (40.0, 0.0122)]);
+        measures(stale, &[], READS_TWO, &[(0.0, 0.302), (10.0, 0.0408)]);
+        measures(stale, &[("w", 2)], READS_ONE, &[(0.0, 0.302)]);
+        measures(stale, &[("w", 2)], READS_TWO, &[(0.0, 0.0)]);
+        measures(stale, &[("nodes", 5), ("w", 2)], READS_TWO, &[(0.0, 0.222)]);
+        measures(versions, &[], MEASURED, &[(1.0, 0.333), (2.0, 0.556), (3.0, 0.704), (5.0, 0.868), (10.0, 0.983)]);
+        measures(versions, &[("nodes", 5), ("w", 2), ("r", 2)], MEASURED, &[(2.0, 0.91)]);
     }
 
     #[test]
     fn clocks_stand_ins_and_dots_have_their_known_effects() {
         let [.., skew, sloppy, price, siblings] = &EXPERIMENTS;
-        measures(skew, &[], 0, &[(0.1, 0.181), (0.5, 0.632), (1.0, 0.865)]);
-        measures(sloppy, &[], 0, &[(0.7, 0.784), (0.9, 0.972)]);
-        measures(sloppy, &[], 1, &[(0.7, 0.969), (0.9, 0.9995)]);
-        measures(price, &[], 0, &[(0.7, 0.0728)]);
-        measures(siblings, &[], 0, &[(4.0, 2.0), (10.0, 2.0)]);
-        measures(siblings, &[], 1, &[(4.0, 4.0), (10.0, 10.0)]);
+        measures(skew, &[], MEASURED, &[(0.1, 0.181), (0.5, 0.632), (1.0, 0.865)]);
+        measures(sloppy, &[], HOMES_ONLY, &[(0.7, 0.784), (0.9, 0.972)]);
+        measures(sloppy, &[], WITH_STAND_INS, &[(0.7, 0.969), (0.9, 0.9995)]);
+        measures(price, &[], MEASURED, &[(0.7, 0.0728)]);
+        measures(siblings, &[], WITH_DOTS, &[(4.0, 2.0), (10.0, 2.0)]);
+        measures(siblings, &[], ONE_VECTOR, &[(4.0, 4.0), (10.0, 10.0)]);
     }
 
     #[test]

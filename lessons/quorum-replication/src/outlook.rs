@@ -1,4 +1,7 @@
 //! Where reads and writes can still gather a quorum, given who runs and who reaches whom.
+//!
+//! A *home* is one of the N servers that keep a copy. With sloppy quorums, *spares* stand in for homes that do not
+//! answer.
 
 use crate::protocol::{Quorums, Repair, Variant};
 use crate::view::name;
@@ -7,7 +10,7 @@ use engine::sim::{NodeId, World};
 use kit::session::Outlook;
 use kit::{is_awake, strung, talks};
 
-/// An outlook is read on a phone.
+/// The length beyond which no second warning is added, so that the text fits on a phone.
 const LETTERS_MAX: usize = 135;
 
 fn is_refilling(world: &World<Quorums>, id: NodeId) -> bool {
@@ -15,33 +18,38 @@ fn is_refilling(world: &World<Quorums>, id: NodeId) -> bool {
     slot.is_some_and(|slot| slot.disk.parts().any(|part| !part.missing.is_empty()))
 }
 
-/// Whether a coordinator can finish a read, and a write, with the servers that are near it.
-pub fn can(world: &World<Quorums>, me: NodeId, is_near: &dyn Fn(NodeId) -> bool) -> [bool; 2] {
+// Indexes into the result of `has_quorums`.
+const READ: usize = 0;
+const WRITE: usize = 1;
+
+/// Whether the coordinator `me` can finish `[a read, a write]` with the servers that it reaches.
+pub fn has_quorums(world: &World<Quorums>, me: NodeId, is_reachable: &dyn Fn(NodeId) -> bool) -> [bool; 2] {
     let quorums = world.protocol();
     let count = |is_write: bool| {
-        let homes = quorums.home_ids().filter(|id| is_near(*id) && (is_write || !is_refilling(world, *id))).count();
+        let homes =
+            quorums.home_ids().filter(|id| is_reachable(*id) && (is_write || !is_refilling(world, *id))).count();
         // One stand-in is asked for each silent home, in a fixed order.
         let asked = if is_write || quorums.sloppy { usize::from(quorums.homes) - homes } else { 0 };
-        let is_keeping = is_write || world.slot(me).is_some_and(|slot| !slot.disk.kept_for.is_empty());
-        let spares = quorums.spare_ids().filter(|id| *id != me).take(asked).filter(|id| is_near(*id));
-        homes + spares.count() + usize::from(!quorums.is_home(me) && is_keeping)
+        let own_copy_counts = is_write || world.slot(me).is_some_and(|slot| !slot.disk.kept_for.is_empty());
+        let spares = quorums.spare_ids().filter(|id| *id != me).take(asked).filter(|id| is_reachable(*id));
+        homes + spares.count() + usize::from(!quorums.is_home(me) && own_copy_counts)
     };
     let (reads, writes) = (count(false) >= quorums.r.into(), count(true) >= quorums.w.into());
     [reads && (writes || quorums.repair != Repair::Before), writes || quorums.variants.has(Variant::AnswersAtOnce)]
 }
 
-/// What narrows the margin, the most important first.
-fn troubles(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
+/// A warning for each kind of fault that is present, the most important first.
+fn warnings(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
     let (quorums, all) = (world.protocol(), world.protocol().homes);
     let awake = || quorums.home_ids().filter(|id| is_awake(world, *id));
     let reach = |me| quorums.home_ids().filter(|id| talks(world, me, *id)).count();
     let clock = |id: &NodeId| world.slot(*id).map_or(0, |slot| slot.clock.offset_us(world.now()));
-    let is_timed = quorums.variants.has(Variant::LatestWins);
+    let uses_clocks = quorums.variants.has(Variant::LatestWins);
     let ahead =
-        awake().max_by_key(clock).filter(|id| is_timed && awake().any(|other| clock(id) - clock(&other) >= 1_000));
+        awake().max_by_key(clock).filter(|id| uses_clocks && awake().any(|other| clock(id) - clock(&other) >= 1_000));
     let weakest = awake().min_by_key(|id| reach(*id)).filter(|id| reach(*id) < all.into());
     let mut clients = quorums.client_ids().filter(|id| is_awake(world, *id));
-    let apart = clients.find_map(|client| Some((client, awake().find(|id| !talks(world, client, *id))?)));
+    let cut_off_client = clients.find_map(|client| Some((client, awake().find(|id| !talks(world, client, *id))?)));
     [
         quorums.client_ids().find(|id| !is_awake(world, *id)).map(|id| {
             say!(lang, " {} is not running, and sends no requests.", "{} 没有在运行，不会发出请求。", name(quorums, id))
@@ -57,20 +65,20 @@ fn troubles(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
             )
         }),
         weakest.map(|id| match reach(id) {
-            near if near == awake().count() => {
-                say!(lang, " Replicas that run: {near} of {all}.", "{all} 个副本中有 {near} 个在运行。")
+            reached if reached == awake().count() => {
+                say!(lang, " Replicas that run: {reached} of {all}.", "{all} 个副本中有 {reached} 个在运行。")
             }
-            near => say!(
+            reached => say!(
                 lang,
-                " S{id} reaches {near} of {all} replicas, counting itself.",
-                "S{id} 连同自己能联系到 {all} 个副本中的 {near} 个。"
+                " S{id} reaches {reached} of {all} replicas, counting itself.",
+                "S{id} 连同自己能联系到 {all} 个副本中的 {reached} 个。"
             ),
         }),
         quorums
             .spare_ids()
             .find(|id| !is_awake(world, *id))
             .map(|id| say!(lang, " Stand-in S{id} is not running.", "替补 S{id} 没有在运行。")),
-        apart.map(|(client, id)| {
+        cut_off_client.map(|(client, id)| {
             match (0..quorums.coordinators()).any(|server| talks(world, client, NodeId(server))) {
                 true => say!(lang, " {} cannot talk with S{id}.", "{} 无法与 S{id} 通信。", name(quorums, client)),
                 false => {
@@ -83,8 +91,8 @@ fn troubles(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
 
 pub fn outlook(world: &World<Quorums>, lang: Lang) -> Outlook {
     let (quorums, Quorums { r, w, .. }) = (world.protocol(), world.protocol());
-    let [readers, writers] = [0, 1].map(|kind| {
-        let is_able = |me: &NodeId| is_awake(world, *me) && can(world, *me, &|id| talks(world, *me, id))[kind];
+    let [readers, writers] = [READ, WRITE].map(|kind| {
+        let is_able = |me: &NodeId| is_awake(world, *me) && has_quorums(world, *me, &|id| talks(world, *me, id))[kind];
         strung(
             (0..quorums.coordinators()).map(NodeId).filter(is_able).map(|id| name(quorums, id)),
             lang.pick(", ", "、"),
@@ -118,24 +126,25 @@ pub fn outlook(world: &World<Quorums>, lang: Lang) -> Outlook {
     if quorums.spares > 0 && !writers.is_empty() {
         sentence.insert_str(0, lang.pick("With stand-ins, ", "算上替补，"));
     }
-    for (place, trouble) in troubles(world, lang).iter().flatten().enumerate() {
-        if place == 0 || sentence.chars().count() + trouble.chars().count() <= LETTERS_MAX {
-            sentence += trouble;
+    for (index, warning) in warnings(world, lang).iter().flatten().enumerate() {
+        if index == 0 || sentence.chars().count() + warning.chars().count() <= LETTERS_MAX {
+            sentence += warning;
         }
     }
     Outlook::new(None, sentence)
 }
 
+/// The label for one side of a partition: how many replicas it has, and what they can do.
 pub fn side(world: &World<Quorums>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let (quorums, is_here) = (world.protocol(), |id| nodes.contains(&id) && is_awake(world, id));
     let me = (0..quorums.coordinators()).map(NodeId).find(|id| is_here(*id))?;
-    let (near, all) = (quorums.home_ids().filter(|id| is_here(*id)).count(), quorums.homes);
-    let verdict = match can(world, me, &is_here) {
-        [true, true] if near < quorums.r.max(quorums.w).into() => lang.pick("needs stand-ins", "靠替补凑齐"),
+    let (reached, all) = (quorums.home_ids().filter(|id| is_here(*id)).count(), quorums.homes);
+    let verdict = match has_quorums(world, me, &is_here) {
+        [true, true] if reached < quorums.r.max(quorums.w).into() => lang.pick("needs stand-ins", "靠替补凑齐"),
         [true, true] => lang.pick("reads and writes", "可读可写"),
         [true, false] => lang.pick("reads only", "只能读"),
         [false, true] => lang.pick("writes only", "只能写"),
         [false, false] => lang.pick("no quorum", "凑不齐"),
     };
-    Some(say!(lang, "{near} of {all}: {verdict}", "{near}/{all} 台：{verdict}"))
+    Some(say!(lang, "{reached} of {all}: {verdict}", "{reached}/{all} 台：{verdict}"))
 }

@@ -1,4 +1,5 @@
-//! The claims: reads are fresh if R + W > N, no answered write is lost, and copies meet.
+//! The properties of quorum replication: reads are fresh if R + W > N, no acknowledged write is lost, and the copies
+//! converge.
 
 mod promises;
 #[cfg(test)]
@@ -54,7 +55,8 @@ impl Claims for This {
     fn properties(params: &Params) -> Vec<Watch<Quorums>> {
         properties(&Self::protocol(params))
     }
-    /// One copy never holds several values. Such a read counts as one of a value that no client can write.
+    /// An ordinary register never holds several values. So a read that returns several is recorded as a read of −1,
+    /// which no client can write.
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Quorums>>, limit: u64) -> Option<Judged> {
         let holds = |value: Option<u32>| value.map(|value| Value::Number(i64::from(value)));
         let asked = |request: &Request| {
@@ -217,7 +219,7 @@ fn converged(world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text
     (has_changed && are_equal(world)).then(|| Text::new("All copies are the same.", "所有副本都相同。"))
 }
 
-/// Whether all homes run and have the same copy.
+/// Whether all replicas after the first are up and have the same copy as the first.
 pub fn are_equal(world: &World<Quorums>) -> bool {
     let homes = usize::from(world.protocol().homes);
     let mut homes = world.slots().iter().take(homes);

@@ -187,9 +187,13 @@ pub static PARAMS: [Param; 20] = [
         )),
 ];
 
+// Values of the parameter `mode`.
+const MODE_QUORUM: i64 = 0;
+const MODE_SLOPPY: i64 = 1;
+
 /// Whether a run tells the story on conflicts, the only one that shows version vectors.
 pub fn is_about_conflicts(params: &Params) -> bool {
-    params.get(&PARAMS, "mode") == 0 && !params.is_on(&PARAMS, "story")
+    params.get(&PARAMS, "mode") == MODE_QUORUM && !params.is_on(&PARAMS, "story")
 }
 
 impl Lesson for QuorumReplicationLesson {
@@ -212,7 +216,7 @@ impl Lesson for QuorumReplicationLesson {
         let chosen = params.of(&PARAMS);
         let homes = chosen.count("nodes");
         let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        let sloppy = chosen.get("mode") == 1;
+        let sloppy = chosen.get("mode") == MODE_SLOPPY;
         let has_spares = sloppy || variants.has(Variant::HintsCount);
         Quorums {
             spares: if has_spares { chosen.count("spares") } else { 0 },
@@ -236,7 +240,7 @@ impl Lesson for QuorumReplicationLesson {
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))
     }
-    /// Until a request is given up, and the copies have been compared.
+    /// The time in which a request times out and the copies are compared once.
     fn pace(params: &Params) -> Micros {
         let chosen = params.of(&PARAMS);
         chosen.ms("op_timeout_ms") + chosen.ms("compare_ms")
@@ -245,8 +249,8 @@ impl Lesson for QuorumReplicationLesson {
         let chosen = params.of(&PARAMS);
         match key {
             "r" | "w" => value <= chosen.get("nodes"),
-            "variant" => chosen.get("mode") != 1 || value == 0,
-            "rule" => chosen.get("mode") == 0 || value == 0,
+            "variant" => chosen.get("mode") != MODE_SLOPPY || value == 0,
+            "rule" => chosen.get("mode") == MODE_QUORUM || value == 0,
             _ => true,
         }
     }

@@ -1,4 +1,5 @@
-//! The teaching, and what the four stories share.
+//! Lists the four stories on quorum replication and the requests that a learner can send, and holds the stories'
+//! helpers. Those that take a `Seen`, the run as a card shows it, find what a pin points at.
 
 mod conflicts;
 mod empty_disk;
@@ -6,7 +7,7 @@ mod quorums;
 mod sloppy;
 
 use crate::protocol::{Command, Message, Node, Quorums, Register, Request, VersionVector};
-use crate::view::{latest, newest};
+use crate::view::{Access, latest, newest};
 use crate::{QuorumReplicationLesson as This, experiments, outlook, tasks};
 use engine::i18n::{Lang, Text};
 use engine::sim::{Input, NodeId, Record, World};
@@ -21,6 +22,13 @@ type Card = kit::session::story::Card<Quorums>;
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 const S3: NodeId = NodeId(2);
+
+// Indexes among the clients.
+const FIRST_CLIENT: u16 = 0;
+const SECOND_CLIENT: u16 = 1;
+
+/// The index of the newest write's quorum among the sets on the stage.
+const WRITE_QUORUM_SET: usize = 0;
 
 impl Teaching for This {
     kit::teaching!([quorums, conflicts, sloppy, empty_disk], tasks);
@@ -63,9 +71,9 @@ fn client_server(world: &World<Quorums>, id: NodeId) -> Option<NodeId> {
     Some(world.node(id)?.client()?.server)
 }
 
-/// The act of having a client ask, once nothing is under way.
-fn asks(world: &World<Quorums>, client: usize, command: Command, server: Option<NodeId>) -> Option<Input> {
-    let id = world.protocol().client_ids().nth(client)?;
+/// The input that makes a client send a command; `None` while any request or write is under way.
+fn asks(world: &World<Quorums>, client: u16, command: Command, server: Option<NodeId>) -> Option<Input> {
+    let id = world.protocol().client_ids().nth(client.into())?;
     let is_free = world.node(id)?.client()?.waiting.is_none();
     (is_free && is_settled(world)).then(|| ask(id, &Request::Ask(command, server)))
 }
@@ -91,6 +99,10 @@ fn asked(records: &[Record<Quorums>]) -> Option<(NodeId, Command, &VersionVector
     })
 }
 
+// The options of `yes_or_no`.
+const WILL: usize = 0;
+const WILL_NOT: usize = 1;
+
 fn yes_or_no(_: &World<Quorums>) -> Vec<Text> {
     vec![Text::new("yes", "会"), Text::new("no", "不会")]
 }
@@ -103,8 +115,8 @@ fn homes(seen: &Seen<'_, Quorums>) -> Vec<NodeId> {
     seen.world.protocol().home_ids().collect()
 }
 
-fn client(seen: &Seen<'_, Quorums>, place: u16) -> NodeId {
-    NodeId(seen.world.protocol().servers() + place)
+fn client(seen: &Seen<'_, Quorums>, index: u16) -> NodeId {
+    NodeId(seen.world.protocol().servers() + index)
 }
 
 fn request(seen: &Seen<'_, Quorums>) -> Option<Subject> {
@@ -115,15 +127,16 @@ fn answer(seen: &Seen<'_, Quorums>) -> Option<Subject> {
     seen.all_carrying(|it| matches!(it, Message::Answer { .. } | Message::Unknown { .. }))
 }
 
-/// One message stands for all that say the same.
-fn one_message(seen: &Seen<'_, Quorums>, to: Option<NodeId>, is: fn(&Message) -> bool) -> Option<Subject> {
-    seen.message(|it| Some(it.to) == to && is(it.payload)).or(seen.all_carrying(is))
+/// The matching message that goes to `to`, or else all matching messages.
+fn one_message(seen: &Seen<'_, Quorums>, to: Option<NodeId>, is_wanted: fn(&Message) -> bool) -> Option<Subject> {
+    seen.message(|it| Some(it.to) == to && is_wanted(it.payload)).or(seen.all_carrying(is_wanted))
 }
 
 fn write_quorum(seen: &Seen<'_, Quorums>) -> Option<Subject> {
-    seen.once_card_reached(Subject::Set(0))
+    seen.once_card_reached(Subject::Set(WRITE_QUORUM_SET))
 }
 
+/// The set of the newest read's quorum. It follows that of the newest write, if there is one.
 fn read_quorum(seen: &Seen<'_, Quorums>) -> Option<Subject> {
-    seen.once_card_reached(Subject::Set(usize::from(newest(seen.world, true).is_some())))
+    seen.once_card_reached(Subject::Set(usize::from(newest(seen.world, Access::Write).is_some())))
 }

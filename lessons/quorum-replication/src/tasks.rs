@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks on quorum replication, in which the learner provokes conflicts, stale reads and lost writes, and the runs
+//! that refute common mistakes about quorums.
 
 use super::QuorumReplicationLesson as This;
 use super::properties::{Reads, Reversals, are_equal, conflict, found, fresh_read, new_then_old};
@@ -19,15 +20,20 @@ pub fn tasks() -> Vec<Task<Quorums>> {
             conflict(world, step).is_some() => ("a read returns both", "一次读取同时返回两个值");
         }),
         task!("stale-read", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 3, "r" = 1, "w" = 1], stale_read()),
-        task!("new-then-old", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2, "repair" = "off"], |world, _, it: Misses| {
+        task!("new-then-old", settings: [
+            "mode" = "quorum", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2, "repair" = "off"
+        ], |world, _, it: Misses| {
             milestone it.last_read.is_some() => ("a read returns a new value", "一次读取返回新值");
-            milestone is_read_quorum(world, &it.behind_read(world)) => (|lang| behind_words(world, it.behind_read(world), lang));
+            milestone is_read_quorum(world, &it.behind_read(world))
+                => (|lang| lagging_label(world, it.behind_read(world), lang));
             it.has_gone_back => ("a later read misses it", "之后的一次读取没有读到它");
         }),
-        task!("ghost", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2], |world, step, it: Ghosts| {
+        task!("ghost", settings: [
+            "mode" = "quorum", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2
+        ], |world, step, it: UnansweredWrites| {
             milestone !it.unknown.is_empty() => ("a write ends with an unknown outcome", "一次写入以结果未知告终");
-            milestone it.is_one_in(&latest(world)) => ("a server has its value", "有服务器存有它的值");
-            found(step).any(|register| it.is_one_in(register)) => ("a read returns that value", "一次读取返回这个值");
+            milestone it.has_value_in(&latest(world)) => ("a server has its value", "有服务器存有它的值");
+            found(step).any(|register| it.has_value_in(register)) => ("a read returns that value", "一次读取返回这个值");
         }),
         task!("skewed", settings: ["mode" = "quorum", "variant" = "latest-wins"], |world, _, it: Misses| {
             it.reads.writes.is_successor_lost(world)
@@ -37,7 +43,8 @@ pub fn tasks() -> Vec<Task<Quorums>> {
             it.is_read_stale && it.reads_deleted(step)
                 => ("a read returns a value after its deletion was answered", "删除得到答复之后，读取仍返回该值");
         }),
-        task!("stand-in-stale", settings: ["mode" = "sloppy", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2], stale_read()),
+        task!("stand-in-stale", settings: ["mode" = "sloppy", "variant" = "none", "nodes" = 3, "r" = 2, "w" = 2],
+            stale_read()),
         task!("empty-quorum", settings: ["mode" = "disk", "variant" = "joins-empty"], |_, _, it: Misses| {
             it.emptied.len() == 1, impossible_if it.emptied.len() > 1
                 => ("exactly one server's disk is replaced in this run", "本次运行中恰好更换一台服务器的磁盘");
@@ -53,7 +60,8 @@ pub fn tasks() -> Vec<Task<Quorums>> {
 fn stale_read() -> impl Monitor<Quorums> {
     checklist!(|world, _, it: Misses| {
         milestone it.last_write.is_some() => ("a write is answered", "一次写入得到答复");
-        milestone is_read_quorum(world, &it.behind_write(world)) => (|lang| behind_words(world, it.behind_write(world), lang));
+        milestone is_read_quorum(world, &it.behind_write(world))
+            => (|lang| lagging_label(world, it.behind_write(world), lang));
         it.is_read_stale => ("a read that begins afterwards misses it", "此后开始的读取没有读到它");
     })
 }
@@ -72,12 +80,16 @@ pub fn refutations() -> Vec<Refutation<Quorums>> {
         mistake!("vectors-resolve", script: "siblings", settings: [], solves "siblings"),
         mistake!("latest-is-fair", script: "skewed", settings: ["variant" = "latest-wins"], breaks "no-lost-write"),
         mistake!("deleted-is-gone", script: "zombie", settings: ["variant" = "tombstone-dropped"], breaks "fresh-read"),
-        mistake!("any-replica", script: "empty-quorum", settings: ["mode" = "disk", "variant" = "joins-empty"], breaks "fresh-read"),
-        mistake!("all-copies", script: "all-copies", settings: ["w" = 3], |world, step| down(world) == 1 && answers(step).any(|(.., reply)| reply.is_none())),
+        mistake!("any-replica", script: "empty-quorum", settings: ["mode" = "disk", "variant" = "joins-empty"],
+            breaks "fresh-read"),
+        mistake!("all-copies", script: "all-copies", settings: ["w" = 3],
+            |world, step| down_count(world) == 1 && answers(step).any(|(.., reply)| reply.is_none())),
         mistake!("same-data", script: "same-data", settings: [], when_remembered(all_change)),
-        mistake!("sum-of-copies", script: "sum-of-copies", settings: [], |world, _| are_equal(world) && latest(world).values().eq([7])),
+        mistake!("sum-of-copies", script: "sum-of-copies", settings: [],
+            |world, _| are_equal(world) && latest(world).values().eq([7])),
         mistake!("first-copy", script: "stale-read", settings: ["r" = 1, "w" = 1], solves "stale-read"),
-        mistake!("resistors", script: "resistors", settings: ["r" = 1, "w" = 1], |world, step| down(world) == 2 && reads_a_value(step)),
+        mistake!("resistors", script: "resistors", settings: ["r" = 1, "w" = 1],
+            |world, step| down_count(world) == 2 && reads_a_value(step)),
     ]
 }
 
@@ -85,9 +97,10 @@ pub fn refutations() -> Vec<Refutation<Quorums>> {
 #[derive(Clone, Hash, Default)]
 struct Misses {
     reads: Reads,
-    /// Whether a read missed an answered write in the latest step. Other lines must hold in that same step.
+    /// Whether a read missed an answered write in the latest step. A task's other conditions must hold then too.
     is_read_stale: bool,
     reversals: Reversals,
+    /// Whether a read has missed a write that an earlier read returned.
     has_gone_back: bool,
     last_write: Option<Dot>,
     /// The writes known to the last read that found something.
@@ -129,12 +142,13 @@ impl Misses {
 
 /// Writes that have begun, and the values of those whose outcome their clients never learnt.
 #[derive(Clone, Hash, Default)]
-struct Ghosts {
+struct UnansweredWrites {
+    /// Each write as (client, request number, value).
     writing: Vec<(NodeId, u64, Value)>,
     unknown: Vec<Value>,
 }
 
-impl Memory<Quorums> for Ghosts {
+impl Memory<Quorums> for UnansweredWrites {
     fn observe(&mut self, _: &World<Quorums>, step: &[Record<Quorums>]) {
         for record in step {
             match &record.what {
@@ -151,22 +165,22 @@ impl Memory<Quorums> for Ghosts {
     }
 }
 
-impl Ghosts {
-    fn is_one_in(&self, register: &Register) -> bool {
+impl UnansweredWrites {
+    fn has_value_in(&self, register: &Register) -> bool {
         register.values().any(|value| self.unknown.contains(&value))
     }
 }
 
-fn homes_where(world: &World<Quorums>, is: &dyn Fn(&VersionVector) -> bool) -> Vec<NodeId> {
+fn homes_where(world: &World<Quorums>, is_wanted: &dyn Fn(&VersionVector) -> bool) -> Vec<NodeId> {
     let homes = world.protocol().home_ids();
-    homes.filter(|id| world.slot(*id).is_some_and(|slot| is(&slot.disk.register.vector))).collect()
+    homes.filter(|id| world.slot(*id).is_some_and(|slot| is_wanted(&slot.disk.register.vector))).collect()
 }
 
 fn is_read_quorum(world: &World<Quorums>, ids: &[NodeId]) -> bool {
     ids.len() >= usize::from(world.protocol().r)
 }
 
-fn behind_words(world: &World<Quorums>, ids: Vec<NodeId>, lang: Lang) -> String {
+fn lagging_label(world: &World<Quorums>, ids: Vec<NodeId>, lang: Lang) -> String {
     let r = world.protocol().r;
     let now = if ids.is_empty() { NOBODY.to_owned() } else { names(world.protocol(), ids) };
     say!(lang, "at least R = {r} replicas lack it (now: {now})", "至少 R = {r} 个副本没有它（现在：{now}）")
@@ -177,7 +191,7 @@ fn reads_a_value(step: &[Record<Quorums>]) -> bool {
 }
 
 /// How many nodes are down.
-fn down(world: &World<Quorums>) -> usize {
+fn down_count(world: &World<Quorums>) -> usize {
     world.ids().filter(|id| is_down(world, *id)).count()
 }
 

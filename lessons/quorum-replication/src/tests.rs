@@ -1,4 +1,4 @@
-//! The verdicts on histories.
+//! Which scripted runs are linearizable. In the result of `failures`, "history" means that the run is not.
 
 use super::QuorumReplicationLesson as This;
 use engine::i18n::Lang;

@@ -2,7 +2,7 @@
 
 mod plates;
 
-pub use plates::{VALUES_MAX, facts, newest, tint, unaware};
+pub use plates::{Access, VALUES_MAX, facts, newest, replicas_lacking_write, tint};
 
 use super::setup::is_about_conflicts;
 use super::words::{asked, dot, keyed, value, vector};
@@ -54,8 +54,9 @@ impl Picture for QuorumReplicationLesson {
     /// Last come the replicas at which a read would miss that write.
     fn sets(world: &World<Quorums>, lang: Lang) -> Vec<SceneSet> {
         let quorums = world.protocol();
-        let set = |is_write| {
-            let one = newest(world, is_write)?;
+        let set = |access: Access| {
+            let is_write = access == Access::Write;
+            let one = newest(world, access)?;
             let (nodes, needed) = (plates::members(quorums, one), plates::needed(quorums, one));
             let (name, letter) = match (is_write, one.phase) {
                 (true, _) if plates::is_sloppy(quorums, one) => (lang.pick("sloppy quorum", "宽松的法定人数"), 'W'),
@@ -66,17 +67,17 @@ impl Picture for QuorumReplicationLesson {
             let label = say!(lang, "{name}: {letter} = {needed}", "{name}：{letter} = {needed}");
             Some(SceneSet { nodes, tint: if is_write { WRITE } else { READ }, label })
         };
-        // A read is history once its client has begun a write.
-        let both = newest(world, true).zip(newest(world, false));
-        let is_history =
+        // A read's quorum is no longer shown once its client has begun a later write.
+        let both = newest(world, Access::Write).zip(newest(world, Access::Read));
+        let is_read_outdated =
             both.is_some_and(|(write, read)| write.op.client == read.op.client && write.op.number > read.op.number);
-        let read = set(false).filter(|_| !is_history);
-        let missed = unaware(world).map(|nodes| SceneSet {
+        let read = set(Access::Read).filter(|_| !is_read_outdated);
+        let missed = replicas_lacking_write(world).map(|nodes| SceneSet {
             nodes,
             tint: READ,
             label: say!(lang, "a read here misses the write", "在这里读不到这次写入"),
         });
-        [set(true), read, missed].into_iter().flatten().collect()
+        [set(Access::Write), read, missed].into_iter().flatten().collect()
     }
 }
 
@@ -137,13 +138,13 @@ fn server_rows(quorums: &Quorums, disk: &Disk, running: &[Running], lang: Lang) 
     }
     add(lang.pick("keeps it for", "代为保管"), &|part| names(quorums, part.kept_for.iter().copied()));
     add(lang.pick("still asks", "还在询问"), &|part| names(quorums, part.missing.iter().copied()));
-    let running = joined(running.iter().map(|one| coordinated(quorums, one, lang)), "; ");
+    let running = joined(running.iter().map(|one| describe_request(quorums, one, lang)), "; ");
     rows.push(memory_row(lang.pick("coordinates", "正在协调"), running));
     rows
 }
 
 /// A request and the servers that count for it.
-fn coordinated(quorums: &Quorums, one: &Running, lang: Lang) -> String {
+fn describe_request(quorums: &Quorums, one: &Running, lang: Lang) -> String {
     let heard = one.heard.iter().map(|(id, _)| *id);
     let (client, names) = (name(quorums, one.op.client), names(quorums, heard));
     let what = match one.phase {

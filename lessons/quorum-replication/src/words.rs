@@ -15,7 +15,7 @@ use kit::{joined, phrases, strung};
 /// The parameters allow five replicas and two stand-ins.
 const SERVERS_MAX: u16 = 7;
 
-/// A value, or the trace of a deletion.
+/// A value, or × for a tombstone.
 pub fn value(value: Option<Value>) -> String {
     value.map_or_else(|| "×".to_owned(), |value| value.to_string())
 }
@@ -178,7 +178,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let mut row = kit::messages! { wanted, match message {
         Ask { command: command @ Command::Put(value), .. } => {
             kind: Client, exchange: Asks, letters: "C", handler: "put",
-            label: ("write", "写入"), badge: (format!("{}={value}", Key(key)), tint(Some(*value))),
+            label: ("write", "写入"), chip: (format!("{}={value}", Key(key)), tint(Some(*value))),
             description: {asked(*command, lang)},
         }
         Ask { command: Command::Get, .. } => {
@@ -197,7 +197,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Answer { register, .. } => {
             kind: Client, exchange: Answers, letters: "A", handler: "on_answer",
-            label: ("found", "读到"), badge: chip(register),
+            label: ("found", "读到"), chip: chip(register),
             description: ("values: {}", "值：{}", values(register)),
         }
         Unknown { .. } => {
@@ -207,12 +207,12 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Write { register, .. } => {
             kind: Data, exchange: Asks, letters: "Wr", handler: "merged",
-            label: ("store", "保存"), badge: chip(register),
+            label: ("store", "保存"), chip: chip(register),
             description: ("take this into your copy: {}", "并入你的副本：{}", versioned(register, lang)),
         }
         Rewrite(.., register) => {
             kind: Data, exchange: Asks, letters: "Wr", handler: "merged",
-            label: ("store", "保存"), badge: chip(register),
+            label: ("store", "保存"), chip: chip(register),
             description: ("confirm this in the current epoch: {}", "请在当前纪元确认：{}", values(register)),
         }
         Written { .. } => {
@@ -232,17 +232,17 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Have { register, .. } => {
             kind: Control, exchange: Answers, letters: "V", handler: "on_have",
-            label: ("I have", "我有"), badge: chip(register),
+            label: ("I have", "我有"), chip: chip(register),
             description: ("my copy has {}", "我的副本：{}", values(register)),
         }
         Hint { home, register, .. } => {
             kind: Vote, exchange: Asks, letters: "H", handler: "on_hint",
-            label: ("keep", "代为保管"), badge: chip(register),
+            label: ("keep", "代为保管"), chip: chip(register),
             description: ("keep this for S{home}: {}", "替 S{home} 保管：{}", values(register)),
         }
         Handoff(register) => {
             kind: Vote, exchange: Asks, letters: "O", handler: "take",
-            label: ("deliver", "移交"), badge: chip(register),
+            label: ("deliver", "移交"), chip: chip(register),
             description: ("I kept this for you: {}", "替你保管的：{}", values(register)),
         }
         TakenOver(_) => {
@@ -257,7 +257,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Sync { register, .. } => {
             kind: Data, exchange: Answers, letters: "S", handler: "merged",
-            label: ("I have", "我有"), badge: chip(register),
+            label: ("I have", "我有"), chip: chip(register),
             description: ("no, I have {}", "不一样，我有 {}", versioned(register, lang)),
         }
         Fetch { .. } => {
@@ -267,7 +267,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Copy { register, .. } | CompleteCopy(_, register) => {
             kind: Data, exchange: Answers, letters: "F+", handler: "on_fetched",
-            label: ("I have", "我有"), badge: chip(register),
+            label: ("I have", "我有"), chip: chip(register),
             description: ("I have {}", "我有 {}", values(register)),
         }
     }};
@@ -279,7 +279,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
 
 pub fn note(note: &Note, world: Option<&World<Quorums>>, lang: Lang) -> NoteRow {
     use Note::*;
-    // Only then is every empty disk followed by the note that ends its band.
+    // `Empty` begins a band in the history strip only in settings where `Joined` will follow and end it.
     let refills = world
         .map(World::protocol)
         .is_some_and(|it| it.homes > 1 && it.spares == 0 && !it.variants.has(Variant::JoinsEmpty));

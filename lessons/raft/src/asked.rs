@@ -5,7 +5,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, NodeId};
 use kit::register;
 
-/// A command, as short as on a whiteboard.
+/// The short notation of a command, such as `x=7` or `+S5`.
 pub fn command(asked: Command) -> String {
     match Change::of(asked) {
         Some(Change { server, joins }) => format!("{}S{server}", if joins { "+" } else { "−" }),

@@ -1,6 +1,9 @@
 //! Why the cluster has survived a fault, or what it waits for.
+//!
+//! The sentence is shown after the learner has caused a fault. `Aftermath` holds the records since then, and the
+//! resulting world.
 
-use crate::outlook::{Reach, answers, best, outlook};
+use crate::outlook::{Reach, best_connected, can_talk, outlook};
 use crate::protocol::{Message, Note, Raft, Reply};
 use crate::story::leads;
 use engine::i18n::{Lang, say};
@@ -8,17 +11,21 @@ use engine::protocols::variants::Variants;
 use engine::sim::{Input, NodeId, What};
 use kit::session::Aftermath;
 
+/// Picks the first explanation that applies: a replaced log entry, a harmless dropped message, an election forced by a
+/// returning server, or an ordinary election. Without a working leader, or if none applies, it falls back on the
+/// outlook, which describes only the present state.
 pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
     let (world, raft) = (aftermath.world, aftermath.world.protocol());
     let serves =
-        |(id, reach): &(NodeId, Reach)| reach.is_majority() && raft.client_ids().any(|it| answers(world, *id, it));
-    let Some((leader, Reach { near, all })) = best(world, &|id| leads(world, id)).filter(serves) else {
+        |(id, reach): &(NodeId, Reach)| reach.is_majority() && raft.client_ids().any(|it| can_talk(world, *id, it));
+    let Some((leader, Reach { reached, all })) = best_connected(world, &|id| leads(world, id)).filter(serves) else {
         return outlook(world, lang).sentence;
     };
-    let need = all / 2 + 1;
-    if let Some(words) = replaced(aftermath, leader, lang).or_else(|| after_drop(aftermath, leader, (need, all), lang))
+    let majority = all / 2 + 1;
+    if let Some(sentence) = explain_replaced_entry(aftermath, leader, lang)
+        .or_else(|| explain_dropped_message(aftermath, leader, (majority, all), lang))
     {
-        return words;
+        return sentence;
     }
     if !aftermath.notes().any(|(_, note)| matches!(note, Note::BecameLeader { .. })) {
         return outlook(world, lang).sentence;
@@ -30,27 +37,27 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
             "S{id} 被隔离时竞选失败，任期却升高了。这个任期迫使领导者退位，随后 S{leader} 当选。"
         );
     }
-    let words = say!(
+    let sentence = say!(
         lang,
-        "S{leader} leads and reaches {near} of {all} servers, after a follower's timer ran out and began an election. ",
-        "一个跟随者的计时器超时，引发了选举；现在 S{leader} 是领导者，能联系到 {all} 台中的 {near} 台。"
+        "S{leader} leads and reaches {reached} of {all} servers, after a follower's timer ran out and began an election. ",
+        "一个跟随者的计时器超时，引发了选举；现在 S{leader} 是领导者，能联系到 {all} 台中的 {reached} 台。"
     );
     let term = |id: NodeId| world.slots()[id.index()].disk.current_term;
     match raft.server_ids().find(|id| leads(world, *id) && term(*id) < term(leader)) {
-        Some(old) => words + &say!(lang, "S{old} has not heard of the new term.", "S{old} 还不知道新的任期。"),
+        Some(old) => sentence + &say!(lang, "S{old} has not heard of the new term.", "S{old} 还不知道新的任期。"),
         None => match deposed(aftermath, term(leader)) {
             Some(old) => say!(
                 lang,
-                "S{old} stepped down on hearing of a newer term, in which a majority elected S{leader}. S{leader} reaches {near} of {all} servers.",
-                "S{old} 得知有了更新的任期，于是退位；多数派在这个任期选出了 S{leader}。S{leader} 能联系到 {all} 台中的 {near} 台。"
+                "S{old} stepped down on hearing of a newer term, in which a majority elected S{leader}. S{leader} reaches {reached} of {all} servers.",
+                "S{old} 得知有了更新的任期，于是退位；多数派在这个任期选出了 S{leader}。S{leader} 能联系到 {all} 台中的 {reached} 台。"
             ),
             None => {
-                words
-                    + &repeated(aftermath, leader, lang).unwrap_or_else(|| {
+                sentence
+                    + &explain_repeated_request(aftermath, leader, lang).unwrap_or_else(|| {
                         say!(
                             lang,
-                            "{need} servers are enough to elect it and to commit.",
-                            "当选和提交都只需 {need} 台。"
+                            "{majority} servers are enough to elect it and to commit.",
+                            "当选和提交都只需 {majority} 台。"
                         )
                     })
             }
@@ -59,7 +66,7 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
 }
 
 /// Why a request that the leader's log has more than once does no harm.
-fn repeated(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<String> {
+fn explain_repeated_request(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<String> {
     let log = &aftermath.world.slot(leader)?.disk.log;
     aftermath.notes().find_map(|(_, note)| {
         let Note::DuplicateIgnored { client, sequence } = *note else { return None };
@@ -80,13 +87,13 @@ fn repeated(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<S
 }
 
 /// Why a server has deleted an entry, and what has become of the write in it.
-fn replaced(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<String> {
+fn explain_replaced_entry(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<String> {
     let world = aftermath.world;
     // A broken rule or a lost disk can undo a committed entry too.
     if world.protocol().variants != Variants::NONE || world.last_data_loss().is_some() {
         return None;
     }
-    let mut words = None;
+    let mut sentence = None;
     for (id, note) in aftermath.notes() {
         let Note::Truncated { from } = *note else { continue };
         // A later leader may bring the deleted entry back (figure 8).
@@ -101,13 +108,13 @@ fn replaced(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<S
                 "S{id} 保存的那条写入从未提交（提交需要多数派），所以被新领导者覆盖了。写入最终生效，是因为 C{client} 重发了请求。"
             ));
         }
-        words = Some(say!(
+        sentence = Some(say!(
             lang,
             "S{id}'s entry {from} was never committed, so it was replaced by the one that the leader, S{leader}, has there.",
             "S{id} 的条目 {from} 从未提交，所以被替换成了领导者 S{leader} 在该位置的条目。"
         ));
     }
-    words
+    sentence
 }
 
 /// The client whose write an `old` leader had at this index, if it succeeded only as a newer entry, after a retry.
@@ -141,29 +148,30 @@ fn resender(aftermath: &Aftermath<Raft>, old: NodeId, index: u64, leader: NodeId
 
 /// A server that has stepped down for this term, and was no candidate since the fault.
 fn deposed(aftermath: &Aftermath<Raft>, term: u64) -> Option<NodeId> {
-    let has_stood =
+    let was_candidate =
         |id| aftermath.notes().any(|(node, note)| node == id && matches!(note, Note::BecameCandidate { .. }));
     let mut since_election = aftermath.notes().skip_while(|(_, note)| **note != Note::BecameLeader { term });
-    since_election.find(|(id, note)| **note == Note::SteppedDown { term } && !has_stood(*id)).map(|(id, _)| id)
+    since_election.find(|(id, note)| **note == Note::SteppedDown { term } && !was_candidate(*id)).map(|(id, _)| id)
 }
 
-/// A server that campaigned in vain before a heal, while others kept their leader, and whose term ended that leader's.
+/// A server that raised its term in failed elections while it was cut off, and whose term made the leader step down
+/// after the network healed.
 fn disrupter(aftermath: &Aftermath<Raft>) -> Option<NodeId> {
-    let (mut highest, mut is_healed, mut has_struck) = (None, false, false);
+    let (mut highest, mut is_healed, mut has_deposed_leader) = (None, false, false);
     let mut candidates = Vec::new();
     for record in &aftermath.records {
         match &record.what {
             What::Input { input, .. } => is_healed |= matches!(**input, Input::Heal(..) | Input::HealAll),
             What::Noted { node, note: Note::BecameCandidate { term } } => {
-                if !has_struck && (!is_healed || candidates.contains(node)) {
+                if !has_deposed_leader && (!is_healed || candidates.contains(node)) {
                     highest = highest.max(Some((*term, *node)));
                 }
                 candidates.push(*node);
             }
             What::Noted { node, note: Note::SteppedDown { term } } if is_healed && !candidates.contains(node) => {
-                has_struck |= *term == highest?.0;
+                has_deposed_leader |= *term == highest?.0;
             }
-            What::Noted { note: Note::BecameLeader { .. }, .. } => return has_struck.then_some(highest?.1),
+            What::Noted { note: Note::BecameLeader { .. }, .. } => return has_deposed_leader.then_some(highest?.1),
             _ => {}
         }
     }
@@ -171,7 +179,12 @@ fn disrupter(aftermath: &Aftermath<Raft>) -> Option<NodeId> {
 }
 
 /// Why a dropped message has done no harm.
-fn after_drop(aftermath: &Aftermath<Raft>, leader: NodeId, (need, all): (usize, usize), lang: Lang) -> Option<String> {
+fn explain_dropped_message(
+    aftermath: &Aftermath<Raft>,
+    leader: NodeId,
+    (majority, all): (usize, usize),
+    lang: Lang,
+) -> Option<String> {
     let (from, to, message) = aftermath.dropped?;
     let has = |is: fn(&Note) -> bool| aftermath.notes().any(|(_, note)| is(note));
     if has(|note| matches!(note, Note::BecameCandidate { .. })) {
@@ -194,13 +207,13 @@ fn after_drop(aftermath: &Aftermath<Raft>, leader: NodeId, (need, all): (usize, 
         },
         Message::AppendEntries(_) | Message::AppendEntriesReply(_) if from == leader || to == leader => say!(
             lang,
-            "S{leader} needs only {need} of {all} servers to commit, and asks each again with every heartbeat.",
-            "S{leader} 提交只需 {all} 台中的 {need} 台，而且每次心跳都会再问一遍。"
+            "S{leader} needs only {majority} of {all} servers to commit, and asks each again with every heartbeat.",
+            "S{leader} 提交只需 {all} 台中的 {majority} 台，而且每次心跳都会再问一遍。"
         ),
         Message::RequestVote(_) | Message::RequestVoteReply(_) => say!(
             lang,
-            "S{leader} has won without that message, because {need} of {all} votes are enough.",
-            "没有那条消息，S{leader} 也当选了，因为 {all} 票中有 {need} 票就够。"
+            "S{leader} has won without that message, because {majority} of {all} votes are enough.",
+            "没有那条消息，S{leader} 也当选了，因为 {all} 票中有 {majority} 票就够。"
         ),
         Message::ClientRequest { .. } | Message::ClientReply { .. } | Message::Redirect { .. } => say!(
             lang,

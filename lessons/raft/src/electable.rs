@@ -8,7 +8,7 @@ pub fn winners(logs: &[&Log]) -> Vec<usize> {
     (0..logs.len()).filter(|it| votes(logs[*it]) > logs.len() / 2).collect()
 }
 
-/// How many entries all of those logs have in common.
+/// The length of the prefix that the logs of all possible [`winners`] share. Those entries survive any election.
 pub fn kept(logs: &[&Log]) -> usize {
     let winners = winners(logs);
     let entries = logs[winners[0]].numbered();

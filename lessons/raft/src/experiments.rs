@@ -27,7 +27,7 @@ const LEADER: NodeId = NodeId(0);
 
 /// The events that a trial watches for.
 #[derive(Default)]
-struct Lookout {
+struct Observations {
     /// The first election after the crash.
     first: Option<Term>,
     /// The latest election.
@@ -38,7 +38,7 @@ struct Lookout {
     votes: Vec<MessageId>,
 }
 
-impl Sink<Raft> for Lookout {
+impl Sink<Raft> for Observations {
     fn record(&mut self, record: Record<Raft>) {
         let note = match record.what {
             What::Noted { note, .. } => note,
@@ -100,7 +100,7 @@ impl Cluster {
         self.0.apply(input, self.0.now(), &mut ());
     }
 
-    /// Lets everything happen that is on its way; timers take much longer.
+    /// Delivers all messages in flight and their replies, in too short a time for any timer to fire.
     fn settle(&mut self) {
         let until = self.0.now() + Micros(20);
         self.0.run_until(until, &mut ());
@@ -121,7 +121,7 @@ impl Cluster {
     }
 
     /// Leaves the last `count` servers with logs of different lengths, all too short to win.
-    fn shorten(&mut self, count: u16) {
+    fn shorten_logs(&mut self, count: u16) {
         let servers = self.0.protocol().servers;
         let short: Vec<NodeId> = (servers - count..servers).map(NodeId).collect();
         let client = NodeId(servers);
@@ -144,7 +144,7 @@ impl Cluster {
     }
 
     /// Sets the latency of all future messages.
-    fn slow(&mut self, latency: Latency) {
+    fn set_latency(&mut self, latency: Latency) {
         self.act(&Input::Link(LinkTo::All, LinkChange::Latency(latency)));
     }
 
@@ -155,30 +155,30 @@ impl Cluster {
         mut delays: Delays,
         after: Micros,
         limit: Micros,
-        done: fn(&Lookout) -> bool,
-    ) -> (Micros, Lookout) {
-        self.slow(delays.heartbeat);
+        done: fn(&Observations) -> bool,
+    ) -> (Micros, Observations) {
+        self.set_latency(delays.heartbeat);
         self.fire(&Timer::Heartbeat);
-        self.slow(delays.message);
+        self.set_latency(delays.message);
         let crash_at = self.0.now() + after;
-        let mut seen = Lookout::default();
-        self.0.run_until(crash_at, &mut seen);
-        self.0.apply(&Input::node(LEADER, NodeFault::Crash), crash_at, &mut seen);
-        while !done(&seen) && self.0.next_at().is_some_and(|at| at <= crash_at + limit) {
-            self.0.step(&mut seen);
-            for vote in core::mem::take(&mut seen.votes) {
+        let mut observed = Observations::default();
+        self.0.run_until(crash_at, &mut observed);
+        self.0.apply(&Input::node(LEADER, NodeFault::Crash), crash_at, &mut observed);
+        while !done(&observed) && self.0.next_at().is_some_and(|at| at <= crash_at + limit) {
+            self.0.step(&mut observed);
+            for vote in core::mem::take(&mut observed.votes) {
                 if delays.write != NO_TIME {
                     let writing = MessageFault::Delay(delays.writing());
                     self.act(&Input::Message(vote, writing));
                 }
             }
         }
-        (crash_at, seen)
+        (crash_at, observed)
     }
 }
 
-/// How long a trial waits for a leader, when four hundred of the longest timeouts are no less; one
-/// that has none by then counts as that.
+/// A trial waits for a leader for this long or for `LIMIT_TIMEOUTS` of the longest timeouts, whichever is shorter. A
+/// trial without a leader by then reports that time.
 const LIMIT: Micros = Micros::from_s(60);
 const LIMIT_TIMEOUTS: u64 = 400;
 /// The shortest timeout of the sweep over widths.
@@ -278,7 +278,7 @@ fn election_time(params: &Params, width_ms: f64, seed: u64) -> Option<f64> {
     let heartbeat_interval = raft.heartbeat_interval();
     let mut cluster = Cluster::new(raft, seed);
     if let Ok(count @ 1..) = u16::try_from(chosen(params, "ineligible")) {
-        cluster.shorten(count);
+        cluster.shorten_logs(count);
     }
     let mean_us = chosen(params, "disk_ms") * 1_000 / 2;
     let delays = Delays {
@@ -290,8 +290,8 @@ fn election_time(params: &Params, width_ms: f64, seed: u64) -> Option<f64> {
     let last_us = heartbeat_interval.0.saturating_sub(1);
     let after = Random::stream(seed, CRASH_STREAM).between(0, last_us);
     let limit = LIMIT.min(Micros(election_timeout_max.0 * LIMIT_TIMEOUTS));
-    let (crash_at, seen) = cluster.crash(delays, Micros(after), limit, |seen| seen.won.is_some());
-    let won_at = seen.won.map_or(crash_at + limit, |(_, at)| at);
+    let (crash_at, observed) = cluster.crash(delays, Micros(after), limit, |observed| observed.won.is_some());
+    let won_at = observed.won.map_or(crash_at + limit, |(_, at)| at);
     Some((won_at - crash_at).0 as f64 / 1_000.0)
 }
 
@@ -322,10 +322,10 @@ fn split_vote(params: &Params, servers: u16, width_ms: f64, seed: u64) -> Option
         ..Raft::new(servers, 0)
     };
     let latency = Latency::Fixed(Micros::from_ms(split_latency_ms(params)));
-    let decided = |seen: &Lookout| seen.won.is_some() || seen.latest > seen.first;
+    let decided = |observed: &Observations| observed.won.is_some() || observed.latest > observed.first;
     let cluster = &mut Cluster::new(raft, seed);
-    let (_, seen) = cluster.crash(Delays::of_messages(latency), Micros::ZERO, LIMIT, decided);
-    let won_first = seen.won.is_some_and(|(term, _)| Some(term) == seen.first);
+    let (_, observed) = cluster.crash(Delays::of_messages(latency), Micros::ZERO, LIMIT, decided);
+    let won_first = observed.won.is_some_and(|(term, _)| Some(term) == observed.first);
     Some(if won_first { 0.0 } else { 1.0 })
 }
 
@@ -343,9 +343,9 @@ fn split_probability(servers: u16, share: f64) -> f64 {
     let share = share.clamp(0.0, 1.0);
     // The probability that fewer than `enough` of s independent tries succeed.
     let (mut fewer, mut ways) = (0.0, 1.0);
-    for stand in (0..enough).map(f64::from) {
-        fewer += ways * libm::pow(share, stand) * libm::pow(1.0 - share, others - stand);
-        ways *= (others - stand) / (stand + 1.0);
+    for rivals in (0..enough).map(f64::from) {
+        fewer += ways * libm::pow(share, rivals) * libm::pow(1.0 - share, others - rivals);
+        ways *= (others - rivals) / (rivals + 1.0);
     }
     1.0 - fewer
 }
@@ -355,20 +355,30 @@ fn share(params: &Params, width_ms: f64) -> f64 {
     if width_ms > 0.0 { split_latency_ms(params) as f64 / width_ms } else { 1.0 }
 }
 
-const fn split_theory(label: Text, tint: u8, about: usize, value: fn(&Params, f64) -> Option<f64>) -> Theory {
-    Theory { label, tint: Tint(tint), about: Some(about), value }
-}
+// The series of the split-vote experiment, as indexes into `SIZES`.
+const THREE_SERVERS: usize = 0;
+const FIVE_SERVERS: usize = 1;
+const NINE_SERVERS: usize = 2;
 
 static SPLIT_VOTE_THEORY: [Theory; 4] = [
-    split_theory(Text::new("3 servers", "3 台服务器"), 5, 0, |params, x| {
-        Some(split_probability(3, share(params, x)))
-    }),
-    split_theory(Text::new("5 servers", "5 台服务器"), 6, 1, |params, x| {
-        Some(split_probability(5, share(params, x)))
-    }),
-    split_theory(Text::new("9 servers", "9 台服务器"), 3, 2, |params, x| {
-        Some(split_probability(9, share(params, x)))
-    }),
+    Theory {
+        label: Text::new("3 servers", "3 台服务器"),
+        tint: Tint(5),
+        about: Some(THREE_SERVERS),
+        value: |params, x| Some(split_probability(3, share(params, x))),
+    },
+    Theory {
+        label: Text::new("5 servers", "5 台服务器"),
+        tint: Tint(6),
+        about: Some(FIVE_SERVERS),
+        value: |params, x| Some(split_probability(5, share(params, x))),
+    },
+    Theory {
+        label: Text::new("9 servers", "9 台服务器"),
+        tint: Tint(3),
+        about: Some(NINE_SERVERS),
+        value: |params, x| Some(split_probability(9, share(params, x))),
+    },
     Theory {
         label: Text::new("“Two of 5 always split it”", "“5 台中两台参选必瓜分”"),
         tint: Tint(6),
@@ -377,9 +387,9 @@ static SPLIT_VOTE_THEORY: [Theory; 4] = [
     },
 ];
 
-/// The mean time to a new leader if no vote were ever split, in milliseconds: the first of the
-/// servers that can win times out, after a heartbeat that came half of half the shortest timeout
-/// before the crash on average, and gets its votes.
+/// The mean time to a new leader if no vote were ever split, in milliseconds. It is the earliest timeout among the
+/// servers that can win, plus one round of voting. The timers started at the last heartbeat, on average a quarter of
+/// the shortest timeout before the crash.
 fn never_split(params: &Params, width_ms: f64) -> f64 {
     let (min, max) = timeouts(params, width_ms);
     let (min_us, width_us) = (min.0 as f64, (max - min).0 as f64);
@@ -471,7 +481,7 @@ mod tests {
             let got = split_probability(servers, share);
             assert!((got - expect).abs() < 1e-12, "{servers} servers: {got}");
         };
-        // Of two, one more; of four, two more, unless none or one is; of eight, four.
+        // A split takes one further candidate among 2 survivors, two among 4, and four among 8.
         check(3, 0.25, 1.0 - 0.75 * 0.75);
         check(5, 0.5, 1.0 - (1.0 + 4.0) / 16.0);
         check(9, 0.5, 1.0 - (1.0 + 8.0 + 28.0 + 56.0) / 256.0);
@@ -483,7 +493,7 @@ mod tests {
     fn servers_with_shorter_logs_are_left_out_of_the_race() {
         for count in 1..=2 {
             let mut cluster = Cluster::new(Raft::new(SERVERS, 1), 7);
-            cluster.shorten(count);
+            cluster.shorten_logs(count);
             let lengths: Vec<u64> = cluster.0.slots()[..5].iter().map(|slot| slot.disk.log.last_index()).collect();
             let expect: &[u64] = if count == 1 { &[1, 1, 1, 1, 0] } else { &[2, 2, 2, 0, 1] };
             assert_eq!(lengths, expect);
@@ -493,9 +503,9 @@ mod tests {
     #[test]
     fn the_leader_repairs_no_log_before_it_crashes() {
         let mut cluster = Cluster::new(Raft::new(SERVERS, 1), 7);
-        cluster.shorten(2);
+        cluster.shorten_logs(2);
         let after = Micros::from_ms(74);
-        cluster.crash(Delays::of_messages(delays(15, 0)), after, LIMIT, |seen| seen.won.is_some());
+        cluster.crash(Delays::of_messages(delays(15, 0)), after, LIMIT, |observed| observed.won.is_some());
         let lengths = [3, 4].map(|server| cluster.0.slots()[server].disk.log.last_index());
         assert_eq!(lengths, [0, 1]);
     }

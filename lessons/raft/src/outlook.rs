@@ -2,32 +2,33 @@
 
 use crate::RaftLesson;
 use crate::protocol::Raft;
+use crate::setup::LEADER_ROLE;
 use crate::story::leads;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Power, World};
 use kit::session::{Outlook, Picture};
 
-/// How many of the members in a server's log it can count on.
+/// How many members of the cluster a server can reach. Its own log says who the members are.
 #[derive(Copy, Clone)]
 pub struct Reach {
-    pub near: usize,
+    pub reached: usize,
     pub all: usize,
 }
 
 impl Reach {
-    /// Itself, and those that can answer it.
+    /// Counts the server itself, and the members that can answer it.
     pub fn of(world: &World<Raft>, id: NodeId) -> Self {
-        Self::among(world, id, &|other| other == id || answers(world, id, other))
+        Self::among(world, id, &|other| other == id || can_talk(world, id, other))
     }
 
     fn among(world: &World<Raft>, id: NodeId, counts: &dyn Fn(NodeId) -> bool) -> Self {
         let members = world.slot(id).map_or(Vec::new(), |slot| world.protocol().members(&slot.disk.log));
-        let (near, all) = (members.iter().filter(|id| counts(**id)).count(), members.len());
-        Self { near, all }
+        let (reached, all) = (members.iter().filter(|id| counts(**id)).count(), members.len());
+        Self { reached, all }
     }
 
     pub fn is_majority(self) -> bool {
-        self.near > self.all / 2
+        self.reached > self.all / 2
     }
 }
 
@@ -35,31 +36,33 @@ fn runs(world: &World<Raft>, id: NodeId) -> bool {
     world.slot(id).is_some_and(|slot| matches!(slot.power, Power::Up | Power::Off))
 }
 
-/// Unlike [`kit::reach`], this counts no paused node, and no link that loses every message.
-pub fn answers(world: &World<Raft>, id: NodeId, other: NodeId) -> bool {
+/// Whether `other` runs, and messages pass both ways between it and `id`. Unlike [`kit::reach`], this counts no paused
+/// node, and no link that loses every message.
+pub fn can_talk(world: &World<Raft>, id: NodeId, other: NodeId) -> bool {
     let network = world.network();
     let is_open = |from, to| network.cut(from, to).is_none() && network.settings(from, to).loss_ppm < 1_000_000;
     runs(world, other) && is_open(id, other) && is_open(other, id)
 }
 
-/// The server that reaches most among those that run and are such, a majority first.
-pub fn best(world: &World<Raft>, is_such: &dyn Fn(NodeId) -> bool) -> Option<(NodeId, Reach)> {
-    let servers = world.protocol().server_ids().filter(|id| runs(world, *id) && is_such(*id));
+/// The best connected of the running, eligible servers. Reaching a majority counts first, then being the current
+/// leader, then the number of members reached.
+pub fn best_connected(world: &World<Raft>, is_eligible: &dyn Fn(NodeId) -> bool) -> Option<(NodeId, Reach)> {
+    let servers = world.protocol().server_ids().filter(|id| runs(world, *id) && is_eligible(*id));
     let reaches = servers.map(|id| (id, Reach::of(world, id)));
-    reaches.max_by_key(|(id, reach)| (reach.is_majority(), world.player(0) == Some(*id), reach.near))
+    reaches.max_by_key(|(id, reach)| (reach.is_majority(), world.player(LEADER_ROLE) == Some(*id), reach.reached))
 }
 
 pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
     let raft = world.protocol();
-    let count = |Reach { near, all }| match raft.membership {
-        true => say!(lang, "{near} of {all} members", "{all} 个成员中的 {near} 个"),
-        false => say!(lang, "{near} of {all} servers", "{all} 台服务器中的 {near} 台"),
+    let count = |Reach { reached, all }| match raft.membership {
+        true => say!(lang, "{reached} of {all} members", "{all} 个成员中的 {reached} 个"),
+        false => say!(lang, "{reached} of {all} servers", "{all} 台服务器中的 {reached} 台"),
     };
-    let leader = best(world, &|id| leads(world, id));
+    let leader = best_connected(world, &|id| leads(world, id));
     let mut sentence = say!(lang, "No running server leads.", "运行中的服务器里没有领导者。");
     if let Some((id, reach)) = leader {
         let (name, count) = (RaftLesson::name(world, id), count(reach));
-        let end = match (reach.is_majority(), raft.client_ids().any(|client| answers(world, id, client))) {
+        let end = match (reach.is_majority(), raft.client_ids().any(|client| can_talk(world, id, client))) {
             (true, true) => lang.pick("so writes can commit", "写入可以提交"),
             (true, false) => lang.pick("but it reaches no running client", "但联系不上任何运行中的客户端"),
             // Some broken variants commit all the same.
@@ -74,7 +77,7 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
                 server.is_none_or(|server| raft.may_stand(server, &slot.disk.log, id))
             })
         };
-        sentence += &match best(world, &may_stand).filter(|(_, reach)| reach.is_majority()) {
+        sentence += &match best_connected(world, &may_stand).filter(|(_, reach)| reach.is_majority()) {
             Some((_, reach)) => say!(
                 lang,
                 " A candidate could reach {}, enough to win.",
@@ -94,11 +97,11 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
 /// Counts the members that run on one side. Where logs disagree about the members, that of a leader counts.
 pub fn side(world: &World<Raft>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let servers = nodes.iter().filter(|id| world.protocol().is_server(**id));
-    let judge = *servers.max_by_key(|id| leads(world, **id))?;
-    let reach = Reach::among(world, judge, &|id| nodes.contains(&id) && runs(world, id));
-    let Reach { near, all } = reach;
+    let reference_server = *servers.max_by_key(|id| leads(world, **id))?;
+    let reach = Reach::among(world, reference_server, &|id| nodes.contains(&id) && runs(world, id));
+    let Reach { reached, all } = reach;
     Some(match reach.is_majority() {
-        true => say!(lang, "{near} of {all}: a majority", "{near}/{all} 台：过半"),
-        false => say!(lang, "{near} of {all}: no majority", "{near}/{all} 台：未过半"),
+        true => say!(lang, "{reached} of {all}: a majority", "{reached}/{all} 台：过半"),
+        false => say!(lang, "{reached} of {all}: no majority", "{reached}/{all} 台：未过半"),
     })
 }

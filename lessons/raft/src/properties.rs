@@ -1,5 +1,5 @@
-//! The lesson's claims about Raft: the five properties of the paper's figure 3, that voters keep their word, two
-//! situations to observe, and progress.
+//! The properties of Raft: the five safety properties of the paper's figure 3, consistent votes and pre-votes, fresh
+//! reads, that an election and a commit happen, and progress after faults.
 
 mod claims;
 mod reads;
@@ -70,7 +70,8 @@ impl Claims for RaftLesson {
 
     /// One plan in four has torn writes.
     fn further_faults(_: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
-        kit::torn_writes(setting, random, false)
+        let on_clients = false;
+        kit::torn_writes(setting, random, on_clients)
     }
 
     fn properties(params: &Params) -> Vec<Watch<Raft>> {
@@ -89,7 +90,7 @@ impl Claims for RaftLesson {
     }
 }
 
-/// Every property, with nothing seen of it yet. The first five are figure 3 of the paper.
+/// Every property, in its initial state. The first five are figure 3 of the paper.
 #[rustfmt::skip]
 pub fn properties() -> Vec<Watch<Raft>> {
     vec![
@@ -113,7 +114,7 @@ pub fn properties() -> Vec<Watch<Raft>> {
             "No two servers apply different entries at the same index.",
             "不会有两台服务器在同一索引处应用不同的条目。",
         ), Always(StateMachineSafety::default())),
-        // Not in figure 3: no answer is wrong without it, but votes that were given do not count.
+        // Not in figure 3. Breaking this property only slows elections down.
         Watch::always("vote-stands", Text::new("A vote stands", "投票不反悔"), Text::new(
             "A server that voted for a candidate grants its vote again if the same candidate asks again in that term, unless the server's own log has grown since.",
             "服务器投票之后，同一候选人在同一任期再来拉票，它仍会同意，除非它的日志此后有了新条目。",

@@ -22,7 +22,9 @@ pub fn runs() -> Vec<Refutation<Raft>> {
         mistake!("old-append", script: "published.old-append", settings: ["nodes" = 3], reads::<4>()),
         mistake!("paused-leader", script: "published.paused-leader", settings: ["nodes" = 3], reads::<2>()),
         mistake!("wrong-clocks", script: "published.wrong-clocks", settings: ["nodes" = 3], reads::<2>()),
-        mistake!("hopeless-pre-vote", script: "published.hopeless-pre-vote", settings: ["nodes" = 3, "pre_vote" = "on"], solves "two-terms"),
-        mistake!("former-leader", script: "published.former-leader", settings: ["nodes" = 3, "pre_vote" = "on"], solves "two-terms"),
+        mistake!("hopeless-pre-vote", script: "published.hopeless-pre-vote", settings: ["nodes" = 3, "pre_vote" = "on"],
+            solves "two-terms"),
+        mistake!("former-leader", script: "published.former-leader", settings: ["nodes" = 3, "pre_vote" = "on"],
+            solves "two-terms"),
     ]
 }

@@ -278,7 +278,10 @@ impl Story {
     }
 }
 
-/// By how much clocks may be wrong while leases are safe: then none runs 1.25 times as fast as another.
+/// The role for which `World::player` returns the current leader.
+pub const LEADER_ROLE: u8 = 0;
+
+/// The largest clock drift under which leases are safe. With ±10 %, no clock runs 1.25 times as fast as another.
 const LEASE_DRIFT_PPM: i32 = 100_000;
 
 impl Lesson for RaftLesson {
@@ -291,7 +294,7 @@ impl Lesson for RaftLesson {
     const QUESTION: Text = Text::new("The leader crashes. Who takes over?", "领导者崩溃了，由谁接替？");
     kit::listed_stories!();
     const PARAMS: &'static [Param] = &PARAMS;
-    const ROLES: &'static [Role] = &[Role::new(0, "leader", Text::new("the leader", "领导者"))];
+    const ROLES: &'static [Role] = &[Role::new(LEADER_ROLE, "leader", Text::new("the leader", "领导者"))];
     // An election timeout takes some five seconds to watch, a message half a second.
     const SPEED_MILLI: u32 = 30;
     const ROWS: Option<Rows<Raft>> = Some(Rows::new(words::message, words::note, view::facts));

@@ -1,4 +1,4 @@
-//! The teaching, and who leads.
+//! Lists the six Raft stories and the requests that a learner can send, and has helpers that find the leaders.
 
 mod election;
 mod figure_8;
@@ -12,6 +12,7 @@ pub use parts::log;
 
 use super::{RaftLesson, experiments, outlook, tasks};
 use crate::protocol::{Change, Command, Raft, Role};
+use crate::setup::LEADER_ROLE;
 use engine::i18n::Lang;
 use engine::sim::{NodeId, World};
 use kit::register;
@@ -41,9 +42,9 @@ impl Teaching for RaftLesson {
         let written = |id| world.slot(id).map_or(0, |slot| slot.disk.sequence) + queued(id).unwrap_or(0);
         let raft = world.protocol();
         let changes = changes(world);
-        // Each client begins with another, so that random schedules ask for different changes at once.
-        let changes = (0..changes.len()).flat_map(|place| {
-            let from_there = changes.iter().cycle().skip(place).step_by(3);
+        // Each client starts at a different offset, so that random schedules ask for different changes at once.
+        let changes = (0..changes.len()).flat_map(|offset| {
+            let from_there = changes.iter().cycle().skip(offset).step_by(3);
             let clients = raft.client_ids().zip(from_there);
             clients.map(|(client, change)| (client, change.command()))
         });
@@ -57,15 +58,15 @@ impl Teaching for RaftLesson {
 fn changes(world: &World<Raft>) -> Vec<Change> {
     let raft = world.protocol();
     let log = |id| Some(&world.slot(id)?.disk.log);
-    let members = world.player(0).and_then(log).map(|log| raft.members(log));
+    let members = world.player(LEADER_ROLE).and_then(log).map(|log| raft.members(log));
     let is_new = world.steps() == 0;
-    let can = |change: &Change| match &members {
+    let is_possible = |change: &Change| match &members {
         Some(members) => members.contains(&change.server) != change.joins,
         None => is_new,
     };
-    let both = |server| [false, true].map(|joins| Change { server, joins });
+    let leave_and_join = |server| [false, true].map(|joins| Change { server, joins });
     let servers = raft.server_ids().filter(|_| raft.membership);
-    servers.flat_map(both).filter(can).collect()
+    servers.flat_map(leave_and_join).filter(is_possible).collect()
 }
 
 pub fn leads(world: &World<Raft>, id: NodeId) -> bool {
@@ -78,7 +79,7 @@ pub fn leaders(world: &World<Raft>) -> Vec<NodeId> {
     servers.filter(|id| leads(world, *id)).collect()
 }
 
-/// Whether several servers lead. Goals ask after every step.
+/// Whether several servers lead. Tasks call this after every step, so it does not allocate.
 pub fn several_lead(world: &World<Raft>) -> bool {
     let servers = world.protocol().server_ids();
     servers.filter(|id| leads(world, *id)).count() > 1

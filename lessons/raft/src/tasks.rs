@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks on Raft: provoke elections, rival leaders and stalls in the correct protocol, break a property in each
+//! broken variant, and build the rules for voting, committing and appending.
 
 pub mod mistakes;
 
@@ -6,6 +7,7 @@ pub use mistakes::refutations;
 
 use crate::RaftLesson as This;
 use crate::protocol::{Index, Note, Raft, Reply, Term};
+use crate::setup::LEADER_ROLE;
 use crate::story::{leads, log, several_lead};
 use engine::checks::Monitor;
 use engine::i18n::{Lang, say};
@@ -32,13 +34,13 @@ pub fn tasks() -> Vec<Task<Raft>> {
             is_answered(step, Reply::Written) => ("a write is confirmed while both do", "在此期间，一次写入得到确认");
         }),
         task!("lost-entry", settings: ["variant" = "none"], |world, _, it: OwnEntries| {
-            milestone it.is_one_exposed(world)
+            milestone it.is_any_on_minority(world)
                 => ("a leader appends an entry that no majority stores", "领导者追加了一个条目，而多数派没有存下它");
-            it.is_one_deleted => ("that server deletes the entry", "这台服务器删除了该条目");
+            it.is_any_deleted => ("that server deletes the entry", "这台服务器删除了该条目");
         }),
         task!("no-leader", settings: ["variant" = "none", "nodes" = 5], |world, _| {
             all_run(world) => ("every node runs, and none is paused or slow", "所有节点都在运行，没有暂停或变慢");
-            !world.protocol().server_ids().any(|id| leads(world, id)) => (|lang| no_leader_words(world, lang));
+            !world.protocol().server_ids().any(|id| leads(world, id)) => (|lang| no_leader_label(world, lang));
             lasts Micros::from_s(10);
         }),
         task!("deaf-leader", settings: ["variant" = "none", "nodes" = 5, "check_quorum" = "off"], |world, _| {
@@ -61,20 +63,29 @@ pub fn tasks() -> Vec<Task<Raft>> {
         task!("break-vote", settings: ["variant" = "vote-not-persisted"], breaks "election-safety"),
         task!("break-commit", settings: ["variant" = "commit-by-counting"], breaks "leader-completeness"),
         task!("break-log", settings: ["variant" = "no-up-to-date-check"], breaks "leader-completeness"),
-        task!("half-cut", settings: ["variant" = "none", "nodes" = 3, "pre_vote" = "off", "no_op" = "off"], |world, _, it: Elections| {
+        task!("half-cut", settings: [
+            "variant" = "none", "nodes" = 3, "pre_vote" = "off", "no_op" = "off"
+        ], |world, _, it: Elections| {
             no_server_is_down(world) => ("no server is down", "没有服务器宕机");
             it.was_won_with_one_cut => ("an election is won while a single link is cut", "只有一条链路被切断时，有选举选出领导者");
             it.wins >= LEADERS_MANY => ("{} elections are won: {} so far", "{} 次选举选出领导者：目前 {} 次", LEADERS_MANY, it.wins);
         }),
         task!("break-disk", settings: ["variant" = "term-vote-apart", "nodes" = 5], breaks "election-safety"),
-        task!("break-pre-vote", settings: ["variant" = "pre-vote-for-any-log", "nodes" = 3, "pre_vote" = "on"], breaks "pre-vote-holds"),
-        task!("break-count", settings: ["variant" = "pre-vote-counted", "nodes" = 3, "pre_vote" = "on", "election_spread_ms" = 600], breaks "election-safety"),
-        task!("break-silent", settings: ["variant" = "silent-leader-counts", "nodes" = 3, "pre_vote" = "on"], breaks "pre-vote-holds"),
+        task!("break-pre-vote", settings: ["variant" = "pre-vote-for-any-log", "nodes" = 3, "pre_vote" = "on"],
+            breaks "pre-vote-holds"),
+        task!("break-count", settings: ["variant" = "pre-vote-counted", "nodes" = 3, "pre_vote" = "on", "election_spread_ms" = 600],
+            breaks "election-safety"),
+        task!("break-silent", settings: ["variant" = "silent-leader-counts", "nodes" = 3, "pre_vote" = "on"],
+            breaks "pre-vote-holds"),
         task!("break-reads", settings: ["variant" = "reads-unconfirmed", "nodes" = 5], breaks "fresh-reads"),
-        task!("break-members", settings: ["variant" = "early-change", "nodes" = 5, "membership" = "on", "clients" = 2], breaks "leader-completeness"),
-        task!("break-snapshot", settings: ["variant" = "log-kept", "nodes" = 3, "snapshot_after" = 1, "clients" = 2], breaks "log-matching"),
-        task!("break-roster", settings: ["variant" = "members-forgotten", "nodes" = 3, "membership" = "on", "snapshot_after" = 2], breaks "leader-completeness"),
-        task!("break-apply", settings: ["variant" = "commits-too-far", "nodes" = 3, "clients" = 2], breaks "state-machine-safety"),
+        task!("break-members", settings: ["variant" = "early-change", "nodes" = 5, "membership" = "on", "clients" = 2],
+            breaks "leader-completeness"),
+        task!("break-snapshot", settings: ["variant" = "log-kept", "nodes" = 3, "snapshot_after" = 1, "clients" = 2],
+            breaks "log-matching"),
+        task!("break-roster", settings: ["variant" = "members-forgotten", "nodes" = 3, "membership" = "on", "snapshot_after" = 2],
+            breaks "leader-completeness"),
+        task!("break-apply", settings: ["variant" = "commits-too-far", "nodes" = 3, "clients" = 2],
+            breaks "state-machine-safety"),
         task!("build-vote", settings: ["rule" = "vote", "variant" = "none", "nodes" = 3], committed()),
         task!("build-commit", settings: ["rule" = "commit", "variant" = "none", "nodes" = 5], committed()),
         task!("build-accept", settings: ["rule" = "accept", "variant" = "none", "nodes" = 3], committed()),
@@ -123,21 +134,21 @@ impl Elections {
 /// The entries that servers appended while they led.
 #[derive(Clone, Hash, Default)]
 struct OwnEntries {
-    places: Vec<(NodeId, Index)>,
-    is_one_deleted: bool,
+    entries: Vec<(NodeId, Index)>,
+    is_any_deleted: bool,
 }
 
 impl Memory<Raft> for OwnEntries {
     fn observe(&mut self, world: &World<Raft>, step: Step) {
-        let places = &mut self.places;
+        let entries = &mut self.entries;
         for (id, note) in notes(step) {
             match *note {
                 Note::Appended { first, last } if leads(world, id) => {
-                    places.extend((first..=last).map(|index| (id, index)))
+                    entries.extend((first..=last).map(|index| (id, index)))
                 }
-                Note::Appended { first, .. } => places.retain(|&(other, index)| other != id || index < first),
+                Note::Appended { first, .. } => entries.retain(|&(other, index)| other != id || index < first),
                 Note::Truncated { from } => {
-                    self.is_one_deleted |= places.iter().any(|&(other, index)| other == id && index >= from)
+                    self.is_any_deleted |= entries.iter().any(|&(other, index)| other == id && index >= from)
                 }
                 _ => {}
             }
@@ -147,17 +158,17 @@ impl Memory<Raft> for OwnEntries {
 
 impl OwnEntries {
     /// Whether one of them is stored by no majority.
-    fn is_one_exposed(&self, world: &World<Raft>) -> bool {
+    fn is_any_on_minority(&self, world: &World<Raft>) -> bool {
         let raft = world.protocol();
-        self.places.iter().any(|&(id, index)| {
+        self.entries.iter().any(|&(id, index)| {
             let stores = |other: &NodeId| log(world, *other).get(index) == log(world, id).get(index);
             raft.server_ids().filter(stores).count() < raft.majority()
         })
     }
 }
 
-fn no_leader_words(world: &World<Raft>, lang: Lang) -> String {
-    match world.player(0).map(|id| This::name(world, id)) {
+fn no_leader_label(world: &World<Raft>, lang: Lang) -> String {
+    match world.player(LEADER_ROLE).map(|id| This::name(world, id)) {
         Some(name) => say!(lang, "no server leads: {name} still does", "没有领导者：{name} 仍在领导"),
         None => say!(lang, "no server leads", "没有领导者"),
     }
@@ -184,12 +195,12 @@ fn client_waits(world: &World<Raft>) -> bool {
 
 /// Whether there is a leader, and no link between the other servers is cut or loses everything.
 fn followers_talk(world: &World<Raft>) -> bool {
-    let leader = world.player(0);
-    let concerns = |id: NodeId| Some(id) == leader || !world.protocol().is_server(id);
-    let others = || world.protocol().server_ids().filter(|id| !concerns(*id));
+    let leader = world.player(LEADER_ROLE);
+    let is_leader_or_client = |id: NodeId| Some(id) == leader || !world.protocol().is_server(id);
+    let others = || world.protocol().server_ids().filter(|id| !is_leader_or_client(*id));
     let carries = |from, to| world.network().settings(from, to).loss_ppm < 1_000_000;
     leader.is_some()
-        && world.network().cuts().all(|(from, to)| concerns(from) || concerns(to))
+        && world.network().cuts().all(|(from, to)| is_leader_or_client(from) || is_leader_or_client(to))
         && others().all(|from| others().all(|to| from == to || carries(from, to)))
 }
 
@@ -202,7 +213,7 @@ fn is_one_link_cut(world: &World<Raft>) -> bool {
 
 /// The members, as far as the leader has committed their changes.
 fn committed_members(world: &World<Raft>) -> Option<Vec<NodeId>> {
-    let leader = world.player(0)?;
+    let leader = world.player(LEADER_ROLE)?;
     Some(world.protocol().members_at(log(world, leader), world.node(leader)?.server()?.commit_index))
 }
 
@@ -216,6 +227,6 @@ fn has_another_left(world: &World<Raft>) -> bool {
 }
 
 fn is_one_behind_snapshot(world: &World<Raft>) -> bool {
-    let covered = world.player(0).map_or(0, |leader| log(world, leader).covered());
+    let covered = world.player(LEADER_ROLE).map_or(0, |leader| log(world, leader).covered());
     world.protocol().server_ids().any(|id| log(world, id).last_index() < covered)
 }

@@ -85,7 +85,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     kit::messages! { wanted, match message {
         RequestVote(it) => {
             kind: Vote, exchange: Asks, letters: "V?", handler: "on_request_vote",
-            label: ("vote for me", "请投我"), badge: term(it.term),
+            label: ("vote for me", "请投我"), chip: term(it.term),
             description: (
                 "RequestVote, term {}; last entry {} of term {}",
                 "RequestVote，任期 {}；最后条目：索引 {}，任期 {}",
@@ -104,7 +104,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         PreVote(it) => {
             kind: Vote, exchange: Asks, letters: "P?", handler: "on_pre_vote",
-            label: ("would you vote?", "会投我吗？"), badge: term(it.next_term),
+            label: ("would you vote?", "会投我吗？"), chip: term(it.next_term),
             description: ("PreVote for term {}", "PreVote，拟开启任期 {}", it.next_term),
         }
         PreVoteReply(it) if it.vote_granted => {
@@ -119,7 +119,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         AppendEntries(it) if it.entries.is_empty() => {
             kind: Periodic, exchange: Asks, letters: "H", handler: "on_append_entries",
-            label: ("heartbeat", "心跳"), badge: term(it.term),
+            label: ("heartbeat", "心跳"), chip: term(it.term),
             description: (
                 "heartbeat, term {}; after index {} of term {}; commit index {}",
                 "心跳，任期 {}；前一条目：索引 {}，任期 {}；已提交到 {}",
@@ -153,7 +153,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         AppendEntriesReply(Answer { result: StaleTerm, term: now, .. }) => {
             kind: Data, exchange: Answers, letters: "no", handler: "on_append_entries_reply",
-            label: ("no, it is now", "拒绝，已是"), badge: term(*now),
+            label: ("no, it is now", "拒绝，已是"), chip: term(*now),
             description: ("your term is over; it is now term {now}", "你的任期已过，现为任期 {now}"),
         }
         InstallSnapshot(it) => {
@@ -168,7 +168,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         ClientRequest { sequence, command } => {
             kind: Client, exchange: Asks, letters: "C", handler: "on_client_request",
             label: {if let Command::Get { .. } = command { say!(lang, "read", "读取") } else { say!(lang, "write", "写入") }},
-            badge: value(*command),
+            chip: value(*command),
             description: ("request {sequence}: {}", "请求 {sequence}：{}", asked::command(*command)),
         }
         ClientReply { sequence, reply } => {

@@ -8,24 +8,31 @@ use engine::sim::Micros;
 use kit::scene::{Chart, ChartLine, ChartPlot, Stroke, Tint, decimal};
 use kit::session::{Past, Sampling};
 
+// The columns of a sample. The third is unused.
+const SOUND_MODULES: usize = 0;
+const IN_OUTAGE: usize = 1;
+
 /// A sample holds the number of sound modules, and 1 during an outage.
 pub const SAMPLING: Sampling<Redundancy> = Sampling {
     every: Micros::from_ms(100),
-    read: |world| [count(world, is_sound).into(), (!is_available(world)).into(), 0],
+    read: |world| {
+        let (sound_modules, in_outage) = (count(world, is_sound), !is_available(world));
+        [sound_modules.into(), in_outage.into(), 0]
+    },
 };
 
-/// The place of the outages among the lines.
+/// The index of the outages among the chart's lines.
 pub const OUTAGE: usize = 0;
 /// How many samples back the legend looks for an outage.
-const RECALLED: u64 = 150;
+const LOOKBACK_SAMPLES: u64 = 150;
 
 /// Whether there is an outage, or how long a recent one lasted.
 fn outage(past: &Past<'_>, lang: Lang) -> String {
-    if past.here()[1] == 1 {
+    if past.here()[IN_OUTAGE] == 1 {
         return say!(lang, "yes", "是");
     }
     let every = SAMPLING.every.0;
-    let earlier = (0..RECALLED).map(|back| past.at(past.now - Micros(back * every))[1]);
+    let earlier = (0..LOOKBACK_SAMPLES).map(|back| past.at(past.now - Micros(back * every))[IN_OUTAGE]);
     match earlier.skip_while(|out| *out == 0).position(|out| out == 0) {
         Some(count) => say!(lang, "lasted {} s", "持续了 {} 秒", decimal(count as f64 * every as f64 / 1e6, 1)),
         None => say!(lang, "no", "否"),
@@ -75,9 +82,9 @@ pub fn chart(world: &Plant, past: &Past<'_>, lang: Lang) -> Chart {
         ),
         title,
         plot: ChartPlot::Lines(vec![
-            line("outage", "中断", outage(past, lang), BAD, Stroke::Filled, points(1, 1.0)),
+            line("outage", "中断", outage(past, lang), BAD, Stroke::Filled, points(IN_OUTAGE, 1.0)),
             line("needed", "需要", needed.to_string(), Tint::NEUTRAL, Stroke::Dashed, vec![(0.0, level), (1.0, level)]),
-            line("sound modules", "完好模块", sound.to_string(), GOOD, Stroke::Plain, points(0, top)),
+            line("sound modules", "完好模块", sound.to_string(), GOOD, Stroke::Plain, points(SOUND_MODULES, top)),
         ]),
         table: Vec::new(),
     }

@@ -1,4 +1,5 @@
-//! The experiments and their formulas.
+//! The experiments on redundancy, with their formulas: the availability and lifetime of k of n modules, and the effect
+//! of repair crews, common causes, takeovers and drills.
 
 use super::parts::unavailability;
 use super::trials::{self, MTTF, RATIO, Size, TAKEOVER};
@@ -12,6 +13,8 @@ use kit::{at_least, param};
 const TINTS: [Tint; 3] = [Tint(5), Tint(3), Tint(2)];
 const MAJORITIES: [Size; 3] = [(1, 2), (2, 3), (3, 5)];
 const COPIES: [Size; 3] = [(1, 3), (1, 2), (2, 3)];
+/// The repair crews in each series of "red-repair". Seven are enough for any number of modules.
+const CREWS: [u16; 2] = [1, 7];
 const UNAVAILABLE: Axis = Axis { label: Text::new("Unavailability", "不可用度"), unit: "", log: true };
 const LIFE: Axis = axis(Text::new("Time to first outage / MTTF", "首次中断前的时间 / MTTF"), "");
 
@@ -40,8 +43,28 @@ static SPEED: [Param; 2] = [
         help: ("It is a multiple of the failure rate. Zero means no repair.", "以失效率的倍数表示。零表示不维修。")),
 ];
 
+/// The index of the series in an experiment that has only one.
+pub const MEASURED: usize = 0;
+// The series of "red-k-of-n".
+pub const ONE_OF_TWO: usize = 0;
+pub const TWO_OF_THREE: usize = 1;
+pub const THREE_OF_FIVE: usize = 2;
+// The series of "red-lifetime".
+pub const ONE_OF_N: usize = 0;
+pub const TWO_OF_N: usize = 1;
+// The series of "red-repair".
+pub const ONE_CREW: usize = 0;
+pub const N_CREWS: usize = 1;
+// The series of "red-common".
+pub const COMMON_1_OF_3: usize = 0;
+pub const COMMON_1_OF_2: usize = 1;
+pub const COMMON_2_OF_3: usize = 2;
+// The series of "red-drill".
+pub const WITH_DRILLS: usize = 0;
+pub const WITHOUT_DRILLS: usize = 1;
+
 /// The formula of a series.
-const fn right(series: usize, label: Text, value: Formula) -> Theory {
+const fn formula(series: usize, label: Text, value: Formula) -> Theory {
     Theory { label, tint: TINTS[series], about: Some(series), value }
 }
 
@@ -98,13 +121,20 @@ pub static EXPERIMENTS: [Experiment; 8] = [
         params: &sweep::PARAMS,
         points: |params| points(params, &[0.2, 0.4, 0.5, 0.6, 0.8, 0.9, 0.99], &[0.1, 0.3, 0.7, 0.95]),
         series: |_| sizes(MAJORITIES),
-        trial: |_, series, x, seed| Some(1.0 - trials::failures(MAJORITIES[series], 1.0 - x, 0.0, 0.0, seed)),
+        trial: |_, series, x, seed| {
+            let (own, common, min_draw_probability) = (1.0 - x, 0.0, 0.0);
+            Some(1.0 - trials::failures(MAJORITIES[series], own, common, min_draw_probability, seed))
+        },
         summary: Summary::Mean,
         theory: &[
-            right(0, Text::new("1 of 2", "2 中取 1"), |_, x| Some(available(MAJORITIES[0], x))),
-            right(1, Text::new("2 of 3", "3 中取 2"), |_, x| Some(available(MAJORITIES[1], x))),
-            right(2, Text::new("3 of 5", "5 中取 3"), |_, x| Some(available(MAJORITIES[2], x))),
-            wrong(Text::new("“2 of 3 fails only if all do”", "“3 中取 2 全坏才失效”"), |_, x| Some(available((1, 3), x))),
+            formula(ONE_OF_TWO, Text::new("1 of 2", "2 中取 1"),
+                |_, x| Some(available(MAJORITIES[ONE_OF_TWO], x))),
+            formula(TWO_OF_THREE, Text::new("2 of 3", "3 中取 2"),
+                |_, x| Some(available(MAJORITIES[TWO_OF_THREE], x))),
+            formula(THREE_OF_FIVE, Text::new("3 of 5", "5 中取 3"),
+                |_, x| Some(available(MAJORITIES[THREE_OF_FIVE], x))),
+            wrong(Text::new("“2 of 3 fails only if all do”", "“3 中取 2 全坏才失效”"),
+                |_, x| Some(available((1, 3), x))),
             wrong(Text::new("“A pair is half as available”", "“两个的可用度减半”"), |_, x| Some(x / 2.0)),
         ],
         trials: 10,
@@ -119,12 +149,13 @@ pub static EXPERIMENTS: [Experiment; 8] = [
         series: |_| lines(&TINTS, [Text::new("1 of n", "n 中取 1"), Text::new("2 of n", "n 中取 2")]),
         trial: |_, series, x, seed| {
             let (k, n) = (series as u16 + 1, x as u16);
-            (k <= n).then(|| trials::lifetime((k, n), 0, 100.0, seed))
+            let (crews, repair_ratio) = (0, 100.0);
+            (k <= n).then(|| trials::lifetime((k, n), crews, repair_ratio, seed))
         },
         summary: Summary::Mean,
         theory: &[
-            right(0, Text::new("until the last one fails", "直到最后一个失效"), |_, x| mean_life(1, x)),
-            right(1, Text::new("until one is left", "直到只剩一个"), |_, x| mean_life(2, x)),
+            formula(ONE_OF_N, Text::new("until the last one fails", "直到最后一个失效"), |_, x| mean_life(1, x)),
+            formula(TWO_OF_N, Text::new("until one is left", "直到只剩一个"), |_, x| mean_life(2, x)),
             wrong(Text::new("“n times as long”", "“寿命是 n 倍”"), |_, x| Some(x)),
             wrong(Text::new("“Any failure ends it”", "“坏一个就中断”"), |_, x| Some(1.0 / x)),
         ],
@@ -138,11 +169,13 @@ pub static EXPERIMENTS: [Experiment; 8] = [
         params: &SIZE,
         points: |params| points(params, &[0.01, 0.03, 0.1, 0.3], &[0.02, 0.05, 0.2, 0.5]),
         series: |_| lines(&TINTS, [Text::new("one crew", "一个维修组"), Text::new("n crews", "n 个维修组")]),
-        trial: |params, series, x, seed| trials::downtime(size(params), [1, 7][series], x, seed),
+        trial: |params, series, x, seed| trials::downtime(size(params), CREWS[series], x, seed),
         summary: Summary::Mean,
         theory: &[
-            right(0, Text::new("repairs queue up", "维修要排队"), |params, x| Some(unavailability(size(params), 1, x))),
-            right(1, Text::new("no repair waits", "维修不用排队"), |params, x| Some(unavailability(size(params), 7, x))),
+            formula(ONE_CREW, Text::new("repairs queue up", "维修要排队"),
+                |params, x| Some(unavailability(size(params), CREWS[ONE_CREW], x))),
+            formula(N_CREWS, Text::new("no repair waits", "维修不用排队"),
+                |params, x| Some(unavailability(size(params), CREWS[N_CREWS], x))),
             wrong(Text::new("“One crew is as good”", "“一个维修组也一样”"),
                 |params, x| Some(1.0 - available(size(params), 1.0 / (1.0 + x)))),
         ],
@@ -156,13 +189,20 @@ pub static EXPERIMENTS: [Experiment; 8] = [
         params: &DOWN,
         points: |params| points(params, &[0.0, 0.01, 0.05, 0.1, 0.2], &[0.02, 0.03, 0.07, 0.15]),
         series: |_| sizes(COPIES),
-        trial: |params, series, x, seed| Some(trials::failures(COPIES[series], (1.0 - x) * down(params), x * down(params), 0.5, seed)),
+        trial: |params, series, x, seed| {
+            let (own, common, min_draw_probability) = ((1.0 - x) * down(params), x * down(params), 0.5);
+            Some(trials::failures(COPIES[series], own, common, min_draw_probability, seed))
+        },
         summary: Summary::Mean,
         theory: &[
-            right(0, Text::new("1 of 3", "3 中取 1"), |params, x| Some(with_common(COPIES[0], down(params), x))),
-            right(1, Text::new("1 of 2", "2 中取 1"), |params, x| Some(with_common(COPIES[1], down(params), x))),
-            right(2, Text::new("2 of 3", "3 中取 2"), |params, x| Some(with_common(COPIES[2], down(params), x))),
-            wrong(Text::new("“Three fail independently”", "“三个总是独立失效”"), |params, _| Some(libm::pow(down(params), 3.0))),
+            formula(COMMON_1_OF_3, Text::new("1 of 3", "3 中取 1"),
+                |params, x| Some(with_common(COPIES[COMMON_1_OF_3], down(params), x))),
+            formula(COMMON_1_OF_2, Text::new("1 of 2", "2 中取 1"),
+                |params, x| Some(with_common(COPIES[COMMON_1_OF_2], down(params), x))),
+            formula(COMMON_2_OF_3, Text::new("2 of 3", "3 中取 2"),
+                |params, x| Some(with_common(COPIES[COMMON_2_OF_3], down(params), x))),
+            wrong(Text::new("“Three fail independently”", "“三个总是独立失效”"),
+                |params, _| Some(libm::pow(down(params), 3.0))),
         ],
         trials: 100,
     },
@@ -177,7 +217,7 @@ pub static EXPERIMENTS: [Experiment; 8] = [
         trial: |_, _, x, seed| trials::switch_time(x, seed),
         summary: Summary::Mean,
         theory: &[
-            right(0, Text::new("the rest of the timeout", "剩余的超时"), |_, x| Some(TAKEOVER * x)),
+            formula(MEASURED, Text::new("the rest of the timeout", "剩余的超时"), |_, x| Some(TAKEOVER * x)),
             wrong(Text::new("“The whole timeout”", "“完整的超时”"), |_, x| Some((TAKEOVER + 0.5) * x)),
         ],
         trials: 200,
@@ -193,9 +233,10 @@ pub static EXPERIMENTS: [Experiment; 8] = [
         trial: |_, _, x, seed| trials::pair_downtime(x, seed),
         summary: Summary::Mean,
         theory: &[
-            right(0, Text::new("takeovers and double failures", "接管与双重故障"),
+            formula(MEASURED, Text::new("takeovers and double failures", "接管与双重故障"),
                 |_, x| Some(x / (MTTF.0 as f64 / 1e6 + x) + unavailability((1, 2), 2, RATIO))),
-            wrong(Text::new("double failures alone", "只算双重故障"), |_, _| Some(unavailability((1, 2), 2, RATIO))),
+            wrong(Text::new("double failures alone", "只算双重故障"),
+                |_, _| Some(unavailability((1, 2), 2, RATIO))),
         ],
         trials: 60,
     },
@@ -207,11 +248,11 @@ pub static EXPERIMENTS: [Experiment; 8] = [
         params: &sweep::PARAMS,
         points: |params| points(params, &[0.1, 0.5, 1.0, 2.0, 3.0, 5.0], &[0.02, 0.25, 1.5, 4.0]),
         series: |_| lines(&TINTS, [Text::new("a drill every T", "每隔 T 演练"), Text::new("no drill, at age T", "不演练，经过 T")]),
-        trial: |_, series, x, seed| Some(u8::from(trials::spare_works(x, series == 0, seed)).into()),
+        trial: |_, series, x, seed| Some(u8::from(trials::spare_works(x, series == WITH_DRILLS, seed)).into()),
         summary: Summary::Share,
         theory: &[
-            right(0, Text::new("with drills", "定期演练"), |_, x| Some((1.0 - libm::exp(-x)) / x)),
-            right(1, Text::new("without drills", "从不演练"), |_, x| Some(libm::exp(-x))),
+            formula(WITH_DRILLS, Text::new("with drills", "定期演练"), |_, x| Some((1.0 - libm::exp(-x)) / x)),
+            formula(WITHOUT_DRILLS, Text::new("without drills", "从不演练"), |_, x| Some(libm::exp(-x))),
             wrong(Text::new("“It worked when we bought it”", "“买来时是好的”"), |_, _| Some(1.0)),
         ],
         trials: 3_000,
@@ -227,8 +268,10 @@ pub static EXPERIMENTS: [Experiment; 8] = [
         trial: |params, _, x, seed| Some(trials::pair_lifetime(x, repair(params), seed)),
         summary: Summary::Mean,
         theory: &[
-            right(0, Text::new("with failed starts", "计入启动失败"), |params, x| Some(covered_life(x, repair(params)))),
-            wrong(Text::new("“Every start succeeds”", "“启动总会成功”"), |params, _| Some(covered_life(1.0, repair(params)))),
+            formula(MEASURED, Text::new("with failed starts", "计入启动失败"),
+                |params, x| Some(covered_life(x, repair(params)))),
+            wrong(Text::new("“Every start succeeds”", "“启动总会成功”"),
+                |params, _| Some(covered_life(1.0, repair(params)))),
         ],
         trials: 1_000,
     },

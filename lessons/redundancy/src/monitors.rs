@@ -1,16 +1,21 @@
-//! The monitors of the properties.
+//! The monitors of the redundancy properties. Each returns a description of the violation, if it finds one. `Plant` is
+//! this lesson's `World`, and `plant` its configuration. A module is *sound* if it runs and can deliver results.
+//!
+//! The time bounds assume accurate clocks and fast, reliable links. [`Timing`] tracks that premise, and the monitors
+//! restart their measurements while it does not hold.
 
 use super::parts::{
-    Plant, Step, can_serve, count, front, front_time, is_active, is_ready, is_sound, is_up, lie, module, runs,
+    NO_DEFECT, Plant, Step, can_serve, count, front, front_time, is_active, is_ready, is_sound, is_up, lie, module,
+    runs,
 };
 use crate::protocol::{Cause, DEADLINE, MODULES_MAX, Message, Note, Redundancy, Timer, priority};
 use engine::checks::{Monitor, Signal};
 use engine::i18n::{Text, text};
-use engine::sim::{Input, Latency, Lie, LinkSettings, Micros, NodeFault, NodeId, What};
+use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, NodeId, What};
 use kit::{crashed, inputs, is_down, noted, notes, sent};
 
 /// A value for each module.
-type Each<T> = [Option<T>; MODULES_MAX];
+type PerModule<T> = [Option<T>; MODULES_MAX];
 
 /// The longest message delay for which the time bounds are claimed.
 const DELAY: Micros = Micros::from_ms(75);
@@ -32,7 +37,7 @@ pub fn disturbance(world: &Plant, step: &Step) -> Option<Text> {
     use NodeFault::{Drift, Skew, Slow};
     inputs(step).find_map(|input| {
         Some(match input {
-            Input::Link(..) if !are_prompt(world) => {
+            Input::Link(..) if !are_links_good(world) => {
                 Text::new("a link became slow or unreliable.", "有链路变得缓慢或不可靠。")
             }
             Input::Message(..) => {
@@ -46,7 +51,8 @@ pub fn disturbance(world: &Plant, step: &Step) -> Option<Text> {
     })
 }
 
-/// The same for the bound on a whole outage, which also needs open links, and requests that expose a useless module.
+/// Why the bound on a whole outage does not apply: a [`disturbance`], a cut link, or a lack of requests that would
+/// expose an active module which gives no results.
 pub fn outage_unbounded(world: &Plant, step: &Step) -> Option<Text> {
     if world.network().cuts().next().is_some() {
         return Some(Text::new("a link was cut.", "有链路断开了。"));
@@ -60,7 +66,7 @@ pub fn outage_unbounded(world: &Plant, step: &Step) -> Option<Text> {
     disturbance(world, step)
 }
 
-/// The same for the capacity. Jobs pile up before a paused module.
+/// Why the rated capacity is not guaranteed: a [`disturbance`], or a paused module, for which jobs pile up.
 pub fn capacity_lost(world: &Plant, step: &Step) -> Option<Text> {
     let is_pause = |input: &Input| matches!(input, Input::Node(_, NodeFault::Pause));
     let is_paused = |id| !is_up(world, id) && !is_down(world, id);
@@ -84,9 +90,11 @@ fn result(step: &Step) -> Option<(NodeId, u64)> {
 /// Tracks the premise of every time bound: clocks are right, nodes are not slowed, and open links deliver promptly.
 #[derive(Clone, Hash, Default)]
 pub struct Timing {
-    /// Whether the premise was ever broken. Until then, no fault is an excuse.
+    /// Whether the premise was ever broken. Until then, faults do not interrupt the time bounds.
     is_breached: bool,
+    /// Whether the last fault left a held message, a slow node, a drifting clock or a bad link.
     is_disturbed: bool,
+    /// The largest extra delay of any slowed node.
     slowest: Micros,
     /// The time at which the last delayed message or timer is due.
     settles_at: Micros,
@@ -115,23 +123,23 @@ impl Timing {
                 }
             }
         }
-        self.is_disturbed = is_disturbed || !are_prompt(world);
+        self.is_disturbed = is_disturbed || !are_links_good(world);
         self.settles_at = self.settles_at.max(due);
         false
     }
 }
 
-fn are_prompt(world: &Plant) -> bool {
+fn are_links_good(world: &Plant) -> bool {
     let network = world.network();
-    is_prompt(network.default_settings()) && network.special().all(|(.., link)| is_prompt(link))
+    is_link_good(network.default_settings()) && network.special().all(|(.., link)| is_link_good(link))
 }
 
-fn is_prompt(link: LinkSettings) -> bool {
+fn is_link_good(link: LinkSettings) -> bool {
     let is_fast = matches!(link.latency, Latency::Fixed(most) | Latency::Uniform(_, most) if most <= DELAY);
     is_fast && link == LinkSettings::with_latency(link.latency)
 }
 
-/// Remembers the modules that have sent a result for each open job.
+/// Finds a request that was served with too few results. `results` holds (module, job) for the open jobs.
 pub fn true_count(results: &mut Vec<(NodeId, u64)>, world: &Plant, step: &Step) -> Option<Text> {
     let needed = usize::from(world.protocol().needed);
     let is_open = |id| front(world).is_some_and(|front| front.open.iter().any(|open| open.job.id == id));
@@ -155,8 +163,8 @@ pub fn true_count(results: &mut Vec<(NodeId, u64)>, world: &Plant, step: &Step) 
     None
 }
 
-/// Remembers the cause of each module's last halt.
-pub fn all_at_once(causes: &mut Each<Cause>, world: &Plant, step: &Step) -> Option<Text> {
+/// Finds one bug or power cut that has stopped too many modules. `causes` holds the cause of each module's last halt.
+pub fn all_at_once(causes: &mut PerModule<Cause>, world: &Plant, step: &Step) -> Option<Text> {
     let (id, Note::Halted(cause @ (Cause::Poison(_) | Cause::Room(_)))) = notes(step).next()? else {
         return None;
     };
@@ -172,7 +180,7 @@ pub fn all_at_once(causes: &mut Each<Cause>, world: &Plant, step: &Step) -> Opti
 }
 
 /// The memory of both bounds on an outage.
-type Outage = ((Timing, Each<Micros>), (Timing, Each<Wait>));
+type Outage = ((Timing, PerModule<Micros>), (Timing, PerModule<Wait>));
 
 /// Bounds each stage of an outage, and the outage as a whole.
 pub fn promoted((stage, whole): &mut Outage, world: &Plant, step: &Step) -> Option<Text> {
@@ -184,11 +192,12 @@ pub fn promoted((stage, whole): &mut Outage, world: &Plant, step: &Step) -> Opti
 }
 
 fn can_take_over(world: &Plant, id: NodeId) -> bool {
-    runs(world, id) && lie(world, id) == Lie(0)
+    runs(world, id) && lie(world, id) == NO_DEFECT
 }
 
-/// The time that a spare may take. The skew is computed here, because a variant gets it wrong.
-fn turn(plant: &Redundancy, id: NodeId) -> Micros {
+/// The longest time that a spare may need to take over. It does not use the protocol's `skew`, which a variant gets
+/// wrong.
+fn takeover_limit(plant: &Redundancy, id: NodeId) -> Micros {
     let skew = Micros(plant.interval.0 * (256 - u64::from(priority(id))) / 256);
     plant.takeover_max() + skew + DELAY + DELAY
 }
@@ -211,7 +220,11 @@ pub struct Wait {
 
 /// A spare that has waited too long since the outage began. Crashes and changes of role do not restart this time, so
 /// sound modules that displace each other forever are caught.
-fn long_outage((timing, waits): &mut (Timing, Each<Wait>), world: &Plant, step: &Step) -> Option<(NodeId, Micros)> {
+fn long_outage(
+    (timing, waits): &mut (Timing, PerModule<Wait>),
+    world: &Plant,
+    step: &Step,
+) -> Option<(NodeId, Micros)> {
     let (plant, now) = (world.protocol(), world.now());
     let is_breach = outage_unbounded(world, step).is_some();
     if !timing.holds(world, is_breach, has_timing_fault(step))
@@ -219,7 +232,7 @@ fn long_outage((timing, waits): &mut (Timing, Each<Wait>), world: &Plant, step: 
         || world.network().cuts().next().is_some()
         || (count(world, is_active) > 0 && !has_traffic(world))
     {
-        *waits = Each::default();
+        *waits = PerModule::default();
         return None;
     }
     let (mut advertising, mut failed) = (0_u8, 0_u8);
@@ -244,20 +257,25 @@ fn long_outage((timing, waits): &mut (Timing, Each<Wait>), world: &Plant, step: 
         let wait = wait.as_mut()?;
         wait.attempts += u64::from((advertising & !wait.counted & !(1 << id.0)).count_ones());
         wait.counted = (wait.counted | advertising) & !failed;
-        let (turn, waited) = (turn(plant, id), now - wait.since);
-        (waited.0 > turn.0 + wait.attempts * (turn + extra + DELAY).0).then_some((id, waited))
+        let (takeover_limit, waited) = (takeover_limit(plant, id), now - wait.since);
+        (waited.0 > takeover_limit.0 + wait.attempts * (takeover_limit + extra + DELAY).0).then_some((id, waited))
     })
 }
 
 /// A spare that has waited too long since the last fault or change of role. This bound also holds across cuts.
-fn long_stage((timing, since): &mut (Timing, Each<Micros>), world: &Plant, step: &Step) -> Option<(NodeId, Micros)> {
+fn long_stage(
+    (timing, since): &mut (Timing, PerModule<Micros>),
+    world: &Plant,
+    step: &Step,
+) -> Option<(NodeId, Micros)> {
     let (plant, now) = (world.protocol(), world.now());
-    if !timing.holds(world, true, has_fault(step)) || can_serve(world) {
-        *since = Each::default();
+    let is_breach = true; // Every fault restarts this bound.
+    if !timing.holds(world, is_breach, has_fault(step)) || can_serve(world) {
+        *since = PerModule::default();
         return None;
     }
     if noted(step, |_, note| matches!(note, Note::Starts | Note::TookOver | Note::Yields | Note::Halted(_))) {
-        *since = Each::default();
+        *since = PerModule::default();
     }
     let mut extra = Micros::ZERO;
     if count(world, is_active) > 0 {
@@ -269,7 +287,7 @@ fn long_stage((timing, since): &mut (Timing, Each<Micros>), world: &Plant, step:
     plant.module_ids().zip(since).find_map(|(id, since)| {
         *since = can_take_over(world, id).then(|| since.unwrap_or(now));
         let waited = now - (*since)?;
-        (waited > turn(plant, id) + extra).then_some((id, waited))
+        (waited > takeover_limit(plant, id) + extra).then_some((id, waited))
     })
 }
 
@@ -286,7 +304,7 @@ fn rivals(world: &Plant) -> Option<Rivals> {
     })
 }
 
-/// Remembers since when two rivals have been active.
+/// Finds two rivals that both stay active for longer than a heartbeat interval and a round trip.
 pub fn one_active(
     (timing, known): &mut (Timing, Option<(Rivals, Micros)>),
     world: &Plant,
@@ -304,8 +322,9 @@ pub fn one_active(
     })
 }
 
-/// Remembers the time of each module's last result, on the front end's clock.
-pub fn ready_proved(worked: &mut Each<Micros>, world: &Plant, step: &Step) -> Option<Text> {
+/// Finds a module that is shown as ready without a recent result. `worked` holds the time of each module's last result,
+/// on the front end's clock.
+pub fn ready_proved(worked: &mut PerModule<Micros>, world: &Plant, step: &Step) -> Option<Text> {
     let (plant, now) = (world.protocol(), front_time(world));
     if let Some((id, _)) = result(step) {
         worked[id.index()] = Some(now);
@@ -319,11 +338,11 @@ pub fn ready_proved(worked: &mut Each<Micros>, world: &Plant, step: &Step) -> Op
     ))
 }
 
-/// Remembers when each module last heard from the front end. At the rated capacity, the time of one job frees a place
-/// in the queue.
-pub fn carries((timing, arrivals): &mut (Timing, Each<Micros>), world: &Plant, step: &Step) -> Option<Text> {
+/// Finds an active module that refuses a job, although at the rated capacity it would have finished one since the front
+/// end's previous message. `arrivals` holds the time of that message for each module.
+pub fn carries((timing, arrivals): &mut (Timing, PerModule<Micros>), world: &Plant, step: &Step) -> Option<Text> {
     if !timing.holds(world, capacity_lost(world, step).is_some(), has_fault(step)) {
-        *arrivals = Each::default();
+        *arrivals = PerModule::default();
         return None;
     }
     let to = match step.first()?.what {

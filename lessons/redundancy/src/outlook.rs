@@ -1,4 +1,7 @@
 //! What the service can still do, given who works and who reaches whom.
+//!
+//! `Plant` is this lesson's `World`, and `plant` its configuration. `HOLLOW` and `STUCK` are hidden defects that stop a
+//! module's results, and `OFF` disables its takeover.
 
 use crate::parts::{Plant, count, is_active, lie, module};
 use crate::protocol::{HOLLOW, OFF, STUCK, Variant};
@@ -15,8 +18,8 @@ fn is_useful(world: &Plant, id: NodeId) -> bool {
 
 pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
     let (plant, front) = (world.protocol(), world.protocol().front());
-    let (some, all, needed) = (count(world, is_useful), plant.modules, plant.needed);
-    let mut sentence = match some.checked_sub(needed) {
+    let (useful, all, needed) = (count(world, is_useful), plant.modules, plant.needed);
+    let mut sentence = match useful.checked_sub(needed) {
         _ if !is_awake(world, front) => {
             return Outlook::new(
                 Some(front),
@@ -30,8 +33,8 @@ pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
         _ if plant.is_standby => standby(world, lang),
         margin => say!(
             lang,
-            "F can get results from {some} of {all} modules and needs {needed}, {}.",
-            "F 能从 {all} 个模块中的 {some} 个得到结果，需要 {needed} 个，{}。",
+            "F can get results from {useful} of {all} modules and needs {needed}, {}.",
+            "F 能从 {all} 个模块中的 {useful} 个得到结果，需要 {needed} 个，{}。",
             match margin {
                 None => say!(lang, "so it has too few", "已经不够"),
                 Some(0) => say!(lang, "so it cannot lose another", "不能再少"),
@@ -88,12 +91,12 @@ fn standby(world: &Plant, lang: Lang) -> String {
 }
 
 pub fn side(world: &Plant, nodes: &[NodeId], lang: Lang) -> Option<String> {
-    let (plant, some) = (world.protocol(), count(world, is_useful));
+    let (plant, useful) = (world.protocol(), count(world, is_useful));
     match nodes.contains(&plant.front()) {
-        true if some < plant.needed => {
-            Some(say!(lang, "{some} of {}: too few modules", "{some}/{} 个模块：不够", plant.modules))
+        true if useful < plant.needed => {
+            Some(say!(lang, "{useful} of {}: too few modules", "{useful}/{} 个模块：不够", plant.modules))
         }
-        true => Some(say!(lang, "{some} of {}: enough modules", "{some}/{} 个模块：足够", plant.modules)),
+        true => Some(say!(lang, "{useful} of {}: enough modules", "{useful}/{} 个模块：足够", plant.modules)),
         false if nodes.iter().any(|id| talks(world, *id, plant.front())) => None,
         false => Some(say!(lang, "no front end: no service", "没有前端：无法服务")),
     }

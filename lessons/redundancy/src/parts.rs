@@ -8,6 +8,9 @@ pub type Plant = World<Redundancy>;
 /// The records of one step.
 pub type Step = [Record<Redundancy>];
 
+/// The `Lie` of a module without a hidden defect.
+pub const NO_DEFECT: Lie = Lie(0);
+
 /// The module with the highest priority.
 pub const M1: NodeId = NodeId(0);
 /// Its first spare.
@@ -37,8 +40,9 @@ pub fn is_up(world: &Plant, id: NodeId) -> bool {
     world.slot(id).is_some_and(|slot| matches!(slot.power, Power::Up))
 }
 
+/// A module's hidden defect, which the engine models as a `Lie`.
 pub fn lie(world: &Plant, id: NodeId) -> Lie {
-    world.slot(id).map_or(Lie(0), |slot| slot.lie)
+    world.slot(id).map_or(NO_DEFECT, |slot| slot.lie)
 }
 
 /// Whether a module is neither down, paused nor halted.
@@ -61,8 +65,8 @@ pub fn is_ready(world: &Plant, id: NodeId) -> bool {
 }
 
 /// The number of modules that meet a condition.
-pub fn count(world: &Plant, is: fn(&Plant, NodeId) -> bool) -> u16 {
-    world.protocol().module_ids().map(|id| u16::from(is(world, id))).sum()
+pub fn count(world: &Plant, condition: fn(&Plant, NodeId) -> bool) -> u16 {
+    world.protocol().module_ids().map(|id| u16::from(condition(world, id))).sum()
 }
 
 /// The number of modules that do not run.
@@ -75,7 +79,7 @@ pub fn can_serve(world: &Plant) -> bool {
     count(world, |world, id| is_active(world, id) && is_sound(world, id)) >= world.protocol().needed
 }
 
-/// Whether the front end runs, and enough of those modules can exchange messages with it.
+/// Whether the front end runs, and enough sound, active modules can exchange messages with it.
 pub fn is_available(world: &Plant) -> bool {
     count(world, |world, id| {
         is_active(world, id) && is_sound(world, id) && kit::talks(world, id, world.protocol().front())

@@ -1,4 +1,5 @@
-//! The claims. Each is made only for the settings that can keep it.
+//! The properties of a redundant service: enough results for each answer, no common cause of failure, timely takeovers,
+//! tested spares, and recovery. Each is checked only under the settings that guarantee it.
 
 use super::RedundancyLesson as This;
 use super::monitors::{
@@ -48,11 +49,11 @@ impl Claims for This {
 
     fn properties(params: &Params) -> Vec<Watch<Redundancy>> {
         let plant = Self::protocol(params);
-        let [counted, spread, repaired, served, back] = general();
+        let [counted, spread, repaired, served, back] = general_properties();
         let mut all = vec![counted];
         all.extend(plant.is_spread().then_some(spread));
         if plant.is_standby {
-            all.extend(of_standby());
+            all.extend(standby_properties());
         }
         all.push(repaired);
         // A search waits only for some minutes, so recovery is claimed only where repairs are quick.
@@ -65,7 +66,7 @@ impl Claims for This {
         all
     }
 
-    /// The page offers the bug of version A and a power cut in room 1. Half of the plans also get another of these.
+    /// The usual requests hit only version A and room 1. Half of the random plans also hit another version or room.
     fn further_faults(params: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
         let plant = Self::protocol(params);
         let other = 1 + random.below(2) as u16;
@@ -78,8 +79,9 @@ impl Claims for This {
     }
 }
 
-fn witness(id: &'static str, name: Text, claim: Text, when: fn(&Plant, &Step) -> bool) -> Watch<Redundancy> {
-    Watch::sometimes(id, name, claim.clone(), seen(claim, when))
+/// A *sometimes* property, which comes true in the first step for which `when` holds.
+fn occurs(id: &'static str, name: Text, description: Text, when: fn(&Plant, &Step) -> bool) -> Watch<Redundancy> {
+    Watch::sometimes(id, name, description.clone(), seen(description, when))
 }
 
 /// What the clients ask and hear. The front end may serve a request whose answer is then lost.
@@ -100,7 +102,7 @@ fn served(_: &Plant, step: &Step) -> Option<Text> {
 }
 
 #[rustfmt::skip]
-fn general() -> [Watch<Redundancy>; 5] {
+fn general_properties() -> [Watch<Redundancy>; 5] {
     [
         Watch::always("true-count", Text::new("Enough results", "结果数量足够"), Text::new(
             "A request succeeds only with results from k different modules. In standby, k is 1.",
@@ -110,7 +112,7 @@ fn general() -> [Watch<Redundancy>; 5] {
             "One request or one power cut never stops more modules than the service can spare.",
             "一个请求或一次断电造成的停机模块数，不会超过服务所能承受的数量。",
         ), remember(all_at_once)),
-        witness("repaired", Text::new("A module returns", "模块恢复"),
+        occurs("repaired", Text::new("A module returns", "模块恢复"),
             Text::new("A halted module returns to service.", "停机的模块重新投入使用。"), on_note!(Note::Back)),
         Watch::eventually("served", Text::new("Service resumes", "服务恢复"),
             Text::new("After the last fault, a request is served again.", "最后一次故障之后，请求重新得到处理。"),
@@ -123,7 +125,7 @@ fn general() -> [Watch<Redundancy>; 5] {
 }
 
 #[rustfmt::skip]
-fn of_standby() -> [Watch<Redundancy>; 7] {
+fn standby_properties() -> [Watch<Redundancy>; 7] {
     [
         Watch::always("promoted", Text::new("A sound spare takes over", "完好的备机必定接管"), Text::new(
             "With accurate clocks and fast, reliable links, a sound spare ends an outage within four intervals plus its skew, its start and a round trip. Each other module that tries to take over extends this limit.",
@@ -141,11 +143,11 @@ fn of_standby() -> [Watch<Redundancy>; 7] {
             "With accurate clocks, fast, reliable links and no paused module, the active module refuses no job while the load is within the rated capacity.",
             "时钟和链路正常且没有模块暂停时，只要负载不超过额定容量，主用模块就不会拒绝任务。",
         ), remember(carries)).unless(sometimes(capacity_lost)),
-        witness("took-over", Text::new("A takeover", "发生接管"),
+        occurs("took-over", Text::new("A takeover", "发生接管"),
             Text::new("A spare becomes active.", "备机成为主用模块。"), on_note!(Note::TookOver)),
-        witness("drilled", Text::new("A successful drill", "演练成功"),
+        occurs("drilled", Text::new("A successful drill", "演练成功"),
             Text::new("A spare passes a drill.", "备机通过演练。"), on_note!(Note::Passed(_))),
-        witness("found-broken", Text::new("A defect is found", "发现故障"),
+        occurs("found-broken", Text::new("A defect is found", "发现故障"),
             Text::new("F takes a module out of service.", "F 停用一个模块。"), on_note!(Note::FoundBroken(_))),
     ]
 }

@@ -173,6 +173,17 @@ pub static PARAMS: [Param; 23] = [
     param!("rule", built of RULES),
 ];
 
+// Values of the parameter `mode`.
+const MODE_STANDBY: u16 = 1;
+const MODE_REPAIR: u16 = 2;
+// The values of the parameter `variant` that apply in every mode.
+const CORRECT: i64 = 0;
+const SAME_MISTAKE: i64 = 3;
+const SAME_ROOM: i64 = 4;
+
+/// The role for which `World::player` returns the active module.
+pub const ACTIVE_ROLE: u8 = 0;
+
 impl Lesson for This {
     type P = Redundancy;
     const ABOUT: &'static About = &ABOUT;
@@ -184,7 +195,7 @@ impl Lesson for This {
     kit::listed_stories!();
     const PARAMS: &'static [Param] = &PARAMS;
     const ROLES: &'static [Role] = &[
-        Role::new(0, "active", Text::new("the active module", "主用模块")),
+        Role::new(ACTIVE_ROLE, "active", Text::new("the active module", "主用模块")),
         Role::new(1, "next", Text::new("the first spare", "第一台备机")),
         Role::new(2, "front", Text::new("the front end", "前端")),
     ];
@@ -199,7 +210,7 @@ impl Lesson for This {
         let seconds = |key| Micros::from_s(count(key).into());
         let period = |key| Micros(1_000_000 / u64::from(count(key)));
         let ppm = |key| u32::from(count(key)) * 10_000;
-        let is_standby = count("mode") == 1;
+        let is_standby = count("mode") == MODE_STANDBY;
         Redundancy {
             modules: count("nodes"),
             needed: if is_standby { 1 } else { count("needed").min(count("nodes")) },
@@ -217,7 +228,7 @@ impl Lesson for This {
             restart: (count("restart_s") > 0).then(|| seconds("restart_s")),
             work: period("capacity"),
             ask_every: Some(period("rate")),
-            wear: (count("mode") == 2).then(|| Wear {
+            wear: (count("mode") == MODE_REPAIR).then(|| Wear {
                 mtbf: seconds("mtbf_s"),
                 mttr: seconds("mttr_s"),
                 crews: count("crews"),
@@ -234,18 +245,20 @@ impl Lesson for This {
         let takeover = u64::from(plant.is_standby) * plant.takeover_max().0;
         Micros(takeover / 3).max(Micros::from_s(1))
     }
+    /// The role "active" in standby, and otherwise the role "front".
     fn roles(params: &Params) -> &'static [Role] {
         if Self::protocol(params).is_standby { &Self::ROLES[..1] } else { &Self::ROLES[2..] }
     }
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let mode = params.get(&PARAMS, "mode");
+        let is_standby = mode == i64::from(MODE_STANDBY);
         match key {
-            "variant" => mode == 1 || matches!(value, 0 | 3 | 4),
-            "needed" => mode != 1,
+            "variant" => is_standby || matches!(value, CORRECT | SAME_MISTAKE | SAME_ROOM),
+            "needed" => !is_standby,
             "interval_ms" | "preempt" | "self_test" | "start" | "start_ok_pct" | "drill" | "drill_s" | "resend" => {
-                mode == 1
+                is_standby
             }
-            "mtbf_s" | "mttr_s" | "crews" | "beta_pct" => mode == 2,
+            "mtbf_s" | "mttr_s" | "crews" | "beta_pct" => mode == i64::from(MODE_REPAIR),
             _ => true,
         }
     }

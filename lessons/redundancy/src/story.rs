@@ -1,4 +1,6 @@
-//! The teaching, and what the three stories share.
+//! Lists the three stories on redundancy and the requests that a learner can send, and holds the stories' helpers.
+//! Those that take a `Seen`, the run as a card shows it, find what a pin points at. `Plant` is this lesson's `World`,
+//! and `plant` its configuration. A module is *sound* if it runs and can deliver results.
 
 mod repair;
 mod spare;
@@ -18,7 +20,7 @@ type Script = kit::session::story::Script<Redundancy>;
 type Card = kit::session::story::Card<Redundancy>;
 
 /// Long enough for a power cut or a request to reach every module.
-const SPREAD: Micros = Micros::from_ms(300);
+const PROPAGATION_TIME: Micros = Micros::from_ms(300);
 
 impl Teaching for This {
     kit::teaching!([two_of_three, spare, repair], tasks);
@@ -69,8 +71,8 @@ fn fire(world: &Plant, id: NodeId, timer: Timer) -> Option<Input> {
 }
 
 /// The modules that meet a condition, if any does.
-fn those(seen: &Seen<'_, Redundancy>, is: fn(&Plant, NodeId) -> bool) -> Option<Vec<NodeId>> {
-    let found: Vec<NodeId> = seen.world.protocol().module_ids().filter(|id| is(seen.world, *id)).collect();
+fn modules_where(seen: &Seen<'_, Redundancy>, condition: fn(&Plant, NodeId) -> bool) -> Option<Vec<NodeId>> {
+    let found: Vec<NodeId> = seen.world.protocol().module_ids().filter(|id| condition(seen.world, *id)).collect();
     (!found.is_empty()).then_some(found)
 }
 
@@ -78,8 +80,8 @@ fn is_stopped(world: &Plant, id: NodeId) -> bool {
     !runs(world, id)
 }
 
-/// Requests go on all the time, so a sentence about one waits for its card.
-fn late(seen: &Seen<'_, Redundancy>, subject: Option<Subject>) -> Option<Subject> {
+/// Hides a pin until its card is reached. Requests flow all the time, so it could otherwise point at an earlier one.
+fn once_reached(seen: &Seen<'_, Redundancy>, subject: Option<Subject>) -> Option<Subject> {
     seen.once_card_reached(subject?)
 }
 
@@ -88,16 +90,16 @@ fn front_fact(seen: &Seen<'_, Redundancy>, name: &'static str) -> Option<Subject
 }
 
 fn running(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
-    seen.nodes(&those(seen, runs)?)
+    seen.nodes(&modules_where(seen, runs)?)
 }
 
 fn halted(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
-    let found = those(seen, |world, id| module(world, id).is_some_and(Module::is_halted))?;
+    let found = modules_where(seen, |world, id| module(world, id).is_some_and(Module::is_halted))?;
     Some(Subject::Facts(found, "state"))
 }
 
 fn outage(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
-    Some(Subject::Nodes([those(seen, is_stopped)?, vec![seen.world.protocol().front()]].concat()))
+    Some(Subject::Nodes([modules_where(seen, is_stopped)?, vec![seen.world.protocol().front()]].concat()))
 }
 
 fn results(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
@@ -105,7 +107,7 @@ fn results(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
 }
 
 fn failure(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
-    late(seen, seen.carrying(|it| *it == Message::Answer(false)))
+    once_reached(seen, seen.carrying(|it| *it == Message::Answer(false)))
 }
 
 fn availability(world: &Plant, lang: Lang) -> String {
@@ -116,16 +118,23 @@ fn availability(world: &Plant, lang: Lang) -> String {
     }
 }
 
+// The options of `yes_or_no`.
+const WILL: usize = 0;
+const WILL_NOT: usize = 1;
+
 fn yes_or_no(_: &Plant) -> Vec<Text> {
     vec![Text::new("yes", "会"), Text::new("no", "不会")]
 }
+
+/// The first option of `modules`. The modules that are up follow.
+const NO_MODULE: usize = 0;
 
 fn modules(world: &Plant) -> Vec<Text> {
     named::<This>(world, Text::new("none", "都不会"), world.protocol().module_ids())
 }
 
 /// The option of the module that makes this note.
-fn first(world: &Plant, step: &Step, wanted: Note) -> Option<usize> {
+fn module_option(world: &Plant, step: &Step, wanted: Note) -> Option<usize> {
     let id = told(step, |id, note| (*note == wanted).then_some(id))?;
     option_of(world, world.protocol().module_ids(), id)
 }

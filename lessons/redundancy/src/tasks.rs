@@ -1,4 +1,6 @@
-//! The goals of the tasks, and of the runs that refute common mistakes.
+//! The tasks on redundancy, in which the learner defeats the spares by partitions, hidden defects and common causes,
+//! and the runs that refute common mistakes. `Plant` is this lesson's `World`, and `plant` its configuration. A module
+//! is *sound* if it runs and can deliver results.
 
 use super::RedundancyLesson as This;
 use super::parts::{M1, M2, Plant, Step, can_serve, count, is_active, is_ready, is_sound, lie, module, runs, stopped};
@@ -22,31 +24,40 @@ pub fn tasks() -> Vec<Task<Redundancy>> {
         task!("quick", settings: [
             "mode" = "standby", "variant" = "none", "interval_ms" = 1000, "start" = "hot", "drill" = "off"
         ], |world, step, it: Progress| {
-            never inputs(step).any(hurries) => ("no timer is fired by hand, and no clock is sped up", "不手动触发定时器，也不调快时钟");
+            never inputs(step).any(speeds_up_timers)
+                => ("no timer is fired by hand, and no clock is sped up", "不手动触发定时器，也不调快时钟");
             is_down(world, M1) => ("M1 has crashed", "M1 已崩溃");
             it.m1_left_at.is_some_and(|at| world.now() - at <= HANDOVER) && takes_over(step)
                 => ("a spare then takes over, within 0.5 s after M1 was last active", "随后备机完成接管，距 M1 不再主用不超过 0.5 秒");
         }),
-        task!("silent", settings: ["mode" = "standby", "variant" = "none", "nodes" = 2, "drill_s" = 10, "start" = "hot"], |world, _, it: Progress| {
-            milestone count(world, is_trap) > 0 => ("a spare with a defect is shown as ready", "有故障的备机显示为就绪");
-            it.trapped_at.is_some() => ("the active module then crashes, and the service is out", "此时主用模块崩溃，服务中断");
-            waits OUTAGE, since it.trapped_at => ("the outage lasts", "服务持续中断");
+        task!("silent", settings: [
+            "mode" = "standby", "variant" = "none", "nodes" = 2, "drill_s" = 10, "start" = "hot"
+        ], |world, _, it: Progress| {
+            milestone count(world, is_falsely_ready) > 0 => ("a spare with a defect is shown as ready", "有故障的备机显示为就绪");
+            it.outage_since.is_some() => ("the active module then crashes, and the service is out", "此时主用模块崩溃，服务中断");
+            waits OUTAGE, since it.outage_since => ("the outage lasts", "服务持续中断");
         }),
-        task!("domino", settings: ["mode" = "standby", "variant" = "none", "nodes" = 3, "versions" = 2, "resend" = "on"], |world, step| {
-            most_poisoned(world) > 1 => ("one request halts two modules: {} now", "一个请求使两个模块停机：目前为 {}", most_poisoned(world));
+        task!("domino", settings: [
+            "mode" = "standby", "variant" = "none", "nodes" = 3, "versions" = 2, "resend" = "on"
+        ], |world, step| {
+            most_poisoned(world) > 1
+                => ("one request halts two modules: {} now", "一个请求使两个模块停机：目前为 {}", most_poisoned(world));
             count(world, runs) == 0 => ("no module is left running: {} now", "不剩运行中的模块：目前为 {}", count(world, runs));
             poisons_another(world, step) => ("that request is what stops the last one", "最后一个模块正是因这个请求而停机");
         }),
         task!("blind-spot", settings: [
             "mode" = "standby", "variant" = "none", "nodes" = 2, "drill" = "side", "drill_s" = 10
         ], |world, step, it: Progress| {
-            it.blind_drills >= 2 => ("a spare with a defect passes two drills: {} now", "有故障的备机通过两次演练：目前为 {}", it.blind_drills);
+            it.blind_drills >= 2
+                => ("a spare with a defect passes two drills: {} now", "有故障的备机通过两次演练：目前为 {}", it.blind_drills);
             !can_serve(world) => ("no sound module is active", "没有完好的主用模块");
             noted(step, |_, note| *note == Note::Ignores)
                 => ("the spare's timer runs out, but it does not take over", "备机的定时器到期，它却没有接管");
         }),
         task!("break-promotion", settings: ["mode" = "standby", "variant" = "never-promotes"], breaks "promoted"),
-        task!("break-ping", settings: ["mode" = "standby", "variant" = "untested-standby", "nodes" = 2, "drill_s" = 10], |world, step| {
+        task!("break-ping", settings: [
+            "mode" = "standby", "variant" = "untested-standby", "nodes" = 2, "drill_s" = 10
+        ], |world, step| {
             milestone count(world, has_defect) > 0 => ("a module has a defect", "一个模块有故障");
             passes_with_defect(world, step)
                 => ("it passes F's check as a spare", "它作为备机通过了 F 的检查");
@@ -73,13 +84,17 @@ pub fn refutations() -> Vec<Refutation<Redundancy>> {
     vec![
         mistake!("twice", script: "twice", settings: ["mode" = "repair", "nodes" = 2, "needed" = 1, "crews" = 0, "mtbf_s" = 20],
             |world, _| has_failed(world) && stopped(world) == 2 && world.now() < Micros::from_s(40)),
-        mistake!("more-nines", script: "break-room", settings: ["nodes" = 7, "needed" = 1, "rooms" = 1], |world, _| has_failed(world) && stopped(world) == 7),
+        mistake!("more-nines", script: "break-room", settings: ["nodes" = 7, "needed" = 1, "rooms" = 1],
+            |world, _| has_failed(world) && stopped(world) == 7),
         mistake!("harmonic", script: "build-count", settings: ["needed" = 1], solves "build-count"),
         mistake!("it-beats", script: "it-beats", settings: ["mode" = "standby", "self_test" = "off"], when(is_useless)),
-        mistake!("free-spare", script: "free-spare", settings: ["mode" = "standby", "nodes" = 2, "drill" = "off"], when(is_useless)),
-        mistake!("instant", script: "build-takeover", settings: ["mode" = "standby", "nodes" = 2], |world, _| has_failed(world) && is_sound(world, M2)),
+        mistake!("free-spare", script: "free-spare", settings: ["mode" = "standby", "nodes" = 2, "drill" = "off"],
+            when(is_useless)),
+        mistake!("instant", script: "build-takeover", settings: ["mode" = "standby", "nodes" = 2],
+            |world, _| has_failed(world) && is_sound(world, M2)),
         mistake!("no-backup", script: "break-version", settings: ["versions" = 1], solves "domino"),
-        mistake!("listed", script: "break-promotion", settings: ["mode" = "standby", "variant" = "never-promotes"], breaks "promoted"),
+        mistake!("listed", script: "break-promotion", settings: ["mode" = "standby", "variant" = "never-promotes"],
+            breaks "promoted"),
         mistake!("any-node", script: "any-node", settings: [], when_lasting::<Redundancy>(Micros::from_s(2),
             |world| is_down(world, world.protocol().front()) && count(world, is_sound) == 3)),
     ]
@@ -91,7 +106,7 @@ struct Progress {
     /// When M1 ceased to be active.
     m1_left_at: Option<Micros>,
     /// When the active module crashed beside a defective spare that was shown as ready, if the outage still lasts.
-    trapped_at: Option<Micros>,
+    outage_since: Option<Micros>,
     /// The drills that a spare has passed with its takeover switched off.
     blind_drills: u32,
 }
@@ -100,9 +115,10 @@ impl Memory<Redundancy> for Progress {
     fn observe(&mut self, world: &Plant, step: &Step) {
         self.m1_left_at = (!is_active(world, M1)).then(|| self.m1_left_at.unwrap_or(world.now()));
         if step.iter().filter_map(|record| record.crashed()).any(|id| id < world.protocol().front()) {
-            self.trapped_at = (count(world, is_trap) > 0 && count(world, is_active) == 0).then(|| world.now());
+            self.outage_since =
+                (count(world, is_falsely_ready) > 0 && count(world, is_active) == 0).then(|| world.now());
         }
-        self.trapped_at = self.trapped_at.filter(|_| !can_serve(world));
+        self.outage_since = self.outage_since.filter(|_| !can_serve(world));
         if noted(step, |_, note| matches!(note, Note::Passed(id) if lie(world, *id) == OFF)) {
             self.blind_drills += 1;
         }
@@ -114,11 +130,11 @@ fn has_defect(world: &Plant, id: NodeId) -> bool {
 }
 
 /// Whether a defective module is shown as ready.
-fn is_trap(world: &Plant, id: NodeId) -> bool {
+fn is_falsely_ready(world: &Plant, id: NodeId) -> bool {
     runs(world, id) && is_ready(world, id) && has_defect(world, id)
 }
 
-fn hurries(input: &Input) -> bool {
+fn speeds_up_timers(input: &Input) -> bool {
     matches!(input, Input::FireTimer(..) | Input::Node(_, NodeFault::Drift(1..)))
 }
 
@@ -128,22 +144,22 @@ fn takes_over(step: &Step) -> bool {
 
 /// Whether a request halts a module in this step, and keeps another halted already.
 fn poisons_another(world: &Plant, step: &Step) -> bool {
-    let fate = told(step, |_, note| match note {
+    let halt = told(step, |_, note| match note {
         Note::Halted(cause @ Cause::Poison(_)) => Some(State::Halted(*cause)),
         _ => None,
     });
-    fate.is_some_and(|fate| sharing(world, fate) > 1)
+    halt.is_some_and(|halt| count_in_state(world, halt) > 1)
 }
 
 /// The most modules that one request keeps halted.
 fn most_poisoned(world: &Plant) -> usize {
     let states = world.ids().filter_map(|id| Some(module(world, id)?.state));
-    let fates = states.filter(|state| matches!(state, State::Halted(Cause::Poison(_))));
-    fates.map(|fate| sharing(world, fate)).fold(0, usize::max)
+    let halts = states.filter(|state| matches!(state, State::Halted(Cause::Poison(_))));
+    halts.map(|halt| count_in_state(world, halt)).fold(0, usize::max)
 }
 
 /// The number of modules in this state.
-fn sharing(world: &Plant, state: State) -> usize {
+fn count_in_state(world: &Plant, state: State) -> usize {
     let modules = world.ids().filter_map(|id| module(world, id));
     modules.filter(|module| module.state == state).count()
 }

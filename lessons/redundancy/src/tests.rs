@@ -1,7 +1,10 @@
 //! The protocol's behaviour in scripted runs, the known answers, and the numbers of the experiments.
 
 use super::RedundancyLesson as This;
-use super::experiments::{EXPERIMENTS, available, with_common};
+use super::experiments::{
+    COMMON_1_OF_2, COMMON_1_OF_3, COMMON_2_OF_3, EXPERIMENTS, MEASURED, N_CREWS, ONE_CREW, ONE_OF_N, ONE_OF_TWO,
+    THREE_OF_FIVE, TWO_OF_N, TWO_OF_THREE, WITH_DRILLS, WITHOUT_DRILLS, available, with_common,
+};
 use super::parts::{M1, M2};
 use super::tasks::tasks;
 use super::trials;
@@ -30,7 +33,7 @@ fn run(settings: &[Setting], faults: &[(u64, NodeId, NodeFault)], until_s: u64) 
     notes(&trace).map(|(id, note)| (id, *note)).collect()
 }
 
-fn makers(notes: &[(NodeId, Note)], wanted: Note) -> Vec<NodeId> {
+fn nodes_noting(notes: &[(NodeId, Note)], wanted: Note) -> Vec<NodeId> {
     notes.iter().filter(|(_, note)| *note == wanted).map(|(id, _)| *id).collect()
 }
 
@@ -38,14 +41,15 @@ fn makers(notes: &[(NodeId, Note)], wanted: Note) -> Vec<NodeId> {
 fn drills_rotate_through_sound_spares_without_losing_a_request() {
     for settings in [DRILLED, given![DRILLED; "start" = "warm"]] {
         let notes = run(settings, &[], 39);
-        assert_eq!(makers(&notes, Note::TookOver), [M2, M3, M1]);
-        assert_eq!(makers(&notes, Note::Failed), []);
+        assert_eq!(nodes_noting(&notes, Note::TookOver), [M2, M3, M1]);
+        assert_eq!(nodes_noting(&notes, Note::Failed), []);
     }
 }
 
 #[test]
 fn only_a_switch_drill_finds_a_disabled_takeover() {
-    let found = |settings| makers(&run(settings, &[(1, M2, NodeFault::Lie(OFF))], 19), Note::Halted(Cause::Broken));
+    let found =
+        |settings| nodes_noting(&run(settings, &[(1, M2, NodeFault::Lie(OFF))], 19), Note::Halted(Cause::Broken));
     assert_eq!(found(DRILLED), [M2]);
     assert_eq!(found(given![DRILLED; "drill" = "side"]), []);
 }
@@ -53,13 +57,13 @@ fn only_a_switch_drill_finds_a_disabled_takeover() {
 #[test]
 fn a_drill_of_a_dead_spare_does_not_delay_a_real_takeover() {
     let notes = run(DRILLED, &[(1, M2, NodeFault::Crash), (11, M1, NodeFault::Crash)], 15);
-    assert_eq!(makers(&notes, Note::TookOver), [M3]);
+    assert_eq!(nodes_noting(&notes, Note::TookOver), [M3]);
 }
 
 #[test]
 fn a_returning_module_takes_over_only_with_preemption() {
     let faults = [(1, M1, NodeFault::Crash), (6, M1, NodeFault::Restart)];
-    let takeovers = |settings| makers(&run(settings, &faults, 12), Note::TookOver);
+    let takeovers = |settings| nodes_noting(&run(settings, &faults, 12), Note::TookOver);
     assert_eq!(takeovers(STANDBY), [M2]);
     assert_eq!(takeovers(given![STANDBY; "preempt" = "on"]), [M2, M1]);
 }
@@ -68,13 +72,13 @@ fn a_returning_module_takes_over_only_with_preemption() {
 fn a_failed_start_passes_the_turn_and_survives_a_reboot() {
     let faults = [(1, M1, NodeFault::Crash), (6, M2, NodeFault::Crash), (7, M2, NodeFault::Restart)];
     let notes = run(given![STANDBY; "start_ok_pct" = 0], &faults, 8);
-    assert_eq!(makers(&notes, Note::Halted(Cause::Broken)), [M2, M3, M2]);
+    assert_eq!(nodes_noting(&notes, Note::Halted(Cause::Broken)), [M2, M3, M2]);
 }
 
 #[test]
 fn the_self_test_finds_a_hung_worker_before_the_front_end_does() {
     let takeovers =
-        |settings, until_s| makers(&run(settings, &[(1, M1, NodeFault::Lie(STUCK))], until_s), Note::TookOver);
+        |settings, until_s| nodes_noting(&run(settings, &[(1, M1, NodeFault::Lie(STUCK))], until_s), Note::TookOver);
     assert_eq!(takeovers(STANDBY, 3), [M2]);
     assert_eq!(takeovers(given![STANDBY; "self_test" = "off"], 3), []);
     assert_eq!(takeovers(given![STANDBY; "self_test" = "off"], 5), [M2]);
@@ -100,31 +104,31 @@ fn faults_elsewhere_do_not_excuse_a_missing_takeover() {
 fn each_failed_attempt_extends_the_time_for_a_takeover() {
     let hollow = [M1, M2].map(|id| (1, id, NodeFault::Lie(HOLLOW)));
     let notes = run(given![STANDBY; "rate" = 1], &hollow, 12);
-    assert_eq!(makers(&notes, Note::TookOver), [M2, M3]);
+    assert_eq!(nodes_noting(&notes, Note::TookOver), [M2, M3]);
     // M1 displaces M2 late in its start, and crashes late in its own. The outage lasts for almost three starts.
     let faults = [(1, M1, NodeFault::Crash), (28, M1, NodeFault::Restart), (60, M1, NodeFault::Crash)];
     let cold = given![STANDBY; "preempt" = "on", "start" = "cold", "drill" = "off"];
-    assert_eq!(makers(&run(cold, &faults, 90), Note::TookOver), []);
-    assert_eq!(makers(&run(cold, &faults, 95), Note::TookOver), [M2]);
+    assert_eq!(nodes_noting(&run(cold, &faults, 90), Note::TookOver), []);
+    assert_eq!(nodes_noting(&run(cold, &faults, 95), Note::TookOver), [M2]);
 }
 
-/// The properties that a script leaves unclaimed, and those that it violates.
-fn judged(settings: &[Setting], script: &str) -> [Vec<&'static str>; 2] {
+/// The ids of the properties whose assumptions a script breaks, and of those that it violates.
+fn unclaimed_and_violated(settings: &[Setting], script: &str) -> [Vec<&'static str>; 2] {
     let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, settings);
     let mut run = Run::<This>::new(params.unwrap(), 1).unwrap().started();
     run.set_questions(false);
     run.set_violation_stops(false);
     let script = parse(&script.replace("; ", "\n"), &NamesOf(&run)).unwrap();
     play(&mut run, &script).unwrap();
-    let mut found = [Vec::new(), Vec::new()];
+    let (mut unclaimed, mut violated) = (Vec::new(), Vec::new());
     for view in run.properties() {
         match view.verdict {
-            Verdict::Unclaimed(..) => found[0].push(view.id),
-            Verdict::Violated(..) => found[1].push(view.id),
+            Verdict::Unclaimed(..) => unclaimed.push(view.id),
+            Verdict::Violated(..) => violated.push(view.id),
             _ => {}
         }
     }
-    found
+    [unclaimed, violated]
 }
 
 #[test]
@@ -141,7 +145,7 @@ fn a_time_bound_is_not_claimed_once_its_premise_is_broken() {
         ("1s crash C1; 2s lie M1 hollow", &["promoted"]),
         ("1s pause M1", &["carries"]),
     ] {
-        let found = judged(STANDBY, &format!("{acts}; 9s end"));
+        let found = unclaimed_and_violated(STANDBY, &format!("{acts}; 9s end"));
         assert_eq!(found, [unclaimed, &[]], "{acts}");
     }
 }
@@ -149,7 +153,7 @@ fn a_time_bound_is_not_claimed_once_its_premise_is_broken() {
 #[test]
 fn cures_without_a_fault_do_not_excuse_a_missing_takeover() {
     let settings = given![STANDBY; "variant" = "never-promotes"];
-    let found = judged(settings, "1s crash M1; 3s heal all; 5s heal all; 7s end");
+    let found = unclaimed_and_violated(settings, "1s crash M1; 3s heal all; 5s heal all; 7s end");
     assert_eq!(found, [&[][..], &["promoted"]]);
 }
 
@@ -170,8 +174,8 @@ fn requests_are_read_as_they_are_written() {
 }
 
 #[track_caller]
-fn near(found: f64, expected: f64, share: f64) {
-    assert!((found - expected).abs() <= share * expected, "{found}, not {expected}");
+fn assert_near(found: f64, expected: f64, tolerance: f64) {
+    assert!((found - expected).abs() <= tolerance * expected, "{found}, not {expected}");
 }
 
 #[test]
@@ -180,38 +184,50 @@ fn known_answers() {
     assert_eq!([M1, M2].map(|id| plant.skew(id).0), [218_750, 414_062]);
     assert_eq!([M1, M2].map(|id| plant.master_down(id).0), [3_218_750, 3_414_062]);
     for (size, expected) in [((1, 2), 0.99), ((2, 3), 0.972), ((3, 5), 0.99144), ((1, 3), 0.999), ((2, 2), 0.81)] {
-        near(available(size, 0.9), expected, 1e-9);
+        assert_near(available(size, 0.9), expected, 1e-9);
     }
-    near((1.0 - available((1, 3), 0.9)) * 365.0 * 24.0 * 60.0, 526.0, 0.001);
+    assert_near((1.0 - available((1, 3), 0.9)) * 365.0 * 24.0 * 60.0, 526.0, 0.001);
     for (size, expected) in [
         ((1, 2), [1e-4, 1.98e-4, 1.08e-3]),
         ((1, 3), [1e-6, 1.01e-4, 1.0007e-3]),
         ((2, 3), [2.98e-4, 3.92e-4, 1.24e-3]),
     ] {
         for (beta, expected) in [0.0, 0.01, 0.1].into_iter().zip(expected) {
-            near(with_common(size, 0.01, beta), expected, 0.003);
+            assert_near(with_common(size, 0.01, beta), expected, 0.003);
         }
     }
     for (size, expected) in [((1, 2), 6.5), ((2, 3), 2.5)] {
         let total: f64 = (0..1_000).map(|seed| trials::lifetime(size, 1, 0.1, seed)).sum();
-        near(total / 1e3, expected, 0.08);
+        assert_near(total / 1e3, expected, 0.08);
     }
 }
 
-/// Checks the formula and the usual trials of a series, within a share of each value.
-fn check(id: &str, settings: &[Setting], series: usize, share: f64, known: &[(f64, f64)]) {
+/// Checks that a series' formula and its trials give the `known` points (x, y), within a relative tolerance.
+fn check(id: &str, settings: &[Setting], series: usize, tolerance: f64, known: &[(f64, f64)]) {
     let experiment = EXPERIMENTS.iter().find(|it| it.id == id).unwrap();
-    let known: Vec<_> = known.iter().map(|&(x, y)| (x, y, share * y)).collect();
+    let known: Vec<_> = known.iter().map(|&(x, y)| (x, y, tolerance * y)).collect();
     testkit::gives(experiment, settings, (series, experiment.trials), &known);
 }
 
 #[test]
 fn copies_follow_the_binomial_sum_and_not_the_harmonic_formulas() {
-    check("red-k-of-n", &[], 0, 0.02, &[(0.5, 0.75), (0.6, 0.84), (0.8, 0.96), (0.9, 0.99), (0.99, 0.9999)]);
-    check("red-k-of-n", &[], 1, 0.02, &[(0.5, 0.5), (0.6, 0.648), (0.8, 0.896), (0.9, 0.972), (0.99, 0.9997)]);
-    check("red-k-of-n", &[], 2, 0.02, &[(0.5, 0.5), (0.6, 0.683), (0.8, 0.942), (0.9, 0.9914), (0.99, 0.99999)]);
-    check("red-lifetime", &[], 0, 0.06, &[(2.0, 1.5)]);
-    check("red-lifetime", &[], 1, 0.08, &[(2.0, 0.5), (3.0, 0.8333)]);
+    check("red-k-of-n", &[], ONE_OF_TWO, 0.02, &[(0.5, 0.75), (0.6, 0.84), (0.8, 0.96), (0.9, 0.99), (0.99, 0.9999)]);
+    check(
+        "red-k-of-n",
+        &[],
+        TWO_OF_THREE,
+        0.02,
+        &[(0.5, 0.5), (0.6, 0.648), (0.8, 0.896), (0.9, 0.972), (0.99, 0.9997)],
+    );
+    check(
+        "red-k-of-n",
+        &[],
+        THREE_OF_FIVE,
+        0.02,
+        &[(0.5, 0.5), (0.6, 0.683), (0.8, 0.942), (0.9, 0.9914), (0.99, 0.99999)],
+    );
+    check("red-lifetime", &[], ONE_OF_N, 0.06, &[(2.0, 1.5)]);
+    check("red-lifetime", &[], TWO_OF_N, 0.08, &[(2.0, 0.5), (3.0, 0.8333)]);
     for (experiment, x, claimed) in [(&EXPERIMENTS[0], 0.9, 0.45), (&EXPERIMENTS[1], 2.0, 0.5)] {
         let harmonic = experiment.theory.last().unwrap();
         assert_eq!((harmonic.value)(&Params::defaults(experiment.params), x), Some(claimed));
@@ -229,17 +245,17 @@ fn a_shared_crew_multiplies_the_downtime() {
         (1, 2, 0.01, 1.96e-4, 9.8e-5),
         (2, 3, 0.01, 5.9e-4, 2.9e-4),
     ] {
-        check("red-repair", &[("needed", k), ("nodes", n)], 0, 0.2, &[(ratio, one)]);
-        check("red-repair", &[("needed", k), ("nodes", n)], 1, 0.2, &[(ratio, each)]);
+        check("red-repair", &[("needed", k), ("nodes", n)], ONE_CREW, 0.2, &[(ratio, one)]);
+        check("red-repair", &[("needed", k), ("nodes", n)], N_CREWS, 0.2, &[(ratio, each)]);
     }
 }
 
-/// A count from time zero, when all modules work, would give 0.66 for 0.688.
+/// Measuring from time zero, when all modules work, would give 0.66 instead of 0.688.
 #[test]
 fn slow_repairs_of_five_modules_are_measured_without_bias() {
     let settings = [("fine", 1), ("nodes", 5), ("needed", 3)];
     let known = [(0.5, 0.688, 0.008), (0.3, 0.401, 0.008)];
-    testkit::gives(&EXPERIMENTS[2], &settings, (0, 2_000), &known);
+    testkit::gives(&EXPERIMENTS[2], &settings, (ONE_CREW, 2_000), &known);
 }
 
 #[test]
@@ -250,16 +266,16 @@ fn outages_that_are_too_rare_to_count_get_no_point() {
 
 #[test]
 fn common_causes_and_takeovers_set_a_floor() {
-    check("red-common", &[], 0, 0.03, &[(0.0, 0.001), (0.01, 0.00197), (0.1, 0.0107)]);
+    check("red-common", &[], COMMON_1_OF_3, 0.03, &[(0.0, 0.001), (0.01, 0.00197), (0.1, 0.0107)]);
     let rare = &[("down_pct", 1)];
-    check("red-common", rare, 0, 0.03, &[(0.0, 1e-6), (0.01, 1.01e-4), (0.1, 1.0007e-3)]);
-    check("red-common", rare, 1, 0.03, &[(0.0, 1e-4), (0.01, 1.98e-4), (0.1, 1.08e-3)]);
-    check("red-common", rare, 2, 0.03, &[(0.0, 2.98e-4), (0.01, 3.92e-4), (0.1, 1.24e-3)]);
-    check("red-switch", &[], 0, 0.03, &[(0.1, 0.29), (1.0, 2.91), (3.0, 8.74)]);
+    check("red-common", rare, COMMON_1_OF_3, 0.03, &[(0.0, 1e-6), (0.01, 1.01e-4), (0.1, 1.0007e-3)]);
+    check("red-common", rare, COMMON_1_OF_2, 0.03, &[(0.0, 1e-4), (0.01, 1.98e-4), (0.1, 1.08e-3)]);
+    check("red-common", rare, COMMON_2_OF_3, 0.03, &[(0.0, 2.98e-4), (0.01, 3.92e-4), (0.1, 1.24e-3)]);
+    check("red-switch", &[], MEASURED, 0.03, &[(0.1, 0.29), (1.0, 2.91), (3.0, 8.74)]);
     check(
         "red-takeover",
         &[],
-        0,
+        MEASURED,
         0.08,
         &[(0.0, 0.00227), (1.0, 0.0039), (2.7, 0.0068), (5.0, 0.0105), (10.0, 0.0187), (30.0, 0.05)],
     );
@@ -267,9 +283,14 @@ fn common_causes_and_takeovers_set_a_floor() {
 
 #[test]
 fn an_untested_spare_decays() {
-    for (series, x, y) in
-        [(0, 0.1, 0.952), (0, 0.5, 0.787), (0, 1.0, 0.632), (0, 2.0, 0.432), (0, 5.0, 0.199), (1, 1.0, 0.368)]
-    {
+    for (series, x, y) in [
+        (WITH_DRILLS, 0.1, 0.952),
+        (WITH_DRILLS, 0.5, 0.787),
+        (WITH_DRILLS, 1.0, 0.632),
+        (WITH_DRILLS, 2.0, 0.432),
+        (WITH_DRILLS, 5.0, 0.199),
+        (WITHOUT_DRILLS, 1.0, 0.368),
+    ] {
         check("red-drill", &[], series, 0.02 / y, &[(x, y)]);
     }
 }
@@ -277,9 +298,9 @@ fn an_untested_spare_decays() {
 #[test]
 #[rustfmt::skip]
 fn failed_starts_limit_the_lifetime() {
-    check("red-coverage", &[], 0, 0.08, &[(0.5, 1.79), (0.9, 4.3), (0.99, 6.19), (1.0, 6.5)]);
-    check("red-coverage", &[("repair", 0)], 0, 0.08, &[(0.5, 1.25)]);
-    check("red-coverage", &[("repair", 100)], 0, 0.08, &[(0.9, 8.6), (1.0, 51.5)]);
+    check("red-coverage", &[], MEASURED, 0.08, &[(0.5, 1.79), (0.9, 4.3), (0.99, 6.19), (1.0, 6.5)]);
+    check("red-coverage", &[("repair", 0)], MEASURED, 0.08, &[(0.5, 1.25)]);
+    check("red-coverage", &[("repair", 100)], MEASURED, 0.08, &[(0.9, 8.6), (1.0, 51.5)]);
 }
 
 /// Whether a script solves a task. The task's own settings override the others.

@@ -1,4 +1,6 @@
 //! The trials of the experiments. Each runs the lesson's protocol, with instant messages and no routine requests.
+//!
+//! `Plant` is this lesson's `World`, and `plant` its configuration.
 
 use super::RedundancyLesson as This;
 use super::parts::{M1, M2, Plant, can_serve, front, is_active, runs, unavailability};
@@ -9,7 +11,8 @@ use kit::session::{Lesson, Params};
 
 /// The mean time to failure of a module.
 pub const MTTF: Micros = Micros::from_s(600);
-/// The mean time of a takeover by M2, in intervals: half an interval has passed at the crash.
+/// The mean time of a takeover by M2, in heartbeat intervals: its timeout of 3, less the half that has passed at the
+/// crash, plus the skew of (256 − 150) / 256 for its priority of 150.
 pub const TAKEOVER: f64 = 2.5 + 106.0 / 256.0;
 /// MTTR / MTTF in the experiment on the cost of takeovers.
 pub const RATIO: f64 = 0.05;
@@ -17,7 +20,7 @@ pub const RATIO: f64 = 0.05;
 /// The pair (k, n).
 pub type Size = (u16, u16);
 
-fn dice(seed: u64) -> Random {
+fn trial_random(seed: u64) -> Random {
     Random::stream(seed, 1 << 34)
 }
 
@@ -73,11 +76,11 @@ fn serves(mut world: Plant, at: Micros) -> bool {
 /// likely it really is (importance sampling). Plain draws would meet one failure in a million too seldom.
 pub fn failures(size: Size, own: f64, common: f64, least: f64, seed: u64) -> f64 {
     const DRAWS: u32 = 2_000;
-    let (plant, mut random) = (plant(size), dice(seed));
+    let (plant, mut random) = (plant(size), trial_random(seed));
     let mut outcomes = [None; 1 << MODULES_MAX];
-    let fails = |set: usize| {
+    let fails = |crashed_bits: usize| {
         let mut world = booted(plant.clone(), seed);
-        for id in plant.module_ids().filter(|id| set & (1 << id.0) != 0) {
+        for id in plant.module_ids().filter(|id| crashed_bits & (1 << id.0) != 0) {
             act(&mut world, Micros::ZERO, &Input::node(id, NodeFault::Crash));
         }
         !serves(world, Micros::ZERO)
@@ -92,15 +95,15 @@ pub fn failures(size: Size, own: f64, common: f64, least: f64, seed: u64) -> f64
             is_hit
         };
         let all = strikes(common);
-        let set = (0..size.1).fold(0, |set, _| 2 * set + usize::from(all || strikes(own)));
-        if *outcomes[set].get_or_insert_with(|| fails(set)) {
+        let crashed_bits = (0..size.1).fold(0, |crashed_bits, _| 2 * crashed_bits + usize::from(all || strikes(own)));
+        if *outcomes[crashed_bits].get_or_insert_with(|| fails(crashed_bits)) {
             failed += weight;
         }
     }
     failed / f64::from(DRAWS)
 }
 
-fn wearing(size: Size, crews: u16, ratio: f64, seed: u64) -> Plant {
+fn world_with_wear(size: Size, crews: u16, ratio: f64, seed: u64) -> Plant {
     let wear = Some(Wear { mtbf: MTTF, mttr: scaled(MTTF, ratio), crews, common_ppm: 0 });
     booted(Redundancy { wear, ..plant(size) }, seed)
 }
@@ -114,7 +117,7 @@ pub fn downtime(size: Size, crews: u16, ratio: f64, seed: u64) -> Option<f64> {
     }
     // All modules work at first. That advantage fades by a factor of e or more in each lifetime.
     let (start, span) = (scaled(MTTF, 8.0), scaled(MTTF, lifetimes));
-    let mut world = wearing(size, crews, ratio, seed);
+    let mut world = world_with_wear(size, crews, ratio, seed);
     run_to(&mut world, start);
     let (end, mut down) = (start + span, Micros::ZERO);
     while let Some(next) = world.next_at().filter(|_| world.now() < end) {
@@ -128,14 +131,14 @@ pub fn downtime(size: Size, crews: u16, ratio: f64, seed: u64) -> Option<f64> {
 
 /// The time until the first outage, in mean lifetimes of a module.
 pub fn lifetime(size: Size, crews: u16, ratio: f64, seed: u64) -> f64 {
-    let mut world = wearing(size, crews, ratio, seed);
+    let mut world = world_with_wear(size, crews, ratio, seed);
     while can_serve(&world) && world.step(&mut ()) {}
     share(world.now(), MTTF)
 }
 
 /// The time from a crash at a random moment until the spare is active; `None` if its start fails.
 fn takeover(plant: Redundancy, seed: u64) -> Option<Micros> {
-    let at = dice(seed).span(Micros::ZERO, plant.interval);
+    let at = trial_random(seed).span(Micros::ZERO, plant.interval);
     let mut world = booted(plant, seed);
     act(&mut world, at, &Input::node(M1, NodeFault::Crash));
     while runs(&world, M2) && !is_active(&world, M2) && world.step(&mut ()) {}
@@ -153,13 +156,14 @@ pub fn switch_time(interval_s: f64, seed: u64) -> Option<f64> {
 /// drawn here, because simulating the heartbeats between them would take millions of steps.
 pub fn pair_downtime(takeover_s: f64, seed: u64) -> Option<f64> {
     let gap = scaled(Micros::from_s(1), switch_time(takeover_s / TAKEOVER, seed)?);
-    let mut random = dice(!seed);
+    let mut random = trial_random(!seed);
     let (mut failed, mut up, mut down) = (0, Micros::ZERO, Micros::ZERO);
     for _ in 0..2_000 {
         let working = f64::from(2 - failed);
         let rate = working + f64::from(failed) / RATIO;
-        *(if failed == 2 { &mut down } else { &mut up }) += exponential(scaled(MTTF, 1.0 / rate), &mut random);
-        // The active module owns the first unit of the failure rate.
+        let total = if failed == 2 { &mut down } else { &mut up };
+        *total += exponential(scaled(MTTF, 1.0 / rate), &mut random);
+        // Below 1 the active module fails, below `working` the spare fails, and otherwise a repair ends.
         let event = random.unit() * rate;
         if event < working.min(1.0) {
             down += gap;
@@ -172,7 +176,7 @@ pub fn pair_downtime(takeover_s: f64, seed: u64) -> Option<f64> {
 /// Whether a spare works when it is needed. It was sound at time zero, and `defects` arise per period on average. With
 /// drills it is needed at a random moment of the period, and otherwise at its end.
 pub fn spare_works(defects: f64, has_drills: bool, seed: u64) -> bool {
-    let (period, mut random) = (Micros::from_s(1), dice(seed));
+    let (period, mut random) = (Micros::from_s(1), trial_random(seed));
     let needed_at = if has_drills { random.span(Micros::ZERO, period) } else { period };
     let spoils_at = exponential(scaled(period, 1.0 / defects), &mut random);
     let mut world = booted(pair(), seed);
@@ -187,7 +191,7 @@ pub fn spare_works(defects: f64, has_drills: bool, seed: u64) -> bool {
 /// repair rate, in multiples of the failure rate.
 pub fn pair_lifetime(coverage: f64, repair: f64, seed: u64) -> f64 {
     let plant = Redundancy { start_ok_ppm: (coverage * 1e6) as u32, ..pair() };
-    let (mut random, mut time) = (dice(seed), Micros::ZERO);
+    let (mut random, mut time) = (trial_random(seed), Micros::ZERO);
     loop {
         time += exponential(scaled(MTTF, 0.5), &mut random);
         let strikes_active = random.below(2) == 0;

@@ -18,6 +18,10 @@ pub const GOOD: Tint = Tint(3);
 pub const BAD: Tint = Tint(6);
 /// The colours of the versions.
 const VERSIONS: [Tint; 3] = [Tint(5), Tint(3), Tint(7)];
+// The positions of nodes after the modules. The two clients lie between.
+const FRONT_END: u16 = 0;
+const WORKSHOP: u16 = 3;
+
 /// The links among more modules than this would hide the plates of their row.
 const MESH_MAX: u16 = 5;
 /// Routine messages are worth following only at the start.
@@ -39,8 +43,8 @@ impl Picture for This {
     fn kind(world: &Plant, id: NodeId, lang: Lang) -> NodeKind {
         let (pictogram, en, zh) = match id.0.checked_sub(world.protocol().modules) {
             None => (Pictogram::Processor, "Module", "模块"),
-            Some(0) => (Pictogram::Balancer, "Front end", "前端"),
-            Some(3) => (Pictogram::Worker, "Workshop", "维修站"),
+            Some(FRONT_END) => (Pictogram::Balancer, "Front end", "前端"),
+            Some(WORKSHOP) => (Pictogram::Worker, "Workshop", "维修站"),
             Some(_) => (Pictogram::Laptop, "Client", "客户端"),
         };
         NodeKind::new(pictogram, lang.pick(en, zh))
@@ -68,8 +72,8 @@ impl Picture for This {
     fn name(world: &Plant, id: NodeId) -> String {
         match id.0.checked_sub(world.protocol().modules) {
             None => format!("M{id}"),
-            Some(0) => "F".to_owned(),
-            Some(3) => "S".to_owned(),
+            Some(FRONT_END) => "F".to_owned(),
+            Some(WORKSHOP) => "S".to_owned(),
             Some(client) => format!("C{client}"),
         }
     }

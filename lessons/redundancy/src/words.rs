@@ -1,4 +1,5 @@
-//! The wording: messages, timers, notes, requests and lies.
+//! The wording of messages, timers, notes and requests, and of the modules' hidden defects, which the engine calls
+//! lies.
 
 use super::RedundancyLesson as This;
 use super::parts::Plant;
@@ -42,7 +43,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     kit::messages! { wanted, match message {
         Request(Some(target)) => {
             kind: Client, exchange: Asks, letters: "Q!", handler: "dispatch",
-            label: ("poison for", "致命请求"), badge: version(*target),
+            label: ("poison for", "致命请求"), chip: version(*target),
             description: {poison(target)},
         }
         Request(None) => { kind: Client, exchange: Asks, letters: "Q", handler: "dispatch", label: ("request", "请求") }
@@ -56,7 +57,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Work(Job { poison: Some(target), .. }) => {
             kind: Data, exchange: Asks, letters: "W", handler: "on_work",
-            label: ("poison for", "致命请求"), badge: version(*target),
+            label: ("poison for", "致命请求"), chip: version(*target),
             description: {poison(target)},
         }
         Work(_) => { kind: Data, exchange: Asks, letters: "W", handler: "on_work", label: ("job", "任务") }
@@ -232,17 +233,20 @@ impl Wording for This {
     }
     fn lies(world: &Plant, node: NodeId) -> Vec<LieChoice> {
         let plant = world.protocol();
-        let offered = LIES.iter().filter(|row| node < plant.front() && (plant.is_standby || row.0 == HOLLOW));
+        let offered = LIES.iter().filter(|(lie, ..)| node < plant.front() && (plant.is_standby || *lie == HOLLOW));
         offered.map(|(lie, _, label)| LieChoice { label: label.clone(), lie: *lie }).collect()
     }
     fn lie(_: &Plant, lie: Lie, lang: Lang) -> Option<String> {
-        Some(LIES.iter().find(|row| row.0 == lie)?.2.get(lang).to_owned())
+        let (.., description) = LIES.iter().find(|(known, ..)| *known == lie)?;
+        Some(description.get(lang).to_owned())
     }
     fn parse_lie(_: &Plant, words: &str) -> Option<Lie> {
-        Some(LIES.iter().find(|row| row.1 == words)?.0)
+        let (lie, ..) = LIES.iter().find(|(_, name, _)| *name == words)?;
+        Some(*lie)
     }
     fn print_lie(_: &Plant, lie: Lie) -> Option<String> {
-        Some(LIES.iter().find(|row| row.0 == lie)?.1.to_owned())
+        let &(_, name, _) = LIES.iter().find(|(known, ..)| *known == lie)?;
+        Some(name.to_owned())
     }
     fn handler(world: &Plant, node: NodeId, handled: Handled<'_, Redundancy>) -> &'static str {
         let is_module = node < world.protocol().front();

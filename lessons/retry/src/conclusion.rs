@@ -7,13 +7,16 @@ use engine::i18n::Lang;
 use engine::sim::What;
 use kit::session::Aftermath;
 
+/// The last sentence of the explanation of a fault: what became of the affected request if there is one client, and
+/// otherwise what the system can still do.
 pub fn conclusion(aftermath: &Aftermath<Retry>, lang: Lang) -> String {
-    let fate = fate(aftermath, lang).filter(|_| aftermath.world.protocol().clients == 1);
-    fate.map_or_else(|| outlook(aftermath.world, lang).sentence, str::to_owned)
+    let sentence = request_outcome(aftermath, lang).filter(|_| aftermath.world.protocol().clients == 1);
+    sentence.map_or_else(|| outlook(aftermath.world, lang).sentence, str::to_owned)
 }
 
-/// What has become of the only client's latest request that met trouble.
-fn fate(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<&'static str> {
+/// What has become of the only client's latest request that needed a retry or failed. The present state comes first;
+/// otherwise the records since the fault are read in order, and a later outcome replaces an earlier one.
+fn request_outcome(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<&'static str> {
     let world = aftermath.world;
     if runs(world, BACKUP) && !world.slot(BACKUP)?.disk.kept.is_empty() {
         return Some(lang.pick(
@@ -28,20 +31,20 @@ fn fate(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<&'static str> {
             "最近的调用失败太多，所以客户端的断路器断开了，要等一段时间才会再试。",
         ));
     }
-    let (mut has_retried, mut is_known, mut has_failed, mut fate) = (false, false, false, None);
+    let (mut has_retried, mut was_key_known, mut previous_failed, mut sentence) = (false, false, false, None);
     for record in &aftermath.records {
         match &record.what {
-            What::Noted { note: Note::WillRetry { .. }, .. } => (has_retried, fate) = (true, None),
-            What::Noted { note: Note::KnownKey { .. }, .. } => is_known = true,
+            What::Noted { note: Note::WillRetry { .. }, .. } => (has_retried, sentence) = (true, None),
+            What::Noted { note: Note::KnownKey { .. }, .. } => was_key_known = true,
             What::Noted { note: Note::Settled { .. }, .. } => {
-                fate = Some(lang.pick(
+                sentence = Some(lang.pick(
                     "The affected payment is charged, because the backup kept it until the service answered.",
                     "受影响的那笔付款已完成，因为备用节点一直保存着它，直到服务答复。",
                 ));
             }
             What::Replied { reply, .. } => {
-                fate = match reply {
-                    Some(Reply::Paid { .. }) if has_retried && is_known => Some(lang.pick(
+                sentence = match reply {
+                    Some(Reply::Paid { .. }) if has_retried && was_key_known => Some(lang.pick(
                         "The client asked again, and the key kept the service from charging twice.",
                         "客户端重发了请求，幂等键使服务没有重复扣款。",
                     )),
@@ -49,20 +52,22 @@ fn fate(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<&'static str> {
                         "The affected payment succeeded, because the client asked again.",
                         "受影响的那笔付款成功了，因为客户端重发了请求。",
                     )),
-                    Some(Reply::Paid { .. }) => fate.filter(|_| !has_failed),
+                    // A success at the first attempt keeps the earlier sentence, unless that reports a failure.
+                    Some(Reply::Paid { .. }) => sentence.filter(|_| !previous_failed),
                     Some(Reply::Failed { .. }) => Some(lang.pick(
                         "The request failed, because no attempt succeeded in time. It is not sent again.",
                         "请求失败了，因为没有一次尝试及时成功。它不会再被重发。",
                     )),
                     _ => None,
                 };
-                (has_retried, is_known, has_failed) = (false, false, matches!(reply, Some(Reply::Failed { .. })));
+                (has_retried, was_key_known, previous_failed) =
+                    (false, false, matches!(reply, Some(Reply::Failed { .. })));
             }
             _ => {}
         }
     }
-    let is_unaware = !client.ops.is_empty() && aftermath.dropped.is_some();
-    fate.or(is_unaware.then(|| {
+    let awaits_lost_message = !client.ops.is_empty() && aftermath.dropped.is_some();
+    sentence.or(awaits_lost_message.then(|| {
         lang.pick(
             "The client has no answer yet. Only a timeout tells it of a loss.",
             "客户端还没有得到答复。它只能靠超时发现丢失。",

@@ -15,6 +15,9 @@ use kit::session::{Param, ParamKind, Params};
 pub static EXPERIMENTS: [Experiment; 6] =
     [single::SUCCESS, single::SUCCESS_BY_LOSS, single::ATTEMPTS, LAYERS, contention::CALLS, contention::TIME];
 
+/// The index of the series in [`one_series`].
+const MEASURED: usize = 0;
+
 fn one_series() -> Vec<Series> {
     vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }]
 }
@@ -31,17 +34,21 @@ fn attempts_of_layer(params: &Params) -> u32 {
     u32::try_from(params.get(&LAYERS_PARAMS, "attempts")).unwrap_or(1)
 }
 
+// The series of `LAYERS`.
+const EVERY_LAYER_RETRIES: usize = 0;
+const ONLY_TOP_RETRIES: usize = 1;
+
 static LAYERS_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("attempts multiply", "次数逐层相乘"),
         tint: Tint(6),
-        about: Some(0),
+        about: Some(EVERY_LAYER_RETRIES),
         value: |params, layers| Some(libm::pow(f64::from(attempts_of_layer(params)), layers)),
     },
     Theory {
         label: Text::new("attempts stay the same", "次数保持不变"),
         tint: Tint(3),
-        about: Some(1),
+        about: Some(ONLY_TOP_RETRIES),
         value: |params, _| Some(f64::from(attempts_of_layer(params))),
     },
 ];
@@ -73,7 +80,7 @@ fn layers_trial(params: &Params, series: usize, layers: f64, seed: u64) -> Optio
     let layers = Layers {
         calling: layers as u16,
         attempts_max: attempts_of_layer(params),
-        topmost_only: series == 1,
+        topmost_only: series == ONLY_TOP_RETRIES,
         backend_fails: true,
         timeout: Micros::from_ms(100),
     };
@@ -82,8 +89,8 @@ fn layers_trial(params: &Params, series: usize, layers: f64, seed: u64) -> Optio
     let link = LinkSettings::with_latency(latency);
     let mut world = World::new(layers, WorldConfig { seed, link });
     world.run_until(Micros::ZERO, &mut ());
-    let ask = Input::Request(NodeId(0), Payload::of(&()));
-    world.apply(&ask, Micros::ZERO, &mut ());
+    let request = Input::Request(NodeId(0), Payload::of(&()));
+    world.apply(&request, Micros::ZERO, &mut ());
     while world.step(&mut ()) {}
     Some(world.node(backend)?.calls as f64)
 }

@@ -1,5 +1,5 @@
-//! What is still possible, given who runs and who reaches whom. It speaks of what calls can do once they are sent,
-//! which stays true while a breaker holds them back.
+//! Says which calls can still succeed, given which nodes run and which links work. The sentences are about calls that
+//! are sent, so they stay true while a circuit breaker stops a client from sending any.
 
 use crate::protocol::{BACKUP, OPERATOR, Retry, SERVICE};
 use engine::i18n::{Lang, say};
@@ -11,7 +11,7 @@ pub fn runs(world: &World<Retry>, id: NodeId) -> bool {
     world.slot(id).is_some_and(|slot| slot.power == Power::Up)
 }
 
-/// How many of these nodes can call another, and how many of those can also get its replies.
+/// How many of `nodes` can reach the node `to`, and how many of them can also get its replies.
 fn callers(world: &World<Retry>, nodes: &[NodeId], to: NodeId) -> (usize, usize) {
     let (mut calls, mut answered) = (0, 0);
     for &id in nodes.iter().filter(|id| kit::hears(world, **id, to)) {
@@ -21,19 +21,19 @@ fn callers(world: &World<Retry>, nodes: &[NodeId], to: NodeId) -> (usize, usize)
     (calls, answered)
 }
 
-/// The service first, then the backup, and the log if it is out of reach.
+/// A sentence on the service, then one each on the backup and the operator's log if a fault makes them matter.
 pub fn outlook(world: &World<Retry>, lang: Lang) -> Outlook {
     let clients: Vec<NodeId> = world.protocol().client_ids().collect();
-    let (all, is_asked) = (clients.len(), clients.iter().any(|id| runs(world, *id)));
-    let service = callers(world, &clients, SERVICE);
-    let mut sentence = match service {
+    let (all, any_client_runs) = (clients.len(), clients.iter().any(|id| runs(world, *id)));
+    let (calling, answered) = callers(world, &clients, SERVICE);
+    let mut sentence = match (calling, answered) {
         _ if world.node(SERVICE).is_none() => {
             say!(lang, "The service is down, and cannot charge or reply.", "服务已宕机，无法扣款或回复。")
         }
         _ if !runs(world, SERVICE) => {
             say!(lang, "The service is paused, and cannot charge or reply.", "服务已停顿，无法扣款或回复。")
         }
-        _ if !is_asked => {
+        _ if !any_client_runs => {
             say!(lang, "No client is running, so none can call the service.", "没有客户端在运行，谁也无法调用服务。")
         }
         (0, _) => say!(lang, "No client can reach the service.", "没有客户端能联系上服务。"),
@@ -52,27 +52,26 @@ pub fn outlook(world: &World<Retry>, lang: Lang) -> Outlook {
         ),
     };
     let backup = match callers(world, &clients, BACKUP) {
-        _ if !world.protocol().backup || !is_asked => "",
+        _ if !world.protocol().backup || !any_client_runs => "",
         (0, _) => lang.pick(" No payment can go to the backup.", "付款无法交给备用节点。"),
         (_, 0) => {
             lang.pick(" The backup can store payments, but cannot confirm them.", "备用节点能暂存付款，但无法确认。")
         }
-        _ if runs(world, SERVICE) && callers(world, &[BACKUP], SERVICE).1 == 0 => lang.pick(
+        _ if runs(world, SERVICE) && matches!(callers(world, &[BACKUP], SERVICE), (_calling, 0)) => lang.pick(
             " The backup can store payments, but cannot talk with the service.",
             "备用节点能暂存付款，但无法与服务互通。",
         ),
         (_, k) if k < all => lang.pick(" Only some clients can use the backup.", "只有部分客户端能使用备用节点。"),
-        _ if service.1 < all => {
-            lang.pick(" The backup can store payments for later.", "备用节点能暂存付款，留待以后。")
-        }
+        _ if answered < all => lang.pick(" The backup can store payments for later.", "备用节点能暂存付款，留待以后。"),
         _ => "",
     };
-    let is_unlogged = is_asked && callers(world, &clients, OPERATOR).0 == 0;
+    let is_log_unreachable = any_client_runs && matches!(callers(world, &clients, OPERATOR), (0, _answered));
     sentence += backup;
-    sentence += if is_unlogged { lang.pick(" No failure can be logged.", "故障无法记入日志。") } else { "" };
-    let node = match service.1 == all {
+    sentence +=
+        if is_log_unreachable { lang.pick(" No failure can be logged.", "故障无法记入日志。") } else { "" };
+    let node = match answered == all {
         true if !backup.is_empty() => BACKUP,
-        true if is_unlogged => OPERATOR,
+        true if is_log_unreachable => OPERATOR,
         _ => SERVICE,
     };
     Outlook::new(Some(node), sentence)
@@ -82,7 +81,10 @@ pub fn outlook(world: &World<Retry>, lang: Lang) -> Outlook {
 pub fn side(world: &World<Retry>, nodes: &[NodeId], lang: Lang) -> Option<&'static str> {
     let mut clients = nodes.to_vec();
     clients.retain(|id| world.protocol().is_client(*id) && runs(world, *id));
-    let answers = |id| callers(world, &clients, id).1 > 0;
+    let answers = |id| {
+        let (_, answered) = callers(world, &clients, id);
+        answered > 0
+    };
     let (en, zh) = if answers(SERVICE) {
         ("the service can answer", "服务能答复")
     } else if world.protocol().backup && answers(BACKUP) {

@@ -1,4 +1,4 @@
-//! The claims: at most one charge, bounded load, timely replies, spread-out retries, and a system that recovers.
+//! The properties: at most one charge, bounded load, timely replies, spread-out retries, and a system that recovers.
 
 mod claims;
 mod payments;
@@ -9,7 +9,10 @@ use super::RetryLesson;
 use super::setup::BROKEN;
 use crate::protocol::policy::backoff::{Growth, Jitter};
 use crate::protocol::{BudgetRule, Note, Retry};
-use claims::{Recovers, Settles, charged_twice, lost_payment, overloaded, refilled, stampede, told_late, unfit};
+use claims::{
+    Recovers, Settles, budget_refilled, charged_twice, client_impaired, lost_payment, missed_deadline, overloaded,
+    stampede,
+};
 use engine::checks::{Watch, sometimes};
 use engine::explore::{Planned, random::Setting};
 use engine::i18n::Text;
@@ -40,7 +43,7 @@ impl Claims for RetryLesson {
     }
 }
 
-/// With fewer clients than this, most of them may well coincide by chance.
+/// The property `spread` needs this many clients. With fewer, most of them may retry together by chance.
 pub const SPREAD_CLIENTS_MIN: u16 = 20;
 
 /// Every property that the configuration guarantees, in its initial state. Switching a mechanism off drops its
@@ -67,11 +70,12 @@ fn every_property() -> Vec<Watch<Retry>> {
         Watch::always("told-in-time", Text::new("Outcome reported in time", "按时告知"), Text::new(
             "Every request succeeds or is reported as failed by its deadline.",
             "每个请求都在截止时间之前成功，或报告失败。",
-        ), remember(told_late)).unless(sometimes(unfit)),
+        ), remember(missed_deadline)).unless(sometimes(client_impaired)),
         Watch::always("load-bounded", Text::new("Bounded load", "负载有界"), Text::new(
             "In any ten seconds, retries and hedges stay within the budgets: a share of the requests of the last twenty, and a small burst for each client.",
             "在任意十秒内，重试与对冲不超出预算：最近二十秒内请求的一定比例，加上每个客户端的少量突发。",
-        ), remember(overloaded)).unless(sometimes(refilled)).regardless(remember(claims::overloaded_regardless)),
+        ), remember(overloaded)).unless(sometimes(budget_refilled))
+            .regardless(remember(claims::overloaded_regardless)),
         Watch::always("spread", Text::new("No stampede", "不蜂拥而至"), Text::new(
             "At no time do six in ten clients retry within the same ten milliseconds.",
             "绝不会有六成的客户端在十毫秒之内一起重试。",
@@ -91,7 +95,7 @@ fn every_property() -> Vec<Watch<Retry>> {
     ]
 }
 
-/// A new payment that is taken for an old one has not come again.
+/// Hits when the service recognises a repeated payment. A new payment that reuses an old key does not count.
 fn known_key(payments: &mut Payments, world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
     let is_new = payments.follow(world, records) == Some(false);
     (!is_new && noted(records, |_, note| matches!(note, Note::KnownKey { .. })))

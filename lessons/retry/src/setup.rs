@@ -8,7 +8,7 @@ use super::RetryLesson;
 use super::RetryLesson as This;
 use crate::protocol::policy::backoff::{Backoff, Growth, Jitter};
 use crate::protocol::policy::breaker::{BreakerRule, Window};
-use crate::protocol::{BudgetRule, Retry, RetryAfterForm, Variant};
+use crate::protocol::{BudgetRule, NEVER_TOO_SLOW, Retry, RetryAfterForm, Variant};
 use crate::{view, words};
 use engine::i18n::Text;
 use engine::sim::{Latency, LinkSettings, Micros, WorldConfig};
@@ -32,7 +32,7 @@ pub const STORM: &[Setting] = given![
     "cache" = "off",
 ];
 
-/// Twenty clients that ask in step, of a service that can just take them.
+/// Twenty clients that send their requests at the same time, to a service with just enough room for them.
 pub const IN_STEP: &[Setting] =
     given!["clients" = 20, "ask_every_ms" = 2_000, "in_step" = "on", "service_ms" = 10, "breaker" = "none",];
 
@@ -124,6 +124,7 @@ impl Lesson for RetryLesson {
             hedge_after: Some(ms("hedge_ms")).filter(|after| *after > Micros::ZERO),
             backup: chosen.is_on("backup"),
             cache: chosen.is_on("cache"),
+            // A parameter with named choices has the index of the choice as its number: see `params.rs`.
             retry_after: match chosen.number("retry_after") {
                 0 => RetryAfterForm::None,
                 1 => RetryAfterForm::Seconds(after_s),
@@ -190,7 +191,7 @@ fn breaker(params: &Params) -> Option<BreakerRule> {
     Some(BreakerRule {
         window,
         failure_permille: permille(params, "breaker_permille", "breaker_percent"),
-        slow_percent: if slow_ms == 0 { 101 } else { 80 },
+        slow_percent: if slow_ms == 0 { NEVER_TOO_SLOW } else { 80 },
         slow_after: Micros::from_ms(slow_ms.max(1)),
         minimum_calls: 5,
         open_for: Some(Micros::from_s(2)),

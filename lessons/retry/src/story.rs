@@ -1,4 +1,4 @@
-//! The teaching, and what the stories and the tasks share.
+//! Lists the lesson's stories, tasks and experiments, and has the conditions that they share.
 
 mod jitter;
 mod lost;
@@ -31,8 +31,8 @@ impl Teaching for RetryLesson {
         chart::gauges(world, past, lang).unwrap_or_default()
     }
     fn requests(world: &World<Retry>) -> Vec<(NodeId, Request)> {
-        let asks = |id| [Request::Pay { amount: 5 }, Request::Quote].map(|request| (id, request));
-        world.protocol().client_ids().flat_map(asks).collect()
+        let requests = |id| [Request::Pay { amount: 5 }, Request::Quote].map(|request| (id, request));
+        world.protocol().client_ids().flat_map(requests).collect()
     }
 }
 
@@ -40,6 +40,7 @@ fn all_clients(seen: &Seen<'_, Retry>) -> Subject {
     Subject::Nodes(seen.world.protocol().client_ids().collect())
 }
 
+/// Whether this step has a fault or a repair of the service, after which its state satisfies `power`.
 fn done_to_service(world: &World<Retry>, records: &[Record<Retry>], power: fn(&Power) -> bool) -> bool {
     let mut records = records.iter();
     records.any(|record| {
@@ -48,10 +49,11 @@ fn done_to_service(world: &World<Retry>, records: &[Record<Retry>], power: fn(&P
 }
 
 fn somebody_asks(_: &World<Retry>, records: &[Record<Retry>]) -> bool {
-    let asks = |record: &Record<Retry>| matches!(record.what, What::Invoked { .. });
-    records.iter().any(asks)
+    let is_request = |record: &Record<Retry>| matches!(record.what, What::Invoked { .. });
+    records.iter().any(is_request)
 }
 
+/// Whether a request ends in this step, in success or failure.
 pub(super) fn is_answer(records: &[Record<Retry>]) -> bool {
     answers(records).next().is_some()
 }
@@ -69,8 +71,8 @@ pub(super) fn goodput_percent(world: &World<Retry>) -> u64 {
     percent_of_load(world.protocol(), good)
 }
 
-/// So many answers, as a share of the requests that clients make per second.
+/// The `good` answers of one second, as a share of the requests that clients make per second.
 fn percent_of_load(retry: &Retry, good: u64) -> u64 {
-    let asked_milli = u64::from(retry.clients) * 1_000_000_000 / retry.client_period.0.max(1);
-    (good * 100_000).checked_div(asked_milli).unwrap_or(0)
+    let requests_per_1000_s = u64::from(retry.clients) * 1_000_000_000 / retry.client_period.0.max(1);
+    (good * 100_000).checked_div(requests_per_1000_s).unwrap_or(0)
 }

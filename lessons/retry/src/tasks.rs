@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! Tasks on lost replies, double charges, stampedes, retry storms and a breaker that stays open, and the runs that
+//! refute common mistakes about retries.
 
 use crate::RetryLesson as This;
 use crate::outlook::runs;
@@ -24,26 +25,31 @@ pub fn tasks() -> Vec<Task<Retry>> {
                 => ("a payment is charged, but its client has no reply yet", "一笔付款已扣款，但客户端还没有收到回复");
             it.was_recognised => ("the service gets it again, and recognises it", "服务再次收到这笔付款，并认出它");
         }),
-        task!("failed-but-charged", settings: ["variant" = "none", "clients" = 1, "ask_every_ms" = 0, "backup" = "off"], |_, _, it: Charges| {
+        task!("failed-but-charged",
+            settings: ["variant" = "none", "clients" = 1, "ask_every_ms" = 0, "backup" = "off"], |_, _, it: Charges| {
             milestone !it.unreported.is_empty()
                 => ("a payment is charged, but its client has no reply yet", "一笔付款已扣款，但客户端还没有收到回复");
             it.was_reported_failed => ("the client reports it as failed", "客户端把这笔付款报告为失败");
         }),
-        task!("charged-twice", settings: ["variant" = "no-key", "clients" = 1, "ask_every_ms" = 0], breaks "charged-once"),
+        task!("charged-twice",
+            settings: ["variant" = "no-key", "clients" = 1, "ask_every_ms" = 0], breaks "charged-once"),
         task!("stampede", settings: [IN_STEP; "variant" = "no-jitter"], breaks "spread"),
         task!("storm", settings: [STORM; "variant" = "no-budget"], |world, step, it: Recovery| {
             it.storm_since.is_some() => ("a fault was caused, and all is repaired", "制造过故障，且已全部修复");
             goodput_percent(world) < 50
-                => ("under half of the requests are answered: now {} %", "得到答复的请求不到一半：现在是 {} %", goodput_percent(world));
+                => ("under half of the requests are answered: now {} %", "得到答复的请求不到一半：现在是 {} %",
+                    goodput_percent(world));
             waits OUTLIVED, since it.storm_since => ("both last", "两者持续成立");
             is_answer(step) => ("then one more request ends", "此后又有一个请求结束");
         }),
-        task!("shut-out", settings: ["variant" = "never-half-opens", "clients" = 1, "ask_every_ms" = 0], |world, step, it: Recovery| {
+        task!("shut-out",
+            settings: ["variant" = "never-half-opens", "clients" = 1, "ask_every_ms" = 0], |world, step, it: Recovery| {
             waits OUTLIVED, since it.running_since => ("the service runs without a break", "服务连续运行");
             milestone first_client(world).is_some_and(is_open) => ("the client's breaker is open", "客户端的断路器断开");
-            is_refusal(step) => ("then the breaker stops a request", "此后断路器拦下一个请求");
+            breaker_stops_request(step) => ("then the breaker stops a request", "此后断路器拦下一个请求");
         }),
-        task!("build-again", settings: ["rule" = "again", "variant" = "none", "clients" = 1, "ask_every_ms" = 0], |_, _, it: Charges| {
+        task!("build-again",
+            settings: ["rule" = "again", "variant" = "none", "clients" = 1, "ask_every_ms" = 0], |_, _, it: Charges| {
             it.was_reported_paid => ("a payment is charged, and its client is told", "付款已扣款，客户端也得到了答复");
         }),
     ]
@@ -54,7 +60,8 @@ pub fn refutations() -> Vec<Refutation<Retry>> {
     vec![
         mistake!("timeout-means-failed", script: "recognised", settings: [], when_remembered(timed_out_but_charged)),
         mistake!("wrong-formula", script: "wrong-formula",
-            settings: ["ask_every_ms" = 200, "budget" = "none", "breaker" = "none", "backup" = "off", "cache" = "off"], when(most_succeed)),
+            settings: ["ask_every_ms" = 200, "budget" = "none", "breaker" = "none", "backup" = "off", "cache" = "off"],
+            when(most_succeed)),
         mistake!("backoff-is-enough", script: "stampede", settings: [IN_STEP; "variant" = "no-jitter"], breaks "spread"),
         mistake!("retries-only-help", script: "storm", settings: [STORM; "variant" = "no-budget"], solves "storm"),
     ]
@@ -102,8 +109,9 @@ fn timed_out_but_charged(charges: &mut Charges, world: &World<Retry>, step: &[Re
 #[derive(Clone, Hash, Default)]
 struct Recovery {
     last_fault: Option<RecordId>,
+    /// Whether the learner has changed a link's latency.
     was_delayed: bool,
-    /// While all is repaired: the repair, or the last end of a request while half of the load was answered.
+    /// Since when all faults have been repaired and the goodput has stayed below half. `None` until they are repaired.
     storm_since: Option<Micros>,
     /// Since when the service has run without interruption.
     running_since: Option<Micros>,
@@ -142,7 +150,7 @@ fn is_repaired(world: &World<Retry>, was_delayed: bool) -> bool {
     is_whole && is_well(world, SERVICE) && world.protocol().client_ids().all(can_call)
 }
 
-fn is_refusal(step: &[Record<Retry>]) -> bool {
+fn breaker_stops_request(step: &[Record<Retry>]) -> bool {
     noted(step, |_, note| matches!(note, Note::StoppedTrying { why, .. } if *why == Why::Breaker))
 }
 

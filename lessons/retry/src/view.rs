@@ -43,15 +43,18 @@ pub mod tints {
 const LISTED_MAX: usize = 7;
 /// With more clients than this, each is drawn as just a coloured dot.
 const DETAILED_MAX: u16 = 8;
-/// Of more clients than this, the State tab shows only these.
+/// The State tab shows at most this many clients.
 const INSPECTED_MAX: u16 = 8;
 /// The maximum number of clients in one row.
 const ROW_MAX: u16 = 8;
 /// The largest number of clients whose every link is drawn.
 const LINKED_MAX: u16 = 8;
+/// The largest number of clients whose links to the service are drawn.
+const LINKED_TO_SERVICE_MAX: u16 = 40;
 
 impl Picture for RetryLesson {
     type Memo = ();
+    /// The State tab's rows that sum over all clients, and that no single node can know.
     const OBSERVED: &'static [&'static str] = &[
         "requests",
         "请求",
@@ -72,14 +75,16 @@ impl Picture for RetryLesson {
     ];
     const SAMPLING: Option<Sampling<Retry>> = Some(chart::SAMPLING);
 
-    /// Above the service between backup and operator; below, the clients: a row, or a block of dots
-    /// with as many columns as it takes.
+    /// The service is at the top, between the backup and the operator. The clients are below, in a row or a grid.
     fn places(params: &Params) -> Vec<Place> {
-        let place = |x, y, radius| Place { at: Point { x, y }, radius };
-        let mut all = vec![place(400.0, 120.0, 54.0), place(130.0, 120.0, 40.0), place(670.0, 120.0, 40.0)];
+        let at_top = |x| Point { x, y: 120.0 };
+        let service = Place { at: at_top(400.0), radius: 54.0 };
+        let backup = Place { at: at_top(130.0), radius: 40.0 };
+        let operator = Place { at: at_top(670.0), radius: 40.0 };
+        let mut all = vec![service, backup, operator];
         let clients = params.count(&PARAMS, "clients");
         if clients > ROW_MAX {
-            all.extend(block(clients));
+            all.extend(client_grid(clients));
         } else {
             let radius = if clients <= 4 { 38.0 } else { 30.0 };
             let row = scene::row(clients, 500.0).into_iter();
@@ -99,11 +104,11 @@ impl Picture for RetryLesson {
     fn is_server(world: &World<Retry>, id: NodeId) -> bool {
         !world.protocol().is_client(id)
     }
-    /// Those to the service, and for a few clients all that are ever used.
+    /// Links to the service are drawn. With few clients, so are their links to the backup and the operator.
     fn is_linked(world: &World<Retry>, a: NodeId, b: NodeId) -> bool {
         let (retry, low, high) = (world.protocol(), a.min(b), a.max(b));
         if low == SERVICE {
-            return high == BACKUP || retry.clients <= 40;
+            return high == BACKUP || retry.clients <= LINKED_TO_SERVICE_MAX;
         }
         let to_others = (low == BACKUP && retry.backup) || low == OPERATOR;
         to_others && retry.is_client(high) && retry.clients <= LINKED_MAX
@@ -122,16 +127,21 @@ impl Picture for RetryLesson {
     }
 }
 
-fn block(clients: u16) -> Vec<Place> {
-    // Up to ten columns for up to forty, then as wide as the stage.
+fn client_grid(clients: u16) -> Vec<Place> {
+    const MARGIN: f64 = 30.0;
+    const HEIGHT_MAX: f64 = 300.0;
+    const MIDDLE_Y: f64 = 445.0;
     let columns = if clients <= 40 { 10 } else { 25 };
     let rows = clients.div_ceil(columns);
-    let apart = (STAGE.x - 60.0) / f64::from(columns);
-    let radius = f64::min(apart * 0.3, 16.0);
-    let down = f64::min(apart, 300.0 / f64::from(rows));
-    let top = 445.0 - down * (f64::from(rows) - 1.0) / 2.0;
+    let column_width = (STAGE.x - 2.0 * MARGIN) / f64::from(columns);
+    let radius = f64::min(column_width * 0.3, 16.0);
+    let row_height = f64::min(column_width, HEIGHT_MAX / f64::from(rows));
+    let top = MIDDLE_Y - row_height * (f64::from(rows) - 1.0) / 2.0;
     let at = |k: u16| Place {
-        at: Point { x: 30.0 + apart * (f64::from(k % columns) + 0.5), y: top + down * f64::from(k / columns) },
+        at: Point {
+            x: MARGIN + column_width * (f64::from(k % columns) + 0.5),
+            y: top + row_height * f64::from(k / columns),
+        },
         radius,
     };
     (0..clients).map(at).collect()
@@ -172,7 +182,8 @@ pub fn node(world: &World<Retry>, id: NodeId, lang: Lang, facts: &mut NodeFacts)
             facts.tint(client_tint(world.protocol(), client));
             if world.protocol().clients <= DETAILED_MAX {
                 let timer = client.ops.first().and_then(|op| plates::timer(slot, op));
-                facts.timer(timer).role(breaker_words(client, lang).0);
+                let (role, _) = breaker_labels(client, lang);
+                facts.timer(timer).role(role);
             }
             if id.0 < FIRST_CLIENT.0 + INSPECTED_MAX {
                 facts.inspect(|| client_rows(client, disk, lang));
@@ -208,7 +219,7 @@ pub fn is_open(client: &Client) -> bool {
 
 /// The state of a client's breaker: as its role, and for the State tab.
 #[rustfmt::skip]
-fn breaker_words(client: &Client, lang: Lang) -> (&'static str, &'static str) {
+fn breaker_labels(client: &Client, lang: Lang) -> (&'static str, &'static str) {
     match client.breaker.as_ref().map(Breaker::state) {
         None => ("", lang.pick("none", "无")),
         Some(BreakerState::Closed) => ("", lang.pick("closed", "闭合")),
@@ -281,7 +292,8 @@ fn client_rows(client: &Client, disk: &Disk, lang: Lang) -> Vec<ViewRow> {
     };
     let rate = client.breaker.as_ref().map(Breaker::failure_rate);
     let rate = rate.map_or_else(String::new, |(calls, percent)| format!(" ({percent} % / {calls})"));
-    let breaker = breaker_words(client, lang).1.to_owned() + &rate;
+    let (_, state) = breaker_labels(client, lang);
+    let breaker = state.to_owned() + &rate;
     let price = joined(client.price.map(|price| price.to_string()), "");
     let in_memory = |en, zh, value| memory_row(lang.pick(en, zh), value);
     let sequence = disk.sequence.to_string();

@@ -14,7 +14,7 @@ use kit::session::{Handled, MessageRow, NoteRow, Wanted, Wording};
 /// The row of a message. A call bears the number of its attempt, which is 0 if it goes straight to the backup.
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     let lang = wanted.lang();
-    let full = || described(message, lang);
+    let full = || describe(message, lang);
     kit::messages! { wanted, match message {
         Message::Call(call) if call.attempt <= 1 => {
             kind: Client, exchange: Asks, letters: "1", handler: "on_call",
@@ -74,26 +74,29 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     }}
 }
 
-/// A message in full. Several rows share each of these.
-fn described(message: &Message, lang: Lang) -> String {
+/// A message's full description, for the trace.
+fn describe(message: &Message, lang: Lang) -> String {
     let key = |Call { id, key, .. }: &Call| match key {
         Some(_) => say!(lang, "key {}-{}", "键 {}-{}", name(id.client), id.sequence),
         None => say!(lang, "no key", "没有键"),
     };
     phrases! { lang, match message {
         Message::Call(call) =>
-            say("{}, attempt {}, {}", "{}，第 {} 次尝试，{}", RetryLesson::request(&call.request, lang), call.attempt, key(call)),
+            say("{}, attempt {}, {}", "{}，第 {} 次尝试，{}",
+                RetryLesson::request(&call.request, lang), call.attempt, key(call)),
         Message::Answer { id, attempt, answer: said } =>
-            say("reply to request {}, attempt {attempt}: {}", "对请求 {} 第 {attempt} 次尝试的回复：{}", id.sequence, answer(said, lang)),
-        Message::Report { id, outcome: end } => say("report on request {}: {}", "上报请求 {}：{}", id.sequence, outcome(*end, lang)),
+            say("reply to request {}, attempt {attempt}: {}", "对请求 {} 第 {attempt} 次尝试的回复：{}",
+                id.sequence, answer(said, lang)),
+        Message::Report { id, outcome: end } =>
+            say("report on request {}: {}", "上报请求 {}：{}", id.sequence, outcome(*end, lang)),
         Message::Recorded { id } => say("request {} is in the log", "请求 {} 已记入日志", id.sequence),
     } }
 }
 
-/// The row of a note. Waiting is no band, since no note says that a reply has come. Nor does a note say whether
-/// a charge is the second: the property `charged-once` tells that.
+/// The row of a note. Waiting gets no band in the history strip, because no note marks its end. A double charge is not
+/// marked here either: the property `charged-once` reports it.
 pub fn note(note: &Note, world: Option<&World<Retry>>, lang: Lang) -> NoteRow {
-    let of = |id: &Key| {
+    let name_of = |id: &Key| {
         let (whose, n) = (name(id.client), id.sequence);
         say!(lang, "request {n} of {whose}", "{whose} 的请求 {n}")
     };
@@ -155,25 +158,26 @@ pub fn note(note: &Note, world: Option<&World<Retry>>, lang: Lang) -> NoteRow {
             rank: Minor, text: ("answers request {n} with the last price that it knows", "用上次的价格答复请求 {n}"),
         }
         Note::Charged { id, amount } => {
-            rank: Major, text: ("charges {amount} for {}", "为 {} 扣款 {amount}", of(id)),
+            rank: Major, text: ("charges {amount} for {}", "为 {} 扣款 {amount}", name_of(id)),
             timeline_mark: Commit, history_label: ("charged", "扣款"),
         }
         Note::KnownKey { id } => {
             rank: Major,
-            text: ("recognises {} by its key, and does not charge again", "凭幂等键认出 {}，不再扣款", of(id)),
+            text: ("recognises {} by its key, and does not charge again", "凭幂等键认出 {}，不再扣款", name_of(id)),
             history_label: ("key known", "认出了键"),
         }
         Note::Shed { id } => {
-            rank: Minor, text: ("has no room in its queue, and turns away {}", "队列已满，拒绝 {}", of(id)),
+            rank: Minor, text: ("has no room in its queue, and turns away {}", "队列已满，拒绝 {}", name_of(id)),
         }
         Note::Kept { id } => {
-            rank: Major, text: ("stores {}, to pass it on to the service later", "暂存 {}，准备稍后转交给服务", of(id)),
+            rank: Major,
+            text: ("stores {}, to pass it on to the service later", "暂存 {}，准备稍后转交给服务", name_of(id)),
             history_label: ("stored", "已暂存"),
         }
         Note::Settled { id } => {
-            rank: Minor, text: ("learns that the service has charged {}", "得知服务已为 {} 扣款", of(id)),
+            rank: Minor, text: ("learns that the service has charged {}", "得知服务已为 {} 扣款", name_of(id)),
         }
-        Note::Logged { id } => { rank: Detail, text: ("records the report on {}", "记下关于 {} 的上报", of(id)) }
+        Note::Logged { id } => { rank: Detail, text: ("records the report on {}", "记下关于 {} 的上报", name_of(id)) }
         Note::BreakerOpened => {
             rank: Major, text: ("opens its circuit breaker, and stops calling the service", "断开断路器，停止调用服务"),
             timeline_mark: Role,
@@ -233,8 +237,10 @@ impl Wording for RetryLesson {
             Reply::Accepted => say("accepted, will be charged", "已受理，稍后扣款"),
             Reply::Price { price, cached: false } => say("price {price}", "价格 {price}"),
             Reply::Price { price, cached: true } => say("last known price: {price}", "上次的价格 {price}"),
-            Reply::Failed { why, unknown: true } => say("{}; it may have been charged", "{}；可能已扣款", outcome(Outcome::Failed(*why), lang)),
-            Reply::Failed { why, unknown: false } => say("{}; nothing was charged", "{}；未扣款", outcome(Outcome::Failed(*why), lang)),
+            Reply::Failed { why, unknown: true } =>
+                say("{}; it may have been charged", "{}；可能已扣款", outcome(Outcome::Failed(*why), lang)),
+            Reply::Failed { why, unknown: false } =>
+                say("{}; nothing was charged", "{}；未扣款", outcome(Outcome::Failed(*why), lang)),
         } }
     }
     /// `pay 5`, `quote`.

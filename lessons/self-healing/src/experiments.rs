@@ -1,4 +1,5 @@
-//! The experiments and their formulas.
+//! Experiments on restart storms, wrongly killed workers, backoff and the restart limits of supervisors. Most draw the
+//! right formula and a common mistake beside the measurements. `trials.rs` has the runs.
 
 use super::trials::{self, seconds};
 use crate::protocol::Healing;
@@ -11,11 +12,20 @@ use kit::session::{Param, Params};
 use kit::sweep::{Formula, axis, lines, log_axis, wrong};
 use libm::{exp, pow};
 
+const WORKERS_MAX: u64 = 30;
+
 /// The colours of the series, in order.
 const TINTS: [Tint; 3] = [Tint(5), Tint(1), Tint(3)];
 
+/// The first series of each experiment that is not about a herd.
+const MEASURED: usize = 0;
+// The series of the experiments on a herd: many workers that start at once.
+const IMMEDIATE_RESTARTS: usize = 0;
+const WITH_BACKOFF: usize = 1;
+const LIMITED_STARTS: usize = 2;
+
 #[rustfmt::skip]
-static SPELL: [Param; 2] = [
+static PAUSE: [Param; 2] = [
     param!("threshold", 1..=10, default: 3,
         label: ("Failure threshold k", "失败阈值 k"),
         help: ("Missed probes in a row before a kill.", "终止之前连续失败的探测次数。")),
@@ -69,6 +79,7 @@ static LEVELS: [Param; 1] = [
         help: ("The number of supervisors above the worker.", "工作进程之上的监督者个数。")),
 ];
 
+/// The curve of the correct formula for a series.
 const fn right(series: usize, en: &'static str, zh: &'static str, value: Formula) -> Theory {
     Theory { label: Text::new(en, zh), tint: TINTS[series], about: Some(series), value }
 }
@@ -78,8 +89,8 @@ fn measured(_: &Params) -> Vec<Series> {
 }
 
 /// The threshold, the chance that a pause meets a probe, and the chance that it lasts for another period.
-fn spell(params: &Params, mean_s: f64) -> (f64, f64, f64) {
-    let chosen = params.of(&SPELL);
+fn pause_odds(params: &Params, mean_s: f64) -> (f64, f64, f64) {
+    let chosen = params.of(&PAUSE);
     let ratio = seconds(chosen.ms("period_ms")) / mean_s;
     (chosen.count("threshold").into(), (1.0 - exp(-ratio)) / ratio, exp(-ratio))
 }
@@ -102,11 +113,13 @@ fn restarts(params: &Params, until_s: f64) -> Option<f64> {
     Some(count)
 }
 
+/// The mean time until two exits fall within one window, if exits come at random, `mean_s` apart on average.
 fn lifetime(window_s: f64, mean_s: f64) -> Option<f64> {
     Some(mean_s * (1.0 + 1.0 / (1.0 - exp(-window_s / mean_s))))
 }
 
-/// A kubelet that restarts at once (series 0), with backoff (1), or with backoff and a limit (2).
+/// A kubelet that restarts at once, with backoff, or with backoff and as many concurrent starts as can meet the
+/// deadline.
 fn herd(params: &Params, series: usize, workers: u16) -> Healing {
     let chosen = params.of(&HERD);
     let mut healing = trials::probed(workers);
@@ -117,14 +130,14 @@ fn herd(params: &Params, series: usize, workers: u16) -> Healing {
     // A job that ends exactly at the deadline is too late.
     let fitting = u64::from(probing.lanes) * ((probing.startup.0 - 1) / probing.work.0);
     match series {
-        0 => probing.backoff.base = Micros::ZERO,
-        1 => {}
-        _ => probing.max_starting = fitting.min(30) as u8,
+        IMMEDIATE_RESTARTS => probing.backoff.base = Micros::ZERO,
+        WITH_BACKOFF => {}
+        _ => probing.max_starting = fitting.min(WORKERS_MAX) as u8,
     }
     healing
 }
 
-fn brakes(_: &Params) -> Vec<Series> {
+fn herd_series(_: &Params) -> Vec<Series> {
     lines(
         &TINTS,
         [
@@ -139,6 +152,7 @@ fn herd_sizes(_: &Params) -> Vec<f64> {
     (7..=30).map(f64::from).collect()
 }
 
+/// The startup jobs for each of the database's lanes.
 fn rounds(params: &Params, workers: f64) -> f64 {
     workers / f64::from(params.count(&HERD, "lanes"))
 }
@@ -152,12 +166,19 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         y: log_axis(Text::new("Time until all run (300 at most)", "全部恢复的用时（至多 300）"), "s"),
         params: &HERD,
         points: herd_sizes,
-        series: brakes,
-        trial: |params, series, n, _| Some(seconds(trials::redeploy(herd(params, series, n as u16)).0)),
+        series: herd_series,
+        trial: |params, series, n, _| {
+            let (took, _, _) = trials::redeploy(herd(params, series, n as u16));
+            Some(seconds(took))
+        },
         summary: Summary::Mean,
         theory: &[
-            right(2, "no work is wasted", "没有无用功", |params, n| Some(libm::ceil(rounds(params, n)) * seconds(params.ms(&HERD, "work_ms")))),
-            wrong(Text::new("“Always as fast as the jobs”", "“查询做完就恢复”"), |params, n| Some(rounds(params, n) * seconds(params.ms(&HERD, "work_ms")))),
+            right(LIMITED_STARTS, "no work is wasted", "没有无用功", |params, n| {
+                Some(libm::ceil(rounds(params, n)) * seconds(params.ms(&HERD, "work_ms")))
+            }),
+            wrong(Text::new("“Always as fast as the jobs”", "“查询做完就恢复”"), |params, n| {
+                Some(rounds(params, n) * seconds(params.ms(&HERD, "work_ms")))
+            }),
         ],
         trials: 1,
     },
@@ -168,10 +189,13 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         y: axis(Text::new("Kills", "终止次数"), ""),
         params: &HERD,
         points: herd_sizes,
-        series: brakes,
-        trial: |params, series, n, _| Some(trials::redeploy(herd(params, series, n as u16)).1.into()),
+        series: herd_series,
+        trial: |params, series, n, _| {
+            let (_, kills, _) = trials::redeploy(herd(params, series, n as u16));
+            Some(kills.into())
+        },
         summary: Summary::Mean,
-        theory: &[right(2, "no kills", "没有终止", |_, _| Some(0.0))],
+        theory: &[right(LIMITED_STARTS, "no kills", "没有终止", |_, _| Some(0.0))],
         trials: 1,
     },
     Experiment {
@@ -179,18 +203,21 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         title: Text::new("How often a pause gets a worker killed", "一次停顿导致误杀的概率"),
         x: axis(Text::new("Mean pause m", "平均停顿 m"), "s"),
         y: axis(Text::new("Share killed", "被终止的比例"), ""),
-        params: &SPELL,
+        params: &PAUSE,
         points: |_| (1..=12).map(|k| f64::from(5 * k)).collect(),
         series: measured,
-        trial: |params, _, mean_s, seed| Some(trials::spell_kills(params.count(&SPELL, "threshold") as u8, params.ms(&SPELL, "period_ms"), mean_s, seed).into()),
+        trial: |params, _, mean_s, seed| {
+            let threshold = params.count(&PAUSE, "threshold") as u8;
+            Some(trials::pause_kills(threshold, params.ms(&PAUSE, "period_ms"), mean_s, seed).into())
+        },
         summary: Summary::Share,
         theory: &[
-            right(0, "theory", "理论值", |params, mean_s| {
-                let (k, q, lasts) = spell(params, mean_s);
+            right(MEASURED, "theory", "理论值", |params, mean_s| {
+                let (k, q, lasts) = pause_odds(params, mean_s);
                 Some(q * pow(lasts, k - 1.0))
             }),
             wrong(Text::new("“Misses are independent”", "“各次失败相互独立”"), |params, mean_s| {
-                let (k, q, _) = spell(params, mean_s);
+                let (k, q, _) = pause_odds(params, mean_s);
                 Some(pow(q, k))
             }),
         ],
@@ -204,11 +231,17 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         params: &LOSS,
         points: |_| vec![10.0, 15.0, 20.0, 30.0, 40.0, 50.0, 60.0, 70.0, 80.0],
         series: measured,
-        trial: |params, _, percent, seed| Some(trials::probes_until_kill(params.count(&LOSS, "threshold") as u8, percent / 100.0, seed)),
+        trial: |params, _, percent, seed| {
+            Some(trials::probes_until_kill(params.count(&LOSS, "threshold") as u8, percent / 100.0, seed))
+        },
         summary: Summary::Mean,
         theory: &[
-            right(0, "theory", "理论值", |params, percent| Some((1.0 / all_fail(params, percent) - 1.0) / (1.0 - percent / 100.0))),
-            wrong(Text::new("“A broken streak is free”", "“中断的连败不算数”"), |params, percent| Some(1.0 / all_fail(params, percent))),
+            right(MEASURED, "theory", "理论值", |params, percent| {
+                Some((1.0 / all_fail(params, percent) - 1.0) / (1.0 - percent / 100.0))
+            }),
+            wrong(Text::new("“A broken streak is free”", "“中断的连败不算数”"), |params, percent| {
+                Some(1.0 / all_fail(params, percent))
+            }),
         ],
         trials: 1_000,
     },
@@ -226,8 +259,10 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         },
         summary: Summary::Mean,
         theory: &[
-            right(0, "sum of the pauses", "退避时间求和", restarts),
-            wrong(Text::new("“Pauses never grow”", "“等待时间不变”"), |params, until_s| Some(until_s / seconds(params.ms(&BACKOFF, "base_ms")))),
+            right(MEASURED, "sum of the pauses", "退避时间求和", restarts),
+            wrong(Text::new("“Pauses never grow”", "“等待时间不变”"), |params, until_s| {
+                Some(until_s / seconds(params.ms(&BACKOFF, "base_ms")))
+            }),
         ],
         trials: 1,
     },
@@ -239,14 +274,20 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         params: &RUN,
         points: |_| (1..=8).map(f64::from).collect(),
         series: measured,
-        trial: |params, _, restart, _| Some(trials::restart_time(Micros::from_s(params.number(&RUN, "run_s")), restart as u32)),
+        trial: |params, _, restart, _| {
+            Some(trials::restart_time(Micros::from_s(params.number(&RUN, "run_s")), restart as u32))
+        },
         summary: Summary::Mean,
         theory: &[
-            right(0, "sum of the runs and pauses", "运行与退避时间求和", |params, restart| {
+            right(MEASURED, "sum of the runs and pauses", "运行与退避时间求和", |params, restart| {
                 let run = f64::from(params.count(&RUN, "run_s"));
-                Some(run + (1..restart as u32).map(|i| run + (5.0 * pow(2.0, i.into())).min(300.0)).sum::<f64>())
+                // The first restart is immediate. The pauses are then 10 s, 20 s, 40 s, … up to 300 s.
+                let pause_s = |i: u32| (5.0 * pow(2.0, i.into())).min(300.0);
+                Some(run + (1..restart as u32).map(|i| run + pause_s(i)).sum::<f64>())
             }),
-            wrong(Text::new("“Every pause lasts 10 s”", "“每次都等 10 s”"), |params, restart| Some(restart * f64::from(params.count(&RUN, "run_s") + 10) - 10.0)),
+            wrong(Text::new("“Every pause lasts 10 s”", "“每次都等 10 s”"), |params, restart| {
+                Some(restart * f64::from(params.count(&RUN, "run_s") + 10) - 10.0)
+            }),
         ],
         trials: 1,
     },
@@ -258,10 +299,15 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         params: &WINDOW,
         points: |_| vec![2.0, 5.0, 10.0, 20.0, 30.0, 45.0, 60.0],
         series: measured,
-        trial: |params, _, mean_s, seed| Some(trials::time_to_give_up(1, Micros::from_s(params.number(&WINDOW, "max_t_s")), mean_s, seed)),
+        trial: |params, _, mean_s, seed| {
+            let (max_r, window) = (1, Micros::from_s(params.number(&WINDOW, "max_t_s")));
+            Some(trials::time_to_give_up(max_r, window, mean_s, seed))
+        },
         summary: Summary::Mean,
         theory: &[
-            right(0, "theory", "理论值", |params, mean_s| lifetime(params.count(&WINDOW, "max_t_s").into(), mean_s)),
+            right(MEASURED, "theory", "理论值", |params, mean_s| {
+                lifetime(params.count(&WINDOW, "max_t_s").into(), mean_s)
+            }),
             wrong(Text::new("“At the second exit”", "“第二次退出时”"), |_, mean_s| Some(2.0 * mean_s)),
         ],
         trials: 1_000,
@@ -274,7 +320,10 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         params: &[],
         points: |_| (1..=10).map(f64::from).collect(),
         series: measured,
-        trial: |_, _, max_r, seed| Some(trials::time_to_give_up(max_r as u16, Micros::from_s(6 * max_r as u64), 6.0, seed)),
+        trial: |_, _, max_r, seed| {
+            let (window, mean_s) = (Micros::from_s(6 * max_r as u64), 6.0);
+            Some(trials::time_to_give_up(max_r as u16, window, mean_s, seed))
+        },
         summary: Summary::Mean,
         theory: &[wrong(Text::new("“Only the ratio counts”", "“只有比值重要”"), |_, _| lifetime(6.0, 6.0))],
         trials: 1_000,
@@ -290,8 +339,12 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         trial: |params, _, max_r, _| Some(trials::starts_below(params.count(&LEVELS, "levels"), max_r as u16).into()),
         summary: Summary::Mean,
         theory: &[
-            right(0, "theory", "理论值", |params, max_r| Some(pow(max_r + 1.0, params.count(&LEVELS, "levels").into()))),
-            wrong(Text::new("“Only restarts multiply”", "“只有重启次数相乘”"), |params, max_r| Some(pow(max_r, params.count(&LEVELS, "levels").into()))),
+            right(MEASURED, "theory", "理论值", |params, max_r| {
+                Some(pow(max_r + 1.0, params.count(&LEVELS, "levels").into()))
+            }),
+            wrong(Text::new("“Only restarts multiply”", "“只有重启次数相乘”"), |params, max_r| {
+                Some(pow(max_r, params.count(&LEVELS, "levels").into()))
+            }),
         ],
         trials: 1,
     },
@@ -305,8 +358,9 @@ mod tests {
     /// the trials refute the mistake.
     fn check(id: &str, settings: &[(&str, i64)], x: f64, known: f64) -> bool {
         let trials = testkit::Trials::named(&EXPERIMENTS, id, settings);
-        let sample = trials.sample_of_ended(0, x, trials.experiment.trials);
+        let sample = trials.sample_of_ended(MEASURED, x, trials.experiment.trials);
         let testkit::Trials { experiment, params } = trials;
+        // A 95 % confidence interval is 3.92 standard errors wide.
         let fits = |value: f64| (sample.value - value).abs() <= 3.0 * (sample.high - sample.low) / 3.92;
         assert!(fits(known), "{id} {settings:?} at {x}: {sample:?}");
         let (mistake, formulas) = experiment.theory.split_last().unwrap();
@@ -373,7 +427,9 @@ mod tests {
 
     #[test]
     fn only_a_limit_prevents_all_kills() {
-        for (series, workers, kills) in [(0, 19.0, 610.0), (1, 30.0, 162.0), (2, 30.0, 0.0)] {
+        for (series, workers, kills) in
+            [(IMMEDIATE_RESTARTS, 19.0, 610.0), (WITH_BACKOFF, 30.0, 162.0), (LIMITED_STARTS, 30.0, 0.0)]
+        {
             testkit::gives(&EXPERIMENTS[1], &[], (series, 1), &[(workers, kills, 0.0)]);
         }
     }
@@ -386,13 +442,13 @@ mod tests {
             (took.as_ms(), kills, up)
         };
         assert_eq!(
-            [9, 12, 15, 17, 18, 19].map(|n| run(0, n)),
+            [9, 12, 15, 17, 18, 19].map(|n| run(IMMEDIATE_RESTARTS, n)),
             [(4_500, 0, 9), (7_500, 3, 12), (11_500, 8, 15), (16_500, 16, 17), (21_500, 25, 18), (300_000, 610, 9)]
         );
-        assert_eq!([15, 20, 30].map(|n| run(1, n)), [(11_800, 8, 15), (30_600, 41, 20), (166_600, 162, 30)]);
-        assert_eq!([20, 30].map(|n| run(2, n)), [(10_000, 0, 20), (15_000, 0, 30)]);
+        assert_eq!([15, 20, 30].map(|n| run(WITH_BACKOFF, n)), [(11_800, 8, 15), (30_600, 41, 20), (166_600, 162, 30)]);
+        assert_eq!([20, 30].map(|n| run(LIMITED_STARTS, n)), [(10_000, 0, 20), (15_000, 0, 30)]);
         assert_eq!((EXPERIMENTS[0].theory[0].value)(&params, 30.0), Some(15.0));
         let patient = params.with(&HERD, "startup_ms", 15_000).unwrap();
-        assert_eq!(trials::redeploy(herd(&patient, 0, 19)), (Micros::from_ms(9_500), 0, 19));
+        assert_eq!(trials::redeploy(herd(&patient, IMMEDIATE_RESTARTS, 19)), (Micros::from_ms(9_500), 0, 19));
     }
 }

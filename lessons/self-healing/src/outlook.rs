@@ -1,21 +1,22 @@
 //! What can still be repaired, given who runs and who reaches whom.
 
-use crate::parts::{FIRST, ROOT, SECOND, System, hosts, in_service, is_in, is_root_down, name};
+use crate::parts::{FIRST, NO_BUG, ROOT, SECOND, System, hosts, in_service, is_in, is_root_down, name};
 use crate::protocol::{CACHES, CONTROLLERS, Mode, Phase, STORE};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 use kit::session::{Gauge, Outlook};
 use kit::{hears, is_awake, is_down, joined, talks};
 
-/// A phone has room for so many sentences, each with so many names.
+/// The most sentences that fit on a phone.
 const SENTENCES_MAX: usize = 3;
+/// A sentence about more nodes gives their number instead of their names.
 const NAMES_MAX: usize = 6;
 
-/// The gravest shortfalls, or else that there is none.
+/// Lists what cannot be repaired now, worst first, or says that everything can be.
 pub fn outlook(world: &System, lang: Lang) -> Outlook {
     let (healing, mut all, mut pin) = (world.protocol(), Vec::new(), None);
-    // The names of such nodes replace the `@`.
-    let mut tell = |en, zh, is: &dyn Fn(NodeId) -> bool| {
+    // Adds the sentence if any node satisfies `is`. The names of those nodes replace the `@`.
+    let mut report = |en, zh, is: &dyn Fn(NodeId) -> bool| {
         let ids: Vec<NodeId> = world.ids().filter(|id| is(*id)).collect();
         let names = match ids.len() {
             0 => return,
@@ -26,64 +27,72 @@ pub fn outlook(world: &System, lang: Lang) -> Outlook {
         all.push(str::replace(lang.pick(en, zh), '@', &names));
     };
     let is_orphan = |id| healing.parent(id).is_some_and(|parent| !talks(world, parent, id));
-    let misses = |id: NodeId, other| id.0 < healing.workers && is_awake(world, id) && !talks(world, id, other);
+    let worker_cannot_reach =
+        |id: NodeId, other| id.0 < healing.workers && is_awake(world, id) && !talks(world, id, other);
+    // Each arm reports its problems, and yields the sentence to show if there are none.
     let (en, zh) = match healing.mode {
         Mode::Supervisor => {
-            tell("@ has given up, and only a person can start it.", "@ 已放弃，只能由人来启动。", &|id| {
+            report("@ has given up, and only a person can start it.", "@ 已放弃，只能由人来启动。", &|id| {
                 id == ROOT && is_root_down(world)
             });
-            tell(
+            report(
                 "The whole machine is down at @. Supervisors restart only processes, so you must restart it.",
                 "@ 整台机器宕机了。监督者只能重启进程，机器要由你来重启。",
                 &|id| is_down(world, id),
             );
-            tell(
+            report(
                 "No supervisor can see or repair an exit at @.",
                 "监督者无法发现并修复 @ 的退出。",
                 &|id| is_orphan(id) && !is_down(world, id),
             );
-            tell("@ cannot get an answer from W1.", "@ 得不到 W1 的答复。", &|id| {
-                id == SECOND && misses(id, FIRST)
+            report("@ cannot get an answer from W1.", "@ 得不到 W1 的答复。", &|id| {
+                id == SECOND && worker_cannot_reach(id, FIRST)
             });
             ("Every supervisor reaches its children, and can restart them.", "每个监督者都能联系并重启自己的子进程。")
         }
         Mode::Probes => {
             let (kubelet, balancer) = (healing.kubelet(), healing.balancer());
-            tell(
+            report(
                 "The whole machine is down at @. K restarts only processes, so you must restart it.",
                 "@ 整台机器宕机了。K 只能重启进程，机器要由你来重启。",
                 &|id| id.0 < healing.workers && is_down(world, id),
             );
-            tell("K cannot check or restart @.", "K 无法检查或重启 @。", &|id| {
+            report("K cannot check or restart @.", "K 无法检查或重启 @。", &|id| {
                 is_orphan(id) && !is_down(world, id)
             });
-            tell(
+            report(
                 "Without the database, @ cannot start or stay ready.",
                 "连不上数据库，@ 无法启动或保持就绪。",
-                &|id| misses(id, healing.database()),
+                &|id| worker_cannot_reach(id, healing.database()),
             );
-            tell("@ cannot learn which workers are ready.", "@ 无法得知哪些进程就绪。", &|id| {
+            report("@ cannot learn which workers are ready.", "@ 无法得知哪些进程就绪。", &|id| {
                 id == balancer && !hears(world, kubelet, id)
             });
-            tell("B cannot get an answer from @.", "B 得不到 @ 的答复。", &|id| misses(id, balancer));
+            report("B cannot get an answer from @.", "B 得不到 @ 的答复。", &|id| {
+                worker_cannot_reach(id, balancer)
+            });
             (
                 "K can check and restart every worker, and each reaches the database.",
                 "K 能检查并重启每个进程，各进程也都连得上数据库。",
             )
         }
         Mode::Reconcile => {
-            let is_fed = |cache, id| hears(world, STORE, cache) && hears(world, cache, id);
-            tell("@ cannot get new plans.", "@ 收不到新计划。", &|id| {
-                id < STORE && is_awake(world, id) && hosts(world).any(|(host, it)| host == id && !is_fed(it.cache, id))
+            let is_host = |id: NodeId| id < STORE;
+            let gets_snapshots = |cache, id| hears(world, STORE, cache) && hears(world, cache, id);
+            report("@ cannot get new plans.", "@ 收不到新计划。", &|id| {
+                is_host(id)
+                    && is_awake(world, id)
+                    && hosts(world).any(|(host, it)| host == id && !gets_snapshots(it.cache, id))
             });
-            tell(
+            report(
                 "The store cannot hear from @, or know what still runs there.",
                 "存储收不到 @ 的消息，无从得知那里还在运行什么。",
-                &|id| id < STORE && !hears(world, id, STORE),
+                &|id| is_host(id) && !hears(world, id, STORE),
             );
-            tell("@ cannot update the plan.", "@ 无法更新计划。", &|id| {
-                id >= CONTROLLERS[0]
-                    && !(is_fed(CACHES[usize::from(id == CONTROLLERS[1])], id) && hears(world, id, STORE))
+            report("@ cannot update the plan.", "@ 无法更新计划。", &|id| {
+                let is_controller = id >= CONTROLLERS[0];
+                let own_cache = CACHES[usize::from(id == CONTROLLERS[1])];
+                is_controller && !(gets_snapshots(own_cache, id) && hears(world, id, STORE))
             });
             (
                 "Both controllers can update the plan, and every host can get it.",
@@ -91,14 +100,14 @@ pub fn outlook(world: &System, lang: Lang) -> Outlook {
             )
         }
     };
-    tell("No restart can remove the bug in @.", "重启无法消除 @ 的缺陷。", &|id| {
-        world.slots()[id.index()].lie.0 != 0
+    report("No restart can remove the bug in @.", "重启无法消除 @ 的缺陷。", &|id| {
+        world.slots()[id.index()].lie != NO_BUG
     });
     all.truncate(SENTENCES_MAX);
     Outlook::new(pin, if all.is_empty() { lang.pick(en, zh).to_owned() } else { all.join(lang.pick(" ", "")) })
 }
 
-/// The gravest thing that a side lacks.
+/// The label of one side of a partition: the most important node that it cannot reach.
 pub fn side(world: &System, nodes: &[NodeId], lang: Lang) -> Option<&'static str> {
     let healing = world.protocol();
     let lacks = |other| !nodes.iter().any(|id| talks(world, *id, other));
@@ -119,7 +128,8 @@ pub fn side(world: &System, nodes: &[NodeId], lang: Lang) -> Option<&'static str
     })
 }
 
-/// No note tells that a worker has left the service, or that a replica has started or stopped.
+/// How many workers or replicas serve. The explanation of a fault needs this figure, since no note reports that a
+/// worker has left the service, or that a replica has started or stopped.
 pub fn gauge(world: &System, lang: Lang) -> Gauge {
     let (en, zh, count) = match world.protocol().mode {
         Mode::Supervisor => (
@@ -138,5 +148,6 @@ pub fn gauge(world: &System, lang: Lang) -> Gauge {
             hosts(world).flat_map(|(_, host)| host.running).flatten().count(),
         ),
     };
-    Gauge::new(lang.pick(en, zh), count as u32, "", 1)
+    let (unit, noticeable_change) = ("", 1);
+    Gauge::new(lang.pick(en, zh), count as u32, unit, noticeable_change)
 }

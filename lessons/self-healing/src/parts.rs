@@ -5,7 +5,7 @@ use crate::protocol::{
 };
 use engine::checks::Monitor;
 use engine::i18n::Text;
-use engine::sim::{Micros, NodeId, Record, World};
+use engine::sim::{Lie, Micros, NodeId, Record, World};
 use kit::seen;
 
 pub type System = World<Healing>;
@@ -14,18 +14,29 @@ pub type Records = [Record<Healing>];
 /// The first two workers or hosts.
 pub const FIRST: NodeId = NodeId(0);
 pub const SECOND: NodeId = NodeId(1);
+/// The other two workers of the supervision tree.
+pub const THIRD: NodeId = NodeId(2);
+pub const FOURTH: NodeId = NodeId(3);
 /// The supervisors of the lesson's tree.
 pub const S1: NodeId = NodeId(4);
 pub const S2: NodeId = NodeId(5);
 pub const ROOT: NodeId = NodeId(6);
 /// The names of the replicas.
 pub const REPLICAS: [&str; NAMES] = ["x", "y", "z"];
+/// The index of replica x.
+pub const REPLICA_X: usize = 0;
+/// A worker's bug is modelled as a [`Lie`]. This value means that it has none.
+pub const NO_BUG: Lie = Lie(0);
+/// This many failures in a row are a crash loop.
+pub const CRASH_LOOP_FAILURES: u32 = 5;
 
-/// A monitor for a condition. The function pointer lets all such monitors share their code.
+/// A monitor that hits when `holds` is true. The function pointer lets all such monitors share their code.
 pub fn once(text: Text, holds: fn(&System, &Records) -> bool) -> impl Monitor<Healing> {
     seen(text, holds)
 }
 
+/// A node's name. Workers and hosts are numbered. After them come the supervisors and the root; or the kubelet, the
+/// database and the balancer; or the store, its caches and the controllers.
 pub fn name(world: &System, id: NodeId) -> String {
     let healing = world.protocol();
     let (letter, count, others): (_, _, &[&str]) = match healing.mode {
@@ -33,7 +44,7 @@ pub fn name(world: &System, id: NodeId) -> String {
         Mode::Probes => ("P", healing.workers, &["K", "D", "B"]),
         Mode::Reconcile => ("H", STORE.0, &["A", "A1", "A2", "R1", "R2"]),
     };
-    let other = id.0.checked_sub(count).and_then(|place| others.get(usize::from(place)));
+    let other = id.0.checked_sub(count).and_then(|index| others.get(usize::from(index)));
     other.map_or_else(|| format!("{letter}{id}"), |name| (*name).to_owned())
 }
 
@@ -87,10 +98,10 @@ pub fn kubelet(world: &System) -> Option<&Kubelet> {
     }
 }
 
-/// The number of workers with at least five failures in a row.
+/// The number of workers in a crash loop.
 pub fn looping(world: &System) -> usize {
     let children = &disk(world, world.protocol().kubelet()).children;
-    children.iter().filter(|child| child.failures >= 5).count()
+    children.iter().filter(|child| child.failures >= CRASH_LOOP_FAILURES).count()
 }
 
 /// A bit for each worker that the balancer sends requests to.

@@ -1,4 +1,4 @@
-//! The claims of each design.
+//! Chooses the properties for supervisors, probes or reconciliation, and adds faults to the random search.
 
 mod plans;
 mod restarts;
@@ -53,7 +53,7 @@ impl Claims for This {
         }
     }
 
-    /// One plan in four crashes the balancer, or crashes a host that the operator then declares lost.
+    /// One random run in four crashes the balancer, or crashes a host that the operator then declares lost.
     fn further_faults(params: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
         let healing = Self::protocol(params);
         if healing.mode == Mode::Supervisor || random.below(4) > 0 {

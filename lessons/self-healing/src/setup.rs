@@ -201,6 +201,7 @@ fn probing(params: &Params) -> Probing {
             reset: seconds(params, "reset_s"),
             jitter: chosen.is_on("jitter"),
         },
+        // A start also takes four messages, each of up to 1½ mean delays.
         work: ms("work_ms").min(ms("startup_ms") - delays(params, 7)),
         lanes: count("lanes"),
     }
@@ -228,6 +229,7 @@ impl Lesson for This {
         let (mode, resync) = (mode(params), chosen.ms("resync_ms"));
         Healing {
             mode,
+            // In the tree, the workers are the nodes before S1.
             workers: if mode == Mode::Probes { chosen.count("workers") } else { S1.0 },
             tree: Tree {
                 parents: vec![S1, S1, S1, S2, ROOT, ROOT],
@@ -253,11 +255,15 @@ impl Lesson for This {
         delays(params, 20).max(Micros::from_s(1))
     }
     fn offers(params: &Params, key: &str, value: i64) -> bool {
+        // Values of `variant` are row numbers in `broken!`.
+        const NONE: i64 = 0;
+        const NEVER_GIVES_UP: i64 = 1;
+        const STALE_WRITE: i64 = 5;
         let needed = match (key, value) {
-            ("mode" | "latency_ms", _) | ("variant" | "rule", 0) => return true,
+            ("mode" | "latency_ms", _) | ("variant" | "rule", NONE) => return true,
             ("rule", _) => return mode(params) != Mode::Supervisor,
-            ("strategy" | "max_r" | "max_t_s" | "let_it_crash", _) | ("variant", 1) => Mode::Supervisor,
-            ("resync_ms" | "force" | "grace_s", _) | ("variant", 5..) => Mode::Reconcile,
+            ("strategy" | "max_r" | "max_t_s" | "let_it_crash", _) | ("variant", NEVER_GIVES_UP) => Mode::Supervisor,
+            ("resync_ms" | "force" | "grace_s", _) | ("variant", STALE_WRITE..) => Mode::Reconcile,
             _ => Mode::Probes,
         };
         mode(params) == needed

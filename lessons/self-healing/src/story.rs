@@ -1,4 +1,4 @@
-//! The teaching, and what the three stories share.
+//! Lists the lesson's stories, tasks, experiments and requests, and has the helpers that the three stories share.
 
 mod probes;
 mod reconciliation;
@@ -46,6 +46,7 @@ impl Teaching for This {
                 offer(true, S1, &Strategy::ALL.map(Request::Strategy));
             }
             Mode::Probes => {
+                // With the default timings and no backoff or limit, more than 18 workers never finish restarting.
                 let (kubelet, is_crowd) = (healing.kubelet(), healing.workers > 18);
                 offer(true, healing.balancer(), &[Request::Ask]);
                 offer(is_crowd, kubelet, &[Redeploy(12), Redeploy(18)]);
@@ -68,6 +69,7 @@ fn redeploy(world: &System) -> Request {
     Request::Redeploy(world.protocol().workers as u8)
 }
 
+/// A card's request to a node, once `is_due` holds and the node is healthy.
 fn request(world: &System, is_due: bool, id: NodeId, request: Request) -> Option<Input> {
     (is_due && is_well(world, id)).then(|| ask(id, &request))
 }
@@ -79,7 +81,7 @@ fn fault(world: &System, id: NodeId, fault: NodeFault) -> Option<Input> {
     (is_new && world.check(&input).is_ok()).then_some(input)
 }
 
-/// The latest such messages of a node, one for each receiver.
+/// The latest messages of a node that satisfy `is`, one for each receiver.
 fn sent_by(seen: &Seen<'_, Healing>, from: NodeId, is: fn(&Message) -> bool) -> Option<Subject> {
     seen.messages(|it| it.from == from && is(it.payload))
 }

@@ -1,8 +1,9 @@
-//! The tasks, and the stored runs that refute common mistakes.
+//! Tasks that make a supervisor give up, get healthy workers killed, cause or avoid a restart storm, and run a replica
+//! twice; and the stored runs that refute common mistakes about automatic repair.
 
 use super::SelfHealingLesson as This;
 use super::parts::{
-    FIRST, ROOT, Records, System, all_run, disk, images, is_in, is_root_down, kubelet, looping, record,
+    FIRST, REPLICA_X, ROOT, Records, System, all_run, disk, images, is_in, is_root_down, kubelet, looping, record,
 };
 use crate::protocol::{Cause, Healing, Note, Outcome, Phase, Status};
 use engine::sim::Micros;
@@ -10,10 +11,11 @@ use kit::session::{Refutation, Task};
 use kit::{Memory, Setting, given, mistake, notes, task, when_lasting};
 
 const PROBES: &[Setting] = given!["mode" = "probes", "variant" = "none"];
+/// Workers that may all start at once, and queue at one slow database.
 const HERD: &[Setting] = given![PROBES; "max_starting" = 0, "startup_ms" = 4900, "work_ms" = 500, "lanes" = 1];
 const STORM: &[Setting] = given![HERD; "workers" = 19, "base_ms" = 0, "latency_ms" = 5];
 /// The time allowed for redeploying a herd.
-const CALM: Micros = Micros::from_s(16);
+const REDEPLOY_WITHIN: Micros = Micros::from_s(16);
 
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Healing>> {
@@ -25,7 +27,7 @@ pub fn tasks() -> Vec<Task<Healing>> {
         }),
         task!("kill-the-healthy", settings: [PROBES;], breaks "slow-killed"),
         task!("outlast", settings: [PROBES;], |world, _| {
-            // As a milestone, this would be ticked by four misses at a threshold of four.
+            // Not a milestone: it would then be ticked together with the next line, even at a threshold of four.
             threshold(world) > 4 || has_outlasted(world)
                 => ("K's threshold is above four: {} now", "K 的失败阈值大于四：目前为 {}", threshold(world));
             milestone misses(world) >= 4
@@ -36,26 +38,32 @@ pub fn tasks() -> Vec<Task<Healing>> {
             never world.last_fault().is_some() => ("no fault is injected", "没有注入任何故障");
             looping(world) >= 10
                 => ("ten workers have failed five times in a row: {} now", "十个进程连续失败五次：目前为 {}", looping(world));
-            kills(step, Cause::Startup) > 0 => ("K is still killing workers that start too slowly", "K 仍在终止启动超时的进程");
+            kills(step, Cause::Startup) > 0
+                => ("K is still killing workers that start too slowly", "K 仍在终止启动超时的进程");
         }),
         task!("calm", settings: [HERD; "workers" = 30], |world, _, it: Redeployment| {
             it.at.is_some() => ("all 30 workers are redeployed at once", "30 个进程同时重新部署");
-            it.at.is_some() && all_run(world) => ("all of them run again: {} now", "它们全部恢复运行：目前为 {}", running(world));
-            it.at.is_some_and(|at| world.now() - at <= CALM)
+            it.at.is_some() && all_run(world)
+                => ("all of them run again: {} now", "它们全部恢复运行：目前为 {}", running(world));
+            it.at.is_some_and(|at| world.now() - at <= REDEPLOY_WITHIN)
                 => ("at most 16 seconds have passed: {} now", "用时不超过 16 秒：目前为 {}", it.age_s(world));
         }),
         task!("two-run", settings: ["mode" = "reconcile", "variant" = "none", "force" = "on"], breaks "two-run"),
         task!("break-intensity", settings: ["mode" = "supervisor", "variant" = "never-gives-up"], breaks "escalates"),
-        task!("break-liveness", settings: ["mode" = "probes", "variant" = "dependency-in-liveness"], breaks "kills-only-hung"),
+        task!("break-liveness",
+            settings: ["mode" = "probes", "variant" = "dependency-in-liveness"], breaks "kills-only-hung"),
         task!("break-backoff", settings: ["mode" = "probes", "variant" = "no-backoff"], breaks "restart-rate"),
         task!("break-startup", settings: ["mode" = "probes", "variant" = "no-startup-probe"], breaks "spares-starting"),
         task!("break-store", settings: ["mode" = "reconcile", "variant" = "stale-write"], breaks "no-older-version"),
-        task!("break-host", settings: ["mode" = "reconcile", "variant" = "older-version", "force" = "off"], breaks "one-instance"),
+        task!("break-host",
+            settings: ["mode" = "reconcile", "variant" = "older-version", "force" = "off"], breaks "one-instance"),
         task!("build-restart", settings: [PROBES; "rule" = "restart"], |_, step| {
-            kills(step, Cause::Liveness) > 0 => ("K kills a worker that fails its liveness checks", "K 终止一个存活检查失败的进程");
+            kills(step, Cause::Liveness) > 0
+                => ("K kills a worker that fails its liveness checks", "K 终止一个存活检查失败的进程");
         }),
-        task!("build-plan", settings: ["mode" = "reconcile", "variant" = "none", "force" = "off", "rule" = "plan"], |world, _| {
-            images(world, 0).any(|image| image > 1) => ("replica x runs the new image", "副本 x 运行新镜像");
+        task!("build-plan",
+            settings: ["mode" = "reconcile", "variant" = "none", "force" = "off", "rule" = "plan"], |world, _| {
+            images(world, REPLICA_X).any(|image| image > 1) => ("replica x runs the new image", "副本 x 运行新镜像");
         }),
     ]
 }
@@ -65,11 +73,14 @@ pub fn refutations() -> Vec<Refutation<Healing>> {
     vec![
         mistake!("no-human", script: "root-down", settings: [], solves "root-down"),
         mistake!("restart-cures", script: "crash-loop", settings: [PROBES;], breaks "crash-loop"),
-        mistake!("more-checks", script: "break-liveness", settings: ["mode" = "probes", "variant" = "dependency-in-liveness"], breaks "kills-only-hung"),
+        mistake!("more-checks", script: "break-liveness",
+            settings: ["mode" = "probes", "variant" = "dependency-in-liveness"], breaks "kills-only-hung"),
         mistake!("silent-is-dead", script: "kill-the-healthy", settings: [PROBES;], breaks "slow-killed"),
         mistake!("sooner", script: "storm", settings: [STORM;], solves "storm"),
-        mistake!("sees-all", script: "sees-all", settings: [PROBES;], when_lasting::<Healing>(Micros::from_s(2), runs_on)),
-        mistake!("last-is-newest", script: "break-store", settings: ["mode" = "reconcile", "variant" = "stale-write"], breaks "no-older-version"),
+        mistake!("sees-all", script: "sees-all",
+            settings: [PROBES;], when_lasting::<Healing>(Micros::from_s(2), runs_despite_kill)),
+        mistake!("last-is-newest", script: "break-store",
+            settings: ["mode" = "reconcile", "variant" = "stale-write"], breaks "no-older-version"),
     ]
 }
 
@@ -109,8 +120,11 @@ fn histories(world: &System) -> impl Iterator<Item = &[Outcome]> {
     kubelet(world).into_iter().flat_map(|it| &it.probes).map(|it| &it.history[..])
 }
 
+/// Whether a worker has missed four probes in a row, and then answered one.
 fn has_outlasted(world: &System) -> bool {
-    histories(world).any(|it| matches!(it.split_last(), Some((last, before)) if *last != Outcome::Missed && before == [Outcome::Missed; 4]))
+    histories(world).any(|history| {
+        history.split_last().is_some_and(|(last, before)| *last != Outcome::Missed && before == [Outcome::Missed; 4])
+    })
 }
 
 /// The most probes that a worker has just missed in a row.
@@ -120,6 +134,6 @@ fn misses(world: &System) -> usize {
 }
 
 /// Whether P1 runs although K has decided to kill it.
-fn runs_on(world: &System) -> bool {
+fn runs_despite_kill(world: &System) -> bool {
     is_in(world, FIRST, Phase::Running) && record(world, FIRST).is_some_and(|child| child.status == Status::Stopping)
 }

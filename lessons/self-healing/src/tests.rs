@@ -1,7 +1,7 @@
 //! Whole runs of the three designs, and runs that the monitors must catch.
 
 use super::SelfHealingLesson as This;
-use super::parts::{FIRST, S1, SECOND, System, all_run, images, is_reconciled, record};
+use super::parts::{FIRST, REPLICA_X, S1, SECOND, System, all_run, images, is_reconciled, record};
 use super::setup::PARAMS;
 use crate::protocol::{Cause, Healing, Note, Request, STORE};
 use engine::checks::{Verdict, Watch};
@@ -48,7 +48,7 @@ fn played_by(healing: Healing, settings: &[Setting], script: &str) -> Played {
 }
 
 impl Played {
-    /// The starts and kills after the first second, by node number.
+    /// The starts and kills after the first second: "-3 +2" means that node 3 was killed, and then node 2 started.
     fn commands(&self) -> String {
         let first = self.trace.partition_point(|record| record.at < Micros::from_s(1));
         let words = notes(&self.trace[first..]).filter_map(|(_, note)| match note {
@@ -59,6 +59,7 @@ impl Played {
         words.collect::<Vec<_>>().join(" ")
     }
 
+    /// The properties that no longer apply, because their assumption is broken.
     fn unclaimed(&self) -> Vec<&'static str> {
         ids(&self.watches, |verdict| matches!(verdict, Verdict::Unclaimed(..)))
     }
@@ -77,13 +78,13 @@ fn each_strategy_restarts_its_own_set_in_order() {
 
 #[test]
 fn a_strategy_or_a_crash_repairs_the_stale_reference() {
-    let witnessed = |settings: &[Setting]| {
+    let fulfilled = |settings: &[Setting]| {
         let run = played(settings, "2s request W1 exit; 8s end");
         ids(&run.watches, |verdict| matches!(verdict, Verdict::Witnessed(..)))
     };
-    assert_eq!(witnessed(&[]), ["dangling", "up-again"]);
-    assert_eq!(witnessed(given!["strategy" = "rest_for_one"]), ["up-again"]);
-    assert_eq!(witnessed(given!["let_it_crash" = "on", "max_r" = 2]), ["up-again"]);
+    assert_eq!(fulfilled(&[]), ["dangling", "up-again"]);
+    assert_eq!(fulfilled(given!["strategy" = "rest_for_one"]), ["up-again"]);
+    assert_eq!(fulfilled(given!["let_it_crash" = "on", "max_r" = 2]), ["up-again"]);
 }
 
 #[test]
@@ -154,7 +155,7 @@ fn a_silent_host_keeps_its_replica_until_it_is_declared_lost() {
 #[test]
 fn a_host_declared_lost_is_excused_only_until_it_has_caught_up() {
     let behind = played(RECONCILE, "1s crash H1; 1s cut A>A2; 2s request A forget H1; 3s restart H1; 5s end");
-    assert_eq!(images(&behind.world, 0).count(), 2);
+    assert_eq!(images(&behind.world, REPLICA_X).count(), 2);
     assert_eq!(behind.violated(), [""; 0]);
     assert_eq!(behind.unclaimed(), ["one-instance"]);
     let caught_up = played(
@@ -181,7 +182,8 @@ fn unlimited_starts_and_surplus_replicas_are_caught() {
     assert_eq!(played(unlimited, "1s request K redeploy 4; 2s end").violated(), ["admission"]);
     let mut small = played(RECONCILE, "1s request A scale 1; 2s end");
     let large = played(RECONCILE, "1s request A scale 3; 2s end");
-    small.watches[2].observe(&large.world, &[]);
+    let no_surplus = &mut small.watches[2];
+    no_surplus.observe(&large.world, &[]);
     assert_eq!(small.violated(), ["no-surplus"]);
 }
 

@@ -17,7 +17,9 @@ const STREAM: u64 = 1 << 40;
 #[derive(Default)]
 struct Counts {
     kills: u32,
+    /// Starts of the first worker.
     starts: u32,
+    /// Completed starts of any process.
     ups: u32,
 }
 
@@ -42,7 +44,7 @@ impl Trial {
     }
 
     /// Runs until the condition holds, but not beyond the given time. Returns whether it holds.
-    fn reaches(&mut self, until: Micros, done: impl Fn(&Counts) -> bool) -> bool {
+    fn run_until(&mut self, until: Micros, done: impl Fn(&Counts) -> bool) -> bool {
         while !done(&self.counts) {
             if self.world.next_at().is_none_or(|at| at > until) {
                 return false;
@@ -54,9 +56,9 @@ impl Trial {
 
     /// Applies an input at the given time, with all its immediate consequences.
     fn act(&mut self, at: Micros, input: &Input) {
-        self.reaches(at, |_| false);
+        self.run_until(at, |_| false);
         self.world.apply(input, at, &mut self.counts);
-        self.reaches(at, |_| false);
+        self.run_until(at, |_| false);
     }
 }
 
@@ -86,14 +88,14 @@ fn chain(levels: u16, max_r: u16, max_t: Micros) -> Trial {
 }
 
 /// Whether a pause of random length gets a worker killed.
-pub fn spell_kills(threshold: u8, period: Micros, mean_s: f64, seed: u64) -> bool {
+pub fn pause_kills(threshold: u8, period: Micros, mean_s: f64, seed: u64) -> bool {
     let mut healing = probed(1);
     let probing = &mut healing.probing;
     (probing.threshold, probing.period, probing.timeout) = (threshold, period, Micros(1));
     let (mut trial, mut random) = (Trial::new(healing, seed), Random::stream(seed, STREAM));
     let from = random.span(Micros::ZERO, period);
     trial.act(from, &Input::node(FIRST, NodeFault::Pause));
-    trial.reaches(from + exponential(&mut random, mean_s), |counts| counts.kills > 0)
+    trial.run_until(from + exponential(&mut random, mean_s), |counts| counts.kills > 0)
 }
 
 /// The number of probes until a kill, if each fails with probability `q`.
@@ -101,9 +103,10 @@ pub fn probes_until_kill(threshold: u8, q: f64, seed: u64) -> f64 {
     let mut healing = probed(1);
     healing.probing.threshold = threshold;
     let (period, mut trial) = (healing.probing.period, Trial::new(healing, seed));
+    // A probe fails if it or its answer is lost, so (1 - loss)² = 1 - q.
     let loss_ppm = (1e6 * (1.0 - libm::sqrt(1.0 - q))) as u32;
     trial.act(Micros::ZERO, &Input::Link(LinkTo::All, LinkChange::Loss(loss_ppm)));
-    trial.reaches(Micros::END, |counts| counts.kills > 0);
+    trial.run_until(Micros::END, |counts| counts.kills > 0);
     (trial.world.now().0 / period.0) as f64
 }
 
@@ -115,7 +118,7 @@ pub fn restarts_within(base: Micros, cap: Micros, until: Micros) -> u32 {
     loop {
         let (starts, at) = (trial.counts.starts, trial.world.now() + Micros::from_s(1));
         trial.act(at, &ask(FIRST, &Request::Exit));
-        if at > until || !trial.reaches(until, |counts| counts.starts > starts) {
+        if at > until || !trial.run_until(until, |counts| counts.starts > starts) {
             return starts;
         }
     }
@@ -130,7 +133,7 @@ pub fn restart_time(run: Micros, restart: u32) -> f64 {
     for _ in 0..restart {
         let starts = trial.counts.starts;
         trial.act(trial.world.now() + run, &exit);
-        trial.reaches(Micros::END, |counts| counts.starts > starts);
+        trial.run_until(Micros::END, |counts| counts.starts > starts);
     }
     seconds(trial.world.now())
 }
@@ -148,7 +151,7 @@ pub fn time_to_give_up(max_r: u16, max_t: Micros, mean_s: f64, seed: u64) -> f64
 pub fn starts_below(levels: u16, max_r: u16) -> u32 {
     let mut trial = chain(levels, max_r, HORIZON);
     trial.act(Micros::ZERO, &Input::node(FIRST, NodeFault::Lie(CRASHES)));
-    trial.reaches(HORIZON, |_| false);
+    trial.run_until(HORIZON, |_| false);
     disk(&trial.world, FIRST).incarnation
 }
 
@@ -159,6 +162,6 @@ pub fn redeploy(mut healing: Healing) -> (Micros, u32, u32) {
     let (workers, kubelet) = (healing.workers, healing.kubelet());
     let mut trial = Trial::new(healing, 0);
     trial.act(Micros::ZERO, &ask(kubelet, &Request::Redeploy(u8::MAX)));
-    trial.reaches(HORIZON, |counts| counts.ups == u32::from(workers));
+    trial.run_until(HORIZON, |counts| counts.ups == u32::from(workers));
     (trial.world.now(), trial.counts.kills, trial.counts.ups)
 }

@@ -1,4 +1,5 @@
-//! The picture: the nodes that repair stand above the nodes that work.
+//! How the three designs are drawn: each node's icon, status, colour, countdown and links. Nodes that repair stand
+//! above nodes that work.
 
 pub mod plates;
 mod zones;
@@ -68,15 +69,17 @@ impl Picture for SelfHealingLesson {
         let (healing, low, high) = (world.protocol(), a.min(b), a.max(b));
         match healing.mode {
             _ if healing.parent(low) == Some(high) => true,
+            // W2 calls W1.
             Mode::Supervisor => high == SECOND,
             Mode::Probes if high == healing.balancer() => {
                 low == healing.kubelet() || u64::from(in_service(world)) >> low.0 & 1 == 1
             }
             Mode::Probes => high == healing.database() && low != healing.kubelet(),
             Mode::Reconcile => {
+                let is_cache_and_its_controller = CACHES.contains(&low) && high.0 == low.0 + CACHES.len() as u16;
                 low == STORE
                     || high == STORE
-                    || (CACHES.contains(&low) && high.0 == low.0 + 2)
+                    || is_cache_and_its_controller
                     || hosts(world).any(|(id, host)| (id, host.cache) == (low, high))
             }
         }
@@ -94,9 +97,10 @@ impl Picture for SelfHealingLesson {
 pub fn facts(world: &System, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let (workers, slot) = (world.protocol().workers, &world.slots()[id.index()]);
     let ((role, tint), timer) = match &slot.node {
-        Some(Node::Process(process)) => {
-            (condition(world, id, process, lang), ring(world, id, process).filter(|_| workers <= NAMED_MAX))
-        }
+        Some(Node::Process(process)) => (
+            process_status(world, id, process, lang),
+            process_countdown(world, id, process).filter(|_| workers <= NAMED_MAX),
+        ),
         Some(Node::Kubelet(_)) => (("", CONTROL), arc(slot, &Timer::Probe)),
         Some(Node::Database(_)) => (("", DATA), arc(slot, &Timer::Job(0))),
         Some(Node::Cache(_)) if world.network().cut(STORE, id).is_some() => {
@@ -110,19 +114,21 @@ pub fn facts(world: &System, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     };
     facts.role(role).tint(tint).timer(timer).inspect(|| durable_rows(world, id, lang));
     for fact in plates::facts(world, id, lang) {
-        let has_words = fact.value.iter().any(|piece| !matches!(piece, Piece::Timer(_) | Piece::Cells(..)));
+        let has_text = fact.value.iter().any(|piece| !matches!(piece, Piece::Timer(_) | Piece::Cells(..)));
+        // `show_as` also lists a fact in the State tab. Facts without text, and those in `durable_rows`, are left out.
         match fact.label {
-            _ if !has_words || matches!(fact.id, "number" | "strategy" | "threshold") => facts.show(fact),
+            _ if !has_text || matches!(fact.id, "number" | "strategy" | "threshold") => facts.show(fact),
             "" => facts.show_as(lang.pick("now", "当前"), fact),
             label => facts.show_as(label, fact),
         };
     }
 }
 
-fn condition(world: &System, id: NodeId, process: &Process, lang: Lang) -> (&'static str, Tint) {
+/// The status label and the colour of a worker or a supervisor.
+fn process_status(world: &System, id: NodeId, process: &Process, lang: Lang) -> (&'static str, Tint) {
     let healing = world.protocol();
     let is_supervisor = id.0 >= healing.workers;
-    // A root that runs stops no child, so a supervisor that has ended then has given up, or crashed.
+    // A running root stops no child. So a supervisor below it that has ended with no restarts left has given up.
     let gave_up = is_supervisor
         && disk(world, id).incarnation > 0
         && process.restarts.len() >= healing.tree.max_r.into()
@@ -144,8 +150,8 @@ fn condition(world: &System, id: NodeId, process: &Process, lang: Lang) -> (&'st
     }
 }
 
-/// A supervisor's window, or a worker's pause.
-fn ring(world: &System, id: NodeId, process: &Process) -> Option<TimerArc> {
+/// The countdown of a supervisor's restart window, or of a worker's backoff or startup deadline.
+fn process_countdown(world: &System, id: NodeId, process: &Process) -> Option<TimerArc> {
     let healing = world.protocol();
     if let Some(at) = process.restarts.last() {
         return countdown(world, id, *at, *at + healing.tree.max_t);

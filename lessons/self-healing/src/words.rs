@@ -3,7 +3,7 @@
 use super::SelfHealingLesson;
 use super::parts::{REPLICAS, System, name};
 use super::view::FAILED;
-use super::view::plates::{numbered, places};
+use super::view::plates::{numbered, placements};
 use crate::protocol::{
     CRASHES, Cause, HANGS, Healing, Message, Mode, Node, Note, Plan, Request, STARTS_SLOWLY, Strategy, Timer,
 };
@@ -36,7 +36,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     kit::messages! { wanted, match message {
         Start { incarnation, .. } => {
             kind: Control, exchange: Asks, letters: "S", handler: "on_start",
-            label: ("start", "启动"), badge: numbered('#', *incarnation),
+            label: ("start", "启动"), chip: numbered('#', *incarnation),
         }
         Kill(number) => {
             kind: Control, exchange: Asks, letters: "K", handler: "on_kill",
@@ -45,17 +45,17 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Started(number) => {
             kind: Control, exchange: Answers, letters: "u", handler: "supervise",
-            label: ("started", "已启动"), badge: numbered('#', *number),
+            label: ("started", "已启动"), chip: numbered('#', *number),
             description: ("#{number} is up", "#{number} 已启动"),
         }
         Exit { incarnation, .. } => {
             kind: Control, exchange: Answers, letters: "X", handler: "supervise",
-            label: ("exited", "已退出"), badge: numbered('#', *incarnation),
+            label: ("exited", "已退出"), chip: numbered('#', *incarnation),
             description: ("#{incarnation} has exited", "#{incarnation} 已退出"),
         }
         Call(number) => {
             kind: Data, exchange: Asks, letters: "A", handler: "work",
-            label: ("call", "调用"), badge: numbered('#', *number),
+            label: ("call", "调用"), chip: numbered('#', *number),
             description: ("call to #{number}", "调用 #{number}"),
         }
         Return(_, false) => {
@@ -105,12 +105,12 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         State(it) => {
             kind: Data, exchange: Asks, letters: "=", handler: "next_plan",
-            label: ("plan {}", "计划 {}", places(&it.plan, lang)), badge: numbered('v', it.plan.version),
+            label: ("plan {}", "计划 {}", placements(&it.plan, lang)), chip: numbered('v', it.plan.version),
             description: ("snapshot with plan {}", "快照，含计划 {}", plan(&it.plan, lang)),
         }
         Propose(next) => {
             kind: Vote, exchange: Asks, letters: "L", handler: "compare_and_set",
-            label: ("plan based on", "新计划，基于"), badge: numbered('v', next.version.saturating_sub(1)),
+            label: ("plan based on", "新计划，基于"), chip: numbered('v', next.version.saturating_sub(1)),
             description: ("plan {}", "计划 {}", plan(next, lang)),
         }
         Conflict => {
@@ -252,15 +252,15 @@ impl Wording for SelfHealingLesson {
             false => say("no worker is ready", "没有就绪的进程"),
         } }
     }
-    /// Tries every request with the number that ends the words.
     #[cfg(not(target_arch = "wasm32"))]
     fn more_requests(params: &kit::session::Params) -> &'static [&'static str] {
-        match params.get(<Self as kit::session::Lesson>::PARAMS, "mode") {
-            0 => &["W1 exit", "R start", "S1 one_for_one", "S1 rest_for_one", "S1 one_for_all"],
-            1 => &["K threshold 5", "K limit 12"],
-            _ => &["A forget H1"],
+        match crate::setup::mode(params) {
+            Mode::Supervisor => &["W1 exit", "R start", "S1 one_for_one", "S1 rest_for_one", "S1 one_for_all"],
+            Mode::Probes => &["K threshold 5", "K limit 12"],
+            Mode::Reconcile => &["A forget H1"],
         }
     }
+    /// Builds every request with the number at the end of `words`, and returns the one that prints as `words`.
     fn parse_request(words: &str) -> Option<Request> {
         use Request::{Ask, Exit, Forget, Image, Limit, Redeploy, Scale, Start, Threshold};
         let n = words.trim_start_matches(|letter: char| !letter.is_ascii_digit()).parse().unwrap_or(0);
@@ -284,6 +284,7 @@ impl Wording for SelfHealingLesson {
         };
         format!("{word}{number}")
     }
+    /// The bugs that a node can be given. A supervised worker can only crash, the first of [`BUGS`].
     fn lies(world: &System, node: NodeId) -> Vec<LieChoice> {
         let count = match (world.protocol().mode, node.0 < world.protocol().workers) {
             (Mode::Supervisor, true) => 1,
@@ -293,13 +294,16 @@ impl Wording for SelfHealingLesson {
         BUGS[..count].iter().map(|(lie, _, label)| LieChoice { label: label.clone(), lie: *lie }).collect()
     }
     fn lie(_: &System, lie: Lie, lang: Lang) -> Option<String> {
-        Some(BUGS.iter().find(|bug| bug.0 == lie)?.2.get(lang).to_owned())
+        let (_, _, label) = BUGS.iter().find(|(bug, ..)| *bug == lie)?;
+        Some(label.get(lang).to_owned())
     }
     fn parse_lie(_: &System, words: &str) -> Option<Lie> {
-        Some(BUGS.iter().find(|bug| bug.1 == words)?.0)
+        let (bug, ..) = BUGS.iter().find(|(_, script_name, _)| *script_name == words)?;
+        Some(*bug)
     }
     fn print_lie(_: &System, lie: Lie) -> Option<String> {
-        Some(BUGS.iter().find(|bug| bug.0 == lie)?.1.to_owned())
+        let &(_, script_name, _) = BUGS.iter().find(|(bug, ..)| *bug == lie)?;
+        Some(script_name.to_owned())
     }
     #[rustfmt::skip]
     fn handler(world: &System, node: NodeId, handled: Handled<'_, Healing>) -> &'static str {

@@ -33,6 +33,19 @@ static DELAYS: [Param; 1] = [
         help: ("Delays are exponential and independent.", "各延迟相互独立，服从指数分布。")),
 ];
 
+/// The first series of "sm-inversion".
+pub const WITHOUT_WRITE_BACK: usize = 0;
+/// The only series of "sm-cost".
+pub const FAST_READS: usize = 0;
+// The first two series of "sm-latency".
+pub const WRITE_TO_MAJORITY: usize = 0;
+pub const WRITE_TO_ALL: usize = 1;
+
+// The numbers of the clients.
+const WRITER: u16 = 1;
+const FIRST_READER: u16 = 2;
+const SECOND_READER: u16 = 3;
+
 /// No message of a trial is lost, so nothing needs to be resent.
 fn start(abd: Abd, latency: Latency, seed: u64) -> World<Abd> {
     let abd = Abd { resend: Micros::from_s(60), ..abd };
@@ -61,7 +74,7 @@ fn perform(world: &mut World<Abd>, client: u16, command: Command, at: Micros) ->
 fn race(params: &Params, variant: Variant, fast: bool, seed: u64) -> World<Abd> {
     let chosen = params.of(&RACE);
     let abd = Abd { fast, asks_few: true, variants: variant.into(), ..Abd::new(Writers::One, chosen.count("nodes")) };
-    let (writer, servers) = (abd.client(1), abd.server_ids());
+    let (writer, servers) = (abd.client(WRITER), abd.server_ids());
     let mut world = start(abd, Latency::Fixed(chosen.ms("delay_ms")), seed);
     let slow = LinkChange::Latency(Latency::Exponential(Micros::ZERO, chosen.ms("mean_ms")));
     let links = servers.map(|id| Input::Link(LinkTo::OneWay(writer, id), slow));
@@ -71,19 +84,22 @@ fn race(params: &Params, variant: Variant, fast: bool, seed: u64) -> World<Abd> 
     world
 }
 
+/// 1 if a read returns the new value and the next read does not, else 0.
 fn inverts(params: &Params, series: usize, after_ms: f64, seed: u64) -> Option<f64> {
     let variant = [Variant::NoWriteBack, Variant::None].get(series)?;
-    let mut world = race(params, *variant, false, seed);
-    let first = perform(&mut world, 2, READ, Micros::from_ms(after_ms as u64))?;
+    let fast_reads = false;
+    let mut world = race(params, *variant, fast_reads, seed);
+    let first = perform(&mut world, FIRST_READER, READ, Micros::from_ms(after_ms as u64))?;
     let now = world.now();
-    Some(f64::from(first && !perform(&mut world, 3, READ, now)?))
+    Some(f64::from(first && !perform(&mut world, SECOND_READER, READ, now)?))
 }
 
 /// A read has written back if it took longer than one round trip.
 fn writes_back(params: &Params, _: usize, after_ms: f64, seed: u64) -> Option<f64> {
-    let mut world = race(params, Variant::None, true, seed);
+    let fast_reads = true;
+    let mut world = race(params, Variant::None, fast_reads, seed);
     let (at, delay) = (Micros::from_ms(after_ms as u64), params.ms(&RACE, "delay_ms"));
-    perform(&mut world, 2, READ, at)?;
+    perform(&mut world, FIRST_READER, READ, at)?;
     Some(f64::from(world.now() > at + delay + delay))
 }
 
@@ -93,7 +109,7 @@ fn latency_ms(params: &Params, series: usize, servers: f64, seed: u64) -> Option
     let (quorum, command) = *setups.get(series)?;
     let delays = Latency::Exponential(Micros::ZERO, params.ms(&DELAYS, "mean_ms"));
     let mut world = start(Abd { quorum, ..plain }, delays, seed);
-    perform(&mut world, 1, command, Micros::ZERO)?;
+    perform(&mut world, WRITER, command, Micros::ZERO)?;
     Some(world.now().0 as f64 / 1_000.0)
 }
 
@@ -103,7 +119,8 @@ fn lacks(params: &Params, after_ms: f64, delays: f64) -> f64 {
     exp(-(after_ms + delays * ms("delay_ms")) / ms("mean_ms"))
 }
 
-/// The second quorum lacks the write, but one of the `j` other servers of the first quorum had it.
+/// The probability of new, then old: no server of the second read's quorum has the write, but one of the `j` servers
+/// that are only in the first read's quorum had it. The two queries arrive after one and three message delays.
 fn inversion(params: &Params, after_ms: f64) -> Option<f64> {
     let n = u32::from(params.count(&RACE, "nodes"));
     let q = n / 2 + 1;
@@ -112,6 +129,7 @@ fn inversion(params: &Params, after_ms: f64) -> Option<f64> {
     Some(pow(lacks(params, after_ms, 3.0), q.into()) * (1.0 - (0..=n - q).map(missed).sum::<f64>()))
 }
 
+/// The probability that some servers of a quorum have the write and others do not.
 fn disagreement(params: &Params, after_ms: f64) -> Option<f64> {
     let q = f64::from(params.count(&RACE, "nodes") / 2 + 1);
     let old = lacks(params, after_ms, 1.0);
@@ -135,7 +153,7 @@ fn wait_curve(params: &Params, servers: f64, quorum: fn(u32) -> u32) -> Option<f
     Some(from + (to - from) * (servers - f64::from(odd)) / 2.0)
 }
 
-fn afters(_: &Params) -> Vec<f64> {
+fn read_delays_ms(_: &Params) -> Vec<f64> {
     [0, 2, 4, 5, 7, 8, 10, 15, 20, 30, 40, 60].map(f64::from).into()
 }
 
@@ -143,21 +161,21 @@ const AFTER: Axis = axis(Text::new("Time from the write to the read (t)", "写�
 
 #[rustfmt::skip]
 static INVERSION: [Theory; 2] = [
-    Theory { label: Text::new("theory", "理论值"), tint: Tint(5), about: Some(0), value: inversion },
+    Theory { label: Text::new("theory", "理论值"), tint: Tint(5), about: Some(WITHOUT_WRITE_BACK), value: inversion },
     wrong(Text::new("“Majorities overlap, so never”", "“多数派相交，所以不会发生”"), |_, _| Some(0.0)),
 ];
 
 #[rustfmt::skip]
 static COST: [Theory; 2] = [
-    Theory { label: Text::new("theory", "理论值"), tint: Tint(5), about: Some(0), value: disagreement },
+    Theory { label: Text::new("theory", "理论值"), tint: Tint(5), about: Some(FAST_READS), value: disagreement },
     wrong(Text::new("“Half of all reads write”", "“一半的读取要写”"), |_, _| Some(0.5)),
 ];
 
 #[rustfmt::skip]
 static LATENCY: [Theory; 3] = [
-    Theory { label: Text::new("the middle round trip", "居中的那次往返"), tint: Tint(5), about: Some(0),
+    Theory { label: Text::new("the middle round trip", "居中的那次往返"), tint: Tint(5), about: Some(WRITE_TO_MAJORITY),
         value: |params, n| wait_curve(params, n, |n| n / 2 + 1) },
-    Theory { label: Text::new("the longest round trip", "最长的那次往返"), tint: Tint(3), about: Some(1),
+    Theory { label: Text::new("the longest round trip", "最长的那次往返"), tint: Tint(3), about: Some(WRITE_TO_ALL),
         value: |params, n| wait_curve(params, n, |n| n) },
     wrong(Text::new("“More servers, more waiting”", "“服务器越多，等得越久”"),
         |params, n| Some((n + 1.0) * params.get(&DELAYS, "mean_ms") as f64)),
@@ -171,7 +189,7 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         x: AFTER,
         y: axis(Text::new("Share of pairs: new, then old", "先新后旧的比例"), ""),
         params: &RACE,
-        points: afters,
+        points: read_delays_ms,
         series: |_| vec![
             Series { label: Text::new("without write-back", "不回写"), tint: Tint(5) },
             Series { label: Text::new("with write-back", "回写"), tint: Tint(3) },
@@ -187,7 +205,7 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         x: AFTER,
         y: axis(Text::new("Share of reads that write back", "需要回写的读取比例"), ""),
         params: &RACE,
-        points: afters,
+        points: read_delays_ms,
         series: |_| vec![Series { label: Text::new("fast reads", "快速读取"), tint: Tint(5) }],
         trial: writes_back,
         summary: Summary::Share,
@@ -232,7 +250,7 @@ mod tests {
         for servers in [1, 3, 5, 7] {
             let waits = (0..400).map(|seed| {
                 let mut world = start(Abd::new(Writers::One, servers), delays, seed);
-                perform(&mut world, 1, FIRST_WRITE, Micros::ZERO);
+                perform(&mut world, WRITER, FIRST_WRITE, Micros::ZERO);
                 world.now().0
             });
             let mean_us = waits.sum::<u64>() / 400;

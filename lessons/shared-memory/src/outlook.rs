@@ -8,6 +8,7 @@ use engine::sim::{NodeId, World};
 use kit::session::Outlook;
 use kit::{is_awake, joined, talks};
 
+/// Two sentences: how many servers the worst connected clients reach, and what follows for reads and writes.
 pub fn outlook(world: &World<Abd>, lang: Lang) -> Outlook {
     let (abd, needed) = (world.protocol(), usize::from(world.protocol().quorum));
     let reach = |id| abd.server_ids().filter(|server| talks(world, id, *server)).count();
@@ -19,20 +20,23 @@ pub fn outlook(world: &World<Abd>, lang: Lang) -> Outlook {
         awake().filter(|id| reach(*id) == least).map(|id| format!("C{}", abd.number(id))),
         lang.pick(", ", "、"),
     );
-    let able = || awake().filter(|id| reach(*id) >= needed);
-    let is_rare = |(key, it): &(_, Version)| behind(world, *key, it.stamp) >= needed;
-    let is_off = |id| {
+    let with_quorum = || awake().filter(|id| reach(*id) >= needed);
+    let can_be_missed = |(key, version): &(_, Version)| behind(world, *key, version.stamp) >= needed;
+    let has_wrong_clock = |id| {
         abd.variants.has(Variant::OwnClock) && world.slot(id).is_some_and(|slot| slot.clock.offset_us(world.now()) != 0)
     };
-    let end = match (able().count(), abd.client_ids().find_map(|id| client(world, id)?.result.filter(is_rare))) {
+    let consequence = match (
+        with_quorum().count(),
+        abd.client_ids().find_map(|id| client(world, id)?.result.filter(can_be_missed)),
+    ) {
         (0, _) => say!(lang, "That is too few for any read or write.", "这不足以完成任何读写。"),
-        (_, Some((key, it))) => say!(
+        (_, Some((key, version))) => say!(
             lang,
             "Too few have {}, so a later read can miss it.",
             "存有 {} 的服务器太少，之后的读取可能读不到它。",
-            content(key, it)
+            content(key, version)
         ),
-        _ if awake().any(is_off) => say!(
+        _ if awake().any(has_wrong_clock) => say!(
             lang,
             "A clock is wrong, so a later write can get a smaller stamp.",
             "有时钟不准，较晚的写入可能得到较小的版本戳。"
@@ -42,15 +46,15 @@ pub fn outlook(world: &World<Abd>, lang: Lang) -> Outlook {
             "{count} of {} clients can read, and {} can write.",
             "{} 个客户端中，{count} 个能读，{} 个能写。",
             abd.clients,
-            able().filter(|id| abd.may_write(*id)).count()
+            with_quorum().filter(|id| abd.may_write(*id)).count()
         ),
     };
     Outlook::new(
         None,
         say!(
             lang,
-            "{who} can reach {least} of {} servers, and {needed} must answer. {end}",
-            "{who} 能联系到 {} 台服务器中的 {least} 台，读写需要 {needed} 台应答。{end}",
+            "{who} can reach {least} of {} servers, and {needed} must answer. {consequence}",
+            "{who} 能联系到 {} 台服务器中的 {least} 台，读写需要 {needed} 台应答。{consequence}",
             abd.servers
         ),
     )

@@ -1,4 +1,5 @@
-//! The claims. Together, `order`, `one-value` and `written` imply linearizability.
+//! The properties of the ABD register, stated in terms of *stamps*, the version numbers that order its writes.
+//! Together, `order`, `one-value` and `written` imply linearizability.
 
 use super::SharedMemoryLesson as This;
 use super::memory::{begun, operation, read, returned, version};
@@ -88,7 +89,8 @@ struct Floors {
 }
 
 impl Floors {
-    /// With `is_atomic`, every operation binds all later ones. Otherwise only writes bind later reads.
+    /// Finds an operation whose stamp is too small. With `is_atomic`, each is compared with all operations that
+    /// returned before it began. Otherwise only reads are checked, against the earlier writes.
     fn observe(&mut self, is_atomic: bool, world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
         // The return comes first, because the same step may begin the client's next operation.
         if let Some((id, command, version)) = returned(records) {
@@ -126,11 +128,13 @@ impl Floors {
 }
 
 fn order(floors: &mut Floors, world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
-    floors.observe(true, world, records)
+    let is_atomic = true;
+    floors.observe(is_atomic, world, records)
 }
 
 fn regular(floors: &mut Floors, world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
-    floors.observe(false, world, records)
+    let is_atomic = false;
+    floors.observe(is_atomic, world, records)
 }
 
 /// Every version reaches the servers in a `Store`, so these messages cover all copies and all answers.
@@ -157,8 +161,9 @@ fn one_value(
 /// The stamp of each server for each register.
 type Stamps = LiteMap<(NodeId, Key), Stamp>;
 
-/// A server whose stamp fell in this step: through a message, or else through a fault of its disk.
-fn fell(
+/// A server whose stamp fell in this step, with the old and the new stamp. With `by_message`, only steps that deliver a
+/// message count; without it only other steps do, such as a disk fault.
+fn fallen_stamp(
     stamps: &mut Stamps,
     by_message: bool,
     world: &World<Abd>,
@@ -175,13 +180,15 @@ fn fell(
 }
 
 fn grows(stamps: &mut Stamps, world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
-    let (id, before, now) = fell(stamps, true, world, records)?;
+    let by_message = true;
+    let (id, before, now) = fallen_stamp(stamps, by_message, world, records)?;
     let (before, now) = (stamp(before), stamp(now));
     Some(text!("The stamp of S{id} fell from {before} to {now}.", "S{id} 的版本戳从 {before} 退回到 {now}。"))
 }
 
 fn forgot(stamps: &mut Stamps, world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
-    let (id, ..) = fell(stamps, false, world, records)?;
+    let by_message = false;
+    let (id, ..) = fallen_stamp(stamps, by_message, world, records)?;
     Some(text!("the disk of S{id} lost a value.", "S{id} 的磁盘丢失了一个值。"))
 }
 

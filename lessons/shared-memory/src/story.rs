@@ -1,4 +1,7 @@
-//! The teaching, and what both stories share. An act with several parts offers the next part that is still missing.
+//! Lists the two stories on shared memory and the requests that a learner can send, and holds the stories' helpers.
+//!
+//! A card's `act` is called repeatedly, so a helper that needs several inputs returns the next one that is still
+//! missing.
 
 mod one_writer;
 mod several_writers;
@@ -68,20 +71,20 @@ fn is_quiet(world: &World<Abd>) -> bool {
 }
 
 /// Gives a request to the client with this number, if it is idle.
-fn asks(world: &World<Abd>, number: u16, command: Command) -> Option<Input> {
+fn request_by_client(world: &World<Abd>, number: u16, command: Command) -> Option<Input> {
     let id = world.protocol().client(number);
     client(world, id)?.running.is_none().then(|| ask(id, &command))
 }
 
-fn asks_alone(world: &World<Abd>, number: u16, command: Command) -> Option<Input> {
-    asks(world, number, command).filter(|_| is_quiet(world))
+fn request_when_quiet(world: &World<Abd>, number: u16, command: Command) -> Option<Input> {
+    request_by_client(world, number, command).filter(|_| is_quiet(world))
 }
 
-fn last_reads(world: &World<Abd>) -> Option<Input> {
-    asks_alone(world, world.protocol().clients, READ)
+fn last_client_reads(world: &World<Abd>) -> Option<Input> {
+    request_when_quiet(world, world.protocol().clients, READ)
 }
 
-fn of_servers(seen: &Seen<'_, Abd>, name: &'static str) -> Option<Subject> {
+fn server_facts(seen: &Seen<'_, Abd>, name: &'static str) -> Option<Subject> {
     seen.once_card_reached(Subject::Facts(seen.world.protocol().server_ids().collect(), name))
 }
 
@@ -89,7 +92,7 @@ fn answers(seen: &Seen<'_, Abd>, to: NodeId) -> Option<Subject> {
     seen.messages(|it| it.to == to && it.arrived && matches!(it.payload, Message::Have { .. }))
 }
 
-/// Both replays ask what has become of the second write.
+/// The outcome that the replays of both stories compare: how many servers hold x=2.
 fn copies_of_second_write(world: &World<Abd>, lang: Lang) -> String {
     let (abd, holds) = (world.protocol(), |id: &NodeId| version(world, *id, X).value == Some(2));
     let (count, all) = (abd.server_ids().filter(holds).count(), abd.servers);

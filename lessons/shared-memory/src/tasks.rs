@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks on the ABD register, in which the learner provokes write-backs, half-finished writes and lost updates and
+//! breaks each variant, and the runs that refute common mistakes.
 
 use super::SharedMemoryLesson as This;
 use super::memory::{X, behind, is_majority, newest, operation, read, returned, servers_down, stamped, version};
@@ -16,7 +17,8 @@ type ByClient = LiteMap<NodeId, (Key, Version)>;
 
 const STANDSTILL: Micros = Micros::from_s(5);
 
-/// A first line with `||` only shows the way. It is no milestone, because the second line can hold without it.
+/// Where a task's first condition has `||`, its left side is only a hint. The right side repeats the goal, so that a
+/// solution which skips the hint still counts.
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Abd>> {
     vec![
@@ -32,7 +34,9 @@ pub fn tasks() -> Vec<Task<Abd>> {
                 => ("C1 crashes during that write, and stays down", "C1 在这次写入途中崩溃，并保持宕机");
             it.has_read_orphan => ("another client then reads that value", "随后另一个客户端读到这个值");
         }),
-        task!("stand-still", settings: ["mode" = "one", "variant" = "none", "wait" = "majority"], |world, step, it: Progress| {
+        task!("stand-still", settings: [
+            "mode" = "one", "variant" = "none", "wait" = "majority"
+        ], |world, step, it: Progress| {
             world.protocol().registers().any(|key| newest(world, key).counter > 0) || reads_a_value(step)
                 => ("a value is written", "写入一个值");
             waits STANDSTILL, since it.still_since
@@ -89,6 +93,7 @@ struct Progress {
     reads: ByClient,
     /// The version that each client last incremented.
     bases: ByClient,
+    /// Whether one version was incremented twice, so that an update was lost.
     has_lost_count: bool,
     /// Since when all clients have been waiting. It stays once the wait has been long enough.
     still_since: Option<Micros>,
@@ -118,7 +123,9 @@ impl Memory<Abd> for Progress {
 impl Progress {
     fn finish_write(&mut self, id: NodeId, key: Key, value: Value) {
         self.unfinished.remove(&id);
-        let is_base = |(of, base): &(Key, Version)| *of == key && base.value.unwrap_or(0).checked_add(1) == Some(value);
+        let is_base = |(read_key, base): &(Key, Version)| {
+            *read_key == key && base.value.unwrap_or(0).checked_add(1) == Some(value)
+        };
         if let Some(base) = self.reads.remove(&id).filter(is_base) {
             self.has_lost_count |= self.bases.iter().any(|(_, other)| *other == base);
             self.bases.insert(id, base);
@@ -139,17 +146,18 @@ fn reads_a_value(step: &[Record<Abd>]) -> bool {
     read(step).is_some_and(|(_, version)| version.value.is_some())
 }
 
-/// Remembers the clients that were writing when a server crashed, for as long as no timer fires.
-fn finished_without_timeout(struck: &mut Vec<NodeId>, world: &World<Abd>, step: &[Record<Abd>]) -> bool {
+/// Whether a write returns although a server crashed during it, and no timer has fired since. `writers` holds the
+/// clients that were writing at the crash.
+fn finished_without_timeout(writers: &mut Vec<NodeId>, world: &World<Abd>, step: &[Record<Abd>]) -> bool {
     if crashed(step) {
         let writes = |id: &NodeId| operation(world, *id).is_some_and(|it| !it.is_read());
-        *struck = world.ids().filter(writes).collect();
+        *writers = world.ids().filter(writes).collect();
     }
     let is_timeout = |record: &Record<Abd>| matches!(record.what, What::Fired { .. });
     if servers_down(world) == 0 || step.iter().any(is_timeout) {
-        struck.clear();
+        writers.clear();
     }
-    returned(step).is_some_and(|(client, ..)| struck.contains(&client))
+    returned(step).is_some_and(|(client, ..)| writers.contains(&client))
 }
 
 fn chooses_a_minority_value(world: &World<Abd>, step: &[Record<Abd>]) -> bool {

@@ -1,7 +1,9 @@
 //! The verdicts on histories, and the known values of the experiments.
+//!
+//! In the result of `failures`, "history" means that the run is not linearizable.
 
 use super::SharedMemoryLesson as This;
-use super::experiments::EXPERIMENTS;
+use super::experiments::{EXPERIMENTS, FAST_READS, WITHOUT_WRITE_BACK, WRITE_TO_ALL, WRITE_TO_MAJORITY};
 use super::memory::READ;
 use super::properties::written;
 use crate::protocol::{Abd, Note, Stamp, Version, Writers};
@@ -15,6 +17,8 @@ use kit::{ask, given, script, world};
 use litemap::LiteMap;
 use testkit::{failures, ids, measures, mistakes_differ, watched};
 
+/// The second series of "sm-inversion".
+const WITH_WRITE_BACK: usize = 1;
 const NONE: [&str; 0] = [];
 
 #[test]
@@ -122,10 +126,10 @@ fn monitors_and_checker_classify_the_known_histories() {
 fn experiments_give_the_known_values() {
     let [inversion, cost, latency] = &EXPERIMENTS;
     let known = [(0.0, 0.0241), (5.0, 0.0776), (7.0, 0.0809), (8.0, 0.0804), (20.0, 0.0435), (40.0, 0.0079)];
-    measures(inversion, &[], 0, &known);
-    measures(inversion, &[], 1, &[(0.0, 0.0), (7.0, 0.0), (20.0, 0.0)]);
-    measures(cost, &[], 0, &[(0.0, 0.0928), (10.0, 0.4882), (40.0, 0.2243)]);
-    measures(latency, &[], 0, &[(1.0, 20.0), (3.0, 18.2), (5.0, 17.7), (7.0, 17.5)]);
-    measures(latency, &[], 1, &[(1.0, 20.0), (3.0, 32.1), (5.0, 38.1), (7.0, 42.0)]);
+    measures(inversion, &[], WITHOUT_WRITE_BACK, &known);
+    measures(inversion, &[], WITH_WRITE_BACK, &[(0.0, 0.0), (7.0, 0.0), (20.0, 0.0)]);
+    measures(cost, &[], FAST_READS, &[(0.0, 0.0928), (10.0, 0.4882), (40.0, 0.2243)]);
+    measures(latency, &[], WRITE_TO_MAJORITY, &[(1.0, 20.0), (3.0, 18.2), (5.0, 17.7), (7.0, 17.5)]);
+    measures(latency, &[], WRITE_TO_ALL, &[(1.0, 20.0), (3.0, 32.1), (5.0, 38.1), (7.0, 42.0)]);
     mistakes_differ(&EXPERIMENTS);
 }

@@ -22,7 +22,7 @@ pub fn content(key: Key, version: Version) -> String {
     version.value.map_or_else(|| format!("{key}=∅"), |value| format!("{key}={value}"))
 }
 
-fn full(key: Key, version: Version, lang: Lang) -> String {
+fn with_stamp(key: Key, version: Version, lang: Lang) -> String {
     say!(lang, "{} with stamp {}", "{}（版本戳 {}）", content(key, version), stamp(version.stamp))
 }
 
@@ -57,7 +57,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         Message::Have { version, .. } => {
             kind: Vote, exchange: Answers, letters: "V", handler: "on_have",
             label: {version.value.map_or_else(|| say!(lang, "empty", "为空"), |value| say!(lang, "I have {value}", "值为 {value}"))},
-            badge: stamp_chip(version.stamp, lang),
+            chip: stamp_chip(version.stamp, lang),
             description: (
                 "stamp {}: {}",
                 "版本戳 {}：{}",
@@ -66,8 +66,8 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Message::Store { key, version, .. } => {
             kind: Data, exchange: Asks, letters: "S", handler: "on_store",
-            label: ("store {}", "保存 {}", content(*key, *version)), badge: stamp_chip(version.stamp, lang),
-            description: ("store {}", "请保存 {}", full(*key, *version, lang)),
+            label: ("store {}", "保存 {}", content(*key, *version)), chip: stamp_chip(version.stamp, lang),
+            description: ("store {}", "请保存 {}", with_stamp(*key, *version, lang)),
         }
         Message::Stored { op } => {
             kind: Data, exchange: Answers, letters: "ok", handler: "on_stored",
@@ -79,16 +79,16 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
 
 pub fn note(note: &Note, world: Option<&World<Abd>>, lang: Lang) -> NoteRow {
     use Note::*;
-    let told = |key: &Key, it: &Version| {
-        if it.value.is_some() { full(*key, *it, lang) } else { say!(lang, "an empty {key}", "空的 {key}") }
+    let describe = |key: &Key, it: &Version| {
+        if it.value.is_some() { with_stamp(*key, *it, lang) } else { say!(lang, "an empty {key}", "空的 {key}") }
     };
     kit::notes! { world, lang, match note {
         Stamped(key, it) => {
-            rank: Minor, text: ("begins to write {}", "开始写入 {}", told(key, it)),
+            rank: Minor, text: ("begins to write {}", "开始写入 {}", describe(key, it)),
             begins_state: ("writes {}", "写入 {}", content(*key, *it)), tint: colour(it.stamp),
         }
         Found(key, it) => {
-            rank: Minor, text: ("chooses {} from the servers' answers", "从服务器的应答中选出 {}", told(key, it)),
+            rank: Minor, text: ("chooses {} from the servers' answers", "从服务器的应答中选出 {}", describe(key, it)),
             begins_state: ("writes back {}", "回写 {}", content(*key, *it)), tint: colour(it.stamp),
         }
         Replaced(by, key, it) => {
@@ -96,7 +96,7 @@ pub fn note(note: &Note, world: Option<&World<Abd>>, lang: Lang) -> NoteRow {
             text: (
                 "stores {1}, sent by {0}",
                 "保存 {0} 发来的 {1}",
-                SharedMemoryLesson::name(world, *by), told(key, it),
+                SharedMemoryLesson::name(world, *by), describe(key, it),
             ),
             history_label: ("stored", "保存"),
             begins_state: ("has {}", "存有 {}", content(*key, *it)),
@@ -113,11 +113,11 @@ pub fn note(note: &Note, world: Option<&World<Abd>>, lang: Lang) -> NoteRow {
         }
         // The narration tells replies and abandoned requests by itself.
         Returned(Command::Get { key }, it) => {
-            rank: Detail, text: ("has read {}", "读到 {}", told(key, it)),
+            rank: Detail, text: ("has read {}", "读到 {}", describe(key, it)),
             timeline_mark: Commit, history_label: ("read done", "读取完成"), ends_state: true,
         }
         Returned(command, it) => {
-            rank: Detail, text: ("has written {}", "已写入 {}", told(&command.key(), it)),
+            rank: Detail, text: ("has written {}", "已写入 {}", describe(&command.key(), it)),
             timeline_mark: Commit, history_label: ("write done", "写入完成"), ends_state: true,
         }
         GaveUp(op) => {

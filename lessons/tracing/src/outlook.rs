@@ -8,20 +8,24 @@ use engine::sim::{Micros, NodeId, World};
 use kit::session::Outlook;
 use kit::{hears, is_awake, talks};
 
-/// The links on which an order needs an answer, the smaller number first.
-#[rustfmt::skip]
-pub const CALLS: [(NodeId, NodeId); 5] = [(FRONT, USER), (FRONT, ORDERS), (ORDERS, STOCK), (STOCK, DATABASE), (ORDERS, DATABASE)];
+/// The links on which an order needs an answer, each with the smaller node id first.
+pub const CALLS: [(NodeId, NodeId); 5] =
+    [(FRONT, USER), (FRONT, ORDERS), (ORDERS, STOCK), (STOCK, DATABASE), (ORDERS, DATABASE)];
 
+/// Describes the worst fault that affects new orders, and then whatever can lose or misplace their spans.
+///
+/// The services have the ids up to `WORKER`, and an order waits for all but that one. A `lie` is an error rate.
 pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
     let (slot, network) = (|id: NodeId| &world.slots()[id.index()], world.network());
-    let names = |is: &dyn Fn(NodeId) -> bool| {
-        let names: Vec<&str> = world.ids().filter(|id| is(*id)).map(name).collect();
+    let names_where = |test: &dyn Fn(NodeId) -> bool| {
+        let names: Vec<&str> = world.ids().filter(|id| test(*id)).map(name).collect();
         (!names.is_empty()).then(|| names.join(lang.pick(", ", "、")))
     };
-    let link = |is: &dyn Fn(NodeId, NodeId) -> bool| CALLS.into_iter().find(|(a, b)| is(*a, *b) || is(*b, *a));
-    let mut sentence = if let Some(who) = names(&|id| (id < WORKER || id == USER) && !is_awake(world, id)) {
+    let link_where =
+        |test: &dyn Fn(NodeId, NodeId) -> bool| CALLS.into_iter().find(|(a, b)| test(*a, *b) || test(*b, *a));
+    let mut sentence = if let Some(who) = names_where(&|id| (id < WORKER || id == USER) && !is_awake(world, id)) {
         say!(lang, "Without {who}, new orders cannot succeed.", "没有 {who}，新订单无法成功。")
-    } else if let Some((a, b)) = link(&|a, b| !talks(world, a, b)) {
+    } else if let Some((a, b)) = link_where(&|a, b| !talks(world, a, b)) {
         say!(
             lang,
             "{} and {} cannot talk, so new orders cannot succeed.",
@@ -29,7 +33,7 @@ pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
             name(a),
             name(b)
         )
-    } else if let Some(who) = names(&|id| id < WORKER && slot(id).lie.0 > 0) {
+    } else if let Some(who) = names_where(&|id| id < WORKER && slot(id).lie.0 > 0) {
         say!(lang, "Errors at {who} can make orders fail.", "{who} 的错误可能让订单失败。")
     } else if let Some(id) = world.ids().find(|id| *id <= WORKER && slot(*id).slow > Micros::ZERO) {
         say!(
@@ -39,9 +43,9 @@ pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
             name(id),
             time(slot(id).slow)
         )
-    } else if let Some((a, b)) =
-        link(&|a, b| b != USER && a != USER && network.settings(a, b).latency != network.default_settings().latency)
-    {
+    } else if let Some((a, b)) = link_where(&|a, b| {
+        b != USER && a != USER && network.settings(a, b).latency != network.default_settings().latency
+    }) {
         say!(
             lang,
             "The delay between {0} and {1} can show in {0}'s span, but not in {1}'s.",
@@ -55,20 +59,21 @@ pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
     if is_awake(world, ORDERS) && (!hears(world, ORDERS, WORKER) || slot(WORKER).lie.0 > 0) {
         sentence += lang.pick(" W's jobs may never be done.", "W 的后台任务可能完不成。");
     }
-    let told = sentence.len();
+    let length_about_orders = sentence.len();
     for to in world.ids().filter(|id| matches!(*id, COLLECTOR | SECOND)) {
         if !is_awake(world, to) {
             sentence += &say!(lang, " {} cannot collect spans now.", "{} 现在无法收集跨度。", name(to));
-        } else if let Some(who) = names(&|id| id <= WORKER && is_awake(world, id) && !hears(world, id, to)) {
+        } else if let Some(who) = names_where(&|id| id <= WORKER && is_awake(world, id) && !hears(world, id, to)) {
             sentence += &say!(lang, " Spans from {who} cannot reach {}.", "{who} 的跨度到不了 {}。", name(to));
         }
     }
-    if let Some(who) = names(&|id| id <= WORKER && (offset_us(world, id) != 0 || slot(id).clock.drift_ppm() != 0)) {
+    if let Some(who) = names_where(&|id| id <= WORKER && (offset_us(world, id) != 0 || slot(id).clock.drift_ppm() != 0))
+    {
         sentence += &say!(lang, " The wrong time at {who} can misplace spans.", "{who} 的时钟不准，跨度可能错位。");
     }
     if adjusts(world) {
         sentence += lang.pick(" C can move spans that stick out.", "C 可以移动超出范围的跨度。");
-    } else if sentence.len() == told && is_awake(world, FRONT) && world.protocol().percent.is_some() {
+    } else if sentence.len() == length_about_orders && is_awake(world, FRONT) && world.protocol().percent.is_some() {
         sentence += &match world.protocol().percent.filter(|_| disk(world, FRONT).is_some_and(|disk| !disk.records_all))
         {
             Some(percent @ ..100) => say!(
@@ -82,10 +87,13 @@ pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
     Outlook::new(None, sentence)
 }
 
+/// The label of one side of a partition: how many services can reach its collector.
 pub fn side(world: &World<Tracing>, nodes: &[NodeId], lang: Lang) -> Option<String> {
-    let heard = |to| world.protocol().service_ids().filter(|id| hears(world, *id, to)).count();
+    let services_heard_by = |to| world.protocol().service_ids().filter(|id| hears(world, *id, to)).count();
     match nodes.iter().find(|id| matches!(**id, COLLECTOR | SECOND)) {
-        Some(to) => Some(say!(lang, "{} hears {} of 5 services", "{} 能收到 {}/5 个服务", name(*to), heard(*to))),
+        Some(to) => {
+            Some(say!(lang, "{} hears {} of 5 services", "{} 能收到 {}/5 个服务", name(*to), services_heard_by(*to)))
+        }
         None => nodes.iter().any(|id| *id != USER).then(|| say!(lang, "no collector on this side", "这一侧没有收集器")),
     }
 }

@@ -7,7 +7,7 @@ use crate::protocol::{
 use engine::sim::{Micros, NodeId, Record, World};
 use kit::Memory;
 
-/// The user, unless they are gone.
+/// The user, unless that node is down.
 pub fn user(world: &World<Tracing>) -> Option<&User> {
     world.node(USER)?.user()
 }
@@ -48,8 +48,8 @@ pub fn adjusts(world: &World<Tracing>) -> bool {
     disk(world, COLLECTOR).is_some_and(|disk| disk.adjusts)
 }
 
-/// The same spans where the collector shows them.
-pub fn placed(world: &World<Tracing>) -> Vec<Span> {
+/// The spans of [`shown`], shifted for clock skew if the collector adjusts them.
+pub fn placed_spans(world: &World<Tracing>) -> Vec<Span> {
     let spans = shown(world);
     match adjusts(world) {
         true => adjusted(&spans),
@@ -69,7 +69,7 @@ pub fn end_us(span: &Span) -> i64 {
     span.began_us.saturating_add(took)
 }
 
-/// The first call of a service in the trace that the stage shows, and the work on it, where the collector shows them.
+/// The first request to `service` among these spans, as the caller's span and the service's own.
 pub fn call_of(spans: &[Span], service: NodeId) -> Option<(&Span, &Span)> {
     let work = spans.iter().find(|span| span.service == service && span.kind == Kind::Server)?;
     let call = spans.iter().find(|span| work.parent == Some(span.id))?;
@@ -82,7 +82,7 @@ pub fn known_slowest(world: &World<Tracing>) -> Option<(Part, Micros)> {
     slowest(&spans).filter(|_| is_whole(&spans))
 }
 
-fn has(spans: &[Span], id: u64) -> bool {
+fn contains_span(spans: &[Span], id: u64) -> bool {
     spans.iter().any(|span| span.id == id)
 }
 
@@ -91,7 +91,7 @@ fn missing_parents(stored: &[Span]) -> impl Iterator<Item = u64> {
     stored.iter().enumerate().filter_map(|(at, span)| {
         // A parent is usually stored within a few places of its child, so the search begins there.
         let (far, near) = stored.split_at(at.saturating_sub(8));
-        span.parent.filter(|id| !has(near, *id) && !has(far, *id))
+        span.parent.filter(|id| !contains_span(near, *id) && !contains_span(far, *id))
     })
 }
 
@@ -115,7 +115,7 @@ impl Memory<Tracing> for Holes {
 }
 
 impl Holes {
-    /// Brings them up to date, and tells whether one is permanent.
+    /// Updates the list of missing parents, and returns whether one is lost for good.
     pub fn exist(&mut self, world: &World<Tracing>) -> bool {
         self.observe(world, &[]);
         self.is_any_permanent(world)
@@ -136,15 +136,16 @@ fn is_lost(world: &World<Tracing>, id: u64) -> bool {
         };
         task.span.context.span == id || call.is_some_and(|call| call.context.span == id)
     };
-    let is_at =
-        |service: &Service, id: u64| has(&service.ended, id) || service.tasks.iter().any(|task| is_open(task, id));
+    let holds_span = |service: &Service, id: u64| {
+        contains_span(&service.ended, id) || service.tasks.iter().any(|task| is_open(task, id))
+    };
     let mut services = world.protocol().service_ids();
     let mut flights = world.in_flight().values();
     let is_coming = flights.any(|flight| match &*flight.payload {
-        Message::Spans(spans) => has(spans, id),
+        Message::Spans(spans) => contains_span(spans, id),
         _ => false,
     });
-    !is_coming && !services.any(|at| service(world, at).is_some_and(|at| is_at(at, id)))
+    !is_coming && !services.any(|node| service(world, node).is_some_and(|service| holds_span(service, id)))
 }
 
 /// A pending call: the caller, the callee, and the context in its header.

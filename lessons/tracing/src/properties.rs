@@ -1,4 +1,4 @@
-//! The claims: every span identifies its trace and its cause, and measures what really happened.
+//! The properties of tracing: every span identifies its trace and its cause, and measures what really happened.
 
 mod claims;
 #[cfg(test)]
@@ -22,8 +22,8 @@ use kit::{Setting, flight_scan, given, noted, progress, remember, remember_notes
 
 impl Claims for TracingLesson {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
-    const SERVICES: &'static [Service<Tracing>] = &[Service::of_stream("whole", orders)];
-    // A property that a forgotten call excuses says so.
+    const SERVICES: &'static [Service<Tracing>] = &[Service::of_stream("whole", order_traffic)];
+    // Each property that depends on an assumption states it with `unless`.
     const ASSUMES_DURABLE_DISKS: bool = false;
     const PROMISES: &'static [Promise] = &[Promise::new(
         "from-arrival",
@@ -50,7 +50,7 @@ impl Claims for TracingLesson {
     fn properties(params: &Params) -> Vec<Watch<Tracing>> {
         let tracing = Self::protocol(params);
         let mut all = properties(is_sampled(params));
-        all.extend(of_options());
+        all.extend(optional_properties());
         all.retain(|watch| match watch.id {
             "sampled" => !tracing.own_rates,
             "nested" => tracing.own_rates,
@@ -62,7 +62,8 @@ impl Claims for TracingLesson {
     }
 }
 
-fn of_options() -> [Watch<Tracing>; 2] {
+/// The properties that apply only with separate sampling rates, or in the story on clocks.
+fn optional_properties() -> [Watch<Tracing>; 2] {
     let early = Text::new("S appears to start before it is called.", "S 看起来在被调用之前就开始了。");
     [
         Watch::always(
@@ -92,16 +93,16 @@ pub fn collects(records: &[Record<Tracing>]) -> bool {
 /// The guaranteed properties, in their initial state. When traces are sampled, a collector may have to wait a long
 /// time for the next one.
 pub fn properties(is_sampled: bool) -> Vec<Watch<Tracing>> {
-    let mut all = of_every_trace();
+    let mut all = common_properties();
     all.extend(match is_sampled {
-        true => of_sampling(),
-        false => of_all_traces(),
+        true => sampling_properties(),
+        false => full_recording_properties(),
     });
     all
 }
 
 #[rustfmt::skip]
-fn of_sampling() -> Vec<Watch<Tracing>> {
+fn sampling_properties() -> Vec<Watch<Tracing>> {
     vec![
         Watch::always("one-decision", Text::new("A trace is kept or not", "调用链要么保留，要么不保留"), Text::new(
             "Within 64 decisions, the collector never keeps one part of a trace and throws another away.",
@@ -118,17 +119,17 @@ fn of_sampling() -> Vec<Watch<Tracing>> {
 }
 
 #[rustfmt::skip]
-fn of_all_traces() -> Vec<Watch<Tracing>> {
+fn full_recording_properties() -> Vec<Watch<Tracing>> {
     vec![
         Watch::eventually("whole", Text::new("Traces become whole", "调用链终会完整"), Text::new(
             "After the last fault, the collector gets every span of an order.",
             "最后一次故障之后，收集器会得到某个订单的全部跨度。",
-        ), progress(whole)),
+        ), progress(trace_completed)),
     ]
 }
 
 #[rustfmt::skip]
-fn of_every_trace() -> Vec<Watch<Tracing>> {
+fn common_properties() -> Vec<Watch<Tracing>> {
     vec![
         Watch::always("one-trace", Text::new("One request, one trace", "一个请求，一条调用链"), Text::new(
             "Every span has the trace id of the span that has caused it.",
@@ -170,18 +171,20 @@ fn of_every_trace() -> Vec<Watch<Tracing>> {
 /// Whether a failure is reported to the user in this step without the first service having recorded it.
 pub fn fails_unrecorded(records: &[Record<Tracing>]) -> bool {
     let fails = |message: &Message| matches!(message, Message::Answer { ok: false, .. });
-    let is_told = sent(records).any(|(to, message)| to == USER && fails(message));
-    is_told && !noted(records, |_, note| matches!(note, Note::Ended { .. }))
+    let is_reported = sent(records).any(|(to, message)| to == USER && fails(message));
+    is_reported && !noted(records, |_, note| matches!(note, Note::Ended { .. }))
 }
 
-/// An order waits until the collector has a whole trace.
-fn orders(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Traffic> {
+/// Reports a step in which an order is placed or served. It counts as served when the collector has a whole trace.
+fn order_traffic(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Traffic> {
     let is_order = |it: &Record<Tracing>| matches!(it.what, What::Invoked { request: Request::Ask(Ask::Order), .. });
-    whole(world, records).map(|_| Traffic::Served).or_else(|| records.iter().any(is_order).then_some(Traffic::Asked))
+    trace_completed(world, records)
+        .map(|_| Traffic::Served)
+        .or_else(|| records.iter().any(is_order).then_some(Traffic::Asked))
 }
 
-/// The collector gets spans, and now has a whole trace.
-fn whole(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
+/// Hits when the collector receives spans, and then has a whole trace.
+fn trace_completed(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
     let is_whole = collects(records) && known_slowest(world).is_some();
     is_whole.then(|| Text::new("The collector has every span of an order.", "收集器有了某个订单的全部跨度。"))
 }

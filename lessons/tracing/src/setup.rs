@@ -163,14 +163,24 @@ pub static PARAMS: [Param; 13] = [
         )),
 ];
 
+// The values of the parameter `mode`.
+const FOLLOW: i64 = 0;
+const SAMPLE: i64 = 1;
+const CLOCKS: i64 = 2;
+
+/// The values of the parameter `variant` from this one on are mistakes in sampling.
+const FIRST_SAMPLING_VARIANT: i64 = 6;
+/// The value of the parameter `rule` while the learner builds none.
+const NO_RULE: i64 = 0;
+
 /// Whether only a share of all traces is recorded.
 pub fn is_sampled(params: &Params) -> bool {
-    params.get(&PARAMS, "mode") == 1
+    params.get(&PARAMS, "mode") == SAMPLE
 }
 
-/// Whether it is about clocks.
+/// Whether the story on clocks is chosen.
 pub fn has_clocks(params: &Params) -> bool {
-    params.get(&PARAMS, "mode") == 2
+    params.get(&PARAMS, "mode") == CLOCKS
 }
 
 impl Lesson for TracingLesson {
@@ -208,12 +218,12 @@ impl Lesson for TracingLesson {
         tracing.variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         tracing
     }
-    /// Without sampling there is nothing to decide.
+    /// Settings for sampling are offered only in the mode that samples.
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         match key {
-            "variant" => value < 6 || is_sampled(params),
+            "variant" => value < FIRST_SAMPLING_VARIANT || is_sampled(params),
             "percent" | "collectors" | "own_rates" | "slow_ms" | "tracestate" => is_sampled(params),
-            "rule" => value == 0 || params.get(&PARAMS, "mode") == 0,
+            "rule" => value == NO_RULE || params.get(&PARAMS, "mode") == FOLLOW,
             _ => true,
         }
     }

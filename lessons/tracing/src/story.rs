@@ -1,4 +1,4 @@
-//! The teaching, and what the three stories share.
+//! Lists the lesson's stories, tasks and requests, and holds the acts and pins that the three stories share.
 
 pub mod clocks;
 mod sampling;
@@ -18,8 +18,8 @@ use kit::{ask, notes};
 type Script = kit::session::story::Script<Tracing>;
 type Card = kit::session::story::Card<Tracing>;
 
-/// How long a story makes a way from O.
-const FAR: Latency = Latency::Fixed(Micros::from_ms(60));
+/// The delay that stories give to a link from the order service.
+const LONG_DELAY: Latency = Latency::Fixed(Micros::from_ms(60));
 
 impl Teaching for This {
     kit::teaching!([trace, sampling, clocks], tasks);
@@ -28,18 +28,18 @@ impl Teaching for This {
     fn outlook(world: &World<Tracing>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }
-    /// Spans are worth moving when a clock is wrong or a call has failed.
+    /// Adjusting spans for skew is offered once a clock is wrong or a call has failed.
     fn requests(world: &World<Tracing>) -> Vec<(NodeId, Request)> {
         let asks = [Ask::Order, Ask::Report].map(|ask| (USER, Request::Ask(ask)));
         let records_all = disk(world, FRONT).is_some_and(|disk| disk.records_all);
         let records = (FRONT, Request::RecordAll(!records_all));
         let mut services = world.protocol().service_ids();
         let is_skewed = services.any(|id| offset_us(world, id) != 0);
-        let moves = (COLLECTOR, Request::Adjust(!adjusts(world)));
+        let toggle_adjusting = (COLLECTOR, Request::Adjust(!adjusts(world)));
         let records = world.protocol().percent.map(|_| records);
         let has_failed = stored(world).iter().any(|span| span.failed);
-        let moves = (is_skewed || has_failed || adjusts(world)).then_some(moves);
-        asks.into_iter().chain(records).chain(moves).collect()
+        let toggle_adjusting = (is_skewed || has_failed || adjusts(world)).then_some(toggle_adjusting);
+        asks.into_iter().chain(records).chain(toggle_adjusting).collect()
     }
 }
 
@@ -49,31 +49,33 @@ fn order(world: &World<Tracing>) -> Option<Input> {
     is_idle.then(|| ask(USER, &Request::Ask(Ask::Order)))
 }
 
-/// Makes the way from O to a service long, and not the way back, and then orders something.
-fn move_away(world: &World<Tracing>, service: NodeId) -> Option<Input> {
-    match world.network().settings(ORDERS, service).latency == FAR {
+/// Slows the link from the order service to `service`, in that direction only. Once it is slow, places an order.
+fn delay_then_order(world: &World<Tracing>, service: NodeId) -> Option<Input> {
+    match world.network().settings(ORDERS, service).latency == LONG_DELAY {
         true => order(world),
-        false => Some(Input::Link(LinkTo::OneWay(ORDERS, service), LinkChange::Latency(FAR))),
+        false => Some(Input::Link(LinkTo::OneWay(ORDERS, service), LinkChange::Latency(LONG_DELAY))),
     }
 }
 
-/// The first such span that ends in this step.
-fn ended(records: &[Record<Tracing>], is: impl Fn(&Span) -> bool) -> Option<&Span> {
+/// The first span that ends in this step and passes the test.
+fn ended_span(records: &[Record<Tracing>], test: impl Fn(&Span) -> bool) -> Option<&Span> {
     notes(records).find_map(|(_, note)| match note {
-        Note::Ended { span } if is(span) => Some(span),
+        Note::Ended { span } if test(span) => Some(span),
         _ => None,
     })
 }
 
-/// After a reader's own faults, the tree may lack the row that the card expects.
-fn row(seen: &Seen<'_, Tracing>, from: NodeId, to: NodeId, is_wait: bool) -> Option<Subject> {
+/// A pin in the trace's row for a call, or on the headline if a reader's own faults have left no such row.
+fn pin_in_row(seen: &Seen<'_, Tracing>, from: NodeId, to: NodeId, is_wait: bool) -> Option<Subject> {
     seen.once_card_reached(in_row(seen.world, from, to, is_wait).unwrap_or(HEADLINE))
 }
 
+/// A pin after the bar of the callee's span.
 fn span_bar(seen: &Seen<'_, Tracing>, from: NodeId, to: NodeId) -> Option<Subject> {
-    row(seen, from, to, false)
+    pin_in_row(seen, from, to, false)
 }
 
+/// A pin at the wait before the callee's work.
 fn wait_bar(seen: &Seen<'_, Tracing>, from: NodeId, to: NodeId) -> Option<Subject> {
-    row(seen, from, to, true)
+    pin_in_row(seen, from, to, true)
 }

@@ -1,7 +1,10 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks, in which a learner makes a trace slow, incomplete or misleading, and the runs that refute common
+//! mistakes in reading traces.
 
 use crate::TracingLesson as This;
-use crate::parts::{Holes, adjusts, call_of, disk, known_slowest, offset_us, placed, service, shown, stored, wishes};
+use crate::parts::{
+    Holes, adjusts, call_of, disk, known_slowest, offset_us, placed_spans, service, shown, stored, wishes,
+};
 use crate::properties::{collects, fails_unrecorded};
 use crate::protocol::{DATABASE, FRONT, Kind, Message, Note, Part, SECOND, STOCK, Tracing, USER, skew_us};
 use crate::story::clocks::{OFF_US, begins_early, is_off};
@@ -21,24 +24,27 @@ pub fn tasks() -> Vec<Task<Tracing>> {
         task!("network", settings: ["mode" = "follow", "variant" = "none", "latency_ms" = 5], |world, step| {
             milestone known_slowest(world).is_some() => ("C has every span of the newest order", "C 有最新订单的全部跨度");
             collects(step) && matches!(long_part(world), Some(Part::Network(..)))
-                => (|lang| long_part_words(world, lang.pick("between two services", "在两个服务之间"), lang));
+                => (|lang| long_part_label(world, lang.pick("between two services", "在两个服务之间"), lang));
         }),
-        task!("queue", settings: ["mode" = "follow", "variant" = "none", "latency_ms" = 5, "database_ms" = 16], |world, step| {
+        task!("queue", settings: ["mode" = "follow", "variant" = "none", "latency_ms" = 5, "database_ms" = 16],
+            |world, step| {
             milestone known_slowest(world).is_some() => ("C has every span of the newest order", "C 有最新订单的全部跨度");
             collects(step) && matches!(long_part(world), Some(Part::Queue(_)))
-                => (|lang| long_part_words(world, lang.pick("in a queue", "是排队"), lang));
+                => (|lang| long_part_label(world, lang.pick("in a queue", "是排队"), lang));
         }),
-        task!("hole", settings: ["mode" = "follow", "variant" = "none"], |world, _, it: Holes| {
-            milestone !it.missing.is_empty() => ("C has a span, but not the one that caused it", "C 有某个跨度，却没有它的父跨度");
-            it.is_any_permanent(world) => ("the missing span is lost for good", "缺少的跨度已永远丢失");
+        task!("hole", settings: ["mode" = "follow", "variant" = "none"], |world, _, holes: Holes| {
+            milestone !holes.missing.is_empty()
+                => ("C has a span, but not the one that caused it", "C 有某个跨度，却没有它的父跨度");
+            holes.is_any_permanent(world) => ("the missing span is lost for good", "缺少的跨度已永远丢失");
         }),
         task!("break-job", settings: ["mode" = "follow", "variant" = "context-dropped"], breaks "one-trace"),
-        task!("error-unseen", settings: ["mode" = "sample", "variant" = "none", "percent" = 25], |world, step, it: Progress| {
+        task!("error-unseen", settings: ["mode" = "sample", "variant" = "none", "percent" = 25],
+            |world, step, progress: Progress| {
             milestone once begins_unrecorded(step)
                 => ("F leaves an order unrecorded", "F 不记录某个订单");
             fails_unrecorded(step) => (
                 "such an order fails: {} failed, {} of them recorded", "这样的订单失败：已失败 {} 个，记录了 {} 个",
-                failures(world), it.recorded_failures
+                failures(world), progress.recorded_failures
             );
         }),
         task!("break-late", settings: ["mode" = "sample", "variant" = "late-alone", "percent" = 25], breaks "one-decision"),
@@ -48,7 +54,7 @@ pub fn tasks() -> Vec<Task<Tracing>> {
         }),
         task!("looks-right", settings: ["mode" = "clocks", "variant" = "none"], |world, _| {
             known_slowest(world).is_some() => ("C has every span of the newest order", "C 有最新订单的全部跨度");
-            fits(world) => ("S's bar fits into O's call", "S 的横条位于 O 的调用之内");
+            stock_fits_call(world) => ("S's bar fits into O's call", "S 的横条位于 O 的调用之内");
             may_be_off(world) && is_off(world) => ("it is 20 ms or more from its true place", "它偏离真实位置至少 20 ms");
         }),
         task!("break-clock", settings: ["mode" = "clocks", "variant" = "wall-durations"], breaks "true-durations"),
@@ -58,13 +64,16 @@ pub fn tasks() -> Vec<Task<Tracing>> {
             milestone !stored(world).is_empty() => ("C has spans of a recorded trace", "C 有某条被记录的调用链的跨度");
             is_torn(world) => ("C2 has spans of the same trace", "C2 有同一条调用链的跨度");
         }),
-        task!("wrongly-healed", settings: ["mode" = "clocks", "variant" = "none"], |world, _, it: Progress| {
-            are_clocks_right(world, it.clock_set_at) => ("every clock has been right since the order began", "从订单开始起，所有时钟都准");
-            milestone adjusts(world) => ("C is told to move spans (offered once it has an error)", "让 C 移动跨度（它收到错误后才有此选项）");
-            adjusts(world) && is_moved(world) => ("a bar has moved by 20 ms or more", "一根横条移动了至少 20 ms");
+        task!("wrongly-healed", settings: ["mode" = "clocks", "variant" = "none"], |world, _, progress: Progress| {
+            are_clocks_right(world, progress.clock_set_at)
+                => ("every clock has been right since the order began", "从订单开始起，所有时钟都准");
+            milestone adjusts(world)
+                => ("C is told to move spans (offered once it has an error)", "让 C 移动跨度（它收到错误后才有此选项）");
+            adjusts(world) && is_any_bar_moved(world) => ("a bar has moved by 20 ms or more", "一根横条移动了至少 20 ms");
         }),
         task!("build-receive", settings: ["rule" = "receive", "mode" = "follow", "variant" = "none"], |_, step| {
-            answers(step).any(|(.., reply)| reply.is_some_and(|reply| reply.ok)) => ("a request of the user succeeds", "用户的一个请求成功");
+            answers(step).any(|(.., reply)| reply.is_some_and(|reply| reply.ok))
+                => ("a request of the user succeeds", "用户的一个请求成功");
         }),
     ]
 }
@@ -81,7 +90,8 @@ pub fn refutations() -> Vec<Refutation<Tracing>> {
         mistake!("errors-are-there", script: "error-unseen", settings: ["mode" = "sample"], solves "error-unseen"),
         mistake!("fits-is-right", script: "looks-right", settings: ["mode" = "clocks"], solves "looks-right"),
         mistake!("skew-spoils-durations", script: "early", settings: ["mode" = "clocks"], |world, _| {
-            begins_early(world) && known_slowest(world) == Some((Part::Work(DATABASE), world.protocol().work[DATABASE.index()]))
+            begins_early(world)
+                && known_slowest(world) == Some((Part::Work(DATABASE), world.protocol().work[DATABASE.index()]))
         }),
         mistake!("take-turns", script: "torn", settings: ["mode" = "sample", "collectors" = "in-turn"], solves "torn"),
     ]
@@ -117,21 +127,22 @@ fn long_part(world: &World<Tracing>) -> Option<Part> {
     known_slowest(world).and_then(|(part, took)| (took >= LONG).then_some(part))
 }
 
-fn long_part_words(world: &World<Tracing>, place: &str, lang: Lang) -> String {
+fn long_part_label(world: &World<Tracing>, place: &str, lang: Lang) -> String {
     let now =
         known_slowest(world).map_or_else(String::new, |it| say!(lang, ": now it is {}", "：现在是 {}", part(it, lang)));
     say!(lang, "its longest part is 40 ms or more {place}{now}", "最长的部分{place}，不少于 40 ms{now}")
 }
 
-fn fits(world: &World<Tracing>) -> bool {
-    call_of(&placed(world), STOCK).is_some_and(|(call, work)| skew_us(call, work) == 0)
+fn stock_fits_call(world: &World<Tracing>) -> bool {
+    call_of(&placed_spans(world), STOCK).is_some_and(|(call, work)| skew_us(call, work) == 0)
 }
 
-/// A cheap test that spares most steps the placing of all bars.
+/// A cheap test that comes before `is_off`, so that most steps need not compute the positions of the bars.
 fn may_be_off(world: &World<Tracing>) -> bool {
     adjusts(world) || offset_us(world, STOCK) != 0
 }
 
+/// Whether the second collector's newest span belongs to a trace of which the first collector has spans too.
 fn is_torn(world: &World<Tracing>) -> bool {
     let newest = disk(world, SECOND).and_then(|disk| disk.spans.last());
     newest.is_some_and(|newest| stored(world).iter().any(|span| span.trace == newest.trace))
@@ -150,9 +161,9 @@ fn are_clocks_right(world: &World<Tracing>, set_at: Micros) -> bool {
     world.ids().all(|id| offset_us(world, id) == 0) && shown(world).iter().all(|span| span.began_us >= set_us)
 }
 
-fn is_moved(world: &World<Tracing>) -> bool {
+fn is_any_bar_moved(world: &World<Tracing>) -> bool {
     let recorded = shown(world);
-    placed(world).iter().any(|bar| {
+    placed_spans(world).iter().any(|bar| {
         let mut spans = recorded.iter();
         spans.any(|span| span.id == bar.id && span.began_us.abs_diff(bar.began_us) >= OFF_US)
     })

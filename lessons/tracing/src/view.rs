@@ -69,7 +69,7 @@ impl Picture for TracingLesson {
     fn is_server(_: &World<Tracing>, id: NodeId) -> bool {
         id != USER
     }
-    /// The call graph, and the ways on which services send their spans.
+    /// The call graph, and the links on which services send their spans.
     fn is_linked(_: &World<Tracing>, a: NodeId, b: NodeId) -> bool {
         let (a, b) = (a.min(b), a.max(b));
         let is_export = a <= WORKER && matches!(b, COLLECTOR | SECOND);
@@ -79,8 +79,8 @@ impl Picture for TracingLesson {
         outlook::side(world, nodes, lang)
     }
     fn backdrop_key(world: &World<Tracing>) -> u64 {
-        let remark = remark::remark(world, &remark::drawn(world), Lang::En);
-        // A wiped service repeats its IDs, so the ID does not tell a span from another.
+        let remark = remark::remark(world, &remark::drawn_spans(world), Lang::En);
+        // A wiped service repeats its IDs, so the key includes the whole of the newest span.
         key_of(&(
             number(stored(world).len()),
             stored(world).last(),

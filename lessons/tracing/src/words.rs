@@ -36,12 +36,12 @@ pub fn short_span(span: u64) -> String {
     format!("{:04x}", span >> 48)
 }
 
-const DAY: u64 = 86_400_000_000;
+const DAY_US: u64 = 86_400_000_000;
 
 /// A duration in milliseconds; an absurd one in days.
 pub fn time(took: Micros) -> String {
     match took.0 {
-        us if us >= DAY => format!("{} d", us / DAY),
+        us if us >= DAY_US => format!("{} d", us / DAY_US),
         us => format!("{} ms", decimal(us as f64 / 1e3, 0)),
     }
 }
@@ -57,7 +57,7 @@ pub fn part((part, took): (Part, Micros), lang: Lang) -> String {
 }
 
 /// What a user asks for.
-pub fn asked(ask: Ask, lang: Lang) -> &'static str {
+pub fn request_name(ask: Ask, lang: Lang) -> &'static str {
     match ask {
         Ask::Order => lang.pick("order", "订单"),
         Ask::Report => lang.pick("report", "报表"),
@@ -66,14 +66,14 @@ pub fn asked(ask: Ask, lang: Lang) -> &'static str {
 
 /// Describes a call's request and its header.
 fn call(call: &Call, lang: Lang) -> String {
-    let asked = asked(call.ask, lang);
+    let request = request_name(call.ask, lang);
     let header = call.traceparent.as_deref().and_then(parse);
     let Some(context) = header else {
-        return asked.to_owned();
+        return request.to_owned();
     };
     let (trace, span) = (short(context.trace), short_span(context.span));
     let state = call.tracestate.as_ref().map_or_else(String::new, |state| format!(" · tracestate: {state}"));
-    say!(lang, "{asked}; trace {trace}, from span {span}{state}", "{asked}；调用链 {trace}，来自跨度 {span}{state}")
+    say!(lang, "{request}; trace {trace}, from span {span}{state}", "{request}；调用链 {trace}，来自跨度 {span}{state}")
 }
 
 /// Everything that can be asked.
@@ -88,7 +88,7 @@ const REQUESTS: [Request; 6] = [
 /// The prefix of a lie in scripts; the failure rate follows it.
 const FAILS: &str = "fails-";
 /// How many requests in a hundred a service can be made to fail.
-const SHARES: [u16; 3] = [100, 30, 10];
+const FAILURE_PERCENTS: [u16; 3] = [100, 30, 10];
 
 /// Longer than any call of an order normally takes.
 const LONG_CALL: Micros = Micros::from_ms(120);
@@ -106,7 +106,7 @@ impl Wording for TracingLesson {
     }
     fn request(request: &Request, lang: Lang) -> String {
         phrases! { lang, match request {
-            Request::Ask(ask) => asked(*ask, lang).to_owned(),
+            Request::Ask(ask) => request_name(*ask, lang).to_owned(),
             Request::RecordAll(true) => say("record every trace", "记录所有调用链"),
             Request::RecordAll(false) => say("record a share of the traces", "只记录一部分调用链"),
             Request::Adjust(true) => say("move spans that stick out", "移动超出范围的跨度"),
@@ -131,7 +131,7 @@ impl Wording for TracingLesson {
     }
     fn print_request(request: &Request) -> String {
         let words = match request {
-            Request::Ask(ask) => asked(*ask, Lang::En),
+            Request::Ask(ask) => request_name(*ask, Lang::En),
             Request::RecordAll(true) => "record all",
             Request::RecordAll(false) => "record some",
             Request::Adjust(true) => "adjust",
@@ -147,7 +147,7 @@ impl Wording for TracingLesson {
             lie: Lie(share),
         };
         match services.any(|id| id == node) {
-            true => SHARES.map(choice).into(),
+            true => FAILURE_PERCENTS.map(choice).into(),
             false => Vec::new(),
         }
     }
@@ -160,8 +160,8 @@ impl Wording for TracingLesson {
         share.filter(|share| (1..=100).contains(share)).map(Lie)
     }
     fn print_lie(_: &World<Tracing>, lie: Lie) -> Option<String> {
-        let is_one = (1..=100).contains(&lie.0);
-        is_one.then(|| format!("{FAILS}{}", lie.0))
+        let is_valid = (1..=100).contains(&lie.0);
+        is_valid.then(|| format!("{FAILS}{}", lie.0))
     }
     fn handler(_: &World<Tracing>, node: NodeId, handled: Handled<'_, Tracing>) -> &'static str {
         match handled {
@@ -182,18 +182,18 @@ impl Wording for TracingLesson {
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     let lang = wanted.lang();
-    let with = |verb: &str, trace: Option<u128>| match trace {
+    let capsule = |verb: &str, trace: Option<u128>| match trace {
         Some(trace) => Capsule::new(verb).with_chip(trace_chip(trace, lang)),
         None => Capsule::new(verb),
     };
     let label = |verb, call: &Call| match call.traceparent.as_deref().and_then(parse) {
-        Some(context) if !is_recorded(&context) => with(lang.pick("don't record", "不记录"), Some(context.trace)),
-        context => with(verb, context.map(|context| context.trace)),
+        Some(context) if !is_recorded(&context) => capsule(lang.pick("don't record", "不记录"), Some(context.trace)),
+        context => capsule(verb, context.map(|context| context.trace)),
     };
     kit::messages! { wanted, match message {
         Request(it) => {
             kind: Client, exchange: Asks, letters: "R", handler: "receive",
-            label: {label(asked(it.ask, lang), it)},
+            label: {label(request_name(it.ask, lang), it)},
             description: {call(it, lang)},
         }
         Job(it) => {
@@ -208,13 +208,16 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Answer { .. } => {
             kind: Client, exchange: Answers, letters: "E", handler: "call_ended",
-            label: ("answer", "答复"), badge: (say!(lang, "error", "出错"), FAILED),
+            label: ("answer", "答复"), chip: (say!(lang, "error", "出错"), FAILED),
             description: ("error", "出错"),
         }
         // One batch can hold spans of several traces.
         Spans(all) => {
             kind: Data, exchange: Asks, letters: "sp", handler: "collect",
-            label: {with(lang.pick("spans", "跨度"), all.first().map(|it| it.trace).filter(|trace| all.iter().all(|it| it.trace == *trace)))},
+            label: {capsule(
+                lang.pick("spans", "跨度"),
+                all.first().map(|span| span.trace).filter(|trace| all.iter().all(|span| span.trace == *trace)),
+            )},
             description: ("{} spans that have ended", "{} 个已结束的跨度", all.len()),
         }
     }}
@@ -224,15 +227,15 @@ pub fn is_recorded(context: &Context) -> bool {
     context.flags & SAMPLED != 0
 }
 
-/// Only details name IDs: these are random, and would make equal notes of two runs look different. No note has a mark,
-/// since spans begin and end all the time.
+/// Only notes of rank `Detail` show IDs, because random IDs would make equal notes of two runs look different. No note
+/// has a mark on the timeline, since spans begin and end all the time.
 pub fn note(note: &Note, world: Option<&World<Tracing>>, lang: Lang) -> NoteRow {
     use Note::*;
     let span = |it: &Context| {
         say!(lang, "span {0} of trace {1}", "调用链 {1} 的跨度 {0}", short_span(it.span), short(it.trace))
     };
     kit::notes! { world, lang, match note {
-        // What is not recorded ends without a note, so it begins no band.
+        // An unrecorded span ends without a note, so it must not begin a state in the history strip.
         Began { context, parent: None, .. } if !is_recorded(context) => {
             rank: Minor, text: ("begins a trace that it does not record", "开始一条调用链，但不记录它"),
             history_label: ("unrecorded", "不记录"),
@@ -264,7 +267,7 @@ pub fn note(note: &Note, world: Option<&World<Tracing>>, lang: Lang) -> NoteRow 
             text: (
                 "records an error for the {} after {}",
                 "记下{}在 {} 后出错",
-                asked(span.ask, lang), time(span.took),
+                request_name(span.ask, lang), time(span.took),
             ),
             history_label: ("error", "出错"), ends_state: true,
         }
@@ -273,7 +276,7 @@ pub fn note(note: &Note, world: Option<&World<Tracing>>, lang: Lang) -> NoteRow 
             text: (
                 "records that the {} waited {} in its queue",
                 "记下{}在自己这里排队了 {}",
-                asked(span.ask, lang), time(span.queued),
+                request_name(span.ask, lang), time(span.queued),
             ),
             ends_state: true,
         }
@@ -283,7 +286,11 @@ pub fn note(note: &Note, world: Option<&World<Tracing>>, lang: Lang) -> NoteRow 
         }
         Ended { span } if span.service == FRONT && span.kind == Kind::Server => {
             rank: Minor,
-            text: ("records {1} for the whole {0}", "记下整个{0}用时 {1}", asked(span.ask, lang), time(span.took)),
+            text: (
+                "records {1} for the whole {0}",
+                "记下整个{0}用时 {1}",
+                request_name(span.ask, lang), time(span.took),
+            ),
             ends_state: true,
         }
         Ended { span } if span.kind == Kind::Consumer => {

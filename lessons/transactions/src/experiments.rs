@@ -1,6 +1,6 @@
 //! The lesson's experiments: the cost of a transaction, the time in doubt, blocking, splits and compensations.
 
-use super::books::{Record, World, all_locked, banks, coordinator, holder, locks};
+use super::queries::{Record, World, all_locked, bank_in_state, banks, coordinator, locks};
 use super::story::SHARE;
 use crate::protocol::{Body, Mode, Note, Request, State, Transactions};
 use engine::explore::drive;
@@ -18,6 +18,32 @@ use libm::{exp, pow, round};
 /// The random stream of a trial's faults; nodes and links use lower-numbered streams.
 const STREAM: u64 = 1 << 33;
 const FIXED: Latency = Latency::Fixed(Micros::from_ms(20));
+const BANKS_VOTE_MS: u64 = 40;
+const VOTES_ARRIVE_MS: u64 = 60;
+
+// The series of `tx-cost` and `tx-records`.
+const COMMIT_2PC: usize = 0;
+const PRESUMED_ABORT: usize = 1;
+const ACKNOWLEDGED_ABORT: usize = 2;
+const COMMIT_3PC: usize = 3;
+
+// The series of `tx-in-doubt`.
+pub const TIME_IN_DOUBT: usize = 0;
+
+// The series of `tx-blocked`.
+pub const NO_HELP: usize = 0;
+pub const HELP: usize = 1;
+pub const EARLY_CRASH_HELP: usize = 2;
+pub const EARLY_CRASH_NO_HELP: usize = 3;
+
+// The series of `tx-3pc-split`.
+pub const SPLIT_3PC: usize = 0;
+pub const SPLIT_2PC: usize = 1;
+pub const BLOCKED_2PC: usize = 2;
+
+// The series of `tx-saga-undo`.
+pub const COMPENSATIONS: usize = 0;
+pub const COMPLETED: usize = 1;
 
 /// One transaction, from the client's request on.
 struct Trial {
@@ -46,9 +72,9 @@ impl Trial {
 
     /// Crashes the coordinator once all banks are prepared: either before or just after it receives their votes. Each
     /// message in flight is lost with probability `loss`.
-    fn orphan(protocol: Transactions, after_votes: bool, loss: f64, seed: u64) -> Self {
+    fn with_crashed_coordinator(protocol: Transactions, after_votes: bool, loss: f64, seed: u64) -> Self {
         let mut trial = Self::new(protocol, FIXED, SHARE, seed);
-        trial.run_until(if after_votes { 60 } else { 40 });
+        trial.run_until(if after_votes { VOTES_ARRIVE_MS } else { BANKS_VOTE_MS });
         debug_assert!(all_locked(&trial.world));
         trial.act(&Input::node(coordinator(&trial.world), NodeFault::Crash));
         let flights: Vec<MessageId> = trial.world.in_flight().keys().copied().collect();
@@ -65,16 +91,26 @@ impl Trial {
     }
 }
 
-/// The messages between servers, and the records that must reach the disk before a message leaves.
-fn cost(series: usize, count: f64, seed: u64) -> (f64, f64) {
-    let mode = if series == 3 { Mode::ThreePhase } else { Mode::TwoPhase };
-    let presumes_abort = series != 2;
-    let amount = if matches!(series, 1 | 2) { 120 } else { 12 };
+struct Cost {
+    /// The messages between servers.
+    messages: f64,
+    /// The records that must reach the disk before a message leaves.
+    records: f64,
+}
+
+fn cost(series: usize, count: f64, seed: u64) -> Cost {
+    let mode = if series == COMMIT_3PC { Mode::ThreePhase } else { Mode::TwoPhase };
+    let presumes_abort = series != ACKNOWLEDGED_ABORT;
+    // The payer has only 100, so it votes no to 120.
+    let amount = if matches!(series, PRESUMED_ABORT | ACKNOWLEDGED_ABORT) { 120 } else { 12 };
     let protocol = Transactions { presumes_abort, ..Transactions::new(mode, count as u16) };
     let mut trial = Trial::new(protocol, FIXED, Request::Share(amount, NodeId(0)), seed);
     trial.run_until(1_000);
     let messages = sent(&trial.records).filter(|(_, message)| !matches!(message.body, Body::Ask(_) | Body::Answer(_)));
-    (messages.count() as f64, trial.written(|state| state != State::Aborted || !presumes_abort))
+    Cost {
+        messages: messages.count() as f64,
+        records: trial.written(|state| state != State::Aborted || !presumes_abort),
+    }
 }
 
 /// The mean time from a bank's vote to the release of its lock, in milliseconds.
@@ -84,6 +120,7 @@ fn in_doubt(params: &Params, _: usize, count: f64, seed: u64) -> Option<f64> {
     let latency = Latency::Exponential(Micros::ZERO, params.ms(&DELAY, "latency_ms"));
     let mut trial = Trial::new(protocol, latency, Request::Audit, seed);
     trial.run_until(never.as_ms());
+    // The sum of all release times, minus the sum of all vote times.
     let signed_us = trial.records.iter().map(|record| match record.what {
         What::Noted { note: Note::Wrote(_, State::Prepared), .. } => -(record.at.0 as f64),
         What::Noted { note: Note::Wrote(..), .. } => record.at.0 as f64,
@@ -99,24 +136,34 @@ fn slowest_round_trip(count: f64) -> f64 {
     times.map(|t| STEP * (1.0 - pow(1.0 - exp(-t) * (1.0 + t), count))).sum()
 }
 
+/// 1 if a bank stays locked after the coordinator's crash, and otherwise 0.
 fn blocked(params: &Params, series: usize, loss: f64, seed: u64) -> Option<f64> {
-    let protocol =
-        Transactions { help: matches!(series, 1 | 2), ..Transactions::new(Mode::TwoPhase, n(params) as u16) };
-    let mut trial = Trial::orphan(protocol, series < 2, loss, seed);
+    let protocol = Transactions {
+        help: matches!(series, HELP | EARLY_CRASH_HELP),
+        ..Transactions::new(Mode::TwoPhase, n(params) as u16)
+    };
+    let mut trial = Trial::with_crashed_coordinator(protocol, matches!(series, NO_HELP | HELP), loss, seed);
     trial.run_until(600);
     Some(f64::from(locks(&trial.world) > 0))
 }
 
+/// Crashes the coordinator, and partitions the banks at random. 1 if they then disagree, or for [`BLOCKED_2PC`] if all
+/// stay locked.
 fn split(params: &Params, series: usize, loss: f64, seed: u64) -> Option<f64> {
-    let mode = if series == 0 { Mode::ThreePhase } else { Mode::TwoPhase };
-    let mut trial = Trial::orphan(Transactions::new(mode, n(params) as u16), series < 2, loss, seed);
+    let mode = if series == SPLIT_3PC { Mode::ThreePhase } else { Mode::TwoPhase };
+    let mut trial = Trial::with_crashed_coordinator(
+        Transactions::new(mode, n(params) as u16),
+        matches!(series, SPLIT_3PC | SPLIT_2PC),
+        loss,
+        seed,
+    );
     let (left, right) = banks(&trial.world).partition(|_| trial.random.below(2) == 0);
     trial.act(&Input::Partition(vec![left, right]));
     trial.run_until(1_200);
-    if series == 2 {
+    if series == BLOCKED_2PC {
         return Some(f64::from(all_locked(&trial.world)));
     }
-    let has = |state| holder(&trial.world, 1, state).is_some();
+    let has = |state| bank_in_state(&trial.world, 1, state).is_some();
     Some(f64::from(has(State::Committed) && has(State::Aborted)))
 }
 
@@ -125,6 +172,7 @@ fn any_loss(params: &Params, loss: f64) -> Option<f64> {
     Some(1.0 - pow(1.0 - loss, n(params)))
 }
 
+/// The probability that both sides of the partition have banks, and only one side has received a pre-commit.
 fn split_chance(params: &Params, loss: f64) -> Option<f64> {
     let all = |chance| pow(chance, n(params));
     Some(2.0 * (all((1.0 + loss) / 2.0) - all(0.5) - all(loss) + all(loss / 2.0)))
@@ -137,10 +185,11 @@ fn saga(params: &Params, series: usize, refusal: f64, seed: u64) -> Option<f64> 
         trial.act(&ask(bank, &Request::Freeze(frozen)));
     }
     trial.run_until(1_000);
-    let counted = if series == 0 { State::Undone } else { State::Committed };
+    let counted = if series == COMPENSATIONS { State::Undone } else { State::Committed };
     Some(trial.written(|state| state == counted))
 }
 
+/// The expected number of steps to undo, if each step is refused with probability `p`.
 fn compensations(params: &Params, p: f64) -> Option<f64> {
     let (n, q) = (n(params), 1.0 - p);
     Some(q * (1.0 - n * pow(q, n - 1.0) + (n - 1.0) * pow(q, n)) / p)
@@ -186,11 +235,12 @@ fn cases(_: &Params) -> Vec<Series> {
     )
 }
 
+/// The formula that a series should follow.
 const fn law(series: usize, label: Text, value: Formula) -> Theory {
     Theory { label, tint: TINTS[series], about: Some(series), value }
 }
 
-/// The number of banks near a place on the axis. There are no fractions of a bank, so a formula is a dash at each count.
+/// Rounds `x` if it is near a whole number of banks. A formula is thus drawn as a short dash at each count.
 fn whole(x: f64) -> Option<f64> {
     Some(round(x)).filter(|count| (x - count).abs() < 0.3)
 }
@@ -205,12 +255,14 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         id: "tx-cost", title: Text::new("Messages per transaction", "每个事务的消息数"),
         x: BY_BANKS, y: axis(Text::new("Messages", "消息数"), ""),
         params: &[], points: |_| vec![2.0, 3.0, 4.0, 5.0], series: cases,
-        trial: |_, series, count, seed| Some(cost(series, count, seed).0), summary: Summary::Mean, trials: 10,
+        trial: |_, series, count, seed| Some(cost(series, count, seed).messages),
+        summary: Summary::Mean, trials: 10,
         theory: &[
-            law(0, Text::new("two-phase commit", "两阶段提交"), |_, n| whole(n).map(|n| 4.0 * n)),
-            law(1, Text::new("presumed abort", "假定中止"), |_, n| whole(n).map(|n| 3.0 * n - 1.0)),
-            law(2, Text::new("acknowledged abort", "需确认的中止"), |_, n| whole(n).map(|n| 4.0 * n - 2.0)),
-            law(3, Text::new("three-phase commit", "三阶段提交"), |_, n| whole(n).map(|n| 6.0 * n)),
+            law(COMMIT_2PC, Text::new("two-phase commit", "两阶段提交"), |_, n| whole(n).map(|n| 4.0 * n)),
+            law(PRESUMED_ABORT, Text::new("presumed abort", "假定中止"), |_, n| whole(n).map(|n| 3.0 * n - 1.0)),
+            law(ACKNOWLEDGED_ABORT, Text::new("acknowledged abort", "需确认的中止"),
+                |_, n| whole(n).map(|n| 4.0 * n - 2.0)),
+            law(COMMIT_3PC, Text::new("three-phase commit", "三阶段提交"), |_, n| whole(n).map(|n| 6.0 * n)),
             wrong(Text::new("“One message per phase”", "“每阶段一条消息”"), |_, n| whole(n).map(|n| 2.0 * n)),
         ],
     },
@@ -218,22 +270,24 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         id: "tx-records", title: Text::new("Forced records per transaction", "每个事务的强制写盘次数"),
         x: BY_BANKS, y: axis(Text::new("Forced records", "强制写盘次数"), ""),
         params: &[], points: |_| vec![2.0, 3.0, 4.0, 5.0], series: cases,
-        trial: |_, series, count, seed| Some(cost(series, count, seed).1), summary: Summary::Mean, trials: 10,
+        trial: |_, series, count, seed| Some(cost(series, count, seed).records), summary: Summary::Mean, trials: 10,
         theory: &[
-            law(0, Text::new("two-phase commit", "两阶段提交"), |_, n| whole(n).map(|n| 2.0 * n + 1.0)),
-            law(1, Text::new("presumed abort", "假定中止"), |_, n| whole(n).map(|n| n - 1.0)),
-            law(2, Text::new("acknowledged abort", "需确认的中止"), |_, n| whole(n).map(|n| 2.0 * n)),
-            law(3, Text::new("three-phase commit", "三阶段提交"), |_, n| whole(n).map(|n| 3.0 * n + 2.0)),
+            law(COMMIT_2PC, Text::new("two-phase commit", "两阶段提交"), |_, n| whole(n).map(|n| 2.0 * n + 1.0)),
+            law(PRESUMED_ABORT, Text::new("presumed abort", "假定中止"), |_, n| whole(n).map(|n| n - 1.0)),
+            law(ACKNOWLEDGED_ABORT, Text::new("acknowledged abort", "需确认的中止"), |_, n| whole(n).map(|n| 2.0 * n)),
+            law(COMMIT_3PC, Text::new("three-phase commit", "三阶段提交"), |_, n| whole(n).map(|n| 3.0 * n + 2.0)),
             wrong(Text::new("“One write per bank”", "“每家银行写一次”"), |_, n| whole(n)),
         ],
     },
     Experiment {
         id: "tx-in-doubt", title: Text::new("Time in doubt", "存疑的时长"),
         x: BY_BANKS, y: axis(Text::new("Time in doubt per bank", "每家银行存疑的时长"), "ms"),
-        params: &DELAY, points: |_| vec![1.0, 2.0, 3.0, 4.0, 5.0], series: |_| lines(&TINTS, [Text::new("measured", "实测")]),
+        params: &DELAY, points: |_| vec![1.0, 2.0, 3.0, 4.0, 5.0],
+        series: |_| lines(&TINTS, [Text::new("measured", "实测")]),
         trial: in_doubt, summary: Summary::Mean, trials: 1_000,
         theory: &[
-            law(0, Text::new("the slowest round trip", "最慢的一次往返"), |params, n| whole(n).map(|n| mean_ms(params) * slowest_round_trip(n))),
+            law(TIME_IN_DOUBT, Text::new("the slowest round trip", "最慢的一次往返"),
+                |params, n| whole(n).map(|n| mean_ms(params) * slowest_round_trip(n))),
             wrong(Text::new("“One round trip”", "“一次往返”"), |params, _| Some(2.0 * mean_ms(params))),
         ],
     },
@@ -248,10 +302,10 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         ]),
         trial: blocked, summary: Summary::Share, trials: 1_000,
         theory: &[
-            law(0, Text::new("any one message lost", "任意一条消息丢失"), any_loss),
-            law(1, Text::new("all messages lost", "所有消息都丢失"), |params, p| Some(pow(p, n(params)))),
-            law(2, Text::new("always", "总是"), |_, _| Some(1.0)),
-            law(3, Text::new("always", "总是"), |_, _| Some(1.0)),
+            law(NO_HELP, Text::new("any one message lost", "任意一条消息丢失"), any_loss),
+            law(HELP, Text::new("all messages lost", "所有消息都丢失"), |params, p| Some(pow(p, n(params)))),
+            law(EARLY_CRASH_HELP, Text::new("always", "总是"), |_, _| Some(1.0)),
+            law(EARLY_CRASH_NO_HELP, Text::new("always", "总是"), |_, _| Some(1.0)),
             wrong(Text::new("“Help always works”", "“互相询问总能解决”"), |_, _| Some(0.0)),
         ],
     },
@@ -265,9 +319,9 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         ]),
         trial: split, summary: Summary::Share, trials: 1_000,
         theory: &[
-            law(0, Text::new("pre-commit on one side only", "只有一边收到预提交"), split_chance),
-            law(1, Text::new("never", "从不"), |_, _| Some(0.0)),
-            law(2, Text::new("always", "总是"), |_, _| Some(1.0)),
+            law(SPLIT_3PC, Text::new("pre-commit on one side only", "只有一边收到预提交"), split_chance),
+            law(SPLIT_2PC, Text::new("never", "从不"), |_, _| Some(0.0)),
+            law(BLOCKED_2PC, Text::new("always", "总是"), |_, _| Some(1.0)),
             wrong(Text::new("“One loss is enough”", "“丢一条就有分歧”"), any_loss),
         ],
     },
@@ -279,8 +333,8 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         series: |_| lines(&TINTS, [Text::new("compensations", "补偿次数"), Text::new("share completed", "完成的比例")]),
         trial: saga, summary: Summary::Mean, trials: 1_000,
         theory: &[
-            law(0, Text::new("steps before the refusal", "被拒绝之前的步骤"), compensations),
-            law(1, Text::new("no step refused", "没有步骤被拒绝"), |params, p| Some(pow(1.0 - p, n(params)))),
+            law(COMPENSATIONS, Text::new("steps before the refusal", "被拒绝之前的步骤"), compensations),
+            law(COMPLETED, Text::new("no step refused", "没有步骤被拒绝"), |params, p| Some(pow(1.0 - p, n(params)))),
             wrong(Text::new("“One per refusal”", "“每次拒绝补偿一次”"), |params, p| Some(n(params) * p)),
         ],
     },

@@ -1,11 +1,12 @@
 //! The clients' history, checked against accounts that serve one request at a time.
 
-use super::books::Record;
+use super::queries::Record;
 use crate::protocol::{Amounts, OPENING_BALANCE, Reply, Request};
 use engine::checks::linearizable::{Judged, Model, Told, judged, recorded};
 use engine::sim::What;
 
-/// This many accounts. An operation is its changes to the balances; an audit has none.
+/// The sequential model, with its number of accounts. An operation's input is the change of each balance. An audit
+/// changes none, and its output is the sum.
 #[derive(Clone, Debug)]
 struct Accounts(u16);
 
@@ -18,8 +19,8 @@ impl Model for Accounts {
         core::array::from_fn(|bank| OPENING_BALANCE * i32::from(bank < self.0.into()))
     }
 
-    fn apply(&self, before: &Amounts, legs: &Amounts) -> Option<(Amounts, Option<i32>)> {
-        let after: Amounts = core::array::from_fn(|bank| before[bank] + legs[bank]);
+    fn apply(&self, before: &Amounts, changes: &Amounts) -> Option<(Amounts, Option<i32>)> {
+        let after: Amounts = core::array::from_fn(|bank| before[bank] + changes[bank]);
         let sum = (after == *before).then(|| after.iter().sum());
         after.iter().all(|balance| *balance >= 0).then_some((after, sum))
     }
@@ -33,15 +34,15 @@ impl Model for Accounts {
 pub fn judge(records: &mut dyn Iterator<Item = &Record>, limit: u64) -> Judged {
     let records: Vec<&Record> = records.collect();
     // A run's first message goes to the coordinator, whose id is the number of banks.
-    let count = records.iter().find_map(|record| match record.what {
+    let bank_count = records.iter().find_map(|record| match record.what {
         What::Sent { to, .. } => Some(to.0),
         _ => None,
     });
-    let asked = |request: &Request| Some(((), request.legs(count?)?.1));
-    let answered = |reply: &Reply| match *reply {
+    let to_input = |request: &Request| Some(((), request.legs(bank_count?)?.1));
+    let to_output = |reply: &Reply| match *reply {
         Reply::Committed => Told::Answer(None),
         Reply::Sum(sum) => Told::Answer(Some(sum)),
         Reply::Aborted(_) => Told::Failed,
     };
-    judged(&Accounts(count.unwrap_or(0)), &recorded(records, asked, answered), limit)
+    judged(&Accounts(bank_count.unwrap_or(0)), &recorded(records, to_input, to_output), limit)
 }

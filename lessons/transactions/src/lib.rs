@@ -3,7 +3,6 @@
 // The unit tests run natively only.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
-mod books;
 mod experiments;
 mod history;
 mod outlook;
@@ -11,6 +10,7 @@ mod outlook;
 mod practice;
 mod properties;
 pub mod protocol;
+mod queries;
 mod setup;
 mod story;
 mod tasks;

@@ -1,19 +1,19 @@
-//! What the banks can still do, given who runs and who reaches whom.
+//! Says what the banks can still do, given which nodes run and can reach each other. T is the coordinator.
 
-use crate::books::{World, banks, coordinator, coordinator_is_down, disk};
 use crate::protocol::Mode;
+use crate::queries::{World, banks, coordinator, coordinator_is_down, disk};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::session::Outlook;
 use kit::{is_awake, joined, talks};
 
 pub fn outlook(world: &World, lang: Lang) -> Outlook {
-    let (it, hub) = (world.protocol(), coordinator(world));
+    let (protocol, hub) = (world.protocol(), coordinator(world));
     if !is_awake(world, hub) {
         let state =
             if coordinator_is_down(world) { lang.pick("down", "已宕机") } else { lang.pick("paused", "已暂停") };
-        let rest = match it.mode {
-            Mode::TwoPhase if it.help => {
+        let effect = match protocol.mode {
+            Mode::TwoPhase if protocol.help => {
                 lang.pick("A bank in doubt can ask only the other banks.", "存疑的银行只能询问其他银行。")
             }
             Mode::TwoPhase => lang.pick("A bank in doubt has no one else to ask.", "存疑的银行无处可问。"),
@@ -25,18 +25,19 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
         };
         return Outlook::new(
             Some(hub),
-            say!(lang, "T is {state}, so no transfer can begin. {rest}", "T {state}，无法开始转账。{rest}"),
+            say!(lang, "T is {state}, so no transfer can begin. {effect}", "T {state}，无法开始转账。{effect}"),
         );
     }
-    let named = |is: &dyn Fn(NodeId) -> bool| {
+    let names_of_banks = |is: &dyn Fn(NodeId) -> bool| {
         joined(banks(world).filter(|id| is(*id)).map(|id| format!("B{id}")), lang.pick(", ", "、"))
     };
-    let (near, all) = (banks(world).filter(|id| talks(world, hub, *id)).count(), it.banks);
-    let (heard, clients) = ((0..it.clients).filter(|place| talks(world, hub, it.client(*place))).count(), it.clients);
-    let (away, is_frozen) = (named(&|id| !talks(world, hub, id)), |id| disk(world, id).frozen);
-    let banks_ask = it.mode == Mode::ThreePhase || (it.mode == Mode::TwoPhase && it.help);
-    let rest = match near < all.into() {
-        true if it.mode == Mode::Saga => say!(
+    let (banks_reached, all) = (banks(world).filter(|id| talks(world, hub, *id)).count(), protocol.banks);
+    let (clients_reached, clients) =
+        ((0..protocol.clients).filter(|index| talks(world, hub, protocol.client(*index))).count(), protocol.clients);
+    let (away, is_frozen) = (names_of_banks(&|id| !talks(world, hub, id)), |id| disk(world, id).frozen);
+    let banks_ask = protocol.mode == Mode::ThreePhase || (protocol.mode == Mode::TwoPhase && protocol.help);
+    let effect = match banks_reached < all.into() {
+        true if protocol.mode == Mode::Saga => say!(
             lang,
             "It cannot complete a new step or compensation at {away}.",
             "它无法在 {away} 完成新的步骤或补偿。"
@@ -46,14 +47,14 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
             "It cannot collect all votes for a new transfer involving {away}.",
             "涉及 {away} 的新转账无法收齐投票。"
         ),
-        false if heard == 0 => {
+        false if clients_reached == 0 => {
             say!(lang, "No client can get a new transfer confirmed.", "客户端的新转账都无法得到确认。")
         }
         false if banks(world).any(is_frozen) => say!(
             lang,
             "A frozen account ({}) refuses new transfers.",
             "已冻结的账户（{}）拒绝新的转账。",
-            named(&is_frozen)
+            names_of_banks(&is_frozen)
         ),
         false if banks_ask && !banks(world).all(|one| banks(world).all(|other| talks(world, one, other))) => say!(
             lang,
@@ -66,19 +67,20 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
         Some(hub),
         say!(
             lang,
-            "T is in touch with {near} of {all} banks and {heard} of {clients} clients. {rest}",
-            "T 与 {near}/{all} 家银行、{heard}/{clients} 个客户端互通。{rest}"
+            "T is in touch with {banks_reached} of {all} banks and {clients_reached} of {clients} clients. {effect}",
+            "T 与 {banks_reached}/{all} 家银行、{clients_reached}/{clients} 个客户端互通。{effect}"
         ),
     )
 }
 
+/// The caption for one side of a partition.
 pub fn side(world: &World, nodes: &[NodeId], lang: Lang) -> Option<String> {
-    let (near, all) = (banks(world).filter(|id| nodes.contains(id)).count(), world.protocol().banks);
+    let (banks_reached, all) = (banks(world).filter(|id| nodes.contains(id)).count(), world.protocol().banks);
     Some(match world.protocol().mode {
         _ if nodes.contains(&coordinator(world)) => {
-            say!(lang, "T and {near} of {all} banks", "T 和 {near}/{all} 家银行")
+            say!(lang, "T and {banks_reached} of {all} banks", "T 和 {banks_reached}/{all} 家银行")
         }
-        Mode::ThreePhase if near > 0 => say!(lang, "no T: banks decide alone", "没有 T：银行自行决定"),
+        Mode::ThreePhase if banks_reached > 0 => say!(lang, "no T: banks decide alone", "没有 T：银行自行决定"),
         _ => say!(lang, "no T: no new transfers", "没有 T：无法开始转账"),
     })
 }

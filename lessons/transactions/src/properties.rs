@@ -1,8 +1,14 @@
-//! The lesson's claims: one outcome per transaction, no money lost or created, and no lock held for ever.
+//! The lesson's properties: one outcome per transaction, no money lost or created, and no lock held for ever.
+//!
+//! Three-phase commit assumes that nodes only crash. After any other fault, such as a late message, the transactions
+//! that have begun are *exempt*: they may have two outcomes. Later ones are checked again.
+//!
+//! A coordinator that loses data reuses transaction numbers, so monitors identify transactions through [`Transfers`].
+//! Tasks use the `_by_number` monitors, which go by the number alone, so that students' marks do not change.
 
-use super::books::{
-    Record, World, balances, bank_wrote, banks, capital, coordinator, coordinator_is_down, disk, holder, locks,
-    pending, rounds,
+use super::queries::{
+    Record, World, balances, bank_in_state, bank_wrote, banks, coordinator, coordinator_is_down, disk, locks,
+    opening_total, pending, rounds,
 };
 use super::setup::BROKEN;
 use super::transfers::{Transfer, Transfers};
@@ -42,7 +48,8 @@ impl Claims for This {
 
     /// One plan in four has torn writes, and crashes clients too.
     fn further_faults(_: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
-        kit::torn_writes(setting, random, true)
+        let on_clients = true;
+        kit::torn_writes(setting, random, on_clients)
     }
 
     fn properties(params: &Params) -> Vec<Watch<Transactions>> {
@@ -79,8 +86,8 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
             remember(atomic),
         )
         .with_goal(remember(atomic_by_number))
-        .regardless(remember(split))
-        .unless(shown(excuse)),
+        .regardless(remember(atomic_without_exemptions))
+        .unless(stateless(broken_assumption)),
         Watch::always(
             "all-yes",
             Text::new("Every bank agrees", "全体同意"),
@@ -100,15 +107,15 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
             remember(money),
         )
         .with_goal(remember(money_by_number))
-        .regardless(remember(unbalanced))
-        .unless(shown(excuse)),
+        .regardless(remember(money_without_exemptions))
+        .unless(stateless(broken_assumption)),
         Watch::always(
             "audit-adds-up",
             name("Audits add up", "对账无误"),
             Text::new("Every successful audit finds all the money.", "每次成功的对账都得到正确的总额。"),
             remember(audit),
         )
-        .unless(shown(excuse)),
+        .unless(stateless(broken_assumption)),
         Watch::always(
             "settled",
             Text::new("Sagas settle", "Saga 账目结清"),
@@ -131,7 +138,7 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
             "helped",
             Text::new("A bank helps", "银行互助"),
             Text::new("A bank learns the outcome from another bank.", "一家银行从另一家银行得知结果。"),
-            shown(helped),
+            stateless(helped),
         ),
         Watch::sometimes(
             "both",
@@ -146,7 +153,7 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
             "half-seen",
             Text::new("Half a transfer is seen", "看到转账的中间状态"),
             Text::new("An audit reports a wrong total.", "对账得到错误的总额。"),
-            shown(half_seen),
+            stateless(wrong_audit),
         ),
         Watch::eventually(
             "unlocked",
@@ -168,18 +175,18 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
 }
 
 /// A monitor without memory. The function pointer lets all of them share their code.
-fn shown(observe: fn(&World, &[Record]) -> Option<Text>) -> impl Monitor<Transactions> {
+fn stateless(observe: fn(&World, &[Record]) -> Option<Text>) -> impl Monitor<Transactions> {
     sometimes(observe)
 }
 
-/// The outcomes so far, and the reach of the assumptions of three-phase commit.
+/// The outcomes so far, and which transactions are exempt.
 #[derive(Clone, Hash, Default)]
 struct Outcomes {
     transfers: Transfers,
     decided: LiteMap<Transfer, Decision>,
     /// The last transaction that began before the latest breach of the assumptions. Later ones must be atomic again.
-    excused: Transfer,
-    /// The money that excused transactions with two outcomes have created. It is negative if they destroyed money.
+    exempt_through: Transfer,
+    /// The money that exempt transactions with two outcomes have created. It is negative if they destroyed money.
     created: i32,
 }
 
@@ -188,12 +195,12 @@ struct Outcomes {
 struct Decision {
     node: NodeId,
     commits: bool,
-    /// Whether another node has contradicted it while the transaction was excused.
+    /// Whether another node has contradicted it while the transaction was exempt.
     is_split: bool,
 }
 
 /// The fault among the servers in this step that is worse than a crash. Only three-phase commit minds it.
-fn untimely(world: &World, records: &[Record]) -> Option<Text> {
+fn non_crash_fault(world: &World, records: &[Record]) -> Option<Text> {
     if world.protocol().mode != Mode::ThreePhase {
         return None;
     }
@@ -225,52 +232,55 @@ fn untimely(world: &World, records: &[Record]) -> Option<Text> {
     Some(Text::new(en, zh))
 }
 
-/// A fault excuses only the transactions that have begun.
-fn excuse(world: &World, records: &[Record]) -> Option<Text> {
-    untimely(world, records).filter(|_| disk(world, coordinator(world)).last > 0)
+/// A fault exempts only the transactions that have begun.
+fn broken_assumption(world: &World, records: &[Record]) -> Option<Text> {
+    non_crash_fault(world, records).filter(|_| disk(world, coordinator(world)).last > 0)
 }
 
-fn atomic(seen: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
-    seen.transfers.follow(world, records);
-    if untimely(world, records).is_some() {
-        seen.excused = seen.transfers.newest(world);
+fn atomic(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
+    outcomes.transfers.follow(world, records);
+    if non_crash_fault(world, records).is_some() {
+        outcomes.exempt_through = outcomes.transfers.newest(world);
     }
-    contradiction(seen, world, records)
+    contradiction(outcomes, world, records)
 }
 
-fn atomic_by_number(seen: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
-    seen.transfers.by_number = true;
-    atomic(seen, world, records)
+fn atomic_by_number(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
+    outcomes.transfers.by_number = true;
+    atomic(outcomes, world, records)
 }
 
-/// [`atomic`] without excuses.
-fn split(seen: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
-    seen.transfers.follow(world, records);
-    contradiction(seen, world, records)
+fn atomic_without_exemptions(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
+    outcomes.transfers.follow(world, records);
+    contradiction(outcomes, world, records)
 }
 
-/// Two nodes decide differently on a transaction that is not excused.
-fn contradiction(seen: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
+/// Two nodes decide differently on a transaction that is not exempt.
+fn contradiction(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
     for (id, note) in notes(records) {
         let (tx, commits) = match *note {
             Note::Wrote(tx, State::Committed) | Note::Told(tx, Reply::Committed) => (tx, true),
             Note::Wrote(tx, State::Aborted) | Note::Told(tx, _) => (tx, false),
             _ => continue,
         };
-        let own = seen.transfers.at(id, tx);
-        for transfer in core::iter::once(own).chain(seen.transfers.tied(id, own).filter(|_| !commits)) {
-            let first = seen.decided.entry(transfer).or_insert(Decision { node: id, commits, is_split: false });
+        let own = outcomes.transfers.at(id, tx);
+        for transfer in core::iter::once(own).chain(outcomes.transfers.tied(id, own).filter(|_| !commits)) {
+            let first = outcomes.decided.entry(transfer).or_insert(Decision { node: id, commits, is_split: false });
             let (other, differs) = (first.node, first.commits != commits);
-            first.is_split |= differs && transfer <= seen.excused;
-            if differs && transfer > seen.excused {
-                return Some(disagree(world, transfer.tx, if commits { [id, other] } else { [other, id] }));
+            first.is_split |= differs && transfer <= outcomes.exempt_through;
+            if differs && transfer > outcomes.exempt_through {
+                return Some(describe_disagreement(
+                    world,
+                    transfer.tx,
+                    if commits { [id, other] } else { [other, id] },
+                ));
             }
         }
     }
     None
 }
 
-fn disagree(world: &World, tx: Tx, pair: [NodeId; 2]) -> Text {
+fn describe_disagreement(world: &World, tx: Tx, pair: [NodeId; 2]) -> Text {
     let [one, other] = pair.map(|id| This::name(world, id));
     if pair[0] == pair[1] && world.last_data_loss().is_some() {
         return text!(
@@ -282,42 +292,42 @@ fn disagree(world: &World, tx: Tx, pair: [NodeId; 2]) -> Text {
 }
 
 /// The correct total. Only the records of a split transaction may change it, so all other steps remain under test.
-fn due(seen: &mut Outcomes, world: &World, records: &[Record]) -> i32 {
+fn expected_total(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> i32 {
     if world.protocol().mode == Mode::ThreePhase {
-        atomic(seen, world, records);
-        let is_split = |id, tx| seen.decided.get(&seen.transfers.at(id, tx)).is_some_and(|first| first.is_split);
+        atomic(outcomes, world, records);
+        let is_split =
+            |id, tx| outcomes.decided.get(&outcomes.transfers.at(id, tx)).is_some_and(|first| first.is_split);
         if notes(records).any(|(id, note)| matches!(*note, Note::Wrote(tx, _) if is_split(id, tx))) {
-            seen.created = balances(world) + seen.transfers.pending(world) - capital(world);
+            outcomes.created = balances(world) + outcomes.transfers.pending(world) - opening_total(world);
         }
     } else {
-        seen.transfers.follow(world, records);
+        outcomes.transfers.follow(world, records);
     }
-    capital(world) + seen.created
+    opening_total(world) + outcomes.created
 }
 
-fn money(seen: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
-    let due = due(seen, world, records);
-    other_total(&seen.transfers, world, due)
+fn money(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
+    let due = expected_total(outcomes, world, records);
+    wrong_total(&outcomes.transfers, world, due)
 }
 
-fn money_by_number(seen: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
-    seen.transfers.by_number = true;
-    money(seen, world, records)
+fn money_by_number(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
+    outcomes.transfers.by_number = true;
+    money(outcomes, world, records)
 }
 
-/// [`money`] without excuses.
-fn unbalanced(transfers: &mut Transfers, world: &World, records: &[Record]) -> Option<Text> {
+fn money_without_exemptions(transfers: &mut Transfers, world: &World, records: &[Record]) -> Option<Text> {
     transfers.follow(world, records);
-    other_total(transfers, world, capital(world))
+    wrong_total(transfers, world, opening_total(world))
 }
 
 /// A saga that the coordinator has lost with its disk stays half done, so the money does not add up.
 fn forgotten(transfers: &mut Transfers, world: &World, records: &[Record]) -> Option<Text> {
     transfers.follow(world, records);
-    if transfers.may_repeat { other_total(transfers, world, capital(world)) } else { None }
+    if transfers.may_repeat { wrong_total(transfers, world, opening_total(world)) } else { None }
 }
 
-fn other_total(transfers: &Transfers, world: &World, due: i32) -> Option<Text> {
+fn wrong_total(transfers: &Transfers, world: &World, due: i32) -> Option<Text> {
     // The nodes go by numbers, so they can finish one transaction with the records of another, and lose no money.
     if balances(world) + pending(world) == due {
         return None;
@@ -331,13 +341,13 @@ fn other_total(transfers: &Transfers, world: &World, due: i32) -> Option<Text> {
     })
 }
 
-fn audit(seen: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
-    let due = due(seen, world, records);
-    wrong_sum(records, due, &|tx| seen.transfers.at(coordinator(world), tx) > seen.excused)
+fn audit(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
+    let due = expected_total(outcomes, world, records);
+    wrong_sum(records, due, &|tx| outcomes.transfers.at(coordinator(world), tx) > outcomes.exempt_through)
 }
 
-pub fn half_seen(world: &World, records: &[Record]) -> Option<Text> {
-    wrong_sum(records, capital(world), &|tx| tx > 0)
+pub fn wrong_audit(world: &World, records: &[Record]) -> Option<Text> {
+    wrong_sum(records, opening_total(world), &|tx| tx > 0)
 }
 
 fn wrong_sum(records: &[Record], due: i32, counts: &dyn Fn(Tx) -> bool) -> Option<Text> {
@@ -377,23 +387,29 @@ fn all_yes((transfers, missing): &mut (Transfers, Missing), world: &World, recor
     None
 }
 
-/// The planned and the actual bookings of each unfinished saga.
-type Sagas = Vec<(Transfer, Amounts, Amounts)>;
+/// An unfinished saga, with its planned and its actual bookings.
+#[derive(Clone, Hash)]
+struct Saga {
+    transfer: Transfer,
+    legs: Amounts,
+    booked: Amounts,
+}
 
-fn settled((transfers, open): &mut (Transfers, Sagas), world: &World, records: &[Record]) -> Option<Text> {
+/// Hits when a saga ends with bookings that do not match its outcome, or when a bank books after the end.
+fn settled((transfers, open): &mut (Transfers, Vec<Saga>), world: &World, records: &[Record]) -> Option<Text> {
     transfers.follow(world, records);
     let wrong = notes(records).find_map(|(id, note)| {
-        let place = |transfer| open.iter().position(|saga| saga.0 == transfer);
+        let index_of = |transfer| open.iter().position(|saga| saga.transfer == transfer);
         match *note {
             Note::Began(tx, _, legs) if legs != Amounts::default() && !transfers.is_resumed => {
-                open.push((transfers.at(id, tx), legs, Amounts::default()));
+                open.push(Saga { transfer: transfers.at(id, tx), legs, booked: Amounts::default() });
             }
-            Note::Booked(tx, delta) => match place(transfers.received(records, tx)) {
-                Some(place) => open[place].2[id.index()] += delta,
+            Note::Booked(tx, delta) => match index_of(transfers.received(records, tx)) {
+                Some(index) => open[index].booked[id.index()] += delta,
                 None => return Some(tx),
             },
             Note::Wrote(tx, end @ (State::Committed | State::Aborted)) => {
-                let (_, legs, booked) = open.remove(place(transfers.at(id, tx))?);
+                let Saga { legs, booked, .. } = open.remove(index_of(transfers.at(id, tx))?);
                 let due = if end == State::Committed { legs } else { Amounts::default() };
                 return (booked != due).then_some(tx);
             }
@@ -403,7 +419,7 @@ fn settled((transfers, open): &mut (Transfers, Sagas), world: &World, records: &
     });
     // A booking that a bank's disk has lost does not count.
     if let Some(bank) = data_loss(world, records).map(|loss| loss.node).filter(|id| *id < coordinator(world)) {
-        for (transfer, legs, booked) in open.iter_mut() {
+        for Saga { transfer, legs, booked } in open.iter_mut() {
             let is_done = disk(world, bank).state(transfer.tx) == Some(State::Done);
             booked[bank.index()] = if is_done { legs[bank.index()] } else { 0 };
         }
@@ -428,20 +444,20 @@ pub fn helped(_: &World, records: &[Record]) -> Option<Text> {
     Some(text!("B{id} learned the outcome from another bank.", "B{id} 从另一家银行得知了结果。"))
 }
 
-pub fn both(world: &World, records: &[Record]) -> Option<Text> {
+pub fn banks_disagree(world: &World, records: &[Record]) -> Option<Text> {
     let (_, tx, _) = bank_wrote(world, records)?;
-    let pair = [holder(world, tx, State::Committed)?, holder(world, tx, State::Aborted)?];
-    Some(disagree(world, tx, pair))
+    let pair = [bank_in_state(world, tx, State::Committed)?, bank_in_state(world, tx, State::Aborted)?];
+    Some(describe_disagreement(world, tx, pair))
 }
 
-/// [`both`], unless the banks mean different transactions by the number.
+/// [`banks_disagree`], unless the banks mean different transactions by the number.
 fn two_outcomes(transfers: &mut Transfers, world: &World, records: &[Record]) -> Option<Text> {
     transfers.follow(world, records);
     let (_, tx, _) = bank_wrote(world, records)?;
     let has = |id, state| disk(world, id).state(tx) == Some(state);
     banks(world).filter(|id| has(*id, State::Committed)).find_map(|one| {
         let other = banks(world).find(|id| has(*id, State::Aborted) && transfers.shares(*id, one, tx))?;
-        Some(disagree(world, tx, [one, other]))
+        Some(describe_disagreement(world, tx, [one, other]))
     })
 }
 

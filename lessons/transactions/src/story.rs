@@ -1,12 +1,13 @@
-//! The teaching, and what the three stories share.
+//! Registers the stories of two-phase commit, three-phase commit and sagas, and holds the inputs, pins and options that
+//! they share.
 
 mod saga;
 mod three_phase;
 mod two_phase;
 
-use super::books::{
-    Record, World, all_locked, balances, bank_wrote, banks, capital, coordinator, coordinator_is_down, disk, holder,
-    locks, pending, rounds,
+use super::queries::{
+    Record, World, all_locked, balances, bank_in_state, bank_wrote, banks, coordinator, coordinator_is_down, disk,
+    locks, opening_total, pending, rounds,
 };
 use super::{TransactionsLesson as This, experiments, tasks};
 use crate::protocol::{Body, Mode, Phase, Request, State, Transactions, Tx};
@@ -21,10 +22,13 @@ use kit::{ask, crash_role, crashed, everybody_runs};
 type Script = kit::session::story::Script<Transactions>;
 type Card = kit::session::story::Card<Transactions>;
 
-/// A transfer among all banks: any number of receivers can share 12.
-pub const SHARE: Request = Request::Share(12, NodeId(0));
-const MOVE: Request = Request::Move(10, NodeId(0), NodeId(1));
-/// The sum on the stage.
+const B1: NodeId = NodeId(0);
+const B2: NodeId = NodeId(1);
+
+/// A transfer from B1 to all other banks. 12 divides evenly among one to four receivers.
+pub const SHARE: Request = Request::Share(12, B1);
+const MOVE: Request = Request::Move(10, B1, B2);
+/// The label on the stage that shows the banks' total.
 const MONEY: Subject = Subject::Set(0);
 
 impl Teaching for This {
@@ -40,7 +44,7 @@ impl Teaching for This {
             (one, SHARE),
             (other, Request::Audit),
             (one, MOVE),
-            (other, Request::Move(20, NodeId(1), NodeId(0))),
+            (other, Request::Move(20, B2, B1)),
             (one, Request::Share(120, last)),
         ];
         if world.protocol().mode == Mode::Saga {
@@ -65,7 +69,7 @@ fn when_idle(world: &World, request: Request) -> Option<Input> {
     is_idle.then(|| ask(world.protocol().client(0), &request))
 }
 
-fn share(world: &World) -> Option<Input> {
+fn start_transfer(world: &World) -> Option<Input> {
     when_idle(world, SHARE)
 }
 
@@ -74,27 +78,27 @@ fn crash_in(world: &World, phase: Phase) -> Option<Input> {
     if all_locked(world) && rounds(world).iter().any(|round| round.job.phase == phase) {
         return crash_role(world);
     }
-    share(world)
+    start_transfer(world)
 }
 
-fn orphaned(world: &World, records: &[Record]) -> bool {
+fn coordinator_crashed_midway(world: &World, records: &[Record]) -> bool {
     crashed(records) && coordinator_is_down(world) && locks(world) > 0
 }
 
-fn of_banks(seen: &Seen<'_, Transactions>, name: &'static str) -> Subject {
+fn fact_of_banks(seen: &Seen<'_, Transactions>, name: &'static str) -> Subject {
     Subject::Facts(banks(seen.world).collect(), name)
 }
 
 /// A fact of the banks that have this record of the current transaction, if any has.
-fn of_banks_in(seen: &Seen<'_, Transactions>, state: State, name: &'static str) -> Option<Subject> {
+fn fact_of_banks_in(seen: &Seen<'_, Transactions>, state: State, name: &'static str) -> Option<Subject> {
     let world = seen.world;
     let found: Vec<NodeId> = banks(world).filter(|id| disk(world, *id).state(current(world)) == Some(state)).collect();
     (!found.is_empty()).then_some(Subject::Facts(found, name))
 }
 
-/// A fact of all banks, at the card.
-fn bank_facts(seen: &Seen<'_, Transactions>, name: &'static str) -> Option<Subject> {
-    seen.once_card_reached(of_banks(seen, name))
+/// Points at a fact of all banks, but only once the run has reached the card.
+fn fact_of_banks_at_card(seen: &Seen<'_, Transactions>, name: &'static str) -> Option<Subject> {
+    seen.once_card_reached(fact_of_banks(seen, name))
 }
 
 fn progress(seen: &Seen<'_, Transactions>) -> Subject {
@@ -105,7 +109,7 @@ fn log(seen: &Seen<'_, Transactions>) -> Subject {
     Subject::fact(coordinator(seen.world), "log")
 }
 
-fn latest(seen: &Seen<'_, Transactions>, is: fn(Body) -> bool) -> Option<Subject> {
+fn latest_message(seen: &Seen<'_, Transactions>, is: fn(Body) -> bool) -> Option<Subject> {
     seen.message(|it| is(it.payload.body))
 }
 
@@ -114,13 +118,19 @@ fn from_coordinator(seen: &Seen<'_, Transactions>, is: fn(Body) -> bool) -> Opti
 }
 
 fn money_lost(world: &World, lang: Lang) -> String {
-    let lost = capital(world) - balances(world) - pending(world);
+    let lost = opening_total(world) - balances(world) - pending(world);
     match (lost, locks(world)) {
         (0, 0) => say!(lang, "no money lost", "资金没有丢失"),
         (0, _) => say!(lang, "no money lost, but a bank waits", "资金没有丢失，但有银行在等待"),
         _ => say!(lang, "money lost: {lost}", "资金丢失了 {lost}"),
     }
 }
+
+// The indexes of the options in `outcomes`.
+const ALL_COMMIT: usize = 0;
+const ALL_ABORT: usize = 1;
+const STAYS_IN_DOUBT: usize = 2;
+const BANKS_DISAGREE: usize = 3;
 
 fn outcomes(_: &World) -> Vec<Text> {
     vec![
@@ -134,13 +144,13 @@ fn outcomes(_: &World) -> Vec<Text> {
 /// The option of [`outcomes`] that holds when the last lock is released.
 fn final_outcome(world: &World, records: &[Record]) -> Option<usize> {
     let (_, tx, _) = bank_wrote(world, records).filter(|_| locks(world) == 0)?;
-    Some(ending(world, tx))
+    Some(outcome_option(world, tx))
 }
 
-fn ending(world: &World, tx: Tx) -> usize {
-    match (holder(world, tx, State::Committed), holder(world, tx, State::Aborted)) {
-        (_, None) => 0,
-        (None, _) => 1,
-        _ => 3,
+fn outcome_option(world: &World, tx: Tx) -> usize {
+    match (bank_in_state(world, tx, State::Committed), bank_in_state(world, tx, State::Aborted)) {
+        (_, None) => ALL_COMMIT,
+        (None, _) => ALL_ABORT,
+        _ => BANKS_DISAGREE,
     }
 }

@@ -1,8 +1,8 @@
 //! Known answers, crash points, faulty disks, the refinement of TwoPhase, and the numbers of the experiments.
 
 use super::TransactionsLesson as This;
-use super::books::{Record, World, banks, disk, locks};
-use super::experiments::EXPERIMENTS;
+use super::experiments::{self, EXPERIMENTS};
+use super::queries::{Record, World, banks, disk, locks};
 use crate::protocol::{Body, Note, Reply, State};
 use engine::checks::{Verdict, Watch, linearizable};
 use engine::explore::models::tcommit::TCommit;
@@ -16,18 +16,20 @@ use kit::session::{Claims, Drive, Driven, Lesson, Params, Run, Session};
 use kit::{Setting, given, notes, sent};
 use testkit::{ids, requests_read_back};
 
-const TWO: &[Setting] = given!["mode" = "2pc"];
-const THREE: &[Setting] = given!["mode" = "3pc"];
+const TWO_PHASE: &[Setting] = given!["mode" = "2pc"];
+const THREE_PHASE: &[Setting] = given!["mode" = "3pc"];
 const SAGA: &[Setting] = given!["mode" = "saga"];
 const UNCHANGED: [i32; 3] = [100, 100, 100];
+/// The balances after B1 has paid 6 to each other bank.
 const SHARED: [i32; 3] = [88, 106, 106];
 
 struct Played {
     world: World,
     records: Vec<Record>,
     violated: Vec<&'static str>,
-    seen: Vec<&'static str>,
-    /// Each property that is not claimed, with the time in milliseconds and the reason.
+    /// The *sometimes* and *eventually* properties that came true.
+    observed: Vec<&'static str>,
+    /// Each property whose assumption was broken, with the time in milliseconds and the reason.
     unclaimed: Vec<(&'static str, u64, String)>,
 }
 
@@ -52,12 +54,12 @@ fn play(settings: &[Setting], script: &str, seed: u64) -> Played {
     let (mut watches, mut records) = (This::properties(&params), Vec::new());
     drive(&mut world, &mut watches, &acts, Micros::from_s(20), &mut records);
     let violated = ids(&watches, |it| matches!(it, Verdict::Violated(..)));
-    let seen = ids(&watches, |it| matches!(it, Verdict::Witnessed(..)));
-    let excuse = |watch: &Watch<_>| match &watch.verdict {
+    let observed = ids(&watches, |it| matches!(it, Verdict::Witnessed(..)));
+    let broken_assumption = |watch: &Watch<_>| match &watch.verdict {
         Verdict::Unclaimed(mark, why) => Some((watch.id, mark.at.as_ms(), why.get(Lang::En).to_owned())),
         _ => None,
     };
-    Played { unclaimed: watches.iter().filter_map(excuse).collect(), world, records, violated, seen }
+    Played { unclaimed: watches.iter().filter_map(broken_assumption).collect(), world, records, violated, observed }
 }
 
 /// A transfer with these faults. Each hop takes 20 ms, so the banks vote at 40 ms and T has the votes at 60 ms.
@@ -65,8 +67,9 @@ fn transfer(settings: &[Setting], faults: &str) -> Played {
     play(settings, &format!("0ms latency all fixed 20ms; 0ms request C1 share 12 1; {faults}"), 1)
 }
 
+/// Plays a transfer with these faults. It must end with these balances, no lock and no violation.
 #[track_caller]
-fn check(settings: &[Setting], faults: &str, expect: [i32; 3]) -> Played {
+fn assert_balances(settings: &[Setting], faults: &str, expect: [i32; 3]) -> Played {
     let played = transfer(settings, faults);
     let world = &played.world;
     let balances: Vec<i32> = banks(world).map(|id| disk(world, id).balance()).collect();
@@ -76,37 +79,37 @@ fn check(settings: &[Setting], faults: &str, expect: [i32; 3]) -> Played {
 
 #[test]
 fn the_commit_record_decides() {
-    let before = check(TWO, "59ms crash T; 1s restart T", UNCHANGED);
-    assert_eq!(before.seen, ["blocked", "unlocked"]);
-    check(TWO, "61ms partition T | B1,B2,B3; 61ms crash T; 1s heal all; 1s restart T", SHARED);
-    assert_eq!(transfer(TWO, "59ms crash T").seen, ["blocked"]);
+    let before = assert_balances(TWO_PHASE, "59ms crash T; 1s restart T", UNCHANGED);
+    assert_eq!(before.observed, ["blocked", "unlocked"]);
+    assert_balances(TWO_PHASE, "61ms partition T | B1,B2,B3; 61ms crash T; 1s heal all; 1s restart T", SHARED);
+    assert_eq!(transfer(TWO_PHASE, "59ms crash T").observed, ["blocked"]);
 }
 
 #[test]
 fn duplicates_are_booked_once() {
-    for mode in [TWO, THREE, SAGA] {
-        check(mode, "0ms duplication all 100%; 1ms duplicate 0", SHARED);
+    for mode in [TWO_PHASE, THREE_PHASE, SAGA] {
+        assert_balances(mode, "0ms duplication all 100%; 1ms duplicate 0", SHARED);
     }
 }
 
 #[test]
 fn a_late_prepare_locks_until_the_bank_asks() {
-    let played = check(given!["help" = "off"], "30ms hold 1; 1s release 1", UNCHANGED);
+    let played = assert_balances(given!["help" = "off"], "30ms hold 1; 1s release 1", UNCHANGED);
     let bodies: Vec<Body> = sent(&played.records).map(|(_, it)| it.body).collect();
     assert!(bodies.ends_with(&[Body::Yes(100), Body::Inquire, Body::Abort]));
 }
 
 #[test]
 fn a_payer_with_five_cannot_share_twelve() {
-    for mode in [TWO, THREE, SAGA] {
-        check(mode, "1s request C1 move 83 1>2; 2s request C1 share 12 1", [5, 189, 106]);
+    for mode in [TWO_PHASE, THREE_PHASE, SAGA] {
+        assert_balances(mode, "1s request C1 move 83 1>2; 2s request C1 share 12 1", [5, 189, 106]);
     }
 }
 
 #[test]
 fn invalid_requests_change_nothing() {
     for request in ["C1 move 5 1>1", "C1 move 5 1>65536", "C1 share 5 1", "C1 share 12 9", "C1 freeze", "T audit"] {
-        check(TWO, &format!("1s request {request}"), SHARED);
+        assert_balances(TWO_PHASE, &format!("1s request {request}"), SHARED);
     }
     requests_read_back::<This>(
         &["move 10 1>2", "share 12 1", "audit", "freeze", "unfreeze"],
@@ -121,24 +124,24 @@ fn a_tombstone_refuses_a_late_step_and_a_compensation_counts_once() {
     for (variant, faults) in
         [(given![SAGA; "variant" = "no-tombstone"], late), (given![SAGA; "variant" = "undo-twice"], twice)]
     {
-        check(SAGA, faults, UNCHANGED);
+        assert_balances(SAGA, faults, UNCHANGED);
         assert_eq!(transfer(variant, faults).violated, ["money", "settled"]);
     }
-    assert!(!transfer(SAGA, "30ms crash B2").seen.contains(&"ended"));
+    assert!(!transfer(SAGA, "30ms crash B2").observed.contains(&"ended"));
 }
 
 #[test]
 fn three_phase_commit_survives_the_crash_of_all_banks() {
     let all = |at, act| format!("{at}ms {act} B1; {at}ms {act} B2; {at}ms {act} B3;");
     for (at, expect) in [(70, UNCHANGED), (90, SHARED)] {
-        check(THREE, &(all(at, "crash") + "200ms crash T;" + &all(300, "restart")), expect);
+        assert_balances(THREE_PHASE, &(all(at, "crash") + "200ms crash T;" + &all(300, "restart")), expect);
     }
 }
 
 #[test]
 fn one_pre_committed_survivor_makes_all_commit() {
-    check(THREE, "70ms partition T | B1,B2; 70ms crash T", SHARED);
-    check(THREE, "50ms crash T", UNCHANGED);
+    assert_balances(THREE_PHASE, "70ms partition T | B1,B2; 70ms crash T", SHARED);
+    assert_balances(THREE_PHASE, "50ms crash T", UNCHANGED);
 }
 
 #[test]
@@ -151,20 +154,20 @@ fn three_phase_commit_claims_nothing_after_a_fault_that_is_no_crash() {
         ("50ms latency T>B1 fixed 1s", 60, "a message was delayed."),
     ] {
         let expect = ["atomic", "money", "audit-adds-up"].map(|id| (id, at, why.to_owned()));
-        assert_eq!(transfer(THREE, faults).unclaimed, expect, "{faults}");
-        for mode in [TWO, SAGA] {
+        assert_eq!(transfer(THREE_PHASE, faults).unclaimed, expect, "{faults}");
+        for mode in [TWO_PHASE, SAGA] {
             assert_eq!(transfer(mode, faults).unclaimed, [], "{faults}");
         }
     }
     for faults in ["70ms crash B3", "70ms cut T>C1", "1ms pause B1; 10ms resume B1"] {
-        assert_eq!(transfer(THREE, faults).unclaimed, [], "{faults}");
+        assert_eq!(transfer(THREE_PHASE, faults).unclaimed, [], "{faults}");
     }
 }
 
 #[test]
 fn an_old_partition_does_not_excuse_a_later_transaction() {
     let faults = "1ms cut T>B1; 500ms heal all; 1s request C1 share 12 1; 1070ms crash B3; 1200ms restart B3";
-    let played = transfer(given![THREE; "variant" = "timeout-decides"], faults);
+    let played = transfer(given![THREE_PHASE; "variant" = "timeout-decides"], faults);
     assert_eq!(played.violated, ["atomic", "money"]);
 }
 
@@ -172,11 +175,11 @@ fn an_old_partition_does_not_excuse_a_later_transaction() {
 fn money_stays_under_test_after_a_split() {
     let split = "70ms partition T,B1,B2 | B3; 1s heal all";
     let later = "2s request C1 share 12 1; 3s request C2 audit";
-    let played = check(THREE, &format!("{split}; {later}"), [76, 112, 106]);
-    assert!(played.seen.contains(&"both"));
+    let played = assert_balances(THREE_PHASE, &format!("{split}; {later}"), [76, 112, 106]);
+    assert!(played.observed.contains(&"both"));
     assert!(notes(&played.records).any(|(_, note)| matches!(note, Note::Told(_, Reply::Sum(294)))));
     let lost = "1500ms disk B2 lies; 2s request C1 share 12 1; 2500ms crash B2; 2600ms restart B2";
-    assert_eq!(transfer(THREE, &format!("{split}; {lost}")).violated, ["money"]);
+    assert_eq!(transfer(THREE_PHASE, &format!("{split}; {lost}")).violated, ["money"]);
 }
 
 /// Gray and Lamport (section 3.2) count no acknowledgements, and the bank that begins needs no prepare.
@@ -221,7 +224,7 @@ fn the_specification_of_commit_has_its_known_size_for_any_number_of_banks() {
 #[test]
 fn disks_must_keep_confirmed_writes() {
     for faults in ["1ms disk B2 loses", "1ms disk B2 lies; 500ms crash B2; 600ms restart B2"] {
-        let played = transfer(TWO, &format!("{faults}; 1s request C2 audit"));
+        let played = transfer(TWO_PHASE, &format!("{faults}; 1s request C2 audit"));
         assert_eq!(played.violated, ["money", "audit-adds-up"]);
         assert!(!played.is_serializable());
         assert!(transfer(SAGA, faults).violated.contains(&"money"));
@@ -230,8 +233,8 @@ fn disks_must_keep_confirmed_writes() {
 
 #[test]
 fn only_a_saga_shows_half_a_transfer() {
-    for (mode, expect) in [(TWO, true), (THREE, true), (SAGA, false)] {
-        assert_eq!(check(mode, "10ms request C2 audit", SHARED).is_serializable(), expect);
+    for (mode, expect) in [(TWO_PHASE, true), (THREE_PHASE, true), (SAGA, false)] {
+        assert_eq!(assert_balances(mode, "10ms request C2 audit", SHARED).is_serializable(), expect);
     }
 }
 
@@ -283,7 +286,7 @@ fn the_saga_story_omits_only_the_steps_that_cannot_happen() {
 }
 
 /// Crashes, torn writes and restarts, much denser than in the random plans of the search.
-fn storm(settings: &[Setting], seed: u64) -> Played {
+fn play_random_crashes(settings: &[Setting], seed: u64) -> Played {
     const SERVERS: [&str; 4] = ["B1", "B2", "B3", "T"];
     let mut random = Random::stream(seed, 1 << 40);
     let mut script = String::new();
@@ -309,11 +312,11 @@ fn storm(settings: &[Setting], seed: u64) -> Played {
 
 #[test]
 fn all_protocols_survive_crashes_and_torn_writes() {
-    for (mode, seeds) in [(TWO, 50), (THREE, 300), (SAGA, 50)] {
+    for (mode, seeds) in [(TWO_PHASE, 50), (THREE_PHASE, 300), (SAGA, 50)] {
         for seed in 0..seeds {
-            let played = storm(mode, seed);
+            let played = play_random_crashes(mode, seed);
             assert_eq!(played.violated, [""; 0], "{mode:?}, seed {seed}");
-            assert!(!played.seen.contains(&"both"), "seed {seed}");
+            assert!(!played.observed.contains(&"both"), "seed {seed}");
             assert_eq!(played.world.next_at(), None, "{mode:?}, seed {seed}");
             assert!(mode == SAGA || played.is_serializable(), "seed {seed}");
         }
@@ -322,6 +325,7 @@ fn all_protocols_survive_crashes_and_torn_writes() {
 
 /// Whether every transaction is a behaviour of Gray and Lamport's TwoPhase.
 fn refines(records: &[Record]) -> bool {
+    const COORDINATOR: u8 = 3;
     let model = TwoPhase::new(3).unwrap();
     let mut states = [model.initial()[0]; 100];
     let mut take = |tx: u32, action| {
@@ -332,7 +336,7 @@ fn refines(records: &[Record]) -> bool {
         next.is_some()
     };
     notes(records).all(|(id, note)| match (id.0 as u8, *note) {
-        (3, Note::Wrote(tx, State::Committed)) => {
+        (COORDINATOR, Note::Wrote(tx, State::Committed)) => {
             (0..3).all(|rm| take(tx, Action::TmRcvPrepared(rm))) && take(tx, Action::TmCommit)
         }
         (rm, Note::Wrote(tx, State::Prepared)) => take(tx, Action::RmPrepare(rm)),
@@ -352,15 +356,15 @@ fn refines(records: &[Record]) -> bool {
 
 #[test]
 fn two_phase_commit_refines_the_model_and_its_variants_do_not() {
-    let holds = |settings: &[Setting]| (0..40).all(|seed| refines(&storm(settings, seed).records));
-    assert!(holds(TWO));
+    let holds = |settings: &[Setting]| (0..40).all(|seed| refines(&play_random_crashes(settings, seed).records));
+    assert!(holds(TWO_PHASE));
     assert!(!holds(given!["variant" = "doubt-aborts"]));
     assert!(!holds(given!["variant" = "majority-commits"]));
 }
 
 /// The formula gives these values, and the trials of `netsplit measure` agree within three standard errors.
 #[track_caller]
-fn measures(id: &str, settings: &[Setting], series: usize, points: &[(f64, f64)]) {
+fn assert_measures(id: &str, settings: &[Setting], series: usize, points: &[(f64, f64)]) {
     let trials = testkit::Trials::named(&EXPERIMENTS, id, settings);
     let testkit::Trials { experiment, params } = &trials;
     let mut is_refuted = false;
@@ -383,21 +387,36 @@ fn measures(id: &str, settings: &[Setting], series: usize, points: &[(f64, f64)]
 #[test]
 fn the_experiments_agree_with_their_formulas() {
     let costs = [[12.0, 20.0, 7.0, 11.0], [8.0, 14.0, 2.0, 4.0], [10.0, 18.0, 6.0, 10.0], [18.0, 30.0, 11.0, 17.0]];
-    for (series, cost) in costs.iter().enumerate() {
-        measures("tx-cost", &[], series, &[(3.0, cost[0]), (5.0, cost[1])]);
-        measures("tx-records", &[], series, &[(3.0, cost[2]), (5.0, cost[3])]);
+    for (series, [messages_3, messages_5, records_3, records_5]) in costs.into_iter().enumerate() {
+        assert_measures("tx-cost", &[], series, &[(3.0, messages_3), (5.0, messages_5)]);
+        assert_measures("tx-records", &[], series, &[(3.0, records_3), (5.0, records_5)]);
     }
-    measures("tx-in-doubt", &[], 0, &[(1.0, 40.0), (2.0, 55.0), (3.0, 64.26), (5.0, 76.16)]);
-    measures("tx-blocked", &[], 0, &[(0.1, 0.271), (0.3, 0.657), (0.5, 0.875), (0.7, 0.973)]);
-    measures("tx-blocked", &[], 1, &[(0.1, 0.001), (0.3, 0.027), (0.5, 0.125), (0.7, 0.343)]);
-    measures("tx-blocked", &[], 2, &[(0.1, 1.0)]);
-    measures("tx-blocked", &[], 3, &[(0.1, 1.0)]);
-    measures("tx-3pc-split", &[("nodes", 2)], 0, &[(0.5, 0.25)]);
-    measures("tx-3pc-split", &[], 0, &[(0.1, 0.081), (0.3, 0.252), (0.5, 0.375), (0.7, 0.378), (0.9, 0.189)]);
-    measures("tx-3pc-split", &[], 1, &[(0.5, 0.0)]);
-    measures("tx-3pc-split", &[], 2, &[(0.1, 1.0)]);
-    measures("tx-saga-undo", &[], 0, &[(0.05, 0.4293), (0.1, 0.7331), (0.2, 1.0509), (0.5, 0.8125)]);
-    measures("tx-saga-undo", &[], 1, &[(0.2, 0.32768)]);
+    assert_measures(
+        "tx-in-doubt",
+        &[],
+        experiments::TIME_IN_DOUBT,
+        &[(1.0, 40.0), (2.0, 55.0), (3.0, 64.26), (5.0, 76.16)],
+    );
+    assert_measures("tx-blocked", &[], experiments::NO_HELP, &[(0.1, 0.271), (0.3, 0.657), (0.5, 0.875), (0.7, 0.973)]);
+    assert_measures("tx-blocked", &[], experiments::HELP, &[(0.1, 0.001), (0.3, 0.027), (0.5, 0.125), (0.7, 0.343)]);
+    assert_measures("tx-blocked", &[], experiments::EARLY_CRASH_HELP, &[(0.1, 1.0)]);
+    assert_measures("tx-blocked", &[], experiments::EARLY_CRASH_NO_HELP, &[(0.1, 1.0)]);
+    assert_measures("tx-3pc-split", &[("nodes", 2)], experiments::SPLIT_3PC, &[(0.5, 0.25)]);
+    assert_measures(
+        "tx-3pc-split",
+        &[],
+        experiments::SPLIT_3PC,
+        &[(0.1, 0.081), (0.3, 0.252), (0.5, 0.375), (0.7, 0.378), (0.9, 0.189)],
+    );
+    assert_measures("tx-3pc-split", &[], experiments::SPLIT_2PC, &[(0.5, 0.0)]);
+    assert_measures("tx-3pc-split", &[], experiments::BLOCKED_2PC, &[(0.1, 1.0)]);
+    assert_measures(
+        "tx-saga-undo",
+        &[],
+        experiments::COMPENSATIONS,
+        &[(0.05, 0.4293), (0.1, 0.7331), (0.2, 1.0509), (0.5, 0.8125)],
+    );
+    assert_measures("tx-saga-undo", &[], experiments::COMPLETED, &[(0.2, 0.32768)]);
 }
 
 #[test]

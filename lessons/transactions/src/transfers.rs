@@ -1,6 +1,10 @@
-//! Tells transactions apart after the coordinator has lost data, and so uses their numbers again.
+//! Tells transactions apart when their numbers are reused. Only the properties need this.
+//!
+//! A coordinator that loses its disk counts from 1 again. One bank may then know an old, committed transaction as
+//! number 1, while another aborts a new number 1. That is no violation of atomicity. So each transaction gets a unique
+//! [`Transfer`], and [`Transfers`] follows the messages to learn which one each node means by a number.
 
-use super::books::{Record, World, banks, coordinator, disk, pending_where};
+use super::queries::{Record, World, banks, coordinator, disk, pending_where};
 use crate::protocol::{Body, Note, Reason, Reply, State, Tx};
 use core::hash::{Hash, Hasher};
 use engine::sim::{NodeId, RecordId, What};
@@ -15,38 +19,53 @@ pub struct Transfer {
 
 /// A client's open request.
 #[derive(Clone, Default)]
-struct Asked {
+struct OpenRequest {
     /// What the client sent before this record belongs to other requests.
     since: u32,
     /// The transactions that the coordinator has begun for it.
     runs: Vec<Transfer>,
 }
 
+/// From the record `since` on, `node` means `transfer` when it uses that transfer's number.
+#[derive(Clone)]
+struct Meaning {
+    node: NodeId,
+    since: RecordId,
+    transfer: Transfer,
+}
+
+/// If `node` aborts `own`, it aborts `other` too. Either it is a bank that has voted for both with one promise, or it
+/// is the coordinator, and has begun both for one request.
+#[derive(Clone, Hash)]
+struct Tie {
+    node: NodeId,
+    own: Transfer,
+    other: Transfer,
+}
+
 /// Knows which transaction each node means by a number.
 #[derive(Clone, Default)]
 pub struct Transfers {
-    /// Whether it takes all transactions with one number for one, as tasks do.
+    /// Whether transactions with the same number count as one, as they do in tasks.
     pub by_number: bool,
     /// Whether the coordinator has lost data.
     pub may_repeat: bool,
     /// Whether the latest transaction continues one that had the same request and the same number.
     pub is_resumed: bool,
     serial: u32,
-    /// From this record on, this node means this transaction by its number.
-    meanings: Vec<(NodeId, RecordId, Transfer)>,
-    /// If this node aborts the first transaction, it aborts the second too. A bank has voted for both with one promise,
-    /// or the coordinator has begun both for one request.
-    ties: Vec<(NodeId, Transfer, Transfer)>,
+    meanings: Vec<Meaning>,
+    ties: Vec<Tie>,
     /// The promise of each bank before this step.
     promised: [Option<Tx>; 5],
-    asked: [Asked; 2],
+    open_requests: [OpenRequest; 2],
 }
 
-/// It leaves out all that changes while no data is lost, and the numbers of records, which make equal states differ.
+/// The search for failures recognises equal states by their hash. So this leaves out record ids, and all fields that
+/// change even while no data is lost.
 impl Hash for Transfers {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         (self.may_repeat, &self.ties).hash(hasher);
-        for (node, _, transfer) in &self.meanings {
+        for Meaning { node, transfer, .. } in &self.meanings {
             (node, transfer).hash(hasher);
         }
     }
@@ -61,20 +80,20 @@ fn arrival(records: &[Record]) -> Option<(NodeId, RecordId)> {
 }
 
 /// The place of a client among the clients.
-fn client_place(world: &World, id: NodeId) -> Option<usize> {
+fn client_index(world: &World, id: NodeId) -> Option<usize> {
     id.index().checked_sub(world.protocol().client(0).index())
 }
 
 impl Transfers {
-    /// Looks at a step. It must see each step once, before it is asked about it.
+    /// Takes in a step. Call it exactly once for each step, before any query.
     pub fn follow(&mut self, world: &World, records: &[Record]) {
         let has_lost = world.last_data_loss().is_some_and(|loss| loss.node == coordinator(world));
         self.may_repeat |= has_lost && !self.by_number;
         for record in records {
             match record.what {
                 What::Invoked { node, .. } | What::Replied { node, .. } => {
-                    if let Some(place) = client_place(world, node) {
-                        self.asked[place] = Asked { since: records[0].id.0, runs: Vec::new() };
+                    if let Some(index) = client_index(world, node) {
+                        self.open_requests[index] = OpenRequest { since: records[0].id.0, runs: Vec::new() };
                     }
                 }
                 What::Noted { note: Note::Began(tx, ..), .. } => self.begin(world, records, tx, true),
@@ -93,21 +112,21 @@ impl Transfers {
     }
 
     /// The coordinator gives a client's request a number, and either runs it or turns it away.
-    fn begin(&mut self, world: &World, records: &[Record], tx: Tx, runs: bool) {
+    fn begin(&mut self, world: &World, records: &[Record], tx: Tx, is_accepted: bool) {
         let Some((from, sent)) = arrival(records) else { return };
-        let Some(place) = client_place(world, from) else { return };
-        let mut ended = Asked::default();
-        let asked = if sent.0 >= self.asked[place].since { &mut self.asked[place] } else { &mut ended };
+        let Some(index) = client_index(world, from) else { return };
+        let mut ended = OpenRequest::default();
+        let asked = if sent.0 >= self.open_requests[index].since { &mut self.open_requests[index] } else { &mut ended };
         let mut transfer = Transfer { serial: 0, tx };
         if self.may_repeat {
             let resumed = asked.runs.iter().find(|run| run.tx == tx).copied();
             self.is_resumed = resumed.is_some();
             self.serial += 1;
             transfer = resumed.unwrap_or(Transfer { serial: self.serial, tx });
-            self.meanings.push((coordinator(world), records[0].id, transfer));
-            self.ties.extend(asked.runs.iter().map(|run| (coordinator(world), transfer, *run)));
+            self.meanings.push(Meaning { node: coordinator(world), since: records[0].id, transfer });
+            self.ties.extend(asked.runs.iter().map(|run| Tie { node: coordinator(world), own: transfer, other: *run }));
         }
-        if runs && !self.is_resumed {
+        if is_accepted && !self.is_resumed {
             asked.runs.push(transfer);
         }
     }
@@ -119,13 +138,13 @@ impl Transfers {
                 let refuses = state == State::Aborted && self.promised[node.index()] != Some(tx);
                 if refuses || matches!(state, State::Prepared | State::Done | State::Tombstone) {
                     let transfer = self.received(records, tx);
-                    self.meanings.push((node, record.id, transfer));
+                    self.meanings.push(Meaning { node, since: record.id, transfer });
                 }
             }
             What::Sent { from, ref payload, .. } if matches!(payload.body, Body::Yes(_)) => {
                 let (own, asked) = (self.at(from, payload.number), self.received(records, payload.number));
                 if own != asked && arrival(records).is_some() {
-                    self.ties.push((from, own, asked));
+                    self.ties.push(Tie { node: from, own, other: asked });
                 }
             }
             _ => {}
@@ -133,8 +152,8 @@ impl Transfers {
     }
 
     fn meant(&self, node: NodeId, tx: Tx, when: RecordId) -> Transfer {
-        let found = self.meanings.iter().rfind(|(id, since, it)| *id == node && it.tx == tx && *since <= when);
-        found.map_or(Transfer { serial: 0, tx }, |meaning| meaning.2)
+        let found = self.meanings.iter().rfind(|it| it.node == node && it.transfer.tx == tx && it.since <= when);
+        found.map_or(Transfer { serial: 0, tx }, |meaning| meaning.transfer)
     }
 
     /// The transaction that a node means by a number now.
@@ -155,12 +174,12 @@ impl Transfers {
 
     /// The other transactions that a node aborts with this one.
     pub fn tied(&self, node: NodeId, own: Transfer) -> impl Iterator<Item = Transfer> {
-        self.ties.iter().filter(move |tie| (tie.0, tie.1) == (node, own)).map(|tie| tie.2)
+        self.ties.iter().filter(move |tie| (tie.node, tie.own) == (node, own)).map(|tie| tie.other)
     }
 
     /// Whether a bank has voted yes on this transaction with the promise of another.
     pub fn has_borrowed(&self, bank: NodeId, transfer: Transfer) -> bool {
-        self.ties.iter().any(|tie| (tie.0, tie.2) == (bank, transfer))
+        self.ties.iter().any(|tie| (tie.node, tie.other) == (bank, transfer))
     }
 
     /// Whether a bank takes part in the transaction that another node means by a number.

@@ -5,7 +5,7 @@ mod plates;
 pub use plates::{current, facts};
 
 use super::TransactionsLesson as This;
-use super::books::{World, balances, capital, coordinator, pending};
+use super::queries::{World, balances, coordinator, opening_total, pending};
 use crate::protocol::{Mode, Transactions};
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId};
@@ -31,16 +31,18 @@ impl Picture for This {
 
     const SAMPLING: Option<Sampling<Transactions>> = Some(Sampling {
         every: Micros::from_s(60),
-        read: |world| [balances(world), pending(world), capital(world)].map(i32::cast_unsigned),
+        read: |world| [balances(world), pending(world), opening_total(world)].map(i32::cast_unsigned),
     });
 
     fn places(params: &Params) -> Vec<Place> {
         let Transactions { banks, clients, .. } = Self::protocol(params);
-        let width = 800.0 / f64::from(banks);
-        let mut places: Vec<Place> =
-            (0..banks).map(|bank| spot(width * (f64::from(bank) + 0.5), 460.0, 46.0)).collect();
-        places.push(spot(400.0, 140.0, 46.0));
-        places.extend((0..clients).map(|client| spot(95.0 + 610.0 * f64::from(client), 140.0, 36.0)));
+        let (stage_width, top_y, bottom_y) = (800.0_f64, 140.0, 460.0);
+        let (server_radius, client_radius) = (46.0, 36.0);
+        let bank_x = |bank: u16| stage_width / f64::from(banks) * (f64::from(bank) + 0.5);
+        let client_x = |client: u16| 95.0 + 610.0 * f64::from(client);
+        let mut places: Vec<Place> = (0..banks).map(|bank| spot(bank_x(bank), bottom_y, server_radius)).collect();
+        places.push(spot(stage_width / 2.0, top_y, server_radius));
+        places.extend((0..clients).map(|client| spot(client_x(client), top_y, client_radius)));
         places
     }
 
@@ -57,7 +59,7 @@ impl Picture for This {
         plates::zones(&Self::protocol(params))
     }
 
-    /// A saga's banks never ask each other, so a row of three plates leaves room.
+    /// Many banks are shown as a table. In a saga three still fit as plates, since no messages pass between them.
     fn table(params: &Params) -> Option<&'static NodeTable> {
         let Transactions { banks, mode, .. } = Self::protocol(params);
         (banks > 3 || banks == 3 && mode != Mode::Saga).then_some(&const { NodeTable::ring(Pictogram::Bank, COLUMNS) })
@@ -89,7 +91,7 @@ impl Picture for This {
     }
 
     fn chart(_: &World, past: &Past<'_>, (): &mut (), lang: Lang) -> Option<Chart> {
-        let [balances, pending, capital] = past.here().map(u32::cast_signed);
+        let [balances, pending, opening_total] = past.here().map(u32::cast_signed);
         let total = balances + pending;
         let amounts = [
             (lang.pick("balances", "余额之和"), balances, false),
@@ -97,14 +99,18 @@ impl Picture for This {
             (lang.pick("total", "总额"), total, true),
         ];
         let (mut bars, mut table) = (Vec::new(), Vec::new());
-        for (label, amount, own) in amounts {
-            let share = (f64::from(amount.abs()) / f64::from(capital)).min(1.0);
-            bars.push(ChartBar { label: label.to_owned(), value: amount.to_string(), share, own });
+        for (label, amount, is_total) in amounts {
+            let share = (f64::from(amount.abs()) / f64::from(opening_total)).min(1.0);
+            bars.push(ChartBar { label: label.to_owned(), value: amount.to_string(), share, own: is_total });
             table.push((label, amount.to_string()));
         }
         Some(Chart {
             title: say!(lang, "Money", "资金"),
-            words: say!(lang, "The total is {total}. It began at {capital}.", "总额现为 {total}，最初为 {capital}。"),
+            words: say!(
+                lang,
+                "The total is {total}. It began at {opening_total}.",
+                "总额现为 {total}，最初为 {opening_total}。"
+            ),
             plot: ChartPlot::Bars(bars),
             table,
         })

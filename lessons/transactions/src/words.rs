@@ -1,7 +1,7 @@
 //! The wording: messages, timers, requests and notes in words.
 
 use super::TransactionsLesson as This;
-use super::books::{World, coordinator};
+use super::queries::{World, coordinator};
 use super::view::{PRE_COMMITTED, PROMISED};
 use crate::protocol::{Body, Message, Mode, Note, Reason, Reply, Request, State, Timer, Transactions};
 use engine::i18n::{Lang, say};
@@ -21,8 +21,12 @@ impl Wording for This {
 
     fn request(request: &Request, lang: Lang) -> String {
         phrases! { lang, match request {
-            Request::Move(amount, from, to) => say("move {amount} from B{from} to B{to}", "从 B{from} 转 {amount} 给 B{to}"),
-            Request::Share(amount, from) => say("share {amount} from B{from} among the others", "从 B{from} 转出 {amount}，由其他银行平分"),
+            Request::Move(amount, from, to) => say(
+                "move {amount} from B{from} to B{to}",
+                "从 B{from} 转 {amount} 给 B{to}"),
+            Request::Share(amount, from) => say(
+                "share {amount} from B{from} among the others",
+                "从 B{from} 转出 {amount}，由其他银行平分"),
             Request::Audit => say("audit: add up the balances", "对账：求余额之和"),
             Request::Freeze(true) => say("freeze the account", "冻结账户"),
             Request::Freeze(false) => say("unfreeze the account", "解冻账户"),
@@ -37,13 +41,13 @@ impl Wording for This {
         } }
     }
 
-    /// `move 10 1>2`, `share 12 1`, `audit`, `freeze`, `unfreeze`.
     fn export_reply(reply: &Reply) -> Option<Returned> {
         matches!(reply, Reply::Aborted(_)).then_some(Returned::Failed)
     }
     fn accounts(params: &Params) -> Option<(u16, i32)> {
         Some((params.count(Self::PARAMS, "nodes"), crate::protocol::OPENING_BALANCE))
     }
+    /// `move 10 1>2`, `share 12 1`, `audit`, `freeze`, `unfreeze`.
     fn parse_request(words: &str) -> Option<Request> {
         let bank = |word: &str| Some(NodeId(u16::try_from(word.parse::<u32>().ok()?.checked_sub(1)?).ok()?));
         Some(match words.split_whitespace().collect::<Vec<_>>()[..] {
@@ -172,8 +176,14 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Undecided(state, has_restarted) => {
             kind: Vote, exchange: Answers, letters: "s", handler: "on_state",
-            label: {if state == State::PreCommitted { say!(lang, "have pre-commit", "已预提交") } else { say!(lang, "only promised", "仅已承诺") }},
-            description: {[record(state, lang), if has_restarted { lang.pick(", then restarted", "，之后重启过") } else { "" }].concat()},
+            label: {match state {
+                State::PreCommitted => say!(lang, "have pre-commit", "已预提交"),
+                _ => say!(lang, "only promised", "仅已承诺"),
+            }},
+            description: {[
+                record(state, lang),
+                if has_restarted { lang.pick(", then restarted", "，之后重启过") } else { "" },
+            ].concat()},
         }
         Step(delta) => {
             kind: Data, exchange: Asks, letters: "D", handler: "on_step",

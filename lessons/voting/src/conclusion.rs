@@ -1,4 +1,4 @@
-//! Why a vote has survived a fault, or what it lacked.
+//! The sentence that ends the account of a fault: why the vote still gave the right result, or why it gave none.
 
 use crate::Mode;
 use crate::outlook::{needed, outlook};
@@ -9,16 +9,18 @@ use engine::sim::{Input, NodeId, What};
 use kit::session::Aftermath;
 
 pub fn conclusion(aftermath: &Aftermath<Voting>, lang: Lang) -> String {
-    let of_vote = match aftermath.world.protocol() {
-        Voting::Majority(it) if it.voters == 1 => latest_vote(it, aftermath, lang),
+    let reason = match aftermath.world.protocol() {
+        Voting::Majority(majority) if majority.voters == 1 => explain_latest_vote(majority, aftermath, lang),
         _ => None,
     };
-    of_vote.unwrap_or_else(|| outlook(aftermath.world, lang).sentence)
+    reason.unwrap_or_else(|| outlook(aftermath.world, lang).sentence)
 }
 
 /// The reason for the client's latest result, unless something has been repaired since.
-fn latest_vote(it: &Majority, aftermath: &Aftermath<Voting>, lang: Lang) -> Option<String> {
-    let (need, all) = (needed(it), it.modules);
+fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang: Lang) -> Option<String> {
+    let (need, all) = (needed(majority), majority.modules);
+    // `vote` is the voter's latest note. When a request ends, `ending` gets that note, and whether the result was
+    // right (`None` if the client gave up).
     let (mut vote, mut ending) = (None, None);
     for record in &aftermath.records {
         match &record.what {
@@ -34,10 +36,10 @@ fn latest_vote(it: &Majority, aftermath: &Aftermath<Voting>, lang: Lang) -> Opti
             _ => {}
         }
     }
-    let client = aftermath.world.node(it.client_id()).and_then(Majority::node_of);
+    let client = aftermath.world.node(majority.client_id()).and_then(Majority::node_of);
     let waits = matches!(client, Some(Node::Client(client)) if client.waiting.is_some());
     if waits && ending.is_none() && aftermath.dropped.is_some() {
-        let round = aftermath.world.slot(it.client_id())?.disk.majority.rounds;
+        let round = aftermath.world.slot(majority.client_id())?.disk.majority.rounds;
         let voter = Majority::node(aftermath.world, NodeId(all));
         if matches!(voter, Some(Node::Voter(voter)) if voter.round == round && voter.output.is_some()) {
             return Some(say!(

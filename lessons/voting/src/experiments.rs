@@ -1,4 +1,5 @@
-//! The lesson's experiments, which measure the three protocols by running them.
+//! The lesson's experiments: the reliability of redundant modules and voters, the availability of quorums, and the
+//! number of messages that the Byzantine generals send.
 
 use crate::protocol::byzantine::{Byzantine, Command, Order, lies};
 use crate::protocol::majority::figures::{at_least, reliability};
@@ -18,7 +19,7 @@ const DOWN_STREAM: u64 = 1 << 33;
 /// More steps than any trial takes.
 const STEPS_MAX: u32 = 100_000;
 
-/// All of them, in the order of the prose.
+/// The experiments, in the order of the prose.
 pub static EXPERIMENTS: [Experiment; 4] = [RELIABILITY, VOTERS, AVAILABILITY, MESSAGES];
 
 /// A world of this protocol in which every node runs.
@@ -29,7 +30,7 @@ fn started<P: Protocol>(protocol: P, seed: u64) -> World<P> {
     world
 }
 
-/// Does this, and runs until nothing is left to happen.
+/// Applies an input, and runs until nothing is left to happen.
 fn settle<P: Protocol>(world: &mut World<P>, input: &Input, sink: &mut impl Sink<P>) {
     world.apply(input, world.now(), sink);
     let limit = world.steps() + STEPS_MAX;
@@ -54,15 +55,15 @@ const fn share(label: Text) -> Axis {
     Axis { label, unit: "", log: false }
 }
 
-fn tenths(_: &Params) -> Vec<f64> {
+fn probabilities(_: &Params) -> Vec<f64> {
     (0..=20).map(|k| f64::from(k) / 20.0).collect()
 }
 
 /// Whether the right value came out.
 #[derive(Default)]
-struct Right(bool);
+struct RightOutput(bool);
 
-impl Sink<Majority> for Right {
+impl Sink<Majority> for RightOutput {
     fn record(&mut self, record: Record<Majority>) {
         if let What::Noted { note: majority::Note::Used { right, .. }, .. } = record.what {
             self.0 |= right;
@@ -70,8 +71,8 @@ impl Sink<Majority> for Right {
     }
 }
 
-/// Its square is larger than any number that a faulty voter makes up where there is no majority, so none is right by
-/// accident.
+/// The input of every trial. Its square is larger than any number that a faulty voter makes up where there is no
+/// majority, so no such number is right by accident.
 const INPUT: Number = Number(100);
 
 /// One input, with modules and voters that are right with these probabilities: 1 when the output
@@ -84,12 +85,18 @@ fn one_input((modules, voters): (u16, u16), r: f64, voter: f64, seed: u64) -> f6
         ..Majority::new(modules)
     };
     let client = protocol.client_id();
-    let mut right = Right::default();
+    let mut right = RightOutput::default();
     settle(&mut started(protocol, seed), &request(client, &INPUT), &mut right);
     f64::from(u8::from(right.0))
 }
 
-/// The numbers of modules that are measured.
+// The series of `RELIABILITY`.
+const ONE_MODULE: usize = 0;
+const THREE_MODULES: usize = 1;
+const FIVE_MODULES: usize = 2;
+const NINE_MODULES: usize = 3;
+
+/// The number of modules in each series of [`RELIABILITY`].
 const SIZES: [u16; 4] = [1, 3, 5, 9];
 
 static RELIABILITY_PARAMS: [Param; 1] = [Param {
@@ -103,32 +110,40 @@ static RELIABILITY_PARAMS: [Param; 1] = [Param {
     default: 100,
 }];
 
-fn voter_of(params: &Params) -> f64 {
+fn voter_reliability(params: &Params) -> f64 {
     f64::from(number(params, &RELIABILITY_PARAMS, "voter_pct")) / 100.0
 }
 
-const fn of_size(about: usize, label: Text, tint: u8, value: fn(&Params, f64) -> Option<f64>) -> Theory {
-    Theory { label, tint: Tint(tint), about: Some(about), value }
-}
-
 static RELIABILITY_THEORY: [Theory; 5] = [
-    of_size(0, Text::new("one module alone", "仅一个模块"), 1, |params, r| {
-        Some(reliability(1, r, voter_of(params)))
-    }),
-    of_size(1, Text::new("2 or more of 3", "3 个中至少 2 个"), 3, |params, r| {
-        Some(reliability(3, r, voter_of(params)))
-    }),
-    of_size(2, Text::new("3 or more of 5", "5 个中至少 3 个"), 5, |params, r| {
-        Some(reliability(5, r, voter_of(params)))
-    }),
-    of_size(3, Text::new("5 or more of 9", "9 个中至少 5 个"), 6, |params, r| {
-        Some(reliability(9, r, voter_of(params)))
-    }),
+    Theory {
+        label: Text::new("one module alone", "仅一个模块"),
+        tint: Tint(1),
+        about: Some(ONE_MODULE),
+        value: |params, r| Some(reliability(1, r, voter_reliability(params))),
+    },
+    Theory {
+        label: Text::new("2 or more of 3", "3 个中至少 2 个"),
+        tint: Tint(3),
+        about: Some(THREE_MODULES),
+        value: |params, r| Some(reliability(3, r, voter_reliability(params))),
+    },
+    Theory {
+        label: Text::new("3 or more of 5", "5 个中至少 3 个"),
+        tint: Tint(5),
+        about: Some(FIVE_MODULES),
+        value: |params, r| Some(reliability(5, r, voter_reliability(params))),
+    },
+    Theory {
+        label: Text::new("5 or more of 9", "9 个中至少 5 个"),
+        tint: Tint(6),
+        about: Some(NINE_MODULES),
+        value: |params, r| Some(reliability(9, r, voter_reliability(params))),
+    },
     Theory {
         label: Text::new("“One right of 3 is enough”", "“3 个中一个正确就够”"),
         tint: Tint(3),
         about: None,
-        value: |params, r| Some(voter_of(params) * at_least(1, 3, r)),
+        value: |params, r| Some(voter_reliability(params) * at_least(1, 3, r)),
     },
 ];
 
@@ -138,7 +153,7 @@ const RELIABILITY: Experiment = Experiment {
     x: share(Text::new("Reliability of a module, R", "单个模块的可靠度 R")),
     y: share(Text::new("Share of right outputs", "输出正确的比例")),
     params: &RELIABILITY_PARAMS,
-    points: tenths,
+    points: probabilities,
     series: |_| {
         let labels = [
             (Text::new("1 module", "1 个模块"), Tint(1)),
@@ -148,20 +163,36 @@ const RELIABILITY: Experiment = Experiment {
         ];
         labels.map(|(label, tint)| Series { label, tint }).into()
     },
-    trial: |params, series, r, seed| Some(one_input((SIZES[series], 1), r, voter_of(params), seed)),
+    trial: |params, series, r, seed| Some(one_input((SIZES[series], 1), r, voter_reliability(params), seed)),
     summary: Summary::Share,
     theory: &RELIABILITY_THEORY,
     trials: 400,
 };
 
+// The series of `VOTERS`.
+const NO_REDUNDANCY: usize = 0;
+const ONE_VOTER: usize = 1;
+const THREE_VOTERS: usize = 2;
+
 static VOTERS_THEORY: [Theory; 3] = [
-    of_size(0, Text::new("one module alone", "仅一个模块"), 1, |_, r| Some(r)),
-    of_size(1, Text::new("the one voter must work", "唯一的表决器须正常"), 3, |_, r| {
-        Some(reliability(3, r, r))
-    }),
-    of_size(2, Text::new("2 of 3 voters must work", "3 个表决器须有 2 个正常"), 6, |_, r| {
-        Some(reliability(3, r, reliability(3, r, 1.0)))
-    }),
+    Theory {
+        label: Text::new("one module alone", "仅一个模块"),
+        tint: Tint(1),
+        about: Some(NO_REDUNDANCY),
+        value: |_, r| Some(r),
+    },
+    Theory {
+        label: Text::new("the one voter must work", "唯一的表决器须正常"),
+        tint: Tint(3),
+        about: Some(ONE_VOTER),
+        value: |_, r| Some(reliability(3, r, r)),
+    },
+    Theory {
+        label: Text::new("2 of 3 voters must work", "3 个表决器须有 2 个正常"),
+        tint: Tint(6),
+        about: Some(THREE_VOTERS),
+        value: |_, r| Some(reliability(3, r, reliability(3, r, 1.0))),
+    },
 ];
 
 const VOTERS: Experiment = Experiment {
@@ -170,7 +201,7 @@ const VOTERS: Experiment = Experiment {
     x: share(Text::new("Reliability of a module and of a voter, R", "模块与表决器各自的可靠度 R")),
     y: share(Text::new("Share of right outputs", "输出正确的比例")),
     params: &[],
-    points: tenths,
+    points: probabilities,
     series: |_| {
         let labels = [
             (Text::new("a single module", "单个模块"), Tint(1)),
@@ -181,8 +212,8 @@ const VOTERS: Experiment = Experiment {
     },
     trial: |_, series, r, seed| {
         Some(match series {
-            0 => one_input((1, 1), r, 1.0, seed),
-            1 => one_input((3, 1), r, r, seed),
+            NO_REDUNDANCY => one_input((1, 1), r, 1.0, seed),
+            ONE_VOTER => one_input((3, 1), r, r, seed),
             _ => one_input((3, 3), r, r, seed),
         })
     },
@@ -215,11 +246,11 @@ static AVAILABILITY_PARAMS: [Param; 3] = [
     },
 ];
 
-/// v, r and w, the latter two within the first.
+/// The total of votes, and the votes for a read and for an update, which are capped at that total.
 fn votes(params: &Params) -> (u16, u16, u16) {
-    let of = |key| number(params, &AVAILABILITY_PARAMS, key);
-    let all = of("nodes");
-    (all, of("r").min(all), of("w").min(all))
+    let setting = |key| number(params, &AVAILABILITY_PARAMS, key);
+    let all = setting("nodes");
+    (all, setting("r").min(all), setting("w").min(all))
 }
 
 /// Whether the request succeeded.
@@ -249,15 +280,29 @@ fn one_request(params: &Params, asked: Request, p: f64, seed: u64) -> f64 {
     f64::from(u8::from(done.0))
 }
 
+// The series of `AVAILABILITY`.
+const READS: usize = 0;
+const UPDATES: usize = 1;
+
 static AVAILABILITY_THEORY: [Theory; 2] = [
-    of_size(0, Text::new("enough up for a read", "运行的副本足够读取"), 5, |params, p| {
-        let (all, r, _) = votes(params);
-        Some(at_least(r.into(), all.into(), 1.0 - p))
-    }),
-    of_size(1, Text::new("enough up for an update", "运行的副本足够更新"), 6, |params, p| {
-        let (all, r, w) = votes(params);
-        Some(at_least(r.max(w).into(), all.into(), 1.0 - p))
-    }),
+    Theory {
+        label: Text::new("enough up for a read", "运行的副本足够读取"),
+        tint: Tint(5),
+        about: Some(READS),
+        value: |params, p| {
+            let (all, r, _) = votes(params);
+            Some(at_least(r.into(), all.into(), 1.0 - p))
+        },
+    },
+    Theory {
+        label: Text::new("enough up for an update", "运行的副本足够更新"),
+        tint: Tint(6),
+        about: Some(UPDATES),
+        value: |params, p| {
+            let (all, r, w) = votes(params);
+            Some(at_least(r.max(w).into(), all.into(), 1.0 - p))
+        },
+    },
 ];
 
 const AVAILABILITY: Experiment = Experiment {
@@ -266,13 +311,13 @@ const AVAILABILITY: Experiment = Experiment {
     x: share(Text::new("Probability that a representative is down, p", "单个副本宕机的概率 p")),
     y: share(Text::new("Share of requests that succeed", "请求成功的比例")),
     params: &AVAILABILITY_PARAMS,
-    points: tenths,
+    points: probabilities,
     series: |_| {
         let labels = [(Text::new("read", "读取"), Tint(5)), (Text::new("update", "更新"), Tint(6))];
         labels.map(|(label, tint)| Series { label, tint }).into()
     },
     trial: |params, series, p, seed| {
-        let asked = if series == 0 { Request::Read } else { Request::Add(1) };
+        let asked = if series == READS { Request::Read } else { Request::Add(1) };
         Some(one_request(params, asked, p, seed))
     },
     summary: Summary::Share,
@@ -303,8 +348,8 @@ fn one_battle(n: u16, m: u16, silent: u16, seed: u64) -> f64 {
     f64::from(sent.0)
 }
 
-/// Up to two of the lieutenants.
-fn up_to_two(seed: u64) -> u16 {
+/// How many lieutenants stay silent: zero, one or two, at random.
+fn random_silent_count(seed: u64) -> u16 {
     match Random::stream(seed, DOWN_STREAM).below(3) {
         0 => 0,
         1 => 1,
@@ -322,10 +367,17 @@ fn messages(m: u16, n: f64) -> Option<f64> {
     Some((1..=m + 1).map(next).sum())
 }
 
+// The series of `MESSAGES`. A fourth runs OM(2) with silent lieutenants.
+const OM_0: usize = 0;
+const OM_1: usize = 1;
+const OM_2: usize = 2;
+
 static MESSAGES_THEORY: [Theory; 3] = [
-    of_size(0, Text::new("one round", "一轮"), 5, |_, n| messages(0, n)),
-    of_size(1, Text::new("two rounds", "两轮"), 3, |_, n| messages(1, n)),
-    of_size(2, Text::new("three rounds", "三轮"), 6, |_, n| messages(2, n)),
+    Theory { label: Text::new("one round", "一轮"), tint: Tint(5), about: Some(OM_0), value: |_, n| messages(0, n) },
+    Theory { label: Text::new("two rounds", "两轮"), tint: Tint(3), about: Some(OM_1), value: |_, n| messages(1, n) },
+    Theory {
+        label: Text::new("three rounds", "三轮"), tint: Tint(6), about: Some(OM_2), value: |_, n| messages(2, n)
+    },
 ];
 
 const MESSAGES: Experiment = Experiment {
@@ -347,12 +399,13 @@ const MESSAGES: Experiment = Experiment {
     trial: |_, series, n, seed| {
         // The points are small whole numbers.
         let n = n as u16;
-        Some(match series {
-            0 => one_battle(n, 0, 0, seed),
-            1 => one_battle(n, 1, 0, seed),
-            2 => one_battle(n, 2, 0, seed),
-            _ => one_battle(n, 2, up_to_two(seed), seed),
-        })
+        let (m, silent) = match series {
+            OM_0 => (0, 0),
+            OM_1 => (1, 0),
+            OM_2 => (2, 0),
+            _ => (2, random_silent_count(seed)),
+        };
+        Some(one_battle(n, m, silent, seed))
     },
     summary: Summary::Mean,
     theory: &MESSAGES_THEORY,

@@ -1,5 +1,5 @@
-//! The voting lesson: three short lessons under one roof, each about a protocol of its own, tied to
-//! how it is shown, checked and taught.
+//! The voting lesson. It has three *modes*, each with its own protocol: majority voting among redundant modules,
+//! quorums of replicas, and the Byzantine generals.
 
 // The unit tests run natively only.
 #![cfg(not(all(test, target_arch = "wasm32")))]
@@ -25,14 +25,14 @@ mod view;
 mod words;
 
 use crate::protocol::Voting;
-use lies::{Lies, lie_then, lies};
+use lies::{HONEST, Lies, lie_then, lies};
 use mode::Mode;
-use view::{Drawn, OPEN, RIGHT, Staged, WRONG, circle};
-use words::Worded;
+use view::{ModePicture, ModePlates, PENDING, RIGHT, WRONG, circle};
+use words::ModeWording;
 
-/// A run of any of the three.
+/// A run of any mode.
 type World = engine::sim::World<Voting>;
-/// An event in a run of any of the three.
+/// An event in a run of any mode.
 type Record = engine::sim::Record<Voting>;
 
 /// The lesson.

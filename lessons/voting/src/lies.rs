@@ -5,6 +5,9 @@ use engine::i18n::Text;
 use engine::sim::{Input, Lie, NodeFault, NodeId};
 use kit::session::LieChoice;
 
+/// The `Lie` of a node that does not lie.
+pub const HONEST: Lie = Lie(0);
+
 /// The named lies: each has a name for scripts and a description of the node's behaviour.
 pub struct Lies(pub &'static [(&'static str, Lie, Text)]);
 
@@ -21,15 +24,15 @@ impl Lies {
     }
 
     /// The name of a lie, and a description of the node's behaviour.
-    pub fn of(&self, lie: Lie) -> Option<(&'static str, &'static Text)> {
-        let (name, _, does) = self.0.iter().find(|(_, known, _)| *known == lie)?;
-        Some((*name, does))
+    pub fn describe(&self, lie: Lie) -> Option<(&'static str, &'static Text)> {
+        let (name, _, description) = self.0.iter().find(|(_, known, _)| *known == lie)?;
+        Some((*name, description))
     }
 }
 
 /// True for a node that has been made to lie.
 pub fn lies(world: &World, id: NodeId) -> bool {
-    world.slot(id).is_some_and(|slot| slot.lie != Lie(0))
+    world.slot(id).is_some_and(|slot| slot.lie != HONEST)
 }
 
 /// The input that makes a node lie or, if it already does, the input from `then`.

@@ -1,4 +1,5 @@
-//! The three short lessons, one per protocol, and which parts of a run belong to each.
+//! Access to one mode's protocol. A run uses `Voting`, whose nodes, messages and notes are enums with a variant for
+//! each mode. `Mode` unwraps them, and `each!` dispatches on them.
 
 use super::{Record, World};
 use crate::protocol::byzantine::Byzantine;
@@ -8,29 +9,29 @@ use crate::protocol::{Message, Node, Note, Reply, Request, Voting};
 use engine::sim::{NodeId, Protocol, What};
 use kit::notes;
 
-/// Runs the same code for each of the three: `each!(Reply, reply => |M, its| M::reply(its, lang))` binds the
-/// protocol to `M` and the variant's contents to `its`.
+/// Runs the same code for each mode: `each!(Reply, reply => |M, inner| M::reply(inner, lang))` binds the
+/// protocol to `M` and the variant's contents to `inner`.
 macro_rules! each {
-    ($of:ident, $value:expr => |$mode:ident, $its:ident| $done:expr) => {
+    ($wrapper:ident, $value:expr => |$mode:ident, $inner:ident| $body:expr) => {
         match $value {
-            $of::Majority($its) => {
+            $wrapper::Majority($inner) => {
                 type $mode = $crate::protocol::majority::Majority;
-                $done
+                $body
             }
-            $of::Quorum($its) => {
+            $wrapper::Quorum($inner) => {
                 type $mode = $crate::protocol::quorum::Quorum;
-                $done
+                $body
             }
-            $of::Byzantine($its) => {
+            $wrapper::Byzantine($inner) => {
                 type $mode = $crate::protocol::byzantine::Byzantine;
-                $done
+                $body
             }
         }
     };
 }
 pub(super) use each;
 
-/// One of the three protocols, found in a run; nothing is found in a run of another.
+/// One of the three protocols. Its functions find nothing in a run of another protocol.
 pub trait Mode: Protocol {
     /// The protocol of a run.
     fn of(world: &World) -> Option<&Self>;
@@ -45,7 +46,7 @@ pub trait Mode: Protocol {
     /// Unwraps a note of this protocol.
     fn note_of(note: &Note) -> Option<&Self::Note>;
 
-    /// A node that runs.
+    /// A node's state, unless it is down.
     fn node(world: &World, id: NodeId) -> Option<&Self::Node> {
         Self::node_of(world.node(id)?)
     }
@@ -73,9 +74,9 @@ pub trait Mode: Protocol {
     }
 }
 
-/// Unwraps the enum variants of this name.
+/// Implements [`Mode`] for protocols whose variants in the wrapping enums have their names.
 macro_rules! mode {
-    ($name:ident: $($of:ident $is:ident),+) => {
+    ($name:ident: $($method:ident $wrapper:ident),+) => {
         impl Mode for $name {
             fn of(world: &World) -> Option<&Self> {
                 match world.protocol() {
@@ -83,9 +84,9 @@ macro_rules! mode {
                     _ => None,
                 }
             }
-            $(fn $of(of: &$is) -> Option<&Self::$is> {
-                match of {
-                    $is::$name(its) => Some(its),
+            $(fn $method(wrapped: &$wrapper) -> Option<&Self::$wrapper> {
+                match wrapped {
+                    $wrapper::$name(inner) => Some(inner),
                     _ => None,
                 }
             })+

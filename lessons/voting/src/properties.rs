@@ -1,7 +1,7 @@
-//! The claims, by mode.
+//! The guarantees of the three modes. Each mode has its monitors in its own folder.
 
 use super::quorum::properties::{answered, asked};
-use super::setup::{BROKEN, PARAMS};
+use super::setup::{BROKEN, PARAMS, QUORUM};
 use super::{Mode, Record, VotingLesson, World, byzantine, majority, quorum};
 use crate::protocol::quorum::Quorum;
 use crate::protocol::{self, Voting};
@@ -12,6 +12,14 @@ use engine::explore::random::Setting;
 use engine::sim::{Input, Micros, NodeFault, NodeId, Random};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
+
+/// Whether a monitor notices that a client which has lost data reuses the numbers of its requests. Tasks ignore that,
+/// as earlier releases did, so that no mark changes.
+#[derive(Copy, Clone, PartialEq)]
+pub enum Reuse {
+    Ignored,
+    Noticed,
+}
 
 impl Claims for VotingLesson {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -49,7 +57,7 @@ impl Claims for VotingLesson {
     fn further_faults(params: &Params, setting: &Setting, random: &mut Random) -> Vec<Planned> {
         let mut acts = Vec::new();
         for &id in &setting.clients {
-            if params.get(&PARAMS, "mode") == 1 && random.below(2) == 0 {
+            if params.get(&PARAMS, "mode") == QUORUM && random.below(2) == 0 {
                 acts.push(Planned {
                     at: random.span(Micros::ZERO, setting.faults_for - setting.pace),
                     input: Input::node(id, NodeFault::Crash),
@@ -71,7 +79,7 @@ impl Claims for VotingLesson {
     }
 }
 
-/// An update that is refused has lost to another, which passed.
+/// Whether a reply counts as a failure of the service. A refused update does not: it has only lost to another update.
 fn is_failure(reply: &protocol::Reply) -> bool {
     use protocol::{Reply, majority::Output, quorum};
     matches!(reply, Reply::Majority(Output::NoMajority) | Reply::Quorum(quorum::Reply::TooFew))

@@ -37,7 +37,7 @@ broken! {
         found_within_runs: 100,
         example_seed: 16,
     }
-    // With three modules two acts do, but half of three, cut to one, is another mistake.
+    // Five modules, because half of three rounds down to one, which is the same as taking the first answer.
     Bug::Majority(majority::Variant::HalfIsEnough) => {
         id: "half-is-enough",
         label: ("Majority: half is enough", "多数表决：半数即可"),
@@ -105,7 +105,7 @@ broken! {
         found_within_runs: 100,
         example_seed: 193,
     }
-    // Two acts do where messages are lost at random; that a general lies can be followed.
+    // Random message loss gives a shorter example, but one with a lying general is easier to follow.
     Bug::Byzantine(byzantine::Variant::OneRoundShort) => {
         id: "one-round-short",
         label: ("Byzantine: one round short", "拜占庭：少一轮消息"),
@@ -209,6 +209,11 @@ pub static PARAMS: [Param; 16] = [
         help: ("Chooses the cards and the questions. The protocol is the same.", "只决定卡片和问题，协议不变。")),
 ];
 
+// The values of the parameter `mode`.
+const MAJORITY: i64 = 0;
+pub const QUORUM: i64 = 1;
+const BYZANTINE: i64 = 2;
+
 /// Whether the story about three generals is chosen.
 fn tells_three_generals(params: &Params) -> bool {
     params.place(&PARAMS, "story", &[false, true])
@@ -232,40 +237,40 @@ impl Lesson for VotingLesson {
 
     fn protocol(params: &Params) -> Voting {
         match params.get(&PARAMS, "mode") {
-            0 => Voting::Majority(majority(params)),
-            1 => Voting::Quorum(quorum(params)),
+            MAJORITY => Voting::Majority(majority(params)),
+            QUORUM => Voting::Quorum(quorum(params)),
             _ => Voting::Byzantine(byzantine(params)),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
-        let mean = delays(params, 1);
+        let mean = mean_delay_times(params, 1);
         let latency = Latency::Uniform(Micros(mean.0 / 2), Micros(mean.0 + mean.0 / 2));
         WorldConfig { seed, link: LinkSettings::with_latency(latency) }
     }
     fn pace(params: &Params) -> Micros {
-        delays(params, 20)
+        mean_delay_times(params, 20)
     }
     fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let of_mode = match key {
+        let required_mode = match key {
             "variant" => match VARIANT_BY_CHOICE.get(value as usize) {
-                Some(Bug::Majority(_)) => 0,
-                Some(Bug::Quorum(_)) => 1,
-                Some(Bug::Byzantine(_) | Bug::TooFewGenerals) => 2,
+                Some(Bug::Majority(_)) => MAJORITY,
+                Some(Bug::Quorum(_)) => QUORUM,
+                Some(Bug::Byzantine(_) | Bug::TooFewGenerals) => BYZANTINE,
                 Some(Bug::None) | None => return true,
             },
             "rule" => match Built::of(&RULES, value).map(|built| built.rule.id) {
-                Some("update") => 1,
-                Some(_) => 2,
+                Some("update") => QUORUM,
+                Some(_) => BYZANTINE,
                 None => return true,
             },
-            "modules" | "voters" | "module_fault_pct" | "voter_fault_pct" => 0,
-            "nodes" | "first_votes" | "r" | "w" | "clients" => 1,
-            // It rules out tasks in every mode, so it must stay within reach.
+            "modules" | "voters" | "module_fault_pct" | "voter_fault_pct" => MAJORITY,
+            "nodes" | "first_votes" | "r" | "w" | "clients" => QUORUM,
+            // This story disables tasks in every mode, so the learner must always be able to turn it off.
             "story" if tells_three_generals(params) => return true,
-            "generals" | "m" | "story" => 2,
+            "generals" | "m" | "story" => BYZANTINE,
             _ => return true,
         };
-        params.get(&PARAMS, "mode") == of_mode
+        params.get(&PARAMS, "mode") == required_mode
     }
 }
 
@@ -274,7 +279,7 @@ fn number(params: &Params, key: &str) -> u16 {
 }
 
 /// The given multiple of the mean message delay.
-fn delays(params: &Params, times: u64) -> Micros {
+fn mean_delay_times(params: &Params, times: u64) -> Micros {
     Micros::from_ms(params.number(&PARAMS, "latency_ms") * times)
 }
 
@@ -295,7 +300,7 @@ fn majority(params: &Params) -> Majority {
         voters: number(params, "voters"),
         module_fault_ppm: ppm("module_fault_pct"),
         voter_fault_ppm: ppm("voter_fault_pct"),
-        deadline: delays(params, 4),
+        deadline: mean_delay_times(params, 4),
         variants,
         ..Majority::new(number(params, "modules"))
     }
@@ -307,15 +312,15 @@ fn quorum(params: &Params) -> Quorum {
     votes[0] = number(params, "first_votes");
     let quorum = Quorum::new(votes, number(params, "clients"));
     let all = quorum.votes_all();
-    let chosen = |key, half: u16| match number(params, key) {
-        0 => half,
+    let chosen = |key, more_than_half: u16| match number(params, key) {
+        0 => more_than_half,
         votes => votes.min(all),
     };
     Quorum {
         r: chosen("r", quorum.r),
         w: chosen("w", quorum.w),
-        retry: delays(params, 8),
-        doubt: delays(params, 20),
+        retry: mean_delay_times(params, 8),
+        doubt: mean_delay_times(params, 20),
         variants: built(params, "update").and(variants),
         ..quorum
     }
@@ -329,7 +334,7 @@ fn byzantine(params: &Params) -> Byzantine {
     };
     let variants = if let Bug::Byzantine(variant) = chosen_bug(params) { variant.into() } else { Variants::NONE };
     Byzantine {
-        delay_max: delays(params, 2),
+        delay_max: mean_delay_times(params, 2),
         variants: built(params, "order").and(variants),
         ..Byzantine::new(generals, m)
     }

@@ -1,4 +1,4 @@
-//! The teaching, and what the four stories share.
+//! Lists the lesson's stories, tasks and requests, and holds the helpers that the four stories share.
 
 mod battles;
 mod generals;
@@ -59,6 +59,7 @@ pub fn decisions(world: &World, lang: Lang) -> String {
     }
 }
 
+/// The input that gives these links a fixed delay.
 fn delay(links: LinkTo, ms: u64) -> Input {
     let latency = Latency::Fixed(Micros::from_ms(ms));
     Input::Link(links, LinkChange::Latency(latency))

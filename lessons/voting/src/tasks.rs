@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks, in which a learner defeats a majority vote, a quorum or the generals, and the runs that refute common
+//! mistakes about voting.
 
 use crate::byzantine::{decided, shown};
 use crate::majority::view::{computed, is_right};
@@ -7,9 +8,9 @@ use crate::protocol::Voting;
 use crate::protocol::byzantine::Byzantine;
 use crate::protocol::majority::{Majority, Output};
 use crate::protocol::quorum::{Quorum, Reply, Version};
-use crate::quorum::{replied, representatives};
+use crate::quorum::{copies_up, replied};
 use crate::story::decisions;
-use crate::{Mode, Record, VotingLesson as This, Worded, World, lies};
+use crate::{Mode, ModeWording, Record, VotingLesson as This, World, lies};
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, Lie, NodeFault, NodeId, Slot, What};
 use kit::session::{Refutation, Task};
@@ -19,38 +20,57 @@ use kit::{Memory, add_once, is_awake, mistake, task, when};
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Voting>> {
     vec![
-        task!("outvote-the-truth", settings: ["mode" = "majority", "variant" = "none", "modules" = 5], |world, step, it: Progress| {
+        task!("outvote-the-truth", settings: ["mode" = "majority", "variant" = "none", "modules" = 5],
+            |world, step, progress: Progress| {
             !a_voter_lies(world) => ("no voter lies", "没有表决器说谎");
-            uses_wrong(step) => (|lang| it.wrong_value_words(lang));
+            uses_wrong(step) => (|lang| progress.wrong_value_label(lang));
         }),
-        task!("single-point", settings: ["mode" = "majority", "variant" = "none", "modules" = 9, "voters" = 1], |world, step, it: Progress| {
-            right_modules(world) == 9 => ("all nine modules answer rightly (now {})", "九个模块都答对（现有 {} 个）", right_modules(world));
-            uses_wrong(step) => (|lang| it.wrong_value_words(lang));
+        task!("single-point", settings: ["mode" = "majority", "variant" = "none", "modules" = 9, "voters" = 1],
+            |world, step, progress: Progress| {
+            right_modules(world) == 9
+                => ("all nine modules answer rightly (now {})", "九个模块都答对（现有 {} 个）", right_modules(world));
+            uses_wrong(step) => (|lang| progress.wrong_value_label(lang));
         }),
-        task!("blocked", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 5, "clients" = 2], |world, step, it: Progress| {
-            running_copies(world) == 5 => ("all five copies run (now {})", "五个副本都在运行（现有 {} 个）", running_copies(world));
+        task!("blocked", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 5, "clients" = 2],
+            |world, step, progress: Progress| {
+            running_copies(world) == 5
+                => ("all five copies run (now {})", "五个副本都在运行（现有 {} 个）", running_copies(world));
             world.network().cuts().next().is_none() => ("no link is cut", "没有断链");
-            Quorum::replies(step).any(|reply| *reply == Reply::TooFew) => (|lang| it.too_few_words(lang));
+            Quorum::replies(step).any(|reply| *reply == Reply::TooFew) => (|lang| progress.too_few_label(lang));
         }),
-        task!("lost-update", settings: ["mode" = "quorum", "variant" = "half-passes", "nodes" = 5, "clients" = 2], breaks "no-lost-update"),
-        task!("stale-read", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 5, "r" = 2, "w" = 3], breaks "fresh-read"),
-        task!("two-traitors", settings: ["mode" = "byzantine", "variant" = "none", "generals" = 4, "m" = 1], |world, _, it: Progress| {
-            it.traitors.len() >= 2 => ("two generals lie (now {})", "两位将军说谎（现有 {} 个）", it.traitors.len());
+        task!("lost-update", settings: ["mode" = "quorum", "variant" = "half-passes", "nodes" = 5, "clients" = 2],
+            breaks "no-lost-update"),
+        task!("stale-read", settings: ["mode" = "quorum", "variant" = "none", "nodes" = 5, "r" = 2, "w" = 3],
+            breaks "fresh-read"),
+        task!("two-traitors", settings: ["mode" = "byzantine", "variant" = "none", "generals" = 4, "m" = 1],
+            |world, _, progress: Progress| {
+            progress.traitors.len() >= 2
+                => ("two generals lie (now {})", "两位将军说谎（现有 {} 个）", progress.traitors.len());
             milestone have_decided(world) => ("every loyal lieutenant decides", "每个忠诚的副官都作出决定");
-            agree(world) == Some(false) => (|lang| disagreement_words(world, lang));
+            agree(world) == Some(false) => (|lang| disagreement_label(world, lang));
         }),
         task!("three-generals", settings: ["mode" = "byzantine", "variant" = "three-m", "m" = 1], breaks "ic2"),
-        task!("one-round", settings: ["mode" = "byzantine", "variant" = "one-round-short", "generals" = 7, "m" = 2], breaks "ic1"),
-        task!("break-first", settings: ["mode" = "majority", "variant" = "first-answer", "modules" = 3], breaks "right-output"),
-        task!("break-half", settings: ["mode" = "majority", "variant" = "half-is-enough", "modules" = 5], breaks "right-output"),
-        task!("break-silence", settings: ["mode" = "majority", "variant" = "of-those-that-came", "modules" = 3], breaks "right-output"),
-        task!("break-input", settings: ["mode" = "majority", "variant" = "input-unchecked", "modules" = 3], breaks "right-output"),
+        task!("one-round", settings: ["mode" = "byzantine", "variant" = "one-round-short", "generals" = 7, "m" = 2],
+            breaks "ic1"),
+        task!("break-first", settings: ["mode" = "majority", "variant" = "first-answer", "modules" = 3],
+            breaks "right-output"),
+        task!("break-half", settings: ["mode" = "majority", "variant" = "half-is-enough", "modules" = 5],
+            breaks "right-output"),
+        task!("break-silence", settings: ["mode" = "majority", "variant" = "of-those-that-came", "modules" = 3],
+            breaks "right-output"),
+        task!("break-input", settings: ["mode" = "majority", "variant" = "input-unchecked", "modules" = 3],
+            breaks "right-output"),
         task!("break-read", settings: ["mode" = "quorum", "variant" = "reads-one", "nodes" = 5], breaks "fresh-read"),
-        task!("break-doubt", settings: ["mode" = "quorum", "variant" = "doubt-abandons", "nodes" = 5], breaks "one-update-a-version"),
-        task!("build-update", settings: ["mode" = "quorum", "rule" = "update", "variant" = "none", "nodes" = 3], |_, step| {
-            Quorum::replies(step).any(|reply| matches!(reply, Reply::Passed(..))) => ("an update passes", "一次更新获得通过");
+        task!("break-doubt", settings: ["mode" = "quorum", "variant" = "doubt-abandons", "nodes" = 5],
+            breaks "one-update-a-version"),
+        task!("build-update", settings: ["mode" = "quorum", "rule" = "update", "variant" = "none", "nodes" = 3],
+            |_, step| {
+            Quorum::replies(step).any(|reply| matches!(reply, Reply::Passed(..)))
+                => ("an update passes", "一次更新获得通过");
         }),
-        task!("build-order", settings: ["mode" = "byzantine", "rule" = "order", "variant" = "none", "generals" = 5, "m" = 1], |world, _| {
+        task!("build-order",
+            settings: ["mode" = "byzantine", "rule" = "order", "variant" = "none", "generals" = 5, "m" = 1],
+            |world, _| {
             agree(world) == Some(true) => ("all loyal lieutenants obey the same order", "所有忠诚的副官都服从同一命令");
         }),
     ]
@@ -60,11 +80,18 @@ pub fn tasks() -> Vec<Task<Voting>> {
 #[rustfmt::skip]
 pub fn refutations() -> Vec<Refutation<Voting>> {
     vec![
-        mistake!("more-is-better", script: "more-is-better", settings: ["mode" = "majority", "modules" = 9, "module_fault_pct" = 60], when(alone_is_better)),
-        mistake!("majority-of-copies", script: "majority-of-copies", settings: ["mode" = "quorum"], when(minority_is_current)),
-        mistake!("always-half", script: "always-half", settings: ["mode" = "quorum", "nodes" = 3, "first_votes" = 2, "r" = 2, "w" = 3], when(one_suffices)),
-        mistake!("loyal-majority", script: "loyal-majority", settings: ["mode" = "byzantine", "generals" = 3, "m" = 1], breaks "ic2"),
-        mistake!("agreement-is-obedience", script: "agreement-is-obedience", settings: ["mode" = "byzantine"], when(agreed_on_another)),
+        mistake!("more-is-better", script: "more-is-better",
+            settings: ["mode" = "majority", "modules" = 9, "module_fault_pct" = 60],
+            when(alone_is_better)),
+        mistake!("majority-of-copies", script: "majority-of-copies", settings: ["mode" = "quorum"],
+            when(minority_is_current)),
+        mistake!("always-half", script: "always-half",
+            settings: ["mode" = "quorum", "nodes" = 3, "first_votes" = 2, "r" = 2, "w" = 3],
+            when(one_suffices)),
+        mistake!("loyal-majority", script: "loyal-majority", settings: ["mode" = "byzantine", "generals" = 3, "m" = 1],
+            breaks "ic2"),
+        mistake!("agreement-is-obedience", script: "agreement-is-obedience", settings: ["mode" = "byzantine"],
+            when(agreed_on_another)),
     ]
 }
 
@@ -92,25 +119,25 @@ impl Memory<Voting> for Progress {
 }
 
 impl Progress {
-    fn wrong_value_words(&self, lang: Lang) -> String {
-        let asked = lang.pick("meanwhile, the client uses a wrong value", "在此期间，客户端采用错误的值");
-        with_result(asked, self.last_output.map(|it| Majority::reply(&it, lang)), lang)
+    fn wrong_value_label(&self, lang: Lang) -> String {
+        let goal = lang.pick("meanwhile, the client uses a wrong value", "在此期间，客户端采用错误的值");
+        with_result(goal, self.last_output.map(|it| Majority::reply(&it, lang)), lang)
     }
 
-    fn too_few_words(&self, lang: Lang) -> String {
-        let asked = lang.pick("meanwhile, a request gets too few votes", "在此期间，一个请求得不到足够的票");
-        with_result(asked, self.last_reply.map(|it| Quorum::reply(&it, lang)), lang)
+    fn too_few_label(&self, lang: Lang) -> String {
+        let goal = lang.pick("meanwhile, a request gets too few votes", "在此期间，一个请求得不到足够的票");
+        with_result(goal, self.last_reply.map(|it| Quorum::reply(&it, lang)), lang)
     }
 }
 
-fn with_result(asked: &str, result: Option<String>, lang: Lang) -> String {
+fn with_result(goal: &str, result: Option<String>, lang: Lang) -> String {
     match result {
-        Some(result) => say!(lang, "{asked} (last result: {result})", "{asked}（上次结果：{result}）"),
-        None => asked.to_owned(),
+        Some(result) => say!(lang, "{goal} (last result: {result})", "{goal}（上次结果：{result}）"),
+        None => goal.to_owned(),
     }
 }
 
-fn disagreement_words(world: &World, lang: Lang) -> String {
+fn disagreement_label(world: &World, lang: Lang) -> String {
     match have_decided(world) {
         true => say!(lang, "they disagree ({})", "他们意见不一（{}）", decisions(world, lang)),
         false => say!(lang, "they disagree", "他们意见不一"),
@@ -133,7 +160,7 @@ fn right_modules(world: &World) -> usize {
 }
 
 fn running_copies(world: &World) -> usize {
-    representatives(world, false).filter(|id| is_awake(world, *id)).count()
+    copies_up(world).filter(|id| is_awake(world, *id)).count()
 }
 
 fn have_decided(world: &World) -> bool {
@@ -160,7 +187,7 @@ fn version_read(step: &[Record]) -> Option<Version> {
 /// A read returns a version held by fewer than half of the reachable copies.
 fn minority_is_current(world: &World, step: &[Record]) -> bool {
     let read = version_read(step);
-    let up = || representatives(world, false).filter_map(|id| world.slot(id));
+    let up = || copies_up(world).filter_map(|id| world.slot(id));
     let holds = |slot: &&Slot<Voting>| Some(slot.disk.quorum.version) == read;
     let holders = up().filter(holds).count();
     holders > 0 && holders * 2 < up().count()
@@ -169,7 +196,7 @@ fn minority_is_current(world: &World, step: &[Record]) -> bool {
 /// A read is answered by one representative, while all others are down.
 fn one_suffices(world: &World, step: &[Record]) -> bool {
     let read = version_read(step).is_some_and(|version| version > 0);
-    read && representatives(world, false).count() == 1
+    read && copies_up(world).count() == 1
 }
 
 /// All loyal lieutenants obey one order, and it is not the one that the commander was given.

@@ -1,6 +1,6 @@
-//! What is written in scripts is read back.
+//! Requests and lies in scripts are printed as they were parsed, and malformed ones are rejected.
 
-use super::{VotingLesson, Worded};
+use super::{ModeWording, VotingLesson};
 use crate::protocol::byzantine::Byzantine;
 use kit::session::Wording;
 

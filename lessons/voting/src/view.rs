@@ -1,4 +1,4 @@
-//! The picture: each mode draws its own nodes.
+//! The lesson's drawing. Each function passes the call on to the mode that runs: majority, quorum or Byzantine.
 
 use super::mode::each;
 use super::{Mode, VotingLesson, World, outlook};
@@ -13,10 +13,10 @@ pub const RIGHT: Tint = Tint(3);
 /// The colour for wrong.
 pub const WRONG: Tint = Tint(6);
 /// The colour for pending.
-pub const OPEN: Tint = Tint(1);
+pub const PENDING: Tint = Tint(1);
 
 /// How a mode is drawn.
-pub trait Drawn: Mode {
+pub trait ModePicture: Mode {
     /// The positions of the nodes.
     fn places(&self) -> Vec<Place>;
     /// A node's name.
@@ -36,7 +36,7 @@ pub trait Drawn: Mode {
 }
 
 /// What a mode's plates say, and where they stand.
-pub trait Staged: Mode {
+pub trait ModePlates: Mode {
     fn zones(&self) -> Vec<Zone>;
     fn kind(&self, id: NodeId, lang: Lang) -> NodeKind;
     fn facts(&self, world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts);
@@ -44,10 +44,11 @@ pub trait Staged: Mode {
 
 /// Lists the facts of a node.
 pub fn facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
-    each!(Voting, world.protocol() => |M, its| M::facts(its, world, id, lang, facts));
-    facts.inspect(|| each!(Voting, world.protocol() => |M, its| M::rows(its, world, id, lang)));
+    each!(Voting, world.protocol() => |M, inner| M::facts(inner, world, id, lang, facts));
+    facts.inspect(|| each!(Voting, world.protocol() => |M, inner| M::rows(inner, world, id, lang)));
 }
 
+// The columns of the table of nodes in each mode.
 const MODULES: &[Column] = &[Column::fact("input", ("computes", "计算")), Column::fact("answer", ("answer", "答案"))];
 const COPIES: &[Column] = &[
     Column::variable("votes", ("votes", "票数")),
@@ -61,37 +62,38 @@ const REPORTS: &[Column] = &[ORDER, REPORT, Column::fact("last", ("report", "转
 
 impl Picture for VotingLesson {
     type Memo = ();
+    // The rows that *See as this node* hides, by their names in both languages.
     const OBSERVED: &'static [&'static str] = &["role", "battle", "战斗", "decided", "决定", "v"];
 
     fn places(params: &Params) -> Vec<Place> {
-        each!(Voting, Self::protocol(params) => |M, its| M::places(&its))
+        each!(Voting, Self::protocol(params) => |M, inner| M::places(&inner))
     }
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
-        each!(Voting, Self::protocol(params) => |M, its| M::zones(&its))
+        each!(Voting, Self::protocol(params) => |M, inner| M::zones(&inner))
     }
     fn table(params: &Params) -> Option<&'static NodeTable> {
         Some(match Self::protocol(params) {
-            Voting::Majority(its) if its.voters == 1 => &const { NodeTable::row(Pictogram::Processor, MODULES) },
+            Voting::Majority(inner) if inner.voters == 1 => &const { NodeTable::row(Pictogram::Processor, MODULES) },
             Voting::Majority(_) => &const { NodeTable::ring(Pictogram::Processor, MODULES) },
             Voting::Quorum(_) => &const { NodeTable::row(Pictogram::Disk, COPIES) },
-            Voting::Byzantine(its) if its.generals == 3 => &const { NodeTable::ring(Pictogram::Flag, ONE_REPORT) },
+            Voting::Byzantine(inner) if inner.generals == 3 => &const { NodeTable::ring(Pictogram::Flag, ONE_REPORT) },
             Voting::Byzantine(_) => &const { NodeTable::ring(Pictogram::Flag, REPORTS) },
         })
     }
     fn kind(world: &World, id: NodeId, lang: Lang) -> NodeKind {
-        each!(Voting, world.protocol() => |M, its| M::kind(its, id, lang))
+        each!(Voting, world.protocol() => |M, inner| M::kind(inner, id, lang))
     }
     fn name(world: &World, id: NodeId) -> String {
-        each!(Voting, world.protocol() => |M, its| M::name(its, id))
+        each!(Voting, world.protocol() => |M, inner| M::name(inner, id))
     }
     fn is_server(world: &World, id: NodeId) -> bool {
-        each!(Voting, world.protocol() => |M, its| M::is_server(its, id))
+        each!(Voting, world.protocol() => |M, inner| M::is_server(inner, id))
     }
     fn is_linked(world: &World, a: NodeId, b: NodeId) -> bool {
-        each!(Voting, world.protocol() => |M, its| M::is_linked(its, a, b))
+        each!(Voting, world.protocol() => |M, inner| M::is_linked(inner, a, b))
     }
     fn sets(world: &World, lang: Lang) -> Vec<SceneSet> {
-        each!(Voting, world.protocol() => |M, its| M::sets(its, world, lang))
+        each!(Voting, world.protocol() => |M, inner| M::sets(inner, world, lang))
     }
     fn side(world: &World, nodes: &[NodeId], lang: Lang) -> Option<String> {
         outlook::side(world, nodes, lang)
@@ -100,7 +102,7 @@ impl Picture for VotingLesson {
 
 /// Nodes in a ring, inset far enough from the edge of the stage that their labels fit on the outside, clear of the
 /// message paths.
-pub fn circle(count: u16, radius: f64, low: f64) -> impl Iterator<Item = Place> {
-    let (from, to) = (Point { x: 110.0, y: 130.0 }, Point { x: 690.0, y: low });
+pub fn circle(count: u16, radius: f64, bottom_y: f64) -> impl Iterator<Item = Place> {
+    let (from, to) = (Point { x: 110.0, y: 130.0 }, Point { x: 690.0, y: bottom_y });
     ring(count, from, to).into_iter().map(move |at| Place { at, radius })
 }

@@ -1,7 +1,7 @@
-//! The wording: each mode has words of its own.
+//! The texts of messages, notes, requests and lies. Most functions pass the call on to the mode that runs.
 
 use super::mode::each;
-use super::{Lies, Mode, VotingLesson, World};
+use super::{HONEST, Lies, Mode, VotingLesson, World};
 use crate::protocol::byzantine::{Command, Order};
 use crate::protocol::majority::{self, Input as Number};
 use crate::protocol::quorum::{self, Request as Update};
@@ -10,8 +10,8 @@ use engine::i18n::{Lang, Text};
 use engine::sim::{Lie, NodeId};
 use kit::session::{Handled, LieChoice, MessageRow, NoteRow, Returned, Wanted, Wording};
 
-/// A mode in words.
-pub trait Worded: Mode {
+/// The texts of one mode.
+pub trait ModeWording: Mode {
     /// The named lies; empty if the protocol assumes that no node lies.
     const LIES: Lies = Lies(&[]);
 
@@ -25,14 +25,14 @@ pub trait Worded: Mode {
     fn request(request: Self::Request, lang: Lang) -> String;
     /// Describes a reply.
     fn reply(reply: &Self::Reply, lang: Lang) -> String;
-    /// How a node that lies as it does `now` can be made to lie.
-    fn lie_choices(&self, _node: NodeId, _now: Lie) -> Vec<LieChoice> {
+    /// The lies that a node can be switched to from its current one.
+    fn lie_choices(&self, _node: NodeId, _current: Lie) -> Vec<LieChoice> {
         Vec::new()
     }
     /// Describes the effect of a lie.
     fn lie(&self, lie: Lie, lang: Lang) -> Option<String> {
-        let (_, does) = Self::LIES.of(lie)?;
-        Some(does.get(lang).to_owned())
+        let (_, description) = Self::LIES.describe(lie)?;
+        Some(description.get(lang).to_owned())
     }
     /// Parses a lie as written in scripts.
     fn parse_lie(words: &str) -> Option<Lie> {
@@ -40,28 +40,28 @@ pub trait Worded: Mode {
     }
     /// The text that [`Worded::parse_lie`] reads as this lie.
     fn print_lie(&self, lie: Lie) -> Option<String> {
-        let (name, _) = Self::LIES.of(lie)?;
+        let (name, _) = Self::LIES.describe(lie)?;
         Some(name.to_owned())
     }
 }
 
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
-    each!(Message, message => |M, its| M::message(its, wanted))
+    each!(Message, message => |M, inner| M::message(inner, wanted))
 }
 
 pub fn note(note: &Note, world: Option<&World>, lang: Lang) -> NoteRow {
-    each!(Note, note => |M, its| M::note(its, world, lang))
+    each!(Note, note => |M, inner| M::note(inner, world, lang))
 }
 
 impl Wording for VotingLesson {
     fn timer(timer: &Timer, lang: Lang) -> String {
-        each!(Timer, timer => |M, its| M::timer(*its, lang))
+        each!(Timer, timer => |M, inner| M::timer(*inner, lang))
     }
     fn request(request: &Request, lang: Lang) -> String {
-        each!(Request, request => |M, its| M::request(*its, lang))
+        each!(Request, request => |M, inner| M::request(*inner, lang))
     }
     fn reply(reply: &Reply, lang: Lang) -> String {
-        each!(Reply, reply => |M, its| M::reply(its, lang))
+        each!(Reply, reply => |M, inner| M::reply(inner, lang))
     }
     fn export_reply(reply: &Reply) -> Option<Returned> {
         let Reply::Quorum(reply) = reply else {
@@ -95,23 +95,23 @@ impl Wording for VotingLesson {
         }
     }
     fn lies(world: &World, node: NodeId) -> Vec<LieChoice> {
-        let now = world.slot(node).map_or(Lie(0), |slot| slot.lie);
-        let mut lies = each!(Voting, world.protocol() => |M, its| M::lie_choices(its, node, now));
-        lies.retain(|choice| choice.lie != now);
-        if now != Lie(0) {
-            let honest = LieChoice { label: Text::new("be honest again", "恢复诚实"), lie: Lie(0) };
+        let current = world.slot(node).map_or(HONEST, |slot| slot.lie);
+        let mut lies = each!(Voting, world.protocol() => |M, inner| M::lie_choices(inner, node, current));
+        lies.retain(|choice| choice.lie != current);
+        if current != HONEST {
+            let honest = LieChoice { label: Text::new("be honest again", "恢复诚实"), lie: HONEST };
             lies.insert(0, honest);
         }
         lies
     }
     fn lie(world: &World, lie: Lie, lang: Lang) -> Option<String> {
-        each!(Voting, world.protocol() => |M, its| M::lie(its, lie, lang))
+        each!(Voting, world.protocol() => |M, inner| M::lie(inner, lie, lang))
     }
     fn parse_lie(world: &World, words: &str) -> Option<Lie> {
-        each!(Voting, world.protocol() => |M, _its| M::parse_lie(words))
+        each!(Voting, world.protocol() => |M, _inner| M::parse_lie(words))
     }
     fn print_lie(world: &World, lie: Lie) -> Option<String> {
-        each!(Voting, world.protocol() => |M, its| M::print_lie(its, lie))
+        each!(Voting, world.protocol() => |M, inner| M::print_lie(inner, lie))
     }
     #[rustfmt::skip]
     fn handler(world: &World, _: NodeId, handled: Handled<'_, Voting>) -> &'static str {

@@ -1,6 +1,6 @@
-//! Lessons: the running protocol code, under every schedule within budgets.
+//! `netsplit explore LESSON`: runs the lesson's real protocol under every schedule, within budgets of faults.
 
-use super::{Clock, Failure, Find, Looked, Report, bounds, on_all_cores};
+use super::{Failure, Finding, PropertyResult, Report, Tracker, bounds, on_all_cores};
 use crate::checks::Kind;
 use crate::cli::args::ExploreArgs;
 use crate::cli::run::page_link;
@@ -21,11 +21,11 @@ const SEED: u64 = 1;
 /// Searches a lesson.
 pub(super) fn search(args: &ExploreArgs) -> Result<Report, Failure> {
     let entry = select::lesson(&args.what)?;
-    refuse_others(args)?;
+    refuse_model_options(args)?;
     let params = select::params(entry, &args.choices)?;
-    refuse_useless(entry, &params, args)?;
+    refuse_impossible_faults(entry, &params, args)?;
     let seed = args.seed.unwrap_or(SEED);
-    let ask = ExploreAsk {
+    let request = ExploreAsk {
         seed,
         budgets: Budgets {
             drops: args.drops.unwrap_or(BUDGETS.drops),
@@ -39,11 +39,11 @@ pub(super) fn search(args: &ExploreArgs) -> Result<Report, Failure> {
         bounds: bounds(args, Some(STATES_MAX)),
         property: property(entry, &params, args)?,
     };
-    let clock = Clock::start(args);
-    let outcome = (entry.explore)(&params, &ask, &mut |progress| clock.look(progress), &on_all_cores);
-    let seconds = clock.seconds();
+    let tracker = Tracker::start(args);
+    let outcome = (entry.explore)(&params, &request, &mut |progress| tracker.on_progress(progress), &on_all_cores);
+    let seconds = tracker.seconds();
     let outcome = outcome.map_err(|error| select::refused(&error))?;
-    let budgets = ask.budgets;
+    let budgets = request.budgets;
     let head = json!({
         "lesson": entry.about.id,
         "params": json::params(entry.params, &params),
@@ -58,10 +58,10 @@ pub(super) fn search(args: &ExploreArgs) -> Result<Report, Failure> {
             "disks": budgets.disks,
         },
     });
-    let looked = |(id, kind, find): (&'static str, Kind, Option<ExploreFind>)| Looked {
+    let result = |(id, kind, find): (&'static str, Kind, Option<ExploreFind>)| PropertyResult {
         id,
         kind,
-        find: find.map(|find| found(entry, &find)),
+        find: find.map(|find| to_finding(entry, &find)),
         is_unclaimed: outcome.unclaimed.contains(&id),
     };
     Ok(Report {
@@ -69,11 +69,11 @@ pub(super) fn search(args: &ExploreArgs) -> Result<Report, Failure> {
         stopped: outcome.stopped,
         progress: outcome.progress,
         seconds,
-        properties: outcome.properties.into_iter().map(looked).collect(),
+        properties: outcome.properties.into_iter().map(result).collect(),
     })
 }
 
-/// The property that alone is looked at, when one is named: an *eventually* is none of them.
+/// Validates `--property`, if it is given. The search cannot check *eventually* properties.
 fn property(entry: &Entry, params: &Params, args: &ExploreArgs) -> Result<Option<String>, Failure> {
     let Some(name) = &args.property else {
         return Ok(None);
@@ -92,14 +92,14 @@ fn property(entry: &Entry, params: &Params, args: &ExploreArgs) -> Result<Option
     )))
 }
 
-fn refuse_others(args: &ExploreArgs) -> Result<(), Failure> {
-    let of_models = [
+fn refuse_model_options(args: &ExploreArgs) -> Result<(), Failure> {
+    let model_options = [
         ("--n", args.n.is_some()),
         ("--acceptors", args.acceptors.is_some()),
         ("--values", args.values.is_some()),
         ("--ballots", args.ballots.is_some()),
     ];
-    match of_models.iter().find(|(_, given)| *given) {
+    match model_options.iter().find(|(_, given)| *given) {
         Some((option, _)) => {
             let what = &args.what;
             Err(Failure::Input(say!(
@@ -112,7 +112,7 @@ fn refuse_others(args: &ExploreArgs) -> Result<(), Failure> {
 }
 
 /// Refuses a budget for a fault that cannot happen in this lesson.
-fn refuse_useless(entry: &Entry, params: &Params, args: &ExploreArgs) -> Result<(), Failure> {
+fn refuse_impossible_faults(entry: &Entry, params: &Params, args: &ExploreArgs) -> Result<(), Failure> {
     let run = (entry.open)(params.clone(), SEED).map_err(|error| select::refused(&error))?;
     let id = entry.about.id;
     let can_lie = run.nodes().iter().any(|node| !run.lies(node.0).is_empty());
@@ -128,7 +128,7 @@ fn refuse_useless(entry: &Entry, params: &Params, args: &ExploreArgs) -> Result<
     Ok(())
 }
 
-fn found(entry: &Entry, find: &ExploreFind) -> Find {
+fn to_finding(entry: &Entry, find: &ExploreFind) -> Finding {
     let why = find.why.get(lang());
     let (inputs, step, at) = (find.inputs, find.steps, print_span(find.at));
     let link = find.link.as_ref().ok();
@@ -137,10 +137,10 @@ fn found(entry: &Entry, find: &ExploreFind) -> Find {
         let session = (entry.open_link)(link).ok()?;
         Some(json::script(session.as_ref()))
     });
-    Find {
+    Finding {
         actions: find.actions,
         lines: script.iter().flat_map(|script| script.lines()).map(str::to_owned).collect(),
-        more: json!({
+        details: json!({
             "inputs": find.inputs,
             "step": find.steps,
             "at_us": find.at.0,

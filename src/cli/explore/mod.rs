@@ -22,31 +22,31 @@ const MODEL: &str = "model:";
 
 /// The result of a search of any kind.
 struct Report {
-    /// Its command-line name, its parameters, and any other options that defined the search.
+    /// JSON fields that describe the search: the lesson or model, its parameters, and other options.
     head: Value,
     stopped: Stopped,
     progress: Progress,
     seconds: f64,
-    properties: Vec<Looked>,
+    properties: Vec<PropertyResult>,
 }
 
-/// A property that was looked at.
-struct Looked {
+/// What the search found out about one property.
+struct PropertyResult {
     id: &'static str,
     kind: Kind,
-    find: Option<Find>,
-    /// Whether an assumption of it was broken on some path.
+    find: Option<Finding>,
+    /// Whether some path broke an assumption of the property, which promises nothing on that path.
     is_unclaimed: bool,
 }
 
 /// The shortest path to a violation or witness of a property.
-struct Find {
+struct Finding {
     actions: u32,
     /// One line each: the actions of a model, the script of a run.
     lines: Vec<String>,
-    /// Further details, as fields.
-    more: Value,
-    /// The same in words.
+    /// Further details, as JSON fields.
+    details: Value,
+    /// Those details as text for the terminal.
     words: Option<String>,
     link: Option<String>,
 }
@@ -63,19 +63,19 @@ pub(super) fn explore(args: &ExploreArgs, output: &mut Output) -> Result<Outcome
     }
     Ok(match report.violated() {
         Some(_) => Outcome::Violated,
-        None if report.is_whole() => Outcome::Held,
+        None if report.is_exhaustive() => Outcome::Held,
         None => Outcome::Undecided,
     })
 }
 
-/// Shows how far a search is, and keeps its bound of time.
-struct Clock {
+/// Shows the progress of a search, and enforces its time limit.
+struct Tracker {
     start: Instant,
     deadline: Deadline,
     bar: indicatif::ProgressBar,
 }
 
-impl Clock {
+impl Tracker {
     fn start(args: &ExploreArgs) -> Self {
         Self {
             start: Instant::now(),
@@ -84,7 +84,7 @@ impl Clock {
         }
     }
 
-    fn look(&self, progress: &Progress) -> Option<Stopped> {
+    fn on_progress(&self, progress: &Progress) -> Option<Stopped> {
         self.bar.set_position(progress.distinct);
         self.deadline.stop().map(|_| Stopped::Time)
     }
@@ -123,20 +123,21 @@ fn stopped_name(stopped: Stopped) -> &'static str {
 
 impl Report {
     /// Whether every state was visited, so that anything not found does not exist.
-    fn is_whole(&self) -> bool {
+    fn is_exhaustive(&self) -> bool {
         matches!(self.stopped, Stopped::Complete)
     }
 
-    fn violated(&self) -> Option<&Looked> {
-        let always = |looked: &&Looked| looked.kind == Kind::Always;
-        let nearest = |looked: &&Looked| looked.find.as_ref().map(|find| find.actions);
+    /// The *always* property that was violated in the fewest actions.
+    fn violated(&self) -> Option<&PropertyResult> {
+        let always = |result: &&PropertyResult| result.kind == Kind::Always;
+        let nearest = |result: &&PropertyResult| result.find.as_ref().map(|find| find.actions);
         let broken = self.properties.iter().filter(always);
-        broken.filter(|looked| looked.find.is_some()).min_by_key(nearest)
+        broken.filter(|result| result.find.is_some()).min_by_key(nearest)
     }
 
     fn json(&self) -> Value {
         let violated = self.violated();
-        let find = violated.and_then(|looked| looked.find.as_ref());
+        let find = violated.and_then(|result| result.find.as_ref());
         let mut value = json!({
             "engine": ENGINE_VERSION,
             "distinct": self.progress.distinct,
@@ -145,17 +146,17 @@ impl Report {
             "seconds": self.seconds,
             "bytes": self.progress.bytes,
             "stopped": stopped_name(self.stopped),
-            "property": violated.map(|looked| looked.id),
+            "property": violated.map(|result| result.id),
             "link": find.and_then(|find| find.link.as_ref()),
-            "properties": self.properties.iter().map(|looked| looked.json(self.is_whole())).collect::<Vec<_>>(),
+            "properties": self.properties.iter().map(|result| result.json(self.is_exhaustive())).collect::<Vec<_>>(),
         });
         merge(&mut value, &self.head);
         value
     }
 
     fn print(&self, args: &ExploreArgs, output: &mut Output) -> Result<(), Failure> {
-        for looked in &self.properties {
-            looked.print(self.is_whole(), output)?;
+        for result in &self.properties {
+            result.print(self.is_exhaustive(), output)?;
         }
         let Progress { distinct, generated, depth, bytes, .. } = self.progress;
         let (name, seconds) = (&args.what, self.seconds);
@@ -178,11 +179,11 @@ impl Report {
     }
 }
 
-impl Looked {
-    fn verdict(&self, is_whole: bool) -> (&'static str, Colour) {
+impl PropertyResult {
+    fn verdict(&self, is_exhaustive: bool) -> (&'static str, Colour) {
         match (self.kind, self.find.is_some()) {
             (Kind::Always, true) => ("violated", Colour::Bad),
-            (Kind::Always, false) if !is_whole => ("unknown", Colour::Dim),
+            (Kind::Always, false) if !is_exhaustive => ("unknown", Colour::Dim),
             (Kind::Always, false) if self.is_unclaimed => ("unclaimed", Colour::Dim),
             (Kind::Always, false) => ("holding", Colour::Good),
             (_, true) => ("witnessed", Colour::Good),
@@ -190,23 +191,23 @@ impl Looked {
         }
     }
 
-    fn json(&self, is_whole: bool) -> Value {
+    fn json(&self, is_exhaustive: bool) -> Value {
         let mut value = json!({
             "id": self.id,
             "kind": kind_name(self.kind),
-            "verdict": self.verdict(is_whole).0,
+            "verdict": self.verdict(is_exhaustive).0,
         });
         if let Some(find) = &self.find {
             value["actions"] = find.actions.into();
             value["path"] = find.lines.clone().into();
             value["link"] = find.link.clone().into();
-            merge(&mut value, &find.more);
+            merge(&mut value, &find.details);
         }
         value
     }
 
-    fn print(&self, is_whole: bool, output: &mut Output) -> Result<(), Failure> {
-        let (word, colour) = self.verdict(is_whole);
+    fn print(&self, is_exhaustive: bool, output: &mut Output) -> Result<(), Failure> {
+        let (word, colour) = self.verdict(is_exhaustive);
         let head = property_head(word, colour, self.kind, output);
         let mut line = format!("{head}  {}", self.id);
         let Some(find) = &self.find else {
@@ -237,8 +238,8 @@ impl Looked {
 }
 
 /// Adds the fields of one object to another.
-fn merge(value: &mut Value, more: &Value) {
-    for (key, field) in more.as_object().into_iter().flatten() {
+fn merge(value: &mut Value, details: &Value) {
+    for (key, field) in details.as_object().into_iter().flatten() {
         value[key] = field.clone();
     }
 }

@@ -1,6 +1,6 @@
-//! Models that are searched by name.
+//! `netsplit explore model:NAME`: searches one of the built-in abstract models.
 
-use super::{Clock, Failure, Find, Looked, MODEL, Report, bounds, on_all_cores};
+use super::{Failure, Finding, MODEL, PropertyResult, Report, Tracker, bounds, on_all_cores};
 use crate::cli::args::ExploreArgs;
 use crate::cli::select::hint;
 use crate::cli::words::say;
@@ -14,7 +14,7 @@ use std::fmt::Display;
 use std::ops::Range;
 
 const NAMES: [&str; 3] = ["two-phase-commit", "tcommit", "paxos"];
-const RMS_DEFAULT: u8 = 3;
+const RESOURCE_MANAGERS_DEFAULT: u8 = 3;
 const ACCEPTORS_DEFAULT: u8 = 3;
 const VALUES_DEFAULT: u8 = 2;
 const BALLOTS_DEFAULT: u8 = 2;
@@ -23,16 +23,16 @@ const BALLOTS_DEFAULT: u8 = 2;
 pub(super) fn search(name: &str, args: &ExploreArgs) -> Result<Report, Failure> {
     let is_paxos = name == "paxos";
     if NAMES.contains(&name) {
-        refuse_others(name, is_paxos, args)?;
+        refuse_unsupported_options(name, is_paxos, args)?;
     }
-    let rms = args.n.unwrap_or(RMS_DEFAULT);
+    let resource_managers = args.n.unwrap_or(RESOURCE_MANAGERS_DEFAULT);
     match name {
-        "two-phase-commit" => match TwoPhase::new(rms) {
-            Some(model) => report(args, json!({ "n": rms }), &model),
+        "two-phase-commit" => match TwoPhase::new(resource_managers) {
+            Some(model) => run_search(args, json!({ "n": resource_managers }), &model),
             None => Err(too_large("--n", TwoPhase::RMS_MAX)),
         },
-        "tcommit" => match TCommit::new(rms) {
-            Some(model) => report(args, json!({ "n": rms }), &model),
+        "tcommit" => match TCommit::new(resource_managers) {
+            Some(model) => run_search(args, json!({ "n": resource_managers }), &model),
             None => Err(too_large("--n", TCommit::RMS_MAX)),
         },
         "paxos" => paxos(args),
@@ -81,7 +81,7 @@ fn paxos(args: &ExploreArgs) -> Result<Report, Failure> {
         "variant": name,
     });
     match Paxos::new(acceptors, values, ballots, variant) {
-        Some(model) => report(args, params, &model),
+        Some(model) => run_search(args, params, &model),
         None => Err(Failure::Input(say!(
             "a model of that size does not fit into 64 bits, or one of its numbers is 0; write smaller positive numbers, such as --acceptors 3 --values 2 --ballots 3",
             "这样大的模型放不进 64 位，或者有一项为零；请写更小但不小于 1 的数，\
@@ -91,9 +91,9 @@ fn paxos(args: &ExploreArgs) -> Result<Report, Failure> {
 }
 
 /// Options that a model does not support are rejected rather than ignored.
-fn refuse_others(name: &str, is_paxos: bool, args: &ExploreArgs) -> Result<(), Failure> {
+fn refuse_unsupported_options(name: &str, is_paxos: bool, args: &ExploreArgs) -> Result<(), Failure> {
     let choices = &args.choices;
-    let budgets = [
+    let lesson_options = [
         ("--drops", args.drops.is_some()),
         ("--duplicates", args.duplicates.is_some()),
         ("--crashes", args.crashes.is_some()),
@@ -106,15 +106,15 @@ fn refuse_others(name: &str, is_paxos: bool, args: &ExploreArgs) -> Result<(), F
         ("--param", !choices.params.is_empty()),
         ("--property", args.property.is_some()),
     ];
-    let of_paxos = [
+    let paxos_options = [
         ("--acceptors", args.acceptors.is_some()),
         ("--values", args.values.is_some()),
         ("--ballots", args.ballots.is_some()),
         ("--variant", choices.variant.is_some()),
     ];
-    let of_commit = [("--n", args.n.is_some())];
-    let others: &[(&str, bool)] = if is_paxos { &of_commit } else { &of_paxos };
-    match budgets.iter().chain(others).find(|(_, given)| *given) {
+    let commit_options = [("--n", args.n.is_some())];
+    let others: &[(&str, bool)] = if is_paxos { &commit_options } else { &paxos_options };
+    match lesson_options.iter().chain(others).find(|(_, given)| *given) {
         Some((option, _)) => Err(Failure::Input(say!(
             "`{MODEL}{name}` does not take `{option}`; leave it out",
             "`{MODEL}{name}` 不接受 `{option}`；请去掉它"
@@ -123,28 +123,28 @@ fn refuse_others(name: &str, is_paxos: bool, args: &ExploreArgs) -> Result<(), F
     }
 }
 
-fn report<M: Model + Sync>(args: &ExploreArgs, params: Value, model: &M) -> Result<Report, Failure>
+fn run_search<M: Model + Sync>(args: &ExploreArgs, params: Value, model: &M) -> Result<Report, Failure>
 where
     M::Action: Display,
 {
     let bounds = bounds(args, None);
     let mut search = Search::new(model, bounds);
-    let clock = Clock::start(args);
+    let tracker = Tracker::start(args);
     let expand = |known: &Known<'_>, states: Range<u32>| -> Expanded {
         let mut walker = Walker::new(model, &bounds);
         states.map(|state| walker.expand(known, state)).collect()
     };
-    let look = |progress: &Progress| clock.look(progress);
-    let stopped = search.run_on(&on_all_cores, &expand, look);
-    let seconds = clock.seconds();
-    let looked = |(place, property): (usize, &crate::explore::Property)| Looked {
+    let on_progress = |progress: &Progress| tracker.on_progress(progress);
+    let stopped = search.run_on(&on_all_cores, &expand, on_progress);
+    let seconds = tracker.seconds();
+    let result = |(index, property): (usize, &crate::explore::Property)| PropertyResult {
         id: property.id,
         kind: property.kind,
         is_unclaimed: false,
-        find: search.found(place).map(|found| Find {
+        find: search.found(index).map(|found| Finding {
             actions: u32::try_from(found.path.len()).unwrap_or(u32::MAX),
             lines: found.path.iter().map(ToString::to_string).collect(),
-            more: Value::Null,
+            details: Value::Null,
             words: None,
             link: None,
         }),
@@ -154,6 +154,6 @@ where
         stopped,
         progress: search.progress(),
         seconds,
-        properties: search.properties().iter().enumerate().map(looked).collect(),
+        properties: search.properties().iter().enumerate().map(result).collect(),
     })
 }

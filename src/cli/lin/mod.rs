@@ -60,11 +60,12 @@ pub(super) fn lin(args: &LinArgs, output: &mut Output) -> Result<Outcome, Failur
 
 fn linearizable(args: &LinArgs, (history, file): (&Recording, &str), output: &mut Output) -> Result<Outcome, Failure> {
     let began = Instant::now();
-    let early = RefCell::new(&mut *output);
+    // A negative verdict is printed from within the check, before the slower search for its explanation.
+    let shared_output = RefCell::new(&mut *output);
     let printed = RefCell::new(Ok(()));
     let on_failure = || {
         if !args.json && !args.svg {
-            *printed.borrow_mut() = report::print_failure(file, args, &mut early.borrow_mut());
+            *printed.borrow_mut() = report::print_failure(file, args, &mut shared_output.borrow_mut());
         }
     };
     let report = within_limits(args, &on_failure, |limits| history.check(limits));
@@ -112,13 +113,13 @@ fn at_line(file: &str, Wrong { line, why }: Wrong) -> String {
 fn read(args: &LinArgs, file: &str) -> Result<Recording, Failure> {
     let at = |wrong| at_line(file, wrong);
     let fields = Fields::parse(&args.field.join(","));
-    let how = Reading {
+    let options = Reading {
         model: args.model,
         initial: args.initial.as_deref(),
         fields: &fields.map_err(|why| Failure::Input(format!("--field: {}", why.get(lang()))))?,
         needs_times: matches!(args.consistency, Consistency::Linearizable),
     };
-    let read = Recording::read_as(&load(&args.file)?, &how, &mut |doubt| warn(&at(doubt)));
+    let read = Recording::read_as(&load(&args.file)?, &options, &mut |warning| warn(&at(warning)));
     read.map_err(|refusal| {
         Failure::Input(match refusal {
             Refusal::History(wrong) => at(wrong),

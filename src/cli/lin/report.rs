@@ -70,25 +70,26 @@ impl Checked<'_> {
 
     /// Says why there is no verdict.
     pub fn undecided(&self, bound: Bound) -> String {
-        let is = match self.args.consistency {
+        let level = match self.args.consistency {
             Consistency::Linearizable => say!("linearizable", "可线性化"),
             Consistency::Sequential => say!("sequentially consistent", "满足顺序一致性"),
             Consistency::Causal => say!("causally consistent", "满足因果一致性"),
         };
         match option(bound) {
             Some(option) => say!(
-                "It is not known whether the history is {is}. A larger `--{option}` searches further.",
-                "是否{is}尚不清楚；把 `--{option}` 写大一些可以继续检查。"
+                "It is not known whether the history is {level}. A larger `--{option}` searches further.",
+                "是否{level}尚不清楚；把 `--{option}` 写大一些可以继续检查。"
             ),
             None => say!(
-                "The search was interrupted, so it is not known whether the history is {is}.",
-                "搜索已中断，是否{is}尚不清楚。"
+                "The search was interrupted, so it is not known whether the history is {level}.",
+                "搜索已中断，是否{level}尚不清楚。"
             ),
         }
     }
 
+    /// Prints a table of operations. `places` are their indices in the history.
     fn print_calls(&self, places: &[usize], output: &mut Output) -> io::Result<()> {
-        let row = |place: &usize| self.history.row(*place, lang());
+        let row = |index: &usize| self.history.row(*index, lang());
         let listed: Vec<_> = places.iter().take(LISTED_MAX).map(row).collect();
         let widest = listed.iter().map(|row| row.span(lang()).width()).max();
         let keys = listed.iter().filter_map(|row| row.key.as_deref());
@@ -108,7 +109,8 @@ impl Checked<'_> {
         Ok(())
     }
 
-    /// The fields of every level, without a proof: see `cli/json.rs`. `holds` is the verdict, or why there is none.
+    /// The JSON fields that all consistency levels share: see `cli/json.rs`. `holds` is the verdict, or the limit that
+    /// stopped the search.
     pub fn json_without_proof(&self, holds: Result<bool, Bound>) -> Value {
         // Scripts read this name: it is the same in every language.
         let path = self.args.file.display().to_string();
@@ -163,11 +165,11 @@ impl Checked<'_> {
     }
 
     pub fn json_calls(&self, places: &[usize]) -> Value {
-        places.iter().map(|place| self.json_call(*place)).collect()
+        places.iter().map(|index| self.json_call(*index)).collect()
     }
 
-    fn json_call(&self, place: usize) -> Value {
-        let row = self.history.row(place, lang());
+    fn json_call(&self, index: usize) -> Value {
+        let row = self.history.row(index, lang());
         json!({
             "process": row.process,
             "key": row.key,

@@ -12,7 +12,7 @@ use crate::histories::{Recording, Weaker, Wrong};
 use serde_json::{Value, json};
 use std::time::Instant;
 
-/// The configurations of a first, short search, for each operation.
+/// The budget of the first, short search, in configurations per operation.
 const FIRST_SEARCH: u64 = 4;
 /// With more clients there is no such search, since each configuration takes time and memory for each of them.
 const FIRST_SEARCH_CLIENTS_MAX: usize = 32;
@@ -51,10 +51,12 @@ pub(super) fn lin(
     Ok(outcome)
 }
 
-/// A linearizable history is sequentially consistent, and its times make that order far easier to find.
+/// Checks in up to three stages: a short search at `level`, a search for a linearization, and the full search at
+/// `level`. A linearizable history is also sequentially consistent, and its times make the order far easier to find.
 fn check(level: Weaker, history: &Recording, limits: &Limits<'_>) -> Result<Report, Wrong> {
-    let each = if history.clients() > FIRST_SEARCH_CLIENTS_MAX { 0 } else { FIRST_SEARCH };
-    let short = Limits { configurations: limits.configurations.min(each * history.operations() as u64), ..*limits };
+    let per_operation = if history.clients() > FIRST_SEARCH_CLIENTS_MAX { 0 } else { FIRST_SEARCH };
+    let short =
+        Limits { configurations: limits.configurations.min(per_operation * history.operations() as u64), ..*limits };
     let first = history.check_weaker(level, &short)?;
     if first.verdict != Verdict::GaveUp(Bound::Configurations) {
         return Ok(first);

@@ -36,16 +36,16 @@ pub(super) fn answer<B>(site: &Site, request: &Request<B>) -> Response<Bytes> {
     let inside = path.strip_prefix(site.base());
     let mut response = match inside {
         _ if ![Method::GET, Method::HEAD].contains(request.method()) => {
-            let mut response = plain(StatusCode::METHOD_NOT_ALLOWED);
+            let mut response = status_response(StatusCode::METHOD_NOT_ALLOWED);
             set(&mut response, header::ALLOW, "GET, HEAD");
             response
         }
         Some(inside) => below_base(site, inside, request),
         None if path == "/" || site.base().strip_suffix('/') == Some(&path) => redirect(site.base(), request),
-        None => plain(StatusCode::NOT_FOUND),
+        None => status_response(StatusCode::NOT_FOUND),
     };
-    let own = site.rules.of(&format!("/{}", inside.unwrap_or_default()));
-    response.headers_mut().extend(own);
+    let site_headers = site.rules.of(&format!("/{}", inside.unwrap_or_default()));
+    response.headers_mut().extend(site_headers);
     response
 }
 
@@ -55,16 +55,16 @@ fn below_base<B>(site: &Site, path: &str, request: &Request<B>) -> Response<Byte
         false => path.to_owned(),
     };
     if let Some(file) = site.file(&name) {
-        found(&name, file, request.headers())
+        file_response(&name, file, request.headers())
     } else if site.file(&format!("{path}/{INDEX}")).is_some() {
         // The links of a page are relative to its folder.
         redirect(&format!("{}/", request.uri().path()), request)
     } else {
-        plain(StatusCode::NOT_FOUND)
+        status_response(StatusCode::NOT_FOUND)
     }
 }
 
-fn found(name: &str, file: &File, asked: &HeaderMap) -> Response<Bytes> {
+fn file_response(name: &str, file: &File, request_headers: &HeaderMap) -> Response<Bytes> {
     let mut response = Response::new(Bytes::new());
     let caching = match is_hashed(name) {
         true => IMMUTABLE,
@@ -74,12 +74,12 @@ fn found(name: &str, file: &File, asked: &HeaderMap) -> Response<Bytes> {
     set(&mut response, header::ETAG, &file.etag);
     set(&mut response, header::VARY, "Accept-Encoding");
     let is_current = |tag: &str| tag == "*" || file.etag.strip_prefix("W/") == Some(tag);
-    if list(asked, header::IF_NONE_MATCH).any(|tag| is_current(tag.trim_start_matches("W/"))) {
+    if list(request_headers, header::IF_NONE_MATCH).any(|tag| is_current(tag.trim_start_matches("W/"))) {
         *response.status_mut() = StatusCode::NOT_MODIFIED;
         return response;
     }
     set(&mut response, header::CONTENT_TYPE, media_type(name));
-    let gzip = accepts_gzip(asked).then(|| file.gzip()).flatten();
+    let gzip = accepts_gzip(request_headers).then(|| file.gzip()).flatten();
     if gzip.is_some() {
         set(&mut response, header::CONTENT_ENCODING, "gzip");
     }
@@ -89,13 +89,13 @@ fn found(name: &str, file: &File, asked: &HeaderMap) -> Response<Bytes> {
 fn redirect<B>(path: &str, request: &Request<B>) -> Response<Bytes> {
     let query = request.uri().query();
     let query = query.map_or_else(String::new, |query| format!("?{query}"));
-    let mut response = plain(StatusCode::MOVED_PERMANENTLY);
+    let mut response = status_response(StatusCode::MOVED_PERMANENTLY);
     set(&mut response, header::LOCATION, &format!("{path}{query}"));
     response
 }
 
 /// A response that says only its status.
-fn plain(status: StatusCode) -> Response<Bytes> {
+fn status_response(status: StatusCode) -> Response<Bytes> {
     let mut response = Response::new(format!("{status}\n").into());
     *response.status_mut() = status;
     set(&mut response, header::CONTENT_TYPE, TEXT);
@@ -117,9 +117,9 @@ fn list(headers: &HeaderMap, name: HeaderName) -> impl Iterator<Item = &str> {
 }
 
 /// RFC 9110, 12.5.3: a coding's own weight counts before that of `*`, and a weight of 0 refuses it.
-fn accepts_gzip(asked: &HeaderMap) -> bool {
+fn accepts_gzip(request_headers: &HeaderMap) -> bool {
     let accepts = |wanted: &str| {
-        list(asked, header::ACCEPT_ENCODING).find_map(|item| {
+        list(request_headers, header::ACCEPT_ENCODING).find_map(|item| {
             let (coding, weight) = item.split_once(';').unwrap_or((item, ""));
             let weight = weight.split_once('=').map(|(_, q)| q.trim().parse::<f32>());
             let is_wanted = coding.trim().eq_ignore_ascii_case(wanted);
@@ -161,8 +161,8 @@ mod tests {
             ("identity", false),
             ("", false),
         ] {
-            let asked = [(header::ACCEPT_ENCODING, HeaderValue::from_static(value))];
-            assert_eq!(accepts_gzip(&HeaderMap::from_iter(asked)), expect, "{value}");
+            let request_headers = [(header::ACCEPT_ENCODING, HeaderValue::from_static(value))];
+            assert_eq!(accepts_gzip(&HeaderMap::from_iter(request_headers)), expect, "{value}");
         }
     }
 

@@ -27,6 +27,7 @@ fn a_stored_link_gives_the_same_exam_after_pools_have_grown() {
         assert_eq!(print(&exam, &small, part), print(&exam, &grown, part));
     }
     let key = print(&exam, &grown, Part::Key);
+    // The key lists each answer as `<li>A-1 <b>c</b>`.
     let answers = key.split("<li>").filter(|it| it.starts_with(['A', 'B'])).map(|it| it[..8].replace("<b>", ""));
     assert_eq!(kit::joined(answers, ", "), "A-1 c, A-2 c, A-3 a, B-1 c, B-2 c, B-3 a");
 }
@@ -79,15 +80,16 @@ fn after_any_edits_versions_share_their_cases_and_repeat_only_what_has_run_out()
         }
         assert_eq!(catalog.check(&exam, Lang::En), Ok(()));
         assert_eq!(Exam::read(&exam.query(), Lang::En).as_ref(), Ok(&exam));
+        // Each case uses as many different questions as it can, and repeats some only if it has too few.
         for row in exam.rows.iter().filter(|row| row.kind != GUIDE) {
             let pool = catalog.pool(row);
             let case = pool.entry(&row.names[0]).case;
-            let alike =
+            let same_case =
                 Vec::from_iter(exam.rows.iter().filter(|it| pool.has(it) && pool.entry(&it.names[0]).case == case));
-            let (wanted, size) =
-                (alike.len() * exam.versions, pool.entries.iter().filter(|it| it.case == case).count());
-            assert_eq!(BTreeSet::from_iter(alike.iter().flat_map(|it| &it.names)).len(), wanted.min(size));
-            assert_eq!(alike.iter().any(|it| exam.repeats(it, &catalog)), wanted > size);
+            let (wanted, available) =
+                (same_case.len() * exam.versions, pool.entries.iter().filter(|it| it.case == case).count());
+            assert_eq!(BTreeSet::from_iter(same_case.iter().flat_map(|it| &it.names)).len(), wanted.min(available));
+            assert_eq!(same_case.iter().any(|it| exam.repeats(it, &catalog)), wanted > available);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The bank against what Moodle's source requires of an import. The comments name Moodle's functions.
+//! Tests the exported bank with a small model of Moodle's importer. Comments name the functions that it imitates.
 
 use super::stored;
 use crate::exams::moodle::{Scope, file};
@@ -49,11 +49,15 @@ struct Imported {
     fractions: Vec<f64>,
 }
 
-/// `fraction_options_full`, with the tolerance of `match_grade_options`.
+/// Whether a grade is in Moodle's `fraction_options_full`, within the tolerance of `match_grade_options`.
 fn is_allowed(fraction: f64) -> bool {
-    let proper = [4, 6, 10].into_iter().flat_map(|below: u8| (0..=below).map(move |above| (above, below)));
-    let mut allowed = proper.chain([7, 8, 9, 20].map(|below| (1, below)));
-    allowed.any(|(above, below)| (fraction.abs() - f64::from(above) / f64::from(below)).abs() < 0.000_01)
+    let proper = [4, 6, 10]
+        .into_iter()
+        .flat_map(|denominator: u8| (0..=denominator).map(move |numerator| (numerator, denominator)));
+    let mut allowed = proper.chain([7, 8, 9, 20].map(|denominator| (1, denominator)));
+    allowed.any(|(numerator, denominator)| {
+        (fraction.abs() - f64::from(numerator) / f64::from(denominator)).abs() < 0.000_01
+    })
 }
 
 /// `split_category_path`: only a slash without another beside it separates names.

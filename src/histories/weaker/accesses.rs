@@ -15,13 +15,13 @@ fn number<T: Ord>(numbers: &mut BTreeMap<T, u32>, name: T) -> u32 {
 }
 
 impl Recording {
-    /// The reads and writes, each with its place. A read without an answer says nothing, and is left out.
+    /// The reads and writes, each with the index of its call. A read without an answer says nothing, and is left out.
     pub(super) fn accesses(&self) -> Result<Vec<(Access, usize)>, Wrong> {
         let (mut calls, first) = (self.calls.clone(), content(&self.initial));
         let ((operations, keys), first) = match self.model {
-            other if !self.has_weaker_levels() => return Err(other_model(other)),
-            Object::Of(LinModel::Kv) => (operation::of_store(&mut calls)?, operation::not_empty(first)),
-            _ => (operation::of_register(&mut calls, true)?, first),
+            other if !self.has_weaker_levels() => return Err(unsupported_model(other)),
+            Object::Of(LinModel::Kv) => (operation::store_history(&mut calls)?, operation::not_empty(first)),
+            _ => (operation::register_history(&mut calls, true)?, first),
         };
         if let Some(line) = self.unnamed {
             let why = text!(
@@ -32,27 +32,28 @@ impl Recording {
         }
         let (mut key_numbers, mut values) = (BTreeMap::new(), BTreeMap::from([(&first, INITIAL)]));
         let mut all = Vec::new();
-        for (place, (operation, key)) in operations.iter().zip(&keys).enumerate() {
+        for (call_index, (operation, key)) in operations.iter().zip(&keys).enumerate() {
             let answer = operation.answer.as_ref().map(|it| &it.output);
             let (kind, value) = match (&operation.input, answer) {
                 (Input::Read, Some(Output::Holds(value))) => (AccessKind::Read, value),
                 (Input::Read, _) => continue,
                 (Input::Write(value), Some(_)) => (AccessKind::Write, value),
                 (Input::Write(value), None) => (AccessKind::UnknownWrite, value),
-                _ => return Err(other_operation(&calls[place])),
+                _ => return Err(unsupported_operation(&calls[call_index])),
             };
             let access = Access {
-                client: calls[place].process,
+                client: calls[call_index].process,
                 key: number(&mut key_numbers, key),
                 value: number(&mut values, value),
                 kind,
             };
-            all.push((access, place));
+            all.push((access, call_index));
         }
         self.in_clients_order(&all)
     }
 
-    /// The order of the calls, except where a client's times touch and its ranks say more.
+    /// Sorts each client's accesses with equal timestamps by their rank (see `touch.rs`), within the slots that the
+    /// client already has. Fails if two of a client's operations overlap and ranks do not order them.
     fn in_clients_order(&self, all: &[(Access, usize)]) -> Result<Vec<(Access, usize)>, Wrong> {
         let call = |index: &usize| &self.calls[all[*index].1];
         let rank = |index: &usize| self.ties.ranks.get(&call(index).called.nth);
@@ -62,19 +63,19 @@ impl Recording {
         }
         let mut ordered = all.to_vec();
         for slots in clients.into_values() {
-            let mut own = slots.clone();
-            for tied in own.chunk_by_mut(|one, other| rank(one).and(rank(other)).is_some()) {
+            let mut sorted = slots.clone();
+            for tied in sorted.chunk_by_mut(|one, other| rank(one).and(rank(other)).is_some()) {
                 tied.sort_by_key(rank);
             }
-            let mut answered: Option<&usize> = None;
-            for (slot, index) in slots.into_iter().zip(&own) {
-                if let Some(before) = answered
+            let mut last_answered: Option<&usize> = None;
+            for (slot, index) in slots.into_iter().zip(&sorted) {
+                if let Some(before) = last_answered
                     && call(before).end.as_ref().is_some_and(|end| end.0 > call(index).called)
                     && rank(before).zip(rank(index)).is_none_or(|(one, other)| one >= other)
                 {
                     return Err(overlap(call(before), call(index)));
                 }
-                answered = call(index).end.as_ref().map(|_| index).or(answered);
+                last_answered = call(index).end.as_ref().map(|_| index).or(last_answered);
                 ordered[slot] = all[*index];
             }
         }
@@ -82,7 +83,7 @@ impl Recording {
     }
 }
 
-fn other_model(model: Object) -> Wrong {
+fn unsupported_model(model: Object) -> Wrong {
     let why = text!(
         "sequential and causal consistency are checked only for reads and writes, and not for the model {}; use `register` or `kv`",
         "顺序一致性和因果一致性只能检查读和写，不适用于模型 {}；请用 `register` 或 `kv`",
@@ -91,7 +92,7 @@ fn other_model(model: Object) -> Wrong {
     Wrong { line: 1, why }
 }
 
-fn other_operation(call: &Call) -> Wrong {
+fn unsupported_operation(call: &Call) -> Wrong {
     let why = text!(
         "sequential and causal consistency are checked only for reads and writes, and not for `{}`",
         "顺序一致性和因果一致性只能检查读和写，不能检查 `{}`",

@@ -42,27 +42,29 @@ impl Recording {
         self.model.has_weaker_levels()
     }
 
-    /// Checks a weaker model. The report names operations by their places.
+    /// Checks a weaker model. The report names operations by their indices in the history.
     pub(crate) fn check_weaker(&self, model: Weaker, limits: &Limits<'_>) -> Result<Report, Wrong> {
-        let (accesses, places): (Vec<_>, Vec<_>) = self.accesses()?.into_iter().unzip();
+        let (accesses, call_indices): (Vec<_>, Vec<_>) = self.accesses()?.into_iter().unzip();
         let mut report = match (model, consistency::causal(&accesses, limits)) {
-            (Weaker::Causal, Err(repeated)) => return Err(self.repeated(repeated, &places)),
+            (Weaker::Causal, Err(repeated)) => return Err(self.repeated(repeated, &call_indices)),
             (Weaker::Causal, Ok(report)) => report,
             // What is not causal is not sequential either, and that needs no search.
             (_, Ok(report)) if matches!(report.verdict, Verdict::Violated(..)) => report,
             _ => consistency::sequential(&accesses, limits),
         };
+        // The checker numbers only the accesses that it was given. Map those numbers back to calls.
         if let Verdict::Violated(Anomaly::Overwritten(write), _) = &mut report.verdict {
-            *write = places[*write];
+            *write = call_indices[*write];
         }
         if let Verdict::Holds(all) | Verdict::Violated(_, all) = &mut report.verdict {
-            all.iter_mut().for_each(|it| *it = places[*it]);
+            all.iter_mut().for_each(|it| *it = call_indices[*it]);
         }
         Ok(report)
     }
 
-    fn repeated(&self, repeated: Repeated, places: &[usize]) -> Wrong {
-        let line = |index: usize| self.calls[places[index]].called.line;
+    /// The error for a read whose value has several possible sources, which the causal check cannot handle.
+    fn repeated(&self, repeated: Repeated, call_indices: &[usize]) -> Wrong {
+        let line = |index: usize| self.calls[call_indices[index]].called.line;
         let write = line(repeated.write);
         let sources = match repeated.other.map(line) {
             Some(other) => text!(
@@ -96,6 +98,6 @@ impl Recording {
             Verdict::Violated(_, core) => (marked.core, marked.stuck) = (core, core.last().copied()),
             Verdict::GaveUp(_) => {}
         }
-        self.drawn(&marked, lang)
+        self.render_svg(&marked, lang)
     }
 }

@@ -1,4 +1,4 @@
-//! The run loop: how virtual time follows real time while a run plays.
+//! Helpers for playback: advancing a run by one frame, the speed slider's scale, the frame loop, and media queries.
 
 use super::deferred::Slice;
 use crate::scene::decimal;
@@ -10,10 +10,10 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-/// The most steps taken for one frame: the page stays alive at any speed.
+/// The most steps in one frame, so that the page stays responsive at any speed.
 pub const STEPS_PER_FRAME: u32 = 600;
 
-/// Plays one frame. It ends early where steps are slow, as faults are among thousands of messages.
+/// Advances a run towards `until`. Returns `Advance::Budget` if the frame's steps or its real time run out first.
 pub fn advance(run: &mut dyn Session, until: Micros) -> Advance {
     let slice = Slice::begin();
     for _ in 0..STEPS_PER_FRAME {
@@ -26,22 +26,22 @@ pub fn advance(run: &mut dyn Session, until: Micros) -> Advance {
 }
 
 /// The speed factor per slider position: a hundred positions make a factor of ten.
-const PLACE: f64 = 1.023_292_992_280_754;
+const FACTOR_PER_POSITION: f64 = 1.023_292_992_280_754;
 
-/// The slider's place of a speed: a hundred a decade, from zero.
+/// The position of a speed on the logarithmic slider: 100 × log10 of the speed, rounded.
 pub fn speed_to_slider(speed_milli: u32) -> u32 {
     let speed = f64::from(speed_milli.max(SPEED_MILLI_MIN));
-    let (mut place, mut reached) = (0, 1.0);
-    while reached * PLACE < speed {
-        (place, reached) = (place + 1, reached * PLACE);
+    let (mut position, mut reached) = (0, 1.0);
+    while reached * FACTOR_PER_POSITION < speed {
+        (position, reached) = (position + 1, reached * FACTOR_PER_POSITION);
     }
-    // The nearer one of the two places beside it.
-    place + u32::from(speed * speed > reached * reached * PLACE)
+    // Round up if the speed exceeds the geometric mean of the two neighbouring positions' speeds.
+    position + u32::from(speed * speed > reached * reached * FACTOR_PER_POSITION)
 }
 
-/// The speed at a place of the slider, to two digits.
-pub fn slider_to_speed(place: u32) -> u32 {
-    let exact = (0..place.min(1_000)).fold(1.0, |speed, _| speed * PLACE);
+/// The speed at a slider position, rounded to two significant digits.
+pub fn slider_to_speed(position: u32) -> u32 {
+    let exact = (0..position.min(1_000)).fold(1.0, |speed, _| speed * FACTOR_PER_POSITION);
     let mut step = 1.0;
     while step * 100.0 <= exact {
         step *= 10.0;
@@ -58,14 +58,14 @@ pub fn speed_words(speed_milli: u32) -> String {
     }
 }
 
-/// Calls back on every animation frame while it runs; one closure for its whole life, cancelled
-/// when this is dropped.
+/// A `requestAnimationFrame` loop. It reuses one closure for all frames, and stops when it is dropped.
 pub struct Frames(Rc<Inner>);
 
 type FrameClosure = Closure<dyn FnMut(f64)>;
 
 struct Inner {
     closure: RefCell<Option<FrameClosure>>,
+    /// The id of the requested frame.
     pending: Cell<Option<i32>>,
 }
 
@@ -92,10 +92,10 @@ impl Frames {
         }
     }
 
-    /// Calls back no more.
+    /// Cancels the next frame.
     pub fn stop(&self) {
         if let (Some(id), Some(window)) = (self.0.pending.take(), web_sys::window()) {
-            // It fails for no number that a browser gave out.
+            // Cancelling cannot fail for an id that the browser returned.
             let _ = window.cancel_animation_frame(id);
         }
     }
@@ -113,8 +113,8 @@ impl Inner {
         let (Some(closure), Some(window)) = (closure.as_ref(), web_sys::window()) else {
             return;
         };
-        let asked = window.request_animation_frame(closure.as_ref().unchecked_ref());
-        self.pending.set(asked.ok());
+        let frame_id = window.request_animation_frame(closure.as_ref().unchecked_ref());
+        self.pending.set(frame_id.ok());
     }
 }
 
@@ -133,6 +133,7 @@ pub(in crate::ui) fn is_phone() -> bool {
     is_medium("(max-width: 900px)")
 }
 
+/// Whether a CSS media query matches.
 pub(in crate::ui) fn is_medium(query: &str) -> bool {
     let list = web_sys::window().and_then(|window| window.match_media(query).ok()?);
     list.is_some_and(|list| list.matches())

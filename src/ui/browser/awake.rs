@@ -1,5 +1,4 @@
-//! A screen that an audience looks at: all of it, and it does not go dark. Both are wishes, which a browser may lack or
-//! refuse; the page is as large without them.
+//! Full screen and a screen wake lock, for presenting. A browser may lack or refuse either, so failures are ignored.
 
 use super::deferred::next_task;
 use crate::ui::model::lecture::LECTURE;
@@ -12,7 +11,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
-/// The screen wake lock, once the browser has granted it. `None` when it is no longer wanted.
+/// The screen wake lock: `Some(NULL)` until the browser grants it, and `None` when it is no longer wanted.
 type Lock = Rc<RefCell<Option<JsValue>>>;
 
 /// The properties of [`Awake`].
@@ -33,14 +32,14 @@ pub fn Awake(props: &Props) -> Html {
         let listener = document.as_ref().map(|document| {
             let lock = lock.clone();
             // The browser takes the lock back when the page is hidden.
-            EventListener::new(document, "visibilitychange", move |_| keep_lit(&lock))
+            EventListener::new(document, "visibilitychange", move |_| request_wake_lock(&lock))
         });
-        keep_lit(&lock);
+        request_wake_lock(&lock);
         // After a reload there is no gesture, and the browser would refuse.
         let root = document.as_ref().and_then(|it| it.document_element());
         if let Some(root) = root.filter(|_| *full_screen && has_gesture()) {
             spawn_local(async move {
-                ask(&root, "requestFullscreen").await;
+                try_call(&root, "requestFullscreen").await;
             });
         }
         move || {
@@ -48,12 +47,12 @@ pub fn Awake(props: &Props) -> Html {
             let held = lock.take();
             spawn_local(async move {
                 if let Some(held) = held {
-                    ask(&held, "release").await;
+                    try_call(&held, "release").await;
                 }
-                // The next story of a lecture is another page, which has taken the screen over by now.
+                // A lecture's next story is a new page. Wait for it to mount, and stay in full screen if it does.
                 next_task().await;
                 if let Some(document) = document.filter(|_| !is_in_lecture()) {
-                    ask(&document, "exitFullscreen").await;
+                    try_call(&document, "exitFullscreen").await;
                 }
             });
         }
@@ -65,38 +64,40 @@ pub(in crate::ui) fn toggle_full_screen() {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
     spawn_local(async move {
         match document.fullscreen_element() {
-            Some(_) => ask(&document, "exitFullscreen").await,
-            None => ask(&document.document_element().into(), "requestFullscreen").await,
+            Some(_) => try_call(&document, "exitFullscreen").await,
+            None => try_call(&document.document_element().into(), "requestFullscreen").await,
         };
     });
 }
 
+/// Whether this history entry is being presented, or is a lecture's URL that has just been opened.
 fn is_in_lecture() -> bool {
     let entry = super::resume::entry();
-    let is_coming = || asked(&super::site_url::asked(), LECTURE).is_some() && !super::resume::is_kept();
-    super::resume::was_presented(entry.as_deref()) || is_coming()
+    let is_starting = || asked(&super::site_url::asked(), LECTURE).is_some() && !super::resume::is_kept();
+    super::resume::was_presented(entry.as_deref()) || is_starting()
 }
 
-fn keep_lit(lock: &Lock) {
+/// Requests the wake lock, and releases it at once if it is no longer wanted when it is granted.
+fn request_wake_lock(lock: &Lock) {
     let lock = lock.clone();
     spawn_local(async move {
         let navigator = web_sys::window().map(|window| window.navigator());
         let locks = navigator.and_then(|it| Reflect::get(&it, &"wakeLock".into()).ok());
-        let Some(held) = ask(&locks.unwrap_or_default(), "request").await else {
+        let Some(held) = try_call(&locks.unwrap_or_default(), "request").await else {
             return;
         };
         let mut lock = lock.borrow_mut();
         match &mut *lock {
             Some(old) => *old = held,
             None => spawn_local(async move {
-                ask(&held, "release").await;
+                try_call(&held, "release").await;
             }),
         }
     });
 }
 
 /// The result of calling a method that the browser may lack or refuse.
-async fn ask(object: &JsValue, method: &str) -> Option<JsValue> {
+async fn try_call(object: &JsValue, method: &str) -> Option<JsValue> {
     let method = Reflect::get(object, &method.into()).ok()?;
     let promise = method.dyn_into::<Function>().ok()?.call0(object).ok()?;
     JsFuture::from(Promise::resolve(&promise)).await.ok()

@@ -27,9 +27,9 @@ pub enum Chunk {
     Whole(&'static str),
     /// The lab.
     Lab,
-    /// The pages beside the lessons.
+    /// The pages other than lessons.
     Pages,
-    /// What answers the reader in a lesson.
+    /// The code that handles the reader's input in a lesson.
     Actions,
     /// Menus and dialogs.
     Tools,
@@ -41,21 +41,24 @@ pub enum Chunk {
     Links,
 }
 
-/// Grading and packing, for teachers. No lesson has this name.
+// `Chunk` is a released, exhaustive enum, so it cannot gain variants. The chunks below reuse the variants for
+// lessons, with names that no lesson has.
+
+/// Grading homework, and building course packages.
 pub(in crate::ui) const CLASS_CHUNK: Chunk = Chunk::Whole("class");
 /// The workshop, whose address is that of a lesson.
 pub(in crate::ui) const WORKSHOP_CHUNK: Chunk = Chunk::Lesson(workshop::ID);
 
-/// The page *Design a system*. No lesson has this name.
+/// The page *Design a system*.
 pub(in crate::ui) const DESIGNER_CHUNK: Chunk = Chunk::Whole("designer");
 
-/// The tab *Reading*. No lesson has this name.
+/// The tab *Reading*.
 pub(in crate::ui) const READING_CHUNK: Chunk = Chunk::Whole("reading");
 
-/// The tab *Practice* without its questions, and *See as this node*. No lesson has this name.
+/// The tab *Practice* without its questions, and *See as this node*.
 pub(in crate::ui) const PRACTICE_CHUNK: Chunk = Chunk::Whole("practice");
 
-/// *My story*. No lesson has this name.
+/// The page *My story*.
 pub(in crate::ui) const STORY_CHUNK: Chunk = Chunk::Whole("story");
 
 /// What a chunk exports, for code in a lower layer. `wiring` fills it when the chunk has loaded.
@@ -80,41 +83,41 @@ impl<T> Slot<T> {
 
 /// The chunks that have been loaded.
 #[derive(Default)]
-struct Here {
+struct Loaded {
     openings: RefCell<Vec<&'static Opening>>,
     entries: RefCell<Vec<&'static Entry>>,
-    /// Those that fill slots.
+    /// The loaded chunks that are not lessons.
     others: RefCell<Vec<Chunk>>,
 }
 
-impl Here {
+impl Loaded {
     /// A split page begins with nothing.
     fn at_start() -> Self {
-        let here = Self::default();
+        let loaded = Self::default();
         #[cfg(not(feature = "split"))]
         {
-            here.openings.replace(lessons::all().iter().map(|entry| entry.opening).collect());
-            here.entries.replace(lessons::all().iter().collect());
-            here.others.replace(wiring::CHUNKS.into());
+            loaded.openings.replace(lessons::all().iter().map(|entry| entry.opening).collect());
+            loaded.entries.replace(lessons::all().iter().collect());
+            loaded.others.replace(wiring::CHUNKS.into());
         }
-        here
+        loaded
     }
 }
 
 thread_local! {
-    static HERE: Here = Here::at_start();
+    static LOADED: Loaded = Loaded::at_start();
 }
 
 /// The code that opens a lesson, if loaded.
 pub fn opening(id: &str) -> Option<&'static Opening> {
-    let is_it = |opening: &&&Opening| opening.about.id == id;
-    HERE.with(|here| here.openings.borrow().iter().find(is_it).copied())
+    let has_id = |opening: &&&Opening| opening.about.id == id;
+    LOADED.with(|loaded| loaded.openings.borrow().iter().find(has_id).copied())
 }
 
 /// A full lesson, if loaded.
 pub fn entry(id: &str) -> Option<&'static Entry> {
-    let is_it = |entry: &&&Entry| entry.about.id == id;
-    HERE.with(|here| here.entries.borrow().iter().find(is_it).copied())
+    let has_id = |entry: &&&Entry| entry.about.id == id;
+    LOADED.with(|loaded| loaded.entries.borrow().iter().find(has_id).copied())
 }
 
 /// Every fully loaded lesson, in course order.
@@ -130,7 +133,7 @@ pub fn saves_data() -> bool {
     connection.and_then(|it| member(it, "saveData")?.as_bool()) == Some(true)
 }
 
-/// The names of all lessons that there are, here or not.
+/// The ids of all lessons, loaded or not.
 pub fn ids() -> impl Iterator<Item = &'static str> {
     lessons::abouts().iter().map(|about| about.id)
 }
@@ -140,13 +143,13 @@ pub(in crate::ui) fn opener(id: &str) -> Option<&'static str> {
     known_id(id).or((id == workshop::ID).then_some(workshop::ID))
 }
 
-/// The name of a lesson as the page keeps it; `None` when there is no such lesson.
+/// The `'static` copy of a lesson's id; `None` when there is no such lesson.
 pub fn known_id(id: &str) -> Option<&'static str> {
     ids().find(|known| *known == id)
 }
 
 impl Chunk {
-    /// [`Chunk`] is released and exhaustive, so later parts of the page go by names, as lessons do.
+    /// Whether this is a [`Chunk::Whole`] that names a part of the page instead of a lesson.
     fn is_named_page(self) -> bool {
         [CLASS_CHUNK, DESIGNER_CHUNK, PRACTICE_CHUNK, READING_CHUNK, STORY_CHUNK].contains(&self)
     }
@@ -157,7 +160,7 @@ impl Chunk {
             Self::Links => has_links(),
             Self::Lesson(id) if self != WORKSHOP_CHUNK => opening(id).is_some(),
             Self::Whole(id) if !self.is_named_page() => entry(id).is_some(),
-            _ => HERE.with(|here| here.others.borrow().contains(&self)),
+            _ => LOADED.with(|loaded| loaded.others.borrow().contains(&self)),
         }
     }
 
@@ -172,25 +175,26 @@ impl Chunk {
         match self {
             Self::Links => {}
             Self::Lesson(id) if self != WORKSHOP_CHUNK => {
-                let come = lessons::fetch_opening(id).ok_or(Missing)?.await?;
-                HERE.with(|here| here.openings.borrow_mut().push(come));
+                let fetched = lessons::fetch_opening(id).ok_or(Missing)?.await?;
+                LOADED.with(|loaded| loaded.openings.borrow_mut().push(fetched));
             }
             Self::Whole(id) if !self.is_named_page() => {
-                let come = lessons::fetch_entry(id).ok_or(Missing)?.await?;
-                HERE.with(|here| {
-                    here.openings.borrow_mut().push(come.opening);
-                    here.entries.borrow_mut().push(come);
+                let fetched = lessons::fetch_entry(id).ok_or(Missing)?.await?;
+                LOADED.with(|loaded| {
+                    loaded.openings.borrow_mut().push(fetched.opening);
+                    loaded.entries.borrow_mut().push(fetched);
                 });
             }
             _ => {
                 wiring::load(self).await?;
-                HERE.with(|here| here.others.borrow_mut().push(self));
+                LOADED.with(|loaded| loaded.others.borrow_mut().push(self));
             }
         }
         Ok(())
     }
 
-    /// Fetches it because it may be needed soon. Whether it came shows when it is needed.
+    /// Prefetches the chunk in the background. A failure is ignored, since the chunk is fetched again when it is
+    /// needed.
     pub fn ahead(self) {
         if !self.is_here() && !saves_data() {
             spawn_local(async move {
@@ -200,7 +204,7 @@ impl Chunk {
     }
 
     /// The chunk's loading message and failure message.
-    fn words(self, strings: &'static Strings) -> (&'static str, &'static str) {
+    fn status_texts(self, strings: &'static Strings) -> (&'static str, &'static str) {
         match self {
             Self::Lesson(_) => (strings.lesson_coming, strings.lesson_missing),
             _ => (strings.lab_coming, strings.lab_missing),
@@ -212,13 +216,13 @@ impl Chunk {
 pub async fn fetch_all(chunks: &[Chunk]) -> Result<(), Missing> {
     let fetch = |chunk: Chunk| {
         future_to_promise(async move {
-            let come = chunk.fetch().await;
-            come.map(|()| JsValue::NULL).map_err(|_| JsValue::NULL)
+            let fetched = chunk.fetch().await;
+            fetched.map(|()| JsValue::NULL).map_err(|_| JsValue::NULL)
         })
     };
     let all: Array = chunks.iter().map(|chunk| fetch(*chunk)).collect();
-    let come = JsFuture::from(Promise::all(&all)).await;
-    come.map(drop).map_err(|_| Missing)
+    let fetched = JsFuture::from(Promise::all(&all)).await;
+    fetched.map(drop).map_err(|_| Missing)
 }
 
 /// The properties of [`Coming`].
@@ -230,31 +234,31 @@ pub struct Props {
     pub on_here: Callback<()>,
 }
 
-/// Why a chunk did not come.
+/// Why a chunk failed to load.
 #[derive(Copy, Clone, PartialEq)]
-enum Why {
+enum LoadFailure {
     /// The site has been rebuilt since the page was opened, and its old files are gone.
     Replaced,
     /// Anything else.
     Unreachable,
 }
 
-/// Whether the site's page starts another program than this one.
+/// Whether the site has been redeployed: the host's `index.html` no longer names the script that this page runs.
 async fn is_replaced() -> bool {
-    let own = || {
+    let script_name = || {
         let document = web_sys::window()?.document()?;
         let script = document.query_selector("link[rel=modulepreload]").ok()??;
         let address = script.get_attribute("href")?;
         Some(address.rsplit('/').next()?.to_owned())
     };
-    match (own(), texts::current_text_of("index.html").await) {
-        (Some(own), Ok(page)) => page.as_string().is_some_and(|page| !page.contains(&own)),
+    match (script_name(), texts::current_text_of("index.html").await) {
+        (Some(script_name), Ok(page)) => page.as_string().is_some_and(|page| !page.contains(&script_name)),
         _ => false,
     }
 }
 
 /// The notice shown when only a reload will help. The current moment is saved with the page.
-fn replaced(strings: &Strings) -> Html {
+fn reload_notice(strings: &Strings) -> Html {
     let reload = |_: MouseEvent| {
         let window = web_sys::window();
         let _ = window.map(|window| window.location().reload());
@@ -280,28 +284,28 @@ pub fn Coming(props: &Props) -> Html {
                 spawn_local(async move {
                     match fetch_all(&chunks).await {
                         Ok(()) => on_here.emit(()),
-                        Err(Missing) if is_replaced().await => missing.set(Some(Why::Replaced)),
-                        Err(Missing) => missing.set(Some(Why::Unreachable)),
+                        Err(Missing) if is_replaced().await => missing.set(Some(LoadFailure::Replaced)),
+                        Err(Missing) => missing.set(Some(LoadFailure::Unreachable)),
                     }
                 });
             }
         });
     }
     let first = props.chunks.first().copied().unwrap_or(Chunk::Tools);
-    let (coming, not_come) = first.words(strings);
-    let again = match *missing {
-        None => return html! { <p class="quiet" role="status">{ coming }</p> },
-        Some(Why::Replaced) => return replaced(strings),
-        Some(Why::Unreachable) => {
+    let (loading, failure_text) = first.status_texts(strings);
+    let retry = match *missing {
+        None => return html! { <p class="quiet" role="status">{ loading }</p> },
+        Some(LoadFailure::Replaced) => return reload_notice(strings),
+        Some(LoadFailure::Unreachable) => {
             let missing = missing.setter();
             move |_: MouseEvent| missing.set(None)
         }
     };
     html! {
         <>
-            <p class="notice notice--bad" role="alert">{ not_come }</p>
+            <p class="notice notice--bad" role="alert">{ failure_text }</p>
             <p>
-                <button type="button" class="btn" onclick={again}>{ strings.try_again }</button>
+                <button type="button" class="btn" onclick={retry}>{ strings.try_again }</button>
                 if let Chunk::Lesson(_) = first {
                     <a class="btn btn--quiet" href="#/">{ strings.to_home }</a>
                 }
@@ -313,20 +317,20 @@ pub fn Coming(props: &Props) -> Html {
 /// Returns a placeholder until all these chunks have loaded, then `None`. The component re-renders once they have.
 #[hook]
 pub fn use_chunks(chunks: &[Chunk]) -> Option<Html> {
-    let draw = use_force_update();
+    let rerender = use_force_update();
     if chunks.iter().all(|chunk| chunk.is_here()) {
         return None;
     }
     let chunks = chunks.to_vec();
-    let on_here = Callback::from(move |()| draw.force_update());
+    let on_here = Callback::from(move |()| rerender.force_update());
     Some(html! { <Coming {chunks} {on_here} /> })
 }
 
 /// A dismissible overlay shown while a menu or a dialog is loading.
-pub fn over(coming: Html, strings: &Strings, on_close: &Callback<()>) -> Html {
+pub fn over(loading: Html, strings: &Strings, on_close: &Callback<()>) -> Html {
     html! {
         <div class="coming">
-            { coming }
+            { loading }
             <button type="button" class="btn btn--quiet" onclick={on_close.reform(|_: MouseEvent| ())}>
                 { strings.dismiss }
             </button>

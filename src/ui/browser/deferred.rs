@@ -1,4 +1,7 @@
-//! Parts of the page that are made in tasks of their own while it begins, and at once at any other time.
+//! Splits the first render into short browser tasks, so that the page stays responsive during start-up.
+//!
+//! Between [`begin`] and [`end`], each [`Deferred`] joins a queue and renders in a task of its own. At any other time
+//! it renders at once.
 
 use gloo_timers::callback::Timeout;
 use js_sys::Promise;
@@ -9,16 +12,16 @@ use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
 thread_local! {
-    /// The parts that wait for their turn, while the page begins.
+    /// A callback for each queued [`Deferred`], which makes it render. `None` outside start-up.
     static WAITING: RefCell<Option<VecDeque<Callback<()>>>> = const { RefCell::new(None) };
 }
 
-/// The page begins: parts wait from now on.
+/// Starts queueing [`Deferred`] components.
 pub fn begin() {
     WAITING.set(Some(VecDeque::new()));
 }
 
-/// Has the parts made one after the other, until none waits any more.
+/// Renders the queued components, one per task, and stops queueing when none is left.
 pub async fn end() {
     loop {
         next_task().await;
@@ -41,7 +44,7 @@ pub async fn next_task() {
     let _ = JsFuture::from(turn).await;
 }
 
-/// Whether the page is still being made out of sight.
+/// Whether start-up is still building the page, which is not yet attached to the document.
 pub fn is_beginning() -> bool {
     WAITING.with_borrow(Option::is_some)
 }
@@ -60,7 +63,7 @@ impl Slice {
         Self::of(Self::LENGTH_MS)
     }
 
-    /// One of this length.
+    /// A slice of this length that begins now.
     pub(in crate::ui) fn of(length_ms: f64) -> Self {
         Self { began_ms: js_sys::Date::now(), length_ms }
     }
@@ -78,9 +81,9 @@ pub struct Props {
     pub children: Html,
 }
 
-/// A part of the page that takes its time.
+/// Renders its children in a later task during start-up, and at once otherwise.
 pub struct Deferred {
-    here: bool,
+    is_ready: bool,
 }
 
 impl Component for Deferred {
@@ -89,17 +92,17 @@ impl Component for Deferred {
 
     fn create(ctx: &Context<Self>) -> Self {
         let turn = ctx.link().callback(|()| ());
-        let waits = WAITING.with_borrow_mut(|waiting| waiting.as_mut().map(|all| all.push_back(turn)));
-        Self { here: waits.is_none() }
+        let queued = WAITING.with_borrow_mut(|waiting| waiting.as_mut().map(|all| all.push_back(turn)));
+        Self { is_ready: queued.is_none() }
     }
 
     fn update(&mut self, _: &Context<Self>, (): ()) -> bool {
-        self.here = true;
+        self.is_ready = true;
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        match self.here {
+        match self.is_ready {
             true => ctx.props().children.clone(),
             false => Html::default(),
         }

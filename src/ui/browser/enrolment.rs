@@ -1,4 +1,7 @@
-//! The course that the page is in, and the reader's own seeds if it gives each student some.
+//! The course that the URL belongs to, and the student's identity in it.
+//!
+//! To discourage copying, a course can give each student their own seeds. They derive from the course's key (`own=` in
+//! its query) and the student's ID.
 
 use super::{site_url, storage};
 use crate::homework::course::Part;
@@ -15,12 +18,12 @@ pub fn course() -> Option<String> {
     }
 }
 
-/// The key of that course, if it gives each student their own seeds.
+/// The current course's key. `None` unless the course has per-student seeds.
 pub fn key() -> Option<String> {
     Some(value(&course()?, "own")?.to_owned())
 }
 
-/// The ID that the reader gave in such a course.
+/// The student ID that the reader entered for the current course.
 pub fn id() -> Option<String> {
     storage::get(&format!("id.{}", key()?)).filter(|id| !id.trim().is_empty())
 }
@@ -32,40 +35,43 @@ pub fn set_id(id: &str) {
     }
 }
 
-/// The reader's seeds in such a course.
+/// The source of this student's seeds. `None` without a course key or an ID.
 pub fn own() -> Option<Seat> {
     Some(Seat::of(&key()?, &id()?))
 }
 
-/// This seed, or in such a course the reader's own that stands for it.
-pub fn seed(like: u64) -> u64 {
-    own().map_or(like, |seat| seat.seed(like))
+/// This student's replacement for a seed, or the seed itself if there are no per-student seeds.
+pub fn seed(usual_seed: u64) -> u64 {
+    own().map_or(usual_seed, |seat| seat.seed(usual_seed))
 }
 
-/// What tells the reader's progress in such a course from all other: a run from before it does not count there.
+/// A suffix for storage keys, which keeps progress apart by course and student. Empty without per-student seeds.
 pub fn scope() -> String {
-    let both = key().map(|key| format!(".{key}.{}", seed(0)));
-    both.unwrap_or_default()
+    let suffix = key().map(|key| format!(".{key}.{}", seed(0)));
+    suffix.unwrap_or_default()
 }
 
-/// Where the page must go instead of this route: a student gives an ID first, and a package has only its course.
+/// The hash to redirect to, if this route may not be shown as it is. A student who needs an ID goes to the course's
+/// page first. A SCORM package holds one course: its lessons' URLs get that course added, and other URLs lead to its
+/// page.
 pub fn detour(route: &Route) -> Option<String> {
-    let packed = site_url::packed_course();
+    let package_query = site_url::packed_course();
     let to_course = |query: &str| Some(format!("#/course?{query}"));
-    match (route, &packed) {
-        (Route::Page(Page::Course, query), _) if packed.as_ref().is_none_or(|it| it == query) => None,
+    match (route, &package_query) {
+        (Route::Page(Page::Course, query), _) if package_query.as_ref().is_none_or(|it| it == query) => None,
         _ if key().is_some() && id().is_none() => to_course(&course()?),
         (_, None) => None,
-        // The address of one of its own stories.
+        // A teacher's story in the packaged course. `Route` has no variant for *My story*.
         (Route::NotFound, Some(query)) if site_url::asked().ends_with(query) => None,
         (Route::Lesson(lesson), Some(query)) if Part::of(query, &lesson.id).is_some() => {
-            let mut inside = lesson.clone();
+            let mut in_course = lesson.clone();
             let hash = site_url::asked();
             if asks_designer(&hash) && lesson.course.is_none() {
                 return Some(format!("{hash}{}course={query}", if hash.contains('?') { '&' } else { '?' }));
             }
-            let mark = if asks_playground(&hash) { "?play=1&" } else { "?" };
-            (inside.course.replace(query.clone()) != packed).then(|| inside.hash().replacen('?', mark, 1))
+            let query_start = if asks_playground(&hash) { "?play=1&" } else { "?" };
+            (in_course.course.replace(query.clone()) != package_query)
+                .then(|| in_course.hash().replacen('?', query_start, 1))
         }
         (Route::Page(Page::Tasks, query), Some(own)) if query == own => None,
         (_, Some(query)) => to_course(query),

@@ -1,4 +1,5 @@
-//! The browser as a host of the interpreter: `static/workshop/start.js`, from this side.
+//! Runs the Python interpreter, a separate WebAssembly module, in the browser. These are the bindings to its loader,
+//! `static/workshop/start.js`.
 
 use super::site_url;
 use js_sys::{Array, Function, Promise, Reflect, global};
@@ -22,13 +23,15 @@ extern "C" {
 
 /// The instances of the interpreter that the page keeps: enough for the largest assignment.
 pub(in crate::ui) const PAGE_INSTANCES: u16 = 27;
-/// What that leaves to the page's threads of the 124 WebAssembly memories that Chromium allows, with a margin.
+/// The instances that all workers share. Each takes one of the 124 WebAssembly memories that Chromium allows, so this
+/// is what [`PAGE_INSTANCES`] leaves, less a margin.
 pub(in crate::ui) const THREADS_INSTANCES: u16 = 84;
 
-struct Hosted(Instance);
+struct BrowserMachine(Instance);
 
-impl Machine for Hosted {
+impl Machine for BrowserMachine {
     fn call(&mut self, export: usize, [a, b, c, d]: [i32; 4]) -> Result<i32, Halt> {
+        // `start.js` returns a float, so that NaN and infinity can stand for the two kinds of failure.
         match self.0.run(export, a, b, c, d) {
             result if result.is_nan() => Err(Halt::Trap),
             f64::INFINITY => Err(Halt::Host),
@@ -53,14 +56,14 @@ pub(in crate::ui) fn call(object: &JsValue, method: &str, args: &[JsValue]) -> O
 
 /// The address of one of the workshop's files.
 pub(in crate::ui) fn file(name: &str) -> String {
-    // A thread's script lies at the top of the site, as does a page that has no root.
-    let here = || {
+    // Without a known root, use the current URL's folder: workers' scripts and such pages are at the top of the site.
+    let current_folder = || {
         let location = Reflect::get(&global(), &"location".into()).ok()?;
         let address = Reflect::get(&location, &"href".into()).ok()?.as_string()?;
         let path = address.split(['#', '?']).next()?;
         Some(format!("{}/", path.rsplit_once('/')?.0))
     };
-    format!("{}workshop/{name}", site_url::root().or_else(here).unwrap_or_default())
+    format!("{}workshop/{name}", site_url::root().or_else(current_folder).unwrap_or_default())
 }
 
 /// Under `trunk serve` in a new checkout, the promise that the workshop's files have been built.
@@ -68,7 +71,7 @@ pub(in crate::ui) fn pending_build() -> Option<Promise> {
     cfg!(debug_assertions).then(|| Reflect::get(&global(), &"pendingWorkshop".into()).ok()?.dyn_into().ok())?
 }
 
-/// What a function of `start.js` fetches.
+/// Imports `start.js`, calls one of its async loaders, and returns the function that the loader resolves to.
 pub(in crate::ui) async fn fetched(function: &str, args: &[JsValue]) -> Option<Function> {
     if let Some(built) = pending_build() {
         JsFuture::from(built).await.ok()?;
@@ -81,9 +84,9 @@ pub(in crate::ui) async fn fetched(function: &str, args: &[JsValue]) -> Option<F
 /// Fetches the interpreter and starts it, in the page or in a thread. Machines beyond `instances_max` are slower.
 pub(in crate::ui) async fn start(instances_max: u16) -> Option<Python> {
     let names = EXPORTS.map(|(name, ..)| name).join(" ");
-    let make = fetched("python", &[names.into(), instances_max.into()]).await?;
+    let instantiate = fetched("python", &[names.into(), instances_max.into()]).await?;
     Python::start(&Runtime::new(move || {
-        let instance = make.call0(&JsValue::NULL).ok()?;
-        Some(Box::new(Hosted(instance.unchecked_into())))
+        let instance = instantiate.call0(&JsValue::NULL).ok()?;
+        Some(Box::new(BrowserMachine(instance.unchecked_into())))
     }))
 }

@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{History, Storage};
 
-const PRESENTED: &str = "netsplit.presented";
+const PRESENTED_KEY: &str = "netsplit.presented";
 
 /// The state saved for a history entry.
 pub struct Kept {
@@ -17,13 +17,13 @@ pub struct Kept {
     pub own: bool,
 }
 
-/// Keeps the moment of a run when its page is left or hidden, for as long as this is held.
+/// A guard that saves a run's position when the page is left or hidden, and when the guard is dropped.
 pub struct Keeper {
-    keep: Rc<Keep>,
-    _leaving: [EventListener; 2],
+    saver: Rc<Saver>,
+    _listeners: [EventListener; 2],
 }
 
-struct Keep {
+struct Saver {
     entry: String,
     run: RunCell,
     /// `shared`, `own`, or in free play `own` and a step, as in `own:41`.
@@ -39,12 +39,12 @@ pub(in crate::ui) fn storage() -> Option<Storage> {
     web_sys::window()?.session_storage().ok().flatten()
 }
 
-/// The name under which an entry's moment is kept.
+/// The storage key of a history entry's run. Its value is the owner, a space, and the run's link.
 fn key(entry: &str) -> String {
     format!("netsplit.moment.{entry}")
 }
 
-/// The name of this entry of the history; it gets one if it has none.
+/// The id of the current history entry. If it has none, a random one is stored in `history.state`.
 pub fn entry() -> Option<String> {
     let history = history()?;
     if let Some(entry) = history.state().ok().and_then(|state| state.as_string()) {
@@ -68,20 +68,20 @@ pub(in crate::ui) fn played_from(entry: &str) -> Option<u32> {
     kept.strip_prefix("own:")?.split_once(' ')?.0.parse().ok()
 }
 
-/// Notes whether this entry of the history is being presented. A clicker's F5 reloads the page.
+/// Saves whether a history entry is in presenter mode, since a presenter's remote may send F5 and reload the page.
 pub(in crate::ui) fn set_presented(entry: Option<&str>, is_presented: bool) {
     if let Some(storage) = storage() {
-        // Where nothing is kept, a reload ends presenter mode.
+        // If storage fails, a reload just ends presenter mode.
         let _ = match entry.filter(|_| is_presented) {
-            Some(entry) => storage.set_item(PRESENTED, entry),
-            None => storage.remove_item(PRESENTED),
+            Some(entry) => storage.set_item(PRESENTED_KEY, entry),
+            None => storage.remove_item(PRESENTED_KEY),
         };
     }
 }
 
-/// Whether it was when the page was left.
+/// Whether a history entry was in presenter mode when the page was left.
 pub(in crate::ui) fn was_presented(entry: Option<&str>) -> bool {
-    let presented = storage().and_then(|storage| storage.get_item(PRESENTED).ok()?);
+    let presented = storage().and_then(|storage| storage.get_item(PRESENTED_KEY).ok()?);
     presented.is_some() && presented.as_deref() == entry
 }
 
@@ -89,16 +89,16 @@ fn reading_key(entry: &str) -> String {
     format!("netsplit.reading.{entry}")
 }
 
-/// Notes that an entry shows the tab *Reading*, scrolled down by so many pixels, or that it does so no more.
+/// Saves the scroll position of the tab *Reading*, in pixels. `None` means that another tab is shown.
 pub(in crate::ui) fn set_read_at(entry: &str, top: Option<i32>) {
-    // Where nothing is kept, Back leads to the story.
+    // If storage fails, Back just leads to the story.
     let _ = storage().map(|storage| match top {
         Some(top) => storage.set_item(&reading_key(entry), &top.to_string()),
         None => storage.remove_item(&reading_key(entry)),
     });
 }
 
-/// How far it was scrolled, if the entry was left in that tab.
+/// The saved scroll position of the tab *Reading*, if the entry was left in that tab.
 pub(in crate::ui) fn read_at(entry: &str) -> Option<i32> {
     storage()?.get_item(&reading_key(entry)).ok()??.parse().ok()
 }
@@ -109,7 +109,7 @@ fn task_key(entry: &str) -> String {
 
 /// Notes the task that the reader has begun in an entry.
 pub(in crate::ui) fn set_task(entry: &str, task: Option<&str>) {
-    // Where nothing is kept, a reload forgets it with its run.
+    // If storage fails, a reload loses the task, as it loses the run.
     let _ = storage().map(|storage| match task {
         Some(task) => storage.set_item(&task_key(entry), task),
         None => storage.remove_item(&task_key(entry)),
@@ -126,16 +126,16 @@ pub fn is_kept() -> bool {
 }
 
 impl Keeper {
-    /// Keeps the moments of a run from now on.
+    /// Starts guarding the run of this history entry.
     pub fn new(entry: &str, run: RunCell) -> Option<Self> {
-        let keep = Rc::new(Keep { entry: entry.to_owned(), run, owner: RefCell::new("shared".to_owned()) });
+        let saver = Rc::new(Saver { entry: entry.to_owned(), run, owner: RefCell::new("shared".to_owned()) });
         let window = web_sys::window()?;
         // A phone discards a hidden tab without `pagehide`.
-        let leaving = ["pagehide", "visibilitychange"].map(|kind| {
-            let (keep, first) = (keep.clone(), EventListenerOptions::run_in_capture_phase());
-            EventListener::new_with_options(&window, kind, first, move |_| keep.now())
+        let listeners = ["pagehide", "visibilitychange"].map(|kind| {
+            let (saver, options) = (saver.clone(), EventListenerOptions::run_in_capture_phase());
+            EventListener::new_with_options(&window, kind, options, move |_| saver.save())
         });
-        Some(Self { keep, _leaving: leaving })
+        Some(Self { saver, _listeners: listeners })
     }
 
     /// Records whether the reader has made the run their own.
@@ -143,9 +143,9 @@ impl Keeper {
         self.set_owner(own, None);
     }
 
-    /// The same, and from which step on they play it freely.
+    /// Records whether the run is the reader's own and, in free play, the step at which their acts begin.
     pub(in crate::ui) fn set_owner(&self, own: bool, played_from: Option<u32>) {
-        self.keep.owner.replace(match (own, played_from) {
+        self.saver.owner.replace(match (own, played_from) {
             (false, _) => "shared".to_owned(),
             (true, None) => "own".to_owned(),
             (true, Some(step)) => format!("own:{step}"),
@@ -155,14 +155,14 @@ impl Keeper {
 
 impl Drop for Keeper {
     fn drop(&mut self) {
-        self.keep.now();
+        self.saver.save();
     }
 }
 
-impl Keep {
+impl Saver {
     /// Saves the moment. If the browser has no storage or the run is too long for a link, the lesson simply restarts,
     /// as it would without this feature.
-    fn now(&self) {
+    fn save(&self) {
         let (Some(storage), Ok(run)) = (storage(), self.run.try_borrow()) else {
             return;
         };

@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// The page's colour theme.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Default)]
 pub enum Theme {
-    /// As the device does.
+    /// Follows the device's setting.
     #[default]
     Auto,
     /// Light.
@@ -43,10 +43,10 @@ impl Theme {
 
 /// The reader's settings.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
+#[allow(missing_docs)]
 pub struct Settings {
     /// The language.
     pub lang: Lang,
-    /// The theme.
     pub theme: Theme,
     /// True when single keys are shortcuts.
     pub keys: bool,
@@ -86,7 +86,7 @@ impl Settings {
         }
     }
 
-    /// Puts language and theme on the document.
+    /// Applies the language and the theme, as attributes of `<html>`.
     pub fn wear(self) {
         let Some(root) = root_element() else { return };
         // Setting a plain attribute on <html> is never refused.
@@ -99,18 +99,18 @@ fn root_element() -> Option<web_sys::Element> {
     web_sys::window()?.document()?.document_element()
 }
 
-/// The first of the browser's languages that we speak.
+/// The first of the browser's preferred languages that the site supports.
 fn browser_lang() -> Option<Lang> {
     let navigator = web_sys::window()?.navigator();
     navigator.languages().iter().filter_map(|tag| Lang::from_tag(&tag.as_string()?)).next()
 }
 
-/// The settings as every component can have them.
+/// The Yew context through which components read and change the settings.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Prefs {
     /// The current settings.
     pub settings: Settings,
-    /// Sets it.
+    /// Changes and saves the settings.
     pub set: Callback<Settings>,
 }
 
@@ -126,7 +126,7 @@ impl Prefs {
     }
 }
 
-/// The settings; outside of the app (in tests of one component) those that were kept.
+/// The settings from the context. Without one, as in a test of one component, they are loaded from storage.
 #[hook]
 pub fn use_prefs() -> Prefs {
     use_context::<Prefs>().unwrap_or_else(|| Prefs { settings: Settings::load(), set: Callback::noop() })

@@ -8,10 +8,10 @@ use std::cell::Cell;
 use web_sys::{CssStyleSheet, window};
 use yew::prelude::*;
 
-/// The styles of what follows the reader's first action. A page that is not split links to them like the others.
+/// The styles that are needed after the reader's first action. An unsplit build links to them as ordinary files.
 pub(in crate::ui) static CARD_STYLE: &str = include_str!("../../../static/cards.css");
 
-/// The same, and those of menus, dialogs and tabs.
+/// The styles of cards, followed by those of menus, dialogs and tabs.
 pub static DEFERRED_STYLE: &str = concat!(
     include_str!("../../../static/cards.css"),
     include_str!("../../../static/inspector.css"),
@@ -20,15 +20,16 @@ pub static DEFERRED_STYLE: &str = concat!(
 
 thread_local! {
     /// The sheet of the deferred styles, and the length of its text.
-    static WORN: Cell<Option<(CssStyleSheet, usize)>> = const { Cell::new(None) };
+    static APPLIED: Cell<Option<(CssStyleSheet, usize)>> = const { Cell::new(None) };
 }
 
-/// Adds [`DEFERRED_STYLE`] or its beginning to the document, unless that has as much already. Every [`Sheet`] overrides it.
+/// Applies `css`, which is [`DEFERRED_STYLE`] or a prefix of it, unless at least as much is applied already. It comes
+/// first among the adopted sheets, so every [`Sheet`] overrides it.
 pub fn wear(css: &str) {
-    let worn = WORN.take().or_else(|| Some((adopt("", Array::unshift)?, 0)));
-    WORN.set(worn.map(|(sheet, length)| {
+    let applied = APPLIED.take().or_else(|| Some((adopt("", Array::unshift)?, 0)));
+    APPLIED.set(applied.map(|(sheet, length)| {
         if css.len() > length {
-            // Only a sheet that the page did not construct refuses.
+            // This cannot fail on a constructed sheet.
             let _ = sheet.replace_sync(css);
         }
         (sheet, length.max(css.len()))

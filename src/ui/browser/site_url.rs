@@ -28,47 +28,47 @@ pub fn root() -> Option<String> {
 /// The requested route: the part after `#`, or else the page's own route.
 pub fn asked() -> String {
     let hash = hash();
-    match own() {
-        Some(own) if hash.is_empty() => own,
+    match page_route() {
+        Some(page_route) if hash.is_empty() => page_route,
         _ => hash,
     }
 }
 
 pub(in crate::ui) fn go_to(hash: &str) {
-    // Any text can be the part of an address after its `#`.
+    // This cannot fail, since any text is a valid hash.
     let _ = window().map(|window| window.location().set_hash(hash));
 }
 
 /// Changes the address of this entry of the history, and leaves the page as it is.
 pub(in crate::ui) fn replace(hash: &str) {
-    let replaced = || {
+    let try_replace = || {
         let (history, href) = (window()?.history().ok()?, window()?.location().href().ok()?);
         let address = [href.split('#').next()?, hash].concat();
         history.replace_state_with_url(&history.state().ok()?, "", Some(&address)).ok()
     };
     // This fails only if it is called very often.
-    replaced().unwrap_or_default();
+    try_replace().unwrap_or_default();
 }
 
 /// The hash of this page's own route, if the page was generated for one language.
-fn own() -> Option<String> {
+fn page_route() -> Option<String> {
     document()?.get_attribute("data-page")
 }
 
 /// The language of this page, if it was made for one and the address asks for nothing else.
 pub fn lang() -> Option<Lang> {
-    own().filter(|_| hash().is_empty())?;
+    page_route().filter(|_| hash().is_empty())?;
     Lang::from_tag(&document()?.get_attribute("lang")?)
 }
 
-/// The address of the site, before the `#`.
+/// The site's URL for links, without a hash: its configured public URL, or else its root, or else the current URL.
 pub fn site() -> String {
-    let here = || {
+    let current_url = || {
         let href = window()?.location().href().ok()?;
         Some(href.split('#').next()?.to_owned())
     };
     let public = document().and_then(|page| page.get_attribute("data-public"));
-    public.or_else(root).or_else(here).unwrap_or_default()
+    public.or_else(root).or_else(current_url).unwrap_or_default()
 }
 
 /// The query of the one course that this copy of the site holds, if it is a package in an LMS.
@@ -84,7 +84,7 @@ pub(in crate::ui) fn framed_address() -> Option<String> {
     window.location().href().ok().filter(|_| is_foreign)
 }
 
-/// The address of a lesson's own page, before the `#`: a chat shows a picture of the lesson for it.
+/// The URL of a lesson's generated page, without a hash. Link previews show the lesson's picture for it.
 pub fn of_lesson(id: &str, lang: Lang) -> String {
     match root() {
         Some(_) => site() + &path(id, lang),
@@ -92,19 +92,19 @@ pub fn of_lesson(id: &str, lang: Lang) -> String {
     }
 }
 
-/// Gives the page the address that it has in another language, so that it is the same when it is opened again.
+/// Rewrites the URL to that of this page in another language, so that a reload keeps the language.
 pub fn turn(lang: Lang) {
-    let turned = || {
+    let try_rewrite = || {
         let root = root().filter(|_| hash().is_empty())?;
-        let own = own().unwrap_or_default();
-        let id = own.strip_prefix("#/lesson/").unwrap_or_default();
+        let page_route = page_route().unwrap_or_default();
+        let id = page_route.strip_prefix("#/lesson/").unwrap_or_default();
         let history = window()?.history().ok()?;
         let state = history.state().ok()?;
         let address = root + &path(id, lang);
-        // A browser that keeps the old address shows the old language when it is opened again.
+        // If this fails, a reload just shows the old language.
         history.replace_state_with_url(&state, "", Some(&address)).ok()
     };
-    turned().unwrap_or_default();
+    try_rewrite().unwrap_or_default();
 }
 
 /// The path of the page of a lesson, or of the home page if the name is empty.

@@ -16,18 +16,18 @@ pub(super) fn storage() -> Option<web_sys::Storage> {
     if super::site_url::packed_course().is_none() {
         return window.local_storage().ok().flatten();
     }
-    // In an LMS the page around this one keeps everything there: see static/scorm/launch.js.
-    let kept = Reflect::get(&window.parent().ok()??.into(), &"netsplitStorage".into()).ok()?;
-    kept.is_truthy().then(|| kept.unchecked_into())
+    // In a SCORM package, the parent frame provides a storage that saves to the LMS: see static/scorm/launch.js.
+    let stored = Reflect::get(&window.parent().ok()??.into(), &"netsplitStorage".into()).ok()?;
+    stored.is_truthy().then(|| stored.unchecked_into())
 }
 
 /// Re-renders a component when another browser tab changes the storage.
 #[hook]
 pub fn use_other_tabs() {
-    let draw = use_force_update();
+    let rerender = use_force_update();
     use_effect_with((), move |()| {
         let window = web_sys::window().expect("a page has a window");
-        let listener = EventListener::new(&window, "storage", move |_| draw.force_update());
+        let listener = EventListener::new(&window, "storage", move |_| rerender.force_update());
         move || drop(listener)
     });
 }
@@ -39,36 +39,36 @@ pub(super) fn full_key(key: &str) -> String {
 /// The value stored under a key, if any.
 pub fn get(key: &str) -> Option<String> {
     let key = full_key(key);
-    let held = Reflect::get(&global(), &JsValue::from(&*key)).ok()?.as_string();
-    held.or_else(|| storage()?.get_item(&key).ok().flatten())
+    let in_memory = Reflect::get(&global(), &JsValue::from(&*key)).ok()?.as_string();
+    in_memory.or_else(|| storage()?.get_item(&key).ok().flatten())
 }
 
 /// Keeps a value. False when the browser refuses: it then lasts as long as the page.
 pub fn set(key: &str, value: &str) -> bool {
     let key = full_key(key);
-    let kept = storage().is_some_and(|storage| storage.set_item(&key, value).is_ok());
-    let held = if kept { JsValue::UNDEFINED } else { value.into() };
-    // The global object takes any name.
-    let _ = Reflect::set(&global(), &key.into(), &held);
-    kept
+    let stored = storage().is_some_and(|storage| storage.set_item(&key, value).is_ok());
+    let in_memory = if stored { JsValue::UNDEFINED } else { value.into() };
+    // Setting a property of the global object cannot fail.
+    let _ = Reflect::set(&global(), &key.into(), &in_memory);
+    stored
 }
 
-/// Removes every value unless its key `stays`: from the browser, from the page, and from this tab, whose history
-/// would bring runs back (see `resume`).
+/// Removes every value unless its key `stays`: from local storage, from the in-memory fallback, and from session
+/// storage, from which Back would restore runs (see `resume`).
 pub(in crate::ui) fn remove_all_but(stays: fn(&str) -> bool) {
-    let start = full_key("");
-    let goes = |key: &str| key.strip_prefix(start.as_str()).is_some_and(|key| !stays(key));
-    let of_tab = web_sys::window().and_then(|window| window.session_storage().ok().flatten());
-    for storage in [storage(), of_tab].into_iter().flatten() {
+    let prefix = full_key("");
+    let should_remove = |key: &str| key.strip_prefix(prefix.as_str()).is_some_and(|key| !stays(key));
+    let session_storage = web_sys::window().and_then(|window| window.session_storage().ok().flatten());
+    for storage in [storage(), session_storage].into_iter().flatten() {
         let count = storage.length().unwrap_or(0);
         let keys: Vec<String> = (0..count).filter_map(|at| storage.key(at).ok()?).collect();
-        for key in keys.iter().filter(|key| goes(key)) {
+        for key in keys.iter().filter(|key| should_remove(key)) {
             // Removing is refused only where nothing could be stored.
             let _ = storage.remove_item(key);
         }
     }
     let page = global();
-    for key in Object::keys(&page).iter().filter(|key| key.as_string().is_some_and(|key| goes(&key))) {
+    for key in Object::keys(&page).iter().filter(|key| key.as_string().is_some_and(|key| should_remove(&key))) {
         let _ = Reflect::set(&page, &key, &JsValue::UNDEFINED);
     }
 }
@@ -77,7 +77,7 @@ pub(in crate::ui) fn remove_all_but(stays: fn(&str) -> bool) {
 pub(in crate::ui) fn ask_to_persist() {
     let ask = || {
         let navigator = web_sys::window()?.navigator();
-        // Chromium and WebKit, which both have this name, decide silently. Firefox would ask the reader.
+        // Chromium and WebKit, whose user agents contain this word, decide silently. Firefox would show a prompt.
         navigator.user_agent().ok()?.contains("AppleWebKit").then_some(())?;
         // Pages that are not served securely have no storage manager.
         let manager = Reflect::get(&navigator, &"storage".into()).ok()?;

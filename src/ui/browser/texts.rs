@@ -10,49 +10,49 @@ use yew::AttrValue;
 
 thread_local! {
     /// A cache of loaded prose, so that returning to a lesson or a language is instant.
-    static READ: RefCell<Vec<(&'static str, Lang, Prose)>> = const { RefCell::new(Vec::new()) };
-    /// The sources that were read already.
-    static CODE: RefCell<Vec<(&'static str, AttrValue)>> = const { RefCell::new(Vec::new()) };
+    static PROSE_CACHE: RefCell<Vec<(&'static str, Lang, Prose)>> = const { RefCell::new(Vec::new()) };
+    /// A cache of protocols' source code as HTML, by lesson.
+    static CODE_CACHE: RefCell<Vec<(&'static str, AttrValue)>> = const { RefCell::new(Vec::new()) };
 }
 
-/// The prose of a lesson, when it was read already.
+/// A lesson's prose, if it is cached.
 pub fn known(lesson: &str, lang: Lang) -> Option<Prose> {
-    READ.with_borrow(|read| {
-        let found = read.iter().find(|(id, of, _)| *id == lesson && *of == lang);
+    PROSE_CACHE.with_borrow(|read| {
+        let found = read.iter().find(|(id, cached_lang, _)| *id == lesson && *cached_lang == lang);
         found.map(|(.., prose)| *prose)
     })
 }
 
-/// Takes prose as read.
+/// Caches a lesson's prose.
 pub fn remember(lesson: &'static str, lang: Lang, prose: Prose) {
-    READ.with_borrow_mut(|read| {
-        read.retain(|(id, of, _)| (*id, *of) != (lesson, lang));
+    PROSE_CACHE.with_borrow_mut(|read| {
+        read.retain(|(id, cached_lang, _)| (*id, *cached_lang) != (lesson, lang));
         read.push((lesson, lang, prose));
     });
 }
 
 /// A lesson's opening prose, if the page was generated for that lesson and embeds it.
-fn on_page(lesson: &str, lang: Lang) -> Option<String> {
+fn embedded_prose(lesson: &str, lang: Lang) -> Option<String> {
     let text = web_sys::window()?.document()?.get_element_by_id("text")?;
-    let of = text.get_attribute("data-text")?;
-    let is_it = of.split_once(' ') == Some((lesson, lang.tag()));
-    // HTML has no control characters, so the page has their pictures.
-    is_it.then(|| text.text_content()).flatten().map(|text| text.replace('\u{241f}', "\u{1f}"))
+    let lesson_and_lang = text.get_attribute("data-text")?;
+    let is_match = lesson_and_lang.split_once(' ') == Some((lesson, lang.tag()));
+    // HTML cannot hold the unit separator U+001F, so the page embeds its visible symbol, U+241F.
+    is_match.then(|| text.text_content()).flatten().map(|text| text.replace('\u{241f}', "\u{1f}"))
 }
 
 /// Fetches a lesson's prose: either the opening part, or the rest combined with the part already loaded. Returns
 /// `None` if it is currently unavailable.
 pub async fn fetch(lesson: &'static str, lang: Lang, more: bool) -> Option<Prose> {
-    let end = if more { ".more" } else { "" };
-    let file = format!("text/{lesson}.{}{end}.txt", lang.tag());
-    let shown = if more { None } else { on_page(lesson, lang) };
-    let text = match shown {
+    let suffix = if more { ".more" } else { "" };
+    let file = format!("text/{lesson}.{}{suffix}.txt", lang.tag());
+    let embedded = if more { None } else { embedded_prose(lesson, lang) };
+    let text = match embedded {
         Some(text) => text,
         None => text_of(&file).await.ok()?.as_string()?,
     };
     let mut prose = Prose::read(text)?;
     if more {
-        // Two tabs may have asked at once.
+        // A concurrent call may have added the rest already.
         let first = known(lesson, lang)?;
         prose = if first.is_whole() { first } else { first.with(prose) };
     }
@@ -65,7 +65,7 @@ pub async fn fetch(lesson: &'static str, lang: Lang, more: bool) -> Option<Prose
 pub async fn stored(lesson: &str, name: &str) -> Result<Option<String>, JsValue> {
     let lines = stored_runs(lesson).await?;
     let mut runs = lines.lines().filter_map(|line| line.split_once(' '));
-    let found = runs.find(|(of, _)| *of == name);
+    let found = runs.find(|(run_name, _)| *run_name == name);
     Ok(found.map(|(_, link)| link.to_owned()))
 }
 
@@ -74,9 +74,9 @@ pub(in crate::ui) async fn stored_runs(lesson: &str) -> Result<String, JsValue> 
     Ok(text_of(&format!("text/{lesson}.runs.txt")).await?.as_string().unwrap_or_default())
 }
 
-/// The source of a lesson's protocol as HTML, when it was read already.
+/// The source of a lesson's protocol as HTML, if it is cached.
 pub fn known_code(lesson: &str) -> Option<AttrValue> {
-    CODE.with_borrow(|read| {
+    CODE_CACHE.with_borrow(|read| {
         let found = read.iter().find(|(id, _)| *id == lesson);
         found.map(|(_, html)| html.clone())
     })
@@ -86,7 +86,7 @@ pub fn known_code(lesson: &str) -> Option<AttrValue> {
 /// else, such as a host's 404 page.
 pub fn remember_code(lesson: &'static str, file: &str) -> Option<AttrValue> {
     let html = AttrValue::from(file.strip_suffix('\u{1f}')?.to_owned());
-    CODE.with_borrow_mut(|read| read.push((lesson, html.clone())));
+    CODE_CACHE.with_borrow_mut(|read| read.push((lesson, html.clone())));
     Some(html)
 }
 
@@ -101,7 +101,7 @@ pub async fn text_of(file: &str) -> Result<JsValue, JsValue> {
     fetch_text(file, &web_sys::RequestInit::new()).await
 }
 
-/// The same as the host has it now, whatever the browser has cached.
+/// Like [`text_of`], but revalidates the browser's cached copy with the host.
 pub async fn current_text_of(file: &str) -> Result<JsValue, JsValue> {
     let options = web_sys::RequestInit::new();
     options.set_cache(web_sys::RequestCache::NoCache);

@@ -1,4 +1,5 @@
-//! The account of the learner's run: a chapter for each fault, and last how things stand now. Part of the chunk `actions`.
+//! Draws the account of the learner's run: a chapter of events for each fault, and then a sentence on the current
+//! state. Part of the chunk `actions`.
 
 use crate::strings::PlayStrings;
 use crate::ui::browser::settings::use_prefs;
@@ -8,10 +9,10 @@ use kit::session::{AccountLine, Chapter, Report};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The latest so many chapters that have lines are open.
-const OPEN_MAX: usize = 2;
-/// A schedule makes chapters without end, so they are listed so many at a time.
-const LISTED: usize = 20;
+/// This many of the latest non-empty chapters are always expanded.
+const EXPANDED_MAX: usize = 2;
+/// A repeating fault adds chapters indefinitely, so they are listed this many at a time.
+const PAGE_SIZE: usize = 20;
 
 /// The properties of [`Account`].
 #[derive(Properties, PartialEq)]
@@ -20,26 +21,27 @@ pub struct Props {
     pub chapters: Rc<[Rc<Chapter>]>,
     /// The step of the lines that are marked on the stage.
     pub marked_step: Option<u32>,
-    /// A button for a request. It is offered where nothing has followed, since a request may need what was broken.
+    /// A button that sends a request. It is offered when a fault has had no effect yet, since a request may reveal one.
     pub request: Option<Html>,
     pub on: Callback<Command>,
 }
 
-/// After a playground's suggestions it shows only their sentences at first, because lines would scroll those away.
+/// If all acts were a playground's suggestions, the account starts as the lesson's own summary of them. The full list
+/// of events would scroll that summary out of view.
 #[component]
 pub fn Account(props: &Props) -> Html {
     let (report, strings) = (&*props.report, PlayStrings::of(use_prefs().lang()));
-    let (wants_lines, listed) = (use_state_eq(|| false), use_state_eq(|| LISTED));
+    let (wants_lines, listed) = (use_state_eq(|| false), use_state_eq(|| PAGE_SIZE));
     let (list, onkeydown) = use_roving();
     let (set_wants_lines, is_summary) = (wants_lines.setter(), report.is_suggested && !*wants_lines);
-    let (set_listed, more) = (listed.setter(), *listed + LISTED);
+    let (set_listed, more) = (listed.setter(), *listed + PAGE_SIZE);
     let with_lines = props.chapters.iter().rev().filter(|chapter| !chapter.lines.is_empty());
-    let open_from = with_lines.take(OPEN_MAX).last().map_or(0, |chapter| chapter.step);
+    let open_from = with_lines.take(EXPANDED_MAX).last().map_or(0, |chapter| chapter.step);
     let first = props.chapters.len().saturating_sub(*listed);
-    let chapters = props.chapters.iter().enumerate().skip(first).map(|(place, chapter)| {
-        let foot = (place + 1 == props.chapters.len()).then(|| foot(props, chapter, strings));
+    let chapters = props.chapters.iter().enumerate().skip(first).map(|(index, chapter)| {
+        let footer = (index + 1 == props.chapters.len()).then(|| footer(props, chapter, strings));
         html! {
-            <ChapterView key={chapter.step} chapter={chapter.clone()} is_recent={chapter.step >= open_from} {foot}
+            <ChapterView key={chapter.step} chapter={chapter.clone()} is_recent={chapter.step >= open_from} {footer}
                 marked_step={props.marked_step} on={&props.on} />
         }
     });
@@ -64,15 +66,16 @@ pub fn Account(props: &Props) -> Html {
                     { if is_summary { strings.every_event } else { strings.only_summary } }
                 </button>
             }
-            if let Some(words) = &report.conclusion {
-                <p class="caused__now" data-role="conclusion"><strong>{ strings.now }</strong>{ " " }{ words }</p>
+            if let Some(text) = &report.conclusion {
+                <p class="caused__now" data-role="conclusion"><strong>{ strings.now }</strong>{ " " }{ text }</p>
             }
         </section>
     }
 }
 
-/// What the comparison with a run without the last act adds to the last chapter.
-fn foot(props: &Props, chapter: &Chapter, strings: &PlayStrings) -> Html {
+/// The end of the last chapter: how the last act changed the lesson's metrics (gauges), a closing remark, and a button
+/// that skips ahead or sends a request.
+fn footer(props: &Props, chapter: &Chapter, strings: &PlayStrings) -> Html {
     let report = &props.report;
     let is_empty = chapter.lines.is_empty() && report.gauges.is_empty();
     let skip = report.next_at.map(|at| {
@@ -81,9 +84,9 @@ fn foot(props: &Props, chapter: &Chapter, strings: &PlayStrings) -> Html {
     });
     html! {
         <>
-            <>{ for report.gauges.iter().map(|words| html! { <li class="account__gauge">{ words }</li> }) }</>
-            if let Some(words) = report.ending.as_deref().or(is_empty.then_some(strings.no_lines)) {
-                <li class="caused__ending">{ words }{ " " }{ skip.or_else(|| props.request.clone()) }</li>
+            <>{ for report.gauges.iter().map(|text| html! { <li class="account__gauge">{ text }</li> }) }</>
+            if let Some(text) = report.ending.as_deref().or(is_empty.then_some(strings.no_lines)) {
+                <li class="caused__ending">{ text }{ " " }{ skip.or_else(|| props.request.clone()) }</li>
             } else if skip.is_some() {
                 <li class="caused__ending caused__more">{ skip }</li>
             }
@@ -96,7 +99,7 @@ struct ChapterProps {
     chapter: Rc<Chapter>,
     is_recent: bool,
     /// Only the last chapter has one.
-    foot: Option<Html>,
+    footer: Option<Html>,
     marked_step: Option<u32>,
     on: Callback<Command>,
 }
@@ -117,7 +120,7 @@ fn ChapterView(props: &ChapterProps) -> Html {
     };
     html! {
         <div class={classes!("account__chapter", chapter.is_fault.then_some("account__chapter--fault"))}>
-            <h2 data-role={props.foot.is_some().then_some("last-act")}>
+            <h2 data-role={props.footer.is_some().then_some("last-act")}>
                 if props.is_recent || chapter.lines.is_empty() && chapter.summary.is_empty() {
                     { &chapter.title }
                 } else {
@@ -127,9 +130,9 @@ fn ChapterView(props: &ChapterProps) -> Html {
             </h2>
             if props.is_recent || *is_opened {
                 <ol>
-                    <>{ for chapter.summary.iter().map(|words| html! { <li class="account__summary">{ words }</li> }) }</>
+                    <>{ for chapter.summary.iter().map(|text| html! { <li class="account__summary">{ text }</li> }) }</>
                     <>{ for chapter.lines.iter().map(line) }</>
-                    { props.foot.clone() }
+                    { props.footer.clone() }
                 </ol>
             }
         </div>

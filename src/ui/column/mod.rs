@@ -1,4 +1,6 @@
-//! The card column: the story, free play, the tasks, the experiments and the reading. Its tabs stand in the bar.
+//! The text column beside the stage, with its tabs: story, free play, practice, tasks, experiments and reading.
+//!
+//! A `Slot` holds code from a chunk, and is empty until that chunk has loaded.
 
 pub(in crate::ui) mod account;
 pub(super) mod conditions;
@@ -40,7 +42,7 @@ use yew::prelude::*;
 
 thread_local! {
     /// True once the reader has been warned that the browser is not saving anything.
-    static TOLD: Cell<bool> = const { Cell::new(false) };
+    static HAS_WARNED_OF_STORAGE: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The tab with the variants.
@@ -48,7 +50,7 @@ pub const VARIANTS_TAB: &str = "variants";
 /// The tab with the parameters.
 pub const SETUP_TAB: &str = "setup";
 
-/// Draws a tab other than the first two, by its name.
+/// Draws a tab other than *Story* and *Play*, given its id.
 pub(in crate::ui) type DrawTab = fn(&Prefs, &Props, &str) -> Html;
 
 /// Filled by the chunk `panels`.
@@ -68,9 +70,9 @@ pub struct Props {
     pub title: AttrValue,
     /// The lesson's prose.
     pub prose: Prose,
-    /// How far the story got.
+    /// The story's cards, and which of them the run has reached.
     pub story: Rc<[StoryView]>,
-    /// How the run goes on.
+    /// The state of playback.
     #[prop_or_default]
     pub way: Way,
     /// Which card is shown.
@@ -125,7 +127,7 @@ pub struct Props {
 pub fn StoryColumn(props: &Props) -> Html {
     let prefs = use_prefs();
     let strings = prefs.strings();
-    use_solved(props);
+    use_save_solved(props);
     let parts = tabs(props.lesson, prefs.lang());
     let ids = Vec::from_iter(parts.iter().map(|part| part.id));
     let part = match props.tab {
@@ -133,22 +135,23 @@ pub fn StoryColumn(props: &Props) -> Html {
         SETUP_TAB => VARIANTS_TAB,
         tab => tab,
     };
-    let place = ids.iter().position(|id| *id == part).unwrap_or(ids.len() - 1);
-    let on_select = props.on.reform(move |place: usize| Command::ShowTab(ids[place]));
-    let coming = use_chunks(if place < 2 { &[] } else { &[Chunk::Panels] });
-    let content = match (place, TABS_SLOT.get()) {
+    let index = ids.iter().position(|id| *id == part).unwrap_or(ids.len() - 1);
+    let on_select = props.on.reform(move |index: usize| Command::ShowTab(ids[index]));
+    let is_story_or_play = index < 2;
+    let placeholder = use_chunks(if is_story_or_play { &[] } else { &[Chunk::Panels] });
+    let content = match (index, TABS_SLOT.get()) {
         (0, _) => story(props),
         (1, _) => props.play.clone().unwrap_or_default(),
         (_, Some(draw)) => draw(&prefs, props, props.tab),
-        (_, None) => coming.unwrap_or_default(),
+        (_, None) => placeholder.unwrap_or_default(),
     };
-    let question = CARDS_SLOT.get().zip(props.prediction.as_ref().filter(|_| !is_in_story(props)));
+    let question = CARDS_SLOT.get().zip(props.prediction.as_ref().filter(|_| !question_replaces_card(props)));
     html! {
         <div class="story-column" data-tab={props.tab}>
             if let Some(course) = &props.course { { course_line(strings, course) } }
             <h1 class="unseen">{ &props.title }</h1>
             { question.map(|(cards, asked)| (cards.question)(prefs.lang(), asked, props.prose, &props.on)) }
-            <Tabs label={strings.story} tabs={parts} selected={place} {on_select}>
+            <Tabs label={strings.story} tabs={parts} selected={index} {on_select}>
                 { content }
             </Tabs>
         </div>
@@ -156,7 +159,7 @@ pub fn StoryColumn(props: &Props) -> Html {
 }
 
 /// Whether a question takes the place of the story's card.
-fn is_in_story(props: &Props) -> bool {
+fn question_replaces_card(props: &Props) -> bool {
     props.tab == STORY_TAB && props.watched.is_none() && props.way != Way::Alive
 }
 
@@ -202,9 +205,9 @@ pub(in crate::ui) static PROGRESS_SLOT: Slot<Progress> = Slot::new();
 
 pub(crate) static PROGRESS: Progress = Progress { save_solved, after };
 
-/// Has the solved tasks saved whenever they change.
+/// Saves the solved tasks whenever they change.
 #[hook]
-fn use_solved(props: &Props) {
+fn use_save_solved(props: &Props) {
     let (strings, props) = (use_prefs().strings(), props.clone());
     let watched = (props.tasks.clone(), tasks::counts(&props));
     use_effect_with(watched, move |(_, own)| {
@@ -219,9 +222,10 @@ fn use_solved(props: &Props) {
 fn save_solved(strings: &Strings, props: &Props) {
     let (lesson, prose, tasks, on) = (props.lesson, props.prose, &props.tasks, &props.on);
     let link = props.link.clone();
-    let (new, kept) = keep_solved(lesson, tasks, &link);
+    let (newly_solved, is_saved) = keep_solved(lesson, tasks, &link);
     if !Chunk::Links.is_here() && tasks.iter().any(|task| task.solved.is_some()) {
-        // The tasks were kept without their run, and only a run can be handed in.
+        // Without the chunk `links`, the tasks were saved without the run's link, which a hand-in needs. Save them
+        // again once it has loaded.
         let tasks = tasks.clone();
         spawn_local(async move {
             if Chunk::Links.fetch().await.is_ok() {
@@ -229,13 +233,13 @@ fn save_solved(strings: &Strings, props: &Props) {
             }
         });
     }
-    // Only the last notice is seen, so that is of the reader's own task.
-    let is_own = |id: &&&str| props.task.as_deref() == Some(**id);
-    for id in new.iter().filter(|id| !is_own(id)).chain(new.iter().filter(is_own)) {
+    // Only the last notice stays visible, so announce the current task last.
+    let is_current = |id: &&&str| props.task.as_deref() == Some(**id);
+    for id in newly_solved.iter().filter(|id| !is_current(id)).chain(newly_solved.iter().filter(is_current)) {
         let title = prose.title(&format!("task.{id}"));
         on.emit(Command::NotifySuccess(fill(strings.actions().task_solved_now, &[&title])));
     }
-    if !kept && !TOLD.replace(true) {
+    if !is_saved && !HAS_WARNED_OF_STORAGE.replace(true) {
         on.emit(Command::Warn(strings.actions().unkept));
     }
 }
@@ -260,7 +264,7 @@ fn after(props: &Props) -> After {
 fn story(props: &Props) -> Html {
     let (prose, on) = (props.prose, props.on.clone());
     let after = PROGRESS_SLOT.get().map_or_else(After::default, |progress| (progress.after)(props));
-    let asked = props.prediction.clone().filter(|_| is_in_story(props));
+    let asked = props.prediction.clone().filter(|_| question_replaces_card(props));
     html! {
         <StoryPanel story={props.story.clone()} watched={props.watched.clone()} way={props.way} showing={props.showing}
             offers_replay_without={props.offers_replay_without} followed={props.play.clone()} {asked} {after} {prose} {on} />

@@ -1,5 +1,5 @@
-//! A question at a moment of the run. Its options come from the world, and its answer from running
-//! that world ahead.
+//! The card that asks the reader to predict what the run does next. The right answer comes from running a copy of the
+//! world ahead.
 
 use crate::i18n::{Lang, fill};
 use crate::session::{Answer, PredictionView};
@@ -39,7 +39,7 @@ pub fn prediction_card(lang: Lang, prediction: &PredictionView, prose: Prose, on
     }
 }
 
-/// How an option looks.
+/// The CSS class and the icon of the option at `index`, which mark it right or wrong once there is an answer.
 pub fn standing(index: usize, answer: Option<Answer>) -> (&'static str, Option<Sign>) {
     match answer {
         Some(answer) if answer.right == index => ("btn option option--right", Some(Sign::Holds)),
@@ -56,12 +56,12 @@ pub(in crate::ui) fn option_look(index: usize, answer: Option<Answer>, is_luck: 
 
 fn outcome(lang: Lang, prediction: &PredictionView, parts: QuestionProse, on: &Callback<Command>) -> Html {
     let strings = Strings::of(lang);
-    let go_on = on.reform(|_: MouseEvent| Command::DismissQuestion);
+    let dismiss = on.reform(|_: MouseEvent| Command::DismissQuestion);
     let Some(answer) = prediction.answer else {
         return html! {
             <>
                 <p class="quiet">{ strings.actions().predict_note }</p>
-                <button type="button" class="btn btn--quiet" onclick={go_on}>
+                <button type="button" class="btn btn--quiet" onclick={dismiss}>
                     { strings.actions().predict_skip }
                 </button>
             </>
@@ -75,17 +75,18 @@ fn outcome(lang: Lang, prediction: &PredictionView, parts: QuestionProse, on: &C
     } else {
         (actions.predict_right, actions.predict_wrong)
     };
-    let (word, reply) = match answer.chosen {
+    let (verdict, feedback) = match answer.chosen {
         chosen if chosen == answer.right => (hit, None),
         chosen if chosen < prediction.options.len() => (miss, parts.feedback_on(chosen)),
+        // The answer was revealed without a choice, as in presenter mode.
         _ => ("", None),
     };
     html! {
         <div role="status">
-            <p><strong>{ word }</strong>{ " " }{ fill(strings.actions().predict_answer, &[right]) }</p>
-            { reply.map(prose_text) }
+            <p><strong>{ verdict }</strong>{ " " }{ fill(strings.actions().predict_answer, &[right]) }</p>
+            { feedback.map(prose_text) }
             { prose_text(parts.answer) }
-            <button type="button" class="btn btn--primary predict__go" onclick={go_on}>
+            <button type="button" class="btn btn--primary predict__go" onclick={dismiss}>
                 { strings.actions().predict_go_on }
             </button>
         </div>

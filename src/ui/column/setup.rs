@@ -18,7 +18,7 @@ use yew::prelude::*;
 #[derive(Copy, Clone, Debug)]
 pub struct Specs(pub &'static [Param]);
 
-/// They are fixed, so the same place is the same list.
+/// The lists are static, so comparing their addresses is enough.
 impl PartialEq for Specs {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self.0, other.0)
@@ -105,14 +105,14 @@ fn fields(props: &Props, draft: &Draft, set: &Callback<Draft>, lang: Lang) -> Ht
     let fields = props.specs.0.iter().filter(|spec| {
         let value = draft.params.get(props.specs.0, spec.key);
         if matches!(spec.kind, ParamKind::Rule(_)) {
-            // Lines are chosen in the tab that has their words. Here they can be taken back.
+            // A rule's lines are chosen in the tab *Build*. Its field appears here only so that it can be reset.
             return value != 0;
         }
         if spec.key == EDITION {
-            // Only an old link selects an earlier edition, which can be left here.
+            // Only an old link selects an earlier edition. The field then lets the reader switch to the current one.
             return props.params.get(props.specs.0, EDITION) != spec.default;
         }
-        // A variant that means nothing here is still to be seen, and taken back.
+        // The variant's field stays even if its value has no effect, so that the reader can reset it.
         spec.key == VARIANT || is_offered(props, &draft.params, spec, value)
     });
     let field_of = |spec: &'static Param| {
@@ -143,7 +143,8 @@ fn is_offered(props: &Props, params: &Params, spec: &Param, value: i64) -> bool 
     !is_left_out && entry.is_none_or(|entry| (entry.offers)(params, spec.key, value))
 }
 
-/// Whether the course withholds the demonstration that this value chooses; `None` without either.
+/// Whether the course hides the story that `value` selects. `None` outside a course, or if the story is not a
+/// demonstration (a story in which no task can be solved).
 fn is_withheld(props: &Props, params: &Params, value: i64) -> Option<bool> {
     let params = params.with(props.specs.0, STORY, value).ok()?;
     let (story, _) = running_demonstration(chunks::opening(props.lesson)?, &params)?;

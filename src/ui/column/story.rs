@@ -1,4 +1,7 @@
-//! The story: short steps, each bound to an event of the run. *Continue* brings the next one about.
+//! The tab *Story*: the current card, and the buttons *Back* and *Continue*.
+//!
+//! Each card (a `StoryView`, also called a step) is tied to an event of the run. [`Showing`] says which card to show,
+//! and [`Way`] is the state of playback: `Alive` is autoplay, and `Driven` means that *Continue* is playing the run.
 
 use super::predict::prediction_card;
 use super::question::question;
@@ -24,11 +27,11 @@ static SKIP: Text = Text::new("Skip the question", "跳过此题");
 /// The properties of [`StoryPanel`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// How far the story got.
+    /// The story's cards, and which of them the run has reached.
     pub story: Rc<[StoryView]>,
     /// The lesson's prose.
     pub prose: Prose,
-    /// How the run goes on.
+    /// The state of playback.
     #[prop_or_default]
     pub way: Way,
     /// The name of the stored run being watched. Its description replaces the story, whose steps apply only to the
@@ -56,8 +59,8 @@ pub struct Props {
 
 /// The follow-ups offered at the end of the story.
 #[derive(Clone, PartialEq, Debug, Default)]
+#[allow(missing_docs)]
 pub struct After {
-    /// The lesson.
     pub lesson: &'static str,
     /// The tasks, and whether they are solved.
     pub tasks: Rc<[TaskView]>,
@@ -76,34 +79,34 @@ pub fn StoryPanel(props: &Props) -> Html {
     let strings = Strings::of(lang);
     let reached = props.story.iter().rposition(|step| step.reached.is_some());
     let latest = use_card(props, reached.map_or(0, |card| card + 1)).saturating_sub(1);
-    let is_opening = props.way == Way::Alive || reached.is_none() && props.showing == Showing::Latest;
+    let is_introduction = props.way == Way::Alive || reached.is_none() && props.showing == Showing::Latest;
     let shown = match props.showing {
         Showing::Coming(card, _) | Showing::Turned(card) => card,
         _ => latest,
     };
     // A new card is read from its title on, however far the last one was scrolled.
     let card = use_node_ref();
-    use_effect_with((card.clone(), is_opening, shown), |(card, ..)| {
+    use_effect_with((card.clone(), is_introduction, shown), |(card, ..)| {
         card.cast::<web_sys::Element>().inspect(|card| card.set_scroll_top(0));
     });
     let cards = CARDS_SLOT.get();
     if let Some(watched) = cards.and_then(|cards| (cards.watched)(strings, props)) {
         return watched;
     }
-    let content = cards.and_then(|cards| (cards.card)(lang, props, (!is_opening).then_some(shown)));
-    let content = content.unwrap_or_else(|| opening(strings, props));
+    let content = cards.and_then(|cards| (cards.card)(lang, props, (!is_introduction).then_some(shown)));
+    let content = content.unwrap_or_else(|| introduction(strings, props));
     let is_busy = matches!(props.way, Way::Driven(_));
     html! {
         <div class="story">
-            { cards.filter(|_| !is_opening).map(|cards| (cards.progress)(strings, props, shown)) }
-            // It stays when the card changes, so that a screen reader notices the new one.
+            { cards.filter(|_| !is_introduction).map(|cards| (cards.progress)(strings, props, shown)) }
+            // This live region outlives each card, so that a screen reader announces the next.
             <div ref={card} class="story__card" tabindex="-1">
                 <div aria-live="polite" aria-busy={is_busy.to_string()} hidden={props.followed.is_some()}>{ content }</div>
                 { props.followed.clone().filter(|_| props.asked.is_none()) }
                 { cards.zip(props.asked.as_ref()).map(|(cards, asked)| (cards.question)(lang, asked, props.prose, &props.on)) }
-                <p class="quiet story__ahead" role="status">{ cards.map_or("", |cards| (cards.ahead)(strings, props)) }</p>
+                <p class="quiet story__ahead" role="status">{ cards.map_or("", |cards| (cards.status_line)(strings, props)) }</p>
             </div>
-            { drive(lang, props, is_opening) }
+            { navigation_buttons(lang, props, is_introduction) }
         </div>
     }
 }
@@ -114,7 +117,7 @@ pub struct Cards {
     card: fn(Lang, &Props, Option<usize>) -> Option<Html>,
     progress: fn(&Strings, &Props, usize) -> Html,
     pub(super) question: fn(Lang, &PredictionView, Prose, &Callback<Command>) -> Html,
-    ahead: fn(&Strings, &Props) -> &'static str,
+    status_line: fn(&Strings, &Props) -> &'static str,
     next: fn(Lang, &Props) -> Html,
     reading_ms: fn(&Props, usize) -> f64,
 }
@@ -127,7 +130,7 @@ pub(crate) static CARDS: Cards = Cards {
     card,
     progress,
     question: prediction_card,
-    ahead,
+    status_line,
     next: story_end::next,
     reading_ms: card_reading_ms,
 };
@@ -141,13 +144,13 @@ fn watched(strings: &Strings, props: &Props) -> Option<Html> {
     (!props.prose.is_whole()).then(|| html! { <p class="quiet" role="status">{ strings.words_coming }</p> })
 }
 
-/// The card at this place, or what is shown in its stead; `None` for the introduction.
-fn card(lang: Lang, props: &Props, place: Option<usize>) -> Option<Html> {
-    let step = place.and_then(|place| props.story.get(place));
+/// The card at `index`, or the summary or replay text that replaces it. `None` for the introduction.
+fn card(lang: Lang, props: &Props, index: Option<usize>) -> Option<Html> {
+    let step = index.and_then(|index| props.story.get(index));
     match (props.showing, step) {
         (Showing::Without(card), _) => Some(section(props, &format!("without.{card}"))),
         (Showing::Summary, Some(last)) => Some(story_end::summary(lang, props, last)),
-        (_, step) => Some(one_step(Strings::of(lang), props, step?)),
+        (_, step) => Some(step_card(Strings::of(lang), props, step?)),
     }
 }
 
@@ -158,7 +161,7 @@ fn section(props: &Props, name: &str) -> Html {
 }
 
 /// The lesson's introduction.
-fn opening(strings: &Strings, props: &Props) -> Html {
+fn introduction(strings: &Strings, props: &Props) -> Html {
     let (title, html) = props.prose.get("hook").unwrap_or_default();
     html! {
         <section class="hook" hidden={props.asked.is_some()}>
@@ -191,22 +194,25 @@ fn incident(strings: &Strings, props: &Props) -> Html {
 #[hook]
 fn use_card(props: &Props, latest: usize) -> usize {
     let card = use_state(|| (latest, Date::now()));
-    let (index, since) = *card;
+    let (index, shown_since_ms) = *card;
     let read_ms = CARDS_SLOT.get().map_or(0.0, |cards| (cards.reading_ms)(props, index));
     let setter = card.setter();
-    use_effect_with((latest, index, matches!(props.way, Way::Plays | Way::Played)), move |&(latest, index, plays)| {
-        let left_ms = since + read_ms - Date::now();
-        let turns = |to: usize| move || setter.set((to, Date::now()));
-        let timeout = match next_card(index, latest, plays, left_ms) {
-            Some((next, 0.0)) => {
-                turns(next)();
-                None
-            }
-            later => later.map(|(next, wait_ms)| Timeout::new(wait_ms as u32, turns(next))),
-        };
-        move || drop(timeout)
-    });
-    // Only play lags behind the run.
+    use_effect_with(
+        (latest, index, matches!(props.way, Way::Plays | Way::Played)),
+        move |&(latest, index, is_playing)| {
+            let left_ms = shown_since_ms + read_ms - Date::now();
+            let turn_to = |to: usize| move || setter.set((to, Date::now()));
+            let timeout = match next_card(index, latest, is_playing, left_ms) {
+                Some((next, 0.0)) => {
+                    turn_to(next)();
+                    None
+                }
+                later => later.map(|(next, wait_ms)| Timeout::new(wait_ms as u32, turn_to(next))),
+            };
+            move || drop(timeout)
+        },
+    );
+    // The card lags behind the run only during continuous playback.
     if matches!(props.way, Way::Plays | Way::Played) { index.min(latest) } else { latest }
 }
 
@@ -231,19 +237,19 @@ fn progress(strings: &Strings, props: &Props, shown: usize) -> Html {
     }
 }
 
-/// The text of a card. On the way to it, only so many of its numbered sentences have been `told`.
-pub fn sentences(html: &'static str, told: Option<usize>) -> Html {
-    let class = classes!("prose", "sentences", told.map(|told| format!("sentences--{told}")));
+/// A card's text. While the run approaches the card, only the first `revealed` of its numbered sentences are shown.
+pub fn sentences(html: &'static str, revealed: Option<usize>) -> Html {
+    let class = classes!("prose", "sentences", revealed.map(|revealed| format!("sentences--{revealed}")));
     html! { <div {class}>{ crate::ui::browser::prose::fragment(html.into()) }</div> }
 }
 
-fn one_step(strings: &Strings, props: &Props, step: &StoryView) -> Html {
+fn step_card(strings: &Strings, props: &Props, step: &StoryView) -> Html {
     let (title, html) = props.prose.get(&format!("story.{}", step.id)).unwrap_or_default();
-    let told = match props.showing {
-        Showing::Coming(_, told) => Some(told),
+    let revealed = match props.showing {
+        Showing::Coming(_, revealed) => Some(revealed),
         _ => None,
     };
-    let standing = match step.skipped {
+    let unreached_note = match step.skipped {
         true => strings.actions().story_skipped,
         false => strings.actions().story_waiting,
     };
@@ -251,7 +257,7 @@ fn one_step(strings: &Strings, props: &Props, step: &StoryView) -> Html {
     html! {
         <article class="story__step" key={step.id} data-story={step.id} {hidden}>
             <h2>{ title }</h2>
-            { sentences(html, told) }
+            { sentences(html, revealed) }
             if props.offers_replay_without {
                 <button type="button" class="btn story__without" onclick={props.on.reform(|_| Command::ReplayWithout)}>
                     { icon(Sign::Restart) }{ props.prose.title(&format!("without.{}", step.id)) }
@@ -259,8 +265,8 @@ fn one_step(strings: &Strings, props: &Props, step: &StoryView) -> Html {
             }
             if step.reached.is_some() {
                 { prompt(strings, props, step) }
-            } else if told.is_none() {
-                <p class="story__standing quiet">{ standing }</p>
+            } else if revealed.is_none() {
+                <p class="story__standing quiet">{ unreached_note }</p>
             }
         </article>
     }
@@ -280,9 +286,10 @@ fn prompt(strings: &Strings, props: &Props, step: &StoryView) -> Html {
     }
 }
 
-/// The two buttons that turn the story. They are always in the same place.
-fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
+/// The buttons *Back* and *Continue*. The second changes its label and command with the state of playback.
+fn navigation_buttons(lang: Lang, props: &Props, is_introduction: bool) -> Html {
     let strings = Strings::of(lang);
+    // `Stuck(true)`: a repair would unblock the story. `Asks(true)`: the reader was already taken to the question.
     let (name, sign, command) = match (props.way, props.showing) {
         (_, Showing::Without(_)) => (RETURN.get(lang), Sign::Onward, Command::Continue),
         (Way::Driven(_), _) => (strings.pause, Sign::Pause, Command::Pause),
@@ -290,7 +297,7 @@ fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
         (Way::Stuck(false), _) => (strings.story_again, Sign::Restart, Command::Restart),
         (Way::Asks(false), _) => (strings.story_question, Sign::Onward, Command::Continue),
         (Way::Asks(true), _) => (SKIP.get(lang), Sign::Onward, Command::Continue),
-        _ if is_opening => (strings.story_begin, Sign::Onward, Command::Continue),
+        _ if is_introduction => (strings.story_begin, Sign::Onward, Command::Continue),
         _ => (strings.story_continue, Sign::Onward, Command::Continue),
     };
     let next = CARDS_SLOT.get().filter(|_| props.showing == Showing::Summary && !matches!(props.way, Way::Driven(_)));
@@ -298,7 +305,7 @@ fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
     let is_first = reached < 2 && props.showing == Showing::Latest && props.asked.is_none();
     html! {
         <div class="story__drive">
-            if !is_opening {
+            if !is_introduction {
                 <button type="button" class="btn btn--icon story__back" aria-label={strings.story_back} title={strings.story_back}
                     aria-disabled={is_first.then_some("true")} onclick={props.on.reform(|_: MouseEvent| Command::Back)}>
                     { icon(Sign::Backward) }
@@ -318,17 +325,17 @@ fn drive(lang: Lang, props: &Props, is_opening: bool) -> Html {
 }
 
 /// Why time runs fast, or why the story cannot go on.
-fn ahead(strings: &Strings, props: &Props) -> &'static str {
+fn status_line(strings: &Strings, props: &Props) -> &'static str {
     match props.way {
         Way::Driven(Haste::Slow) if props.showing != Showing::HeldBack => "",
-        Way::Driven(haste) => pace(strings, haste),
+        Way::Driven(haste) => pace_note(strings, haste),
         Way::Stuck(true) => strings.actions().story_broken,
         Way::Stuck(false) => strings.actions().story_stuck,
         _ => "",
     }
 }
 
-fn pace(strings: &Strings, haste: Haste) -> &'static str {
+fn pace_note(strings: &Strings, haste: Haste) -> &'static str {
     match haste {
         Haste::Slow => strings.actions().story_slow,
         Haste::Quiet => strings.actions().story_quiet,

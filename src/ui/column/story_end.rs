@@ -18,28 +18,28 @@ static NEXT_STORY: Text = Text::new("Next story: {0}", "下一个故事：{0}");
 /// How many tasks the end of a story offers.
 const TASKS_OFFERED: usize = 2;
 
-/// The claims that the reader can now defend, and the ways on besides [`next`].
+/// The story's summary, followed by buttons for tasks, a variant and a restart. [`next`] draws the main button.
 pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
     let strings = Strings::of(lang);
     let Some((title, html)) = props.prose.get(&format!("end.{}", last.id)) else {
         return Html::default();
     };
     let After { lesson, tasks, variant, track, on } = &props.after;
-    let button = |command: Command, words: String| {
+    let button = |command: Command, label: String| {
         let press = on.reform(move |_: MouseEvent| command.clone());
-        html! { <li><button type="button" class="btn" onclick={press}>{ words }</button></li> }
+        html! { <li><button type="button" class="btn" onclick={press}>{ label }</button></li> }
     };
-    // Unsolved tasks come first.
-    let (rules, tasks): (Vec<_>, Vec<_>) = (tasks.iter()).partition(|task| asked_rule(task.id).is_some());
-    let (solved, new): (Vec<_>, Vec<_>) = tasks.into_iter().partition(|task| task.solved.is_some());
-    let tasks = new.into_iter().chain(solved).take(TASKS_OFFERED);
+    // Tasks that ask the reader to build a rule get a separate button. Of the others, unsolved ones come first.
+    let (rule_tasks, tasks): (Vec<_>, Vec<_>) = (tasks.iter()).partition(|task| asked_rule(task.id).is_some());
+    let (solved, unsolved): (Vec<_>, Vec<_>) = tasks.into_iter().partition(|task| task.solved.is_some());
+    let tasks = unsolved.into_iter().chain(solved).take(TASKS_OFFERED);
     let tasks = tasks.map(|task| {
         let title = props.prose.title(&format!("task.{}", task.id));
-        let words = fill(strings.actions().end_task, &[&title]);
+        let label = fill(strings.actions().end_task, &[&title]);
         // A level of *Design a system* has a page of its own.
-        button(if is_level(task.id) { Command::ShowTab(TASKS_TAB) } else { Command::StartTask(task.id) }, words)
+        button(if is_level(task.id) { Command::ShowTab(TASKS_TAB) } else { Command::StartTask(task.id) }, label)
     });
-    let build = rules.first().map(|task| {
+    let build = rule_tasks.first().map(|task| {
         let title = props.prose.title(&format!("task.{}", task.id));
         button(Command::ShowTab(BUILD_TAB), fill(strings.actions().end_build, &[&title]))
     });
@@ -87,17 +87,17 @@ fn next_story(lang: Lang, props: &Props) -> Html {
     }
 }
 
-/// The way to the lesson that comes next; from the last one, to the map; in a teacher's course, back to that.
+/// A link to the next lesson, or to the map of lessons after the last one. In a course, it links to the course's page.
 fn next_lesson(lang: Lang, lesson: &str, class: &'static str) -> Html {
     let strings = Strings::of(lang);
     let mut abouts = lessons::abouts().iter().skip_while(|about| about.id != lesson);
-    let (address, words) = match (abouts.nth(1), enrolment::course()) {
+    let (address, label) = match (abouts.nth(1), enrolment::course()) {
         (_, Some(course)) => (format!("#/course?{course}"), strings.course.to_owned()),
         (Some(next), None) => {
-            let words = fill(strings.actions().end_lesson, &[next.title.get(lang)]);
-            (LessonRoute::start(next.id).hash(), words)
+            let label = fill(strings.actions().end_lesson, &[next.title.get(lang)]);
+            (LessonRoute::start(next.id).hash(), label)
         }
         (None, None) => ("#/".to_owned(), strings.lesson_map.to_owned()),
     };
-    html! { <a {class} href={address}>{ words }{ icon(Sign::Onward) }</a> }
+    html! { <a {class} href={address}>{ label }{ icon(Sign::Onward) }</a> }
 }

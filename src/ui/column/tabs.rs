@@ -1,4 +1,4 @@
-//! The tabs beside the story. They are part of the panels' chunk.
+//! Draws the text column's tabs other than *Story* and *Play*. Part of the chunk `panels`.
 
 use super::reading::at_story;
 use super::setup::SetupPanel;
@@ -16,14 +16,14 @@ use yew::prelude::*;
 
 /// Draws the tab of that name, which is not the story.
 pub fn story_tab(prefs: &Prefs, props: &Props, selected: &str) -> Html {
-    html! { <>{ sections(prefs, props) }{ content(prefs, props, selected) }</> }
+    html! { <>{ sub_tabs(prefs, props) }{ content(prefs, props, selected) }</> }
 }
 
-/// The sections of a part, where it has several.
-fn sections(prefs: &Prefs, props: &Props) -> Option<Html> {
+/// The buttons that switch between the sub-tabs of *Tasks* or *Experiments*.
+fn sub_tabs(prefs: &Prefs, props: &Props) -> Option<Html> {
     let strings = prefs.strings().more();
     let has_rule = props.tasks.iter().any(|task| asked_rule(task.id).is_some());
-    let sections = match props.tab {
+    let sub_tabs = match props.tab {
         TASKS_TAB | BUILD_TAB if has_rule => vec![(TASKS_TAB, strings.part_solve), (BUILD_TAB, strings.part_build)],
         VARIANTS_TAB | SETUP_TAB => vec![
             (VARIANTS_TAB, strings.part_variants),
@@ -38,7 +38,7 @@ fn sections(prefs: &Prefs, props: &Props) -> Option<Html> {
                 onclick={props.on.reform(move |_: MouseEvent| Command::ShowTab(tab))}>{ name }</button>
         }
     };
-    Some(html! { <p class="sections">{ for sections.into_iter().map(button) }</p> })
+    Some(html! { <p class="sections">{ for sub_tabs.into_iter().map(button) }</p> })
 }
 
 /// The story that the reader has chosen or begun.
@@ -65,19 +65,20 @@ fn content(prefs: &Prefs, props: &Props, selected: &str) -> Html {
     }
 }
 
-/// The tab where a rule is built. The lab has it, since it searches.
+/// The tab in which the reader assembles a protocol rule from given lines. It is in the lab, because a failure search
+/// tests the rule. `asked_rule` gives the rule that a task asks for, if any.
 fn build(prefs: &Prefs, props: &Props) -> Html {
     if !props.prose.is_whole() {
         return html! { <p class="quiet" role="status">{ prefs.strings().words_coming }</p> };
     }
     let rules = props.tasks.iter().filter_map(|task| asked_rule(task.id));
-    // A later track opens its own rule, which the end of its story names.
-    let own = track_tasks(props).iter().find_map(|task| asked_rule(task.id));
-    let own = own.filter(|_| own != rules.clone().next());
-    let asked = props.task.as_deref().and_then(asked_rule).or(own);
+    // Open the current task's rule, or else the running story's, unless that is the lesson's first rule anyway.
+    let story_rule = track_tasks(props).iter().find_map(|task| asked_rule(task.id));
+    let story_rule = story_rule.filter(|_| story_rule != rules.clone().next());
+    let rule_to_open = props.task.as_deref().and_then(asked_rule).or(story_rule);
     let built = props.params.built(props.specs.0);
-    // Pass lines only if this run has some: the name alone would denote the correct ones.
-    let detail = built.map_or_else(|| asked.unwrap_or_default().to_owned(), |built| built.word());
+    // If this run has a built rule, pass it with its chosen lines. Otherwise pass only the name of the rule to open.
+    let detail = built.map_or_else(|| rule_to_open.unwrap_or_default().to_owned(), |built| built.word());
     let solved = prefs.strings().actions().task_solved_now;
     let say = props.on.reform(move |task: String| Command::NotifySuccess(fill(solved, &[&task])));
     let tasks: Vec<&'static str> = props.tasks.iter().map(|task| task.id).collect();

@@ -1,4 +1,4 @@
-//! The tasks, which the run itself checks.
+//! The tab *Tasks*: the current task with its conditions, and the list of all tasks.
 
 use super::Props;
 use super::conditions::Conditions;
@@ -33,9 +33,9 @@ static FOREIGN_SEED: Text = Text::new(
     "这次运行用的不是你的种子，在本课程中不计分。",
 );
 
-/// Brings the reader to their task, unless they have just chosen this tab.
+/// Scrolls to the current task, unless the focus is on the tab's own button.
 #[hook]
-fn use_coming_to(props: &Props) {
+fn use_scroll_to_task(props: &Props) {
     let on = props.on.clone();
     use_effect_with((props.task.clone(), props.prose.is_whole()), move |(task, is_whole)| match (task, is_whole) {
         (Some(_), true) if !is_on_page("#tab-tasks:focus") => come_to(".task--asked"),
@@ -56,11 +56,11 @@ pub fn TasksPanel(props: &Props) -> Html {
     let lang = use_prefs().lang();
     let strings = Strings::of(lang);
     use_other_tabs();
-    use_coming_to(props);
-    let before = storage::get(&progress::key(props.lesson)).unwrap_or_default();
+    use_scroll_to_task(props);
+    let saved_progress = storage::get(&progress::key(props.lesson)).unwrap_or_default();
     // Watching a solution solves nothing.
     let solves = |task: &TaskView| counts(props) && task.solved.is_some();
-    let is_solved = |task: &TaskView| solves(task) || known(&before, task.id).is_some();
+    let is_solved = |task: &TaskView| solves(task) || known(&saved_progress, task.id).is_some();
     let course = props.course.as_ref();
     let course = course.map_or_else(String::new, |course| "?".to_owned() + course.query());
     let mut tasks: Vec<&TaskView> = (props.tasks.iter()).filter(|task| asked_rule(task.id).is_none()).collect();
@@ -72,8 +72,9 @@ pub fn TasksPanel(props: &Props) -> Html {
     put_first(&mut tasks, current);
     let solved = tasks.iter().filter(|task| is_solved(task)).count();
     let count = fill(strings.more().tasks_count, &[&solved.to_string(), &tasks.len().to_string()]);
-    let card = |task: &&TaskView| one_task(lang, props, task, (is_solved(task), Some(task.id) == current));
-    let (own, others) = tasks.split_at(usize::from(tasks.first().is_some_and(|task| Some(task.id) == current)));
+    let card = |task: &&TaskView| task_card(lang, props, task, (is_solved(task), Some(task.id) == current));
+    let has_current = tasks.first().is_some_and(|task| Some(task.id) == current);
+    let (current_task, others) = tasks.split_at(usize::from(has_current));
     let list = html! {
         <>
             if solved > 0 { { progress::may_go(lang) } }
@@ -84,7 +85,7 @@ pub fn TasksPanel(props: &Props) -> Html {
     };
     html! {
         <div class="tasks">
-            if own.is_empty() { <p class="quiet">{ &count }</p> }
+            if current_task.is_empty() { <p class="quiet">{ &count }</p> }
             if recommended.is_some() && !tasks.is_empty() { <p class="notice" data-role="taskless">{ TASKLESS.get(lang) }</p> }
             if enrolment::seed(props.seed) != props.seed {
                 <p class="notice" data-role="foreign-seed">
@@ -93,10 +94,10 @@ pub fn TasksPanel(props: &Props) -> Html {
                 </p>
             }
             { progress::frame_warning("notice", lang) }
-            if let Some(task) = own.first() {
+            if let Some(task) = current_task.first() {
                 <ol>{ card(task) }</ol>
                 <div class="tasks__account">{ props.play.clone() }</div>
-                // With another task it is another element, and so folds again.
+                // The key makes the list collapse again when the task changes.
                 <>{ for [html! {
                     <details key={task.id} class="tasks__all" data-role="all-tasks">
                         <summary>{ PlayStrings::of(lang).all_tasks }{ " " }<small>{ &count }</small></summary>
@@ -111,8 +112,8 @@ pub fn TasksPanel(props: &Props) -> Html {
 }
 
 fn put_first(tasks: &mut Vec<&TaskView>, id: Option<&str>) {
-    if let Some(place) = tasks.iter().position(|task| Some(task.id) == id) {
-        let task = tasks.remove(place);
+    if let Some(index) = tasks.iter().position(|task| Some(task.id) == id) {
+        let task = tasks.remove(index);
         tasks.insert(0, task);
     }
 }
@@ -128,12 +129,13 @@ fn assignments(lang: Lang, lesson: &str) -> Html {
     own.map(link).collect()
 }
 
-fn one_task(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (bool, bool)) -> Html {
+fn task_card(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (bool, bool)) -> Html {
     let (strings, id) = (Strings::of(lang), task.id);
     let (title, html) = props.prose.get(&format!("task.{id}")).unwrap_or_default();
     let (goal, hint) = html.split_at(html.find("<details").unwrap_or(html.len()));
     let hint = html! { if !hint.is_empty() { <div class="task__hint">{ prose_text(hint) }</div> } };
-    let is_open = task.fits && task.solved.is_none() && !is_level(id);
+    // A task `fits` if the run has the parameters that it needs. A level of *Design a system* has its own page.
+    let is_solvable_here = task.fits && task.solved.is_none() && !is_level(id);
     let course = props.course.as_ref().map(|course| course.query().to_owned());
     let level =
         is_level(id).then(|| LessonRoute { task: Some(id.to_owned()), course, ..LessonRoute::start(props.lesson) });
@@ -141,7 +143,7 @@ fn one_task(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (b
     html! {
         <li key={id} {class} data-id={id} aria-current={is_current.then_some("true")} tabindex={is_current.then_some("-1")}>
             <h2>{ title }{ warm_up_suffix(props.lesson, id, lang) }{ progress::light(strings, solved) }</h2>
-            if is_open && is_current {
+            if is_solvable_here && is_current {
                 // On a phone the text makes room for what followed an act.
                 <details class="task__goal" open={!(props.is_at_work && is_phone())}>
                     <summary>{ PlayStrings::of(lang).task_text }</summary>{ prose_text(goal) }
@@ -154,7 +156,7 @@ fn one_task(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (b
             if let Some(level) = level {
                 <a class="btn" data-role="open-level" href={level.hash()}>{ OPEN_LEVEL.get(lang) }</a>
             } else if task.solved.is_none() && !(is_current && task.fits) {
-                { start(lang, props, id, is_current) }
+                { start_button(lang, props, id, is_current) }
             }
             if solved && task.solved.is_none() { <p class="quiet">{ strings.more().task_solved_before }</p> }
             if let Some(step) = task.solved {
@@ -172,7 +174,7 @@ fn one_task(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (b
 }
 
 /// The button that begins a task. The current one has it only once the reader has changed a setting that it needs.
-fn start(lang: Lang, props: &Props, id: &'static str, is_current: bool) -> Html {
+fn start_button(lang: Lang, props: &Props, id: &'static str, is_current: bool) -> Html {
     let more = Strings::of(lang).more();
     html! {
         <p class="task__fit">

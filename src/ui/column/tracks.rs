@@ -1,4 +1,4 @@
-//! The short lessons under the roof of one: which of them a run is of, and the way to the others.
+//! Choosing among a lesson's stories. A [`Track`] is a story's title and the parameter values that select it.
 
 use super::Props;
 use crate::homework::course::Part;
@@ -20,24 +20,24 @@ pub(in crate::ui) fn tracks_row_in(
     on: &Callback<Command>,
 ) -> Html {
     let (lesson, all) = (run.about().id, tracks(run.about().id));
-    let is_offered = |place: &usize| match (course, stories(lesson).get(*place)) {
+    let is_offered = |index: &usize| match (course, stories(lesson).get(*index)) {
         (Some(course), Some(story)) => !is_withheld(course, lesson, story.name),
         _ => true,
     };
-    let Some(core) = all.first() else {
+    let Some(first_track) = all.first() else {
         return Html::default();
     };
     let further: Vec<usize> = (1..all.len()).filter(is_offered).collect();
     html! {
         <div class="tracks" role="group" aria-label={Strings::of(lang).actions().tracks}>
-            { choice(lang, run, core, on) }
+            { track_button(lang, run, first_track, on) }
             if !further.is_empty() { <p class="quiet">{ map::FURTHER.get(lang) }</p> }
-            { for further.iter().map(|place| choice(lang, run, &all[*place], on)) }
+            { for further.iter().map(|index| track_button(lang, run, &all[*index], on)) }
         </div>
     }
 }
 
-/// The track that a run is of.
+/// The track whose parameter values the run has.
 pub fn running_track(run: &dyn Session) -> Option<&'static Track> {
     crate::ui::model::stories::running(chunks::opening(run.about().id)?, run.params())
 }
@@ -45,13 +45,13 @@ pub fn running_track(run: &dyn Session) -> Option<&'static Track> {
 /// The next track after the one that is running, of those that the course has, and the command that begins it.
 pub fn next_track(props: &Props) -> Option<(&'static Track, Command)> {
     let (all, specs) = (tracks(props.lesson), props.specs.0);
-    let here = all.iter().position(|track| is_running(&props.params, specs, track))?;
-    let is_taken = |place: &usize| match (&props.course, stories(props.lesson).get(*place)) {
+    let current = all.iter().position(|track| is_running(&props.params, specs, track))?;
+    let is_in_course = |index: &usize| match (&props.course, stories(props.lesson).get(*index)) {
         (Some(course), Some(story)) => is_offered_in(course, props.lesson, story.name),
         _ => true,
     };
-    let track = &all[(here + 1..all.len()).find(is_taken)?];
-    Some((track, begin(props.lesson, &props.params, props.seed, track)))
+    let track = &all[(current + 1..all.len()).find(is_in_course)?];
+    Some((track, start_command(props.lesson, &props.params, props.seed, track)))
 }
 
 /// The tasks that the running story recommends, if none can be solved in it.
@@ -64,13 +64,13 @@ pub(super) fn recommended(props: &Props) -> Option<&'static [&'static str]> {
 pub fn track_tasks(props: &Props) -> Vec<TaskView> {
     let track = tracks(props.lesson).iter().find(|track| is_running(&props.params, props.specs.0, track));
     let recommended = recommended(props);
-    let is_own = |task: &TaskView| match recommended {
+    let belongs_to_track = |task: &TaskView| match recommended {
         Some(ids) => ids.contains(&task.id),
         None => track.is_some_and(|track| track.admits(task.params)),
     };
     let mut tasks = props.tasks.to_vec();
-    if tasks.iter().any(is_own) {
-        tasks.retain(is_own);
+    if tasks.iter().any(belongs_to_track) {
+        tasks.retain(belongs_to_track);
     }
     tasks
 }
@@ -83,17 +83,17 @@ fn is_running(params: &Params, specs: &[Param], track: &Track) -> bool {
     (track.params.iter()).all(|(key, value)| params.get(specs, key) == *value)
 }
 
-fn begin(lesson: &str, params: &Params, seed: u64, track: &Track) -> Command {
-    // A track is made of values that its lesson allows, which a test of every track holds.
+fn start_command(lesson: &str, params: &Params, seed: u64, track: &Track) -> Command {
+    // The fallback is never needed: a test checks that the lesson accepts every track's values.
     let params = chunks::opening(lesson)
         .and_then(|lesson| story_params(lesson, params, track))
         .unwrap_or_else(|| params.clone());
     Command::RestartWith { params, seed }
 }
 
-fn choice(lang: Lang, run: &dyn Session, track: &'static Track, on: &Callback<Command>) -> Html {
+fn track_button(lang: Lang, run: &dyn Session, track: &'static Track, on: &Callback<Command>) -> Html {
     let running = is_running(run.params(), run.param_specs(), track);
-    let command = begin(run.about().id, run.params(), run.seed(), track);
+    let command = start_command(run.about().id, run.params(), run.seed(), track);
     html! {
         <button type="button" class="btn" aria-pressed={running.to_string()} disabled={running}
             onclick={on.reform(move |_: MouseEvent| command.clone())}>{ track.title.get(lang) }</button>

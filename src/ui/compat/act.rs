@@ -11,6 +11,7 @@ use crate::sim::{Input, Micros, RecordId};
 #[derive(Clone, PartialEq, Debug)]
 #[doc(hidden)]
 #[deprecated(note = "the page does not use it")]
+#[allow(missing_docs)]
 pub enum Act {
     /// Fetch the prose outside the story, which a tab is about to show.
     MoreWords,
@@ -64,7 +65,6 @@ pub enum Act {
     Restart {
         /// The parameters.
         params: Params,
-        /// The seed.
         seed: u64,
     },
     /// Go back to the run that was left when this one began.

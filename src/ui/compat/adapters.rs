@@ -153,8 +153,8 @@ pub fn variants_panel(lang: Lang, props: &VariantsProps) -> Html {
 #[derive(Clone, PartialEq, Debug, Default)]
 #[doc(hidden)]
 #[deprecated(note = "the page does not use it")]
+#[allow(missing_docs)]
 pub struct After {
-    /// The lesson.
     pub lesson: &'static str,
     /// The tasks, and whether they are solved.
     pub tasks: Rc<[TaskView]>,

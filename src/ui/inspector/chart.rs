@@ -1,13 +1,13 @@
-//! The numbers under the stage, drawn: lines over time, or bars that fill. It is part of the panels' chunk; the page
-//! keeps the room for it.
+//! Draws a lesson's chart, as lines over time or as bars. Part of the chunk `panels`.
 
 use crate::scene::{Chart, ChartBar, ChartLine, ChartPlot, Stretch, Stroke, decimal};
 use crate::sim::Micros;
 use crate::ui::stage::px;
 use yew::prelude::*;
 
-/// How many units the drawing is wide and high; it is stretched to the room that there is.
-const SIZE: (f64, f64) = (1_000.0, 100.0);
+/// The size of the SVG's view box, which is stretched to fill the available space.
+const WIDTH: f64 = 1_000.0;
+const HEIGHT: f64 = 100.0;
 
 /// The properties of [`ChartView`].
 #[derive(Properties, PartialEq)]
@@ -16,7 +16,7 @@ pub struct Props {
     pub chart: Callback<Stretch, Option<Chart>>,
     /// The time that its lines cover.
     pub window: Stretch,
-    /// Changes whenever they may have changed.
+    /// Changes whenever the chart's data may have changed.
     pub revision: u32,
     /// For each sentence of the card, the line or bar that it is about.
     #[prop_or_default]
@@ -48,32 +48,32 @@ fn seconds(at: Micros) -> String {
     format!("{} s", decimal(at.0 as f64 / 1e6, if at.0 < 1_000_000 { 3 } else { 1 }))
 }
 
-/// The numbers of the sentences about the line or bar at a place.
-fn numbers(place: usize, pins: &[Option<usize>]) -> Html {
-    let own = pins.iter().enumerate().filter(|(_, pin)| **pin == Some(place));
-    own.map(|(index, _)| html! { <span class="chart__pin">{ index + 1 }</span> }).collect()
+/// The numbered pins of the card's sentences that refer to the line or bar at index `series`.
+fn pin_badges(series: usize, pins: &[Option<usize>]) -> Html {
+    let matching = pins.iter().enumerate().filter(|(_, pin)| **pin == Some(series));
+    matching.map(|(index, _)| html! { <span class="chart__pin">{ index + 1 }</span> }).collect()
 }
 
 fn lines(lines: &[ChartLine], pins: &[Option<usize>]) -> Html {
-    let names = lines.iter().enumerate().map(|(place, line)| {
+    let names = lines.iter().enumerate().map(|(series, line)| {
         html! {
-            <li key={line.label} class={look(line)}>{ numbers(place, pins) }{ line.label }{ " " }<b>{ &line.value }</b></li>
+            <li key={line.label} class={line_class(line)}>{ pin_badges(series, pins) }{ line.label }{ " " }<b>{ &line.value }</b></li>
         }
     });
     // Each line is thinner than the one under it, so that all are seen where they coincide.
-    let plain = |lines: &[ChartLine]| lines.iter().filter(|line| line.stroke == Stroke::Plain).count();
-    let drawn = lines.iter().enumerate().map(|(k, line)| {
-html! { <path key={line.label} class={look(line)} ~style={format!("--above:{}", plain(&lines[k + 1..]))} d={path(line)} /> }
+    let count_plain = |lines: &[ChartLine]| lines.iter().filter(|line| line.stroke == Stroke::Plain).count();
+    let paths = lines.iter().enumerate().map(|(k, line)| {
+html! { <path key={line.label} class={line_class(line)} ~style={format!("--above:{}", count_plain(&lines[k + 1..]))} d={path(line)} /> }
 });
     html! {
         <>
             <ul>{ for names }</ul>
-            <svg viewBox={format!("0 0 {} {}", SIZE.0, SIZE.1)} preserveAspectRatio="none">{ for drawn }</svg>
+            <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none">{ for paths }</svg>
         </>
     }
 }
 
-fn look(line: &ChartLine) -> String {
+fn line_class(line: &ChartLine) -> String {
     let stroke = match line.stroke {
         Stroke::Plain => "plain",
         Stroke::Dashed => "dashed",
@@ -82,27 +82,28 @@ fn look(line: &ChartLine) -> String {
     format!("chart__{stroke} tint-{}", line.tint.0)
 }
 
+/// SVG path data for a line, whose points run from 0 to 1 on both axes. A filled line is closed along the x axis.
 fn path(line: &ChartLine) -> String {
-    let place = |(right, up): &(f64, f64)| {
-        let (x, y) = (right * SIZE.0, (1.0 - up) * SIZE.1);
+    let coordinates = |(right, up): &(f64, f64)| {
+        let (x, y) = (right * WIDTH, (1.0 - up) * HEIGHT);
         format!("{} {}", px(x), px(y))
     };
-    let places: Vec<String> = line.points.iter().map(place).collect();
-    let way = places.join("L");
+    let vertices: Vec<String> = line.points.iter().map(coordinates).collect();
+    let polyline = vertices.join("L");
     match (line.stroke, line.points.first(), line.points.last()) {
         (Stroke::Filled, Some(first), Some(last)) => {
-            let ground = |point: &(f64, f64)| place(&(point.0, 0.0));
-            format!("M{}L{way}L{}Z", ground(first), ground(last))
+            let on_x_axis = |point: &(f64, f64)| coordinates(&(point.0, 0.0));
+            format!("M{}L{polyline}L{}Z", on_x_axis(first), on_x_axis(last))
         }
-        _ => format!("M{way}"),
+        _ => format!("M{polyline}"),
     }
 }
 
 fn bars(bars: &[ChartBar], pins: &[Option<usize>]) -> Html {
-    let bar = |(place, bar): (usize, &ChartBar)| {
+    let bar = |(series, bar): (usize, &ChartBar)| {
         html! {
             <li key={bar.label.clone()} class={bar.own.then_some("chart__own")}>
-                <span>{ numbers(place, pins) }{ &bar.label }</span>
+                <span>{ pin_badges(series, pins) }{ &bar.label }</span>
                 <i ~style={format!("--share:{:.4}", bar.share)}></i>
                 <b>{ &bar.value }</b>
             </li>

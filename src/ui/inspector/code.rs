@@ -1,4 +1,4 @@
-//! The Code tab: the source of the protocol as it was compiled, the handler of the last step lit.
+//! The Code tab: the protocol's source, with the handler of the last step highlighted.
 
 use crate::i18n::fill;
 use crate::session::HandlerView;
@@ -11,16 +11,16 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 /// The class of the highlighted function.
-const LIT: &str = "code__fn--lit";
+const HIGHLIGHT_CLASS: &str = "code__fn--lit";
 
 /// The properties of [`CodePanel`].
 #[derive(Properties, PartialEq)]
+#[allow(missing_docs)]
 pub struct Props {
-    /// The lesson.
     pub lesson: &'static str,
     /// The handler that ran in the last step.
     pub handler: Option<HandlerView>,
-    /// The variants that the lines of a built rule switch, by their names in the source.
+    /// If the reader built a rule from given lines: the names in the source of the variants that those lines control.
     #[prop_or_default]
     pub lines: Vec<&'static str>,
 }
@@ -30,15 +30,15 @@ pub struct Props {
 enum Code {
     Waiting,
     Missing,
-    Here(AttrValue),
+    Loaded(AttrValue),
 }
 
-/// The source, with its functions to be folded.
+/// The source, with collapsible functions.
 #[component]
 pub fn CodePanel(props: &Props) -> Html {
     let strings = use_prefs().strings();
-    let known = texts::known_code(props.lesson);
-    let code = use_state(|| known.map_or(Code::Waiting, Code::Here));
+    let cached = texts::known_code(props.lesson);
+    let code = use_state(|| cached.map_or(Code::Waiting, Code::Loaded));
     let pane = use_node_ref();
     {
         let (code, lesson) = (code.clone(), props.lesson);
@@ -47,29 +47,29 @@ pub fn CodePanel(props: &Props) -> Html {
             if wanted {
                 spawn_local(async move {
                     let html = texts::fetch_code(lesson).await;
-                    code.set(html.map_or(Code::Missing, Code::Here));
+                    code.set(html.map_or(Code::Missing, Code::Loaded));
                 });
             }
         });
     }
     {
         let pane = pane.clone();
-        let lit = props.handler.as_ref().map(|handler| handler.function);
-        let there = matches!(*code, Code::Here(_));
-        use_effect_with((lit, there), move |(lit, _)| light(&pane, *lit));
+        let function = props.handler.as_ref().map(|handler| handler.function);
+        let is_loaded = matches!(*code, Code::Loaded(_));
+        use_effect_with((function, is_loaded), move |(function, _)| highlight(&pane, *function));
     }
     {
         let pane = pane.clone();
-        let there = matches!(*code, Code::Here(_));
-        use_effect_with((props.lines.clone(), there), move |(lines, _)| {
-            for place in lines.iter().flat_map(|line| places(&pane, line)) {
-                // Refused only for names that are no class names.
-                let _ = place.class_list().add_1("code__line");
+        let is_loaded = matches!(*code, Code::Loaded(_));
+        use_effect_with((props.lines.clone(), is_loaded), move |(lines, _)| {
+            for element in lines.iter().flat_map(|line| variant_uses(&pane, line)) {
+                // This fails only for an invalid class name.
+                let _ = element.class_list().add_1("code__line");
             }
         });
     }
     let html = match &*code {
-        Code::Here(html) => html.clone(),
+        Code::Loaded(html) => html.clone(),
         Code::Waiting => {
             return html! { <p class="quiet" role="status">{ strings.more().code_coming }</p> };
         }
@@ -78,7 +78,7 @@ pub fn CodePanel(props: &Props) -> Html {
     html! {
         <div class="code">
             { last_handler(strings, props.handler.as_ref(), &pane) }
-            { built(strings, &props.lines, &pane) }
+            { rule_line_buttons(strings, &props.lines, &pane) }
             <div ref={pane} class="code__pane" tabindex="0" role="region" lang="en" translate="no"
                 aria-label={strings.more().code_name}>
                 { Html::from_html_unchecked(html) }
@@ -112,48 +112,48 @@ fn last_handler(strings: &Strings, handler: Option<&HandlerView>, pane: &NodeRef
         <p class="code__told">
             <span>{ fill(strings.more().code_lit, &[name, &event.words]) }</span>
             <button type="button" class="btn btn--small"
-                onclick={move |_| light(&pane, Some(function))}>{ strings.more().code_go }</button>
+                onclick={move |_| highlight(&pane, Some(function))}>{ strings.more().code_go }</button>
         </p>
     }
 }
 
-/// Where the source asks for a variant.
-fn places(pane: &NodeRef, variant: &str) -> Vec<Element> {
+/// The elements of the source that test for this variant.
+fn variant_uses(pane: &NodeRef, variant: &str) -> Vec<Element> {
     let found = pane.cast::<Element>().and_then(|pane| {
-        let places = pane.query_selector_all(&format!("[data-variant={variant}]"));
-        places.ok()
+        let variant_uses = pane.query_selector_all(&format!("[data-variant={variant}]"));
+        variant_uses.ok()
     });
     let count = found.as_ref().map_or(0, |found| found.length());
-    let each = (0..count).filter_map(|place| found.as_ref()?.item(place)?.dyn_into().ok());
+    let each = (0..count).filter_map(|index| found.as_ref()?.item(index)?.dyn_into().ok());
     each.collect()
 }
 
-/// The ways to the lines of a built rule.
-fn built(strings: &Strings, lines: &[&'static str], pane: &NodeRef) -> Html {
+/// A button for each line of a built rule, which scrolls to that line's code.
+fn rule_line_buttons(strings: &Strings, lines: &[&'static str], pane: &NodeRef) -> Html {
     if lines.is_empty() {
         return Html::default();
     }
-    let ways = lines.iter().map(|line| {
+    let buttons = lines.iter().map(|line| {
         let (pane, line) = (pane.clone(), *line);
         let go = move |_: MouseEvent| {
-            if let Some(place) = places(&pane, line).first() {
-                come(&pane, place);
+            if let Some(element) = variant_uses(&pane, line).first() {
+                scroll_pane_to(&pane, element);
             }
         };
         html! { <button type="button" class="btn btn--small" data-line={line} onclick={go}><code translate="no">{ line }</code></button> }
     });
-    html! { <div class="code__built"><span>{ strings.more().code_rule }</span>{ for ways }</div> }
+    html! { <div class="code__built"><span>{ strings.more().code_rule }</span>{ for buttons }</div> }
 }
 
-/// Lights a function and nothing else, unfolds it, and scrolls the pane, not the page, to it.
-fn light(pane: &NodeRef, function: Option<&'static str>) {
+/// Moves the highlight to `function`, expands it, and scrolls the pane (not the page) to it.
+fn highlight(pane: &NodeRef, function: Option<&'static str>) {
     let Some(pane) = pane.cast::<HtmlElement>() else {
         return;
     };
-    let one = |selector: &str| pane.query_selector(selector).ok().flatten();
-    while let Some(old) = one(&format!(".{LIT}")) {
-        // Refused only for names that are no class names.
-        let _ = old.class_list().remove_1(LIT);
+    let find = |selector: &str| pane.query_selector(selector).ok().flatten();
+    while let Some(old) = find(&format!(".{HIGHLIGHT_CLASS}")) {
+        // These calls fail only for invalid names.
+        let _ = old.class_list().remove_1(HIGHLIGHT_CLASS);
         let _ = old.remove_attribute("open");
     }
     let selector = match function.map(|name| (name, name.split_once("::"))) {
@@ -161,10 +161,10 @@ fn light(pane: &NodeRef, function: Option<&'static str>) {
         Some((_, Some((file, name)))) => format!("[data-file='{file}'] [data-fn='{name}']"),
         Some((name, None)) => format!("[data-fn='{name}']"),
     };
-    let Some(found) = one(&selector) else {
+    let Some(found) = find(&selector) else {
         return;
     };
-    let _ = found.class_list().add_1(LIT);
+    let _ = found.class_list().add_1(HIGHLIGHT_CLASS);
     unfold_to(&found);
     if let Some(found) = found.dyn_ref::<HtmlElement>() {
         pane.set_scroll_top(found.offset_top());
@@ -172,12 +172,12 @@ fn light(pane: &NodeRef, function: Option<&'static str>) {
 }
 
 /// Expands the sections that contain an element and scrolls the pane, not the page, to it.
-fn come(pane: &NodeRef, place: &Element) {
-    unfold_to(place);
+fn scroll_pane_to(pane: &NodeRef, element: &Element) {
+    unfold_to(element);
     if let Some(pane) = pane.cast::<HtmlElement>() {
-        let (from, to) = (pane.get_bounding_client_rect(), place.get_bounding_client_rect());
-        let above = to.top() - from.top() - from.height() / 3.0;
-        pane.set_scroll_top(pane.scroll_top() + above as i32);
+        let (from, to) = (pane.get_bounding_client_rect(), element.get_bounding_client_rect());
+        let distance = to.top() - from.top() - from.height() / 3.0;
+        pane.set_scroll_top(pane.scroll_top() + distance as i32);
     }
 }
 
@@ -190,6 +190,6 @@ fn unfold_to(element: &Element) {
 }
 
 fn unfold(element: &Element) {
-    // Refused only for names that are no names.
+    // This fails only for an invalid attribute name.
     let _ = element.set_attribute("open", "");
 }

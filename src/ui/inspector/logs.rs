@@ -14,24 +14,26 @@ use yew::prelude::*;
 
 pub static STYLE: &str = include_str!("../../../static/logs.css");
 
-/// The widths of a row's heading and of a column, in pixels at letters of 14, with the term's noun and without it.
+/// The widths of a row's heading and of a column, at a font size of 14 pixels.
 const HEADING_PX: f64 = 88.0;
-const COLUMN_PX: [f64; 2] = [118.0, 62.0];
-/// A narrower table leaves the noun out.
+const WIDE_COLUMN_PX: f64 = 118.0;
+const NARROW_COLUMN_PX: f64 = 62.0;
+/// A table narrower than this has narrow columns, which show a term as "3" instead of "term 3".
 const WIDE_PX: f64 = 460.0;
-/// How much larger all is for an audience.
-const FAR: f64 = 1.3;
+/// The magnification in presenter mode.
+const PRESENTER_SCALE: f64 = 1.3;
 
-/// As the main picture, a column takes at least so much of the table's height, and there are four to six.
-const MAIN_COLUMN: f64 = 0.26;
-const MAIN_COLUMNS: (u64, u64) = (4, 6);
+/// When the table is the main picture, a column's width is at least this fraction of the table's height.
+const MAIN_COLUMN_RATIO: f64 = 0.26;
+const MAIN_COLUMNS_MIN: u64 = 4;
+const MAIN_COLUMNS_MAX: u64 = 6;
 
 /// Where a table stands.
 #[derive(Copy, Clone, PartialEq)]
 pub enum Setting {
     /// Below the stage, or in a tab.
     Near,
-    /// The same for an audience.
+    /// Below the stage, enlarged for presenter mode.
     Far,
     /// As the main picture, with the marks of `nextIndex` and of `matchIndex` or without.
     Main { next: bool, matched: bool },
@@ -58,25 +60,26 @@ pub struct Props {
 pub fn LogsPanel(props: &Props) -> Html {
     let (lang, frame) = (use_prefs().lang(), use_node_ref());
     let size = use_size(&frame);
-    let width = props.width_px.unwrap_or(size.x) / if props.setting == Setting::Far { FAR } else { 1.0 };
+    let width = props.width_px.unwrap_or(size.x) / if props.setting == Setting::Far { PRESENTER_SCALE } else { 1.0 };
     let reader = use_mut_ref(LogReader::default);
-    let chosen = use_state(|| None::<u64>);
+    let scrolled_start = use_state(|| None::<u64>);
     let (is_narrow, is_main) = (width < WIDE_PX, matches!(props.setting, Setting::Main { .. }));
-    let count = match is_main {
-        true => (((width - HEADING_PX) / (size.y * MAIN_COLUMN).max(COLUMN_PX[1])) as u64)
-            .clamp(MAIN_COLUMNS.0, MAIN_COLUMNS.1),
-        false => ((width - HEADING_PX) / COLUMN_PX[usize::from(is_narrow)]).max(3.0) as u64,
+    let column_px = if is_narrow { NARROW_COLUMN_PX } else { WIDE_COLUMN_PX };
+    let column_count = match is_main {
+        true => (((width - HEADING_PX) / (size.y * MAIN_COLUMN_RATIO).max(NARROW_COLUMN_PX)) as u64)
+            .clamp(MAIN_COLUMNS_MIN, MAIN_COLUMNS_MAX),
+        false => ((width - HEADING_PX) / column_px).max(3.0) as u64,
     };
-    let pinned = props.staging.card.as_ref().and_then(|card| card.first_column(count));
+    let pinned_start = props.staging.card.as_ref().and_then(|card| card.first_column(column_count));
     let run = props.run.0.borrow();
-    let table = reader.borrow_mut().read(&**run, chosen.or(pinned), count, lang);
+    let table = reader.borrow_mut().read(&**run, scrolled_start.or(pinned_start), column_count, lang);
     let Some((mut table, (words, _))) = table.zip(LogReader::about(&**run)) else {
         return Html::default();
     };
     if let Setting::Main { next, matched } = props.setting {
         // Short logs get wider cells.
-        if table.rows.iter().all(|row| row.last_index < MAIN_COLUMNS.0) {
-            table.columns = 1..1 + MAIN_COLUMNS.0;
+        if table.rows.iter().all(|row| row.last_index < MAIN_COLUMNS_MIN) {
+            table.columns = 1..1 + MAIN_COLUMNS_MIN;
         }
         for row in &mut table.rows {
             (row.next_index, row.match_index) = (row.next_index.filter(|_| next), row.match_index.filter(|_| matched));
@@ -87,8 +90,8 @@ pub fn LogsPanel(props: &Props) -> Html {
     let last_start = table.last_start;
     let scroll = move |event: InputEvent| {
         let first = event.target_unchecked_into::<HtmlInputElement>().value().parse().ok();
-        // At the end it stays at the end, as the logs grow.
-        chosen.set(first.map(|first| if first < last_start { first } else { u64::MAX }));
+        // A slider at its end keeps following the newest entries as the logs grow.
+        scrolled_start.set(first.map(|first| if first < last_start { first } else { u64::MAX }));
     };
     html! {
         <div class={classes!("logs", is_narrow.then_some("logs--narrow"), is_main.then_some("logs--main"))} data-role="logs" translate="no">
@@ -112,7 +115,8 @@ pub fn LogsPanel(props: &Props) -> Html {
     }
 }
 
-/// The entries that the card points at: the sentence's number on the first of each, the server's place, and the index.
+/// The log entries that the card's sentences so far refer to, as (sentence number, node index, log index). Only the
+/// first entry of each sentence carries the number.
 fn pins(staging: &Staging) -> impl Iterator<Item = (Option<usize>, usize, u64)> {
     let told = staging.card.iter().flat_map(|card| &card.pins[..card.told()]);
     (1..).zip(told).flat_map(|(number, pin)| {
@@ -139,7 +143,7 @@ impl Drawing<'_> {
         let marks = [("nextIndex", row.next_index), ("matchIndex", row.match_index)];
         let marks: String = marks.iter().filter_map(|(name, index)| Some(format!(" {name} {}", (*index)?))).collect();
         let snapshot = row.snapshot.as_ref().filter(|last| last.index >= columns.start);
-        let after = snapshot.map_or(columns.start, |last| columns.end.min(last.index + 1));
+        let after_snapshot = snapshot.map_or(columns.start, |last| columns.end.min(last.index + 1));
         let is_behind = columns.start > 1 && row.last_index < columns.start;
         Some(html! {
             <tr>
@@ -148,31 +152,32 @@ impl Drawing<'_> {
                     <span class="unseen">{ marks }</span>
                 </th>
                 if let Some(last) = snapshot {
-                    { self.place(row, columns.start..after, self.snapshot(last)) }
+                    { self.table_cell(row, columns.start..after_snapshot, self.snapshot(last)) }
                 }
                 if is_behind {
-                    <td colspan={(columns.end - after).to_string()}>{ fill(strings.logs_ends, &[&row.last_index.to_string()]) }</td>
+                    <td colspan={(columns.end - after_snapshot).to_string()}>{ fill(strings.logs_ends, &[&row.last_index.to_string()]) }</td>
                 } else {
-                    { for (after..columns.end).map(|index| self.place(row, index..index + 1, self.entries(row, index))) }
+                    { for (after_snapshot..columns.end).map(|index| self.table_cell(row, index..index + 1, self.entries(row, index))) }
                 }
             </tr>
         })
     }
 
     /// A cell that spans these indexes, with the leader's marks and the card's pins.
-    fn place(&self, row: &LogRow, indexes: core::ops::Range<u64>, content: Html) -> Html {
-        let own = || pins(self.staging).filter(|(_, node, index)| *node == row.node.index() && indexes.contains(index));
+    fn table_cell(&self, row: &LogRow, indexes: core::ops::Range<u64>, content: Html) -> Html {
+        let pins_here =
+            || pins(self.staging).filter(|(_, node, index)| *node == row.node.index() && indexes.contains(index));
         let is_last = indexes.end == self.table.columns.end;
         let class = classes!(
             "logs__cell",
             row.next_index.filter(|next| indexes.contains(next)).map(|_| "logs__cell--next"),
             (is_last && row.next_index == Some(indexes.end)).then_some("logs__cell--before-next"),
             row.match_index.filter(|matched| indexes.contains(matched)).map(|_| "logs__cell--match"),
-            own().next().map(|_| "logs__cell--pinned")
+            pins_here().next().map(|_| "logs__cell--pinned")
         );
         html! {
             <td colspan={(indexes.end - indexes.start).to_string()}><div {class}>
-                { for own().filter_map(|pin| pin.0).map(|number| html! { <span class="logs__pin" aria-hidden="true">{ number }</span> }) }
+                { for pins_here().filter_map(|(number, ..)| number).map(|number| html! { <span class="logs__pin" aria-hidden="true">{ number }</span> }) }
                 { content }
             </div></td>
         }
@@ -219,7 +224,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// The table's hidden words say the same to a screen reader.
+    /// The legend is hidden from screen readers, because the cells have hidden text with the same information.
     fn legend(&self) -> Html {
         let (strings, rows) = (PlayStrings::of(self.lang), &self.table.rows);
         let has_terms = rows.iter().flat_map(|row| &row.cells).any(|cell| !cell.term.is_empty());
@@ -231,7 +236,7 @@ impl Drawing<'_> {
             (rows.iter().any(|row| row.match_index.is_some()), "match", "matchIndex"),
             (!self.table.overwritten.is_empty(), "old", strings.logs_overwritten),
         ];
-        let items = items.into_iter().filter(|item| item.0);
+        let items = items.into_iter().filter(|(is_used, ..)| *is_used);
         html! {
             <ul class="logs__legend" aria-hidden="true">
                 { for items.map(|(_, kind, words)| html! { <li data-kind={kind}>{ words }</li> }) }

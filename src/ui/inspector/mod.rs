@@ -60,12 +60,12 @@ pub struct Queries {
 
 /// The properties of [`Inspector`].
 #[derive(Properties, Clone, PartialEq)]
+#[allow(missing_docs)]
 pub struct Props {
-    /// The lesson.
     pub lesson: &'static str,
     /// Changes whenever the queries' results change.
     pub revision: u32,
-    /// How many steps are behind.
+    /// The number of steps executed so far.
     pub step: u32,
     /// Differs for every run that is begun on this page.
     #[prop_or_default]
@@ -85,9 +85,9 @@ pub struct Props {
     /// The branches.
     #[prop_or_default]
     pub branches: Rc<Vec<BranchInfo>>,
-    /// Why something happened, while that is shown; empty otherwise.
+    /// The chain of causes that *Why?* shows; empty while it is closed.
     pub why: Rc<[EventRow]>,
-    /// The same in a few sentences.
+    /// A summary of `why`, in a few sentences.
     #[prop_or_default]
     pub reasons: Vec<kit::session::Consequence>,
     /// The queries for the open tab.
@@ -96,8 +96,9 @@ pub struct Props {
     pub on: Callback<Command>,
 }
 
-/// The place of the tab with the measurements.
-const MEASURE_PLACE: usize = 5;
+/// Indexes in the list of tabs.
+const CHECKS_INDEX: usize = 4;
+const MEASURE_INDEX: usize = 5;
 
 /// The inspector.
 #[component]
@@ -106,9 +107,9 @@ pub fn Inspector(props: &Props) -> Html {
     let strings = prefs.strings();
     let selected = use_state(|| 0);
     let setter = selected.setter();
-    use_effect_with(props.measured, move |asked| _ = (*asked > 0).then(|| setter.set(MEASURE_PLACE)));
+    use_effect_with(props.measured, move |requests| _ = (*requests > 0).then(|| setter.set(MEASURE_INDEX)));
     let searching = use_state(|| false);
-    let (is_wide, wide) = use_wide(prefs.lang(), props.measured);
+    let (is_wide, wide_button) = use_wide(prefs.lang(), props.measured);
     let violated = props.properties.iter().filter(|property| matches!(property.verdict, Verdict::Violated(..))).count();
     let mut tabs = vec![
         Tab::new("state", strings.more().tab_state),
@@ -118,7 +119,7 @@ pub fn Inspector(props: &Props) -> Html {
         Tab::new("checks", strings.more().tab_checks),
         Tab::new("measure", strings.more().tab_measure),
     ];
-    tabs[4].alarm = (violated > 0).then_some(violated);
+    tabs[CHECKS_INDEX].alarm = (violated > 0).then_some(violated);
     // The workshop has its code beside the stage, and no experiments.
     tabs.retain(|tab| props.lesson != workshop::ID || !matches!(tab.id, "code" | "measure"));
     if props.queries.spans.is_some() {
@@ -141,7 +142,7 @@ pub fn Inspector(props: &Props) -> Html {
     };
     html! {
         <aside class={classes!("inspector", is_wide.then_some("inspector--wide"))} aria-label={strings.more().inspector}>
-            { wide }
+            { wide_button }
             if !props.why.is_empty() {
                 { reasons_card(prefs.lang(), &props.reasons, &props.why, &props.on) }
             }

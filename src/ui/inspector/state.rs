@@ -14,18 +14,18 @@ use yew::prelude::*;
 pub struct Props {
     /// The views of all nodes, in order.
     pub views: Rc<[NodeView]>,
-    /// How many steps are behind.
+    /// The number of steps executed so far.
     pub step: u32,
     /// The nodes that are down.
     #[prop_or_default]
     pub down: Vec<NodeId>,
 }
 
-/// A context that adds a note above a value which is shown whole. It is given the node's place and the variable's name.
+/// A context that adds a note above an expanded value. It is given the node's index and the variable's name.
 #[derive(Clone, PartialEq)]
 pub(in crate::ui) struct Footnote(pub Callback<(usize, &'static str), Html>);
 
-/// The variable whose place the table of logs takes.
+/// This variable has no row when the table of logs is shown.
 const LOG: &str = "log[]";
 
 /// A variable: its name, and whether it is on disk.
@@ -68,18 +68,18 @@ pub fn StatePanel(props: &Props) -> Html {
     let shown = use_mut_ref(Shown::default);
     let footnote = use_context::<Footnote>();
     let logs = use_context::<StateLogs>().and_then(|logs| logs.0);
-    let whole = use_state(Vec::<&'static str>::new);
+    let expanded = use_state(Vec::<&'static str>::new);
     shown.borrow_mut().show(props.step, &props.views);
     let shown = shown.borrow();
-    let unfold = {
-        let (now, whole) = ((*whole).clone(), whole.setter());
+    let toggle_expanded = {
+        let (now, expanded) = ((*expanded).clone(), expanded.setter());
         Callback::from(move |name: &'static str| {
             let mut now = now.clone();
             match now.iter().position(|known| *known == name) {
-                Some(place) => drop(now.remove(place)),
+                Some(index) => drop(now.remove(index)),
                 None => now.push(name),
             }
-            whole.set(now);
+            expanded.set(now);
         })
     };
     let table = |members: Vec<usize>| {
@@ -87,13 +87,13 @@ pub fn StatePanel(props: &Props) -> Html {
             strings,
             props,
             before: shown.before.as_deref(),
-            whole: &whole,
-            unfold: &unfold,
+            expanded: &expanded,
+            toggle_expanded: &toggle_expanded,
             footnote: footnote.as_ref(),
         };
         let mut variables = variables(&shown.variables, &members);
         variables.retain(|(name, _)| logs.is_none() || *name != LOG);
-        table.drawn(&members, &variables)
+        table.draw(&members, &variables)
     };
     html! {
         <div class="state">
@@ -139,13 +139,13 @@ fn variables(nodes: &[Vec<Variable>], members: &[usize]) -> Vec<Variable> {
 }
 
 /// How wide the column of names is, in letters. Beside many nodes a name wraps, so its longest word decides.
-fn letters(variables: &[Variable], nodes: usize) -> usize {
-    const LEAST: usize = 10;
-    const MOST: usize = 20;
+fn name_width(variables: &[Variable], nodes: usize) -> usize {
+    const WIDTH_MIN: usize = 10;
+    const WIDTH_MAX: usize = 20;
     const FEW_NODES: usize = 3;
     let lines = variables.iter();
     let lines = lines.flat_map(|(name, _)| name.split(move |letter| letter == ' ' && nodes > FEW_NODES));
-    lines.map(str::len).fold(LEAST, usize::max).min(MOST)
+    lines.map(str::len).fold(WIDTH_MIN, usize::max).min(WIDTH_MAX)
 }
 
 /// The data needed to render a table.
@@ -154,13 +154,13 @@ struct Table<'a> {
     props: &'a Props,
     before: Option<&'a [NodeView]>,
     /// The variables whose values are shown whole.
-    whole: &'a [&'static str],
-    unfold: &'a Callback<&'static str>,
+    expanded: &'a [&'static str],
+    toggle_expanded: &'a Callback<&'static str>,
     footnote: Option<&'a Footnote>,
 }
 
 impl Table<'_> {
-    fn drawn(&self, members: &[usize], variables: &[Variable]) -> Html {
+    fn draw(&self, members: &[usize], variables: &[Variable]) -> Html {
         let (strings, props) = (self.strings, self.props);
         let heads = members.iter().map(|member| {
             let view = &props.views[*member];
@@ -170,10 +170,10 @@ impl Table<'_> {
                 </th>
             }
         });
-        let (nodes, letters) = (members.len(), letters(variables, members.len()));
+        let (nodes, name_width) = (members.len(), name_width(variables, members.len()));
         html! {
             <div class="scroll" tabindex="0" role="group" aria-label={strings.more().state_caption}>
-                <table class="state__table" translate="no" ~style={format!("--nodes: {nodes}; --letters: {letters}")}>
+                <table class="state__table" translate="no" ~style={format!("--nodes: {nodes}; --letters: {name_width}")}>
                     <thead>
                         <tr><th scope="col">{ strings.more().variable }</th>{ for heads }</tr>
                     </thead>
@@ -185,16 +185,16 @@ impl Table<'_> {
 
     fn row(&self, members: &[usize], (name, is_durable): Variable) -> Html {
         let strings = self.strings;
-        let is_whole = self.whole.contains(&name);
+        let is_expanded = self.expanded.contains(&name);
         let cell = |member: &usize| {
-            let note = self.footnote.filter(|_| is_whole).map(|it| it.0.emit((*member, name)));
+            let note = self.footnote.filter(|_| is_expanded).map(|it| it.0.emit((*member, name)));
             cell(strings, self.props, self.before, (*member, name), note)
         };
         html! {
-            <tr key={name} class={is_whole.then_some("state__row--whole")}>
+            <tr key={name} class={is_expanded.then_some("state__row--whole")}>
                 <th scope="row">
-                    <button type="button" aria-expanded={is_whole.to_string()}
-                        onclick={self.unfold.reform(move |_: MouseEvent| name)}><code translate="no">{ name }</code></button>
+                    <button type="button" aria-expanded={is_expanded.to_string()}
+                        onclick={self.toggle_expanded.reform(move |_: MouseEvent| name)}><code translate="no">{ name }</code></button>
                     if is_durable {
                         <span class="state__disk" title={strings.more().on_disk_note}>
                             { icon(Sign::Disk) }

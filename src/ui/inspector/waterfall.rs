@@ -1,5 +1,5 @@
-//! The Waterfall tab: a row for each span of work, under the one that it is a part of, over time; and the
-//! same as a table.
+//! The Waterfall tab, as in distributed tracing: a bar for each span of work, indented below its parent span. A table
+//! repeats the data.
 
 use super::zoom::{self, zoom_buttons};
 use crate::i18n::{Lang, fill};
@@ -18,15 +18,15 @@ use yew::prelude::*;
 const SPANS_MAX: usize = 30;
 /// The size of the diagram in its own units.
 const WIDTH: f64 = 340.0;
-/// Where time begins, beside the words.
+/// The width of the labels, to the left of the time axis.
 const LEFT: f64 = 124.0;
 /// Room above the rows for the times.
 const TOP: f64 = 18.0;
 const ROW: f64 = 22.0;
-/// How far a part is set in, and how many times at most.
+/// The indentation per level of nesting.
 const INDENT: f64 = 10.0;
 const INDENTS_MAX: usize = 4;
-/// A time beyond this part of the axis, in parts per million, ends at its tick.
+/// Beyond this point of the axis, in parts per million, a tick's label is right-aligned so that it fits.
 const NEAR_END_PPM: u32 = 850_000;
 
 /// The properties of [`WaterfallPanel`].
@@ -81,7 +81,7 @@ pub fn WaterfallPanel(props: &Props) -> Html {
                     </clipPath>
                     { ticks(axis, height) }
                     { now_line(axis, props.now, height) }
-                    { for rows.iter().enumerate().map(|(place, row)| view.row(place, row)) }
+                    { for rows.iter().enumerate().map(|(index, row)| view.row(index, row)) }
                 </svg>
                 <details>
                     <summary>{ fill(strings.waterfall_table, &[&rows.len().to_string()]) }</summary>
@@ -92,7 +92,7 @@ pub fn WaterfallPanel(props: &Props) -> Html {
     }
 }
 
-/// The time of this length that ends now, or the first of the run.
+/// The window of length `span` that ends now. Early in a run it starts at zero, since the subtraction saturates.
 fn axis(now: Micros, span: Micros) -> Axis {
     let from = now - span;
     Axis { from, until: from + span }
@@ -125,8 +125,8 @@ fn now_line(axis: Axis, now: Micros, height: f64) -> Html {
     html! { <line class="waterfall__now" x1={x.clone()} x2={x} y1={px(TOP - 4.0)} y2={px(height)} /> }
 }
 
-/// How a span took its time, in words: how long, or that it still lasts.
-fn took(strings: &DiagramStrings, span: &Span) -> String {
+/// The span's duration as text, or a note that it is still open.
+fn duration_text(strings: &DiagramStrings, span: &Span) -> String {
     match span.end {
         Some(end) => (end - span.start).to_string(),
         None => strings.took_open.to_owned(),
@@ -145,10 +145,10 @@ struct View<'a> {
 }
 
 impl View<'_> {
-    fn row(&self, place: usize, row: &SpanRow) -> Html {
+    fn row(&self, index: usize, row: &SpanRow) -> Html {
         let span = &self.spans[row.index];
-        let top = TOP + ROW * place as f64;
-        let is_reached = self.at.map_or(place == 0, |id| id == span.id);
+        let top = TOP + ROW * index as f64;
+        let is_tab_stop = self.at.map_or(index == 0, |id| id == span.id);
         let indent = INDENT * row.depth.min(INDENTS_MAX) as f64;
         let is_local_parent = |other: &Span| Some(other.id) == span.parent && other.node == span.node;
         let words = match self.spans.iter().any(is_local_parent) {
@@ -160,9 +160,9 @@ impl View<'_> {
         let focus = self.set.reform(move |_: FocusEvent| id);
         html! {
             <g key={id.0} id={format!("span-{}", id.0)} {class} role="button"
-                tabindex={if is_reached { "0" } else { "-1" }} aria-label={self.words(span)}
+                tabindex={if is_tab_stop { "0" } else { "-1" }} aria-label={self.words(span)}
                 onclick={self.on.reform(move |_| Command::SeekTime(start))} onfocus={focus}
-                onkeydown={self.on_key(place, start)}>
+                onkeydown={self.on_key(index, start)}>
                 <rect class="span-row__ground" x="0" y={px(top)} width={px(WIDTH)} height={px(ROW)}>
                     <title>{ self.words(span) }</title>
                 </rect>
@@ -174,13 +174,13 @@ impl View<'_> {
 
     /// All about a span, in words.
     fn words(&self, span: &Span) -> String {
-        let (start, took) = (span.start.to_string(), took(self.strings, span));
+        let (start, duration_text) = (span.start.to_string(), duration_text(self.strings, span));
         let template = match (span.end, span.failed) {
             (None, _) => self.strings.span_open,
             (Some(_), true) => self.strings.span_failed,
             (Some(_), false) => self.strings.span_done,
         };
-        let words = fill(template, &[&span.name, &span.words, &start, &took]);
+        let words = fill(template, &[&span.name, &span.words, &start, &duration_text]);
         match span.outcome.as_str() {
             "" => words,
             outcome => fill(self.strings.span_told, &[&words, outcome]),
@@ -188,7 +188,7 @@ impl View<'_> {
     }
 
     /// Enter goes to the start of the span; the arrows go from row to row.
-    fn on_key(&self, place: usize, start: Micros) -> Callback<KeyboardEvent> {
+    fn on_key(&self, index: usize, start: Micros) -> Callback<KeyboardEvent> {
         let on = self.on.clone();
         let id_of = |row: &SpanRow| self.spans[row.index].id;
         let ids: Vec<SpanId> = self.rows.iter().map(id_of).collect();
@@ -196,15 +196,15 @@ impl View<'_> {
             let last = ids.len().saturating_sub(1);
             let wanted = match event.key().as_str() {
                 "Enter" | " " => None,
-                "ArrowDown" => Some((place + 1).min(last)),
-                "ArrowUp" => Some(place.saturating_sub(1)),
+                "ArrowDown" => Some((index + 1).min(last)),
+                "ArrowUp" => Some(index.saturating_sub(1)),
                 "Home" => Some(0),
                 "End" => Some(last),
                 _ => return,
             };
             event.prevent_default();
             event.stop_propagation();
-            match wanted.and_then(|place| ids.get(place)) {
+            match wanted.and_then(|index| ids.get(index)) {
                 Some(id) => focus_row(*id),
                 None => on.emit(Command::SeekTime(start)),
             }
@@ -227,7 +227,7 @@ impl View<'_> {
                             onclick={self.on.reform(move |_| Command::SeekTime(start))}>{ &at }</button>
                     </td>
                     <td ~style={indent}>{ format!("{} {}", span.name, span.words) }</td>
-                    <td>{ took(self.strings, span) }</td>
+                    <td>{ duration_text(self.strings, span) }</td>
                     <td>{ outcome.join(self.strings.comma) }</td>
                 </tr>
             }

@@ -9,15 +9,15 @@ use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 /// The selector for overlays that handle Escape themselves.
-const OVER: &str = "dialog[open], .menu, .dropdown__panel:not([hidden])";
+const OVERLAYS: &str = "dialog[open], .menu, .dropdown__panel:not([hidden])";
 
 /// Whether the view is wide, and the button that changes it. Escape goes back.
 #[hook]
-pub fn use_wide(lang: Lang, asked: usize) -> (bool, Html) {
+pub fn use_wide(lang: Lang, measure_requests: usize) -> (bool, Html) {
     let wide = use_state(|| false);
-    // Each time that the measurements are asked for, since plots need the room.
+    // Widen the view whenever the reader opens the measurements, because plots need the space.
     let opener = wide.setter();
-    use_effect_with(asked, move |asked| _ = (*asked > 0).then(|| opener.set(true)));
+    use_effect_with(measure_requests, move |measure_requests| _ = (*measure_requests > 0).then(|| opener.set(true)));
     {
         let setter = wide.setter();
         use_effect_with(*wide, move |is_wide| {
@@ -27,10 +27,10 @@ pub fn use_wide(lang: Lang, asked: usize) -> (bool, Html) {
     }
     let strings = DiagramStrings::of(lang);
     let (is_wide, setter) = (*wide, wide.setter());
-    let words = if is_wide { strings.wide_off } else { strings.wide_on };
+    let label = if is_wide { strings.wide_off } else { strings.wide_on };
     let button = html! {
         <button type="button" class="btn btn--small wide" data-role="wide"
-            onclick={move |_: MouseEvent| setter.set(!is_wide)}>{ words }</button>
+            onclick={move |_: MouseEvent| setter.set(!is_wide)}>{ label }</button>
     };
     (is_wide, button)
 }
@@ -42,7 +42,7 @@ fn escape(leave: impl Fn() + 'static) -> Option<EventListener> {
     let options = EventListenerOptions::run_in_capture_phase();
     Some(EventListener::new_with_options(&window, "keydown", options, move |event| {
         let is_escape = event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape");
-        if is_escape && matches!(document.query_selector(OVER), Ok(None)) {
+        if is_escape && matches!(document.query_selector(OVERLAYS), Ok(None)) {
             leave();
         }
     }))

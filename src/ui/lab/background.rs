@@ -1,4 +1,7 @@
-//! Work in threads of its own, so that the page loses no frame however long it takes.
+//! Runs long jobs in Web Workers ("threads"), so that the page stays responsive.
+//!
+//! The page sends a [`Task`], and the worker replies with [`Said`] messages. A *hunt* is a search for a run that
+//! violates a property: first under random faults, then through every schedule within given bounds.
 
 use super::thread::{Part, Thread, Word};
 use super::worker_pool;
@@ -16,7 +19,7 @@ use std::rc::Rc;
 pub enum Task {
     /// Trials of an experiment.
     Trials(Trials),
-    /// A failure.
+    /// A failure search.
     Hunt(Hunt),
     /// Checks whether a run's history is linearizable: the lesson, the run as the value of `run=`, the number of
     /// configurations to explore per key, and the language tag for the result.
@@ -29,8 +32,8 @@ pub enum Task {
 
 /// Trials of an experiment.
 #[derive(Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Trials {
-    /// The lesson.
     pub lesson: String,
     /// The name of the experiment.
     pub experiment: String,
@@ -40,14 +43,14 @@ pub struct Trials {
     pub seed: u64,
     /// How many trials every point gets.
     pub trials: u32,
-    /// How many of them, in their order, are done.
+    /// The number of trials that are already done, and are skipped.
     pub done: u64,
 }
 
 /// Where to look for a failure, and how long.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Hunt {
-    /// The lesson.
     pub lesson: String,
     /// The run as the value of `run=`.
     pub link: String,
@@ -61,9 +64,9 @@ pub struct Hunt {
     pub disk_faults: Vec<DiskFault>,
     /// The bounds of the exhaustive search.
     pub budgets: Budgets,
-    /// At how many states that ends.
+    /// The exhaustive search stops after this many states.
     pub states_max: u64,
-    /// After how many seconds.
+    /// The time limit of the whole search.
     pub seconds_max: u32,
     /// Whether to skip random faults and also search for *sometimes* properties.
     pub is_every: bool,
@@ -84,22 +87,22 @@ pub enum Said {
     Linear(Result<Linearity, Unjudged>),
     /// A batch of grades, in submission order.
     Graded(Vec<Grade>),
-    /// News of a recorded history. Only the chunk of the pages knows the encoding, which keeps the lab small.
+    /// Progress or the result of checking a recorded history. Only the chunk `pages` can decode it.
     History(Vec<u8>),
 }
 
 /// The result of an exhaustive search.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Explored {
-    /// How many states differ.
+    /// The number of distinct states visited.
     pub states: u64,
-    /// The fewest actions to the farthest.
+    /// The length of the shortest path to the deepest state.
     pub depth: u32,
     /// Why it stopped.
     pub end: End,
     /// Each property checked: its name, whether it is an *always* property, and the path found, if any.
     pub properties: Vec<(String, bool, Option<Way>)>,
-    /// The properties that were not claimed in some state.
+    /// The properties whose assumptions did not hold in some state.
     pub unclaimed: Vec<String>,
 }
 
@@ -118,14 +121,14 @@ pub enum End {
     Time,
 }
 
-/// The shortest way to a state.
+/// The shortest path to a state.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Way {
-    /// How many things happen on it.
+    /// The path's length.
     pub actions: u32,
     /// A description of the final state.
     pub why: Text,
-    /// The run as the value of `run=`, when one holds it.
+    /// The run as the value of `run=`, if it fits into a link.
     pub link: Option<String>,
 }
 
@@ -135,7 +138,7 @@ impl Task {
         Self::Linear(lesson.to_owned(), link, limit, lang.tag().to_owned())
     }
 
-    /// The order to do a part of it.
+    /// Encodes the request for a worker to do `part` of this task.
     pub(super) fn order(&self, part: Part) -> Option<Vec<u8>> {
         postcard::to_allocvec(&(self, part)).ok()
     }
@@ -146,7 +149,7 @@ pub const FAILED: bool = false;
 /// A thread's last message, once its task is complete.
 pub const DONE: bool = true;
 
-/// Threads at work on a task; dropped, they end.
+/// The workers that run a task. Dropping this terminates them.
 pub struct Background {
     _threads: Rc<RefCell<Vec<Thread>>>,
 }
@@ -154,20 +157,20 @@ pub struct Background {
 impl Background {
     /// Starts a thread, or several for the random runs of a hunt. `None` where the browser gives none. `on_error` is
     /// called when a thread fails to start, lacks a chunk, or stops responding.
-    pub fn start(task: &Task, on_said: impl Fn(Said) + 'static, on_error: impl Fn() + 'static) -> Option<Self> {
-        Self::started(task, Box::new(on_said), Rc::new(on_error))
+    pub fn start(task: &Task, on_reply: impl Fn(Said) + 'static, on_error: impl Fn() + 'static) -> Option<Self> {
+        Self::start_boxed(task, Box::new(on_reply), Rc::new(on_error))
     }
 
-    fn started(task: &Task, on_said: Box<dyn Fn(Said)>, on_error: Rc<dyn Fn()>) -> Option<Self> {
+    fn start_boxed(task: &Task, on_reply: Box<dyn Fn(Said)>, on_error: Rc<dyn Fn()>) -> Option<Self> {
         let _threads = match task {
-            Task::Hunt(hunt) if worker_pool::size(hunt) > 1 => worker_pool::start(hunt, on_said, &on_error)?,
+            Task::Hunt(hunt) if worker_pool::size(hunt) > 1 => worker_pool::start(hunt, on_reply, &on_error)?,
             _ => {
-                let on_word = Box::new(move |word| {
-                    if let Word::Said(said) = word {
-                        on_said(said);
+                let on_message = Box::new(move |message| {
+                    if let Word::Said(reply) = message {
+                        on_reply(reply);
                     }
                 });
-                let thread = Thread::start(&task.order(Part::Whole)?, on_word, on_error)?;
+                let thread = Thread::start(&task.order(Part::Whole)?, on_message, on_error)?;
                 Rc::new(RefCell::new(vec![thread]))
             }
         };

@@ -1,5 +1,7 @@
-//! The Build tab: a rule of the lesson as lines to choose from. The protocol runs with exactly the chosen lines, under
-//! random faults; a rule that holds, and has no line too many, solves its task.
+//! The Build tab, in which the reader assembles one of the protocol's rules by ticking lines from a list.
+//!
+//! A failure search (`Hunt`) then tests the protocol with exactly those lines (`Built`) under random faults. The task
+//! is solved if the search finds nothing and the lines are the right ones, with no redundant line among them.
 
 use super::background::{Background, Hunt, Said, Task};
 use super::kept::PerLesson;
@@ -19,7 +21,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// After how many seconds a try ends.
+/// The time limit of an attempt.
 const SECONDS_MAX: u32 = 120;
 
 thread_local! {
@@ -28,30 +30,30 @@ thread_local! {
 }
 
 /// The result of testing the chosen lines.
-enum End {
+enum Outcome {
     /// Nothing broke in this many runs.
     Held(u32),
     /// Something broke after this many runs.
     Broke(u32, Box<HuntFind>),
-    /// The browser starts no threads, or has lost the way to the site.
+    /// The worker could not be started, or could not fetch its code.
     NoThread,
 }
 
 /// The reader's choices, the running job and its result.
 #[derive(Default)]
 struct Controller {
-    /// The rule that is shown, by its place.
+    /// The index of the rule that is shown.
     shown: usize,
-    /// The lines that were chosen of each rule.
+    /// For each rule, a bit mask of the chosen lines.
     chosen: Vec<u32>,
     work: Option<Background>,
     runs: u32,
-    end: Option<End>,
+    end: Option<Outcome>,
     redraw: Option<Callback<()>>,
-    /// True until the end was brought into view.
-    is_new: bool,
+    /// True until the result has been scrolled into view.
+    needs_scroll: bool,
     /// The number of attempts so far, used to ignore late messages from earlier ones.
-    tries: u32,
+    attempts: u32,
 }
 
 impl Controller {
@@ -63,7 +65,7 @@ impl Controller {
 
     /// Shows the rule that the reader asked for. Any lines passed with it belong to the current run, so someone else
     /// may have chosen them.
-    fn turn_to(&mut self, rules: &'static [Rule], rule: &str) {
+    fn show_rule(&mut self, rules: &'static [Rule], rule: &str) {
         let (id, has_lines) = match rule.split_once(':') {
             Some((id, _)) => (id, true),
             None => (rule, false),
@@ -72,19 +74,19 @@ impl Controller {
             return;
         };
         if asked != self.shown {
-            self.forget();
+            self.discard_result();
             self.shown = asked;
         }
         let built = Built::parse(rules, rule).filter(|_| has_lines);
         if let Some(built) = built.filter(|built| built.chosen != self.chosen[asked]) {
-            self.forget();
+            self.discard_result();
             self.chosen[asked] = built.chosen;
         }
     }
 
     /// Discards the result, which applies to a different choice of lines.
-    fn forget(&mut self) {
-        self.tries += 1;
+    fn discard_result(&mut self) {
+        self.attempts += 1;
         self.work = None;
         self.runs = 0;
         self.end = None;
@@ -93,10 +95,9 @@ impl Controller {
 
 /// The properties of [`Build`].
 #[derive(PartialEq, Properties)]
+#[allow(missing_docs)]
 pub struct Props {
-    /// The lesson.
     pub lesson: &'static str,
-    /// Its prose.
     pub prose: Prose,
     /// The rule to begin with, perhaps with lines (see [`Built::word`]); empty for the first.
     pub rule: AttrValue,
@@ -112,11 +113,11 @@ pub struct Props {
 
 /// The tab's messages.
 pub enum Msg {
-    /// The rule at that place is to be shown.
+    /// Show the rule at this index.
     Show(usize),
-    /// The line at that place is chosen, or not any more.
+    /// Toggle the line at this index.
     Choose(usize),
-    /// The lines are to be tried, or the try is to end.
+    /// Start an attempt, or stop the running one.
     Try,
     /// There is something new to show.
     Redraw,
@@ -139,7 +140,7 @@ impl Component for Build {
             let mut controller = controller.borrow_mut();
             controller.redraw = Some(ctx.link().callback(|()| Msg::Redraw));
             controller.chosen.resize(rules.len(), 0);
-            controller.turn_to(rules, rule);
+            controller.show_rule(rules, rule);
         }
         Self { controller }
     }
@@ -149,20 +150,20 @@ impl Component for Build {
         match msg {
             Msg::Redraw => {}
             Msg::Show(rule) => {
-                controller.forget();
+                controller.discard_result();
                 controller.shown = rule;
             }
             Msg::Choose(line) => {
-                controller.forget();
+                controller.discard_result();
                 let shown = controller.shown;
                 if let Some(chosen) = controller.chosen.get_mut(shown) {
                     *chosen ^= 1 << line;
                 }
             }
-            Msg::Try if controller.work.is_some() => controller.forget(),
+            Msg::Try if controller.work.is_some() => controller.discard_result(),
             Msg::Try => {
                 drop(controller);
-                begin(&self.controller, ctx.props());
+                start_attempt(&self.controller, ctx.props());
             }
         }
         true
@@ -170,7 +171,7 @@ impl Component for Build {
 
     /// The result of an attempt appears below the lines, possibly off screen.
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        if core::mem::take(&mut self.controller.borrow_mut().is_new) {
+        if core::mem::take(&mut self.controller.borrow_mut().needs_scroll) {
             come_to(".build__end");
         }
     }
@@ -184,21 +185,21 @@ impl Component for Build {
         let Some(built) = controller.built(rules) else {
             return Html::default();
         };
-        let words = LabStrings::of(props.lang);
+        let strings = LabStrings::of(props.lang);
         let is_working = controller.work.is_some();
         let press = ctx.link().callback(|_: MouseEvent| Msg::Try);
         html! {
             <div class="build" data-role="build" data-rule={built.rule.id} data-state={state(&controller)}>
-                { choice(ctx, rules, built.rule) }
+                { rule_buttons(ctx, rules, built.rule) }
                 { lines(ctx, built) }
                 <div class="build__press">
                     <button type="button" class="btn btn--primary" data-role="build-try" onclick={press}>
-                        { if is_working { words.search_stop } else { words.build_try } }
+                        { if is_working { strings.search_stop } else { strings.build_try } }
                     </button>
                     { hand_in(props, built) }
                 </div>
                 if is_working {
-                    <p role="status">{ fill(words.build_trying, &[&controller.runs.to_string(), &BUILT_RUNS.to_string()]) }</p>
+                    <p role="status">{ fill(strings.build_trying, &[&controller.runs.to_string(), &BUILT_RUNS.to_string()]) }</p>
                 }
                 if let Some(end) = &controller.end {
                     { result(props, built, end) }
@@ -216,39 +217,39 @@ fn hand_in(props: &Props, built: Built) -> Html {
         return Html::default();
     }
     let press = props.hand_in.reform(move |_: MouseEvent| built.rule.id);
-    let words = MoreStrings::of(props.lang).hand_in_open;
-    html! { <button type="button" class="btn" data-role="hand-in" onclick={press}>{ words }</button> }
+    let label = MoreStrings::of(props.lang).hand_in_open;
+    html! { <button type="button" class="btn" data-role="hand-in" onclick={press}>{ label }</button> }
 }
 
-/// For tests, which wait for it.
+/// The value of `data-state`, which browser tests wait on.
 fn state(controller: &Controller) -> &'static str {
     match (&controller.work, &controller.end) {
         (Some(_), _) => "working",
         (None, None) => "idle",
-        (None, Some(End::Held(_))) => "held",
-        (None, Some(End::Broke(..))) => "broke",
-        (None, Some(End::NoThread)) => "no-thread",
+        (None, Some(Outcome::Held(_))) => "held",
+        (None, Some(Outcome::Broke(..))) => "broke",
+        (None, Some(Outcome::NoThread)) => "no-thread",
     }
 }
 
 /// The rules of the lesson, where there are several.
-fn choice(ctx: &Context<Build>, rules: &'static [Rule], shown: &Rule) -> Html {
+fn rule_buttons(ctx: &Context<Build>, rules: &'static [Rule], shown: &Rule) -> Html {
     let Props { lesson, prose, rules: open, lang, .. } = ctx.props();
     if rules.len() < 2 {
         return Html::default();
     }
     let solved = solved_before(lesson);
-    let all = rules.iter().enumerate().filter_map(|(place, rule)| {
+    let all = rules.iter().enumerate().filter_map(|(index, rule)| {
         let task = built_task(rule.id);
-        let (known, is_shown) = (solved.iter().any(|one| one.id == task), rule.id == shown.id);
+        let (is_solved, is_shown) = (solved.iter().any(|one| one.id == task), rule.id == shown.id);
         if !is_shown && !open.contains(&rule.id) {
             return None;
         }
-        let press = ctx.link().callback(move |_: MouseEvent| Msg::Show(place));
+        let press = ctx.link().callback(move |_: MouseEvent| Msg::Show(index));
         Some(html! {
             <button type="button" class="btn" data-rule={rule.id} aria-pressed={is_shown.to_string()} onclick={press}>
                 { prose.title(&format!("task.{task}")) }
-                if known { { light(Strings::of(*lang), true) } }
+                if is_solved { { light(Strings::of(*lang), true) } }
             </button>
         })
     });
@@ -260,12 +261,12 @@ fn lines(ctx: &Context<Build>, built: Built) -> Html {
     let Props { prose, lang, .. } = ctx.props();
     let about = prose.get(&format!("task.{}", built_task(built.rule.id)));
     let (title, html) = about.unwrap_or_default();
-    let all = built.rule.lines.iter().enumerate().map(|(place, line)| {
-        let change = ctx.link().callback(move |_: Event| Msg::Choose(place));
+    let all = built.rule.lines.iter().enumerate().map(|(index, line)| {
+        let change = ctx.link().callback(move |_: Event| Msg::Choose(index));
         html! {
             <label key={line.id} class="check build__line">
-                <input type="checkbox" data-line={line.id} checked={built.has(place)} onchange={change} />
-                <span>{ prose.title(&line_words(built.rule, line.id)) }</span>
+                <input type="checkbox" data-line={line.id} checked={built.has(index)} onchange={change} />
+                <span>{ prose.title(&line_section_id(built.rule, line.id)) }</span>
             </label>
         }
     });
@@ -279,26 +280,27 @@ fn lines(ctx: &Context<Build>, built: Built) -> Html {
     }
 }
 
-/// The section of the prose with the words of a line.
-fn line_words(rule: &Rule, line: &str) -> String {
+/// The id of the prose section that describes a line.
+fn line_section_id(rule: &Rule, line: &str) -> String {
     format!("build.{}.{line}", rule.id)
 }
 
 /// The result for the chosen lines, without revealing which line would have fixed the rule.
-fn result(props: &Props, built: Built, end: &End) -> Html {
-    let words = LabStrings::of(props.lang);
-    let (good, said) = match end {
-        End::NoThread => {
-            return html! { <p class="notice notice--bad" role="alert">{ words.search_no_thread }</p> };
+fn result(props: &Props, built: Built, end: &Outcome) -> Html {
+    let strings = LabStrings::of(props.lang);
+    let (good, text) = match end {
+        Outcome::NoThread => {
+            return html! { <p class="notice notice--bad" role="alert">{ strings.search_no_thread }</p> };
         }
-        End::Broke(runs, find) => return broke(props, *runs, find),
-        End::Held(runs) => {
+        Outcome::Broke(runs, find) => return failure_report(props, *runs, find),
+        Outcome::Held(runs) => {
             let runs = runs.to_string();
+            // `idle` counts the redundant lines. It is `None` if the rule is wrong, although the search found nothing.
             match built.idle() {
-                Some(0) => (true, fill(words.build_held, &[&runs])),
-                Some(1) => (false, fill(words.build_idle_one, &[&runs])),
-                Some(idle) => (false, fill(words.build_idle, &[&runs, &idle.to_string()])),
-                None => (false, fill(words.build_doubt, &[&runs])),
+                Some(0) => (true, fill(strings.build_held, &[&runs])),
+                Some(1) => (false, fill(strings.build_idle_one, &[&runs])),
+                Some(idle) => (false, fill(strings.build_idle, &[&runs, &idle.to_string()])),
+                None => (false, fill(strings.build_doubt, &[&runs])),
             }
         }
     };
@@ -308,9 +310,9 @@ fn result(props: &Props, built: Built, end: &End) -> Html {
     };
     html! {
         <div class="build__end" tabindex="-1">
-            <p class={classes!("check-row__light", class)} role="status">{ icon(sign) }<span>{ said }</span></p>
+            <p class={classes!("check-row__light", class)} role="status">{ icon(sign) }<span>{ text }</span></p>
             if good {
-                <h3>{ words.build_why }</h3>
+                <h3>{ strings.build_why }</h3>
                 <dl>{ for built.rule.lines.iter().map(|line| reason(props, built.rule, line.id)) }</dl>
             }
         </div>
@@ -319,25 +321,25 @@ fn result(props: &Props, built: Built, end: &End) -> Html {
 
 /// Explains why a line is needed, or why it is wrong.
 fn reason(props: &Props, rule: &Rule, line: &str) -> Html {
-    let (title, html) = props.prose.get(&line_words(rule, line)).unwrap_or_default();
+    let (title, html) = props.prose.get(&line_section_id(rule, line)).unwrap_or_default();
     html! { <><dt>{ title }</dt><dd>{ prose_text(html) }</dd></> }
 }
 
-fn broke(props: &Props, runs: u32, find: &HuntFind) -> Html {
-    let words = LabStrings::of(props.lang);
-    let links = [find.smallest.as_ref().map(|small| &small.2), find.link.as_ref()];
+fn failure_report(props: &Props, runs: u32, find: &HuntFind) -> Html {
+    let strings = LabStrings::of(props.lang);
+    let links = [find.smallest.as_ref().map(|(_, _, link)| link), find.link.as_ref()];
     let play = links.into_iter().flatten().next().map(|link| {
         let route = LessonRoute {
             run: Some(link.clone()),
             overdue: Some(find.property.clone()),
             ..LessonRoute::start(props.lesson)
         };
-        html! { <a class="btn" data-role="build-play" href={route.hash()}>{ words.build_play }</a> }
+        html! { <a class="btn" data-role="build-play" href={route.hash()}>{ strings.build_play }</a> }
     });
     html! {
         <div class="build__end" tabindex="-1">
             <p class="check-row__light check-row--bad" role="status">
-                { icon(Sign::Violated) }<span>{ fill(words.build_broke, &[&runs.to_string()]) }</span>
+                { icon(Sign::Violated) }<span>{ fill(strings.build_broke, &[&runs.to_string()]) }</span>
             </p>
             <p>{ find.why.get(props.lang) }</p>
             { play }
@@ -366,16 +368,16 @@ fn hunt(entry: &'static Entry, built: Built) -> Option<Hunt> {
 
 /// One attempt. Its messages are ignored once the next attempt starts or a line changes.
 #[derive(Clone)]
-struct Trial {
+struct Attempt {
     controller: Rc<RefCell<Controller>>,
     number: u32,
 }
 
-impl Trial {
-    fn tell(&self, change: impl FnOnce(&mut Controller)) {
+impl Attempt {
+    fn update_if_current(&self, change: impl FnOnce(&mut Controller)) {
         let redraw = {
             let mut controller = self.controller.borrow_mut();
-            if controller.tries != self.number {
+            if controller.attempts != self.number {
                 return;
             }
             change(&mut controller);
@@ -386,17 +388,17 @@ impl Trial {
         }
     }
 
-    fn end(&self, end: End) {
-        self.tell(|controller| {
+    fn end(&self, end: Outcome) {
+        self.update_if_current(|controller| {
             controller.work = None;
             controller.end = Some(end);
-            controller.is_new = true;
+            controller.needs_scroll = true;
         });
     }
 }
 
 /// Begins to try the lines.
-fn begin(controller: &Rc<RefCell<Controller>>, props: &Props) {
+fn start_attempt(controller: &Rc<RefCell<Controller>>, props: &Props) {
     let Some(entry) = chunks::entry(props.lesson) else {
         return;
     };
@@ -404,36 +406,38 @@ fn begin(controller: &Rc<RefCell<Controller>>, props: &Props) {
     let Some((built, hunt)) = built.and_then(|built| Some((built, hunt(entry, built)?))) else {
         return;
     };
-    controller.borrow_mut().forget();
-    let trial = Trial { controller: controller.clone(), number: controller.borrow().tries };
+    controller.borrow_mut().discard_result();
+    let attempt = Attempt { controller: controller.clone(), number: controller.borrow().attempts };
     let title = props.prose.title(&format!("task.{}", built_task(built.rule.id)));
-    let (lost, say) = (trial.clone(), props.say.clone());
+    let (failed_attempt, say) = (attempt.clone(), props.say.clone());
     let background = Background::start(
         &Task::Hunt(hunt),
-        move |said| match said {
-            Said::Hunting(HuntProgress::Random(runs, _)) => trial.tell(|controller| controller.runs = runs),
-            Said::Hunted(Some(report)) => trial.end(match report.end {
-                HuntEnd::Found(find) => End::Broke(report.runs, find),
+        move |reply| match reply {
+            Said::Hunting(HuntProgress::Random(runs, _)) => {
+                attempt.update_if_current(|controller| controller.runs = runs)
+            }
+            Said::Hunted(Some(report)) => attempt.end(match report.end {
+                HuntEnd::Found(find) => Outcome::Broke(report.runs, find),
                 HuntEnd::Nothing | HuntEnd::BrokenAlready => {
-                    if built.idle() == Some(0) && prove(entry, built) {
+                    if built.idle() == Some(0) && save_solution(entry, built) {
                         say.emit(title.to_string());
                     }
-                    End::Held(report.runs)
+                    Outcome::Held(report.runs)
                 }
             }),
             _ => {}
         },
-        move || lost.end(End::NoThread),
+        move || failed_attempt.end(Outcome::NoThread),
     );
     let mut controller = controller.borrow_mut();
     match background {
         Some(background) => controller.work = Some(background),
-        None => controller.end = Some(End::NoThread),
+        None => controller.end = Some(Outcome::NoThread),
     }
 }
 
-/// Solves the task in a run that shows progress, and keeps that run. False when the task was solved before.
-fn prove(entry: &'static Entry, built: Built) -> bool {
+/// Makes and saves a run that solves the task with this rule, for handing in. Returns whether the task is newly solved.
+fn save_solution(entry: &'static Entry, built: Built) -> bool {
     let Some((task, link)) = proof_with(entry, built, enrolment::seed) else {
         return false;
     };

@@ -1,4 +1,4 @@
-//! The Measure tab with all that it needs: the lesson's experiments, and its words about them.
+//! Supplies the Measure tab with the lesson's experiments, their prose, and the results so far.
 
 use super::kept::PerLesson;
 use super::measure_panel::{Bench, Experiments, MeasurePanel};
@@ -15,8 +15,8 @@ thread_local! {
 
 /// The properties of [`Measure`].
 #[derive(PartialEq, Properties)]
+#[allow(missing_docs)]
 pub struct Props {
-    /// The lesson.
     pub lesson: &'static str,
     /// The reader's language.
     pub lang: Lang,
@@ -32,6 +32,7 @@ pub fn Measure(props: &Props) -> Html {
         use_effect_with((lesson, lang), move |_| {
             prose.set(texts::known(lesson, lang));
             spawn_local(async move {
+                // The prose comes in two parts: the opening (`false`), and the rest (`true`), which is added to it.
                 if texts::known(lesson, lang).is_none() {
                     texts::fetch(lesson, lang, false).await;
                 }

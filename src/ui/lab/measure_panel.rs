@@ -1,7 +1,6 @@
 //! The Measure tab: an experiment, its parameters, and its trial results alongside the formulas.
 //!
-//! Trials run in a thread of their own, or where there is none in slices of a frame, so that the
-//! page stays at hand while they do.
+//! Trials run in a worker thread. If none can be started, they run for a few milliseconds of each animation frame.
 
 use super::plot::{figure, key, numbers};
 use crate::i18n::{Lang, fill};
@@ -34,7 +33,7 @@ const SEED: u64 = 1;
 #[derive(Copy, Clone)]
 pub struct Experiments(pub &'static [Experiment]);
 
-/// They are fixed, so the same place is the same list.
+/// The lists are static, so comparing their addresses is enough.
 impl PartialEq for Experiments {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self.0, other.0)
@@ -43,7 +42,7 @@ impl PartialEq for Experiments {
 
 /// The settings and measurements, preserved while the tab is closed.
 #[derive(Clone, Default)]
-pub struct Bench(Rc<RefCell<Labs>>);
+pub struct Bench(Rc<RefCell<BenchState>>);
 
 impl PartialEq for Bench {
     fn eq(&self, other: &Self) -> bool {
@@ -53,23 +52,23 @@ impl PartialEq for Bench {
 
 /// Which experiment is shown, and how far each is.
 #[derive(Default)]
-struct Labs {
+struct BenchState {
     chosen: usize,
-    labs: Vec<Lab>,
+    experiments: Vec<ExperimentState>,
 }
 
 /// One experiment on the page.
-struct Lab {
+struct ExperimentState {
     run: Measurement,
     running: bool,
     /// The field that was refused, by its key.
     refused: Option<&'static str>,
 }
 
-const TRIALS: &str = "trials";
+const TRIALS_KEY: &str = "trials";
 const SEED_KEY: &str = "seed";
 
-impl Lab {
+impl ExperimentState {
     fn new(experiment: &'static Experiment) -> Self {
         let params = Params::defaults(experiment.params);
         Self { run: Measurement::new(experiment, params, SEED, experiment.trials), running: false, refused: None }
@@ -84,7 +83,7 @@ impl Lab {
         }
     }
 
-    /// The run's current settings.
+    /// The current parameters, seed and number of trials.
     fn setting(&self) -> (Params, u64, u32) {
         (self.run.params().clone(), self.run.seed(), self.run.trials())
     }
@@ -138,7 +137,7 @@ pub enum Msg {
     Stop,
     /// The next trial results from the thread with this number.
     Values(u32, Vec<Option<f64>>),
-    /// That thread could not be started.
+    /// The thread with this number failed, so the page runs the trials itself.
     Alone(u32),
 }
 
@@ -147,7 +146,7 @@ pub struct MeasurePanel {
     frames: Frames,
     drawn_at_ms: f64,
     background: Option<Background>,
-    /// The number of the last thread: others may still be heard of.
+    /// The number of the latest thread, used to ignore late messages from earlier ones.
     thread: u32,
 }
 
@@ -157,9 +156,9 @@ impl Component for MeasurePanel {
 
     fn create(ctx: &Context<Self>) -> Self {
         let props = ctx.props();
-        let mut labs = props.bench.0.borrow_mut();
-        if labs.labs.is_empty() {
-            labs.labs = props.experiments.0.iter().map(Lab::new).collect();
+        let mut bench = props.bench.0.borrow_mut();
+        if bench.experiments.is_empty() {
+            bench.experiments = props.experiments.0.iter().map(ExperimentState::new).collect();
         }
         let link = ctx.link().clone();
         let mut panel = Self {
@@ -169,49 +168,49 @@ impl Component for MeasurePanel {
             thread: 0,
         };
         // The tab was closed while trials ran: they go on.
-        if labs.labs[labs.chosen].running {
-            panel.start(ctx, &labs.labs[labs.chosen]);
+        if bench.experiments[bench.chosen].running {
+            panel.start(ctx, &bench.experiments[bench.chosen]);
         }
         panel
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let mut labs = ctx.props().bench.0.borrow_mut();
-        let chosen = labs.chosen;
-        let lab = &mut labs.labs[chosen];
-        let (params, seed, trials) = lab.setting();
+        let mut bench = ctx.props().bench.0.borrow_mut();
+        let chosen = bench.chosen;
+        let state = &mut bench.experiments[chosen];
+        let (params, seed, trials) = state.setting();
         match msg {
-            Msg::Frame(frame_ms) => return self.slice(lab, frame_ms),
+            Msg::Frame(frame_ms) => return self.run_for_one_frame(state, frame_ms),
             Msg::Choose(index) => {
-                lab.running = false;
-                labs.chosen = index;
+                state.running = false;
+                bench.chosen = index;
             }
             Msg::Param(key, value) => {
-                let specs = lab.run.experiment().params;
+                let specs = state.run.experiment().params;
                 let params = value.and_then(|value| params.with(specs, key, value).ok());
-                lab.change(key, params.map(|params| (params, seed, trials)));
+                state.change(key, params.map(|params| (params, seed, trials)));
             }
             Msg::Trials(text) => {
-                let most = lab.trials_max();
-                let trials = text.trim().parse().ok().filter(|n| (1..=most).contains(n));
-                lab.change(TRIALS, trials.map(|trials| (params, seed, trials)));
+                let trials_max = state.trials_max();
+                let trials = text.trim().parse().ok().filter(|n| (1..=trials_max).contains(n));
+                state.change(TRIALS_KEY, trials.map(|trials| (params, seed, trials)));
             }
             Msg::Seed(text) => {
                 let seed = text.trim().parse().ok();
-                lab.change(SEED_KEY, seed.map(|seed| (params, seed, trials)));
+                state.change(SEED_KEY, seed.map(|seed| (params, seed, trials)));
             }
             Msg::Run => {
-                if lab.run.is_done() {
-                    lab.change("", Some((params, seed, trials)));
+                if state.run.is_done() {
+                    state.change("", Some((params, seed, trials)));
                 }
-                lab.running = true;
-                self.start(ctx, lab);
+                state.running = true;
+                self.start(ctx, state);
                 return true;
             }
-            Msg::Stop => lab.running = false,
-            Msg::Values(thread, values) => return self.take(lab, thread, &values),
+            Msg::Stop => state.running = false,
+            Msg::Values(thread, values) => return self.record_results(state, thread, &values),
             Msg::Alone(thread) => {
-                if thread == self.thread && lab.running {
+                if thread == self.thread && state.running {
                     self.background = None;
                     self.frames.start();
                 }
@@ -223,64 +222,64 @@ impl Component for MeasurePanel {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let labs = ctx.props().bench.0.borrow();
-        let (lab, lang) = (&labs.labs[labs.chosen], ctx.props().lang);
+        let bench = ctx.props().bench.0.borrow();
+        let (state, lang) = (&bench.experiments[bench.chosen], ctx.props().lang);
         let strings = LabStrings::of(lang);
-        let experiment = lab.run.experiment();
-        let said = ctx.props().prose.and_then(|prose| prose.get(&format!("experiment.{}", experiment.id)));
+        let experiment = state.run.experiment();
+        let description = ctx.props().prose.and_then(|prose| prose.get(&format!("experiment.{}", experiment.id)));
         // The first paragraph answers the question that the title asks.
-        let said = said.map(|(question, html)| {
-            let (finding, more) = html.split_at(html.find("</p>").map_or(0, |at| at + 4));
+        let description = description.map(|(question, html)| {
+            let (finding, more) = html.split_at(html.find("</p>").map_or(0, |at| at + "</p>".len()));
             (question, finding, more)
         });
         html! {
-            <div class="measure" data-role="measure" data-done={lab.run.done().to_string()}
-                data-total={lab.run.total().to_string()} data-running={lab.running.to_string()}>
-                { choice(ctx, labs.chosen, lang) }
+            <div class="measure" data-role="measure" data-done={state.run.done().to_string()}
+                data-total={state.run.total().to_string()} data-running={state.running.to_string()}>
+                { experiment_select(ctx, bench.chosen, lang) }
                 <figure class="measure__figure">
-                    if let Some((question, finding, _)) = said {
+                    if let Some((question, finding, _)) = description {
                         <figcaption><h2>{ question }</h2>{ prose_text(finding) }</figcaption>
                     }
-                    { figure(&lab.run, lang) }
+                    { figure(&state.run, lang) }
                 </figure>
-                if lab.run.done() == 0 && experiment.theory.is_empty() {
+                if state.run.done() == 0 && experiment.theory.is_empty() {
                     <p class="quiet">{ strings.measure_empty }</p>
                 }
-                { controls(ctx, lab, strings) }
-                { key(&lab.run, lang) }
-                { settings(ctx, lab, lang) }
-                { numbers(&lab.run, lang) }
-                if let Some((.., more)) = said {
+                { controls(ctx, state, strings) }
+                { key(&state.run, lang) }
+                { settings(ctx, state, lang) }
+                { numbers(&state.run, lang) }
+                if let Some((.., more)) = description {
                     { prose_text(more) }
                 }
                 <p class="quiet">{ strings.measure_command }</p>
-                <pre translate="no" class="measure__command"><code translate="no">{ lab.command() }</code></pre>
+                <pre translate="no" class="measure__command"><code translate="no">{ state.command() }</code></pre>
             </div>
         }
     }
 }
 
 impl MeasurePanel {
-    /// Has trials run: in a thread of their own if there is one to be had.
-    fn start(&mut self, ctx: &Context<Self>, lab: &Lab) {
+    /// Starts the trials: in a worker thread if possible, and otherwise in animation frames.
+    fn start(&mut self, ctx: &Context<Self>, state: &ExperimentState) {
         self.thread += 1;
         let (thread, link) = (self.thread, ctx.link().clone());
         let failed = link.clone();
-        let experiment = lab.run.experiment();
-        let has_it = |entry: &&Entry| (entry.experiments)().iter().any(|of| of.id == experiment.id);
-        let lesson = chunks::entries().find(has_it);
+        let experiment = state.run.experiment();
+        let has_experiment = |entry: &&Entry| (entry.experiments)().iter().any(|other| other.id == experiment.id);
+        let lesson = chunks::entries().find(has_experiment);
         let task = Task::Trials(Trials {
             lesson: lesson.map_or("", |entry| entry.about.id).to_owned(),
             experiment: experiment.id.to_owned(),
-            params: lab.run.params().clone(),
-            seed: lab.run.seed(),
-            trials: lab.run.trials(),
-            done: lab.run.done(),
+            params: state.run.params().clone(),
+            seed: state.run.seed(),
+            trials: state.run.trials(),
+            done: state.run.done(),
         });
         self.background = Background::start(
             &task,
-            move |said| {
-                if let Said::Values(values) = said {
+            move |reply| {
+                if let Said::Values(values) = reply {
                     link.send_message(Msg::Values(thread, values));
                 }
             },
@@ -297,28 +296,28 @@ impl MeasurePanel {
     }
 
     /// Records the next trial results. Returns true if the plot needs redrawing.
-    fn take(&mut self, lab: &mut Lab, thread: u32, values: &[Option<f64>]) -> bool {
-        if thread != self.thread || !lab.running {
+    fn record_results(&mut self, state: &mut ExperimentState, thread: u32, values: &[Option<f64>]) -> bool {
+        if thread != self.thread || !state.running {
             return false;
         }
         for value in values {
-            if let Some(trial) = lab.run.next_trial() {
-                lab.run.put(&trial, *value);
+            if let Some(trial) = state.run.next_trial() {
+                state.run.put(&trial, *value);
             }
         }
-        if lab.run.is_done() {
-            lab.running = false;
+        if state.run.is_done() {
+            state.running = false;
             self.stop();
         }
         true
     }
 
     /// Runs trials until the frame's time budget is spent. Returns true if the plot needs redrawing.
-    fn slice(&mut self, lab: &mut Lab, frame_ms: f64) -> bool {
+    fn run_for_one_frame(&mut self, state: &mut ExperimentState, frame_ms: f64) -> bool {
         let until_ms = now_ms() + SLICE_MS;
-        while lab.run.step() && now_ms() < until_ms {}
-        if lab.run.is_done() {
-            lab.running = false;
+        while state.run.step() && now_ms() < until_ms {}
+        if state.run.is_done() {
+            state.running = false;
             self.stop();
             return true;
         }
@@ -336,8 +335,8 @@ fn now_ms() -> f64 {
     performance.map_or(f64::INFINITY, |performance| performance.now())
 }
 
-/// Which experiment: a list when there are several.
-fn choice(ctx: &Context<MeasurePanel>, chosen: usize, lang: Lang) -> Html {
+/// The selector of experiments, if there is a choice.
+fn experiment_select(ctx: &Context<MeasurePanel>, chosen: usize, lang: Lang) -> Html {
     let experiments = ctx.props().experiments.0;
     let title = |experiment: &'static Experiment| experiment.title.get(lang);
     // An experiment without a text is only for the command line.
@@ -351,8 +350,8 @@ fn choice(ctx: &Context<MeasurePanel>, chosen: usize, lang: Lang) -> Html {
     }
     let options = listed.clone().into_iter();
     let choose = ctx.link().batch_callback(move |event: Event| {
-        let place = event.target_dyn_into::<HtmlSelectElement>()?.selected_index();
-        Some(Msg::Choose(*listed.get(usize::try_from(place).ok()?)?))
+        let index = event.target_dyn_into::<HtmlSelectElement>()?.selected_index();
+        Some(Msg::Choose(*listed.get(usize::try_from(index).ok()?)?))
     });
     html! {
         <label class="measure__choice">
@@ -367,9 +366,9 @@ fn choice(ctx: &Context<MeasurePanel>, chosen: usize, lang: Lang) -> Html {
 }
 
 /// Run, stop, and how far it is.
-fn controls(ctx: &Context<MeasurePanel>, lab: &Lab, strings: &LabStrings) -> Html {
-    let (done, total) = (lab.run.done(), lab.run.total());
-    let (name, press) = if lab.running {
+fn controls(ctx: &Context<MeasurePanel>, state: &ExperimentState, strings: &LabStrings) -> Html {
+    let (done, total) = (state.run.done(), state.run.total());
+    let (name, press) = if state.running {
         (strings.measure_stop, ctx.link().callback(|_: MouseEvent| Msg::Stop))
     } else {
         let name = match done {
@@ -379,11 +378,11 @@ fn controls(ctx: &Context<MeasurePanel>, lab: &Lab, strings: &LabStrings) -> Htm
         };
         (name, ctx.link().callback(|_: MouseEvent| Msg::Run))
     };
-    let class = classes!("btn", (!lab.running).then_some("btn--primary"));
+    let class = classes!("btn", (!state.running).then_some("btn--primary"));
     let words = fill(strings.measure_done, &[&done.to_string(), &total.to_string()]);
     html! {
         <div class="measure__run">
-            <button type="button" {class} onclick={press} disabled={lab.refused.is_some()}
+            <button type="button" {class} onclick={press} disabled={state.refused.is_some()}
                 data-role="measure-run">{ name }</button>
             <progress max={total.to_string()} value={done.to_string()} aria-label={words.clone()} />
             <span class="quiet">{ words }</span>
@@ -392,15 +391,15 @@ fn controls(ctx: &Context<MeasurePanel>, lab: &Lab, strings: &LabStrings) -> Htm
 }
 
 /// The experiment's own parameters, and those common to all experiments.
-fn settings(ctx: &Context<MeasurePanel>, lab: &Lab, lang: Lang) -> Html {
+fn settings(ctx: &Context<MeasurePanel>, state: &ExperimentState, lang: Lang) -> Html {
     let (strings, common) = (LabStrings::of(lang), Strings::of(lang));
-    let specs = lab.run.experiment().params;
+    let specs = state.run.experiment().params;
     let own = specs.iter().map(|spec| {
         let parameter = Field {
             spec,
-            value: lab.run.params().get(specs, spec.key),
+            value: state.run.params().get(specs, spec.key),
             offered: &|_| true,
-            refused: lab.refused == Some(spec.key),
+            refused: state.refused == Some(spec.key),
             form: "measure-",
             change: ctx.link().callback(move |value| Msg::Param(spec.key, value)),
         };
@@ -412,11 +411,11 @@ fn settings(ctx: &Context<MeasurePanel>, lab: &Lab, lang: Lang) -> Html {
     };
     let trials = ctx.link().callback(move |event| Msg::Trials(text(event)));
     let seed = ctx.link().callback(move |event| Msg::Seed(text(event)));
-    let most = lab.trials_max().to_string();
-    let bad_trials = fill(common.more().number_bad, &["1", &most]);
+    let trials_max = state.trials_max().to_string();
+    let bad_trials = fill(common.more().number_bad, &["1", &trials_max]);
     let bad_seed = fill(common.more().seed_bad, &[&u64::MAX.to_string()]);
     let number = |key: &'static str, name, value: String, change, bad: String| {
-        let refused = lab.refused == Some(key);
+        let refused = state.refused == Some(key);
         html! {
             <div class="field" {key}>
                 <label>
@@ -433,10 +432,10 @@ fn settings(ctx: &Context<MeasurePanel>, lab: &Lab, lang: Lang) -> Html {
     html! {
         <details class="measure__settings">
             <summary>{ strings.measure_settings }</summary>
-            <div class="setup" key={lab.run.experiment().id}>
+            <div class="setup" key={state.run.experiment().id}>
                 { for own }
-                { number(TRIALS, strings.measure_trials, lab.run.trials().to_string(), trials, bad_trials) }
-                { number(SEED_KEY, common.more().seed, lab.run.seed().to_string(), seed, bad_seed) }
+                { number(TRIALS_KEY, strings.measure_trials, state.run.trials().to_string(), trials, bad_trials) }
+                { number(SEED_KEY, common.more().seed, state.run.seed().to_string(), seed, bad_seed) }
             </div>
         </details>
     }

@@ -62,10 +62,10 @@ pub enum Panel {
 
 /// The lab's properties.
 #[derive(Clone, PartialEq, Debug, Properties)]
+#[allow(missing_docs)]
 pub struct Props {
     /// The panel to show.
     pub panel: Panel,
-    /// The lesson.
     pub lesson: &'static str,
     /// The reader's language.
     pub lang: Lang,

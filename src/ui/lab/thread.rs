@@ -1,4 +1,7 @@
-//! One worker thread, from the page's side.
+//! The page's handle on one Web Worker.
+//!
+//! The worker first posts `null`, to say that it is listening. The page then sends an *order*: an encoded request. The
+//! worker answers with encoded [`Word`]s, and ends with `DONE`. It posts `FAILED` if it cannot fetch a chunk.
 
 use super::background::{DONE, FAILED, Said};
 use crate::session::{Cleared, Scouted};
@@ -16,12 +19,12 @@ use web_sys::{MessageEvent, Worker};
 #[derive(Copy, Clone, Serialize, Deserialize)]
 pub enum Part {
     Whole,
-    /// Every `stride`th random run of a hunt, from the run `first` on.
+    /// One worker's share of a parallel failure search: every `stride`th random run, from the run `first` on.
     Scout {
         first: u32,
         stride: u32,
     },
-    /// What is left of a hunt that began at this time.
+    /// The rest of a failure search that began at `began_ms`, after the random runs that found nothing (`cleared`).
     Rest {
         cleared: Cleared,
         began_ms: f64,
@@ -32,13 +35,14 @@ pub enum Part {
 #[derive(Serialize, Deserialize)]
 pub enum Word {
     Said(Said),
-    /// Reports of a scout. With its last comes the time at which it began.
+    /// Results of [`Part::Scout`]. Only the last batch has the time at which the worker began.
     Scouted(Vec<Scouted>, Option<f64>),
-    /// News of an order that is no task of the lab.
+    /// A reply to an order from another page, which decodes it itself.
     Bytes(Vec<u8>),
 }
 
-/// The first byte of an order that is no task of the lab. No task begins with these.
+/// The first byte of an order from another page: the designer, class grading or the workshop. No encoded `Task` starts
+/// with one of these bytes.
 pub const OF_DESIGNER: u8 = 125;
 pub const OF_CLASS: u8 = 126;
 pub const OF_WORKSHOP: u8 = 127;
@@ -46,61 +50,62 @@ pub const OF_WORKSHOP: u8 = 127;
 /// A thread that is silent for this long counts as dead: a browser reports nothing when it ends one.
 const SILENCE_MS_MAX: u32 = 60_000;
 
-/// A thread at work; dropped, it ends.
+/// A running worker. Dropping this terminates it.
 pub struct Thread {
     worker: Worker,
-    /// Is told how the number of unfinished orders changes, also by zero.
-    watch: Rc<dyn Fn(i32)>,
+    /// Adds its argument to the number of unfinished orders, and restarts the silence timer if any remain.
+    update_watchdog: Rc<dyn Fn(i32)>,
     _on_message: Closure<dyn FnMut(MessageEvent)>,
     _on_error: Closure<dyn FnMut()>,
 }
 
 impl Thread {
     /// Starts a thread with this order. `None` where the browser gives none.
-    pub fn start(order: &[u8], on_word: Box<dyn Fn(Word)>, on_error: Rc<dyn Fn()>) -> Option<Self> {
+    pub fn start(order: &[u8], on_reply: Box<dyn Fn(Word)>, on_error: Rc<dyn Fn()>) -> Option<Self> {
         let failed = on_error.clone();
         let worker = worker()?;
         let order = Uint8Array::from(order);
-        let asked = worker.clone();
-        let watch: Rc<dyn Fn(i32)> = {
-            let (on_error, open, watchdog) = (on_error.clone(), Cell::new(0), Cell::new(None));
+        let recipient = worker.clone();
+        let update_watchdog: Rc<dyn Fn(i32)> = {
+            let (on_error, unfinished, watchdog) = (on_error.clone(), Cell::new(0), Cell::new(None));
             Rc::new(move |change| {
-                open.set(open.get() + change);
+                unfinished.set(unfinished.get() + change);
                 let on_error = on_error.clone();
-                let watch = || Timeout::new(SILENCE_MS_MAX, move || on_error());
-                watchdog.set((open.get() > 0).then(watch));
+                let start_timer = || Timeout::new(SILENCE_MS_MAX, move || on_error());
+                watchdog.set((unfinished.get() > 0).then(start_timer));
             })
         };
-        watch(1);
-        let heard = Rc::clone(&watch);
+        update_watchdog(1);
+        let on_activity = Rc::clone(&update_watchdog);
         let on_message = Closure::new(move |event: MessageEvent| {
-            heard(-i32::from(event.data().as_bool().is_some()));
+            let ends_order = event.data().as_bool().is_some();
+            on_activity(-i32::from(ends_order));
             match event.data().dyn_into::<Uint8Array>() {
                 Ok(bytes) => {
-                    if let Ok(word) = postcard::from_bytes(&bytes.to_vec()) {
-                        on_word(word);
+                    if let Ok(reply) = postcard::from_bytes(&bytes.to_vec()) {
+                        on_reply(reply);
                     }
                 }
                 // A chunk that it needs could not be fetched.
-                Err(word) if word == FAILED => failed(),
-                Err(word) if word == DONE => {}
+                Err(reply) if reply == FAILED => failed(),
+                Err(reply) if reply == DONE => {}
                 // Its first message signals that it is listening.
                 Err(_) => {
-                    // Bytes can always be handed over.
-                    let _ = asked.post_message(&order);
+                    // Posting a byte array cannot fail.
+                    let _ = recipient.post_message(&order);
                 }
             }
         });
         let on_error = Closure::new(move || on_error());
         worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
         worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
-        Some(Self { worker, watch, _on_message: on_message, _on_error: on_error })
+        Some(Self { worker, update_watchdog, _on_message: on_message, _on_error: on_error })
     }
 
     /// Gives a further order to a thread that has carried out its first.
     pub fn order(&self, order: &[u8]) {
-        (self.watch)(1);
-        // Bytes can always be handed over.
+        (self.update_watchdog)(1);
+        // Posting a byte array cannot fail.
         let _ = self.worker.post_message(&Uint8Array::from(order));
     }
 }

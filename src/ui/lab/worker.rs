@@ -1,4 +1,7 @@
-//! The lab as a thread: see [`super::background`] for the page's side.
+//! The code that runs inside a Web Worker. See [`super::background`] for the page's side.
+//!
+//! An *order* is an encoded request from the page, and a *hunt* is a failure search. A `Slot` holds a function from
+//! another chunk, once that chunk has loaded.
 
 use super::background::{DONE, End, Explored, FAILED, Hunt, Said, Task, Trials, Way};
 use super::thread::{OF_CLASS, OF_DESIGNER, OF_WORKSHOP, Part, Word};
@@ -19,16 +22,16 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::MessageEvent;
 
 /// The interval between progress reports, in milliseconds.
-const EVERY_MS: f64 = 200.0;
+const REPORT_INTERVAL_MS: f64 = 200.0;
 /// How many bytes the states of a search take at most.
 const BYTES_MAX: u64 = 256 << 20;
-/// How many runs are spent on making a failure small.
+/// The most runs spent on shrinking a failure.
 const SHRINK_MAX: u32 = 2_000;
 
-/// Work that goes on until its last news is posted. False if a lesson could not be fetched.
+/// A job that completes after posting its last reply. It yields false if a lesson could not be fetched.
 pub type Working = Pin<Box<dyn Future<Output = bool>>>;
 
-/// Sends news from a thread to the page.
+/// Sends an encoded reply to the page.
 pub type Post = fn(Vec<u8>);
 
 /// Carries out an order that only another chunk can read.
@@ -49,15 +52,15 @@ pub fn listen() {
         let bytes = event.data().dyn_into::<Uint8Array>().ok();
         let order = bytes.map(|bytes| bytes.to_vec()).unwrap_or_default();
         spawn_local(async move {
-            if let [whose @ (OF_CLASS | OF_DESIGNER | OF_WORKSHOP), order @ ..] = &order[..] {
-                pass_on(*whose, order).await;
+            if let [owner @ (OF_CLASS | OF_DESIGNER | OF_WORKSHOP), order @ ..] = &order[..] {
+                delegate(*owner, order).await;
             } else if let Ok((task, part)) = postcard::from_bytes(&order) {
                 carry_out(task, part).await;
             }
             post(&DONE.into());
         });
     });
-    // The global object takes any name.
+    // Setting a property of the global object cannot fail.
     let _ = Reflect::set(&global(), &"onmessage".into(), &on_message.into_js_value());
     post(&JsValue::NULL);
 }
@@ -68,14 +71,14 @@ pub fn fail() {
 }
 
 /// Hands an order to the chunk that knows it.
-async fn pass_on(whose: u8, order: &[u8]) {
-    let (chunk, slot) = match whose {
+async fn delegate(owner: u8, order: &[u8]) {
+    let (chunk, slot) = match owner {
         OF_CLASS => (chunks::CLASS_CHUNK, &GRADING_SLOT),
         OF_DESIGNER => (chunks::DESIGNER_CHUNK, &DESIGNING_SLOT),
         _ => (chunks::WORKSHOP_CHUNK, &CHECKING_SLOT),
     };
     match chunk.fetch().await.ok().and_then(|()| slot.get()) {
-        Some(work) if work(order.to_vec(), |news| send(&Word::Bytes(news))).await => {}
+        Some(work) if work(order.to_vec(), |bytes| send(&Word::Bytes(bytes))).await => {}
         _ => fail(),
     }
 }
@@ -83,7 +86,7 @@ async fn pass_on(whose: u8, order: &[u8]) {
 /// Fetches the lesson of a task, and does it.
 async fn carry_out(task: Task, part: Part) {
     let lesson = match &task {
-        // It has runs of many lessons, and fetches them itself.
+        // Grading involves many lessons, and fetches each when it is needed.
         Task::Grade(..) => "",
         Task::History(..) => "",
         Task::Trials(trials) => &*trials.lesson,
@@ -96,25 +99,25 @@ async fn carry_out(task: Task, part: Part) {
         return fail();
     }
     match task {
-        Task::Trials(trials) => work(&trials),
-        Task::Hunt(hunt) if hunt.is_every => say(Said::Explored(every(&hunt))),
-        Task::Hunt(hunt) => look(&hunt, part).await,
-        Task::Grade(rows, lang) => mark(&rows, &lang).await,
-        Task::History(text, model, initial) => history(&text, &model, &initial).await,
-        Task::Linear(lesson, link, limit, lang) => say(linear(&lesson, &link, limit, &lang)),
+        Task::Trials(trials) => run_trials(&trials),
+        Task::Hunt(hunt) if hunt.is_every => reply(Said::Explored(search_exhaustively(&hunt))),
+        Task::Hunt(hunt) => search_for_failure(&hunt, part).await,
+        Task::Grade(rows, lang) => grade_all(&rows, &lang).await,
+        Task::History(text, model, initial) => check_history(&text, &model, &initial).await,
+        Task::Linear(lesson, link, limit, lang) => reply(check_linearizability(&lesson, &link, limit, &lang)),
     }
 }
 
 fn post(what: &JsValue) {
     let post = Reflect::get(&global(), &"postMessage".into());
     if let Some(post) = post.ok().and_then(|post| post.dyn_into::<Function>().ok()) {
-        // Bytes can always be handed over.
+        // Posting bytes or a primitive value cannot fail.
         let _ = post.call1(&JsValue::NULL, what);
     }
 }
 
-fn say(said: Said) {
-    send(&Word::Said(said));
+fn reply(message: Said) {
+    send(&Word::Said(message));
 }
 
 fn send(word: &Word) {
@@ -124,22 +127,22 @@ fn send(word: &Word) {
 }
 
 /// Paces periodic reports.
-struct Pulse {
+struct ReportTimer {
     began_ms: f64,
-    said_at_ms: f64,
+    reported_at_ms: f64,
 }
 
-impl Pulse {
+impl ReportTimer {
     fn new() -> Self {
         let now_ms = Date::now();
-        Self { began_ms: now_ms, said_at_ms: now_ms }
+        Self { began_ms: now_ms, reported_at_ms: now_ms }
     }
 
     fn is_due(&mut self) -> bool {
         let now_ms = Date::now();
-        let is_due = now_ms - self.said_at_ms >= EVERY_MS;
+        let is_due = now_ms - self.reported_at_ms >= REPORT_INTERVAL_MS;
         if is_due {
-            self.said_at_ms = now_ms;
+            self.reported_at_ms = now_ms;
         }
         is_due
     }
@@ -150,7 +153,7 @@ impl Pulse {
 }
 
 /// Runs the trials that are not done yet, in their order.
-fn work(task: &Trials) {
+fn run_trials(task: &Trials) {
     let lesson = chunks::entry(&task.lesson);
     let mut all = lesson.into_iter().flat_map(|entry| (entry.experiments)());
     let Some(experiment) = all.find(|experiment| experiment.id == task.experiment) else {
@@ -160,17 +163,17 @@ fn work(task: &Trials) {
     for _ in 0..task.done {
         run.next_trial();
     }
-    let (mut values, mut pulse) = (Vec::new(), Pulse::new());
+    let (mut values, mut timer) = (Vec::new(), ReportTimer::new());
     while let Some(trial) = run.next_trial() {
         values.push(run.run(&trial));
-        if pulse.is_due() {
-            say(Said::Values(core::mem::take(&mut values)));
+        if timer.is_due() {
+            reply(Said::Values(core::mem::take(&mut values)));
         }
     }
-    say(Said::Values(values));
+    reply(Said::Values(values));
 }
 
-fn explore_ask(hunt: &Hunt) -> ExploreAsk {
+fn explore_request(hunt: &Hunt) -> ExploreAsk {
     ExploreAsk {
         seed: 0,
         budgets: hunt.budgets,
@@ -180,77 +183,78 @@ fn explore_ask(hunt: &Hunt) -> ExploreAsk {
 }
 
 /// Looks for a failure: at random first, then among every schedule.
-async fn look(hunt: &Hunt, part: Part) {
+async fn search_for_failure(hunt: &Hunt, part: Part) {
     if let Part::Rest { cleared, .. } = part {
-        // The page takes silence for death only from a thread that has spoken since it was last done.
-        say(Said::Hunting(HuntProgress::Random(cleared.runs, cleared.steps)));
+        // Report at once, so that the page knows that this worker has resumed.
+        reply(Said::Hunting(HuntProgress::Random(cleared.runs, cleared.steps)));
     }
-    let ask = HuntAsk {
+    let request = HuntAsk {
         property: hunt.property.clone(),
         runs_max: hunt.runs_max,
         disk_faults: hunt.disk_faults.clone(),
-        explore: (hunt.states_max > 0).then(|| explore_ask(hunt)),
+        explore: (hunt.states_max > 0).then(|| explore_request(hunt)),
         shrink_max: SHRINK_MAX,
     };
-    let whole = match fetch_whole(&hunt.lesson) {
-        Some(whole) => whole.await.ok(),
+    let lesson = match fetch_whole(&hunt.lesson) {
+        Some(lesson) => lesson.await.ok(),
         None => None,
     };
-    let hunter = whole.and_then(|(entry, begin)| {
-        let hunter = begin(&hunt.link, &ask).ok()?;
+    let hunter = lesson.and_then(|(entry, begin)| {
+        let hunter = begin(&hunt.link, &request).ok()?;
         Some(match hunt.variant {
             Some(variant) => hunter.in_settings_of((entry.breakages)().get(variant)?),
             None => hunter,
         })
     });
     let Some(hunter) = hunter else {
-        return say(Said::Hunted(None));
+        return reply(Said::Hunted(None));
     };
-    let mut pulse = Pulse::new();
+    let mut timer = ReportTimer::new();
     let cleared = match part {
         Part::Whole => Cleared::default(),
         Part::Scout { first, stride } => return scout(&hunter, hunt, first, stride),
         Part::Rest { cleared, began_ms } => {
-            pulse.began_ms = began_ms;
+            timer.began_ms = began_ms;
             cleared
         }
     };
     let report = hunter.hunt(cleared, &mut |progress| {
-        if pulse.is_due() {
-            say(Said::Hunting(progress));
+        if timer.is_due() {
+            reply(Said::Hunting(progress));
         }
-        // The run in which a scout found something is made again, however late it is.
-        progress == HuntProgress::Random(cleared.runs, cleared.steps) || !pulse.has_run(hunt.seconds_max)
+        // Returns whether to continue. The first run after the cleared ones is made even past the time limit, because a
+        // worker may already have found a failure in it.
+        progress == HuntProgress::Random(cleared.runs, cleared.steps) || !timer.has_run(hunt.seconds_max)
     });
-    say(Said::Hunted(Some(report)));
+    reply(Said::Hunted(Some(report)));
 }
 
-/// Makes its share of the random runs, up to the first that is not clear.
+/// Makes this worker's share of the random runs, and stops at the first violation or at the time limit.
 fn scout(hunter: &Hunter, hunt: &Hunt, first: u32, stride: u32) {
-    let (mut reports, mut pulse) = (Vec::new(), Pulse::new());
+    let (mut reports, mut timer) = (Vec::new(), ReportTimer::new());
     for run in (first..hunt.runs_max).step_by(stride as usize) {
-        if pulse.is_due() {
+        if timer.is_due() {
             send(&Word::Scouted(core::mem::take(&mut reports), None));
         }
         let report = hunter.scout(run);
         reports.push(report);
-        if !report.is_clear() || pulse.has_run(hunt.seconds_max) {
+        if !report.is_clear() || timer.has_run(hunt.seconds_max) {
             break;
         }
     }
-    send(&Word::Scouted(reports, Some(pulse.began_ms)));
+    send(&Word::Scouted(reports, Some(timer.began_ms)));
 }
 
 /// Tries every schedule and returns the result for each property.
-fn every(hunt: &Hunt) -> Option<Explored> {
+fn search_exhaustively(hunt: &Hunt) -> Option<Explored> {
     let entry = chunks::entry(&hunt.lesson)?;
-    let mut pulse = Pulse::new();
-    let outcome = (entry.explore_link)(&hunt.link, &explore_ask(hunt), &mut |progress| {
-        if pulse.is_due() {
+    let mut timer = ReportTimer::new();
+    let outcome = (entry.explore_link)(&hunt.link, &explore_request(hunt), &mut |progress| {
+        if timer.is_due() {
             let (states, depth) = (progress.distinct, progress.depth);
-            say(Said::Hunting(HuntProgress::Every(states, depth)));
+            reply(Said::Hunting(HuntProgress::Every(states, depth)));
         }
-        pulse.has_run(hunt.seconds_max).then_some(Stopped::Time)
+        timer.has_run(hunt.seconds_max).then_some(Stopped::Time)
     });
     let outcome = outcome.ok()?;
     let property = |(id, kind, find): (&'static str, Kind, Option<ExploreFind>)| {
@@ -277,36 +281,36 @@ fn way(find: ExploreFind) -> Way {
 
 /// Grades the submissions, fetching each lesson when a run first needs it. The page grades in the chunk `class`
 /// instead, but [`Task::Grade`] is released.
-async fn mark(rows: &[Row], lang: &str) {
+async fn grade_all(rows: &[Row], lang: &str) {
     let lang = Lang::from_tag(lang).unwrap_or_default();
-    let (mut grades, mut pulse) = (Vec::new(), Pulse::new());
+    let (mut grades, mut timer) = (Vec::new(), ReportTimer::new());
     for row in rows {
         let lesson = lesson_of(link_value(&row.cells[2])).ok();
         let lesson = lesson.and_then(|lesson| chunks::known_id(&lesson));
         if let Some(lesson) = lesson
             && Chunk::Whole(lesson).fetch().await.is_err()
         {
-            say(Said::Graded(grades));
+            reply(Said::Graded(grades));
             return fail();
         }
         grades.push(grade(row, chunks::entry, lang));
-        if pulse.is_due() {
-            say(Said::Graded(core::mem::take(&mut grades)));
+        if timer.is_due() {
+            reply(Said::Graded(core::mem::take(&mut grades)));
         }
     }
-    say(Said::Graded(grades));
+    reply(Said::Graded(grades));
 }
 
 /// Checks a recorded history. The readers and models come with the chunk of the pages.
-async fn history(text: &str, model: &str, initial: &str) {
+async fn check_history(text: &str, model: &str, initial: &str) {
     let fetched = Chunk::Pages.fetch().await;
     match fetched.ok().and_then(|()| HISTORY_SLOT.get()) {
-        Some(check) => check(text, model, initial, |news| say(Said::History(news))),
+        Some(check) => check(text, model, initial, |bytes| reply(Said::History(bytes))),
         None => fail(),
     }
 }
 
-fn linear(lesson: &str, link: &str, limit: u64, lang: &str) -> Said {
+fn check_linearizability(lesson: &str, link: &str, limit: u64, lang: &str) -> Said {
     let lang = Lang::from_tag(lang).unwrap_or_default();
     let entry = chunks::entry(lesson).ok_or(Unjudged::Unread);
     Said::Linear(entry.and_then(|entry| (entry.linearity)(link, limit, lang)))

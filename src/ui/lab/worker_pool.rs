@@ -1,5 +1,7 @@
-//! A pool of workers on one failure search. They share its random runs, and then one of them does the rest: see
-//! [`Scouting`].
+//! Runs one failure search (a [`Hunt`]) on several workers.
+//!
+//! First the workers divide the random runs among them, and [`Scouting`] collects the results. Then one worker is kept
+//! for the sequential rest, which is shrinking a failure or searching exhaustively. The others are terminated.
 
 use super::background::{Hunt, Said, Task};
 use super::thread::{Part, Thread, Word};
@@ -26,20 +28,21 @@ struct WorkerPool {
     scouting: Scouting,
     /// The threads that have made their last report, each with the time at which it began.
     idle: Vec<(usize, f64)>,
-    /// Whoever started the hunt owns them.
+    /// Weak, so that the workers end when the caller of [`start`] drops them.
     threads: Weak<Threads>,
 }
 
 impl WorkerPool {
-    /// Takes a thread's reports in, and hands the hunt to one thread when scouting is over.
-    fn take(&mut self, thread: usize, reports: &[Scouted], began_ms: Option<f64>) -> Option<()> {
+    /// Records a worker's results. Once the random runs are over, gives the rest of the search to one idle worker.
+    /// `began_ms` comes only with a worker's last results.
+    fn record(&mut self, thread: usize, reports: &[Scouted], began_ms: Option<f64>) -> Option<()> {
         for report in reports {
             self.scouting.take(*report);
         }
         self.idle.extend(began_ms.map(|began_ms| (thread, began_ms)));
         let threads = self.threads.upgrade()?;
         let mut threads = threads.borrow_mut();
-        // Scouts also stop when the time is up.
+        // The time limit can make all workers idle before the random runs are over.
         if self.scouting.is_over() || self.idle.len() == threads.len() {
             let (kept, began_ms) = *self.idle.first()?;
             let (kept, cleared) = (threads.swap_remove(kept), self.scouting.cleared());
@@ -50,9 +53,9 @@ impl WorkerPool {
     }
 }
 
-/// Starts the threads. `on_said` hears what it would hear from one.
-pub fn start(hunt: &Hunt, on_said: Box<dyn Fn(Said)>, on_error: &Rc<dyn Fn()>) -> Option<Rc<Threads>> {
-    let (threads, on_said): (Rc<Threads>, Rc<dyn Fn(Said)>) = (Rc::default(), on_said.into());
+/// Starts the workers. `on_reply` receives the same kinds of messages as from a single worker.
+pub fn start(hunt: &Hunt, on_reply: Box<dyn Fn(Said)>, on_error: &Rc<dyn Fn()>) -> Option<Rc<Threads>> {
+    let (threads, on_reply): (Rc<Threads>, Rc<dyn Fn(Said)>) = (Rc::default(), on_reply.into());
     let pool = Rc::new(RefCell::new(WorkerPool {
         task: Task::Hunt(hunt.clone()),
         scouting: Scouting::new(hunt.runs_max),
@@ -62,17 +65,17 @@ pub fn start(hunt: &Hunt, on_said: Box<dyn Fn(Said)>, on_error: &Rc<dyn Fn()>) -
     let stride = size(hunt);
     for first in 0..stride {
         let order = pool.borrow().task.order(Part::Scout { first, stride })?;
-        let (pool, on_said) = (Rc::clone(&pool), Rc::clone(&on_said));
-        let on_word = move |word| match word {
-            Word::Said(said) => on_said(said),
+        let (pool, on_reply) = (Rc::clone(&pool), Rc::clone(&on_reply));
+        let on_message = move |message| match message {
+            Word::Said(reply) => on_reply(reply),
             Word::Bytes(_) => {}
             Word::Scouted(reports, began_ms) => {
-                pool.borrow_mut().take(first as usize, &reports, began_ms);
+                pool.borrow_mut().record(first as usize, &reports, began_ms);
                 let cleared = pool.borrow().scouting.cleared();
-                on_said(Said::Hunting(HuntProgress::Random(cleared.runs, cleared.steps)));
+                on_reply(Said::Hunting(HuntProgress::Random(cleared.runs, cleared.steps)));
             }
         };
-        let thread = Thread::start(&order, Box::new(on_word), Rc::clone(on_error))?;
+        let thread = Thread::start(&order, Box::new(on_message), Rc::clone(on_error))?;
         threads.borrow_mut().push(thread);
     }
     Some(threads)

@@ -8,29 +8,29 @@ pub enum Showing {
     /// The latest card that the run has come to.
     #[default]
     Latest,
-    /// The card at this index, which the run is on its way to, and so many of its sentences.
+    /// The card that the run is heading for: its index, and how many of its sentences are shown so far.
     Coming(usize, usize),
     /// No card: a question comes first, and the card would answer it.
     HeldBack,
     /// The card at this index, which the reader turned to.
     Turned(usize),
-    /// What the reader can now defend, and where to go next.
+    /// The story's summary: what the reader has learnt, and where to go next.
     Summary,
-    /// The words for the replay that this card offers.
+    /// The text of the *Replay without …* that the card with this id offers.
     Without(&'static str),
 }
 
-/// How the run goes on, as far as the story is concerned.
+/// The playback state of a story's run.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Default)]
 pub enum Way {
     /// The run is paused.
     #[default]
     Stands,
-    /// The reader plays it.
+    /// The run plays because the reader pressed *Run*.
     Plays,
     /// The reader played it to its end. Cards may still be waiting to be read.
     Played,
-    /// The story drives it, at such a pace.
+    /// The run plays towards the next card, at this pace.
     Driven(Haste),
     /// The run is paused at a question; true if the reader has already been taken to it.
     Asks(bool),
@@ -41,8 +41,9 @@ pub enum Way {
     Alive,
 }
 
-/// The card to show after `shown`, and in how many milliseconds; `None` if it stays. `left_ms` is how much longer it takes
-/// to read. While the run plays, every card has its turn and its time; otherwise the latest comes at once.
+/// The index of the card to show after `shown`, and the delay in milliseconds; `None` if `shown` stays. While the run
+/// plays, cards advance one by one, after the reading time that is left (`left_ms`). When it is paused or rewound, the
+/// latest card is shown at once.
 pub fn next_card(shown: usize, latest: usize, is_playing: bool, left_ms: f64) -> Option<(usize, f64)> {
     match is_playing && latest > shown {
         true => Some((shown + 1, left_ms.max(0.0))),

@@ -1,4 +1,6 @@
-//! What the stage emphasises at a moment that has no card of its own.
+//! Chooses the nodes that the stage highlights while no card is shown: before and at a question, and at the summary.
+//!
+//! The stage takes its highlights from a `Card`, so these functions make one that draws no pins.
 
 use crate::i18n::Lang;
 use crate::scene::Subject;
@@ -7,25 +9,27 @@ use crate::sim::{Micros, NodeId};
 use kit::board::{Card, Staging};
 use kit::session::Playable;
 
-/// A card that concerns these nodes, and has no number on any: a pin that follows an empty one is not drawn.
+/// A card that highlights these nodes without numbering them. Pins after a `None` are not drawn.
 pub fn unpinned(nodes: Vec<NodeId>) -> Card {
     Card { pins: vec![None, Some(Subject::Nodes(nodes))], ..Card::default() }
 }
 
-/// The way to a card that a question holds back: the nodes that have taken part since the last card.
-pub fn before_card(run: &dyn Session, coming: usize, lang: Lang) -> Option<Card> {
-    Some(unpinned(run.card(coming, lang)?.others))
+/// The highlights while the run heads for a card that is hidden, lest it answer a question: the nodes that have taken
+/// part since the last card.
+pub fn before_card(run: &dyn Session, card_index: usize, lang: Lang) -> Option<Card> {
+    Some(unpinned(run.card(card_index, lang)?.others))
 }
 
-/// The stage of a question or a summary. It keeps the last card's nodes, and shows no loss from before that card.
+/// The stage at a question or the summary. It highlights the last card's nodes, and hides messages that were lost
+/// before that card. `linger` is how long a lost message usually stays visible.
 pub fn after_card(run: &dyn Session, linger: Micros, lang: Lang) -> Staging {
     let story = run.story();
-    let last = story.iter().enumerate().rev().find_map(|(place, card)| Some((run.card(place, lang)?, card.reached?)));
+    let last = story.iter().enumerate().rev().find_map(|(index, card)| Some((run.card(index, lang)?, card.reached?)));
     let Some((card, (step, at))) = last else {
         return run.staging(linger, None, lang);
     };
     let mut staging = run.staging(linger.min(run.status().now - at), None, lang);
-    // The other nodes stay dim only while nothing has happened to them. A message in flight would be left out.
+    // `is_reached` dims all other nodes. That must not hide a non-periodic message, or an act made since the card.
     let is_quiet = staging.scene.messages.iter().all(|message| staging.periodic.contains(&message.id));
     let is_reached = is_quiet && run.script().0.iter().all(|act| act.step < step);
     staging.card = Some(Card { is_reached, ..unpinned(card.actors(&staging.scene)) });

@@ -1,14 +1,17 @@
 //! Which shortcut a key is, on any keyboard layout.
 
-/// A Latin letter is itself in lower case, so that AZERTY and Dvorak are right. A key of another script, or one that an
-/// input method has taken, is named by its place on a US keyboard. So are the digits, which AZERTY shifts.
+/// The shortcut name for a keyboard event's `key` and `code`.
+///
+/// A Latin letter is named by itself in lower case, which suits AZERTY and Dvorak. A key of another script, or one that
+/// an input method has taken, is named by its position on a US keyboard. So are digits, which need Shift on AZERTY.
 pub fn on_any_layout(key: String, code: &str, is_shifted: bool) -> String {
+    // Unicode's blocks up to Latin Extended-B, and Latin Extended Additional.
     let is_latin = |letter: char| letter < '\u{250}' || ('\u{1e00}'..'\u{1f00}').contains(&letter);
     // Hebrew and Greek have punctuation on these keys, and Turkish has a capital of its own.
-    let is_odd = matches!((&*key, code), ("/" | ";", "KeyQ") | ("'", "KeyW"));
+    let is_punctuation_on_letter = matches!((&*key, code), ("/" | ";", "KeyQ") | ("'", "KeyW"));
     let key = if key == "İ" { "i".to_owned() } else { key };
-    let is_foreign = is_odd || key == "Process" || !key.chars().all(is_latin);
-    let by_place = match (code.as_bytes(), is_shifted) {
+    let is_foreign = is_punctuation_on_letter || key == "Process" || !key.chars().all(is_latin);
+    let us_key = match (code.as_bytes(), is_shifted) {
         ([b'D', b'i', b'g', b'i', b't', digit], false) => Some(*digit),
         _ if !is_foreign => None,
         ([b'K', b'e', b'y', letter], _) => Some(*letter),
@@ -16,7 +19,7 @@ pub fn on_any_layout(key: String, code: &str, is_shifted: bool) -> String {
         (b"Slash", true) => Some(b'?'),
         _ => None,
     };
-    match (by_place, key.as_bytes()) {
+    match (us_key, key.as_bytes()) {
         (Some(letter), _) | (None, &[letter]) => char::from(letter.to_ascii_lowercase()).into(),
         _ => key,
     }

@@ -3,19 +3,19 @@
 use super::command::Command;
 use super::modes::Mode;
 
-/// The question of this moment.
+/// The state of the prediction question at which the run is paused.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Default)]
 pub enum Question {
     #[default]
     None,
-    /// It waits behind the card.
+    /// It is pending, but hidden while the card is read.
     Unseen,
     /// It is shown, and waits for its answer.
     Open,
     Answered,
 }
 
-/// A slide of a lecture that covers the stage. That of a story's summary follows from the story's state.
+/// A lecture's first or last slide, which covers the stage.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Slide {
     Opening,
@@ -52,6 +52,7 @@ pub struct Situation {
 pub enum Next {
     FinishAnimation,
     LeaveSlide,
+    /// Goes to the lecture's previous story.
     StoryBefore,
     Stay,
     /// Plays a shared run again, up to its moment.
@@ -77,10 +78,10 @@ pub enum Next {
 }
 
 impl Situation {
-    /// What a command does here. `None` for one that does the same everywhere.
+    /// What a command does in this situation; the first matching arm wins. `None` if the situation does not affect it.
     pub fn decide(&self, command: &Command) -> Option<Next> {
         use Command::{Back, Continue, ContinueOrTogglePlay, Resume, TogglePlay};
-        let is_asked_aloud = self.is_presenting && self.question == Question::Open;
+        let is_asking_audience = self.is_presenting && self.question == Question::Open;
         Some(match command {
             Continue | ContinueOrTogglePlay if self.slide == Some(Slide::Closing) => Next::Stay,
             Back if self.slide == Some(Slide::Opening) => Next::StoryBefore,
@@ -93,10 +94,10 @@ impl Situation {
             Continue if self.is_playground => Next::PlaygroundOnward,
             Back if self.is_playground => Next::PlaygroundBack,
             Continue | ContinueOrTogglePlay if self.is_presenting && self.is_at_summary => Next::AfterSummary,
-            // The story does nothing in the learner's run. A clicker leads back to the story's own.
-            Continue | Back if self.is_learners() && self.question == Question::None => Next::BackToStory,
-            // With a clicker alone, a question to the audience is answered, and then left behind.
-            Continue | ContinueOrTogglePlay if is_asked_aloud => Next::RevealAnswer,
+            // The story cannot advance the learner's run, so a presenter's remote returns to the story's run.
+            Continue | Back if self.is_learners_run() && self.question == Question::None => Next::BackToStory,
+            // A remote cannot choose an option, so one press reveals the answer, and the next moves on.
+            Continue | ContinueOrTogglePlay if is_asking_audience => Next::RevealAnswer,
             Continue => self.next_in_story(),
             Back => Next::CardBefore,
             ContinueOrTogglePlay if self.learner_controls_playback() || self.is_clock_running => self.toggle(),
@@ -111,7 +112,7 @@ impl Situation {
     pub fn next_in_story(&self) -> Next {
         match self.question {
             Question::Unseen => Next::ShowQuestion,
-            _ if self.is_learners() => Next::PassQuestion,
+            _ if self.is_learners_run() => Next::PassQuestion,
             _ => Next::Drive,
         }
     }
@@ -121,7 +122,7 @@ impl Situation {
         self.mode == Mode::Free || self.is_started_by_run_button
     }
 
-    fn is_learners(&self) -> bool {
+    fn is_learners_run(&self) -> bool {
         self.mode == Mode::Free && !self.is_story_tab
     }
 

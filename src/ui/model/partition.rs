@@ -1,4 +1,5 @@
-//! A partition while it is being chosen: one side, and all other nodes.
+//! Choosing a network partition: the reader picks one side, by pressing nodes or drawing a stroke, and this module
+//! turns the choice into inputs.
 
 use crate::scene::{Point, SceneLink};
 use crate::sim::{Input, NodeId};
@@ -10,7 +11,7 @@ const LOOP_GAP: f64 = 0.3;
 const END_PX: f64 = 40.0;
 /// Further than any stage is wide.
 const FAR_PX: f64 = 10_000.0;
-/// Nodes without a link are cut apart too, since they may get one later. In a crowd, that would take thousands of inputs.
+/// Pairs without a link are cut too, since they may get one later, but only if the sides make at most this many pairs.
 const PAIRS_MAX: usize = 200;
 
 /// Each node, with its name and whether it is a server.
@@ -50,7 +51,7 @@ impl PartitionDraft {
         [chosen, others]
     }
 
-    /// The inputs that make it so; none if a side is empty.
+    /// The inputs that create the partition; none if a side is empty.
     pub fn inputs(&self, nodes: &Nodes, links: &[SceneLink]) -> Vec<Input> {
         let ([chosen, others], Options { spares_clients, is_one_way, keeps_cuts }) = (self.sides(nodes), self.options);
         if chosen.is_empty() || others.is_empty() {
@@ -62,7 +63,8 @@ impl PartitionDraft {
         if !is_one_way && !keeps_cuts {
             return heal.into_iter().chain([Input::Partition(vec![chosen, others])]).collect();
         }
-        let is_wanted = |(from, to): &(NodeId, NodeId)| match links
+        // `Input::Partition` can neither cut one way nor keep earlier cuts, so cut each direction by itself.
+        let needs_cut = |(from, to): &(NodeId, NodeId)| match links
             .iter()
             .find(|it| (it.a, it.b) == (*from.min(to), *from.max(to)))
         {
@@ -70,34 +72,38 @@ impl PartitionDraft {
             None => chosen.len() * others.len() <= PAIRS_MAX,
         };
         let inward = others.iter().flat_map(|from| chosen.iter().map(move |to| (*from, *to)));
-        let ways = inward.flat_map(|(from, to)| [Some((from, to)), (!is_one_way).then_some((to, from))]).flatten();
-        heal.into_iter().chain(ways.filter(is_wanted).map(|(from, to)| Input::Cut(from, to))).collect()
+        let directions =
+            inward.flat_map(|(from, to)| [Some((from, to)), (!is_one_way).then_some((to, from))]).flatten();
+        heal.into_iter().chain(directions.filter(needs_cut).map(|(from, to)| Input::Cut(from, to))).collect()
     }
 }
 
-/// The nodes whose centres a stroke encloses. An open stroke goes straight on at both ends, and gives its smaller side.
+/// The nodes that a drawn stroke selects. A loop selects those inside it. An open stroke is extended at both ends to
+/// divide the stage, and selects the side with fewer nodes.
 pub fn side_of_stroke(stroke: &[Point], centres: &[(NodeId, Point)]) -> Vec<NodeId> {
     let (&[first, .., last], Some((_, origin))) = (stroke, centres.first()) else {
         return Vec::new();
     };
-    let parted_from = |place: Point, path: &[Point]| -> (Vec<NodeId>, Vec<NodeId>) {
-        // Off the whole pixels on which a stroke's corners lie.
-        let place = Point { x: place.x + 0.013, y: place.y + 0.017 };
-        let (mut beyond, mut beside) = (Vec::new(), Vec::new());
+    // Ray casting: a node is beyond the path if the line to it from `reference` crosses the path an odd number of
+    // times.
+    let split_by_path = |reference: Point, path: &[Point]| -> (Vec<NodeId>, Vec<NodeId>) {
+        // Shift by a fraction of a pixel, so that the line does not pass exactly through a vertex of the stroke.
+        let reference = Point { x: reference.x + 0.013, y: reference.y + 0.017 };
+        let (mut beyond, mut same_side) = (Vec::new(), Vec::new());
         for (id, centre) in centres {
-            let crossings = path.windows(2).filter_map(|ends| intersection((place, *centre), (ends[0], ends[1])));
-            if crossings.count() % 2 == 1 { &mut beyond } else { &mut beside }.push(*id);
+            let crossings = path.windows(2).filter_map(|ends| intersection((reference, *centre), (ends[0], ends[1])));
+            if crossings.count() % 2 == 1 { &mut beyond } else { &mut same_side }.push(*id);
         }
-        (beyond, beside)
+        (beyond, same_side)
     };
     let length: f64 = stroke.windows(2).map(|ends| ends[0].distance(ends[1])).sum();
     if first.distance(last) <= LOOP_GAP * length {
-        return parted_from(Point { x: -FAR_PX, y: -FAR_PX }, &[stroke, &[first]].concat()).0;
+        return split_by_path(Point { x: -FAR_PX, y: -FAR_PX }, &[stroke, &[first]].concat()).0;
     }
-    let beyond = |end: Point, inner: Point| inner.toward(end, FAR_PX / inner.distance(end));
-    let before = beyond(first, *stroke.iter().find(|at| at.distance(first) > END_PX).unwrap_or(&last));
-    let after = beyond(last, *stroke.iter().rfind(|at| at.distance(last) > END_PX).unwrap_or(&first));
-    let (one, other) = parted_from(*origin, &[&[before], stroke, &[after]].concat());
+    let extend = |end: Point, inner: Point| inner.toward(end, FAR_PX / inner.distance(end));
+    let before = extend(first, *stroke.iter().find(|at| at.distance(first) > END_PX).unwrap_or(&last));
+    let after = extend(last, *stroke.iter().rfind(|at| at.distance(last) > END_PX).unwrap_or(&first));
+    let (one, other) = split_by_path(*origin, &[&[before], stroke, &[after]].concat());
     if one.len() < other.len() { one } else { other }
 }
 
@@ -139,12 +145,14 @@ mod tests {
                 draft.inputs(&nodes, &links).into_iter().for_each(|input| run.inject(input).unwrap());
             }
             let links = run.scene(Micros::ZERO, Lang::En).links;
-            let sign = |link: &SceneLink| ["", "<", ">", "|"][2 * usize::from(link.cut_ab) + usize::from(link.cut_ba)];
-            let cuts = links.iter().filter(|it| !sign(it).is_empty()).map(|it| format!("{}{}{}", it.a, sign(it), it.b));
+            let symbol =
+                |link: &SceneLink| ["", "<", ">", "|"][2 * usize::from(link.cut_ab) + usize::from(link.cut_ba)];
+            let cuts =
+                links.iter().filter(|it| !symbol(it).is_empty()).map(|it| format!("{}{}{}", it.a, symbol(it), it.b));
             assert_eq!(cuts.collect::<Vec<_>>().join(" "), expect, "{options:?}");
         };
         let usual = Options::default();
-        // Node 4 is the client.
+        // `1|2` is cut both ways, and `1>2` only from 1 to 2. Node 4 is the client.
         check(usual, "1|2 2|3 2|4");
         check(Options { spares_clients: true, ..usual }, "1|2 2|3");
         check(Options { is_one_way: true, ..usual }, "1>2 2<3 2<4");

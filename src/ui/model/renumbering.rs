@@ -5,7 +5,9 @@
 pub struct Renumbering(Vec<u32>);
 
 impl Renumbering {
-    /// Between the edits, a line goes to the nearest one with its text. A line that was changed keeps its place.
+    /// Matches old lines to new ones. The common head and tail match directly. A line between them goes to the nearest
+    /// line with the same text, preferably after the previous match. If there is none, it goes to just after that
+    /// match.
     pub fn new(old: &str, new: &str) -> Self {
         let [old, new] = [old, new].map(|text| text.lines().map(str::trim).collect::<Vec<_>>());
         let is_same = |(one, other): &(&&str, &&str)| one == other;
@@ -13,26 +15,26 @@ impl Renumbering {
         let from_end = old[head..].iter().rev().zip(new[head..].iter().rev());
         let tail = from_end.take_while(is_same).count();
         let mut expected = head;
-        let moved = |(place, text): (usize, &&str)| {
-            if place < head {
-                return place;
-            } else if old.len() - place <= tail {
-                return place + new.len() - old.len();
+        let new_index = |(index, text): (usize, &&str)| {
+            if index < head {
+                return index;
+            } else if old.len() - index <= tail {
+                return index + new.len() - old.len();
             }
-            let same = (head..new.len() - tail).filter(|it| !text.is_empty() && new[*it] == *text);
-            let found = same.min_by_key(|it| (*it < expected, it.abs_diff(expected)));
+            let candidates = (head..new.len() - tail).filter(|it| !text.is_empty() && new[*it] == *text);
+            let found = candidates.min_by_key(|it| (*it < expected, it.abs_diff(expected)));
             let found = found.unwrap_or(expected);
-            // A line that is gone must not push the next one past its place.
+            // Advance only past a real match, or a deleted line would shift the lines after it.
             expected = found + usize::from(new.get(found) == Some(text));
             found.min(new.len().saturating_sub(1))
         };
-        Self(old.iter().enumerate().map(moved).map(|it| it as u32 + 1).collect())
+        Self(old.iter().enumerate().map(new_index).map(|it| it as u32 + 1).collect())
     }
 
-    /// Lines count from one.
+    /// The new number of an old line. Both count from one.
     pub fn of(&self, line: u32) -> u32 {
-        let place = (line as usize).wrapping_sub(1);
-        self.0.get(place).copied().unwrap_or(line)
+        let index = (line as usize).wrapping_sub(1);
+        self.0.get(index).copied().unwrap_or(line)
     }
 }
 

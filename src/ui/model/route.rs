@@ -1,6 +1,8 @@
 //! Routes: the meaning of the part of a URL after `#`. Pure, so that it can be tested without a browser.
 //!
 //! Routes in the hash work on any static host below any path, and there are too few kinds of them to load a router for.
+//!
+//! Chat apps often include the punctuation after a link in it. `unstuck` strips that from a value.
 
 use crate::homework::query::{unstuck, value};
 use crate::i18n::Lang;
@@ -14,11 +16,11 @@ pub enum Route {
     Lesson(LessonRoute),
     /// A non-lesson page and the rest of its URL: the part after its name, or the query.
     Page(Page, String),
-    /// Nothing that there is.
+    /// An unknown URL.
     NotFound,
 }
 
-/// A page beside the lessons. The lab draws it, so that no first visit waits for it.
+/// A page other than a lesson. Its code is not in the first download.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Page {
     /// The reader's solved tasks: `#/tasks`.
@@ -79,15 +81,15 @@ pub struct LessonRoute {
     pub run: Option<String>,
     /// The sharer's note on the run, as returned by [`super::sharer_note::encoded`].
     pub said: Option<String>,
-    /// A stored run to open, by its name. A run goes before it.
+    /// A stored run to open, by its name. `run` takes precedence.
     pub show: Option<String>,
-    /// The task to open: the run begins as it asks.
+    /// The task to open. The run begins with that task's parameters.
     pub task: Option<String>,
     /// An *eventually* property that the search waited for in vain, until the end of this run.
     pub overdue: Option<String>,
-    /// True for the stage and transport alone.
+    /// True to show only the stage and the playback controls, as in an iframe.
     pub embed: bool,
-    /// A language that goes before the reader's own.
+    /// A language that overrides the reader's setting.
     pub lang: Option<Lang>,
     /// The course that the lesson is taken in; see [`crate::homework::course`]. It is all that follows
     /// `course=`, which comes last.
@@ -130,13 +132,13 @@ impl Route {
 /// The lesson whose levels have a page of their own.
 pub(in crate::ui) const DESIGN: &str = "design";
 
-/// Whether an address asks for that page: `#/design`, or the task of a level, or its solution.
+/// Whether a hash opens *Design a system*: `#/design`, or the task of a level, or its solution.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(in crate::ui) fn asks_designer(hash: &str) -> bool {
     let Route::Lesson(route) = Route::parse(hash) else { return false };
     let task = route.show.as_deref().and_then(|name| name.strip_prefix("task.")).or(route.task.as_deref());
-    let is_own = hash.trim_start_matches(['#', '/']).starts_with(DESIGN);
-    route.id == DESIGN && (is_own || route.run.is_none() && task.is_some_and(is_level))
+    let has_design_path = hash.trim_start_matches(['#', '/']).starts_with(DESIGN);
+    route.id == DESIGN && (has_design_path || route.run.is_none() && task.is_some_and(is_level))
 }
 
 /// The address of *My story*. [`Route`] is released and exhaustive, so it has no variant for that page.
@@ -154,7 +156,7 @@ pub(in crate::ui) fn is_level(task: &str) -> bool {
     task.starts_with("level-") || task.starts_with("brief-")
 }
 
-/// A value that is a name. It may be the last of an address, and so have text stuck to it.
+/// The value of a query parameter that is an identifier, without any text that got stuck to the end of the link.
 fn name<'a>(query: &'a str, key: &str) -> Option<&'a str> {
     value(query, key).map(unstuck)
 }
@@ -179,7 +181,7 @@ pub(in crate::ui) const READ: &str = "read";
 /// The key of the question at which the tab *Practice* opens: `#/lesson/raft?practice=vote.17`.
 pub(in crate::ui) const PRACTICE: &str = "practice";
 
-/// The name that an address gives under this key.
+/// The value of an identifier parameter in a hash: `asked("#/lesson/raft?card=leader", "card")` is `leader`.
 pub(in crate::ui) fn asked<'a>(hash: &'a str, key: &str) -> Option<&'a str> {
     name(hash.split_once('?')?.1, key)
 }
@@ -216,8 +218,8 @@ impl LessonRoute {
         query.extend(self.embed.then(|| "embed=1".to_owned()));
         query.extend(self.lang.map(|lang| format!("lang={}", lang.tag())));
         query.extend(self.course.as_ref().map(|course| format!("course={course}")));
-        let mark = if query.is_empty() { "" } else { "?" };
-        format!("#/lesson/{}{mark}{}", self.id, query.join("&"))
+        let separator = if query.is_empty() { "" } else { "?" };
+        format!("#/lesson/{}{separator}{}", self.id, query.join("&"))
     }
 
     /// The hash of this route at one of the lesson's stories.
@@ -225,13 +227,13 @@ impl LessonRoute {
         self.hash_with(&format!("story={story}"))
     }
 
-    /// The same at one of that story's cards.
+    /// The hash of this route at one card of a story.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(in crate::ui) fn card_hash(&self, story: &str, card: &str) -> String {
         self.hash_with(&format!("story={story}&{CARD}={card}"))
     }
 
-    /// The hash of this route with more in its query. That comes first, since a course takes all that follows it.
+    /// The hash of this route with extra parameters. They come first, since `course=` takes all that follows it.
     pub(in crate::ui) fn hash_with(&self, more: &str) -> String {
         let hash = self.hash();
         match hash.split_once('?') {

@@ -1,8 +1,9 @@
-//! The seeds of a check that threads share. In whatever order they report, the outcome is that of one thread.
+//! Hands out seeds in batches to the workers that check a program. In whatever order they report, the outcome is the
+//! same as if one worker had tried the seeds in order.
 
 use std::ops::Range;
 
-/// The most runs of one batch: each is a message to the page and back.
+/// The most seeds in a batch. Each batch costs a round trip between the page and a worker.
 const BATCH_MAX: u64 = 10;
 
 /// How a search has ended.
@@ -14,9 +15,9 @@ pub enum Outcome {
 }
 
 pub struct SeedQueue {
-    left: Range<u64>,
+    unassigned: Range<u64>,
     /// The first seed of each batch that is under way.
-    open: Vec<u64>,
+    running: Vec<u64>,
     /// The lowest seed that is known to fail.
     pub failing: Option<u64>,
     pub passed: u64,
@@ -24,25 +25,25 @@ pub struct SeedQueue {
 
 impl SeedQueue {
     pub fn new(runs: u64) -> Self {
-        Self { left: 0..runs, open: Vec::new(), failing: None, passed: 0 }
+        Self { unassigned: 0..runs, running: Vec::new(), failing: None, passed: 0 }
     }
 
     /// The next batch for one of so many threads. Batches are small at the start, where most programs fail, and at
     /// the end, so that the threads finish together.
     pub fn deal(&mut self, threads: u64) -> Option<Range<u64>> {
-        let Range { start, end } = self.left;
+        let Range { start, end } = self.unassigned;
         if self.failing.is_some() || start == end {
             return None;
         }
         let size = start.min(end - start) / (2 * threads);
-        self.left.start += size.clamp(1, BATCH_MAX);
-        self.open.push(start);
-        Some(start..self.left.start)
+        self.unassigned.start += size.clamp(1, BATCH_MAX);
+        self.running.push(start);
+        Some(start..self.unassigned.start)
     }
 
     /// Takes in the result of a batch: the seeds that passed, and whether the one after them failed.
     pub fn report(&mut self, passed: Range<u64>, has_failed: bool) {
-        self.open.retain(|first| *first != passed.start);
+        self.running.retain(|first| *first != passed.start);
         self.passed += passed.end - passed.start;
         if has_failed {
             self.failing = Some(self.failing.unwrap_or(u64::MAX).min(passed.end));
@@ -52,8 +53,8 @@ impl SeedQueue {
     /// `None` while a batch can still change it.
     pub fn outcome(&self) -> Option<Outcome> {
         match self.failing {
-            Some(seed) if self.open.iter().all(|first| *first > seed) => Some(Outcome::Failed(seed)),
-            None if self.open.is_empty() && self.left.is_empty() => Some(Outcome::Passed),
+            Some(seed) if self.running.iter().all(|first| *first > seed) => Some(Outcome::Failed(seed)),
+            None if self.running.is_empty() && self.unassigned.is_empty() => Some(Outcome::Passed),
             _ => None,
         }
     }

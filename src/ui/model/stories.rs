@@ -1,4 +1,6 @@
-//! How a lesson's stories bear on its settings, its tasks and a course.
+//! Maps between a lesson's stories and a run's parameters, and decides which stories a course offers.
+//!
+//! A `Track` lists the parameters that one story sets. A `Part` is what a course includes of one lesson.
 
 use crate::homework::course::Part;
 use crate::homework::syllabus::Syllabus;
@@ -6,7 +8,7 @@ use crate::lessons::{Opening, Story, stories};
 use crate::session::{Params, Track};
 pub use kit::session::story::STORY;
 
-/// A story that no task fits, because watching it would solve some.
+/// A story whose own acts would solve some tasks. No task can be earned with its parameters.
 #[derive(Copy, Clone)]
 pub struct Demonstration {
     name: &'static str,
@@ -34,11 +36,11 @@ pub fn running_demonstration(lesson: &Opening, params: &Params) -> Option<(Demon
     })
 }
 
-/// The parameters with which a story begins, after a run with these.
+/// The parameters for switching to the story `track` from a run with `params`. The reader's own changes carry over.
 pub fn story_params(lesson: &Opening, params: &Params, track: &Track) -> Option<Params> {
     let defaults = Params::defaults(lesson.params);
     let own = defaults.with_each(lesson.params, track.params).ok()?;
-    // A demonstration's acts are made for its very settings.
+    // A demonstration's acts work only with its exact settings, so nothing carries over.
     if running_demonstration(lesson, &own).is_some() {
         return Some(own);
     }
@@ -46,7 +48,7 @@ pub fn story_params(lesson: &Opening, params: &Params, track: &Track) -> Option<
     rest.with_each(lesson.params, track.params).ok()
 }
 
-/// The parameters with which a task with these settings begins. Its hint and its solution are made for them.
+/// A task's parameters: the defaults plus its own settings, which its hint and its solution assume.
 pub fn task_params(lesson: &Opening, task: &[(&str, i64)]) -> Option<Params> {
     Params::defaults(lesson.params).with_each(lesson.params, task).ok()
 }
@@ -73,9 +75,9 @@ impl Demonstration {
         course.hides_solutions() && self.tasks.gives_away.iter().any(|task| course.has_task(task))
     }
 
-    /// Whether it spoils a course that does not name it.
+    /// Whether a course hides this story: it gives away a hidden solution, and the teacher has not listed it by name.
     pub fn is_withheld(&self, course: &Part) -> bool {
-        // Only a course that names no story has every story, even one without a name.
+        // `has_story` is true for any name, even "", if the course lists no stories.
         let is_named = course.has_story(self.name) && !course.has_story("");
         self.spoils(course) && !is_named
     }
@@ -91,7 +93,7 @@ pub fn is_offered(syllabus: &Syllabus, lesson: &str, name: &str) -> bool {
     Part::of(&syllabus.query(), lesson).is_some_and(|it| is_offered_in(&it, lesson, name))
 }
 
-/// The same, given the course's part of that lesson.
+/// Like [`is_offered`], given the course's part of the lesson.
 pub fn is_offered_in(course: &Part, lesson: &str, name: &str) -> bool {
     course.has_story(name) && !is_withheld(course, lesson, name)
 }
@@ -134,8 +136,8 @@ mod tests {
     fn a_task_fits_the_run_that_it_begins_and_no_demonstration() {
         for lesson in all() {
             let tasks = |params: Params| (lesson.open)(params, 1).unwrap().tasks();
-            for (place, task) in tasks(lesson.first_params()).iter().enumerate() {
-                assert!(tasks(task_params(lesson, task.params).unwrap())[place].fits, "{}", task.id);
+            for (index, task) in tasks(lesson.first_params()).iter().enumerate() {
+                assert!(tasks(task_params(lesson, task.params).unwrap())[index].fits, "{}", task.id);
             }
             for track in (lesson.tracks)() {
                 let is_demonstration = running_demonstration(lesson, &start(lesson, track.params)).is_some();

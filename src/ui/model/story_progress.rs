@@ -6,7 +6,7 @@ use crate::homework::query::value;
 use crate::lessons::{Opening, abouts, position, stories};
 use crate::session::Params;
 
-/// A story, by its lesson and its place in that lesson.
+/// A story, by its lesson and its index (`place`) among that lesson's stories.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub struct StoryId {
     pub lesson: &'static str,
@@ -27,6 +27,7 @@ impl StoryId {
     /// The stories that the course with this query offers, in its order; without a course, all.
     pub fn offered(course: Option<&str>) -> Vec<Self> {
         let Some(query) = course else { return Self::all().collect() };
+        // A course lists its lessons as `l=raft:two-terms;retry`, each optionally with tasks after a colon.
         let lessons = value(query, "l").unwrap_or_default().split(';');
         let lessons = lessons.filter_map(|part| Some(abouts()[position(part.split(':').next()?)?].id));
         let is_offered = |story: &Self| {
@@ -62,7 +63,7 @@ pub struct Bookmark {
     pub count: u8,
 }
 
-/// What is known of one story.
+/// The reader's progress in one story.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Standing {
     pub story: StoryId,
@@ -75,14 +76,15 @@ pub struct Standing {
 }
 
 impl Standing {
-    /// Of a story that was never begun.
+    /// The progress in a story that was never begun.
     pub fn new(story: StoryId) -> Self {
         Self { story, is_finished: false, is_in_course: false, bookmark: None }
     }
 
-    /// Reads `raft,repair,0,0,conflict,4,9`, or `raft,repair,1,0` without a bookmark.
-    fn read(word: &str) -> Option<Self> {
-        let mut fields = word.split(',');
+    /// Parses `lesson,story,finished,in course`, optionally followed by a bookmark's `card,number,count`. For example:
+    /// `raft,repair,0,0,conflict,4,9`.
+    fn read(entry: &str) -> Option<Self> {
+        let mut fields = entry.split(',');
         let (lesson, name) = (abouts()[position(fields.next()?)?].id, fields.next()?);
         let story = StoryId::of(lesson).find(|story| story.name() == name)?;
         let (is_finished, is_in_course) = (fields.next()? == "1", fields.next()? == "1");
@@ -93,7 +95,7 @@ impl Standing {
         Some(Self { story, is_finished, is_in_course, bookmark: bookmark() })
     }
 
-    fn word(&self) -> String {
+    fn entry(&self) -> String {
         let [finished, in_course] = [self.is_finished, self.is_in_course].map(u8::from);
         let bookmark = self.bookmark.as_ref().map(|it| format!(",{},{},{}", it.card, it.number, it.count));
         format!("{},{},{finished},{in_course}{}", self.story.lesson, self.story.name(), bookmark.unwrap_or_default())
@@ -105,18 +107,18 @@ impl Standing {
 pub struct StoryProgress(Vec<Standing>);
 
 impl StoryProgress {
-    /// Reads what the browser keeps: a word for each story.
+    /// Parses the stored text: an entry for each story, separated by spaces.
     pub fn read(stored: &str) -> Self {
         Self(stored.split_whitespace().filter_map(Standing::read).collect())
     }
 
-    /// What the browser is to keep after a visit to a story. A word that this release cannot read is kept.
+    /// The text to store after a visit to a story. Entries that this release cannot parse are preserved.
     pub fn stored_after(stored: &str, visit: Standing) -> String {
         let is_finished = visit.is_finished || Self::read(stored).of(visit.story).is_finished;
-        let own = Standing { is_finished, ..visit };
+        let updated = Standing { is_finished, ..visit };
         let others =
-            stored.split_whitespace().filter(|word| Standing::read(word).is_none_or(|it| it.story != own.story));
-        others.fold(own.word(), |all, word| all + " " + word)
+            stored.split_whitespace().filter(|entry| Standing::read(entry).is_none_or(|it| it.story != updated.story));
+        others.fold(updated.entry(), |all, entry| all + " " + entry)
     }
 
     pub fn of(&self, story: StoryId) -> Standing {
@@ -151,7 +153,7 @@ mod tests {
     const REPAIR: StoryId = StoryId { lesson: "raft", place: 1 };
 
     fn onward(stored: &str, among: impl Iterator<Item = StoryId>) -> Option<String> {
-        StoryProgress::read(stored).onward(&Vec::from_iter(among)).map(|it| it.word())
+        StoryProgress::read(stored).onward(&Vec::from_iter(among)).map(|it| it.entry())
     }
 
     #[test]
@@ -181,7 +183,7 @@ mod tests {
             ("raft,repair,0,0,x,4,9 paxos,duel,0,0,y,1,7", Some("raft,repair,0,0,x,4,9")),
             ("raft,repair,1,0", Some("raft,figure-8,0,0")),
             ("raft,repair,1,0 raft,figure-8,1,0 raft,reads,0,0,z,2,7", Some("raft,reads,0,0,z,2,7")),
-            ("retry,jitter,1,0", Some(&*Standing::new(StoryId { lesson: "heartbeat", place: 0 }).word())),
+            ("retry,jitter,1,0", Some(&*Standing::new(StoryId { lesson: "heartbeat", place: 0 }).entry())),
         ] {
             assert_eq!(onward(stored, StoryId::all()).as_deref(), expect, "{stored}");
         }

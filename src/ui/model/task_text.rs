@@ -2,14 +2,15 @@
 
 use kit::board::{mentions, plain_text};
 
-/// The place of the label that has the most words in common with the text, if any has one. Of equals it is the first.
+/// The index of the label that shares the most words with the text; the first in a tie. `None` if no label shares any.
 pub fn best_match(html: &str, labels: &[String]) -> Option<usize> {
     let text = plain_text(html).to_ascii_lowercase();
     let score = |label: &String| {
         let label = label.to_ascii_lowercase();
         let words = label.split(|letter: char| !letter.is_ascii_alphanumeric());
         let is_shared = |word: &&str| match word.len() {
-            // A node's name, as a whole; otherwise also a stem, as in "exits".
+            // A node's name, such as "c2", must match as a whole word. A longer word may match a part: "exit" in
+            // "exits".
             2 => word.ends_with(|last: char| last.is_ascii_digit()) && mentions(&text, word),
             3.. => *word != "the" && text.contains(word),
             _ => false,
@@ -20,7 +21,7 @@ pub fn best_match(html: &str, labels: &[String]) -> Option<usize> {
         words.filter(is_shared).count() + pairs.filter(|two| text.contains(&String::from_iter(*two))).count()
     };
     let scores = labels.iter().map(score).enumerate().rev();
-    scores.max_by_key(|(_, score)| *score).filter(|(_, score)| *score > 0).map(|(place, _)| place)
+    scores.max_by_key(|(_, score)| *score).filter(|(_, score)| *score > 0).map(|(index, _)| index)
 }
 
 #[cfg(test)]

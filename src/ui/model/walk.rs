@@ -1,20 +1,23 @@
-//! Plays a story at once, as *Continue* would, and stops at each card and each question.
+//! Fast-forwards a story without drawing it, and stops at each card and each question.
+//!
+//! It feeds simulated frames to a `Drive`, which is what *Continue* uses to perform the story's acts and reach the next
+//! card.
 
 use crate::session::{Drive, Driven, Session};
 
 /// A frame of the walk, in microseconds of real time. A message is on the stage for eight of them, so the story's acts
 /// still catch it.
 const FRAME_US: u64 = 100_000;
-/// Two minutes' worth. No press of *Continue* takes a quarter of that.
+/// The most frames between two stops: two minutes of playback, which is over four times what any card takes.
 const FRAMES_MAX: usize = 2_400;
 
-/// What stands for the id of any story's last card.
+/// An alias for the id of any story's last card.
 pub const LAST_CARD: &str = "last";
 
 /// Where the walk has stopped.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Stop {
-    /// At the card at this place in the story.
+    /// At the card with this index.
     Card(usize),
     /// At a question, which the next call passes.
     Question,
@@ -24,11 +27,11 @@ pub enum Stop {
 #[derive(Default)]
 pub struct Walk {
     drive: Option<Drive>,
-    /// How many cards are behind.
-    cards: usize,
+    /// How many cards the walk has passed.
+    cards_passed: usize,
     is_at_question: bool,
-    /// Whether the last frame was one for the story's act.
-    has_acted: bool,
+    /// Whether the latest frame was an act frame: see [`Self::frame`].
+    is_act_frame: bool,
 }
 
 impl Walk {
@@ -38,9 +41,9 @@ impl Walk {
             run.pass_question();
         }
         for _ in 0..FRAMES_MAX {
-            if let Some(ahead) = run.story().iter().skip(self.cards).position(|card| card.reached.is_some()) {
-                (self.cards, self.drive) = (self.cards + ahead + 1, None);
-                return Some(Stop::Card(self.cards - 1));
+            if let Some(ahead) = run.story().iter().skip(self.cards_passed).position(|card| card.reached.is_some()) {
+                (self.cards_passed, self.drive) = (self.cards_passed + ahead + 1, None);
+                return Some(Stop::Card(self.cards_passed - 1));
             }
             if run.question_waits() {
                 self.is_at_question = true;
@@ -53,32 +56,34 @@ impl Walk {
         None
     }
 
-    /// Frames take turns. In one no time passes, and the story acts; in the other the run goes on. The first has questions off,
-    /// or the drive would look far ahead for one after each act, which would take most of the walk's time.
+    /// Plays one frame. Two kinds alternate: in an *act frame* no time passes and the story acts, and in the other the
+    /// run advances. Questions are off in an act frame, or the drive would search far ahead for one after each act,
+    /// which is slow.
     fn frame(&mut self, run: &mut dyn Session) -> Option<Driven> {
-        self.has_acted = !self.has_acted || self.drive.is_none();
-        run.set_questions(!self.has_acted);
+        self.is_act_frame = !self.is_act_frame || self.drive.is_none();
+        run.set_questions(!self.is_act_frame);
         let (drive, next) = (self.drive.take().or_else(|| Drive::begin_unwatched(run)), run.status().step + 1);
-        let driven = drive.map(|drive| self.drive.insert(drive).frame(run, if self.has_acted { 0 } else { FRAME_US }));
+        let driven =
+            drive.map(|drive| self.drive.insert(drive).frame(run, if self.is_act_frame { 0 } else { FRAME_US }));
         run.set_questions(true);
-        // What followed the act in the same instant may have passed a question by.
-        if self.has_acted && run.status().step > next {
+        // Steps after the act ran with questions off and may have skipped one, so rewind to just after the act.
+        if self.is_act_frame && run.status().step > next {
             run.seek(next);
         }
         driven
     }
 }
 
-/// The place of the card with this id in a run's story.
+/// The index of the card with this id in a run's story.
 pub fn place_of(run: &dyn Session, card: &str) -> Option<usize> {
     run.story().iter().rposition(|it| it.id == card || card == LAST_CARD)
 }
 
 /// Plays a new run up to the card with this id. It stays at its start if its story has no such card.
 pub fn walk_to(run: &mut dyn Session, card: &str) {
-    if let Some(place) = place_of(run, card) {
+    if let Some(index) = place_of(run, card) {
         let mut walk = Walk::default();
-        while walk.next(run).is_some_and(|stop| stop != Stop::Card(place)) {}
+        while walk.next(run).is_some_and(|stop| stop != Stop::Card(index)) {}
     }
 }
 

@@ -36,7 +36,11 @@ mod tests {
     use rayon::prelude::*;
 
     const STEPS_MAX: u32 = 3_000;
+    /// How long each trial waits before its request, and how long all wait after it, in percent of the pace.
+    const WAITS_BEFORE: [u64; 4] = [41, 67, 113, 59];
+    const WAIT_AFTER: u64 = 500;
 
+    /// Advances a run by a percentage of its *pace*, the time that the system needs to recover from a fault.
     fn play(run: &mut dyn Session, percent_of_pace: u64) {
         run.set_questions(false);
         run.set_violation_stops(false);
@@ -45,15 +49,15 @@ mod tests {
 
     /// Whether one of the offered requests solves the task, in at least half of some runs with different seeds and times.
     fn is_solved_by_one_request(lesson: &Entry, task: &TaskView) -> bool {
-        // The further requests of this lesson are faults, such as a power cut.
-        let ordinary = if lesson.about.id == "redundancy" { 1 } else { usize::MAX };
-        let solved = (1..).zip([41, 67, 113, 59]).filter(|&(seed, wait)| {
+        // In this lesson, all requests but the first are really faults, such as a power cut.
+        let requests_max = if lesson.about.id == "redundancy" { 1 } else { usize::MAX };
+        let solved = (1..).zip(WAITS_BEFORE).filter(|&(seed, wait)| {
             let mut start = (lesson.open)(task_params(lesson, task.params).unwrap(), seed).unwrap();
             play(&mut *start, wait);
-            start.requests().into_iter().take(ordinary).any(|choice| {
+            start.requests().into_iter().take(requests_max).any(|choice| {
                 let mut run = start.fork().unwrap();
                 let is_sent = run.inject(Input::Request(choice.node, choice.request)).is_ok();
-                play(&mut *run, 500);
+                play(&mut *run, WAIT_AFTER);
                 is_sent && run.tasks().iter().any(|it| it.id == task.id && it.solved.is_some())
             })
         });
@@ -62,14 +66,14 @@ mod tests {
 
     #[test]
     fn the_warm_ups_are_exactly_the_tasks_that_one_request_solves() {
-        let of_lesson = |lesson: &'static Entry| {
+        let warm_ups_in = |lesson: &'static Entry| {
             let mut tasks = (lesson.open)(lesson.first_params(), 1).unwrap().tasks();
             tasks.retain(|task| {
                 asked_rule(task.id).is_none() && !is_level(task.id) && is_solved_by_one_request(lesson, task)
             });
             Vec::from_iter(tasks.iter().map(|task| (lesson.about.id, task.id)))
         };
-        let found: Vec<_> = all().par_iter().flat_map(of_lesson).collect();
+        let found: Vec<_> = all().par_iter().flat_map(warm_ups_in).collect();
         assert_eq!(found, WARM_UPS);
     }
 }

@@ -26,8 +26,8 @@ pub struct Props {
 }
 
 /// One variant as the page shows it.
+#[allow(missing_docs)]
 pub struct Case {
-    /// The lesson.
     pub lesson: &'static str,
     /// Its name.
     pub variant: &'static Choice,
@@ -55,14 +55,14 @@ pub fn Broken(props: &Props) -> Html {
         one => vec![one],
     };
     let words = use_words(shown.clone(), true, lang);
-    let is_there = shown.iter().all(|lesson| words.of(lesson).is_whole());
-    use_effect_with((lesson, props.variant.clone(), is_there), |(lesson, variant, _)| {
+    let is_loaded = shown.iter().all(|lesson| words.of(lesson).is_whole());
+    use_effect_with((lesson, props.variant.clone(), is_loaded), |(lesson, variant, _)| {
         go_to(lesson, variant);
     });
     let entries = chunks::entries().filter(|entry| shown.contains(&entry.about.id));
     let fold = |entry: &'static Entry| {
         let id = entry.about.id;
-        of_lesson(entry, id == lesson, words.of(id), lang)
+        lesson_tile(entry, id == lesson, words.of(id), lang)
     };
     html! {
         <>
@@ -72,7 +72,7 @@ pub fn Broken(props: &Props) -> Html {
                 <p><a class="btn" href={format!("#/{}", Page::Broken.name())}>{ lab.broken_all }</a></p>
             }
             { words.notice() }
-            if !is_there {
+            if !is_loaded {
                 <p class="quiet" role="status">{ Strings::of(lang).words_coming }</p>
             }
             <div class="tiles">{ for entries.map(fold) }</div>
@@ -80,12 +80,12 @@ pub fn Broken(props: &Props) -> Html {
     }
 }
 
-fn of_lesson(entry: &'static Entry, is_open: bool, prose: Prose, lang: Lang) -> Html {
+fn lesson_tile(entry: &'static Entry, is_open: bool, prose: Prose, lang: Lang) -> Html {
     let id = entry.about.id;
     let breakages = (entry.breakages)();
     let cases = entry.variants().map(|variant| {
-        let mut of = breakages.iter().filter(|breakage| breakage.variant == variant.name);
-        let breaks = of.next().and_then(|breakage| breaks(entry, breakage));
+        let mut matching = breakages.iter().filter(|breakage| breakage.variant == variant.name);
+        let breaks = matching.next().and_then(|breakage| breaks(entry, breakage));
         case(&Case { lesson: id, variant, breaks }, prose, lang)
     });
     let count = entry.variants().count().to_string();

@@ -8,11 +8,11 @@ use crate::ui::model::route::LessonRoute;
 use crate::ui::site::tile;
 use yew::prelude::*;
 
-/// What a fold says of its lesson.
+/// A collapsible section about one lesson.
 pub struct Fold {
     /// The lesson.
     pub about: &'static About,
-    /// The way into it.
+    /// Where the section's link to the lesson leads.
     pub route: LessonRoute,
     /// What is inside, in a few words.
     pub count: String,
@@ -21,18 +21,18 @@ pub struct Fold {
 }
 
 impl Fold {
-    /// The fold around its content. The link is inside, since the whole line is a button.
+    /// Renders the section folded to one line. The link is in the body, since the whole summary line is a button.
     pub fn around(self, content: Html, lang: Lang) -> Html {
-        self.with("beside__fold", Html::default(), content, lang)
+        self.render("beside__fold", Html::default(), content, lang)
     }
 
-    /// The same as a tile, which takes a whole row when it is open.
+    /// Renders the section folded to a tile, which takes a whole row when it is open.
     pub fn into_tile(self, content: Html, lang: Lang) -> Html {
         let picture = tile::picture(lessons::tile_picture(self.about.id), lang);
-        self.with("beside__fold tile", picture, content, lang)
+        self.render("beside__fold tile", picture, content, lang)
     }
 
-    fn with(self, class: &'static str, picture: Html, content: Html, lang: Lang) -> Html {
+    fn render(self, class: &'static str, picture: Html, content: Html, lang: Lang) -> Html {
         let (id, title) = (self.about.id, self.about.title.get(lang));
         let open = LabStrings::of(lang).course_open;
         html! {

@@ -27,7 +27,8 @@ const PROPERTY: &str = "charged-once";
 /// The facts that the client and the service show.
 const WISH: &str = "wish";
 const CHARGES: &str = "charges";
-/// In thousandths of real time. No stretch then plays for over five seconds, so none needs a button to pause it.
+/// The playback speed, in thousandths of real time. At this speed no animation lasts over five seconds, so none needs a
+/// pause button.
 const SPEED_MILLI: u32 = 80;
 /// Where the reply waits, in parts per million of its way.
 const HALF_WAY: u32 = 500_000;
@@ -43,7 +44,7 @@ pub struct Props {
     pub lang: Lang,
 }
 
-/// Lessons are fixed, so the same place is the same lesson.
+/// Compares the lesson by address, since lessons are static.
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self.opening, other.opening) && self.lang == other.lang
@@ -65,25 +66,25 @@ pub enum Msg {
 enum Phase {
     Paying,
     /// The run stands with the reply half way, so that a finger or a keyboard can get it.
-    Offered,
-    Lost,
+    ReplyPaused,
+    ReplyLost,
     /// The visitor broke something other than the reply.
-    Other,
+    OtherFault,
     ChargedTwice,
-    Spared,
+    NotChargedTwice,
 }
 
 impl Phase {
     fn moves(self) -> bool {
-        matches!(self, Self::Paying | Self::Lost | Self::Other)
+        matches!(self, Self::Paying | Self::ReplyLost | Self::OtherFault)
     }
 
     fn is_over(self) -> bool {
-        matches!(self, Self::ChargedTwice | Self::Spared)
+        matches!(self, Self::ChargedTwice | Self::NotChargedTwice)
     }
 
     fn can_lose(self) -> bool {
-        matches!(self, Self::Paying | Self::Offered)
+        matches!(self, Self::Paying | Self::ReplyPaused)
     }
 }
 
@@ -91,8 +92,8 @@ impl Phase {
 pub struct Hero {
     run: Box<dyn Session>,
     phase: Phase,
-    /// How much longer the run plays, unless it comes to something first.
-    left: Micros,
+    /// How much longer the run plays, unless its phase ends earlier.
+    time_left: Micros,
     staging: Rc<Staging>,
     painter: Painter,
     frames: Frames,
@@ -110,7 +111,7 @@ impl Component for Hero {
         let mut hero = Self {
             run,
             phase: Phase::Paying,
-            left: AFTERMATH,
+            time_left: AFTERMATH,
             staging: Rc::default(),
             painter: Painter::default(),
             frames: Frames::new(move |frame_ms| link.send_message(Msg::Frame(frame_ms))),
@@ -155,7 +156,7 @@ impl Component for Hero {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let lang = ctx.props().lang;
-        let offered = self.reply().filter(|_| self.phase == Phase::Offered);
+        let offered = self.reply().filter(|_| self.phase == Phase::ReplyPaused);
         let named = Named { messages: offered.iter().map(|reply| reply.id).collect(), ..Named::default() };
         let resting = (!self.phase.moves()).then(|| self.run.status().now);
         let is_broken = self.phase == Phase::ChargedTwice;
@@ -177,7 +178,7 @@ impl Component for Hero {
 impl Hero {
     /// Sets the run going. A reader who prefers reduced motion sees only where it stops.
     fn start(&mut self, phase: Phase, lang: Lang) {
-        (self.phase, self.left) = (phase, AFTERMATH);
+        (self.phase, self.time_left) = (phase, AFTERMATH);
         self.refresh(lang);
         self.pace.stop();
         match reduced_motion() {
@@ -193,22 +194,22 @@ impl Hero {
         }
     }
 
-    /// Plays for a time. True when more has changed than the places of what moves.
+    /// Advances the run. Returns whether to render again, which is not needed if messages have only moved.
     fn play(&mut self, time: Micros, lang: Lang) -> bool {
         let before = self.run.status();
         self.run.advance(before.now + time, STEPS_PER_FRAME);
-        self.left = Micros(self.left.0.saturating_sub(time.0));
+        self.time_left = Micros(self.time_left.0.saturating_sub(time.0));
         let after = self.run.status();
         let has_stepped = after.step != before.step;
         match has_stepped {
             true => self.refresh(lang),
             false => self.painter.paint(after.now),
         }
-        let way = self.reply().and_then(|reply| self.run.on_its_way(reply.id));
+        let reply_progress = self.reply().and_then(|reply| self.run.on_its_way(reply.id));
         self.phase = match self.phase {
             _ if has_stepped && is_charged_twice(&*self.run) => Phase::ChargedTwice,
-            Phase::Paying if way >= Some(HALF_WAY) => Phase::Offered,
-            _ if self.left == Micros::ZERO => Phase::Spared,
+            Phase::Paying if reply_progress >= Some(HALF_WAY) => Phase::ReplyPaused,
+            _ if self.time_left == Micros::ZERO => Phase::NotChargedTwice,
             _ => return has_stepped,
         };
         self.frames.stop();
@@ -246,8 +247,8 @@ impl Hero {
             Pick::Node(_) => false,
         };
         let (pick, phase) = match self.reply().filter(is_meant) {
-            Some(reply) if self.phase.can_lose() => (Pick::Message(reply.id), Phase::Lost),
-            _ => (pick, Phase::Other),
+            Some(reply) if self.phase.can_lose() => (Pick::Message(reply.id), Phase::ReplyLost),
+            _ => (pick, Phase::OtherFault),
         };
         for input in toggled(&self.staging.scene, pick) {
             // A message that has since been delivered can no longer be dropped.
@@ -266,11 +267,11 @@ impl Hero {
 
     /// One button loses the reply and later begins again, so that it keeps the focus.
     fn buttons(&self, ctx: &Context<Self>) -> Html {
-        let (id, own) = (ctx.props().opening.about.id, HomeStrings::of(ctx.props().lang));
+        let (id, strings) = (ctx.props().opening.about.id, HomeStrings::of(ctx.props().lang));
         let is_over = self.phase.is_over();
         let (class, sign, name) = match is_over {
-            true => ("btn--quiet", Sign::Restart, own.hero_again),
-            false => ("hero__lose", Sign::Close, own.hero_lose),
+            true => ("btn--quiet", Sign::Restart, strings.hero_again),
+            false => ("hero__lose", Sign::Close, strings.hero_lose),
         };
         let is_waiting = !is_over && !self.phase.can_lose();
         html! {
@@ -281,7 +282,7 @@ impl Hero {
                     { icon(sign) }<span>{ name }</span>
                 </button>
                 if self.phase == Phase::ChargedTwice {
-                    <a class="btn btn--primary" href={LessonRoute::start(id).hash()}>{ own.hero_fix }</a>
+                    <a class="btn btn--primary" href={LessonRoute::start(id).hash()}>{ strings.hero_fix }</a>
                 }
             </p>
         }
@@ -314,7 +315,7 @@ fn pare_down(staging: &mut Staging) {
     staging.card = Some(Card::default());
     for plate in &mut staging.plates {
         plate.facts.retain(|fact| [WISH, CHARGES].contains(&fact.id));
-        // The style sheet enlarges the count, and the caption judges it.
+        // Keeps only the number of charges. The style sheet enlarges it, and the caption says what it means.
         plate.facts.iter_mut().filter(|fact| fact.id == CHARGES).for_each(|fact| fact.value.truncate(1));
     }
     for zone in &mut staging.zones {
@@ -325,7 +326,8 @@ fn pare_down(staging: &mut Staging) {
     }
 }
 
-/// The run stops as the second reply sets out. Beside the lost one it has no room for words, and would be an empty shape.
+/// Hides all messages but the lost ones. The run stops just as the second reply is sent, which would be drawn beside
+/// the lost reply without room for its label.
 fn keep_only_lost(staging: &mut Staging) {
     let mut messages = staging.scene.messages.iter();
     staging.capsules.retain(|_| messages.next().is_some_and(|message| message.lost.is_some()));
@@ -337,19 +339,19 @@ fn is_charged_twice(run: &dyn Session) -> bool {
     properties.any(|it| it.id == PROPERTY && matches!(it.verdict, Verdict::Violated(..)))
 }
 
-fn caption(own: &HomeStrings, phase: Phase) -> Html {
+fn caption(strings: &HomeStrings, phase: Phase) -> Html {
     let words = match phase {
-        // The style sheet chooses, so that the page that the build captures is right on any screen.
-        Phase::Offered => {
+        // CSS chooses between "click" and "tap", so that the prerendered page is right on any device.
+        Phase::ReplyPaused => {
             return html! {
-                <><span class="hero__click">{ own.hero_click }</span><span class="hero__tap">{ own.hero_tap }</span></>
+                <><span class="hero__click">{ strings.hero_click }</span><span class="hero__tap">{ strings.hero_tap }</span></>
             };
         }
-        Phase::Paying => own.hero_paying,
-        Phase::Lost => own.hero_lost,
-        Phase::Other => own.hero_other,
-        Phase::ChargedTwice => own.hero_twice,
-        Phase::Spared => own.hero_spared,
+        Phase::Paying => strings.hero_paying,
+        Phase::ReplyLost => strings.hero_lost,
+        Phase::OtherFault => strings.hero_other,
+        Phase::ChargedTwice => strings.hero_twice,
+        Phase::NotChargedTwice => strings.hero_spared,
     };
     html! { { words } }
 }

@@ -50,18 +50,18 @@ struct Props {
 #[component]
 fn Content(&Props { lang }: &Props) -> Html {
     use_other_tabs();
-    let (draw, progress, own) = (use_force_update(), progress(), HomeStrings::of(lang));
+    let (draw, progress, strings) = (use_force_update(), progress(), HomeStrings::of(lang));
     html! {
         <>
             { tile::sheet() }
             <Sheet css={STYLE} />
             <section class="hero">
                 <h1 id="promise">{ Strings::of(lang).promise }</h1>
-                <p class="hero__more">{ own.promise_more }</p>
+                <p class="hero__more">{ strings.promise_more }</p>
                 <Resume {lang} progress={progress.clone()} on_change={move |()| draw.force_update()}>
-                    <a class="btn btn--primary btn--large" href={LessonRoute::start(FIRST).hash()}>{ own.start }{ icon(Sign::Onward) }</a>
+                    <a class="btn btn--primary btn--large" href={LessonRoute::start(FIRST).hash()}>{ strings.start }{ icon(Sign::Onward) }</a>
                 </Resume>
-                <Deferred><FirstGlimpse {lang} /></Deferred>
+                <Deferred><HeroLoader {lang} /></Deferred>
             </section>
             <Deferred>{ featured(&progress, lang) }{ design(lang) }{ practice(lang) }</Deferred>
             <Deferred><LessonMap {lang} {progress} /></Deferred>
@@ -73,9 +73,9 @@ fn Content(&Props { lang }: &Props) -> Html {
 
 /// The run of the first lesson, once that lesson has loaded.
 #[component]
-fn FirstGlimpse(props: &Props) -> Html {
-    if let Some(coming) = use_chunks(&[Chunk::Lesson(FIRST)]) {
-        return html! { <figure class="glimpse"><div class="stage">{ coming }</div><figcaption /></figure> };
+fn HeroLoader(props: &Props) -> Html {
+    if let Some(placeholder) = use_chunks(&[Chunk::Lesson(FIRST)]) {
+        return html! { <figure class="glimpse"><div class="stage">{ placeholder }</div><figcaption /></figure> };
     }
     match chunks::opening(FIRST) {
         Some(opening) => html! { <Hero {opening} lang={props.lang} /> },
@@ -84,14 +84,14 @@ fn FirstGlimpse(props: &Props) -> Html {
 }
 
 fn featured(progress: &StoryProgress, lang: Lang) -> Html {
-    let own = HomeStrings::of(lang);
+    let strings = HomeStrings::of(lang);
     let tiles = FEATURED.iter().filter_map(|id| Some(lesson_tile(abouts()[position(id)?], progress, lang)));
     html! {
         <section class="home__featured" aria-labelledby="featured-title">
             <div class="home__head">
-                <h2 id="featured-title">{ own.featured }</h2>
-                <p class="quiet">{ own.featured_note }</p>
-                <a href={MAP_ADDRESS}>{ own.all_lessons }</a>
+                <h2 id="featured-title">{ strings.featured }</h2>
+                <p class="quiet">{ strings.featured_note }</p>
+                <a href={MAP_ADDRESS}>{ strings.all_lessons }</a>
             </div>
             <ul>{ for tiles }</ul>
         </section>
@@ -99,7 +99,7 @@ fn featured(progress: &StoryProgress, lang: Lang) -> Html {
 }
 
 fn design(lang: Lang) -> Html {
-    let (own, solved) = (HomeStrings::of(lang), solved_before(DESIGN));
+    let (strings, solved) = (HomeStrings::of(lang), solved_before(DESIGN));
     let levels: Vec<bool> =
         Level::all().filter_map(Level::task).map(|task| solved.iter().any(|it| it.id == task)).collect();
     let counts = [levels.iter().filter(|is_won| **is_won).count(), levels.len()].map(|count| count.to_string());
@@ -107,36 +107,36 @@ fn design(lang: Lang) -> Html {
         <section class="home__design" aria-labelledby="design-title">
             <div>
                 <h2 id="design-title">{ Strings::of(lang).bar_design }</h2>
-                <p>{ own.design }</p>
+                <p>{ strings.design }</p>
             </div>
             { tile::picture(lessons::tile_picture(DESIGN), lang) }
             <p class="home__levels">
                 <span class="map__marks">{ for levels.iter().map(|is_won| html! { <i data-mark={is_won.then_some("finished")} /> }) }</span>
-                { fill(own.design_won, &[&counts[0], &counts[1]]) }
-                <a href={LessonRoute::start(DESIGN).hash()}>{ own.design_story }</a>
+                { fill(strings.design_won, &[&counts[0], &counts[1]]) }
+                <a href={LessonRoute::start(DESIGN).hash()}>{ strings.design_story }</a>
             </p>
-            <a class="btn btn--primary btn--large" href={format!("#/{DESIGN}")}>{ own.design_open }{ icon(Sign::Onward) }</a>
+            <a class="btn btn--primary btn--large" href={format!("#/{DESIGN}")}>{ strings.design_open }{ icon(Sign::Onward) }</a>
         </section>
     }
 }
 
 fn practice(lang: Lang) -> Html {
-    let (own, address) = (HomeStrings::of(lang), LessonRoute::start("raft").hash_with(&format!("{PRACTICE}=1")));
+    let (strings, address) = (HomeStrings::of(lang), LessonRoute::start("raft").hash_with(&format!("{PRACTICE}=1")));
     html! {
         <section class="home__practice" aria-labelledby="practice-title">
-            <div><h2 id="practice-title">{ own.practice }</h2><p>{ own.practice_note }</p></div>
+            <div><h2 id="practice-title">{ strings.practice }</h2><p>{ strings.practice_note }</p></div>
             { tile::picture(include_str!("../../../static/pictures/practice.svg"), lang) }
-            <a class="btn btn--large" href={address}>{ own.practice_open }{ icon(Sign::Onward) }</a>
+            <a class="btn btn--large" href={address}>{ strings.practice_open }{ icon(Sign::Onward) }</a>
         </section>
     }
 }
 
 fn other_pages(lang: Lang) -> Html {
-    let own = HomeStrings::of(lang);
+    let strings = HomeStrings::of(lang);
     let pages = [
-        (own.workshop, own.workshop_note, own.workshop_open, LessonRoute::start(workshop::ID).hash()),
-        (Strings::of(lang).bar_famous, own.famous_note, own.famous_open, FAMOUS_ADDRESS.to_owned()),
-        (own.teach, own.teach_note, own.teach_open, "#/teach".to_owned()),
+        (strings.workshop, strings.workshop_note, strings.workshop_open, LessonRoute::start(workshop::ID).hash()),
+        (Strings::of(lang).bar_famous, strings.famous_note, strings.famous_open, FAMOUS_ADDRESS.to_owned()),
+        (strings.teach, strings.teach_note, strings.teach_open, "#/teach".to_owned()),
     ];
     let page = |(title, note, open, address): (&str, &str, &str, String)| {
         html! { <li><h2>{ title }</h2><p>{ note }</p><a href={address}>{ open }</a></li> }

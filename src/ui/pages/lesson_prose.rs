@@ -12,8 +12,8 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq)]
 pub struct Words {
     lang: Lang,
-    missing: bool,
-    again: Callback<()>,
+    has_failed: bool,
+    retry: Callback<()>,
 }
 
 impl Words {
@@ -24,14 +24,14 @@ impl Words {
 
     /// A notice that some prose failed to load, with a retry button.
     pub fn notice(&self) -> Html {
-        if !self.missing {
+        if !self.has_failed {
             return Html::default();
         }
-        let (strings, again) = (Strings::of(self.lang), self.again.clone());
+        let (strings, retry) = (Strings::of(self.lang), self.retry.clone());
         html! {
             <div class="beside__row" role="alert">
                 <p class="notice notice--bad">{ strings.actions().more_words_missing }</p>
-                <button type="button" class="btn" onclick={move |_| again.emit(())}>
+                <button type="button" class="btn" onclick={move |_| retry.emit(())}>
                     { strings.try_again }
                 </button>
             </div>
@@ -44,40 +44,40 @@ pub fn every_lesson() -> Vec<&'static str> {
     chunks::ids().collect()
 }
 
-/// Loads the prose of several lessons: the opening part of each, plus the rest if `more` is set.
+/// Loads the prose of several lessons: the opening part of each, plus the rest if `with_rest` is set.
 #[hook]
-pub fn use_words(lessons: Vec<&'static str>, more: bool, lang: Lang) -> Words {
-    let missing = use_state(|| false);
+pub fn use_words(lessons: Vec<&'static str>, with_rest: bool, lang: Lang) -> Words {
+    let has_failed = use_state(|| false);
     let tries = use_state(|| 0_u32);
-    let come = use_force_update();
+    let rerender = use_force_update();
     {
-        let missing = missing.setter();
+        let has_failed = has_failed.setter();
         use_effect_with((lessons, lang, *tries), move |(lessons, lang, _)| {
-            missing.set(false);
+            has_failed.set(false);
             for lesson in lessons.clone() {
-                let (missing, come, lang) = (missing.clone(), come.clone(), *lang);
+                let (has_failed, rerender, lang) = (has_failed.clone(), rerender.clone(), *lang);
                 spawn_local(async move {
-                    match fetch(lesson, more, lang).await {
-                        Some(_) => come.force_update(),
-                        None => missing.set(true),
+                    match fetch(lesson, with_rest, lang).await {
+                        Some(_) => rerender.force_update(),
+                        None => has_failed.set(true),
                     }
                 });
             }
         });
     }
-    let again = Callback::from({
+    let retry = Callback::from({
         let tries = tries.clone();
         move |()| tries.set(*tries + 1)
     });
-    Words { lang, missing: *missing, again }
+    Words { lang, has_failed: *has_failed, retry }
 }
 
-pub async fn fetch(lesson: &'static str, more: bool, lang: Lang) -> Option<Prose> {
+pub async fn fetch(lesson: &'static str, with_rest: bool, lang: Lang) -> Option<Prose> {
     let first = match texts::known(lesson, lang) {
         Some(first) => first,
         None => texts::fetch(lesson, lang, false).await?,
     };
-    if more && !first.is_whole() {
+    if with_rest && !first.is_whole() {
         return texts::fetch(lesson, lang, true).await;
     }
     Some(first)

@@ -52,10 +52,10 @@ pub struct Pages {
 pub(in crate::ui) static PAGES_SLOT: Slot<Pages> = Slot::new();
 
 /// The chunk of the pages.
-pub static PAGES: Pages = Pages { style: DEFERRED_STYLE, page: page_beside, check: history::check };
+pub static PAGES: Pages = Pages { style: DEFERRED_STYLE, page: render_page, check: history::check };
 
 /// A non-lesson page; `detail` is the rest of its URL.
-fn page_beside(page: Page, detail: &str, lang: Lang) -> Html {
+fn render_page(page: Page, detail: &str, lang: Lang) -> Html {
     let content = match page {
         Page::Tasks => html! { <homework::Tasks {lang} query={detail.to_owned()} /> },
         Page::Teach => html! { <course::teach::Teach {lang} /> },
@@ -95,7 +95,7 @@ fn page_beside(page: Page, detail: &str, lang: Lang) -> Html {
     }
 }
 
-/// The ways from one page of the lab to the others.
+/// The links between the pages of the lab.
 fn lab_links(here: Page, lang: Lang) -> Html {
     let strings = Strings::of(lang);
     let link = |page: Page| {

@@ -12,14 +12,14 @@ use yew::prelude::*;
 
 static MENU: Text = Text::new("Menu", "菜单");
 
-/// Name, lesson, and the switches that every page has. `skip` comes first in it: the way past it.
+/// The top bar: the site's or lesson's name, and the buttons that every page has. `skip` holds the skip links.
 pub fn bar(prefs: &Prefs, props: &Props, on_help: &Callback<()>, skip: Html) -> Html {
     let strings = prefs.strings();
     let share = props.on_share.as_ref().map(|on_share| bar_button(Sign::Share, strings.share, None, on_share));
     let presenter =
         props.presenter.map(|on| bar_button(Sign::Presenter, strings.presenter, Some(on), &props.on_presenter));
-    // A course may be in one language.
-    let two = props.course.as_ref().is_none_or(|course| only_lang(course).is_none());
+    // A course may be limited to one language.
+    let is_bilingual = props.course.as_ref().is_none_or(|course| only_lang(course).is_none());
     let switches = html! {
         <><span data-stays="">{ theme_button(prefs) }</span>{ bar_button(Sign::Help, strings.help, None, on_help) }</>
     };
@@ -31,7 +31,7 @@ pub fn bar(prefs: &Prefs, props: &Props, on_help: &Callback<()>, skip: Html) -> 
                     { picker(prefs, props, title) }
                 } else {
                     <a class="bar__name" href="#/" aria-label={strings.site_name}>
-                        { mark() }
+                        { logo() }
                         <span>{ strings.site_name }</span>
                     </a>
                     // Side by side, or behind the button where there is no room.
@@ -42,10 +42,10 @@ pub fn bar(prefs: &Prefs, props: &Props, on_help: &Callback<()>, skip: Html) -> 
                 }
             </nav>
             <div class="bar__tools">
-                if two { { language_button(prefs, "language") } }
+                if is_bilingual { { language_button(prefs, "language") } }
                 if let Some(more) = &props.more {
                     <Dropdown role="menu" class="btn btn--quiet btn--icon" face={icon(Sign::Pending)} label={MENU.get(prefs.lang())}>
-                        if two { { language_button(prefs, "menu-language") } }
+                        if is_bilingual { { language_button(prefs, "menu-language") } }
                         { share }{ presenter }{ switches }{ more.clone() }
                     </Dropdown>
                 } else {
@@ -56,7 +56,7 @@ pub fn bar(prefs: &Prefs, props: &Props, on_help: &Callback<()>, skip: Html) -> 
     }
 }
 
-/// The name of the lesson, which opens the way to its stories and to the other lessons.
+/// The lesson's title, as a menu with links to its stories and to the other lessons.
 fn picker(prefs: &Prefs, props: &Props, title: &AttrValue) -> Html {
     let strings = prefs.strings();
     let (map, map_name) = match &props.course {
@@ -65,7 +65,7 @@ fn picker(prefs: &Prefs, props: &Props, title: &AttrValue) -> Html {
     };
     let face = html! {
         <>
-            { mark() }
+            { logo() }
             <span class="bar__title">{ title }</span>
             if let Some(warning) = &props.warning {
                 <span class="bar__warning">{ warning }</span>
@@ -83,8 +83,8 @@ fn picker(prefs: &Prefs, props: &Props, title: &AttrValue) -> Html {
     }
 }
 
-/// The mark of the site: three nodes, one cut off.
-fn mark() -> Html {
+/// The site's logo: three nodes, one cut off.
+fn logo() -> Html {
     html! {
         <svg class="bar__mark" viewBox="0 0 24 24" width="24" height="24" aria-hidden="true">
             <path d="M7 7.5v9M8.5 6.5l3 1.6M8.5 17.5l3-1.6" />

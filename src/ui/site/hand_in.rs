@@ -23,7 +23,7 @@ pub fn name() -> String {
     storage::get(NAME).unwrap_or_default()
 }
 
-/// The name, and in a course with own seeds the ID beside it.
+/// The student's name, with their ID if the course gives each student their own seeds.
 pub(in crate::ui) fn signed_name() -> String {
     enrolment::id().map_or_else(name, |id| signed(&name(), &id))
 }
@@ -35,18 +35,17 @@ pub fn set_name(name: &str) -> bool {
 
 /// A run that solved a task.
 #[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct Run {
-    /// The lesson.
     pub lesson: &'static str,
-    /// The task.
     pub task: String,
     /// The whole address of the run.
     pub address: String,
 }
 
-/// The runs that were kept of the tasks that `is_asked` names.
-pub fn kept_runs(lesson: &'static str, solved: &[Solved], is_asked: impl Fn(&str) -> bool) -> Vec<Run> {
-    let asked = solved.iter().filter(|one| is_asked(&one.id));
+/// The saved runs of the solved tasks whose ids `is_wanted` accepts.
+pub fn kept_runs(lesson: &'static str, solved: &[Solved], is_wanted: impl Fn(&str) -> bool) -> Vec<Run> {
+    let asked = solved.iter().filter(|one| is_wanted(&one.id));
     let run = |one: &Solved| {
         let address = site_url::site() + &solution_hash(LessonRoute::start(lesson), &one.id, one.link.as_ref()?);
         Some(Run { lesson, task: one.id.clone(), address })
@@ -81,12 +80,12 @@ pub struct Props {
     pub on_close: Callback<()>,
 }
 
-/// The dialog: whose it is, and the lines to copy or save.
+/// The dialog: a field for the student's name, and the lines to copy or save.
 #[component]
 pub fn HandIn(props: &Props) -> Html {
     let strings = use_prefs().strings();
     let more = strings.more();
-    let typed = {
+    let on_name_change = {
         let draw = use_force_update();
         Callback::from(move |()| draw.force_update())
     };
@@ -115,7 +114,7 @@ pub fn HandIn(props: &Props) -> Html {
         <Dialog title={more.hand_in_title} on_close={&props.on_close}>
             { instructions(strings, &enrolment::course().unwrap_or_default()) }
             <p>{ more.hand_in_note }</p>
-            { name_field(strings, "help-hand-in", &name, &typed) }
+            { name_field(strings, "help-hand-in", &name, &on_name_change) }
             { content }
             if let Some(address) = all_tasks { <p>{ more.hand_in_more }{ " " }<a href={address}>{ more.hand_in_rest }</a></p> }
         </Dialog>
@@ -131,9 +130,9 @@ pub(in crate::ui) fn instructions(strings: &Strings, course: &str) -> Option<Htm
 }
 
 /// The field for the reader's name; `help` is the id of its help text.
-pub fn name_field(strings: &Strings, help: &'static str, name: &str, typed: &Callback<()>) -> Html {
+pub fn name_field(strings: &Strings, help: &'static str, name: &str, on_name_change: &Callback<()>) -> Html {
     let more = strings.more();
-    let on_input = typed.reform(|event: InputEvent| {
+    let on_input = on_name_change.reform(|event: InputEvent| {
         if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
             set_name(&input.value());
         }

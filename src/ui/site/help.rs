@@ -8,8 +8,8 @@ use crate::ui::browser::settings::{Prefs, Settings};
 use crate::ui::widgets::dialog::Dialog;
 use yew::prelude::*;
 
-static PAGE: Text = Text::new("In a lesson", "在一课中");
-static PLACES: [Text; 4] = [
+static CONTROLS_TITLE: Text = Text::new("In a lesson", "在一课中");
+static CONTROLS: [Text; 4] = [
     Text::new(
         "Press a node, a link or a message to break it. “Break or send” lists them in words, with every request, and holds the clock until you press Run.",
         "按下节点、链路或消息，就能让它出故障。“故障与请求”用文字列出它们和全部请求，并让时钟停住，直到你按“运行”。",
@@ -48,9 +48,9 @@ pub fn help_dialog(prefs: &Prefs, on_close: &Callback<()>) -> Html {
         <Dialog title={strings.more().help_title} {on_close}>
             <p>{ manual_link("teaching.html", prefs.lang().pick("Manual for teachers", "教师使用手册"), prefs.lang()) }</p>
             <section>
-                <h3>{ PAGE.get(prefs.lang()) }</h3>
+                <h3>{ CONTROLS_TITLE.get(prefs.lang()) }</h3>
                 <ul class="places">
-                    { for PLACES.iter().map(|place| html! { <li>{ place.get(prefs.lang()) }</li> }) }
+                    { for CONTROLS.iter().map(|control| html! { <li>{ control.get(prefs.lang()) }</li> }) }
                 </ul>
             </section>
             { keys(prefs) }
@@ -111,7 +111,7 @@ fn keys(prefs: &Prefs) -> Html {
 }
 
 /// The parts of a plate and their meanings, drawn with the stage's own classes so that they look the same.
-fn of_nodes(lang: Lang) -> [(Html, &'static str); 6] {
+fn node_legend(lang: Lang) -> [(Html, &'static str); 6] {
     let words = MoreStrings::of(lang);
     let plate = |class: &'static str| {
         html! {
@@ -155,8 +155,8 @@ fn of_nodes(lang: Lang) -> [(Html, &'static str); 6] {
     ]
 }
 
-/// The same of messages, links and the marks of a card.
-fn of_messages(lang: Lang) -> [(Html, &'static str); 5] {
+/// The shapes of messages, links and pins, with their meanings.
+fn message_legend(lang: Lang) -> [(Html, &'static str); 5] {
     let words = MoreStrings::of(lang);
     let capsule = html! {
         <>
@@ -203,7 +203,7 @@ fn shapes(lang: Lang) -> Html {
         <section>
             <h3>{ MoreStrings::of(lang).help_shapes }</h3>
             <ul class="legend">
-                { for of_nodes(lang).into_iter().chain(of_messages(lang)).map(|(shape, means)| html! {
+                { for node_legend(lang).into_iter().chain(message_legend(lang)).map(|(shape, means)| html! {
                     <li>
                         <svg class="stage__svg" viewBox="-36 -36 72 72" aria-hidden="true">{ shape }</svg>
                         <span>{ means }</span>

@@ -13,7 +13,7 @@ pub fn library() -> Library<'static> {
 /// The story that an address names, or else the one that was used last.
 pub fn asked_slot(hash: &str) -> Option<Slot> {
     match asked(hash, SLOT) {
-        // A damaged number is that of no story, which the page then says.
+        // An invalid number becomes a slot that no story has, so that the page reports a missing story.
         Some(slot) => Some(slot.parse().unwrap_or(Slot::MAX)),
         None => library().last_used(),
     }

@@ -27,41 +27,42 @@ pub fn keep(lesson: &str, solved: &[Solved]) -> bool {
     storage::set(&key(lesson), &write_kept(solved))
 }
 
-/// Keeps which tasks this run solves, and its link with them, together with those that were solved
-/// before. Gives those that are new, and whether the browser kept it all.
+/// Adds the tasks that this run solves to the stored ones, each with the run's link. Returns the ids of the newly
+/// solved tasks, and false if the browser refused to save.
 pub fn keep_solved(lesson: &str, tasks: &[TaskView], link: &Callback<(), Option<String>>) -> (Vec<&'static str>, bool) {
     let key = key(lesson);
-    let mut kept = storage::get(&key).unwrap_or_default();
-    let (mut new, before) = (Vec::new(), kept.len());
+    let mut stored = storage::get(&key).unwrap_or_default();
+    let (mut new, old_len) = (Vec::new(), stored.len());
     for task in tasks.iter().filter(|task| task.solved.is_some()) {
-        let run = known(&kept, task.id);
-        // A run from a later engine can be neither played nor graded here.
-        if run.is_some_and(is_readable) {
+        let stored_link = known(&stored, task.id);
+        // A stored link stays, unless it is missing or from a later engine, whose runs cannot be played here.
+        if stored_link.is_some_and(is_readable) {
             continue;
         }
-        let is_new = run.is_none();
+        let is_new = stored_link.is_none();
         let link = link.emit(()).unwrap_or_default();
         if is_new {
             new.push(task.id);
         } else if link.is_empty() {
             continue;
         }
-        kept = if is_new {
-            kept + " " + task.id + "=" + &link
+        // Entries are `task=link`, separated by spaces. A task's first link counts, so a replacement goes in front.
+        stored = if is_new {
+            stored + " " + task.id + "=" + &link
         } else {
-            String::new() + task.id + "=" + &link + " " + &kept
+            String::new() + task.id + "=" + &link + " " + &stored
         };
     }
     if !new.is_empty() {
         storage::ask_to_persist();
     }
-    (new, kept.len() == before || storage::set(&key, &kept))
+    (new, stored.len() == old_len || storage::set(&key, &stored))
 }
 
 /// Says that the browser may delete solved tasks, and how to keep them.
 pub fn may_go(lang: Lang) -> Html {
-    let is_here = site_url::packed_course().is_none();
-    html! { if is_here { <p class="quiet" data-role="may-go">{ StorageStrings::of(lang).tasks_may_go }</p> } }
+    let is_stored_locally = site_url::packed_course().is_none();
+    html! { if is_stored_locally { <p class="quiet" data-role="may-go">{ StorageStrings::of(lang).tasks_may_go }</p> } }
 }
 
 /// In another site's frame, warns that work may be lost, and offers a tab. Browsers give such a frame a storage of its

@@ -1,4 +1,4 @@
-//! The address of a moment as a QR code, for the phones of an audience.
+//! The link to a run as a QR code, for the phones of an audience.
 
 use super::share::Shared;
 use crate::strings::Strings;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The largest code that a phone can read from the last row: 109 squares wide, for addresses of 1,091 letters.
 const VERSION_MAX: u8 = 23;
 
-/// The white round a code that readers look for, in squares.
+/// The white border that scanners need, in squares.
 const MARGIN: i32 = 4;
 
 /// The QR code, filling the screen. The key that opened it also closes it, as do the keys of a clicker.
@@ -30,7 +30,7 @@ pub fn code_dialog(strings: &Strings, shared: &Shared, on_close: &Callback<()>) 
         Err(error) => problem(values::link_error(strings, error).into()),
         Ok(address) if classroom_url::is_out_of_reach(address) => classroom_url::note(strings, address),
         Ok(address) => match code(&classroom_url::for_others(address)) {
-            Some(code) => html! { <>{ drawn(&code, more.qr_name) }<p>{ more.qr_note }</p></> },
+            Some(code) => html! { <>{ to_svg(&code, more.qr_name) }<p>{ more.qr_note }</p></> },
             None => problem(more.qr_too_long.into()),
         },
     };
@@ -45,16 +45,16 @@ fn problem(words: AttrValue) -> Html {
     html! { <p class="notice notice--bad">{ words }</p> }
 }
 
-/// `None` when it would be too large.
+/// Encodes an address, or returns `None` if the code would be too large.
 fn code(address: &str) -> Option<QrCode> {
     let segments = QrSegment::make_segments(address);
     let (ecc, min, max) = (QrCodeEcc::Low, Version::MIN, Version::new(VERSION_MAX));
     QrCode::encode_segments_advanced(&segments, ecc, min, max, None, true).ok()
 }
 
-/// Dark squares as one path, a rectangle for those side by side. It is black on white in every theme, since many
-/// readers know nothing else.
-fn drawn(code: &QrCode, name: &'static str) -> Html {
+/// Draws the code as one path, with a rectangle for each horizontal run of dark squares. It is black on white in every
+/// theme, since many scanners read nothing else.
+fn to_svg(code: &QrCode, name: &'static str) -> Html {
     let size = code.size();
     let mut d = String::new();
     for y in 0..size {
@@ -62,7 +62,7 @@ fn drawn(code: &QrCode, name: &'static str) -> Html {
         while x < size {
             let dark = (x..size).take_while(|x| code.get_module(*x, y)).count() as i32;
             if dark > 0 {
-                // Nothing is refused by a string.
+                // Writing to a `String` cannot fail.
                 let _ = write!(d, "M{x} {y}h{dark}v1H{x}z");
             }
             x += dark + 1;

@@ -18,7 +18,7 @@ use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The height that a frame 800 pixels wide asks for; `xtask/src/links.rs` offers the same.
+/// The height in pixels of an embedded frame that is 800 pixels wide. `xtask/src/links.rs` uses the same.
 const FRAME_HEIGHT: u32 = 489;
 
 /// The run being shared.
@@ -92,7 +92,7 @@ fn export_button(strings: &Strings, format: Format, export: &Callback<Format, St
             // Without a byte order mark, Excel reads the file in a legacy code page.
             text.insert(0, '\u{feff}');
         }
-        // A browser that makes no files of texts has nothing to save.
+        // There is no fallback if the browser cannot create the file.
         let _ = save(&file, &text);
     };
     html! {
@@ -116,33 +116,33 @@ struct AddressProps {
 fn Addresses(props: &AddressProps) -> Html {
     let strings = use_prefs().strings();
     let more = strings.more();
-    let said = use_state(String::new);
+    let sharer_text = use_state(String::new);
     let on_input = {
-        let said = said.setter();
+        let sharer_text = sharer_text.setter();
         move |event: InputEvent| {
             let field = event.target_dyn_into::<HtmlInputElement>();
-            said.set(field.map(|field| clean(&field.value())).unwrap_or_default());
+            sharer_text.set(field.map(|field| clean(&field.value())).unwrap_or_default());
         }
     };
-    let with_said = |address: &AttrValue| match said.is_empty() {
+    let with_note = |address: &AttrValue| match sharer_text.is_empty() {
         true => classroom_url::for_others(address),
-        false => format!("{}&say={}", classroom_url::for_others(address), encoded(&said)),
+        false => format!("{}&say={}", classroom_url::for_others(address), encoded(&sharer_text)),
     };
     let frame = format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{FRAME_HEIGHT}\"></iframe>",
-        escaped(&with_said(&props.embed)),
+        escaped(&with_note(&props.embed)),
         escaped(&props.title)
     );
-    let most = CHARS_MAX.to_string();
+    let chars_max = CHARS_MAX.to_string();
     html! {
         <>
             <p>{ more.share_note }</p>
             <label class="field">
-                <span>{ fill(more.share_say, &[&most]) }</span>
-                <input maxlength={most.clone()} oninput={on_input} />
+                <span>{ fill(more.share_say, &[&chars_max]) }</span>
+                <input maxlength={chars_max.clone()} oninput={on_input} />
                 <small class="field__help">{ more.share_say_note }</small>
             </label>
-            <CopyField label={more.share_link} text={with_said(&props.address)} />
+            <CopyField label={more.share_link} text={with_note(&props.address)} />
             { classroom_url::note(strings, &props.address) }
             <CopyField label={more.share_embed} text={frame} />
         </>
@@ -151,10 +151,10 @@ fn Addresses(props: &AddressProps) -> Html {
 
 /// The properties of [`CopyField`].
 #[derive(Properties, PartialEq)]
+#[allow(missing_docs)]
 pub struct CopyProps {
     /// The label for the text.
     pub label: AttrValue,
-    /// The text.
     pub text: AttrValue,
     /// How many lines of it are shown.
     #[prop_or(2)]

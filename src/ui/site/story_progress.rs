@@ -1,4 +1,4 @@
-//! The stories that were read in this browser: keeping them, and the way back into the latest.
+//! Stores the reader's progress through the stories, and shows the *Continue* button that resumes the latest.
 
 use super::map::LAST_COURSE;
 use crate::i18n::{Lang, fill};
@@ -20,7 +20,7 @@ pub fn progress() -> StoryProgress {
     StoryProgress::read(&stored())
 }
 
-/// Where the browser refuses, the progress lasts as long as the page.
+/// Saves the reader's position in a story. If the browser refuses, it is kept only until the page closes.
 pub fn keep_visit(visit: Standing) {
     storage::set(KEY, &StoryProgress::stored_after(&stored(), visit));
 }
@@ -41,12 +41,12 @@ pub struct Props {
     /// The query of the course whose stories alone count.
     #[prop_or_default]
     pub course: Option<AttrValue>,
-    /// What stands there for a reader who has no story to go on with.
+    /// Shown instead of *Continue* if there is no story to continue.
     #[prop_or_default]
     pub children: Html,
     /// Called when the progress was cleared or brought back.
     pub on_change: Callback<()>,
-    /// It is a property, so that a change draws the component again.
+    /// The stored progress. It is a property so that a change renders the component again.
     pub progress: StoryProgress,
 }
 
@@ -54,20 +54,23 @@ pub struct Props {
 #[component]
 pub fn Resume(props: &Props) -> Html {
     let (progress, strings) = (&props.progress, ProgressStrings::of(props.lang));
+    // The stored text from before it was cleared, for *Undo*.
     let cleared = use_state(|| None::<String>);
-    let among = StoryId::offered(props.course.as_deref());
+    let stories = StoryId::offered(props.course.as_deref());
     // Tasks count only in their course, so a story that was left in one goes on there.
     let last_course = || {
         let latest = progress.latest().filter(|it| it.is_in_course)?;
         storage::get(LAST_COURSE).filter(|query| StoryId::offered(Some(query)).contains(&latest.story))
     };
-    let in_course = props.course.as_deref().map(str::to_owned).or_else(last_course);
-    let in_course = in_course.and_then(|query| Some((progress.onward(&StoryId::offered(Some(&query)))?, Some(query))));
-    let onward = in_course.or_else(|| Some((progress.onward(&among).filter(|_| props.course.is_none())?, None)));
-    let counts = [progress.finished(among.iter().copied()), among.len()].map(|count| count.to_string());
-    let is_begun = among.iter().any(|story| progress.of(*story) != Standing::new(*story));
+    let course_query = props.course.as_deref().map(str::to_owned).or_else(last_course);
+    let in_course =
+        course_query.and_then(|query| Some((progress.onward(&StoryId::offered(Some(&query)))?, Some(query))));
+    // The story to continue, with its course. Only outside a course's page does it fall back to any story.
+    let onward = in_course.or_else(|| Some((progress.onward(&stories).filter(|_| props.course.is_none())?, None)));
+    let counts = [progress.finished(stories.iter().copied()), stories.len()].map(|count| count.to_string());
+    let is_begun = stories.iter().any(|story| progress.of(*story) != Standing::new(*story));
     let can_undo = cleared.is_some() && !is_begun;
-    let toggle = {
+    let clear_or_undo = {
         let (cleared, on_change) = (cleared.clone(), props.on_change.clone());
         move |_: MouseEvent| {
             let before = stored();
@@ -80,13 +83,13 @@ pub fn Resume(props: &Props) -> Html {
         <div class="resume" data-role="resume">
             { onward.as_ref().map_or_else(|| props.children.clone(), |(it, course)| link(it, course.as_deref(), props.lang)) }
             <p>
-                { onward.as_ref().map(|(it, _)| place(it, props.lang)) }
+                { onward.as_ref().map(|(it, _)| position_label(it, props.lang)) }
                 <span role="status">
                     if can_undo { { strings.cleared } } else if is_begun { { fill(strings.finished, &[&counts[0], &counts[1]]) } }
                 </span>
                 // It clears the stories of every lesson, so a course does not offer it.
                 if (is_begun || can_undo) && props.course.is_none() {
-                    { " " }<button type="button" class="btn btn--link" onclick={toggle}>
+                    { " " }<button type="button" class="btn btn--link" onclick={clear_or_undo}>
                         { if can_undo { strings.undo } else { strings.clear } }
                     </button>
                 }
@@ -96,7 +99,7 @@ pub fn Resume(props: &Props) -> Html {
 }
 
 fn link(standing: &Standing, course: Option<&str>, lang: Lang) -> Html {
-    let title = position(standing.story.lesson).map_or("", |place| abouts()[place].title.get(lang));
+    let title = position(standing.story.lesson).map_or("", |index| abouts()[index].title.get(lang));
     html! {
         <a class="btn btn--primary btn--large" href={address(standing, course)} data-role="continue">
             { fill(ProgressStrings::of(lang).onward, &[title]) }{ icon(Sign::Onward) }
@@ -104,8 +107,8 @@ fn link(standing: &Standing, course: Option<&str>, lang: Lang) -> Html {
     }
 }
 
-/// "Repairing a log, card 4 of 9".
-fn place(standing: &Standing, lang: Lang) -> Html {
+/// Says where *Continue* leads, such as "Repairing a log, card 4 of 9".
+fn position_label(standing: &Standing, lang: Lang) -> Html {
     let (title, strings) = (standing.story.title(lang), ProgressStrings::of(lang));
     let words = match &standing.bookmark {
         Some(it) => fill(strings.at_card, &[title, &it.number.to_string(), &it.count.to_string()]),

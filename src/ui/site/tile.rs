@@ -26,15 +26,15 @@ pub fn find_picture(all: Pictures, name: &str) -> &'static str {
     all.iter().find(|(own, _)| *own == name).map_or("", |(_, svg)| svg)
 }
 
-/// A picture in one language. Its file has an element on each line, and marks the words of a language with `lang`. It is
-/// part of the page, so that its colours are those of the theme.
+/// Renders an SVG picture in one language. The file has one element on each line, so the lines marked with the other
+/// `lang` are dropped. The SVG is inlined, so that it takes the theme's colours.
 pub fn picture(svg: &str, lang: Lang) -> Html {
     let other = lang.pick("lang=\"zh", "lang=\"en");
     let own: String = svg.lines().filter(|line| !line.contains(other)).collect();
     html! { <span class="tile__picture" aria-hidden="true" translate="no">{ Html::from_html_unchecked(own.into()) }</span> }
 }
 
-/// Fetches a lesson when the reader points at the way to it.
+/// A handler that prefetches a lesson, for when the reader points at its link.
 pub fn fetch_ahead<E>(id: &'static str) -> Callback<E> {
     Callback::from(move |_| [Chunk::Lesson(id), Chunk::Actions].into_iter().for_each(Chunk::ahead))
 }
@@ -49,7 +49,7 @@ pub struct Tile {
 }
 
 impl Tile {
-    /// All of it as one link. A list item of the class `tile` holds it, and what else belongs to it.
+    /// Renders the tile as one link. The caller puts it, and any footer, in a list item of the class `tile`.
     pub fn link(self, lang: Lang) -> Html {
         html! {
             <a class="tile__link" href={self.address}>

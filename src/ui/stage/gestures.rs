@@ -1,5 +1,7 @@
-//! What the pointer does on a lesson's stage besides pressing a thing, and the marks of free play. Part of the chunk
-//! `actions`.
+//! Pointer gestures on the stage: catching a moving message, choosing the nearest link, and drawing a stroke that
+//! partitions the nodes. Also draws the overlay of free play. Part of the chunk `actions`.
+//!
+//! A [`Pick`] is a node, a link or a message. `StageTool::Look` means that no tool is selected.
 
 use super::{Pick, Stage, StageProps, keys, parts, px};
 use crate::scene::Point;
@@ -10,18 +12,22 @@ use kit::board::{Board, DrawnMarks, Layout, Marks, Showing, Staging, fence};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A press means the nearest message within so many pixels.
+/// With the tool *Drop* or *Delay*, a press catches the nearest message within this distance.
 const REACH_PX: f64 = 44.0;
 /// Without a tool a link could be meant too, so the press must be closer.
 const LOOK_REACH_PX: f64 = 24.0;
-/// A hand is late: where a message was over this part of its way counts as its place.
+/// People aim behind a moving message, so this fraction of its path behind it also counts as a hit.
 const LAG: f64 = 0.32;
-/// The distance to a link is measured at so many of its places.
-const LINK_PLACES: u8 = 100;
+/// To measure the distance to a link, it is divided into this many segments.
+const LINK_SEGMENTS: u8 = 100;
 /// A narrower stage is a phone's.
 const NARROW_PX: f64 = 560.0;
-/// A drag is at least so long.
+/// A pointer that moves further than this is dragging.
 const DRAG_PX: f64 = 20.0;
+/// With more links than this, their ends have no targets.
+const TARGETED_LINKS_MAX: usize = 60;
+/// The distance from a link's end to its target.
+const END_TARGET_OFFSET_PX: f64 = 14.0;
 
 /// The parts of the stage that come with the chunk `actions`.
 pub struct Gestures {
@@ -35,7 +41,8 @@ pub(in crate::ui) static GESTURES_SLOT: Slot<Gestures> = Slot::new();
 
 pub static GESTURES: Gestures = Gestures { pointer: Stage::pointer, board, overlay: Stage::overlay };
 
-/// On a story's narrow stage a resting message may lie off its link, so one that can be caught names its recipient.
+/// Builds the board. On a narrow, paused stage without a message list, a message may be drawn away from its link. So
+/// while messages can be caught, each label also names the recipient.
 fn board(staging: &Staging, marks: &Marks, layout: &Layout, showing: Showing) -> (Board, DrawnMarks) {
     let addressed =
         (staging.is_catching && !staging.has_list && showing.resting && layout.size.x < NARROW_PX).then(|| {
@@ -53,11 +60,11 @@ fn board(staging: &Staging, marks: &Marks, layout: &Layout, showing: Showing) ->
 /// What a pointer that is down is doing.
 #[derive(Default)]
 pub(super) struct Press {
-    /// Where it has been, if it may draw a stroke from where it went down.
+    /// The pointer's path so far. Empty if this press cannot start a stroke.
     stroke: Vec<Point>,
-    /// The message or link near it, which its click means.
+    /// A nearby message or link, which the click selects instead of the element under the pointer.
     pub aimed: Option<Pick>,
-    /// Whether it has done its work, so that its click means nothing.
+    /// Whether the press has already caught a message or become a drag, so that its click is ignored.
     pub is_spent: bool,
 }
 
@@ -73,7 +80,7 @@ impl Stage {
             y: (f64::from(event.client_y()) - area.top()) / zoom,
         };
         match (event.type_().as_str(), self.press.stroke.first()) {
-            ("pointerdown", _) if event.button() == 0 => self.press = self.pressed(props, tool, at, event),
+            ("pointerdown", _) if event.button() == 0 => self.press = self.begin_press(props, tool, at, event),
             ("pointermove", Some(from)) if self.press.is_spent || from.distance(at) > DRAG_PX => {
                 // Capture fails if the pointer is already gone, which is harmless.
                 let _ = svg.set_pointer_capture(event.pointer_id());
@@ -94,7 +101,8 @@ impl Stage {
         false
     }
 
-    fn pressed(&self, props: &StageProps, tool: StageTool, at: Point, event: &PointerEvent) -> Press {
+    fn begin_press(&self, props: &StageProps, tool: StageTool, at: Point, event: &PointerEvent) -> Press {
+        // While a partition is being chosen, a stroke may start anywhere.
         if !props.meant.is_empty() {
             return Press { stroke: vec![at], ..Press::default() };
         }
@@ -111,33 +119,36 @@ impl Stage {
             props.on_pick.emit(pick);
             return Press { is_spent: true, ..Press::default() };
         }
-        let is_on_ground = !matches!(hit, Some(Pick::Node(_) | Pick::Message(_)));
+        let is_on_background = !matches!(hit, Some(Pick::Node(_) | Pick::Message(_)));
         let aimed = props.painter.message_near(at, LOOK_REACH_PX, LAG, false).map(Pick::Message);
         let is_on_link = matches!(hit, Some(Pick::Link(..)));
         let link = || is_on_link.then(|| self.nearest_link(props, at)).flatten();
-        let begins_stroke = is_finger_stroke || tool == StageTool::Cut || tool == StageTool::Look && is_on_ground;
+        let begins_stroke = is_finger_stroke || tool == StageTool::Cut || tool == StageTool::Look && is_on_background;
         Press {
             stroke: Vec::from_iter(begins_stroke.then_some(at)),
-            aimed: aimed.filter(|_| is_on_ground && tool == StageTool::Look).or_else(link),
+            aimed: aimed.filter(|_| is_on_background && tool == StageTool::Look).or_else(link),
             ..Press::default()
         }
     }
 
-    /// Where links run close together, the one that is drawn last would take every press.
+    /// The link nearest to `at`. Among close links, the browser's hit test would always choose the one drawn last.
     fn nearest_link(&self, props: &StageProps, at: Point) -> Option<Pick> {
-        let places = parts::drawn_links(&self.board, props).flat_map(|(link, _)| {
-            (0..=LINK_PLACES).map(move |k| (link, link.way.at(f64::from(k) / f64::from(LINK_PLACES))))
+        let samples = parts::drawn_links(&self.board, props).flat_map(|(link, _)| {
+            (0..=LINK_SEGMENTS).map(move |k| (link, link.way.at(f64::from(k) / f64::from(LINK_SEGMENTS))))
         });
-        let (link, _) = places.min_by_key(|(_, place)| (place.distance(at) * 10.0) as u32)?;
+        let (link, _) = samples.min_by_key(|(_, point)| (point.distance(at) * 10.0) as u32)?;
         Some(Pick::Link(link.a, link.b))
     }
 
-    /// Each end of each link that is drawn, as the link from that end.
+    /// A target near both ends of each link that is not fully cut, with the direction that leaves from that end.
     fn link_ends(&self) -> impl Iterator<Item = (Pick, Point)> {
         let links = self.board.scene.links.iter().filter(|link| !(link.cut_ab && link.cut_ba));
-        links.filter(|_| self.board.scene.links.len() <= 60).flat_map(|link| {
-            let part = f64::min(14.0 / link.way.from.distance(link.way.to).max(1.0), 0.3);
-            [(Pick::Link(link.a, link.b), link.way.at(part)), (Pick::Link(link.b, link.a), link.way.at(1.0 - part))]
+        links.filter(|_| self.board.scene.links.len() <= TARGETED_LINKS_MAX).flat_map(|link| {
+            let fraction = f64::min(END_TARGET_OFFSET_PX / link.way.from.distance(link.way.to).max(1.0), 0.3);
+            [
+                (Pick::Link(link.a, link.b), link.way.at(fraction)),
+                (Pick::Link(link.b, link.a), link.way.at(1.0 - fraction)),
+            ]
         })
     }
 
@@ -147,15 +158,15 @@ impl Stage {
     }
 
     /// The line between the sides that are being chosen, and a box on each node, which is ticked on the chosen side.
-    fn preview(&self, props: &StageProps) -> Option<Html> {
+    fn partition_preview(&self, props: &StageProps) -> Option<Html> {
         let (board, chosen) = (&self.board, props.meant.first()?);
         let boxes = board.scene.nodes.iter().zip(&board.figures).map(|(node, figure)| {
             let (Point { x, y }, size) = (figure.area.at, figure.area.size);
-            let place = format!("translate({} {})", px(x + size.x / 2.0 - 4.0), px(y + size.y / 2.0 - 4.0));
+            let corner = format!("translate({} {})", px(x + size.x / 2.0 - 4.0), px(y + size.y / 2.0 - 4.0));
             html! {
                 <g class={classes!("side-box", chosen.contains(&node.id).then_some("side-box--chosen"))}>
                     <rect x={px(x - size.x / 2.0 - 3.0)} y={px(y - size.y / 2.0 - 3.0)} width={px(size.x + 6.0)} height={px(size.y + 6.0)} rx="13" />
-                    if !figure.is_dot { <g transform={place}><circle r="11" /><path d="M-5 0l3.5 4L5-4" /></g> }
+                    if !figure.is_dot { <g transform={corner}><circle r="11" /><path d="M-5 0l3.5 4L5-4" /></g> }
                 </g>
             }
         });
@@ -182,7 +193,7 @@ impl Stage {
         });
         html! {
             <>
-                { self.preview(props) }
+                { self.partition_preview(props) }
                 <g class="link-ends">{ for ends.map(|(_, at)| html! { <circle cx={px(at.x)} cy={px(at.y)} r="3.5" /> }) }</g>
                 <g class="remedies">{ for buttons }</g>
                 { parts::layer("play-marks", &self.marks.markup) }

@@ -11,7 +11,7 @@ use kit::session::FlightRow;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// These are as in `foot.css`, in letter heights: the height of a line, and the width of a row without its words.
+/// The height of a line, and the width of a row without its text. Both must match `foot.css`.
 const LINE_EM: f64 = 1.85;
 const ROW_PADDING_EM: f64 = 3.0;
 /// The width of the button for the other rows.
@@ -23,9 +23,9 @@ const UNFOLDED_MAX: usize = 8;
 pub struct Props {
     pub rows: Rc<[FlightRow]>,
     pub has_periodic: bool,
-    /// Whether rows without room are shown unasked, over what is below the list.
+    /// Whether the list expands by itself when its rows do not fit, covering what is below it.
     pub unfolds: bool,
-    /// An audience sees one line, in larger letters.
+    /// True in presenter mode, which shows one line in a larger font.
     pub is_far: bool,
     pub lang: Lang,
     pub on: Callback<Command>,
@@ -34,30 +34,31 @@ pub struct Props {
 #[component]
 pub fn InFlight(props: &Props) -> Html {
     let strings = PlayStrings::of(props.lang);
-    let (element, size, wish) = (use_node_ref(), use_state_eq(Point::default), use_state_eq(|| None));
-    let set_wish = wish.setter();
-    use_effect_with(props.unfolds, move |_| set_wish.set(None));
+    let (element, size, open_override) = (use_node_ref(), use_state_eq(Point::default), use_state_eq(|| None));
+    let set_override = open_override.setter();
+    use_effect_with(props.unfolds, move |_| set_override.set(None));
     let set_size = size.setter();
     use_effect_with(element.clone(), move |element| {
         let watch = element.cast().and_then(|it| Watch::new(it, Callback::from(move |size| set_size.set(size))));
         move || drop(watch)
     });
     let lines = if props.is_far || !is_phone() { 1 } else { 2 };
-    let room_em = size.x / size.y.max(1.0) * f64::from(lines) * LINE_EM;
-    let (fitting, is_cut) = fit(&props.rows, room_em, lines);
+    // The element is `lines * LINE_EM` high, so its aspect ratio gives its width in em.
+    let width_em = size.x / size.y.max(1.0) * f64::from(lines) * LINE_EM;
+    let (fitting, is_truncated) = fit(&props.rows, width_em, lines);
     let hidden: usize = props.rows[fitting..].iter().map(|row| row.messages.len()).sum();
-    let is_open =
-        wish.unwrap_or(props.unfolds && size.x > 0.0 && (hidden > 0 || is_cut) && props.rows.len() <= UNFOLDED_MAX);
+    let overflows = size.x > 0.0 && (hidden > 0 || is_truncated);
+    let is_open = open_override.unwrap_or(props.unfolds && overflows && props.rows.len() <= UNFOLDED_MAX);
     let shown = if is_open { &props.rows[..] } else { &props.rows[..fitting] };
 
-    // A row goes when its messages arrive, and would take the keyboard's focus with it.
+    // Pause while a row has keyboard focus: delivering its messages would remove the row and lose the focus.
     let on = props.on.clone();
     let onfocusin = move |_| {
         if is_on_page(".in-flight__row:focus-visible") {
             on.emit(Command::PauseUntilAct);
         }
     };
-    let face = if is_open {
+    let toggle_label = if is_open {
         "−".to_owned()
     } else if hidden > 0 {
         format!("+{hidden}")
@@ -70,30 +71,30 @@ pub fn InFlight(props: &Props) -> Html {
                 <>{ for shown.iter().map(|it| row(it, &props.on)) }</>
                 if props.rows.is_empty() { <p>{ if props.has_periodic { strings.only_periodic } else { strings.none_in_flight } }</p> }
             </div>
-            if hidden > 0 || is_cut || is_open {
+            if hidden > 0 || is_truncated || is_open {
                 <button type="button" class="in-flight__more" data-role="all-in-flight" aria-expanded={is_open.to_string()}
-                    aria-label={fill(strings.all_in_flight, &[&face])} onclick={move |_| wish.set(Some(!is_open))}>{ face }</button>
+                    aria-label={fill(strings.all_in_flight, &[&toggle_label])} onclick={move |_| open_override.set(Some(!is_open))}>{ toggle_label }</button>
             }
         </div>
     }
 }
 
 /// How many rows fit into so many lines of this width, and whether one of those is wider than its line.
-fn fit(rows: &[FlightRow], room_em: f64, lines: u8) -> (usize, bool) {
-    let room_em = room_em - MORE_EM;
-    let (mut line, mut used_em, mut is_cut) = (1, 0.0, false);
+fn fit(rows: &[FlightRow], width_em: f64, lines: u8) -> (usize, bool) {
+    let width_em = width_em - MORE_EM;
+    let (mut line, mut used_em, mut is_truncated) = (1, 0.0, false);
     for (count, row) in rows.iter().enumerate() {
         let row_em = width(&row.label, 1.0) + width(&row.routes, 1.0) + ROW_PADDING_EM;
-        if count > 0 && used_em + row_em > room_em {
+        if count > 0 && used_em + row_em > width_em {
             (line, used_em) = (line + 1, 0.0);
         }
         if line > lines {
-            return (count, is_cut);
+            return (count, is_truncated);
         }
         used_em += row_em;
-        is_cut |= row_em > room_em + MORE_EM;
+        is_truncated |= row_em > width_em + MORE_EM;
     }
-    (rows.len(), is_cut)
+    (rows.len(), is_truncated)
 }
 
 fn row(row: &FlightRow, on: &Callback<Command>) -> Html {

@@ -1,4 +1,4 @@
-//! Reaching the things on the stage, by pointer and by keyboard.
+//! Maps DOM events to the stage's nodes, links and messages (each a [`Pick`]), and moves the focus between them.
 
 use super::pick::{self, Pick};
 use crate::ui::browser::focus::focus;
@@ -18,7 +18,7 @@ pub fn is_within(event: &web_sys::Event, selector: &str) -> bool {
     target.is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
 }
 
-/// Enter, and space where it is free, opens the menu; up and down go to the next thing of the same layer.
+/// Returns the thing whose menu the key opens: Enter does, and Space if `space_opens`. Up and Down move the focus.
 pub fn on_key(event: KeyboardEvent, space_opens: bool) -> Option<Pick> {
     match event.key().as_str() {
         " " if !space_opens => None,

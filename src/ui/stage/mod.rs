@@ -42,18 +42,18 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The stage of a laptop. A larger one is drawn as this is, and enlarged.
-const USUAL: Point = Point { x: 1006.0, y: 470.0 };
-/// An audience sees a smaller stage, enlarged more.
-const FAR: Point = Point { x: 900.0, y: 375.0 };
-/// In free play the tools and the words take some of its room, and the letters keep their size.
-const FAR_IN_PLAY: Point = Point { x: 870.0, y: 362.0 };
+/// The reference size on a laptop. A stage larger than its reference size is magnified instead of spread out.
+const LAPTOP_SIZE: Point = Point { x: 1006.0, y: 470.0 };
+/// The reference size in presenter mode. It is smaller, so that everything is magnified more.
+const PRESENTER_SIZE: Point = Point { x: 900.0, y: 375.0 };
+/// Free play leaves a presenter's stage less space. This reference size keeps the magnification the same.
+const PRESENTER_PLAY_SIZE: Point = Point { x: 870.0, y: 362.0 };
 /// The stage of a phone.
-const TALL: Point = Point { x: 390.0, y: 412.0 };
-/// Beside the table of logs, an audience sees a phone's stage, made lower so that the letters keep their size.
-const FAR_BESIDE_LOGS: Point = Point { x: 390.0, y: 364.0 };
+const PHONE_SIZE: Point = Point { x: 390.0, y: 412.0 };
+/// The reference size in presenter mode beside a large chart or table of logs.
+const PRESENTER_SIDE_SIZE: Point = Point { x: 390.0, y: 364.0 };
 /// Plates have no room on a stage smaller than this, so there the whole drawing is made smaller.
-const LEAST: Point = Point { x: 320.0, y: 270.0 };
+const MIN_SIZE: Point = Point { x: 320.0, y: 270.0 };
 
 /// The stage's properties.
 #[derive(Properties)]
@@ -76,7 +76,7 @@ pub struct StageProps {
     /// The nodes that a *Why?* lights.
     #[prop_or_default]
     pub lit: Rc<Vec<NodeId>>,
-    /// The nodes by which a property has just broken; all others step back.
+    /// The nodes involved in the violation that is shown. All others are dimmed.
     #[prop_or_default]
     pub guilty: Rc<Vec<NodeId>>,
     /// The items that the hovered word refers to, which are highlighted.
@@ -88,19 +88,19 @@ pub struct StageProps {
     /// The tool in hand. Without one, things can only be pressed.
     #[prop_or_default]
     pub tool: Option<StageTool>,
-    /// What free play marks.
+    /// The annotations of free play, such as repair buttons.
     #[prop_or_default]
     pub marks: Option<Rc<Marks>>,
     /// The repair on a fault was pressed.
     #[prop_or_default]
     pub on_repair: Callback<Vec<Input>>,
-    /// True when it is seen from far away.
+    /// True in presenter mode.
     #[prop_or_default]
     pub far: bool,
     /// True for a low stage that keeps the size of its letters, and leaves out the nodes that stand aside.
     #[prop_or_default]
     pub is_compact: bool,
-    /// True while a node says that it can be pressed.
+    /// Whether one node shows the hint "Click to break it".
     #[prop_or_default]
     pub coach: bool,
     /// True when the space key opens menus too; false while it plays and pauses.
@@ -114,7 +114,7 @@ pub struct StageProps {
 }
 
 impl StageProps {
-    fn has_board_of(&self, other: &Self) -> bool {
+    fn draws_same_board(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.staging, &other.staging)
             && (self.resting, self.lang, self.coach) == (other.resting, other.lang, other.coach)
             && (self.prose, self.far) == (other.prose, other.far)
@@ -125,7 +125,7 @@ impl StageProps {
 
 impl PartialEq for StageProps {
     fn eq(&self, other: &Self) -> bool {
-        self.has_board_of(other)
+        self.draws_same_board(other)
             && (&self.lit, &self.guilty, &self.meant) == (&other.lit, &other.guilty, &other.meant)
             && (&self.named, self.tool) == (&other.named, other.tool)
             && (self.open, self.space_opens) == (other.open, other.space_opens)
@@ -153,8 +153,9 @@ pub struct Stage {
     press: Press,
     /// The node that the hint points at.
     hinted: Option<NodeId>,
-    /// How far each plate was from its place before the last change of sides, and how many changes there were.
-    glide: (Vec<Point>, u32),
+    /// When a partition moves the plates, each glides in from its old position. These are the offsets to start from.
+    glide_offsets: Vec<Point>,
+    glide_count: u32,
 }
 
 impl Component for Stage {
@@ -162,26 +163,27 @@ impl Component for Stage {
     type Properties = StageProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        // The page is made out of sight, where nothing has a size yet.
+        // The first render is off-screen, where nothing can be measured, so guess the size from the window.
         let width = web_sys::window().and_then(|window| window.inner_width().ok()?.as_f64());
         let is_narrow = width.is_some_and(|width| width < 600.0);
         let mut stage = Self {
             svg: NodeRef::default(),
             watch: None,
-            size: if is_narrow { TALL } else { USUAL },
+            size: if is_narrow { PHONE_SIZE } else { LAPTOP_SIZE },
             layout: if ctx.props().is_compact { Layout::compact() } else { Layout::default() },
             board: Rc::default(),
             marks: DrawnMarks::default(),
             press: Press::default(),
             hinted: None,
-            glide: (Vec::new(), 0),
+            glide_offsets: Vec::new(),
+            glide_count: 0,
         };
         stage.draw(ctx.props());
         stage
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &StageProps) -> bool {
-        if !ctx.props().has_board_of(before) {
+        if !ctx.props().draws_same_board(before) {
             let old = self.board.clone();
             self.draw(ctx.props());
             let moves = old
@@ -192,7 +194,8 @@ impl Component for Stage {
             if ctx.props().staging.partition != before.staging.partition
                 && moves.clone().any(|by| by != Point::default())
             {
-                self.glide = (moves.collect(), self.glide.1 + 1);
+                self.glide_offsets = moves.collect();
+                self.glide_count += 1;
             }
         }
         true
@@ -233,7 +236,8 @@ impl Component for Stage {
             "stage__svg",
             (!props.meant.is_empty()).then_some("stage__svg--cutting"),
             // An animation starts again when its name changes.
-            (self.glide.1 > 0).then_some(["stage__svg--glide", "stage__svg--glide-again"][self.glide.1 as usize % 2]),
+            (self.glide_count > 0)
+                .then_some(["stage__svg--glide", "stage__svg--glide-again"][self.glide_count as usize % 2]),
             props.named.part.map(Part::class),
             self.layout.has_discs.then_some("stage__svg--discs"),
         );
@@ -251,9 +255,9 @@ impl Component for Stage {
                 { parts::layer("trails", &board.trails) }
                 { parts::layer("flights", &board.flights.shared) }
                 { parts::layer("flights", &board.flights.own) }
-                <g class="nodes" role="group" aria-label={words::NODES.get(lang)}>{ parts::nodes(board, &self.glide.0, props) }</g>
+                <g class="nodes" role="group" aria-label={words::NODES.get(lang)}>{ parts::nodes(board, &self.glide_offsets, props) }</g>
                 { parts::layer("flights", &board.flights.over_plates) }
-                // In free play the messages are what is read, so they pass over a side's verdict.
+                // In free play the messages matter most, so they are drawn over the notes instead of under them.
                 if props.marks.is_some() { { parts::layer("notes", &board.notes) } }
                 <g class="messages" role="group" aria-label={words::MESSAGES.get(lang)}>{ message::all(board, props) }</g>
                 if props.marks.is_none() { { parts::layer("notes", &board.notes) } }
@@ -280,19 +284,23 @@ impl Component for Stage {
 }
 
 impl Stage {
-    /// How many CSS pixels a unit of the drawing is.
+    /// CSS pixels per unit of the drawing: above 1 if the stage exceeds its reference size, and below 1 only if it is
+    /// smaller than `MIN_SIZE`.
     fn zoom(&self, props: &StageProps) -> f64 {
-        let within = |size: Point| f64::min(self.size.x / size.x, self.size.y / size.y);
-        let far = if props.marks.is_some() { FAR_IN_PLAY } else { FAR };
-        let least =
-            if props.is_compact || props.staging.has_discs(self.size.x) { Point { y: 0.0, ..LEAST } } else { LEAST };
-        let drawn = match (props.staging.is_beside_main_picture(), props.far) {
-            (true, true) => FAR_BESIDE_LOGS,
-            (true, false) => TALL,
-            (false, true) => far,
-            (false, false) => USUAL,
+        let scale_to_fit = |size: Point| f64::min(self.size.x / size.x, self.size.y / size.y);
+        let far = if props.marks.is_some() { PRESENTER_PLAY_SIZE } else { PRESENTER_SIZE };
+        let min_size = if props.is_compact || props.staging.has_discs(self.size.x) {
+            Point { y: 0.0, ..MIN_SIZE }
+        } else {
+            MIN_SIZE
         };
-        within(drawn).max(1.0).min(within(least))
+        let reference_size = match (props.staging.is_beside_main_picture(), props.far) {
+            (true, true) => PRESENTER_SIDE_SIZE,
+            (true, false) => PHONE_SIZE,
+            (false, true) => far,
+            (false, false) => LAPTOP_SIZE,
+        };
+        scale_to_fit(reference_size).max(1.0).min(scale_to_fit(min_size))
     }
 
     fn draw(&mut self, props: &StageProps) {
@@ -313,14 +321,14 @@ impl Stage {
             Some(gestures) => (gestures.board)(staging, &marks, &self.layout, showing),
             None => (Board::moving(staging, &self.layout, showing), DrawnMarks::default()),
         };
-        let crowned = board.scene.nodes.iter().find(|node| node.glance.crowned).map(|node| node.id);
+        let leader = board.scene.nodes.iter().find(|node| node.glance.crowned).map(|node| node.id);
         // The hint for a node in the top row would cover the lamps.
-        let is_clear = |id: &&NodeId| {
+        let has_room_for_hint = |id: &&NodeId| {
             let own = board.scene.nodes.iter().find(|node| node.id == **id);
             staging.lamps.is_empty() || own.is_some_and(|own| board.scene.nodes.iter().any(|it| it.at.y < own.at.y))
         };
-        let first = staging.servers.iter().find(is_clear).or(staging.servers.first());
-        self.hinted = crowned.or(first.copied()).filter(|_| props.coach);
+        let first = staging.servers.iter().find(has_room_for_hint).or(staging.servers.first());
+        self.hinted = leader.or(first.copied()).filter(|_| props.coach);
         if let Some(server) = self.hinted {
             board.hint(&self.layout, server, hint().get(props.lang));
         }

@@ -1,4 +1,4 @@
-//! The table of nodes, which a narrow screen shows below their discs.
+//! A table of each node's facts. A narrow stage draws nodes as small discs, and shows this table below them.
 
 use super::Pick;
 use crate::i18n::Lang;
@@ -29,8 +29,8 @@ fn NodeTable(props: &Props) -> Html {
     let strings = PlayStrings::of(props.lang);
     let is_unfolded = use_state_eq(|| false);
     let (set_unfolded, unfolds) = (is_unfolded.setter(), !*is_unfolded);
-    let headings = props.table.headings.iter().map(|(words, is_log)| {
-        html! { <th scope="col" class={is_log.then_some("node-table__log")}>{ words }</th> }
+    let headings = props.table.headings.iter().map(|(text, is_log)| {
+        html! { <th scope="col" class={is_log.then_some("node-table__log")}>{ text }</th> }
     });
     html! {
         <>
@@ -69,10 +69,10 @@ fn value(fact: &Fact) -> Html {
     let mut parts: Vec<(String, &str)> = Vec::new();
     for piece in &fact.value {
         match piece {
-            Piece::Words(words) => parts.push((String::new(), words)),
-            Piece::Good(words) => parts.push(("node-table__good".to_owned(), words)),
-            Piece::Bad(words) => parts.push(("node-table__bad".to_owned(), words)),
-            Piece::Chip(words, tint) => parts.push((format!("chip tint-{}", tint.0), words)),
+            Piece::Words(text) => parts.push((String::new(), text)),
+            Piece::Good(text) => parts.push(("node-table__good".to_owned(), text)),
+            Piece::Bad(text) => parts.push(("node-table__bad".to_owned(), text)),
+            Piece::Chip(text, tint) => parts.push((format!("chip tint-{}", tint.0), text)),
             Piece::Cells(cells, before) => {
                 parts.extend((*before > 0).then(|| (String::new(), "…")));
                 for cell in cells {
@@ -81,14 +81,14 @@ fn value(fact: &Fact) -> Html {
                 }
             }
             Piece::Dots(dots) => parts.extend(dots.iter().map(|it| (String::new(), if it.filled { "●" } else { "○" }))),
-            // The disc shows a timer.
+            // Timers are drawn on the node's disc instead.
             _ => {}
         }
     }
     if parts.is_empty() {
         parts.push((String::new(), "–"));
     }
-    let key: String = parts.iter().flat_map(|(class, words)| [class.as_str(), words]).collect();
-    let parts = parts.into_iter().map(|(class, words)| html! { <b {class}>{ words }</b> });
+    let key: String = parts.iter().flat_map(|(class, text)| [class.as_str(), text]).collect();
+    let parts = parts.into_iter().map(|(class, text)| html! { <b {class}>{ text }</b> });
     Html::from_iter([html! { <span {key} class="node-table__value">{ for parts }</span> }])
 }

@@ -8,11 +8,15 @@
 
 use crate::scene::{Point, SceneMessage, Way, decimal};
 use crate::sim::{MessageId, Micros, NodeId};
-use kit::board::{Board, Courier, time_left};
+use kit::board::{Board, Sprite, time_left};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgGraphicsElement, SvgTransform};
+
+/// In `message_near`, the path behind a message is divided into this many segments, and counts as this much further.
+const TRAIL_SEGMENTS: i32 = 8;
+const TRAIL_PENALTY: f64 = 8.0;
 
 /// The moving parts of a stage; clones paint the same one.
 #[derive(Clone, Default)]
@@ -24,7 +28,7 @@ struct Parts {
     /// The parent of the message elements.
     layer: Option<Element>,
     /// One for each message of the board, in order.
-    messages: Vec<Moving>,
+    messages: Vec<MovingMessage>,
     /// The bold part of the arrow of each message that has its own.
     arrows: Vec<Element>,
     /// One for each of the board's arcs, and of its countdowns.
@@ -33,13 +37,14 @@ struct Parts {
     now: Micros,
 }
 
-struct Moving {
+struct MovingMessage {
     id: MessageId,
     transform: Option<SvgTransform>,
-    /// How far it had come when it last rested, and how far along it was drawn there. It goes on from that place.
-    rested: (f64, f64),
+    /// At the last pause: the message's true progress, and the progress at which it was drawn (both from 0 to 1). They
+    /// differ if it was moved to avoid an overlap.
+    last_pause: (f64, f64),
     /// Whether it is hidden, because it passes under words.
-    is_under: bool,
+    is_hidden: bool,
     /// Where it was painted last.
     at: Point,
 }
@@ -56,36 +61,36 @@ impl Painter {
         let mut parts = self.0.borrow_mut();
         let layer = svg.query_selector(".messages").ok().flatten();
         // A message keeps its element for its whole lifetime, so only new ones are looked up: a few of hundreds.
-        let mut known = core::mem::take(&mut parts.messages);
+        let mut previous = core::mem::take(&mut parts.messages);
         if parts.layer != layer {
-            known.clear();
+            previous.clear();
         }
         let (elements, now) = (layer.as_ref().map(Element::children), parts.now);
-        // They come in nearly the same order as before.
+        // The messages are in nearly the same order as before, so each search starts after the previous match.
         let mut next = 0;
-        let of = |((index, message), courier): ((u32, &SceneMessage), &Courier)| {
-            let is_it = |moving: &Moving| moving.id == message.id;
-            let after = known[next..].iter().position(is_it).map(|place| next + place);
-            let place = after.or_else(|| known[..next].iter().position(is_it));
-            let (old, rested, is_under) = place.map_or((None, (0.0, 0.0), false), |place| {
-                next = place + 1;
-                (known[place].transform.take(), known[place].rested, known[place].is_under)
+        let track_message = |((index, message), sprite): ((u32, &SceneMessage), &Sprite)| {
+            let is_same = |moving: &MovingMessage| moving.id == message.id;
+            let after = previous[next..].iter().position(is_same).map(|old_index| next + old_index);
+            let old_index = after.or_else(|| previous[..next].iter().position(is_same));
+            let (old, last_pause, is_hidden) = old_index.map_or((None, (0.0, 0.0), false), |old_index| {
+                next = old_index + 1;
+                (previous[old_index].transform.take(), previous[old_index].last_pause, previous[old_index].is_hidden)
             });
             let new = || elements.as_ref()?.item(index).as_ref().and_then(transform);
-            Moving {
+            MovingMessage {
                 id: message.id,
                 transform: old.or_else(new),
-                rested: courier.rest.map_or(rested, |(part, _)| (Courier::progress(message, now), part)),
-                is_under,
+                last_pause: sprite.rest.map_or(last_pause, |(fraction, _)| (Sprite::progress(message, now), fraction)),
+                is_hidden,
                 at: Point::default(),
             }
         };
-        parts.messages = (0..).zip(&board.scene.messages).zip(&board.couriers).map(of).collect();
+        parts.messages = (0..).zip(&board.scene.messages).zip(&board.sprites).map(track_message).collect();
         parts.layer = layer;
         parts.board = board.clone();
         (parts.arcs, parts.countdowns) = (all(svg, ".arc"), all(svg, ".timer__left"));
         parts.arrows = all(svg, ".flight__travelled");
-        parts.place(None);
+        parts.repaint(None);
     }
 
     /// Moves everything to where it is at the time `now`.
@@ -93,7 +98,7 @@ impl Painter {
         let mut parts = self.0.borrow_mut();
         let before = parts.now;
         parts.now = now;
-        parts.place(Some(before));
+        parts.repaint(Some(before));
     }
 
     /// The length of the link between two nodes, which no message's way on it exceeds by much.
@@ -105,22 +110,24 @@ impl Painter {
         way.from.distance(way.at(0.5)) + way.at(0.5).distance(way.to)
     }
 
-    /// The message in flight that is nearest to a place, within a `reach`. Where it was over the last part of its way, its
-    /// `lag`, counts a little less. Periodic ones count only `with_dots`.
+    /// The message in flight that is nearest to `at`, within `reach`. People aim behind a moving target, so the
+    /// fraction `lag` of its path behind it counts too, with a penalty. Messages drawn as dots count only `with_dots`.
     pub(in crate::ui) fn message_near(&self, at: Point, reach: f64, lag: f64, with_dots: bool) -> Option<MessageId> {
         let parts = self.0.borrow();
-        let all = parts.board.scene.messages.iter().zip(&parts.board.couriers).zip(&parts.messages);
-        let all = all.filter(|((message, courier), _)| message.lost.is_none() && (with_dots || !courier.look.is_dot()));
-        let distances = all.map(|((message, courier), moving)| {
-            let (here, size) = (moving.at, courier.look.size());
+        let all = parts.board.scene.messages.iter().zip(&parts.board.sprites).zip(&parts.messages);
+        let all = all.filter(|((message, sprite), _)| message.lost.is_none() && (with_dots || !sprite.look.is_dot()));
+        let distances = all.map(|((message, sprite), moving)| {
+            let (here, size) = (moving.at, sprite.look.size());
             let outside = Point {
                 x: ((at.x - here.x).abs() - size.x / 2.0).max(0.0),
                 y: ((at.y - here.y).abs() - size.y / 2.0).max(0.0),
             };
-            let progress = Courier::progress(message, parts.now);
-            let earlier =
-                (0..=8).map(|k| message.way.at((progress - lag * f64::from(k) / 8.0).max(0.0)).distance(at) + 8.0);
-            let distance = earlier.fold(outside.distance(Point::default()), f64::min);
+            let progress = Sprite::progress(message, parts.now);
+            let trail_point =
+                |k: i32| message.way.at((progress - lag * f64::from(k) / f64::from(TRAIL_SEGMENTS)).max(0.0));
+            let trail_distances = (0..=TRAIL_SEGMENTS).map(|k| trail_point(k).distance(at) + TRAIL_PENALTY);
+            let distance = trail_distances.fold(outside.distance(Point::default()), f64::min);
+            // The distance to the centre breaks ties between overlapping messages.
             (message.id, distance, distance + here.distance(at) / 20.0)
         });
         let near = distances.filter(|(_, distance, _)| *distance <= reach);
@@ -135,32 +142,32 @@ impl Painter {
 
 impl Parts {
     /// Updates whatever has changed since the time `before`, or everything if there is no such time.
-    fn place(&mut self, before: Option<Micros>) {
+    fn repaint(&mut self, before: Option<Micros>) {
         let (board, mut arrows) = (&self.board, self.arrows.iter());
-        let all = board.scene.messages.iter().zip(&board.couriers).zip(&self.messages);
-        let (parts, mut places): (Vec<f64>, Vec<Point>) =
-            all.map(|((message, courier), moving)| moving.position(message, courier, self.now)).unzip();
-        board.separate(&mut places);
-        for (index, (courier, moving)) in board.couriers.iter().zip(&mut self.messages).enumerate() {
-            let arrow = if courier.has_arrow { arrows.next() } else { None };
-            let (x, y) = tenths(places[index]);
+        let all = board.scene.messages.iter().zip(&board.sprites).zip(&self.messages);
+        let (fractions, mut positions): (Vec<f64>, Vec<Point>) =
+            all.map(|((message, sprite), moving)| moving.position(message, sprite, self.now)).unzip();
+        board.separate(&mut positions);
+        for (index, (sprite, moving)) in board.sprites.iter().zip(&mut self.messages).enumerate() {
+            let arrow = if sprite.has_arrow { arrows.next() } else { None };
+            let (x, y) = tenths(positions[index]);
             if before.is_some() && tenths(moving.at) == (x, y) {
                 continue;
             }
-            moving.at = places[index];
+            moving.at = positions[index];
             if let Some(transform) = &moving.transform {
                 // This fails only for a read-only transform.
                 let _ = transform.set_translate((x / 10.0) as f32, (y / 10.0) as f32);
             }
             if let Some(arrow) = arrow {
-                set(arrow, "d", &courier.travelled(parts[index], moving.at));
+                set(arrow, "d", &sprite.travelled(fractions[index], moving.at));
             }
         }
         for (index, moving) in self.messages.iter_mut().enumerate() {
-            if moving.is_under != board.is_under_words(index, &places) {
-                moving.is_under = !moving.is_under;
+            if moving.is_hidden != board.is_under_words(index, &positions) {
+                moving.is_hidden = !moving.is_hidden;
                 if let Some(element) = self.layer.as_ref().and_then(|layer| layer.children().item(index as u32)) {
-                    set(&element, "data-under-words", if moving.is_under { "true" } else { "false" });
+                    set(&element, "data-under-words", if moving.is_hidden { "true" } else { "false" });
                 }
             }
         }
@@ -177,14 +184,19 @@ impl Parts {
     }
 }
 
-impl Moving {
-    /// How far along its way a message is drawn, and where.
-    fn position(&self, message: &SceneMessage, courier: &Courier, now: Micros) -> (f64, Point) {
-        let (progress, (had, drawn)) = (Courier::progress(message, now), self.rested);
+impl MovingMessage {
+    /// The progress at which a message is drawn, and its position. After a pause it continues from where it was drawn,
+    /// at a speed that still makes it arrive on time.
+    fn position(&self, message: &SceneMessage, sprite: &Sprite, now: Micros) -> (f64, Point) {
+        let (progress, (paused_at, drawn_at)) = (Sprite::progress(message, now), self.last_pause);
         let end = f64::from(message.leg.until_ppm) / 1e6;
-        let has_rested = progress >= had && had < end;
-        let part = if has_rested { drawn + (progress - had) / (end - had) * (end - drawn) } else { progress };
-        courier.rest.unwrap_or_else(|| (part, message.way.at(part)))
+        let is_after_pause = progress >= paused_at && paused_at < end;
+        let fraction = if is_after_pause {
+            drawn_at + (progress - paused_at) / (end - paused_at) * (end - drawn_at)
+        } else {
+            progress
+        };
+        sprite.rest.unwrap_or_else(|| (fraction, message.way.at(fraction)))
     }
 }
 
@@ -210,6 +222,6 @@ fn transform(element: &Element) -> Option<SvgTransform> {
 }
 
 fn set(element: &Element, name: &str, value: &str) {
-    // Refused only for names that are no attribute names, and these are.
+    // This fails only for an invalid attribute name.
     let _ = element.set_attribute(name, value);
 }

@@ -50,13 +50,13 @@ impl Picture {
 }
 
 /// The separator between the parts of a caption.
-const DOT: &str = " · ";
+const SEPARATOR: &str = " · ";
 /// Pixels per drawing unit in a raster image.
 const DENSITY: f64 = 2.0;
-/// The letters of the caption, and the height of its lines, in parts of the width of the drawing.
-const LETTERS: f64 = 0.021;
-const LINE: f64 = 0.03;
-/// A narrower drawing has the caption of one that is so wide.
+/// The caption's font size and line height, as fractions of the drawing's width.
+const FONT_SIZE: f64 = 0.021;
+const LINE_HEIGHT: f64 = 0.03;
+/// For sizing the caption, a drawing counts as at least this wide.
 const WIDTH_MIN: f64 = 560.0;
 
 /// The caption for a picture of a run: the lesson, the seed, the moment and the broken variant, if any.
@@ -65,11 +65,11 @@ pub fn caption(run: &dyn Session, lang: Lang) -> String {
     let title = run.about().title.get(lang);
     let seed = format!("{} {}", strings.more().seed.to_lowercase(), run.seed());
     let now = run.status().now.to_string();
-    let mut said = vec![strings.site_name.to_owned(), title.to_owned(), seed, now];
+    let mut parts = vec![strings.site_name.to_owned(), title.to_owned(), seed, now];
     if let Some(variant) = run.params().broken_variant(run.param_specs()) {
-        said.push(fill(strings.actions().variant_is_broken, &[variant.label.get(lang)]));
+        parts.push(fill(strings.actions().variant_is_broken, &[variant.label.get(lang)]));
     }
-    said.join(DOT)
+    parts.join(SEPARATOR)
 }
 
 /// The buttons that save a picture, as vectors and as pixels.
@@ -79,17 +79,17 @@ pub fn buttons(lang: Lang, picture: Picture, caption: &Callback<(), String>) -> 
         Picture::Stage => (strings.stage_svg, strings.stage_png),
         Picture::SpaceTime => (strings.space_time_svg, strings.space_time_png),
     };
-    let button = |words: &'static str, end: &'static str| {
+    let button = |words: &'static str, extension: &'static str| {
         let caption = caption.clone();
         let press = move |_: MouseEvent| {
             let caption = caption.emit(());
             spawn_local(async move {
                 // A drawing that has gone meanwhile, or a browser that makes no files, leaves nothing to save.
-                let _ = save_picture(picture, end, &caption).await;
+                let _ = save_picture(picture, extension, &caption).await;
             });
         };
         html! {
-            <button type="button" class="btn" data-role={format!("{}-{end}", picture.name())} onclick={press}>
+            <button type="button" class="btn" data-role={format!("{}-{extension}", picture.name())} onclick={press}>
                 { words }
             </button>
         }
@@ -119,12 +119,12 @@ pub fn pictures(lang: Lang, run: &dyn Session) -> Html {
     }
 }
 
-async fn save_picture(picture: Picture, end: &str, caption: &str) -> Option<()> {
+async fn save_picture(picture: Picture, extension: &str, caption: &str) -> Option<()> {
     let drawn = drawn(&picture.drawing()?, caption)?;
     let stem = format!("netsplit-{}", picture.name());
     // A host's policy may forbid the `data:` image that a PNG is made from. The reader then gets the SVG.
-    if end == "png"
-        && let Ok(address) = pixels(&drawn).await
+    if extension == "png"
+        && let Ok(address) = png_url(&drawn).await
     {
         return download(&format!("{stem}.png"), &address);
     }
@@ -132,14 +132,14 @@ async fn save_picture(picture: Picture, end: &str, caption: &str) -> Option<()> 
 }
 
 /// A picture as the text of an SVG file, and its size.
+#[allow(missing_docs)]
 pub struct Drawn {
-    /// The text.
     pub text: String,
     size: (f64, f64),
 }
 
-/// The picture as the address of a PNG file that holds it.
-async fn pixels(drawn: &Drawn) -> Result<String, JsValue> {
+/// Rasterises the picture, and returns the PNG as a `data:` URL.
+async fn png_url(drawn: &Drawn) -> Result<String, JsValue> {
     let document = web_sys::window().and_then(|window| window.document());
     let document = document.ok_or(JsValue::NULL)?;
     let image = HtmlImageElement::new()?;
@@ -156,7 +156,7 @@ async fn pixels(drawn: &Drawn) -> Result<String, JsValue> {
     canvas.to_data_url()
 }
 
-/// The styles that a drawing is made with and that are handed down: they are written where they change.
+/// The inherited styles. Each is written only where it differs from the parent's.
 const STYLES: [&str; 14] = [
     "fill",
     "stroke",
@@ -176,7 +176,7 @@ const STYLES: [&str; 14] = [
 /// The styles that are not inherited, with their default values.
 const OWN_STYLES: [(&str, &str); 2] = [("opacity", "1"), ("transform", "none")];
 /// The geometry attributes.
-const PLACES: [&str; 21] = [
+const GEOMETRY: [&str; 21] = [
     "id",
     "d",
     "x",
@@ -200,64 +200,64 @@ const PLACES: [&str; 21] = [
     "pathLength",
 ];
 /// How browsers report a transparent colour.
-const CLEAR: &str = "rgba(0, 0, 0, 0)";
+const TRANSPARENT: &str = "rgba(0, 0, 0, 0)";
 
 type Styles = [String; STYLES.len()];
 
-/// A drawing of the page as a file of its own, above its caption.
+/// Serialises an SVG element of the page as a standalone file, with the caption below it.
 pub fn drawn(drawing: &Element, caption: &str) -> Option<Drawn> {
     let window = web_sys::window()?;
     let style = window.get_computed_style(drawing).ok()??;
-    let seen = drawing.get_attribute("viewBox")?;
-    let seen: Vec<f64> = seen.split(' ').filter_map(|n| n.parse().ok()).collect();
-    let [_, _, wide, high] = seen[..] else {
+    let view_box = drawing.get_attribute("viewBox")?;
+    let view_box: Vec<f64> = view_box.split(' ').filter_map(|n| n.parse().ok()).collect();
+    let [_, _, wide, high] = view_box[..] else {
         return None;
     };
-    let (letters, line) = (wide.max(WIDTH_MIN) * LETTERS, wide.max(WIDTH_MIN) * LINE);
-    let lines = lines(caption, letters, wide - 2.0 * letters);
+    let (font_size, line) = (wide.max(WIDTH_MIN) * FONT_SIZE, wide.max(WIDTH_MIN) * LINE_HEIGHT);
+    let lines = lines(caption, font_size, wide - 2.0 * font_size);
     let size = (wide, high + line * (lines.len() as f64 + 0.6));
     let font = style.get_property_value("font-family").ok()?;
     let font = escaped(&font);
-    let ink = style.get_property_value("color").ok()?;
-    let ground = ground(&window, drawing);
+    let text_colour = style.get_property_value("color").ok()?;
+    let background = background(&window, drawing);
     let (width, height) = (px(size.0), px(size.1));
     let mut text = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
          height=\"{height}\" font-family=\"{font}\"><title>{}</title>\
-         <rect width=\"{width}\" height=\"{height}\" fill=\"{ground}\"/>",
+         <rect width=\"{width}\" height=\"{height}\" fill=\"{background}\"/>",
         escaped(caption),
     );
     write_children(&window, drawing, &Styles::default(), &mut text);
     for (number, words) in (1..).zip(lines) {
-        let (x, y) = (px(letters), px(high + line * f64::from(number)));
+        let (x, y) = (px(font_size), px(high + line * f64::from(number)));
         let words = escaped(&words);
-        text += &format!("<text x=\"{x}\" y=\"{y}\" font-size=\"{x}\" fill=\"{ink}\">{words}</text>");
+        text += &format!("<text x=\"{x}\" y=\"{y}\" font-size=\"{x}\" fill=\"{text_colour}\">{words}</text>");
     }
     text += "</svg>\n";
     Some(Drawn { text, size })
 }
 
-/// A caption in lines that are no wider than the picture, as long as its statements are not.
-fn lines(caption: &str, letters: f64, room: f64) -> Vec<String> {
+/// Wraps the caption, breaking it only at its separators.
+fn lines(caption: &str, font_size: f64, max_width: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for said in caption.split(DOT) {
+    for part in caption.split(SEPARATOR) {
         match lines.last_mut() {
-            Some(line) if width(&format!("{line}{DOT}{said}"), letters) <= room => {
-                *line = format!("{line}{DOT}{said}");
+            Some(line) if width(&format!("{line}{SEPARATOR}{part}"), font_size) <= max_width => {
+                *line = format!("{line}{SEPARATOR}{part}");
             }
-            _ => lines.push(said.to_owned()),
+            _ => lines.push(part.to_owned()),
         }
     }
     lines
 }
 
 /// The background colour behind a drawing.
-fn ground(window: &Window, drawing: &Element) -> String {
+fn background(window: &Window, drawing: &Element) -> String {
     let mut next = Some(drawing.clone());
     while let Some(element) = next {
         let style = window.get_computed_style(&element).ok().flatten();
         let colour = style.and_then(|style| style.get_property_value("background-color").ok());
-        if let Some(colour) = colour.filter(|colour| colour != CLEAR && !colour.is_empty()) {
+        if let Some(colour) = colour.filter(|colour| colour != TRANSPARENT && !colour.is_empty()) {
             return colour;
         }
         next = element.parent_element();
@@ -265,18 +265,18 @@ fn ground(window: &Window, drawing: &Element) -> String {
     "white".to_owned()
 }
 
-fn write_children(window: &Window, parent: &Element, handed: &Styles, out: &mut String) {
+fn write_children(window: &Window, parent: &Element, inherited: &Styles, out: &mut String) {
     let children = parent.child_nodes();
     for node in (0..children.length()).filter_map(|k| children.item(k)) {
         if node.node_type() == Node::TEXT_NODE {
             *out += &escaped(&node.node_value().unwrap_or_default());
         } else if let Some(element) = node.dyn_ref::<Element>() {
-            write_element(window, element, handed, out);
+            write_element(window, element, inherited, out);
         }
     }
 }
 
-fn write_element(window: &Window, element: &Element, handed: &Styles, out: &mut String) {
+fn write_element(window: &Window, element: &Element, inherited: &Styles, out: &mut String) {
     let Ok(Some(style)) = window.get_computed_style(element) else {
         return;
     };
@@ -292,9 +292,9 @@ fn write_element(window: &Window, element: &Element, handed: &Styles, out: &mut 
         return;
     }
     *out += &format!("<{tag}");
-    for name in PLACES {
-        if let Some(place) = element.get_attribute(name) {
-            *out += &format!(" {name}=\"{}\"", escaped(&place));
+    for name in GEOMETRY {
+        if let Some(attribute) = element.get_attribute(name) {
+            *out += &format!(" {name}=\"{}\"", escaped(&attribute));
         }
     }
     let own_value = |name| match value(name) {
@@ -303,10 +303,10 @@ fn write_element(window: &Window, element: &Element, handed: &Styles, out: &mut 
         computed => computed,
     };
     let own = OWN_STYLES.map(|(name, usual)| (name, own_value(name), usual.to_owned()));
-    let all = STYLES.into_iter().zip(&styles).zip(handed);
-    let all = all.map(|((name, value), handed)| (name, value.clone(), handed.clone()));
-    for (name, value, known) in all.chain(own) {
-        if value != known && !value.is_empty() {
+    let all = STYLES.into_iter().zip(&styles).zip(inherited);
+    let all = all.map(|((name, value), inherited)| (name, value.clone(), inherited.clone()));
+    for (name, value, implied) in all.chain(own) {
+        if value != implied && !value.is_empty() {
             *out += &format!(" {name}=\"{}\"", escaped(&value));
         }
     }
@@ -315,11 +315,11 @@ fn write_element(window: &Window, element: &Element, handed: &Styles, out: &mut 
     *out += &format!("</{tag}>");
 }
 
-/// A style as an attribute of SVG has it: without units, and with its own word for no colour.
+/// A computed style as the value of an SVG attribute: without `px`, and with `none` for transparent.
 fn value(style: &CssStyleDeclaration, name: &str) -> String {
     let value = style.get_property_value(name).unwrap_or_default();
     match value.as_str() {
-        CLEAR => "none".to_owned(),
+        TRANSPARENT => "none".to_owned(),
         _ => value.replace("px", ""),
     }
 }

@@ -9,11 +9,11 @@ use crate::ui::browser::prose::Prose;
 /// A line of the legend.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub struct Kind {
-    /// The letters of such messages.
+    /// The abbreviation that is drawn on messages of this kind.
     pub letters: &'static str,
     /// Their shape, where others have the same letters; empty otherwise.
     shape: &'static str,
-    /// The word that such messages go by; may be empty.
+    /// The glossary term for this kind; may be empty.
     term: &'static str,
     /// The name of this kind of message.
     pub name: &'static str,
@@ -46,12 +46,12 @@ const fn shape_name(shape: Shape) -> &'static str {
     }
 }
 
-/// Something beside the nodes that a word can name.
+/// A detail of the nodes' drawings that a glossary term can refer to.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Part {
-    /// The cells beside them.
+    /// The rows of cells, such as log entries.
     Cells,
-    /// Those cells that are settled.
+    /// Only the final cells, such as committed entries.
     Settled,
     /// The words below their names.
     Badges,
@@ -81,17 +81,17 @@ pub struct Named {
     pub nodes: Vec<NodeId>,
     /// These messages.
     pub messages: Vec<MessageId>,
-    /// This beside the nodes.
+    /// A detail that is highlighted on every node.
     pub part: Option<Part>,
 }
 
 /// The stage items that a glossary term currently refers to.
 pub fn named(prose: Prose, scene: &Scene, servers: &[NodeId], term: &str) -> Named {
     let mut named = Named::default();
-    if let Some((_, on_stage, forms)) = terms(prose).find(|(name, ..)| *name == term) {
-        named.part = part(on_stage);
+    if let Some((_, target, forms)) = terms(prose).find(|(name, ..)| *name == term) {
+        named.part = part(target);
         let nodes = scene.nodes.iter();
-        let nodes = nodes.filter(|node| is_named(node, servers, on_stage, forms));
+        let nodes = nodes.filter(|node| term_matches(node, servers, target, forms));
         named.nodes = nodes.map(|node| node.id).collect();
     }
     let kinds: Vec<Kind> = legend(prose).filter(|kind| kind.term == term).collect();
@@ -103,15 +103,15 @@ pub fn named(prose: Prose, scene: &Scene, servers: &[NodeId], term: &str) -> Nam
     named
 }
 
-/// The terms by which a thing on the stage goes, with a space between them.
+/// The glossary terms that refer to a node or a message, separated by spaces.
 pub fn terms_of(prose: Prose, scene: &Scene, servers: &[NodeId], pick: Pick) -> String {
     let names: Vec<&str> = match pick {
         Pick::Node(id) => {
             let node = scene.nodes.iter().find(|node| node.id == id);
-            let is_it = |(_, on_stage, forms): &(_, &str, &str)| {
-                node.is_some_and(|node| is_named(node, servers, on_stage, forms))
+            let refers_to_node = |(_, target, forms): &(_, &str, &str)| {
+                node.is_some_and(|node| term_matches(node, servers, target, forms))
             };
-            terms(prose).filter(is_it).map(|(name, ..)| name).collect()
+            terms(prose).filter(refers_to_node).map(|(name, ..)| name).collect()
         }
         Pick::Message(id) => {
             let message = scene.messages.iter().find(|message| message.id == id);
@@ -123,8 +123,8 @@ pub fn terms_of(prose: Prose, scene: &Scene, servers: &[NodeId], pick: Pick) -> 
     names.join(" ")
 }
 
-fn is_named(node: &SceneNode, servers: &[NodeId], on_stage: &str, forms: &str) -> bool {
-    match on_stage {
+fn term_matches(node: &SceneNode, servers: &[NodeId], target: &str, forms: &str) -> bool {
+    match target {
         "role" => {
             let role = node.glance.role.as_str();
             !role.is_empty() && forms.split(',').any(|form| form == role)
@@ -135,8 +135,8 @@ fn is_named(node: &SceneNode, servers: &[NodeId], on_stage: &str, forms: &str) -
     }
 }
 
-fn part(on_stage: &str) -> Option<Part> {
-    Some(match on_stage {
+fn part(target: &str) -> Option<Part> {
+    Some(match target {
         "cells" => Part::Cells,
         "settled" => Part::Settled,
         "badges" => Part::Badges,

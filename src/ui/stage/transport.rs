@@ -12,7 +12,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// Why a run cannot go on.
-fn ended(strings: &Strings, status: &Status) -> Option<&'static str> {
+fn end_reason(strings: &Strings, status: &Status) -> Option<&'static str> {
     match status.next_at {
         _ if status.at_limit => Some(strings.at_limit),
         None => Some(strings.nothing_left),
@@ -23,8 +23,9 @@ fn ended(strings: &Strings, status: &Status) -> Option<&'static str> {
 /// The button that plays and pauses.
 pub fn play_button(strings: &Strings, status: &Status, playing: bool, on: &Callback<Command>) -> Html {
     let (sign, name) = if playing { (Sign::Pause, strings.pause) } else { (Sign::Play, strings.play) };
-    let off = ended(strings, status).filter(|_| !playing);
-    let button = press(sign, (name, strings.key_space), (Command::TogglePlay, off), "transport__play", on);
+    let disabled_reason = end_reason(strings, status).filter(|_| !playing);
+    let button =
+        icon_button(sign, (name, strings.key_space), (Command::TogglePlay, disabled_reason), "transport__play", on);
     html! { <span onclick={leave_after_pointer}>{ button }</span> }
 }
 
@@ -33,11 +34,12 @@ pub fn play_button(strings: &Strings, status: &Status, playing: bool, on: &Callb
 pub(in crate::ui) struct Speeds {
     /// The steady speed that was chosen; `None` at reading speed.
     pub chosen_milli: Option<u32>,
-    /// The lesson's own.
+    /// The lesson's default speed.
     pub usual_milli: u32,
 }
 
-/// Steps and time. A `reason` why the clock stands takes the place of the step's number, and `skip` that of the third button.
+/// The step buttons and the clock. `reason` says why the run is paused, and replaces the step number. `skip` replaces
+/// the button that goes to the next event.
 pub(in crate::ui) fn steps(
     lang: Lang,
     status: &Status,
@@ -46,19 +48,18 @@ pub(in crate::ui) fn steps(
     on: &Callback<Command>,
 ) -> Html {
     let strings = Strings::of(lang);
-    let ended = ended(strings, status);
+    let end_reason = end_reason(strings, status);
     // Show the total only if there are steps ahead: the run keeps growing for as long as it is played.
-    let where_words = if status.step < status.steps_known { strings.step_of } else { strings.actions().step_at };
-    let button =
-        |sign, name: &'static str, hotkey: &'static str, command, off: Option<&'static str>, class: &'static str| {
-            press(sign, (name, hotkey), (command, off), class, on)
-        };
+    let step_template = if status.step < status.steps_known { strings.step_of } else { strings.actions().step_at };
+    let button = |sign, name, hotkey, command, disabled_reason, class| {
+        icon_button(sign, (name, hotkey), (command, disabled_reason), class, on)
+    };
     html! {
         <div class="transport" role="group" aria-label={strings.actions().transport} onclick={leave_after_pointer}>
             <div class="transport__buttons">
                 { button(Sign::StepBack, strings.actions().step_back, "←", Command::StepBack, (status.step == 0).then_some(""), "btn--quiet") }
-                { button(Sign::Step, strings.actions().step, "→", Command::Step, ended, "btn--quiet") }
-                { skip.unwrap_or_else(|| button(Sign::Next, strings.actions().next_interesting, ".", Command::GoToNextEvent, ended, "btn--quiet")) }
+                { button(Sign::Step, strings.actions().step, "→", Command::Step, end_reason, "btn--quiet") }
+                { skip.unwrap_or_else(|| button(Sign::Next, strings.actions().next_interesting, ".", Command::GoToNextEvent, end_reason, "btn--quiet")) }
             </div>
             <p class="transport__clock">
                 <span data-role="now">{ status.now.to_string() }</span>
@@ -66,7 +67,7 @@ pub(in crate::ui) fn steps(
                     <span class="transport__reason" data-role="reason">{ reason }</span>
                 } else {
                     <span class="transport__step">
-                        { fill(where_words, &[&status.step.to_string(), &status.steps_known.to_string()]) }
+                        { fill(step_template, &[&status.step.to_string(), &status.steps_known.to_string()]) }
                     </span>
                 }
             </p>
@@ -74,9 +75,10 @@ pub(in crate::ui) fn steps(
     }
 }
 
-/// What the menu has of it: every speed, and new runs.
+/// The controls in the top bar's menu: the speed slider and the restart buttons.
 pub(in crate::ui) fn transport_more(strings: &Strings, speeds: Speeds, on: &Callback<Command>) -> Html {
-    let button = |sign, name, command| press(sign, (name, ""), (command, None), "btn--quiet transport__named", on);
+    let button =
+        |sign, name, command| icon_button(sign, (name, ""), (command, None), "btn--quiet transport__named", on);
     html! {
         <div class="transport-more">
             <div data-stays=""><Speed speed_milli={speeds.chosen_milli.unwrap_or(speeds.usual_milli)} {on} /></div>
@@ -88,32 +90,32 @@ pub(in crate::ui) fn transport_more(strings: &Strings, speeds: Speeds, on: &Call
 
 /// One button, with its label, shortcut, action and any reason it is disabled. A disabled button stays in the tab
 /// order, so that focus is not lost when a run ends; if it is pressed anyway, the page explains why it has no effect.
-fn press(
+fn icon_button(
     sign: Sign,
     (name, hotkey): (&'static str, &'static str),
-    (command, off): (Command, Option<&'static str>),
+    (command, disabled_reason): (Command, Option<&'static str>),
     class: &'static str,
     on: &Callback<Command>,
 ) -> Html {
     let on = on.clone();
-    let press = move |_: MouseEvent| on.emit(command.clone());
-    let title = match off {
+    let onclick = move |_: MouseEvent| on.emit(command.clone());
+    let title = match disabled_reason {
         Some(why) if !why.is_empty() => why.to_owned(),
         _ if hotkey.is_empty() => name.to_owned(),
         _ => format!("{name} ({hotkey})"),
     };
     html! {
         <button type="button" class={classes!("btn", "btn--icon", class)} {title}
-            aria-label={name} aria-description={off} aria-disabled={off.map(|_| "true")} onclick={press}>
+            aria-label={name} aria-description={disabled_reason} aria-disabled={disabled_reason.map(|_| "true")} {onclick}>
             { icon(sign) }<span class="transport__name">{ name }</span>
         </button>
     }
 }
 
-/// Three speeds; the slider in the menu has every speed.
+/// A selector of three preset speeds.
 pub(in crate::ui) fn paces(lang: Lang, speeds: Speeds, on: &Callback<Command>) -> Html {
     let (strings, names) = (Strings::of(lang), PlayStrings::of(lang));
-    let times = |factor: u32, most| Some((speeds.usual_milli * factor).min(most));
+    let times = |factor: u32, limit| Some((speeds.usual_milli * factor).min(limit));
     let paces = [
         (names.reading, None),
         (names.fast, times(8, SPEED_MILLI_MAX / 2)),
@@ -124,16 +126,16 @@ pub(in crate::ui) fn paces(lang: Lang, speeds: Speeds, on: &Callback<Command>) -
         if let Some(field) = &field {
             leave_list_after_pointer(field);
         }
-        let place = field.map_or(0, |field| field.selected_index().max(0) as usize);
-        paces.get(place).and_then(|(_, milli)| *milli).map_or(Command::UseReadingSpeed, Command::SetSpeed)
+        let position = field.map_or(0, |field| field.selected_index().max(0) as usize);
+        paces.get(position).and_then(|(_, milli)| *milli).map_or(Command::UseReadingSpeed, Command::SetSpeed)
     });
-    let is_one = paces.iter().any(|(_, milli)| *milli == speeds.chosen_milli);
+    let is_preset = paces.iter().any(|(_, milli)| *milli == speeds.chosen_milli);
     html! {
         <select class="transport__pace" aria-label={strings.actions().speed} onchange={choose}>
             { for paces.into_iter().map(|(name, milli)| html! {
                 <option selected={milli == speeds.chosen_milli}>{ name }</option>
             }) }
-            if !is_one {
+            if !is_preset {
                 <option selected=true disabled=true>{ strings.actions().speed_own }</option>
             }
         </select>
@@ -153,8 +155,8 @@ fn Speed(props: &SpeedProps) -> Html {
     let words = speed_words(props.speed_milli);
     let spoken = fill(strings.actions().speed_times, &[&words]);
     let on_input = props.on.reform(|event: InputEvent| {
-        let place = event.target_dyn_into::<HtmlInputElement>().map_or(0.0, |field| field.value_as_number());
-        Command::SetSpeed(slider_to_speed(place as u32))
+        let position = event.target_dyn_into::<HtmlInputElement>().map_or(0.0, |field| field.value_as_number());
+        Command::SetSpeed(slider_to_speed(position as u32))
     });
     html! {
         <label class="transport__speed" title={spoken.clone()}>

@@ -55,7 +55,7 @@ pub fn violation_card(strings: &Strings, violation: &Violation, on: &Callback<Co
     card(strings, violation, false, on)
 }
 
-/// The same for a violation that has solved a task.
+/// The card for a violation that has solved a task.
 pub(in crate::ui) fn solved_card(lang: Lang, violation: &Violation, on: &Callback<Command>) -> Html {
     let name = fill(SOLVED.get(lang), &[&violation.name]).into();
     card(Strings::of(lang), &Violation { name, ..violation.clone() }, true, on)

@@ -16,7 +16,8 @@ pub enum BinAct {
     Erase(Binned),
 }
 
-/// Each text comes with its name. The class `bin` also serves other folded lists of documents.
+/// Lists deleted documents by name, with buttons to restore or erase each. The style sheet is added even for an empty
+/// bin, since other lists use the class `bin`.
 pub fn bin(named: Vec<(String, Binned)>, on: &Callback<BinAct>, lang: Lang) -> Html {
     let press = |act: BinAct| on.reform(move |_: MouseEvent| act.clone());
     let row = |(name, binned): &(String, Binned)| {

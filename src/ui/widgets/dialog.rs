@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 /// The properties of [`Dialog`].
 #[derive(Properties, PartialEq)]
+#[allow(missing_docs)]
 pub struct Props {
-    /// Its title.
     pub title: AttrValue,
     /// The dialog's content.
     pub children: Html,

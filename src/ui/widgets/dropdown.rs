@@ -10,7 +10,7 @@ use yew::prelude::*;
 /// The properties of [`Dropdown`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// Its name in the document.
+    /// The value of its `data-role` attribute.
     pub role: &'static str,
     /// The classes of the button.
     pub class: &'static str,
@@ -26,17 +26,17 @@ pub struct Props {
 /// The button and its panel. Escape closes the panel, and so does a press or a focus outside it.
 #[component]
 pub fn Dropdown(props: &Props) -> Html {
-    let (whole, button) = (use_node_ref(), use_node_ref());
+    let (root, button) = (use_node_ref(), use_node_ref());
     let open = use_state_eq(|| false);
     {
-        let (whole, setter) = (whole.clone(), open.setter());
+        let (root, setter) = (root.clone(), open.setter());
         use_effect_with(*open, move |is_open| {
             let document = web_sys::window().and_then(|window| window.document());
             let listen = |name| {
-                let (whole, setter) = (whole.clone(), setter.clone());
+                let (root, setter) = (root.clone(), setter.clone());
                 Some(EventListener::new(document.as_ref().filter(|_| *is_open)?, name, move |event| {
                     let target = event.target().and_then(|target| target.dyn_into::<Node>().ok());
-                    if !whole.get().is_some_and(|whole| whole.contains(target.as_ref())) {
+                    if !root.get().is_some_and(|root| root.contains(target.as_ref())) {
                         setter.set(false);
                     }
                 }))
@@ -60,12 +60,12 @@ pub fn Dropdown(props: &Props) -> Html {
         pressed.closest("[data-stays]").ok()?.is_none().then_some(())
     });
     html! {
-        <div ref={whole} class="dropdown" data-role={props.role} onkeydown={move |event| _ = on_key.emit(event)}>
+        <div ref={root} class="dropdown" data-role={props.role} onkeydown={move |event| _ = on_key.emit(event)}>
             <button ref={button} type="button" class={props.class} aria-expanded={is_open.to_string()}
                 aria-label={props.label.clone()} title={props.label.clone()}
                 onclick={move |_: MouseEvent| open.set(!is_open)}>{ props.face.clone() }</button>
             <div class="dropdown__panel" hidden={!is_open} onclick={move |event| _ = on_click.emit(event)}>
-                // Until that chunk is there, the children would fetch it.
+                // Rendering the children would fetch the chunk `actions`, so a closed panel waits until it has loaded.
                 if is_open || Chunk::Actions.is_here() { { props.children.clone() } }
             </div>
         </div>

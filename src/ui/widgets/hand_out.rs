@@ -1,4 +1,4 @@
-//! A part of the page from which a link can be taken to others.
+//! Wraps a link, and reports when the user may have passed it on. Editors then save their draft as final.
 
 use web_sys::Element;
 use yew::prelude::*;

@@ -17,12 +17,12 @@ pub struct Props {
 /// Announces the lines of a text that are new, at most once every [`PAUSE_MS`].
 #[component]
 pub fn Live(props: &Props) -> Html {
-    let said = use_state(|| props.text.clone());
-    let heard = use_mut_ref(|| props.text.clone());
+    let announcement = use_state(|| props.text.clone());
+    let previous_text = use_mut_ref(|| props.text.clone());
     let waiting = use_mut_ref(|| None::<Timeout>);
     let latest = use_mut_ref(|| props.text.clone());
     {
-        let said = said.setter();
+        let announcement = announcement.setter();
         use_effect_with(props.text.clone(), move |text| {
             *latest.borrow_mut() = text.clone();
             let mut timer = waiting.borrow_mut();
@@ -30,15 +30,15 @@ pub fn Live(props: &Props) -> Html {
                 let waiting = waiting.clone();
                 *timer = Some(Timeout::new(PAUSE_MS, move || {
                     let text = latest.borrow().clone();
-                    let before = heard.replace(text.clone());
+                    let before = previous_text.replace(text.clone());
                     let new = Vec::from_iter(text.lines().filter(|line| before.lines().all(|old| old != *line)));
                     if !new.is_empty() || text.is_empty() {
-                        said.set(new.join(" ").into());
+                        announcement.set(new.join(" ").into());
                     }
                     waiting.borrow_mut().take();
                 }));
             }
         });
     }
-    html! { <div class="unseen" role="status" aria-live="polite">{ &*said }</div> }
+    html! { <div class="unseen" role="status" aria-live="polite">{ &*announcement }</div> }
 }

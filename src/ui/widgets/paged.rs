@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// Its name in the document.
+    /// The value of its `data-list` attribute.
     pub id: &'static str,
     pub title: &'static str,
     pub children: Html,
@@ -18,10 +18,11 @@ pub struct Props {
 
 /// The page that is shown, counted from 1, and the number of pages.
 fn position(list: &Element) -> (i32, i32) {
-    let room = list.client_height().max(1);
-    // A few pixels are rounding.
-    let pages = |height: i32| (height - 4 + room - 1) / room;
-    (pages(list.scroll_top() + room), pages(list.scroll_height()))
+    const ROUNDING_PX: i32 = 4;
+    let page_height = list.client_height().max(1);
+    // Divides and rounds up, but an overflow within the browser's rounding error makes no further page.
+    let pages = |height: i32| (height - ROUNDING_PX + page_height - 1) / page_height;
+    (pages(list.scroll_top() + page_height), pages(list.scroll_height()))
 }
 
 #[component]

@@ -7,10 +7,10 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// One parameter in a form.
+#[allow(missing_docs)]
 pub struct Field<'a> {
     /// The parameter.
     pub spec: &'static Param,
-    /// Its value.
     pub value: i64,
     /// Whether a value is meaningful here; a choice field offers only such values.
     pub offered: &'a dyn Fn(i64) -> bool,

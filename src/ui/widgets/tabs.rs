@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 /// One tab.
 #[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct Tab {
     /// Its name in the document, unique on the page.
     pub id: &'static str,
-    /// Its label.
     pub label: AttrValue,
     /// A number beside the label that asks for attention.
     pub alarm: Option<usize>,

@@ -1,6 +1,6 @@
 //! Limits on time, work and input size, and the output of a command that is stopped early.
 
-use super::{given, netsplit, program, refuses, text};
+use super::{assert_line_refused, netsplit, program, run_line, text};
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Output, Stdio};
@@ -16,7 +16,7 @@ fn parsed(output: &Output) -> Value {
 /// Checks for status 3 and a message that names the limit. Returns the JSON.
 #[track_caller]
 fn stopped(line: &str, input: &str, limit: &str) -> Value {
-    let output = given(&format!("{line} --json"), input);
+    let output = run_line(&format!("{line} --json"), input);
     let message = text(&output.stderr);
     assert_eq!(output.status.code(), Some(3), "{line}: {message}");
     assert!(message.contains(limit), "{line}: {message}");
@@ -32,8 +32,8 @@ fn costly_link() -> String {
 #[test]
 fn a_time_after_the_end_of_all_runs_is_refused() {
     for time in ["18446744073709551615us", "1000000000.000001s"] {
-        refuses("run retry --script -", format!("{time} heal all"), "a run ends at 1000000000s");
-        refuses(&format!("run retry --until {time}"), "", "to 1000000000s");
+        assert_line_refused("run retry --script -", format!("{time} heal all"), "a run ends at 1000000000s");
+        assert_line_refused(&format!("run retry --until {time}"), "", "to 1000000000s");
     }
 }
 
@@ -62,7 +62,7 @@ fn grading_names_the_limit_and_continues() {
     let solved = json!({ "raft": { "lost-entry": costly, "two-terms": good } });
     let file = json!({ "netsplit": "homework", "version": 1, "solved": solved });
     for input in [list, file.to_string()] {
-        let rows = &parsed(&given("grade - --json", input))["submissions"];
+        let rows = &parsed(&run_line("grade - --json", input))["submissions"];
         assert!(rows[0]["why"].to_string().contains(WORK), "{rows}");
         assert_eq!([&rows[0]["solved"], &rows[1]["solved"]], [false, true]);
     }
@@ -76,10 +76,10 @@ fn sweeps_stop_at_the_time_limit() {
         assert_eq!(result["stopped"], "time");
         assert!(result["held"].is_null());
     }
-    let output = given("fuzz raft --seeds 0..9 --max-seconds 0", "");
+    let output = run_line("fuzz raft --seeds 0..9 --max-seconds 0", "");
     assert!(text(&output.stdout).ends_with("no violation so far\n"));
     for line in ["fuzz raft --seeds 0..1", "measure retry-success --trials 1"] {
-        let output = given(&format!("{line} --max-seconds 99999"), "");
+        let output = run_line(&format!("{line} --max-seconds 99999"), "");
         assert_eq!(output.status.code(), Some(0), "{line}");
     }
 }
@@ -87,16 +87,16 @@ fn sweeps_stop_at_the_time_limit() {
 #[test]
 fn oversized_input_is_refused() {
     let over = |mib: usize| vec![b'a'; (mib << 20) + 1];
-    refuses("run raft --script -", over(1), "larger than 1 MiB");
-    refuses("grade -", over(64), "larger than 64 MiB");
-    refuses("grade -", ",\n".repeat(100_001), "more than 100000 rows");
-    refuses("hash ring --nodes -", over(16), "larger than 16 MiB");
-    refuses("hash ring --nodes 3", over(1), "longer than 1 MiB");
+    assert_line_refused("run raft --script -", over(1), "larger than 1 MiB");
+    assert_line_refused("grade -", over(64), "larger than 64 MiB");
+    assert_line_refused("grade -", ",\n".repeat(100_001), "more than 100000 rows");
+    assert_line_refused("hash ring --nodes -", over(16), "larger than 16 MiB");
+    assert_line_refused("hash ring --nodes 3", over(1), "longer than 1 MiB");
     let long = format!("{}\n", "a".repeat(1 << 19));
     for keys in [long.repeat(129), "a\n".repeat(2_000_001)] {
-        refuses("hash bounded --nodes 3 --json", keys, "at most 2000000 keys and 64 MiB");
+        assert_line_refused("hash bounded --nodes 3 --json", keys, "at most 2000000 keys and 64 MiB");
     }
-    refuses("hash maglev --nodes 3 --table 99999999", "", "a prime of at most 99999989");
+    assert_line_refused("hash maglev --nodes 3 --table 99999999", "", "a prime of at most 99999989");
 }
 
 #[test]
@@ -121,6 +121,7 @@ fn hash_prints_json_before_its_input_ends() {
 /// so the load of the machine does not matter.
 #[cfg(target_os = "linux")]
 fn interrupted(line: &str) -> Value {
+    const UTIME_FIELD: usize = 13;
     let mut child = program()
         .args(line.split(' '))
         .args(["--json", "--max-seconds", "600"])
@@ -131,7 +132,7 @@ fn interrupted(line: &str) -> Value {
     let id = child.id();
     let user_ticks = || {
         let stat = std::fs::read_to_string(format!("/proc/{id}/stat")).ok()?;
-        stat.split(' ').nth(13)?.parse::<u64>().ok()
+        stat.split(' ').nth(UTIME_FIELD)?.parse::<u64>().ok()
     };
     while user_ticks() < Some(25) {
         assert_eq!(child.try_wait().expect("it was started"), None, "{line}");

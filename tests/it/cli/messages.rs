@@ -1,11 +1,11 @@
 //! Help, refusals, and output that is safe for a terminal.
 
-use super::{given, refuses, text};
+use super::{assert_line_refused, run_line, text};
 
 const PLAY: &str = "run raft --script -";
 
 fn printed(line: &str, input: &str) -> String {
-    let output = given(line, input);
+    let output = run_line(line, input);
     assert!(output.status.success(), "{line}: {}", text(&output.stderr));
     text(&output.stdout).to_owned()
 }
@@ -39,7 +39,7 @@ fn help_to_a_full_disk_fails() {
 
 #[test]
 fn contradictory_and_useless_options_are_refused() {
-    let check = |line, expect| refuses(line, "", expect);
+    let check = |line, expect| assert_line_refused(line, "", expect);
     check("--lang en lessons --lang=zh-CN", "`--lang` is given twice");
     check("run raft --trace --print-script", "`--trace` cannot");
     check("run raft --history --print-script", "`--history` cannot");
@@ -51,14 +51,14 @@ fn contradictory_and_useless_options_are_refused() {
     check("explore heartbeat --disks 1", "leave out `--disks`");
     printed("run raft --until 1s --trace --print-script --json", "");
     for line in ["voting --lies 1", "raft --disks 1 --lies 0"] {
-        let output = given(&format!("explore {line} --max-states 2"), "");
+        let output = run_line(&format!("explore {line} --max-states 2"), "");
         assert_eq!(output.status.code(), Some(3), "{line}");
     }
 }
 
 #[test]
 fn a_bad_value_gets_specific_advice() {
-    let check = |line, expect| refuses(line, "", expect);
+    let check = |line, expect| assert_line_refused(line, "", expect);
     check("run raft --seed -1", "a whole number from 0 to");
     check("run raft --until -1s", "from 0s to");
     check("run raft --until 1h", "(us, ms, s or min)");
@@ -72,7 +72,7 @@ fn a_bad_value_gets_specific_advice() {
 
 #[test]
 fn a_bad_act_gets_specific_advice() {
-    let check = |script, expect| refuses(PLAY, script, expect);
+    let check = |script, expect| assert_line_refused(PLAY, script, expect);
     check("1.5us crash 1", "finer than a microsecond");
     check("0s slow 1 1.5us", "finer than a microsecond");
     check("0s restart 2 wiped", "`wipe 2`");
@@ -90,35 +90,35 @@ fn a_bad_act_gets_specific_advice() {
 fn scripts_are_utf_8_with_any_line_ending() {
     let plain = "1s crash 1\n2s end\n";
     let expect = printed(PLAY, plain);
-    let marked = format!("\u{feff}{plain}");
+    let with_bom = format!("\u{feff}{plain}");
     for ending in ["\n", "\r\n", "\r"] {
-        assert_eq!(printed(PLAY, &marked.replace('\n', ending)), expect);
+        assert_eq!(printed(PLAY, &with_bom.replace('\n', ending)), expect);
     }
-    let wide: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    refuses(PLAY, wide, "not UTF-8; save the file");
+    let utf16: Vec<u8> = with_bom.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    assert_line_refused(PLAY, utf16, "not UTF-8; save the file");
 }
 
 #[test]
 fn control_characters_do_not_reach_the_terminal() {
     const NAME: &str = "a\u{1b}[2J\r\u{9b}b";
     const SHOWN: &str = "a\u{fffd}[2J\u{fffd}\u{fffd}b";
-    refuses(&format!("run {NAME}\nc"), "", SHOWN);
-    refuses(PLAY, "1s \u{1b}[2J", "`\u{fffd}[2J` is not an act");
+    assert_line_refused(&format!("run {NAME}\nc"), "", SHOWN);
+    assert_line_refused(PLAY, "1s \u{1b}[2J", "`\u{fffd}[2J` is not an act");
     let nodes = format!("{}/control-nodes.txt", env!("CARGO_TARGET_TMPDIR"));
     // In a list of nodes, a carriage return ends the line.
     std::fs::write(&nodes, NAME.replace('\r', "\u{7}")).expect("the folder is writable");
     let args = ["hash", "ring", "--nodes", &nodes];
-    let output = super::fed(super::program().args(args), NAME.as_bytes());
+    let output = super::run_with_stdin(super::program().args(args), NAME.as_bytes());
     assert_eq!(text(&output.stdout), format!("{SHOWN}\t{SHOWN}\n"));
     let args = ["hash", "ring", "--nodes", "1", "--json"];
-    let output = super::fed(super::program().args(args), NAME.as_bytes());
+    let output = super::run_with_stdin(super::program().args(args), NAME.as_bytes());
     assert!(text(&output.stdout).contains(r"a\u001b[2J\r\u009bb"));
     assert!(printed("grade -", "\u{1b}=1+2,t,#?run=x").contains("\n'=1+2,"));
 }
 
 #[test]
 fn a_long_message_is_shortened_and_keeps_its_advice() {
-    let output = given(PLAY, "界".repeat(300_000));
+    let output = run_line(PLAY, "界".repeat(300_000));
     let message = text(&output.stderr);
     assert!(message.chars().count() < 2_100);
     assert!(message.contains("line 1") && message.contains("such as `250ms`"));
@@ -127,7 +127,7 @@ fn a_long_message_is_shortened_and_keeps_its_advice() {
 #[test]
 fn grading_an_empty_list_fails() {
     for list in ["", "name,task,link\n"] {
-        let output = given("grade -", list);
+        let output = run_line("grade -", list);
         assert_eq!(output.status.code(), Some(2));
         assert!(text(&output.stderr).contains("no solved task"));
     }

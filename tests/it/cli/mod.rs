@@ -4,24 +4,24 @@ mod limits;
 mod messages;
 mod unclaimed;
 
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use serde_json::Value;
 use std::path::PathBuf;
 use std::process::{Output, Stdio};
 
 fn netsplit(args: &[&str]) -> Output {
-    fed(program().args(args), b"")
+    run_with_stdin(program().args(args), b"")
 }
 
 /// Runs a command line, split at its spaces, with this standard input.
-fn given(line: &str, input: impl AsRef<[u8]>) -> Output {
-    fed(program().args(line.split(' ')), input.as_ref())
+fn run_line(line: &str, input: impl AsRef<[u8]>) -> Output {
+    run_with_stdin(program().args(line.split(' ')), input.as_ref())
 }
 
 /// Checks that a command line or its input is refused with a message that contains `expect`.
 #[track_caller]
-fn refuses(line: &str, input: impl AsRef<[u8]>, expect: &str) {
-    assert_refused(&given(line, input), &[line], expect);
+fn assert_line_refused(line: &str, input: impl AsRef<[u8]>, expect: &str) {
+    assert_refused(&run_line(line, input), &[line], expect);
 }
 
 fn script(name: &str) -> String {
@@ -38,7 +38,7 @@ fn json(args: &[&str]) -> (Value, Option<i32>) {
 }
 
 /// Checks that arguments are refused, with one line that holds `expect`.
-fn refused(args: &[&str], expect: &str) {
+fn assert_args_refused(args: &[&str], expect: &str) {
     assert_refused(&netsplit(args), args, expect);
 }
 
@@ -62,8 +62,8 @@ fn a_variant_is_looked_for_in_the_lessons_that_have_it() {
     assert_eq!((lessons.len(), status), (1, Some(1)));
     assert_eq!(lessons[0]["lesson"], "retry");
     assert_eq!(lessons[0]["violations"].as_array().map(Vec::len), Some(1));
-    refused(&["fuzz", "all", "--variant", "no-kye"], "`variant` cannot be `no-kye`");
-    refused(&["fuzz", "raft", "--variant", "no-kye"], "`variant` cannot be `no-kye`");
+    assert_args_refused(&["fuzz", "all", "--variant", "no-kye"], "`variant` cannot be `no-kye`");
+    assert_args_refused(&["fuzz", "raft", "--variant", "no-kye"], "`variant` cannot be `no-kye`");
 }
 
 #[test]
@@ -81,9 +81,9 @@ fn variants_are_listed_with_runs_that_show_them() {
             let (run, _) = json(&["run", id, "--link", link]);
             assert_eq!(run["params"]["variant"], variant["name"], "{variant}");
             let properties = run["properties"].as_array().expect("an array");
-            let is_it = |property: &&Value| property["id"] == variant["property"];
-            let property = properties.iter().find(is_it).expect("it is claimed");
-            // What should come about once faults cease never does.
+            let is_target = |property: &&Value| property["id"] == variant["property"];
+            let property = properties.iter().find(is_target).expect("it is claimed");
+            // A broken liveness property is never violated at a step: it stays pending.
             let expect = match property["kind"].as_str() {
                 Some("eventually") => "pending",
                 _ => "violated",
@@ -92,9 +92,9 @@ fn variants_are_listed_with_runs_that_show_them() {
         }
     }
     let output = netsplit(&["lessons", "--variants"]);
-    let said = text(&output.stdout);
-    assert_eq!(said.matches("netsplit fuzz ").count(), count);
-    assert!(said.contains("vote-not-persisted") && said.contains("breaks election-safety"));
+    let stdout = text(&output.stdout);
+    assert_eq!(stdout.matches("netsplit fuzz ").count(), count);
+    assert!(stdout.contains("vote-not-persisted") && stdout.contains("breaks election-safety"));
     assert!(count >= 29, "{count}");
 }
 
@@ -249,9 +249,9 @@ fn random_disk_faults_break_consensus_unless_writes_only_tear() {
 
 #[test]
 fn random_disk_faults_need_a_disk_and_a_known_kind() {
-    refuses("fuzz heartbeat --seeds 0..1 --disk-faults", "", "leave out `--disk-faults`");
-    refuses("fuzz raft --seeds 0..1 --disk-faults=sound", "", "lies, loses or tears");
-    let all = text(&given("fuzz all --seeds 0..1 --disk-faults", "").stdout).to_owned();
+    assert_line_refused("fuzz heartbeat --seeds 0..1 --disk-faults", "", "leave out `--disk-faults`");
+    assert_line_refused("fuzz raft --seeds 0..1 --disk-faults=sound", "", "lies, loses or tears");
+    let all = text(&run_line("fuzz all --seeds 0..1 --disk-faults", "").stdout).to_owned();
     assert!(all.contains("raft") && !all.contains("heartbeat:"));
 }
 
@@ -269,28 +269,28 @@ fn fuzz_tells_of_progress_that_does_not_come() {
 
 #[test]
 fn bad_usage_is_one_line_that_says_what_to_do() {
-    refused(&[], "no command is given; write `netsplit lessons`");
-    refused(&["rnu"], "see `netsplit --help`");
-    refused(&["run"], "<LESSON>");
-    refused(&["run", "raft", "--sed", "1"], "--seed");
-    refused(&["run", "raft", "--seed", "many"], "--seed");
-    refused(&["run", "raft", "--until", "3"], "write a time with its unit");
-    refused(&["run", "rfat"], "did you mean `raft`?");
-    refused(&["run", "chess-club"], "there is no lesson `chess-club`; write one of retry");
-    refused(&["run", "raft", "--nodes", "4"], "write one of 3, 5, 7, 9");
-    refused(&["run", "raft", "--variant", "broken"], "write one of none, vote-not-persisted");
-    refused(&["run", "raft", "--param", "clients"], "write it as `--param KEY=VALUE`");
-    refused(&["run", "raft", "--param", "clients=9"], "a whole number from 1 to 3");
-    refused(&["run", "raft", "--param", "client=2"], "did you mean `clients`?");
-    refused(&["fuzz", "raft"], "--seeds <A..B>");
-    refused(&["fuzz", "raft", "--seeds", "10"], "write two whole numbers, as in 0..1000");
-    refused(&["fuzz", "raft", "--seeds", "9..3"], "write the smaller seed first");
-    refused(&["fuzz", "raft", "--seeds", "0..5", "--variant", "x"], "write one of none");
+    assert_args_refused(&[], "no command is given; write `netsplit lessons`");
+    assert_args_refused(&["rnu"], "see `netsplit --help`");
+    assert_args_refused(&["run"], "<LESSON>");
+    assert_args_refused(&["run", "raft", "--sed", "1"], "--seed");
+    assert_args_refused(&["run", "raft", "--seed", "many"], "--seed");
+    assert_args_refused(&["run", "raft", "--until", "3"], "write a time with its unit");
+    assert_args_refused(&["run", "rfat"], "did you mean `raft`?");
+    assert_args_refused(&["run", "chess-club"], "there is no lesson `chess-club`; write one of retry");
+    assert_args_refused(&["run", "raft", "--nodes", "4"], "write one of 3, 5, 7, 9");
+    assert_args_refused(&["run", "raft", "--variant", "broken"], "write one of none, vote-not-persisted");
+    assert_args_refused(&["run", "raft", "--param", "clients"], "write it as `--param KEY=VALUE`");
+    assert_args_refused(&["run", "raft", "--param", "clients=9"], "a whole number from 1 to 3");
+    assert_args_refused(&["run", "raft", "--param", "client=2"], "did you mean `clients`?");
+    assert_args_refused(&["fuzz", "raft"], "--seeds <A..B>");
+    assert_args_refused(&["fuzz", "raft", "--seeds", "10"], "write two whole numbers, as in 0..1000");
+    assert_args_refused(&["fuzz", "raft", "--seeds", "9..3"], "write the smaller seed first");
+    assert_args_refused(&["fuzz", "raft", "--seeds", "0..5", "--variant", "x"], "write one of none");
 }
 
 #[test]
 fn bad_scripts_are_refused_by_line() {
-    let run = |name: &str, expect| refused(&["run", "raft", "--script", name], expect);
+    let run = |name: &str, expect| assert_args_refused(&["run", "raft", "--script", name], expect);
     run("no-such-file.txt", "no-such-file.txt cannot be read");
     run(&script("wrong.txt"), "line 3: `restrat` is not an act; did you mean `restart`?");
     run(&script("refused.txt"), "line 2: `crash S1` cannot be done at 2s: it is already down");
@@ -300,13 +300,13 @@ fn bad_scripts_are_refused_by_line() {
 fn bad_links_are_refused() {
     let (run, _) = json(&["run", "raft", "--script", &script("two-leaders.txt")]);
     let link = link_of(&run);
-    let refuse = |link: &str, expect| refused(&["run", "raft", "--link", link], expect);
+    let refuse = |link: &str, expect| assert_args_refused(&["run", "raft", "--link", link], expect);
     refuse("", "the link is damaged");
     refuse("hello", "the link is damaged");
     refuse(&link[..link.len() - 3], "the link is damaged");
     refuse(&link.replace("run=", "run=9"), "is of engine 9");
     refuse(&"x".repeat(20_000), "too long");
-    refused(&["run", "raft", "--link", link, "--seed", "3"], "--seed");
+    assert_args_refused(&["run", "raft", "--link", link, "--seed", "3"], "--seed");
 }
 
 #[test]
@@ -352,19 +352,19 @@ fn the_client_history_is_printed() {
 /// variant that reads what was overwritten.
 #[test]
 fn a_history_is_judged() {
-    let judged = |args: &[&str]| {
+    let linearizability = |args: &[&str]| {
         let (json, _) = json(args);
         json["linearizable"].clone()
     };
-    let raft = judged(&["run", "raft", "--param", "write_every_ms=200", "--history", "--until", "5s"]);
+    let raft = linearizability(&["run", "raft", "--param", "write_every_ms=200", "--history", "--until", "5s"]);
     assert_eq!(raft["verdict"], "linearizable");
     assert!(raft["order"].as_array().is_some_and(|order| order.len() > 5), "{raft}");
     let runs = std::fs::read_to_string("lessons/voting/recorded/runs.txt").expect("it is there");
     let link = runs.lines().find_map(|line| line.strip_prefix("variant.reads-one "));
     let link = link.expect("the variant has a stored run");
-    let voting = judged(&["run", "voting", "--link", link, "--history"]);
+    let voting = linearizability(&["run", "voting", "--link", link, "--history"]);
     assert_eq!(voting["verdict"], "not-linearizable");
     assert!(voting["core"].as_array().is_some_and(|core| core.len() > 1), "{voting}");
-    let retry = judged(&["run", "retry", "--history"]);
+    let retry = linearizability(&["run", "retry", "--history"]);
     assert!(retry.is_null(), "a payment is neither read nor written");
 }

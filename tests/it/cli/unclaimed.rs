@@ -1,4 +1,4 @@
-//! A property whose assumption is broken is never reported as holding.
+//! A property whose assumption a run breaks gets the verdict `unclaimed`, and is never reported as holding.
 
 use super::{json, netsplit};
 use crate::common::cli::text;

@@ -1,8 +1,10 @@
-//! The strongest clue says whose work is, and a file without work costs nothing.
+//! Who owns a hand-in when its path, the roster and a typed name disagree; and files that hold no work.
 
 use super::{folder, grade};
 use crate::common::cli::text;
 
+const NAME_COLUMN: usize = 0;
+const TOTAL_COLUMN: usize = 4;
 const CASES: &str = "tests/it/cli_grade/cases/clues";
 const TWO_TERMS: &str = include_str!("cases/clues/hw1-submissions/hw1-nq-dev/links.txt");
 
@@ -11,7 +13,7 @@ fn marks(args: &[&str]) -> (Vec<String>, Option<i32>) {
     let output = grade(&[args, &["--marks", "--course", "l=raft:two-terms,no-leader&v=1"]].concat(), b"");
     let mark = |row: &str| {
         let cells: Vec<&str> = row.split(',').collect();
-        format!("{} {}", cells[0], cells[4])
+        format!("{} {}", cells[NAME_COLUMN], cells[TOTAL_COLUMN])
     };
     (text(&output.stdout).lines().skip(1).map(mark).collect(), output.status.code())
 }
@@ -51,7 +53,7 @@ fn a_typed_name_does_not_join_what_a_platform_keeps_apart() {
 #[test]
 fn a_text_without_a_link_is_named_and_is_no_failure_unless_it_may_be_work() {
     let line = format!("Ada Example,raft/two-terms,{TWO_TERMS}");
-    let with = |name, side: &str| folder(name, &[("ada/work.txt", &line), ("ada/README.md", side)]);
+    let with = |name, readme: &str| folder(name, &[("ada/work.txt", &line), ("ada/README.md", readme)]);
     let plain = with("side-file", "Put your links into work.txt.");
     check(&[&plain], &["Ada Example 1"]);
     assert!(text(&grade(&[&plain], b"").stderr).contains("README.md: skipped"));

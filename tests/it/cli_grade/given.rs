@@ -9,9 +9,9 @@ use zip::write::SimpleFileOptions;
 
 const CASES: &str = "tests/it/cli_grade/cases";
 
-/// The rows of what is named, or of standard input; what was said beside them; and the exit status.
-fn graded(path: &str, fed: &[u8]) -> (Vec<Value>, String, Option<i32>) {
-    let output = grade(&[path, "--json"], fed);
+/// Grades `path`, or `stdin` if the path is `-`. Returns the rows, standard error and the exit status.
+fn graded(path: &str, stdin: &[u8]) -> (Vec<Value>, String, Option<i32>) {
+    let output = grade(&[path, "--json"], stdin);
     assert!(!output.stdout.is_empty(), "{}", text(&output.stderr));
     let json: Value = serde_json::from_slice(&output.stdout).expect("JSON");
     let rows = json["submissions"].as_array().expect("rows").clone();
@@ -40,6 +40,7 @@ pub fn zipped(files: &[(&str, &[u8])]) -> Vec<u8> {
     zip.finish().unwrap().into_inner()
 }
 
+/// Cases in which every hand-in solves its task, each with the names of its rows.
 const SOLVED: [(&str, &[&str]); 19] = [
     ("G1a-moodle", &["Ada Example", "Ada Example", "Bo Sample"]),
     ("G1c-blackboard", &["Ada Example", "Ada Example"]),
@@ -65,9 +66,9 @@ const SOLVED: [(&str, &[&str]); 19] = [
 #[test]
 fn nobody_is_failed_by_the_wrapping() {
     for (name, expect) in SOLVED {
-        let (rows, said, status) = case(name);
-        assert_eq!(names(&rows), expect, "{name}: {said}");
-        assert_eq!(status, Some(0), "{name}: {said}");
+        let (rows, stderr, status) = case(name);
+        assert_eq!(names(&rows), expect, "{name}: {stderr}");
+        assert_eq!(status, Some(0), "{name}: {stderr}");
     }
     assert!(case("G7-gbk.csv").1.contains("read as GBK"));
     assert!(case("windows-1252.csv").1.contains("read as windows-1252"));
@@ -83,17 +84,17 @@ fn a_case_that_is_saved_another_way_gives_the_same() {
             continue;
         };
         let clean = clean.trim_start_matches('\u{feff}').replace("\r\n", "\n");
-        let wide = format!("\u{feff}{clean}");
+        let with_bom = format!("\u{feff}{clean}");
         for saved in [
             clean.replace('\n', "\r\n").into_bytes(),
             clean.replace('\n', "\r").into_bytes(),
-            wide.encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            with_bom.encode_utf16().flat_map(u16::to_le_bytes).collect(),
             format!("sep=,\nHomework 2\n\n{clean}\n,,\nTotal,3,\n").into_bytes(),
             format!("```csv\n{clean}```\n").into_bytes(),
-            zipped(&[("__MACOSX/._a", b"\0"), ("in.zip", &zipped(&[("a.txt", wide.as_bytes())]))]),
+            zipped(&[("__MACOSX/._a", b"\0"), ("in.zip", &zipped(&[("a.txt", with_bom.as_bytes())]))]),
         ] {
-            let (rows, said, _) = graded("-", &saved);
-            assert_eq!(names(&rows), expect, "{name}: {said}\n{}", String::from_utf8_lossy(&saved));
+            let (rows, stderr, _) = graded("-", &saved);
+            assert_eq!(names(&rows), expect, "{name}: {stderr}\n{}", String::from_utf8_lossy(&saved));
         }
     }
 }
@@ -101,10 +102,10 @@ fn a_case_that_is_saved_another_way_gives_the_same() {
 #[test]
 fn copies_are_said_to_be_copies() {
     for name in ["stored-solution.csv", "stored-solution-plus-one-act.csv"] {
-        let (rows, said, status) = case(name);
+        let (rows, stderr, status) = case(name);
         assert_eq!((&rows[0]["solved"], &rows[0]["copied"], status), (&true.into(), &"site".into(), Some(0)));
         assert!(rows[0]["why"].to_string().contains("the site's own run"));
-        assert!(said.contains("the site's own: 1."), "{said}");
+        assert!(stderr.contains("the site's own: 1."), "{stderr}");
     }
     let (rows, ..) = case("same-run-two-names.csv");
     for (row, other) in rows.iter().zip(["Student 2", "Student 1"]) {
@@ -143,10 +144,10 @@ pub fn workbook_of(content: &str) -> Vec<u8> {
 /// Checks who is found to have solved `two-terms`.
 #[track_caller]
 fn check(bytes: impl AsRef<[u8]>, expect: &[&str]) {
-    let (rows, said, status) = graded("-", bytes.as_ref());
-    let fed = String::from_utf8_lossy(bytes.as_ref());
-    assert_eq!(names(&rows), expect, "{said}\n{fed}");
-    assert_eq!(status, Some(0), "{said}\n{fed}");
+    let (rows, stderr, status) = graded("-", bytes.as_ref());
+    let stdin = String::from_utf8_lossy(bytes.as_ref());
+    assert_eq!(names(&rows), expect, "{stderr}\n{stdin}");
+    assert_eq!(status, Some(0), "{stderr}\n{stdin}");
     assert!(rows.iter().all(|row| row["task"].to_string().contains("two-terms")), "{rows:?}");
 }
 
@@ -234,10 +235,10 @@ fn what_is_no_hand_in_is_skipped_and_is_no_student() {
             ("notes.txt", "Dear all, see you on Monday, room 3.1"),
         ],
     );
-    let (rows, said, status) = graded(&class, b"");
+    let (rows, stderr, status) = graded(&class, b"");
     assert_eq!((names(&rows), status), (vec!["Ada".to_owned()], Some(2)));
     for file in ["essay.pdf: skipped", "notes.txt: skipped"] {
-        assert!(said.contains(file), "{said}");
+        assert!(stderr.contains(file), "{stderr}");
     }
 }
 
@@ -251,11 +252,12 @@ fn an_archive_past_a_limit_is_refused() {
     (0..=50_000).for_each(|name| many.start_file(name.to_string(), stored).unwrap());
     refused(many.finish().unwrap().get_ref(), "more than 50000 files");
     let mut large = zipped(&[("a", b"a")]);
-    let size = large.windows(4).position(|it| it == b"PK\x01\x02").unwrap() + 24;
-    large[size..size + 4].copy_from_slice(&(65_u32 << 20).to_le_bytes());
+    // The uncompressed size is 24 bytes into the file's header in the central directory.
+    let size_offset = large.windows(4).position(|it| it == b"PK\x01\x02").unwrap() + 24;
+    large[size_offset..size_offset + 4].copy_from_slice(&(65_u32 << 20).to_le_bytes());
     refused(&large, "more than 64 MiB");
-    // One that understates a size is not unpacked past it.
-    large[size..size + 4].fill(0);
+    // An archive that understates a file's size is not unpacked beyond that size.
+    large[size_offset..size_offset + 4].fill(0);
     assert!(graded("-", &large).1.contains("damaged"));
 }
 

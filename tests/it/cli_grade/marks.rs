@@ -1,4 +1,7 @@
 //! Marks, own seeds and gradebooks.
+//!
+//! A course with *own seeds* (`own=` in its link) derives each student's seeds from their ID (`Seat`), so a copied run
+//! earns nothing. *The site's own run* is a solution that the site itself shows.
 
 use super::downloads::Printed;
 use super::given::zipped;
@@ -11,14 +14,14 @@ use netsplit::sim::{Input, Micros, NodeFault};
 use serde_json::Value;
 
 const COURSE: &str = "https://example.org/#/course?l=raft:two-terms,two-leaders&v=1";
-const OWN: &str = "https://example.org/#/course?own=0a1b&l=raft:two-terms,two-leaders&v=1";
+const OWN_SEEDS_COURSE: &str = "https://example.org/#/course?own=0a1b&l=raft:two-terms,two-leaders&v=1";
 
 /// A run of this seed that solves `two-terms`: each server in turn is down for a while.
 pub fn run(seed: u64) -> String {
     let raft = lessons::find("raft").unwrap();
     let mut run = (raft.open)(Params::defaults(raft.params), seed).unwrap();
     run.set_questions(false);
-    for (node, ..) in run.nodes().into_iter().filter(|node| node.2) {
+    for (node, ..) in run.nodes().into_iter().filter(|(.., is_server)| *is_server) {
         for fault in [NodeFault::Crash, NodeFault::Restart] {
             run.advance(run.status().now + Micros::from_s(1), STEPS_MAX);
             run.inject(Input::node(node, fault)).unwrap();
@@ -31,6 +34,7 @@ fn line(name: &str, link: &str) -> String {
     format!("{name},raft/two-terms,https://example.org/#/lesson/raft?run={link}\n")
 }
 
+/// A hand-in whose run has a seed of the student with this ID.
 fn own_line(name: &str, id: &str) -> String {
     line(&format!("{name} ({id})"), &run(Seat::of("0a1b", id).seed(1)))
 }
@@ -45,13 +49,13 @@ fn download(texts: &[(&str, &str)]) -> Vec<u8> {
     zipped(&files.collect::<Vec<_>>())
 }
 
-/// Standard output without its mark of UTF-8, and standard error.
-fn marks(args: &[&str], fed: &[u8]) -> (String, String) {
-    let output = grade(&[&["-"], args].concat(), fed);
+/// Grades standard input. Returns standard output without its byte order mark, and standard error.
+fn marks(args: &[&str], stdin: &[u8]) -> (String, String) {
+    let output = grade(&[&["-"], args].concat(), stdin);
     assert_eq!(output.status.code(), Some(0), "{}", text(&output.stderr));
-    // A gradebook gets none that it did not have.
-    let mark = if args.contains(&"--into") { "" } else { "\u{feff}" };
-    let marks = text(&output.stdout).strip_prefix(mark).expect("Excel needs the mark");
+    // A filled gradebook has a byte order mark only if the original had one.
+    let bom = if args.contains(&"--into") { "" } else { "\u{feff}" };
+    let marks = text(&output.stdout).strip_prefix(bom).expect("Excel needs the mark");
     (marks.to_owned(), text(&output.stderr).to_owned())
 }
 
@@ -68,12 +72,12 @@ fn a_task_earns_one_point_and_the_sites_run_none_unless_the_teacher_says_so() {
         line("Ed", &one[..40]),
     ];
     let head = "name,id,raft/two-terms,raft/two-leaders,total,notes\n";
-    let (found, said) = marks(&["--course", COURSE, "--marks"], list.concat().as_bytes());
+    let (found, stderr) = marks(&["--course", COURSE, "--marks"], list.concat().as_bytes());
     let expect = "'=Bo,,0,,0,raft/two-terms: the site's own run\nCy,,1,,1,raft/two-terms: same run as 张三\nDi,,1,,1,\n\
         Ed,,0,,0,raft/two-terms: the link is damaged: characters are missing or changed; copy the whole link again\n\
         张三,,1,,1,raft/two-terms: same run as Cy\n";
     assert_eq!(found, format!("{head}{expect}"));
-    assert!(said.contains("the site's own: 2.") && said.contains("handed in: 3."), "{said}");
+    assert!(stderr.contains("the site's own: 2.") && stderr.contains("handed in: 3."), "{stderr}");
     let (found, _) = marks(&["--course", COURSE, "--marks", "--count-site-runs"], list[2].as_bytes());
     assert_eq!(found, format!("{head}'=Bo,,1,,1,raft/two-terms: the site's own run\n"));
 }
@@ -94,12 +98,12 @@ fn equal_runs_are_noted_without_a_course_even_if_the_task_has_few_answers() {
         let list = format!("Ada (s1),design/level-1,{link}\nBo (s2),design/level-1,{link}\n");
         marks(&["--marks"], list.as_bytes())
     };
-    let (found, said) = twice(Seat::of("0a1b", "s1").seed(1));
+    let (found, stderr) = twice(Seat::of("0a1b", "s1").seed(1));
     assert!(found.ends_with("Bo (s2),s2,1,1,design/level-1: same run as Ada (s1)\n"), "{found}");
-    assert!(said.contains("also handed in: 2."), "{said}");
-    let (found, said) = twice(1);
+    assert!(stderr.contains("also handed in: 2."), "{stderr}");
+    let (found, stderr) = twice(1);
     assert_eq!(found.matches("but the task has few answers").count(), 2, "{found}");
-    assert!(!said.contains("also handed in"), "{said}");
+    assert!(!stderr.contains("also handed in"), "{stderr}");
 }
 
 #[test]
@@ -145,7 +149,7 @@ fn with_own_seeds_only_a_students_own_runs_count() {
         ("Ed", &ed),
         ("Flo", &ed.replace("Ed (", "Flo (")),
     ];
-    let (found, _) = marks(&["--course", OWN, "--marks"], &download(&texts[..4]));
+    let (found, _) = marks(&["--course", OWN_SEEDS_COURSE, "--marks"], &download(&texts[..4]));
     let rows: Vec<&str> = found.lines().skip(1).collect();
     for (row, (start, note)) in rows.iter().zip([
         ("Ada,7001,1,,1,", "same run as Bo, Cy"),
@@ -156,15 +160,15 @@ fn with_own_seeds_only_a_students_own_runs_count() {
         assert!(row.starts_with(start) && row.contains(note), "{row}");
     }
     assert_eq!(rows.len(), 4);
-    // Nothing tells which of the last two has their ID.
+    // Ed and Flo give the same ID, and nothing shows whose it is.
     let class = download(&texts);
-    let asked = Printed::of(&["-", "--course", OWN, "--marks"], &class);
-    asked.stops("several students give the ID s5: Ed, Flo. Only its owner");
+    let asked = Printed::grade(&["-", "--course", OWN_SEEDS_COURSE, "--marks"], &class);
+    asked.assert_stops("several students give the ID s5: Ed, Flo. Only its owner");
     let sheet = "Identifier,Full name,Email address,Grade\nParticipant 7005,Ed,s5@example.org,\nParticipant 7006,Flo,s6@example.org,\n";
     let sheet = folder("own-seeds", &[("sheet.csv", sheet)]) + "/sheet.csv";
-    let (found, _) = marks(&["--course", OWN, "--into", &sheet], &class);
+    let (found, _) = marks(&["--course", OWN_SEEDS_COURSE, "--into", &sheet], &class);
     assert!(found.ends_with("Ed,s5@example.org,1\nParticipant 7006,Flo,s6@example.org,0\n"), "{found}");
-    let plain = grade(&["-", "--course", OWN], &class);
+    let plain = grade(&["-", "--course", OWN_SEEDS_COURSE], &class);
     assert_eq!(text(&plain.stdout).matches(",yes,").count(), 1);
 }
 
@@ -172,8 +176,9 @@ fn with_own_seeds_only_a_students_own_runs_count() {
 fn two_typed_names_with_one_id_get_a_question_unless_no_point_depends_on_it() {
     let ada = own_line("Ada", "s1");
     let both = ada.clone() + &ada.replace("Ada (", "Cy (");
-    Printed::of(&["-", "--course", OWN, "--marks"], both.as_bytes()).stops("Put the right ID into the file");
-    let (found, _) = marks(&["--course", OWN, "--marks"], both.replace("Cy (s1", "Cy (s3").as_bytes());
+    Printed::grade(&["-", "--course", OWN_SEEDS_COURSE, "--marks"], both.as_bytes())
+        .assert_stops("Put the right ID into the file");
+    let (found, _) = marks(&["--course", OWN_SEEDS_COURSE, "--marks"], both.replace("Cy (s1", "Cy (s3").as_bytes());
     assert!(found.contains("\nAda (s1),s1,1,") && found.contains("\nCy (s3),s3,0,"), "{found}");
     let (found, _) = marks(&["--course", COURSE, "--marks"], both.as_bytes());
     assert_eq!(found.matches(",s1,1,,1,").count(), 2, "{found}");
@@ -183,16 +188,16 @@ fn two_typed_names_with_one_id_get_a_question_unless_no_point_depends_on_it() {
 fn work_for_another_course_is_named_as_that() {
     let ada = own_line("Ada", "s1");
     let other_week = "own=2c3d&l=raft:two-leaders&v=1";
-    let (found, said) = marks(&["--course", other_week, "--marks"], ada.as_bytes());
+    let (found, stderr) = marks(&["--course", other_week, "--marks"], ada.as_bytes());
     assert!(found.ends_with(",0,handed in tasks that this course does not set: raft/two-terms\n"), "{found}");
-    assert!(said.contains("belongs to another course"), "{said}");
+    assert!(stderr.contains("belongs to another course"), "{stderr}");
     let rows = grade(&["-", "--course", other_week], ada.as_bytes());
     assert!(text(&rows.stdout).contains(",no,this course does not set this task,"), "{}", text(&rows.stdout));
-    let (_, said) = marks(&["--course", &OWN.replace("0a1b", "2c3d"), "--marks"], ada.as_bytes());
-    assert!(said.contains("another version of this one"), "{said}");
+    let (_, stderr) = marks(&["--course", &OWN_SEEDS_COURSE.replace("0a1b", "2c3d"), "--marks"], ada.as_bytes());
+    assert!(stderr.contains("another version of this one"), "{stderr}");
     let with_extra = ada + &line("Ada (s1)", &solution("raft", "break-vote")).replace("two-terms", "break-vote");
-    let (found, said) = marks(&["--course", OWN, "--marks"], with_extra.as_bytes());
-    assert!(found.ends_with("Ada (s1),s1,1,,1,\n") && !said.contains("another course"), "{found}{said}");
+    let (found, stderr) = marks(&["--course", OWN_SEEDS_COURSE, "--marks"], with_extra.as_bytes());
+    assert!(found.ends_with("Ada (s1),s1,1,,1,\n") && !stderr.contains("another course"), "{found}{stderr}");
 }
 
 #[test]
@@ -218,9 +223,9 @@ fn a_cell_of_json_is_read_as_the_text_in_it() {
 #[track_caller]
 fn check_filled(name: &str, book: &str, args: &[&str], class: &[u8], grade: &str) -> String {
     let path = folder(name, &[("book.csv", &book.replace('#', ""))]) + "/book.csv";
-    let (found, said) = marks(&[&["--course", COURSE, "--into", &path], args].concat(), class);
+    let (found, stderr) = marks(&[&["--course", COURSE, "--into", &path], args].concat(), class);
     assert_eq!(found, book.replace('#', grade));
-    said
+    stderr
 }
 
 #[test]
@@ -229,8 +234,8 @@ fn one_column_of_a_gradebook_is_filled_and_every_other_cell_stays() {
     let class = download(&[("Ada", &own), ("Zed", &own)]);
     let moodle = "Identifier,Full name,Status,Grade,Maximum Grade,Last modified (grade),Feedback comments\r\n\
         Participant 7001,\"Example, Ada\",Submitted,#,100.00,-,\"a\nb\"\r\nParticipant 7003,Zed,No submission,7.00,100.00,-,=1\r\n";
-    let said = check_filled("moodle", moodle, &["--marks"], &class, "50.00");
-    assert!(said.contains("Handed in nothing: Zed") && said.contains("by an ID: Zed"), "{said}");
+    let stderr = check_filled("moodle", moodle, &["--marks"], &class, "50.00");
+    assert!(stderr.contains("Handed in nothing: Zed") && stderr.contains("by an ID: Zed"), "{stderr}");
     let german = "ID;Vollständiger Name;Bewertung;Bestwertung\nTeilnehmer/in7001;Ada;#;10,00\n";
     check_filled("german", german, &["--column", "bewertung"], &class, "5,00");
     let chinese = "标识符,全名,成绩,最高成绩\n参与者7001,张三,#,10.00\n";
@@ -249,11 +254,12 @@ fn one_column_of_a_gradebook_is_filled_and_every_other_cell_stays() {
 fn what_only_looks_like_moodle_or_like_one_student_is_not_taken_for_it() {
     let list = line("张三(s1)", &run(5)) + &line("李四(1班)", &run(6)) + &line("王五(1班)", &run(7));
     let book = "班级,学号,姓名,作业1,作业2\n计科2301,S1,张三,#,85\n计科2301,S2,赵六,,85\n";
-    let said = check_filled("own-book", book, &["--column", "作业1"], list.as_bytes(), "1");
-    assert!(said.contains("李四(1班); 王五(1班)"), "{said}");
+    let stderr = check_filled("own-book", book, &["--column", "作业1"], list.as_bytes(), "1");
+    assert!(stderr.contains("李四(1班); 王五(1班)"), "{stderr}");
     let numbered = format!("id,name,task,link\n7001,{}", line("Ada", &run(5)));
     let book = folder("numbered", &[("a.csv", "Identifier,Full name,Grade\nParticipant 7001,Bo,\n")]) + "/a.csv";
-    Printed::of(&["-", "--course", COURSE, "--into", &book], numbered.as_bytes()).stops("none of those who handed in");
+    Printed::grade(&["-", "--course", COURSE, "--into", &book], numbered.as_bytes())
+        .assert_stops("none of those who handed in");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! `netsplit grade` as a teacher meets it.
+//! `netsplit grade`: its rows for lists of links and for exported homework, and the helpers of the modules below.
 
 mod clues;
 mod downloads;
@@ -12,7 +12,7 @@ mod quirks;
 mod quizzes;
 mod whose;
 
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use netsplit::homework::Solved;
 use netsplit::homework::file::{self, Homework};
 use netsplit::lessons;
@@ -22,20 +22,28 @@ use std::fs;
 use std::path::Path;
 use std::process::Output;
 
+// The columns of the result.
+const NAME: usize = 0;
+const SOLVED: usize = 2;
+const WHY: usize = 3;
+const STEPS: usize = 4;
+const FAULTS: usize = 5;
+const DIGEST: usize = 6;
+
 fn grade(args: &[&str], submissions: &[u8]) -> Output {
-    fed(program().arg("grade").args(args), submissions)
+    run_with_stdin(program().arg("grade").args(args), submissions)
 }
 
-/// What was said on standard error, without the account and the count of the site's own runs.
-fn said(output: &Output) -> Vec<&str> {
+/// The lines of standard error, except the counts of files read and of the site's own runs.
+fn warnings(output: &Output) -> Vec<&str> {
     let lines = text(&output.stderr).lines();
     lines.filter(|line| !line.contains("the site's own") && !line.contains("Files read: ")).collect()
 }
 
-/// The rows of the result, each by its columns.
+/// Grades a list. Returns the cells of each row of the result, without the header.
 fn rows(submissions: &str) -> Vec<Vec<String>> {
     let output = grade(&["-"], submissions.as_bytes());
-    assert_eq!(said(&output), [""; 0]);
+    assert_eq!(warnings(&output), [""; 0]);
     assert_eq!(output.status.code(), Some(0));
     let mut reader = csv::Reader::from_reader(&output.stdout[..]);
     let heads: Vec<String> = reader.headers().expect("a row of heads").iter().map(str::to_owned).collect();
@@ -70,9 +78,9 @@ fn every_stored_solution_solves_its_task() {
     assert_eq!(rows.len(), expected);
     assert!(expected >= 15, "five lessons have three tasks each");
     for row in rows {
-        assert_eq!(row[2], "yes", "{row:?}");
-        assert!(row[4].parse::<u32>().expect("steps") > 0);
-        assert_eq!(row[6].len(), 16, "a digest");
+        assert_eq!(row[SOLVED], "yes", "{row:?}");
+        assert!(row[STEPS].parse::<u32>().expect("steps") > 0);
+        assert_eq!(row[DIGEST].len(), 16, "a digest");
     }
 }
 
@@ -101,10 +109,10 @@ fn what_solves_nothing_or_can_not_be_graded_is_a_row_with_its_reason() {
     let rows = rows(&(submissions + "k,two-terms\n"));
     for (row, (name, task, _, why)) in rows.iter().zip(&cases) {
         assert_eq!(row[..3], [*name, *task, "no"], "{row:?}");
-        assert!(row[3].contains(why), "{row:?}");
+        assert!(row[WHY].contains(why), "{row:?}");
     }
     assert_eq!(rows.len(), cases.len() + 1, "a short row is graded too");
-    assert!(rows[cases.len()][3].contains("there is no link"));
+    assert!(rows[cases.len()][WHY].contains("there is no link"));
 }
 
 #[test]
@@ -118,7 +126,7 @@ fn columns_are_found_by_their_names_and_names_may_have_anything() {
 
 /// Names, and whether they solved their task.
 fn solved(submissions: &str) -> Vec<[String; 2]> {
-    let pair = |row: Vec<String>| [row[0].clone(), row[2].clone()];
+    let pair = |row: Vec<String>| [row[NAME].clone(), row[SOLVED].clone()];
     rows(submissions).into_iter().map(pair).collect()
 }
 
@@ -130,12 +138,12 @@ fn a_quote_that_is_not_closed_costs_its_own_row_only() {
          e,two-terms,\"{link}\nf\",two-terms,{link}\ng,two-terms,{link}\n"
     );
     let rows = rows(&file);
-    let names: Vec<&str> = rows.iter().map(|row| &*row[0]).collect();
+    let names: Vec<&str> = rows.iter().map(|row| &*row[NAME]).collect();
     assert_eq!(names, ["a", "b", "c, d", "e", "f\"", "g"]);
     for row in &rows {
-        let is_damaged = ["a", "e"].contains(&&*row[0]);
-        assert_eq!(row[2], if is_damaged { "no" } else { "yes" }, "{row:?}");
-        assert_eq!(row[3].contains("is not closed"), is_damaged, "{row:?}");
+        let is_damaged = ["a", "e"].contains(&&*row[NAME]);
+        assert_eq!(row[SOLVED], if is_damaged { "no" } else { "yes" }, "{row:?}");
+        assert_eq!(row[WHY].contains("is not closed"), is_damaged, "{row:?}");
     }
 }
 
@@ -166,16 +174,16 @@ fn other_separators_are_read() {
 fn the_run_is_that_of_the_link() {
     let link = solution("raft", "lost-entry");
     let row = &rows(&format!("a,lost-entry,{link}\n"))[0];
-    assert_eq!(row[5], "fire 2; heal 1; latency 1; partition 1");
-    let run = fed(program().args(["run", "raft", "--link", &link, "--json"]), b"");
+    assert_eq!(row[FAULTS], "fire 2; heal 1; latency 1; partition 1");
+    let run = run_with_stdin(program().args(["run", "raft", "--link", &link, "--json"]), b"");
     let json: Value = serde_json::from_slice(&run.stdout).expect("JSON");
-    assert_eq!(json["digest"], row[6].as_str());
+    assert_eq!(json["digest"], row[DIGEST].as_str());
 }
 
-/// A folder of this test's own with these files.
+/// Creates a temporary folder with these files, and returns its path. Each test needs its own `name`.
 fn folder(name: &str, files: &[(&str, &str)]) -> String {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    // It may be there from an earlier time.
+    // An earlier test run may have left the folder behind.
     let _ = fs::remove_dir_all(&folder);
     for (file, text) in files {
         let path = folder.join(file);
@@ -185,7 +193,7 @@ fn folder(name: &str, files: &[(&str, &str)]) -> String {
     folder.to_string_lossy().into_owned()
 }
 
-/// What the page exports of who solved this task with this run.
+/// The homework file that the page exports for a student who solved one task of Raft.
 fn export(name: &str, task: &str, link: Option<&str>) -> String {
     let solved = Solved { id: task.to_owned(), link: link.map(str::to_owned) };
     file::write(&Homework { name: name.to_owned(), lessons: vec![("raft".to_owned(), vec![solved])] })
@@ -206,7 +214,7 @@ fn folders_of_exports_and_of_lines_are_read() {
     );
     let more = folder("more", &[("a.csv", &line.replace("Cleo", "Dan"))]);
     let output = grade(&[&class, &format!("{more}/a.csv"), "--json"], b"");
-    assert_eq!(said(&output), [""; 0]);
+    assert_eq!(warnings(&output), [""; 0]);
     assert_eq!(output.status.code(), Some(0));
     let json: Value = serde_json::from_slice(&output.stdout).expect("JSON");
     let rows = json["submissions"].as_array().expect("rows");
@@ -233,14 +241,14 @@ fn a_file_without_links_is_warned_of_and_costs_the_others_nothing() {
     let output = grade(&[&class, "--json"], b"");
     let json: Value = serde_json::from_slice(&output.stdout).expect("JSON");
     assert_eq!((&json["solved"], json["submissions"].as_array().map(Vec::len)), (&1.into(), Some(4)));
-    let said = said(&output);
-    assert_eq!(said.len(), 3, "{said:?}");
+    let warnings = warnings(&output);
+    assert_eq!(warnings.len(), 3, "{warnings:?}");
     for (file, why) in [
         ("b.csv", "no row has a link to a run"),
         ("c.json", "it is JSON, but no homework"),
         ("d.json", "no row has a link to a run"),
     ] {
-        assert!(said.iter().any(|line| line.contains(file) && line.contains(why)), "{file}: {said:?}");
+        assert!(warnings.iter().any(|line| line.contains(file) && line.contains(why)), "{file}: {warnings:?}");
     }
     assert_eq!(output.status.code(), Some(2));
     let empty = folder("empty", &[(".hidden", "")]);
@@ -265,6 +273,6 @@ fn a_course_can_set_a_build_task_and_its_proof_is_graded() {
     assert_eq!(tasks, ["build-vote"]);
     for (built, solved) in [("build-vote", "yes"), ("build-accept", "no")] {
         let line = format!("Ada,raft/{},{}\n", tasks[0], solution("raft", built));
-        assert_eq!(rows(&line)[0][2], solved, "{built}");
+        assert_eq!(rows(&line)[0][SOLVED], solved, "{built}");
     }
 }

@@ -1,9 +1,11 @@
-//! Programs in Python: files and links with code.
+//! Grading Python programs, handed in as files or as links that carry code.
+//!
+//! Where only the owner or the assignment matters, the program is a lone bracket, which fails at once.
 
 use super::given::zipped;
 use super::{folder, grade, solution};
-use crate::common::cli::{fed, program, text};
-use crate::common::programs::{checked, reference, starter};
+use crate::common::cli::{program, run_with_stdin, text};
+use crate::common::programs::{check_report, reference, starter};
 use netsplit::homework::Solved;
 use netsplit::homework::file::{self, Homework, Refusal};
 use netsplit::session::words::link_value;
@@ -11,12 +13,12 @@ use serde_json::Value;
 
 const SEEDS: &str = "100..106";
 
-/// The report on what is fed, what was said beside it, and the exit status.
-fn graded(args: &[&str], fed: &[u8]) -> (Value, String, Option<i32>) {
-    let output = grade(&[args, &["--json", "--seeds", SEEDS]].concat(), fed);
-    let said = text(&output.stderr).to_owned();
-    let report = serde_json::from_slice(&output.stdout).expect(&said);
-    (report, said, output.status.code())
+/// Grades with `--json`. Returns the report, standard error and the exit status.
+fn graded(args: &[&str], stdin: &[u8]) -> (Value, String, Option<i32>) {
+    let output = grade(&[args, &["--json", "--seeds", SEEDS]].concat(), stdin);
+    let stderr = text(&output.stderr).to_owned();
+    let report = serde_json::from_slice(&output.stdout).expect(&stderr);
+    (report, stderr, output.status.code())
 }
 
 /// Each row as `name task`, with `!` behind one that is not solved.
@@ -47,10 +49,10 @@ fn a_download_of_programs_fills_the_gradebook_and_copies_are_noted() {
         Ada,1,1,1,workshop/exactly-once: same program as Bo\nBo,2,1,1,workshop/exactly-once: same program as Ada\n\
         Cy,3,0,0,\nDi,4,0,0,\nEd,5,0,0,workshop/exactly-once: The program is not plain text.\n";
     assert_eq!((text(&output.stdout), output.status.code()), (expect, Some(0)));
-    let said = text(&output.stderr);
+    let stderr = text(&output.stderr);
     let language = format!("seeds {SEEDS}, language version {:08x}", python::language());
-    assert!(said.contains(&language), "{said}");
-    assert!(said.contains(": Programs that another student also handed in: 2."), "{said}");
+    assert!(stderr.contains(&language), "{stderr}");
+    assert!(stderr.contains(": Programs that another student also handed in: 2."), "{stderr}");
 
     let book = "Identifier,Full name,Grade,Maximum Grade\nParticipant 1,Ada,#,10.00\nParticipant 3,Cy,#,10.00\n";
     let path = folder("programs-book", &[("a.csv", &book.replace('#', ""))]) + "/a.csv";
@@ -62,7 +64,7 @@ fn a_download_of_programs_fills_the_gradebook_and_copies_are_noted() {
 #[test]
 fn a_failing_row_has_what_check_reports() {
     let source = format!("# netsplit: unique-ids\n{}", starter("unique-ids"));
-    let failure = &checked("unique-ids", SEEDS, source.as_bytes()).0["failure"];
+    let failure = &check_report("unique-ids", SEEDS, source.as_bytes()).0["failure"];
     let (report, ..) = graded(&["-"], source.as_bytes());
     for key in ["property", "digest", "link"] {
         assert_eq!(report["submissions"][0][key], failure[key], "{key}");
@@ -91,7 +93,7 @@ fn the_assignment_is_in_the_name_or_the_first_line_and_never_guessed() {
             ("fay.py", "# netsplit: later\n("),
         ],
     );
-    let (report, said, status) = graded(&[&class], b"");
+    let (report, stderr, status) = graded(&[&class], b"");
     let expect = [
         "ada workshop/election!",
         "ada workshop/raft!",
@@ -101,13 +103,13 @@ fn the_assignment_is_in_the_name_or_the_first_line_and_never_guessed() {
     ];
     assert_eq!(rows(&report), expect);
     assert_eq!(status, Some(2));
-    assert!(said.contains("ed.py: skipped: it is not clear which assignment"), "{said}");
+    assert!(stderr.contains("ed.py: skipped: it is not clear which assignment"), "{stderr}");
     // A first line that names another assignment outweighs the only one that is set.
-    let (report, said, _) = graded(&[&class, "--course", "py=counter&l=&v=1"], b"");
+    let (report, stderr, _) = graded(&[&class, "--course", "py=counter&l=&v=1"], b"");
     assert_eq!(rows(&report)[3], "cy workshop/commit!");
-    assert!(said.contains("cy.py: its first line names `commit`"), "{said}");
+    assert!(stderr.contains("cy.py: its first line names `commit`"), "{stderr}");
     assert_eq!(rows(&report)[5], "ed workshop/counter!");
-    assert!(said.contains("fay.py: skipped"), "{said}");
+    assert!(stderr.contains("fay.py: skipped"), "{stderr}");
 }
 
 #[test]
@@ -149,7 +151,7 @@ fn of_a_link_only_the_source_counts() {
 #[test]
 fn the_interpreter_is_needed_only_for_code() {
     let args = ["grade", "-", "--json"];
-    let without = |file: &[u8]| fed(program().args(args).env("NETSPLIT_PYTHON", "none"), file);
+    let without = |file: &[u8]| run_with_stdin(program().args(args).env("NETSPLIT_PYTHON", "none"), file);
     let list = format!("Ada,raft/two-terms,{}", solution("raft", "two-terms"));
     let output = without(list.as_bytes());
     assert_eq!(output.status.code(), Some(0));
@@ -158,13 +160,13 @@ fn the_interpreter_is_needed_only_for_code() {
     }
     let download = zipped(&[("bo_raft.py", b"pass"), ("list.csv", list.as_bytes())]);
     let output = without(&download);
-    let (report, said) = (serde_json::from_slice(&output.stdout), text(&output.stderr));
-    let report: Value = report.expect(said);
+    let (report, stderr) = (serde_json::from_slice(&output.stdout), text(&output.stderr));
+    let report: Value = report.expect(stderr);
     assert_eq!(rows(&report), ["bo workshop/raft!", "Ada raft/two-terms"]);
     let why = report["submissions"][0]["why"].as_str().unwrap();
     assert!(why.starts_with("the program was not checked: Python cannot be loaded"));
-    assert!(said.contains(&format!("bo: {why}")), "{said}");
-    assert!(!said.contains("programs were checked"), "{said}");
+    assert!(stderr.contains(&format!("bo: {why}")), "{stderr}");
+    assert!(!stderr.contains("programs were checked"), "{stderr}");
     assert_eq!(output.status.code(), Some(2));
 }
 
@@ -179,10 +181,10 @@ fn a_heading_does_not_make_a_program_of_a_text() {
         ("cy.md", b"# Netsplit: Raft\n\nTo follow."),
         ("di.txt", b"# netsplit: raft\r\n("),
     ]);
-    let (report, said, _) = graded(&["-"], &download);
+    let (report, stderr, _) = graded(&["-"], &download);
     let expect = ["Ada raft/two-terms", "Bo raft/two-terms", "di workshop/raft!"];
     assert_eq!(rows(&report), expect);
-    assert!(said.contains("cy.md: skipped"), "{said}");
+    assert!(stderr.contains("cy.md: skipped"), "{stderr}");
 }
 
 #[test]
@@ -211,8 +213,8 @@ fn the_files_in_a_folder_are_one_students() {
     let output = grade(&[&class, "--course", course, "--seeds", SEEDS, "--marks"], b"");
     let expect = "\u{feff}name,id,workshop/exactly-once,total,notes\nada,,0,0,\nbob,,1,1,\n";
     assert_eq!(text(&output.stdout), expect);
-    let said = text(&output.stderr);
-    assert_eq!(said.matches("a further program of bob").count(), 2, "{said}");
+    let stderr = text(&output.stderr);
+    assert_eq!(stderr.matches("a further program of bob").count(), 2, "{stderr}");
     assert_eq!(output.status.code(), Some(0));
 }
 

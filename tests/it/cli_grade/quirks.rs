@@ -1,4 +1,4 @@
-//! Inputs made after public bug reports and the platforms' own source.
+//! Oddities of platforms' files, modelled on public bug reports and on the platforms' source code.
 
 use super::downloads::{Printed, graded};
 use super::grade;
@@ -11,7 +11,7 @@ fn case(line: &str) -> Printed {
     graded("quirks", COURSE, line)
 }
 
-/// The bytes of a filled gradebook, and what was said.
+/// The bytes of a filled gradebook, and standard error.
 fn filled(work: &str, book: &str, column: &str) -> (Vec<u8>, String) {
     let [work, book] = [work, book].map(|it| format!("tests/it/cli_grade/cases/quirks/{it}"));
     let output = grade(&[&work, "--into", &book, "--column", column, "--course", COURSE], b"");
@@ -36,7 +36,9 @@ fn each_group_gets_its_own_marks() {
 
 #[test]
 fn a_damaged_workbook_does_not_stop_the_class() {
-    case("links.csv count.xlsx --marks").totals_with_loss("Ada Example 2; Bo Sample 1").says("count.xlsx: skipped");
+    case("links.csv count.xlsx --marks")
+        .totals_with_loss("Ada Example 2; Bo Sample 1")
+        .assert_stderr("count.xlsx: skipped");
 }
 
 #[test]
@@ -50,26 +52,26 @@ fn a_link_counts_in_a_footnote_a_formula_and_a_note_that_looks_like_a_mail() {
     case("header-like.zip --marks").totals("Ada Example 2; Bo Sample 1");
     case("comment.ods --marks").totals("Ada Example 2; Bo Sample 1");
     case("formula.ods --marks").totals("Ada Example 1; Bo Sample 1");
-    case("word-online.zip --marks --roster roster.csv").totals(ONE_EACH).says("skipped: 0");
+    case("word-online.zip --marks --roster roster.csv").totals(ONE_EACH).assert_stderr("skipped: 0");
 }
 
 #[test]
 fn a_worksheets_scale_is_understood_or_refused() {
     case("moodle.zip --into worksheet-three-decimals.csv").column(5, "10,00|5,00");
-    case("moodle.zip --into worksheet-scale.csv --max 2").stops("Not yet competent, Competent");
-    case("moodle.zip --marks --max 10,000").says("decimals or thousands");
+    case("moodle.zip --into worksheet-scale.csv --max 2").assert_stops("Not yet competent, Competent");
+    case("moodle.zip --marks --max 10,000").assert_stderr("decimals or thousands");
 }
 
 #[test]
 fn a_gradebook_keeps_its_encoding_its_excuses_and_its_decimal_mark() {
-    let (bytes, said) = filled("ids.csv", "mac-roman-book.csv", "3");
+    let (bytes, stderr) = filled("ids.csv", "mac-roman-book.csv", "3");
     assert!(bytes.starts_with(b"name,student id,grade\nZo\x91 M\x9fller,s101,1\n"));
-    assert!(said.contains("is not UTF-8, and was read as"), "{said}");
+    assert!(stderr.contains("is not UTF-8, and was read as"), "{stderr}");
     assert!(filled("canvas.zip", "canvas-split.csv", "7").0.starts_with(b"LastName"));
     assert!(
         filled("links.csv", "semicolon-book.csv", "3").0.ends_with(b";5,00\nBo Sample;7002;2,50\nCy Probe;7003;3,5\n")
     );
-    case("canvas.zip --into canvas.csv").column(6, "10.00|EX|5.00||").says("\"EX\" stays");
+    case("canvas.zip --into canvas.csv").column(6, "10.00|EX|5.00||").assert_stderr("\"EX\" stays");
     case("links.csv --into no-id.csv").column(3, "2|1||");
 }
 

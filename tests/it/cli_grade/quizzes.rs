@@ -1,5 +1,5 @@
-//! Quizzes. The sample is a course's query, and the lines that the page gave to a student of it. They pin the tasks' ids,
-//! the draw and the links.
+//! Grading quizzes. The sample has a course's query and one student's hand-ins, as release 0.1.7 wrote them. So these
+//! tests fail if the tasks' ids, the choice of questions or the format of the links changes.
 
 use super::{grade, rows};
 use crate::common::cli::text;

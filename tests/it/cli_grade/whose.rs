@@ -1,6 +1,8 @@
-//! Whose a hand-in is: by a roster, by a table's columns, or not at all.
+//! How grading finds the owner of a hand-in: from a roster, a table's columns, a file's name or a mail's sender.
+//!
+//! In the inputs, `@1` to `@3` stand for three different links that each solve the task.
 
-use super::downloads::{PROGRAM, Printed, TASK};
+use super::downloads::{PROGRAM_COURSE, Printed, TASK_COURSE};
 use super::folder;
 use super::given::{workbook_of, zipped};
 use super::marks::run;
@@ -11,24 +13,26 @@ use zip::write::SimpleFileOptions;
 /// Three runs that solve the task.
 static RUNS: LazyLock<[String; 3]> = LazyLock::new(|| [5, 6, 7].map(run));
 
-/// A text in which `@1` to `@3` are the addresses of those runs.
-pub fn filled(text: &str) -> String {
+/// Replaces `@1` to `@3` with the addresses of `RUNS`.
+pub fn with_links(text: &str) -> String {
     let numbered = RUNS.iter().zip(["@1", "@2", "@3"]);
     numbered.fold(text.to_owned(), |text, (run, mark)| {
         text.replace(mark, &format!("https://example.org/#/lesson/raft?run={run}"))
     })
 }
 
-pub fn marks(fed: impl AsRef<[u8]>, more: &[&str]) -> Printed {
-    Printed::of(&[&["-", "--course", TASK, "--marks"], more].concat(), fed.as_ref())
+/// Grades `stdin` with `--marks`, for a course of one task.
+pub fn marks(stdin: impl AsRef<[u8]>, more: &[&str]) -> Printed {
+    Printed::grade(&[&["-", "--course", TASK_COURSE, "--marks"], more].concat(), stdin.as_ref())
 }
 
 pub fn zip_of(files: &[(&str, &str)]) -> Vec<u8> {
-    let texts: Vec<String> = files.iter().map(|(_, text)| filled(text)).collect();
+    let texts: Vec<String> = files.iter().map(|(_, text)| with_links(text)).collect();
     zipped(&files.iter().zip(&texts).map(|((name, _), text)| (*name, text.as_bytes())).collect::<Vec<_>>())
 }
 
-pub fn list(name: &str, text: &str) -> String {
+/// Writes a CSV file into the temporary folder `name`, and returns its path.
+pub fn csv_file(name: &str, text: &str) -> String {
     folder(name, &[("list.csv", text)]) + "/list.csv"
 }
 
@@ -37,7 +41,7 @@ pub const CLASS: &str = "Name,Student ID,Email,Group\nAda Example,s101,ada@examp
 
 #[test]
 fn a_roster_finds_its_students_on_any_platform() {
-    let roster = list("roster", CLASS);
+    let roster = csv_file("roster", CLASS);
     let check = |files: &[(&str, &str)], expect: [u8; 4]| {
         let [ada, sam, other, zhang] = expect;
         marks(zip_of(files), &["--roster", &roster])
@@ -57,15 +61,18 @@ fn a_roster_finds_its_students_on_any_platform() {
 
 #[test]
 fn what_a_roster_leaves_open_gets_no_marks() {
-    let roster = list("open-roster", CLASS);
-    let stops = |files: &[(&str, &str)], why| marks(zip_of(files), &["--roster", &roster]).stops(why);
-    stops(
+    let roster = csv_file("open-roster", CLASS);
+    let assert_stops = |files: &[(&str, &str)], why| marks(zip_of(files), &["--roster", &roster]).assert_stops(why);
+    assert_stops(
         &[("Sam Sample.txt", "@1"), ("s101.txt", "@2")],
         "fits several students: Sam Sample (s102), Sam Sample (s103)",
     );
-    stops(&[("sam.sample.txt", "@1"), ("s101.txt", "@2")], "fits several students");
-    stops(&[("a.txt", "张伟 (s101),raft/two-terms,@1")], "one student's ID and another's name");
-    stops(&[("s1011.txt", "@1"), ("b.txt", "Ada Example (s999),raft/two-terms,@2")], "none of those who handed in");
+    assert_stops(&[("sam.sample.txt", "@1"), ("s101.txt", "@2")], "fits several students");
+    assert_stops(&[("a.txt", "张伟 (s101),raft/two-terms,@1")], "one student's ID and another's name");
+    assert_stops(
+        &[("s1011.txt", "@1"), ("b.txt", "Ada Example (s999),raft/two-terms,@2")],
+        "none of those who handed in",
+    );
 }
 
 #[test]
@@ -74,41 +81,43 @@ fn a_roster_needs_no_titles_and_adds_to_a_gradebook() {
     for text in
         ["Ada Example,s101\nBo Sample,s102\n", "\u{feff}Opiskelija;Numero\r\nAda Example;#s101\r\nBo Sample;#s102\r\n"]
     {
-        marks(&download, &["--roster", &list("plain-roster", text)]).totals("Ada Example 1; Bo Sample 1");
+        marks(&download, &["--roster", &csv_file("plain-roster", text)]).totals("Ada Example 1; Bo Sample 1");
     }
-    let book = list("mail-book", "Name,Email,Grade\nAda Example,ada@example.org,\nSam Sample,sam2@example.org,\n");
-    let args = ["--into", &book, "--roster", &list("linking-roster", CLASS), "--max", "7,5"];
+    let book = csv_file("mail-book", "Name,Email,Grade\nAda Example,ada@example.org,\nSam Sample,sam2@example.org,\n");
+    let args = ["--into", &book, "--roster", &csv_file("linking-roster", CLASS), "--max", "7,5"];
     marks(zip_of(&[("s103.txt", "@1")]), &args).column(3, "|7.50");
 }
 
 #[test]
 fn columns_are_recognised_by_their_cells() {
-    let table = |text: &str, more: &[&str]| marks(filled(text), more);
+    let table = |text: &str, more: &[&str]| marks(with_links(text), more);
     let form = "Aika;Etunimi;Sukunimi;Numero;Linkki\n1.10.2026 9:00;Ada;Example;7001;@1\n2.10.2026 9:00;Ada;Example;7001;@2\n3.10.2026 9:00;Bo;Sample;7002;@3";
     table(form, &[]).totals("Ada Example 1; Bo Sample 1");
     table("时间,姓名,学号/工号,链接\n1,张伟,2023010101,@1\n2,张伟,2023010102,@2", &[])
         .totals("张伟 (2023010101) 1; 张伟 (2023010102) 1");
     table("01.10.2026 09:00,Ada,@1\n02.10.2026 09:00,Ada,@2", &[]).totals("Ada 1");
     table("Name,Student ID,Link\nAda,\"7,001\",@1\nAda,7001.0,@2", &[]).totals("Ada 1");
-    table("姓名,学号,链接\n张伟,2.02301E+09,@1\n张伟,2.02301E+09,@2", &[]).stops("a spreadsheet has rounded the ID");
+    table("姓名,学号,链接\n张伟,2.02301E+09,@1\n张伟,2.02301E+09,@2", &[])
+        .assert_stops("a spreadsheet has rounded the ID");
 }
 
 #[test]
 fn columns_that_are_not_clear_are_asked_for() {
-    let table = |text: &str, more: &[&str]| marks(filled(text), more);
+    let table = |text: &str, more: &[&str]| marks(with_links(text), more);
     let namesakes = "Name,Code,Answer\nSam,a7001,@1\nSam,a7002,@2";
-    table(namesakes, &[]).stops("2 \"Code\", 3 \"Answer\". Name them with --name-column and --id-column");
+    table(namesakes, &[]).assert_stops("2 \"Code\", 3 \"Answer\". Name them with --name-column and --id-column");
     table(namesakes, &["--id-column", "code"]).totals("Sam (a7001) 1; Sam (a7002) 1");
     table(namesakes, &["--name-column", "1"]).totals("Sam 1");
-    table(namesakes, &["--name-column", "Nom"]).stops("no table has the columns that were chosen");
+    table(namesakes, &["--name-column", "Nom"]).assert_stops("no table has the columns that were chosen");
     let unclear = "A,B,C,D,E\nred,1,Ada,x y,@1\nblue,2,Bo,z,@2";
-    table(unclear, &[]).stops("--name-column");
+    table(unclear, &[]).assert_stops("--name-column");
     table(unclear, &["--name-column", "C", "--name-column", "4"]).totals("Ada x y 1; Bo z 1");
-    table("Name,Student ID,Link\nAda,s1,@1\nBo,s1,@2", &[]).stops("the ID s1 stands beside several names");
-    table("raft/two-terms,@1\nraft/two-terms,@2", &[]).stops("several students");
+    table("Name,Student ID,Link\nAda,s1,@1\nBo,s1,@2", &[]).assert_stops("the ID s1 stands beside several names");
+    table("raft/two-terms,@1\nraft/two-terms,@2", &[]).assert_stops("several students");
     table("Ada,raft/two-terms,@1<@1>\nBo,raft/two-terms,@2", &[]).totals("Ada 1; Bo 1");
 }
 
+/// A mail with these attachments. Each holds one of the three links, chosen by the length of the file's name.
 fn mail(head: &str, body: &str, files: &[&str]) -> String {
     let part = |name| format!("--b\nContent-Type: text/plain; name=\"{name}\"\n\n@{}\n", 1 + str::len(name) % 3);
     let parts: String = files.iter().copied().map(part).collect();
@@ -129,16 +138,16 @@ fn a_mail_is_its_authors() {
         "---- Forwarded ----\nFrom: Ada <ada@example.org>",
         &["a.txt"],
     );
-    marks(filled(&forwarded), &[]).totals("Ada 1");
-    let collected = filled(&mail(tutor, "My group.", &["s101.txt", "张伟.txt"]));
-    marks(&collected, &[]).stops("--roster");
-    marks(&collected, &["--roster", &list("mail-roster", CLASS)])
+    marks(with_links(&forwarded), &[]).totals("Ada 1");
+    let collected = with_links(&mail(tutor, "My group.", &["s101.txt", "张伟.txt"]));
+    marks(&collected, &[]).assert_stops("--roster");
+    marks(&collected, &["--roster", &csv_file("mail-roster", CLASS)])
         .totals("Ada Example 1; Sam Sample 0; Sam Sample 0; 伟 张 1");
 }
 
 #[test]
 fn a_link_under_words_is_read() {
-    let anchor = |mark: &str| filled(mark).split_once('#').unwrap().1.to_owned();
+    let anchor = |mark: &str| with_links(mark).split_once('#').unwrap().1.to_owned();
     let field = |kind| format!("<w:r><w:fldChar w:fldCharType=\"{kind}\"/></w:r>");
     let document = format!(
         "<w:p><w:t>Ada,raft/two-terms,</w:t><w:hyperlink r:id=\"r1\" w:anchor=\"{}\"><w:t>my run</w:t></w:hyperlink></w:p>\
@@ -168,7 +177,7 @@ fn a_link_under_words_is_read() {
         cells(&["Bo", "two-terms"]),
         anchor("@1")
     );
-    marks(workbook_of(&filled(&sheet)), &[]).totals("Ada 1; Bo 1");
+    marks(workbook_of(&with_links(&sheet)), &[]).totals("Ada 1; Bo 1");
 }
 
 #[test]
@@ -187,14 +196,14 @@ fn the_names_in_a_zip_from_windows_are_read_in_one_encoding() {
             download[at..at + 4].copy_from_slice(bytes);
         }
     }
-    marks(download, &[]).totals("吴芳 1; 周娜 1; 林娜 1; 路伟 1").says("were read as GBK");
+    marks(download, &[]).totals("吴芳 1; 周娜 1; 林娜 1; 路伟 1").assert_stderr("were read as GBK");
 }
 
 #[test]
 fn one_students_file_is_named_and_costs_the_class_nothing() {
     let mut zip = zip::ZipWriter::new(Cursor::new(Vec::new()));
     for (name, bytes) in [
-        ("ada_1_9001_a.txt", filled("@1").into_bytes()),
+        ("ada_1_9001_a.txt", with_links("@1").into_bytes()),
         ("bo_2_9002_debug.log", "tick\n".repeat(100_001).into_bytes()),
         ("cy_3_9003_demo.bin", vec![0; 65 << 20]),
         ("di_4_9004_work.tgz", b"\x1f\x8b\x08".to_vec()),
@@ -204,18 +213,18 @@ fn one_students_file_is_named_and_costs_the_class_nothing() {
     }
     marks(zip.finish().unwrap().into_inner(), &[])
         .totals_with_loss("ada 1; bo 0; cy 0; di 0")
-        .says("debug.log: skipped: it has more than 100000 rows")
-        .says("demo.bin: skipped: it unpacks to more than 64 MiB")
-        .says("work.tgz: skipped: it is packed with gzip")
-        .says("Files read: 1; skipped: 3.");
+        .assert_stderr("debug.log: skipped: it has more than 100000 rows")
+        .assert_stderr("demo.bin: skipped: it unpacks to more than 64 MiB")
+        .assert_stderr("work.tgz: skipped: it is packed with gzip")
+        .assert_stderr("Files read: 1; skipped: 3.");
 }
 
 #[test]
 fn programs_that_only_look_like_one_students_are_not_merged() {
-    let marks = |files: &[(&str, &str)]| Printed::of(&["-", "--course", PROGRAM, "--marks"], &zip_of(files));
+    let marks = |files: &[(&str, &str)]| Printed::grade(&["-", "--course", PROGRAM_COURSE, "--marks"], &zip_of(files));
     marks(&[("ds_1_7001_node.py", "("), ("ds_1_7002_node.py", ")")]).totals("ds_1_7001_node 0; ds_1_7002_node 0");
     marks(&[("ada_1_7001_node.py", "("), ("ada_1_7002_node-1.py", ")")]).totals("ada 0");
-    marks(&[("Downloads/node.py", "("), ("Downloads/node (1).py", ")")]).stops("one of 2 programs");
+    marks(&[("Downloads/node.py", "("), ("Downloads/node (1).py", ")")]).assert_stops("one of 2 programs");
 }
 
 /// A document of Word with one table.
@@ -233,9 +242,9 @@ fn a_report_is_its_authors_whatever_its_tables_say() {
     marks(document(&[&["Name", "Ada"], &["Solution", "@1"]]), &[]).totals("Ada 1");
     marks(document(&[&["Name", "Answer"], &["Ada", "@1"], &["Bo", "@2"]]), &[]).totals("Ada 1; Bo 1");
     let exercises = document(&[&["Exercise", "Link"], &["First", "@1"], &["Second", "@2"]]);
-    marks(&exercises, &[]).stops("which columns");
+    marks(&exercises, &[]).assert_stops("which columns");
     marks(zipped(&[("ada_1_9001_a.docx", &exercises), ("bo_2_9002_a.docx", &exercises)]), &[]).totals("ada 1; bo 1");
-    marks(zipped(&[("s101.docx", &exercises)]), &["--roster", &list("report-roster", CLASS)])
+    marks(zipped(&[("s101.docx", &exercises)]), &["--roster", &csv_file("report-roster", CLASS)])
         .totals("Ada Example 1; Sam Sample 0; Sam Sample 0; 伟 张 0");
 }
 
@@ -243,46 +252,50 @@ fn a_report_is_its_authors_whatever_its_tables_say() {
 fn no_row_or_link_is_lost_beside_another() {
     let export = super::export("Ada", "two-terms", Some(&RUNS[0]));
     let page = format!("<table><tr><th>Name<th>Answer<tr><td>Ada<td>{export}<tr><td>Bo<td>@2</table>");
-    marks(filled(&page), &[]).totals("Ada 1; Bo 1");
-    marks(filled(&format!("{export}\nBo,raft/two-terms,@2")), &[]).totals("Ada 1; Bo 1");
-    marks(filled("Name,Task,Link,Task 2,Link 2\nAda,no-leader,@1,two-terms,@2"), &[]).totals("Ada 1");
-    marks(filled("Name,Surname,Answer\nAda,Wang,@1\nBo Wang,Wang,@2"), &[]).totals("Ada Wang 1; Bo Wang 1");
-    marks(filled("Zeit,Tag,Abgabe,Nr\n1,Montag,\"Ada,raft/two-terms,@1\",1\n2,Montag,\"Bo,raft/two-terms,@2\",2"), &[])
-        .totals("Ada 1; Bo 1");
-    marks(filled("ID,Startzeit,E-Mail,Name,Antwort\n2,x,a@example.org,Ada,@1\n3,x,a@example.org,Ada,@2"), &[])
+    marks(with_links(&page), &[]).totals("Ada 1; Bo 1");
+    marks(with_links(&format!("{export}\nBo,raft/two-terms,@2")), &[]).totals("Ada 1; Bo 1");
+    marks(with_links("Name,Task,Link,Task 2,Link 2\nAda,no-leader,@1,two-terms,@2"), &[]).totals("Ada 1");
+    marks(with_links("Name,Surname,Answer\nAda,Wang,@1\nBo Wang,Wang,@2"), &[]).totals("Ada Wang 1; Bo Wang 1");
+    marks(
+        with_links("Zeit,Tag,Abgabe,Nr\n1,Montag,\"Ada,raft/two-terms,@1\",1\n2,Montag,\"Bo,raft/two-terms,@2\",2"),
+        &[],
+    )
+    .totals("Ada 1; Bo 1");
+    marks(with_links("ID,Startzeit,E-Mail,Name,Antwort\n2,x,a@example.org,Ada,@1\n3,x,a@example.org,Ada,@2"), &[])
         .totals("Ada 1");
     marks(zip_of(&[(". Sukarno_4_assignsubmission_file/a.txt", "@1")]), &[]).totals(". Sukarno 1");
     let mut twins = zip_of(&[("ada.txt", "Ada,@1"), ("adb.txt", "Bo,@2")]);
     while let Some(at) = twins.windows(3).position(|it| it == b"adb") {
         twins[at + 2] = b'a';
     }
-    marks(twins, &[]).totals_with_loss("Bo 1").says("have one name");
+    marks(twins, &[]).totals_with_loss("Bo 1").assert_stderr("have one name");
 }
 
 #[test]
 fn each_forwarded_text_is_its_own_authors() {
     let two = "From: Ada <ada@example.org>\n\n@1\n\nFrom: Bo [mailto:bo@example.org]\n\n@2";
-    marks(filled(&mail("From: tutor@example.org\nSubject: [EXT] FW: homework", two, &[])), &[]).totals("Ada 1; Bo 1");
+    marks(with_links(&mail("From: tutor@example.org\nSubject: [EXT] FW: homework", two, &[])), &[])
+        .totals("Ada 1; Bo 1");
     let above = "@1\n\nFrom: Prof X <x@example.org>\n\nThe sheet.";
-    marks(filled(&mail("From: Cy <cy@example.org>\nSubject: Fwd: sheet", above, &[])), &[]).totals("Cy 1");
+    marks(with_links(&mail("From: Cy <cy@example.org>\nSubject: Fwd: sheet", above, &[])), &[]).totals("Cy 1");
     let own = |link| format!("From a Thu Oct  1 09:00:00 2026\nFrom: Ada <ada@example.org>\n\n{link}\n\n");
-    marks(filled(&(own("@1") + &own("@2"))), &[]).totals("Ada 1");
+    marks(with_links(&(own("@1") + &own("@2"))), &[]).totals("Ada 1");
 }
 
 #[test]
 fn a_roster_weighs_what_points_to_several_students() {
-    let roster = list(
+    let roster = csv_file(
         "weighing-roster",
         "Name,ID,Group\nAda Example,7001,Group 1\nBo Sample,7002,Group 1\nCy Tester,1015,Group 1\n",
     );
     let graded = |files: &[(&str, &str)]| marks(zip_of(files), &["--roster", &roster]);
     graded(&[("Group 1/ada.txt", "@1"), ("Group 1/bo.txt", "@2"), ("x.md", "Bo Sample,@2")])
         .totals("Ada Example 1; Bo Sample 1; Cy Tester 0");
-    graded(&[("Ada Example/hw_1015.txt", "@1"), ("7002.txt", "@2")]).stops("fits several students");
+    graded(&[("Ada Example/hw_1015.txt", "@1"), ("7002.txt", "@2")]).assert_stops("fits several students");
     graded(&[("7002/a.txt", "Ada Example,@1"), ("1015/a.txt", "Cy,@2")])
         .totals("Ada Example 0; Bo Sample 1; Cy Tester 1");
     let longer = [("Eve Ada Example_1_assignsubmission_a.txt", "@1"), ("Bo Sample_2_assignsubmission_a.txt", "@2")];
     graded(&longer).totals("Ada Example 0; Bo Sample 1; Cy Tester 0; Eve Ada Example 1");
-    let merged = list("merged-roster", ",Name,ID,Group\n,Ada Example,7001,Team G\n,Bo Sample,7002,\n");
-    marks(zip_of(&[("Team G.txt", "@1")]), &["--roster", &merged]).stops("write the group into every row");
+    let merged = csv_file("merged-roster", ",Name,ID,Group\n,Ada Example,7001,Team G\n,Bo Sample,7002,\n");
+    marks(zip_of(&[("Team G.txt", "@1")]), &["--roster", &merged]).assert_stops("write the group into every row");
 }

@@ -1,7 +1,10 @@
-//! Files as tools and people write them, in `cases/`, and others of their kinds.
+//! `netsplit lin` on the files in `cases/` and similar input: encodings, keys, timestamps and comments.
+//!
+//! The exit status is 0 if the history is linearizable, 1 if it is not, 2 if it is refused, and 3 if the search gave
+//! up.
 
 use super::{check, json, lin, refused, sequence};
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use std::path::PathBuf;
 
 const BANK: [&str; 4] = ["--model", "bank", "--initial", "{0 10, 1 0}"];
@@ -25,26 +28,28 @@ fn each_case_gets_its_result() {
         ("call-return.json", "kv", 0, ""),
         ("comment-first.jsonl", "kv", 1, ""),
     ] {
-        let (ended, said) = case(name, &["--model", model]);
-        assert_eq!(ended, Some(status), "{name}: {said}");
-        assert!(said.contains(words), "{name}: {said}");
-        assert_eq!(said.is_empty(), words.is_empty(), "{name}: {said}");
+        let (exit_code, stderr) = case(name, &["--model", model]);
+        assert_eq!(exit_code, Some(status), "{name}: {stderr}");
+        assert!(stderr.contains(words), "{name}: {stderr}");
+        assert_eq!(stderr.is_empty(), words.is_empty(), "{name}: {stderr}");
     }
 }
 
 #[test]
 fn an_account_is_one_however_it_is_written_and_needs_a_balance() {
-    let (status, said) = case("bank.json", &["--model", "bank", "--initial", "{0 10}"]);
+    let (status, stderr) = case("bank.json", &["--model", "bank", "--initial", "{0 10}"]);
     assert_eq!(status, Some(2));
-    assert!(said.contains("line 1: the account 1 has no initial balance"));
-    let read = |was| sequence(&[("read", "nil", was)]);
-    let status = |was| json("bank", &read(was), &["--initial", "{:a 1, \"7\" 2}"]).1;
+    assert!(stderr.contains("line 1: the account 1 has no initial balance"));
+    let read = |read_value| sequence(&[("read", "nil", read_value)]);
+    let status = |read_value| json("bank", &read(read_value), &["--initial", "{:a 1, \"7\" 2}"]).1;
     assert_eq!(status("{\"a\" 1, 7 2}"), Some(0));
     assert_eq!(status("{\"a\" 2, 7 1}"), Some(1));
     assert_eq!((status("3"), status("4")), (Some(0), Some(1)), "the total alone");
     let args = [&BANK[..], &["-"]].concat();
-    for (was, words) in [("{0 10, 1 0, 2 0}", "line 2: the account 2 has no initial"), ("{0 10, \"0\" 0}", "twice")] {
-        assert_refused(&lin(&args, &read(was)), &args, words);
+    for (read_value, words) in
+        [("{0 10, 1 0, 2 0}", "line 2: the account 2 has no initial"), ("{0 10, \"0\" 0}", "twice")]
+    {
+        assert_refused(&lin(&args, &read(read_value)), &args, words);
     }
 }
 
@@ -63,14 +68,14 @@ fn only_operations_need_a_known_encoding() {
     assert_eq!(status("lin-reason.log", &reason.concat()), Some(1));
     for unit in [u16::to_le_bytes, u16::to_be_bytes] {
         let units = [0xfeff].into_iter().chain(stale.encode_utf16());
-        let wide: Vec<u8> = units.flat_map(unit).collect();
-        assert_eq!(status("lin-utf16.log", &wide), Some(1));
+        let utf16: Vec<u8> = units.flat_map(unit).collect();
+        assert_eq!(status("lin-utf16.log", &utf16), Some(1));
     }
 }
 
 #[test]
 fn every_model_takes_keys_with_its_values() {
-    for (model, change, value, ask, answer) in [
+    for (model, change, value, query, answer) in [
         ("register", "write", "1", "read", "1"),
         ("set", "add", "1", "read", "#{1}"),
         ("counter", "add", "1", "read", "1"),
@@ -81,7 +86,7 @@ fn every_model_takes_keys_with_its_values() {
         for key in [7, 8] {
             let changed = format!("[7 {value}]");
             let (asked, answer) = (format!("[{key} nil]"), format!("[{key} {answer}]"));
-            let history = sequence(&[(change, &changed, &changed), (ask, &asked, &answer)]);
+            let history = sequence(&[(change, &changed, &changed), (query, &asked, &answer)]);
             check(model, &history, key == 7);
         }
     }
@@ -133,6 +138,6 @@ fn remarks_around_a_history_leave_its_lines_as_they_are() {
 #[test]
 fn standard_input_is_decoded_as_a_file_is() {
     let args = ["lin", "--model", "kv", "-"];
-    let output = fed(program().args(args), include_bytes!("cases/gbk.log"));
+    let output = run_with_stdin(program().args(args), include_bytes!("cases/gbk.log"));
     assert_eq!((output.status.code(), text(&output.stderr)), (Some(0), ""));
 }

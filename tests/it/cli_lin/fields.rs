@@ -1,4 +1,7 @@
-//! Fields that are not read, the option that says which is which, and versioned puts.
+//! How `netsplit lin` treats unknown and ambiguous fields, its option `--field`, and the model `versioned-kv`.
+//!
+//! The exit status is 0 if the history is linearizable, 1 if it is not, 2 if it is refused, and 3 if the search gave
+//! up.
 
 use super::{lin, refused};
 use crate::common::cli::{assert_refused, text};
@@ -7,7 +10,7 @@ const VALUE_AND_RESULT: &str = include_str!("cases/value-and-result.jsonl");
 const TWO_PUTS: &str = include_str!("cases/two-puts-on-one-version.jsonl");
 
 /// The exit status, and what is written to standard error.
-fn ended(model: &str, history: &str, fields: &str) -> (i32, String) {
+fn status_and_stderr(model: &str, history: &str, fields: &str) -> (i32, String) {
     let output = lin(&["--model", model, "-", "--field", fields], history);
     (output.status.code().expect("it exits"), text(&output.stderr).to_owned())
 }
@@ -41,15 +44,15 @@ fn a_field_that_contradicts_what_was_read_is_refused() {
 #[test]
 fn an_answer_that_could_be_in_two_fields_is_refused_until_one_is_named() {
     refused("kv", VALUE_AND_RESULT, "line 2: the operation's output could be in `result` or in `value`");
-    assert_eq!(ended("kv", VALUE_AND_RESULT, "output=value").0, 0);
-    assert_eq!(ended("kv", VALUE_AND_RESULT, "status=result"), (0, String::new()));
-    assert_eq!(ended("kv", VALUE_AND_RESULT, "output=result").0, 1);
+    assert_eq!(status_and_stderr("kv", VALUE_AND_RESULT, "output=value").0, 0);
+    assert_eq!(status_and_stderr("kv", VALUE_AND_RESULT, "status=result"), (0, String::new()));
+    assert_eq!(status_and_stderr("kv", VALUE_AND_RESULT, "output=result").0, 1);
 }
 
 #[test]
 fn a_field_that_may_decide_the_verdict_is_refused_by_name() {
     refused("kv", TWO_PUTS, "line 1: `Input.Version` is not read");
-    assert_eq!(ended("kv", TWO_PUTS, "ignore=version"), (0, String::new()));
+    assert_eq!(status_and_stderr("kv", TWO_PUTS, "ignore=version"), (0, String::new()));
     for (put, get, name) in [
         ("", ":val 8", "`val`"),
         ("", ":gelesen 8", "`gelesen`"),
@@ -97,21 +100,21 @@ fn other_fields_are_named_and_change_no_verdict() {
         for (read, status) in [(7, 0), (8, 1)] {
             let history =
                 records(&[&format!("{GET} {more}"), &format!("{PUT} {more}"), &format!("{GET} :output {read} {more}")]);
-            let (ended, said) = ended("kv", &history, "");
-            assert_eq!(ended, status, "{said}");
-            assert!(said.contains(&format!("fields that are not read: {name}.")), "{said}");
+            let (exit_code, stderr) = status_and_stderr("kv", &history, "");
+            assert_eq!(exit_code, status, "{stderr}");
+            assert!(stderr.contains(&format!("fields that are not read: {name}.")), "{stderr}");
         }
     }
     for get in
         [":output 7 :result \"ok\"", ":value \"\" :output 7", ":value 7 :result 7", ":output {:value 7 :version 1}"]
     {
-        assert_eq!(ended("kv", &records(&[PUT, &format!("{GET} {get}")]), "").0, 0, "{get}");
+        assert_eq!(status_and_stderr("kv", &records(&[PUT, &format!("{GET} {get}")]), "").0, 0, "{get}");
     }
     for open in [":node \"n1\"", ":return 2 :status :info :took 1"] {
-        assert_eq!(ended("kv", &format!("{{{PUT} :call 1 {open}}}"), "").0, 0, "{open}");
+        assert_eq!(status_and_stderr("kv", &format!("{{{PUT} :call 1 {open}}}"), "").0, 0, "{open}");
     }
     let written = records(&[":op :write :value \"ok\"", ":op :read :result \"ok\""]);
-    assert_eq!(ended("register", &written, ""), (0, String::new()));
+    assert_eq!(status_and_stderr("register", &written, ""), (0, String::new()));
 }
 
 #[test]
@@ -119,10 +122,10 @@ fn events_are_held_to_the_same_rules() {
     let history = |end: &str| format!("{{:process 0 :type :invoke :f :read}}\n{{:process 0 :type :ok :f :read {end}}}");
     for end in [":val 1", ":value nil :val 1"] {
         refused("register", &history(end), "`--field output=val`");
-        assert_eq!(ended("register", &history(end), "output=val").0, 1);
+        assert_eq!(status_and_stderr("register", &history(end), "output=val").0, 1);
     }
-    let (status, said) = ended("register", &history(":value nil :node 1 :time 5 :error :absent"), "");
-    assert!(status == 0 && said.contains("not read: `node`."), "{said}");
+    let (status, stderr) = status_and_stderr("register", &history(":value nil :node 1 :time 5 :error :absent"), "");
+    assert!(status == 0 && stderr.contains("not read: `node`."), "{stderr}");
 }
 
 #[test]
@@ -131,7 +134,7 @@ fn every_field_can_be_named() {
         {"who": 1, "type": "get", "req": {"k": 1}, "t0": 2, "t1": 3, "how": "ok", "got": READ}"#;
     let fields = "client=who, op=type, key=req.k, value=req.v, call=t0, return=t1, status=how, output=got, ignore=req";
     for (read, status) in [("7", 0), ("null", 1)] {
-        assert_eq!(ended("kv", &history.replace("READ", read), fields), (status, String::new()));
+        assert_eq!(status_and_stderr("kv", &history.replace("READ", read), fields), (status, String::new()));
     }
     for (fields, words) in [
         ("answer=val", "the roles are client, op"),
@@ -144,9 +147,10 @@ fn every_field_can_be_named() {
     }
 }
 
-/// Operations as the tester of MIT 6.5840 keeps them: the code, the value, the version and the error.
-fn of_mit(all: &[(u8, &str, u8, &str)]) -> String {
+/// A history in the format of MIT 6.5840's tester. Each operation is (0 for get or 1 for put, value, version, error).
+fn mit_history(all: &[(u8, &str, u8, &str)]) -> String {
     let record = |(at, &(op, value, version, err))| {
+        // A get has its value and version in the output, and a put has them in the input.
         let mut sides =
             [r#""Value": "", "Version": 0"#.to_owned(), format!(r#""Value": "{value}", "Version": {version}"#)];
         sides.rotate_left(usize::from(op));
@@ -160,7 +164,7 @@ fn of_mit(all: &[(u8, &str, u8, &str)]) -> String {
 
 #[test]
 fn a_versioned_put_takes_effect_exactly_at_its_version() {
-    assert_eq!(ended("versioned-kv", TWO_PUTS, ""), (1, String::new()));
+    assert_eq!(status_and_stderr("versioned-kv", TWO_PUTS, ""), (1, String::new()));
     let first = (1, "a", 0, "OK");
     for (all, status) in [
         ([(0, "", 0, "ErrNoKey"), first, (0, "a", 1, "OK")], 0),
@@ -174,14 +178,14 @@ fn a_versioned_put_takes_effect_exactly_at_its_version() {
         ([first, (1, "b", 1, "OK"), (0, "b", 1, "OK")], 1),
         ([first, (1, "b", 1, "OK"), (0, "", 0, "ErrNoKey")], 1),
     ] {
-        assert_eq!(ended("versioned-kv", &of_mit(&all), ""), (status, String::new()), "{all:?}");
+        assert_eq!(status_and_stderr("versioned-kv", &mit_history(&all), ""), (status, String::new()), "{all:?}");
     }
-    refused("kv", &of_mit(&[(0, "", 0, "ErrNoKey")]), "`versioned-kv`");
-    refused("versioned-kv", &of_mit(&[(1, "a", 0, "ErrWrongLeader")]), "reports an error");
+    refused("kv", &mit_history(&[(0, "", 0, "ErrNoKey")]), "`versioned-kv`");
+    refused("versioned-kv", &mit_history(&[(1, "a", 0, "ErrWrongLeader")]), "reports an error");
     refused("versioned-kv", &records(&[PUT]), "the put has no version");
     let event = |kind, more| format!("{{:process 0 :type :{kind} :f :put :key 1 :value 7 :version 0 {more}}}");
     for (end, status) in [(":err \"ErrVersion\"", 0), ("", 1)] {
         let history = [event("invoke", ""), event("ok", ""), event("invoke", ""), event("ok", end)];
-        assert_eq!(ended("versioned-kv", &history.concat(), ""), (status, String::new()));
+        assert_eq!(status_and_stderr("versioned-kv", &history.concat(), ""), (status, String::new()));
     }
 }

@@ -33,15 +33,16 @@ fn operations(model: LinModel) -> &'static [[&'static str; 3]] {
     }
 }
 
+/// A random history of up to nine operations, in one of four formats.
 fn history(random: &mut Rand32, model: LinModel) -> String {
     let form = random.rand_range(0..4);
     let mut lines = Vec::new();
     for nth in 0..random.rand_range(1..10) {
-        let [f, asked, answer] = pick(random, operations(model));
+        let [f, argument, answer] = pick(random, operations(model));
         let [a, b] = [(); 2].map(|()| pick(random, &["0", "1"]));
         let end = pick(random, &["ok", "ok", "ok", "ok", "fail", "info"]);
         let ended = nth + random.rand_range(0..4);
-        for (at, kind, value) in [(nth, "invoke", asked), (ended, end, answer)] {
+        for (at, kind, value) in [(nth, "invoke", argument), (ended, end, answer)] {
             let value = value.replace('A', a).replace('B', b);
             let line = match form {
                 0 => format!("INFO jepsen.util - {nth} :{kind} :{f} {value}"),
@@ -68,8 +69,9 @@ fn damaged(random: &mut Rand32, text: &str) -> String {
     letters.into_iter().collect()
 }
 
-/// Whether the text is read. If so, its output is harmless and its witness can be followed by hand.
-fn is_read(text: &str, model: LinModel, lang: Lang) -> bool {
+/// Whether the text parses as a history. If so, asserts that the explanation and the drawing are escaped, and that each
+/// step of an order that the search finds is valid.
+fn parse_and_check(text: &str, model: LinModel, lang: Lang) -> bool {
     let initial = (model == LinModel::Bank).then_some("{0 1, 1 1}");
     let history = match Recording::read(text, model, initial, &mut drop) {
         Ok(history) => history,
@@ -105,7 +107,7 @@ fn damaged_histories_are_refused_or_judged() {
         let whole = history(random, model);
         let text = damaged(random, &whole);
         let began = Instant::now();
-        let outcome = std::panic::catch_unwind(|| is_read(&text, model, lang));
+        let outcome = std::panic::catch_unwind(|| parse_and_check(&text, model, lang));
         read += u64::from(outcome.unwrap_or_else(|_| panic!("seed {seed}, {model:?}: {text:?}")));
         worst = worst.max(began.elapsed());
     }

@@ -1,5 +1,7 @@
-//! Histories as people have them: in every layout, with values in any order, of every kind of object,
-//! and larger than a search can end.
+//! `netsplit lin` on realistic input: layouts of logs, spellings of values, initial values, further models, and limits.
+//!
+//! The exit status is 0 if the history is linearizable, 1 if it is not, 2 if it is refused, and 3 if the search gave
+//! up.
 
 use super::{check, json, lin, refused, sequence};
 use crate::common::cli::{assert_refused, text};
@@ -24,7 +26,9 @@ fn every_layout_of_the_log_is_read() {
         check("register", &log.replace("WAS", "nil"), false);
     }
     // Vectors, as Knossos writes them.
-    let tuples = |was| format!("[0 :invoke :write 3]\n[0 :ok :write 3]\n[1 :invoke :read nil]\n[1 :ok :read {was}]");
+    let tuples = |read_value| {
+        format!("[0 :invoke :write 3]\n[0 :ok :write 3]\n[1 :invoke :read nil]\n[1 :ok :read {read_value}]")
+    };
     check("register", &tuples("3"), true);
     check("register", &tuples("4"), false);
     check("register", &format!("[{}]", tuples("4")), false);
@@ -36,7 +40,7 @@ fn no_event_is_lost_without_a_word() {
     check("register", log, false);
     check("register", &log.replace('\n', "\r"), false);
     check("register", &log.replace('\n', "\r\n"), false);
-    // What a value says is not what the logger said.
+    // A logger's name inside a value is not taken for the line's prefix.
     let quoted = log.replace('1', "\"jepsen.util: 1\"").replace("2\n", "\"jepsen.util: 2\"\n");
     check("register", &quoted, false);
     // Two layouts in one file.
@@ -142,10 +146,12 @@ fn the_other_models_are_there() {
     let nothing = "\n1 :invoke :dequeue nil\n1 :ok :dequeue nil";
     check("unordered-queue", &format!("{taken}[2 1]{nothing}"), true);
     check("unordered-queue", &format!("{taken}[2]{nothing}"), false);
-    let set = |was| sequence(&[("add", "1", "1"), ("add", "2", "2"), ("remove", "1", "1"), ("read", "nil", was)]);
+    let set = |read_value| {
+        sequence(&[("add", "1", "1"), ("add", "2", "2"), ("remove", "1", "1"), ("read", "nil", read_value)])
+    };
     check("set", &set("[2]"), true);
     check("set", &set("#{1 2}"), false);
-    let bank = |was| sequence(&[("transfer", "{:from 0 :to 1 :amount 5}", "nil"), ("read", "nil", was)]);
+    let bank = |read_value| sequence(&[("transfer", "{:from 0 :to 1 :amount 5}", "nil"), ("read", "nil", read_value)]);
     let first = ["--initial", "{0 10, 1 0}"];
     assert_eq!(json("bank", &bank("{0 5, 1 5}"), &first).1, Some(0));
     assert_eq!(json("bank", &bank("{0 10, 1 5}"), &first).1, Some(1));
@@ -154,7 +160,7 @@ fn the_other_models_are_there() {
     check("kv", "0 :invoke :cas [\"k\" 1 2]\n0 :ok :cas false", true);
 }
 
-/// Answers that no order can give are seen at once, however many orders there are.
+/// An answer that no order could produce is found without a search.
 #[test]
 fn what_is_certain_at_sight_needs_no_search() {
     let (value, status) = json("counter", &super::made::impossible_sum(), &[]);

@@ -57,8 +57,8 @@ fn every_history_gets_its_known_verdict() {
     );
 }
 
-/// Histories that are linearizable, with one answer changed into what nobody wrote, are not: the
-/// known verdicts do not come about by saying yes to all that is called so.
+/// Changes the last read of each linearizable history to a value that nobody wrote. That must flip the verdict, which
+/// shows that the checker really reads these files.
 #[test]
 #[ignore = "needs NETSPLIT_HISTORIES"]
 fn a_known_history_with_a_false_answer_is_not_linearizable() {

@@ -1,9 +1,13 @@
 //! Long histories, long searches and their interruption.
+//!
+//! A *configuration* is one state of the search, and the *core* is a set of operations that cannot be ordered. The exit
+//! status is 0 if the history is linearizable, 1 if it is not, 2 if it is refused, and 3 if the search gave up.
 
 use super::{json, lin, made};
 use crate::common::cli::{assert_refused, text};
 
-/// A queue that fails at sight in line 58. The search for its earlier failure is hopeless.
+/// A history whose line 58 dequeues a value that was never enqueued. It also fails earlier, but finding that takes too
+/// long.
 fn hard_to_explain() -> String {
     made::hard_queue() + "0 :invoke :dequeue nil\n0 :ok :dequeue 77\n"
 }
@@ -33,12 +37,12 @@ fn unknown_outcomes_keep_the_search_small() {
 #[test]
 fn appends_of_fifty_clients_keep_the_search_small_whatever_the_keys_are_called() {
     let names: [fn(u32) -> u32; 3] = [|key| key, |key| 9 - key, |key| key * 7 % 10];
-    for (stale, status, most) in [(u32::MAX, 0, 60_000), (1_000, 1, 2_000)] {
+    for (stale, status, explored_max) in [(u32::MAX, 0, 60_000), (1_000, 1, 2_000)] {
         let results = names.map(|name| {
-            let (value, ended) = json("kv", &made::store(2_000, stale, name), &[]);
+            let (value, exit_code) = json("kv", &made::store(2_000, stale, name), &[]);
             let (explored, found) = (value["configurations"].as_u64(), &value["counterexample"]);
-            assert_eq!(ended, Some(status));
-            assert!(explored < Some(most), "{explored:?}");
+            assert_eq!(exit_code, Some(status));
+            assert!(explored < Some(explored_max), "{explored:?}");
             assert!(found.is_null() || [&found["longest"], &found["smallest"]] == [true, true]);
             (explored, found["line"].as_u64())
         });

@@ -1,4 +1,8 @@
-//! `netsplit lin` as a user meets it.
+//! `netsplit lin`, which checks a history for linearizability: its models, formats and refusals.
+//!
+//! Most histories are in the form of Jepsen's log, where a line is `PROCESS :TYPE :OPERATION VALUE`. The type is
+//! `invoke`, `ok`, `fail` (no effect) or `info` (unknown outcome). The exit status is 0 if the history is linearizable,
+//! 1 if it is not, 2 if it is refused, and 3 if the search gave up.
 
 mod cases;
 mod fields;
@@ -13,13 +17,13 @@ mod timeouts;
 mod touching;
 mod untimed;
 
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use serde_json::Value;
 use std::path::PathBuf;
 use std::process::Output;
 
 fn lin(args: &[&str], input: &str) -> Output {
-    fed(program().arg("lin").args(args), input.as_bytes())
+    run_with_stdin(program().arg("lin").args(args), input.as_bytes())
 }
 
 /// Checks a history of standard input, and gives what is printed as JSON and the exit status.
@@ -48,7 +52,8 @@ fn check(model: &str, history: &str, is_linearizable: bool) {
 
 #[test]
 fn every_model_is_there() {
-    let read = |was: &str| format!("0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read {was}");
+    let read =
+        |read_value: &str| format!("0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read {read_value}");
     check("register", &read("1"), true);
     check("register", &read("nil"), false);
     let cas = |to: &str| {
@@ -56,12 +61,12 @@ fn every_model_is_there() {
     };
     check("cas-register", &cas("2"), true);
     check("cas-register", &cas("1"), false);
-    let store = |was: &str| {
+    let store = |read_value: &str| {
         format!(
             "0 :invoke :put [\"k\" \"a\"]\n0 :ok :put [\"k\" \"a\"]\n\
              0 :invoke :append [\"k\" \"b\"]\n0 :ok :append [\"k\" \"b\"]\n\
              1 :invoke :get [\"other\" nil]\n1 :ok :get [\"other\" \"\"]\n\
-             1 :invoke :get [\"k\" nil]\n1 :ok :get [\"k\" {was}]"
+             1 :invoke :get [\"k\" nil]\n1 :ok :get [\"k\" {read_value}]"
         )
     };
     check("kv", &store("\"ab\""), true);
@@ -93,7 +98,7 @@ fn every_model_is_there() {
     check("counter", &counter("3"), false);
 }
 
-/// One operation after another, as `f value answer`, by one process.
+/// A history in which one process does these operations in turn. Each is (name, argument, answer).
 fn sequence(operations: &[(&str, &str, &str)]) -> String {
     let lines = |(f, asked, answer): &(&str, &str, &str)| format!("0 :invoke :{f} {asked}\n0 :ok :{f} {answer}\n");
     operations.iter().map(lines).collect()
@@ -125,7 +130,7 @@ fn a_refusal_names_the_line_that_holds_the_answer() {
 #[test]
 fn an_empty_text_is_as_good_as_none_in_a_store() {
     let nothing = ("append", "[\"a\" \"\"]", "[\"a\" \"\"]");
-    let get = |was| ("get", "[\"a\" nil]", was);
+    let get = |read_value| ("get", "[\"a\" nil]", read_value);
     check("kv", &sequence(&[nothing, get("[\"a\" \"\"]")]), true);
     check("kv", &sequence(&[nothing, get("[\"a\" nil]")]), true);
     let cas = |answer| ("cas", "[\"a\" [\"\" \"y\"]]", answer);
@@ -138,13 +143,14 @@ fn an_empty_text_is_as_good_as_none_in_a_store() {
 
 #[test]
 fn fail_did_not_happen_and_info_may_have() {
-    let history =
-        |end: &str, was: &str| format!("0 :invoke :write 1\n0 {end} :write 1\n1 :invoke :read nil\n1 :ok :read {was}");
+    let history = |end: &str, read_value: &str| {
+        format!("0 :invoke :write 1\n0 {end} :write 1\n1 :invoke :read nil\n1 :ok :read {read_value}")
+    };
     check("register", &history(":fail", "nil"), true);
     check("register", &history(":fail", "1"), false);
     check("register", &history(":info", "nil"), true);
     check("register", &history(":info", "1"), true);
-    // Never answered is as good as info, and a compare-and-set that is refused did not happen.
+    // An unanswered call counts as `info`, and a failed compare-and-set has no effect.
     check("register", "0 :invoke :write 1\n1 :invoke :read nil\n1 :ok :read 1", true);
     check("cas-register", "0 :invoke :cas [1 2]\n0 :fail :cas [1 2]", true);
     check("cas-register", "0 :invoke :cas [1 2]\n0 :ok :cas [1 2]", false);
@@ -253,8 +259,8 @@ fn refused(model: &str, history: &str, expect: &str) {
     assert_refused(&lin(&args, history), &args, expect);
 }
 
-/// A process asks, and nothing more.
-const ASKED: &str = "0 :invoke :write 1\n";
+/// A history of one unanswered write.
+const PENDING_WRITE: &str = "0 :invoke :write 1\n";
 
 #[test]
 fn what_is_no_history_is_refused_in_one_line() {
@@ -268,14 +274,14 @@ fn what_is_no_history_is_refused_in_one_line() {
 
 #[test]
 fn events_that_do_not_fit_together_are_refused_in_one_line() {
-    let twice = format!("{ASKED}0 :invoke :read nil");
+    let twice = format!("{PENDING_WRITE}0 :invoke :read nil");
     refused("register", &twice, "line 2: process 0 begins an operation before the one at line 1 has ended");
-    let reused = format!("{ASKED}0 :info :write 1\n0 :invoke :read nil");
+    let reused = format!("{PENDING_WRITE}0 :info :write 1\n0 :invoke :read nil");
     refused("register", &reused, "line 3: process 0 begins an operation after its last one ended in info at line 2");
     refused("register", "0 :ok :read 1", "line 1: process 0 gets an answer without having begun an operation");
-    let other = format!("{ASKED}0 :ok :read 1");
+    let other = format!("{PENDING_WRITE}0 :ok :read 1");
     refused("register", &other, "line 2: process 0 began write at line 1");
-    let another = format!("{ASKED}0 :ok :write 2");
+    let another = format!("{PENDING_WRITE}0 :ok :write 2");
     refused("register", &another, "line 2: `write` of 1 answers 2; write 1 or nothing");
     refused("register", "0 :invoke :wrote 1", "has no `wrote`; did you mean `write`?");
     refused("register", "0 :invoke :cas [1 2]", "use the model `cas-register`");
@@ -329,9 +335,9 @@ fn objects_by_key_are_not_taken_as_one() {
     refused("queue", mixed, "split the history");
     // With a key of its own, a pair is a value like any other.
     let event = |kind, f, value| format!("{{:process 0, :type {kind}, :f {f}, :key 0, :value {value}}}\n");
-    let read = |was| {
+    let read = |read_value| {
         let asked = event(":invoke", ":write", "[1 2]") + &event(":ok", ":write", "[1 2]");
-        asked + &event(":invoke", ":read", "nil") + &event(":ok", ":read", was)
+        asked + &event(":invoke", ":read", "nil") + &event(":ok", ":read", read_value)
     };
     check("register", &read("[1 2]"), true);
     check("register", &read("[1 3]"), false);
@@ -370,13 +376,13 @@ fn a_damaged_history_gets_no_verdict() {
 
 #[test]
 fn bad_arguments_are_refused_in_one_line() {
-    refused("regster", ASKED, "register");
+    refused("regster", PENDING_WRITE, "register");
     let args = ["--model", "register", "no-such-file"];
     assert_refused(&lin(&args, ""), &args, "no-such-file cannot be read");
     let args = ["-"];
-    assert_refused(&lin(&args, ASKED), &args, "--model");
+    assert_refused(&lin(&args, PENDING_WRITE), &args, "--model");
     let args = ["--model", "register", "-", "--limit", "0"];
-    assert_refused(&lin(&args, ASKED), &args, "--limit");
+    assert_refused(&lin(&args, PENDING_WRITE), &args, "--limit");
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Notes, drawings and orders by hand.
+//! What `netsplit lin` shows besides its verdict: hints and the SVG drawing. Also why a step is refused when a user
+//! orders the operations by hand.
 
 use super::{check, lin, made, refused, sequence};
 use crate::common::cli::{assert_refused, text};

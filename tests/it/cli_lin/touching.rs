@@ -1,4 +1,5 @@
-//! Records whose times touch: those of one client keep their order, and others overlap.
+//! An operation that begins at the very time at which another ends. If both are of one client they keep their order;
+//! otherwise they count as concurrent.
 
 use super::{check, lin};
 use crate::common::cli::text;
@@ -17,7 +18,7 @@ struct Op {
     end: Option<u32>,
 }
 
-fn written(all: &[Op]) -> String {
+fn to_edn(all: &[Op]) -> String {
     let record = |&Op { client, is_put, key, value, call, end }: &Op| {
         let f = if is_put { "put" } else { "get" };
         let end = end.map_or("nil".to_owned(), |end| end.to_string());
@@ -47,29 +48,30 @@ fn the_order_of_clients_links_keys() {
         Op { client, is_put, key, value, call, end }
     };
     let all = [op(1, true, 0, 0), op(1, false, 1, 10), op(2, true, 1, 0), op(2, false, 0, 10)];
-    let history = Recording::read(&written(&all), LinModel::Kv, Some("0"), &mut drop).expect("it is valid");
+    let history = Recording::read(&to_edn(&all), LinModel::Kv, Some("0"), &mut drop).expect("it is valid");
     assert!(matches!(history.check(&Limits::of(1_000)).verdict, Verdict::Not(_)));
     let objection = history.objection(&[], 2, Lang::En).unwrap_or_default();
     assert!(objection.contains("The client rules this out"), "{objection}");
 }
 
-/// Tries every order. Each client's operations are listed in its order.
-fn has_order(left: &[Op], store: [u32; 2]) -> bool {
+/// Whether the remaining operations can be linearized from the state `store`, by trying every order. Each client's
+/// operations must be listed in that client's order.
+fn has_order(remaining: &[Op], store: [u32; 2]) -> bool {
     let can_begin = |(nth, op): (usize, &Op)| {
-        let waits = |(at, other): (usize, &Op)| {
+        let must_come_first = |(at, other): (usize, &Op)| {
             other.end.is_some_and(|end| end < op.call || (other.client == op.client && at < nth))
         };
-        let (mut rest, mut after) = (left.to_vec(), store);
+        let (mut rest, mut after) = (remaining.to_vec(), store);
         rest.remove(nth);
         after[op.key] = op.value;
-        (op.is_put || after == store) && !left.iter().enumerate().any(waits) && has_order(&rest, after)
+        (op.is_put || after == store) && !remaining.iter().enumerate().any(must_come_first) && has_order(&rest, after)
     };
-    left.iter().all(|op| op.end.is_none()) || left.iter().enumerate().any(can_begin)
+    remaining.iter().all(|op| op.end.is_none()) || remaining.iter().enumerate().any(can_begin)
 }
 
 #[test]
 fn the_verdict_is_that_of_trying_every_order() {
-    let mut held = 0;
+    let mut linearizable_count = 0;
     for seed in 0..4_000 {
         let mut random = Rand32::new(seed);
         let mut below = |end| random.rand_range(0..end);
@@ -78,13 +80,14 @@ fn the_verdict_is_that_of_trying_every_order() {
             let mut call = 0;
             for _ in 0..3 {
                 let (is_put, key, value) = (below(2) == 0, below(2) as usize, below(2));
+                // Most durations and gaps are zero, so that many times are equal.
                 let at = call + below(3) / 2;
                 let end = (below(12) > 0).then_some(at);
                 all.push(Op { client, is_put, key, value, call, end });
                 call = at + below(6) / 5;
             }
         }
-        let records = written(&all);
+        let records = to_edn(&all);
         let history = Recording::read(&records, LinModel::Kv, Some("0"), &mut drop).expect("it is valid");
         match history.check(&Limits::of(100_000)).verdict {
             Verdict::Linearizable(order) => {
@@ -92,10 +95,10 @@ fn the_verdict_is_that_of_trying_every_order() {
                 for (nth, next) in order.iter().enumerate() {
                     assert_eq!(history.objection(&order[..nth], *next, Lang::En), None, "{records}");
                 }
-                held += 1;
+                linearizable_count += 1;
             }
             verdict => assert!(matches!(verdict, Verdict::Not(_)) && !has_order(&all, [0; 2]), "{records}"),
         }
     }
-    assert!((400..3_600).contains(&held), "{held}");
+    assert!((400..3_600).contains(&linearizable_count), "{linearizable_count}");
 }

@@ -1,4 +1,6 @@
-//! The weaker levels need only each client's order, and no more work for more clients.
+//! Causal and sequential consistency of histories without times, which give only each client's order.
+//!
+//! The exit status is 0 if the history is consistent, and 1 if it is not.
 
 use super::{assert_refused, json, lin};
 
@@ -47,6 +49,7 @@ fn many_clients_fit_into_little_memory() {
         format!("{{:process {}, :type :ok, :f :{f}, :value [{} {value}]}}\n", nth * 7 % 2_000, nth / 2 % 20)
     };
     let history: String = (0..10_000).map(operation).collect();
+    // Process 1986 made the last write to key 19, and now misses it.
     let stale = format!("{history}{{:process 1986, :type :ok, :f :read, :value [19 nil]}}");
     for level in ["causal", "sequential"] {
         assert_eq!([&history, &stale].map(|it| status("register", it, level, &["--max-mb", "10"])), [Some(0), Some(1)]);

@@ -3,29 +3,29 @@
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
-/// The program, in English whatever the language of who runs the tests.
+/// A command for the built `netsplit`, with English output whatever the locale.
 pub fn program() -> Command {
-    // `check` and `grade` look for it in the checkout.
+    // Provides the Python interpreter, which `check` and `grade` look for in the checkout.
     testkit::interpreter();
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));
     command.env("LC_ALL", "C");
     command
 }
 
-/// What the program does with this on its standard input.
-pub fn fed(program: &mut Command, input: &[u8]) -> Output {
+/// Runs the program to its end, with `input` as its standard input.
+pub fn run_with_stdin(program: &mut Command, input: &[u8]) -> Output {
     let mut child = program
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
         .spawn()
         .expect("the program starts");
-    // Who refuses its arguments reads nothing: that the pipe is closed is no failure here.
+    // A program that refuses its arguments exits without reading, so a closed pipe is no failure.
     let _ = child.stdin.take().expect("it is piped").write_all(input);
     child.wait_with_output().expect("the program ends")
 }
 
-/// What the program wrote.
+/// The program's output as text.
 pub fn text(bytes: &[u8]) -> &str {
     std::str::from_utf8(bytes).expect("the program writes UTF-8")
 }

@@ -1,4 +1,4 @@
-//! Links that nobody would make by playing: sound in form, with anything in them that costs much.
+//! Generates well-formed links with extreme parameters and acts, to find runs that are expensive to replay.
 
 use netsplit::lessons::{self, Entry};
 use netsplit::session::{Param, ParamKind, Params, STEPS_MAX, seal_link};
@@ -7,15 +7,16 @@ use netsplit::sim::{
     Schedule,
 };
 
-/// What such a link says: its lesson, parameters, seed, acts, and how far it was run.
+/// The contents of a link: its lesson, parameters, seed, acts, and how far it was run.
 #[derive(Clone)]
 pub struct Forged {
     pub lesson: &'static Entry,
     params: Vec<i64>,
     seed: u64,
     acts: Vec<Input>,
-    /// Before which step the acts begin.
-    from: u32,
+    /// The step of the first act.
+    first_act_step: u32,
+    /// When the run ends, in microseconds.
     until: u64,
 }
 
@@ -23,7 +24,7 @@ pub struct Forged {
 const ACTS_MAX: u64 = 9_000;
 
 impl Forged {
-    /// Any.
+    /// A run of a random lesson, after twelve random changes.
     pub fn random(random: &mut Random) -> Self {
         let all = lessons::all();
         let lesson = &all[random.below(all.len() as u64) as usize];
@@ -45,19 +46,19 @@ impl Forged {
             params: lesson.params.iter().map(any).collect(),
             seed: random.below(u64::MAX),
             acts: Vec::new(),
-            from: 0,
+            first_act_step: 0,
             until: u64::MAX,
         }
     }
 
-    /// The same but for one thing.
+    /// A copy with one random change: to a parameter, the acts, their first step, or the end of the run.
     pub fn changed(&self, random: &mut Random) -> Self {
         let mut other = self.clone();
         match random.below(8) {
             0 | 1 => {
                 let specs = self.lesson.opening.params;
-                let place = random.below(specs.len() as u64) as usize;
-                other.params[place] = value(&specs[place], random);
+                let index = random.below(specs.len() as u64) as usize;
+                other.params[index] = value(&specs[index], random);
             }
             2 => {
                 let act = act(self.lesson, random, true);
@@ -65,7 +66,7 @@ impl Forged {
                 other.acts.extend((0..count).map(|_| act.clone()));
             }
             3 => other.acts.truncate(random.below(1 + other.acts.len() as u64) as usize),
-            4 => other.from = random.below(60_000) as u32,
+            4 => other.first_act_step = random.below(60_000) as u32,
             5 => other.until = [10_000, 1_000_000, 100_000_000, u64::MAX][random.below(4) as usize],
             _ => {
                 let at = random.below(1 + other.acts.len() as u64) as usize;
@@ -76,16 +77,16 @@ impl Forged {
         other
     }
 
-    /// The link.
+    /// The link of the whole run.
     pub fn link(&self) -> String {
         self.sample(1)
     }
 
-    /// The link of a run that is this many times shorter, and whose acts begin as much sooner.
+    /// The link of a shorter run: the step limit and the step of the first act are divided by `times`.
     pub fn sample(&self, times: u32) -> String {
         let steps = if times == 1 { u32::MAX } else { STEPS_MAX / times };
         let mut now = 0;
-        let acts: Vec<(u32, Micros, Input)> = (self.from / times..steps)
+        let acts: Vec<(u32, Micros, Input)> = (self.first_act_step / times..steps)
             .zip(&self.acts)
             .map(|(step, act)| {
                 now += 1;
@@ -94,8 +95,8 @@ impl Forged {
             .collect();
         let until = Micros(self.until);
         // The same fields in the same order as a link has them.
-        let said = (self.lesson.about.id, &self.params, self.seed, acts, steps, until, steps, until);
-        seal_link(&Payload::of(&said).0)
+        let fields = (self.lesson.about.id, &self.params, self.seed, acts, steps, until, steps, until);
+        seal_link(&Payload::of(&fields).0)
     }
 }
 
@@ -122,6 +123,7 @@ fn request(lesson: &Entry, random: &mut Random) -> Option<Input> {
     Some(Input::Request(choice.node, choice.request.clone()))
 }
 
+/// A random fault or request. With `may_repeat`, it can also be a schedule that repeats one.
 fn act(lesson: &Entry, random: &mut Random, may_repeat: bool) -> Input {
     let node = |random: &mut Random| NodeId(random.below(8) as u16);
     let span = |random: &mut Random| {

@@ -1,6 +1,6 @@
 //! Programs in Python, as students hand them in.
 
-use super::cli::{fed, program};
+use super::cli::{program, run_with_stdin};
 use serde_json::Value;
 use workshop::Assignment;
 
@@ -14,9 +14,9 @@ pub fn starter(id: &str) -> &'static str {
 }
 
 /// What `netsplit check --json` reports, and its exit status.
-pub fn checked(id: &str, seeds: &str, file: &[u8]) -> (Value, Option<i32>) {
+pub fn check_report(id: &str, seeds: &str, file: &[u8]) -> (Value, Option<i32>) {
     let args = ["check", id, "-", "--json", "--seeds", seeds];
-    let output = fed(program().args(args), file);
+    let output = run_with_stdin(program().args(args), file);
     let report = serde_json::from_slice(&output.stdout);
     (report.unwrap_or_else(|_| panic!("{output:?}")), output.status.code())
 }

@@ -62,25 +62,26 @@ fn own_verdict(entry: &Entry, run: &dyn Session) -> Option<bool> {
 
 #[test]
 fn lin_reads_every_history_back_with_the_verdict_of_the_run() {
-    let (mut counts, mut wrong) = ([0, 0], Vec::new());
+    let (mut counts_by_verdict, mut wrong) = ([0, 0], Vec::new());
     for_each_run(|entry, run, name| match (own_verdict(entry, run), read_back(run)) {
-        (Some(own), Ok(read)) if own == read => counts[usize::from(own)] += 1,
+        (Some(run_verdict), Ok(read)) if run_verdict == read => counts_by_verdict[usize::from(run_verdict)] += 1,
         (None, Ok(_) | Err(Refusal::Empty)) => {}
-        // Without a model the operations are foreign. That is found only after calls and answers have been paired.
+        // A lesson without a model has operations that `lin` does not know. Errors in pairing calls with answers, which
+        // begin with "process", are found first and still fail the test.
         (None, Err(Refusal::History(it))) if !it.why.en.starts_with("process") => {}
         verdicts => wrong.push(format!("{name}: {verdicts:?}")),
     });
     assert_eq!(wrong, [""; 0]);
-    assert!(counts[0] > 20 && counts[1] > 100, "{counts:?}");
+    assert!(counts_by_verdict[0] > 20 && counts_by_verdict[1] > 100, "{counts_by_verdict:?}");
 }
 
 #[test]
 fn a_key_alone_is_a_register_and_no_answer_is_lost() {
     for_each_run(|entry, run, name| {
-        if let Some(own) = own_verdict(entry, run).filter(|_| !keys(run).is_empty()) {
+        if let Some(run_verdict) = own_verdict(entry, run).filter(|_| !keys(run).is_empty()) {
             let judge = |key: &String| lin(&history_of_key(run, key), LinModel::CasRegister, None);
             let verdicts: Result<Vec<bool>, _> = keys(run).iter().map(judge).collect();
-            assert_eq!(verdicts.map(|all| !all.contains(&false)), Ok(own), "{name}");
+            assert_eq!(verdicts.map(|all| !all.contains(&false)), Ok(run_verdict), "{name}");
         }
         if !(entry.keeps)() {
             let history = export(run, Format::Edn, Lang::En);
@@ -105,9 +106,9 @@ fn banks_and_comparisons_keep_their_verdicts_under_load() {
             let mut run = open(entry, params);
             let script = parse(script, &NamesOf(&*run)).expect("the script can be read");
             play(&mut *run, &script).expect("the script can be played");
-            let own = own_verdict(entry, &*run).expect("clients made calls");
-            assert_eq!(read_back(&*run), Ok(own), "{:?}", run.params());
-            verdicts.push(own);
+            let run_verdict = own_verdict(entry, &*run).expect("clients made calls");
+            assert_eq!(read_back(&*run), Ok(run_verdict), "{:?}", run.params());
+            verdicts.push(run_verdict);
             if id == "raft" {
                 let history = export(&*run, Format::Edn, Lang::En);
                 let impossible = history.replace("[2 3]", "[1 3]");

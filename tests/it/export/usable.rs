@@ -1,7 +1,7 @@
-//! What the tools at the other end need, and what is said when they will not get it.
+//! Exports meet the needs of the tools that read them, and the command line warns when one is empty or too long.
 
 use super::played;
-use crate::common::cli::{assert_refused, fed, program, text};
+use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::session::export::{Format, MERMAID_TEXT_MAX, export};
@@ -9,13 +9,13 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::process::Output;
 
-fn given(line: &str, input: &str) -> Output {
-    fed(program().args(line.split(' ')), input.as_bytes())
+fn run_line(line: &str, input: &str) -> Output {
+    run_with_stdin(program().args(line.split(' ')), input.as_bytes())
 }
 
 /// Standard output and standard error.
-fn said(line: &str, input: &str) -> (String, String) {
-    let output = given(line, input);
+fn stdout_and_stderr(line: &str, input: &str) -> (String, String) {
+    let output = run_line(line, input);
     assert_ne!(output.status.code(), Some(2), "{line}: {output:?}");
     (text(&output.stdout).into(), text(&output.stderr).into())
 }
@@ -28,7 +28,7 @@ fn quoted<'a>(message: &'a str, start: &str) -> Option<&'a str> {
 #[test]
 fn one_key_is_exported_as_a_single_register() {
     let script = "1s request C1 put x 1\n2s request C1 put y 2\n3s request C1 get x";
-    let (history, _) = said("run raft --script - --export edn --key x", script);
+    let (history, _) = stdout_and_stderr("run raft --script - --export edn --key x", script);
     assert_eq!(history.lines().count(), 4, "{history}");
     assert!(history.contains(":ok, :f :read, :value 1,"), "{history}");
     for (options, expect) in [
@@ -37,7 +37,7 @@ fn one_key_is_exported_as_a_single_register() {
         ("--key x", "--export"),
     ] {
         let line = format!("run raft --script - {options}");
-        assert_refused(&given(&line, script), &[&line], expect);
+        assert_refused(&run_line(&line, script), &[&line], expect);
     }
 }
 
@@ -66,10 +66,10 @@ fn labels_lose_only_what_the_diagram_shows() {
 fn a_diagram_too_long_for_mermaid_comes_with_a_time_that_fits() {
     for lang in ["en", "zh-CN"] {
         let line = format!("run hdfs --lang {lang} --export mermaid");
-        let (diagram, warning) = said(&format!("{line} --until 10s"), "");
+        let (diagram, warning) = stdout_and_stderr(&format!("{line} --until 10s"), "");
         assert!(diagram.starts_with("sequenceDiagram\n    %% Mermaid"));
         let until = quoted(&warning, "--until").expect("a time");
-        let (diagram, warning) = said(&format!("{line} {until}"), "");
+        let (diagram, warning) = stdout_and_stderr(&format!("{line} {until}"), "");
         let size = diagram.encode_utf16().count();
         assert!((MERMAID_TEXT_MAX * 9 / 10..=MERMAID_TEXT_MAX).contains(&size));
         assert_eq!(warning, "");
@@ -78,7 +78,7 @@ fn a_diagram_too_long_for_mermaid_comes_with_a_time_that_fits() {
 
 #[test]
 fn every_row_of_the_table_ends_alike() {
-    let (table, _) = said("run raft --until 1s --export csv", "");
+    let (table, _) = stdout_and_stderr("run raft --until 1s --export csv", "");
     assert!(table.starts_with("record,"));
     assert!(table.split_inclusive('\n').all(|row| row.ends_with("\r\n")));
 }
@@ -88,11 +88,11 @@ fn an_empty_export_comes_with_a_line_that_fills_it() {
     for entry in lessons::all() {
         for format in ["otlp", "edn"] {
             let line = format!("run {} --until 1s --export {format}", entry.about.id);
-            let (file, warning) = said(&line, "");
+            let (file, warning) = stdout_and_stderr(&line, "");
             let is_empty = file.matches("spanId").count() < 2 && !file.contains(":invoke");
             assert_eq!(is_empty, !warning.is_empty(), "{line}: {warning}");
             match quoted(&warning, "0s ") {
-                Some(act) => assert_eq!(said(&format!("{line} --script -"), act).1, "", "{line}"),
+                Some(act) => assert_eq!(stdout_and_stderr(&format!("{line} --script -"), act).1, "", "{line}"),
                 None => assert!(!is_empty || format == "edn", "{line}: {warning}"),
             }
         }
@@ -104,13 +104,13 @@ fn spans_have_kinds_and_their_services_have_names() {
     let check = |lesson, script, lang, expect: &str| {
         let file = export(&*played(lesson, script), Format::Otlp, lang);
         let file: Value = serde_json::from_str(&file).expect("JSON");
-        let told = |it: &Value| {
+        let service_and_kind = |it: &Value| {
             let service = it["resource"]["attributes"][0]["value"]["stringValue"].as_str();
             let kind = &it["scopeSpans"][0]["spans"][0]["kind"];
             format!("{} {kind}", service.expect("a name"))
         };
         let spans = file["resourceSpans"].as_array().expect("a list").iter();
-        let all = Vec::from_iter(spans.map(told).collect::<BTreeSet<_>>());
+        let all = Vec::from_iter(spans.map(service_and_kind).collect::<BTreeSet<_>>());
         assert_eq!(all.join(", "), expect);
     };
     let order = "Database D 2, Front F 2, Front F 3, Orders O 2, Orders O 3, Orders O 4, Stock S 2, Stock S 3, \
@@ -125,7 +125,7 @@ fn the_numbers_in_a_trace_are_those_that_acts_on_messages_take() {
     let begin = "0s request C1 share 12 1\n";
     let run = |options: &str, acts: &str| {
         let line = format!("run transactions --script - {options}");
-        said(&line, &format!("{begin}{acts}")).0
+        stdout_and_stderr(&line, &format!("{begin}{acts}")).0
     };
     let events: Vec<Value> = serde_json::from_str(&run("--export json", "")).expect("JSON");
     let report: Value = serde_json::from_str(&run("--trace --json", "")).expect("JSON");

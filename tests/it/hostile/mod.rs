@@ -1,4 +1,4 @@
-//! What comes from outside may ask for anything, and gets an answer in bounded work.
+//! Fuzzers for links, scripts and hand-ins: any input is opened or refused, without a panic and within the limits.
 //!
 //! `NETSPLIT_TRIES=100000 cargo test --test it fuzz_scripts -- --nocapture` runs one fuzzer for longer
 //! and prints its counts. The peak memory belongs to the whole process, so run one fuzzer at a time to
@@ -18,9 +18,9 @@ use std::time::{Duration, Instant};
 
 /// The longest time that an input took to open. It is reported, never asserted.
 #[derive(Default)]
-struct Worst(Duration);
+struct WorstTime(Duration);
 
-impl Worst {
+impl WorstTime {
     fn time<T>(&mut self, open: impl FnOnce() -> T) -> T {
         let start = Instant::now();
         let result = open();
@@ -29,14 +29,14 @@ impl Worst {
     }
 }
 
-/// Tries inputs and prints the counts. `one` makes and checks an input, and returns whether it opened. More
+/// Tries inputs and prints the counts. `try_input` makes and checks an input, and returns whether it opened. More
 /// than one input in `one_in` must open.
-fn fuzz(name: &str, default: u64, one_in: u64, one: impl Fn(&mut Random, &mut Worst) -> bool) {
+fn fuzz(name: &str, default: u64, one_in: u64, try_input: impl Fn(&mut Random, &mut WorstTime) -> bool) {
     let asked = std::env::var("NETSPLIT_TRIES").ok();
     let tries = asked.and_then(|asked| asked.parse().ok()).unwrap_or(default);
-    let (mut opened, mut worst) = (0, Worst::default());
+    let (mut opened, mut worst) = (0, WorstTime::default());
     for number in 0..tries {
-        let attempt = AssertUnwindSafe(|| one(&mut Random::stream(number, 0), &mut worst));
+        let attempt = AssertUnwindSafe(|| try_input(&mut Random::stream(number, 0), &mut worst));
         let is_open = catch_unwind(attempt).unwrap_or_else(|_| panic!("{name}: try {number} failed"));
         opened += u64::from(is_open);
     }
@@ -61,7 +61,7 @@ fn fuzz_links() {
         };
         let status = session.status();
         assert!(status.step <= STEPS_MAX && status.now <= Micros::END, "{link}");
-        // The same run again, and what the page asks of it at once.
+        // The link replays to the same digest, and playing or seeking further stays within the time limit.
         let again = (forged.lesson.opening.open_link)(&link).map(|again| again.digest());
         assert_eq!(again.ok(), Some(session.digest()), "{link}");
         session.advance(Micros::MAX, 100);
@@ -108,7 +108,7 @@ fn fuzz_scripts() {
 
 /// Grades a file and checks that every result is one harmless row of CSV. Returns the number of rows,
 /// or `None` if the file was refused.
-fn graded(bytes: &[u8], worst: &mut Worst) -> Option<usize> {
+fn graded(bytes: &[u8], worst: &mut WorstTime) -> Option<usize> {
     let grades: Vec<_> = worst.time(|| {
         #[allow(deprecated)]
         let rows = homework::read("file", bytes, Lang::En).ok()?;
@@ -200,15 +200,15 @@ fn a_link_that_is_replayed_in_slices_is_the_run_that_was_shared() {
 /// Each of these took gigabytes or minutes before its cost counted as work.
 #[test]
 fn schedules_that_swell_a_run_stop_at_the_work_limit() {
-    let strangers = Input::Partition(vec![vec![NodeId(900)]; 200]);
-    for (lesson, input) in [("raft", Some(strangers)), ("paxos", None), ("logs-and-clocks", None)] {
+    let unknown_nodes = Input::Partition(vec![vec![NodeId(900)]; 200]);
+    for (lesson, input) in [("raft", Some(unknown_nodes)), ("paxos", None), ("logs-and-clocks", None)] {
         let entry = lessons::find(lesson).expect("it is a lesson");
         let mut run = (entry.open)(Params::defaults(entry.params), 1).expect("they are allowed");
-        let ask = run.requests().remove(0);
+        let choice = run.requests().remove(0);
         let schedule = Schedule {
             every: Micros::from_ms(1),
             times: 0,
-            input: input.unwrap_or(Input::Request(ask.node, ask.request)),
+            input: input.unwrap_or(Input::Request(choice.node, choice.request)),
             undo_after: None,
         };
         run.inject(Input::Every(Box::new(schedule))).expect("it is allowed");

@@ -1,7 +1,7 @@
 //! How prose is rendered, and that the checks of every lesson's prose can fail.
 
 use netsplit::i18n::Lang;
-use netsplit::lessons::Section as Told;
+use netsplit::lessons::Section as ProseSection;
 use netsplit_press::glossary::Glossary;
 use netsplit_press::marks::Forms;
 use netsplit_press::prose::{self, FILES, Section, Text, lesson_name, tables};
@@ -60,10 +60,10 @@ fn every_term_has_a_style_and_the_page_has_the_sheet() {
         let mut words = sheet.split([' ', ',', '(', ')']);
         assert!(words.any(|word| word == class), "{class}");
     }
-    // Its rules are as specific as those of the panels, so they have to come later.
+    // The rules of terms.css are as specific as those of panels.css, so they must come later to win.
     let page = include_str!("../../../index.html");
-    let place = |sheet: &str| page.find(sheet).expect("the page names the sheet");
-    assert!(place("\"static/panels.css\"") < place("\"terms.css\""));
+    let position = |sheet: &str| page.find(sheet).expect("the page names the sheet");
+    assert!(position("\"static/panels.css\"") < position("\"terms.css\""));
 }
 
 #[test]
@@ -175,18 +175,18 @@ fn the_library_has_the_prose_of_each_language() {
 
 #[test]
 fn a_variant_without_a_real_system_or_source_is_found() {
-    const A: Told = ("real.a", "A", "<a href=\"https://example.org/a\">x</a>");
-    const B: Told = ("real.b", "B", "<a href=\"https://example.org/b\">x</a>");
-    const OTHER: Told = ("real.b", "B", "<a href=\"https://example.org/c\">x</a>");
-    const BARE: Told = ("real.b", "B", "<p>It happened.</p>");
-    let check = |en: &[Told], zh: &[Told], expect: Option<&str>| {
+    const A: ProseSection = ("real.a", "A", "<a href=\"https://example.org/a\">x</a>");
+    const B: ProseSection = ("real.b", "B", "<a href=\"https://example.org/b\">x</a>");
+    const OTHER: ProseSection = ("real.b", "B", "<a href=\"https://example.org/c\">x</a>");
+    const BARE: ProseSection = ("real.b", "B", "<p>It happened.</p>");
+    let check = |en: &[ProseSection], zh: &[ProseSection], expect: Option<&str>| {
         assert_eq!(unsourced(&["a", "b"], en, zh).as_deref(), expect);
     };
     check(&[A, B], &[A, B], None);
     check(&[A], &[A, B], Some("en: real systems for [\"a\"]"));
     check(&[A, B], &[B, A], Some("zh-CN: real systems for [\"b\", \"a\"]"));
     check(&[A, BARE], &[A, BARE], Some("b: no source"));
-    let none: Told = ("real.b", "B", "<p>No known incident.</p>");
+    let none: ProseSection = ("real.b", "B", "<p>No known incident.</p>");
     check(&[A, none], &[A, ("real.b", "B", "<p>尚无已知事故。</p>")], None);
     check(&[A, none], &[A, BARE], Some("b: no source"));
     let differ = "b: [\"https://example.org/b\"] in en, [\"https://example.org/c\"] in zh-CN";
@@ -211,9 +211,9 @@ fn the_files_of_a_text_end_each_part() {
 #[test]
 fn a_line_break_leaves_no_space_that_chinese_does_not_write() {
     let html = |source: &str| sections("zh-CN.md", &format!("## A {{#a}}\n\n{source}")).unwrap();
-    let of = |source: &str| html(source)[0].html.clone();
-    assert_eq!(of("编号。\nLamport 的\n写法"), "<p>编号。Lamport 的写法</p>");
-    assert_eq!(of("任期\nterm"), "<p>任期\nterm</p>", "a word stands apart");
+    let first_html = |source: &str| html(source)[0].html.clone();
+    assert_eq!(first_html("编号。\nLamport 的\n写法"), "<p>编号。Lamport 的写法</p>");
+    assert_eq!(first_html("任期\nterm"), "<p>任期\nterm</p>", "a word stands apart");
 }
 
 #[test]

@@ -7,10 +7,11 @@ use netsplit::protocols::raft::figures::FIGURE_7;
 use testkit::suites::teaching::plain;
 
 fn section(lesson: &str, lang: Lang, id: &str) -> &'static str {
-    let found = lessons::prose(lesson, lang).iter().find(|told| told.0 == id);
+    let found = lessons::prose(lesson, lang).iter().find(|(section_id, ..)| *section_id == id);
     found.unwrap_or_else(|| panic!("{lesson} lacks {id}")).2
 }
 
+/// Only the section for teachers may use these terms, which are from a text that students have not seen.
 #[test]
 fn no_student_is_answered_a_text_that_they_have_not_seen() {
     let unseen = ["send_data", "get_slave", "MasterSlave", "argmax", "resistor"];
@@ -25,9 +26,9 @@ fn no_student_is_answered_a_text_that_they_have_not_seen() {
 
 #[test]
 fn prerequisites_come_earlier_in_the_course() {
-    for (own, about) in lessons::abouts().iter().enumerate() {
+    for (index, about) in lessons::abouts().iter().enumerate() {
         for id in about.after {
-            assert!(lessons::position(id).is_some_and(|other| other < own), "{}: {id}", about.id);
+            assert!(lessons::position(id).is_some_and(|other| other < index), "{}: {id}", about.id);
         }
     }
 }

@@ -1,7 +1,7 @@
-//! What happened in each recorded run, in words, so that a digest that moves says where.
+//! Golden files with the trace of each recorded run, which show where a run first differs when its digest changes.
 //!
-//! A file holds the script of a run, a line of dashes, its first records in words, and of each
-//! block of the others a checksum of their words.
+//! A file holds the script, a line of dashes, the first records as text, and a checksum for each block of later
+//! records.
 
 use super::suite::{Case, SUITE};
 use netsplit::i18n::Lang;
@@ -11,10 +11,10 @@ use std::fs;
 use std::path::PathBuf;
 use xxhash_rust::xxh64::xxh64;
 
-/// So many records are told in words: the files of all runs stay below 300 KB.
-const TOLD: usize = 40;
-/// So many records share a checksum.
-const BLOCK: usize = 64;
+/// How many records a file has as text. The files together must stay below 300 KB.
+const TEXT_RECORDS: usize = 40;
+/// How many records share a checksum.
+const BLOCK_RECORDS: usize = 64;
 
 fn folder() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/it/replay/traces")
@@ -28,44 +28,44 @@ fn file_name(case: &Case) -> String {
 }
 
 /// The file of a run that has been played to its end.
-fn told(case: &Case, session: &dyn Session) -> String {
+fn golden_text(case: &Case, session: &dyn Session) -> String {
     let mut trace = String::new();
     let printed = session.print_trace(&mut trace, Lang::En);
     printed.expect("a string takes what is printed");
-    tell(case.script, &trace)
+    format_golden(case.script, &trace)
 }
 
-fn tell(script: &str, trace: &str) -> String {
+fn format_golden(script: &str, trace: &str) -> String {
     let mut all = format!("{script}\n----\n");
     let lines: Vec<&str> = trace.lines().collect();
-    for line in lines.iter().take(TOLD) {
+    for line in lines.iter().take(TEXT_RECORDS) {
         all += line;
         all.push('\n');
     }
-    let rest = lines.get(TOLD..).unwrap_or_default();
-    for (number, block) in (0..).zip(rest.chunks(BLOCK)) {
-        let from = TOLD + number * BLOCK;
+    let rest = lines.get(TEXT_RECORDS..).unwrap_or_default();
+    for (number, block) in (0..).zip(rest.chunks(BLOCK_RECORDS)) {
+        let from = TEXT_RECORDS + number * BLOCK_RECORDS;
         let sum = xxh64(block.join("\n").as_bytes(), 0) >> 32;
         all += &format!("#{from} to #{}: {sum:08x}\n", from + block.len() - 1);
     }
     all
 }
 
-/// The first line that differs between two such files, if one does.
-fn difference(kept: &str, now: &str) -> Option<String> {
-    let longer = kept.lines().count().max(now.lines().count());
+/// The first line in which two golden files differ, if any.
+fn difference(recorded: &str, current: &str) -> Option<String> {
+    let longer = recorded.lines().count().max(current.lines().count());
     let line = |text: &str, number: usize| text.lines().nth(number).unwrap_or("the end").to_owned();
-    let pair = |number| (number, line(kept, number), line(now, number));
+    let pair = |number| (number, line(recorded, number), line(current, number));
     let (number, was, is) = (0..longer).map(pair).find(|(_, was, is)| was != is)?;
     Some(format!("line {}\n    was: {was}\n    is:  {is}\n", number + 1))
 }
 
-/// Where a run first differs from what is kept of it; for the message of a digest that moved.
+/// Where a run first differs from its golden file, for the message about a changed digest.
 pub fn first_difference(case: &Case, session: &dyn Session) -> String {
     let name = file_name(case);
-    let kept = fs::read_to_string(folder().join(&name)).unwrap_or_default();
-    match difference(&kept, &told(case, session)) {
-        Some(words) => format!("  first in tests/it/replay/traces/{name}, {words}"),
+    let recorded = fs::read_to_string(folder().join(&name)).unwrap_or_default();
+    match difference(&recorded, &golden_text(case, session)) {
+        Some(message) => format!("  first in tests/it/replay/traces/{name}, {message}"),
         None => "  in something that words do not tell\n".to_owned(),
     }
 }
@@ -76,16 +76,16 @@ fn what_is_kept_of_each_run_is_what_happens() {
     let mut size = 0;
     for case in SUITE {
         let (name, session) = (file_name(case), super::run(case));
-        let now = told(case, &*session);
-        size += now.len();
+        let current = golden_text(case, &*session);
+        size += current.len();
         if std::env::var_os("NETSPLIT_WRITE").is_some() {
             fs::create_dir_all(folder()).expect("the folder can be made");
-            fs::write(folder().join(name), now).expect("the file can be written");
+            fs::write(folder().join(name), current).expect("the file can be written");
             continue;
         }
-        let kept = fs::read_to_string(folder().join(&name)).unwrap_or_default();
-        if let Some(words) = difference(&kept, &now) {
-            wrong += &format!("{name}: {words}");
+        let recorded = fs::read_to_string(folder().join(&name)).unwrap_or_default();
+        if let Some(message) = difference(&recorded, &current) {
+            wrong += &format!("{name}: {message}");
         }
     }
     assert!(
@@ -106,7 +106,7 @@ fn each_run_has_a_file_and_each_file_a_run() {
     assert_eq!(files, names);
 }
 
-/// A trace of so many records, with one of them changed.
+/// A made-up trace, in which the record at index `changed` has another text.
 fn trace(records: usize, changed: Option<usize>) -> String {
     let line = |number| match changed == Some(number) {
         true => format!("#{number} @{number} 0.001 s  another thing\n"),
@@ -117,32 +117,32 @@ fn trace(records: usize, changed: Option<usize>) -> String {
 
 #[test]
 fn one_changed_record_is_reported_with_its_line() {
-    let kept = tell("1s crash S1\n2s end", &trace(200, None));
-    assert_eq!(difference(&kept, &kept.clone()), None);
+    let recorded = format_golden("1s crash S1\n2s end", &trace(200, None));
+    assert_eq!(difference(&recorded, &recorded.clone()), None);
     let check = |changed, expect: &[&str]| {
-        let now = tell("1s crash S1\n2s end", &trace(200, Some(changed)));
-        let words = difference(&kept, &now).expect("one record changed");
+        let current = format_golden("1s crash S1\n2s end", &trace(200, Some(changed)));
+        let message = difference(&recorded, &current).expect("one record changed");
         for part in expect {
-            assert!(words.contains(part), "{words} lacks {part}");
+            assert!(message.contains(part), "{message} lacks {part}");
         }
     };
     check(7, &["line 11\n", "was: #7 @7 0.001 s  a thing\n", "is:  #7 @7 0.001 s  another thing\n"]);
     check(150, &["line 45\n", "was: #104 to #167: ", "is:  #104 to #167: "]);
-    let shorter = tell("1s crash S1\n2s end", &trace(30, None));
-    let words = difference(&kept, &shorter).expect("it ends earlier");
-    assert!(words.contains("was: #30 @30") && words.contains("is:  the end"), "{words}");
-    let script = tell("1s crash S2\n2s end", &trace(200, None));
-    let words = difference(&kept, &script).expect("another script");
-    assert!(words.starts_with("line 1\n    was: 1s crash S1\n"), "{words}");
+    let shorter = format_golden("1s crash S1\n2s end", &trace(30, None));
+    let message = difference(&recorded, &shorter).expect("it ends earlier");
+    assert!(message.contains("was: #30 @30") && message.contains("is:  the end"), "{message}");
+    let script = format_golden("1s crash S2\n2s end", &trace(200, None));
+    let message = difference(&recorded, &script).expect("another script");
+    assert!(message.starts_with("line 1\n    was: 1s crash S1\n"), "{message}");
 }
 
 #[test]
 fn a_digest_that_moved_says_where() {
     let case = &SUITE[0];
     let other = Case { seed: case.seed + 1, ..*case };
-    let words = first_difference(case, &*super::run(&other));
-    assert!(words.contains("traces/raft-three-servers-no-faults.txt, line "), "{words}");
-    assert!(words.contains("    is:  #"), "{words}");
+    let message = first_difference(case, &*super::run(&other));
+    assert!(message.contains("traces/raft-three-servers-no-faults.txt, line "), "{message}");
+    assert!(message.contains("    is:  #"), "{message}");
     let same = first_difference(case, &*super::run(case));
     assert_eq!(same, "  in something that words do not tell\n");
 }

@@ -51,8 +51,8 @@ fn a_run_has_one_digest_and_its_link_has_it_too() {
         assert_eq!(run(case).digest(), session.digest(), "{} differs from itself", case.name);
         let link = session.link().expect("recorded runs fit a link");
         let entry = lessons::find(case.lesson).expect("a recorded lesson is still there");
-        let friend = (entry.open_link)(&link).expect("a link that was just made opens");
-        assert_eq!(friend.digest(), session.digest(), "{} differs by its link", case.name);
+        let reopened = (entry.open_link)(&link).expect("a link that was just made opens");
+        assert_eq!(reopened.digest(), session.digest(), "{} differs by its link", case.name);
     }
 }
 
@@ -65,7 +65,8 @@ fn the_digest_tells_runs_apart() {
     assert_eq!(digests.len(), SUITE.len());
 }
 
-/// What a hunt from the start of a broken Raft finds, as it was recorded natively.
+/// The native result of the failure search on Raft's variant `no-up-to-date-check`: the number of runs, the property
+/// and the link.
 const HUNTED: &str = include_str!("hunted.txt");
 
 #[cfg_attr(not(target_arch = "wasm32"), test)]
@@ -76,8 +77,8 @@ fn a_hunt_finds_the_same_on_every_target() {
     let params = params.expect("the variant is there");
     let run = (entry.open)(params, 5).expect("these parameters are allowed");
     let link = run.link().expect("a short run fits into a link");
-    let ask = HuntAsk { property: None, runs_max: 20, disk_faults: Vec::new(), explore: None, shrink_max: 400 };
-    let report = (entry.hunt)(&link, &ask, &mut |_| true).expect("the link opens");
+    let options = HuntAsk { property: None, runs_max: 20, disk_faults: Vec::new(), explore: None, shrink_max: 400 };
+    let report = (entry.hunt)(&link, &options, &mut |_| true).expect("the link opens");
     let HuntEnd::Found(find) = report.end else {
         panic!("nothing was found in {} runs", report.runs);
     };

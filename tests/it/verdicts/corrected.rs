@@ -1,9 +1,9 @@
-//! Runs, mostly with a wipe or a disk fault, in which a check could take two things for one, or give a false value.
+//! Runs that could mislead a monitor, such as one in which a wiped node uses the number of a request again.
 //!
 //! A row of `corrected/expected.txt` has the lesson with its settings, a script in that folder, a property, its verdict, and
 //! optionally a part of its explanation.
 
-use crate::common::cli::{fed, program, text};
+use crate::common::cli::{program, run_with_stdin, text};
 use serde_json::Value;
 use std::process::Output;
 
@@ -11,7 +11,7 @@ fn run(lesson: &str, script: &str, options: &[&str]) -> Output {
     let mut words = lesson.split(' ');
     let mut command = program();
     command.arg("run").args(words.next()).args(words.flat_map(|setting| ["--param", setting]));
-    fed(command.args(["--script", "-"]).args(options), script.as_bytes())
+    run_with_stdin(command.args(["--script", "-"]).args(options), script.as_bytes())
 }
 
 #[test]

@@ -1,8 +1,12 @@
-//! Runs that end with a promise unmet or broken. Each script says how.
+//! The verdicts of `netsplit run` on scripts that leave a property unmet or broken. Each script says how.
+//!
+//! A safety property is `holding` or `violated`, or `unclaimed` once the run breaks an assumption that it rests on. A
+//! liveness property is `witnessed` while its goal is reached, and otherwise `pending`. A lesson is written with its
+//! settings, as in `"raft nodes=3"`.
 
 mod corrected;
 
-use crate::common::cli::{fed, program, text};
+use crate::common::cli::{program, run_with_stdin, text};
 use serde_json::Value;
 
 /// The verdict of a property at the end of a script, and its explanation. No property may be violated.
@@ -14,7 +18,7 @@ fn verdict_with_status(lesson: &str, script: &str, property: &str, status: i32) 
     let mut words = lesson.split(' ');
     let mut command = program();
     command.arg("run").args(words.next()).args(words.flat_map(|setting| ["--param", setting]));
-    let output = fed(command.args(["--script", "-", "--json"]), script.as_bytes());
+    let output = run_with_stdin(command.args(["--script", "-", "--json"]), script.as_bytes());
     assert_eq!(output.status.code(), Some(status), "{}{}", text(&output.stdout), text(&output.stderr));
     let report: Value = serde_json::from_slice(&output.stdout).unwrap();
     let found = report["properties"].as_array().unwrap().iter().find(|it| it["id"] == property).expect(property);
@@ -22,6 +26,7 @@ fn verdict_with_status(lesson: &str, script: &str, property: &str, status: i32) 
     (field("verdict"), field("why") + &field("exception"))
 }
 
+/// (lesson, script, property) of runs at whose end the property's goal does not hold.
 #[rustfmt::skip]
 const UNMET: [(&str, &str, &str); 11] = [
     ("transactions mode=saga", include_str!("saga-never-ends.txt"), "ended"),
@@ -53,6 +58,7 @@ fn it_is_witnessed_again_when_the_state_returns() {
 const SHOP: &str = "design servers=2 checks=deep retries=backoff key=on payment=breaker fallback=on queue=bounded \
     caches=2 standby=semi failover=on backup=log zones=2 fencing=on";
 
+/// (lesson, script, property) of runs that end with work still waiting.
 #[rustfmt::skip]
 const UNSERVED: [(&str, &str, &str); 13] = [
     (SHOP, include_str!("shop-without-database.txt"), "served"),
@@ -119,6 +125,7 @@ fn a_violation_after_a_lost_disk_is_one_and_names_the_assumption() {
     assert!(verdict == "violated" && why.contains("broke an assumption"), "{verdict}: {why}");
 }
 
+/// (lesson, script, property, part of the explanation) of runs in which lost data breaks the property.
 #[rustfmt::skip]
 const BROKEN: [(&str, &str, &str, &str); 4] = [
     ("raft nodes=3", include_str!("committed-write-lost.txt"), "leader-completeness", "No server has the entry"),
@@ -139,8 +146,8 @@ fn a_promise_that_lost_data_has_broken_is_not_claimed_and_says_how() {
 #[test]
 fn one_wiped_disk_ends_rafts_claim_though_nothing_is_lost_and_not_that_of_primary_backup() {
     let script = "1s request C1 put x 1\n3s crash S1\n3.1s wipe S1\n9s end";
-    let (of_raft, why) = verdict("raft", script, "leader-completeness");
-    assert_eq!(of_raft, "unclaimed");
+    let (raft_verdict, why) = verdict("raft", script, "leader-completeness");
+    assert_eq!(raft_verdict, "unclaimed");
     assert!(
         why.starts_with("the disk of S1 lost data.") && why.ends_with("No violation has been found so far."),
         "{why}"

@@ -1,6 +1,6 @@
-//! The pages beside the lessons, as tests of them begin and look.
+//! Helpers for testing the pages other than lessons: homework, courses, guides and grading.
 
-use super::{Mounted, document, fresh};
+use super::{Mounted, document, reset_settings};
 use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::session::Params;
@@ -11,19 +11,19 @@ use netsplit::ui::{store, texts};
 use std::time::Duration;
 use web_sys::Element;
 
-/// Lets the browser do what it does in tasks of its own.
+/// Waits for the browser's queued tasks, then lets Yew render.
 pub async fn wait_ms(ms: u32) {
     yew::platform::time::sleep(Duration::from_millis(ms.into())).await;
     yew::scheduler::flush().await;
 }
 
-/// Where the entries of the bar lead, for a reader without work.
+/// The links of the top bar, for a reader who has solved nothing.
 pub const PAGES: [&str; 5] = ["#/?lessons", "#/broken/famous", "#/design", "#/broken", "#/teach"];
 
-/// Nothing solved, every text there.
-pub fn begin() {
-    fresh();
-    // What the page holds of the test before goes too.
+/// Resets the settings and the solved tasks, and loads every lesson's prose.
+pub fn reset_site() {
+    reset_settings();
+    // `store::set` also replaces the values that an earlier test left in memory.
     store::set("name", "");
     store::set("course", "");
     for entry in lessons::all() {

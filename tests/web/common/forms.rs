@@ -1,4 +1,4 @@
-//! Forms as readers fill them in.
+//! Types into fields and fires their events, as a user does.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};

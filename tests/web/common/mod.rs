@@ -115,16 +115,17 @@ pub async fn press(element: &Element, key: &str) {
     yew::scheduler::flush().await;
 }
 
-pub fn keep(key: &str, value: &str) {
+/// Writes a value straight into `localStorage`, under the site's prefix.
+pub fn set_stored(key: &str, value: &str) {
     let storage = web_sys::window().and_then(|window| window.local_storage().ok().flatten());
     storage.expect("storage").set_item(&format!("netsplit.{key}"), value).expect("stored");
 }
 
-/// English and the device's theme, whatever the test before left.
-pub fn fresh() {
-    keep("lang", "en");
-    keep("theme", "auto");
-    keep("keys", "on");
+/// Resets the language, the theme, the keyboard shortcuts and the address, which all tests share.
+pub fn reset_settings() {
+    set_stored("lang", "en");
+    set_stored("theme", "auto");
+    set_stored("keys", "on");
     let location = document().location().expect("a location");
     location.set_hash("#/").expect("a hash");
 }

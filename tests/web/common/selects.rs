@@ -1,4 +1,4 @@
-//! Lists to choose from, as readers choose.
+//! Chooses an option of a `<select>`, as a user does.
 
 use super::forms::fire;
 use wasm_bindgen::JsCast;

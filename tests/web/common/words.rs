@@ -11,8 +11,8 @@ use std::sync::Mutex;
 pub fn of(lesson: &str, lang: Lang) -> &'static [Section] {
     static RENDERED: Mutex<BTreeMap<(String, &str), &[Section]>> = Mutex::new(BTreeMap::new());
     let mut all = RENDERED.lock().expect("a page has one thread");
-    let of = all.entry((lesson.to_owned(), lang.tag()));
-    of.or_insert_with(|| rendered(lesson, lang.tag()))
+    let entry = all.entry((lesson.to_owned(), lang.tag()));
+    entry.or_insert_with(|| rendered(lesson, lang.tag()))
 }
 
 fn rendered(lesson: &str, tag: &str) -> &'static [Section] {

@@ -117,18 +117,18 @@ fn download_driver(tree: &Tree, chrome: &Path) -> Result<(), String> {
     fs::write(&note, path).map_err(|error| io_error(&note, &error))
 }
 
-/// Node, which is told where the browsers are.
+/// A `node` command with the browsers' paths in its environment.
 pub fn node(tree: &Tree) -> Command {
     let mut node = tree.command("node");
-    tell(tree, &mut node);
+    set_paths(tree, &mut node);
     if let (None, Some(shell)) = (env::var_os(CHROME.variable), tree.which(SHELL)) {
         node.env(CHROME.variable, shell);
     }
     node
 }
 
-/// Tells a command where the browsers and the driver are.
-pub fn tell(tree: &Tree, command: &mut Command) {
+/// Puts the paths of the browsers and the driver into a command's environment.
+pub fn set_paths(tree: &Tree, command: &mut Command) {
     command.envs(fs::read_to_string(tree.among_tools(DOWNLOADED_DRIVER)).map(|path| (DRIVER.variable, path)));
     for program in [&CHROME, &DRIVER, &FIREFOX] {
         command.envs(find(tree, program).map(|path| (program.variable, path)));
@@ -141,14 +141,14 @@ fn find(tree: &Tree, program: &Program) -> Option<PathBuf> {
     // browser than the one that was asked for.
     variable(program.variable).or_else(|| {
         let on_path = program.commands.iter().filter_map(|name| tree.which(name));
-        let installed = places(program, consts::OS, variable).into_iter();
+        let installed = install_paths(program, consts::OS, variable).into_iter();
         let found = on_path.chain(installed.filter(|path| path.is_file()));
         found.min_by_key(|path| is_snap(path))
     })
 }
 
 /// Where a system's installers put a program, given that system's variables.
-fn places(program: &Program, os: &str, variable: impl Fn(&str) -> Option<PathBuf>) -> Vec<PathBuf> {
+fn install_paths(program: &Program, os: &str, variable: impl Fn(&str) -> Option<PathBuf>) -> Vec<PathBuf> {
     let (folders, files) = match os {
         "macos" => {
             let own = variable("HOME").map(|home| home.join("Applications"));
@@ -176,7 +176,7 @@ fn starts_a_snap(path: &Path, script: &str) -> bool {
     path.starts_with("/snap") || script.contains("/snap/bin/")
 }
 
-/// Without one, the pictures that the build takes of the Chinese pages would show boxes.
+/// Installs a Chinese font if there is none. Without it, screenshots of the Chinese pages would show boxes.
 pub fn chinese_font(tree: &Tree) -> Result<(), String> {
     let fonts = run::ask(tree.command("fc-list").args([":lang=zh", "family"]));
     if fonts.is_some_and(|fonts| !fonts.trim().is_empty()) || apt::distribution(tree) == Distribution::Other {
@@ -186,7 +186,7 @@ pub fn chinese_font(tree: &Tree) -> Result<(), String> {
     apt::install(tree, "A Chinese font", why, &["fonts-wqy-microhei"])
 }
 
-/// The stage is laid out for the widths of Arial, which this font has.
+/// Installs Liberation Sans if it is missing. It has Arial's widths, which the stage's layout assumes.
 pub fn stage_font(tree: &Tree) -> Result<(), String> {
     let fonts = run::ask(tree.command("fc-list").args(["Liberation Sans", "family"]));
     if fonts.is_some_and(|fonts| !fonts.trim().is_empty()) || apt::distribution(tree) == Distribution::Other {
@@ -230,7 +230,7 @@ mod tests {
         };
         let check = |program, os, expect: &[&str]| {
             let expect: Vec<PathBuf> = expect.iter().map(PathBuf::from).collect();
-            assert_eq!(places(program, os, variable), expect);
+            assert_eq!(install_paths(program, os, variable), expect);
         };
         let firefox = "Applications/Firefox.app/Contents/MacOS/firefox";
         check(&FIREFOX, "macos", &[&format!("/{firefox}"), &format!("/me/{firefox}")]);

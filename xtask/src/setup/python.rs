@@ -11,12 +11,12 @@ use crate::run;
 use crate::tree::Tree;
 
 const REQUIREMENTS: &str = "xtask/lint/requirements.txt";
-/// Is in the environment once it is complete.
+/// A marker file, written once the installation is complete.
 const STAMP: &str = "installed";
 /// Fails in a Python that is too old for mypy to check the workshop's code, and in Debian's without `python3-venv`.
-const WILL_DO: &str = "import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 11))";
+const VERSION_CHECK: &str = "import ensurepip, sys, venv; sys.exit(sys.version_info < (3, 11))";
 
-/// Installs them, unless they are there.
+/// Installs ruff and mypy if they are missing.
 pub fn ready(tree: &Tree) -> Result<(), String> {
     let folder = folder(tree)?;
     // An environment stops working when the Python that made it is removed.
@@ -24,7 +24,7 @@ pub fn ready(tree: &Tree) -> Result<(), String> {
         run::say("ruff and mypy are there.");
         return Ok(());
     }
-    let mut python = tree.command(of_system(tree)?);
+    let mut python = tree.command(system_python(tree)?);
     let why = format!("they lint the workshop's Python; pip puts them into {} (seconds)", folder.display());
     run::announce("ruff and mypy", &why);
     run::stream(python.args(["-m", "venv", "--clear"]).arg(&folder))?;
@@ -43,16 +43,16 @@ pub fn module(tree: &Tree, name: &str) -> Result<Command, String> {
     Ok(command)
 }
 
-/// Checkouts that pin other versions have other folders.
+/// The virtual environment's folder. Its name has a hash of the pinned versions, so that checkouts do not conflict.
 fn folder(tree: &Tree) -> Result<PathBuf, String> {
     let pins = hashed(&tree.read(REQUIREMENTS)?);
     Ok(tree.among_tools(&format!("python-lints-{pins}")))
 }
 
 /// The name of a Python that can make the environment.
-fn of_system(tree: &Tree) -> Result<&'static str, String> {
-    let will_do = |name: &&str| run::ask(tree.command(name).args(["-c", WILL_DO])).is_some();
-    let found = || ["python3", "python", "py"].into_iter().find(will_do);
+fn system_python(tree: &Tree) -> Result<&'static str, String> {
+    let is_suitable = |name: &&str| run::ask(tree.command(name).args(["-c", VERSION_CHECK])).is_some();
+    let found = || ["python3", "python", "py"].into_iter().find(is_suitable);
     if found().is_none() && apt::distribution(tree) != Distribution::Other {
         apt::install(tree, "Python", "it installs ruff and mypy", &["python3-venv"])?;
     }

@@ -1,8 +1,8 @@
-//! The standard library of the site: compiled from its sources for size, with panics that trap without a message. That
-//! takes 6 % off the first load. The development build keeps the messages, and a run replays there from its link.
+//! Builds Rust's standard library for the site from source, optimised for size and without panic messages. That takes 6
+//! % off the first download. To see a panic's message, open the run's link in the development build.
 //!
-//! These options are unstable. A compiler that lacks or refuses them, or lacks the sources, builds the same site, only
-//! larger, and has budgets of its own.
+//! The options for this are unstable. If the compiler refuses them or lacks the sources, the site uses the ordinary
+//! library, and gets larger size budgets.
 
 use std::path::Path;
 
@@ -12,7 +12,7 @@ use crate::tree::Tree;
 /// The variable that lets a stable compiler take the options.
 pub const ALLOWED: &str = "RUSTC_BOOTSTRAP";
 pub const FOR_CARGO: [&str; 2] = ["-Zbuild-std=std,panic_abort", "-Zbuild-std-features=optimize_for_size"];
-/// Rust 1.92 is the first to know them.
+/// These options need Rust 1.92 or later.
 pub const FOR_RUSTC: [&str; 2] = ["-Zunstable-options", "-Cpanic=immediate-abort"];
 
 /// Has rustup install the sources, if the compiler can use them.
@@ -33,7 +33,8 @@ pub fn ready(tree: &Tree) {
     });
 }
 
-/// Whether the site gets it. `probe` compiles a tiny crate with the options, so that its failure is theirs and not the page's.
+/// Whether the site is built with the small library. `probe` compiles a tiny crate with the unstable options, so that
+/// an error in the page's code is not mistaken for their refusal.
 pub fn is_used(tree: &Tree, probe: impl FnOnce() -> Result<(), String>) -> bool {
     can_be_built(tree) && is_accepted(probe())
 }
@@ -43,7 +44,7 @@ fn is_accepted(probed: Result<(), String>) -> bool {
     probed.inspect_err(|_| run::say(ordinary)).is_ok()
 }
 
-/// Whether this machine can build it.
+/// Whether this machine can build the small library.
 fn can_be_built(tree: &Tree) -> bool {
     knows_options(tree) && has_sources(tree)
 }

@@ -20,17 +20,17 @@ const QUICK_BUILD: [(&str, &str); 4] = [
 ];
 
 /// A way to get a tool.
-enum Way<'a> {
+enum Method<'a> {
     Release(&'a Release),
     Conda(&'a str),
     Source(&'a Source),
 }
 
 /// The ways that a machine may try, the quickest first.
-fn ways<'a>(tool: &'a Tool, host: (&str, &str), has_micromamba: bool) -> Vec<Way<'a>> {
-    let release = tool.release(host).map(Way::Release);
-    let conda = tool.conda.filter(|_| has_micromamba).map(Way::Conda);
-    let source = tool.source.as_ref().map(Way::Source);
+fn methods<'a>(tool: &'a Tool, host: (&str, &str), has_micromamba: bool) -> Vec<Method<'a>> {
+    let release = tool.release(host).map(Method::Release);
+    let conda = tool.conda.filter(|_| has_micromamba).map(Method::Conda);
+    let source = tool.source.as_ref().map(Method::Source);
     [release, conda, source].into_iter().flatten().collect()
 }
 
@@ -45,12 +45,12 @@ pub fn ready(tree: &Tree, tool: &Tool) -> Result<(), String> {
     let why = format!("{}; it goes to {}", tool.why, folder.display());
     run::announce(&format!("{name} {version}"), &why);
     let has_micromamba = tree.which("micromamba").is_some();
-    for way in ways(tool, (consts::OS, consts::ARCH), has_micromamba) {
+    for method in methods(tool, (consts::OS, consts::ARCH), has_micromamba) {
         clear(&folder)?;
-        let tried = match way {
-            Way::Release(release) => download::unpack(tree, release, &folder),
-            Way::Conda(package) => from_conda(tree, package, &folder),
-            Way::Source(source) => from_source(tree, source, version, &folder),
+        let tried = match method {
+            Method::Release(release) => download::unpack(tree, release, &folder),
+            Method::Conda(package) => from_conda(tree, package, &folder),
+            Method::Source(source) => from_source(tree, source, version, &folder),
         };
         match tried {
             Ok(()) if is_there(tree, tool) => return Ok(()),
@@ -78,14 +78,14 @@ pub fn is_there(tree: &Tree, tool: &Tool) -> bool {
     let mut programs = tool.programs.iter();
     programs.all(|program| tree.which(program).is_some())
         && match tool.accepts {
-            Accepts::AtLeast(oldest) => version().is_some_and(|it| numbers(&it) >= numbers(oldest)),
-            Accepts::Same => version().is_some_and(|it| numbers(&it) == numbers(tool.version)),
+            Accepts::AtLeast(oldest) => version().is_some_and(|it| parse_version(&it) >= parse_version(oldest)),
+            Accepts::Same => version().is_some_and(|it| parse_version(&it) == parse_version(tool.version)),
             Accepts::Own => tree.which(tool.programs[0]).is_some_and(|path| is_own(&path)),
         }
 }
 
 /// The version in the output of `--version`: `trunk 0.21.14`, `wasm-bindgen 0.2.1 (1a2b3c)` or `v20.11.0`.
-fn numbers(text: &str) -> Vec<u32> {
+fn parse_version(text: &str) -> Vec<u32> {
     let version = text.trim_start_matches(|letter: char| !letter.is_ascii_digit());
     let parts = version.trim_end().split(['.', '-', '+', ' ']).take(3);
     parts.map_while(|part| part.parse().ok()).collect()
@@ -116,7 +116,8 @@ fn from_source(tree: &Tree, source: &Source, version: &str, folder: &Path) -> Re
     run::stream(cargo.args(source.arguments).arg("--root").arg(folder))
 }
 
-/// Makes plain `trunk serve` work for a user who has no trunk, with a link beside cargo. One that is there stays.
+/// Links the project's trunk into cargo's `bin` folder, so that plain `trunk serve` works. A user's own trunk is left
+/// alone.
 pub fn offer_trunk(tree: &Tree) {
     let own = tree.which("trunk");
     let Some(own) = own.filter(|path| path.starts_with(tree.folder_of(&TRUNK))) else {
@@ -124,13 +125,13 @@ pub fn offer_trunk(tree: &Tree) {
     };
     let (Some(folder), None) = (cargo_bin(), tree.users("trunk")) else {
         let users = tree.users("trunk").and_then(|path| run::ask(Command::new(path).arg("--version")));
-        if users.is_some_and(|it| numbers(&it) < numbers(TRUNK.version)) {
+        if users.is_some_and(|it| parse_version(&it) < parse_version(TRUNK.version)) {
             run::say(&format!("Your own trunk is older. If plain `trunk serve` fails, run {}.", own.display()));
         }
         return;
     };
     let link = folder.join(format!("trunk{}", consts::EXE_SUFFIX));
-    // Only a link to a folder that is gone can be in the way.
+    // No trunk was found, so any file of this name is a dangling link.
     let _ = fs::remove_file(&link);
     // conda-forge's program finds its libraries from where it lies, so a copy will not do there.
     #[cfg(unix)]
@@ -151,13 +152,13 @@ mod tests {
     #[test]
     fn ready_made_comes_first_and_the_source_last() {
         let check = |tool, host, has_micromamba, expect: &[&str]| {
-            let name = |way: &Way| match way {
-                Way::Release(_) => "release",
-                Way::Conda(_) => "conda",
-                Way::Source(_) => "source",
+            let name = |method: &Method| match method {
+                Method::Release(_) => "release",
+                Method::Conda(_) => "conda",
+                Method::Source(_) => "source",
             };
-            let ways = ways(tool, host, has_micromamba);
-            assert_eq!(ways.iter().map(name).collect::<Vec<_>>(), expect);
+            let methods = methods(tool, host, has_micromamba);
+            assert_eq!(methods.iter().map(name).collect::<Vec<_>>(), expect);
         };
         check(&TRUNK, ("linux", "x86_64"), true, &["release", "conda", "source"]);
         check(&TRUNK, ("macos", "aarch64"), false, &["release", "source"]);
@@ -169,10 +170,10 @@ mod tests {
 
     #[test]
     fn versions_are_read_and_compared_by_number() {
-        assert_eq!(numbers("wasm-bindgen 0.2.130 (1a2b3c4)\r\n"), [0, 2, 130]);
-        assert!(numbers("trunk 0.22.0-rc.1\n") >= numbers("0.21.14"));
-        assert!(numbers("trunk 0.21.9\n") < numbers("0.21.14"));
-        assert!(numbers("unknown") < numbers("0.21.14"));
+        assert_eq!(parse_version("wasm-bindgen 0.2.130 (1a2b3c4)\r\n"), [0, 2, 130]);
+        assert!(parse_version("trunk 0.22.0-rc.1\n") >= parse_version("0.21.14"));
+        assert!(parse_version("trunk 0.21.9\n") < parse_version("0.21.14"));
+        assert!(parse_version("unknown") < parse_version("0.21.14"));
     }
 
     #[test]
@@ -180,7 +181,7 @@ mod tests {
         let Accepts::AtLeast(oldest) = NODE.accepts else {
             panic!("a newer Node will do");
         };
-        let will_do = |version| numbers(version) >= numbers(oldest);
+        let will_do = |version| parse_version(version) >= parse_version(oldest);
         assert_eq!(["v18.20.4\n", "v20.10.0\n", "v20.11.0\n"].map(will_do), [false, false, true]);
     }
 }

@@ -7,18 +7,18 @@ use std::time::Instant;
 use std::{env, thread};
 
 use super::counts;
-use super::named::Named;
+use super::named::TestNames;
 use super::report::{ONLY_WARNINGS, StageResult, WARNED};
 use crate::args::Depth;
 use crate::run::{self, Heartbeat};
 
 /// A lane of stages. Their output is held back, so that it does not mix with other output.
-pub struct Beside {
+pub struct Background {
     results: Receiver<(String, StageResult)>,
     thread: thread::JoinHandle<()>,
 }
 
-impl Beside {
+impl Background {
     /// Starts the first of these stages.
     pub fn start(stages: Vec<&'static str>, depth: Depth) -> Result<Self, String> {
         let program = env::current_exe().map_err(|error| format!("cannot find xtask: {error}"))?;
@@ -45,7 +45,7 @@ impl Beside {
             return Err("it was never started".to_owned()).into();
         };
         let lines = output.lines();
-        lines.filter(|line| counts::of_closing_line(line).is_none()).for_each(run::tell);
+        lines.filter(|line| counts::parse_closing_line(line).is_none()).for_each(run::tell);
         outcome
     }
 
@@ -81,9 +81,9 @@ fn captured(program: &Path, stage: &str, depth: Depth) -> (String, StageResult) 
 }
 
 fn outcome_of(output: &str, success: bool) -> StageResult {
-    let counts = output.lines().rev().find_map(counts::of_closing_line);
+    let counts = output.lines().rev().find_map(counts::parse_closing_line);
     let has_passed = success && counts.is_some_and(|counts| counts.failed == 0);
-    let mut named = Named::default();
+    let mut named = TestNames::default();
     output.lines().for_each(|line| named.read(line));
     StageResult {
         slowest: Vec::new(),

@@ -15,10 +15,10 @@ use crate::{bundle, hook, run};
 
 const RUNNER: &str = "wasm-bindgen-test-runner";
 
-/// The tests of wasm-bindgen-test.
+/// Runs the component tests in `tests/web`, with wasm-bindgen-test.
 pub fn components(tree: &Tree, depth: Depth) -> StageResult {
-    // A brief run shares trunk's build, and a full one that of the lints.
-    tally::of(in_browser(tree, depth != Depth::Brief).args(["--", "--skip", "bench::"])).without_skips(depth)
+    // To reuse a build, a brief run compiles as trunk does, and a full run with clippy, as the lints do.
+    tally::run_stage(in_browser(tree, depth != Depth::Brief).args(["--", "--skip", "bench::"])).without_skips(depth)
 }
 
 /// Runs the benchmarks of the browser, built as the site is; they print their numbers.
@@ -34,7 +34,7 @@ pub fn in_browser(tree: &Tree, has_clippy: bool) -> Command {
     cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", RUNNER);
     prepare_runner(tree, &mut cargo);
     cargo.args(["test", "--package", "netsplit", "--target", TARGET, "--test", "web"]);
-    // Nobody opens the page of clippy's build, and its tests are over sooner than it could be optimised.
+    // Clippy's build is only used for these tests, and optimising it would take longer than they run.
     cargo.args(if has_clippy { ["--config", "profile.dev.opt-level=0"] } else { hook::PAGE_PROFILE });
     cargo
 }
@@ -51,7 +51,7 @@ pub fn run_wasm(tree: &Tree, arguments: &[String]) -> Result<(), String> {
     run::stream(runner.args(arguments))
 }
 
-/// Cargo's test programs lie in `deps`, unlike the examples of the docs. wasm-bindgen-test exports each of its tests.
+/// Whether `program` is a test binary (in `deps`, unlike a doctest) that exports no wasm-bindgen test.
 fn has_only_native_tests(program: &Path) -> bool {
     const EXPORTED_TEST: &[u8] = b"__wbgt_";
     program.parent().is_some_and(|folder| folder.ends_with("deps"))
@@ -59,8 +59,8 @@ fn has_only_native_tests(program: &Path) -> bool {
 }
 
 fn prepare_runner(tree: &Tree, command: &mut Command) {
-    browser::tell(tree, command);
-    // In seconds. The runner's own, 20 and 5, are short for a machine that compiles on the side.
+    browser::set_paths(tree, command);
+    // In seconds. The defaults, 20 and 5, are too short while the machine is also compiling.
     command.env("WASM_BINDGEN_TEST_TIMEOUT", "900");
     command.env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "60");
 }
@@ -69,7 +69,7 @@ fn prepare_runner(tree: &Tree, command: &mut Command) {
 pub fn end_to_end(tree: &Tree, depth: Depth) -> StageResult {
     match depth {
         Depth::Brief => on_trunks_build(tree, &tree.compiled("xtask/tested")),
-        // Set-up and the earlier stages have provided all that these tests can lack.
+        // Everything that these tests need is installed by now, so none should be skipped.
         Depth::Full | Depth::Strict => on_dist(tree, "tests/e2e/run.mjs").without_skips(depth),
     }
 }
@@ -78,7 +78,7 @@ pub fn end_to_end(tree: &Tree, depth: Depth) -> StageResult {
 pub fn sweep(tree: &Tree) -> Result<(), String> {
     let more = [Need::Lints, Need::Shell, Need::Firefox];
     setup::ready(tree, &[setup::TO_BUILD, &more].concat())?;
-    // This makes the command line, which lists the lessons, as the tests have it already.
+    // The sweep needs the `netsplit` binary to list the lessons. Building it this way reuses the tests' build.
     run::stream(native::cargo_test(tree).arg("--no-run"))?;
     bundle::build(tree, None)?;
     let mut node = node(tree, &tree.path("dist"));
@@ -99,13 +99,13 @@ fn on_trunks_build(tree: &Tree, dist: &Path) -> StageResult {
     let mut trunk = tree.without_clippy("trunk");
     let made = fs::create_dir_all(dist).map_err(|error| io_error(dist, &error));
     let built = made.and_then(|()| run::stream(trunk.args(["build", "--dist"]).arg(dist)));
-    StageResult::from(built).and_then(|| tally::of(node(tree, dist).args(["tests/e2e/run.mjs", "--brief"])))
+    StageResult::from(built).and_then(|| tally::run_stage(node(tree, dist).args(["tests/e2e/run.mjs", "--brief"])))
 }
 
 fn on_dist(tree: &Tree, script: &str) -> StageResult {
     let dist = tree.path("dist");
     match dist.join("raft").is_dir() {
-        true => tally::of(node(tree, &dist).arg(script)),
+        true => tally::run_stage(node(tree, &dist).arg(script)),
         false => Err("there is no built site in dist/: run `cargo xtask build` first".to_owned()).into(),
     }
 }

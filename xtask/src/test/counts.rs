@@ -6,11 +6,11 @@ use std::ops::AddAssign;
 /// How tests ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Held.
+    /// The tests that passed.
     pub passed: u64,
-    /// Did not.
+    /// The tests that failed.
     pub failed: u64,
-    /// Lacked their data or their browser.
+    /// The tests that did not run, because their data or their browser is missing.
     pub skipped: u64,
 }
 
@@ -34,7 +34,7 @@ impl fmt::Display for Counts {
 }
 
 /// Reads the `test result:` line of a test binary, native or in the browser.
-pub fn of_cargo(line: &str) -> Option<Counts> {
+pub fn parse_cargo_result(line: &str) -> Option<Counts> {
     let result = line.trim().strip_prefix("test result: ")?;
     Some(Counts {
         passed: number_before(result, " passed")?,
@@ -44,7 +44,7 @@ pub fn of_cargo(line: &str) -> Option<Counts> {
 }
 
 /// Reads the line `N passed, N failed` of the end-to-end tests, or of this program.
-pub fn of_closing_line(line: &str) -> Option<Counts> {
+pub fn parse_closing_line(line: &str) -> Option<Counts> {
     let (passed, rest) = line.trim().split_once(" passed, ")?;
     Some(Counts {
         passed: passed.parse().ok()?,
@@ -65,20 +65,20 @@ mod tests {
     #[test]
     fn an_ignored_test_is_not_counted_as_passed() {
         let line = "test result: FAILED. 3 passed; 1 failed; 2 ignored; 0 filtered out; finished in 0.12s";
-        let counts = of_cargo(line).expect("it is a result");
+        let counts = parse_cargo_result(line).expect("it is a result");
         assert_eq!(counts.to_string(), "3 passed, 1 failed, 2 skipped");
     }
 
     #[test]
     fn other_lines_count_nothing() {
-        assert_eq!(of_cargo("error: could not compile `netsplit`"), None);
-        assert_eq!(of_closing_line("Error: no browser"), None);
+        assert_eq!(parse_cargo_result("error: could not compile `netsplit`"), None);
+        assert_eq!(parse_closing_line("Error: no browser"), None);
     }
 
     #[test]
     fn the_closing_line_is_read_back_as_it_was_written() {
         for line in ["120 passed, 3 failed", "4 passed, 0 failed, 2 skipped"] {
-            assert_eq!(of_closing_line(line).expect(line).to_string(), line);
+            assert_eq!(parse_closing_line(line).expect(line).to_string(), line);
         }
     }
 }

@@ -10,12 +10,12 @@ use crate::site;
 use crate::tree::Tree;
 
 pub fn format(tree: &Tree, _: Depth) -> StageResult {
-    let Some(words) = setup::rustfmt(tree) else {
+    let Some(arguments) = setup::rustfmt(tree) else {
         return Err("rustfmt is missing".to_owned()).into();
     };
-    let done = run::stream(tree.command("cargo").args(words).args(["--all", "--check"]));
-    let mend = |problem| format!("{problem}; `cargo {} --all` mends it", words.join(" "));
-    done.map_err(mend).into()
+    let done = run::stream(tree.command("cargo").args(arguments).args(["--all", "--check"]));
+    let with_advice = |problem| format!("{problem}; `cargo {} --all` mends it", arguments.join(" "));
+    done.map_err(with_advice).into()
 }
 
 /// A command whose cargo compiles the project's crates with clippy, which is the compiler with more warnings. Tests and
@@ -28,22 +28,24 @@ pub fn with_clippy(tree: &Tree, program: &str) -> Command {
 
 /// Compiles the native tests, and in full the benchmarks and the rewriter too.
 pub fn native(tree: &Tree, depth: Depth) -> StageResult {
-    let of = |targets: &[&str]| warnings(native::cargo_test(tree).arg("--no-run").args(targets), depth);
+    let lint_targets = |targets: &[&str]| check_warnings(native::cargo_test(tree).arg("--no-run").args(targets), depth);
     if depth == Depth::Brief {
-        return of(&[]);
+        return lint_targets(&[]);
     }
-    // Alone, as set-up built it: in the workspace its dependencies get other features, and would be compiled again.
+    // `netsplit-rewrite` is built alone, as set-up built it. With the workspace, its dependencies would get other
+    // features and be compiled again.
     let mut rewriter = with_clippy(tree, "cargo");
     rewriter.args(["build", "--package", "netsplit-rewrite"]);
-    of(&[]).and_then(|| of(&["--bench", "*"])).and_then(|| warnings(&mut rewriter, depth))
+    lint_targets(&[]).and_then(|| lint_targets(&["--bench", "*"])).and_then(|| check_warnings(&mut rewriter, depth))
 }
 
-/// Lints the page and its tests, in the build that those tests run. Only the kit has lines for the split page alone. What
-/// splitting leaves unused in other crates, the build reports.
+/// Lints the page and its tests for wasm. The kit is linted again with the feature `split`, since only it has code for
+/// that feature alone.
 pub fn wasm(tree: &Tree, depth: Depth) -> StageResult {
     let mut split = tree.command("cargo");
     split.args(["clippy", "--target", TARGET, "--no-deps", "--features", "split", "--package", "netsplit-kit"]);
-    warnings(browser::in_browser(tree, true).arg("--no-run"), depth).and_then(|| warnings(&mut split, depth))
+    check_warnings(browser::in_browser(tree, true).arg("--no-run"), depth)
+        .and_then(|| check_warnings(&mut split, depth))
 }
 
 /// ESLint and `tsc --checkJs`. Their versions are pinned, so what they find always fails.
@@ -67,13 +69,13 @@ pub fn python(tree: &Tree, _: Depth) -> StageResult {
     lint().into()
 }
 
-/// Solutions are tests, and written as students write: without types.
+/// Whether mypy checks a file. The solutions under `tests/` have no type annotations, like students' code.
 fn is_python_source(file: &str) -> bool {
     (file.ends_with(".py") || file.ends_with(".pyi")) && !file.contains("/tests/")
 }
 
 /// Runs cargo, which repeats the warnings of what it has compiled before.
-fn warnings(cargo: &mut Command, depth: Depth) -> StageResult {
+fn check_warnings(cargo: &mut Command, depth: Depth) -> StageResult {
     match run::compile(cargo) {
         Ok(true) => StageResult::warned("clippy has warnings", depth == Depth::Strict),
         done => done.map(drop).into(),

@@ -1,4 +1,4 @@
-//! `test`: which stages there are, what each needs, and which run beside each other.
+//! `cargo xtask test`: its stages, the tools that each needs, and which stages run in parallel.
 
 mod beside;
 mod browser;
@@ -16,19 +16,18 @@ use crate::args::{Depth, Stages};
 use crate::setup::{self, Need};
 use crate::tree::Tree;
 use crate::{bundle, run};
-use beside::Beside;
+use beside::Background;
 pub use browser::{bench, run_wasm, sweep as sweep_pages};
 pub use native::sweep;
 use report::{Report, StageResult};
 
-/// Stages of one lane run one after the other, and lanes side by side. Cargo lets them take turns at compiling, and they run
-/// their tests meanwhile.
+/// A queue of stages. Lanes run in parallel: cargo's lock lets only one compile, while the others run tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Lane {
     /// Its output is shown as it comes.
     Front,
     /// In the background, by its number. The output is shown when the stage's turn comes.
-    Beside(usize),
+    Background(usize),
 }
 
 /// One step of the run.
@@ -36,7 +35,7 @@ enum Lane {
 struct Stage {
     name: &'static str,
     lane: Lane,
-    /// What it needs in full, and in brief. `None`: a brief run leaves it out.
+    /// The tools for a full run, and those for a brief run. The latter is `None` if a brief run skips this stage.
     needs: (&'static [Need], Option<&'static [Need]>),
     run: fn(&Tree, Depth) -> StageResult,
 }
@@ -70,15 +69,25 @@ const STAGES: [Stage; 10] = {
         Stage { name: TESTS, lane: Lane::Front, needs: always(&[Lints, Workshop]), run: native::tests },
         Stage {
             name: IN_BROWSER,
-            lane: Lane::Beside(2),
+            lane: Lane::Background(2),
             needs: always(&[Wasm, Chrome, Driver, Bindgen]),
             run: browser::components,
         },
-        Stage { name: "lints for wasm", lane: Lane::Beside(2), needs: (&[Wasm, Lints], None), run: lints::wasm },
-        Stage { name: "lints for JavaScript", lane: Lane::Beside(0), needs: always(&[Npm]), run: lints::javascript },
-        Stage { name: "lints for Python", lane: Lane::Beside(0), needs: always(&[PythonLints]), run: lints::python },
-        Stage { name: "build", lane: Lane::Beside(1), needs: (setup::TO_BUILD, None), run: build },
-        Stage { name: "WebKit", lane: Lane::Beside(1), needs: (&[Npm, WebKit], None), run: browser::webkit },
+        Stage { name: "lints for wasm", lane: Lane::Background(2), needs: (&[Wasm, Lints], None), run: lints::wasm },
+        Stage {
+            name: "lints for JavaScript",
+            lane: Lane::Background(0),
+            needs: always(&[Npm]),
+            run: lints::javascript,
+        },
+        Stage {
+            name: "lints for Python",
+            lane: Lane::Background(0),
+            needs: always(&[PythonLints]),
+            run: lints::python,
+        },
+        Stage { name: "build", lane: Lane::Background(1), needs: (setup::TO_BUILD, None), run: build },
+        Stage { name: "WebKit", lane: Lane::Background(1), needs: (&[Npm, WebKit], None), run: browser::webkit },
         Stage {
             name: END_TO_END,
             lane: Lane::Front,
@@ -90,7 +99,7 @@ const STAGES: [Stage; 10] = {
 
 impl Stage {
     /// The stages whose work it needs. Those that open the site need its build.
-    fn after(&self) -> &'static [&'static str] {
+    fn prerequisites(&self) -> &'static [&'static str] {
         match self.name {
             END_TO_END | "WebKit" => &[SET_UP, "build"],
             _ => &[SET_UP],
@@ -112,15 +121,15 @@ pub fn needs() -> Vec<Need> {
 }
 
 fn needs_of(stages: &[Stage], depth: Depth) -> Vec<Need> {
-    let of = |stage: &Stage| stage.needs(depth).unwrap_or(stage.needs.0);
-    stages.iter().flat_map(of).copied().collect()
+    let stage_needs = |stage: &Stage| stage.needs(depth).unwrap_or(stage.needs.0);
+    stages.iter().flat_map(stage_needs).copied().collect()
 }
 
 /// Runs the stages, reports how long each took, and ends with the single line `N passed, N failed`.
 /// The error is empty because everything has already been reported.
 pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
-    let planned = chosen(wanted, depth)?;
-    let (mut report, mut lacking, mut compiler) = (Report::new(depth), Vec::new(), None);
+    let planned = select_stages(wanted, depth)?;
+    let (mut report, mut missing_tools, mut compiler) = (Report::new(depth), Vec::new(), None);
     let begun = Instant::now();
     report.stage(SET_UP, &[], || {
         let needs = needs_of(&planned, depth);
@@ -132,29 +141,29 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
         if planned.len() == 1 {
             return setup::ready(tree, &needs).into();
         }
-        lacking = setup::ready_as_possible(tree, &needs);
+        missing_tools = setup::ready_as_possible(tree, &needs);
         StageResult::default()
     });
-    let stages = provided(&planned, depth, &lacking, &mut report);
+    let stages = runnable(&planned, depth, &missing_tools, &mut report);
     let is_set_up = !report.has_failed();
-    let start = |lane, goes_on: bool| {
-        let of_lane = stages.iter().filter(|stage| stage.lane == Lane::Beside(lane));
-        let names = of_lane.filter(|_| stages.len() > 1 && is_set_up && goes_on);
-        Beside::start(names.map(|stage| stage.name).collect(), depth)
+    let start = |lane, should_run: bool| {
+        let in_lane = stages.iter().filter(|stage| stage.lane == Lane::Background(lane));
+        let names = in_lane.filter(|_| stages.len() > 1 && is_set_up && should_run);
+        Background::start(names.map(|stage| stage.name).collect(), depth)
     };
     let mut lanes = vec![start(0, true)?, start(1, true)?];
     for stage in &stages {
-        // This lane holds cargo's lock for minutes. The native tests must be compiled by then, to run meanwhile.
+        // Lane 2 starts only after the lints have compiled the native tests, because it holds cargo's lock for minutes.
         if lanes.len() == 2 && !["format", "lints"].contains(&stage.name) {
             lanes.push(start(2, depth == Depth::Strict || !report.has_failed())?);
         }
-        report.stage(stage.name, stage.after(), || match stage.lane {
-            Lane::Beside(lane) if stages.len() > 1 => lanes[lane].collect(),
+        report.stage(stage.name, stage.prerequisites(), || match stage.lane {
+            Lane::Background(lane) if stages.len() > 1 => lanes[lane].collect(),
             _ => (stage.run)(tree, depth),
         });
     }
-    Beside::stop(lanes);
-    // It has ended long ago, unless set-up failed.
+    Background::stop(lanes);
+    // The background compilation has already ended, unless set-up failed.
     let _ = compiler.map(JoinHandle::join);
     let mut left_out = left_out(&planned, depth);
     left_out.extend((*wanted == Stages::Core).then(|| native::BEYOND_CORE.to_owned()));
@@ -166,11 +175,11 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
 }
 
 /// The stages whose tools are all there. The others are reported as left out. Without the native tests, the run fails.
-fn provided(stages: &[Stage], depth: Depth, lacking: &[(Need, String)], report: &mut Report) -> Vec<Stage> {
-    let mut provided = stages.to_vec();
-    provided.retain(|stage| {
+fn runnable(stages: &[Stage], depth: Depth, missing_tools: &[(Need, String)], report: &mut Report) -> Vec<Stage> {
+    let mut runnable = stages.to_vec();
+    runnable.retain(|stage| {
         let needs = needs_of(&[*stage], depth);
-        let why: Vec<&str> = lacking.iter().filter(|it| needs.contains(&it.0)).map(|it| &*it.1).collect();
+        let why: Vec<&str> = missing_tools.iter().filter(|it| needs.contains(&it.0)).map(|it| &*it.1).collect();
         if !why.is_empty() && stage.name == TESTS {
             report.stage(TESTS, &[], || Err(format!("the native tests cannot run: {}", why.join("; "))).into());
         } else if !why.is_empty() {
@@ -178,10 +187,10 @@ fn provided(stages: &[Stage], depth: Depth, lacking: &[(Need, String)], report: 
         }
         why.is_empty()
     });
-    provided
+    runnable
 }
 
-fn chosen(wanted: &Stages, depth: Depth) -> Result<Vec<Stage>, String> {
+fn select_stages(wanted: &Stages, depth: Depth) -> Result<Vec<Stage>, String> {
     let is_wanted = |stage: &Stage| match wanted {
         Stages::All => stage.needs(depth).is_some(),
         Stages::Core => [TESTS, IN_BROWSER].contains(&stage.name),
@@ -234,7 +243,7 @@ mod tests {
     use super::*;
 
     fn names(wanted: &Stages) -> Vec<&'static str> {
-        let stages = chosen(wanted, Depth::Full).expect("they are there");
+        let stages = select_stages(wanted, Depth::Full).expect("they are there");
         stages.iter().map(|stage| stage.name).collect()
     }
 
@@ -244,21 +253,22 @@ mod tests {
             assert_eq!(names(&Stages::Only(stage.name.to_owned())), [stage.name]);
         }
         assert_eq!(names(&Stages::Only("a new lesson".into())), ["tests"]);
-        let problem = chosen(&Stages::Only("endtoend".into()), Depth::Full).err().unwrap_or_default();
+        let problem = select_stages(&Stages::Only("endtoend".into()), Depth::Full).err().unwrap_or_default();
         assert!(problem.contains("`end to end`"), "{problem}");
     }
 
     #[test]
     fn the_fast_stages_need_neither_wasm_nor_a_browser() {
         assert_eq!(names(&Stages::Fast), FAST);
-        let stages = chosen(&Stages::Fast, Depth::Strict).expect("they are there");
+        let stages = select_stages(&Stages::Fast, Depth::Strict).expect("they are there");
         assert!(needs_of(&stages, Depth::Strict).iter().all(|need| [Need::Lints, Need::Workshop].contains(need)));
     }
 
     #[test]
     fn a_stage_without_its_tool_is_named_with_the_remedy_and_the_others_run() {
-        let (stages, mut report) = (chosen(&Stages::All, Depth::Brief).expect("they are there"), Report::default());
-        let run = provided(&stages, Depth::Brief, &[(Need::Driver, "install chromedriver".into())], &mut report);
+        let (stages, mut report) =
+            (select_stages(&Stages::All, Depth::Brief).expect("they are there"), Report::default());
+        let run = runnable(&stages, Depth::Brief, &[(Need::Driver, "install chromedriver".into())], &mut report);
         let summary = report.summary(Default::default(), &[]);
         assert_eq!(run.len(), stages.len() - 1);
         assert!(
@@ -272,8 +282,8 @@ mod tests {
     fn a_run_without_the_native_tests_fails_and_says_what_to_install() {
         for wanted in [Stages::All, Stages::Fast] {
             let mut report = Report::default();
-            let stages = chosen(&wanted, Depth::Brief).expect("they are there");
-            provided(&stages, Depth::Brief, &[(Need::Workshop, "Install curl".into())], &mut report);
+            let stages = select_stages(&wanted, Depth::Brief).expect("they are there");
+            runnable(&stages, Depth::Brief, &[(Need::Workshop, "Install curl".into())], &mut report);
             assert!(report.has_failed() && report.summary(Default::default(), &[]).contains("Install curl"));
         }
     }
@@ -281,13 +291,13 @@ mod tests {
     #[test]
     fn the_core_has_both_kinds_of_test_and_needs_no_python() {
         assert_eq!(names(&Stages::Core), [TESTS, IN_BROWSER]);
-        let needs = needs_of(&chosen(&Stages::Core, Depth::Brief).expect("they are there"), Depth::Brief);
+        let needs = needs_of(&select_stages(&Stages::Core, Depth::Brief).expect("they are there"), Depth::Brief);
         assert_eq!(needs, [Need::Lints, Need::Wasm, Need::Chrome, Need::Driver, Need::Bindgen]);
     }
 
     #[test]
     fn a_brief_run_names_what_it_leaves_out_and_all_leaves_out_nothing() {
-        let said = |depth| left_out(&chosen(&Stages::All, depth).expect("they are there"), depth).join("; ");
+        let said = |depth| left_out(&select_stages(&Stages::All, depth).expect("they are there"), depth).join("; ");
         assert_eq!(said(Depth::Strict), "");
         for part in ["the stages lints for wasm, build, WebKit", "benchmarks", "seeds", "end-to-end"] {
             assert!(said(Depth::Brief).contains(part), "{part}");

@@ -2,12 +2,12 @@
 
 /// The tests that failed, and those that passed only when they were run again.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Named {
+pub struct TestNames {
     pub failed: Vec<String>,
     pub flaky: Vec<String>,
 }
 
-impl Named {
+impl TestNames {
     /// Notes the test that a line of cargo, of wasm-bindgen's runner or of the end-to-end tests names.
     pub fn read(&mut self, line: &str) {
         let of_cargo = line
@@ -31,7 +31,7 @@ mod tests {
 
     #[test]
     fn the_failures_of_all_three_runners_are_named() {
-        let mut named = Named::default();
+        let mut named = TestNames::default();
         for line in [
             "test a::b ... FAILED <1.250s>",
             "test c ... FAIL",

@@ -19,9 +19,9 @@ use crate::tree::Tree;
 /// The variable that names the folder of the histories which `tests/it/cli_lin/known.rs` reads.
 const HISTORIES: &str = "NETSPLIT_HISTORIES";
 
-/// What makes a test binary tell the time of each test. That is unstable, and `RUSTC_BOOTSTRAP` allows it. Given to
-/// cargo, that variable would have dependencies compiled again, so the binaries are run from here.
-const TIMED: [&str; 2] = ["-Zunstable-options", "--report-time"];
+/// The flags that make a test binary print each test's duration. They need `RUSTC_BOOTSTRAP`, which would make cargo
+/// rebuild dependencies. So this module runs the binaries directly.
+const REPORT_TIME_FLAGS: [&str; 2] = ["-Zunstable-options", "--report-time"];
 
 /// Cargo's arguments that select packages.
 type Packages = &'static [&'static str];
@@ -43,10 +43,10 @@ pub const BEYOND_CORE: &str = "the native tests of the command line, the page, g
 
 /// `cargo test` for the whole workspace.
 pub fn cargo_test(tree: &Tree) -> Command {
-    cargo_test_of(tree, WORKSPACE)
+    cargo_test_for(tree, WORKSPACE)
 }
 
-fn cargo_test_of(tree: &Tree, packages: Packages) -> Command {
+fn cargo_test_for(tree: &Tree, packages: Packages) -> Command {
     let mut cargo = lints::with_clippy(tree, "cargo");
     cargo.arg("test").args(packages);
     cargo
@@ -74,26 +74,26 @@ fn run_all(tree: &Tree, packages: Packages, depth: Depth) -> Result<StageResult,
     // The largest tend to take longest.
     binaries.sort_by_key(|(binary, _)| Reverse(binary.metadata().map_or(0, |file| file.len())));
     let results = Mutex::new((Tally::default(), 0));
-    let mut examples = cargo_test_of(tree, packages);
-    // They are compiled on one core, and may have to wait for cargo's lock.
-    let examples = thread::spawn(move || captured(examples.arg("--doc")));
+    let mut doctests = cargo_test_for(tree, packages);
+    // Doctests get their own thread, since they compile on one core and may wait for cargo's lock.
+    let doctests = thread::spawn(move || captured(doctests.arg("--doc")));
     let heartbeat = Heartbeat::start("running the tests");
     run::on_all_cores(&binaries, |(binary, package)| {
         let runner = || runner(tree, binary, package, depth);
-        let tells_times = run::ask(runner().args(TIMED).arg("--list")).is_some();
-        let (output, ran) = captured(runner().args(TIMED.iter().filter(|_| tells_times)));
-        let (tally, excused) = &mut *results.lock().expect(NO_PANIC);
+        let reports_times = run::ask(runner().args(REPORT_TIME_FLAGS).arg("--list")).is_some();
+        let (output, ran) = captured(runner().args(REPORT_TIME_FLAGS.iter().filter(|_| reports_times)));
+        let (tally, allowed_skips) = &mut *results.lock().expect(NO_PANIC);
         run::tell(&format!("    $ {} in {}", binary.display(), package.display()));
         tally.add(&output, ran.map_err(|error| io_error(binary, &error)));
-        *excused += output.lines().filter(|line| lacks_histories(line)).count() as u64;
+        *allowed_skips += output.lines().filter(|line| lacks_histories(line)).count() as u64;
         Ok(())
     })?;
-    let (output, ran) = examples.join().expect(NO_PANIC);
+    let (output, ran) = doctests.join().expect(NO_PANIC);
     drop(heartbeat);
-    let (mut tally, excused) = results.into_inner().expect(NO_PANIC);
+    let (mut tally, allowed_skips) = results.into_inner().expect(NO_PANIC);
     run::tell("    $ cargo test --doc");
     tally.add(&output, ran.map_err(|error| format!("cargo could not run: {error}")));
-    Ok(tally.finish().with_skips_up_to(excused, depth))
+    Ok(tally.finish().with_skips_up_to(allowed_skips, depth))
 }
 
 /// All that a command prints, and whether it succeeded.
@@ -134,7 +134,7 @@ fn lacks_histories(line: &str) -> bool {
 
 /// Compiles the tests, and gives each binary with the folder of its package.
 fn compile(tree: &Tree, packages: Packages) -> Result<Vec<(PathBuf, PathBuf)>, String> {
-    let mut cargo = cargo_test_of(tree, packages);
+    let mut cargo = cargo_test_for(tree, packages);
     cargo.args(["--no-run", "--message-format=json-render-diagnostics"]);
     let mut binaries = Vec::new();
     let succeeded = run::watch(&mut cargo, |line| match line.find("{\"reason\":") {

@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use super::counts::Counts;
-use super::named::Named;
+use super::named::TestNames;
 use super::{Depth, END_TO_END};
 use crate::run;
 
@@ -13,12 +13,12 @@ pub struct StageResult {
     /// Its tests, as far as it came.
     pub counts: Counts,
     /// Those that failed, and the flaky ones.
-    pub named: Named,
+    pub named: TestNames,
     /// A line for each of the slowest, with its time.
     pub slowest: Vec<String>,
     /// Why it failed.
     pub problem: Option<String>,
-    /// Whether it found what fails only `--all`.
+    /// Whether it had warnings, which fail only a strict run (`--all`).
     pub has_warned: bool,
     /// How long it took, if it ran in the background.
     pub took: Option<Duration>,
@@ -30,14 +30,14 @@ impl StageResult {
         Self { problem: is_strict.then(|| finding.to_owned()), has_warned: true, ..Self::default() }
     }
 
-    /// The same, but a strict run fails if a test was skipped.
+    /// In a strict run, fails the stage if any test was skipped.
     pub fn without_skips(self, depth: Depth) -> Self {
         self.with_skips_up_to(0, depth)
     }
 
-    /// The same, but a strict run fails if more tests were skipped than those that cannot run on this machine.
-    pub fn with_skips_up_to(mut self, excused: u64, depth: Depth) -> Self {
-        if depth == Depth::Strict && self.counts.skipped > excused {
+    /// In a strict run, fails the stage if more than `allowed_skips` tests were skipped.
+    pub fn with_skips_up_to(mut self, allowed_skips: u64, depth: Depth) -> Self {
+        if depth == Depth::Strict && self.counts.skipped > allowed_skips {
             let problem = "tests were skipped, which fails `--all`; their reasons are above";
             self.problem.get_or_insert(problem.into());
         }
@@ -74,15 +74,15 @@ pub const ONLY_WARNINGS: &str = "for its warnings";
 #[derive(Default)]
 pub struct Report {
     /// Whether stages are run after one has failed.
-    goes_on: bool,
+    continues_after_failure: bool,
     lines: Vec<String>,
     counts: Counts,
-    /// The stages that did not do their work. One that failed for its warnings did.
-    undone: Vec<&'static str>,
+    /// The failed stages whose dependents cannot run. A stage that failed only for warnings is not among them.
+    incomplete: Vec<&'static str>,
     /// A line for each failed stage and test, and for each flaky test.
     findings: Vec<String>,
     /// A line for each missing tool of each stage that was left out for it.
-    lacks: Vec<String>,
+    missing_tools: Vec<String>,
     /// The names of those stages.
     without_tools: Vec<String>,
     /// The slowest end-to-end tests. That stage is the longest, and nothing runs beside it.
@@ -92,7 +92,7 @@ pub struct Report {
 impl Report {
     /// A strict run goes on after a failure, so that one run of CI tells everything.
     pub fn new(depth: Depth) -> Self {
-        Self { goes_on: depth == Depth::Strict, ..Self::default() }
+        Self { continues_after_failure: depth == Depth::Strict, ..Self::default() }
     }
 
     /// Whether a stage has failed.
@@ -105,13 +105,13 @@ impl Report {
         run::tell(&format!("\nThe stage `{name}` will be left out: {}", remedies.join("; ")));
         self.without_tools.push(name.to_owned());
         self.lines.push(format!("{name:<22} left out"));
-        self.lacks.extend(remedies.iter().map(|remedy| format!("{name}: {remedy}")));
+        self.missing_tools.extend(remedies.iter().map(|remedy| format!("{name}: {remedy}")));
     }
 
     /// Runs a stage that needs the work of the stages `after`, unless the run has ended.
     pub fn stage(&mut self, name: &'static str, after: &[&str], run: impl FnOnce() -> StageResult) {
-        let lacking = after.iter().find(|stage| self.undone.contains(stage));
-        if lacking.is_some() || self.has_failed() && !self.goes_on {
+        let lacking = after.iter().find(|stage| self.incomplete.contains(stage));
+        if lacking.is_some() || self.has_failed() && !self.continues_after_failure {
             let why = lacking.map_or(String::new(), |stage| format!(": it needs `{stage}`"));
             return self.lines.push(format!("{name:<22} not run{why}"));
         }
@@ -127,7 +127,7 @@ impl Report {
             // is well.
             outcome.counts.failed = outcome.counts.failed.max(1);
             self.findings.push(format!("FAILED  {name}: {problem}"));
-            self.undone.extend((!outcome.has_warned).then_some(name));
+            self.incomplete.extend((!outcome.has_warned).then_some(name));
         } else {
             run::tell(&format!("=== {name}: {took_s} s ==="));
         }
@@ -159,8 +159,11 @@ impl Report {
         if !left_out.is_empty() {
             text += &format!("Left out, and run by `cargo xtask test --all`:\n  - {}\n\n", left_out.join("\n  - "));
         }
-        if !self.lacks.is_empty() {
-            text += &format!("Left out, because a tool could not be installed:\n  - {}\n\n", self.lacks.join("\n  - "));
+        if !self.missing_tools.is_empty() {
+            text += &format!(
+                "Left out, because a tool could not be installed:\n  - {}\n\n",
+                self.missing_tools.join("\n  - ")
+            );
         }
         if !self.findings.is_empty() {
             text += &format!("{}\n\n", self.findings.join("\n"));
@@ -237,10 +240,10 @@ mod tests {
 
     #[test]
     fn a_skip_without_an_excuse_fails_a_strict_run() {
-        let fails = |skipped, excused, depth| {
+        let fails = |skipped, allowed_skips, depth| {
             let mut outcome = passed(3);
             outcome.counts.skipped = skipped;
-            outcome.with_skips_up_to(excused, depth).problem.is_some()
+            outcome.with_skips_up_to(allowed_skips, depth).problem.is_some()
         };
         assert!(fails(1, 0, Depth::Strict) && fails(3, 2, Depth::Strict));
         assert!(!fails(2, 2, Depth::Strict) && !fails(1, 0, Depth::Full));

@@ -4,20 +4,20 @@ use std::process::Command;
 use std::time::Instant;
 
 use super::counts::{self, Counts};
-use super::named::Named;
+use super::named::TestNames;
 use super::report::StageResult;
 use crate::run;
 
 /// How many of the slowest tests are named.
 const SLOWEST: usize = 10;
 /// Results that come within this time of each other were printed together.
-const TOGETHER_S: f64 = 0.02;
+const SAME_BATCH_S: f64 = 0.02;
 
 /// The results so far.
 #[derive(Default)]
 pub struct Tally {
     counts: Counts,
-    named: Named,
+    named: TestNames,
     /// How long each test took, in seconds.
     times: Vec<(f64, String)>,
     problem: Option<String>,
@@ -41,12 +41,12 @@ impl Tally {
         let mut counts: Option<Counts> = None;
         let mut before = Instant::now();
         let ran = runner(&mut |line| {
-            let closing = counts::of_closing_line(line);
-            if let Some(more) = closing.or_else(|| counts::of_cargo(line)) {
+            let closing = counts::parse_closing_line(line);
+            if let Some(more) = closing.or_else(|| counts::parse_cargo_result(line)) {
                 *counts.get_or_insert_default() += more;
             }
             self.named.read(line);
-            self.time(line, before.elapsed().as_secs_f64());
+            self.record_duration(line, before.elapsed().as_secs_f64());
             before = Instant::now();
             // Anything that scans the output for a closing line must find only one: this program's own.
             match closing {
@@ -60,12 +60,12 @@ impl Tally {
         }
     }
 
-    /// Notes the time of the test that a line reports. wasm-bindgen's runner tells no times, but runs one test at a
-    /// time, so that is the wait for the line. It prints only when a test waits, so one wait may stand for several.
-    fn time(&mut self, line: &str, waited_s: f64) {
+    /// Records the duration of the test that `line` reports. wasm-bindgen's runner prints no durations, but runs one
+    /// test at a time, so the wait for the line is used. It prints results in batches, which then share one entry.
+    fn record_duration(&mut self, line: &str, waited_s: f64) {
         const AND_MORE: &str = ", with the tests right after it";
-        match (timed(line), self.times.last_mut()) {
-            (Some((None, _)), Some((_, before))) if waited_s < TOGETHER_S => {
+        match (parse_test_line(line), self.times.last_mut()) {
+            (Some((None, _)), Some((_, before))) if waited_s < SAME_BATCH_S => {
                 if !before.ends_with(AND_MORE) {
                     *before += AND_MORE;
                 }
@@ -95,14 +95,14 @@ impl Tally {
 }
 
 /// Runs a stage that has one test runner.
-pub fn of(runner: &mut Command) -> StageResult {
+pub fn run_stage(runner: &mut Command) -> StageResult {
     let mut tally = Tally::default();
     tally.run(runner);
     tally.finish()
 }
 
 /// The test that a line reports, with its seconds if it tells them.
-fn timed(line: &str) -> Option<(Option<f64>, &str)> {
+fn parse_test_line(line: &str) -> Option<(Option<f64>, &str)> {
     if let Some((name, result)) = line.strip_prefix("test ").and_then(|line| line.split_once(" ... ")) {
         let took_s = || result.split_once('<')?.1.strip_suffix("s>")?.parse().ok();
         return (!result.starts_with("ignored")).then(|| (took_s(), name));
@@ -127,7 +127,7 @@ mod tests {
 
     #[test]
     fn only_a_clean_exit_with_no_failed_test_passes() {
-        let counts = counts::of_closing_line;
+        let counts = counts::parse_closing_line;
         assert_eq!(verdict(true, counts("3 passed, 0 failed")), Ok(()));
         for (success, line) in [(false, "3 passed, 0 failed"), (true, "2 passed, 1 failed"), (true, "")] {
             assert!(verdict(success, counts(line)).is_err(), "{success} {line}");
@@ -147,7 +147,7 @@ mod tests {
             ("test f ... ok", 0.0),
             ("test result: ok. 3 passed", 9.0),
         ] {
-            tally.time(line, waited_s);
+            tally.record_duration(line, waited_s);
         }
         let expect = [(1.25, "a::b"), (12.5, "story: raft"), (3.0, "d, with the tests right after it")];
         assert_eq!(tally.times, expect.map(|(took_s, name)| (took_s, name.to_owned())));

@@ -8,6 +8,10 @@ use kit::session::Params;
 use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::sweep::axis;
 
+// The indexes of the series.
+const WITHOUT_CHECK: usize = 0;
+const WITH_CHECK: usize = 1;
+
 #[rustfmt::skip]
 pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     id: "my-protocol-twice",
@@ -22,17 +26,23 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     ],
     trial: is_taken_twice,
     summary: Summary::Share,
-    // The tests hold the measured points against these formulas.
+    // The tests compare the measured points with these formulas.
     theory: &[
-        Theory { label: Text::new("every copy counts", "每个副本都被接收"), tint: Tint(5), about: Some(0), value: |_, percent| Some(percent / 100.0) },
-        Theory { label: Text::new("no copy counts", "副本都被忽略"), tint: Tint(3), about: Some(1), value: |_, _| Some(0.0) },
+        Theory {
+            label: Text::new("every copy counts", "每个副本都被接收"), tint: Tint(5),
+            about: Some(WITHOUT_CHECK), value: |_, percent| Some(percent / 100.0),
+        },
+        Theory {
+            label: Text::new("no copy counts", "副本都被忽略"), tint: Tint(3),
+            about: Some(WITH_CHECK), value: |_, _| Some(0.0),
+        },
     ],
     trials: 1_000,
 }];
 
 /// One trial runs the lesson's own protocol.
 fn is_taken_twice(_: &Params, series: usize, percent: f64, seed: u64) -> Option<f64> {
-    let protocol = MyProtocol { takes_all: series == 0, period: Micros::ZERO };
+    let protocol = MyProtocol { takes_all: series == WITHOUT_CHECK, period: Micros::ZERO };
     let mut config = kit::world(seed, Micros::from_ms(100));
     config.link.duplication_ppm = (percent * 10_000.0) as u32;
     let mut world = World::new(protocol, config);

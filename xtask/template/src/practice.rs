@@ -1,4 +1,4 @@
-//! The questions of the tab *Practice*. Each is a moment of a real run: `cargo xtask record` finds them with the
+//! The questions of the tab *Practice*. Each is a step of a real run: `cargo xtask record` finds them with the
 //! searches in `tests/lesson/practice.rs`, and stores them in `recorded/practice.txt`.
 
 use super::MyProtocolLesson;
@@ -44,7 +44,7 @@ impl Kind for Receive {
         (highest > 0 && highest.max(number) <= 9).then_some(Self { highest, number })
     }
 
-    /// Every moment has the same options, so that they give nothing away.
+    /// Every question has the same options, so that they give nothing away.
     fn prompt(&self, lang: Lang) -> Prompt {
         let chip = |number: u64| [Value::chip(number, Tint::cycle(number))];
         let question = lang.pick(
@@ -69,7 +69,7 @@ impl Kind for Receive {
         }
     }
 
-    /// A reason uses the moment's values, and must be true of every moment of its case.
+    /// A reason uses the question's values, and must be true of every question of its case.
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         use core::cmp::Ordering::{Equal, Greater, Less};
         let Self { highest, number } = self;

@@ -1,4 +1,4 @@
-//! The claims: no number is taken twice.
+//! The property that the protocol guarantees: no number is taken twice.
 
 use super::MyProtocolLesson;
 use super::setup::BROKEN;
@@ -28,7 +28,7 @@ impl Claims for MyProtocolLesson {
     }
 }
 
-/// Remembers the numbers that were taken.
+/// Reports a violation when a number is taken again. `taken` is kept from step to step.
 fn taken_twice(taken: &mut BTreeSet<u64>, _: &World<MyProtocol>, records: &[Record<MyProtocol>]) -> Option<Text> {
     let again = |(_, note): (_, &Note)| match note {
         Note::Took(number) if !taken.insert(*number) => Some(*number),

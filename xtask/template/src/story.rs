@@ -1,4 +1,5 @@
-//! The teaching: the list of stories, the outlook and the requests.
+//! Registers the lesson's stories, says whether numbers can still reach B, and lists the requests that a learner can
+//! send.
 
 mod copy;
 

@@ -1,4 +1,5 @@
-//! The tasks, and the runs that refute common mistakes.
+//! The tasks: make B pass over a duplicate, and make the broken variant take one. Also the runs that refute common
+//! mistakes about duplicates, loss and crashes.
 
 use crate::MyProtocolLesson as This;
 use crate::protocol::{MyProtocol, Note, RECEIVER};
@@ -25,7 +26,8 @@ pub fn refutations() -> Vec<Refutation<MyProtocol>> {
     vec![
         mistake!("never-twice", script: "passed-over", settings: [], solves "passed-over"),
         mistake!("told-is-taken", script: "lost", settings: [], |_, step| loses_a_message(step)),
-        mistake!("crash-forgets", script: "crash", settings: [], |world, step| restarted(world, step) && knows_a_number(world)),
+        mistake!("crash-forgets", script: "crash", settings: [],
+            |world, step| restarted(world, step) && knows_a_number(world)),
     ]
 }
 

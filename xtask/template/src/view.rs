@@ -12,8 +12,9 @@ impl Picture for MyProtocolLesson {
     type Memo = ();
 
     fn zones(_: &Params, _: Lang) -> Vec<Zone> {
-        // `two_rows` and `ring` are ready too.
-        layouts::pipeline([SENDER, RECEIVER], 2)
+        let facts_per_node = 2;
+        // Other layouts are `two_rows` and `ring`.
+        layouts::pipeline([SENDER, RECEIVER], facts_per_node)
     }
     fn side(_: &World<MyProtocol>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         let is_alone = nodes.contains(&RECEIVER) && !nodes.contains(&SENDER);

@@ -7,12 +7,12 @@ use engine::sim::World;
 use kit::scene::Tint;
 use kit::session::{MessageRow, NoteRow, Wanted, Wording};
 
-/// A row for each message: its kind, whether it asks or answers, its letters, its handler, its label and its value.
+/// How each message is drawn and labelled. `kit::messages!` explains the fields.
 pub fn message(message: &Tell, wanted: Wanted) -> MessageRow {
     kit::messages! { wanted, match message {
         Tell(number) => {
             kind: Data, exchange: Asks, letters: "N", handler: "on_message",
-            label: ("number", "数字"), badge: (number.to_string(), Tint::cycle(*number)),
+            label: ("number", "数字"), chip: (number.to_string(), Tint::cycle(*number)),
         }
     }}
 }

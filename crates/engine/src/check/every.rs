@@ -1,4 +1,4 @@
-//! A check of every schedule within budgets.
+//! [`Check::explore`]: an exhaustive search of all schedules, with a budget for each kind of fault.
 
 use super::{Cause, Check, Holds, Report};
 use crate::checks::{Kind, Verdict};
@@ -6,12 +6,12 @@ use crate::explore::{Bounds, Budgets, Model, Offers, Property, Search, Situation
 use crate::internal::attempt::{Origin, Watched};
 use crate::sim::{Input, Protocol};
 
-/// The seed of the world. It decides only what handlers draw, since time is left out.
+/// The seed of the world. It affects only the handlers' random numbers, because this search ignores latencies.
 const SEED: u64 = 0;
 
 impl<P: Protocol> Check<P> {
-    /// Tries every order of arrivals and timers, and every fault that the budgets pay for, shortest runs first.
-    /// Timers and requests are paid for too. See [`Worlds`] for what this proves.
+    /// Tries every order of arrivals, timers, requests and faults, shortest runs first. `budgets` limits how many
+    /// timers, requests and faults one run has. See [`Worlds`] for what this proves.
     pub fn explore(&self, budgets: Budgets) -> Report {
         let (mut start, plan) = (self.start(SEED), self.plan(SEED));
         let failure = self.nondeterminism(SEED, &start.attempt(&plan.acts, plan.until, None));
@@ -24,15 +24,15 @@ impl<P: Protocol> Check<P> {
         let bounds = Bounds { states_max: self.states_max, ..Bounds::default() };
         let mut search = Search::new(&model, bounds);
         let stopped = search.run(|_| None);
-        let found = (0..search.properties().len()).find_map(|place| search.found(place));
+        let found = (0..search.properties().len()).find_map(|index| search.found(index));
         let failure = found.map(|found| {
             let (end, acts) = model.worlds.replay(&found.path);
             let (cause, why) = match end.watches.get(found.property).map(|watch| &watch.verdict) {
                 Some(Verdict::Violated(_, why)) => (Cause::Violated, &*why.en),
                 _ => (Cause::Overdue, "Nothing more can happen."),
             };
-            let what = (search.properties()[found.property].id, why.to_owned());
-            self.failure(cause, what, SEED, acts, end.world.steps())
+            let property_and_reason = (search.properties()[found.property].id, why.to_owned());
+            self.failure(cause, property_and_reason, SEED, acts, end.world.steps())
         });
         Report {
             states: search.progress().distinct,
@@ -42,7 +42,7 @@ impl<P: Protocol> Check<P> {
         }
     }
 
-    fn model<'a>(&'a self, start: &'a Watched<P>, budgets: Budgets) -> Judged<'a, P> {
+    fn model<'a>(&'a self, start: &'a Watched<P>, budgets: Budgets) -> WorldsWithGoals<'a, P> {
         let first = Situation { world: start.world.clone(), watches: start.watches.clone(), left: budgets };
         let offers = Offers {
             servers: self.setting.servers.clone(),
@@ -50,7 +50,7 @@ impl<P: Protocol> Check<P> {
             lies: Box::new(|_| Vec::new()),
             alike: Vec::new(),
         };
-        Judged {
+        WorldsWithGoals {
             worlds: Worlds::new(first, offers),
             start,
             goals: &self.goals,
@@ -59,22 +59,24 @@ impl<P: Protocol> Check<P> {
     }
 }
 
-/// The worlds of a protocol, with one more property for each *eventually*: a world at rest has reached it.
-struct Judged<'a, P: Protocol> {
+/// A protocol's state space, with liveness turned into safety: each *eventually* (a goal) must hold in every quiescent
+/// state. The goals are numbered after the watches.
+struct WorldsWithGoals<'a, P: Protocol> {
     worlds: Worlds<'a, P>,
     start: &'a Watched<P>,
     goals: &'a [(&'static str, Holds<P>)],
     has_requests: bool,
 }
 
-impl<P: Protocol> Judged<'_, P> {
-    fn is_at_rest(&self, at: &Situation<P>) -> bool {
-        let may_ask = self.has_requests && at.left.requests > 0;
-        !may_ask && at.world.next_at().is_none() && self.start.is_calm(&at.world)
+impl<P: Protocol> WorldsWithGoals<'_, P> {
+    /// Whether no request is left to make, no event is pending, and no fault is in effect.
+    fn is_quiescent(&self, state: &Situation<P>) -> bool {
+        let may_request = self.has_requests && state.left.requests > 0;
+        !may_request && state.world.next_at().is_none() && self.start.is_calm(&state.world)
     }
 }
 
-impl<P: Protocol> Model for Judged<'_, P> {
+impl<P: Protocol> Model for WorldsWithGoals<'_, P> {
     type State = Situation<P>;
     type Action = Input;
 
@@ -82,12 +84,12 @@ impl<P: Protocol> Model for Judged<'_, P> {
         self.worlds.initial()
     }
 
-    fn actions(&self, at: &Situation<P>, actions: &mut Vec<Input>) {
-        self.worlds.actions(at, actions);
+    fn actions(&self, state: &Situation<P>, actions: &mut Vec<Input>) {
+        self.worlds.actions(state, actions);
     }
 
-    fn next(&self, at: &Situation<P>, action: &Input) -> Option<Situation<P>> {
-        self.worlds.next(at, action)
+    fn next(&self, state: &Situation<P>, action: &Input) -> Option<Situation<P>> {
+        self.worlds.next(state, action)
     }
 
     fn properties(&self) -> Vec<Property> {
@@ -96,14 +98,14 @@ impl<P: Protocol> Model for Judged<'_, P> {
         all
     }
 
-    fn hits(&self, at: &Situation<P>, property: usize) -> bool {
-        match property.checked_sub(at.watches.len()) {
-            Some(goal) => self.is_at_rest(at) && !(self.goals[goal].1)(&at.world),
-            None => self.worlds.hits(at, property),
+    fn hits(&self, state: &Situation<P>, property: usize) -> bool {
+        match property.checked_sub(state.watches.len()) {
+            Some(goal) => self.is_quiescent(state) && !(self.goals[goal].1)(&state.world),
+            None => self.worlds.hits(state, property),
         }
     }
 
-    fn fingerprint(&self, at: &Situation<P>) -> u64 {
-        self.worlds.fingerprint(at)
+    fn fingerprint(&self, state: &Situation<P>) -> u64 {
+        self.worlds.fingerprint(state)
     }
 }

@@ -15,10 +15,11 @@ use crate::sim::{Latency, LinkSettings, Micros, NodeId, Payload, Protocol, Recor
 use core::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// A claim about a world.
+/// A predicate on a world.
 type Holds<P> = Rc<dyn Fn(&World<P>) -> bool>;
 
-/// A protocol with what it claims. [`Check::fuzz`] and [`Check::explore`] look for a run that refutes a claim.
+/// A protocol and the properties that it should have. [`Check::fuzz`] and [`Check::explore`] look for a run that
+/// violates one.
 #[must_use = "nothing is checked before `fuzz` or `explore`"]
 pub struct Check<P: Protocol> {
     protocol: P,
@@ -32,7 +33,8 @@ pub struct Check<P: Protocol> {
 }
 
 impl<P: Protocol> Check<P> {
-    /// A check without claims. Every node can fail, a message takes 5 to 15 ms, and the pace is 200 ms.
+    /// A check without properties. Every node can fail, a message takes 5 to 15 ms, and the [pace](Check::pace) is 200
+    /// ms.
     pub fn new(protocol: P) -> Self {
         let latency = Latency::Uniform(Micros::from_ms(5), Micros::from_ms(15));
         let setting = Setting {
@@ -54,19 +56,19 @@ impl<P: Protocol> Check<P> {
     /// memory: [`World::node`] is `None` then.
     pub fn always(self, name: &'static str, holds: impl Fn(&World<P>) -> bool + 'static) -> Self {
         let holds = Rc::new(holds);
-        let broken = sometimes(move |world, _| (!holds(world)).then_some(NO_WORDS));
-        self.watch(Watch::always(name, NO_WORDS, NO_WORDS, broken))
+        let broken = sometimes(move |world, _| (!holds(world)).then_some(NO_TEXT));
+        self.watch(Watch::always(name, NO_TEXT, NO_TEXT, broken))
     }
 
     /// Claims that this comes about once faults have ended (liveness). Write it as a condition that lasts.
     ///
-    /// [`Check::fuzz`] wants it at some moment of the quiet time. [`Check::explore`] wants it in every state in which
-    /// nothing more can happen without a fault.
+    /// [`Check::fuzz`] requires it at least once in the *quiet time*, the fault-free last phase of a run.
+    /// [`Check::explore`] requires it in every state in which nothing more can happen without a fault.
     pub fn eventually(mut self, name: &'static str, holds: impl Fn(&World<P>) -> bool + 'static) -> Self {
         let holds: Holds<P> = Rc::new(holds);
         self.goals.push((name, Rc::clone(&holds)));
         let since = SinceFault { holds, last_fault: None };
-        self.watch(Watch::new(name, Kind::Eventually, NO_WORDS, NO_WORDS, since))
+        self.watch(Watch::new(name, Kind::Eventually, NO_TEXT, NO_TEXT, since))
     }
 
     /// Adds a claim whose monitor remembers earlier steps, or reads their records. [`Check::explore`] judges only those
@@ -81,7 +83,8 @@ impl<P: Protocol> Check<P> {
         watches.into_iter().fold(self, Self::watch)
     }
 
-    /// Lets users ask this of a node. Random runs ask at random, and also take turns at the pace.
+    /// Adds a request that users may send to `node`. A random run sends requests at random times, and also one per
+    /// pace, round robin.
     ///
     /// # Panics
     /// When there is no such node, or the request cannot be stored in a script.
@@ -123,8 +126,8 @@ impl<P: Protocol> Check<P> {
         self
     }
 
-    /// Roughly how long the protocol takes to recover from a fault. Random faults come at this pace for 24 times as
-    /// long, and the quiet time is as long again.
+    /// Sets the *pace*: roughly how long the protocol takes to recover from a fault. The gaps between random faults
+    /// scale with it. Faults go on for 24 paces, and the quiet time lasts another 24.
     ///
     /// # Panics
     /// When it is shorter than a millisecond.
@@ -153,7 +156,7 @@ impl<P: Protocol> Check<P> {
         Self { steps_max, ..self }
     }
 
-    /// So many smaller scripts are tried for a failure. The default is 2,000.
+    /// The most candidate scripts to try when shrinking a failure. The default is 2,000.
     pub fn shrink_max(self, shrink_max: u32) -> Self {
         Self { shrink_max, ..self }
     }
@@ -181,9 +184,9 @@ impl<P: Protocol> Check<P> {
     }
 }
 
-const NO_WORDS: Text = Text::new("", "");
+const NO_TEXT: Text = Text::new("", "");
 
-/// Waits for a condition, and starts over at each fault or cure.
+/// A monitor that hits when `holds` is true, and starts over at each fault or repair.
 #[derive(Clone)]
 struct SinceFault<P: Protocol> {
     holds: Holds<P>,
@@ -200,7 +203,7 @@ impl<P: Protocol> Monitor<P> for SinceFault<P> {
     fn observe(&mut self, world: &World<P>, _: &[Record<P>]) -> Signal {
         let before = core::mem::replace(&mut self.last_fault, world.last_fault());
         match ((self.holds)(world), before == self.last_fault) {
-            (true, _) => Signal::Hit(NO_WORDS),
+            (true, _) => Signal::Hit(NO_TEXT),
             (false, true) => Signal::Quiet,
             (false, false) => Signal::Reset,
         }

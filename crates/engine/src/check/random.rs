@@ -1,4 +1,4 @@
-//! A check under random faults.
+//! [`Check::fuzz`]: runs a protocol under random faults, and shrinks the first failure to a short script.
 
 use super::{Cause, Check, Failure, Report};
 use crate::checks::Kind;
@@ -10,9 +10,9 @@ use crate::sim::{Input, Micros, NodeFault, Protocol, Target};
 use core::ops::Range;
 use std::rc::Rc;
 
-/// Without an act, later messages draw other delays, and the failure may be gone by chance alone. So a smaller script is
-/// also tried in this many other worlds.
-const OTHER_WORLDS: u64 = 15;
+/// Removing an act changes the random delays of later messages, which may hide the failure by chance. So a smaller
+/// script is also tried with this many other seeds.
+const OTHER_SEEDS: u64 = 15;
 
 impl<P: Protocol> Check<P> {
     /// Runs the protocol once for each seed, up to the first failure. Nodes crash, pause and slow down, clocks go wrong,
@@ -46,10 +46,10 @@ impl<P: Protocol> Check<P> {
 
     pub(super) fn plan(&self, seed: u64) -> Plan {
         let mut plan = plan(seed, &self.setting);
-        // Where all nodes are clients, a plan still aims at the first.
+        // Clients must not fail, but a plan without any server falls back to faults at node 0.
         let clients = &self.setting.clients;
         plan.acts.retain(|act| !matches!(act.input, Input::Node(Target::Node(id), _) if clients.contains(&id)));
-        // The cures of a plan set no clock back.
+        // The repairs at the end of a plan do not cover clock skew, so each skew gets an undo of its own.
         for act in &mut plan.acts {
             if let Input::Node(_, NodeFault::Skew(_)) = act.input {
                 act.undo_after.get_or_insert(plan.quiet_from - act.at);
@@ -59,25 +59,27 @@ impl<P: Protocol> Check<P> {
         plan
     }
 
+    /// The failure of a finished run, if it violated a property or reached the step limit.
     fn failure_of(&self, seed: u64, attempt: Attempt) -> Option<Failure> {
         let Some(broke) = attempt.broke.clone() else {
             let why = format!("It was still running after {} steps.", self.steps_max);
             let is_endless = attempt.steps >= self.steps_max;
             return is_endless.then(|| self.failure(Cause::Endless, ("", why), seed, attempt.acts, attempt.steps));
         };
-        let (world_seed, attempt, broke) = self.shrunk(seed, &attempt, &broke).unwrap_or((seed, attempt, broke));
+        let (world_seed, attempt, broke) = self.shrink(seed, &attempt, &broke).unwrap_or((seed, attempt, broke));
         let cause = match broke.kind {
             Kind::Eventually => Cause::Overdue,
             Kind::Always | Kind::Sometimes => Cause::Violated,
         };
-        let what = (broke.property, broke.why.en.into_owned());
-        let failure = self.failure(cause, what, world_seed, attempt.acts, attempt.steps);
+        let property_and_reason = (broke.property, broke.why.en.into_owned());
+        let failure = self.failure(cause, property_and_reason, world_seed, attempt.acts, attempt.steps);
         Some(Failure { seed, ..failure })
     }
 
-    /// The smallest failing run that can be found, with the seed of its world.
-    fn shrunk(&self, seed: u64, attempt: &Attempt, broke: &Broken) -> Option<(u64, Attempt, Broken)> {
-        let seeds = (0..=OTHER_WORLDS).map(|later| seed.wrapping_add(later));
+    /// Shrinks a failing run, first with its own seed and then with any of the following seeds. Returns the seed with
+    /// which the smallest script fails, that run, and its violation.
+    fn shrink(&self, seed: u64, attempt: &Attempt, broke: &Broken) -> Option<(u64, Attempt, Broken)> {
+        let seeds = (0..=OTHER_SEEDS).map(|offset| seed.wrapping_add(offset));
         let worlds: Vec<Rc<dyn Origin>> = seeds.map(|seed| Rc::new(self.start(seed)) as _).collect();
         let case = |origin: Rc<dyn Origin>, has_control: bool| Case {
             control: has_control.then(|| Rc::new(Faultless(Rc::clone(&origin))) as _),
@@ -86,14 +88,14 @@ impl<P: Protocol> Check<P> {
             quiet_for: self.setting.quiet_for,
             property: broke.property,
         };
-        // A protocol that makes no progress even without faults has no control run.
-        let (small, broke) = [true, false].into_iter().find_map(|has_control| {
+        // Shrink with a control run if possible. It is not possible if the protocol stalls even without faults.
+        let (smallest_script, broke) = [true, false].into_iter().find_map(|has_control| {
             let mut effort = Effort::new(self.shrink_max, |_, _| true);
-            let own = case(Rc::clone(&worlds[0]), has_control);
-            let mut shrinker = Shrinker::new(own, &attempt.acts, broke.at, &mut effort)?;
+            let own_seed = case(Rc::clone(&worlds[0]), has_control);
+            let mut shrinker = Shrinker::new(own_seed, &attempt.acts, broke.at, &mut effort)?;
             shrinker.leave_out();
-            let any = case(Rc::new(AnyOf(worlds.clone())), has_control);
-            shrinker.moves_to(any, shrinker.acts.clone());
+            let any_seed = case(Rc::new(AnyOf(worlds.clone())), has_control);
+            shrinker.moves_to(any_seed, shrinker.acts.clone());
             let mut before = usize::MAX;
             while shrinker.acts.len() < before {
                 before = shrinker.acts.len();
@@ -101,15 +103,15 @@ impl<P: Protocol> Check<P> {
             }
             Some((shrinker.acts, shrinker.broke))
         })?;
-        (0..).zip(&worlds).find_map(|(later, world)| {
-            let attempt = world.attempt(&small, broke.at, Some(broke.property));
+        (0..).zip(&worlds).find_map(|(offset, world)| {
+            let attempt = world.attempt(&smallest_script, broke.at, Some(broke.property));
             let broke = attempt.broke.clone()?;
-            Some((seed.wrapping_add(later), attempt, broke))
+            Some((seed.wrapping_add(offset), attempt, broke))
         })
     }
 }
 
-/// Several worlds, of which the first that fails counts.
+/// Runs a script in several worlds, and returns the first run that fails, or else the last.
 struct AnyOf(Vec<Rc<dyn Origin>>);
 
 impl Origin for AnyOf {

@@ -1,4 +1,4 @@
-//! Runs a script again: to put it into words, and to see that it does the same.
+//! Replays a script, either to describe a failure for the report or to detect nondeterminism.
 
 use super::{Cause, Check, Failure};
 use crate::explore::Act;
@@ -38,10 +38,10 @@ impl<P: Protocol> Replay<'_, P> {
         Some((id, self.world.slot(id)?))
     }
 
-    /// The records from this one on, in words.
-    fn words(&self, from: usize) -> Vec<String> {
+    /// One line of text for each record from index `from` on.
+    fn trace_lines(&self, from: usize) -> Vec<String> {
         let line = |record: &Record<P>| {
-            let words = tell(&content(record, &self.trace), &Names::<P>(PhantomData), Lang::En);
+            let words = tell(&erase_types(record, &self.trace), &DebugNames::<P>(PhantomData), Lang::En);
             format!("{:>9}  {words}", record.at.to_string())
         };
         self.trace[from..].iter().map(line).collect()
@@ -54,7 +54,7 @@ impl<P: Protocol> Check<P> {
         Replay { world, script, trace }
     }
 
-    /// The failure that this script comes to after so many steps.
+    /// Builds a [`Failure`]. Replays `steps` steps of the script, to get the end of the trace.
     pub(super) fn failure(
         &self,
         cause: Cause,
@@ -68,7 +68,7 @@ impl<P: Protocol> Check<P> {
             run.step();
         }
         let act = |act: &Act| {
-            let words = tell(&Told::Input(&act.input, None), &Names::<P>(PhantomData), Lang::En);
+            let words = tell(&Told::Input(&act.input, None), &DebugNames::<P>(PhantomData), Lang::En);
             format!("{:>9}  {words}", act.at.to_string())
         };
         Failure {
@@ -78,7 +78,7 @@ impl<P: Protocol> Check<P> {
             seed,
             world_seed: seed,
             acts: script.iter().map(act).collect(),
-            trace: run.words(run.trace.len().saturating_sub(RECORDS_SHOWN)),
+            trace: run.trace_lines(run.trace.len().saturating_sub(RECORDS_SHOWN)),
             script,
         }
     }
@@ -98,7 +98,7 @@ impl<P: Protocol> Check<P> {
             let mut trace = Vec::new();
             for (run, title) in runs.iter().zip(["the first time:", "the second time:"]) {
                 trace.push(title.to_owned());
-                trace.extend(run.words(before));
+                trace.extend(run.trace_lines(before));
                 let state = |(id, Slot { node, disk, .. }): (NodeId, &Slot<P>)| {
                     format!("{:>9}  node {} is {node:?}, its disk {disk:?}", "", id.0)
                 };
@@ -114,10 +114,10 @@ impl<P: Protocol> Check<P> {
     }
 }
 
-/// Names things as the protocol's code does.
-struct Names<P>(PhantomData<P>);
+/// Names nodes by number, and timers and requests by their `Debug` output.
+struct DebugNames<P>(PhantomData<P>);
 
-impl<P: Protocol> Speaker for Names<P> {
+impl<P: Protocol> Speaker for DebugNames<P> {
     fn name(&self, id: NodeId) -> String {
         format!("node {}", id.0)
     }
@@ -139,12 +139,13 @@ impl<P: Protocol> Speaker for Names<P> {
     }
 }
 
-fn content<'a, P: Protocol>(record: &'a Record<P>, trace: &[Record<P>]) -> Told<'a> {
+/// A record in the protocol-independent form that `tell` turns into a sentence.
+fn erase_types<'a, P: Protocol>(record: &'a Record<P>, trace: &[Record<P>]) -> Told<'a> {
     let sent = match record.what {
         What::Sent { .. } => Some(record),
         _ => record.cause.and_then(|cause| trace.get(cause.0 as usize)),
     };
-    let says = match sent.map(|sent| &sent.what) {
+    let message_text = match sent.map(|sent| &sent.what) {
         Some(What::Sent { message, payload, .. }) => format!("{payload:?} (message {})", message.0),
         _ => String::new(),
     };
@@ -152,9 +153,9 @@ fn content<'a, P: Protocol>(record: &'a Record<P>, trace: &[Record<P>]) -> Told<
         What::Input { input, node } => Told::Input(input, *node),
         What::Ignored { input, error } => Told::Ignored(input, *error),
         What::Booted { node } => Told::Booted(*node),
-        What::Sent { from, to, .. } => Told::Sent(*from, *to, says),
-        What::Delivered { from, to, .. } => Told::Delivered(*from, *to, says),
-        What::Lost { from, to, reason, .. } => Told::Lost(*from, *to, says, *reason),
+        What::Sent { from, to, .. } => Told::Sent(*from, *to, message_text),
+        What::Delivered { from, to, .. } => Told::Delivered(*from, *to, message_text),
+        What::Lost { from, to, reason, .. } => Told::Lost(*from, *to, message_text, *reason),
         What::Fired { node, timer } => Told::Fired(*node, format!("timer {timer:?}")),
         What::Invoked { node, request, .. } => Told::Invoked(*node, format!("{request:?}")),
         What::Replied { node, reply, .. } => Told::Replied(*node, reply.as_ref().map(|reply| format!("{reply:?}"))),

@@ -1,4 +1,8 @@
 //! Monitors: they observe every step of a run, and rewind with its world.
+//!
+//! A [`Monitor`] turns each step into a [`Signal`], and a [`Watch`] turns those into a [`Verdict`]. A hit *violates* a
+//! safety property, and *witnesses* (shows to be true) one of the other kinds. A property is *unclaimed* once the run
+//! breaks an assumption of the protocol, for example by wiping a disk: the protocol then promises nothing.
 
 use super::TaskCondition;
 use crate::i18n::{Lang, Text};
@@ -56,7 +60,7 @@ pub enum Verdict {
     Unclaimed(Mark, Text),
 }
 
-/// Whether a promise was kept, claimed or not.
+/// Whether a safety property actually held, even if its assumptions did not.
 #[doc(hidden)]
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum InFact<'a> {
@@ -64,7 +68,7 @@ pub enum InFact<'a> {
     NoViolation,
     /// It was broken at this step.
     Broken(Mark, &'a Text),
-    /// Its monitor passes over what a broken assumption excuses.
+    /// Not known: an assumption is broken, and the monitor ignores the violations that this may cause.
     Unknown,
 }
 
@@ -199,15 +203,15 @@ impl<P: Protocol> Watch<P> {
 
     /// Makes the claim depend on an assumption: from the step at which `breach` hits, it is [`Verdict::Unclaimed`].
     ///
-    /// The property's own monitor goes on, and must itself pass over what the breach excuses. An *always* stays
+    /// The property's own monitor keeps running, and must itself ignore violations due to the breach. An *always* stays
     /// unclaimed unless that monitor finds a violation. An *eventually* is claimed again when it starts over.
     pub fn unless(self, breach: impl Monitor<P>) -> Self {
         Self { needs_notes: self.needs_notes && needs_notes(&breach), breach: Some(Box::new(breach)), ..self }
     }
 
-    /// For an *always* whose own monitor passes over what a broken assumption excuses: `broken` hits when the promise is
-    /// broken for whatever reason. An unclaimed verdict then says so, and one that holds names it as an exception.
-    /// It changes no search and no task.
+    /// Adds a second monitor to an *always* whose own monitor ignores violations due to a broken assumption. `broken`
+    /// hits at any violation, whatever the cause, so that the verdict's description can mention it. Searches and tasks
+    /// ignore it.
     pub fn regardless(self, broken: impl Monitor<P>) -> Self {
         Self { regardless: Some(Box::new(broken)), ..self }
     }
@@ -289,8 +293,13 @@ impl<P: Protocol> Watch<P> {
         Self::observe_each(watches, world, records, false)
     }
 
-    /// The same. If it `stops`, the watches after the first that is violated do not see the step.
-    pub(crate) fn observe_each(watches: &mut [Self], world: &World<P>, records: &[Record<P>], stops: bool) -> bool {
+    /// Like [`Watch::observe_all`]. With `stops_at_violation`, the watches after the first violated one do not see the step.
+    pub(crate) fn observe_each(
+        watches: &mut [Self],
+        world: &World<P>,
+        records: &[Record<P>],
+        stops_at_violation: bool,
+    ) -> bool {
         let mut has_notes = false;
         for record in records {
             has_notes |= matches!(record.what, What::Noted { .. });
@@ -300,7 +309,7 @@ impl<P: Protocol> Watch<P> {
             watch.observe_regardless(world, records);
             if (has_notes || !watch.needs_notes) && watch.is_broken_by(world, records) {
                 has_broken = true;
-                if stops {
+                if stops_at_violation {
                     break;
                 }
             }
@@ -321,7 +330,7 @@ impl<P: Protocol> Watch<P> {
         }
         let is_broken = match self.monitor.observe(world, records) {
             signal if self.can_lapse => {
-                self.follow(world, records, signal);
+                self.update_liveness(world, records, signal);
                 false
             }
             Signal::Quiet => false,
@@ -339,8 +348,9 @@ impl<P: Protocol> Watch<P> {
 
     /// Keeps an *eventually* witnessed for as long as it is true.
     #[inline(never)]
-    fn follow(&mut self, world: &World<P>, records: &[Record<P>], signal: Signal) {
-        let is_denied = self.objection.as_mut().is_some_and(|it| matches!(it.observe(world, records), Signal::Hit(_)));
+    fn update_liveness(&mut self, world: &World<P>, records: &[Record<P>], signal: Signal) {
+        let has_objection =
+            self.objection.as_mut().is_some_and(|it| matches!(it.observe(world, records), Signal::Hit(_)));
         let was_witnessed = matches!(self.verdict, Verdict::Witnessed(..));
         let hit = match signal {
             Signal::Reset => {
@@ -350,8 +360,10 @@ impl<P: Protocol> Watch<P> {
             Signal::Hit(text) => Some(text),
             Signal::Quiet => None,
         };
+        // Probe a copy of the monitor with an empty step. If it hits again, it watches a state and not an event.
         if let Some(text) = hit.as_ref().filter(|_| !was_witnessed) {
-            self.is_about_a_state = matches!(self.monitor.clone_box().observe(world, &[idle(world)]), Signal::Hit(_));
+            self.is_about_a_state =
+                matches!(self.monitor.clone_box().observe(world, &[idle_record(world)]), Signal::Hit(_));
             self.first_hit.get_or_insert_with(|| (mark(world), text.clone()));
         }
         let first = self.first_hit.as_ref().map(|(_, text)| text);
@@ -360,7 +372,7 @@ impl<P: Protocol> Watch<P> {
             None if self.is_about_a_state => hit.as_ref(),
             None => hit.as_ref().or(first),
         };
-        match (witness.filter(|_| !is_denied), was_witnessed) {
+        match (witness.filter(|_| !has_objection), was_witnessed) {
             (Some(text), false) => self.verdict = Verdict::Witnessed(mark(world), text.clone()),
             (None, true) => self.verdict = Verdict::Pending,
             _ => {}
@@ -408,7 +420,7 @@ fn mark<P: Protocol>(world: &World<P>) -> Mark {
 }
 
 /// The record of a step in which nothing happens: that of a refused act.
-fn idle<P: Protocol>(world: &World<P>) -> Record<P> {
+fn idle_record<P: Protocol>(world: &World<P>) -> Record<P> {
     let what = What::Ignored { input: Box::new(Input::StopSchedules), error: InputError::AtLimit };
     Record { id: RecordId(world.records()), step: world.steps(), at: world.now(), cause: None, blame: None, what }
 }
@@ -431,14 +443,14 @@ impl<P: Protocol> Clone for Watch<P> {
 }
 
 #[derive(Clone)]
-struct Seen<F>(F);
+struct Stateless<F>(F);
 
-/// It remembers nothing.
-impl<F> Hash for Seen<F> {
+/// A stateless monitor has no memory to hash.
+impl<F> Hash for Stateless<F> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-impl<P, F> Monitor<P> for Seen<F>
+impl<P, F> Monitor<P> for Stateless<F>
 where
     P: Protocol,
     F: Fn(&World<P>, &[Record<P>]) -> Option<Text> + Clone + 'static,
@@ -450,7 +462,7 @@ where
 
 /// A stateless monitor, built from a function that reports its observation.
 pub fn sometimes<P: Protocol>(
-    seen: impl Fn(&World<P>, &[Record<P>]) -> Option<Text> + Clone + 'static,
+    detect: impl Fn(&World<P>, &[Record<P>]) -> Option<Text> + Clone + 'static,
 ) -> impl Monitor<P> {
-    Seen(seen)
+    Stateless(detect)
 }

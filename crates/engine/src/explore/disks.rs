@@ -10,7 +10,7 @@ use crate::sim::{DiskFault, Input, Micros, NodeFault, Random};
 const DISKS_STREAM: u64 = 1 << 50;
 /// The most episodes of each kind of fault.
 const EPISODES_MAX: u64 = 4;
-/// The longest episode, in paces.
+/// The longest episode, in multiples of [`Setting::pace`], the protocol's recovery time.
 const EPISODE_PACES: u64 = 6;
 
 /// Adds episodes of these faults to a plan that begins at time zero. An episode strikes each server with probability

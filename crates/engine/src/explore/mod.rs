@@ -1,4 +1,4 @@
-//! Searching for trouble: random schedules of faults, and every schedule up to a bound.
+//! Searches for violations: under random schedules of faults, or under every schedule up to a bound.
 //!
 //! - `random` draws plans of faults, and `runner` runs a world under one until a property breaks.
 //! - `model` says what a model is: states, actions, properties. `search` visits all its states,

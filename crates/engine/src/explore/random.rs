@@ -1,7 +1,7 @@
 //! Random plans of faults: every kind, on every node and link, any number at once.
 //!
-//! A plan keeps no minority rule. All servers may be down together: safety must hold even so. It
-//! ends with everything cured, and a quiet time in which progress must come back.
+//! Faults are not limited to a minority: safety must hold even with all servers down. A plan ends with the repair of
+//! its faults, and then a fault-free *quiet time* in which progress must resume.
 
 use super::Planned;
 use crate::sim::{Input, LinkChange, LinkSettings, LinkTo, Micros, NodeFault, NodeId, Payload, Random, Target};
@@ -63,7 +63,7 @@ pub fn plan(seed: u64, setting: &Setting) -> Plan {
         _ => Style::Shuffle,
     };
     let mut acts = Vec::new();
-    let mut at = draw.pause(style);
+    let mut at = draw.gap(style);
     while at < setting.faults_for && acts.len() < ACTS_MAX {
         let (input, undo_after) = draw.act(style);
         acts.push(Planned {
@@ -72,16 +72,16 @@ pub fn plan(seed: u64, setting: &Setting) -> Plan {
             // Nothing is left to be undone in the quiet time.
             undo_after: undo_after.map(|after| after.min(setting.faults_for - at)),
         });
-        at += draw.pause(style);
+        at += draw.gap(style);
     }
     let quiet_from = setting.faults_for;
-    acts.extend(cures(setting).into_iter().map(|input| Planned { at: quiet_from, input, undo_after: None }));
+    acts.extend(repairs(setting).into_iter().map(|input| Planned { at: quiet_from, input, undo_after: None }));
     Plan { acts, quiet_from, until: quiet_from + setting.quiet_for }
 }
 
 /// The inputs that repair every possible fault in a world.
-fn cures(setting: &Setting) -> Vec<Input> {
-    let mut cures = vec![
+fn repairs(setting: &Setting) -> Vec<Input> {
+    let mut repairs = vec![
         Input::StopSchedules,
         Input::HealAll,
         Input::Link(LinkTo::All, LinkChange::Latency(setting.link.latency)),
@@ -91,10 +91,10 @@ fn cures(setting: &Setting) -> Vec<Input> {
     ];
     for &server in &setting.servers {
         for fault in [NodeFault::Resume, NodeFault::Restart, NodeFault::Slow(Micros::ZERO), NodeFault::Drift(0)] {
-            cures.push(Input::node(server, fault));
+            repairs.push(Input::node(server, fault));
         }
     }
-    cures
+    repairs
 }
 
 struct Draw<'a> {
@@ -104,7 +104,7 @@ struct Draw<'a> {
 
 impl Draw<'_> {
     /// The time between two acts.
-    fn pause(&mut self, style: Style) -> Micros {
+    fn gap(&mut self, style: Style) -> Micros {
         let pace = self.setting.pace.0;
         let (low, high) = match style {
             Style::Scattered => (pace / 50, pace * 3 / 2),
@@ -115,18 +115,20 @@ impl Draw<'_> {
     }
 
     /// How long a fault lasts.
-    fn lasting(&mut self) -> Micros {
+    fn long_duration(&mut self) -> Micros {
         let pace = self.setting.pace.0;
         Micros(self.random.between(pace / 10, pace * 6))
     }
 
-    /// How long a fault lasts that is to catch others at work: often only a moment.
-    fn soon(&mut self) -> Micros {
+    /// A duration that is often very short, so that the fault ends while other nodes are still reacting to it.
+    fn short_duration(&mut self) -> Micros {
         let pace = self.setting.pace.0;
         let high = if self.random.below(2) == 0 { pace / 5 } else { pace * 2 };
         Micros(self.random.between(pace / 100, high))
     }
 
+    /// A random input, and the delay after which it is undone, if it is. In the three functions below, the width of a
+    /// match arm is the weight of its input.
     fn act(&mut self, style: Style) -> (Input, Option<Micros>) {
         match style {
             Style::Scattered => self.scattered(),
@@ -136,9 +138,9 @@ impl Draw<'_> {
     }
 
     fn scattered(&mut self) -> (Input, Option<Micros>) {
-        let lasting = self.lasting();
+        let duration = self.long_duration();
         // One in five stays until it is undone by another act, or until the end.
-        let undo_after = (self.random.below(5) > 0).then_some(lasting);
+        let undo_after = (self.random.below(5) > 0).then_some(duration);
         let target = self.target();
         let input = match self.random.below(16) {
             0..3 => Input::Node(target, NodeFault::Crash),
@@ -153,14 +155,14 @@ impl Draw<'_> {
             12 => self.link_change(),
             13 => Input::HealAll,
             _ => {
-                return self.request().map_or((Input::HealAll, None), |ask| (ask, None));
+                return self.request().map_or((Input::HealAll, None), |request| (request, None));
             }
         };
         (input, undo_after)
     }
 
     fn hunt(&mut self) -> (Input, Option<Micros>) {
-        let soon = self.soon();
+        let short_duration = self.short_duration();
         let target = self.role_or_any();
         let input = match self.random.below(10) {
             0..3 => Input::Node(target, NodeFault::Crash),
@@ -170,21 +172,21 @@ impl Draw<'_> {
             7 => Input::Node(self.any_server(), NodeFault::Crash),
             8 => Input::HealAll,
             _ => {
-                return self.request().map_or((Input::HealAll, None), |ask| (ask, None));
+                return self.request().map_or((Input::HealAll, None), |request| (request, None));
             }
         };
-        (input, Some(soon))
+        (input, Some(short_duration))
     }
 
     fn shuffle(&mut self) -> (Input, Option<Micros>) {
-        let lasting = self.soon();
+        let duration = self.short_duration();
         match self.random.below(8) {
             0..2 => (self.small_group(), None),
             2..4 => (self.partition(), None),
-            4 => (Input::Node(self.role_or_any(), NodeFault::Crash), Some(lasting)),
-            5 => (Input::Node(self.any_server(), NodeFault::Crash), Some(lasting)),
+            4 => (Input::Node(self.role_or_any(), NodeFault::Crash), Some(duration)),
+            5 => (Input::Node(self.any_server(), NodeFault::Crash), Some(duration)),
             6 => (Input::HealAll, None),
-            _ => self.request().map_or((Input::HealAll, None), |ask| (ask, None)),
+            _ => self.request().map_or((Input::HealAll, None), |request| (request, None)),
         }
     }
 
@@ -265,9 +267,9 @@ impl Draw<'_> {
     fn small_group(&mut self) -> Input {
         let setting = self.setting;
         let one = self.pick(&setting.servers);
-        let friend = self.pick(&setting.servers);
-        let near = |id: &NodeId| *id == one || *id == friend;
-        let (few, rest) = setting.servers.iter().copied().partition(near);
+        let second = self.pick(&setting.servers);
+        let is_in_group = |id: &NodeId| *id == one || *id == second;
+        let (few, rest) = setting.servers.iter().copied().partition(is_in_group);
         Input::Partition(vec![few, rest])
     }
 
@@ -295,8 +297,8 @@ impl Draw<'_> {
 
     fn request(&mut self) -> Option<Input> {
         let index = self.random.below(self.setting.requests.len() as u64);
-        let (node, ask) = self.setting.requests.get(usize::try_from(index).ok()?)?;
-        Some(Input::Request(*node, ask.clone()))
+        let (node, request) = self.setting.requests.get(usize::try_from(index).ok()?)?;
+        Some(Input::Request(*node, request.clone()))
     }
 }
 

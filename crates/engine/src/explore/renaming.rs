@@ -1,4 +1,4 @@
-//! Interchangeable nodes.
+//! Symmetry reduction for the exhaustive search.
 //!
 //! If handlers and properties distinguish some nodes only by their numbers, permuting those numbers gives a state
 //! with the same behaviour. The search keeps just one of these states: the one with the smallest fingerprint over all
@@ -15,24 +15,25 @@ use core::hash::{Hash, Hasher};
 /// No more members of a group are renamed than this: 120 renamings of each state.
 const MEMBERS_MAX: usize = 5;
 
-/// The renamings of the groups of a world. To rename fewer than could be is no mistake, it saves less.
+/// The permutations of node numbers within groups of interchangeable nodes. Leaving some out is safe: it only merges
+/// fewer states.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Renamings {
-    /// Of each renaming the new number of each node.
+    /// For each permutation, the new number of every node.
     all: Vec<Vec<u16>>,
 }
 
 impl Renamings {
-    /// Those that exchange members of a group, of nodes numbered up to `count`.
+    /// All combinations of permutations within each group, in a world of `count` nodes.
     pub fn of(groups: &[Vec<NodeId>], count: usize) -> Self {
-        let nobody: Vec<u16> =
+        let identity: Vec<u16> =
             (0..count).map(|id| u16::try_from(id).expect("nodes are numbered with 16 bits")).collect();
-        let mut all = vec![nobody];
+        let mut all = vec![identity];
         for group in groups {
             let members = &group[..group.len().min(MEMBERS_MAX)];
             let renamed = |names: &Vec<u16>| -> Vec<Vec<u16>> {
-                let orders = orders(members);
-                let exchanged = orders.iter().map(|order| {
+                let permutations = permutations(members);
+                let exchanged = permutations.iter().map(|order| {
                     let mut names = names.clone();
                     for (from, to) in members.iter().zip(order) {
                         names[from.index()] = to.0;
@@ -48,8 +49,14 @@ impl Renamings {
 
     /// The smallest fingerprint of a world, its watches and any other data that distinguishes states; `None` if
     /// nothing is renamed.
-    pub fn smallest<P: Protocol>(&self, world: &World<P>, watches: &[Watch<P>], more: &impl Hash) -> Option<u64> {
-        let print = |names: &Vec<u16>| hashed(Renamed::new(names), by_new_numbers(names), world, watches, more);
+    pub fn smallest<P: Protocol>(
+        &self,
+        world: &World<P>,
+        watches: &[Watch<P>],
+        extra_state: &impl Hash,
+    ) -> Option<u64> {
+        let print =
+            |names: &Vec<u16>| hash_state(Renamed::new(names), by_new_numbers(names), world, watches, extra_state);
         (self.all.len() > 1).then(|| self.all.iter().map(print).min())?
     }
 }
@@ -63,21 +70,21 @@ fn by_new_numbers(names: &[u16]) -> Vec<NodeId> {
     order
 }
 
-/// The fingerprint of the same, with nothing renamed.
-pub(super) fn print<P: Protocol>(world: &World<P>, watches: &[Watch<P>], more: &impl Hash) -> u64 {
-    hashed(Fingerprint::new(), world.ids(), world, watches, more)
+/// The fingerprint of a world, its watches and `extra_state`, with no node renamed.
+pub(super) fn print<P: Protocol>(world: &World<P>, watches: &[Watch<P>], extra_state: &impl Hash) -> u64 {
+    hash_state(Fingerprint::new(), world.ids(), world, watches, extra_state)
 }
 
 /// A fresh hasher's hash of everything that distinguishes states, with the nodes in this order.
-fn hashed<P: Protocol, H: Hasher + Clone>(
+fn hash_state<P: Protocol, H: Hasher + Clone>(
     fresh: H,
     order: impl IntoIterator<Item = NodeId>,
     world: &World<P>,
     watches: &[Watch<P>],
-    more: &impl Hash,
+    extra_state: &impl Hash,
 ) -> u64 {
     let mut hasher = fresh.clone();
-    more.hash(&mut hasher);
+    extra_state.hash(&mut hasher);
     world.hash_untimed(order, &fresh, &mut hasher);
     for watch in watches {
         watch.hash_memory(&mut hasher);
@@ -86,16 +93,16 @@ fn hashed<P: Protocol, H: Hasher + Clone>(
 }
 
 /// Every order of some nodes.
-fn orders(nodes: &[NodeId]) -> Vec<Vec<NodeId>> {
+fn permutations(nodes: &[NodeId]) -> Vec<Vec<NodeId>> {
     let Some((first, rest)) = nodes.split_first() else {
         return vec![Vec::new()];
     };
     let with_first = |order: Vec<NodeId>| {
-        (0..=order.len()).map(move |place| {
+        (0..=order.len()).map(move |index| {
             let mut order = order.clone();
-            order.insert(place, *first);
+            order.insert(index, *first);
             order
         })
     };
-    orders(rest).into_iter().flat_map(with_first).collect()
+    permutations(rest).into_iter().flat_map(with_first).collect()
 }

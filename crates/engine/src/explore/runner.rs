@@ -74,11 +74,11 @@ pub struct Outcome {
 /// An act that the world does not allow by then is left out.
 pub fn run<P: Protocol>(world: &mut World<P>, watches: &mut [Watch<P>], plan: &[Planned], limits: Limits) -> Outcome {
     let (records, was_violated) = (Vec::new(), first_violation(watches).is_some());
-    follow(&mut Run { world, watches, records, was_violated }, plan, limits)
+    follow_plan(&mut Run { world, watches, records, was_violated }, plan, limits)
 }
 
 /// A world under its watches, without the protocol's types: following a plan is compiled once.
-trait Watched {
+trait ErasedRun {
     fn steps(&self) -> u32;
     fn check(&self, input: &Input) -> Result<Option<NodeId>, InputError>;
     /// Takes the world's own steps, up to the first violation.
@@ -87,7 +87,9 @@ trait Watched {
     fn apply(&mut self, act: Option<&Act>) -> Option<Violation>;
 }
 
-fn follow(run: &mut dyn Watched, plan: &[Planned], limits: Limits) -> Outcome {
+/// Runs the world up to the next planned act or pending undo, applies that, and repeats. At equal times, an undo goes
+/// first.
+fn follow_plan(run: &mut dyn ErasedRun, plan: &[Planned], limits: Limits) -> Outcome {
     let mut plan = plan.iter().peekable();
     let mut undos: Vec<Planned> = Vec::new();
     let mut script = Vec::new();
@@ -107,7 +109,7 @@ fn follow(run: &mut dyn Watched, plan: &[Planned], limits: Limits) -> Outcome {
         let act = run.check(&planned.input).ok().map(|hit| Act {
             step: run.steps(),
             at: planned.at,
-            input: at_node(&planned.input, hit),
+            input: with_resolved_target(&planned.input, hit),
         });
         if let Some(after) = planned.undo_after
             && let Some(input) = act.as_ref().and_then(|act| act.input.undo())
@@ -157,13 +159,13 @@ struct Run<'a, P: Protocol> {
     world: &'a mut World<P>,
     watches: &'a mut [Watch<P>],
     records: Vec<Record<P>>,
-    /// A watch that came violated ends the run after one step.
+    /// Whether a watch was already violated at the start. The run then ends after one step.
     was_violated: bool,
 }
 
 impl<P: Protocol> Run<'_, P> {
     /// Shows the last step to the watches. True when one of them is violated.
-    fn look(&mut self) -> bool {
+    fn observe_step(&mut self) -> bool {
         let is_violated = Watch::observe_each(self.watches, self.world, &self.records, true) || self.was_violated;
         self.records.clear();
         is_violated
@@ -174,7 +176,7 @@ impl<P: Protocol> Run<'_, P> {
     }
 }
 
-impl<P: Protocol> Watched for Run<'_, P> {
+impl<P: Protocol> ErasedRun for Run<'_, P> {
     fn steps(&self) -> u32 {
         self.world.steps()
     }
@@ -185,7 +187,7 @@ impl<P: Protocol> Watched for Run<'_, P> {
 
     fn run(&mut self, limits: Limits) -> Option<Violation> {
         while self.world.steps() < limits.steps_max && self.world.step_by(limits.until, &mut self.records) {
-            if self.look() {
+            if self.observe_step() {
                 return self.violation();
             }
         }
@@ -196,12 +198,12 @@ impl<P: Protocol> Watched for Run<'_, P> {
         if let Some(act) = act {
             self.world.apply(&act.input, act.at, &mut self.records);
         }
-        self.look().then(|| self.violation())?
+        self.observe_step().then(|| self.violation())?
     }
 }
 
-/// The same act on the node that plays the role.
-fn at_node(input: &Input, hit: Option<NodeId>) -> Input {
+/// Replaces an input's target role with the node that it resolved to.
+fn with_resolved_target(input: &Input, hit: Option<NodeId>) -> Input {
     match (input, hit) {
         (Input::Node(Target::Role(_), fault), Some(node)) => Input::node(node, *fault),
         _ => input.clone(),

@@ -66,11 +66,11 @@ pub struct Progress {
 /// A nearest state that violates or witnesses a property.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Found<A> {
-    /// The place of the property in [`Model::properties`].
+    /// The index of the property in [`Model::properties`].
     pub property: usize,
-    /// The place of the first state in [`Model::initial`].
+    /// The index in [`Model::initial`] of the state where the path starts.
     pub from: usize,
-    /// The shortest way there.
+    /// The shortest sequence of actions that reaches the state.
     pub path: Vec<A>,
 }
 
@@ -98,7 +98,7 @@ impl<'m, M: Model> Search<'m, M> {
     /// A search that has looked at the first states only.
     pub fn new(model: &'m M, bounds: Bounds) -> Self {
         let properties = model.properties();
-        let first = model.initial();
+        let initial_states = model.initial();
         let mut search = Self {
             hits: vec![None; properties.len()],
             properties,
@@ -112,11 +112,11 @@ impl<'m, M: Model> Search<'m, M> {
             generated: 0,
             stopped: None,
         };
-        for (action, state) in (0..).zip(&first) {
+        for (action, state) in (0..).zip(&initial_states) {
             let parent = ROOT;
             search.offer(state, Link { parent, action });
         }
-        search.walker.first = first;
+        search.walker.initial_states = initial_states;
         search.next_level = search.store.len();
         search
     }
@@ -132,25 +132,25 @@ impl<'m, M: Model> Search<'m, M> {
         self.stopped
     }
 
-    /// Runs until it ends; `look` is called at intervals, and can stop it.
-    pub fn run(&mut self, mut look: impl FnMut(&Progress) -> Option<Stopped>) -> Stopped {
-        /// The number of states visited between two calls of `look`.
+    /// Runs until it ends; `on_progress` is called at intervals, and can stop it.
+    pub fn run(&mut self, mut on_progress: impl FnMut(&Progress) -> Option<Stopped>) -> Stopped {
+        /// The number of states visited between two calls of `on_progress`.
         const SLICE: u32 = 512;
         loop {
             if let Some(stopped) = self.advance(SLICE) {
                 return stopped;
             }
-            self.stopped = look(&self.progress());
+            self.stopped = on_progress(&self.progress());
         }
     }
 
     /// Runs the search to the end. `fan` distributes the parts of a block to walkers, each of which runs `expand` on
-    /// its part. `look` is called after each block and can stop the search.
+    /// its part. `on_progress` is called after each block and can stop the search.
     pub fn run_on(
         &mut self,
         fan: FanOut<'_>,
         expand: Expand<'_>,
-        mut look: impl FnMut(&Progress) -> Option<Stopped>,
+        mut on_progress: impl FnMut(&Progress) -> Option<Stopped>,
     ) -> Stopped {
         /// The number of states in a block.
         const BLOCK: u32 = 8_192;
@@ -173,7 +173,7 @@ impl<'m, M: Model> Search<'m, M> {
             if let Some(stopped) = self.stopped {
                 return stopped;
             }
-            self.stopped = look(&self.progress());
+            self.stopped = on_progress(&self.progress());
         }
     }
 
@@ -206,7 +206,7 @@ impl<'m, M: Model> Search<'m, M> {
             state = link.parent;
         };
         let from = root.action as usize;
-        let mut at = self.walker.first[from].clone();
+        let mut at = self.walker.initial_states[from].clone();
         let mut path = Vec::with_capacity(links.len());
         for link in links.iter().rev() {
             let (action, next) = step(self.walker.model, &at, link.action, &mut Vec::new());
@@ -216,7 +216,7 @@ impl<'m, M: Model> Search<'m, M> {
         Some(Found { property, from, path })
     }
 
-    /// The states to be visited next, at most `count`, all equally far; empty once it stopped.
+    /// The numbers of the next states to visit: at most `count`, all on one level. Empty once the search has stopped.
     pub fn block(&mut self, count: u32) -> Range<u32> {
         if self.stopped.is_none() && self.next == self.store.len() {
             self.stopped = Some(Stopped::Complete);
@@ -245,7 +245,7 @@ impl<'m, M: Model> Search<'m, M> {
             }
             self.generated += 1;
             let action = made.action;
-            let hits = |place: usize| place < HITS && made.hits & (1 << place) != 0;
+            let hits = |index: usize| index < PROPERTIES_MAX && made.hits & (1 << index) != 0;
             self.put(made.print, Link { parent, action }, hits);
         }
         self.next += 1;
@@ -258,13 +258,13 @@ impl<'m, M: Model> Search<'m, M> {
         }
         let known = Known { store: &self.store, level: self.level };
         self.walker.go_to(&known, self.next);
-        let (_, state) = self.walker.way.pop().expect(WAY_ENDS);
+        let (_, state) = self.walker.current_path.pop().expect(PATH_ENDS);
         let mut actions = core::mem::take(&mut self.walker.actions);
         actions.clear();
         let model = self.walker.model;
         model.actions(&state, &mut actions);
-        for (action, does) in (0..).zip(&actions) {
-            if let Some(next) = model.next(&state, does) {
+        for (action, transition) in (0..).zip(&actions) {
+            if let Some(next) = model.next(&state, transition) {
                 let parent = self.next;
                 self.offer(&next, Link { parent, action });
                 if self.stopped.is_some() {
@@ -273,7 +273,7 @@ impl<'m, M: Model> Search<'m, M> {
             }
         }
         self.walker.actions = actions;
-        self.walker.way.push((self.next, state));
+        self.walker.current_path.push((self.next, state));
         self.next += 1;
     }
 
@@ -284,7 +284,7 @@ impl<'m, M: Model> Search<'m, M> {
         }
         let print = self.walker.print(state);
         let model = self.walker.model;
-        self.put(print, link, |place| model.hits(state, place));
+        self.put(print, link, |index| model.hits(state, index));
     }
 
     /// Stores a state if it is new, and checks whether it is the first to hit a property.
@@ -297,9 +297,9 @@ impl<'m, M: Model> Search<'m, M> {
                 if link.parent != ROOT {
                     self.depth = self.level + 1;
                 }
-                for (place, property) in self.properties.iter().enumerate() {
-                    if self.hits[place].is_none() && hits(place) {
-                        self.hits[place] = Some(number);
+                for (index, property) in self.properties.iter().enumerate() {
+                    if self.hits[index].is_none() && hits(index) {
+                        self.hits[index] = Some(number);
                         if property.kind == Kind::Always && !self.bounds.keep_going {
                             self.stopped = Some(Stopped::Violated);
                         }
@@ -336,18 +336,18 @@ pub struct Made {
 }
 
 /// A model has no more properties than this when walkers expand it.
-const HITS: usize = 64;
+const PROPERTIES_MAX: usize = 64;
 /// The invariant once a walker has reached a state.
-const WAY_ENDS: &str = "the way to a state ends in it";
+const PATH_ENDS: &str = "the way to a state ends in it";
 
 /// Moves between the states of a search, and rebuilds each along its links.
 pub struct Walker<'m, M: Model> {
     model: &'m M,
-    first: Vec<M::State>,
+    initial_states: Vec<M::State>,
     symmetry: bool,
     properties: usize,
     /// The path to the state visited last, that state included, with the numbers of the states.
-    way: Vec<(u32, M::State)>,
+    current_path: Vec<(u32, M::State)>,
     /// Numbers to append to the path; kept to reuse its allocation.
     missing: Vec<u32>,
     actions: Vec<M::Action>,
@@ -359,13 +359,13 @@ impl<'m, M: Model> Walker<'m, M> {
         Self::of(model, model.initial(), bounds.symmetry)
     }
 
-    fn of(model: &'m M, first: Vec<M::State>, symmetry: bool) -> Self {
+    fn of(model: &'m M, initial_states: Vec<M::State>, symmetry: bool) -> Self {
         Self {
             properties: model.properties().len(),
             model,
-            first,
+            initial_states,
             symmetry,
-            way: Vec::new(),
+            current_path: Vec::new(),
             missing: Vec::new(),
             actions: Vec::new(),
         }
@@ -375,40 +375,40 @@ impl<'m, M: Model> Walker<'m, M> {
     pub fn expand(&mut self, known: &Known<'_>, state: u32) -> Vec<Made> {
         let mut all = Vec::new();
         self.go_to(known, state);
-        let (_, at) = self.way.pop().expect(WAY_ENDS);
+        let (_, at) = self.current_path.pop().expect(PATH_ENDS);
         let mut actions = core::mem::take(&mut self.actions);
         actions.clear();
         self.model.actions(&at, &mut actions);
-        for (action, does) in (0..).zip(&actions) {
-            if let Some(next) = self.model.next(&at, does) {
-                let hit = |place: &usize| self.model.hits(&next, *place);
-                let hits = (0..self.properties.min(HITS)).filter(hit);
+        for (action, transition) in (0..).zip(&actions) {
+            if let Some(next) = self.model.next(&at, transition) {
+                let hit = |index: &usize| self.model.hits(&next, *index);
+                let hits = (0..self.properties.min(PROPERTIES_MAX)).filter(hit);
                 all.push(Made {
                     action,
                     print: self.print(&next),
-                    hits: hits.fold(0, |bits, place| bits | 1 << place),
+                    hits: hits.fold(0, |bits, index| bits | 1 << index),
                 });
             }
         }
         self.actions = actions;
-        self.way.push((state, at));
+        self.current_path.push((state, at));
         all
     }
 
     fn print(&self, state: &M::State) -> u64 {
-        let stands_for_it = self.symmetry.then(|| self.model.symmetric_print(state));
-        let print = stands_for_it.flatten();
+        let canonical = self.symmetry.then(|| self.model.symmetric_print(state));
+        let print = canonical.flatten();
         print.unwrap_or_else(|| self.model.fingerprint(state))
     }
 
     /// Makes the path end in `state`; the common prefix with the previous path stays.
     fn go_to(&mut self, known: &Known<'_>, state: u32) {
-        self.way.truncate(known.level as usize + 1);
+        self.current_path.truncate(known.level as usize + 1);
         self.missing.clear();
         let mut at = state;
         let mut depth = known.level;
         loop {
-            let kept = self.way.get(depth as usize);
+            let kept = self.current_path.get(depth as usize);
             if kept.is_some_and(|(number, _)| *number == at) {
                 depth += 1;
                 break;
@@ -420,17 +420,17 @@ impl<'m, M: Model> Walker<'m, M> {
             at = known.store.link(at).parent;
             depth -= 1;
         }
-        self.way.truncate(depth as usize);
+        self.current_path.truncate(depth as usize);
         while let Some(number) = self.missing.pop() {
             let link = known.store.link(number);
-            let next = match self.way.last() {
-                None => self.first[link.action as usize].clone(),
+            let next = match self.current_path.last() {
+                None => self.initial_states[link.action as usize].clone(),
                 Some((_, before)) => {
                     self.actions.clear();
                     step(self.model, before, link.action, &mut self.actions).1
                 }
             };
-            self.way.push((number, next));
+            self.current_path.push((number, next));
         }
     }
 }

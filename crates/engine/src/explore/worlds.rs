@@ -7,25 +7,19 @@
 //! arrives costs nothing, so safety seldom needs drops.
 //!
 //! # What is left out
-//! Time. A message may arrive and a timer fire at once or at any later moment, in any order, which
-//! is more than clocks and links would allow and just what an asynchronous system may do. So two
-//! worlds count as the same state when they agree in what [`World::hash_untimed`] hashes, in what
-//! is left of the budgets, and in what the watches remember. They may still differ in the time, in
-//! random streams and in the numbers of records and messages, and so in what a protocol does that
-//! reads its clock or draws numbers: only what the first of them goes on to do is seen. A complete
-//! search is therefore a proof only for protocols whose handlers, but for the delays of timers, use
-//! neither a clock nor chance.
+//! Time is ignored. Messages arrive and timers fire in any order, as in a fully asynchronous system. Two worlds count
+//! as the same state if they agree in [`World::hash_untimed`], in the remaining budgets, and in the monitors' memory.
+//! They may still differ in their clocks and random streams, and only the first of them is explored further. So a
+//! complete search is a proof only if the handlers use clocks and randomness for nothing but timer delays.
 //!
 //! Neither of a node's clocks is hashed: the wall clock and the monotonic clock advance with every step, so no state
 //! would ever recur and a search would never finish. Any reading that a handler keeps is in its node or on its disk,
 //! and is hashed there.
 //!
 //! # Why what is found is real
-//! A path is not a claim about states: it is a list of inputs of the one vocabulary of faults, each
-//! at its step and time. Each state of the search was made by the engine from a first world by just
-//! these inputs, and [`Worlds::replay`] makes it again. Nothing that was left out has to be guessed. Where
-//! the engine's own next step is the arrival or the firing that a path calls for, the path takes
-//! that step and needs no input.
+//! A path is a list of ordinary inputs. The engine produced each state by applying them to the initial world, and
+//! [`Worlds::replay`] does so again, so the abstraction cannot cause a false alarm. An arrival or a timer that the
+//! engine would have run next anyway needs no entry in the script.
 
 use super::model::{Model, Property};
 use super::renaming::{self, Renamings};
@@ -38,7 +32,7 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-/// How often things may happen that could happen for ever.
+/// How often each kind of event may happen on one path, so that the search can end.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Budgets {
     /// Messages that are dropped.
@@ -58,8 +52,8 @@ pub struct Budgets {
 }
 
 /// A world with its watches and remaining budgets.
+#[allow(missing_docs)]
 pub struct Situation<P: Protocol> {
-    /// The world.
     pub world: World<P>,
     /// The watches, which have observed every step leading here.
     pub watches: Vec<Watch<P>>,
@@ -123,7 +117,8 @@ pub struct Worlds<'a, P: Protocol> {
     first: Situation<P>,
     offers: Offers<'a, P>,
     renamings: Renamings,
-    /// A bit for each watch that was not claimed in some state. The parts of one search share it.
+    /// A bit for each watch whose assumptions were broken ([`Verdict::Unclaimed`]) in some state. The workers of a
+    /// parallel search share it.
     unclaimed: Arc<AtomicU64>,
 }
 
@@ -136,7 +131,7 @@ impl<'a, P: Protocol> Worlds<'a, P> {
         Self { renamings: Renamings::of(&offers.alike, count), first, offers, unclaimed: Arc::default() }
     }
 
-    /// The same model as a part of a search, whose parts all mark unclaimed properties in this one number.
+    /// Makes the model record unclaimed properties in this bit set, which the workers of a parallel search share.
     #[doc(hidden)]
     pub fn marking(self, unclaimed: Arc<AtomicU64>) -> Self {
         let worlds = Self { unclaimed, ..self };
@@ -157,7 +152,7 @@ impl<'a, P: Protocol> Worlds<'a, P> {
         }
     }
 
-    /// A found path, gone through again: where it leads, and the script that leads there.
+    /// Replays a path. Returns its final state, and the script that reproduces it.
     pub fn replay(&self, path: &[Input]) -> (Situation<P>, Vec<Act>) {
         let mut at = self.first.clone();
         let script = path.iter().filter_map(|input| at.take(input)).collect();

@@ -1,4 +1,5 @@
-//! Attempts: continuations of one moment of a run, each under a plan, with *eventually* judged at its end.
+//! An *attempt* runs a copy of a world under a plan of faults, and reports the first violated property. Fuzzing and
+//! shrinking make many attempts from one starting point. Liveness properties (*eventually*) are judged at the end.
 
 use crate::checks::{Kind, Verdict, Watch};
 use crate::explore::random::{Plan, Setting};
@@ -7,9 +8,9 @@ use crate::explore::{Act, Limits, Outcome, Planned, run};
 use crate::i18n::{Text, text};
 use crate::sim::{Input, Lie, LinkSettings, Micros, Network, Power, Protocol, World, Writes};
 
-/// Faults go on for this many times the pace of a protocol ...
+/// The length of the phase with faults, in paces. A pace is roughly the protocol's recovery time.
 pub const FAULTS_PACES: u64 = 24;
-/// ... and are followed by this many times of quiet.
+/// The length of the fault-free phase that follows, in paces.
 pub const QUIET_PACES: u64 = 24;
 
 /// The result of one continuation.
@@ -23,16 +24,16 @@ pub struct Attempt {
     pub broke: Option<Broken>,
     /// Whether all faults of nodes and links had ended by its end.
     pub is_calm: bool,
-    /// The properties that were not claimed at its end.
+    /// The properties that no longer applied at its end, because their assumptions were broken.
     pub unclaimed: Vec<&'static str>,
 }
 
 /// A violated property.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(missing_docs)]
 pub struct Broken {
     /// Its name.
     pub property: &'static str,
-    /// Its kind.
     pub kind: Kind,
     /// How many steps had been taken.
     pub step: u32,
@@ -42,17 +43,17 @@ pub struct Broken {
     pub why: Text,
 }
 
-/// A moment from which continuations are run, without the protocol's types.
+/// A starting point for attempts, with the protocol's types erased.
 pub trait Origin {
     /// Runs these acts until a time, or until a property is violated: any, or only this one. An *eventually*
     /// that has not been witnessed by then counts as violated.
     fn attempt(&self, acts: &[Planned], until: Micros, only: Option<&str>) -> Attempt;
 }
 
-/// A moment of a run.
+/// A starting point for attempts: a world with its monitors.
 #[derive(Clone)]
+#[allow(missing_docs)]
 pub struct Watched<P: Protocol> {
-    /// The world.
     pub world: World<P>,
     /// The watches, which have seen all earlier steps.
     pub watches: Vec<Watch<P>>,
@@ -88,7 +89,7 @@ impl<P: Protocol> Watched<P> {
 
     /// Whether nodes and links are free of faults.
     pub fn is_calm(&self, world: &World<P>) -> bool {
-        are_sound(world.network(), self.link)
+        are_links_healthy(world.network(), self.link)
             && world.schedules_running() == 0
             && world.in_flight().values().all(|flight| !flight.held)
             && world.slots().iter().all(|slot| {
@@ -111,7 +112,7 @@ impl<P: Protocol> Origin for Watched<P> {
         debug_assert_eq!(world.is_sound(), Ok(()));
         let is_pending = |watch: &&Watch<P>| watch.kind == Kind::Eventually && watch.verdict == Verdict::Pending;
         let pending = watches.iter().find(is_pending).map(|watch| watch.id);
-        let mut attempt = judged(outcome, pending, limits, self.is_calm(&world));
+        let mut attempt = into_attempt(outcome, pending, limits, self.is_calm(&world));
         for watch in &watches {
             if let Verdict::Unclaimed(..) = watch.verdict {
                 attempt.unclaimed.push(watch.id);
@@ -121,14 +122,15 @@ impl<P: Protocol> Origin for Watched<P> {
     }
 }
 
-fn are_sound(network: &Network, link: LinkSettings) -> bool {
+fn are_links_healthy(network: &Network, link: LinkSettings) -> bool {
     network.cuts().next().is_none()
         && network.default_settings() == link
         && network.special().all(|(.., settings)| settings == link)
 }
 
-/// An outcome, in which an *eventually* that is pending at the end of its time is violated.
-fn judged(outcome: Outcome, pending: Option<&'static str>, limits: Limits, is_calm: bool) -> Attempt {
+/// Converts a run's outcome. `pending` names an *eventually* that has not happened; it counts as violated unless the
+/// step limit cut the run short.
+fn into_attempt(outcome: Outcome, pending: Option<&'static str>, limits: Limits, is_calm: bool) -> Attempt {
     let Outcome { steps, violated, script: acts } = outcome;
     let quiet = limits.until - quiet_from(&mut acts.iter().map(|act| (act.at, &act.input)));
     let broke = match violated {
@@ -150,7 +152,7 @@ fn judged(outcome: Outcome, pending: Option<&'static str>, limits: Limits, is_ca
     Attempt { steps, acts, broke, is_calm, unclaimed: Vec::new() }
 }
 
-/// Requests of users continue in the quiet time too: without work no progress shows.
+/// Adds one request per pace, round robin, until the plan ends. An idle protocol could not show that it makes progress.
 pub fn keep_asking(plan: &mut Plan, setting: &Setting) {
     let mut at = setting.pace;
     for (node, request) in setting.requests.iter().cycle() {

@@ -10,24 +10,29 @@ use crate::explore::{Act, Planned};
 use crate::sim::{Input, LinkChange, LinkTo, Micros, NodeFault};
 use std::rc::Rc;
 
+/// The units to which times and delays are rounded, coarsest first.
+const ROUND_UNITS_US: [u64; 3] = [100_000, 10_000, 1_000];
+/// A pause is not shortened by less than this.
+const SHORTENING_MIN_US: u64 = 1_000;
+
 /// The budget of runs, and the caller that follows the progress.
 pub struct Effort<'a> {
     /// How many runs were made.
     pub runs: u32,
     runs_max: u32,
     /// Receives the number of acts left; returns false to stop.
-    go_on: Box<dyn FnMut(u32, usize) -> bool + 'a>,
+    on_progress: Box<dyn FnMut(u32, usize) -> bool + 'a>,
 }
 
 impl<'a> Effort<'a> {
     /// A budget of so many runs.
-    pub fn new(runs_max: u32, go_on: impl FnMut(u32, usize) -> bool + 'a) -> Self {
-        Self { runs: 0, runs_max, go_on: Box::new(go_on) }
+    pub fn new(runs_max: u32, on_progress: impl FnMut(u32, usize) -> bool + 'a) -> Self {
+        Self { runs: 0, runs_max, on_progress: Box::new(on_progress) }
     }
 
     /// Takes one run from the budget; false when the budget is spent.
     fn spend(&mut self, acts: usize) -> bool {
-        if self.runs < self.runs_max && (self.go_on)(self.runs, acts) {
+        if self.runs < self.runs_max && (self.on_progress)(self.runs, acts) {
             self.runs += 1;
             true
         } else {
@@ -43,18 +48,19 @@ impl<'a> Effort<'a> {
     }
 }
 
-/// Where a failure is looked for.
+/// What every candidate script is tested against: a starting point, and the property that must fail.
 #[derive(Clone)]
+#[allow(missing_docs)]
 pub struct Case {
     /// The moment from which acts are tried.
     pub origin: Rc<dyn Origin>,
-    /// Its time.
+    /// The virtual time of `origin`.
     pub from: Micros,
-    /// The control run. An *eventually* that it does not witness either, under the same acts, is no failure.
+    /// A baseline that is expected to make progress. If it misses an *eventually* under the same acts too, the
+    /// candidate does not count as failing.
     pub control: Option<Rc<dyn Origin>>,
     /// The time after the last fault within which an *eventually* must be witnessed.
     pub quiet_for: Micros,
-    /// The property.
     pub property: &'static str,
 }
 
@@ -80,13 +86,13 @@ fn planned(acts: &[Act]) -> Vec<Planned> {
 }
 
 /// A failure that is being shrunk.
+#[allow(missing_docs)]
 pub struct Shrinker<'w, 'e> {
     case: Case,
     /// The smallest failing run so far.
     pub attempt: Attempt,
     /// Its violation.
     pub broke: Broken,
-    /// Its acts.
     pub acts: Vec<Planned>,
     /// What is left to spend.
     pub effort: &'w mut Effort<'e>,
@@ -106,7 +112,7 @@ impl<'w, 'e> Shrinker<'w, 'e> {
     /// Tries these acts in another case, and goes on there if they violate the property too.
     pub fn moves_to(&mut self, case: Case, acts: Vec<Planned>) -> bool {
         let before = core::mem::replace(&mut self.case, case);
-        let is_taken = self.takes(acts, self.broke.at);
+        let is_taken = self.try_candidate(acts, self.broke.at);
         if !is_taken {
             self.case = before;
         }
@@ -115,14 +121,14 @@ impl<'w, 'e> Shrinker<'w, 'e> {
 
     /// Brings the acts closer together, rounds their numbers, and removes those that are then not needed.
     pub fn tidy(&mut self) {
-        self.hasten();
+        self.shorten_pauses();
         self.round();
         self.round_amounts();
         self.leave_out();
     }
 
     /// Runs a candidate, and keeps it if it violates the property too.
-    fn takes(&mut self, acts: Vec<Planned>, until: Micros) -> bool {
+    fn try_candidate(&mut self, acts: Vec<Planned>, until: Micros) -> bool {
         if !self.effort.spend(self.acts.len()) {
             return false;
         }
@@ -135,9 +141,9 @@ impl<'w, 'e> Shrinker<'w, 'e> {
     }
 
     /// Whether an act must be kept: without a control run, user requests are needed to detect a lack of progress.
-    fn stays(&self, act: &Planned) -> bool {
-        let is_asked = matches!(act.input, Input::Request(..));
-        self.broke.kind == Kind::Eventually && self.case.control.is_none() && is_asked
+    fn must_keep(&self, act: &Planned) -> bool {
+        let is_request = matches!(act.input, Input::Request(..));
+        self.broke.kind == Kind::Eventually && self.case.control.is_none() && is_request
     }
 
     /// Removes every act that the failure does not need.
@@ -148,11 +154,11 @@ impl<'w, 'e> Shrinker<'w, 'e> {
             let mut is_smaller = false;
             while from < self.acts.len() && !self.effort.is_spent() {
                 let range = from..self.acts.len().min(from + size);
-                let left = (0..).zip(&self.acts);
-                let left = left.filter(|(place, act)| !range.contains(place) || self.stays(act));
-                let left: Vec<Planned> = left.map(|(_, act)| act.clone()).collect();
-                let is_new = left.len() < self.acts.len();
-                if is_new && self.takes(left, self.broke.at) {
+                let remaining = (0..).zip(&self.acts);
+                let remaining = remaining.filter(|(index, act)| !range.contains(index) || self.must_keep(act));
+                let remaining: Vec<Planned> = remaining.map(|(_, act)| act.clone()).collect();
+                let is_new = remaining.len() < self.acts.len();
+                if is_new && self.try_candidate(remaining, self.broke.at) {
                     is_smaller = true;
                 } else {
                     from += size;
@@ -168,68 +174,68 @@ impl<'w, 'e> Shrinker<'w, 'e> {
 
     /// Removes a fault together with the act that ends it; that act cannot be removed on its own.
     fn leave_out_pairs(&mut self) {
-        let mut place = 0;
-        while place < self.acts.len() && !self.effort.is_spent() {
-            let undo = self.acts[place].input.undo();
+        let mut index = 0;
+        while index < self.acts.len() && !self.effort.is_spent() {
+            let undo = self.acts[index].input.undo();
             let pair = undo.and_then(|undo| {
-                let mut later = self.acts[place..].iter();
+                let mut later = self.acts[index..].iter();
                 later.position(|act| act.input == undo)
             });
             let Some(after) = pair.filter(|after| *after > 0) else {
-                place += 1;
+                index += 1;
                 continue;
             };
             let mut acts = self.acts.clone();
-            acts.remove(place + after);
-            acts.remove(place);
-            if !self.takes(acts, self.broke.at) {
-                place += 1;
+            acts.remove(index + after);
+            acts.remove(index);
+            if !self.try_candidate(acts, self.broke.at) {
+                index += 1;
             }
         }
     }
 
     /// Shortens the pause before each act, which moves all later acts too.
-    fn hasten(&mut self) {
+    fn shorten_pauses(&mut self) {
         /// The largest number of times that a pause is halved.
         const HALVINGS: u32 = 5;
-        let mut place = 0;
-        while place < self.acts.len() && !self.effort.is_spent() {
+        let mut index = 0;
+        while index < self.acts.len() && !self.effort.is_spent() {
             for _ in 0..HALVINGS {
-                let before = self.before(place);
-                let Some(act) = self.acts.get(place) else {
+                let before = self.before(index);
+                let Some(act) = self.acts.get(index) else {
                     break;
                 };
                 let half = Micros((act.at - before).0 / 2);
                 let mut acts = self.acts.clone();
-                for act in &mut acts[place..] {
+                for act in &mut acts[index..] {
                     act.at = act.at - half;
                 }
                 let until = match self.broke.kind {
                     Kind::Eventually => self.broke.at - half,
                     Kind::Always | Kind::Sometimes => self.broke.at,
                 };
-                if half.0 < 1_000 || !self.takes(acts, until) {
+                if half.0 < SHORTENING_MIN_US || !self.try_candidate(acts, until) {
                     break;
                 }
             }
-            place += 1;
+            index += 1;
         }
     }
 
     /// When the act before this one was done.
-    fn before(&self, place: usize) -> Micros {
-        let before = place.checked_sub(1).and_then(|place| self.acts.get(place));
+    fn before(&self, index: usize) -> Micros {
+        let before = index.checked_sub(1).and_then(|index| self.acts.get(index));
         before.map_or(self.case.from, |act| act.at)
     }
 
     /// Rounds the probabilities and delays of faults of links and slow nodes.
     fn round_amounts(&mut self) {
-        for place in 0..self.acts.len() {
-            let rounder = self.acts.get(place).map(|act| rounder(&act.input));
+        for index in 0..self.acts.len() {
+            let rounder = self.acts.get(index).map(|act| rounder(&act.input));
             for input in rounder.into_iter().flatten() {
                 let mut acts = self.acts.clone();
-                acts[place].input = input;
-                if self.takes(acts, self.broke.at) {
+                acts[index].input = input;
+                if self.try_candidate(acts, self.broke.at) {
                     break;
                 }
             }
@@ -238,28 +244,28 @@ impl<'w, 'e> Shrinker<'w, 'e> {
 
     /// Moves acts to rounder times.
     fn round(&mut self) {
-        let mut place = 0;
-        while place < self.acts.len() && !self.effort.is_spent() {
-            for unit in [100_000, 10_000, 1_000] {
-                let at = self.acts[place].at;
+        let mut index = 0;
+        while index < self.acts.len() && !self.effort.is_spent() {
+            for unit in ROUND_UNITS_US {
+                let at = self.acts[index].at;
                 if at.0.is_multiple_of(unit) {
                     break;
                 }
-                let after = self.acts.get(place + 1).map_or(Micros::MAX, |act| act.at);
+                let after = self.acts.get(index + 1).map_or(Micros::MAX, |act| act.at);
                 let down = Micros(at.0 - at.0 % unit);
                 let up = Micros(down.0 + unit);
-                let fits = |at: &Micros| (self.before(place)..=after).contains(at);
+                let fits = |at: &Micros| (self.before(index)..=after).contains(at);
                 let rounder: Vec<Micros> = [down, up].into_iter().filter(fits).collect();
                 let taken = rounder.into_iter().any(|at| {
                     let mut acts = self.acts.clone();
-                    acts[place].at = at;
-                    self.takes(acts, self.broke.at)
+                    acts[index].at = at;
+                    self.try_candidate(acts, self.broke.at)
                 });
-                if taken || place >= self.acts.len() {
+                if taken || index >= self.acts.len() {
                     break;
                 }
             }
-            place += 1;
+            index += 1;
         }
     }
 }
@@ -276,10 +282,10 @@ fn rounder(input: &Input) -> Vec<Input> {
         Input::Link(links, LinkChange::Loss(ppm)) => percents(ppm, LinkChange::Loss, links),
         Input::Link(links, LinkChange::Duplication(ppm)) => percents(ppm, LinkChange::Duplication, links),
         Input::Link(links, LinkChange::Reordering(ppm)) => percents(ppm, LinkChange::Reordering, links),
-        Input::Node(target, NodeFault::Slow(late)) if late > Micros::ZERO => {
-            let round = [100_000, 10_000, 1_000].map(|unit| Micros(late.0.div_ceil(unit) * unit));
-            let other = round.into_iter().filter(|round| *round != late);
-            other.map(|late| Input::Node(target, NodeFault::Slow(late))).collect()
+        Input::Node(target, NodeFault::Slow(delay)) if delay > Micros::ZERO => {
+            let round = ROUND_UNITS_US.map(|unit| Micros(delay.0.div_ceil(unit) * unit));
+            let other = round.into_iter().filter(|round| *round != delay);
+            other.map(|delay| Input::Node(target, NodeFault::Slow(delay))).collect()
         }
         _ => Vec::new(),
     }

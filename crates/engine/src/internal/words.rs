@@ -1,4 +1,5 @@
-//! Records in words, for the page, the command line and the report of a check.
+//! Turns the trace's records into English or Chinese sentences, for the page, the command line and the report of a
+//! check.
 
 use crate::i18n::{Lang, say};
 use crate::sim::{
@@ -18,7 +19,7 @@ pub enum Told<'a> {
     Sent(NodeId, NodeId, String),
     /// It arrived.
     Delivered(NodeId, NodeId, String),
-    /// It did not.
+    /// A message was lost.
     Lost(NodeId, NodeId, String, LossReason),
     /// A timer ran out.
     Fired(NodeId, String),
@@ -28,7 +29,7 @@ pub enum Told<'a> {
     Replied(NodeId, Option<String>),
     /// A node noted something.
     Noted(NodeId, String),
-    /// Its disk lost a write, or it crashed in the middle of one.
+    /// A node's disk lost a write (`false`), or the node crashed in the middle of one (`true`).
     Spoiled(NodeId, bool),
 }
 
@@ -49,15 +50,15 @@ pub trait Speaker {
 /// Describes a record in words. This code is shared by all lessons and not needed for the initial view, so it is
 /// loaded with the link codec.
 pub fn tell(told: &Told, speaker: &dyn Speaker, lang: Lang) -> String {
-    Teller { speaker, lang }.describe(told)
+    Describer { speaker, lang }.describe(told)
 }
 
-struct Teller<'a> {
+struct Describer<'a> {
     speaker: &'a dyn Speaker,
     lang: Lang,
 }
 
-impl Teller<'_> {
+impl Describer<'_> {
     fn name(&self, id: NodeId) -> String {
         self.speaker.name(id)
     }
@@ -65,7 +66,7 @@ impl Teller<'_> {
     fn describe(&self, told: &Told) -> String {
         let lang = self.lang;
         match told {
-            Told::Input(input, hit) => self.input(input, *hit),
+            Told::Input(input, resolved) => self.input(input, *resolved),
             Told::Ignored(input, error) => {
                 let (what, why) = (self.input(input, None), error_words(*error, lang));
                 say!(lang, "no effect: {what} ({why})", "未生效：{what}（{why}）")
@@ -123,9 +124,9 @@ impl Teller<'_> {
     }
 
     /// An act in words.
-    fn input(&self, input: &Input, hit: Option<NodeId>) -> String {
+    fn input(&self, input: &Input, resolved: Option<NodeId>) -> String {
         match input {
-            Input::Node(target, fault) => self.node_fault(&self.target(*target, hit), *fault),
+            Input::Node(target, fault) => self.node_fault(&self.target(*target, resolved), *fault),
             Input::Cut(a, b) => {
                 let (a, b) = (self.name(*a), self.name(*b));
                 say!(self.lang, "cut {a} → {b}", "切断 {a} → {b}")
@@ -182,15 +183,15 @@ impl Teller<'_> {
         }
     }
 
-    fn target(&self, target: Target, hit: Option<NodeId>) -> String {
-        match (hit, target) {
+    fn target(&self, target: Target, resolved: Option<NodeId>) -> String {
+        match (resolved, target) {
             (Some(id), _) | (None, Target::Node(id)) => self.name(id),
             (None, Target::Role(number)) => self.speaker.role(number),
         }
     }
 
     fn node_fault(&self, name: &str, fault: NodeFault) -> String {
-        let words = self.node_fault_of(name, fault);
+        let words = self.node_fault_with_spaces(name, fault);
         // A space goes between Chinese and a Latin name, not between Chinese and Chinese.
         if self.lang == Lang::Zh && !name.is_ascii() {
             let after = words.replace(&format!(" {name}"), name);
@@ -199,7 +200,7 @@ impl Teller<'_> {
         words
     }
 
-    fn node_fault_of(&self, name: &str, fault: NodeFault) -> String {
+    fn node_fault_with_spaces(&self, name: &str, fault: NodeFault) -> String {
         match fault {
             NodeFault::Crash => say!(self.lang, "crash {name}", "{name} 崩溃"),
             NodeFault::Restart => say!(self.lang, "restart {name} from its disk", "{name} 从磁盘重启"),
@@ -326,7 +327,7 @@ pub fn error_words(error: InputError, lang: Lang) -> &'static str {
 }
 
 fn fired(name: &str, timer: &str, lang: Lang) -> String {
-    // Many timers are named after what they start, which does not run out.
+    // "The election timer runs out" reads well, but "the heartbeat runs out" does not, so such a name is quoted.
     let ends = ["timer", "timeout", "时器", "超时"];
     if ends.iter().any(|end| timer.ends_with(end)) {
         return say!(lang, "{name}: {timer} runs out", "{name}：{timer}到期");

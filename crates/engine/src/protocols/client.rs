@@ -88,10 +88,10 @@ pub struct Client {
 
 /// A request that a client waits for.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(missing_docs)]
 pub struct Waiting {
     /// The client's number for it.
     pub sequence: u64,
-    /// The command.
     pub command: Command,
     /// How often it was tried.
     pub attempts: u32,

@@ -20,12 +20,12 @@ pub type Value = u32;
 
 /// A client's command to the state machine.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub enum Command {
     /// Write a value.
     Put {
         /// The register.
         key: Key,
-        /// The value.
         value: Value,
     },
     /// Read the value.
@@ -39,7 +39,6 @@ pub enum Command {
         key: Key,
         /// The expected value.
         expect: Option<Value>,
-        /// The value.
         value: Value,
     },
 }

@@ -203,12 +203,12 @@ pub struct Disk<D> {
 
 /// A message between nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
+#[allow(missing_docs)]
 pub enum Message<M> {
     /// A client asks a server.
     Ask {
         /// The client's number for it.
         sequence: u64,
-        /// The command.
         command: Command,
     },
     /// A server answers.

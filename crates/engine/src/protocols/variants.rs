@@ -4,11 +4,11 @@ use core::marker::PhantomData;
 
 /// A variant of a protocol: one rule that is left out, or one that is put in.
 pub trait Variant: Copy {
-    /// Its place among the variants of its protocol; zero is the correct protocol.
+    /// Its index among the variants of its protocol; zero is the correct protocol.
     fn number(self) -> u32;
 }
 
-/// The variants that a protocol runs with, several at once. Empty, it is correct.
+/// A set of variants that are active together. The empty set is the correct protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Variants<V> {
     /// A bit for each, at its number.
@@ -20,7 +20,7 @@ impl<V: Variant> Variants<V> {
     /// The correct protocol.
     pub const NONE: Self = Self { bits: 0, of: PhantomData };
 
-    /// The variants whose numbers these bits have.
+    /// The set that has variant `n` if bit `n` is set.
     pub const fn of_bits(bits: u64) -> Self {
         // The lowest bit represents the correct protocol, which changes nothing.
         Self { bits: bits & !1, of: PhantomData }
@@ -31,7 +31,7 @@ impl<V: Variant> Variants<V> {
         self.bits & (1 << variant.number()) != 0
     }
 
-    /// These and those.
+    /// The union of two sets.
     pub const fn and(self, others: Self) -> Self {
         Self::of_bits(self.bits | others.bits)
     }

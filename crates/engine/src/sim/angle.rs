@@ -3,7 +3,7 @@
 
 use core::f64::consts::FRAC_PI_2;
 
-/// The first 33 bits of a quarter turn, so that a few times it is exact, and the rest of it.
+/// π/2 split in two for range reduction: its first 33 bits, whose small multiples are exact, and the remainder.
 const QUARTER: (f64, f64) = (1.570_796_326_734_125_6, 6.077_100_506_506_192e-11);
 
 /// The sine and the cosine of an angle in radians, to the last digit or two within some hundred turns.
@@ -23,11 +23,12 @@ pub fn sin_cos(angle: f64) -> (f64, f64) {
 /// Sine and cosine for at most an eighth of a turn, by Taylor series; the truncation error is below the last digit.
 fn near_zero(angle: f64) -> (f64, f64) {
     let square = angle * angle;
-    let series = |first: u32| {
+    // Horner's rule. `lowest_power` is the lowest power in the series: 1 for the sine, and 0 for the cosine.
+    let series = |lowest_power: u32| {
         let mut sum = 1.0;
         for k in (1..=9).rev() {
-            let place = f64::from(2 * k + first);
-            sum = 1.0 - square / (place * (place - 1.0)) * sum;
+            let power = f64::from(2 * k + lowest_power);
+            sum = 1.0 - square / (power * (power - 1.0)) * sum;
         }
         sum
     };

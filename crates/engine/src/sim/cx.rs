@@ -7,7 +7,7 @@ use super::{Lie, Micros, NodeId, Protocol, Random};
 pub enum TimerOp<T> {
     /// Fire after this much time on the node's own clock, replacing an armed timer of that name.
     Arm(T, Micros),
-    /// Never mind.
+    /// Cancel the timer, if it is armed.
     Disarm(T),
 }
 
@@ -64,8 +64,8 @@ impl<'a, P: Protocol> Cx<'a, P> {
         Self { monotonic_us, ..self }
     }
 
-    /// The context of this same handler execution for a protocol within this one, which asks for
-    /// effects of its own. What it [spends](Cx::spend) is not counted.
+    /// A context for a nested protocol `Q`, which shares this node's clocks and random stream but collects its own
+    /// effects. What it [spends](Cx::spend) is not counted.
     pub fn within<'b, Q: Protocol>(&'b mut self, effects: &'b mut Effects<Q>) -> Cx<'b, Q> {
         Cx {
             me: self.me,
@@ -95,7 +95,7 @@ impl<'a, P: Protocol> Cx<'a, P> {
         self.monotonic_us
     }
 
-    /// The same as a span of time.
+    /// [`Cx::monotonic_us`] as [`Micros`].
     pub fn monotonic(&self) -> Micros {
         Micros(self.monotonic_us)
     }
@@ -146,7 +146,7 @@ impl<'a, P: Protocol> Cx<'a, P> {
         self.spent = self.spent.saturating_add(work);
     }
 
-    /// Something worth telling happened.
+    /// Adds a note to the trace.
     pub fn note(&mut self, note: P::Note) {
         self.effects.notes.push(note);
     }

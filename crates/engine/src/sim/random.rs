@@ -45,8 +45,8 @@ impl Random {
     pub(super) fn is_among_ppm(&mut self, ppm: u32) -> bool {
         const MILLION: u64 = 1_000_000;
         if ppm == 0 {
-            // The generator draws again only if the low half of this product is small. The high half is the result,
-            // which is dear in wasm and not needed.
+            // Only the stream's position matters here. `below` multiplies a draw by the range, and redraws only if the
+            // low 64 bits of the product are small. The high bits, its result, are slow to compute in wasm.
             let mut ahead = self.0;
             if ahead.rand_u64().wrapping_mul(MILLION) >= MILLION {
                 self.0 = ahead;

@@ -1,4 +1,4 @@
-//! A sorted map for the books of a world, small or large.
+//! A sorted map for a world's messages, links and events, fast at both small and large sizes.
 //!
 //! A sorted vector ([`litemap`]) shifts all later entries on each insertion or removal, which dominates the cost of a
 //! step with a thousand nodes. This map splits the vector into pieces of bounded length. A world of a few nodes has
@@ -8,7 +8,7 @@
 use core::cmp::Ordering;
 use core::{iter, mem};
 
-/// A piece has no more entries than this. Fewer make more pieces, which are moved too.
+/// The most entries in a piece. Smaller pieces shift fewer entries, but lengthen the list of pieces.
 const PIECE_MAX: usize = 32;
 
 /// Values by their keys, in the order of the keys.
@@ -17,13 +17,13 @@ pub struct Sorted<K, V> {
     /// The first piece is stored separately, so that a small map is a single vector. It is empty only when the map
     /// is.
     first: Vec<(K, V)>,
-    /// None of them empty; each sorted, and all of it before the next.
+    /// The later pieces, in key order. Each is sorted, and none is empty.
     more: Vec<Vec<(K, V)>>,
     len: usize,
 }
 
 impl<K: Ord, V> Sorted<K, V> {
-    /// Nothing.
+    /// An empty map.
     pub const fn new() -> Self {
         Self { first: Vec::new(), more: Vec::new(), len: 0 }
     }
@@ -71,20 +71,20 @@ impl<K: Ord, V> Sorted<K, V> {
         self.iter().next_back()
     }
 
-    /// The piece in which a key is or belongs, and its place there, or the place for it.
+    /// The piece for `key`, and its index there: `Ok` if it is present, or `Err` with the insertion point.
     #[inline]
     fn find(&self, key: &K) -> (usize, Result<usize, usize>) {
         if self.more.is_empty() {
             // Among few entries a plain walk is quicker than halving.
-            let (entries, mut place) = (&self.first[..], 0);
-            while place < entries.len() {
-                match entries[place].0.cmp(key) {
-                    Ordering::Less => place += 1,
-                    Ordering::Equal => return (0, Ok(place)),
+            let (entries, mut index) = (&self.first[..], 0);
+            while index < entries.len() {
+                match entries[index].0.cmp(key) {
+                    Ordering::Less => index += 1,
+                    Ordering::Equal => return (0, Ok(index)),
                     Ordering::Greater => break,
                 }
             }
-            return (0, Err(place));
+            return (0, Err(index));
         }
         let piece = self.more.partition_point(|piece| piece[0].0 <= *key);
         let entries = self.piece(piece);
@@ -94,7 +94,7 @@ impl<K: Ord, V> Sorted<K, V> {
     #[inline(always)]
     fn piece(&self, piece: usize) -> &[(K, V)] {
         match piece.checked_sub(1) {
-            Some(place) => &self.more[place],
+            Some(index) => &self.more[index],
             None => &self.first,
         }
     }
@@ -102,23 +102,23 @@ impl<K: Ord, V> Sorted<K, V> {
     #[inline(always)]
     fn piece_mut(&mut self, piece: usize) -> &mut Vec<(K, V)> {
         match piece.checked_sub(1) {
-            Some(place) => &mut self.more[place],
+            Some(index) => &mut self.more[index],
             None => &mut self.first,
         }
     }
 
     /// The value of a key.
     pub fn get(&self, key: &K) -> Option<&V> {
-        let (piece, place) = self.find(key);
-        let place = place.ok()?;
-        Some(&self.piece(piece)[place].1)
+        let (piece, index) = self.find(key);
+        let index = index.ok()?;
+        Some(&self.piece(piece)[index].1)
     }
 
     /// The value of a key, to be changed.
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
-        let (piece, place) = self.find(key);
-        let place = place.ok()?;
-        Some(&mut self.piece_mut(piece)[place].1)
+        let (piece, index) = self.find(key);
+        let index = index.ok()?;
+        Some(&mut self.piece_mut(piece)[index].1)
     }
 
     /// True when there is a value for the key.
@@ -126,20 +126,20 @@ impl<K: Ord, V> Sorted<K, V> {
         self.find(key).1.is_ok()
     }
 
-    /// Takes in a value; gives back the one that the key had before.
+    /// Inserts a value, and returns the key's previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        let (piece, place) = self.find(&key);
-        match place {
-            Ok(place) => Some(mem::replace(&mut self.piece_mut(piece)[place].1, value)),
-            Err(place) => {
+        let (piece, index) = self.find(&key);
+        match index {
+            Ok(index) => Some(mem::replace(&mut self.piece_mut(piece)[index].1, value)),
+            Err(index) => {
                 self.len += 1;
-                self.put(piece, place, (key, value));
+                self.put(piece, index, (key, value));
                 None
             }
         }
     }
 
-    /// Takes in a value whose key is higher than all others.
+    /// Appends an entry whose key is higher than all others.
     #[inline]
     pub(crate) fn push(&mut self, key: K, value: V) {
         if self.more.is_empty() && self.first.len() < PIECE_MAX {
@@ -153,38 +153,37 @@ impl<K: Ord, V> Sorted<K, V> {
 
     /// The value of a key, which is made when there is none.
     pub fn get_or_insert_with(&mut self, key: K, make: impl FnOnce() -> V) -> &mut V {
-        let (mut piece, place) = self.find(&key);
-        let place = match place {
-            Ok(place) => place,
-            Err(place) => {
+        let (mut piece, index) = self.find(&key);
+        let index = match index {
+            Ok(index) => index,
+            Err(index) => {
                 self.len += 1;
-                let (at, place) = self.put(piece, place, (key, make()));
+                let (at, index) = self.put(piece, index, (key, make()));
                 piece = at;
-                place
+                index
             }
         };
-        &mut self.piece_mut(piece)[place].1
+        &mut self.piece_mut(piece)[index].1
     }
 
-    /// Puts an entry at a place of a piece, and makes two of a piece that is full. Returns where the
-    /// entry is then.
-    fn put(&mut self, piece: usize, place: usize, entry: (K, V)) -> (usize, usize) {
+    /// Inserts an entry, splitting its piece if that is full. Returns the entry's final piece and index.
+    fn put(&mut self, piece: usize, index: usize, entry: (K, V)) -> (usize, usize) {
         // An append is usually followed by more appends, so keep full pieces full.
-        let is_end = place == PIECE_MAX && piece == self.more.len();
+        let is_end = index == PIECE_MAX && piece == self.more.len();
         let kept = if is_end { PIECE_MAX } else { PIECE_MAX / 2 };
         let entries = self.piece_mut(piece);
         if entries.len() < PIECE_MAX {
-            entries.insert(place, entry);
-            return (piece, place);
+            entries.insert(index, entry);
+            return (piece, index);
         }
         let rest = entries.split_off(kept);
         self.more.insert(piece, rest);
-        let (piece, place) = match place.checked_sub(kept) {
-            Some(place) => (piece + 1, place),
-            None => (piece, place),
+        let (piece, index) = match index.checked_sub(kept) {
+            Some(index) => (piece + 1, index),
+            None => (piece, index),
         };
-        self.piece_mut(piece).insert(place, entry);
-        (piece, place)
+        self.piece_mut(piece).insert(index, entry);
+        (piece, index)
     }
 
     /// Takes the first entry out.
@@ -195,17 +194,17 @@ impl<K: Ord, V> Sorted<K, V> {
     /// Takes a value out.
     #[inline]
     pub fn remove(&mut self, key: &K) -> Option<V> {
-        let (piece, place) = self.find(key);
-        Some(self.take(piece, place.ok()?).1)
+        let (piece, index) = self.find(key);
+        Some(self.take(piece, index.ok()?).1)
     }
 
     #[inline(always)]
-    fn take(&mut self, piece: usize, place: usize) -> (K, V) {
+    fn take(&mut self, piece: usize, index: usize) -> (K, V) {
         self.len -= 1;
         if self.more.is_empty() {
-            return self.first.remove(place);
+            return self.first.remove(index);
         }
-        let entry = self.piece_mut(piece).remove(place);
+        let entry = self.piece_mut(piece).remove(index);
         self.compact(piece);
         entry
     }
@@ -220,12 +219,12 @@ impl<K: Ord, V> Sorted<K, V> {
                     self.join(before);
                 }
             }
-            Some(place) => drop(self.more.remove(place)),
+            Some(index) => drop(self.more.remove(index)),
             None => self.first = self.more.remove(0),
         }
     }
 
-    /// Makes one piece of this and the next when that is half a piece at the most.
+    /// Merges a piece with the next if together they fill at most half a piece.
     fn join(&mut self, piece: usize) {
         let next = self.more.get(piece).map_or(PIECE_MAX, Vec::len);
         if self.piece(piece).len() + next <= PIECE_MAX / 2 {
@@ -245,10 +244,10 @@ impl<K: Ord, V> Default for Sorted<K, V> {
 /// download for each element type.
 pub fn sort_few<T: Ord>(few: &mut [T]) {
     for end in 1..few.len() {
-        let mut place = end;
-        while place > 0 && few[place] < few[place - 1] {
-            few.swap(place, place - 1);
-            place -= 1;
+        let mut index = end;
+        while index > 0 && few[index] < few[index - 1] {
+            few.swap(index, index - 1);
+            index -= 1;
         }
     }
 }

@@ -88,6 +88,7 @@ pub struct Record<P: Protocol> {
 /// The kinds of things that happen.
 #[derive(Clone, Debug, Serialize)]
 #[serde(bound(serialize = ""))]
+#[allow(missing_docs)]
 pub enum What<P: Protocol> {
     /// An act by the learner or a schedule; `node` is the affected node, if any.
     Input {
@@ -104,10 +105,7 @@ pub enum What<P: Protocol> {
         error: InputError,
     },
     /// A node started.
-    Booted {
-        /// The node.
-        node: NodeId,
-    },
+    Booted { node: NodeId },
     /// A message set out.
     Sent {
         /// Its number.
@@ -156,7 +154,6 @@ pub enum What<P: Protocol> {
         node: NodeId,
         /// The client's number for it.
         op: u64,
-        /// The request.
         request: P::Request,
     },
     /// A client's request ended.
@@ -169,15 +166,9 @@ pub enum What<P: Protocol> {
         reply: Option<P::Reply>,
     },
     /// A node did something worth telling.
-    Noted {
-        /// The node.
-        node: NodeId,
-        /// The note.
-        note: P::Note,
-    },
+    Noted { node: NodeId, note: P::Note },
     /// A disk lost a write that it had acknowledged, or its node crashed in mid-write.
     Spoiled {
-        /// The node.
         node: NodeId,
         /// True when the node crashed in the middle of it.
         torn: bool,

@@ -33,26 +33,27 @@ fn is_client_order(history: &[Access], first: usize, then: usize) -> bool {
     first < then && one.client == other.client && one.kind != UnknownWrite
 }
 
-/// Whether `order` can be continued with the operations of `left`, so that it keeps `precedes` and explains the `judged` reads.
+/// Whether the operations in `remaining` have an order that respects `precedes`, and in which every read that `is_checked`
+/// returns its key's current value. `held` has the values of the two keys at the start.
 fn has_order(
     history: &[Access],
-    (left, held): (&[usize], [u32; 2]),
+    (remaining, held): (&[usize], [u32; 2]),
     precedes: &dyn Fn(usize, usize) -> bool,
-    is_judged: &dyn Fn(usize) -> bool,
+    is_checked: &dyn Fn(usize) -> bool,
 ) -> bool {
-    left.is_empty()
-        || left.iter().any(|next| {
+    remaining.is_empty()
+        || remaining.iter().any(|next| {
             let (access, mut held) = (history[*next], held);
             let fits = match access.kind {
-                Read => !is_judged(*next) || held[access.key as usize] == access.value,
+                Read => !is_checked(*next) || held[access.key as usize] == access.value,
                 _ => {
                     held[access.key as usize] = access.value;
                     true
                 }
             };
-            let rest: Vec<usize> = left.iter().filter(|it| *it != next).copied().collect();
+            let rest: Vec<usize> = remaining.iter().filter(|it| *it != next).copied().collect();
             fits && !rest.iter().any(|other| precedes(*other, *next))
-                && has_order(history, (&rest, held), precedes, is_judged)
+                && has_order(history, (&rest, held), precedes, is_checked)
         })
 }
 
@@ -74,6 +75,7 @@ fn is_causal(history: &[Access]) -> bool {
     let all = || 0..history.len();
     let row = |first| all().map(|then| follows(history, first, then)).collect();
     let mut precedes: Vec<Vec<bool>> = all().map(row).collect();
+    // The transitive closure, by Warshall's algorithm.
     for by in all() {
         for (first, then) in all().flat_map(|first| all().map(move |then| (first, then))) {
             precedes[first][then] |= precedes[first][by] && precedes[by][then];
@@ -86,7 +88,7 @@ fn is_causal(history: &[Access]) -> bool {
     })
 }
 
-fn part(history: &[Access], operations: &[usize]) -> Vec<Access> {
+fn sub_history(history: &[Access], operations: &[usize]) -> Vec<Access> {
     let kept = (0..history.len()).filter(|it| operations.contains(it));
     kept.map(|index| history[index]).collect()
 }
@@ -99,18 +101,18 @@ fn sequential_verdicts_agree_with_brute_force_and_are_proved() {
         counts[usize::from(is_sequential(&history))] += 1;
         match sequential(&history, &LIMITS).verdict {
             Verdict::Holds(order) => {
-                let place = |operation| order.iter().position(|it| *it == operation);
-                let is_left_out = |it: usize| history[it].kind != UnknownWrite && place(it).is_none();
+                let rank = |operation| order.iter().position(|it| *it == operation);
+                let is_left_out = |it: usize| history[it].kind != UnknownWrite && rank(it).is_none();
                 assert!(!(0..history.len()).any(is_left_out), "seed {seed}");
-                let precedes = |one, other| place(one) < place(other) || is_client_order(&history, one, other);
+                let precedes = |one, other| rank(one) < rank(other) || is_client_order(&history, one, other);
                 assert!(has_order(&history, (&order, [0; 2]), &precedes, &|_| true), "seed {seed}");
             }
             Verdict::Violated(anomaly, core) => {
                 assert_eq!(anomaly, Anomaly::NoOrder { is_smallest: true });
-                assert!(!is_sequential(&history) && !is_sequential(&part(&history, &core)), "seed {seed}");
+                assert!(!is_sequential(&history) && !is_sequential(&sub_history(&history, &core)), "seed {seed}");
                 for read in core.iter().filter(|it| history[**it].kind == Read) {
                     let rest: Vec<usize> = core.iter().filter(|it| *it != read).copied().collect();
-                    assert!(is_sequential(&part(&history, &rest)), "seed {seed}");
+                    assert!(is_sequential(&sub_history(&history, &rest)), "seed {seed}");
                 }
             }
             Verdict::GaveUp(_) => panic!("seed {seed}"),
@@ -121,7 +123,8 @@ fn sequential_verdicts_agree_with_brute_force_and_are_proved() {
 
 #[test]
 fn causal_verdicts_agree_with_brute_force_and_are_proved() {
-    // Only causal, a cycle, a missed write, an overwritten one.
+    // Every kind of case must occur. The indices: 0 causal but not sequential, 1 cycle, 2 missed write, 3 overwritten
+    // write.
     let mut counts = [0; 4];
     for seed in 0..SEEDS {
         let history = random_history(seed, true);
@@ -131,7 +134,7 @@ fn causal_verdicts_agree_with_brute_force_and_are_proved() {
             counts[0] += u32::from(!is_sequential(&history));
             continue;
         };
-        assert!(!is_causal(&history) && !is_causal(&part(&history, &chain)), "seed {seed}");
+        assert!(!is_causal(&history) && !is_causal(&sub_history(&history, &chain)), "seed {seed}");
         assert!(chain.windows(2).all(|it| follows(&history, it[0], it[1])), "seed {seed}");
         let (first, last) = (chain[0], chain[chain.len() - 1]);
         let (kind, is_shown) = match anomaly {

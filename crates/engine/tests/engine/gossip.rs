@@ -152,10 +152,9 @@ pub const LATENCY: Micros = Micros::from_ms(10);
 
 /// A world of gossip, and everything that happened in it.
 #[derive(Clone)]
+#[allow(missing_docs)]
 pub struct Bench {
-    /// The world.
     pub world: World<Gossip>,
-    /// Its trace.
     pub trace: Vec<Record<Gossip>>,
 }
 

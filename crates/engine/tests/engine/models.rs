@@ -38,15 +38,15 @@ fn paxos(acceptors: u8, values: u8, ballots: u8, variant: Variant) -> Paxos {
     Paxos::new(acceptors, values, ballots, variant).expect("so many fit")
 }
 
-/// The shortest way to what a property claims, in words.
-fn way<M: Model>(model: &M, property: &str) -> Vec<String>
+/// The names of the actions on the shortest path to a state that hits `property`.
+fn shortest_path<M: Model>(model: &M, property: &str) -> Vec<String>
 where
     M::Action: Display,
 {
     let mut search = Search::new(model, Bounds::default());
     search.run(|_| None);
-    let place = search.properties().iter().position(|p| p.id == property);
-    let found = search.found(place.expect("the model claims it"));
+    let property_index = search.properties().iter().position(|p| p.id == property);
+    let found = search.found(property_index.expect("the model claims it"));
     let found = found.expect("it is found");
     found.path.iter().map(ToString::to_string).collect()
 }
@@ -72,8 +72,8 @@ fn two_phase_commit_implements_the_specification_of_commit() {
             let next = actions.iter().filter_map(|action| model.next(&state, action));
             todo.extend(next.filter(|next| known.insert(*next)));
         }
-        let of = |state: &u64| (0..3).map(|index| rm(*state, index)).collect();
-        known.iter().map(of).collect()
+        let rm_states = |state: &u64| (0..3).map(|index| rm(*state, index)).collect();
+        known.iter().map(rm_states).collect()
     }
     let specified = rms(&tcommit(3), |state, rm| state >> (2 * rm) & 3);
     let done = rms(&two_phase(3), |state, rm| state >> (4 * rm) & 3);
@@ -89,8 +89,8 @@ fn paxos_has_the_known_number_of_states() {
     assert_eq!((progress.distinct, progress.depth), (25, 8));
 }
 
-/// Counts states that are written out as the specification has them, nothing packed.
-fn count_plainly<S: Ord + Clone>(first: S, next: impl Fn(&S) -> Vec<S>) -> (u64, u64, u32) {
+/// A reference breadth-first search over unpacked states. Returns the same three numbers as [`counts`].
+fn reference_counts<S: Ord + Clone>(first: S, next: impl Fn(&S) -> Vec<S>) -> (u64, u64, u32) {
     let mut known = BTreeSet::from([first.clone()]);
     let (mut level, mut generated, mut depth) = (vec![first], 1, 0);
     loop {
@@ -112,16 +112,19 @@ fn count_plainly<S: Ord + Clone>(first: S, next: impl Fn(&S) -> Vec<S>) -> (u64,
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Message {
     OneA(i32),
+    /// The acceptor, the ballot, and the ballot and value of its last vote.
     OneB(u8, i32, i32, u8),
     TwoA(i32, u8),
+    /// The acceptor, the ballot and the value.
     TwoB(u8, i32, u8),
 }
 
-/// `maxBal`, `maxVBal` and `maxVal` of each acceptor, and the messages.
-type Plain = (Vec<(i32, i32, u8)>, BTreeSet<Message>);
+/// An unpacked Paxos state: `maxBal`, `maxVBal` and `maxVal` of each acceptor, and the messages. Ballot -1 and value 0
+/// mean none.
+type PaxosState = (Vec<(i32, i32, u8)>, BTreeSet<Message>);
 
 /// Some quorum of 1b messages allows the value.
-fn shown_safe((_, messages): &Plain, acceptors: u8, ballot: i32, value: u8) -> bool {
+fn shown_safe((_, messages): &PaxosState, acceptors: u8, ballot: i32, value: u8) -> bool {
     (0..1_u32 << acceptors).any(|quorum| {
         let is_in = |acceptor: &u8| quorum >> acceptor & 1 == 1;
         let reports: Vec<(i32, u8)> = messages
@@ -137,10 +140,10 @@ fn shown_safe((_, messages): &Plain, acceptors: u8, ballot: i32, value: u8) -> b
     })
 }
 
-fn next_plainly(state: &Plain, acceptors: u8, values: u8, ballots: i32) -> Vec<Plain> {
+fn reference_successors(state: &PaxosState, acceptors: u8, values: u8, ballots: i32) -> Vec<PaxosState> {
     let mut made = Vec::new();
     let (held, messages) = state;
-    let mut say = |a: Option<(u8, (i32, i32, u8))>, message: Message| {
+    let mut send = |a: Option<(u8, (i32, i32, u8))>, message: Message| {
         let mut next = state.clone();
         if let Some((acceptor, holds)) = a {
             next.0[usize::from(acceptor)] = holds;
@@ -149,11 +152,11 @@ fn next_plainly(state: &Plain, acceptors: u8, values: u8, ballots: i32) -> Vec<P
         made.push(next);
     };
     for ballot in 0..ballots {
-        say(None, Message::OneA(ballot));
+        send(None, Message::OneA(ballot));
         let proposed = |m: &Message| matches!(m, Message::TwoA(b, _) if *b == ballot);
         for value in 1..=values {
             if !messages.iter().any(proposed) && shown_safe(state, acceptors, ballot, value) {
-                say(None, Message::TwoA(ballot, value));
+                send(None, Message::TwoA(ballot, value));
             }
         }
     }
@@ -163,10 +166,10 @@ fn next_plainly(state: &Plain, acceptors: u8, values: u8, ballots: i32) -> Vec<P
             match *message {
                 Message::OneA(b) if b > max_bal => {
                     let holds = (b, voted, value);
-                    say(Some((acceptor, holds)), Message::OneB(acceptor, b, voted, value));
+                    send(Some((acceptor, holds)), Message::OneB(acceptor, b, voted, value));
                 }
                 Message::TwoA(b, v) if b >= max_bal => {
-                    say(Some((acceptor, (b, b, v))), Message::TwoB(acceptor, b, v));
+                    send(Some((acceptor, (b, b, v))), Message::TwoB(acceptor, b, v));
                 }
                 _ => {}
             }
@@ -179,7 +182,7 @@ fn next_plainly(state: &Plain, acceptors: u8, values: u8, ballots: i32) -> Vec<P
 fn packed_paxos_is_paxos_as_it_is_written_down() {
     for (acceptors, values, ballots) in [(1, 2, 3), (2, 2, 2), (3, 2, 1), (3, 1, 2), (3, 2, 2)] {
         let first = (vec![(-1, -1, 0); usize::from(acceptors)], BTreeSet::new());
-        let plain = count_plainly(first, |state| next_plainly(state, acceptors, values, i32::from(ballots)));
+        let plain = reference_counts(first, |state| reference_successors(state, acceptors, values, i32::from(ballots)));
         let packed = counts(&paxos(acceptors, values, ballots, Variant::None));
         assert_eq!(packed, plain, "{acceptors} acceptors, {values} values, {ballots} ballots");
     }
@@ -187,7 +190,7 @@ fn packed_paxos_is_paxos_as_it_is_written_down() {
 
 #[test]
 fn states_that_differ_by_a_renaming_count_as_one() {
-    /// How many states are not a renaming of another: each stands for itself or for the smallest.
+    /// The number of reachable states up to symmetry, counted by brute force.
     fn orbits<M: Model<State = u64>>(model: &M) -> u64 {
         let mut known = BTreeSet::from([0]);
         let mut todo = vec![0];
@@ -197,8 +200,8 @@ fn states_that_differ_by_a_renaming_count_as_one() {
             let next = actions.iter().filter_map(|action| model.next(&state, action));
             todo.extend(next.filter(|next| known.insert(*next)));
         }
-        let stands = known.iter().map(|state| model.canonical(state));
-        stands.collect::<BTreeSet<_>>().len() as u64
+        let representatives = known.iter().map(|state| model.canonical(state));
+        representatives.collect::<BTreeSet<_>>().len() as u64
     }
     let reduced = |progress: Progress| (progress.distinct, progress.depth);
     let (two, one) = (two_phase(5), tcommit(6));
@@ -219,7 +222,7 @@ fn paxos_agrees_and_without_its_rule_the_shortest_way_to_two_values_is_shown() {
     assert_eq!(chosen.path.len(), 6);
 
     let broken = paxos(3, 2, 2, Variant::VotesIgnored);
-    let path = way(&broken, "agreement");
+    let path = shortest_path(&broken, "agreement");
     // A ballot takes one 1a, two 1b, one 2a and two 2b to choose a value: twice.
     assert_eq!(path.len(), 12, "{path:#?}");
     let mut state = broken.initial()[0];
@@ -238,17 +241,17 @@ fn paxos_agrees_and_without_its_rule_the_shortest_way_to_two_values_is_shown() {
 fn the_shortest_ways_to_commit_and_to_abort() {
     let abort = ["TMAbort", "RMChooseToAbort(1)"];
     let check = |rms, property, expect: &[&str]| {
-        let path = way(&two_phase(rms), property);
+        let path = shortest_path(&two_phase(rms), property);
         assert_eq!(path, expect);
     };
     check(1, "aborted", &abort[1..]);
     let commit = ["RMPrepare(1)", "TMRcvPrepared(1)", "TMCommit", "RMRcvCommitMsg(1)"];
     check(1, "committed", &commit);
-    assert_eq!(way(&two_phase(4), "committed").len(), 4 + 4 + 1 + 4);
-    assert_eq!(way(&tcommit(4), "committed").len(), 8);
+    assert_eq!(shortest_path(&two_phase(4), "committed").len(), 4 + 4 + 1 + 4);
+    assert_eq!(shortest_path(&tcommit(4), "committed").len(), 8);
 }
 
-/// Never consistent: the property says so of a state that is reached by this many actions.
+/// Two-phase commit with one extra action that is enabled in every state.
 struct Flawed(TwoPhase, two_phase::Action);
 
 impl Model for Flawed {
@@ -279,7 +282,7 @@ impl Model for Flawed {
 #[test]
 fn a_manager_that_does_not_wait_is_caught_in_three_actions() {
     let flawed = Flawed(two_phase(2), two_phase::Action::TmCommit);
-    let path = way(&flawed, "consistent");
+    let path = shortest_path(&flawed, "consistent");
     assert_eq!(path, ["RMChooseToAbort(1)", "TMCommit", "RMRcvCommitMsg(2)"]);
     let keep_going = Bounds { keep_going: true, ..Bounds::default() };
     let mut search = Search::new(&flawed, keep_going);
@@ -346,7 +349,7 @@ fn sizes_that_do_not_fit_are_refused() {
     let largest = two_phase(TwoPhase::RMS_MAX);
     let mut search = Search::new(&largest, symmetric());
     assert_eq!(search.run(|_| None), Stopped::Complete);
-    let lengths = [0, 1, 2].map(|place| search.found(place).map(|found| found.path.len()));
+    let lengths = [0, 1, 2].map(|property_index| search.found(property_index).map(|found| found.path.len()));
     let rms = usize::from(TwoPhase::RMS_MAX);
     assert_eq!(lengths, [None, Some(3 * rms + 1), Some(rms)]);
 }

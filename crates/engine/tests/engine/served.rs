@@ -1,5 +1,5 @@
-//! Clients for any register: with servers that are correct, what they are told is linearizable
-//! whatever happens; with servers that are not, it is found out.
+//! Tests of `Served`, which adds clients to a register's servers. Under random faults, the history is linearizable with
+//! a correct store, and is not with a stale cache.
 
 use litemap::LiteMap;
 use netsplit_engine::checks::linearizable::{
@@ -17,18 +17,18 @@ use serde::{Deserialize, Serialize};
 const LINK: LinkSettings = LinkSettings::with_latency(Latency::Uniform(Micros::from_ms(5), Micros::from_ms(15)));
 const SEEDS: u64 = 150;
 
-/// The first server keeps the register on its disk and answers a moment later; the others know it.
+/// A store whose first server keeps the register on disk, and answers after a short delay.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Store {
     servers: u16,
-    /// Whether the others hand on what they are asked; else they say whom to ask.
+    /// Whether the other servers forward requests to the first. Otherwise they redirect the client.
     forwards: bool,
     /// Whether reads are answered from a cache that no write reaches.
     is_stale: bool,
 }
 
-const KEEPER: NodeId = NodeId(0);
-const A_MOMENT: Micros = Micros::from_ms(3);
+const PRIMARY: NodeId = NodeId(0);
+const ANSWER_DELAY: Micros = Micros::from_ms(3);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 struct Memory {
@@ -75,13 +75,13 @@ impl Server for Store {
     }
 
     fn on_ask(&self, node: &mut Memory, _: &mut Register, asked: Asked, cx: &mut ServerCx<Self>) {
-        if cx.me() == KEEPER {
+        if cx.me() == PRIMARY {
             node.asked.push(asked);
-            cx.arm(Answers, A_MOMENT);
+            cx.arm(Answers, ANSWER_DELAY);
         } else if self.forwards {
-            cx.send(KEEPER, Forwarded(asked));
+            cx.send(PRIMARY, Forwarded(asked));
         } else {
-            cx.redirect(&asked, Some(KEEPER));
+            cx.redirect(&asked, Some(PRIMARY));
         }
     }
 
@@ -107,7 +107,7 @@ impl Server for Store {
 
     fn select(&self, role: u8, nodes: &[Option<&Memory>]) -> Option<NodeId> {
         let is_up = role == 0 && nodes.first()?.is_some();
-        is_up.then_some(KEEPER)
+        is_up.then_some(PRIMARY)
     }
 }
 
@@ -152,8 +152,8 @@ fn verdict(trace: &Trace) -> Verdict {
 }
 
 /// How many records of a kind a trace has.
-fn count(trace: &Trace, is_it: impl Fn(&What<Served<Store>>) -> bool) -> usize {
-    trace.iter().filter(|record| is_it(&record.what)).count()
+fn count(trace: &Trace, predicate: impl Fn(&What<Served<Store>>) -> bool) -> usize {
+    trace.iter().filter(|record| predicate(&record.what)).count()
 }
 
 #[test]
@@ -171,8 +171,8 @@ fn a_store_on_one_disk_is_linearizable() {
             retried += count(&trace, |what| matches!(what, What::Noted { note, .. } if is_retry(note)));
             lost += count(&trace, |what| matches!(what, What::Lost { .. }));
         }
-        let seen = (answered, retried, lost);
-        assert!(answered > 5_000 && retried > 100 && lost > 100, "{seen:?}");
+        let totals = (answered, retried, lost);
+        assert!(answered > 5_000 && retried > 100 && lost > 100, "{totals:?}");
     }
 }
 
@@ -186,8 +186,8 @@ fn reads_from_a_stale_cache_are_caught() {
     }
 }
 
-/// What the client of a world without faults is told, once it has asked this.
-fn told(servers: u16, forwards: bool, commands: &[Command]) -> (Vec<Option<Reply>>, Trace) {
+/// Runs one client's commands without faults. Returns the replies and the trace.
+fn run_commands(servers: u16, forwards: bool, commands: &[Command]) -> (Vec<Option<Reply>>, Trace) {
     let served = Served { period: Micros::ZERO, ..served(servers, forwards, false) };
     // Each client begins with a server of its own; the second one with the second server.
     let client = served.client_ids().nth(1).expect("there are three");
@@ -218,9 +218,9 @@ fn clients_put_get_and_compare_and_swap_whichever_server_they_ask() {
     let expect =
         [Reply::Value(None), Reply::Written, Reply::Swapped(false), Reply::Swapped(true), Reply::Value(Some(7))];
     for (servers, forwards) in [(1, false), (3, false), (3, true)] {
-        let (replies, trace) = told(servers, forwards, &commands);
+        let (replies, trace) = run_commands(servers, forwards, &commands);
         assert_eq!(replies, expect.map(Some), "{servers} servers");
-        let is_redirect = |note: &Note<()>| matches!(note, Note::Redirected(1, KEEPER));
+        let is_redirect = |note: &Note<()>| matches!(note, Note::Redirected(1, PRIMARY));
         let redirects = count(&trace, |what| matches!(what, What::Noted { note, .. } if is_redirect(note)));
         assert_eq!(redirects, usize::from(servers == 3 && !forwards));
     }
@@ -237,7 +237,7 @@ fn a_client_that_is_never_answered_gives_up_and_a_server_is_no_client() {
         world.step(&mut trace);
     }
     let acts =
-        [Input::Request(KEEPER, get.clone()), Input::node(KEEPER, NodeFault::Crash), Input::Request(client, get)];
+        [Input::Request(PRIMARY, get.clone()), Input::node(PRIMARY, NodeFault::Crash), Input::Request(client, get)];
     for act in &acts {
         world.apply(act, Micros::ZERO, &mut trace);
     }

@@ -1,25 +1,26 @@
-//! Properties with an assumption.
+//! Tests of `Watch::unless`: a property becomes `Unclaimed` (no longer promised) when its assumption is broken. Here
+//! the assumption is that node 0 is up.
 
 use crate::gossip::{Gossip, LATENCY};
 use netsplit_engine::checks::{Monitor, Signal, Verdict, Watch, sometimes};
 use netsplit_engine::i18n::Text;
 use netsplit_engine::sim::{Input, Latency, LinkSettings, NodeFault, NodeId, Power, Record, World, WorldConfig};
 
-const WORDS: Text = Text::new("words", "文字");
+const ANY_TEXT: Text = Text::new("words", "文字");
 
 fn is_down(world: &World<Gossip>, id: u16) -> bool {
     matches!(world.slot(NodeId(id)).unwrap().power, Power::Down(_))
 }
 
 fn while_down(id: u16) -> impl Monitor<Gossip> {
-    sometimes(move |world, _| is_down(world, id).then_some(WORDS))
+    sometimes(move |world, _| is_down(world, id).then_some(ANY_TEXT))
 }
 
 /// Starts over at every step, and is never witnessed.
 #[derive(Clone, Hash)]
-struct Waits;
+struct AlwaysResets;
 
-impl Monitor<Gossip> for Waits {
+impl Monitor<Gossip> for AlwaysResets {
     fn observe(&mut self, _: &World<Gossip>, _: &[Record<Gossip>]) -> Signal {
         Signal::Reset
     }
@@ -46,25 +47,25 @@ const FAULTS: [(u16, NodeFault); 3] = [(0, NodeFault::Crash), (0, NodeFault::Res
 
 #[test]
 fn an_always_stays_unclaimed_from_the_first_breach_and_can_still_be_violated() {
-    let watch = Watch::always("up", WORDS, WORDS, while_down(1)).unless(while_down(0));
-    let seen = verdicts(watch, &FAULTS);
-    assert!(matches!(seen[0], Verdict::Unclaimed(..)), "{seen:?}");
-    assert_eq!(seen[1], seen[0]);
-    assert!(matches!(seen[2], Verdict::Violated(..)), "{seen:?}");
+    let watch = Watch::always("up", ANY_TEXT, ANY_TEXT, while_down(1)).unless(while_down(0));
+    let after_fault = verdicts(watch, &FAULTS);
+    assert!(matches!(after_fault[0], Verdict::Unclaimed(..)), "{after_fault:?}");
+    assert_eq!(after_fault[1], after_fault[0]);
+    assert!(matches!(after_fault[2], Verdict::Violated(..)), "{after_fault:?}");
 }
 
 #[test]
 fn an_eventually_is_claimed_again_when_it_starts_over() {
-    let watch = Watch::eventually("ends", WORDS, WORDS, Waits).unless(while_down(0));
-    let seen = verdicts(watch, &FAULTS);
-    assert!(matches!(seen[0], Verdict::Unclaimed(..)), "{seen:?}");
-    assert_eq!(seen[1], Verdict::Pending);
+    let watch = Watch::eventually("ends", ANY_TEXT, ANY_TEXT, AlwaysResets).unless(while_down(0));
+    let after_fault = verdicts(watch, &FAULTS);
+    assert!(matches!(after_fault[0], Verdict::Unclaimed(..)), "{after_fault:?}");
+    assert_eq!(after_fault[1], Verdict::Pending);
 }
 
 #[test]
 fn a_goal_has_no_assumption() {
-    let watch = Watch::always("up", WORDS, WORDS, while_down(1)).unless(while_down(0));
-    let seen = verdicts(watch.as_goal("down"), &FAULTS);
-    assert_eq!(seen[0], Verdict::Pending);
-    assert!(matches!(seen[2], Verdict::Witnessed(..)), "{seen:?}");
+    let watch = Watch::always("up", ANY_TEXT, ANY_TEXT, while_down(1)).unless(while_down(0));
+    let after_fault = verdicts(watch.as_goal("down"), &FAULTS);
+    assert_eq!(after_fault[0], Verdict::Pending);
+    assert!(matches!(after_fault[2], Verdict::Witnessed(..)), "{after_fault:?}");
 }

@@ -1,4 +1,4 @@
-//! The search of every schedule tries every kind of act, and takes no two different states for the same.
+//! The exhaustive search tries every kind of input, and never merges two states that differ.
 
 use crate::gossip::{Ask, Bench, Gossip, ask};
 use netsplit_engine::checks::{Kind, Watch, sometimes};
@@ -11,21 +11,22 @@ use netsplit_engine::sim::{
 /// Nothing may happen but arrivals and restarts.
 const NONE: Budgets = Budgets { drops: 0, duplicates: 0, crashes: 0, timers: 0, requests: 0, lies: 0, disks: 0 };
 
-type Seen = fn(&World<Gossip>, &[Record<Gossip>]) -> Option<Text>;
+/// A condition for the search to reach. It returns `Some` when it is met.
+type Goal = fn(&World<Gossip>, &[Record<Gossip>]) -> Option<Text>;
 
-fn watch(seen: Seen) -> Watch<Gossip> {
+fn watch(goal: Goal) -> Watch<Gossip> {
     let words = || Text::new("Seen", "看到");
-    Watch::new("seen", Kind::Always, words(), words(), sometimes(seen))
+    Watch::new("seen", Kind::Always, words(), words(), sometimes(goal))
 }
 
 /// Three nodes that have started; the first may be asked to tell the second a number, or to set an
 /// alarm.
-fn worlds(seen: Seen, budgets: Budgets) -> Worlds<'static, Gossip> {
+fn worlds(goal: Goal, budgets: Budgets) -> Worlds<'static, Gossip> {
     let nodes = Gossip { nodes: 3, beat: None };
     let Bench { mut world, mut trace } = Bench::new(nodes, 1);
     while world.next_at() == Some(Micros::ZERO) && world.step(&mut trace) {}
     assert_eq!(trace.len(), 3, "each node has started, and nothing else happened");
-    let first = Situation { world, watches: vec![watch(seen)], left: budgets };
+    let first = Situation { world, watches: vec![watch(goal)], left: budgets };
     let asks = [Ask::Tell(NodeId(1), 1, 1), Ask::Tell(NodeId(1), 2, 1), Ask::Wake(0, Micros::from_s(1))];
     let offers = Offers {
         servers: vec![NodeId(1)],
@@ -45,13 +46,13 @@ fn heard(world: &World<Gossip>) -> Vec<u32> {
     node.flat_map(|node| node.heard.iter().map(|(_, number)| *number)).collect()
 }
 
-fn yes(is: bool) -> Option<Text> {
+fn hit_if(is: bool) -> Option<Text> {
     is.then(|| Text::new("It is.", "是的。"))
 }
 
-/// The shortest way to what is seen, when there is one.
-fn way(seen: Seen, budgets: Budgets) -> Option<Vec<Input>> {
-    let worlds = worlds(seen, budgets);
+/// The shortest path to a state that meets `goal`, if there is one.
+fn shortest_path(goal: Goal, budgets: Budgets) -> Option<Vec<Input>> {
+    let worlds = worlds(goal, budgets);
     let mut search = Search::new(&worlds, Bounds::default());
     let stopped = search.run(|_| None);
     let path = search.found(0).map(|found| found.path);
@@ -64,14 +65,14 @@ fn way(seen: Seen, budgets: Budgets) -> Option<Vec<Input>> {
     path
 }
 
-/// What is seen takes this budget: with it there is a way of so many actions, one of which is paid
-/// from it; without it there is none.
+/// Asserts that `goal` is reachable under the budgets `with`, and not under `without`. The shortest path must have
+/// `actions` inputs, exactly one of which matches `act`.
 #[track_caller]
-fn check_takes(seen: Seen, with: Budgets, without: Budgets, actions: usize, act: fn(&Input) -> bool) {
-    let path = way(seen, with).expect("it is found");
+fn assert_needs_budget(goal: Goal, with: Budgets, without: Budgets, actions: usize, act: fn(&Input) -> bool) {
+    let path = shortest_path(goal, with).expect("it is found");
     assert_eq!(path.len(), actions, "{path:?}");
     assert_eq!(path.iter().filter(|input| act(input)).count(), 1, "{path:?}");
-    assert_eq!(way(seen, without), None);
+    assert_eq!(shortest_path(goal, without), None);
 }
 
 #[test]
@@ -80,58 +81,64 @@ fn every_kind_of_act_is_tried_and_only_within_its_budget() {
     let crash = |crashes| Budgets { crashes, ..base };
     let without = base;
     let duplicate = Budgets { duplicates: 1, ..base };
-    check_takes(
-        |world, _| yes(heard(world) == [1, 1]),
+    assert_needs_budget(
+        |world, _| hit_if(heard(world) == [1, 1]),
         duplicate,
         without,
         4,
         |input| matches!(input, Input::Message(_, MessageFault::Duplicate)),
     );
-    check_takes(
+    assert_needs_budget(
         |_, records| {
             let dropped = |record: &Record<Gossip>| {
                 let reason = LossReason::Dropped;
                 matches!(record.what, What::Lost { reason: why, .. } if why == reason)
             };
-            yes(records.iter().any(dropped))
+            hit_if(records.iter().any(dropped))
         },
         Budgets { drops: 1, ..base },
         without,
         2,
         |input| matches!(input, Input::Message(_, MessageFault::Drop)),
     );
-    check_takes(
-        |_, records| yes(records.iter().any(|r| matches!(r.what, What::Fired { .. }))),
+    assert_needs_budget(
+        |_, records| hit_if(records.iter().any(|r| matches!(r.what, What::Fired { .. }))),
         Budgets { timers: 1, ..base },
         without,
         2,
         |input| matches!(input, Input::FireTimer(..)),
     );
-    check_takes(
-        |world, _| yes(world.slot(NodeId(1)).is_some_and(|slot| slot.disk.boots == 2)),
+    assert_needs_budget(
+        |world, _| hit_if(world.slot(NodeId(1)).is_some_and(|slot| slot.disk.boots == 2)),
         crash(1),
         without,
         2,
         |input| matches!(input, Input::Node(_, NodeFault::Restart)),
     );
-    check_takes(
-        |world, _| yes(heard(world).iter().any(|number| *number > 1_000_000)),
+    assert_needs_budget(
+        |world, _| hit_if(heard(world).iter().any(|number| *number > 1_000_000)),
         Budgets { lies: 1, ..base },
         without,
         3,
         |input| matches!(input, Input::Node(_, NodeFault::Lie(_))),
     );
-    check_takes(|world, _| yes(heard(world).len() == 1), base, NONE, 2, |input| matches!(input, Input::Request(..)));
+    assert_needs_budget(
+        |world, _| hit_if(heard(world).len() == 1),
+        base,
+        NONE,
+        2,
+        |input| matches!(input, Input::Request(..)),
+    );
 }
 
 #[test]
 fn messages_arrive_in_any_order() {
     let two = Budgets { requests: 2, ..NONE };
-    let late_first: Seen = |world, _| {
+    let late_first: Goal = |world, _| {
         let sent_last = |numbers: &[u32]| numbers == [2, 1];
-        yes(sent_last(&heard(world)))
+        hit_if(sent_last(&heard(world)))
     };
-    let path = way(late_first, two).expect("it is found");
+    let path = shortest_path(late_first, two).expect("it is found");
     assert_eq!(path.len(), 4);
     // Without an overtaking, 2 has to be asked for first; either way four actions do.
     let (end, script) = worlds(late_first, two).replay(&path);
@@ -139,20 +146,20 @@ fn messages_arrive_in_any_order() {
     assert!(script.len() <= 4);
 }
 
-/// Every schedule, one by one, with no state taken for another.
-fn plainly<M: Model>(model: &M, state: &M::State, depth: u32, hit: &mut Option<u32>, at: u32) {
+/// A reference depth-first search that merges no states. Keeps the length of the shortest path to a hit in `hit`.
+fn brute_force<M: Model>(model: &M, state: &M::State, depth_left: u32, hit: &mut Option<u32>, path_len: u32) {
     if model.hits(state, 0) {
-        *hit = Some(hit.map_or(at, |best| best.min(at)));
+        *hit = Some(hit.map_or(path_len, |best| best.min(path_len)));
         return;
     }
-    if depth == 0 || hit.is_some_and(|best| at >= best) {
+    if depth_left == 0 || hit.is_some_and(|best| path_len >= best) {
         return;
     }
     let mut actions = Vec::new();
     model.actions(state, &mut actions);
     for action in &actions {
         if let Some(next) = model.next(state, action) {
-            plainly(model, &next, depth - 1, hit, at + 1);
+            brute_force(model, &next, depth_left - 1, hit, path_len + 1);
         }
     }
 }
@@ -160,22 +167,22 @@ fn plainly<M: Model>(model: &M, state: &M::State, depth: u32, hit: &mut Option<u
 #[test]
 fn no_shorter_way_is_missed_by_taking_states_for_the_same() {
     let budgets = Budgets { drops: 0, duplicates: 1, crashes: 1, timers: 1, requests: 2, lies: 0, disks: 0 };
-    let claims: [Seen; 3] = [
-        |world, _| yes(heard(world) == [2, 1, 1]),
+    let goals: [Goal; 3] = [
+        |world, _| hit_if(heard(world) == [2, 1, 1]),
         |world, _| {
             let restarted = world.slot(NodeId(1)).is_some_and(|slot| slot.disk.boots == 2);
-            yes(restarted && heard(world) == [1, 1])
+            hit_if(restarted && heard(world) == [1, 1])
         },
         |world, records| {
             let fired = records.iter().any(|r| matches!(r.what, What::Fired { .. }));
-            yes(fired && heard(world) == [2, 2])
+            hit_if(fired && heard(world) == [2, 2])
         },
     ];
-    for (index, seen) in claims.into_iter().enumerate() {
-        let worlds = worlds(seen, budgets);
+    for (index, goal) in goals.into_iter().enumerate() {
+        let worlds = worlds(goal, budgets);
         let mut shortest = None;
-        plainly(&worlds, &worlds.initial()[0], 7, &mut shortest, 0);
-        let found = way(seen, budgets).map(|path| path.len() as u32);
+        brute_force(&worlds, &worlds.initial()[0], 7, &mut shortest, 0);
+        let found = shortest_path(goal, budgets).map(|path| path.len() as u32);
         assert!(shortest.is_some(), "claim {index} is within the depth");
         assert_eq!(found, shortest, "claim {index}");
     }

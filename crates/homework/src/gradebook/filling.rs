@@ -17,18 +17,18 @@ impl Gradebook {
         self.filled_with(column, marks, &self.own_scale(column))
     }
 
-    /// The same on another scale.
+    /// Like [`Self::filled`], but with the given scale.
     pub fn filled_with(&self, column: usize, marks: &Marks, scale: &Scale) -> String {
         format!("\u{feff}{}", self.filled_text(column, marks, scale))
     }
 
-    /// The same in the file's own encoding: no byte differs but those of the grades.
+    /// Like [`Self::filled_with`], but in the file's original encoding, so that only the grades' bytes change.
     pub fn filled_file(&self, column: usize, marks: &Marks, scale: &Scale) -> Vec<u8> {
         self.sheet.encoded(&self.filled_text(column, marks, scale))
     }
 
-    /// A line for each graded student whose cell has words in it, which stay or are replaced, and for each whose
-    /// name is only similar to the roster's.
+    /// Warnings for the teacher: one for each graded student whose cell already holds text, and one for each student
+    /// who was matched to the roster by a merely similar name.
     pub fn cautions(&self, column: usize, marks: &Marks, scale: &Scale, lang: Lang) -> Vec<String> {
         let caution = |mark: &Mark| {
             let ((_, cell), grade) = self.cell(mark, column).zip(scale.grade(mark, marks))?;
@@ -47,7 +47,7 @@ impl Gradebook {
                 ),
             })
         };
-        let guess = |listed: &Listed| {
+        let name_warning = |listed: &Listed| {
             let (name, other) = (&listed.name, listed.taken_for.as_ref()?);
             Some(say!(
                 lang,
@@ -55,8 +55,8 @@ impl Gradebook {
                 "成绩册中的 {name:?} 已视为名单中的 {other:?}"
             ))
         };
-        let guesses = self.students.iter().filter_map(guess);
-        marks.marks.iter().filter_map(caution).chain(guesses).collect()
+        let name_warnings = self.students.iter().filter_map(name_warning);
+        marks.marks.iter().filter_map(caution).chain(name_warnings).collect()
     }
 
     fn filled_text(&self, column: usize, marks: &Marks, scale: &Scale) -> String {
@@ -67,7 +67,7 @@ impl Gradebook {
         self.sheet.with_column(column, &marks.marks.iter().filter_map(grade).collect())
     }
 
-    /// A student's record, and what it has in a column.
+    /// The index of a student's CSV record, and the text of its cell in `column`.
     fn cell(&self, mark: &Mark, column: usize) -> Option<(usize, &str)> {
         let record = self.students[mark.row?].record;
         Some((record, self.sheet.records[record].get(column).map_or("", |cell| cell.trim())))

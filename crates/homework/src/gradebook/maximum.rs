@@ -1,4 +1,8 @@
 //! The scale of a gradebook's column: its maximum and its decimal mark.
+//!
+//! Each platform states the maximum differently. Canvas has a row "Points Possible" below the header, Blackboard puts
+//! it in the title (`Lab 2 [Total Pts: 100 Score]`), and Moodle's grading worksheet has a column beside the grade. A
+//! row with `is_participant` comes from that worksheet. If the maximum is unclear, a `Doubt` asks the teacher for it.
 
 use super::{Gradebook, Scale};
 use crate::hand_in::{Doubt, Remedy};
@@ -7,35 +11,38 @@ use crate::marks::Marks;
 use crate::marks::scale::{has_decimal_comma, in_title, is_ambiguous, is_moodles_title};
 use engine::i18n::{Lang, say};
 
-const MAXIMUM: [&str; 3] = ["maximum grade", "最高成绩", "最高分"];
+const MAXIMUM_TITLES: [&str; 3] = ["maximum grade", "最高成绩", "最高分"];
 const POINTS_POSSIBLE: &str = "Points Possible";
+/// How many rows, from the header on, are searched for [`POINTS_POSSIBLE`].
+const POINTS_ROWS_SEARCHED: usize = 4;
 
 impl Gradebook {
     /// The rows that are certainly students'.
-    fn certain(&self) -> impl Iterator<Item = &Listed> {
+    fn student_rows(&self) -> impl Iterator<Item = &Listed> {
         self.students.iter().filter(|it| !it.may_be_remark)
     }
 
     /// The most that a student can get in a column, if the gradebook says so.
     fn maximum(&self, column: usize) -> Option<String> {
-        let listed = self.certain().next()?;
-        let is_maximum = |title: &String| MAXIMUM.contains(&&*title.trim().to_lowercase());
+        let listed = self.student_rows().next()?;
+        let is_maximum = |title: &String| MAXIMUM_TITLES.contains(&&*title.trim().to_lowercase());
         // In any language, Moodle's maximum follows its grade, and is the same for all.
         let is_constant = |at: &usize| {
-            self.certain()
+            self.student_rows()
                 .all(|it| self.sheet.records[it.record].get(*at) == self.sheet.records[listed.record].get(*at))
         };
-        let own = self
+        let maximum_column = self
             .columns()
             .iter()
             .position(is_maximum)
             .or(listed.is_participant.then_some(column + 1))
             .filter(is_constant);
         let is_points = |cells: &&Vec<String>| cells.first().is_some_and(|it| it.trim() == POINTS_POSSIBLE);
-        let points = self.sheet.records.iter().skip(self.header).take(4).find(is_points);
-        let cell = points.map_or_else(|| self.sheet.records[listed.record].get(own?), |it| it.get(column));
-        let titled = self.columns().get(column).and_then(|title| in_title(title)).filter(|_| points.is_none());
-        titled.or(cell.cloned())
+        let points_row = self.sheet.records.iter().skip(self.header).take(POINTS_ROWS_SEARCHED).find(is_points);
+        let cell =
+            points_row.map_or_else(|| self.sheet.records[listed.record].get(maximum_column?), |it| it.get(column));
+        let from_title = self.columns().get(column).and_then(|title| in_title(title)).filter(|_| points_row.is_none());
+        from_title.or(cell.cloned())
     }
 
     /// How totals become the grades of a column: by the maximum that is given, or else by the gradebook's. Without any,
@@ -43,35 +50,36 @@ impl Gradebook {
     pub fn scale(&self, column: usize, given: Option<f64>, marks: &Marks, lang: Lang) -> Result<Scale, Doubt> {
         let scale = self.own_scale(column);
         let title = self.columns().get(column).map_or("", |title| title);
-        let cells = self.certain().filter_map(|it| self.sheet.records[it.record].get(column));
-        let is_larger = cells.filter_map(|cell| Scale::parse(cell)).any(|grade| grade > marks.tasks.len() as f64);
+        let cells = self.student_rows().filter_map(|it| self.sheet.records[it.record].get(column));
+        let exceeds_task_count =
+            cells.filter_map(|cell| Scale::parse(cell)).any(|grade| grade > marks.tasks.len() as f64);
         if let Some(steps) = self.scale_of_words(column) {
-            let words = say!(
+            let message = say!(
                 lang,
                 "{title:?} is graded on the scale {steps:?}, and Moodle would skip numbers; set the assignment's grade to points, and download its worksheet again",
                 "{title:?} 按量表 {steps:?} 评分，Moodle 会忽略数字成绩；请把作业的成绩类型改为分数，再重新下载评分工作表"
             );
-            return Err(Doubt::new(&words, Remedy::OtherFile));
+            return Err(Doubt::new(&message, Remedy::OtherFile));
         }
         self.check_quotes(column, lang)?;
-        let unclear = self.plain_maximum(column).filter(|it| is_ambiguous(it));
+        let unclear = self.disambiguated_maximum(column).filter(|it| is_ambiguous(it));
         if let Some(written) = unclear.filter(|_| given.is_none()) {
-            let words = say!(
+            let message = say!(
                 lang,
                 "the maximum of {title:?} is written {written:?}, which may have decimals or thousands",
                 "{title:?} 的满分写作 {written:?}，无法确定其中是小数点还是千位分隔符"
             );
-            return Err(Doubt::new(&words, Remedy::Maximum));
+            return Err(Doubt::new(&message, Remedy::Maximum));
         }
         match given {
             Some(_) => Ok(Scale { maximum: given, is_read: false, ..scale }),
-            None if scale.maximum.is_none() && (self.expects_scale(column) || is_larger) => {
-                let words = say!(
+            None if scale.maximum.is_none() && (self.expects_scale(column) || exceeds_task_count) => {
+                let message = say!(
                     lang,
                     "the gradebook does not say what the maximum of {title:?} is",
                     "成绩册没有写明 {title:?} 的满分是多少"
                 );
-                Err(Doubt::new(&words, Remedy::Maximum))
+                Err(Doubt::new(&message, Remedy::Maximum))
             }
             None => Ok(scale),
         }
@@ -79,7 +87,7 @@ impl Gradebook {
 
     /// Whether a column is of a platform's export, or has a number above the students or a maximum beside it.
     fn expects_scale(&self, column: usize) -> bool {
-        let (titles, first) = (self.columns(), self.certain().next().map_or(0, |it| it.record));
+        let (titles, first) = (self.columns(), self.student_rows().next().map_or(0, |it| it.record));
         let title = titles.get(column).map_or("", |title| title.trim());
         let is_blackboards = title.rsplit_once('|').is_some_and(|(_, number)| number.parse::<u64>().is_ok());
         let is_canvas = titles.iter().any(|title| title.starts_with("SIS "));
@@ -87,7 +95,7 @@ impl Gradebook {
         let has_number_above =
             above.iter().filter_map(|cells| cells.get(column)).any(|cell| Scale::parse(cell).is_some());
         let has_maximum_beside = titles.get(column + 1).is_some_and(|next| {
-            MAXIMUM.contains(&&*next.trim().to_lowercase())
+            MAXIMUM_TITLES.contains(&&*next.trim().to_lowercase())
                 || next.strip_prefix(title).is_some_and(|rest| rest.to_lowercase().contains("max"))
         });
         is_moodles_title(title) || is_blackboards || is_canvas || has_number_above || has_maximum_beside
@@ -95,34 +103,35 @@ impl Gradebook {
 
     /// A quote that is not closed takes the following rows into its cell, and a grade would replace them.
     fn check_quotes(&self, column: usize, lang: Lang) -> Result<(), Doubt> {
-        let is_open =
+        let has_open_quote =
             |it: &&Listed| self.sheet.records[it.record].get(column).is_some_and(|cell| cell.contains(['\n', '\r']));
-        self.students.iter().find(is_open).map_or(Ok(()), |Listed { name, .. }| {
-            let words = say!(
+        self.students.iter().find(has_open_quote).map_or(Ok(()), |Listed { name, .. }| {
+            let message = say!(
                 lang,
                 "the cell of {name} in the gradebook has several lines; close its quote, or empty it",
                 "成绩册中 {name} 的单元格有多行；请补上引号，或清空该单元格"
             );
-            Err(Doubt::new(&words, Remedy::OtherFile))
+            Err(Doubt::new(&message, Remedy::OtherFile))
         })
     }
 
     /// The steps of the scale that Moodle's worksheet has in place of a maximum, one on each line.
     fn scale_of_words(&self, column: usize) -> Option<String> {
-        let first = self.certain().next().filter(|it| it.is_participant)?;
+        let first = self.student_rows().next().filter(|it| it.is_participant)?;
         let steps = self.sheet.records[first.record].get(column + 1)?.trim();
         let is_titled = self.columns().get(column + 1).is_some_and(|it| it.trim() == "Scale");
         let is_listed = steps.contains('\n') && self.maximum(column).is_some_and(|it| it.trim() == steps);
         (is_titled || is_listed).then(|| steps.lines().collect::<Vec<_>>().join(", "))
     }
 
-    /// The maximum, in a form that leaves no doubt where the platform is known.
-    fn plain_maximum(&self, column: usize) -> Option<String> {
+    /// The maximum as text. An ambiguous one is rewritten if the platform is known: "10,000" becomes "10,0000" (ten)
+    /// for Moodle, and "10,000.0" (ten thousand) for Blackboard.
+    fn disambiguated_maximum(&self, column: usize) -> Option<String> {
         let (written, title) = (self.maximum(column)?, self.columns().get(column)?);
         Some(match written.trim() {
             plain if !is_ambiguous(plain) => written,
             // Moodle never sets thousands apart, and Blackboard's title is English.
-            decimal if self.certain().next()?.is_participant => format!("{decimal}0"),
+            decimal if self.student_rows().next()?.is_participant => format!("{decimal}0"),
             english if title.contains("[Total Pts") && english.contains(',') && self.sheet.separator != ';' => {
                 format!("{english}.0")
             }
@@ -130,10 +139,11 @@ impl Gradebook {
         })
     }
 
-    /// The decimal mark is that of the maximum, or else of the column's grades, or else of the other grades.
+    /// The scale that the gradebook itself states. The decimal mark is copied from the maximum, or else from the
+    /// column's grades, or else from other cells.
     pub(super) fn own_scale(&self, column: usize) -> Scale {
-        let written = self.plain_maximum(column).unwrap_or_default();
-        let rows = || self.certain().map(|it| &self.sheet.records[it.record]);
+        let written = self.disambiguated_maximum(column).unwrap_or_default();
+        let rows = || self.student_rows().map(|it| &self.sheet.records[it.record]);
         let grades =
             rows().filter_map(|row| row.get(column)).chain(rows().flatten().filter(|_| self.sheet.separator != ','));
         let is_decimal = |cell: &&String| {

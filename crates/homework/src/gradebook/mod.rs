@@ -19,14 +19,15 @@ use sheet::Sheet;
 
 /// The largest gradebook, in bytes.
 pub const BYTES_MAX: usize = 8 << 20;
-/// The header is one of the first so many rows.
+/// How many rows are searched for the header.
 const HEADER_ROWS_MAX: usize = 20;
-const GRADE: [&str; 3] = ["grade", "成绩", "评分"];
+const GRADE_TITLES: [&str; 3] = ["grade", "成绩", "评分"];
 
 /// A gradebook.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Gradebook {
     sheet: Sheet,
+    /// The index of the header among the sheet's records.
     header: usize,
     pub(crate) students: Vec<Listed>,
 }
@@ -67,16 +68,17 @@ impl Gradebook {
             ));
         }
         let records = &sheet.records;
-        let is_naming = |cell: &String| column(cell).is_some_and(|kind| kind != Column::Score);
-        let is_header = |cells: &Vec<String>| (cells.len() > 1 || is_roster) && cells.iter().any(is_naming);
-        let titled = records.iter().take(HEADER_ROWS_MAX).position(is_header);
+        let is_known_title = |cell: &String| column(cell).is_some_and(|kind| kind != Column::Score);
+        let is_header = |cells: &Vec<String>| (cells.len() > 1 || is_roster) && cells.iter().any(is_known_title);
+        let header_row = records.iter().take(HEADER_ROWS_MAX).position(is_header);
         let has_id = |cells: &Vec<String>| cells.iter().any(|it| is_mail(it.trim()) || is_like_id(it));
         let is_student = |cells: &Vec<String>| {
             has_id(cells) || !records.iter().any(has_id) && cells.iter().all(|it| is_like_name(it.trim()))
         };
-        let header = titled.unwrap_or(0);
+        let header = header_row.unwrap_or(0);
+        // A roster may have no header, and begin with its first student.
         let students = match records.first() {
-            Some(first) if titled.is_none() && is_roster && is_student(first) => listed::students(&[], records, 0),
+            Some(first) if header_row.is_none() && is_roster && is_student(first) => listed::students(&[], records, 0),
             Some(_) => listed::students(&records[header], records, header + 1),
             None => Vec::new(),
         };
@@ -101,26 +103,27 @@ impl Gradebook {
     /// The column with this title or this number, from one. With neither, Moodle's grade or Canvas's only assignment.
     pub fn column(&self, asked: Option<&str>, lang: Lang) -> Result<usize, String> {
         let titles = self.columns();
-        let is_it = |at: &usize| {
+        let is_match = |at: &usize| {
             let title = titles[*at].trim().to_lowercase();
-            let assignment = crate::seat::unsigned(&title);
+            // Canvas titles an assignment `Name (number)`.
+            let (assignment_name, assignment_id) = crate::seat::unsigned(&title);
             match asked.map(|it| it.trim().to_lowercase()) {
                 Some(asked) => [
                     &*title,
-                    assignment.0,
+                    assignment_name,
                     title.split(['[', '<']).next().unwrap_or_default().trim(),
                     &(at + 1).to_string(),
                 ]
                 .contains(&&*asked),
                 None => {
-                    GRADE.contains(&&*title)
+                    GRADE_TITLES.contains(&&*title)
                         || title.contains("[total pts")
                         || title.contains("maxpoints:")
-                        || assignment.1.is_some_and(|id| id.parse::<u64>().is_ok())
+                        || assignment_id.is_some_and(|id| id.parse::<u64>().is_ok())
                 }
             }
         };
-        if let [one] = (0..titles.len()).filter(is_it).collect::<Vec<_>>()[..] {
+        if let [one] = (0..titles.len()).filter(is_match).collect::<Vec<_>>()[..] {
             let names = [Column::Name, Column::FirstName, Column::LastName, Column::Number, Column::Id];
             let title = &titles[one];
             return match column(title).is_some_and(|kind| names.contains(&kind)) {
@@ -140,7 +143,7 @@ impl Gradebook {
         ))
     }
 
-    /// What to say of its encoding, if that had to be guessed.
+    /// A warning for the teacher, if the file's encoding had to be guessed.
     pub fn guess(&self, lang: Lang) -> Option<String> {
         Some(guess_words(self.sheet.guessed?, lang))
     }

@@ -7,14 +7,14 @@ use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
 use engine::i18n::{Lang, say};
 use std::collections::BTreeMap;
 
-/// The separator is told from so many lines.
+/// How many lines are sampled to detect the separator.
 const SAMPLE_LINES: usize = 20;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Sheet {
-    /// Those that have something in them.
+    /// The rows that are not empty.
     pub records: Vec<Vec<String>>,
-    /// Where each begins in the text.
+    /// The byte offset of each record in `text`.
     starts: Vec<usize>,
     text: String,
     bytes: Vec<u8>,
@@ -59,12 +59,13 @@ impl Sheet {
         Ok(())
     }
 
-    /// Whether writing it gives these bytes.
+    /// Whether encoding the unchanged text gives `bytes` back.
     pub fn is_written_as(&self, bytes: &[u8]) -> bool {
         self.encoded(&self.text) == bytes
     }
 
-    /// The text with these numbers in one column, each by its record.
+    /// The text with cells of `column` replaced. `numbers` maps a record's index to its new cell. A record that is too
+    /// short is padded with separators.
     pub fn with_column(&self, column: usize, numbers: &BTreeMap<usize, String>) -> String {
         let (mut text, mut copied) = (String::new(), 0);
         for (record, number) in numbers {
@@ -86,6 +87,7 @@ impl Sheet {
         text + &self.text[copied..]
     }
 
+    /// The offset just after the cell that begins at `start`.
     fn cell_end(&self, start: usize) -> usize {
         let mut rest = &self.text[start..];
         // A doubled quote closes the cell and opens it again.
@@ -120,14 +122,14 @@ impl Sheet {
     }
 }
 
-/// The one that parts the most lines, and those into the most cells.
+/// The separator that splits the most lines. A tie goes to the one that yields the most cells.
 fn separator(text: &str) -> char {
-    let width = |it: &char| {
+    let score = |it: &char| {
         let lines = text.split(ENDS).take(SAMPLE_LINES);
         lines
             .map(|line| line_cells(line, *it).len())
             .filter(|count| *count > 1)
-            .fold((0, 0), |all, count| (all.0 + 1, all.1 + count))
+            .fold((0, 0), |(split_lines, cells), count| (split_lines + 1, cells + count))
     };
-    SEPARATORS.into_iter().rev().max_by_key(width).unwrap_or(',')
+    SEPARATORS.into_iter().rev().max_by_key(score).unwrap_or(',')
 }

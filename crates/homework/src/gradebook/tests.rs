@@ -1,4 +1,4 @@
-//! Whose each file is, for a list of the class.
+//! Tests that handed-in files are matched to the right rows of a roster.
 
 use super::Gradebook;
 use crate::identity::class::Class;
@@ -24,7 +24,8 @@ fn list(text: &str) -> Gradebook {
     Gradebook::read_roster(text.as_bytes(), Lang::En).unwrap()
 }
 
-/// The rows of each author, from one; `?` if there is a doubt. `$` in a file is a link.
+/// The roster rows, numbered from one, that `files` are credited to; `?` if the teacher has to decide. Each file is a
+/// path and a text, in which `$` stands for [`LINK`].
 fn rows(files: &[(&str, &str)], list: &Gradebook) -> String {
     let mut intake = Intake::new(&[], Lang::En);
     for (path, text) in files {
@@ -39,6 +40,8 @@ fn rows(files: &[(&str, &str)], list: &Gradebook) -> String {
     rows.map(|row| (row + 1).to_string()).collect::<Vec<_>>().join(" ")
 }
 
+/// Each case is a description, a file's path, its text, and the expected rows of [`CLASS`]. In a description, "A before
+/// B" means that clue A outranks clue B.
 #[rustfmt::skip]
 const CASES: &[(&str, &str, &str, &str)] = &[
     ("a platform's group before a typed ID", "Group 11-1_7_assignsubmission_file/a.txt", "Ada (s101),$", "3"),

@@ -21,11 +21,11 @@ pub enum Column {
     Task,
     Link,
     StartTime,
-    /// What a package reported, in per cent.
+    /// The score that a SCORM package reported, in per cent.
     Score,
 }
 
-/// In lower case, without spaces and hyphens.
+/// The known titles of each kind of column, separated by `|`, in lower case and without spaces or hyphens.
 const TITLES: [(Column, &str); 11] = [
     (
         Column::Name,
@@ -69,7 +69,7 @@ pub fn column(title: &str) -> Option<Column> {
     Some(if kind == Column::Number && asked.is_some() { Column::Id } else { kind })
 }
 
-/// The place of the column with this title, or this number from one.
+/// The index of the column that `asked` names, by its title or by its number from one.
 pub fn place(titles: &[String], asked: &str) -> Option<usize> {
     let asked = asked.trim().to_lowercase();
     let titled = titles.iter().position(|title| title.trim().to_lowercase() == asked);
@@ -82,7 +82,8 @@ pub fn numbered(titles: &[String]) -> String {
     all.collect::<Vec<_>>().join(", ")
 }
 
-/// An ID without what platforms and spreadsheets put round it, and into one that they take for a number.
+/// An ID without the formatting that platforms and spreadsheets add: `="s101"` gives `s101`, and `20,260,101.00` gives
+/// `20260101`.
 pub fn bare_id(cell: &str) -> String {
     let id = cell.trim().trim_start_matches(['#', '\'', '=', '"']).trim_end_matches('"');
     let whole = id.strip_suffix(".00").or(id.strip_suffix(".0")).unwrap_or(id);
@@ -99,6 +100,7 @@ pub fn is_rounded(id: &str) -> bool {
         .is_some_and(|(front, back)| front.replace(',', ".").parse::<f64>().is_ok() && back.parse::<u8>().is_ok())
 }
 
+/// The error message for an ID that [`is_rounded`].
 pub fn rounded_words(id: &str, lang: Lang) -> String {
     say!(
         lang,
@@ -112,7 +114,7 @@ pub fn is_mail(cell: &str) -> bool {
     cell.len() <= 2 * SHORT_BYTES_MAX && !cell.contains([' ', ',', '/']) && cell.split_once('@').is_some_and(is_whole)
 }
 
-/// `s101` or `20260101`, but no count, mark or date.
+/// Whether a cell looks like an ID, such as `s101` or `20260101`, and not like a count or a grade.
 pub fn is_like_id(cell: &str) -> bool {
     let id = bare_id(cell);
     (4..=20).contains(&id.len())
@@ -128,7 +130,7 @@ pub fn is_like_name(cell: &str) -> bool {
         && cell.split(' ').count() <= 5
 }
 
-/// `2026-10-01` or `01.10.2026 09:00`.
+/// Whether a cell looks like a date, such as `2026-10-01` or `01.10.2026 09:00`.
 pub fn is_like_time(cell: &str) -> bool {
     let mut numbers = cell.split(['-', '/', '.', ':', ' ', 'T']).filter(|it| it.parse::<u16>().is_ok());
     cell.starts_with(|it: char| it.is_ascii_digit()) && numbers.nth(2).is_some()

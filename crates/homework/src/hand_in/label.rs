@@ -1,5 +1,7 @@
-//! Where in a text or a table a link stands. An export puts the question and its model answer at the same place in
-//! everybody's work.
+//! Labels each link with the text before it, such as "Model answer" or "Your link".
+//!
+//! A platform's export may repeat the question and its model answer in every student's work. Links in those have the
+//! same label everywhere, which is how `marks::question` tells them from the students' own.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,7 +11,7 @@ const MODEL_ANSWER: &str = "correct answer|right answer|model answer|sample answ
     正确答案|参考答案|标准答案|示例答案|正確答案|參考答案|標準答案|musterlösung|musterantwort|richtige antwort|\
     réponse correcte|bonne réponse|corrigé|respuesta correcta|respuesta modelo|resposta correta|risposta corretta|\
     правильный ответ|正解|模範解答|정답|모범 답안";
-/// What they call a run that is shown for illustration.
+/// Words that introduce an example run.
 const EXAMPLE: &str = "example|sample|demo|watch|reference|teacher|instructor|\
     教师|老师|示例|例子|例如|范例|演示|参考|beispiel|exemple|ejemplo";
 /// Words that ask for a student's answer, or announce it, and say no more.
@@ -18,26 +20,27 @@ const PLAIN: &str = "a|an|the|here|is|are|for|of|to|my|our|your|s|student|answer
     答案|学生答案|我的答案|你的答案|学生作答|作答|回答|链接|任务|作业|\
     meine|ihre|antwort|abgabe|aufgabe|ma|votre|réponse|lien|mi|tu|su|respuesta|enlace";
 /// What ends a phrase.
-const STOPS: [char; 14] = [':', '：', '.', '。', ',', '，', ';', '；', '!', '！', '?', '？', '|', '\t'];
+const PHRASE_ENDS: [char; 14] = [':', '：', '.', '。', ',', '，', ';', '；', '!', '！', '?', '？', '|', '\t'];
 /// Of a longer phrase, only the end is kept.
 const PHRASE_BYTES_MAX: usize = 120;
 
-/// The place of a link.
+/// The context in which a link appears.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
 pub struct Label {
     /// The title of its column and the last phrase before it, each as [`phrase`] gives it.
     pub words: String,
     /// How many other links stand between those words and it.
     pub links_before: u32,
-    /// Whether it ends a line like those of *Hand in*. The words then end with the name in that line.
+    /// Whether the link ends a `name,task,link` line, as the button *Hand in* writes it. `words` then ends with that
+    /// name.
     pub is_signed: bool,
     pub is_in_column: bool,
 }
 
 impl Label {
-    /// The same place within a cell of the column with this title.
+    /// This label, for a link in a table's column with the given title.
     pub fn in_column(self, title: &str) -> Self {
-        Self { words: spaced(&phrase(title), &self.words), is_in_column: true, ..self }
+        Self { words: join_with_space(&phrase(title), &self.words), is_in_column: true, ..self }
     }
 
     /// Whether the words call the link a model answer.
@@ -82,24 +85,24 @@ impl Labeller {
 
     /// The label of a line with a name, a task and a link. Several such lines stand under one heading.
     pub fn of_signed_line(&self, name: &str) -> Label {
-        let words = spaced(&self.phrase, &letters(name));
+        let words = join_with_space(&self.phrase, &normalised_tail(name));
         Label { words, links_before: self.links, is_signed: true, is_in_column: false }
     }
 }
 
-/// The [`letters`] of the last phrase of a text. What stands before that may be a student's own words.
+/// The [`normalised_tail`] of the last phrase of a text. What stands before that may be a student's own words.
 fn phrase(text: &str) -> String {
     let text = text.trim_end_matches(|it: char| !it.is_alphabetic());
-    letters(text.rsplit(STOPS).next().unwrap_or(text))
+    normalised_tail(text.rsplit(PHRASE_ENDS).next().unwrap_or(text))
 }
 
 /// The last words of a text in lower case, without numbers: those differ from question to question.
-fn letters(text: &str) -> String {
+fn normalised_tail(text: &str) -> String {
     let end = text[text.floor_char_boundary(text.len().saturating_sub(PHRASE_BYTES_MAX))..].to_lowercase();
     let words = end.split(|it: char| !it.is_alphabetic()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join(" ")
 }
 
-fn spaced(first: &str, second: &str) -> String {
+fn join_with_space(first: &str, second: &str) -> String {
     format!("{first} {second}").trim().to_owned()
 }

@@ -1,4 +1,7 @@
 //! The data of a hand-in: what it is, where it came from, and whose it is said to be.
+//!
+//! Reading files yields a `RawHandIn` for each link or program. Grouping those by student gives the `Pile`, which holds
+//! the `HandIn`s, their `Student`s, and the `Doubt`s that the teacher must settle.
 
 pub mod columns;
 pub mod label;
@@ -29,7 +32,7 @@ pub struct Student {
     pub name: String,
     /// What the platform knows the student by, in lower case.
     pub ids: Vec<String>,
-    /// The IDs on the student's hand-ins, each with whether the name beside it is the student's own.
+    /// The IDs that the student typed, as in `Ada (s101)`, each with whether the typed name matches `name`.
     pub(crate) signed: BTreeMap<String, bool>,
     pub(crate) basis: Basis,
     /// Whether the first ID is the platform's own number, which no student types.
@@ -49,12 +52,13 @@ pub(crate) struct Source {
     pub typed: String,
     /// The name in its row, where a column has it. Rows with one ID may differ in it.
     pub row_name: Option<String>,
-    /// A place in [`Pile::doubts`]. It stands unless a roster has the student.
+    /// An index into [`Pile::doubts`]. The doubt is dropped if a roster identifies the student.
     pub doubt: Option<usize>,
-    /// Whether an LMS recorded it for the course's package, and the score beside it in hundredths of a per cent.
+    /// Whether it comes from an LMS's report on the course's SCORM package.
     pub is_of_package: bool,
+    /// The score in its row, in hundredths of a per cent.
     pub score: Option<u32>,
-    /// What was handed in here and cannot be graded.
+    /// If this source has nothing that can be graded, the message that says why.
     pub lack: Option<String>,
 }
 
@@ -98,7 +102,7 @@ pub enum Remedy {
     Correction,
     /// Another file, which the doubt's words name.
     OtherFile,
-    /// The teacher's word on whether a run that many have is the question's, or the students'.
+    /// The teacher's decision on whether a run that many handed in is their work, or came with the question.
     #[doc(hidden)]
     SharedRuns,
 }
@@ -107,9 +111,9 @@ pub enum Remedy {
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Columns {
-    /// Those that together give the name.
+    /// The columns that together give the name.
     pub names: Vec<String>,
-    /// The one of the IDs.
+    /// The column of IDs.
     pub id: Option<String>,
 }
 
@@ -117,15 +121,15 @@ pub struct Columns {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct HandIn {
-    /// A place in [`Pile::students`].
+    /// An index into [`Pile::students`].
     pub student: usize,
-    /// A place in [`Pile::files`].
+    /// An index into [`Pile::files`].
     pub file: usize,
     /// Name, task and link.
     pub row: Row,
     /// False for a link by itself, which is handed in for every task that its run solves.
     pub names_task: bool,
-    /// A place in the sources of its student.
+    /// An index into its student's `sources`.
     pub(crate) source: usize,
     /// The source in a file of Python, or why there is none in it.
     pub(crate) program: Option<Result<String, String>>,
@@ -160,10 +164,12 @@ pub struct Pile {
     pub(crate) counts: (usize, usize),
 }
 
-/// A hand-in as it is written; or, with a lack in its source, the sign of one that is not there.
-pub(crate) struct Claim {
-    /// A place in [`Pile::files`].
+/// A hand-in as it was read, before it is assigned to a student. If `source.lack` is set, it is a placeholder for work
+/// that could not be read.
+pub(crate) struct RawHandIn {
+    /// An index into [`Pile::files`]; `usize::MAX` until the reader sets it.
     pub file: usize,
+    /// The student according to a platform, a table's columns or a mail's sender.
     pub who: Option<Who>,
     pub name: String,
     /// What gave the name.
@@ -176,7 +182,7 @@ pub(crate) struct Claim {
     pub source: Source,
 }
 
-impl Claim {
+impl RawHandIn {
     pub fn new(name: String, task: Option<String>, link: &str) -> Self {
         let (link, source) = (link.to_owned(), Source::default());
         Self {

@@ -1,4 +1,4 @@
-//! Names and IDs as they are compared.
+//! Normalises and compares students' names and IDs, allowing for word order, missing spaces and typing errors.
 
 use crate::seat::{plain_id, unsigned};
 use icu_normalizer::ComposingNormalizerBorrowed;
@@ -9,13 +9,17 @@ use std::ops::Range;
 /// Words that Chinese file names put right beside a name.
 const FILLERS: [&str; 6] = ["作业", "实验", "副本", "同学", "提交", "的"];
 /// Words in the names of files and folders that name nobody.
-const PLAIN: &str = "my mine node main solution program code src py hw homework \
+const GENERIC_WORDS: &str = "my mine node main solution program code src py hw homework \
     netsplit lab exercise assignment submission version attempt 版本 \
     final new old copy v test tests util utils helper helpers init 副本 作业";
 /// A longer number is a student's ID, and no count of copies.
 pub const COUNT_DIGITS_MAX: usize = 2;
+/// The first character of Unicode's CJK blocks.
+const CJK_START: char = '\u{2e80}';
+/// How many rotations of a name's words are tried.
+const ROTATIONS_MAX: usize = 8;
 
-/// With each letter and its accents as one character, where Unicode has one. macOS keeps them apart in the names of files.
+/// The text in Unicode NFC. macOS stores file names decomposed.
 pub fn composed(text: &str) -> Cow<'_, str> {
     match text.is_ascii() {
         true => text.into(),
@@ -33,14 +37,14 @@ pub fn plain(text: &str) -> String {
     plain_id(&composed(text)).to_lowercase()
 }
 
-/// The same, for a path or a cell in which names are looked for.
+/// Like [`plain`], with [`FILLERS`] replaced by spaces, so that names can be found in a path or a cell.
 pub fn searchable(text: &str) -> String {
     FILLERS.iter().fold(plain(text), |text, filler| text.replace(filler, " "))
 }
 
-/// Whether words name nobody.
+/// Whether a text has only generic words and short numbers, as `my_solution_v2` has, and so names nobody.
 pub fn is_plain(text: &str) -> bool {
-    let is_listed = |word: &str| PLAIN.split(' ').any(|it| it.eq_ignore_ascii_case(word));
+    let is_listed = |word: &str| GENERIC_WORDS.split(' ').any(|it| it.eq_ignore_ascii_case(word));
     let mut words = text.split(|it: char| !it.is_alphabetic());
     let mut numbers = text.split(|it: char| !it.is_ascii_digit());
     words.all(|word| word.is_empty() || is_listed(word)) && numbers.all(|number| number.len() <= COUNT_DIGITS_MAX)
@@ -49,7 +53,7 @@ pub fn is_plain(text: &str) -> bool {
 /// Where the words of a text lie. Digits, Chinese and other letters are separate words even where they touch.
 pub fn words(text: &str) -> Vec<Range<usize>> {
     let script = |letter: char| {
-        (letter.is_alphanumeric() || is_combining(letter)).then_some((letter.is_numeric(), letter >= '\u{2e80}'))
+        (letter.is_alphanumeric() || is_combining(letter)).then_some((letter.is_numeric(), letter >= CJK_START))
     };
     let (mut all, mut last) = (Vec::<Range<usize>>::new(), None);
     for (at, letter) in text.char_indices() {
@@ -72,9 +76,9 @@ pub fn words_of(name: &str) -> Vec<String> {
 /// The words of a name in one order.
 #[derive(PartialEq, Eq)]
 pub struct Spelling {
-    /// Run together, except where two numbers would become one.
+    /// The words joined without spaces, except between two numbers.
     pub letters: String,
-    /// Where each word begins in them.
+    /// The offset of each word in `letters`.
     starts: Vec<usize>,
 }
 
@@ -102,10 +106,12 @@ impl Spelling {
     }
 }
 
-/// A name with each of its words first: platforms differ in where they put the family name.
+/// The rotations of a name's words, such as "Li Nan" and "Nan Li": platforms differ in where they put the family name.
 pub fn spellings(name: &str) -> Vec<Spelling> {
     let words = words_of(name);
-    (0..words.len().min(8)).map(|first| Spelling::of(&[&words[first..], &words[..first]].concat())).collect()
+    (0..words.len().min(ROTATIONS_MAX))
+        .map(|first| Spelling::of(&[&words[first..], &words[..first]].concat()))
+        .collect()
 }
 
 /// Whether the platform's name has every word of a typed one. Canvas runs them together, the last name first.
@@ -133,17 +139,18 @@ pub fn is_short_for(short: &str, long: &str) -> bool {
     words_of(short).iter().all(is_in_long)
 }
 
-/// Whether two names are plainly of two people. A slip in typing keeps some word, and the first letter of the others.
+/// Whether two names clearly belong to different people. If they share a word, and some other words share an initial
+/// ("Ada Example", "Ada Exmaple"), the difference counts as a typing error.
 pub fn are_apart(one: &str, other: &str) -> bool {
     let (words, others) = (words_of(one), words_of(other));
-    let initials = |own: &[String], rest: &[String]| -> Vec<char> {
+    let unshared_initials = |own: &[String], rest: &[String]| -> Vec<char> {
         let unshared = own.iter().filter(|word| !rest.contains(word));
         unshared.filter_map(|word| word.chars().next()).collect()
     };
-    let (left, right) = (initials(&words, &others), initials(&others, &words));
-    let is_slip = left.len() < words.len() && left.iter().any(|initial| right.contains(initial));
+    let (left, right) = (unshared_initials(&words, &others), unshared_initials(&others, &words));
+    let is_typo = left.len() < words.len() && left.iter().any(|initial| right.contains(initial));
     let has_extra_word = left.len() < words.len() && (left.is_empty() || right.is_empty());
-    !(are_alike(one, other) || is_slip || has_extra_word)
+    !(are_alike(one, other) || is_typo || has_extra_word)
 }
 
 /// Whether two IDs differ though they are of one kind, such as two student numbers. One person has only one of a kind.

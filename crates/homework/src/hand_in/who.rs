@@ -1,4 +1,4 @@
-//! Whose a hand-in is, and what tells so.
+//! The student whom a hand-in names (`Who`), and the kind of evidence for that (`Basis`).
 
 use super::columns::bare_id;
 use super::names::composed;
@@ -6,10 +6,11 @@ use crate::seat::plain_id;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// Every row repeats a name, so its length is bounded.
+/// Names and IDs are cut to this length, since every row of the results repeats them.
 const NAME_CHARS_MAX: usize = 200;
+const IDS_MAX: usize = 8;
 
-/// The name in each of Blackboard's receipts, by its ID.
+/// Students' names by their IDs, from the receipt that Blackboard adds to each submission.
 pub type Receipts = BTreeMap<String, String>;
 
 /// What a student was recognised by, the most trusted first.
@@ -24,12 +25,13 @@ pub enum Basis {
     Sakai,
     /// A table's columns of names or IDs.
     Columns,
+    /// The sender of a mail.
     Sender,
     /// The name that the student typed.
     Typed,
     /// What the names of folders and files say besides the assignment.
     Folder,
-    /// Nothing: the file stands for its author.
+    /// No evidence: the file's path serves as the student's name.
     File,
 }
 
@@ -55,7 +57,7 @@ impl Basis {
 pub struct Who {
     /// May be empty, if there is an ID.
     pub name: String,
-    /// The first tells students apart.
+    /// The student's IDs. Hand-ins are grouped by the first.
     pub ids: Vec<String>,
     pub basis: Basis,
     /// Whether the first ID is the platform's own number, which no student types.
@@ -68,7 +70,7 @@ impl Who {
         let short = |text: &str| text.trim().chars().take(NAME_CHARS_MAX).collect::<String>();
         let who = Self {
             name: short(&composed(name)),
-            ids: ids.iter().take(8).map(|id| plain_id(&short(&bare_id(id.as_ref())))).collect(),
+            ids: ids.iter().take(IDS_MAX).map(|id| plain_id(&short(&bare_id(id.as_ref())))).collect(),
             basis,
             has_number: matches!(basis, Basis::Moodle | Basis::Canvas | Basis::Brightspace),
         };

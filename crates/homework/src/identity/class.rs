@@ -1,4 +1,7 @@
-//! The authors of a class's hand-ins.
+//! Groups a class's hand-ins by author, who is a student or a group.
+//!
+//! Each source (a file or a table's row) is matched against the roster, which gives a `Fit`. Sources that match the
+//! same roster rows have one author. An ambiguous match becomes a `Doubt`, which the teacher must settle.
 
 use super::clues;
 use super::folders::{self, Work};
@@ -11,12 +14,12 @@ use crate::seat::{plain_id, signed, unsigned};
 use engine::i18n::{Lang, say};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A note names at most so many others.
+/// The most students that one message names.
 pub const OTHERS_NAMED: usize = 3;
 
 /// A student or a group, with all that they handed in.
 pub struct Author<'a> {
-    /// As the first hand-in has them.
+    /// The student of the author's first hand-in.
     pub student: &'a Student,
     pub name: &'a str,
     /// Their rows in the roster, and how those were found.
@@ -24,18 +27,18 @@ pub struct Author<'a> {
     pub by: Option<By>,
     pub sources: Vec<&'a Source>,
     pub ids: BTreeSet<&'a str>,
-    /// The IDs on their hand-ins, each with whether the name beside it is their own.
+    /// The IDs that they typed, as in `Ada (s101)`, each with whether the typed name is their own.
     pub signed: BTreeMap<&'a str, bool>,
 }
 
-/// A class, as its roster sorts it.
+/// The authors of all hand-ins, matched against the roster `listed`, which may be empty.
 pub struct Class<'a> {
     pub authors: Vec<Author<'a>>,
     pub doubts: Vec<Doubt>,
-    /// The doubts of the pile that the roster has not settled.
+    /// The indexes of the doubts in `Pile::doubts` that the roster has not settled.
     pub unsettled: BTreeSet<usize>,
-    /// The author of each source of each student.
-    pub places: Vec<Vec<usize>>,
+    /// `author_indexes[student][source]` is an index into `authors`.
+    pub author_indexes: Vec<Vec<usize>>,
     /// For each row that names a folder with work, a path in that folder.
     pub named_paths: BTreeMap<usize, &'a str>,
     pub listed: &'a [Listed],
@@ -45,22 +48,23 @@ pub struct Class<'a> {
 impl<'a> Class<'a> {
     pub fn new(students: &'a [Student], listed: &'a [Listed], lang: Lang) -> Self {
         let roster = (!listed.is_empty()).then(|| Roster::new(listed, students));
-        let mut work = fitted(students, roster.as_ref());
+        let mut work = match_sources(students, roster.as_ref());
         let (doubts, named_paths) = roster.map(|roster| folders::share(&roster, &mut work, lang)).unwrap_or_default();
         let mut class = Self {
             authors: Vec::new(),
             doubts,
             unsettled: BTreeSet::new(),
-            places: vec![Vec::new(); students.len()],
+            author_indexes: vec![Vec::new(); students.len()],
             named_paths,
             listed,
             lang,
         };
-        let mut places = BTreeMap::<Result<Rows, usize>, usize>::new();
+        // An author is keyed by roster rows (`Ok`), or without a match by the student's index (`Err`).
+        let mut index_by_key = BTreeMap::<Result<Rows, usize>, usize>::new();
         for Work { at, student, source, fit } in work {
-            let (rows, by) = class.settled(student, source, fit).unzip();
-            let place = *places.entry(rows.clone().ok_or(at)).or_insert(class.authors.len());
-            if place == class.authors.len() {
+            let (rows, by) = class.rows_or_doubt(student, source, fit).unzip();
+            let author_index = *index_by_key.entry(rows.clone().ok_or(at)).or_insert(class.authors.len());
+            if author_index == class.authors.len() {
                 let rows = rows.unwrap_or_default();
                 let row = rows
                     .first()
@@ -77,15 +81,16 @@ impl<'a> Class<'a> {
                     signed: BTreeMap::new(),
                 });
             }
-            class.join(place, student, source);
-            class.places[at].push(place);
+            class.join(author_index, student, source);
+            class.author_indexes[at].push(author_index);
         }
         class.doubt_split_groups();
         class.doubts.dedup();
         class
     }
 
-    /// "Team 1, Tuesday" was read as two groups too. That is in doubt if it and "Team 1" have both handed in.
+    /// The cell "Team 1, Tuesday" may name one group or two, and is read both ways. Adds a doubt if work came both from
+    /// "Team 1, Tuesday" and from "Team 1".
     fn doubt_split_groups(&mut self) {
         let groups = self.authors.iter().filter(|it| it.by == Some(By::Group));
         let groups: BTreeMap<&str, &Rows> = groups.map(|it| (it.name, &it.rows)).collect();
@@ -113,8 +118,8 @@ impl<'a> Class<'a> {
             .join(self.lang.pick(", ", "、"))
     }
 
-    /// The rows of a fit. One that is not clear becomes a doubt.
-    fn settled(&mut self, student: &Student, source: &Source, fit: Fit) -> Option<(Rows, By)> {
+    /// The rows of a clear match, and how they were found. An ambiguous match adds a doubt instead.
+    fn rows_or_doubt(&mut self, student: &Student, source: &Source, fit: Fit) -> Option<(Rows, By)> {
         let (lang, who) = (self.lang, &student.name);
         let names = |rows: Rows| self.names(&rows);
         let (why, remedy) = match fit {
@@ -169,8 +174,9 @@ impl<'a> Class<'a> {
         None
     }
 
-    fn join(&mut self, place: usize, student: &'a Student, source: &'a Source) {
-        let author = &mut self.authors[place];
+    /// Adds a source to an author. Adds a doubt if that merges two accounts of one platform.
+    fn join(&mut self, author_index: usize, student: &'a Student, source: &'a Source) {
+        let author = &mut self.authors[author_index];
         let (first, name) = (author.student, author.name);
         // Two accounts of one platform are two people, or two groups.
         let is_other_group = || {
@@ -198,20 +204,21 @@ impl<'a> Class<'a> {
     }
 }
 
-/// Each source of each student, with whose its own clues say it is.
-fn fitted<'a>(students: &'a [Student], roster: Option<&Roster<'_>>) -> Vec<Work<'a>> {
+/// Matches each source of each student against the roster.
+fn match_sources<'a>(students: &'a [Student], roster: Option<&Roster<'_>>) -> Vec<Work<'a>> {
     let mut work = Vec::new();
     for (at, student) in students.iter().enumerate() {
         let fit = |source: &Source| roster.map_or(Fit::Nobody, |roster| clues::fit(roster, student, source));
         let mut fits: Vec<Fit> = student.sources.iter().map(fit).collect();
-        share_fit(student, &mut fits);
+        propagate_match(student, &mut fits);
         work.extend(student.sources.iter().zip(fits).map(|(source, fit)| Work { at, student, source, fit }));
     }
     work
 }
 
-/// What one hand-in shows of a student whom a platform has named holds for their others too.
-fn share_fit(student: &Student, fits: &mut [Fit]) {
+/// If a platform or a table identified the student, and all matched sources agree, applies that match to the student's
+/// other sources too.
+fn propagate_match(student: &Student, fits: &mut [Fit]) {
     let is_sure = (student.basis.is_platform() || student.basis == Basis::Columns)
         && student.sources.iter().all(|it| it.doubt.is_none());
     // A row with this student's ID and another's name stays in doubt.

@@ -1,4 +1,7 @@
-//! The clues to a hand-in's rows in a list of the class, in the order in which they count.
+//! Matches a hand-in to rows of the roster, by trying clues from the most to the least reliable.
+//!
+//! For example, the path `Sam Twin.txt` may match two namesakes, and the typed name `Sam (s104)` then chooses one.
+//! `unsigned` splits such a typed name into the name and the ID.
 
 use super::roster::{By, Fit, Roster, Rows};
 use crate::hand_in::who::Basis;
@@ -53,14 +56,16 @@ enum Lead {
     Settled(Fit),
 }
 
-/// Whose the hand-ins from one source are.
+/// The roster rows that the hand-ins from one file or table row belong to.
 pub fn fit(roster: &Roster<'_>, student: &Student, source: &Source) -> Fit {
     let evidence = Evidence::new(roster, student, source);
-    let signer = roster.with_ids(evidence.typed_id().as_slice());
+    let typed_id_rows = roster.with_ids(evidence.typed_id().as_slice());
     // Only a platform, a table or a sender outweighs the ID that was typed.
-    let is_contested = student.basis.is_students_own() && !signer.is_empty();
+    let must_match_typed_id = student.basis.is_students_own() && !typed_id_rows.is_empty();
     match evidence.by_first_clue() {
-        Fit::Found(rows, _) if is_contested && rows.is_disjoint(&signer) => Fit::Mixed(&rows | &signer),
+        Fit::Found(rows, _) if must_match_typed_id && rows.is_disjoint(&typed_id_rows) => {
+            Fit::Mixed(&rows | &typed_id_rows)
+        }
         fit => fit,
     }
 }
@@ -77,12 +82,12 @@ impl<'a> Evidence<'a> {
     fn new(roster: &'a Roster<'a>, student: &'a Student, source: &'a Source) -> Self {
         // A platform has given the whole name, so a part of it is nobody else's.
         let is_named = student.basis.is_platform() && !student.basis.is_guess();
-        let counts = |(rows, by): &(Rows, By)| !rows.is_empty() && (!is_named || *by == By::Id);
+        let is_usable = |(rows, by): &(Rows, By)| !rows.is_empty() && (!is_named || *by == By::Id);
         Self {
             roster,
             student,
             source,
-            in_path: Some(roster.in_path(source)).filter(counts),
+            in_path: Some(roster.in_path(source)).filter(is_usable),
             group: roster.group_in(source),
         }
     }
@@ -131,12 +136,12 @@ impl<'a> Evidence<'a> {
             },
             Clue::AnyId => Lead::Among(roster.with_ids(&self.all_ids()), By::Id),
             Clue::TypedName => named(roster.names.with_name(unsigned(&source.typed).0)),
-            Clue::IdInTypedName => among(Some(roster.search(&source.typed)).filter(|it| it.1 == By::Id)?),
+            Clue::IdInTypedName => among(Some(roster.search(&source.typed)).filter(|(_, by)| *by == By::Id)?),
             Clue::PartOfName => named(roster.names.with_words(name)),
         })
     }
 
-    /// Whether the student's name and IDs go before what the path and the row say.
+    /// Whether the student's name and IDs outrank the clues in the path and the row.
     fn is_sure(&self) -> bool {
         let is_trusted = match self.student.basis {
             Basis::Typed => self.in_path.is_none() && !self.is_of_whole_group(),
@@ -145,7 +150,7 @@ impl<'a> Evidence<'a> {
         is_trusted && self.source.doubt.is_none()
     }
 
-    /// *Hand in* carries the name of whoever copied it, also where the file is the whole group's.
+    /// Whether the file may be a whole group's. Its typed name then shows only which member pressed *Hand in*.
     fn is_of_whole_group(&self) -> bool {
         match &self.group {
             Some(Fit::Found(members, _)) => {
@@ -162,8 +167,8 @@ impl<'a> Evidence<'a> {
             return Vec::from_iter(self.typed_id());
         }
         // Under "ID" a table may have either kind of number.
-        let is_open = student.basis == Basis::Columns && self.is_sure();
-        let ids = student.ids.iter().skip(usize::from(student.has_number && !is_open));
+        let number_may_be_id = student.basis == Basis::Columns && self.is_sure();
+        let ids = student.ids.iter().skip(usize::from(student.has_number && !number_may_be_id));
         ids.cloned().collect()
     }
 

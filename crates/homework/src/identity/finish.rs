@@ -2,56 +2,58 @@
 
 use super::students::{self, Sorting};
 use crate::hand_in::who::{Basis, Who};
-use crate::hand_in::{Claim, Columns, Doubt, Note, Pile, Remedy};
-use crate::intake::{Intake, Lapse, Skipped, Unread, paths};
+use crate::hand_in::{Columns, Doubt, Note, Pile, RawHandIn, Remedy};
+use crate::intake::{Intake, SkipKind, Skipped, Unread, paths};
 use engine::i18n::say;
 use std::collections::BTreeSet;
 
-/// A note quotes at most so many links of a file.
+/// The most links of one file that a message to the teacher quotes.
 const LINKS_NAMED: usize = 10;
-/// So many texts without a link are named. A platform may put one into every folder.
+/// The most text files without a link that are reported by name. A platform may put one into every folder.
 const SIDE_FILES_NAMED: usize = 5;
 
 impl Intake<'_> {
-    /// All that was read.
+    /// Assigns all hand-ins to students, and returns them with the messages about what was not read.
     pub fn finish(mut self) -> Pile {
+        // All paths are examined together, since a platform's naming pattern shows across files.
         let paths = self
             .files
             .iter()
             .chain(self.skipped.iter().map(|it| &it.path))
             .chain(self.unread.iter().map(|it| &it.path));
-        let mut named = paths::students(&paths.map(String::as_str).collect::<Vec<_>>());
-        named.iter_mut().flatten().for_each(|who| students::mend_user_name(who, &self.receipts));
-        let of_unread = named.split_off(self.files.len() + self.skipped.len());
-        let of_skipped = named.split_off(self.files.len());
-        let is_confirmed = paths::is_canvas(named.iter().chain(&of_skipped).flatten());
-        for claim in &mut self.claims {
-            let of_path = named.get(claim.file).cloned().flatten();
-            if of_path.as_ref().is_some_and(|who| is_confirmed || !who.basis.is_guess()) {
-                claim.source.doubt = None;
-                claim.who.take_if(|who| who.basis == Basis::Columns);
+        let mut path_students = paths::students(&paths.map(String::as_str).collect::<Vec<_>>());
+        path_students.iter_mut().flatten().for_each(|who| students::mend_user_name(who, &self.receipts));
+        let unread_students = path_students.split_off(self.files.len() + self.skipped.len());
+        let skipped_students = path_students.split_off(self.files.len());
+        let is_confirmed = paths::is_canvas(path_students.iter().chain(&skipped_students).flatten());
+        for raw in &mut self.raw_hand_ins {
+            let from_path = path_students.get(raw.file).cloned().flatten();
+            if from_path.as_ref().is_some_and(|who| is_confirmed || !who.basis.is_guess()) {
+                raw.source.doubt = None;
+                raw.who.take_if(|who| who.basis == Basis::Columns);
             }
-            claim.who = likelier(of_path, claim.who.take());
+            raw.who = more_reliable(from_path, raw.who.take());
         }
         let counts = (self.files.len() + self.skipped.len(), self.skipped.len());
-        self.note_skipped(of_skipped);
-        self.note_unread(of_unread);
+        self.note_skipped(skipped_students);
+        self.note_unread(unread_students);
         let mut pile = Pile { files: self.files, notes: self.notes, doubts: self.doubts, counts, ..Pile::default() };
-        if let Some(titles) = self.unfit.filter(|_| self.columns != Columns::default()) {
+        if let Some(titles) = self.unmatched_titles.filter(|_| self.columns != Columns::default()) {
             let words = say!(self.lang, "no table has the columns that were chosen", "没有哪个表格含有所选的列");
-            self.claims.iter_mut().for_each(|claim| claim.source.doubt = Some(pile.doubts.len()));
+            self.raw_hand_ins.iter_mut().for_each(|raw| raw.source.doubt = Some(pile.doubts.len()));
             pile.doubts.push(Doubt::new(&words, Remedy::Columns(titles)));
         }
-        Sorting { claims: self.claims, pile: &mut pile, receipts: &self.receipts, lang: self.lang }.sort();
+        Sorting { raw_hand_ins: self.raw_hand_ins, pile: &mut pile, receipts: &self.receipts, lang: self.lang }.sort();
         pile
     }
 
-    /// Names the links that led to no hand-in, unless their student has handed them in with another file.
-    fn note_unread(&mut self, named: Vec<Option<Who>>) {
-        let claims = self.claims.iter().filter(|_| !self.unread.is_empty());
-        let own: BTreeSet<_> = claims.filter_map(|it| Some((identity(it.who.as_ref()?), &it.link))).collect();
-        for (Unread { path, who, links }, named) in self.unread.iter().zip(named) {
-            let student = likelier(named, who.clone()).as_ref().map(identity);
+    /// Reports the links that led to no hand-in, unless their student handed them in with another file. `path_students`
+    /// has the student, if any, whom each file's path names.
+    fn note_unread(&mut self, path_students: Vec<Option<Who>>) {
+        let raw_hand_ins = self.raw_hand_ins.iter().filter(|_| !self.unread.is_empty());
+        let own: BTreeSet<_> = raw_hand_ins.filter_map(|it| Some((identity(it.who.as_ref()?), &it.link))).collect();
+        for (Unread { path, who, links }, from_path) in self.unread.iter().zip(path_students) {
+            let student = more_reliable(from_path, who.clone()).as_ref().map(identity);
             let is_lost = |link: &&String| student.clone().is_none_or(|it| !own.contains(&(it, *link)));
             let lost: Vec<&str> = links.iter().filter(is_lost).map(String::as_str).collect();
             if lost.is_empty() {
@@ -69,56 +71,60 @@ impl Intake<'_> {
     }
 
     /// Names the files that were skipped. A student who handed in nothing else is in the marks all the same.
-    fn note_skipped(&mut self, named: Vec<Option<Who>>) {
-        let present = self.claims.iter().filter(|claim| claim.is_work()).filter_map(|claim| claim.who.as_ref());
-        let present: BTreeSet<(String, Vec<String>)> = present.map(identity).collect();
-        let is_brightspace = named
+    fn note_skipped(&mut self, path_students: Vec<Option<Who>>) {
+        let students_with_work =
+            self.raw_hand_ins.iter().filter(|raw| raw.is_work()).filter_map(|raw| raw.who.as_ref());
+        let students_with_work: BTreeSet<(String, Vec<String>)> = students_with_work.map(identity).collect();
+        let is_brightspace = path_students
             .iter()
             .flatten()
-            .chain(self.claims.iter().flat_map(|it| &it.who))
+            .chain(self.raw_hand_ins.iter().flat_map(|it| &it.who))
             .any(|who| who.basis == Basis::Brightspace);
         let mut side_files = Vec::new();
-        for (skipped, named) in std::mem::take(&mut self.skipped).into_iter().zip(named) {
-            let (Skipped { path, why, lapse, .. }, who) = (&skipped, likelier(named, skipped.who.clone()));
-            let is_present = who.as_ref().is_some_and(|who| present.contains(&identity(who)));
+        for (skipped, from_path) in std::mem::take(&mut self.skipped).into_iter().zip(path_students) {
+            let (Skipped { path, why, kind, .. }, who) = (&skipped, more_reliable(from_path, skipped.who.clone()));
+            let has_other_work = who.as_ref().is_some_and(|who| students_with_work.contains(&identity(who)));
             let is_receipt = skipped.who.as_ref().is_some_and(|who| who.basis == Basis::Blackboard);
             let file = paths::parts(path).next_back().unwrap_or_default();
             // The platform's own files say nothing of a student's work.
-            if is_receipt && is_present && *lapse <= Lapse::Empty
+            if is_receipt && has_other_work && *kind <= SkipKind::Empty
                 || is_brightspace && file == "index.html" && who.is_none()
             {
                 continue;
             }
             let words = say!(self.lang, "{path}: {why}", "{path}：{why}").replace(char::is_control, "");
-            match lapse {
-                Lapse::NoLink => side_files.push(words),
-                _ => self.notes.push(Note { words, is_loss: !is_present || *lapse == Lapse::Lost }),
+            match kind {
+                SkipKind::NoLink => side_files.push(words),
+                _ => self.notes.push(Note { words, is_loss: !has_other_work || *kind == SkipKind::Lost }),
             }
             let lack = say!(self.lang, "{file}: {why}", "{file}：{why}");
-            self.claims
-                .extend(who.filter(|_| !is_present || *lapse > Lapse::Empty).map(|who| Claim::lacking(who, lack)));
+            self.raw_hand_ins.extend(
+                who.filter(|_| !has_other_work || *kind > SkipKind::Empty).map(|who| RawHandIn::lacking(who, lack)),
+            );
         }
         if side_files.len() > SIDE_FILES_NAMED {
             let more = side_files.split_off(SIDE_FILES_NAMED).len();
             side_files.push(say!(self.lang, "Further texts without a link: {more}", "另有 {more} 个文本不含链接"));
         }
         // With no work at all, these were meant as work.
-        let is_loss = !self.claims.iter().any(Claim::is_work);
+        let is_loss = !self.raw_hand_ins.iter().any(RawHandIn::is_work);
         self.notes.extend(side_files.into_iter().map(|words| Note { words, is_loss }));
     }
 }
 
+/// A key for comparing students: the first ID, or the name if there is no ID.
 fn identity(who: &Who) -> (String, Vec<String>) {
     let name = if who.has_id() { "" } else { &who.name };
     (name.to_owned(), who.ids.iter().take(1).cloned().collect())
 }
 
-/// Of the student that a path names and the one that the file names, the one to go by.
-fn likelier(of_path: Option<Who>, own: Option<Who>) -> Option<Who> {
-    match (of_path, own) {
-        // A receipt knows where Blackboard's title ends, and a table's own columns go before a guess.
+/// Chooses between the student named by a file's path and the one named by its content.
+fn more_reliable(from_path: Option<Who>, own: Option<Who>) -> Option<Who> {
+    match (from_path, own) {
+        // Blackboard's receipt has the exact user name, which its file name may not show. A table's columns outrank a
+        // guess from the path.
         (_, Some(own)) if own.basis == Basis::Blackboard => Some(own),
         (Some(who), Some(own)) if who.basis.is_guess() && own.basis == Basis::Columns => Some(own),
-        (of_path, own) => of_path.or(own),
+        (from_path, own) => from_path.or(own),
     }
 }

@@ -1,9 +1,10 @@
-//! Folders that several rows of a list name, by a cell that they have in common.
+//! Detects group work from folders whose names match a cell that several roster rows share.
 //!
-//! The number of a joint submission makes such a folder the work of all those rows. A section or a date does not. The
-//! title of the column tells which it is, or else what lies in the folders.
+//! If two rows have `48213` under "Submission ID", the folder `submission_48213` is the work of both students. If they
+//! have `Tuesday` under "Section", the folder `Tuesday` merely collects individual work. The column's title decides
+//! which case applies, or else the folders' contents do. If neither does, a `Doubt` asks the teacher.
 
-use super::roster::{By, Fit, Roster, Rows, hits, is_telling};
+use super::roster::{By, Fit, Roster, Rows, hits, is_distinctive};
 use crate::hand_in::columns::{Column, column};
 use crate::hand_in::names::{plain, words_of};
 use crate::hand_in::{Doubt, Remedy, Source, Student};
@@ -11,19 +12,21 @@ use crate::intake::paths::parts as path_parts;
 use engine::i18n::{Lang, say};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Parts of titles, in lower case: of what was handed in, of those who work together, and of what else students share.
+/// Keywords in the titles of columns that identify a submission. All keywords are in lower case.
 const SUBMISSION: &str = "submission|abgabe|einreichung|entrega|soumission|提交";
+/// Keywords for students who work together.
 const TEAM: &str = "group|team|pair|gruppe|grupo|équipe|equipo|组|队";
+/// Keywords for what students share without working together.
 const OTHER: &str = "section|class|course|cohort|crn|tutor|teacher|instructor|room|date|time|day|year|term|semester|\
     deadline|status|score|points|grade|kurs|datum|zeit|fecha|班|课|教师|日期|时间|年级|学期|专业|状态|成绩";
-/// The same, of meetings whose students may work alone or together.
+/// Keywords for meetings, whose students may work alone or together.
 const MEETING: &str = "seminar|practical|übung|veranstaltung|实验";
 /// More students than these are not taken for a group on a guess.
 const MEMBERS_MAX: usize = 8;
 
-/// A source, and whose it is.
+/// A handed-in file or table row, with its match in the roster.
 pub struct Work<'a> {
-    /// The place of its student.
+    /// The index of `student` among all students.
     pub at: usize,
     pub student: &'a Student,
     pub source: &'a Source,
@@ -63,8 +66,8 @@ impl Title {
         }
     }
 
-    /// Whether a cell of such a column names this part of a path, which has it. `is_common` if all rows have the cell,
-    /// or all paths the part.
+    /// Whether `cell`, which occurs in the path component `part`, identifies it and is no coincidence. `is_common` says
+    /// that all rows have the cell, or that all paths have the component.
     fn names(self, cell: &str, part: &str, is_common: bool) -> bool {
         if is_common {
             return self == Self::Submission && is_serial(cell);
@@ -79,7 +82,7 @@ impl Title {
             before.last().is_some_and(|word| is_team(word))
                 || words.iter().all(|word| own.contains(word) || is_title(word))
         };
-        is_telling(cell) || plain(part) == cell || self.may_be_of_groups() && is_numbered()
+        is_distinctive(cell) || plain(part) == cell || self.may_be_of_groups() && is_numbered()
     }
 
     const fn may_be_of_groups(self) -> bool {
@@ -94,7 +97,7 @@ pub fn may_title_groups(title: &str) -> bool {
 
 /// Whose the work is in the folders of a column.
 #[derive(Copy, Clone, PartialEq, Eq)]
-enum Reading {
+enum Authorship {
     Joint,
     Separate,
     Unclear,
@@ -103,13 +106,13 @@ enum Reading {
 /// The rows that have one cell, and the work that has it in its path.
 struct Folder<'a> {
     rows: Rows,
-    /// Places in the work, each with the part of its path that has the cell.
+    /// Indexes into the list of [`Work`], each with the path component that contains the cell.
     work: Vec<(usize, &'a str)>,
 }
 
 impl Folder<'_> {
     /// Whether it holds the work of several students.
-    fn collects(&self, roster: &Roster<'_>, work: &[Work<'_>]) -> bool {
+    fn has_several_authors(&self, roster: &Roster<'_>, work: &[Work<'_>]) -> bool {
         let authors = self.work.iter().flat_map(|(at, _)| match &work[*at].fit {
             Fit::Found(rows, _) => rows.clone(),
             _ => roster.member_in(work[*at].source, &self.rows),
@@ -139,36 +142,36 @@ type Folders<'a> = BTreeMap<&'a str, Folder<'a>>;
 /// that names a folder with work, a path in that folder.
 pub fn share<'a>(roster: &Roster<'_>, work: &mut [Work<'a>], lang: Lang) -> (Vec<Doubt>, BTreeMap<usize, &'a str>) {
     let columns = columns(roster, work);
-    let readings: Vec<Reading> = columns.iter().map(|(title, it)| reading(title, it, roster, work)).collect();
-    for (folders, _) in columns.values().zip(&readings).filter(|it| *it.1 == Reading::Joint) {
+    let authorships: Vec<Authorship> = columns.iter().map(|(title, it)| authorship(title, it, roster, work)).collect();
+    for (folders, _) in columns.values().zip(&authorships).filter(|it| *it.1 == Authorship::Joint) {
         for folder in folders.values() {
-            folder.work.iter().for_each(|(at, _)| give(&mut work[*at], &folder.rows));
+            folder.work.iter().for_each(|(at, _)| credit_to(&mut work[*at], &folder.rows));
         }
     }
-    let mut present = Rows::new();
+    let mut credited_rows = Rows::new();
     for one in work.iter() {
         if let Fit::Found(rows, _) = &one.fit {
-            present.extend(rows);
+            credited_rows.extend(rows);
         }
     }
     let mut doubts = Vec::new();
-    for ((title, folders), _) in columns.iter().zip(&readings).filter(|it| *it.1 == Reading::Unclear) {
-        let open = folders.values().find(|it| it.rows.len() > 1 && !it.rows.is_subset(&present));
-        doubts.extend(open.map(|folder| doubt(title, folder, lang)));
+    for ((title, folders), _) in columns.iter().zip(&authorships).filter(|it| *it.1 == Authorship::Unclear) {
+        let unresolved = folders.values().find(|it| it.rows.len() > 1 && !it.rows.is_subset(&credited_rows));
+        doubts.extend(unresolved.map(|folder| doubt(title, folder, lang)));
     }
     let mut paths = BTreeMap::new();
-    let mut point = |rows: &Rows, source: &'a Source| {
+    let mut record_path = |rows: &Rows, source: &'a Source| {
         rows.iter().for_each(|row| _ = paths.entry(*row).or_insert(source.path.as_str()));
     };
     for folder in columns.values().flat_map(BTreeMap::values) {
         // A part that also names a student is that student's, whatever else it says.
         if let Some((at, _)) = folder.work.iter().find(|(_, part)| roster.search(part).0.len() != 1) {
-            point(&folder.rows, work[*at].source);
+            record_path(&folder.rows, work[*at].source);
         }
     }
     for one in work.iter() {
         if let Some(Fit::Found(members, _)) = roster.group_in(one.source) {
-            point(&members, one.source);
+            record_path(&members, one.source);
         }
     }
     (doubts, paths)
@@ -188,7 +191,7 @@ fn columns<'a>(roster: &Roster<'a>, work: &[Work<'a>]) -> BTreeMap<&'a str, Fold
     for (at, one) in work.iter().enumerate().filter(|_| !cells.is_empty()) {
         let parts: Vec<&'a str> = path_parts(&one.source.path).collect();
         let (common, own) = parts.split_at(roster.shared.min(parts.len()));
-        // In each column, the outermost part counts that not all paths have.
+        // Each column takes its outermost matching component. Components that all paths share are tried last.
         let mut found = BTreeSet::new();
         for (part, is_common) in own.iter().map(|it| (*it, false)).chain(common.iter().map(|it| (*it, true))) {
             for (&cell, titled) in hits(part, |exact, _| cells.get_key_value(exact)) {
@@ -205,31 +208,35 @@ fn columns<'a>(roster: &Roster<'a>, work: &[Work<'a>]) -> BTreeMap<&'a str, Fold
     columns
 }
 
-fn reading(title: &str, folders: &Folders<'_>, roster: &Roster<'_>, work: &[Work<'_>]) -> Reading {
+/// Decides whether a column's folders hold joint work. Serial numbers suggest that they do; files that name individual
+/// students suggest that they do not.
+fn authorship(title: &str, folders: &Folders<'_>, roster: &Roster<'_>, work: &[Work<'_>]) -> Authorship {
     // A short cell may equal the number of a file by chance.
-    if folders.iter().any(|(cell, folder)| !is_telling(cell) && folder.has_stranger(work)) {
-        return Reading::Separate;
+    if folders.iter().any(|(cell, folder)| !is_distinctive(cell) && folder.has_stranger(work)) {
+        return Authorship::Separate;
     }
     let are_serial = folders.keys().all(|cell| is_serial(cell));
     let title = match Title::of(title) {
-        Title::Other => return Reading::Separate,
-        Title::Submission if are_serial => return Reading::Joint,
+        Title::Other => return Authorship::Separate,
+        Title::Submission if are_serial => return Authorship::Joint,
         title => title,
     };
     let shared: Vec<&Folder<'_>> = folders.values().filter(|it| it.rows.len() > 1).collect();
-    let collecting = shared.iter().filter(|it| it.collects(roster, work)).count();
-    let is_personal = collecting > 0 || shared.iter().any(|it| it.is_personal(roster, work));
-    let names_most = folders.values().map(|it| it.work.len()).sum::<usize>() * 2 >= work.len();
+    let multi_author_count = shared.iter().filter(|it| it.has_several_authors(roster, work)).count();
+    let is_personal = multi_author_count > 0 || shared.iter().any(|it| it.is_personal(roster, work));
+    let covers_half_of_work = folders.values().map(|it| it.work.len()).sum::<usize>() * 2 >= work.len();
     match title {
-        Title::Group if is_personal => Reading::Separate,
-        Title::Group => Reading::Joint,
-        _ if !names_most || collecting > 0 && collecting * 2 >= shared.len() => Reading::Separate,
-        Title::Meeting if is_personal => Reading::Separate,
-        Title::Meeting => Reading::Unclear,
-        Title::Unknown if !are_serial && is_personal => Reading::Separate,
-        Title::Unknown if !are_serial => Reading::Unclear,
-        _ if is_personal || shared.iter().any(|it| it.rows.len() > MEMBERS_MAX) => Reading::Unclear,
-        _ => Reading::Joint,
+        Title::Group if is_personal => Authorship::Separate,
+        Title::Group => Authorship::Joint,
+        _ if !covers_half_of_work || multi_author_count > 0 && multi_author_count * 2 >= shared.len() => {
+            Authorship::Separate
+        }
+        Title::Meeting if is_personal => Authorship::Separate,
+        Title::Meeting => Authorship::Unclear,
+        Title::Unknown if !are_serial && is_personal => Authorship::Separate,
+        Title::Unknown if !are_serial => Authorship::Unclear,
+        _ if is_personal || shared.iter().any(|it| it.rows.len() > MEMBERS_MAX) => Authorship::Unclear,
+        _ => Authorship::Joint,
     }
 }
 
@@ -243,8 +250,9 @@ fn is_serial(cell: &str) -> bool {
     longest_number.len() >= 5 && !is_day || is_key
 }
 
-/// Makes work that of the rows that name its folder. Those outweigh a typed name, but no ID and no platform.
-fn give(work: &mut Work<'_>, members: &Rows) {
+/// Credits `work` to `members`. That overrides a match by typed name, but a conflicting match by ID or by platform
+/// makes the result ambiguous.
+fn credit_to(work: &mut Work<'_>, members: &Rows) {
     work.fit = match &work.fit {
         Fit::Found(rows, by) if rows == members || *by == By::Group => return,
         Fit::Mixed(rows) if !rows.is_subset(members) => return,

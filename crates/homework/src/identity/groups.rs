@@ -7,16 +7,17 @@ use std::collections::BTreeMap;
 /// Words that may stand before a group's number.
 pub const TITLES: [&str; 3] = ["group", "team", "gruppe"];
 
-/// The members of each group by its name, among those whose names have the same letters and digits.
+/// A two-level index: a name's letters and digits (`teamc`), then the full name (`team c++`), then the roster rows of
+/// that group's members.
 #[derive(Default)]
 pub struct Groups(BTreeMap<String, BTreeMap<String, Rows>>);
 
 impl Groups {
     pub fn add(&mut self, name: &str, row: usize) {
-        let name = spaced(name);
+        let name = normalised(name);
         for form in [&name, &as_moodle_writes(&name)] {
-            let alike = self.0.entry(words_of(form).concat()).or_default();
-            alike.entry(name.clone()).or_default().insert(row);
+            let candidates = self.0.entry(words_of(form).concat()).or_default();
+            candidates.entry(name.clone()).or_default().insert(row);
         }
     }
 
@@ -26,30 +27,33 @@ impl Groups {
 
     /// The group for which a platform has written this name. Canvas keeps only its letters and digits.
     pub fn named(&self, written: &str) -> Option<Fit> {
-        let written = spaced(written);
+        let written = normalised(written);
         self.best(&words_of(&written), |name| {
             let forms = [name.to_owned(), as_moodle_writes(name), words_of(name).concat()];
             let is_exact = forms.contains(&written);
-            (is_exact || signs(name) == signs(&written)).then_some(usize::from(is_exact))
+            (is_exact || symbols(name) == symbols(&written)).then_some(usize::from(is_exact))
         })
     }
 
     /// The group that these words of a text name. Their punctuation tells "Team C++" from "Team C".
     pub fn in_text(&self, words: &[impl AsRef<str>], text: &str) -> Option<Fit> {
         self.best(words, |name| {
-            let is_written = spaced(text).contains(name);
+            let is_written = normalised(text).contains(name);
             Some(if is_written { name.len() } else { 0 })
         })
     }
 
-    /// Of the groups with these words, the one whose name is written most exactly. A tie is left open.
+    /// The group with these words whose name has the highest `exactness`; a tie gives `Fit::Several`. `None` from
+    /// `exactness` excludes a name. At 0, its word boundaries must fit too.
     fn best(&self, words: &[impl AsRef<str>], exactness: impl Fn(&str) -> Option<usize>) -> Option<Fit> {
         let letters: String = words.iter().map(AsRef::as_ref).collect();
-        let (alike, spelling) = (self.0.get(&letters)?, Spelling::of(words));
-        let most = alike.keys().filter_map(|name| exactness(name)).max()?;
-        let fits =
-            |name: &str| exactness(name) == Some(most) && (most > 0 || Spelling::of(&words_of(name)).may_be(&spelling));
-        let found: Vec<&Rows> = alike.iter().filter(|it| fits(it.0)).map(|it| it.1).collect();
+        let (candidates, spelling) = (self.0.get(&letters)?, Spelling::of(words));
+        let best_exactness = candidates.keys().filter_map(|name| exactness(name)).max()?;
+        let fits = |name: &str| {
+            exactness(name) == Some(best_exactness)
+                && (best_exactness > 0 || Spelling::of(&words_of(name)).may_be(&spelling))
+        };
+        let found: Vec<&Rows> = candidates.iter().filter(|(name, _)| fits(name)).map(|(_, members)| members).collect();
         match found[..] {
             [] => None,
             [members] => Some(Fit::Found(members.clone(), By::Group)),
@@ -59,16 +63,16 @@ impl Groups {
 }
 
 /// The punctuation that does more than part words, as in "C++".
-fn signs(name: &str) -> String {
+fn symbols(name: &str) -> String {
     name.replace(|it: char| it.is_alphanumeric() || " _-.,:'’()".contains(it), "")
 }
 
-fn spaced(name: &str) -> String {
+fn normalised(name: &str) -> String {
     plain(name).split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 /// Moodle escapes a name as HTML, and then drops what a file's name may not have: "R&D" becomes "Ramp;D".
 fn as_moodle_writes(name: &str) -> String {
     let escaped = html_escape::encode_text(name).replace('_', " ");
-    spaced(&escaped.replace(['&', '"', '`', '|', '\'', ':', '\\', '/'], ""))
+    normalised(&escaped.replace(['&', '"', '`', '|', '\'', ':', '\\', '/'], ""))
 }

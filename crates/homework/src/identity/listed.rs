@@ -1,9 +1,12 @@
-//! The students of a gradebook or a roster.
+//! Reads the students from the rows of a gradebook or a roster.
+//!
+//! Columns are classified by their titles, or else by their cells. Rows that are not students, such as totals and
+//! headings, are dropped. Moodle's grading worksheet is a special case: its rows begin like "Participant 7001".
 
 use super::folders::may_title_groups;
 use super::groups::TITLES;
 use super::name_index::NameIndex;
-use super::roster::{Rows, is_telling};
+use super::roster::{Rows, is_distinctive};
 use crate::hand_in::columns::{Column, bare_id, column, is_like_id, is_like_name, is_mail};
 use crate::hand_in::names::{composed, contradict, is_short_for, joined, plain, words_of};
 use crate::seat::plain_id;
@@ -17,6 +20,10 @@ const SUMS: [&str; 6] = ["total", "sum", "average", "合计", "总计", "平均"
 
 /// Of a longer title, the rows keep only the start.
 const TITLE_BYTES_MAX: usize = 128;
+/// A longer cell is not looked for in paths.
+const PATH_CELL_BYTES_MAX: usize = 64;
+/// A longer cell is not taken for a group's name.
+const GROUP_BYTES_MAX: usize = 128;
 
 /// A student's row.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -30,8 +37,9 @@ pub struct Listed {
     pub others: Vec<String>,
     /// Its cells in columns of an unknown kind that differ in every row, each after its title. They may be user names.
     pub unique_cells: Vec<(String, String)>,
-    /// The same, of the columns in which some cell repeats. They may name a joint submission.
+    /// Its (title, cell) pairs from columns in which some cell repeats. They may name a joint submission.
     pub repeated_cells: Vec<(String, String)>,
+    /// The row's index among the file's CSV records.
     pub record: usize,
     /// Whether it is a row of Moodle's worksheet.
     pub is_participant: bool,
@@ -57,10 +65,11 @@ pub fn students(titles: &[String], records: &[Vec<String>], first: usize) -> Vec
     let kinds = kinds(titles, &records[first.min(records.len())..]);
     let all = |is_moodle| -> Vec<Listed> {
         let rows = (first..records.len()).filter(|at| records[*at] != titles);
-        rows.filter_map(|at| listed(&kinds, &records[at], at, is_moodle)).collect()
+        rows.filter_map(|at| parse_row(&kinds, &records[at], at, is_moodle)).collect()
     };
     let mut students = all(true);
-    // "Group 3" looks like "Participant 3", but is in several rows.
+    // The rows were read as Moodle's worksheet. Read them again as a plain list if numbers are missing or repeat:
+    // "Group 3" looks like "Participant 3".
     let numbers: BTreeSet<&String> = students.iter().flat_map(|it| &it.number).collect();
     if numbers.len() < students.iter().filter(|it| it.is_participant).count().max(1)
         || students.iter().any(|it| it.number.is_none() && !it.ids.is_empty())
@@ -68,12 +77,14 @@ pub fn students(titles: &[String], records: &[Vec<String>], first: usize) -> Vec
         students = all(false);
     }
     students.retain(|it| !SUMS.contains(&&*it.name.to_lowercase()));
-    if students.iter().filter(|it| it.id().is_some()).count() * 2 >= students.len().saturating_sub(2).max(1) {
+    let with_id_count = students.iter().filter(|it| it.id().is_some()).count();
+    // If about half of the rows or more have an ID, a row without one may be a heading or a remark.
+    if with_id_count * 2 >= students.len().saturating_sub(2).max(1) {
         let is_heading = |name: &str| words_of(name).iter().any(|word| TITLES.contains(&&**word));
         // A note below the list may name a student again, under a heading of its own.
-        let certain = || students.iter().filter(|it| it.id().is_some());
-        let names: BTreeSet<String> = certain().map(|it| it.name.clone()).collect();
-        let end = certain().next_back().map_or(0, |last| last.record + 1);
+        let rows_with_id = || students.iter().filter(|it| it.id().is_some());
+        let names: BTreeSet<String> = rows_with_id().map(|it| it.name.clone()).collect();
+        let end = rows_with_id().next_back().map_or(0, |last| last.record + 1);
         students.retain(|it| it.record <= end || !names.contains(&it.name));
         students.retain_mut(|it| {
             it.may_be_remark = it.id().is_none();
@@ -95,11 +106,14 @@ fn keep_cells<'a>(
     cell: impl Fn(usize) -> Option<&'a String>,
 ) {
     let filled = |it: &Listed| {
-        cell(it.record).filter(|it| it.len() <= 64).map(|it| plain_id(it.trim())).filter(|it| !it.is_empty())
+        cell(it.record)
+            .filter(|it| it.len() <= PATH_CELL_BYTES_MAX)
+            .map(|it| plain_id(it.trim()))
+            .filter(|it| !it.is_empty())
     };
     let mut seen = BTreeSet::new();
     let is_unique = students.iter().filter_map(filled).all(|cell| seen.insert(cell));
-    // A list without IDs has the numbers of its submissions taken for those.
+    // In a list without IDs, a column of submission numbers may have been classified as IDs.
     let may_name_folders =
         matches!(kind, None | Some(Column::Number)) || kind == Some(Column::Id) && may_title_groups(title);
     // Every row gets a copy of the title.
@@ -107,7 +121,7 @@ fn keep_cells<'a>(
     for student in students {
         let Some(own) = filled(student) else { continue };
         // A group with a longer name is found by that name.
-        let is_code = !is_telling(&own) || own.bytes().all(|it| it.is_ascii_digit());
+        let is_code = !is_distinctive(&own) || own.bytes().all(|it| it.is_ascii_digit());
         let is_numbered_group = kind == Some(Column::Group) && is_code;
         if is_unique && kind.is_none() {
             student.unique_cells.push((title.to_owned(), own));
@@ -117,7 +131,7 @@ fn keep_cells<'a>(
     }
 }
 
-/// A list that writes some group twice has no merged cells.
+/// Sets [`Listed::may_be_merged`]. A list that repeats a group's name has no merged cells.
 fn mark_merged(students: &mut [Listed]) {
     let mut seen = BTreeSet::new();
     if !students.iter().flat_map(|it| &it.groups).all(|group| seen.insert(group)) {
@@ -149,10 +163,11 @@ pub fn group_parts(list: &str) -> impl Iterator<Item = &str> {
 fn kinds(titles: &[String], rows: &[Vec<String>]) -> Vec<Option<Column>> {
     let mut kinds: Vec<Option<Column>> = titles.iter().map(|title| column(title)).collect();
     kinds.resize(rows.iter().map(Vec::len).max().unwrap_or(0).max(titles.len()), None);
-    let holds = |at: usize, is: fn(&str) -> bool, share: usize| {
+    // Whether the column's distinct matching cells number more than `2 / denominator` of the rows.
+    let holds = |at: usize, is: fn(&str) -> bool, denominator: usize| {
         let cells: BTreeSet<&str> =
             rows.iter().filter_map(|row| row.get(at)).map(|cell| cell.trim()).filter(|cell| is(cell)).collect();
-        cells.len() * share > rows.len() * 2
+        cells.len() * denominator > rows.len() * 2
     };
     for (at, kind) in kinds.iter_mut().enumerate() {
         let is_empty = rows.iter().filter_map(|row| row.get(at)).all(|cell| cell.trim().is_empty());
@@ -195,8 +210,8 @@ fn participants_name(cells: &[String], has_ids: bool) -> String {
 }
 
 /// The student of a row, if it has an ID or a name.
-fn listed(kinds: &[Option<Column>], cells: &[String], record: usize, is_moodle: bool) -> Option<Listed> {
-    let of = |kind| {
+fn parse_row(kinds: &[Option<Column>], cells: &[String], record: usize, is_moodle: bool) -> Option<Listed> {
+    let cells_of_kind = |kind| {
         let cells = kinds.iter().zip(cells).filter(move |(own, _)| **own == kind);
         cells.map(|(_, cell)| cell.trim()).filter(|cell| cell.contains(char::is_alphanumeric))
     };
@@ -204,33 +219,34 @@ fn listed(kinds: &[Option<Column>], cells: &[String], record: usize, is_moodle: 
     let participant = first.and_then(|cell| participant(cell.trim()));
     let mails = cells.iter().map(|cell| cell.trim()).filter(|cell| is_mail(cell));
     let id = |cell| plain_id(&bare_id(cell));
-    let mut ids: Vec<String> = of(Some(Column::Id)).chain(mails).map(id).collect();
+    let mut ids: Vec<String> = cells_of_kind(Some(Column::Id)).chain(mails).map(id).collect();
     ids.dedup();
-    let number = participant.or(of(Some(Column::Number)).next()).map(id);
+    let number = participant.or(cells_of_kind(Some(Column::Number)).next()).map(id);
     // A table of the teacher's own has the IDs that students know under "ID".
     if ids.is_empty() && participant.is_none() && kinds[0] != Some(Column::Name) {
         ids.extend(number.clone());
     }
-    let parts = [Column::FirstName, Column::LastName].map(|kind| of(Some(kind)).collect::<Vec<_>>());
-    let name = match (of(Some(Column::Name)).next(), participant) {
-        // Beside one part of a name, "Name" is the other.
-        (Some(name), _) if parts[1].is_empty() => [&parts[0][..], &[name]].concat().join(" "),
-        (Some(name), _) if parts[0].is_empty() => joined(&[&[name], &parts[1][..]].concat()),
+    let [first_names, last_names] =
+        [Column::FirstName, Column::LastName].map(|kind| cells_of_kind(Some(kind)).collect::<Vec<_>>());
+    let name = match (cells_of_kind(Some(Column::Name)).next(), participant) {
+        // Beside a column of first names, "Name" means the last name, and vice versa.
+        (Some(name), _) if last_names.is_empty() => [&first_names[..], &[name]].concat().join(" "),
+        (Some(name), _) if first_names.is_empty() => joined(&[&[name], &last_names[..]].concat()),
         (Some(name), _) => name.to_owned(),
         (None, Some(_)) => participants_name(cells, !ids.is_empty()),
-        (None, None) => parts.concat().join(" "),
+        (None, None) => [first_names, last_names].concat().join(" "),
     };
-    let several = of(Some(Column::Groups)).flat_map(|cell| match participant {
+    let further_groups = cells_of_kind(Some(Column::Groups)).flat_map(|cell| match participant {
         Some(_) => vec![cell.to_owned()],
         None => groups_in(cell),
     });
-    let others = || of(None).filter(|_| participant.is_some());
+    let others = || cells_of_kind(None).filter(|_| participant.is_some());
     (number.is_some() || !ids.is_empty() || !name.is_empty()).then(|| Listed {
         name: composed(&name).into_owned(),
         number,
         ids,
-        groups: of(Some(Column::Group)).map(str::to_owned).chain(several).collect(),
-        others: others().filter(|cell| cell.len() <= 128).map(str::to_owned).collect(),
+        groups: cells_of_kind(Some(Column::Group)).map(str::to_owned).chain(further_groups).collect(),
+        others: others().filter(|cell| cell.len() <= GROUP_BYTES_MAX).map(str::to_owned).collect(),
         unique_cells: Vec::new(),
         repeated_cells: Vec::new(),
         record,
@@ -247,16 +263,17 @@ pub fn enrich(students: &mut [Listed], roster: &[Listed]) {
     let ids = roster.iter().zip(0..).flat_map(|(it, row)| it.ids.iter().map(move |id| (id, row)));
     let ids: BTreeMap<&String, usize> = ids.collect();
     let by_id = |own: &Listed| own.ids.iter().find_map(|id| ids.get(id).copied());
-    let (mut alike, mut claims) = (namesakes(students, roster), vec![0; roster.len()]);
-    for (own, rows) in students.iter().zip(&mut alike) {
+    let (mut candidates, mut match_counts) = (namesakes(students, roster), vec![0; roster.len()]);
+    for (own, rows) in students.iter().zip(&mut candidates) {
         if let Some(row) = by_id(own) {
             *rows = Rows::from([row]);
         }
-        rows.iter().for_each(|row| claims[*row] += 1);
+        rows.iter().for_each(|row| match_counts[*row] += 1);
     }
-    for (own, rows) in students.iter_mut().zip(alike) {
+    for (own, rows) in students.iter_mut().zip(candidates) {
         let is_other = |id: &String| own.ids.iter().any(|other| contradict(id, other));
-        let is_clear = |row: &usize| rows.len() == 1 && claims[*row] == 1 && !roster[*row].ids.iter().any(is_other);
+        let is_clear =
+            |row: &usize| rows.len() == 1 && match_counts[*row] == 1 && !roster[*row].ids.iter().any(is_other);
         let has_id = by_id(own).is_some();
         if let Some(row) = by_id(own).or(rows.first().copied().filter(is_clear)) {
             own.ids.extend_from_slice(&roster[row].ids);
@@ -272,17 +289,18 @@ pub fn enrich(students: &mut [Listed], roster: &[Listed]) {
     }
 }
 
-/// The roster's rows with each student's name. Among those who have no such match, either name may be the longer one.
+/// The roster rows that match each student's name. A student without a full match is compared with the remaining rows
+/// by short forms, such as "Chris" for "Christopher".
 fn namesakes(students: &[Listed], roster: &[Listed]) -> Vec<Rows> {
     let index = NameIndex::new(roster);
-    let mut alike: Vec<Rows> = students.iter().map(|it| index.with_name(&it.name)).collect();
-    let taken: Rows = alike.iter().flatten().copied().collect();
-    for (rows, own) in alike.iter_mut().zip(students).filter(|it| it.0.is_empty()) {
+    let mut candidates: Vec<Rows> = students.iter().map(|it| index.with_name(&it.name)).collect();
+    let taken: Rows = candidates.iter().flatten().copied().collect();
+    for (rows, own) in candidates.iter_mut().zip(students).filter(|it| it.0.is_empty()) {
         *rows = &index.with_words(&own.name) | &index.with_rare_word(&own.name);
         rows.retain(|row| {
             !taken.contains(row)
                 && (is_short_for(&roster[*row].name, &own.name) || is_short_for(&own.name, &roster[*row].name))
         });
     }
-    alike
+    candidates
 }

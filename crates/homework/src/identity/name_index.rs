@@ -7,8 +7,9 @@ use std::collections::BTreeMap;
 
 #[derive(Default)]
 pub struct NameIndex {
-    /// Each spelling of each name, by its letters.
+    /// Each word order of each name with its row, keyed by the name without spaces.
     spellings: BTreeMap<String, Vec<(Spelling, usize)>>,
+    /// The rows whose names contain each word.
     words: BTreeMap<String, Rows>,
 }
 
@@ -31,7 +32,8 @@ impl NameIndex {
         self.spelled(&Spelling::of(&words_of(name)))
     }
 
-    /// The very same words go first, unless the name was run together.
+    /// The rows with this name. Exact matches are preferred. If there are none, or the name is a single word, names
+    /// that differ only by omitted spaces match too.
     pub fn spelled(&self, name: &Spelling) -> Rows {
         let rows = |fits: fn(&Spelling, &Spelling) -> bool| -> Rows {
             let alike = self.spellings.get(&name.letters).into_iter().flatten();
@@ -43,20 +45,20 @@ impl NameIndex {
         }
     }
 
-    /// Those whose names have all these words, as a first name alone may do.
+    /// The rows whose names contain every word of `name`, which may be just a first name.
     pub fn with_words(&self, name: &str) -> Rows {
-        let each: Option<Vec<&Rows>> = words_of(name).iter().map(|word| self.words.get(word)).collect();
-        let each = each.unwrap_or_default();
-        let rarest = each.iter().copied().min_by_key(|rows| rows.len());
+        let rows_per_word: Option<Vec<&Rows>> = words_of(name).iter().map(|word| self.words.get(word)).collect();
+        let rows_per_word = rows_per_word.unwrap_or_default();
+        let rarest = rows_per_word.iter().copied().min_by_key(|rows| rows.len());
         let rows = rarest.into_iter().flatten().copied();
-        rows.filter(|row| each.iter().all(|rows| rows.contains(row))).collect()
+        rows.filter(|row| rows_per_word.iter().all(|rows| rows.contains(row))).collect()
     }
 
-    /// Those who share a word with this name that few have.
+    /// The rows whose names share an uncommon word with `name`.
     pub fn with_rare_word(&self, name: &str) -> Rows {
-        const FEW: usize = 64;
-        let each = words_of(name).into_iter().filter_map(|word| self.words.get(&word));
-        each.filter(|rows| rows.len() <= FEW).flatten().copied().collect()
+        const RARE_ROWS_MAX: usize = 64;
+        let rows_per_word = words_of(name).into_iter().filter_map(|word| self.words.get(&word));
+        rows_per_word.filter(|rows| rows.len() <= RARE_ROWS_MAX).flatten().copied().collect()
     }
 
     pub fn has_word(&self, row: usize, word: &str) -> bool {

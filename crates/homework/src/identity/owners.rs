@@ -1,36 +1,39 @@
-//! Whose programs are that no platform has named: the folders and the names of the files tell.
+//! Infers the authors of Python files from their paths, when no platform has named them.
+//!
+//! The assignment's id and generic words are removed, and what remains is the name: both `ada/src/raft.py` and
+//! `ada_paxos.py` give `ada`.
 
 use crate::hand_in::names::{COUNT_DIGITS_MAX, composed, is_plain};
 use std::collections::{BTreeMap, BTreeSet};
 use workshop::LISTED;
 
-/// The student of each of these files; empty where nothing tells.
+/// The author of each file; empty if its path names nobody.
 ///
-/// A folder is one student's, unless it holds all the files, or its files bear several names. Students are named
-/// from below the folder that holds all.
+/// Folders that all paths share are ignored, unless nothing else has a name. Any other folder is one student's, unless
+/// its files bear several names.
 pub fn names(paths: &[&str]) -> Vec<String> {
     let files: Vec<(Vec<String>, String)> = paths.iter().map(|path| parts(&composed(path))).collect();
     let Some((first, _)) = files.first() else {
         return Vec::new();
     };
     let shared = |folders: &[String]| first.iter().zip(folders).take_while(|(a, b)| a == b).count();
-    let top = files.iter().map(|it| shared(&it.0)).min().unwrap_or(0);
-    let mut borne = BTreeMap::<&[String], BTreeSet<String>>::new();
-    for (folders, own) in &files {
-        let names = borne.entry(folders).or_default();
-        names.extend((!own.is_empty()).then(|| own.to_lowercase()));
+    let common_depth = files.iter().map(|it| shared(&it.0)).min().unwrap_or(0);
+    let mut names_by_folder = BTreeMap::<&[String], BTreeSet<String>>::new();
+    for (folders, name_in_file) in &files {
+        let names = names_by_folder.entry(folders).or_default();
+        names.extend((!name_in_file.is_empty()).then(|| name_in_file.to_lowercase()));
     }
-    if borne.len() == 1 && borne.values().all(BTreeSet::is_empty) {
+    if names_by_folder.len() == 1 && names_by_folder.values().all(BTreeSet::is_empty) {
         return vec![first.last().cloned().unwrap_or_default(); files.len()];
     }
-    let name = |(folders, own): &(Vec<String>, String)| {
-        let folder = folders[top..].join("/");
+    let name = |(folders, name_in_file): &(Vec<String>, String)| {
+        let folder = folders[common_depth..].join("/");
         if folder.is_empty() {
-            own.clone()
-        } else if own.is_empty() || borne[&folders[..]].len() < 2 {
+            name_in_file.clone()
+        } else if name_in_file.is_empty() || names_by_folder[&folders[..]].len() < 2 {
             folder
         } else {
-            format!("{folder}/{own}")
+            format!("{folder}/{name_in_file}")
         }
     };
     files.iter().map(name).collect()
@@ -70,7 +73,7 @@ fn without_count(stem: &str) -> &str {
     split.filter(|it| is_count(it.1)).map_or(stem, |it| it.0)
 }
 
-/// What stands around the assignment, as far as it can name somebody.
+/// A path component without the assignment's id, and without generic text on either side of that id.
 fn name_in(part: &str) -> String {
     let (before, after) = around_assignment(part).unwrap_or((part, ""));
     let [before, after] = [before, after].map(|it| it.trim_matches(['_', '-', '.', ' ']));
@@ -83,10 +86,10 @@ fn name_in(part: &str) -> String {
 
 /// What stands before and after the longest ID of an assignment.
 fn around_assignment(part: &str) -> Option<(&str, &str)> {
-    let even = part.to_ascii_lowercase().replace(['_', ' '], "-");
+    let normalised = part.to_ascii_lowercase().replace(['_', ' '], "-");
     let is_letter = |it: char| it.is_ascii_alphabetic();
     let around = |form: String| {
-        let mut all = even.match_indices(&form).map(|(at, _)| (&part[..at], &part[at + form.len()..]));
+        let mut all = normalised.match_indices(&form).map(|(at, _)| (&part[..at], &part[at + form.len()..]));
         all.find(|(before, after)| !before.ends_with(is_letter) && !after.starts_with(is_letter))
     };
     let ids = LISTED.iter().map(|listed| listed.id);

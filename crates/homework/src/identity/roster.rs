@@ -1,4 +1,7 @@
 //! Finds the students of a roster in what came with a hand-in: its path, its row, its sender and the typed name.
+//!
+//! Texts are searched for runs of words that equal an ID, a name or a group's name. A search gives the matching rows,
+//! and what they matched by: `hw2_s101.txt` gives the row with the ID `s101`, and `By::Id`. `clues` ranks the results.
 
 use super::groups::{Groups, TITLES};
 use super::listed::Listed;
@@ -10,10 +13,10 @@ use crate::intake::paths::parts as path_parts;
 use crate::seat::unsigned;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A name or an ID has at most so many words.
+/// The most words in a name or an ID.
 const WORDS_MAX: usize = 8;
 
-/// Places in a roster.
+/// Indexes of rows in a roster.
 pub type Rows = BTreeSet<usize>;
 type Index = BTreeMap<String, Rows>;
 
@@ -25,7 +28,7 @@ pub enum By {
     Group,
 }
 
-/// Whose a hand-in is.
+/// The result of matching a hand-in against the roster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fit {
     /// One student's, or all these members'.
@@ -41,6 +44,7 @@ pub enum Fit {
 #[derive(Default)]
 pub struct Roster<'a> {
     pub listed: &'a [Listed],
+    /// Rows by the platform's internal number for the student.
     numbers: Index,
     ids: Index,
     pub names: NameIndex,
@@ -87,7 +91,7 @@ impl<'a> Roster<'a> {
     fn add_columns_in_paths(&mut self, sources: &[&Source]) {
         let mut columns = BTreeMap::<&str, Index>::new();
         for (row, one) in self.listed.iter().enumerate() {
-            for (title, cell) in one.unique_cells.iter().filter(|it| is_telling(&it.1)) {
+            for (title, cell) in one.unique_cells.iter().filter(|it| is_distinctive(&it.1)) {
                 columns.entry(title).or_default().entry(plain(cell)).or_default().insert(row);
             }
         }
@@ -111,7 +115,8 @@ impl<'a> Roster<'a> {
         self.authors.get(members).is_none_or(|all| all.len() < 2)
     }
 
-    /// By the platform's own number, where the roster has numbers of that kind.
+    /// Matches by the group that a platform names, or by its internal number for the student. `None` leaves the
+    /// decision to other clues, as when the roster comes from another platform.
     pub fn by_number(&self, student: &Student, source: &Source, name: &str) -> Option<Fit> {
         let is_worksheet = self.listed.iter().find(|it| !it.may_be_remark).is_some_and(|it| it.is_participant);
         let other = || {
@@ -135,7 +140,7 @@ impl<'a> Roster<'a> {
         }
     }
 
-    /// The row that IDs lead to, unless the name beside them is plainly another student's.
+    /// Cross-checks `rows`, which were found by ID, against the name beside that ID. `None` if there are no rows.
     pub fn checked(&self, rows: Rows, name: &str) -> Option<Fit> {
         let first = *rows.first()?;
         let named = Some(self.names.with_name(name)).filter(|named| !named.is_empty());
@@ -150,7 +155,7 @@ impl<'a> Roster<'a> {
         })
     }
 
-    /// Leaves out those who have another ID of the same kind as one of these.
+    /// Removes the rows that have none of `ids`, but a different ID of the same form.
     pub fn without_contradicted(&self, mut rows: Rows, ids: &[String]) -> Rows {
         rows.retain(|row| {
             let own = &self.listed[*row].ids;
@@ -177,6 +182,7 @@ impl<'a> Roster<'a> {
         parts.into_iter().rev().take(most).collect()
     }
 
+    /// The rows whose IDs or names appear in a source's path.
     pub fn in_path(&self, source: &Source) -> (Rows, By) {
         // Moodle's number stands before this, and is no student's ID.
         let own = |part: &str| match part.split_once("_assignsubmission_") {
@@ -189,31 +195,32 @@ impl<'a> Roster<'a> {
         let found = self.own_parts(source).into_iter().map(own).filter(|found| !found.0.is_empty());
         // An outer folder can choose among namesakes. If it names somebody else, the work could be either's.
         found
-            .reduce(|inner, outer| match &inner.0 & &outer.0 {
-                both if both.is_empty() => (&inner.0 | &outer.0, inner.1),
-                both => (both, inner.1.min(outer.1)),
+            .reduce(|(inner, inner_by), (outer, outer_by)| match &inner & &outer {
+                both if both.is_empty() => (&inner | &outer, inner_by),
+                both => (both, inner_by.min(outer_by)),
             })
             .unwrap_or((Rows::new(), By::Id))
     }
 
-    /// The members of a group of whose names the name of a file has a word.
+    /// The `members` whose names share a word with the source's file name.
     pub fn member_in(&self, source: &Source, members: &Rows) -> Rows {
         let words = self.own_parts(source).first().map_or_else(Vec::new, |file| words_of(file));
         let is_named = |row: &usize| words.iter().any(|word| self.names.has_word(*row, word));
         members.iter().copied().filter(is_named).collect()
     }
 
+    /// The group that a source's cells, path or typed name mention. A text with several mentions is ignored.
     pub fn group_in(&self, source: &Source) -> Option<Fit> {
         // A group "2" is named by "Group 2", but not by "Sheet 2".
         let found = |text: &str| {
             hits(text, |_, words| {
                 let joined = words.concat();
-                let is_telling = joined.chars().count() > 2 && !joined.chars().all(char::is_numeric);
+                let is_distinctive = joined.chars().count() > 2 && !joined.chars().all(char::is_numeric);
                 let titled = || {
                     let rest = TITLES.iter().find_map(|title| words[0].strip_prefix(title))?;
                     self.groups.in_text(&[&[rest], &words[1..]].concat(), text)
                 };
-                self.groups.in_text(words, text).filter(|_| is_telling).or_else(titled)
+                self.groups.in_text(words, text).filter(|_| is_distinctive).or_else(titled)
             })
         };
         let texts =
@@ -242,7 +249,7 @@ impl<'a> Roster<'a> {
             let number =
                 self.numbers.get(exact).filter(|rows| rows.iter().all(|row| !self.listed[*row].is_participant));
             match (
-                self.ids.get(exact).or(number).filter(|_| is_telling(exact)),
+                self.ids.get(exact).or(number).filter(|_| is_distinctive(exact)),
                 Some(self.names.spelled(&Spelling::of(words))).filter(|rows| !rows.is_empty()),
             ) {
                 (Some(ids), Some(names)) => Some((ids | &names, By::Name)),
@@ -258,7 +265,7 @@ impl<'a> Roster<'a> {
 }
 
 /// Whether an ID is long enough to be looked for in a text. A short number may be that of a sheet or a copy.
-pub fn is_telling(id: &str) -> bool {
+pub fn is_distinctive(id: &str) -> bool {
     id.len() >= if id.chars().all(char::is_numeric) { 4 } else { 3 }
 }
 
@@ -270,8 +277,8 @@ fn numbers_in(part: &str) -> Vec<String> {
     words_of(part).into_iter().filter(is_like_id).collect()
 }
 
-/// What a look-up finds for the runs of words in a text, each given as it is written and word by word.
-/// A run within a longer one that is found does not count.
+/// Calls `look_up` on the runs of consecutive words in `text`, passing each as a substring and as words. Returns the
+/// results for the longest matching runs; a run within another match does not count.
 pub fn hits<T>(text: &str, look_up: impl Fn(&str, &[&str]) -> Option<T>) -> Vec<T> {
     let text = searchable(text);
     let (words, mut found, mut covered) = (words(&text), Vec::new(), 0);

@@ -1,21 +1,25 @@
-//! Sorts hand-ins by student, and checks each guess at whose they are.
+//! Groups hand-ins by student, without a roster.
+//!
+//! A hand-in may have a `who` (from a platform, a table or a mail's sender) and a `name` that the student typed. A
+//! `who` from a sender or from a Canvas-like file name is only a guess. Several passes drop wrong guesses, fill in
+//! missing names, and record doubts for the teacher. Hand-ins with the same [`key`] then become one student's.
 
 use super::owners;
 use crate::hand_in::columns::{is_rounded, rounded_words};
 use crate::hand_in::names::{agrees, are_alike, are_apart};
 use crate::hand_in::who::{Basis, Receipts, Who};
-use crate::hand_in::{Claim, Doubt, HandIn, Note, Pile, Remedy, Row, Source, Student};
+use crate::hand_in::{Doubt, HandIn, Note, Pile, RawHandIn, Remedy, Row, Source, Student};
 use crate::intake::paths;
 use crate::seat::{plain_id, signed, unsigned};
 use engine::i18n::{Lang, say};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A doubt quotes so many names.
+/// The most names that a doubt quotes.
 const QUOTED_MAX: usize = 3;
 
-/// Hand-ins on their way into a pile.
+/// The hand-ins to be grouped, and the `Pile` that receives the result.
 pub struct Sorting<'a> {
-    pub claims: Vec<Claim>,
+    pub raw_hand_ins: Vec<RawHandIn>,
     pub pile: &'a mut Pile,
     pub receipts: &'a Receipts,
     pub lang: Lang,
@@ -25,135 +29,140 @@ impl Sorting<'_> {
     /// Puts the hand-ins and their students into the pile.
     pub fn sort(mut self) {
         self.drop_wrong_guesses();
-        self.part_senders();
+        self.split_mailing_lists();
         self.check_guessed_owners();
         self.check_ids();
         self.name_the_nameless();
         self.check_typed_names();
         self.name_owners();
         self.check_sole_owner();
-        let mut places = BTreeMap::new();
-        let mut is_known = Vec::new();
-        for claim in std::mem::take(&mut self.claims) {
-            let place = *places.entry(key(&claim)).or_insert(self.pile.students.len());
-            if place == self.pile.students.len() {
-                self.pile.students.push(student(&claim, self.receipts));
+        let mut index_by_key = BTreeMap::new();
+        let mut has_who = Vec::new();
+        for raw in std::mem::take(&mut self.raw_hand_ins) {
+            let student_index = *index_by_key.entry(key(&raw)).or_insert(self.pile.students.len());
+            if student_index == self.pile.students.len() {
+                self.pile.students.push(student(&raw, self.receipts));
             }
-            is_known.extend(claim.is_work().then_some(claim.who.is_some()));
-            self.enter(claim, place);
+            has_who.extend(raw.is_work().then_some(raw.who.is_some()));
+            self.add_to_student(raw, student_index);
         }
         tell_namesakes_apart(&mut self.pile.students);
-        for (hand_in, _) in self.pile.hand_ins.iter_mut().zip(is_known).filter(|it| it.1) {
+        for (hand_in, _) in self.pile.hand_ins.iter_mut().zip(has_who).filter(|it| it.1) {
             hand_in.row.cells[0].clone_from(&self.pile.students[hand_in.student].name);
         }
     }
 
-    fn enter(&mut self, claim: Claim, place: usize) {
-        let (student, is_work) = (&mut self.pile.students[place], claim.is_work());
-        if let Some(id) = unsigned(&claim.name).1.map(plain_id).filter(|_| claim.basis == Basis::Typed) {
-            *student.signed.entry(id).or_default() |= agrees(&claim.name, &student.name);
+    fn add_to_student(&mut self, raw: RawHandIn, student_index: usize) {
+        let (student, is_work) = (&mut self.pile.students[student_index], raw.is_work());
+        if let Some(id) = unsigned(&raw.name).1.map(plain_id).filter(|_| raw.basis == Basis::Typed) {
+            *student.signed.entry(id).or_default() |= agrees(&raw.name, &student.name);
         }
         let source = Source {
-            path: self.pile.files.get(claim.file).cloned().unwrap_or_default(),
-            typed: if claim.basis == Basis::Typed { claim.name.clone() } else { String::new() },
-            row_name: (claim.who.as_ref())
+            path: self.pile.files.get(raw.file).cloned().unwrap_or_default(),
+            typed: if raw.basis == Basis::Typed { raw.name.clone() } else { String::new() },
+            row_name: (raw.who.as_ref())
                 .filter(|who| who.basis == Basis::Columns && !who.name.is_empty())
                 .map(|who| who.name.clone()),
-            ..claim.source
+            ..raw.source
         };
         if student.sources.last() != Some(&source) {
             student.sources.push(source);
         }
         if is_work {
             self.pile.hand_ins.push(HandIn {
-                student: place,
+                student: student_index,
                 source: student.sources.len() - 1,
-                file: claim.file,
-                program: claim.program,
-                label: claim.label,
-                names_task: claim.task.is_some(),
-                row: Row {
-                    cells: [claim.name, claim.task.unwrap_or_default(), claim.link],
-                    is_damaged: claim.is_damaged,
-                },
+                file: raw.file,
+                program: raw.program,
+                label: raw.label,
+                names_task: raw.task.is_some(),
+                row: Row { cells: [raw.name, raw.task.unwrap_or_default(), raw.link], is_damaged: raw.is_damaged },
             });
         }
     }
 
-    /// The places of the hand-ins that have something in common.
-    fn grouped<K: Ord>(&self, by: impl Fn(&Claim) -> Option<K>) -> Vec<Vec<usize>> {
+    /// The indexes of the hand-ins, grouped by the key that `by` gives. Those without a key are left out.
+    fn grouped<K: Ord>(&self, by: impl Fn(&RawHandIn) -> Option<K>) -> Vec<Vec<usize>> {
         let mut groups = BTreeMap::<K, Vec<usize>>::new();
-        for (at, claim) in self.claims.iter().enumerate().filter(|it| it.1.is_work()) {
-            if let Some(key) = by(claim) {
+        for (at, raw) in self.raw_hand_ins.iter().enumerate().filter(|it| it.1.is_work()) {
+            if let Some(key) = by(raw) {
                 groups.entry(key).or_default().push(at);
             }
         }
         groups.into_values().collect()
     }
 
+    /// Attaches one new doubt to those hand-ins at the indexes `about` that have none yet.
     fn doubt(&mut self, about: &[usize], why: &str, remedy: Remedy) {
-        let mut open = about.iter().filter(|at| self.claims[**at].source.doubt.is_none()).peekable();
+        let mut open = about.iter().filter(|at| self.raw_hand_ins[**at].source.doubt.is_none()).peekable();
         let Some(first) = open.peek() else { return };
-        let path = &self.pile.files[self.claims[**first].file];
+        let path = &self.pile.files[self.raw_hand_ins[**first].file];
         for at in open.copied().collect::<Vec<_>>() {
-            self.claims[at].source.doubt = Some(self.pile.doubts.len());
+            self.raw_hand_ins[at].source.doubt = Some(self.pile.doubts.len());
         }
         self.pile.doubts.push(Doubt::new(&say!(self.lang, "{path}: {why}", "{path}：{why}"), remedy));
     }
 
     fn typed_names(&self, group: &[usize]) -> BTreeSet<String> {
-        let names = group.iter().map(|at| self.claims[*at].name.to_lowercase());
+        let names = group.iter().map(|at| self.raw_hand_ins[*at].name.to_lowercase());
         names.filter(|name| !name.is_empty()).collect()
     }
 
-    /// What is under several names is a list. Of that, a guessed student keeps only the own rows.
+    /// If a guessed student's hand-ins bear several typed names, they are a list of many students' work. The guess is
+    /// dropped wherever the typed name disagrees with it.
     fn drop_wrong_guesses(&mut self) {
-        for group in self.grouped(|claim| claim.is_guessed().then(|| key(claim))) {
+        for group in self.grouped(|raw| raw.is_guessed().then(|| key(raw))) {
             if self.typed_names(&group).len() > 1 {
                 for at in group {
-                    let claim = &mut self.claims[at];
-                    claim.who.take_if(|who| !claim.name.is_empty() && !agrees(&claim.name, &who.name));
+                    let raw = &mut self.raw_hand_ins[at];
+                    raw.who.take_if(|who| !raw.name.is_empty() && !agrees(&raw.name, &who.name));
                 }
             }
         }
     }
 
     /// An address that sends under several names is a mailing list's, and tells nobody apart.
-    fn part_senders(&mut self) {
-        for group in self.grouped(|claim| (claim.who.as_ref()?.basis == Basis::Sender).then(|| key(claim))) {
-            let mut names = group.iter().filter_map(|at| self.claims[*at].who.as_ref()).map(|who| &who.name);
+    fn split_mailing_lists(&mut self) {
+        for group in self.grouped(|raw| (raw.who.as_ref()?.basis == Basis::Sender).then(|| key(raw))) {
+            let mut names = group.iter().filter_map(|at| self.raw_hand_ins[*at].who.as_ref()).map(|who| &who.name);
             let first = names.find(|name| !name.is_empty());
             if first.is_some_and(|first| names.any(|name| !name.is_empty() && !are_alike(first, name))) {
                 for at in group {
-                    self.claims[at].who.iter_mut().filter(|who| !who.name.is_empty()).for_each(|who| who.ids.clear());
+                    self.raw_hand_ins[at]
+                        .who
+                        .iter_mut()
+                        .filter(|who| !who.name.is_empty())
+                        .for_each(|who| who.ids.clear());
                 }
             }
         }
     }
 
-    /// A guessed student has files for one task whose names point to several people. A download that has other students
-    /// in the same form confirms the guess. A mail confirms nothing.
+    /// Handles a guessed student whose files for one task seem, by their names, to be several people's. A Canvas guess
+    /// is dropped, unless other students' files confirm the naming pattern. A mail's sender gets a doubt.
     fn check_guessed_owners(&mut self) {
-        let is_confirmed = paths::is_canvas(self.claims.iter().flat_map(|claim| &claim.who));
-        for group in self
-            .grouped(|claim| (claim.is_guessed() && claim.name.is_empty()).then(|| (key(claim), claim.task.clone())))
+        let is_confirmed = paths::is_canvas(self.raw_hand_ins.iter().flat_map(|raw| &raw.who));
+        for group in self.grouped(|raw| (raw.is_guessed() && raw.name.is_empty()).then(|| (key(raw), raw.task.clone())))
         {
-            let Some(who) = self.claims[group[0]].who.clone() else {
+            let Some(who) = self.raw_hand_ins[group[0]].who.clone() else {
                 continue;
             };
-            let paths: Vec<String> =
-                group.iter().map(|at| chosen_part(&self.pile.files[self.claims[*at].file], &who)).collect();
+            let paths: Vec<String> = group
+                .iter()
+                .map(|at| original_file_name(&self.pile.files[self.raw_hand_ins[*at].file], &who))
+                .collect();
             let mut names = owners::names(&paths.iter().map(String::as_str).collect::<Vec<_>>());
             names.retain(|name| !name.is_empty());
             let names: BTreeSet<String> = names.into_iter().collect();
             // Canvas gives the files of one student different names.
-            let files: BTreeSet<usize> = group.iter().map(|at| self.claims[*at].file).collect();
-            let has_twins = who.basis == Basis::Canvas && paths.iter().collect::<BTreeSet<_>>().len() < files.len();
-            if names.len() < 2 && !has_twins || who.basis == Basis::Canvas && is_confirmed {
+            let files: BTreeSet<usize> = group.iter().map(|at| self.raw_hand_ins[*at].file).collect();
+            let has_duplicate_names =
+                who.basis == Basis::Canvas && paths.iter().collect::<BTreeSet<_>>().len() < files.len();
+            if names.len() < 2 && !has_duplicate_names || who.basis == Basis::Canvas && is_confirmed {
                 continue;
             }
             if who.basis == Basis::Canvas {
-                group.iter().for_each(|at| self.claims[*at].who = None);
+                group.iter().for_each(|at| self.raw_hand_ins[*at].who = None);
                 continue;
             }
             let (sender, names) = (signed(&who.name, &who.ids.concat()), quoted(names.iter()));
@@ -166,17 +175,17 @@ impl Sorting<'_> {
         }
     }
 
-    /// One ID beside two names is a slip in typing, or a column that holds no IDs.
+    /// Adds a doubt for a rounded ID, and for an ID beside two different names, which is mistyped or no ID at all.
     fn check_ids(&mut self) {
         for group in
-            self.grouped(|claim| claim.who.as_ref().filter(|who| who.basis == Basis::Columns)?.ids.first().cloned())
+            self.grouped(|raw| raw.who.as_ref().filter(|who| who.basis == Basis::Columns)?.ids.first().cloned())
         {
-            let mut ids = self.claims[group[0]].who.iter().flat_map(|who| &who.ids);
+            let mut ids = self.raw_hand_ins[group[0]].who.iter().flat_map(|who| &who.ids);
             if let Some(why) = ids.find(|id| is_rounded(id)).map(|id| rounded_words(id, self.lang)) {
                 self.doubt(&group, &why, Remedy::OtherFile);
             }
             let mut all =
-                group.iter().filter_map(|at| self.claims[*at].who.as_ref()).filter(|who| !who.name.is_empty());
+                group.iter().filter_map(|at| self.raw_hand_ins[*at].who.as_ref()).filter(|who| !who.name.is_empty());
             let Some(first) = all.next() else { continue };
             if let Some(other) = all.find(|who| are_apart(&first.name, &who.name)) {
                 let (id, names) = (&first.ids[0], quoted([&first.name, &other.name].into_iter()));
@@ -190,23 +199,24 @@ impl Sorting<'_> {
         }
     }
 
-    /// A link without a name is of the one student in its file. Where a file has no name at all, it stands for one.
+    /// Gives each nameless link the only name that was typed in its file, or else the file's path. In the second case,
+    /// adds a doubt if the file seems to hold several students' work.
     fn name_the_nameless(&mut self) {
-        let is_named = |claim: &&Claim| claim.who.as_ref().is_some_and(|who| who.basis == Basis::Columns);
-        let named_tables: BTreeSet<usize> = self.claims.iter().filter(is_named).map(|claim| claim.file).collect();
-        for group in self.grouped(|claim| (claim.who.is_none() && claim.program.is_none()).then_some(claim.file)) {
-            let (names, file) = (self.typed_names(&group).len(), self.claims[group[0]].file);
+        let is_named = |raw: &&RawHandIn| raw.who.as_ref().is_some_and(|who| who.basis == Basis::Columns);
+        let named_tables: BTreeSet<usize> = self.raw_hand_ins.iter().filter(is_named).map(|raw| raw.file).collect();
+        for group in self.grouped(|raw| (raw.who.is_none() && raw.program.is_none()).then_some(raw.file)) {
+            let (names, file) = (self.typed_names(&group).len(), self.raw_hand_ins[group[0]].file);
             let (nameless, named): (Vec<usize>, Vec<usize>) =
-                group.iter().partition(|at| self.claims[**at].name.is_empty());
-            let is_table = group.iter().any(|at| !self.claims[*at].source.cells.is_empty());
+                group.iter().partition(|at| self.raw_hand_ins[**at].name.is_empty());
+            let is_table = group.iter().any(|at| !self.raw_hand_ins[*at].source.cells.is_empty());
             let (name, basis) = match names {
-                1 if !is_table => (self.claims[named[0]].name.clone(), Basis::Typed),
+                1 if !is_table => (self.raw_hand_ins[named[0]].name.clone(), Basis::Typed),
                 _ => (self.pile.files[file].clone(), Basis::File),
             };
             let work: BTreeSet<_> =
-                nameless.iter().map(|at| (&self.claims[*at].task, &self.claims[*at].link)).collect();
+                nameless.iter().map(|at| (&self.raw_hand_ins[*at].task, &self.raw_hand_ins[*at].link)).collect();
             let tasks: BTreeSet<_> = work.iter().map(|it| it.0).collect();
-            let rows: BTreeSet<_> = nameless.iter().map(|at| &self.claims[*at].source.cells).collect();
+            let rows: BTreeSet<_> = nameless.iter().map(|at| &self.raw_hand_ins[*at].source.cells).collect();
             let has_repeats =
                 work.iter().filter(|it| it.0.is_some()).count() > tasks.iter().filter(|it| it.is_some()).count();
             let has_named_rows = named_tables.contains(&file);
@@ -220,10 +230,10 @@ impl Sorting<'_> {
                 self.doubt(&nameless, &why, if is_table { Remedy::Roster } else { Remedy::Correction });
             }
             for at in group {
-                let claim = &mut self.claims[at];
-                claim.source.is_shared |= names > 1;
-                if claim.name.is_empty() {
-                    (claim.name, claim.basis) = (name.clone(), basis);
+                let raw = &mut self.raw_hand_ins[at];
+                raw.source.is_shared |= names > 1;
+                if raw.name.is_empty() {
+                    (raw.name, raw.basis) = (name.clone(), basis);
                 }
             }
         }
@@ -231,20 +241,20 @@ impl Sorting<'_> {
 
     /// Where each student has a folder, a name that was typed in two of them may be that of two people.
     fn check_typed_names(&mut self) {
-        let is_typed = |claim: &Claim| claim.who.is_none() && claim.basis == Basis::Typed && claim.program.is_none();
+        let is_typed = |raw: &RawHandIn| raw.who.is_none() && raw.basis == Basis::Typed && raw.program.is_none();
         let files = self.pile.files.iter().map(String::as_str);
         let folders: Vec<&str> = files.map(|path| path.rsplit_once(['/', '\\']).map_or("", |it| it.0)).collect();
         let mut typed = BTreeMap::<&str, BTreeSet<String>>::new();
-        for claim in self.claims.iter().filter(|claim| is_typed(claim)) {
-            typed.entry(folders[claim.file]).or_default().insert(key(claim));
+        for raw in self.raw_hand_ins.iter().filter(|raw| is_typed(raw)) {
+            typed.entry(folders[raw.file]).or_default().insert(key(raw));
         }
         let mut doubts = Vec::new();
         // An ID that was typed too tells namesakes apart.
-        for group in self.grouped(|claim| (is_typed(claim) && unsigned(&claim.name).1.is_none()).then(|| key(claim))) {
-            let own: BTreeSet<&str> = group.iter().map(|at| folders[self.claims[*at].file]).collect();
+        for group in self.grouped(|raw| (is_typed(raw) && unsigned(&raw.name).1.is_none()).then(|| key(raw))) {
+            let own: BTreeSet<&str> = group.iter().map(|at| folders[self.raw_hand_ins[*at].file]).collect();
             let own: Vec<&str> = own.into_iter().filter(|folder| typed[folder].len() == 1).collect();
             if let Some([one, other]) = own.windows(2).find(|pair| owners::are_of_two(pair[0], pair[1])) {
-                let name = &self.claims[group[0]].name;
+                let name = &self.raw_hand_ins[group[0]].name;
                 let why = say!(
                     self.lang,
                     "the name {name:?} is typed in both {one:?} and {other:?}, which may be the folders of two students",
@@ -258,12 +268,10 @@ impl Sorting<'_> {
 
     /// One folder with all programs may be a student's, or the place where the teacher saved everybody's.
     fn check_sole_owner(&mut self) {
-        let owners = self.grouped(|claim| (claim.basis == Basis::Folder).then(|| key(claim)));
-        for group in
-            self.grouped(|claim| (claim.basis == Basis::Folder && owners.len() == 1).then(|| claim.task.clone()))
-        {
-            if group.iter().any(|at| self.claims[*at].program != self.claims[group[0]].program) {
-                let (count, name) = (group.len(), &self.claims[group[0]].name);
+        let owners = self.grouped(|raw| (raw.basis == Basis::Folder).then(|| key(raw)));
+        for group in self.grouped(|raw| (raw.basis == Basis::Folder && owners.len() == 1).then(|| raw.task.clone())) {
+            if group.iter().any(|at| self.raw_hand_ins[*at].program != self.raw_hand_ins[group[0]].program) {
+                let (count, name) = (group.len(), &self.raw_hand_ins[group[0]].name);
                 let why = say!(
                     self.lang,
                     "this is one of {count} programs for one assignment that differ, and all bear the one name {name:?}",
@@ -276,12 +284,12 @@ impl Sorting<'_> {
 
     /// Names the students of the programs that no platform has named.
     fn name_owners(&mut self) {
-        let unnamed = self.claims.iter_mut().filter(|claim| claim.program.is_some() && claim.who.is_none());
+        let unnamed = self.raw_hand_ins.iter_mut().filter(|raw| raw.program.is_some() && raw.who.is_none());
         let unnamed: Vec<_> = unnamed.collect();
-        let paths: Vec<&str> = unnamed.iter().map(|claim| &*self.pile.files[claim.file]).collect();
+        let paths: Vec<&str> = unnamed.iter().map(|raw| &*self.pile.files[raw.file]).collect();
         let (names, mut seen) = (owners::names(&paths), BTreeSet::new());
-        for ((claim, name), path) in unnamed.into_iter().zip(names).zip(paths) {
-            if !name.is_empty() && !seen.insert((name.to_lowercase(), claim.task.clone())) {
+        for ((raw, name), path) in unnamed.into_iter().zip(names).zip(paths) {
+            if !name.is_empty() && !seen.insert((name.to_lowercase(), raw.task.clone())) {
                 let words = say!(
                     self.lang,
                     "{path}: taken as a further program of {name} for the same assignment; the best one counts",
@@ -289,7 +297,7 @@ impl Sorting<'_> {
                 );
                 self.pile.notes.push(Note { words: words.replace(char::is_control, ""), is_loss: false });
             }
-            (claim.name, claim.basis) = match name.is_empty() {
+            (raw.name, raw.basis) = match name.is_empty() {
                 true => (path.to_owned(), Basis::File),
                 false => (name, Basis::Folder),
             };
@@ -302,7 +310,7 @@ fn quoted<'a>(names: impl Iterator<Item = &'a String>) -> String {
 }
 
 /// A path without what Canvas put before the file's name, or without the mails that the file lies in.
-fn chosen_part(path: &str, who: &Who) -> String {
+fn original_file_name(path: &str, who: &Who) -> String {
     let file = paths::parts(path).next_back().unwrap_or(path);
     match who.basis {
         Basis::Canvas => file.replace("_LATE_", "_").splitn(4, '_').last().unwrap_or(file).to_owned(),
@@ -314,9 +322,9 @@ fn chosen_part(path: &str, who: &Who) -> String {
     }
 }
 
-/// What all hand-ins of one student have in common. Numbers of different kinds never meet.
-fn key(claim: &Claim) -> String {
-    let name = match &claim.who {
+/// The key by which hand-ins are grouped. Its prefix keeps equal numbers from different numbering schemes apart.
+fn key(raw: &RawHandIn) -> String {
+    let name = match &raw.who {
         // A group's number can be a participant's too.
         Some(who) if who.basis == Basis::Moodle => {
             return format!("moodle {} {}", who.ids[0], who.name);
@@ -326,17 +334,17 @@ fn key(claim: &Claim) -> String {
             return format!("id {kind} {}", who.ids[0]);
         }
         Some(who) => &who.name,
-        None => &claim.name,
+        None => &raw.name,
     };
     let (name, id) = unsigned(name);
     let words: Vec<&str> = name.split_whitespace().collect();
     format!("name {} {}", words.join(" ").to_lowercase(), plain_id(id.unwrap_or_default()))
 }
 
-fn student(claim: &Claim, receipts: &Receipts) -> Student {
-    let typed = unsigned(&claim.name).0;
-    let name = match &claim.who {
-        None => &*claim.name,
+fn student(raw: &RawHandIn, receipts: &Receipts) -> Student {
+    let typed = unsigned(&raw.name).0;
+    let name = match &raw.who {
+        None => &*raw.name,
         Some(who) if who.basis.is_guess() && agrees(typed, &who.name) => typed,
         Some(who) if !who.name.is_empty() => who.name.as_str(),
         Some(who) => match receipts.get(&who.ids[0]) {
@@ -347,15 +355,16 @@ fn student(claim: &Claim, receipts: &Receipts) -> Student {
     };
     Student {
         name: name.to_owned(),
-        ids: claim.who.as_ref().map_or_else(Vec::new, |who| who.ids.clone()),
+        ids: raw.who.as_ref().map_or_else(Vec::new, |who| who.ids.clone()),
         signed: BTreeMap::new(),
-        basis: claim.who.as_ref().map_or(claim.basis, |who| who.basis),
-        has_number: claim.who.as_ref().is_some_and(|who| who.has_number),
+        basis: raw.who.as_ref().map_or(raw.basis, |who| who.basis),
+        has_number: raw.who.as_ref().is_some_and(|who| who.has_number),
         sources: Vec::new(),
     }
 }
 
-/// Both Blackboard's title and its user name may have underscores. The receipts tell where the one ends.
+/// Removes the rest of an assignment's title from a user name. Blackboard's file names begin `TITLE_USER`, and both may
+/// contain underscores, so the user names in its receipts decide.
 pub fn mend_user_name(who: &mut Who, receipts: &Receipts) {
     if let (Basis::Blackboard, [id]) = (who.basis, &mut who.ids[..]) {
         let mut ends = id.match_indices('_').map(|(at, _)| id[at + 1..].to_owned());

@@ -8,7 +8,7 @@ use zip::ZipArchive;
 
 /// The most files in an archive, with those of the archives in it.
 pub const FILES_MAX: usize = 50_000;
-/// The most that it unpacks to.
+/// The largest total size of an archive's unpacked files.
 pub const UNPACKED_BYTES_MAX: u64 = 256 << 20;
 /// The largest ZIP file. It may hold videos, which are not unpacked.
 pub const ARCHIVE_BYTES_MAX: u64 = 1 << 30;
@@ -19,13 +19,13 @@ pub const DEPTH_MAX: usize = 4;
 /// The endings of files that hold no work, and are not unpacked.
 const MEDIA: [&str; 9] = ["mp4", "mov", "mkv", "avi", "webm", "wmv", "mp3", "wav", "m4a"];
 
-/// What one download may still unpack.
-pub struct Room {
+/// How many more files and bytes one download may unpack. This guards against ZIP bombs.
+pub struct UnpackBudget {
     files: usize,
     bytes: u64,
 }
 
-impl Room {
+impl UnpackBudget {
     pub const FULL: Self = Self { files: FILES_MAX, bytes: UNPACKED_BYTES_MAX };
 }
 
@@ -42,10 +42,10 @@ pub struct Archive<'a> {
 }
 
 impl<'a> Archive<'a> {
-    /// Opens an archive, and takes from the room what its directory says of the files that will be unpacked.
-    pub fn open(bytes: &'a [u8], room: &mut Room, lang: Lang) -> Result<Self, Refusal> {
+    /// Opens an archive, and deducts the file count and the sizes in its directory from `budget`.
+    pub fn open(bytes: &'a [u8], budget: &mut UnpackBudget, lang: Lang) -> Result<Self, Refusal> {
         let mut zip = ZipArchive::new(Cursor::new(bytes)).map_err(|_| Refusal::Damaged)?;
-        let files = room.files.checked_sub(zip.len()).ok_or_else(|| {
+        let files = budget.files.checked_sub(zip.len()).ok_or_else(|| {
             Refusal::Limit(say!(
                 lang,
                 "it holds more than {FILES_MAX} files; split it",
@@ -53,30 +53,30 @@ impl<'a> Archive<'a> {
             ))
         })?;
         let mut size = 0;
-        for place in 0..zip.len() {
-            let file = zip.by_index_raw(place).map_err(|_| Refusal::Damaged)?;
+        for index in 0..zip.len() {
+            let file = zip.by_index_raw(index).map_err(|_| Refusal::Damaged)?;
             size += if file.size() > FILE_BYTES_MAX || is_media(file.name()) { 0 } else { file.size() };
         }
         let most = UNPACKED_BYTES_MAX >> 20;
-        let bytes = room.bytes.checked_sub(size).ok_or_else(|| {
+        let bytes = budget.bytes.checked_sub(size).ok_or_else(|| {
             Refusal::Limit(say!(
                 lang,
                 "it unpacks to more than {most} MiB; unpack it, and take out what is no homework",
                 "它解压后超过 {most} MiB；请先解压，并去掉不是作业的文件"
             ))
         })?;
-        *room = Room { files, bytes };
+        *budget = UnpackBudget { files, bytes };
         Ok(Self { zip })
     }
 
-    /// The places and names of its files, by name; and the encoding of the names, if that had to be guessed.
+    /// The indexes and names of its files, sorted by name; and the names' encoding, if that had to be guessed.
     pub fn files(&mut self, lang: Lang) -> (Vec<(usize, String)>, Option<&'static str>) {
         // Each name as the library reads it, and its bytes where the archive does not say that they are UTF-8.
         let mut names = Vec::new();
-        for place in 0..self.zip.len() {
-            if let Some(file) = self.zip.by_index_raw(place).ok().filter(|it| it.is_file()) {
+        for index in 0..self.zip.len() {
+            if let Some(file) = self.zip.by_index_raw(index).ok().filter(|it| it.is_file()) {
                 let raw = Some(file.name_raw()).filter(|raw| *raw != file.name().as_bytes());
-                names.push((place, file.name().to_owned(), raw.map(<[u8]>::to_vec)));
+                names.push((index, file.name().to_owned(), raw.map(<[u8]>::to_vec)));
             }
         }
         // Windows writes all names in its own code page, and one name is too short to tell which.
@@ -86,18 +86,18 @@ impl<'a> Archive<'a> {
             Err(_) if is_like_dos(&all) => None,
             Err(_) => Some(guessed_encoding(&all, lang == Lang::Zh || is_like_gb2312(&all))),
         };
-        let decoded = |(place, name, raw): (usize, String, Option<Vec<u8>>)| match raw.zip(encoding) {
-            Some((raw, encoding)) => (place, encoding.decode_without_bom_handling(&raw).0.replace('\\', "/")),
-            None => (place, name.replace('\\', "/")),
+        let decoded = |(index, name, raw): (usize, String, Option<Vec<u8>>)| match raw.zip(encoding) {
+            Some((raw, encoding)) => (index, encoding.decode_without_bom_handling(&raw).0.replace('\\', "/")),
+            None => (index, name.replace('\\', "/")),
         };
         let mut files: Vec<(usize, String)> = names.into_iter().map(decoded).collect();
         files.sort_by(|one, other| one.1.cmp(&other.1));
         (files, Some(encoding.map_or("CP437", encoding_rs::Encoding::name)).filter(|name| *name != "UTF-8"))
     }
 
-    /// The file at this place. One that is larger than the directory says counts as damaged.
-    pub fn read(&mut self, place: usize, lang: Lang) -> Result<Vec<u8>, Refusal> {
-        let file = self.zip.by_index(place).map_err(|_| Refusal::Damaged)?;
+    /// Unpacks the file at `index`. A file whose size differs from the directory's counts as damaged.
+    pub fn read(&mut self, index: usize, lang: Lang) -> Result<Vec<u8>, Refusal> {
+        let file = self.zip.by_index(index).map_err(|_| Refusal::Damaged)?;
         let (size, mut bytes, most) = (file.size(), Vec::new(), FILE_BYTES_MAX >> 20);
         if size > FILE_BYTES_MAX {
             return Err(Refusal::Limit(say!(lang, "it unpacks to more than {most} MiB", "它解压后超过 {most} MiB")));
@@ -113,9 +113,9 @@ impl<'a> Archive<'a> {
 
     /// The files with such names, as far as they can be read. macOS's `._` files only say where a file came from.
     pub fn parts(&mut self, is_wanted: impl Fn(&str) -> bool) -> impl Iterator<Item = (String, Vec<u8>)> {
-        (0..self.zip.len()).filter_map(move |place| {
-            let name = self.zip.name_for_index(place).filter(|name| is_wanted(name) && !name.contains("._"))?;
-            Some((name.to_owned(), self.read(place, Lang::En).ok()?))
+        (0..self.zip.len()).filter_map(move |index| {
+            let name = self.zip.name_for_index(index).filter(|name| is_wanted(name) && !name.contains("._"))?;
+            Some((name.to_owned(), self.read(index, Lang::En).ok()?))
         })
     }
 
@@ -149,8 +149,10 @@ impl<'a> Archive<'a> {
     }
 
     /// Whether its directory counts more files than there are names. The library keeps one file for each name.
-    pub fn has_twins(&self, bytes: &[u8]) -> bool {
-        let end = bytes.len().saturating_sub(22 + self.zip.comment().len());
+    pub fn has_duplicate_names(&self, bytes: &[u8]) -> bool {
+        // The "end of central directory" record has the file count at offset 10, or 0xffff in ZIP64.
+        const END_RECORD_BYTES: usize = 22;
+        let end = bytes.len().saturating_sub(END_RECORD_BYTES + self.zip.comment().len());
         matches!(bytes[end..], [b'P', b'K', 5, 6, _, _, _, _, _, _, low, high, ..]
 if (self.zip.len() + 1..0xffff).contains(&usize::from(u16::from_le_bytes([low, high]))))
     }
@@ -164,7 +166,8 @@ fn is_media(name: &str) -> bool {
     name.rsplit_once('.').is_some_and(|(_, ending)| MEDIA.iter().any(|it| it.eq_ignore_ascii_case(ending)))
 }
 
-/// Whether all that is not ASCII are accented letters of the code pages 437 and 850, each beside a plain letter.
+/// Whether the bytes look like DOS code page 437 or 850: all non-ASCII bytes are in the range of its accented letters
+/// (up to 0xa5, and 0xe1 for ß), never three in a row, and seldom two.
 fn is_like_dos(bytes: &[u8]) -> bool {
     bytes.iter().all(|byte| *byte <= 0xa5 || *byte == 0xe1)
         && bytes.windows(3).all(|three| three.iter().any(u8::is_ascii))

@@ -1,6 +1,6 @@
 //! Finds every whole link in a file without understanding its format, so that a reader cannot lose one in silence.
 
-use super::archive::{Archive, Room};
+use super::archive::{Archive, UnpackBudget};
 use super::decoded;
 use super::links::{body, unwrapped, whole_besides};
 use data_encoding::BASE64_MIME;
@@ -14,13 +14,13 @@ const BASE64_LINE_MIN: usize = 40;
 /// The links of a file that are not accounted for.
 pub struct Audit<'a> {
     known: BTreeSet<&'a str>,
-    room: Room,
+    budget: UnpackBudget,
     pub unread: BTreeSet<String>,
 }
 
 impl<'a> Audit<'a> {
     pub fn new(accounted: impl Iterator<Item = &'a str>) -> Self {
-        Self { known: accounted.map(body).collect(), room: Room::FULL, unread: BTreeSet::new() }
+        Self { known: accounted.map(body).collect(), budget: UnpackBudget::FULL, unread: BTreeSet::new() }
     }
 
     /// Searches a part of the file as it is, without its tags, and with its Base64 decoded.
@@ -45,7 +45,7 @@ impl<'a> Audit<'a> {
     /// Searches a document or a workbook that is embedded or attached.
     fn search_packed(&mut self, bytes: &[u8]) {
         if bytes.starts_with(b"PK")
-            && let Ok(mut archive) = Archive::open(bytes, &mut self.room, Lang::En)
+            && let Ok(mut archive) = Archive::open(bytes, &mut self.budget, Lang::En)
         {
             for (_, part) in archive.parts(|_| true) {
                 self.search_markup(&String::from_utf8_lossy(&part));

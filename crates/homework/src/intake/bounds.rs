@@ -4,11 +4,11 @@ use engine::i18n::{Lang, say};
 
 /// The largest number of rows in a file. A row of two bytes takes hundreds of bytes to grade.
 pub const ROWS_MAX: usize = 100_000;
-/// Up to the last that has something in it.
+/// The most columns, counted up to the last one that is not empty.
 pub const COLUMNS_MAX: usize = 4_096;
-/// The rows that have something in them, times the columns.
+/// The most cells, counted as non-empty rows times columns.
 pub const CELLS_MAX: usize = 2_000_000;
-/// With the empty ones that a spreadsheet writes beside and below those.
+/// The most cells in the file, including the empty ones with which a spreadsheet pads the table.
 pub const WRITTEN_CELLS_MAX: usize = 4 * CELLS_MAX;
 pub const TEXT_BYTES_MAX: usize = 64 << 20;
 
@@ -22,6 +22,7 @@ pub enum Excess {
 }
 
 impl Excess {
+    /// The error message.
     pub fn words(self, lang: Lang) -> String {
         let mib = TEXT_BYTES_MAX >> 20;
         match self {
@@ -56,7 +57,8 @@ pub struct Size {
 }
 
 impl Size {
-    /// Counts a row, unless it is an empty one below the content. One that is far wider than its content is cut to that.
+    /// Adds a row to the totals, and fails if they exceed a limit. Empty rows count only above the first content.
+    /// Trailing empty cells are removed if there are very many, or nothing else.
     pub fn add(&mut self, cells: &mut Vec<String>) -> Result<(), Excess> {
         const PADDING_MAX: usize = 256;
         let filled = cells.iter().rposition(|cell| !cell.is_empty()).map_or(0, |last| last + 1);
@@ -77,18 +79,18 @@ impl Size {
     }
 }
 
-/// The cells of a row. Past the limit only one is kept, for [`Size::add`] to refuse.
+/// Collects a row's cells. Beyond [`COLUMNS_MAX`] it keeps one non-empty cell, so that [`Size::add`] refuses the row.
 pub fn row<'a>(mut cells: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut row: Vec<String> = cells.by_ref().take(COLUMNS_MAX).map(str::to_owned).collect();
     row.extend(cells.find(|cell| !cell.is_empty()).map(str::to_owned));
     row
 }
 
-/// How many bytes of a text are one of these.
-pub fn count(text: &[u8], marks: &[u8]) -> usize {
+/// How many bytes of `text` are among `wanted`.
+pub fn count(text: &[u8], wanted: &[u8]) -> usize {
     let mut counts = [0; 256];
     for byte in text {
         counts[usize::from(*byte)] += 1;
     }
-    marks.iter().map(|mark| counts[usize::from(*mark)]).sum()
+    wanted.iter().map(|byte| counts[usize::from(*byte)]).sum()
 }

@@ -19,16 +19,15 @@ const TITLES: [&str; 12] = [
     "班级",
 ];
 
-/// The author that these rows name, if they are labels and values. Where an ID does not prove that, they must be of a
-/// document, and have at most one row with a link.
+/// The student named in the cell after a label such as "Name". A labelled ID is required too, unless `may_lack_id`.
 pub fn author<'a>(rows: impl Iterator<Item = &'a [String]> + Clone, may_lack_id: bool) -> Option<Who> {
-    let value = |kind, is: fn(&str) -> bool| {
+    let value_after_label = |kind, is_valid: fn(&str) -> bool| {
         let mut pairs = rows.clone().flat_map(|row| row.windows(2));
         pairs
-            .find(|pair| column(&pair[0]) == Some(kind) && column(&pair[1]).is_none() && is(&pair[1]))
+            .find(|pair| column(&pair[0]) == Some(kind) && column(&pair[1]).is_none() && is_valid(&pair[1]))
             .map(|pair| &pair[1])
     };
-    let name = value(Column::Name, |cell| is_like_name(cell) && !TITLES.contains(&&*cell.to_lowercase()))?;
-    let id = value(Column::Id, |cell| is_like_id(cell) || is_mail(cell));
+    let name = value_after_label(Column::Name, |cell| is_like_name(cell) && !TITLES.contains(&&*cell.to_lowercase()))?;
+    let id = value_after_label(Column::Id, |cell| is_like_id(cell) || is_mail(cell));
     Who::new(name, id.as_slice(), Basis::Columns).filter(|_| id.is_some() || may_lack_id)
 }

@@ -1,4 +1,7 @@
 //! Tables that are written as text: with separators, or as JSON.
+//!
+//! A platform's export is well-formed CSV, and goes to the `csv` crate. A list of names, tasks and links may have been
+//! pasted together by hand, so it goes to the tolerant parser in `rows`.
 
 use super::bounds::{self, CELLS_MAX, Excess, ROWS_MAX, WRITTEN_CELLS_MAX, count};
 use super::header::Header;
@@ -8,10 +11,12 @@ use super::table::Table;
 use serde::de::IgnoredAny;
 use serde_json::Value;
 
-/// The header is one of the first so many lines.
+/// How many lines are searched for the header.
 const HEADER_LINES_MAX: usize = 40;
-/// Without a header, the separator is told from so many bytes.
+/// How many bytes are sampled to detect the separator, if there is no header.
 const SAMPLE_BYTES: usize = 256 << 10;
+/// The columns of name, task and link in a list without a header.
+const DEFAULT_COLUMNS: [usize; 3] = [0, 1, 2];
 
 /// Gives a table the rows of a text with separators, until it is too large.
 pub fn read(text: &str, table: &mut Table<'_>) {
@@ -20,53 +25,56 @@ pub fn read(text: &str, table: &mut Table<'_>) {
         return;
     }
     let text = unwrapped(text);
-    let (separator, places) = match header_of(&text) {
-        Some((at, separator, None)) => return table.rows(export(&text[at..], separator)),
-        Some((_, separator, Some(places))) => (separator, places),
-        None => (separator(&text[..text.floor_char_boundary(SAMPLE_BYTES)]), [0, 1, 2]),
+    let (separator, columns) = match header_of(&text) {
+        Some((at, separator, None)) => return table.rows(csv_rows(&text[at..], separator)),
+        Some((_, separator, Some(columns))) => (separator, columns),
+        None => (separator(&text[..text.floor_char_boundary(SAMPLE_BYTES)]), DEFAULT_COLUMNS),
     };
-    let (mut rest, mut above) = (&*text, String::new());
+    let (mut rest, mut broken_start) = (&*text, String::new());
     while !rest.is_empty() && !table.is_too_large() {
-        let (cells, after, is_damaged) = next(rest, separator, places);
+        let (cells, after, is_damaged) = next(rest, separator, columns);
         let line = &rest[..rest.len() - after.len()];
         rest = after.trim_start_matches(ENDS);
         // A mail program may have broken the line within the address, or before it.
         let is_broken = links(line).is_empty()
             && (line.contains("#/") || line.contains("http") || line.trim_end().ends_with(separator));
-        let below = &rest[..rest.find(ENDS).unwrap_or(rest.len())];
-        if is_broken && links(below).first().is_some_and(|it| it.address.start == 0) && !below.contains(separator) {
-            line.trim_end().clone_into(&mut above);
-        } else if above.is_empty() {
+        let next_line = &rest[..rest.find(ENDS).unwrap_or(rest.len())];
+        if is_broken
+            && links(next_line).first().is_some_and(|it| it.address.start == 0)
+            && !next_line.contains(separator)
+        {
+            line.trim_end().clone_into(&mut broken_start);
+        } else if broken_start.is_empty() {
             table.row(cells, is_damaged);
         } else {
-            table.row(line_cells(&(std::mem::take(&mut above) + line), separator), false);
+            table.row(line_cells(&(std::mem::take(&mut broken_start) + line), separator), false);
         }
     }
 }
 
-/// The rows of a platform's export. That is well-formed, and its cells hold whole lines of a list.
-fn export(text: &str, separator: char) -> impl Iterator<Item = Vec<String>> {
+/// Parses well-formed CSV, in which a quoted cell may span many lines.
+fn csv_rows(text: &str, separator: char) -> impl Iterator<Item = Vec<String>> {
     let mut reader = csv::ReaderBuilder::new();
     reader.has_headers(false).flexible(true).delimiter(u8::try_from(separator).unwrap_or(b','));
     let records = reader.from_reader(text.as_bytes()).into_records().flatten();
     records.map(|record| bounds::row(record.iter().map(str::trim)))
 }
 
-/// Where the header of a text begins, its separator, and the places of name, task and link if it has all three.
+/// The header's byte offset, its separator, and the columns of name, task and link if it has all three.
 fn header_of(text: &str) -> Option<(usize, char, Option<[usize; 3]>)> {
-    let (mut at, mut unknown) = (0, None);
+    let (mut at, mut fallback) = (0, None);
     for line in text.split(ENDS).take(HEADER_LINES_MAX).take_while(|line| links(line).is_empty()) {
         let splits = SEPARATORS.into_iter().rev().map(|it| (it, line_cells(line, it)));
         let (separator, cells) = splits.max_by_key(|(_, cells)| cells.len())?;
         if let Some(header) = Header::of(&cells) {
             return Some((at, separator, header.list()));
         }
-        // Titles in another language show by the rows below them, which are all as wide.
-        let is_regular = || export(&text[at..], separator).take(HEADER_LINES_MAX).all(|row| row.len() == cells.len());
-        unknown = unknown.or_else(|| (cells.len() > 3 && is_regular()).then_some((at, separator, None)));
+        // A line of unknown titles is taken for the header if the rows below it all have its width.
+        let is_regular = || csv_rows(&text[at..], separator).take(HEADER_LINES_MAX).all(|row| row.len() == cells.len());
+        fallback = fallback.or_else(|| (cells.len() > 3 && is_regular()).then_some((at, separator, None)));
         at += line.len() + 1;
     }
-    unknown
+    fallback
 }
 
 /// Gives a table the rows of a list of objects, if the text is one and has links.
@@ -75,7 +83,7 @@ pub fn read_json(text: &str, table: &mut Table<'_>) -> bool {
     if !text.starts_with('[') || serde_json::from_str::<IgnoredAny>(text).is_err() {
         return false;
     }
-    // A parsed value takes up to a hundred times its text.
+    // Parsed JSON can take a hundred times the memory of its text, so check the limits first.
     let limits = [(&b"{["[..], ROWS_MAX, Excess::Rows), (b",", CELLS_MAX, Excess::Cells)];
     if let Some((.., excess)) = limits.iter().find(|(marks, most, _)| count(text.as_bytes(), marks) > *most) {
         table.excess = Some(*excess);
@@ -92,7 +100,7 @@ pub fn read_json(text: &str, table: &mut Table<'_>) -> bool {
     let Some(first) = rows.clone().next().filter(|first| !first.contains_key("netsplit")) else {
         return false;
     };
-    // The pieces of a link follow one another in the order of their numbers.
+    // A long link is split over numbered columns, so "Response 2" must sort before "Response 10".
     let mut titles: Vec<String> = first.keys().cloned().collect();
     titles.sort_by_cached_key(|title| (title.trim_end_matches(|it: char| it.is_ascii_digit()).to_owned(), title.len()));
     let cell = |value: Option<&Value>| match value {

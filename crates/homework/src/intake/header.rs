@@ -1,4 +1,7 @@
-//! Which columns of a table name its students: those that the teacher chose, or that their titles or cells show.
+//! Finds the columns of a table that identify its students.
+//!
+//! The teacher's choice comes first, and then known titles such as "Student ID". Other columns are guessed from their
+//! cells: one in which over two thirds of the rows look like mail addresses, IDs or names is taken to hold those.
 
 use super::links::links;
 use crate::hand_in::Columns;
@@ -13,12 +16,16 @@ const BLANKS: [&str; 13] = ["", "-", "--", "—", "?", "anonymous", "NaN", "#N/A
 
 /// Titles, in lower case, of columns whose cells can look like a person's name. Open edX's report has the first.
 const NAMES_OF_THINGS: [&str; 5] = ["problem name", "course name", "assignment name", "activity name", "quiz name"];
+/// Indexes into the result of [`Header::pairs`].
+const IDS_BY_NAME: usize = 0;
+const NAMES_BY_ID: usize = 1;
 
-/// What is known of a table's columns.
+/// What is known of a table's columns, which are given by their indexes.
 #[derive(Default)]
 pub struct Header {
     pub titles: Vec<String>,
     names: Vec<usize>,
+    /// The columns of a platform's internal numbers. `ids` has those of the IDs that students know.
     numbers: Vec<usize>,
     ids: Vec<usize>,
     /// How many of its titles are known.
@@ -57,14 +64,14 @@ impl Header {
     }
 
     fn with_kinds(cells: &[String], kinds: &[Option<Column>]) -> Self {
-        let places = |kind| (0..cells.len()).filter(|at| kinds[*at] == Some(kind)).collect::<Vec<_>>();
-        let first = |kind| places(kind).first().copied();
-        // Beside one part of a name, "Name" is the other.
+        let columns = |kind| (0..cells.len()).filter(|at| kinds[*at] == Some(kind)).collect::<Vec<_>>();
+        let first = |kind| columns(kind).first().copied();
+        // Beside a column of first names, "Name" means the last name, and vice versa.
         let parts = [Column::FirstName, Column::LastName].map(|kind| first(kind).or(first(Column::Name)));
         let whole =
             first(Column::Name).filter(|_| first(Column::FirstName).is_some() == first(Column::LastName).is_some());
         // Microsoft Forms numbers its answers under "ID".
-        let numbers = places(Column::Number).into_iter().filter(|_| first(Column::StartTime).is_none());
+        let numbers = columns(Column::Number).into_iter().filter(|_| first(Column::StartTime).is_none());
         let is_quiz = cells.iter().any(|it| it.starts_with("Response "));
         let is_teachers =
             |at: &usize| is_quiz && ["Question ", "Right answer "].iter().any(|it| cells[*at].starts_with(it));
@@ -73,7 +80,7 @@ impl Header {
             titles: cells.to_vec(),
             names: whole.map_or_else(|| parts.into_iter().flatten().collect(), |at| vec![at]),
             numbers: numbers.collect(),
-            ids: places(Column::Id),
+            ids: columns(Column::Id),
             known: kinds
                 .iter()
                 .flatten()
@@ -88,9 +95,9 @@ impl Header {
 
     /// Takes the teacher's choice, if there is one and the table has those columns.
     pub fn choose(&mut self, chosen: &Columns) -> bool {
-        let places = |asked: &[String]| asked.iter().map(|it| place(&self.titles, it)).collect::<Option<Vec<_>>>();
+        let columns = |asked: &[String]| asked.iter().map(|it| place(&self.titles, it)).collect::<Option<Vec<_>>>();
         let (Some(names), Some(ids), false) =
-            (places(&chosen.names), places(chosen.id.as_slice()), *chosen == Columns::default())
+            (columns(&chosen.names), columns(chosen.id.as_slice()), *chosen == Columns::default())
         else {
             return false;
         };
@@ -108,10 +115,10 @@ impl Header {
         !(self.names.is_empty() && self.ids.is_empty() && self.numbers.is_empty())
     }
 
-    /// Finds by their cells the columns that the titles do not show; one of names only if it `may_guess_names`. False if
-    /// it stays unclear who is who.
+    /// Guesses from `rows` the columns that the titles do not identify; names only if `may_guess_names`. Returns
+    /// whether the students can be told apart.
     pub fn recognise(&mut self, rows: &[&[String]], may_guess_names: bool) -> bool {
-        let holding = |is: fn(&str) -> bool| {
+        let columns_like = |is: fn(&str) -> bool| {
             let holds = |at: &usize| {
                 let cells: Vec<&String> =
                     rows.iter().filter_map(|row| row.get(*at)).filter(|it| !it.is_empty()).collect();
@@ -122,23 +129,23 @@ impl Header {
             };
             (0..self.titles.len()).filter(holds).collect::<Vec<_>>()
         };
-        let (mails, ids, mut names) = (holding(is_mail), holding(is_like_id), holding(is_like_name));
+        let (mails, ids, mut names) = (columns_like(is_mail), columns_like(is_like_id), columns_like(is_like_name));
         names.retain(|at| !NAMES_OF_THINGS.contains(&&*self.titles[*at].trim().to_lowercase()));
         if self.names.is_empty()
             && may_guess_names
             && (matches!(names[..], [_]) || matches!(names[..], [first, last] if last == first + 1))
         {
-            if !self.has_titled_students() && self.has_rival(rows, &names) {
+            if !self.has_titled_students() && self.has_likelier_id_column(rows, &names) {
                 return false;
             }
             self.names = names;
         }
-        // Where one address has several of them, "ID" numbers the answers.
+        // If one student's ID or address appears with several numbers, those number the answers and not the students.
         if let Some((&number, &id)) = self.numbers.first().zip(self.ids.first().or(mails.first())) {
             let all: BTreeSet<_> =
                 rows.iter().filter_map(|row| Some((filled(row, &[id]).pop()?, row.get(number)?))).collect();
             if all.iter().map(|pair| &pair.0).collect::<BTreeSet<_>>().len() < all.len()
-                && self.pairs(rows, id)[1].values().all(|names| names.len() == 1)
+                && self.pairs(rows, id)[NAMES_BY_ID].values().all(|names| names.len() == 1)
             {
                 self.numbers.clear();
             }
@@ -148,11 +155,11 @@ impl Header {
         }
         // A column that only looks like one of IDs may number the answers. It is taken where the names bear it out.
         let id = mails.first().or(ids.first().filter(|_| !self.names.is_empty())).copied();
-        let is_one_each = |id: usize| self.pairs(rows, id).iter().all(|by| by.values().all(|all| all.len() == 1));
+        let is_one_to_one = |id: usize| self.pairs(rows, id).iter().all(|by| by.values().all(|all| all.len() == 1));
         match id {
             Some(id)
-                if mails.len() == 1 && self.pairs(rows, id)[1].values().all(|all| all.len() == 1)
-                    || is_one_each(id) =>
+                if mails.len() == 1 && self.pairs(rows, id)[NAMES_BY_ID].values().all(|all| all.len() == 1)
+                    || is_one_to_one(id) =>
             {
                 self.ids.push(id)
             }
@@ -164,46 +171,48 @@ impl Header {
 
     /// Whether guessed names repeat while another column has a user name or number of its own in each row. They may then name a
     /// course or a tutor.
-    fn has_rival(&self, rows: &[&[String]], names: &[usize]) -> bool {
-        let different =
-            |places: &[usize]| -> BTreeSet<Vec<String>> { rows.iter().map(|row| filled(row, places)).collect() };
-        // A date has two marks, and a row's number is short.
+    fn has_likelier_id_column(&self, rows: &[&[String]], names: &[usize]) -> bool {
+        let distinct_values =
+            |columns: &[usize]| -> BTreeSet<Vec<String>> { rows.iter().map(|row| filled(row, columns)).collect() };
+        // This excludes dates, which have two separators, and row numbers, which are short.
         let is_user_name = |cells: &Vec<String>| {
-            let marks = |cell: &String| cell.chars().filter(|it| !it.is_alphanumeric()).count();
+            let separators = |cell: &String| cell.chars().filter(|it| !it.is_alphanumeric()).count();
             matches!(&cells[..], [cell] if cell.chars().all(|it| it.is_alphanumeric() || "._-".contains(it))
-                && (cell.starts_with(char::is_alphabetic) && !cell.contains('-') || cell.len() >= 4 && marks(cell) <= 1 && cell.starts_with(char::is_numeric)))
+                && (cell.starts_with(char::is_alphabetic) && !cell.contains('-')
+                    || cell.len() >= 4 && separators(cell) <= 1 && cell.starts_with(char::is_numeric)))
         };
         let mut others = (0..self.titles.len()).filter(|at| !names.contains(at) && column(&self.titles[*at]).is_none());
-        different(names).len() < rows.len()
+        distinct_values(names).len() < rows.len()
             && others.any(|at| {
-                let cells = different(&[at]);
+                let cells = distinct_values(&[at]);
                 cells.len() == rows.len() && cells.iter().all(is_user_name)
             })
     }
 
-    /// The cells of a column beside each name, and the names beside each of its cells.
+    /// Two maps for the ID column `id`: each name's IDs at [`IDS_BY_NAME`], and each ID's names at [`NAMES_BY_ID`].
     fn pairs(&self, rows: &[&[String]], id: usize) -> [BTreeMap<String, BTreeSet<String>>; 2] {
         let mut pairs = [BTreeMap::<String, BTreeSet<String>>::new(), BTreeMap::new()];
         for row in rows {
-            let [name, id] = [&self.names[..], &[id]].map(|places| filled(row, places).join(" ").to_lowercase());
+            let [name, id] = [&self.names[..], &[id]].map(|columns| filled(row, columns).join(" ").to_lowercase());
             if !name.is_empty() && !id.is_empty() {
-                pairs[0].entry(name.clone()).or_default().insert(id.clone());
-                pairs[1].entry(id).or_default().insert(name);
+                pairs[IDS_BY_NAME].entry(name.clone()).or_default().insert(id.clone());
+                pairs[NAMES_BY_ID].entry(id).or_default().insert(name);
             }
         }
         pairs
     }
 
-    /// The places of name, task and link, if it has all three.
+    /// The columns of name, task and link, if it has all three.
     pub fn list(&self) -> Option<[usize; 3]> {
         Some([*self.names.first()?, self.task?, self.link?])
     }
 
-    /// Whether its one name is what the student typed.
+    /// Whether the table is a list of names, tasks and links, whose names the students typed themselves.
     pub fn is_plain_list(&self) -> bool {
         self.list().is_some() && self.names.len() == 1
     }
 
+    /// The student whom a row names. Call it on the rows in order, so that it notices row numbers under "ID".
     pub fn who(&mut self, cells: &[String]) -> Option<Who> {
         let mut numbers = filled(cells, &self.numbers);
         if numbers == [(self.counted + 1).to_string()] {
@@ -220,8 +229,9 @@ impl Header {
     }
 }
 
-fn filled(cells: &[String], places: &[usize]) -> Vec<String> {
-    let cells = places.iter().filter_map(|at| cells.get(*at));
+/// The cells in `columns`, without blanks, spreadsheet errors and links.
+fn filled(cells: &[String], columns: &[usize]) -> Vec<String> {
+    let cells = columns.iter().filter_map(|at| cells.get(*at));
     cells
         .filter(|cell| {
             let is_error = cell.starts_with('#') && cell.ends_with(['!', '?']);

@@ -1,10 +1,13 @@
 //! The hand-ins in free text: a link, and before it perhaps a name and a task.
+//!
+//! The page writes `Ada,raft/two-terms,LINK`, but people retype and rewrap that. So each link is found first, and the
+//! text before it is then searched for a known task. Whatever precedes the task is the name.
 
 use super::links::{links, unwrapped};
 use super::markup::{is_markup, shown};
 use super::{TaskName, programs};
 use crate::briefs;
-use crate::hand_in::Claim;
+use crate::hand_in::RawHandIn;
 use crate::hand_in::label::Labeller;
 use crate::quiz::is_quiz;
 use crate::syntax::carries_code;
@@ -15,7 +18,7 @@ const SEPARATORS: [char; 7] = [',', ';', '\t', '|', '\u{ff0c}', '\u{ff1b}', '\u{
 /// What stands around a part.
 const WRAPPING: [char; 10] = ['"', '<', '>', '[', ']', '`', '*', '_', ':', '\u{ff1a}'];
 
-/// The tasks that there are.
+/// All known tasks.
 #[derive(Copy, Clone)]
 pub struct Tasks<'a>(pub &'a [TaskName]);
 
@@ -28,7 +31,7 @@ impl Tasks<'_> {
             return Some(format!("{}/{id}", workshop::ID));
         }
         let (lesson, id) = words.split_once('/').unwrap_or(("", words));
-        let is_it = |task: &&TaskName| {
+        let is_match = |task: &&TaskName| {
             task.id.eq_ignore_ascii_case(id.trim())
                 && (lesson.is_empty() || task.lesson.eq_ignore_ascii_case(lesson.trim()))
         };
@@ -36,7 +39,7 @@ impl Tasks<'_> {
             lesson.trim().eq_ignore_ascii_case(briefs::LESSON) && briefs::is_brief(&id.trim().to_ascii_lowercase());
         let is_quiz = is_quiz(&id.trim().to_ascii_lowercase())
             && self.0.iter().any(|task| task.lesson.eq_ignore_ascii_case(lesson.trim()));
-        if is_brief || is_quiz || self.0.iter().any(|task| is_it(&task)) {
+        if is_brief || is_quiz || self.0.iter().any(|task| is_match(&task)) {
             return Some(words.replace(' ', "").to_ascii_lowercase());
         }
         let is_title = |title: &String| title.eq_ignore_ascii_case(words);
@@ -47,21 +50,24 @@ impl Tasks<'_> {
 
     /// The name and the task in what stands before a link. Without a task, a name cannot be told from prose,
     /// unless a separator sets it apart.
-    fn parts(self, before: &str, link: &str) -> (String, Option<String>) {
+    fn name_and_task(self, before: &str, link: &str) -> (String, Option<String>) {
         let is_gap = |letter: char| letter.is_whitespace() || SEPARATORS.contains(&letter);
         // A title may have commas and spaces, so the longest end that names a task is taken.
         let gaps = before.rmatch_indices(is_gap).take(TITLE_WORDS_MAX);
         let mut starts: Vec<usize> = gaps.map(|(at, gap)| at + gap.len()).collect();
         starts.push(0);
-        let task = starts.into_iter().rev().find_map(|start| Some((start, self.named(bare(&before[start..]), link)?)));
+        let task = starts
+            .into_iter()
+            .rev()
+            .find_map(|start| Some((start, self.named(trim_punctuation(&before[start..]), link)?)));
         if let Some((start, task)) = task {
             return (name(&before[..start]), Some(task));
         }
         let is_set_apart = is_set_apart(before);
-        match bare(before).rsplit_once(SEPARATORS) {
+        match trim_punctuation(before).rsplit_once(SEPARATORS) {
             // A task that is misspelt is named in the grade.
             Some((first, last)) if is_set_apart && last.contains(['/', '-']) => {
-                (name(first), Some(bare(last).to_owned()))
+                (name(first), Some(trim_punctuation(last).to_owned()))
             }
             _ if is_set_apart => (name(before), None),
             _ => (String::new(), None),
@@ -77,47 +83,47 @@ fn is_set_apart(before: &str) -> bool {
     before.trim_end_matches([' ', '<', '"']).ends_with(SEPARATORS)
 }
 
-fn bare(part: &str) -> &str {
+fn trim_punctuation(part: &str) -> &str {
     let is_around = |it: char| it.is_whitespace() || SEPARATORS.contains(&it) || WRAPPING.contains(&it);
     part.trim_start_matches(is_around).trim_end_matches(|it| it == '(' || is_around(it))
 }
 
 fn name(part: &str) -> String {
     let listed = part.trim_start().strip_prefix("- ").unwrap_or(part);
-    bare(listed).replace("\"\"", "\"")
+    trim_punctuation(listed).replace("\"\"", "\"")
 }
 
 /// The hand-ins of a text, which may be markup.
-pub fn claims(text: &str, tasks: Tasks<'_>) -> Vec<Claim> {
-    claims_after(&mut Labeller::default(), text, tasks)
+pub fn find_hand_ins(text: &str, tasks: Tasks<'_>) -> Vec<RawHandIn> {
+    find_hand_ins_after(&mut Labeller::default(), text, tasks)
 }
 
-/// The same, for a text that continues what the labeller has read.
-pub fn claims_after(labeller: &mut Labeller, text: &str, tasks: Tasks<'_>) -> Vec<Claim> {
+/// Like [`find_hand_ins`], for a text that continues what `labeller` has read.
+pub fn find_hand_ins_after(labeller: &mut Labeller, text: &str, tasks: Tasks<'_>) -> Vec<RawHandIn> {
     let plain = is_markup(text).then(|| shown(text));
     let text = unwrapped(plain.as_deref().unwrap_or(text));
-    let mut claims = Vec::<Claim>::new();
+    let mut raw_hand_ins = Vec::<RawHandIn>::new();
     // A mail program may have broken the line before the address, or within it.
-    let mut above = "";
-    for line in text.split(['\n', '\r']).filter(|it| !bare(it).is_empty()) {
-        let (mut from, first) = (0, claims.len());
+    let mut previous_line = "";
+    for line in text.split(['\n', '\r']).filter(|it| !trim_punctuation(it).is_empty()) {
+        let (mut from, first) = (0, raw_hand_ins.len());
         for found in links(line) {
             let before = &line[from..found.address.start];
-            let lead = match (from, bare(before)) {
-                (0, "") => above.split("http").next().unwrap_or(above),
+            let prefix = match (from, trim_punctuation(before)) {
+                (0, "") => previous_line.split("http").next().unwrap_or(previous_line),
                 _ => before,
             };
-            let (mut name, task) = tasks.parts(lead, found.link);
-            // A word that touches the address is taken for a part of it.
-            let touching = line[found.address.clone()].find("http").unwrap_or(0);
-            let words = &line[from..found.address.start + touching];
+            let (mut name, task) = tasks.name_and_task(prefix, found.link);
+            // `found.address` includes any word that directly precedes "http", but that word belongs to the label.
+            let http_offset = line[found.address.clone()].find("http").unwrap_or(0);
+            let words = &line[from..found.address.start + http_offset];
             from = found.address.end;
             // A mail program writes a link as `URL<URL>`. Another link without a name is of the same student.
-            let last = claims[first..].last().filter(|_| name.is_empty());
+            let last = raw_hand_ins[first..].last().filter(|_| name.is_empty());
             if last.is_some_and(|last| last.link == found.link && task.is_none()) {
                 continue;
             }
-            let label = if task.is_some() && (name.is_empty() || is_set_apart(lead)) {
+            let label = if task.is_some() && (name.is_empty() || is_set_apart(prefix)) {
                 labeller.of_signed_line(&name)
             } else {
                 labeller.read(words);
@@ -126,10 +132,10 @@ pub fn claims_after(labeller: &mut Labeller, text: &str, tasks: Tasks<'_>) -> Ve
             if let Some(last) = last {
                 name.clone_from(&last.name);
             }
-            claims.push(Claim { label, ..Claim::new(name, task, found.link) });
+            raw_hand_ins.push(RawHandIn { label, ..RawHandIn::new(name, task, found.link) });
         }
         labeller.read(&line[from..]);
-        above = if from == 0 { line } else { "" };
+        previous_line = if from == 0 { line } else { "" };
     }
-    claims
+    raw_hand_ins
 }

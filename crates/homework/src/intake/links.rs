@@ -1,4 +1,8 @@
-//! Finds the links to runs in any text. Their checksums confirm them, whatever has been put around or into them.
+//! Finds the links to runs in any text, and repairs those that mail programs and editors have altered.
+//!
+//! A link is `VERSION.BODY`, such as `2.pxioiGMp…`, usually after `run=` in an address. Its body is URL-safe Base64
+//! with a checksum, and the link is *whole* if that checksum is right. So a repair can try candidates until one is
+//! whole.
 
 use kit::session::{LINK_CHARS_MAX, LinkError, lesson_of};
 use std::borrow::Cow;
@@ -8,15 +12,15 @@ use std::ops::Range;
 /// No link has fewer letters after its dot, and no mail program wraps at fewer.
 const BODY_MIN: usize = 16;
 /// What stands before a link in an address, also in one that a mail gateway has wrapped once or twice.
-const MARKS: [&str; 3] = ["run=", "run%3D", "run%253D"];
+const RUN_PREFIXES: [&str; 3] = ["run=", "run%3D", "run%253D"];
 /// What editors and mail programs put into a long word so that it can break.
-const UNSEEN: [char; 4] = ['\u{ad}', '\u{200b}', '\u{2060}', '\u{feff}'];
+const INVISIBLE: [char; 4] = ['\u{ad}', '\u{200b}', '\u{2060}', '\u{feff}'];
 
 /// What Moodle's filter of smileys takes out of a link. It writes a word in brackets in its place.
 const SMILEYS: [&str; 2] = ["8-o", "xx-P"];
-/// So many of those are put back into one link.
+/// The most smileys that are restored in one link.
 const SMILEYS_MAX: usize = 4;
-/// Where a line break was dropped, at most so many letters of the next line stick to a link.
+/// The most characters of the next line that are tried as excess at a link's end, where a line break was lost.
 const STUCK_MAX: usize = 40;
 
 /// A link in a text.
@@ -30,51 +34,52 @@ pub struct Found<'a> {
     pub is_whole: bool,
 }
 
-const fn is_of_body(letter: char) -> bool {
+const fn is_body_char(letter: char) -> bool {
     letter.is_ascii_alphanumeric() || matches!(letter, '-' | '_')
 }
 
-const fn is_of_address(letter: char) -> bool {
+const fn is_address_char(letter: char) -> bool {
     letter.is_ascii_graphic() && !matches!(letter, ',' | ';' | '"' | '\'' | '<' | '>' | '(' | ')' | '|' | '\\')
 }
 
-/// The start of a text, as far as its letters are of a kind.
-fn head(text: &str, is_of: fn(char) -> bool) -> &str {
-    &text[..text.len() - text.trim_start_matches(is_of).len()]
+/// The longest prefix of `text` whose characters all satisfy `accepts`.
+fn prefix_while(text: &str, accepts: fn(char) -> bool) -> &str {
+    &text[..text.len() - text.trim_start_matches(accepts).len()]
 }
 
 fn is_whole(link: &str) -> bool {
     !matches!(lesson_of(link), Err(LinkError::Damaged | LinkError::TooLong))
 }
 
-/// Where the next thing that has the form of a link lies, from this place on: digits, a dot, letters.
+/// The range of the next text at or after `from` that looks like a link: digits, a dot and a body.
 fn next_candidate(text: &str, from: usize) -> Option<Range<usize>> {
     let mut dots = text[from..].match_indices('.').map(|(at, _)| from + at);
     dots.find_map(|dot| {
         let start = text[from..dot].trim_end_matches(|it: char| it.is_ascii_digit());
-        let (start, body) = (from + start.len(), head(&text[dot + 1..], is_of_body));
+        let (start, body) = (from + start.len(), prefix_while(&text[dot + 1..], is_body_char));
         (start < dot).then_some(start..dot + 1 + body.len())
     })
 }
 
 /// The links of a text. One that is damaged is found if it stands in an address.
 pub fn links(text: &str) -> Vec<Found<'_>> {
-    let (mut found, mut from, mut free) = (Vec::new(), 0, 0);
-    while let Some(place) = next_candidate(text, from) {
-        from = place.end;
-        let written = &text[place.clone()];
-        // Markdown's emphasis and a dash are letters of a link too.
+    let (mut found, mut from, mut previous_end) = (Vec::new(), 0, 0);
+    while let Some(range) = next_candidate(text, from) {
+        from = range.end;
+        let written = &text[range.clone()];
+        // A trailing `_` or `-` may belong to the link, or be Markdown's emphasis or a dash.
         let forms = [written, written.trim_end_matches(['-', '_'])].into_iter();
         let whole = forms.filter(|it| it.len() > BODY_MIN).find(|it| is_whole(it));
-        let before = &text[free..place.start];
-        let is_marked = MARKS.iter().any(|mark| before.ends_with(mark));
+        let before = &text[previous_end..range.start];
+        let has_run_prefix = RUN_PREFIXES.iter().any(|mark| before.ends_with(mark));
         let mut shorter = (BODY_MIN..written.len()).rev().take(STUCK_MAX).map(|end| &written[..end]);
-        let unstuck = (whole.is_none() && is_marked).then(|| shorter.find(|it| is_whole(it))).flatten();
-        let whole = whole.or(unstuck);
-        if whole.is_some() || is_marked {
-            let start = free + before.trim_end_matches(is_of_address).len();
-            from = unstuck.map_or(from + head(&text[from..], is_of_address).len(), |link| place.start + link.len());
-            free = from;
+        let trimmed = (whole.is_none() && has_run_prefix).then(|| shorter.find(|it| is_whole(it))).flatten();
+        let whole = whole.or(trimmed);
+        if whole.is_some() || has_run_prefix {
+            let start = previous_end + before.trim_end_matches(is_address_char).len();
+            from = trimmed
+                .map_or(from + prefix_while(&text[from..], is_address_char).len(), |link| range.start + link.len());
+            previous_end = from;
             found.push(Found { address: start..from, link: whole.unwrap_or(written), is_whole: whole.is_some() });
         }
     }
@@ -93,9 +98,9 @@ pub fn body(link: &str) -> &str {
 pub fn whole_besides<'a>(text: &'a str, known: &BTreeSet<&str>) -> impl Iterator<Item = &'a str> {
     text.match_indices('.').filter_map(move |(dot, _)| {
         let start = text[..dot].strip_suffix(|it: char| it.is_ascii_digit())?.len();
-        let written = &text[start..dot + 1 + head(&text[dot + 1..], is_of_body).len()];
-        let is_marked = MARKS.iter().any(|mark| text[..start].ends_with(mark));
-        let stuck = if is_marked { STUCK_MAX } else { 2 };
+        let written = &text[start..dot + 1 + prefix_while(&text[dot + 1..], is_body_char).len()];
+        let has_run_prefix = RUN_PREFIXES.iter().any(|mark| text[..start].ends_with(mark));
+        let stuck = if has_run_prefix { STUCK_MAX } else { 2 };
         let mut forms = (BODY_MIN..=written.len()).rev().take(stuck + 1).map(|end| &written[..end]);
         let is_known = |link: &&str| known.contains(body(link));
         forms.find(|link| is_known(link) || is_whole(link)).filter(|link| !is_known(link))
@@ -105,25 +110,25 @@ pub fn whole_besides<'a>(text: &'a str, known: &BTreeSet<&str>) -> impl Iterator
 /// The address of one of the site's stored runs.
 fn stored_run(text: &str) -> Option<Found<'_>> {
     let at = text.find("?show=")?;
-    let start = text[..at].trim_end_matches(is_of_address).len();
-    let address = start..at + head(&text[at..], is_of_address).len();
+    let start = text[..at].trim_end_matches(is_address_char).len();
+    let address = start..at + prefix_while(&text[at..], is_address_char).len();
     Some(Found { link: &text[address.clone()], address, is_whole: false })
 }
 
 /// The text with every link that was wrapped over several lines, escaped, or lost letters to smileys, whole again.
 pub fn unwrapped(text: &str) -> Cow<'_, str> {
-    if text.contains(UNSEEN) {
-        return unwrapped(&text.replace(UNSEEN, "")).into_owned().into();
+    if text.contains(INVISIBLE) {
+        return unwrapped(&text.replace(INVISIBLE, "")).into_owned().into();
     }
     let (mut mended, mut copied, mut from) = (String::new(), 0, 0);
-    while let Some(place) = next_candidate(text, from) {
-        let (written, rest) = (&text[place.clone()], &text[place.end..]);
+    while let Some(range) = next_candidate(text, from) {
+        let (written, rest) = (&text[range.clone()], &text[range.end..]);
         let restored = with_smileys(written, rest, SMILEYS_MAX).or_else(|| Some((unescaped(written)?, rest)));
         let (link, end) =
-            restored.map_or_else(|| continued(text, &place), |(link, rest)| (Some(link), text.len() - rest.len()));
+            restored.map_or_else(|| join_wrapped(text, &range), |(link, rest)| (Some(link), text.len() - rest.len()));
         from = end;
         if let Some(link) = link {
-            mended += &text[copied..place.start];
+            mended += &text[copied..range.start];
             mended += &link;
             copied = end;
         }
@@ -143,23 +148,24 @@ fn unescaped(written: &str) -> Option<String> {
 /// The whole link that `start` becomes when the smileys after it are put back, and the text after that.
 fn with_smileys<'a>(start: &str, rest: &'a str, most: usize) -> Option<(String, &'a str)> {
     let inside = rest.strip_prefix('[').filter(|_| most > 0)?;
-    let rest = inside[head(inside, |it| it.is_alphabetic() || it == ' ').len()..].strip_prefix(']')?;
-    let piece = head(rest, is_of_body);
+    let rest = inside[prefix_while(inside, |it| it.is_alphabetic() || it == ' ').len()..].strip_prefix(']')?;
+    let piece = prefix_while(rest, is_body_char);
     SMILEYS.iter().find_map(|smiley| {
         let (link, rest) = ([start, smiley, piece].concat(), &rest[piece.len()..]);
         with_smileys(&link, rest, most - 1).or_else(|| is_whole(&link).then_some((link, rest)))
     })
 }
 
-/// The link that begins at this place and goes on after white space, if there is one; and where to read on.
-fn continued(text: &str, place: &Range<usize>) -> (Option<String>, usize) {
+/// Joins the candidate at `range` with the pieces that follow it after white space. Returns the link if that makes it
+/// whole, and the offset at which to continue.
+fn join_wrapped(text: &str, range: &Range<usize>) -> (Option<String>, usize) {
     // A quoted mail begins its lines with `>`, and quoted-printable ends them with `=`.
     let is_gap = |letter: char| letter.is_whitespace() || matches!(letter, '>' | '=');
-    let mut link = text[place.clone()].to_owned();
-    let (mut end, mut ends) = (place.end, Vec::new());
+    let mut link = text[range.clone()].to_owned();
+    let (mut end, mut ends) = (range.end, Vec::new());
     while link.len() <= LINK_CHARS_MAX {
         let rest = text[end..].trim_start_matches(is_gap);
-        let piece = head(rest, is_of_body);
+        let piece = prefix_while(rest, is_body_char);
         if piece.is_empty() || ends.is_empty() && is_whole(&link) {
             break;
         }
@@ -174,7 +180,7 @@ fn continued(text: &str, place: &Range<usize>) -> (Option<String>, usize) {
     let mut last = ends.iter().rev().take(3);
     match last.find(|(length, _)| is_whole(&link[..*length])) {
         Some(&(length, end)) => (Some(link[..length].to_owned()), end),
-        None => (None, ends.iter().rev().nth(1).map_or(place.end, |it| it.1)),
+        None => (None, ends.iter().rev().nth(1).map_or(range.end, |it| it.1)),
     }
 }
 

@@ -1,4 +1,7 @@
 //! Saved mails and mailboxes: the author, the text and the attachments.
+//!
+//! The author is not always in `From:`. A mailing list may replace the sender, a colleague may forward students' mails,
+//! and one file may hold several mails. Each of these cases is detected, so that work is credited to its student.
 
 use super::links::links;
 use crate::hand_in::who::{Basis, Who};
@@ -7,7 +10,7 @@ use std::borrow::Cow;
 
 /// Fields that programs write into a mail's header, and that a quotation of one leaves out.
 const TRANSPORT_FIELDS: [&str; 4] = ["MIME-Version:", "Content-Type:", "Received:", "Return-Path:"];
-/// A header is searched for a field over so many lines.
+/// How many lines of a header are searched for a field.
 const HEADER_LINES_MAX: usize = 1_000;
 
 /// A part of a mail.
@@ -21,24 +24,24 @@ pub enum Part {
 
 /// The sender and the parts; `None` if these bytes are no mail.
 pub fn read(bytes: &[u8]) -> Option<(Option<Who>, Vec<Part>)> {
-    let bytes = without_lead(bytes);
+    let bytes = trim_bom_and_space(bytes);
     is_field(bytes).then_some(())?;
     let mail = parse_mail(bytes).ok()?;
     let from = mail.headers.get_first_value("From")?;
     let mut parts = Vec::new();
     collect(&mail, &mut parts);
-    let sender = behind_list(&mail, &from).or_else(|| address(&from)).and_then(who);
+    let sender = author_behind_list(&mail, &from).or_else(|| address(&from)).and_then(who);
     if split_forwarded(&mail, sender.as_ref(), &mut parts).is_none()
         && let [Part::Text(text)] = &parts[..]
     {
         // Mails that were saved as text have only the fields that a reader sees.
-        let marks = match has_field(bytes, &TRANSPORT_FIELDS) {
+        let header_fields = match has_field(bytes, &TRANSPORT_FIELDS) {
             true => &TRANSPORT_FIELDS[..],
             false => &[&TRANSPORT_FIELDS[..], &["Sent:", "Date:"]].concat(),
         };
         let to = mail.headers.get_first_value("To").unwrap_or_default();
-        // A byte order mark or a form feed may stand before each.
-        parts = text_and_mails(&text.replace(['\u{feff}', '\u{c}'], ""), &to, marks);
+        // A byte order mark or a form feed may precede each of the concatenated mails.
+        parts = text_and_mails(&text.replace(['\u{feff}', '\u{c}'], ""), &to, header_fields);
     }
     // The files of one forwarded mail are its author's, unless the sender hands in something too.
     let mut authors = parts.iter().filter_map(|part| if let Part::Quoted(who, _) = part { Some(who) } else { None });
@@ -64,7 +67,7 @@ fn who(address: SingleInfo) -> Option<Who> {
 
 /// The mails of a mailbox in the format mbox; `None` if these bytes are none.
 pub fn mailbox(bytes: &[u8]) -> Option<Vec<&[u8]>> {
-    let bytes = without_lead(bytes);
+    let bytes = trim_bom_and_space(bytes);
     is_from_line(bytes).then_some(())?;
     let (mut starts, mut at) = (Vec::new(), 0);
     while let Some(line) = lines(&bytes[at..]).next() {
@@ -79,9 +82,10 @@ pub fn mailbox(bytes: &[u8]) -> Option<Vec<&[u8]>> {
             quotes > 0 && is_from_line(&next[quotes..]) || next.trim_ascii().is_empty()
         };
         at += lines(&bytes[at..]).take_while(is_repeat).map(<[u8]>::len).sum::<usize>();
-        // Not every program quotes the lines of a text that begin with this word, and not every one dates its own.
+        // A body line may begin with "From" too, and a real separator may lack its time, so check that a header
+        // follows.
         let has_time = line.windows(3).any(|it| matches!(it, [b'0'..=b'9', b':', b'0'..=b'9']));
-        let head = without_lead(&bytes[at..]);
+        let head = trim_bom_and_space(&bytes[at..]);
         let is_separator = has_time || line.trim_ascii() == b"From";
         let is_header = has_field(head, &TRANSPORT_FIELDS) || has_field(head, &["Subject:"]);
         if has_field(head, &["From:"]) || is_separator && is_header {
@@ -105,7 +109,7 @@ pub fn with_line_feeds(bytes: &[u8]) -> Cow<'_, [u8]> {
 }
 
 /// Without a byte order mark and empty lines at the start.
-fn without_lead(bytes: &[u8]) -> &[u8] {
+fn trim_bom_and_space(bytes: &[u8]) -> &[u8] {
     bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).trim_ascii_start()
 }
 
@@ -120,16 +124,16 @@ fn is_from_line(line: &[u8]) -> bool {
 /// Whether bytes begin with a header that has one of these fields.
 fn has_field(bytes: &[u8], names: &[&str]) -> bool {
     let is_named = |line: &[u8]| {
-        let is_it = |name: &&str| line.get(..name.len()).is_some_and(|it| it.eq_ignore_ascii_case(name.as_bytes()));
-        names.iter().any(is_it)
+        let is_match = |name: &&str| line.get(..name.len()).is_some_and(|it| it.eq_ignore_ascii_case(name.as_bytes()));
+        names.iter().any(is_match)
     };
     let header = lines(bytes).take_while(|line| !line.trim_ascii().is_empty() && !is_from_line(line));
     is_field(bytes) && header.take(HEADER_LINES_MAX).any(is_named)
 }
 
-/// A text, and the whole mails that follow in it, as they do where a mailbox has lost its separators.
-/// Their headers have one of the fields `marks`. A header of whom the mail goes `to` is a quotation.
-fn text_and_mails(text: &str, to: &str, marks: &[&str]) -> Vec<Part> {
+/// Splits a body into its own text and any mails appended to it. An appended mail's header has `From:` and one of
+/// `header_fields`. A header from the recipient `to` is only quoted in a reply, and starts no mail.
+fn text_and_mails(text: &str, to: &str, header_fields: &[&str]) -> Vec<Part> {
     let is_quoted = |header: &str| {
         let from = header.lines().find_map(|line| line.strip_prefix("From:"));
         let from = from.unwrap_or_default().trim();
@@ -144,7 +148,7 @@ fn text_and_mails(text: &str, to: &str, marks: &[&str]) -> Vec<Part> {
         if is_of_header
             && !is_in_header
             && has_field(rest, &["From:"])
-            && has_field(rest, marks)
+            && has_field(rest, header_fields)
             && !is_quoted(&text[at..])
         {
             starts.push(at);
@@ -175,7 +179,7 @@ fn address(text: &str) -> Option<SingleInfo> {
 }
 
 /// The author of a mail that a mailing list sent under its own address.
-fn behind_list(mail: &ParsedMail<'_>, from: &str) -> Option<SingleInfo> {
+fn author_behind_list(mail: &ParsedMail<'_>, from: &str) -> Option<SingleInfo> {
     let field = |name| mail.headers.get_first_value(name);
     let is_list = from.contains(" via ") || field("List-Id").is_some() || field("List-Post").is_some();
     let list = [field("To"), field("List-Post")].into_iter().flatten().collect::<String>();
@@ -186,23 +190,24 @@ fn behind_list(mail: &ParsedMail<'_>, from: &str) -> Option<SingleInfo> {
     named.find(is_author).filter(|_| is_list && !is_own)
 }
 
-/// Parts the text of a mail that forwards others as text at each of their authors, unless that is who it goes to.
+/// If the mail forwards others inline, splits its text at each quoted `From:` line, except those that name the
+/// recipient. `None` if it forwards nothing.
 fn split_forwarded(mail: &ParsedMail<'_>, sender: Option<&Who>, parts: &mut Vec<Part>) -> Option<()> {
     let subject = mail.headers.get_first_value("Subject").unwrap_or_default().to_lowercase();
     // A gateway may have put "[EXT]" first.
-    let is_marked = |rest: &str| {
+    let has_forward_prefix = |rest: &str| {
         ["fw:", "fwd:", "wg:", "tr:", "rv:", "转发"].iter().any(|mark| rest.trim_start().starts_with(mark))
     };
     let Some(Part::Text(text)) = parts.first() else {
         return None;
     };
     let text = super::markup::shown(text);
-    let is_rule = |line: &str| {
+    let is_forward_banner = |line: &str| {
         ["forwarded message", "weitergeleitete nachricht", "转发的邮件"]
             .iter()
             .any(|words| line.to_lowercase().contains(words))
     };
-    (subject.split(']').any(is_marked) || text.lines().any(is_rule)).then_some(())?;
+    (subject.split(']').any(has_forward_prefix) || text.lines().any(is_forward_banner)).then_some(())?;
     let to = mail.headers.get_first_value("To").unwrap_or_default();
     let author = |line: &str, next: &str| {
         let (key, value) = line.trim_start_matches(['>', ' ', '*']).split_once([':', '：'])?;
@@ -247,7 +252,7 @@ fn collect(mail: &ParsedMail<'_>, parts: &mut Vec<Part>) {
     let name = name.or_else(|| mail.ctype.params.get("name").cloned());
     let kind = &*mail.ctype.mimetype;
     match name {
-        // The last is the richest, and keeps the address under a link's words.
+        // The last alternative is the richest, usually HTML, which keeps the targets of hyperlinks.
         _ if kind == "multipart/alternative" => mail.subparts.iter().rev().take(1).for_each(|it| collect(it, parts)),
         _ if kind.starts_with("multipart/") => mail.subparts.iter().for_each(|it| collect(it, parts)),
         None if kind.starts_with("text/") => parts.extend(text_of(mail).map(Part::Text)),

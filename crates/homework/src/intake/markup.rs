@@ -1,4 +1,7 @@
 //! HTML, and the markup of Word and LibreOffice, as plain text and as tables.
+//!
+//! `Writer` makes one pass over the tags, without building a tree. For tables, it marks each table, row and cell with a
+//! control character, at which `read_table` then splits the text.
 
 use super::bounds::{self, CELLS_MAX, Excess, TEXT_BYTES_MAX, WRITTEN_CELLS_MAX};
 use super::header::Header;
@@ -29,10 +32,15 @@ const ROWS: [&str; 3] = ["tr", "w:tr", "table:table-row"];
 const CELLS: [&str; 5] = ["td", "th", "w:tc", "table:table-cell", "table:covered-table-cell"];
 const TABLES: [&str; 3] = ["table", "w:tbl", "table:table"];
 const ANCHORS: [&str; 4] = ["a", "text:a", "w:hyperlink", "w:fldsimple"];
-/// A cell stands for at most so many columns. LibreOffice fills each row up with one that stands for thousands.
+/// The most columns that one cell may span. LibreOffice pads each row with a cell that repeats thousands of times.
 const REPEATS_MAX: usize = 64;
-/// What parts the tables, rows and cells of a text that is read as a table. No text has these letters.
-const BREAKS: [char; 3] = ['\u{1d}', '\u{1e}', '\u{1f}'];
+/// ASCII's group, record and unit separators, which ordinary text does not contain.
+const BREAKS: [char; 3] = [TABLE_BREAK, ROW_BREAK, CELL_BREAK];
+const TABLE_BREAK: char = '\u{1d}';
+const ROW_BREAK: char = '\u{1e}';
+const CELL_BREAK: char = '\u{1f}';
+/// A repeated cell's text is copied only if it is shorter than this.
+const COPIED_BYTES_LIMIT: usize = 256;
 
 /// The name of the tag that a text begins with, after its `<`. An address in angle brackets is none.
 fn tag_name(inside: &str) -> Option<&str> {
@@ -62,14 +70,14 @@ pub fn with_targets(document: &str, relations: &str) -> String {
     let mut text = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
         let target = attribute(piece.split('>').next().unwrap_or(piece), "r:id").and_then(|id| targets.get(id));
-        // One long address may be named many times.
+        // Bound the output, since many hyperlinks can refer to one long address.
         let target = target.filter(|target| text.len() + target.len() < 4 * (document.len() + relations.len()));
         text.extend(["<w:hyperlink href=\"", target.unwrap_or(&""), "\"", piece]);
     }
     text
 }
 
-/// What markup shows, a line for each paragraph. A link to a run stands for the words that it is under.
+/// The visible text of markup, with a line for each paragraph. A hyperlink to a run is replaced by its target.
 pub fn shown(markup: &str) -> String {
     Writer::of(markup, false).text
 }
@@ -88,17 +96,17 @@ pub fn read_table(markup: &str, table: &mut Table<'_>) -> bool {
         return true;
     }
     let text = writer.text;
-    let cells = |row: &str| bounds::row(row.split(BREAKS[2]).skip(1).map(str::trim));
+    let cells = |row: &str| bounds::row(row.split(CELL_BREAK).skip(1).map(str::trim));
     let is_wide = |row: &&str| cells(row).iter().filter(|cell| !cell.is_empty()).count() > 1;
     let has_export =
-        text.contains("\"netsplit\"") && !text.split(BREAKS[1]).any(|row| Header::of(&cells(row)).is_some());
-    if text.split(BREAKS[1]).filter(is_wide).nth(1).is_none() || has_export {
+        text.contains("\"netsplit\"") && !text.split(ROW_BREAK).any(|row| Header::of(&cells(row)).is_some());
+    if text.split(ROW_BREAK).filter(is_wide).nth(1).is_none() || has_export {
         return false;
     }
-    for sheet in text.split(BREAKS[0]) {
-        table.turn();
-        for row in sheet.split(BREAKS[1]) {
-            let (outside, inside) = (row.split(BREAKS[2]).next().unwrap_or_default(), cells(row));
+    for sheet in text.split(TABLE_BREAK) {
+        table.end_sheet();
+        for row in sheet.split(ROW_BREAK) {
+            let (outside, inside) = (row.split(CELL_BREAK).next().unwrap_or_default(), cells(row));
             table.prose(outside);
             table.row(inside, false);
             if table.is_too_large() {
@@ -109,9 +117,9 @@ pub fn read_table(markup: &str, table: &mut Table<'_>) -> bool {
     true
 }
 
-/// The words of a link that has not ended yet.
+/// A hyperlink to a run whose closing tag has not been read yet.
 struct Anchor {
-    /// Where they begin in the text.
+    /// The offset of its caption in the output.
     from: usize,
     link: String,
 }
@@ -124,7 +132,7 @@ impl Anchor {
     }
 
     fn end(self, text: &mut String) {
-        // Words that hold a run themselves stay, since they may hold the name too.
+        // A caption that itself contains a link is kept, since it may contain the student's name too.
         if !links(&text[self.from..]).iter().any(|it| it.is_whole) {
             text.truncate(self.from);
         }
@@ -150,8 +158,9 @@ struct Writer {
     is_table: bool,
     anchor: Option<Anchor>,
     cell: Option<Cell>,
-    /// How many cells have begun, and for how many they stand.
+    /// How many cells have begun.
     cells: usize,
+    /// How many cells have ended, counting each repetition.
     repeated_cells: usize,
     /// Word may keep an address in a field, whose instruction is not shown.
     instruction: String,
@@ -247,7 +256,7 @@ impl Writer {
             formula.end(&mut self.text);
         }
         self.repeated_cells += repeats;
-        let is_copied = name.starts_with("table:") && self.text.len() - from < 256;
+        let is_copied = name.starts_with("table:") && self.text.len() - from < COPIED_BYTES_LIMIT;
         let end = if is_copied { self.text.len() } else { from + 1 };
         (1..repeats).for_each(|_| self.text.extend_from_within(from..end));
     }

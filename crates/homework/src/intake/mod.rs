@@ -28,22 +28,21 @@ pub use archive::{ARCHIVE_BYTES_MAX, DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX, UNPAC
 pub use text::decoded as decoded_text;
 pub(crate) use text::{decoded, encoding_of, guess_words};
 
-use crate::hand_in::Claim;
+use crate::hand_in::RawHandIn;
 use crate::hand_in::who::{Receipts, Who};
-use archive::Room;
+use archive::UnpackBudget;
 use engine::i18n::{Lang, say};
 use lines::Tasks;
-use reader::Place;
+use reader::Location;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// A task that there is.
+/// A known task, with the names by which a hand-in may refer to it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct TaskName {
-    /// Its lesson.
     pub lesson: String,
-    /// Its ID.
     pub id: String,
     /// Its title in each language.
     pub titles: Vec<String>,
@@ -63,10 +62,10 @@ pub(crate) struct Skipped {
     /// The sender of the mail around it, or the student of its receipt.
     pub who: Option<Who>,
     pub why: String,
-    pub lapse: Lapse,
+    pub kind: SkipKind,
 }
 
-/// Whole links in a file that led to no hand-in.
+/// Valid links in a file that led to no hand-in.
 pub(crate) struct Unread {
     pub path: String,
     /// The sender of the mail around it.
@@ -74,9 +73,9 @@ pub(crate) struct Unread {
     pub links: BTreeSet<String>,
 }
 
-/// What it costs that a file was skipped.
+/// How likely it is that skipping a file lost a student's work, from least to most.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Lapse {
+pub(crate) enum SkipKind {
     /// It is a text that was read whole, and has no link.
     NoLink,
     /// No work was found in it.
@@ -93,19 +92,20 @@ pub struct Intake<'a> {
     /// The assignments that were set.
     assignments: &'a [String],
     pub(crate) columns: Columns,
-    /// `None` once a table has had the columns that were chosen; until then, the titles of the last table.
-    pub(crate) unfit: Option<Vec<String>>,
+    /// `None` once some table has had the columns that the teacher chose. Until then, the last table's titles, which
+    /// are offered instead.
+    pub(crate) unmatched_titles: Option<Vec<String>>,
     pub(crate) lang: Lang,
     pub(crate) files: Vec<String>,
-    pub(crate) claims: Vec<Claim>,
+    pub(crate) raw_hand_ins: Vec<RawHandIn>,
     pub(crate) notes: Vec<Note>,
     pub(crate) skipped: Vec<Skipped>,
     pub(crate) unread: Vec<Unread>,
     teachers_links: BTreeSet<String>,
     pub(crate) doubts: Vec<Doubt>,
     pub(crate) receipts: Receipts,
-    room: Room,
-    /// How many hand-ins there were before the present download.
+    budget: UnpackBudget,
+    /// How many hand-ins there were before the current call of `add`.
     before: usize,
 }
 
@@ -117,16 +117,16 @@ impl<'a> Intake<'a> {
             assignments: &[],
             lang,
             files: Vec::new(),
-            claims: Vec::new(),
+            raw_hand_ins: Vec::new(),
             notes: Vec::new(),
             columns: Columns { names: Vec::new(), id: None },
-            unfit: Some(Vec::new()),
+            unmatched_titles: Some(Vec::new()),
             skipped: Vec::new(),
             unread: Vec::new(),
             teachers_links: BTreeSet::new(),
             doubts: Vec::new(),
             receipts: Receipts::new(),
-            room: Room::FULL,
+            budget: UnpackBudget::FULL,
             before: 0,
         }
     }
@@ -144,10 +144,10 @@ impl<'a> Intake<'a> {
         self
     }
 
-    /// Reads a file. Of one that is past a limit nothing is taken, and the error says which.
+    /// Reads a file. If it exceeds a limit, nothing of it is kept, and the error names the limit.
     pub fn add(&mut self, path: &str, bytes: &[u8]) -> Result<(), String> {
-        (self.room, self.before) = (Room::FULL, self.claims.len());
-        let read = self.all_or_nothing(Place { path, depth: 0, who: None }, bytes);
+        (self.budget, self.before) = (UnpackBudget::FULL, self.raw_hand_ins.len());
+        let read = self.all_or_nothing(Location { path, depth: 0, who: None }, bytes);
         read.map_err(|why| say!(self.lang, "{path}: {why}", "{path}：{why}"))
     }
 }

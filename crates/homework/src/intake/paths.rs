@@ -1,4 +1,7 @@
 //! The students in the paths of a platform's download.
+//!
+//! Each platform names its files in its own pattern, and has a parser here whose comment shows an example. Canvas's
+//! pattern is loose enough to match ordinary names, so its matches are only guesses.
 
 use crate::hand_in::names::is_plain;
 use crate::hand_in::who::{Basis, Who};
@@ -11,22 +14,23 @@ const TEAMS: [&str; 4] = ["Submitted files", "Working files", "已提交的文�
 /// The student of each of these files, where a platform has named one.
 pub fn students(paths: &[&str]) -> Vec<Option<Who>> {
     let guesses: Vec<Vec<Who>> = paths.iter().map(|path| parts(path).filter_map(canvas).collect()).collect();
-    let mut within = BTreeMap::<&String, BTreeSet<&String>>::new();
+    let mut nested_names = BTreeMap::<&String, BTreeSet<&String>>::new();
     for pair in guesses.iter().flat_map(|chain| chain.windows(2)) {
-        within.entry(&pair[0].ids[0]).or_default().insert(&pair[1].name);
+        nested_names.entry(&pair[0].ids[0]).or_default().insert(&pair[1].name);
     }
-    // What holds the files of several students only looks like a student's.
-    let is_own = |who: &&Who| within.get(&who.ids[0]).is_none_or(|names| names.len() < 2 && !is_year(&who.ids[0]));
+    // A folder that matches Canvas's pattern is no student's if it contains several students' files, or contains one
+    // student's and has a year as its number.
+    let is_student =
+        |who: &&Who| nested_names.get(&who.ids[0]).is_none_or(|names| names.len() < 2 && !is_year(&who.ids[0]));
     let student = |(path, guesses): (&&str, &Vec<Who>)| {
         let named = parts(path).find_map(|part| moodle(part).or_else(|| blackboard(part)));
         let named = named.or_else(|| parts(path).find_map(brightspace)).or_else(|| teams(path)).or_else(|| sakai(path));
-        named.or_else(|| guesses.iter().find(is_own).cloned())
+        named.or_else(|| guesses.iter().find(is_student).cloned())
     };
     paths.iter().zip(&guesses).map(student).collect()
 }
 
-/// Whether these are of a download of Canvas. Several students in its form, each with a number of their own, confirm
-/// what one leaves a guess.
+/// Whether the download really is from Canvas: several names match its pattern, and no two share a number.
 pub fn is_canvas<'a>(students: impl Iterator<Item = &'a Who>) -> bool {
     let mut names = BTreeMap::<&String, BTreeSet<&String>>::new();
     for who in students.filter(|who| who.basis == Basis::Canvas) {
@@ -94,8 +98,8 @@ fn brightspace(part: &str) -> Option<Who> {
     let mut fields = part.split(" - ");
     let ((user, folder), name) = (fields.next()?.split_once('-')?, fields.next()?);
     let has_date = fields.any(|field| field.split(|it: char| !it.is_ascii_digit()).any(is_year));
-    let is_it = is_number(user) && is_number(folder) && folder.len() > 2 && !is_year(folder) && has_date;
-    Who::new(name, &[user], Basis::Brightspace).filter(|_| is_it)
+    let fits_pattern = is_number(user) && is_number(folder) && folder.len() > 2 && !is_year(folder) && has_date;
+    Who::new(name, &[user], Basis::Brightspace).filter(|_| fits_pattern)
 }
 
 /// `Submitted files/Ada Example/Lab 2/Version 1/raft.py`
@@ -121,15 +125,16 @@ fn sakai(path: &str) -> Option<Who> {
 fn canvas(part: &str) -> Option<Who> {
     if let Some((student, rest)) = part.split_once("_question_") {
         let name = student.trim_end_matches(|it: char| it.is_ascii_digit());
-        let is_it = rest.split('_').take(2).filter(|it| is_number(it)).count() == 2 && name.len() < student.len();
-        return Who::new(&name.replace('_', " "), &[&student[name.len()..]], Basis::Canvas).filter(|_| is_it);
+        let fits_pattern =
+            rest.split('_').take(2).filter(|it| is_number(it)).count() == 2 && name.len() < student.len();
+        return Who::new(&name.replace('_', " "), &[&student[name.len()..]], Basis::Canvas).filter(|_| fits_pattern);
     }
     let mut fields = part.split('_').filter(|field| *field != "LATE");
     let (name, number, next) = (fields.next()?, fields.next()?, fields.next()?);
     let is_upload = is_number(next) && next.len() >= 4 && fields.next().is_some() && part.contains('.');
-    let is_it = is_number(number) && (is_upload || ["text.html", "link.html"].contains(&next));
+    let fits_pattern = is_number(number) && (is_upload || ["text.html", "link.html"].contains(&next));
     let is_name = !name.contains(char::is_uppercase) && (name.is_empty() || !is_plain(name));
-    Who::new(name, &[number], Basis::Canvas).filter(|_| is_it && is_name)
+    Who::new(name, &[number], Basis::Canvas).filter(|_| fits_pattern && is_name)
 }
 
 #[cfg(test)]

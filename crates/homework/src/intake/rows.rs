@@ -15,8 +15,7 @@ const COLUMNS: [[&str; 2]; 3] = [["name", "姓名"], ["task", "任务"], ["link"
 pub const SEPARATORS: [char; 3] = [',', ';', '\t'];
 /// The line terminators, used singly or together.
 pub const ENDS: [char; 2] = ['\n', '\r'];
-/// A row with more of them is none. Without a bound, a file of nothing but opened quotes would be read to
-/// its end for each of its lines.
+/// The most line terminators within one row. Without a bound, a file of unclosed quotes would take quadratic time.
 const ENDS_MAX: usize = 100;
 /// A cell that is longer, in bytes, is no column's name: it may be a link, however damaged.
 const TITLE_MAX: usize = 64;
@@ -39,7 +38,7 @@ pub fn is_or_was_link(link: &str) -> bool {
 pub fn rows(bytes: &[u8], lang: Lang) -> Result<Vec<Row>, String> {
     let mut rest = decoded(bytes, lang)?.trim_start_matches('\u{feff}');
     let separator = separator(rest);
-    let (mut places, mut rows) = ([0, 1, 2], Vec::new());
+    let (mut positions, mut rows) = ([0, 1, 2], Vec::new());
     let (mut is_first, mut widest) = (true, 0);
     loop {
         rest = rest.trim_start_matches(ENDS);
@@ -49,17 +48,17 @@ pub fn rows(bytes: &[u8], lang: Lang) -> Result<Vec<Row>, String> {
         if rows.len() == ROWS_MAX {
             return Err(Excess::Rows.words(lang));
         }
-        let (cells, after, is_damaged) = next(rest, separator, places);
+        let (cells, after, is_damaged) = next(rest, separator, positions);
         rest = after;
         widest = widest.max(cells.len());
         if std::mem::take(&mut is_first)
             && let Some(named) = header(&cells, lang)?
         {
-            places = named;
+            positions = named;
             continue;
         }
-        let cell = |place: usize| cells.get(place).cloned().unwrap_or_default();
-        rows.push(Row { cells: places.map(cell), is_damaged });
+        let cell = |index: usize| cells.get(index).cloned().unwrap_or_default();
+        rows.push(Row { cells: positions.map(cell), is_damaged });
     }
     if widest == 1 {
         return Err(say!(
@@ -97,7 +96,7 @@ pub fn separator(text: &str) -> char {
         };
         (wide(COLUMNS.len()), wide(2))
     };
-    // Of several that give as many, the last is taken.
+    // `max_by_key` takes the last of equals, so reversing lets the likeliest separator win a tie.
     let likeliest = SEPARATORS.into_iter().rev().max_by_key(|it| columns(*it));
     likeliest.unwrap_or(SEPARATORS[0])
 }
@@ -106,8 +105,8 @@ pub fn separator(text: &str) -> char {
 /// must not be guessed.
 fn header(cells: &[String], lang: Lang) -> Result<Option<[usize; 3]>, String> {
     let names: Vec<String> = cells.iter().map(|cell| cell.to_lowercase()).collect();
-    let place = |column: [&str; 2]| names.iter().position(|name| column.contains(&&**name));
-    let found = COLUMNS.map(place);
+    let index = |column: [&str; 2]| names.iter().position(|name| column.contains(&&**name));
+    let found = COLUMNS.map(index);
     if let [Some(name), Some(task), Some(link)] = found {
         return Ok(Some([name, task, link]));
     }
@@ -117,7 +116,7 @@ fn header(cells: &[String], lang: Lang) -> Result<Option<[usize; 3]>, String> {
         return Ok(None);
     }
     let lacking = COLUMNS.iter().zip(found);
-    let lacking = lacking.filter_map(|([name, _], place)| place.is_none().then_some(*name));
+    let lacking = lacking.filter_map(|([name, _], index)| index.is_none().then_some(*name));
     let lacking = lacking.collect::<Vec<_>>().join(", ");
     Err(say!(
         lang,
@@ -130,10 +129,10 @@ fn is_link(cell: &str) -> bool {
     lesson_of(link_value(cell)).is_ok()
 }
 
-/// The cells of a text's first row, the remaining text, and whether the row is damaged. A row is one line unless a
-/// quoted cell continues on the next.
-pub fn next(text: &str, separator: char, places: [usize; 3]) -> (Vec<String>, &str, bool) {
-    let line = plain(text, &ENDS);
+/// The cells of a text's first row, the remaining text, and whether the row has an unclosed quote. A row is one line
+/// unless a quoted cell continues on the next. `positions` has the columns of name, task and link.
+pub fn next(text: &str, separator: char, positions: [usize; 3]) -> (Vec<String>, &str, bool) {
+    let line = text_before(text, &ENDS);
     let after = &text[line.len()..];
     if let Some((cells, _)) = quoted_cells(line, separator) {
         return (cells, after, false);
@@ -142,7 +141,7 @@ pub fn next(text: &str, separator: char, places: [usize; 3]) -> (Vec<String>, &s
     let lines = end.map_or(text, |(end, _)| &text[..end]);
     if let Some((cells, rest)) = quoted_cells(lines, separator) {
         let end = lines.len() - rest.len();
-        if is_one(&cells, &lines[..end], separator, places) {
+        if is_single_row(&cells, &lines[..end], separator, positions) {
             return (cells, &text[end..], false);
         }
     }
@@ -150,11 +149,11 @@ pub fn next(text: &str, separator: char, places: [usize; 3]) -> (Vec<String>, &s
 }
 
 /// Whether several lines are one row: it has all columns, and has not swallowed another.
-fn is_one(cells: &[String], lines: &str, separator: char, places: [usize; 3]) -> bool {
-    let is_full = |cells: &[String]| places.iter().all(|place| *place < cells.len());
+fn is_single_row(cells: &[String], lines: &str, separator: char, positions: [usize; 3]) -> bool {
+    let is_full = |cells: &[String]| positions.iter().all(|index| *index < cells.len());
     let is_row = |line: &str| {
         let cells = line_cells(line, separator);
-        is_full(&cells) && is_link(&cells[places[2]])
+        is_full(&cells) && is_link(&cells[positions[2]])
     };
     let before = lines.rfind(ENDS).unwrap_or(0);
     is_full(cells) && !lines[..before].split(ENDS).any(is_row)
@@ -169,7 +168,7 @@ pub fn line_cells(line: &str, separator: char) -> Vec<String> {
         let quoted = inside.and_then(|inside| quoted(inside, separator));
         let (cell, after) = quoted.unwrap_or_else(|| {
             let rest = inside.unwrap_or(rest);
-            let cell = plain(rest, &[separator]);
+            let cell = text_before(rest, &[separator]);
             (cell.to_owned(), &rest[cell.len()..])
         });
         cells.push(cell.trim().to_owned());
@@ -188,7 +187,7 @@ fn quoted_cells(text: &str, separator: char) -> Option<(Vec<String>, &str)> {
         let (cell, after) = match rest.strip_prefix('"') {
             Some(inside) => quoted(inside, separator)?,
             None => {
-                let cell = plain(rest, &[separator, ENDS[0], ENDS[1]]);
+                let cell = text_before(rest, &[separator, ENDS[0], ENDS[1]]);
                 (cell.to_owned(), &rest[cell.len()..])
             }
         };
@@ -220,7 +219,7 @@ fn quoted(inside: &str, separator: char) -> Option<(String, &str)> {
             None => break,
         }
     }
-    let more = plain(rest, &[separator, ENDS[0], ENDS[1]]);
+    let more = text_before(rest, &[separator, ENDS[0], ENDS[1]]);
     if cell.contains(ENDS) && !more.trim().is_empty() {
         return None;
     }
@@ -229,7 +228,7 @@ fn quoted(inside: &str, separator: char) -> Option<(String, &str)> {
 }
 
 /// The text before the first of these characters.
-fn plain<'a>(text: &'a str, ends: &[char]) -> &'a str {
+fn text_before<'a>(text: &'a str, ends: &[char]) -> &'a str {
     &text[..text.find(ends).unwrap_or(text.len())]
 }
 
@@ -275,7 +274,7 @@ mod tests {
         check("\"a,t,l\nb,\"t, u\",m", &["a|t|l!", "b|t, u|m"]);
         check("\"a,t,l\nb,t,\"m\nn\"", &["a|t|l!", "b|t|m\nn"]);
         check("\"a, b\",t,\"l\nc,t,m", &["a, b|t|l!", "c|t|m"]);
-        // A row that has more lines than anybody's name is none.
+        // A quote that closes only after `ENDS_MAX` lines counts as unclosed.
         let lines = "\n".repeat(ENDS_MAX + 1);
         let file = format!("\"a{lines}b\",t,l\nc,t,m");
         check(&file, &["a||!", "b\"|t|l", "c|t|m"]);

@@ -1,27 +1,31 @@
 //! The hand-ins in a table: a list of names, tasks and links, or what a form, a quiz or a report exports.
+//!
+//! Rows are buffered until their sheet ends. The sheet is then split into *parts*, each a header with the rows below
+//! it. For each part, `Header` finds the columns that identify students, and each row is searched for links. If the
+//! students cannot be told apart, the part's hand-ins get a doubt, which the teacher must settle.
 
 use super::bounds::{Excess, ROWS_MAX, Size};
 use super::cover;
 use super::header::Header;
 use super::json_cell;
-use super::lines::{Tasks, claims, claims_after};
+use super::lines::{Tasks, find_hand_ins, find_hand_ins_after};
 use super::links::{links, unwrapped};
 use crate::hand_in::columns::is_like_time;
 use crate::hand_in::label::{Label, Labeller};
 use crate::hand_in::who::Who;
-use crate::hand_in::{Claim, Columns, Remedy, Source};
+use crate::hand_in::{Columns, RawHandIn, Remedy, Source};
 use crate::seat::unsigned;
 use engine::i18n::{Lang, say};
 use kit::session::words::link_value;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::mem::take;
 
-/// What a further piece of a link begins with, in an LMS's report of a package: its cells are short.
-const MORE: &str = "more:";
-/// A roster is compared with so many cells of a row, of at most so many bytes.
+/// The prefix of a cell that continues a link. An LMS's report on a SCORM package splits long links over several cells.
+const CONTINUATION: &str = "more:";
+/// How many cells of a row are kept for matching against a roster, and how long each may be.
 const CLUES_MAX: usize = 16;
 const CLUE_BYTES_MAX: usize = 128;
-/// The table on a cover has at most so many rows.
+/// How many rows are searched for the author on a report's cover page.
 const COVER_ROWS_MAX: usize = 20;
 
 /// Takes in a table row by row.
@@ -37,8 +41,8 @@ pub struct Table<'a> {
     size: Size,
     /// The limit that it is past. It then takes no more rows.
     pub excess: Option<Excess>,
-    /// The hand-ins so far. The doubt of one is a place in `doubts`.
-    pub claims: Vec<Claim>,
+    /// The hand-ins so far. Their `source.doubt` is an index into `doubts`.
+    pub raw_hand_ins: Vec<RawHandIn>,
     pub doubts: Vec<(String, Remedy)>,
     pub notes: Vec<String>,
     /// The links in a quiz's questions and right answers, which are the teacher's.
@@ -50,7 +54,7 @@ pub struct Table<'a> {
     /// Whether it has the columns that the teacher chose.
     pub has_chosen: bool,
     pub has_scores: bool,
-    /// Whether it stands in a text, where few tables list students.
+    /// Whether the table is in a text document, where tables seldom list students.
     pub is_in_document: bool,
     /// The student that a table of labels and values names.
     author: Option<Who>,
@@ -69,7 +73,7 @@ impl<'a> Table<'a> {
             pending: Vec::new(),
             size: Size::default(),
             excess: None,
-            claims: Vec::new(),
+            raw_hand_ins: Vec::new(),
             doubts: Vec::new(),
             notes: Vec::new(),
             teachers_links: BTreeSet::new(),
@@ -103,8 +107,8 @@ impl<'a> Table<'a> {
     }
 
     /// Begins a new part at a header, or adds the row to the present one.
-    fn sort(&mut self, mut cells: Vec<String>, is_damaged: bool) {
-        // Further down, a cell "Student" is more likely an answer.
+    fn assign_to_part(&mut self, mut cells: Vec<String>, is_damaged: bool) {
+        // A second header needs two known titles, since a lone cell such as "Student" is more likely an answer.
         let is_top = self.header.is_none();
         if let Some(header) = Header::of(&cells).filter(|it| is_top || it.known > 1) {
             self.end_part();
@@ -124,30 +128,30 @@ impl<'a> Table<'a> {
 
     /// Takes in the text between two tables.
     pub fn prose(&mut self, text: &str) {
-        self.claims.extend(claims(text, self.tasks));
+        self.raw_hand_ins.extend(find_hand_ins(text, self.tasks));
     }
 
-    /// Ends the last sheet. All in a report is its author's.
+    /// Ends the last sheet. If a cover page named an author, all hand-ins are credited to that student.
     pub fn finish(&mut self) {
-        self.turn();
+        self.end_sheet();
         let named: BTreeSet<_> =
-            self.claims.iter().flat_map(|claim| &claim.who).map(|who| (&who.name, &who.ids)).collect();
+            self.raw_hand_ins.iter().flat_map(|raw| &raw.who).map(|who| (&who.name, &who.ids)).collect();
         let is_shared = self.author.is_none() && named.len() > 1;
-        for claim in &mut self.claims {
-            claim.source.is_shared = is_shared && !(self.is_in_document && claim.source.doubt.is_some());
+        for raw in &mut self.raw_hand_ins {
+            raw.source.is_shared = is_shared && !(self.is_in_document && raw.source.doubt.is_some());
             if self.author.is_some() {
-                (claim.who, claim.source.doubt) = (self.author.clone(), None);
+                (raw.who, raw.source.doubt) = (self.author.clone(), None);
             }
         }
     }
 
     /// Ends a sheet.
-    pub fn turn(&mut self) {
+    pub fn end_sheet(&mut self) {
         if self.is_too_large() {
             return;
         }
         for (cells, is_damaged) in take(&mut self.sheet) {
-            self.sort(cells, is_damaged);
+            self.assign_to_part(cells, is_damaged);
         }
         self.end_part();
     }
@@ -175,16 +179,16 @@ impl<'a> Table<'a> {
                 self.titles.clone_from(&header.titles);
             }
         }
-        let first = self.claims.len();
+        let first = self.raw_hand_ins.len();
         for (cells, is_damaged) in rows {
-            if self.claims.len() <= ROWS_MAX {
-                self.enter(header.as_mut(), &cells, is_damaged, is_clear);
+            if self.raw_hand_ins.len() <= ROWS_MAX {
+                self.read_row(header.as_mut(), &cells, is_damaged, is_clear);
             }
         }
-        // Lines with their own names tell who is who, unless the table has namesakes that they do not part.
-        let is_typed = self.claims[first..].iter().all(|claim| !claim.name.is_empty() && claim.who.is_none());
+        // Unclear columns do not matter if they name nobody, and every link has a typed name.
+        let is_typed = self.raw_hand_ins[first..].iter().all(|raw| !raw.name.is_empty() && raw.who.is_none());
         if !is_clear && !is_typed {
-            self.claims[first..].iter_mut().for_each(|claim| claim.source.doubt = Some(self.doubts.len()));
+            self.raw_hand_ins[first..].iter_mut().for_each(|raw| raw.source.doubt = Some(self.doubts.len()));
             let why =
                 say!(self.lang, "it is not clear which columns tell the students apart", "无法确定哪些列用来区分学生");
             self.doubts.push((why, Remedy::Columns(self.titles.clone())));
@@ -195,7 +199,7 @@ impl<'a> Table<'a> {
     /// one of names, and in a document such a column may as well name the exercises.
     fn recognise(&self, header: &mut Header, linked: &[&[String]]) -> bool {
         let is_typed = |cells: &&[String]| {
-            self.anywhere(Some(header), cells).iter().all(|claim| !unsigned(&claim.name).0.is_empty())
+            self.search_cells(Some(header), cells).iter().all(|raw| !unsigned(&raw.name).0.is_empty())
         };
         let may_guess_names = header.has_titled_students() || !self.is_in_document && !linked.iter().all(is_typed);
         if let Some(mut other) = header.without_empty_names(linked).filter(|_| !linked.is_empty())
@@ -208,13 +212,15 @@ impl<'a> Table<'a> {
         header.recognise(linked, may_guess_names)
     }
 
-    /// The header of rows whose titles are not known: the first of the rows above the first link that are as wide as
-    /// its row. A list of names, tasks and links needs none. Without titles, the teacher can choose columns by number.
+    /// Guesses the header when no title is known, and removes it and all above it from `rows`. It is the first row
+    /// above the first link that is about as wide as that link's row. A list of names, tasks and links needs none. If
+    /// no row fits but the teacher chose columns, a blank header lets them be found by number.
     fn unknown_header(&self, rows: &mut Vec<(Vec<String>, bool)>) -> Option<Header> {
         let first = rows.iter().position(|row| has_link(&row.0))?;
         let cells = &rows[first].0;
         let filled = |cells: &[String]| cells.iter().filter(|cell| !cell.is_empty()).count();
-        let is_list = filled(cells) <= 3 && (self.listed(None, cells).is_some() || self.unordered(cells).is_some());
+        let is_list =
+            filled(cells) <= 3 && (self.read_list_row(None, cells).is_some() || self.unordered(cells).is_some());
         let is_title = |row: &(Vec<String>, bool)| {
             row.0.len().abs_diff(cells.len()) <= 1 + cells.len() / 2 && filled(&row.0) >= filled(cells)
         };
@@ -230,10 +236,11 @@ impl<'a> Table<'a> {
         }
     }
 
-    fn enter(&mut self, mut header: Option<&mut Header>, cells: &[String], is_damaged: bool, is_clear: bool) {
-        let mut found = match self.listed(header.as_deref(), cells) {
-            Some(claim) => self.with_further_links(claim, cells),
-            None => self.anywhere(header.as_deref(), cells),
+    /// Adds the hand-ins of one row. `is_clear` says whether the header's columns identify the students.
+    fn read_row(&mut self, mut header: Option<&mut Header>, cells: &[String], is_damaged: bool, is_clear: bool) {
+        let mut found = match self.read_list_row(header.as_deref(), cells) {
+            Some(raw) => self.with_further_links(raw, cells),
+            None => self.search_cells(header.as_deref(), cells),
         };
         self.label(&mut found, header.as_deref(), cells);
         let who = header.as_mut().and_then(|header| header.who(cells));
@@ -254,49 +261,49 @@ impl<'a> Table<'a> {
             score: score.filter(|it| (0.0..=100.0).contains(it)).map(|it| (it * 100.0).round() as u32),
             ..Source::default()
         };
-        for claim in &mut found {
-            (claim.is_damaged, claim.source) = (is_damaged, source.clone());
+        for raw in &mut found {
+            (raw.is_damaged, raw.source) = (is_damaged, source.clone());
             // In a list the name is the one that the student typed.
-            claim.who = who.clone().filter(|who| !is_list || who.has_id());
+            raw.who = who.clone().filter(|who| !is_list || who.has_id());
         }
         if let Some(who) = who.filter(|_| !is_list) {
             let is_scored = found.is_empty() && source.score.is_some_and(|score| score > 0);
             let score =
                 is_scored.then(|| say!(self.lang, "the table has a score, but no run", "表中有分数，却没有运行"));
-            for lack in cells.iter().filter_map(|cell| attached(cell, self.lang)).chain(score) {
+            for lack in cells.iter().filter_map(|cell| attachment_warning(cell, self.lang)).chain(score) {
                 let name = crate::seat::signed(&who.name, who.ids.first().map_or("", |id| id)).replace(" ()", "");
                 self.notes.push(say!(self.lang, "{name}: {lack}", "{name}：{lack}"));
-                found.push(Claim::lacking(who.clone(), lack));
+                found.push(RawHandIn::lacking(who.clone(), lack));
             }
         }
         self.skipped += usize::from(found.is_empty());
-        self.claims.extend(found);
+        self.raw_hand_ins.extend(found);
     }
 
     /// Gives the hand-ins of a row their labels. Titles count only above three or more columns: of two, the first
     /// may say what the second holds.
-    fn label(&mut self, found: &mut [Claim], header: Option<&Header>, cells: &[String]) {
+    fn label(&mut self, found: &mut [RawHandIn], header: Option<&Header>, cells: &[String]) {
         let mut labels = BTreeMap::<String, VecDeque<Label>>::new();
         if let Some(header) = header.filter(|it| it.titles.len() > 2 && cells.len() > 1) {
             for (cell, title) in cells.iter().zip(&header.titles).filter(|_| !found.is_empty()) {
-                for claim in claims(cell, self.tasks) {
-                    labels.entry(claim.link).or_default().push_back(claim.label.in_column(title));
+                for raw in find_hand_ins(cell, self.tasks) {
+                    labels.entry(raw.link).or_default().push_back(raw.label.in_column(title));
                 }
             }
         } else {
-            for claim in claims_after(&mut self.labeller, &cells.join(", "), self.tasks) {
-                labels.entry(claim.link).or_default().push_back(claim.label);
+            for raw in find_hand_ins_after(&mut self.labeller, &cells.join(", "), self.tasks) {
+                labels.entry(raw.link).or_default().push_back(raw.label);
             }
         }
-        for claim in found {
-            claim.label = labels.get_mut(&claim.link).and_then(VecDeque::pop_front).unwrap_or_default();
+        for raw in found {
+            raw.label = labels.get_mut(&raw.link).and_then(VecDeque::pop_front).unwrap_or_default();
         }
     }
 
     /// The hand-in of a row whose name, task and link are in their own columns.
-    fn listed(&self, header: Option<&Header>, cells: &[String]) -> Option<Claim> {
-        let places = header.map_or(Some([0, 1, 2]), Header::list)?;
-        let [name, task, link] = places.map(|at| cells.get(at).map_or("", |cell| cell));
+    fn read_list_row(&self, header: Option<&Header>, cells: &[String]) -> Option<RawHandIn> {
+        let columns = header.map_or(Some([0, 1, 2]), Header::list)?;
+        let [name, task, link] = columns.map(|at| cells.get(at).map_or("", |cell| cell));
         let is_like_task = task.is_empty() || task.contains(['-', '/']) && !task.contains(' ');
         let link = match &links(link)[..] {
             // Without a header, the second column of a form's answers may be anything.
@@ -311,47 +318,48 @@ impl<'a> Table<'a> {
             _ => return None,
         };
         let task = self.tasks.named(task, link).unwrap_or_else(|| task.to_owned());
-        Some(Claim::new(name.to_owned(), Some(task), link))
+        Some(RawHandIn::new(name.to_owned(), Some(task), link))
     }
 
     /// The hand-in of a row that has a link in one cell and a task in another. The rest is the name.
-    fn unordered(&self, cells: &[String]) -> Option<Claim> {
+    fn unordered(&self, cells: &[String]) -> Option<RawHandIn> {
         let (linked, rest): (Vec<_>, Vec<_>) = cells.iter().partition(|it| !links(it).is_empty());
         let [cell] = linked[..] else { return None };
         let link = links(cell).into_iter().find(|it| it.address == (0..cell.len()))?.link;
         let (at, task) = (rest.iter().enumerate()).find_map(|(at, it)| Some((at, self.tasks.named(it, link)?)))?;
         let names = rest.iter().enumerate().filter(|(other, it)| *other != at && !it.is_empty() && !is_like_time(it));
         let names: Vec<&str> = names.map(|(_, name)| name.as_str()).collect();
-        Some(Claim::new(names.join(", "), Some(task), link))
+        Some(RawHandIn::new(names.join(", "), Some(task), link))
     }
 
     /// The hand-in of a list's row, and those in its other cells.
-    fn with_further_links(&self, first: Claim, cells: &[String]) -> Vec<Claim> {
+    fn with_further_links(&self, first: RawHandIn, cells: &[String]) -> Vec<RawHandIn> {
         let others = cells.iter().filter(|cell| !first.link.is_empty() && !cell.contains(&first.link));
-        let further =
-            others.flat_map(|cell| claims(cell, self.tasks)).map(|claim| Claim { name: first.name.clone(), ..claim });
-        let further: Vec<Claim> = further.collect();
+        let further = others
+            .flat_map(|cell| find_hand_ins(cell, self.tasks))
+            .map(|raw| RawHandIn { name: first.name.clone(), ..raw });
+        let further: Vec<RawHandIn> = further.collect();
         [first].into_iter().chain(further).collect()
     }
 
     /// The hand-ins in any cells of a row.
-    fn anywhere(&self, header: Option<&Header>, cells: &[String]) -> Vec<Claim> {
+    fn search_cells(&self, header: Option<&Header>, cells: &[String]) -> Vec<RawHandIn> {
         if header.is_none_or(|it| it.list().is_some()) {
             let unordered = self.unordered(cells);
             let line = || cells.iter().filter(|it| !is_like_time(it)).cloned().collect::<Vec<_>>().join(", ");
-            return unordered.map_or_else(|| claims(&line(), self.tasks), |it| vec![it]);
+            return unordered.map_or_else(|| find_hand_ins(&line(), self.tasks), |it| vec![it]);
         }
         let mut joined: Vec<String> = Vec::new();
         for cell in cells {
-            match (cell.strip_prefix(MORE), joined.last_mut()) {
+            match (cell.strip_prefix(CONTINUATION), joined.last_mut()) {
                 (Some(more), Some(last)) => *last += more,
                 _ if cell.contains('.') && !links(cell).is_empty() => joined.push(cell.clone()),
                 _ => {}
             }
         }
-        let mut found: Vec<Claim> = joined.iter().flat_map(|it| claims(it, self.tasks)).collect();
-        if let [claim @ Claim { task: None, .. }] = &mut found[..] {
-            claim.task = cells.iter().find_map(|it| self.tasks.named(it, &claim.link));
+        let mut found: Vec<RawHandIn> = joined.iter().flat_map(|it| find_hand_ins(it, self.tasks)).collect();
+        if let [raw @ RawHandIn { task: None, .. }] = &mut found[..] {
+            raw.task = cells.iter().find_map(|it| self.tasks.named(it, &raw.link));
         }
         found
     }
@@ -362,7 +370,7 @@ fn has_link(cells: &[String]) -> bool {
 }
 
 /// What to say of a cell that only names its files, as a quiz does: `Attachments: raft.py (1.2 KB)`.
-fn attached(cell: &str, lang: Lang) -> Option<String> {
+fn attachment_warning(cell: &str, lang: Lang) -> Option<String> {
     let (_, files) = cell.rsplit_once([':', '：'])?;
     let (name, size) = files.trim().strip_suffix(')')?.rsplit_once('(')?;
     let has_ending =

@@ -10,10 +10,10 @@ use std::collections::BTreeMap;
 
 /// Gives a table the rows of every sheet, until it is too large.
 pub fn read(archive: &mut Archive<'_>, table: &mut Table<'_>, lang: Lang) -> Result<(), Refusal> {
-    // The reader of workbooks trusts the sizes in the directory, and the numbers in the parts.
+    // `calamine` trusts the sizes in the ZIP directory and the counts in the XML, so check both first.
     let mut tags = 0;
-    for place in 0..archive.zip.len() {
-        let part = archive.read(place, lang)?;
+    for index in 0..archive.zip.len() {
+        let part = archive.read(index, lang)?;
         tags += count(&part, b"<");
         if tags > WRITTEN_CELLS_MAX {
             return Err(Refusal::Limit(Excess::Cells.words(lang)));
@@ -42,12 +42,13 @@ fn tags_of(xml: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Whether a tag has a count for which the reader would reserve gigabytes, or a place that it cannot hold.
+/// Whether a tag has a count for which `calamine` would reserve gigabytes, or a cell reference that is out of range.
+/// Excel's column names have at most three letters.
 fn has_absurd_number(tag: &str) -> bool {
     let is_large = |digits: &str| !digits.is_empty() && digits.parse().map_or(true, |it: usize| it > CELLS_MAX);
     let is_absurd = |value: &str| {
         value.split(|it: char| !it.is_ascii_digit()).any(is_large)
-            || value.split(':').any(|place| place.matches(char::is_alphabetic).count() > 3)
+            || value.split(':').any(|reference| reference.matches(char::is_alphabetic).count() > 3)
     };
     tag.match_indices('=').any(|(at, _)| {
         let name = tag[..at].trim_end().rsplit(|it: char| !it.is_ascii_alphabetic()).next();
@@ -62,8 +63,8 @@ fn sheets(archive: &Archive<'_>, table: &mut Table<'_>) -> Option<()> {
     let mut book = Xlsx::new(archive.zip.clone().into_inner()).ok()?;
     let mut bytes = 0;
     for sheet in book.sheet_names() {
-        let under = book.hyperlinks_by_sheet_name(&sheet).unwrap_or_default().into_iter();
-        let under: BTreeMap<(u32, u32), String> = under
+        let hyperlinks = book.hyperlinks_by_sheet_name(&sheet).unwrap_or_default().into_iter();
+        let hyperlinks: BTreeMap<(u32, u32), String> = hyperlinks
             .map(|it| {
                 (it.range.start, format!("{}#{}", it.target.unwrap_or_default(), it.location.unwrap_or_default()))
             })
@@ -71,18 +72,19 @@ fn sheets(archive: &Archive<'_>, table: &mut Table<'_>) -> Option<()> {
         let Ok(mut reader) = book.worksheet_cells_reader(&sheet) else {
             continue;
         };
-        table.turn();
+        table.end_sheet();
         let (mut row, mut cells) = (0, Vec::new());
         while let Some(cell) = reader.next_cell_with_formula().ok()?.filter(|_| !table.is_too_large()) {
             let (at, column) = cell.pos;
             if std::mem::replace(&mut row, at) != at {
                 table.row(std::mem::take(&mut cells), false);
             }
-            let text = with_link(Data::from(cell.value).to_string(), under.get(&cell.pos).or(cell.formula.as_ref()));
+            let text =
+                with_link(Data::from(cell.value).to_string(), hyperlinks.get(&cell.pos).or(cell.formula.as_ref()));
             if text.trim().is_empty() {
                 continue;
             }
-            // Cells can all repeat one long text.
+            // Many cells can refer to one long shared string, so the file's size does not bound the text.
             bytes += text.len();
             table.excess = table.excess.or((bytes > TEXT_BYTES_MAX).then_some(Excess::Text));
             cells.resize(usize::try_from(column).ok()?.min(COLUMNS_MAX), String::new());
@@ -93,7 +95,7 @@ fn sheets(archive: &Archive<'_>, table: &mut Table<'_>) -> Option<()> {
     Some(())
 }
 
-/// A link to a run stands for the words that it is under.
+/// A cell's text, or the run that its hyperlink or formula points to if the text has no valid link itself.
 fn with_link(words: String, target: Option<&String>) -> String {
     let run = target.and_then(|target| links(target).into_iter().find(|it| it.is_whole));
     match run.filter(|_| !links(&words).iter().any(|it| it.is_whole)) {

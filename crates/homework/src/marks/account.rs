@@ -7,8 +7,8 @@ use crate::identity::roster::By;
 use engine::i18n::{Lang, say};
 
 impl Marks {
-    /// A line on work that may be of another course, one on the runs that were taken for the question's, and one for each
-    /// student whose notes put the total in doubt.
+    /// Warnings for the teacher: about work that may belong to another course, about runs that were taken for part of
+    /// the question, and about each student whose total may be wrong.
     pub fn cautions(&self, lang: Lang) -> Vec<String> {
         let unsure = self.marks.iter().filter(|mark| mark.is_unsure);
         let line = |name: String, notes: String| {
@@ -27,7 +27,10 @@ impl Marks {
             "Files read: {read}; skipped: {skipped}. Students: {students}.",
             "已读取 {read} 个文件，跳过 {skipped} 个。共 {students} 名学生。"
         );
-        let ways = self.ways.iter().map(|(way, count)| say!(lang, "{} ({count})", "{}（{count}）", words(*way, lang)));
+        let ways = self
+            .ways
+            .iter()
+            .map(|(method, count)| say!(lang, "{} ({count})", "{}（{count}）", describe_method(*method, lang)));
         match ways.collect::<Vec<_>>().join(lang.pick(", ", "、")) {
             ways if ways.is_empty() => counts,
             ways => say!(lang, "{counts} Recognised by {ways}.", "{counts}识别依据：{ways}。"),
@@ -35,9 +38,10 @@ impl Marks {
     }
 }
 
-fn words(way: Result<By, Basis>, lang: Lang) -> String {
+/// Describes how students were identified: in the roster (`Ok`), or from the hand-in alone (`Err`).
+fn describe_method(method: Result<By, Basis>, lang: Lang) -> String {
     let files = |platform: &str| say!(lang, "{platform}'s file names", "{platform} 的文件名");
-    match way {
+    match method {
         Ok(By::Id) => say!(lang, "an ID in the list", "名单中的标识"),
         Ok(By::Name) => say!(lang, "a name that the list has once", "名单中唯一的姓名"),
         Ok(By::Group) => say!(lang, "a group in the list", "名单中的小组"),

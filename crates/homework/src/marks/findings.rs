@@ -1,4 +1,7 @@
-//! Whose run each hand-in is: who else handed it in, and whose seed it has.
+//! Checks each hand-in for copying: who else handed in the same run, and whose seed it has.
+//!
+//! A course with a key gives each student a `Seat`: 256 seeds derived from the student's ID. A run with somebody else's
+//! seed earns no point. Equal runs, found by their fingerprint (`print`) or their link, are only reported.
 
 use super::other_course::Misfit;
 use super::{Copied, Finding, Rules};
@@ -11,7 +14,7 @@ use crate::seat::Seat;
 use engine::i18n::say;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Whose an ID is that an author has or gives.
+/// Who owns an ID that is listed for an author, or that the author typed (`Author::signed`).
 #[derive(Copy, Clone, PartialEq)]
 enum Owner {
     Author,
@@ -23,86 +26,90 @@ enum Owner {
 /// An author's seeds, each with the ID that gives it.
 struct Seats<'a> {
     known: Vec<(Seat, &'a str, Owner)>,
-    /// Whether nothing gives the ID that they may have entered.
-    is_open: bool,
+    /// Whether only a platform's internal number is known of the author, so that their seeds cannot be derived.
+    is_id_unknown: bool,
 }
 
 /// The authors of each run that solves a task, and of each program.
 #[derive(Default)]
-struct Equals<'a> {
+struct Duplicates<'a> {
     by_print: BTreeMap<(u64, Option<&'a str>), BTreeSet<usize>>,
-    /// One run has another print for each task that it is handed in for.
+    /// Links are compared too, since a run's fingerprint differs from task to task.
     by_link: BTreeMap<&'a str, BTreeSet<usize>>,
 }
 
-impl<'a> Equals<'a> {
-    fn add(&mut self, one: &'a Checked, author: usize) {
-        let Some(print) = one.print else { return };
-        self.by_print.entry((print, one.task.as_deref())).or_default().insert(author);
-        if let Some(link) = one.link.as_deref().filter(|_| !one.is_program) {
+impl<'a> Duplicates<'a> {
+    fn add(&mut self, hand_in: &'a Checked, author: usize) {
+        let Some(print) = hand_in.print else { return };
+        self.by_print.entry((print, hand_in.task.as_deref())).or_default().insert(author);
+        if let Some(link) = hand_in.link.as_deref().filter(|_| !hand_in.is_program) {
             self.by_link.entry(link).or_default().insert(author);
         }
     }
 
-    /// All who handed this in, if they are several.
-    fn of(&self, one: &'a Checked) -> Option<&BTreeSet<usize>> {
-        let by_print = self.by_print.get(&(one.print?, one.task.as_deref()));
-        let by_link = one.link.as_deref().and_then(|link| self.by_link.get(link));
+    /// The authors who handed in the same run or program, if there are several.
+    fn authors_of(&self, hand_in: &'a Checked) -> Option<&BTreeSet<usize>> {
+        let by_print = self.by_print.get(&(hand_in.print?, hand_in.task.as_deref()));
+        let by_link = hand_in.link.as_deref().and_then(|link| self.by_link.get(link));
         by_print.into_iter().chain(by_link).find(|all| all.len() > 1)
     }
 }
 
 impl<'a> Class<'a> {
-    /// The place of the author of a hand-in.
-    pub fn author_of(&self, one: &Checked) -> usize {
-        self.places[one.student][one.source]
+    /// The index in `authors` of a hand-in's author.
+    pub fn author_of(&self, hand_in: &Checked) -> usize {
+        self.author_indexes[hand_in.student][hand_in.source]
     }
 
     pub fn findings(&self, checked: &[Checked], rules: &Rules) -> Vec<Finding> {
-        let mut equals = Equals::default();
-        let mut users = BTreeMap::<u64, BTreeSet<usize>>::new();
-        for one in checked {
-            equals.add(one, self.author_of(one));
-            users.entry(Seat::holding(one.seed).seed(0)).or_default().insert(self.author_of(one));
+        let mut duplicates = Duplicates::default();
+        let mut authors_by_seat = BTreeMap::<u64, BTreeSet<usize>>::new();
+        for hand_in in checked {
+            duplicates.add(hand_in, self.author_of(hand_in));
+            authors_by_seat.entry(Seat::holding(hand_in.seed).seed(0)).or_default().insert(self.author_of(hand_in));
         }
         let seats = rules.key.as_ref().map(|key| self.seats(key));
         let taken: BTreeSet<u64> =
             seats.iter().flatten().flat_map(|seats| &seats.known).map(|it| it.0.seed(0)).collect();
-        let finding = |one: &Checked| {
+        let finding = |hand_in: &Checked| {
             // A program is checked on the teacher's seeds.
-            let seats =
-                seats.as_ref().filter(|_| one.grade.solved && !one.is_program).map(|seats| &seats[self.author_of(one)]);
-            let seat = Seat::holding(one.seed).seed(0);
+            let seats = seats
+                .as_ref()
+                .filter(|_| hand_in.grade.solved && !hand_in.is_program)
+                .map(|seats| &seats[self.author_of(hand_in)]);
+            let seat = Seat::holding(hand_in.seed).seed(0);
+            // A seat is a 64-bit hash, so a seed that fits into 32 bits is almost certainly no student's own.
             let is_personal = seat > u64::from(u32::MAX);
-            let is_unclaimed = is_personal && !taken.contains(&seat) && users[&seat].len() == 1;
-            let (is_foreign, seed) = seats.and_then(|seats| self.foreign(seats, one.seed, is_unclaimed)).unzip();
-            let is_solved = one.grade.solved && is_foreign != Some(true);
-            let (copied, remark) = match equals.of(one) {
-                _ if one.is_sites => {
+            let is_unclaimed = is_personal && !taken.contains(&seat) && authors_by_seat[&seat].len() == 1;
+            let (is_foreign, seed_remark) =
+                seats.and_then(|seats| self.check_seed(seats, hand_in.seed, is_unclaimed)).unzip();
+            let is_solved = hand_in.grade.solved && is_foreign != Some(true);
+            let (copied, remark) = match duplicates.authors_of(hand_in) {
+                _ if hand_in.is_sites => {
                     (Some(Copied::Site), Some(say!(self.lang, "the site's own run", "网站自带的运行")))
                 }
                 // Only a student's own seed tells a copy of such an answer from a coincidence.
-                Some(all) if one.has_few_answers && !is_personal => {
-                    let same = self.same_as(all, one);
+                Some(all) if hand_in.has_few_answers && !is_personal => {
+                    let same = self.same_as(all, hand_in);
                     (
                         None,
                         Some(say!(self.lang, "{same}, but the task has few answers", "{same}，但该任务的答案本就不多")),
                     )
                 }
-                Some(all) => (Some(Copied::Class), Some(self.same_as(all, one))),
+                Some(all) => (Some(Copied::Class), Some(self.same_as(all, hand_in))),
                 None => (None, None),
             };
-            // Its seed is of another course too, so that would be a misleading reason.
-            let is_unset = rules.leaves_out(one);
-            let unset = (is_unset && one.grade.solved)
+            // Work for an unassigned task has another course's seed too, so report the task instead of the seed.
+            let is_unset = rules.leaves_out(hand_in);
+            let task_remark = (is_unset && hand_in.grade.solved)
                 .then(|| say!(self.lang, "this course does not set this task", "这份课程安排没有布置这个任务"));
-            let remarks: Vec<String> = unset.or(seed).into_iter().chain(remark).collect();
+            let remarks: Vec<String> = task_remark.or(seed_remark).into_iter().chain(remark).collect();
             Finding {
                 is_solved,
-                counts: is_solved && (rules.counts_sites || !one.is_sites),
+                counts: is_solved && (rules.counts_sites || !hand_in.is_sites),
                 copied,
                 remark: (!remarks.is_empty()).then(|| remarks.join(self.lang.pick("; ", "；"))),
-                is_program: one.is_program,
+                is_program: hand_in.is_program,
                 misfit: is_unset.then_some(Misfit::Task).or((is_foreign == Some(true)).then_some(Misfit::Seed)),
             }
         };
@@ -113,10 +120,12 @@ impl<'a> Class<'a> {
     pub fn contested_ids(&self, checked: &[Checked], rules: &Rules) -> Vec<Doubt> {
         let Some(seats) = rules.key.as_ref().map(|key| self.seats(key)) else { return Vec::new() };
         let mut ids = BTreeSet::new();
-        for one in checked.iter().filter(|one| one.grade.solved && !one.is_program && !rules.leaves_out(one)) {
-            let author = self.author_of(one);
+        for hand_in in
+            checked.iter().filter(|hand_in| hand_in.grade.solved && !hand_in.is_program && !rules.leaves_out(hand_in))
+        {
+            let author = self.author_of(hand_in);
             // If the roster has another ID for the author, this one is not theirs.
-            if let Some((_, id, Owner::Unknown)) = seats[author].known.iter().find(|(seat, ..)| seat.has(one.seed))
+            if let Some((_, id, Owner::Unknown)) = seats[author].known.iter().find(|(seat, ..)| seat.has(hand_in.seed))
                 && !self.has_listed_id(&self.authors[author])
             {
                 ids.insert(*id);
@@ -144,11 +153,11 @@ impl<'a> Class<'a> {
         author.rows.iter().flat_map(|row| &self.listed[*row].ids).any(|id| !id.contains('@'))
     }
 
-    fn same_as(&self, all: &BTreeSet<usize>, one: &Checked) -> String {
-        let others = all.iter().filter(|other| **other != self.author_of(one)).take(OTHERS_NAMED);
+    fn same_as(&self, all: &BTreeSet<usize>, hand_in: &Checked) -> String {
+        let others = all.iter().filter(|other| **other != self.author_of(hand_in)).take(OTHERS_NAMED);
         let names: Vec<&str> = others.map(|other| self.authors[*other].name).collect();
         let (more, names) = (all.len() - 1 - names.len(), names.join(self.lang.pick(", ", "、")));
-        let what = match one.is_program {
+        let what = match hand_in.is_program {
             true => self.lang.pick("program", "程序"),
             false => self.lang.pick("run", "运行"),
         };
@@ -158,6 +167,7 @@ impl<'a> Class<'a> {
         }
     }
 
+    /// The seats of each author in the course with this key.
     fn seats(&self, key: &str) -> Vec<Seats<'a>> {
         let listed = |row: &usize| self.listed[*row].ids.iter().flat_map(|id| with_local_part(id));
         let known: Vec<Vec<&str>> = self
@@ -173,7 +183,7 @@ impl<'a> Class<'a> {
             let (all, named) = signers.entry(id).or_default();
             (*all, *named) = (*all + 1, *named + usize::from(*is_own_name));
         }
-        let of = |(author, known): (&Author<'a>, &Vec<&'a str>)| {
+        let seats_of = |(author, known): (&Author<'a>, &Vec<&'a str>)| {
             let signed = author.signed.iter().map(|(id, is_own_name)| {
                 let (all, named) = signers[id];
                 // The row that has the ID may be this student's, unless another row is.
@@ -191,14 +201,14 @@ impl<'a> Class<'a> {
             let has_only_number = student.basis.is_platform() && student.has_number && author.signed.is_empty();
             Seats {
                 known: known.iter().map(|id| (Seat::of(key, id), *id, Owner::Author)).chain(signed).collect(),
-                is_open: has_only_number && !self.has_listed_id(author),
+                is_id_unknown: has_only_number && !self.has_listed_id(author),
             }
         };
-        self.authors.iter().zip(&known).map(of).collect()
+        self.authors.iter().zip(&known).map(seats_of).collect()
     }
 
-    /// What there is to say of a seed that is not known to be an author's own, and whether it costs the point.
-    fn foreign(&self, seats: &Seats<'_>, seed: u64, is_unclaimed: bool) -> Option<(bool, String)> {
+    /// `None` if the seed is the author's own. Otherwise, whether it costs the point, and a remark for the teacher.
+    fn check_seed(&self, seats: &Seats<'_>, seed: u64, is_unclaimed: bool) -> Option<(bool, String)> {
         let lang = self.lang;
         match seats.known.iter().find(|(seat, ..)| seat.has(seed)) {
             Some((.., Owner::Author)) => None,
@@ -210,7 +220,7 @@ impl<'a> Class<'a> {
                     "这次运行的种子属于学号 {id}，而另一名学生也使用这个学号"
                 ),
             )),
-            None if seats.is_open && is_unclaimed => Some((
+            None if seats.is_id_unknown && is_unclaimed => Some((
                 false,
                 say!(
                     lang,

@@ -1,4 +1,8 @@
 //! From replayed hand-ins to marks: a row for each student.
+//!
+//! `Class` groups the hand-ins by author. Each hand-in gets a `Finding`, which says whether it earns a point and
+//! whether it was copied. A student's `Mark` then takes the best hand-in for each task. A *package* is the course as a
+//! SCORM package, for which an LMS reports a score beside the runs.
 
 mod account;
 mod findings;
@@ -20,6 +24,11 @@ use other_course::Misfit;
 use scale::Scale;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// An LMS's full score, in hundredths of a per cent.
+const FULL_SCORE: usize = 10_000;
+/// The most that rounding to a whole per cent adds to a score.
+const SCORE_ROUNDING: u32 = 50;
+
 /// What earns a point.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
@@ -30,7 +39,7 @@ pub struct Rules {
     pub key: Option<String>,
     /// Whether the site's own runs earn points.
     pub counts_sites: bool,
-    /// Whether a run earns points if it may as well be the question's; `None` until the teacher has said.
+    /// Whether a run earns points if it may have come with the question; `None` until the teacher has decided.
     #[doc(hidden)]
     pub counts_shared: Option<bool>,
 }
@@ -45,7 +54,7 @@ pub enum Copied {
     Class,
 }
 
-/// A hand-in as it stands in its class.
+/// The verdict on a hand-in, after comparing it with the rest of the class.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Finding {
@@ -76,7 +85,7 @@ impl Finding {
         grade
     }
 
-    /// The cells of the hand-in in a file. No column is for links, so that of a program's failure ends its reason.
+    /// The hand-in's row in the CSV report. The address of a program's failing run is appended to the reason.
     pub fn cells(&self, checked: &Checked, lang: Lang) -> [String; 7] {
         let mut grade = self.grade(checked, lang);
         if let Some(address) = checked.program_address().filter(|_| !grade.solved) {
@@ -94,7 +103,7 @@ pub struct Mark {
     pub name: String,
     /// The student's ID; may be empty.
     pub id: String,
-    /// For each task that was set, the place of the best hand-in for it.
+    /// For each task that was set, the index of the best hand-in for it.
     pub hand_ins: Vec<Option<usize>>,
     /// How many of those earn their point.
     pub total: u32,
@@ -151,10 +160,10 @@ impl Mark {
     ) {
         self.notes.dedup();
         for at in self.hand_ins.iter().flatten() {
-            let (one, finding) = (&checked[*at], &marks.findings[*at]);
+            let (hand_in, finding) = (&checked[*at], &marks.findings[*at]);
             self.total += u32::from(finding.counts);
-            let unplayed = (one.link.is_none() && !one.grade.solved).then_some(&one.grade.why);
-            if let (Some(task), Some(why)) = (&one.task, finding.remark.as_ref().or(unplayed)) {
+            let unplayed = (hand_in.link.is_none() && !hand_in.grade.solved).then_some(&hand_in.grade.why);
+            if let (Some(task), Some(why)) = (&hand_in.task, finding.remark.as_ref().or(unplayed)) {
                 self.notes.push(say!(lang, "{task}: {why}", "{task}：{why}"));
             }
         }
@@ -170,8 +179,8 @@ impl Mark {
             sources().filter(|it| it.is_of_package).filter_map(|it| it.score).max().unwrap_or(0),
             self.hand_ins.iter().flatten().count(),
         );
-        // A score is rounded, and so may be a little more than its share.
-        if score.saturating_sub(50) as usize * marks.package_tasks > runs * 10_000 {
+        // Warn if the LMS's score is higher than the recorded runs can explain.
+        if score.saturating_sub(SCORE_ROUNDING) as usize * marks.package_tasks > runs * FULL_SCORE {
             let (score, tasks) = (f64::from(score) / 100.0, marks.package_tasks);
             self.notes.push(say!(
                 lang,
@@ -200,16 +209,17 @@ pub struct Marks {
     package_tasks: usize,
     /// Whether all hand-ins came from a package.
     pub(crate) is_of_package: bool,
-    /// How many authors were recognised in each way: without a roster, or in it.
+    /// How many authors were identified by each method: in the roster (`Ok`), or without it (`Err`).
     pub(crate) ways: BTreeMap<Result<By, Basis>, usize>,
-    /// What to say of the question's runs, if there are any.
+    /// The warning about runs that came with the question, such as a model answer.
     of_question: Option<String>,
     doubts: Vec<Doubt>,
+    /// The indexes of the doubts in `Pile::doubts` that the roster has not settled.
     unsettled: BTreeSet<usize>,
 }
 
 impl Marks {
-    /// [`Marks::of`], with only the rows of the gradebook, which is a later layer.
+    /// Implements [`Marks::of`]. It takes the gradebook's rows, because this module may not import `gradebook`.
     pub(crate) fn of_listed(
         students: &[Student],
         checked: &[Checked],
@@ -234,12 +244,12 @@ impl Marks {
         for author in &class.authors {
             *all.ways.entry(author.by.ok_or(author.student.basis)).or_default() += 1;
         }
-        let is_foreign =
+        let is_wrong_roster =
             list.is_some() && !checked.is_empty() && class.doubts.is_empty() && all.ways.keys().all(Result::is_err);
         let contested = class.contested_ids(checked, rules);
         (all.doubts, all.unsettled) = (class.doubts, class.unsettled);
         all.doubts.extend(contested);
-        all.doubts.extend(is_foreign.then(|| nobody_matches(students, lang)));
+        all.doubts.extend(is_wrong_roster.then(|| nobody_matches(students, lang)));
         all.doubts.extend(unclear_runs);
         all
     }
@@ -254,7 +264,7 @@ impl Marks {
         // The roster's rows come first, and then those who are not in it.
         let mut marks: Vec<Mark> =
             listed.iter().zip(0..).map(|(it, row)| Mark::blank(&it.name, it.id(), Some(row), rules)).collect();
-        let mut places: Vec<Vec<usize>> = Vec::new();
+        let mut marks_by_author: Vec<Vec<usize>> = Vec::new();
         let mut authors: Vec<Vec<&Author<'_>>> = vec![Vec::new(); marks.len()];
         for author in &class.authors {
             let student = author.student;
@@ -270,11 +280,13 @@ impl Marks {
                 ));
                 authors.push(Vec::new());
             }
-            own.iter().for_each(|place| authors[*place].push(author));
-            places.push(own);
+            own.iter().for_each(|index| authors[*index].push(author));
+            marks_by_author.push(own);
         }
-        for (at, one) in checked.iter().enumerate() {
-            places[class.author_of(one)].iter().for_each(|place| self.enter(&mut marks[*place], checked, at));
+        for (at, hand_in) in checked.iter().enumerate() {
+            marks_by_author[class.author_of(hand_in)]
+                .iter()
+                .for_each(|index| self.keep_if_best(&mut marks[*index], checked, at));
         }
         for (mark, authors) in marks.iter_mut().zip(&authors) {
             mark.sum_up(authors, mark.row.map(|row| &listed[row]), (checked, self), lang);
@@ -297,16 +309,16 @@ impl Marks {
     }
 
     /// Takes a hand-in for a student's task, if it is the best so far.
-    fn enter(&self, mark: &mut Mark, checked: &[Checked], at: usize) {
+    fn keep_if_best(&self, mark: &mut Mark, checked: &[Checked], at: usize) {
         let rank = |at: usize| (self.findings[at].counts, checked[at].grade.solved, self.findings[at].remark.is_none());
-        let one = &checked[at];
+        let hand_in = &checked[at];
         mark.has_work = true;
-        match self.tasks.iter().position(|task| Some(task) == one.task.as_ref()) {
+        match self.tasks.iter().position(|task| Some(task) == hand_in.task.as_ref()) {
             Some(column) if mark.hand_ins[column].is_none_or(|best| rank(at) > rank(best)) => {
                 mark.hand_ins[column] = Some(at)
             }
-            None if one.task.is_none() => mark.notes.push(one.grade.why.clone()),
-            None if self.findings[at].misfit == Some(Misfit::Task) => mark.unset_tasks.extend(one.task.clone()),
+            None if hand_in.task.is_none() => mark.notes.push(hand_in.grade.why.clone()),
+            None if self.findings[at].misfit == Some(Misfit::Task) => mark.unset_tasks.extend(hand_in.task.clone()),
             _ => {}
         }
     }
@@ -321,12 +333,12 @@ impl Marks {
         if self.is_of_package { self.package_tasks } else { self.tasks.len() }
     }
 
-    /// The marks as CSV, with the mark by which Excel knows UTF-8: name, ID, a column a task, total, notes.
+    /// The marks as CSV, with a byte order mark for Excel: name, ID, a column for each task, total and notes.
     pub fn csv(&self) -> String {
         self.csv_with(None)
     }
 
-    /// The same, with a last column `grade` if there is a scale.
+    /// Like [`Self::csv`], with a last column `grade` if there is a scale.
     pub fn csv_with(&self, scale: Option<&Scale>) -> String {
         let tasks = self.tasks.iter().map(String::as_str);
         let head = ["name", "id"].into_iter().chain(tasks).chain(["total", "notes"]).chain(scale.map(|_| "grade"));
@@ -351,8 +363,9 @@ impl Marks {
 
     /// With a gradebook: who handed in nothing, and who is not in it. Neither gets a mark there.
     pub fn unfilled(&self, lang: Lang) -> Vec<String> {
-        let names = |is_it: fn(&Mark) -> bool| {
-            let names: Vec<String> = self.marks.iter().filter(|it| is_it(it)).map(|it| self.full_name(it)).collect();
+        let names = |is_wanted: fn(&Mark) -> bool| {
+            let names: Vec<String> =
+                self.marks.iter().filter(|it| is_wanted(it)).map(|it| self.full_name(it)).collect();
             let names = names.join(lang.pick("; ", "；")).replace(char::is_control, " ");
             (!names.is_empty()).then_some(names)
         };

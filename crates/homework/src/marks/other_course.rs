@@ -5,25 +5,27 @@ use crate::replay::check::Checked;
 use engine::i18n::{Lang, say};
 use std::collections::BTreeSet;
 
-/// A note names at most so many tasks.
+/// The most tasks that one message names.
 const TASKS_NAMED: usize = 6;
 
 /// How a hand-in differs from what the course asks for.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Misfit {
+    /// The course does not set its task.
     Task,
+    /// Its seed is not one that the course gives to its student.
     Seed,
 }
 
 impl Rules {
     /// Whether a hand-in could be graded, but is for a task that was not set.
-    pub(super) fn leaves_out(&self, one: &Checked) -> bool {
-        let task = one.task.as_ref().filter(|_| one.link.is_some() || one.is_program);
+    pub(super) fn leaves_out(&self, hand_in: &Checked) -> bool {
+        let task = hand_in.task.as_ref().filter(|_| hand_in.link.is_some() || hand_in.is_program);
         !self.tasks.is_empty() && task.is_some_and(|task| !self.tasks.contains(task))
     }
 }
 
-fn named(tasks: &BTreeSet<String>, lang: Lang) -> String {
+fn task_list(tasks: &BTreeSet<String>, lang: Lang) -> String {
     let more = (tasks.len() > TASKS_NAMED).then_some("…");
     Vec::from_iter(tasks.iter().take(TASKS_NAMED).map(String::as_str).chain(more)).join(lang.pick(", ", "、"))
 }
@@ -32,7 +34,7 @@ impl Mark {
     /// Explains a total of 0 by the tasks that were handed in but not set. Beside points, such tasks are only extra work.
     pub(super) fn note_unset_tasks(&mut self, lang: Lang) {
         if self.total == 0 && !self.unset_tasks.is_empty() {
-            let tasks = named(&self.unset_tasks, lang);
+            let tasks = task_list(&self.unset_tasks, lang);
             self.notes.push(say!(
                 lang,
                 "handed in tasks that this course does not set: {tasks}",
@@ -45,10 +47,11 @@ impl Mark {
 impl Marks {
     /// Says so if some students have no point, and their work looks like that for another course.
     pub(super) fn other_course_caution(&self, lang: Lang) -> Option<String> {
-        let unmarked = Vec::from_iter(self.marks.iter().filter(|mark| mark.total == 0 && !mark.unset_tasks.is_empty()));
-        if !unmarked.is_empty() {
-            let tasks = named(&unmarked.iter().flat_map(|mark| mark.unset_tasks.clone()).collect(), lang);
-            let count = unmarked.len();
+        let without_points =
+            Vec::from_iter(self.marks.iter().filter(|mark| mark.total == 0 && !mark.unset_tasks.is_empty()));
+        if !without_points.is_empty() {
+            let tasks = task_list(&without_points.iter().flat_map(|mark| mark.unset_tasks.clone()).collect(), lang);
+            let count = without_points.len();
             return Some(say!(
                 lang,
                 "Students without a point who handed in tasks that this course does not set: {count}. The tasks are {tasks}. If that work belongs to another course, grade it with that one.",
@@ -56,7 +59,7 @@ impl Marks {
             ));
         }
         let has_other_seeds = self.findings.iter().any(|finding| finding.misfit == Some(Misfit::Seed));
-        (has_other_seeds && self.is_unearned()).then(|| {
+        (has_other_seeds && self.nobody_has_points()).then(|| {
             say!(
                 lang,
                 "Nobody has a point, and runs have other seeds than this course gives. If your students got another course, or another version of this one, grade with that.",
@@ -65,21 +68,22 @@ impl Marks {
         })
     }
 
-    fn is_unearned(&self) -> bool {
+    fn nobody_has_points(&self) -> bool {
         self.marks.iter().all(|mark| mark.total == 0)
     }
 
     /// How many hand-ins that do not fit this course would earn points under other rules. `judge` gives the marks under those.
     #[doc(hidden)]
     pub fn count_fitting(&self, checked: &[Checked], other: &Rules, judge: impl FnOnce() -> Self) -> usize {
-        // Any copied run would earn its point in a course without own seeds.
-        let tells_seeds = other.key.is_some() || self.is_unearned();
+        // A course without a key accepts any seed, even a copied run's. So a wrong seed points to such a course only if
+        // nobody has a point in this one.
+        let seeds_are_evidence = other.key.is_some() || self.nobody_has_points();
         let may_fit = |at: &usize| {
-            self.findings[*at].misfit.is_some_and(|misfit| misfit == Misfit::Task || tells_seeds)
+            self.findings[*at].misfit.is_some_and(|misfit| misfit == Misfit::Task || seeds_are_evidence)
                 && checked[*at].task.as_ref().is_some_and(|task| other.tasks.contains(task))
         };
         let candidates = Vec::from_iter((0..checked.len()).filter(may_fit));
-        let Some(judged) = (!candidates.is_empty()).then(judge) else { return 0 };
-        candidates.iter().filter(|at| judged.findings[**at].counts).count()
+        let Some(other_marks) = (!candidates.is_empty()).then(judge) else { return 0 };
+        candidates.iter().filter(|at| other_marks.findings[**at].counts).count()
     }
 }

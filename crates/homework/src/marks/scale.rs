@@ -17,16 +17,19 @@ const BEFORE: [&str; 11] = [
     "bewertung/",
     "(/",
 ];
-/// What stands after one.
+/// What follows a maximum in a title.
 const AFTER: [&str; 6] = ["分)", "分）", "points)", "pts)", "punkte)", "points]"];
+/// The most bytes between a keyword of [`BEFORE`] and its number.
+const GAP_BYTES_MAX: usize = 12;
 
 /// How totals become grades.
 #[derive(Copy, Clone, PartialEq, Debug, Default)]
 pub struct Scale {
     /// The grade for all tasks; `None` where a grade is the total itself.
     pub(crate) maximum: Option<f64>,
-    /// Whether the gradebook says so, and not the teacher.
+    /// Whether the maximum was read from the gradebook, and not given by the teacher.
     pub(crate) is_read: bool,
+    /// Whether grades are written with a decimal comma.
     pub(crate) has_comma: bool,
 }
 
@@ -41,7 +44,7 @@ impl Scale {
         number(written).filter(|it| it.is_finite() && *it > 0.0)
     }
 
-    /// The same for a maximum that a teacher gives. "10,000" is refused, since it may mean ten.
+    /// Parses a maximum that a teacher typed. "10,000" is refused, since it may mean ten.
     pub fn parse_given(written: &str, lang: Lang) -> Result<f64, String> {
         match Self::parse(written) {
             Some(_) if is_ambiguous(written) && written.contains(',') => Err(say!(
@@ -115,41 +118,42 @@ pub fn is_ambiguous(written: &str) -> bool {
     })
 }
 
-/// The maximum in the title of a column, as it is written there.
+/// The maximum in a column's title, as text. It is the number shortly after a keyword of [`BEFORE`], as in "HW 1 (out
+/// of 20)", or else the one just before a keyword of [`AFTER`], as in "HW 1 (20 points)".
 pub fn in_title(title: &str) -> Option<String> {
-    let (title, is_of_number) = (title.to_lowercase(), |it: char| it.is_ascii_digit() || it == '.' || it == ',');
+    let (title, is_number_char) = (title.to_lowercase(), |it: char| it.is_ascii_digit() || it == '.' || it == ',');
     // In Moodle's "Assignment: Best 3 out of 5 (Real)", all but the last bracket is the activity's name.
     let bracket = title.rfind(['(', '（']).filter(|_| is_moodles_title(&title));
     let title = &title[bracket.unwrap_or(0)..];
-    let after = |mark: &&str| {
+    let number_after = |mark: &&str| {
         let rest =
             title.rsplit_once(mark)?.1.trim_start_matches(|it: char| !it.is_ascii_digit() && !"])）>|".contains(it));
-        let is_near = title.len() - rest.len() <= title.rfind(mark)? + mark.len() + 12;
-        let unit = rest.trim_start_matches(is_of_number);
+        let is_near = title.len() - rest.len() <= title.rfind(mark)? + mark.len() + GAP_BYTES_MAX;
+        let unit = rest.trim_start_matches(is_number_char);
         // A space may set thousands apart.
         let group = unit.strip_prefix(char::is_whitespace).unwrap_or(unit);
         let beyond = group.trim_start_matches(|it: char| it.is_ascii_digit());
         let unit = match group.len() - beyond.len() {
-            3 => beyond.trim_start_matches(is_of_number),
+            3 => beyond.trim_start_matches(is_number_char),
             _ => unit,
         };
         // "10 % of the total" and "max 3 attempts" are no maxima.
-        let is_other = |it: char| {
+        let is_other_unit = |it: char| {
             it == '%'
                 || it == '％'
                 || it.is_alphabetic() && *mark == "max" && !unit.trim_start().starts_with(['p', '分'])
         };
         Some(&rest[..rest.len() - unit.len()])
-            .filter(|number| is_near && !number.is_empty() && !unit.trim_start().starts_with(is_other))
+            .filter(|number| is_near && !number.is_empty() && !unit.trim_start().starts_with(is_other_unit))
     };
-    let before = |mark: &&str| title.rsplit_once(mark)?.0.trim_end().rsplit(|it| !is_of_number(it)).next();
+    let number_before = |mark: &&str| title.rsplit_once(mark)?.0.trim_end().rsplit(|it| !is_number_char(it)).next();
     // "Max-flow 2" has no maximum.
-    let is_set_off = |mark: &&&str| **mark != "max" || ["(max", "[max"].iter().any(|it| title.contains(it));
+    let is_usable_keyword = |mark: &&&str| **mark != "max" || ["(max", "[max"].iter().any(|it| title.contains(it));
     BEFORE
         .iter()
-        .filter(is_set_off)
-        .find_map(after)
-        .or_else(|| AFTER.iter().find_map(before))
+        .filter(is_usable_keyword)
+        .find_map(number_after)
+        .or_else(|| AFTER.iter().find_map(number_before))
         .map(|number| number.replace(char::is_whitespace, ""))
 }
 

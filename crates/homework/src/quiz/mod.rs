@@ -53,7 +53,7 @@ impl Quiz {
         format!("quiz-{:06x}", xxh64(self.write().as_bytes(), 0) >> 40)
     }
 
-    /// The same as `lesson/task`.
+    /// Its task id in the form `lesson/task`.
     pub fn full_task(&self) -> String {
         format!("{}/{}", self.lesson, self.task())
     }

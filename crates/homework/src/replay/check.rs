@@ -1,4 +1,5 @@
-//! Replays what was handed in, and notes what tells whose run it is.
+//! Replays handed-in runs, and collects what `marks` needs to detect copies: each run's seed, its fingerprint, and
+//! whether it is one of the runs that the site itself publishes.
 
 use super::grade::{Grade, examined};
 use crate::hand_in::HandIn;
@@ -18,9 +19,9 @@ use xxhash_rust::xxh64::xxh64;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Checked {
-    /// A place in [`crate::intake::Pile::students`].
+    /// An index into [`crate::intake::Pile::students`].
     pub student: usize,
-    /// A place in [`crate::intake::Pile::files`].
+    /// An index into [`crate::intake::Pile::files`].
     pub file: usize,
     /// Whether the run solves the task, whoever made it.
     pub grade: Grade,
@@ -28,14 +29,15 @@ pub struct Checked {
     pub task: Option<String>,
     /// The run as the value of `run=`, if it could be played.
     pub link: Option<String>,
-    /// A place in the sources of its student.
+    /// An index into its student's `sources`.
     pub(crate) source: usize,
     pub(crate) label: Label,
     pub(crate) seed: u64,
-    /// A hash of seed, parameters and timed acts, up to the solving step.
+    /// The fingerprint: a hash of seed, parameters and timed acts, up to the solving step.
     pub(crate) print: Option<u64>,
     /// See [`has_few_answers`].
     pub(crate) has_few_answers: bool,
+    /// Whether the run is one that the site publishes, such as a task's solution.
     pub(crate) is_sites: bool,
     pub(crate) is_program: bool,
     pub(crate) is_unchecked: bool,
@@ -78,13 +80,14 @@ impl Checked {
         self.property.as_deref()
     }
 
-    /// The place of the program on the page: that of its failure, if it has one.
+    /// The address that opens the program on the page, with its failing run if there is one.
     pub fn program_address(&self) -> Option<String> {
         let link = self.link.as_ref().filter(|_| self.is_program)?;
         Some(format!("#/lesson/{}?run={link}", workshop::ID))
     }
 }
 
+/// A run that the site publishes.
 struct Stored {
     link: String,
     lesson: String,
@@ -122,30 +125,30 @@ impl Checker {
     /// The result for each task that a run is handed in for.
     pub fn check(&self, hand_in: &HandIn) -> Vec<Checked> {
         let (grade, run) = examined(&hand_in.row, self.find, self.lang);
-        let mut plain = Checked::unplayed(hand_in, grade);
+        let mut base = Checked::unplayed(hand_in, grade);
         let Some(run) = run else {
-            plain.task = Some(plain.grade.task.clone()).filter(|task| task.contains('/'));
-            return vec![plain];
+            base.task = Some(base.grade.task.clone()).filter(|task| task.contains('/'));
+            return vec![base];
         };
-        plain.link = Some(link_value(&hand_in.row.cells[2]).to_owned());
-        plain.seed = run.seed();
-        let whole = |task: &StatedTask| format!("{}/{}", run.about().id, task.id);
+        base.link = Some(link_value(&hand_in.row.cells[2]).to_owned());
+        base.seed = run.seed();
+        let full_id = |task: &StatedTask| format!("{}/{}", run.about().id, task.id);
         let listed = run.tasks().into_iter().map(|task| StatedTask { id: task.id.to_owned(), solved: task.solved });
         let mut tasks = Vec::from_iter(listed.chain(run.stated_task()));
         tasks.retain(|task| match hand_in.names_task {
-            true => plain.grade.task == task.id || plain.grade.task == whole(task),
+            true => base.grade.task == task.id || base.grade.task == full_id(task),
             false => task.solved.is_some(),
         });
         if tasks.is_empty() && !hand_in.names_task {
-            plain.grade.why = say!(self.lang, "the run solves no task", "这次运行没有完成任何任务");
+            base.grade.why = say!(self.lang, "the run solves no task", "这次运行没有完成任何任务");
         }
         let for_task = |task: &StatedTask| {
-            let mut checked = plain.clone();
+            let mut checked = base.clone();
             if let (Some(step), false) = (task.solved, hand_in.names_task) {
-                checked.grade.task = whole(task);
+                checked.grade.task = full_id(task);
                 checked.grade.solve(step, self.lang);
             }
-            checked.task = Some(whole(task));
+            checked.task = Some(full_id(task));
             checked.has_few_answers = has_few_answers(&task.id);
             if let Some(step) = task.solved {
                 let (print, is_sites) = self.origin(&*run, &task.id, step);
@@ -155,14 +158,14 @@ impl Checker {
             checked
         };
         match tasks.is_empty() {
-            true => vec![plain],
+            true => vec![base],
             false => tasks.iter().map(for_task).collect(),
         }
     }
 
     /// The hash of a run up to the step that solves a task, and whether it is one of the site's.
     fn origin(&self, run: &dyn Session, task: &str, step: u32) -> (Option<u64>, bool) {
-        let (lesson, own) = (run.about().id, acts(&run.script(), step));
+        let (lesson, own_acts) = (run.about().id, acts(&run.script(), step));
         let is_stored = self.stored.iter().any(|stored| {
             // A link of an earlier release lacks the later parameters, and has an earlier edition.
             let params = || stored.origin.params.clone().checked(run.param_specs());
@@ -173,23 +176,23 @@ impl Checker {
             };
             (stored.origin.seed, &*stored.lesson) == (run.seed(), lesson)
                 && params().is_ok_and(are_same)
-                && (acts(&stored.script, step) == own || self.goes_on_from(stored, task, &own))
+                && (acts(&stored.script, step) == own_acts || self.extends_stored(stored, task, &own_acts))
         });
-        let bytes = postcard::to_allocvec(&(lesson, run.seed(), run.params(), own)).ok();
+        let bytes = postcard::to_allocvec(&(lesson, run.seed(), run.params(), own_acts)).ok();
         // A playground suggests the very acts that solve some tasks.
         let is_sites = is_stored || run.seed() == PLAYGROUND_SEED;
         (bytes.map(|bytes| xxh64(&bytes, 0)), is_sites)
     }
 
     /// Whether these acts only add to those with which a stored run solves the task.
-    fn goes_on_from(&self, stored: &Stored, task: &str, own: &[(Micros, Input)]) -> bool {
+    fn extends_stored(&self, stored: &Stored, task: &str, own_acts: &[(Micros, Input)]) -> bool {
         let solved = stored.solved.get_or_init(|| {
             let run = (self.find)(&stored.lesson).and_then(|it| (it.open_link)(&stored.link).ok());
             let tasks = run.into_iter().flat_map(|run| run.tasks());
             tasks.filter_map(|task| Some((task.id, task.solved?))).collect()
         });
         let mut steps = solved.iter().filter(|(id, _)| *id == task);
-        steps.any(|(_, step)| own.starts_with(&acts(&stored.script, *step)))
+        steps.any(|(_, step)| own_acts.starts_with(&acts(&stored.script, *step)))
     }
 }
 

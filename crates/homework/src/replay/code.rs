@@ -52,10 +52,10 @@ pub fn losses(checked: &[Checked], lang: Lang) -> Vec<String> {
 /// A program that was handed in.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Code {
     /// What it is handed in for.
     pub assignment: &'static Assignment,
-    /// Its source.
     pub source: String,
     /// Why it is not to be run.
     refusal: Option<String>,
@@ -87,11 +87,12 @@ impl Code {
                 "链接带的是 `{ID}/{own}` 的程序，任务却是 `{task}`"
             )
         });
-        // In that Python, a program could announce the answer of `can_commit` itself.
-        let names_vote = ["can_commit\"", "can_commit'"].iter().any(|it| link.source.contains(it));
+        // Under release 0.1.1's Python, a program could fake the answer of `can_commit`. One that has this name in a
+        // string is therefore run with the current Python.
+        let quotes_can_commit = ["can_commit\"", "can_commit'"].iter().any(|it| link.source.contains(it));
         Some(Self {
             assignment: named.unwrap_or(link.assignment),
-            is_released: link.is_released && !names_vote,
+            is_released: link.is_released && !quotes_can_commit,
             source: link.source,
             refusal,
         })
@@ -122,7 +123,7 @@ impl Code {
     /// Its row before there is a verdict.
     fn unsolved(&self, hand_in: &HandIn, why: String) -> Checked {
         let task = format!("{ID}/{}", self.assignment.id);
-        let own = Some(print(&self.source)).filter(|_| self.refusal.is_none());
+        let own = Some(fingerprint(&self.source)).filter(|_| self.refusal.is_none());
         Checked {
             student: hand_in.student,
             file: hand_in.file,
@@ -133,7 +134,7 @@ impl Code {
             link: None,
             seed: 0,
             // Those who hand in the starter, or nothing, have not copied from each other.
-            print: own.filter(|own| ![print(self.assignment.starter), print("")].contains(own)),
+            print: own.filter(|own| ![fingerprint(self.assignment.starter), fingerprint("")].contains(own)),
             has_few_answers: false,
             is_sites: false,
             is_program: true,
@@ -143,8 +144,8 @@ impl Code {
     }
 }
 
-/// A hash that blank lines and lines of comment do not change.
-fn print(source: &str) -> u64 {
+/// A fingerprint for detecting copies. It ignores blank lines and comment lines.
+fn fingerprint(source: &str) -> u64 {
     let mut hash = Xxh64::new(0);
     for line in source.lines().map(str::trim_end) {
         if !line.is_empty() && !line.trim_start().starts_with('#') {
@@ -159,7 +160,7 @@ fn print(source: &str) -> u64 {
 pub struct Judge {
     seeds: Range<u64>,
     lang: Lang,
-    /// By assignment and whole source: a student could match the hash of a program that passes.
+    /// Cached results. The key has the whole source, since a student could forge a passing program's hash.
     known: BTreeMap<(&'static str, String, bool), Checked>,
 }
 
@@ -170,7 +171,7 @@ impl Judge {
         Self { seeds, lang, known }
     }
 
-    /// The result of a hand-in, unless its program has to be run for it.
+    /// The result for a refused or already checked program; `None` if it has to be run.
     pub fn known(&self, hand_in: &HandIn, code: &Code) -> Option<Checked> {
         if let Some(why) = &code.refusal {
             return Some(code.unsolved(hand_in, why.clone()));

@@ -77,7 +77,7 @@ pub fn examined(row: &Row, find: fn(&str) -> Option<&'static Entry>, lang: Lang)
             "这一行有引号没有成对；请改正后重新评分"
         ))
     } else {
-        opened(link, find, lang)
+        open_run(link, find, lang)
     };
     let mut grade = Grade { name: name.clone(), task: task.clone(), solved: false, why: String::new(), run: None };
     let mut session = match session {
@@ -102,7 +102,7 @@ fn with_limit(why: String, session: &dyn Session, lang: Lang) -> String {
 }
 
 /// The run of a link, of whichever lesson it is.
-fn opened(link: &str, find: fn(&str) -> Option<&'static Entry>, lang: Lang) -> Result<Box<dyn Session>, String> {
+fn open_run(link: &str, find: fn(&str) -> Option<&'static Entry>, lang: Lang) -> Result<Box<dyn Session>, String> {
     if link.contains("?show=") && !link.contains("run=") {
         return Err(say!(
             lang,
@@ -131,9 +131,10 @@ pub(crate) fn play(session: &mut dyn Session) -> Graded {
     let digest = digest_hex(session.digest());
     session.seek(session.status().steps_known);
     let mut faults = BTreeMap::<String, u32>::new();
-    // The run that a lesson opens with asks by itself, again and again.
-    let is_asking = |input: &Input| matches!(input, Input::Every(it) if matches!(it.input, Input::Request(..)));
-    for entry in session.script().0.iter().filter(|it| !is_asking(&it.input)) {
+    // Autoplay's repeating requests are not faults.
+    let is_repeating_request =
+        |input: &Input| matches!(input, Input::Every(it) if matches!(it.input, Input::Request(..)));
+    for entry in session.script().0.iter().filter(|it| !is_repeating_request(&it.input)) {
         let words = describe(&entry.input, &NamesOf(session));
         let act = words.split(' ').next().unwrap_or_default();
         *faults.entry(act.to_owned()).or_default() += 1;
@@ -181,14 +182,14 @@ fn verdict(session: &dyn Session, task: &str, lang: Lang) -> Result<u32, String>
             "这次运行所用的行，并不恰好是规则必需的那几行"
         )),
         None => {
-            let asked = asked(session, view, lang);
+            let asked = param_mismatches(session, view, lang);
             Err(say!(lang, "the task is set in {asked}", "任务要求 {asked}"))
         }
     }
 }
 
-/// The parameters that a task is set in, where the run has others.
-fn asked(session: &dyn Session, view: &TaskView, lang: Lang) -> String {
+/// Describes each parameter in which the run differs from what the task requires.
+fn param_mismatches(session: &dyn Session, view: &TaskView, lang: Lang) -> String {
     let specs = session.param_specs();
     let others = view.params.iter().filter_map(|(key, value)| {
         let spec = specs.iter().find(|spec| spec.key == *key)?;

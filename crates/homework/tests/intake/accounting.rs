@@ -1,4 +1,4 @@
-//! Each link counts for its own student, or is named as not graded.
+//! No link is lost silently: each is credited to its student, or reported to the teacher as not graded.
 
 use crate::read;
 use crate::samples::{Class, FORMATS, LINKS, NAMES, zipped};
@@ -27,7 +27,7 @@ pub fn roster() -> Gradebook {
     Gradebook::read_roster(rows.collect::<String>().as_bytes(), Lang::En).unwrap()
 }
 
-fn is_named(pile: &Pile, link: &str) -> bool {
+fn is_reported_lost(pile: &Pile, link: &str) -> bool {
     pile.notes.iter().any(|note| note.is_loss && note.words.contains(link))
 }
 
@@ -35,7 +35,7 @@ fn is_named(pile: &Pile, link: &str) -> bool {
 fn a_class_gets_its_known_marks_or_a_refusal_in_every_format() {
     let (roster, seeds) = (roster(), testkit::seeds::runs(1_000));
     for (file, write) in FORMATS {
-        let mut whole = 0;
+        let mut fully_read = 0;
         for seed in 0..seeds {
             let mut class = Class::new(seed);
             let bytes = write(&mut class);
@@ -52,8 +52,8 @@ fn a_class_gets_its_known_marks_or_a_refusal_in_every_format() {
                 let own = LINKS.into_iter().zip(&mark.hand_ins);
                 own.filter_map(|(link, hand_in)| hand_in.map(|_| (&*mark.name, link)))
             });
-            class.work.retain(|(_, link)| !is_named(&pile, link));
-            whole += u64::from(class.work.len() == LINKS.len());
+            class.work.retain(|(_, link)| !is_reported_lost(&pile, link));
+            fully_read += u64::from(class.work.len() == LINKS.len());
             assert_eq!(
                 points.collect::<BTreeSet<_>>(),
                 BTreeSet::from_iter(class.work),
@@ -61,7 +61,7 @@ fn a_class_gets_its_known_marks_or_a_refusal_in_every_format() {
                 String::from_utf8_lossy(&bytes)
             );
         }
-        assert!(whole * 10 > seeds, "{file}: only {whole} classes were read whole");
+        assert!(fully_read * 10 > seeds, "{file}: only {fully_read} classes were read whole");
     }
 }
 
@@ -76,7 +76,7 @@ fn a_link_that_is_not_read_is_named_unless_its_student_handed_it_in_too() {
         ("__MACOSX/._a.txt".to_owned(), LINKS[1], LINKS[1], false),
     ] {
         let zip = zipped(&[(&format!("{ada}/a.txt"), LINKS[0]), (&path, text)]);
-        assert_eq!(is_named(&read("a.zip", &zip).unwrap(), link), expect, "{path}");
+        assert_eq!(is_reported_lost(&read("a.zip", &zip).unwrap(), link), expect, "{path}");
     }
 }
 
@@ -94,5 +94,5 @@ fn a_link_that_was_deleted_under_tracked_changes_is_named_and_not_graded() {
     let text = format!("<w:p><w:t>{kept}</w:t></w:p><w:p><w:delText>{deleted}</w:delText></w:p>");
     let pile = read("Ada.docx", &zipped(&[("word/document.xml", &text)])).unwrap();
     assert_eq!(pile.hand_ins.len(), 1);
-    assert!(is_named(&pile, deleted));
+    assert!(is_reported_lost(&pile, deleted));
 }

@@ -1,4 +1,4 @@
-//! Damaged copies of the samples are read, or named. None ends the program.
+//! Fuzzes the readers with damaged samples. Each file must be read or reported, and none may cause a panic.
 
 use crate::accounting::{marks, roster};
 use crate::read;
@@ -32,7 +32,8 @@ const GRADEBOOKS: [&str; 3] = [
     "\u{feff}姓名;学号;作业（满分20）\n张伟;s103;3,5\nZoë Müller;;\n",
 ];
 
-/// Mostly the files inside a ZIP file are damaged, since its checksums would hide them from their readers.
+/// Replaces a few random ranges of `bytes`. In a ZIP file, it usually damages one member and packs it again, since
+/// otherwise the checksum would fail before that member's reader ran.
 fn damaged(mut bytes: Vec<u8>, class: &mut Class) -> Vec<u8> {
     if let Ok(mut zip) = zip::ZipArchive::new(Cursor::new(&bytes))
         && class.random.rand_range(0..5) > 0
@@ -69,11 +70,11 @@ fn a_damaged_file_is_read_or_named() {
         let mut class = Class::new(seed);
         let (file, write) = class.pick(&FORMATS);
         let bytes = damaged(write(&mut class), &mut class);
-        let is_told = std::panic::catch_unwind(|| match read(file, &bytes) {
+        let is_read_or_reported = std::panic::catch_unwind(|| match read(file, &bytes) {
             Ok(pile) => !marks(&pile, &roster).findings.is_empty() || pile.notes.iter().any(|it| it.is_loss),
             Err(why) => why.starts_with(file),
         });
-        assert!(is_told.unwrap_or(false), "seed {seed}: {}", String::from_utf8_lossy(&bytes));
+        assert!(is_read_or_reported.unwrap_or(false), "seed {seed}: {}", String::from_utf8_lossy(&bytes));
     }
 }
 

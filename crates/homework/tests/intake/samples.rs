@@ -72,8 +72,9 @@ impl Class {
         all[self.random.rand_range(0..all.len() as u32) as usize]
     }
 
-    /// Each hand-in in one of these forms. `{split}` is its address with a break, which `gap` stands for.
-    fn each(&mut self, forms: &[&str], gap: &str) -> Vec<String> {
+    /// Writes each hand-in with a random one of `templates`. `{split}` is its address with `gap` inserted in the
+    /// middle.
+    fn render_work(&mut self, templates: &[&str], gap: &str) -> Vec<String> {
         let work = self.work.clone().into_iter();
         work.map(|(name, link)| {
             let url = format!("https://example.org/#/lesson/raft?run={link}");
@@ -86,18 +87,19 @@ impl Class {
                 ("{base64}", BASE64_MIME.encode(url.as_bytes()).replace('\r', "")),
                 ("{url}", url),
             ];
-            let form = self.pick(forms).to_owned();
-            fields.iter().fold(form, |text, (field, value)| text.replace(field, value))
+            let template = self.pick(templates).to_owned();
+            fields.iter().fold(template, |text, (field, value)| text.replace(field, value))
         })
         .collect()
     }
 
+    /// Encodes a text with a random kind of line ending, and perhaps a byte order mark.
     fn saved(&mut self, text: &str) -> Vec<u8> {
         (self.pick(&["", "\u{feff}"]).to_owned() + &text.replace('\n', self.pick(&["\n", "\r\n"]))).into()
     }
 
     fn csv(&mut self) -> Vec<u8> {
-        let rows = self.each(
+        let rows = self.render_work(
             &["{name},raft/two-terms,{url}\n", "\"{name}\",,\"{url}\"\n\n", "{name},raft/two-terms,{split}\n"],
             "\n",
         );
@@ -108,39 +110,39 @@ impl Class {
 
     fn json(&mut self) -> Vec<u8> {
         let row = r#"{"name": "{name}", "answer": "{url}"}"#;
-        let rows = self.each(&[row, row, row, r#"{"name": "{name}", "late": ["{url}"]}"#], "");
+        let rows = self.render_work(&[row, row, row, r#"{"name": "{name}", "late": ["{url}"]}"#], "");
         self.saved(&format!("[{}]", rows.join(",\n")))
     }
 
     fn html(&mut self) -> Vec<u8> {
-        let forms = [
+        let templates = [
             "<tr><td>{name}<td>{split}",
             "<tr><td>{name}</td><td colspan=2><a href='{url}'>mine</a></td></tr>",
             "<tr><td>{name}</td><td><input value='{url}'></td></tr>",
         ];
-        let rows = self.each(&forms, "<wbr>").concat();
+        let rows = self.render_work(&templates, "<wbr>").concat();
         self.saved(&format!("<table><tr><th>name<th>answer{rows}</table>"))
     }
 
     fn ods(&mut self) -> Vec<u8> {
-        let forms = [
+        let templates = [
             "<ROW><CELL><NOTE><text:p>late</text:p></NOTE>{name}</CELL><CELL>{url}</CELL></ROW>",
             "<ROW><CELL>{name}</CELL><CELL table:formula='of:=HYPERLINK(&quot;{url}&quot;)'>run</CELL></ROW>",
             "<ROW><CELL>{name}</CELL><CELL><NOTE>{url}</NOTE>see the note</CELL></ROW>",
         ];
-        let rows = self.each(&forms, "").concat();
+        let rows = self.render_work(&templates, "").concat();
         let text = format!("<office:spreadsheet><ROW><CELL>name</CELL><CELL>answer</CELL></ROW>{rows}");
         let text = text.replace("ROW", "table:table-row").replace("CELL", "table:table-cell");
         zipped(&[("content.xml", text.replace("NOTE", "office:annotation"))])
     }
 
     fn xlsx(&mut self) -> Vec<u8> {
-        let forms = [
+        let templates = [
             "<row><c t='str'><v>{name}</v></c><c t='inlineStr'><is><r><t>{split}</t></r></is></c></row>",
             "<row><c t='str'><v>{name}</v></c><c t='str'><f>HYPERLINK(\"{url}\")</f><v>run</v></c></row>",
         ];
         let head = "<row r='1'><c r='A1' t='s'><v>0</v></c><c r='B1' t='s'><v>1</v></c></row>";
-        let rows = self.each(&forms, "</t></r><r><t>").concat();
+        let rows = self.render_work(&templates, "</t></r><r><t>").concat();
         workbook(&format!("{head}{rows}"), "<sst uniqueCount='2'><si><t>name</t></si><si><t>answer</t></si></sst>")
     }
 
@@ -156,9 +158,10 @@ impl Class {
             "Content-Transfer-Encoding: base64\n\n{base64}\n",
             "Content-Type: multipart/alternative; boundary=b\n\n--b\n\n{url}\n--b\nContent-Type: text/html\n\n<p>{url}</p>\n--b--\n\n",
         ];
-        let heads = self.each(&["From: {name} <s{number}@example.org>\nMIME-Version: 1.0\n"], "");
+        let heads = self.render_work(&["From: {name} <s{number}@example.org>\nMIME-Version: 1.0\n"], "");
         let mut text = String::new();
-        for (head, body) in heads.iter().zip(self.each(&bodies, "\n")) {
+        for (head, body) in heads.iter().zip(self.render_work(&bodies, "\n")) {
+            // The last two separators, a quoted line and none at all, cannot begin a mailbox.
             let count = if text.is_empty() { 5 } else { starts.len() };
             text.extend([self.pick(&starts[..count]), head, &body]);
         }
@@ -171,27 +174,27 @@ impl Class {
     /// A ZIP file of Moodle's, or one with a folder for each name.
     fn download(&mut self, files: Vec<Vec<u8>>) -> Vec<u8> {
         let folder = self.pick(&["{name}_{number}_assignsubmission_file", "{name}"]);
-        let paths = self.each(&[folder], "").into_iter().zip(1..);
+        let paths = self.render_work(&[folder], "").into_iter().zip(1..);
         let mut all: Vec<_> = paths.map(|(it, number)| format!("{it}/work{number}")).zip(files).collect();
         all.push((".DS_Store".to_owned(), vec![0]));
         zipped(&all)
     }
 
     fn texts(&mut self) -> Vec<u8> {
-        let forms = [
+        let templates = [
             "{name},raft/two-terms,{url}",
             "From: {name}\nLink: {url}\n\nThanks",
             "See\n{split}",
             "[run]({url})",
             "%PDF /URI ({url})",
         ];
-        let texts = self.each(&forms, "\n");
+        let texts = self.render_work(&templates, "\n");
         let files = texts.iter().map(|text| self.saved(text)).collect();
         self.download(files)
     }
 
     fn documents(&mut self) -> Vec<u8> {
-        let texts = self.each(&["<w:p><w:t>{split}</w:t></w:p>"], "</w:t><w:t>");
+        let texts = self.render_work(&["<w:p><w:t>{split}</w:t></w:p>"], "</w:t><w:t>");
         let document = |text: &String| {
             let part = self.pick(&["document2", "footnotes", "endnotes", "comments"]);
             zipped(&[("word/document.xml", "<w:p>Report</w:p>"), (&format!("word/{part}.xml"), text)])

@@ -1,25 +1,25 @@
-//! A lesson's backdrop: its places are stretched, and its letters keep their size.
+//! Draws a lesson's backdrop, the shapes behind the nodes, as SVG. Positions scale with the stage, but text does not.
 
-use super::svg::{Font, Svg, area, at, pair, px, segment, tinted};
+use super::svg::{Font, Svg, area, at, coordinates, px, segment, tinted};
 use crate::scene::{Align, Area, Mark, Point, STAGE, on_circle};
 use std::rc::Rc;
 
-/// How the units of a lesson become pixels.
+/// The transform from a lesson's own coordinates to pixels.
 #[derive(Copy, Clone, Default)]
 pub struct Fit {
     scale: Point,
     origin: Point,
-    /// The right edge of the stage, where the whole of a lesson's is stretched.
+    /// The right edge of the stage, which labels must not cross. Only `stretched` sets it.
     edge: Option<f64>,
 }
 
 impl Fit {
-    /// The lesson's whole stage on this one.
+    /// Stretches the lesson's whole coordinate space over a stage of `size` pixels.
     pub fn stretched(size: Point) -> Self {
         Self { scale: at(size.x / STAGE.x, size.y / STAGE.y), origin: Point::default(), edge: Some(size.x) }
     }
 
-    /// A part of the lesson's stage in the middle of an area, as large as it can be.
+    /// Centres `part` of the lesson's coordinate space in `room`, as large as its aspect ratio allows.
     pub fn within(part: Area, room: Area) -> Self {
         let scale = f64::min(room.size.x / part.size.x, room.size.y / part.size.y);
         Self {
@@ -38,26 +38,26 @@ impl Fit {
     }
 }
 
-/// Marks as SVG.
+/// A rendered backdrop, with the marks that it was rendered from.
 pub struct Drawn {
     pub marks: Rc<[Mark]>,
     pub markup: Rc<str>,
-    pub inks: Vec<(Area, String)>,
+    pub text_boxes: Vec<(Area, String)>,
 }
 
 impl Drawn {
-    pub fn new(marks: &Rc<[Mark]>, fit: Fit, letters: f64) -> Self {
+    pub fn new(marks: &Rc<[Mark]>, fit: Fit, font_size: f64) -> Self {
         let mut svg = Svg::default();
         for mark in marks.iter() {
-            draw(&mut svg, mark, fit, Font::plain(letters));
+            draw(&mut svg, mark, fit, Font::plain(font_size));
         }
-        Self { marks: marks.clone(), markup: svg.text.into(), inks: svg.inks }
+        Self { marks: marks.clone(), markup: svg.text.into(), text_boxes: svg.text_boxes }
     }
 }
 
-/// A part of a circle, clockwise.
-fn along(centre: Point, radius: f64, from: f64, to: f64) -> String {
-    let [start, end] = [from, to].map(|turns| pair(on_circle(centre, radius, turns)));
+/// SVG path data for a clockwise arc. The angles are in turns.
+fn arc_path(centre: Point, radius: f64, from: f64, to: f64) -> String {
+    let [start, end] = [from, to].map(|turns| coordinates(on_circle(centre, radius, turns)));
     let (large, radius) = (u8::from(to - from > 0.5), px(radius));
     format!("M{start}A{radius} {radius} 0 {large} 1 {end}")
 }
@@ -65,16 +65,17 @@ fn along(centre: Point, radius: f64, from: f64, to: f64) -> String {
 fn draw(svg: &mut Svg, mark: &Mark, fit: Fit, font: Font) {
     match mark {
         Mark::Arc { centre, radius, width, from, to, tint } => {
-            let data = along(fit.place(*centre), fit.length(*radius), *from, *to);
+            let data = arc_path(fit.place(*centre), fit.length(*radius), *from, *to);
             let (class, width) = (tinted("backdrop__arc", *tint), px(fit.length(*width)));
             svg.text += &format!("<path class=\"{class}\" d=\"{data}\" stroke-width=\"{width}\"/>");
         }
         Mark::Way { centre, radius, from, to, tint } => {
             let (centre, radius) = (fit.place(*centre), fit.length(*radius));
-            let back = to - 1.6 / radius;
-            let corner = |away: f64, turns| format!("L{}", pair(on_circle(centre, radius + away, turns)));
-            let head = [corner(-7.0, back), corner(0.0, *to), corner(7.0, back)].concat();
-            svg.path(&tinted("backdrop__way", *tint), &(along(centre, radius, *from, *to) + &head));
+            // The arrowhead is about 10 pixels long, which is 1.6 / radius in turns.
+            let head_base = to - 1.6 / radius;
+            let corner = |away: f64, turns| format!("L{}", coordinates(on_circle(centre, radius + away, turns)));
+            let head = [corner(-7.0, head_base), corner(0.0, *to), corner(7.0, head_base)].concat();
+            svg.path(&tinted("backdrop__way", *tint), &(arc_path(centre, radius, *from, *to) + &head));
         }
         Mark::Ticks { centre, from_radius, to_radius, at, tint } => {
             let end = |radius: &f64, turns| on_circle(fit.place(*centre), fit.length(*radius), turns);
@@ -91,15 +92,15 @@ fn draw(svg: &mut Svg, mark: &Mark, fit: Fit, font: Font) {
             svg.rect(&tinted(class, bar.tint), area(begin.x, begin.y, width, bar.size.y * fit.scale.y), 2.0);
         }
         Mark::Label { at: place, align, text, tint } => {
-            let before = match align {
+            let left_of_anchor = match align {
                 Align::Start => 0.0,
                 Align::Middle => font.width(text) / 2.0,
                 Align::End => font.width(text),
             };
-            // The place is on the baseline of letters of 16 units.
+            // The lesson gives the baseline for a font of size 16. The middle of such text is 5.6 units higher.
             let middle = fit.place(at(place.x, place.y - 5.6));
-            let last = fit.edge.map_or(f64::MAX, |edge| edge - 2.0 - font.width(text));
-            let begin = at((middle.x - before).min(last).max(2.0), middle.y);
+            let left_max = fit.edge.map_or(f64::MAX, |edge| edge - 2.0 - font.width(text));
+            let begin = at((middle.x - left_of_anchor).min(left_max).max(2.0), middle.y);
             svg.words(&tinted("backdrop__label", *tint), begin, font, text);
         }
     }

@@ -1,37 +1,41 @@
-//! How a message looks: the shape of its kind, with its words or without. It is filled if it asks, and outlined
-//! if it answers.
+//! Draws one message: as a capsule (a label in the shape of its kind), or as a small symbol. Requests are filled, and
+//! answers are outlined. All lengths are in pixels.
 
-use super::svg::{Font, Svg, at, chip_width, cross, head, pair, px, tinted};
+use super::svg::{Font, Svg, arrowhead, at, chip_width, coordinates, cross, px, tinted};
 use crate::scene::{Area, Capsule, Glyph, Point, Shape, Way, on_circle};
 
-/// How far the tip of a capsule reaches.
+/// The length of the pointed tip that shows a capsule's direction.
 const TIP: f64 = 10.0;
+/// The smallest side of the invisible area that receives clicks and taps.
+const TAP_TARGET: f64 = 44.0;
+/// The font size on a wide stage. Capsules are more compact where it is smaller, as on a phone.
+const REGULAR_FONT_SIZE: f64 = 14.0;
 
 /// How much of a message is shown.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Face {
-    /// Its words.
+    /// Its full label.
     Words(Capsule),
-    /// The letters by which its lesson's cards name it.
+    /// Its abbreviation, of one or two letters.
     Letters,
     /// Only the shape and the colour of its kind.
-    Sign,
-    /// A dot: one of those that go on all the time.
+    Symbol,
+    /// A dot, for periodic messages such as heartbeats.
     Dot,
-    /// Only its colour: one of hundreds.
-    Speck,
+    /// A smaller dot in its colour, for a stage with very many nodes or messages.
+    TinyDot,
 }
 
-/// All that decides the drawing of a message, wherever it is.
+/// Everything that determines how a message is drawn, except its position.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Look {
     pub(super) face: Face,
     pub(super) glyph: Glyph,
-    /// Where it is bound, as a step of length one.
+    /// Its direction, as a unit vector.
     pub(super) heading: Point,
-    /// Whether its words have a tip that points that way.
+    /// Whether its label has a tip that points in the direction of travel.
     pub(super) has_tip: bool,
-    pub(super) letters: f64,
+    pub(super) font_size: f64,
     pub(super) is_answer: bool,
     /// How much it was delayed.
     pub(super) delay: Option<String>,
@@ -45,20 +49,20 @@ pub fn heading(way: Way) -> Point {
     at((way.to.x - way.from.x) / length, (way.to.y - way.from.y) / length)
 }
 
-/// How far something of this size reaches from its middle in a direction.
+/// The distance from the centre of a rectangle of `size` to its edge, in the direction `toward`.
 pub fn reach_px(toward: Point, size: Point) -> f64 {
     f64::min(size.x / toward.x.abs().max(0.01), size.y / toward.y.abs().max(0.01)) / 2.0
 }
 
 impl Look {
-    /// The classes of its group.
+    /// The CSS classes of its SVG group.
     pub fn class(&self) -> String {
         let mut class = self.kind_class("message");
         class += if self.held { " message--held" } else { "" };
         class + if self.lost.is_some() { " message--lost" } else { "" }
     }
 
-    /// A class with those of its kind.
+    /// `class`, followed by the CSS classes for this kind of message.
     pub(super) fn kind_class(&self, class: &str) -> String {
         let mut class = tinted(class, self.glyph.tint);
         class += if self.is_answer { " message--answer" } else { "" };
@@ -66,31 +70,31 @@ impl Look {
         class + if self.face == Face::Dot { " message--periodic" } else { "" }
     }
 
-    /// Whether it shows its words.
+    /// Whether it shows its label.
     pub fn has_words(&self) -> bool {
         matches!(self.face, Face::Words(_))
     }
 
-    /// Whether it is one of those that go on all the time, and shows no words.
+    /// Whether it is drawn as the dot of a periodic message.
     pub fn is_dot(&self) -> bool {
         self.face == Face::Dot
     }
 
-    pub(super) fn is_speck(&self) -> bool {
-        self.face == Face::Speck
+    pub(super) fn is_tiny_dot(&self) -> bool {
+        self.face == Face::TinyDot
     }
 
-    /// Its content, round the origin.
+    /// Its SVG, centred on the origin.
     pub fn markup(&self) -> String {
         let (mut svg, middle) = (Svg::default(), Point::default());
         let size = self.size();
-        let size = at(size.x.max(44.0), size.y.max(44.0));
+        let size = at(size.x.max(TAP_TARGET), size.y.max(TAP_TARGET));
         if self.lost.is_none() {
             svg.rect("message__hit", Area { at: middle, size }, 12.0);
         }
         self.draw(&mut svg, middle);
         if let Some(delay) = &self.delay {
-            svg.centred("message__why", at(0.0, -self.body().y / 2.0 - 10.0), Font::bold(self.letters), delay);
+            svg.centred("message__why", at(0.0, -self.body_size().y / 2.0 - 10.0), Font::bold(self.font_size), delay);
         }
         if let Some(place) = self.cross_at() {
             svg.path("message__cross", &cross(place, 6.0));
@@ -98,64 +102,64 @@ impl Look {
         svg.text
     }
 
-    /// Where the cross of a lost message is, from its middle: on its front edge, or in the place of a dot.
+    /// The offset from its centre to the cross that marks it as lost; `None` unless it was lost.
     pub(super) fn cross_at(&self) -> Option<Point> {
-        let ahead = if self.is_dot() { 0.0 } else { reach_px(self.heading, self.body()) + 2.0 };
+        let ahead = if self.is_dot() { 0.0 } else { reach_px(self.heading, self.body_size()) + 2.0 };
         self.lost.map(|_| at(self.heading.x * ahead, self.heading.y * ahead))
     }
 
     fn font(&self) -> Font {
-        Font::bold(if self.letters < 14.0 { 14.0 } else { 16.0 })
+        Font::bold(if self.font_size < REGULAR_FONT_SIZE { 14.0 } else { 16.0 })
     }
 
-    fn is_level(&self) -> bool {
+    fn is_horizontal(&self) -> bool {
         self.heading.x.abs() >= self.heading.y.abs()
     }
 
     /// The room on each side of its words. Pointed and round ends need more.
     fn padding(&self) -> f64 {
-        if self.glyph.shape == Shape::Square || self.letters < 14.0 { 8.0 } else { 11.0 }
+        if self.glyph.shape == Shape::Square || self.font_size < REGULAR_FONT_SIZE { 8.0 } else { 11.0 }
     }
 
     /// The size of its outline, without the tip.
-    fn body(&self) -> Point {
+    fn body_size(&self) -> Point {
         match &self.face {
             Face::Words(capsule) => {
                 let chip = capsule.chip.as_ref();
-                let chip = chip.map_or(0.0, |(words, _)| chip_width(Font::bold(self.letters), words) + 6.0);
+                let chip = chip.map_or(0.0, |(words, _)| chip_width(Font::bold(self.font_size), words) + 6.0);
                 let width = self.font().width(&capsule.verb) + chip + 2.0 * self.padding();
-                at(width, if self.letters < 14.0 { 28.0 } else { 32.0 })
+                at(width, if self.font_size < REGULAR_FONT_SIZE { 28.0 } else { 32.0 })
             }
             Face::Letters => at(28.0, 28.0),
-            Face::Sign => at(18.0, 18.0),
+            Face::Symbol => at(18.0, 18.0),
             Face::Dot => at(11.0, 11.0),
-            Face::Speck => at(9.0, 9.0),
+            Face::TinyDot => at(9.0, 9.0),
         }
     }
 
-    /// The room that it takes round its middle.
+    /// The size of its bounding box, including the tip.
     pub fn size(&self) -> Point {
-        let body = self.body();
+        let body_size = self.body_size();
         match self.face {
-            Face::Words(_) if self.is_level() => at(body.x + 2.0 * TIP - 6.0, body.y),
-            Face::Words(_) => at(body.x, body.y + TIP),
-            _ => body,
+            Face::Words(_) if self.is_horizontal() => at(body_size.x + 2.0 * TIP - 6.0, body_size.y),
+            Face::Words(_) => at(body_size.x, body_size.y + TIP),
+            _ => body_size,
         }
     }
 
-    /// The same with the delay that is written above it.
+    /// The size of its bounding box, including any delay that is written above it.
     pub(super) fn size_at_rest(&self) -> Point {
-        let (size, font) = (self.size(), Font::bold(self.letters));
+        let (size, font) = (self.size(), Font::bold(self.font_size));
         let delay = self.delay.as_ref();
-        delay.map_or(size, |words| at(size.x.max(font.width(words)), self.body().y + 36.0))
+        delay.map_or(size, |words| at(size.x.max(font.width(words)), self.body_size().y + 36.0))
     }
 
     pub(super) fn draw(&self, svg: &mut Svg, middle: Point) {
-        let small = Font::bold(self.letters);
+        let small = Font::bold(self.font_size);
         match &self.face {
             Face::Words(capsule) => {
                 self.outline(svg, middle);
-                let mut x = middle.x - self.body().x / 2.0 + self.padding();
+                let mut x = middle.x - self.body_size().x / 2.0 + self.padding();
                 x += svg.words("message__words", at(x, middle.y), self.font(), &capsule.verb) + 6.0;
                 if let Some((words, tint)) = &capsule.chip {
                     svg.chip(&tinted("chip", *tint), at(x, middle.y), small, words);
@@ -165,43 +169,45 @@ impl Look {
                 shape(svg, self.glyph.shape, middle, 14.0);
                 svg.centred("message__words message__letters", middle, small, self.glyph.letters);
             }
-            Face::Sign => shape(svg, self.glyph.shape, middle, 8.5),
+            Face::Symbol => shape(svg, self.glyph.shape, middle, 8.5),
             Face::Dot => svg.circle("message__shape", middle, 5.5),
-            Face::Speck => svg.circle("message__shape", middle, 4.5),
+            Face::TinyDot => svg.circle("message__shape", middle, 4.5),
         }
     }
 
-    /// The shape of its kind round its words, and a tip on the side that it moves to.
+    /// Draws the shape round the label, and the tip.
     fn outline(&self, svg: &mut Svg, middle: Point) {
-        let body = self.body();
-        let (x, y) = (body.x / 2.0, body.y / 2.0);
-        let ahead = match self.is_level() {
+        let body_size = self.body_size();
+        let (x, y) = (body_size.x / 2.0, body_size.y / 2.0);
+        let ahead = match self.is_horizontal() {
             true => at((x + TIP - 3.0).copysign(self.heading.x), 0.0),
             false => at(0.0, (y + TIP - 3.0).copysign(self.heading.y)),
         };
         if self.has_tip {
-            svg.path("message__tip", &head(middle, at(middle.x + ahead.x, middle.y + ahead.y), TIP));
+            svg.path("message__tip", &arrowhead(middle, at(middle.x + ahead.x, middle.y + ahead.y), TIP));
         }
-        let (across, down) = match self.glyph.shape {
+        // The remaining shapes are rectangles whose corners are cut off by this width and height.
+        let (cut_x, cut_y) = match self.glyph.shape {
             Shape::Square => {
-                return svg.rect("message__shape", Area { at: middle, size: body }, 2.0);
+                return svg.rect("message__shape", Area { at: middle, size: body_size }, 2.0);
             }
             Shape::Pill | Shape::Circle => {
-                return svg.rect("message__shape", Area { at: middle, size: body }, y);
+                return svg.rect("message__shape", Area { at: middle, size: body_size }, y);
             }
             Shape::Hexagon => (self.padding(), y),
             Shape::Diamond | Shape::Triangle => (8.0, 8.0),
         };
-        let half = [(across - x, -y), (x - across, -y), (x, down - y), (x, y - down)];
-        let corners =
-            [1.0, -1.0].map(|side| half.map(|(x, y)| pair(at(middle.x + side * x, middle.y + side * y))).join("L"));
+        let half = [(cut_x - x, -y), (x - cut_x, -y), (x, cut_y - y), (x, y - cut_y)];
+        let corners = [1.0, -1.0]
+            .map(|side| half.map(|(x, y)| coordinates(at(middle.x + side * x, middle.y + side * y))).join("L"));
         svg.path("message__shape", &format!("M{}Z", corners.join("L")));
     }
 }
 
 /// An outline that is about as large as a circle of this radius.
 fn shape(svg: &mut Svg, shape: Shape, middle: Point, radius: f64) {
-    let (corners, turn, reach) = match shape {
+    // A regular polygon. Its rotation is a fraction of the angle between two corners.
+    let (corners, rotation, radius_scale) = match shape {
         Shape::Circle => return svg.circle("message__shape", middle, radius),
         Shape::Pill => {
             let size = at(2.4 * radius, 1.6 * radius);
@@ -214,7 +220,7 @@ fn shape(svg: &mut Svg, shape: Shape, middle: Point, radius: f64) {
     };
     let mut data = String::new();
     for k in 0..corners {
-        let corner = on_circle(middle, radius * reach, (f64::from(k) + turn) / f64::from(corners));
+        let corner = on_circle(middle, radius * radius_scale, (f64::from(k) + rotation) / f64::from(corners));
         data += &format!("{}{} {}", if k == 0 { 'M' } else { 'L' }, px(corner.x), px(corner.y));
     }
     svg.path("message__shape", &(data + "Z"));

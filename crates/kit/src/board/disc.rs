@@ -1,4 +1,5 @@
-//! A node as a disc: its name, role, timer and faults. The table of nodes has its facts.
+//! Draws a node as a small disc, for narrow screens: its name, timer, role and faults. A table below the stage shows
+//! its facts.
 
 use super::Showing;
 use super::layout::Layout;
@@ -12,17 +13,17 @@ const CAPTION_GAP: f64 = 11.0;
 
 pub fn draw(node: &SceneNode, plate: &Plate, layout: &Layout, showing: Showing<'_>) -> Drawn {
     let mut drawn = Drawn::default();
-    let seat = layout.seat(node.id);
-    let (middle, radius) = (seat.area.at, seat.area.size.x / 2.0);
+    let node_box = layout.node_box(node.id);
+    let (middle, radius) = (node_box.area.at, node_box.area.size.x / 2.0);
     let is_down = node.vital == Vital::Down;
     drawn.svg.circle("node__shape", middle, radius);
     if node.glance.crowned && !is_down {
         drawn.svg.circle("node__head", middle, radius);
     }
-    drawn.svg.centred("node__noun", middle, Font::bold(layout.letters + 1.0), &node.name);
+    drawn.svg.centred("node__noun", middle, Font::bold(layout.font_size + 1.0), &node.name);
     let mut pieces = plate.facts.iter().flat_map(|fact| &fact.value);
-    let bar = pieces.find_map(|piece| if let Piece::Timer(timer) = piece { Some(*timer) } else { None });
-    if let Some(timer) = node.arc.or(bar).filter(|_| !is_down) {
+    let timer_from_facts = pieces.find_map(|piece| if let Piece::Timer(timer) = piece { Some(*timer) } else { None });
+    if let Some(timer) = node.arc.or(timer_from_facts).filter(|_| !is_down) {
         drawn.ring(middle, radius - 2.0, timer, showing);
     }
 
@@ -31,26 +32,27 @@ pub fn draw(node: &SceneNode, plate: &Plate, layout: &Layout, showing: Showing<'
     if is_down {
         signs.insert(0, showing.lang.pick("crashed", "已崩溃").to_owned());
         role.clear();
-    } else if role.is_empty() && Font::plain(layout.letters).width(plate.kind.noun) <= seat.width {
+    } else if role.is_empty() && Font::plain(layout.font_size).width(plate.kind.noun) <= node_box.width {
         role += plate.kind.noun;
     }
-    // Arrows leave on the inner side, so the first caption takes the outer one.
+    // The first caption goes above or below the disc, away from the stage's centre and its arrows. The second goes on
+    // the opposite side.
     let mut offset = (radius + CAPTION_GAP).copysign(middle.y - layout.size.y / 2.0 - 1.0);
     let sign_class = if is_down { "sign sign--down" } else { "sign" };
-    for (words, class, bold) in [(role, "disc__role", false), (signs.join(" · "), sign_class, true)] {
-        if words.is_empty() {
+    for (text, class, bold) in [(role, "disc__role", false), (signs.join(" · "), sign_class, true)] {
+        if text.is_empty() {
             continue;
         }
-        let font = Font { size: layout.letters, bold };
-        let words = drawn.svg.fitted(&words, font, seat.width);
-        let width = chip_width(font, &words);
+        let font = Font { size: layout.font_size, bold };
+        let text = drawn.svg.truncate_to_fit(&text, font, node_box.width);
+        let width = chip_width(font, &text);
         let left = within(middle.x - width / 2.0, 0.0, layout.size.x - width);
-        let tab = area(left, middle.y + offset, width, font.size + 5.0);
+        let caption_area = area(left, middle.y + offset, width, font.size + 5.0);
         drawn.svg.open(class);
-        drawn.svg.rect("", tab, 9.0);
-        drawn.svg.centred("", tab.at, font, &words);
+        drawn.svg.rect("", caption_area, 9.0);
+        drawn.svg.centred("", caption_area.at, font, &text);
         drawn.svg.close();
-        drawn.tabs.push(tab);
+        drawn.tabs.push(caption_area);
         offset = -offset;
     }
     drawn

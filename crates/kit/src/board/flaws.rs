@@ -1,55 +1,57 @@
-//! What tests, and the figures of the tab *Reading*, ask of a board.
+//! Inspects a finished board. Tests use this to find overlapping or clipped text, and the tab *Reading* to render
+//! static figures.
 
 use super::Board;
-use super::svg::{Svg, grown, joined, pair, px};
+use super::svg::{Svg, coordinates, grown, joined, px};
 use crate::scene::Area;
 use engine::sim::Micros;
 
 impl Board {
-    /// What had no room, what is cut off at the edge, and which words meet others.
+    /// Describes each layout problem: items that did not fit, text beyond the edge, and overlapping text.
     pub fn flaws(&self) -> Vec<String> {
         let (room, mut flaws) = (&self.room, self.room.missing.clone());
-        for (k, (area, words)) in room.inks.iter().enumerate() {
+        for (k, (area, words)) in room.text_boxes.iter().enumerate() {
             let area = grown(*area, -1.0);
-            if !room.is_within(area) {
+            if !room.is_on_stage(area) {
                 flaws.push(format!("“{words}” is beyond the edge"));
             }
-            let met = room.inks[..k].iter().filter(|(other, _)| other.meets(&area));
-            flaws.extend(met.map(|(_, other)| format!("“{words}” meets “{other}”")));
+            let overlapping = room.text_boxes[..k].iter().filter(|(other, _)| other.meets(&area));
+            flaws.extend(overlapping.map(|(_, other)| format!("“{words}” meets “{other}”")));
         }
         flaws
     }
 
-    /// The words that lie under a message other than their own, at this time.
+    /// The texts that a message covers at the time `now`, apart from its own label.
     pub fn covered_words(&self, now: Micros) -> Vec<&str> {
         let mut covered = Vec::new();
-        for (at, courier) in self.places(now).into_iter().zip(&self.couriers) {
-            let (area, mut own) = (Area { at, size: courier.look.size() }, Svg::default());
-            courier.look.draw(&mut own, at);
-            let met = self.room.inks.iter().filter(|ink| ink.0.meets(&grown(area, -1.0)));
-            covered.extend(met.filter(|ink| !own.inks.contains(ink)).map(|ink| &*ink.1));
+        for (at, sprite) in self.places(now).into_iter().zip(&self.sprites) {
+            let (area, mut own) = (Area { at, size: sprite.look.size() }, Svg::default());
+            sprite.look.draw(&mut own, at);
+            let overlapping = self.room.text_boxes.iter().filter(|text_box| text_box.0.meets(&grown(area, -1.0)));
+            covered
+                .extend(overlapping.filter(|text_box| !own.text_boxes.contains(text_box)).map(|text_box| &*text_box.1));
         }
         covered
     }
 
-    /// All words on it.
+    /// Every text on the board.
     pub fn words(&self) -> impl Iterator<Item = &str> {
-        self.room.inks.iter().map(|(_, words)| words.as_str())
+        self.room.text_boxes.iter().map(|(_, words)| words.as_str())
     }
 
-    /// The smallest area that holds its plates and words.
+    /// The bounding box of the plates and texts.
     pub fn drawing(&self) -> Option<Area> {
-        let inks = self.room.inks.iter().map(|(area, _)| *area);
-        inks.chain(self.room.taken.iter().copied()).reduce(joined)
+        let text_boxes = self.room.text_boxes.iter().map(|(area, _)| *area);
+        text_boxes.chain(self.room.taken.iter().copied()).reduce(joined)
     }
 
-    /// The whole of it as an `svg` element, at this time. It needs the page's style sheets.
+    /// The board at the time `now`, as a static `svg` element. It needs the page's style sheets.
     pub fn still(&self, now: Micros) -> String {
         let group = |class: &str, markup: &str| format!("<g class=\"{class}\">{markup}</g>");
         let links = self.links.iter().map(|(class, markup)| group(class, markup));
         let nodes = self.figures.iter().map(|node| group(&node.class, &node.markup));
-        let messages = self.places(now).into_iter().map(pair).zip(&self.couriers).map(|(place, courier)| {
-            let drawn = group(&courier.look.class(), &courier.look.markup());
+        let messages = self.places(now).into_iter().map(coordinates).zip(&self.sprites).map(|(place, sprite)| {
+            let drawn = group(&sprite.look.class(), &sprite.look.markup());
             format!("<g transform=\"translate({place})\">{drawn}</g>")
         });
         let layers = [

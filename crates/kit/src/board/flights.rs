@@ -1,176 +1,215 @@
-//! The arrows that messages ride: bold where a message has been, and thin where it is going.
+//! Draws the arrows of messages in flight, and keeps moving labels from overlapping.
+//!
+//! An arrow runs from the sender to the receiver. It is bold up to the message's position, and thin from there on.
+//! On a crowded stage, all messages from one node to another share one thin arrow instead. Periodic messages, such as
+//! heartbeats, get a shared arrow only while the run is paused. All lengths are in pixels.
 
 use super::Board;
 use super::capsule::reach_px;
 use super::staging::Staging;
-use super::svg::{Svg, at, curve, grown, head, holds, pair, tinted, within};
-use super::traffic::{Courier, Traffic};
+use super::svg::{Svg, arrowhead, at, contains_point, coordinates, curve, grown, tinted, within};
+use super::traffic::{Sprite, Traffic};
 use crate::scene::{Area, Point, SceneMessage, Shape, Tint, Way};
 use engine::sim::{Micros, NodeId};
 use std::rc::Rc;
 
-/// With more messages than this, those on one direction of a link share an arrow.
+/// With more non-periodic messages than this, the stage is crowded and arrows are shared.
 const OWN_ARROWS_MAX: usize = 40;
-/// More shared arrows than this would be a smear in motion, so they are drawn only while the clock stands.
+/// More shared arrows than this are unreadable in motion, so they are drawn only while the run is paused.
 const MOVING_ARROWS_MAX: usize = 100;
-/// The length of an arrowhead.
-pub(super) const HEAD: f64 = 11.0;
+/// The length of the head of a message's own arrow.
+pub(super) const ARROWHEAD_LENGTH: f64 = 11.0;
+const SHARED_ARROWHEAD_LENGTH: f64 = ARROWHEAD_LENGTH * 0.7;
+/// The whole distance from sender to receiver, in parts per million.
+const WHOLE_PATH_PPM: u32 = 1_000_000;
 
-/// Two labels begin to make way for each other when they are this far apart.
-const APPROACH: f64 = 24.0;
+/// Two labels start to move apart vertically when the horizontal gap between them is smaller than this.
+const AVOIDANCE_DISTANCE: f64 = 24.0;
+/// The vertical gap between two labels that pass each other.
+const LABEL_GAP: f64 = 2.0;
+/// Separating two labels may push one onto a third, so it is repeated this many times.
+const SEPARATION_PASSES: i32 = 3;
 
-/// The arrows of a board.
+/// The arrows of all messages in flight, as three layers of SVG.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Flights {
-    /// The thin ones of periodic messages, and of a crowd.
+    /// The thin arrows that several messages share.
     pub shared: Rc<str>,
-    /// Those of the couriers that have their own, in order.
+    /// The arrows that belong to one message each, in the order of the messages.
     pub own: Rc<str>,
-    /// The thin lines of those again, so that an arrow which passes a plate does not seem to begin or end there.
+    /// A copy of the thin lines in `own`, drawn on top of the nodes' boxes (plates). Without it, an arrow that passes
+    /// behind a node would seem to end there.
     pub over_plates: Rc<str>,
 }
 
-/// The thin arrows that were drawn last, and their markup. In a crowd they change far less often than the messages.
+/// The shared arrows that were drawn last. They change far less often than the messages on them.
 #[derive(Default)]
-pub(super) struct ThinArrows(Vec<((NodeId, NodeId), Tint)>, Rc<str>);
+pub(super) struct SharedArrowCache {
+    /// The (sender, receiver) and the colour of each arrow.
+    arrows: Vec<((NodeId, NodeId), Tint)>,
+    markup: Rc<str>,
+}
 
-impl Courier {
-    /// The bold part of its arrow, as the data of a path, when it is drawn `part` of its way along, at a `place`.
-    pub fn travelled(&self, part: f64, place: Point) -> String {
+impl Sprite {
+    /// SVG path data for the bold part of this message's arrow: from the sender to the message, which is drawn at
+    /// `position`. `progress` runs from 0 to 1.
+    pub fn travelled(&self, progress: f64, position: Point) -> String {
         let (start, end) = self.span;
-        let behind = self.lane.piece(0.0, start + part * (end - start));
+        let behind = self.lane.piece(0.0, start + progress * (end - start));
         match self.look.cross_at() {
-            Some(cross) => curve(Way { to: at(place.x + cross.x, place.y + cross.y), ..behind }),
-            None if holds(grown(Area { at: place, size: self.look.size() }, 2.0), behind.to) => curve(behind),
-            // A resting message may have found room only beside its arrow.
-            None => format!("{}L{}", curve(behind), pair(place)),
+            // The message was lost, so the line ends at the cross that marks the loss.
+            Some(cross) => curve(Way { to: at(position.x + cross.x, position.y + cross.y), ..behind }),
+            // The message touches its arrow.
+            None if contains_point(grown(Area { at: position, size: self.look.size() }, 2.0), behind.to) => {
+                curve(behind)
+            }
+            // The message was moved aside to avoid an overlap, so a straight line joins it to its arrow.
+            None => format!("{}L{}", curve(behind), coordinates(position)),
         }
     }
 }
 
 impl Traffic<'_> {
-    /// Decides which messages have an arrow of their own. A card has its trails instead.
-    pub(super) fn flights(&self, staging: &Staging, couriers: &mut [Courier]) -> Flights {
-        let is_shown = |message: &SceneMessage| message.from != message.to && !self.card.dims();
-        let is_periodic = |message: &SceneMessage| staging.periodic.contains(&message.id);
-        let is_crowd = self.is_swarm() || staging.scene.messages.len() > OWN_ARROWS_MAX + staging.periodic.len();
+    /// Draws the arrows, and sets `has_arrow` on each message that gets its own. It draws none while a story's card
+    /// highlights its own messages, whose arrows `trails.rs` draws.
+    pub(super) fn draw_arrows(&self, staging: &Staging, sprites: &mut [Sprite]) -> Flights {
+        let (messages, is_paused) = (&staging.scene.messages, self.showing.resting);
+        let is_shown = |message: &SceneMessage| message.from != message.to && !self.card.dims_others();
+        let is_crowded = self.has_many_nodes() || messages.len() > OWN_ARROWS_MAX + staging.periodic.len();
         let (mut own, mut over_plates, mut shared) = (Svg::default(), Svg::default(), Vec::new());
-        for (message, courier) in staging.scene.messages.iter().zip(couriers).filter(|it| is_shown(it.0)) {
-            let (is_periodic, ends) = (is_periodic(message), (message.from, message.to));
-            let is_stopped = staging.has_list && staging.partition.is_some() && message.leg.until_ppm < 1_000_000;
-            courier.has_arrow = !is_crowd && (!is_periodic || courier.look.has_words() && !self.showing.resting);
-            if courier.has_arrow {
-                // The list names the receiver of a message that the wall will stop, so its arrow can end there.
-                let end = is_stopped.then(|| staging.rift_on(ends, courier.lane)).flatten();
-                let lane = end.map_or(courier.lane, |end| courier.lane.piece(0.0, end));
-                self.own_arrow(message, courier, lane, &mut own, &mut over_plates);
-                // Where its arrowhead is in sight, a tip that points elsewhere would mislead.
-                let covered = 2.0 * (reach_px(courier.look.heading, courier.look.size()) + HEAD);
-                courier.look.has_tip = courier.lane.from.distance(courier.lane.to) < covered;
-            } else if message.lost.is_none() && (self.showing.resting && !is_stopped || !is_periodic) {
+        for (message, sprite) in messages.iter().zip(sprites).filter(|(message, _)| is_shown(message)) {
+            let (is_periodic, ends) = (staging.periodic.contains(&message.id), (message.from, message.to));
+            let will_not_arrive = message.leg.until_ppm < WHOLE_PATH_PPM;
+            // An arrow may stop short of its receiver only if the list of messages below the stage names that receiver.
+            let ends_at_partition = staging.has_list && staging.partition.is_some() && will_not_arrive;
+            sprite.has_arrow = !is_crowded && (!is_periodic || sprite.look.has_words() && !is_paused);
+            if sprite.has_arrow {
+                let end = ends_at_partition.then(|| staging.wall_crossing(ends, sprite.lane)).flatten();
+                let path = end.map_or(sprite.lane, |end| sprite.lane.piece(0.0, end));
+                self.draw_own_arrow(message, sprite, path, &mut own, &mut over_plates);
+                // A label gets a pointed tip, to show its direction, only if it hides most of a short arrow.
+                let hidden_length = 2.0 * (reach_px(sprite.look.heading, sprite.look.size()) + ARROWHEAD_LENGTH);
+                sprite.look.has_tip = sprite.lane.from.distance(sprite.lane.to) < hidden_length;
+            } else if message.lost.is_none() && (is_paused && !ends_at_partition || !is_periodic) {
+                // A shared arrow has the colour of its last non-periodic message, and is neutral if it has none.
                 match shared.binary_search_by_key(&ends, |(ends, _)| *ends) {
-                    Err(place) if is_periodic => shared.insert(place, (ends, Tint::NEUTRAL)),
-                    Err(place) => shared.insert(place, (ends, message.glyph.tint)),
-                    Ok(place) if !is_periodic => shared[place].1 = message.glyph.tint,
+                    Err(index) if is_periodic => shared.insert(index, (ends, Tint::NEUTRAL)),
+                    Err(index) => shared.insert(index, (ends, message.glyph.tint)),
+                    Ok(index) if !is_periodic => shared[index].1 = message.glyph.tint,
                     Ok(_) => {}
                 }
             }
         }
-        if shared.len() > MOVING_ARROWS_MAX && !self.showing.resting {
+        if shared.len() > MOVING_ARROWS_MAX && !is_paused {
             shared.clear();
         }
-        let mut known = self.layout.thin_arrows.borrow_mut();
-        if known.0 != shared {
-            let mut thin = Svg::default();
-            for (ends, tint) in &shared {
-                open(&mut thin, "flight flight--thin", *tint, *ends);
-                ahead(&mut thin, self.layout.lane(ends.0, ends.1), HEAD * 0.7);
-                thin.close();
-            }
-            *known = ThinArrows(shared, thin.text.into());
-        }
-        Flights { shared: known.1.clone(), own: own.text.into(), over_plates: over_plates.text.into() }
+        Flights { shared: self.draw_shared_arrows(shared), own: own.text.into(), over_plates: over_plates.text.into() }
     }
 
-    fn own_arrow(&self, message: &SceneMessage, courier: &Courier, lane: Way, svg: &mut Svg, over_plates: &mut Svg) {
-        let class = if message.glyph.shape == Shape::Pill { "flight flight--client" } else { "flight" };
-        open(svg, class, message.glyph.tint, (message.from, message.to));
+    fn draw_shared_arrows(&self, arrows: Vec<((NodeId, NodeId), Tint)>) -> Rc<str> {
+        let mut cache = self.layout.shared_arrows.borrow_mut();
+        if cache.arrows != arrows {
+            let mut svg = Svg::default();
+            for &((from, to), tint) in &arrows {
+                open_arrow_group(&mut svg, "flight flight--thin", tint, (from, to));
+                draw_thin_arrow(&mut svg, self.layout.lane(from, to), SHARED_ARROWHEAD_LENGTH);
+                svg.close();
+            }
+            *cache = SharedArrowCache { arrows, markup: svg.text.into() };
+        }
+        cache.markup.clone()
+    }
+
+    fn draw_own_arrow(&self, message: &SceneMessage, sprite: &Sprite, path: Way, svg: &mut Svg, over_plates: &mut Svg) {
+        let is_client_message = message.glyph.shape == Shape::Pill;
+        let class = if is_client_message { "flight flight--client" } else { "flight" };
+        open_arrow_group(svg, class, message.glyph.tint, (message.from, message.to));
         if message.lost.is_none() {
-            ahead(svg, lane, HEAD);
+            draw_thin_arrow(svg, path, ARROWHEAD_LENGTH);
             over_plates.open(&tinted(class, message.glyph.tint));
-            ahead(over_plates, lane, HEAD);
+            draw_thin_arrow(over_plates, path, ARROWHEAD_LENGTH);
             over_plates.close();
         }
-        let part = Courier::progress(message, self.showing.now);
-        let (part, place) = courier.rest.unwrap_or((part, message.way.at(part)));
-        svg.path("flight__travelled", &courier.travelled(part, place));
+        let progress = Sprite::progress(message, self.showing.now);
+        // In a paused run, `rest` overrides the true position with one at which the message covers nothing.
+        let (progress, position) = sprite.rest.unwrap_or((progress, message.way.at(progress)));
+        svg.path("flight__travelled", &sprite.travelled(progress, position));
         svg.close();
     }
 }
 
-fn open(svg: &mut Svg, class: &str, tint: Tint, (from, to): (NodeId, NodeId)) {
+fn open_arrow_group(svg: &mut Svg, class: &str, tint: Tint, (from, to): (NodeId, NodeId)) {
     svg.text += &format!(
         "<g class=\"{class} tint-{}\" data-role=\"flight\" data-from=\"{}\" data-to=\"{}\">",
         tint.0, from.0, to.0
     );
 }
 
-fn ahead(svg: &mut Svg, lane: Way, head_length: f64) {
-    svg.path("flight__line", &curve(lane));
-    svg.path("flight__head", &head(lane.at(0.94), lane.to, head_length));
+fn draw_thin_arrow(svg: &mut Svg, path: Way, head_length: f64) {
+    svg.path("flight__line", &curve(path));
+    // The path may be curved, so the head takes its direction from the last stretch.
+    let near_end = path.at(0.94);
+    svg.path("flight__head", &arrowhead(near_end, path.to, head_length));
 }
 
 impl Board {
-    /// Whether the message at this index passes under words, when all messages are at these `places`. Only its arrow is
-    /// shown meanwhile. A message with words of its own, or one at rest, is always shown.
-    pub fn is_under_words(&self, index: usize, places: &[Point]) -> bool {
-        let area = |index: usize| Area { at: places[index], size: self.couriers[index].look.size() };
-        let courier = &self.couriers[index];
-        if courier.look.has_words() || courier.look.is_speck() || courier.rest.is_some() {
+    /// Whether to hide message `index` because it overlaps text, given the `positions` of all messages.
+    /// A message is never hidden if it has a label, is a tiny dot, was placed for a pause, or was lost.
+    pub fn is_under_words(&self, index: usize, positions: &[Point]) -> bool {
+        // A label may be overlapped this far before its text is.
+        const LABEL_PADDING: f64 = 5.0;
+        let area = |index: usize| Area { at: positions[index], size: self.sprites[index].look.size() };
+        let sprite = &self.sprites[index];
+        if sprite.look.has_words() || sprite.look.is_tiny_dot() || sprite.rest.is_some() {
             return false;
         }
-        let token = grown(area(index), -1.0);
-        let is_met = |other: usize| self.couriers[other].look.has_words() && grown(area(other), -5.0).meets(&token);
-        courier.look.lost.is_none() && (self.room.covers_words(token) || (0..places.len()).any(is_met))
+        let own_area = grown(area(index), -1.0);
+        let overlaps_label =
+            |other: usize| self.sprites[other].look.has_words() && grown(area(other), -LABEL_PADDING).meets(&own_area);
+        sprite.look.lost.is_none() && (self.room.covers_text(own_area) || (0..positions.len()).any(overlaps_label))
     }
 
-    /// Where each message is drawn at a time.
+    /// The position at which each message is drawn at the time `now`.
     pub fn places(&self, now: Micros) -> Vec<Point> {
-        let all = self.scene.messages.iter().zip(&self.couriers);
-        let mut places: Vec<Point> =
-            all.map(|(message, courier)| courier.rest.map_or(message.position(now), |(_, at)| at)).collect();
-        self.separate(&mut places);
-        places
+        let messages = self.scene.messages.iter().zip(&self.sprites);
+        let mut positions: Vec<Point> =
+            messages.map(|(message, sprite)| sprite.rest.map_or(message.position(now), |(_, at)| at)).collect();
+        self.separate(&mut positions);
+        positions
     }
 
-    /// Keeps labels within the stage's width, and moves those that pass each other or a button up and down.
-    pub fn separate(&self, places: &mut [Point]) {
-        let moving = self.couriers.iter().enumerate().filter(|(_, it)| it.look.has_words() && it.rest.is_none());
-        let labels: Vec<(usize, Point)> = moving.map(|(index, it)| (index, it.look.size())).collect();
+    /// Adjusts the positions of moving labels: keeps them within the stage's width, and shifts them vertically where
+    /// they would overlap each other or a button.
+    pub fn separate(&self, positions: &mut [Point]) {
+        let moving = self.sprites.iter().enumerate().filter(|(_, it)| it.look.has_words() && it.rest.is_none());
+        let labels: Vec<(usize, Point)> = moving.map(|(index, sprite)| (index, sprite.look.size())).collect();
         for (index, size) in &labels {
-            places[*index].x = within(places[*index].x, size.x / 2.0, self.size.x - size.x / 2.0);
+            positions[*index].x = within(positions[*index].x, size.x / 2.0, self.size.x - size.x / 2.0);
         }
-        // Parting two labels may push one onto a third.
-        for _ in 0..3 {
-            for (k, (one, size)) in labels.iter().enumerate() {
+        for _ in 0..SEPARATION_PASSES {
+            for (k, (index, size)) in labels.iter().enumerate() {
                 for (other, other_size) in &labels[..k] {
-                    let push =
-                        push(Area { at: places[*one], size: *size }, Area { at: places[*other], size: *other_size });
-                    places[*one].y += push / 2.0;
-                    places[*other].y -= push / 2.0;
+                    let label = Area { at: positions[*index], size: *size };
+                    let shift = shift_to_avoid(label, Area { at: positions[*other], size: *other_size });
+                    positions[*index].y += shift / 2.0;
+                    positions[*other].y -= shift / 2.0;
                 }
                 for button in &self.room.buttons {
-                    places[*one].y += push(Area { at: places[*one], size: *size }, *button);
+                    positions[*index].y += shift_to_avoid(Area { at: positions[*index], size: *size }, *button);
                 }
             }
         }
     }
 }
 
-/// How far down a label has to go to pass something. It grows as the two approach from the side, so the label glides.
-fn push(label: Area, other: Area) -> f64 {
-    let (least, below) = (label.size.toward(other.size, 0.5), label.at.y - other.at.y);
-    let gap = (label.at.x - other.at.x).abs() - least.x;
-    let needed = (least.y + 2.0) * within(1.0 - gap / APPROACH, 0.0, 1.0);
-    (needed - below.abs()).max(0.0).copysign(below)
+/// How far a label must move down (up, if negative) to clear an obstacle. The shift grows gradually as the two approach
+/// horizontally, so that the label does not jump.
+fn shift_to_avoid(label: Area, obstacle: Area) -> f64 {
+    // Two rectangles touch when the distance between their centres is the mean of their sizes.
+    let touching_distance = label.size.toward(obstacle.size, 0.5);
+    let offset_y = label.at.y - obstacle.at.y;
+    let gap_x = (label.at.x - obstacle.at.x).abs() - touching_distance.x;
+    let closeness = within(1.0 - gap_x / AVOIDANCE_DISTANCE, 0.0, 1.0);
+    let needed_y = (touching_distance.y + LABEL_GAP) * closeness;
+    (needed_y - offset_y.abs()).max(0.0).copysign(offset_y)
 }

@@ -2,19 +2,19 @@
 //! not to scale: one operation is left of another only if it ended before the other began.
 
 use super::layout::Layout;
-use super::room::Room;
-use super::svg::{Font, Svg, area, at, corner, grown, head, segment, tinted};
+use super::room::Occupancy;
+use super::svg::{Font, Svg, area, arrowhead, at, corner, grown, segment, tinted};
 use crate::scene::{Area, Operation, Scene};
 use core::ops::RangeInclusive;
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 
 /// The width of the clients' names.
-const NAMES: f64 = 30.0;
-const ROW_MAX: f64 = 64.0;
+const NAMES_WIDTH: f64 = 30.0;
+const ROW_HEIGHT_MAX: f64 = 64.0;
 
-/// Gives the markup, and the same in words.
-type Draw = fn(&History, &Scene, &Layout, &mut Room, Lang) -> (String, String);
+/// Returns the SVG, and a description for screen readers.
+type Draw = fn(&History, &Scene, &Layout, &mut Occupancy, Lang) -> (String, String);
 
 /// The operations, with the code that draws them. Only a lesson that has a history loads that code.
 #[derive(Clone)]
@@ -35,8 +35,8 @@ impl History {
     /// has made one.
     pub fn new(mut clients: Vec<NodeId>, operations: Vec<Operation>) -> Self {
         for operation in &operations {
-            if let Err(place) = clients.binary_search(&operation.client) {
-                clients.insert(place, operation.client);
+            if let Err(index) = clients.binary_search(&operation.client) {
+                clients.insert(index, operation.client);
             }
         }
         Self { clients, operations, draw }
@@ -46,13 +46,15 @@ impl History {
 /// The columns of each operation. A new column begins with the first call after an answer.
 fn columns(operations: &[Operation]) -> Vec<RangeInclusive<usize>> {
     let (mut all, mut column): (Vec<RangeInclusive<usize>>, usize) = (Vec::new(), 0);
-    for (place, next) in operations.iter().enumerate() {
+    for (index, next) in operations.iter().enumerate() {
         // A client that crashed has given its operation up.
         let is_over = |it: &Operation| it.answered.map_or(it.client == next.client, |end| end < next.called);
-        let mut earlier = operations[..place].iter().zip(&all);
-        let before = column;
-        column += usize::from(earlier.any(|(it, span)| *span.end() == before && is_over(it)));
-        for (_, span) in operations.iter().zip(&mut all).filter(|(it, span)| *span.end() == before && !is_over(it)) {
+        let mut earlier = operations[..index].iter().zip(&all);
+        let previous_column = column;
+        column += usize::from(earlier.any(|(it, span)| *span.end() == previous_column && is_over(it)));
+        for (_, span) in
+            operations.iter().zip(&mut all).filter(|(it, span)| *span.end() == previous_column && !is_over(it))
+        {
             *span = *span.start()..=column;
         }
         all.push(column..=column);
@@ -60,12 +62,12 @@ fn columns(operations: &[Operation]) -> Vec<RangeInclusive<usize>> {
     all
 }
 
-/// The words of a bar in a crowded history: the verb, and below it the rest.
+/// Splits a bar's label for a crowded history: "put x=70" becomes "put" above "x=70".
 fn two_lines(words: &str) -> (&str, &str) {
     words.split_once(' ').unwrap_or((words, ""))
 }
 
-/// The edges of columns that are only as wide as their words in two lines.
+/// The x of each column boundary, if every column is only as wide as its two-line labels.
 fn narrow_edges(operations: &[Operation], spans: &[RangeInclusive<usize>], font: Font) -> Vec<f64> {
     let mut edges: Vec<f64> = vec![0.0];
     for (operation, span) in operations.iter().zip(spans) {
@@ -77,48 +79,52 @@ fn narrow_edges(operations: &[Operation], spans: &[RangeInclusive<usize>], font:
     edges
 }
 
-fn draw(history: &History, scene: &Scene, layout: &Layout, room: &mut Room, lang: Lang) -> (String, String) {
+/// Draws each operation as a bar over its columns. If the columns do not fit, labels take two lines, for which the time
+/// axis may be dropped. If they still do not fit, the oldest columns are left out.
+fn draw(history: &History, scene: &Scene, layout: &Layout, room: &mut Occupancy, lang: Lang) -> (String, String) {
     let Some(zone) = layout.history.filter(|zone| zone.size.x > 0.0 && !history.clients.is_empty()) else {
         return Default::default();
     };
-    let (mut svg, mut spoken) = (Svg::default(), String::new());
+    let (mut svg, mut screen_reader_text) = (Svg::default(), String::new());
     let spans = columns(&history.operations);
-    let fitting = |font: Font| {
+    let columns_that_fit = |font: Font| {
         let widest = history.operations.iter().map(|it| font.width(&it.words)).fold(40.0, f64::max);
-        (((zone.size.x - 12.0 - NAMES) / (widest + 5.0)) as usize).max(1)
+        (((zone.size.x - 12.0 - NAMES_WIDTH) / (widest + 5.0)) as usize).max(1)
     };
-    let is_roomy = !layout.is_tall() && spans.iter().all(|span| *span.end() < fitting(Font::bold(16.0)));
-    let font = Font::bold(if is_roomy { 16.0 } else { layout.letters });
-    let (count, heading) = (fitting(font), if layout.is_tall() { 0.0 } else { 30.0 });
-    let row_above = |foot: f64| f64::min((zone.size.y - heading - foot) / history.clients.len() as f64, ROW_MAX);
-    // Early operations explain the later ones. So before any scrolls away, bars get two lines, even at the axis's cost.
-    let (used, two_high) = (spans.last().map_or(0, |span| span.end() + 1), 2.0 * font.size + 3.0);
-    let is_crowded = used > count && row_above(0.0) >= two_high;
-    let has_axis = !is_crowded || row_above(22.0) >= two_high;
-    let foot = if has_axis { 22.0 } else { 6.0 };
-    let (row, small) = (row_above(foot), Font::plain(layout.letters));
-    let panel = Area { size: at(zone.size.x, heading + row * history.clients.len() as f64 + foot), ..zone };
+    let is_roomy = !layout.is_tall() && spans.iter().all(|span| *span.end() < columns_that_fit(Font::bold(16.0)));
+    let font = Font::bold(if is_roomy { 16.0 } else { layout.font_size });
+    let (count, heading) = (columns_that_fit(font), if layout.is_tall() { 0.0 } else { 30.0 });
+    let row_height_with =
+        |footer: f64| f64::min((zone.size.y - heading - footer) / history.clients.len() as f64, ROW_HEIGHT_MAX);
+    // Early operations explain the later ones, so narrow columns are better than leaving some out.
+    let (used, two_line_height) = (spans.last().map_or(0, |span| span.end() + 1), 2.0 * font.size + 3.0);
+    let is_crowded = used > count && row_height_with(0.0) >= two_line_height;
+    let has_axis = !is_crowded || row_height_with(22.0) >= two_line_height;
+    let footer = if has_axis { 22.0 } else { 6.0 };
+    let (row, small) = (row_height_with(footer), Font::plain(layout.font_size));
+    let panel = Area { size: at(zone.size.x, heading + row * history.clients.len() as f64 + footer), ..zone };
     let (left, top, right) = (corner(panel).x + 6.0, corner(panel).y + heading, corner(panel).x + panel.size.x - 6.0);
     svg.rect("history", grown(panel, -1.0), 11.0);
     if heading > 0.0 {
         svg.words("", at(left + 4.0, top - 12.0), font, lang.pick("History", "历史"));
     }
-    let middle = |client| {
-        let place = history.clients.iter().position(|id| *id == client).unwrap_or(0);
-        top + 3.0 + row * (place as f64 + 0.5)
+    let row_y = |client| {
+        let index = history.clients.iter().position(|id| *id == client).unwrap_or(0);
+        top + 3.0 + row * (index as f64 + 0.5)
     };
     for id in &history.clients {
-        svg.words("", at(left + 4.0, middle(*id)), font, &scene.nodes[id.index()].name);
-        svg.path("lane__line", &segment(at(left + NAMES, middle(*id)), at(right, middle(*id))));
+        svg.words("", at(left + 4.0, row_y(*id)), font, &scene.nodes[id.index()].name);
+        svg.path("lane__line", &segment(at(left + NAMES_WIDTH, row_y(*id)), at(right, row_y(*id))));
     }
-    let width = (right - left - NAMES) / count as f64;
+    let width = (right - left - NAMES_WIDTH) / count as f64;
     let narrow = narrow_edges(&history.operations, &spans, small);
     let edge = |column: usize| if is_crowded { narrow[column] } else { column as f64 * width };
-    let first = (0..used).take_while(|column| edge(used) - edge(*column) > right - left - NAMES + 2.0).count();
-    let height = f64::max(row * 0.8, if is_crowded { two_high } else { 0.0 });
-    for (operation, span) in history.operations.iter().zip(&spans).filter(|(_, span)| *span.end() >= first) {
-        let (from, to) = (edge(first.max(*span.start())), edge(span.end() + 1));
-        let bar = area(left + NAMES + from - edge(first), middle(operation.client), to - from - 2.0, height);
+    let first_shown =
+        (0..used).take_while(|column| edge(used) - edge(*column) > right - left - NAMES_WIDTH + 2.0).count();
+    let height = f64::max(row * 0.8, if is_crowded { two_line_height } else { 0.0 });
+    for (operation, span) in history.operations.iter().zip(&spans).filter(|(_, span)| *span.end() >= first_shown) {
+        let (from, to) = (edge(first_shown.max(*span.start())), edge(span.end() + 1));
+        let bar = area(left + NAMES_WIDTH + from - edge(first_shown), row_y(operation.client), to - from - 2.0, height);
         svg.open(&tinted(if operation.answered.is_some() { "chip" } else { "chip chip--open" }, operation.tint));
         svg.rect("", bar, 5.0);
         let (verb, rest) = two_lines(&operation.words);
@@ -130,19 +136,19 @@ fn draw(history: &History, scene: &Scene, layout: &Layout, room: &mut Room, lang
         }
         svg.close();
         let name = &scene.nodes[operation.client.index()].name;
-        spoken += &[name.as_str(), " ", &operation.words, lang.pick(". ", "。")].concat();
+        screen_reader_text += &[name.as_str(), " ", &operation.words, lang.pick(". ", "。")].concat();
     }
     if has_axis {
         let y = corner(panel).y + panel.size.y - 11.0;
-        let axis = if first > 0 { lang.pick("… time", "… 时间") } else { lang.pick("time", "时间") };
-        let begin = at(left + NAMES + svg.words("lane__name", at(left + NAMES, y), small, axis) + 6.0, y);
-        svg.path("history__axis", &(segment(begin, at(right - 4.0, y)) + &head(begin, at(right - 2.0, y), 8.0)));
-    } else if first > 0 {
+        let axis = if first_shown > 0 { lang.pick("… time", "… 时间") } else { lang.pick("time", "时间") };
+        let begin = at(left + NAMES_WIDTH + svg.words("lane__name", at(left + NAMES_WIDTH, y), small, axis) + 6.0, y);
+        svg.path("history__axis", &(segment(begin, at(right - 4.0, y)) + &arrowhead(begin, at(right - 2.0, y), 8.0)));
+    } else if first_shown > 0 {
         svg.words("lane__name", at(left + 14.0, top + 3.0 + row), small, "…");
     }
     room.taken.push(panel);
-    room.read(&mut svg);
-    (svg.text, spoken)
+    room.record_text(&mut svg);
+    (svg.text, screen_reader_text)
 }
 
 #[cfg(test)]
@@ -151,6 +157,7 @@ mod tests {
     use crate::scene::Tint;
     use engine::sim::RecordId;
 
+    /// Each call is (client, time of the call, time of the answer).
     fn check(calls: &[(u16, u32, Option<u32>)], expected: &[RangeInclusive<usize>]) {
         let operation = |&(client, called, answered): &(u16, u32, Option<u32>)| Operation {
             answered: answered.map(RecordId),
@@ -164,7 +171,7 @@ mod tests {
         let words = ["get x=50", "get x=50", "put x=70", "commit", "conflict", "get x=70", "put x=80", "commit"];
         let operations = words.map(|it| Operation::new(NodeId(0), RecordId(0), (it.to_owned(), Tint::NEUTRAL)));
         let edges = narrow_edges(&operations, &columns(&operations), Font::plain(13.0));
-        assert!(edges[8] <= 0.96 * 375.0 - 12.0 - NAMES, "{edges:?}");
+        assert!(edges[8] <= 0.96 * 375.0 - 12.0 - NAMES_WIDTH, "{edges:?}");
     }
 
     #[test]

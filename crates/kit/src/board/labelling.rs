@@ -1,42 +1,46 @@
-//! Which messages in flight have words, and how far beside its arrow each is drawn. A message keeps its words to the end
-//! of its way. It gains them on the way only if its kind would otherwise have none.
+//! Chooses which messages in flight show a label, and how far to the side of its arrow each label travels.
+//!
+//! Labelling every message would be unreadable. So one message of each kind always gets a label, and others get one
+//! only if it overlaps no other label. To find overlaps, the rest of each flight is sampled in time. A message keeps
+//! its label until it arrives, so that labels do not flicker.
 
 use super::capsule::heading;
 use super::layout::Layout;
-use super::room::Room;
+use super::room::Occupancy;
 use super::svg::grown;
-use super::traffic::Courier;
+use super::traffic::Sprite;
 use crate::scene::{Area, Capsule, Point, SceneMessage, Shape};
 use engine::sim::{MessageId, Micros, NodeId};
 
-/// While so many messages have words, another gets them only if it must.
+/// Once this many messages have a label, only required labels are added.
 const LABELS_MAX: usize = 8;
-/// A way is looked at in so many moments.
-const LOOKS: u32 = 24;
-/// Where a label can be, across its arrow: at 1 it only just touches the arrow.
+/// The number of time intervals in which a flight is sampled.
+const SAMPLES: u32 = 24;
+/// The sideways offsets that are tried. At 0 a label is centred on its arrow, and at ±1 it just touches it.
 const SIDES: [f64; 5] = [0.0, 0.5, -0.5, 1.0, -1.0];
-/// What it costs to meet another label, and to cover the stage's own words, in one moment.
-const MEETING_COST: f64 = 4.0;
+/// The cost, for each sample, of overlapping another label, and of covering fixed text or leaving the stage.
+const OVERLAP_COST: f64 = 4.0;
 const COVERING_COST: f64 = 1.0;
 
-/// A message that could have words.
+/// A message that could get a label.
 pub struct Candidate<'a> {
     pub message: &'a SceneMessage,
     pub capsule: Capsule,
-    /// The room that it takes with its words.
+    /// Its size with the label.
     pub size: Point,
     pub is_periodic: bool,
     /// Whether it will wait at its end, for a receiver that is paused or slow.
     pub will_wait: bool,
 }
 
-/// A message that has been seen, and the side of its label if it has one. Branches use the same numbers for other messages.
-pub type Decided = ((MessageId, NodeId, NodeId), Option<f64>);
+/// A message's (id, sender, receiver), and the side of its label if it got one. The id alone is not enough, because a
+/// run that is rewound and changed reuses ids.
+pub type LabelDecision = ((MessageId, NodeId, NodeId), Option<f64>);
 
-/// A candidate with words, on one of the [`SIDES`].
+/// A candidate's label, on one of the [`SIDES`].
 #[derive(Copy, Clone)]
 struct Label<'a> {
-    of: &'a Candidate<'a>,
+    candidate: &'a Candidate<'a>,
     side: f64,
 }
 
@@ -45,7 +49,7 @@ impl Candidate<'_> {
         (self.message.id, self.message.from, self.message.to)
     }
 
-    /// Whether both have one sender, and the same words.
+    /// Whether both have the same sender and the same label.
     pub fn repeats(&self, other: &Self) -> bool {
         self.message.from == other.message.from && self.capsule == other.capsule
     }
@@ -54,7 +58,8 @@ impl Candidate<'_> {
         self.repeats(other) && self.message.leg.from_at == other.message.leg.from_at
     }
 
-    /// Whether the words of one tell what the other is. What a client asks or is told must agree in every detail.
+    /// Whether one label can stand for both messages. Numbers are ignored, so "vote 3" is like "vote 4". The messages
+    /// of clients (`Shape::Pill`) must match exactly.
     pub fn is_like(&self, other: &Self) -> bool {
         let (one, two) = (self.message, other.message);
         let is_letter = |byte: &u8| !byte.is_ascii_digit();
@@ -65,7 +70,7 @@ impl Candidate<'_> {
         says_same && one.glyph == two.glyph && one.lost.is_some() == two.lost.is_some()
     }
 
-    /// Whether it stays where it is after the end of its leg.
+    /// Whether it stays on the stage after it has stopped moving.
     fn stays(&self) -> bool {
         self.will_wait || self.message.lost.is_some() || self.message.held
     }
@@ -74,46 +79,47 @@ impl Candidate<'_> {
 impl Label<'_> {
     /// How far to the right of its arrow it is.
     fn offset(self) -> f64 {
-        let (toward, size) = (heading(self.of.message.way), self.of.size);
+        let (toward, size) = (heading(self.candidate.message.way), self.candidate.size);
         self.side * f64::min((size.x - 20.0) / toward.y.abs().max(0.01), size.y / toward.x.abs().max(0.01)) / 2.0
     }
 
     fn area(self, time: Micros) -> Area {
-        let message = self.of.message;
-        Area { at: message.way.beside(self.offset()).at(Courier::progress(message, time)), size: self.of.size }
+        let message = self.candidate.message;
+        Area { at: message.way.beside(self.offset()).at(Sprite::progress(message, time)), size: self.candidate.size }
     }
 
-    /// In how many moments from `now` on it meets one of the `others`, and what its place costs in all.
-    fn cost(self, others: &[Label], room: &Room, now: Micros) -> (u32, f64) {
-        let end = |label: &Label| label.of.message.leg.until_at;
-        let until = others.iter().filter(|_| self.of.stays()).map(end).fold(end(&self), Micros::max);
-        let (mut meetings, mut cost) = (0, 2.0 * self.side.abs());
-        for look in 0..=LOOKS {
-            let time = now + Micros((until - now).0 / u64::from(LOOKS) * u64::from(look));
+    /// Returns the number of samples from `now` on in which it overlaps one of `others`, and its total cost.
+    fn cost(self, others: &[Label], room: &Occupancy, now: Micros) -> (u32, f64) {
+        let end = |label: &Label| label.candidate.message.leg.until_at;
+        let until = others.iter().filter(|_| self.candidate.stays()).map(end).fold(end(&self), Micros::max);
+        let (mut overlaps, mut cost) = (0, 2.0 * self.side.abs());
+        for sample in 0..=SAMPLES {
+            let time = now + Micros((until - now).0 / u64::from(SAMPLES) * u64::from(sample));
             let area = self.area(time);
-            let is_met = |other: &Label| (time <= end(other) || other.of.stays()) && other.area(time).meets(&area);
-            meetings += u32::from(others.iter().any(is_met));
-            if room.covers_words(grown(area, -2.0)) || !room.is_within(area) {
+            let is_overlapping =
+                |other: &Label| (time <= end(other) || other.candidate.stays()) && other.area(time).meets(&area);
+            overlaps += u32::from(others.iter().any(is_overlapping));
+            if room.covers_text(grown(area, -2.0)) || !room.is_on_stage(area) {
                 cost += COVERING_COST;
             }
         }
-        (meetings, cost + MEETING_COST * f64::from(meetings))
+        (overlaps, cost + OVERLAP_COST * f64::from(overlaps))
     }
 }
 
-/// The best label for one of a `group` of messages, and whether it meets no other. One that is long on its way is
-/// preferred, since another message would have to take over its words.
-fn best<'a>(group: &[&'a Candidate<'a>], others: &[Label], room: &Room, now: Micros) -> Option<(Label<'a>, bool)> {
-    let left_us = |of: &Candidate| (of.message.leg.until_at - now).0 as f64 + 1.0;
-    let longest_us = group.iter().map(|of| left_us(of)).fold(0.0, f64::max);
-    let (mut best, mut least) = (None, f64::MAX);
-    for of in group {
+/// The cheapest label for any one message of `group`, and whether it avoids all `others`. The message with the most
+/// flight time left is preferred, because on its arrival another message has to be labelled.
+fn best<'a>(group: &[&'a Candidate<'a>], others: &[Label], room: &Occupancy, now: Micros) -> Option<(Label<'a>, bool)> {
+    let remaining_us = |candidate: &Candidate| (candidate.message.leg.until_at - now).0 as f64 + 1.0;
+    let longest_us = group.iter().map(|candidate| remaining_us(candidate)).fold(0.0, f64::max);
+    let (mut best, mut lowest_cost) = (None, f64::MAX);
+    for candidate in group {
         for side in SIDES {
-            let label = Label { of, side };
-            let (meetings, cost) = label.cost(others, room, now);
-            let cost = cost + f64::from(LOOKS) * (1.0 - left_us(of) / longest_us);
-            if cost < least {
-                (best, least) = (Some((label, meetings == 0)), cost);
+            let label = Label { candidate, side };
+            let (overlaps, cost) = label.cost(others, room, now);
+            let cost = cost + f64::from(SAMPLES) * (1.0 - remaining_us(candidate) / longest_us);
+            if cost < lowest_cost {
+                (best, lowest_cost) = (Some((label, overlaps == 0)), cost);
             }
         }
     }
@@ -121,32 +127,39 @@ fn best<'a>(group: &[&'a Candidate<'a>], others: &[Label], room: &Room, now: Mic
 }
 
 impl Layout {
-    /// The candidates that have words, each with its offset. First come one of each kind, and then, where they cover no
-    /// other words, one of each new broadcast and all of a client's.
-    pub(super) fn labelled(&self, candidates: &[Candidate], room: &Room, now: Micros) -> Vec<(MessageId, f64)> {
+    /// Returns the messages that get a label, each with its sideways offset in pixels. The first pass adds the required
+    /// labels, one for each kind. The second adds optional ones: one for each new broadcast, and each new client
+    /// message.
+    pub(super) fn labelled(&self, candidates: &[Candidate], room: &Occupancy, now: Micros) -> Vec<(MessageId, f64)> {
         let mut decided = self.labels.borrow_mut();
-        let known = |of: &Candidate| decided.iter().find(|(key, _)| *key == of.key()).map(|it| it.1);
-        let mut labels: Vec<Label> = candidates.iter().filter_map(|of| Some(Label { of, side: known(of)?? })).collect();
-        for is_needed in [true, false] {
+        let earlier_decision =
+            |candidate: &Candidate| decided.iter().find(|(key, _)| *key == candidate.key()).map(|it| it.1);
+        let mut labels: Vec<Label> = candidates
+            .iter()
+            .filter_map(|candidate| Some(Label { candidate, side: earlier_decision(candidate)?? }))
+            .collect();
+        for is_required in [true, false] {
             for new in candidates.iter().filter(|it| !it.is_periodic) {
-                let is_peer = |other: &Candidate| match (is_needed, new.message.glyph.shape) {
+                let shares_label = |other: &Candidate| match (is_required, new.message.glyph.shape) {
                     (true, _) => new.is_like(other),
                     (false, Shape::Pill) => new.key() == other.key(),
                     (false, _) => new.is_broadcast_with(other),
                 };
-                let is_due = match is_needed {
+                let is_eligible = match is_required {
                     true => new.message.lost.is_none(),
-                    false => known(new).is_none() && labels.len() < LABELS_MAX,
+                    false => earlier_decision(new).is_none() && labels.len() < LABELS_MAX,
                 };
-                if is_due && !labels.iter().any(|label| is_peer(label.of)) {
-                    let group: Vec<_> = candidates.iter().filter(|it| !it.is_periodic && is_peer(it)).collect();
-                    let found = best(&group, &labels, room, now).filter(|(_, is_clear)| is_needed || *is_clear);
+                if is_eligible && !labels.iter().any(|label| shares_label(label.candidate)) {
+                    let group: Vec<_> = candidates.iter().filter(|it| !it.is_periodic && shares_label(it)).collect();
+                    let found = best(&group, &labels, room, now).filter(|(_, is_clear)| is_required || *is_clear);
                     labels.extend(found.map(|(label, _)| label));
                 }
             }
         }
-        let side = |of: &Candidate| labels.iter().find(|label| label.of.key() == of.key()).map(|label| label.side);
-        *decided = candidates.iter().map(|of| (of.key(), side(of))).collect();
-        labels.iter().map(|label| (label.of.message.id, label.offset())).collect()
+        let side = |candidate: &Candidate| {
+            labels.iter().find(|label| label.candidate.key() == candidate.key()).map(|label| label.side)
+        };
+        *decided = candidates.iter().map(|candidate| (candidate.key(), side(candidate))).collect();
+        labels.iter().map(|label| (label.candidate.message.id, label.offset())).collect()
     }
 }

@@ -1,66 +1,66 @@
-//! The row of lamps above the nodes.
+//! Draws the row of lamps above the nodes. A lamp is a labelled circle that shows a tick, a cross or a question mark.
 
 use super::layout::Layout;
-use super::room::{Room, Target};
-use super::svg::{Font, Svg, area, at, cross, pair};
+use super::room::{Occupancy, Target};
+use super::svg::{Font, Svg, area, at, coordinates, cross};
 use crate::scene::{Lamp, Point};
 use engine::i18n::Lang;
 
 /// The height of the row.
 pub const HEIGHT: f64 = 34.0;
 
-/// Draws the lamps, and keeps their room.
-pub fn draw(lamps: &[Lamp], layout: &Layout, room: &mut Room) -> String {
+/// Draws the lamps, and marks their areas as occupied.
+pub fn draw(lamps: &[Lamp], layout: &Layout, room: &mut Occupancy) -> String {
     if lamps.is_empty() {
         return String::new();
     }
     let is_wide = layout.size.x >= 560.0;
     let (font, radius, gap) = match is_wide {
-        true => (Font::bold(layout.letters + 3.0), 11.0, 44.0),
-        false => (Font::plain(layout.letters), 8.0, 10.0),
+        true => (Font::bold(layout.font_size + 3.0), 11.0, 44.0),
+        false => (Font::plain(layout.font_size), 8.0, 10.0),
     };
     let width = |lamp: &Lamp| 2.4 * radius + font.width(lamp.label);
-    let all: f64 = lamps.iter().map(|lamp| width(lamp) + gap).sum();
-    let (mut svg, mut left, mut y) = (Svg::default(), (layout.size.x - all + gap) / 2.0, 19.0);
-    // The lamps speak of the whole system, so the rift of a partition ends below them.
+    let total_width: f64 = lamps.iter().map(|lamp| width(lamp) + gap).sum();
+    let (mut svg, mut left, mut y) = (Svg::default(), (layout.size.x - total_width + gap) / 2.0, 19.0);
+    // This background hides a partition's wall, because the lamps describe the whole system and not one side.
     let row = area(0.0, y, layout.size.x, 2.0 * y);
     svg.rect("lamp__row", row, 0.0);
-    for (place, lamp) in lamps.iter().enumerate() {
+    for (index, lamp) in lamps.iter().enumerate() {
         // Lamps that are too wide for one row stand in two columns.
-        if all - gap > layout.size.x {
-            (left, y) = (layout.size.x * [0.15, 0.52][place % 2], if place < 2 { 11.0 } else { 30.0 });
+        if total_width - gap > layout.size.x {
+            (left, y) = (layout.size.x * [0.15, 0.52][index % 2], if index < 2 { 11.0 } else { 30.0 });
         }
         let middle = at(left + radius, y);
-        let (class, sign) = match lamp.is_lit {
+        let (class, symbol) = match lamp.is_lit {
             Some(true) => ("lamp lamp--lit", tick(middle, radius)),
             Some(false) => ("lamp lamp--out", cross(middle, 0.4 * radius)),
             None => ("lamp", String::new()),
         };
         svg.open(class);
         svg.circle("", middle, radius);
-        svg.path("", &sign);
+        svg.path("", &symbol);
         if lamp.is_lit.is_none() {
             svg.centred("", middle, font, "?");
         }
         svg.words("", at(left + 2.4 * radius, y), font, lamp.label);
         svg.close();
-        let whole = area(left - 3.0, y, width(lamp) + 6.0, 2.0 * radius + 6.0);
-        room.taken.push(whole);
-        room.targets.push((Target::Lamp(place), whole));
+        let bounds = area(left - 3.0, y, width(lamp) + 6.0, 2.0 * radius + 6.0);
+        room.taken.push(bounds);
+        room.targets.push((Target::Lamp(index), bounds));
         left += width(lamp) + gap;
     }
-    room.read(&mut svg);
+    room.record_text(&mut svg);
     svg.text
 }
 
 fn tick(middle: Point, radius: f64) -> String {
-    let corner = |(x, y)| pair(at(middle.x + x * radius, middle.y + y * radius));
-    let [from, by, to] = [(-0.5, 0.0), (-0.1, 0.4), (0.5, -0.4)].map(corner);
-    format!("M{from}L{by}L{to}")
+    let corner = |(x, y)| coordinates(at(middle.x + x * radius, middle.y + y * radius));
+    let [from, bend, to] = [(-0.5, 0.0), (-0.1, 0.4), (0.5, -0.4)].map(corner);
+    format!("M{from}L{bend}L{to}")
 }
 
-/// All that they say, for a screen reader.
-pub fn spoken(lamps: &[Lamp], lang: Lang) -> String {
+/// Each lamp's label and state.
+pub fn screen_reader_text(lamps: &[Lamp], lang: Lang) -> String {
     let mut words = String::new();
     for lamp in lamps {
         words += lamp.label;

@@ -1,8 +1,12 @@
-//! Where each node stands and how large it is, for one size of the stage.
+//! Computes the position and size of each node, in pixels, for one size of the stage.
+//!
+//! A node starts at its position in the lesson's scene, scaled to the stage, unless a zone places it. Plates that
+//! overlap then shrink step by step, losing width or rows of facts, and become dots if nothing else helps. The result
+//! also caches what depends on it, such as the paths between nodes.
 
 use super::backdrop::{Drawn, Fit};
-use super::flights::ThinArrows;
-use super::labelling::Decided;
+use super::flights::SharedArrowCache;
+use super::labelling::LabelDecision;
 use super::lamps;
 use super::partition::Partition;
 use super::staging::Staging;
@@ -12,10 +16,10 @@ use engine::sim::NodeId;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The least room between a plate and the edge of the stage: its tabs and pins reach over its own edge.
+/// The minimum gap between a plate and the edge of the stage. Badges and pins stick out into it.
 const MARGIN: f64 = 15.0;
 /// The height of a zone's caption.
-const CAPTION: f64 = 24.0;
+const CAPTION_HEIGHT: f64 = 24.0;
 /// A plate narrower than this has its noun on a line of its own.
 const NARROW: f64 = 100.0;
 const WIDTH_MIN: f64 = 60.0;
@@ -25,35 +29,37 @@ const DOT_RADIUS: f64 = 20.0;
 const SMALL_RADIUS: f64 = 30.0;
 
 /// The diameter of a disc.
-const DISC: f64 = 38.0;
+const DISC_DIAMETER: f64 = 38.0;
 
 /// The place and the size of a node.
 #[derive(Copy, Clone, PartialEq, Debug)]
-pub struct Seat {
+pub struct NodeBox {
     pub area: Area,
+    /// The number of facts that fit.
     pub rows: u8,
     pub large: bool,
+    /// Whether each fact's value is below its label instead of beside it.
     pub stacked: bool,
     /// Whether it is left out while a card does not concern it.
     pub aside: bool,
-    /// The width of the stage, for a plate without a zone: its tabs may be wider than it is.
-    pub loose_in: Option<f64>,
-    /// Zero for a dot. Of a disc, it is the width of its caption.
+    /// Set only for a node in no zone. Its badges may be wider than its plate, and must stay on the stage.
+    pub stage_width_if_unzoned: Option<f64>,
+    /// The width of a plate, or of a disc's caption. Zero means that the node is a dot.
     pub width: f64,
     anchor: Anchor,
-    /// Seats of one group have one size.
+    /// The boxes of one group shrink together.
     group: usize,
 }
 
 #[derive(Copy, Clone, PartialEq, Debug)]
 enum Anchor {
-    /// As a [`crate::scene::Spot`] has it, with room for so much above.
+    /// A position from 0 to 1 on each axis, as in a [`crate::scene::Spot`], and the height kept free for a caption.
     Aligned(Point, f64),
     /// The middle, in pixels.
     Middle(Point),
 }
 
-impl Seat {
+impl NodeBox {
     pub fn is_dot(&self) -> bool {
         self.width == 0.0
     }
@@ -78,9 +84,9 @@ impl Seat {
         }
     }
 
-    fn settle(&mut self, stage: Point, is_disc: bool) {
+    fn update_area(&mut self, stage: Point, is_disc: bool) {
         if is_disc && !self.is_dot() {
-            self.area.size = at(DISC, DISC);
+            self.area.size = at(DISC_DIAMETER, DISC_DIAMETER);
         } else if !self.is_dot() {
             let foot = if self.rows > 0 { 9.0 } else { 2.0 };
             let height = self.header_height() + self.row_height() * f64::from(self.rows) + foot;
@@ -100,16 +106,16 @@ impl Seat {
         };
     }
 
-    /// The room that it wants round it.
-    fn reach(&self) -> Area {
+    /// Its area, plus the gap that other nodes must keep.
+    fn padded_area(&self) -> Area {
         let size = at(self.area.size.x + 6.0, self.area.size.y + 20.0);
         Area { size, ..self.area }
     }
 
-    fn shrink(&mut self, across: bool) {
+    fn shrink(&mut self, horizontal: bool) {
         if self.large {
             self.large = false;
-        } else if self.rows > 0 && (!across || self.width <= WIDTH_MIN) {
+        } else if self.rows > 0 && (!horizontal || self.width <= WIDTH_MIN) {
             self.rows -= 1;
         } else if self.width > WIDTH_MIN {
             self.width = f64::max(self.width - 6.0, WIDTH_MIN);
@@ -119,28 +125,28 @@ impl Seat {
     }
 }
 
-/// The seats of a run on a stage of one size.
+/// The nodes' boxes on a stage of one size.
 #[derive(Default)]
 pub struct Layout {
     /// The width and height of the stage.
     pub size: Point,
-    /// Whether a wide stage leaves out the nodes that stand aside even where a card has no pins, as a tall one does.
+    /// Whether minor nodes ([`Zone::aside`]) are hidden even at a card without pins, as they are on a phone.
     pub is_compact: bool,
     /// Whether the nodes are discs.
     pub has_discs: bool,
     /// See [`Staging::has_list`]. Such a stage leaves no node out.
     pub(super) has_list: bool,
-    /// The size of the smallest letters.
-    pub(super) letters: f64,
-    pub(super) seats: Vec<Seat>,
+    /// The smallest font size.
+    pub(super) font_size: f64,
+    pub(super) node_boxes: Vec<NodeBox>,
     /// The zones that have a caption, and the area of each.
     pub(super) captions: Vec<(&'static str, Area)>,
     pub(super) fit: Fit,
     /// Where the clients' history is drawn.
     pub(super) history: Option<Area>,
     pub(super) ways: RefCell<Vec<(NodeId, NodeId, Way)>>,
-    pub(super) labels: RefCell<Vec<Decided>>,
-    pub(super) thin_arrows: RefCell<ThinArrows>,
+    pub(super) labels: RefCell<Vec<LabelDecision>>,
+    pub(super) shared_arrows: RefCell<SharedArrowCache>,
     drawn: RefCell<Option<Drawn>>,
     pub(super) partition: Option<Partition>,
     zones: Vec<Zone>,
@@ -149,14 +155,14 @@ pub struct Layout {
 }
 
 impl Layout {
-    /// One for a small picture: see [`Layout::is_compact`].
+    /// A layout for a small figure: see [`Layout::is_compact`].
     pub fn compact() -> Self {
         Self { is_compact: true, ..Self::default() }
     }
 
     /// Lays the stage out anew if its size, its nodes or their partition have changed. Otherwise no plate moves.
     pub fn update(&mut self, staging: &Staging, size: Point) {
-        let letters = if size.x < 560.0 { 13.0 } else { 14.0 };
+        let font_size = if size.x < 560.0 { 13.0 } else { 14.0 };
         let nodes = staging.scene.nodes.iter().zip(&staging.plates);
         let places = nodes.enumerate().map(|(k, (node, plate))| {
             let known = self.places.get(k).filter(|(at, ..)| *at == node.at);
@@ -180,7 +186,7 @@ impl Layout {
         *self = Self {
             size: at(size.x, size.y - above),
             is_compact: self.is_compact,
-            letters,
+            font_size,
             fit: Fit::stretched(size),
             has_list: staging.has_list,
             has_discs,
@@ -190,14 +196,14 @@ impl Layout {
             places,
             ..Self::default()
         };
-        self.seat_by_places(staging);
+        self.place_from_scene(staging);
         for (group, zone) in zones.iter().enumerate() {
-            self.seat_zone(zone, group);
+            self.place_zone(zone, group);
         }
-        self.make_room();
+        self.shrink_until_apart();
 
         self.size = size;
-        for area in self.seats.iter_mut().map(|seat| &mut seat.area).chain(&mut self.history) {
+        for area in self.node_boxes.iter_mut().map(|node_box| &mut node_box.area).chain(&mut self.history) {
             area.at.y += above;
         }
         if let Some(partition) = &staging.partition {
@@ -205,9 +211,9 @@ impl Layout {
             self.partition = Some(Partition { wall, ..partition.clone() });
         }
         for zone in zones.iter().filter(|zone| !zone.caption.is_empty()) {
-            let areas = zone.nodes.iter().map(|id| self.seat(*id).area);
+            let areas = zone.nodes.iter().map(|id| self.node_box(*id).area);
             if let Some(mut area) = areas.reduce(joined).map(|area| grown(area, 8.0)) {
-                (area.at.y, area.size.y) = (area.at.y - CAPTION / 2.0, area.size.y + CAPTION);
+                (area.at.y, area.size.y) = (area.at.y - CAPTION_HEIGHT / 2.0, area.size.y + CAPTION_HEIGHT);
                 self.captions.push((zone.caption, area));
             }
         }
@@ -215,7 +221,7 @@ impl Layout {
 
     /// The length of the way between two nodes; zero for nodes that it does not have.
     pub fn length(&self, from: NodeId, to: NodeId) -> f64 {
-        if from.max(to).index() >= self.seats.len() {
+        if from.max(to).index() >= self.node_boxes.len() {
             return 0.0;
         }
         let way = self.lane(from, to);
@@ -226,34 +232,34 @@ impl Layout {
         self.size.x < 560.0 || self.size.x < 1.2 * self.size.y
     }
 
-    pub(super) fn seat(&self, id: NodeId) -> Seat {
-        self.seats[id.index().min(self.seats.len() - 1)]
+    pub(super) fn node_box(&self, id: NodeId) -> NodeBox {
+        self.node_boxes[id.index().min(self.node_boxes.len() - 1)]
     }
 
-    /// Stretches the lesson's places, and not their sizes.
-    fn seat_by_places(&mut self, staging: &Staging) {
+    /// Gives every node a box at its position in the scene, scaled to the stage.
+    fn place_from_scene(&mut self, staging: &Staging) {
         let plates = &staging.plates;
         let group = |k: usize| plates.iter().position(|plate| plate.kind == plates[k].kind);
         let scale = at(self.size.x / STAGE.x, self.size.y / STAGE.y);
         for (k, node) in staging.scene.nodes.iter().enumerate() {
             let is_dot = node.radius <= DOT_RADIUS;
-            let is_kin = |other: &usize| plates[*other].kind == plates[k].kind;
-            let kin = (0..plates.len()).filter(|_| !is_dot).filter(is_kin);
+            let is_same_kind = |other: &usize| plates[*other].kind == plates[k].kind;
+            let same_kind = (0..plates.len()).filter(|_| !is_dot).filter(is_same_kind);
             let side = f64::max(2.0 * node.radius * scale.x.min(scale.y), 8.0);
             // A backdrop leaves room for a node by its radius.
-            let left = (2.0 * node.radius + 48.0) * scale.x;
+            let available_width = (2.0 * node.radius + 48.0) * scale.x;
             let width = match staging.scene.backdrop.is_empty() {
                 true => f64::min(self.size.x / 3.0, 180.0),
-                false if node.radius <= SMALL_RADIUS => left,
-                false => left.max(72.0),
+                false if node.radius <= SMALL_RADIUS => available_width,
+                false => available_width.max(72.0),
             };
-            self.seats.push(Seat {
+            self.node_boxes.push(NodeBox {
                 area: Area { at: node.at, size: at(side, side) },
-                rows: kin.map(|other| self.places[other].1).max().unwrap_or(0),
+                rows: same_kind.map(|other| self.places[other].1).max().unwrap_or(0),
                 large: false,
                 stacked: false,
                 aside: false,
-                loose_in: Some(self.size.x),
+                stage_width_if_unzoned: Some(self.size.x),
                 width: if is_dot { 0.0 } else { width },
                 anchor: Anchor::Middle(self.fit.place(node.at)),
                 group: staging.zones.len() + group(k).unwrap_or(k),
@@ -261,7 +267,8 @@ impl Layout {
         }
     }
 
-    fn seat_zone(&mut self, zone: &Zone, group: usize) {
+    /// Moves a zone's nodes into its part of the stage, and gives them its plate size.
+    fn place_zone(&mut self, zone: &Zone, group: usize) {
         let spot = if self.is_tall() { zone.tall } else { zone.wide };
         let span = at(spot.to.x - spot.from.x, spot.to.y - spot.from.y);
         let room = at(span.x * self.size.x, span.y * self.size.y);
@@ -273,64 +280,65 @@ impl Layout {
             _ => {}
         }
         let count = zone.nodes.len();
+        // A grid gets as many columns as give its cells this ratio of width to height.
         let cell = if spot.width_px > 0.0 { 2.5 } else { 1.0 };
         let aspect = (room.x.abs() + 1.0) / (room.y.abs() + 1.0) / cell;
         let columns = (libm::ceil(libm::sqrt(count as f64 * aspect)) as usize).clamp(1, count.max(1));
-        let apart = f64::max(room.x.abs() / columns as f64, room.y.abs() / count.div_ceil(columns).max(1) as f64);
-        let side = within(apart * 0.62, 7.0, 28.0);
-        let above = if zone.caption.is_empty() { 0.0 } else { CAPTION };
-        for (id, part) in zone.nodes.iter().zip(parts(zone.form, count, columns)) {
-            let Some(seat) = self.seats.get_mut(id.index()) else {
+        let spacing = f64::max(room.x.abs() / columns as f64, room.y.abs() / count.div_ceil(columns).max(1) as f64);
+        let side = within(spacing * 0.62, 7.0, 28.0);
+        let above = if zone.caption.is_empty() { 0.0 } else { CAPTION_HEIGHT };
+        for (id, part) in zone.nodes.iter().zip(unit_positions(zone.form, count, columns)) {
+            let Some(node_box) = self.node_boxes.get_mut(id.index()) else {
                 continue;
             };
             let part = at(spot.from.x + part.x * span.x, spot.from.y + part.y * span.y);
-            seat.area.size = at(side, side);
-            *seat = Seat {
+            node_box.area.size = at(side, side);
+            *node_box = NodeBox {
                 rows: spot.rows,
                 large: spot.large,
                 stacked: spot.stacked,
                 aside: zone.aside,
-                loose_in: None,
+                stage_width_if_unzoned: None,
                 width: spot.width_px,
                 anchor: Anchor::Aligned(part, above),
                 group,
-                ..*seat
+                ..*node_box
             };
         }
     }
 
     /// Shrinks plates, a group at a time, until none meets another node.
-    fn make_room(&mut self) {
+    fn shrink_until_apart(&mut self) {
         loop {
-            self.seats.iter_mut().for_each(|seat| seat.settle(self.size, self.has_discs));
-            let Some((group, across)) = self.crowded() else {
+            self.node_boxes.iter_mut().for_each(|node_box| node_box.update_area(self.size, self.has_discs));
+            let Some((group, horizontal)) = self.group_to_shrink() else {
                 return;
             };
-            let seats = self.seats.iter_mut();
-            let seats = seats.filter(|seat| seat.group == group && !seat.is_dot());
-            seats.for_each(|seat| seat.shrink(across));
+            let node_boxes = self.node_boxes.iter_mut();
+            let node_boxes = node_boxes.filter(|node_box| node_box.group == group && !node_box.is_dot());
+            node_boxes.for_each(|node_box| node_box.shrink(horizontal));
         }
     }
 
-    /// A group whose plates have to shrink, and whether in width.
-    fn crowded(&self) -> Option<(usize, bool)> {
-        let seats = self.seats.iter().enumerate();
-        for (k, seat) in seats.clone().filter(|(_, seat)| !seat.is_dot()) {
-            let reach = seat.reach();
-            if seat.area.size.y > self.size.y - 2.0 * MARGIN {
-                return Some((seat.group, false));
+    /// Finds a plate that overlaps another or is too tall. Returns the group to shrink, and whether in width.
+    fn group_to_shrink(&self) -> Option<(usize, bool)> {
+        let node_boxes = self.node_boxes.iter().enumerate();
+        for (k, node_box) in node_boxes.clone().filter(|(_, node_box)| !node_box.is_dot()) {
+            let padded_area = node_box.padded_area();
+            if node_box.area.size.y > self.size.y - 2.0 * MARGIN {
+                return Some((node_box.group, false));
             }
-            let mut others = seats.clone().filter(|(other, _)| *other != k);
-            if let Some((_, other)) = others.find(|(_, other)| reach.meets(&other.area)) {
-                let (one, two) = (seat.area, other.area);
-                let across = (one.at.x - two.at.x).abs() / (reach.size.x + two.size.x);
-                let down = (one.at.y - two.at.y).abs() / (reach.size.y + two.size.y);
-                let is_larger = match across > down {
+            let mut others = node_boxes.clone().filter(|(other, _)| *other != k);
+            if let Some((_, other)) = others.find(|(_, other)| padded_area.meets(&other.area)) {
+                let (one, two) = (node_box.area, other.area);
+                let horizontal = (one.at.x - two.at.x).abs() / (padded_area.size.x + two.size.x);
+                let vertical = (one.at.y - two.at.y).abs() / (padded_area.size.y + two.size.y);
+                let is_larger = match horizontal > vertical {
                     true => two.size.x > one.size.x,
-                    false => other.rows > seat.rows,
+                    false => other.rows > node_box.rows,
                 };
-                let larger = if is_larger && !other.is_dot() { other } else { seat };
-                return Some((larger.group, across > down));
+                let larger = if is_larger && !other.is_dot() { other } else { node_box };
+                return Some((larger.group, horizontal > vertical));
             }
         }
         None
@@ -339,7 +347,7 @@ impl Layout {
     /// Moves the nodes, links and messages of a scene to their places in pixels.
     pub(super) fn place(&self, scene: &mut Scene) {
         for node in &mut scene.nodes {
-            let area = self.seat(node.id).area;
+            let area = self.node_box(node.id).area;
             (node.at, node.radius) = (area.at, area.size.x / 2.0);
         }
         for link in &mut scene.links {
@@ -357,18 +365,18 @@ impl Layout {
         }
     }
 
-    /// The backdrop as SVG: the same text for as long as the marks are the same.
+    /// The backdrop as SVG, cached until the marks change.
     pub(super) fn backdrop(&self, marks: &Rc<[Mark]>) -> Rc<str> {
         let mut last = self.drawn.borrow_mut();
         last.take_if(|drawn| !Rc::ptr_eq(&drawn.marks, marks));
-        let drawn = last.get_or_insert_with(|| Drawn::new(marks, self.fit, self.letters));
+        let drawn = last.get_or_insert_with(|| Drawn::new(marks, self.fit, self.font_size));
         drawn.markup.clone()
     }
 
-    /// The words of that backdrop.
-    pub(super) fn backdrop_inks(&self) -> Vec<(Area, String)> {
+    /// The texts of the backdrop that was drawn last.
+    pub(super) fn backdrop_text_boxes(&self) -> Vec<(Area, String)> {
         let drawn = self.drawn.borrow();
-        drawn.as_ref().map_or_else(Vec::new, |drawn| drawn.inks.clone())
+        drawn.as_ref().map_or_else(Vec::new, |drawn| drawn.text_boxes.clone())
     }
 }
 
@@ -376,30 +384,33 @@ impl Layout {
 impl Layout {
     /// The fewest facts that a plate of these zones has room for; `None` if one has shrunk to a dot.
     pub(crate) fn least_rows(zones: &[Zone], size: Point) -> Option<u8> {
-        let seat = Seat {
+        let node_box = NodeBox {
             area: Area { at: size, size },
             rows: 0,
             large: false,
             stacked: false,
             aside: false,
-            loose_in: None,
+            stage_width_if_unzoned: None,
             width: 0.0,
             anchor: Anchor::Middle(size),
             group: 0,
         };
-        let mut layout =
-            Self { size, seats: vec![seat; zones.iter().map(|zone| zone.nodes.len()).sum()], ..Self::default() };
+        let mut layout = Self {
+            size,
+            node_boxes: vec![node_box; zones.iter().map(|zone| zone.nodes.len()).sum()],
+            ..Self::default()
+        };
         for (group, zone) in zones.iter().enumerate() {
-            layout.seat_zone(zone, group);
+            layout.place_zone(zone, group);
         }
-        layout.make_room();
-        let rows = |seat: &Seat| (!seat.is_dot()).then_some(seat.rows);
-        layout.seats.iter().map(rows).min().flatten()
+        layout.shrink_until_apart();
+        let rows = |node_box: &NodeBox| (!node_box.is_dot()).then_some(node_box.rows);
+        layout.node_boxes.iter().map(rows).min().flatten()
     }
 }
 
-/// Where so many nodes stand in a square of side one. They reach its edges.
-fn parts(form: Form, count: usize, columns: usize) -> Vec<Point> {
+/// The positions of `count` nodes in a unit square, spread out to its edges.
+fn unit_positions(form: Form, count: usize, columns: usize) -> Vec<Point> {
     let part = |k: usize, of: usize| {
         if of > 1 { k as f64 / (of - 1) as f64 } else { 0.5 }
     };

@@ -1,8 +1,9 @@
-//! What free play adds to a board: the numbers of consequences, and on each fault a button that repairs it.
+//! Draws what the stage adds while the reader injects faults: a repair button at each fault, numbered pins for the
+//! consequences, and a label on a link whose next message will be intercepted.
 
 use super::layout::Layout;
 use super::pins;
-use super::room::Room;
+use super::room::Occupancy;
 use super::staging::{Card, Staging};
 use super::svg::{Font, Svg, at, chip_width, curve};
 use crate::scene::{Area, Point, Subject};
@@ -12,8 +13,8 @@ use std::rc::Rc;
 /// With more faults than this, the stage has no buttons for them.
 const BUTTONS_MAX: usize = 6;
 /// The height of a button, and of the area round it that takes presses.
-const BUTTON: f64 = 28.0;
-const TARGET: f64 = 44.0;
+const BUTTON_HEIGHT: f64 = 28.0;
+const TAP_TARGET: f64 = 44.0;
 
 /// Where a fault is.
 #[derive(Copy, Clone, PartialEq, Debug)]
@@ -35,7 +36,7 @@ pub struct Remedy {
     pub place: RemedyPlace,
     /// One word: "Restart".
     pub label: &'static str,
-    /// The same with its object: "Restart S1".
+    /// The full description: "Restart S1".
     pub words: String,
     /// What it does.
     pub inputs: Vec<Input>,
@@ -48,41 +49,42 @@ pub struct Marks {
     pub pins: Vec<Option<NodeId>>,
     /// The repairs.
     pub remedies: Vec<Remedy>,
-    /// A link whose next message is awaited, and what will be done to that.
+    /// The sender and receiver whose next message will be intercepted, and a label that says what will happen to it.
     pub armed: Option<(NodeId, NodeId, &'static str)>,
 }
 
 /// Marks as they are drawn.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct DrawnMarks {
-    /// All that cannot be pressed.
+    /// The SVG of everything except the buttons.
     pub markup: Rc<str>,
     /// The button of each remedy that has room.
     pub buttons: Vec<(Remedy, Rc<str>)>,
 }
 
 impl Marks {
-    /// Draws them where the plates leave room.
-    pub(super) fn draw(&self, staging: &Staging, layout: &Layout, room: &mut Room) -> DrawnMarks {
-        let (mut svg, font) = (Svg::default(), Font::bold(layout.letters));
+    /// Draws the marks in the space that the plates leave free.
+    pub(super) fn draw(&self, staging: &Staging, layout: &Layout, room: &mut Occupancy) -> DrawnMarks {
+        let (mut svg, font) = (Svg::default(), Font::bold(layout.font_size));
         let mut buttons = Vec::new();
         for remedy in self.remedies.iter().filter(|_| self.remedies.len() <= BUTTONS_MAX) {
-            let size = at(f64::max(font.width(remedy.label) + 20.0, TARGET), BUTTON);
+            let size = at(f64::max(font.width(remedy.label) + 20.0, TAP_TARGET), BUTTON_HEIGHT);
             let on_edge = match remedy.place {
-                RemedyPlace::Node(id) if !layout.seat(id).is_dot() && !layout.has_discs => {
-                    take_edge(room, layout.seat(id).area, size)
+                RemedyPlace::Node(id) if !layout.node_box(id).is_dot() && !layout.has_discs => {
+                    reserve_on_edge(room, layout.node_box(id).area, size)
                 }
                 _ => None,
             };
-            let Some(place) = on_edge.or_else(|| take(room, Self::place_of(remedy.place, staging, layout)?, size))
+            let Some(place) =
+                on_edge.or_else(|| reserve_near(room, Self::preferred_position(remedy.place, staging, layout)?, size))
             else {
                 continue;
             };
             let mut button = Svg::default();
-            button.rect("remedy__hit", Area { at: place, size: at(size.x, TARGET) }, 8.0);
-            button.rect("remedy__shape", Area { at: place, size }, BUTTON / 2.0);
+            button.rect("remedy__hit", Area { at: place, size: at(size.x, TAP_TARGET) }, 8.0);
+            button.rect("remedy__shape", Area { at: place, size }, BUTTON_HEIGHT / 2.0);
             button.centred("", place, font, remedy.label);
-            room.read(&mut button);
+            room.record_text(&mut button);
             room.buttons.push(Area { at: place, size });
             buttons.push((remedy.clone(), button.text.into()));
         }
@@ -90,7 +92,7 @@ impl Marks {
             let size = at(chip_width(font, words), font.size + 7.0);
             let lane = layout.lane(from, to);
             svg.path("armed__way", &curve(lane.piece(0.0, 0.5)));
-            if let Some(place) = take(room, lane.at(0.5), size) {
+            if let Some(place) = reserve_near(room, lane.at(0.5), size) {
                 svg.chip("armed", at(place.x - size.x / 2.0, place.y), font, words);
             }
         }
@@ -100,42 +102,42 @@ impl Marks {
         DrawnMarks { markup: svg.text.into(), buttons }
     }
 
-    fn place_of(place: RemedyPlace, staging: &Staging, layout: &Layout) -> Option<Point> {
+    fn preferred_position(place: RemedyPlace, staging: &Staging, layout: &Layout) -> Option<Point> {
         Some(match place {
             // Beside a disc, and away from the middle, where the arrows are.
             RemedyPlace::Node(id) if layout.has_discs => {
-                let disc = layout.seat(id).area.at;
+                let disc = layout.node_box(id).area.at;
                 let outward = at(disc.x - layout.size.x / 2.0, disc.y - layout.size.y / 2.0);
-                at(disc.x + TARGET.copysign(outward.x), disc.y + BUTTON.copysign(outward.y))
+                at(disc.x + TAP_TARGET.copysign(outward.x), disc.y + BUTTON_HEIGHT.copysign(outward.y))
             }
             RemedyPlace::Node(id) => {
-                let plate = layout.seat(id).area;
+                let plate = layout.node_box(id).area;
                 at(plate.at.x - plate.size.x / 4.0, plate.at.y + plate.size.y / 2.0)
             }
-            RemedyPlace::Link(a, b) => layout.wire(a, b).beside(BUTTON).at(0.5),
+            RemedyPlace::Link(a, b) => layout.wire(a, b).beside(BUTTON_HEIGHT).at(0.5),
             RemedyPlace::Rift => staging.partition.as_ref()?.foot(&staging.scene, layout.size)?,
             RemedyPlace::Network => at(layout.size.x / 2.0, layout.size.y / 2.0),
         })
     }
 }
 
-/// A place across the lower or the upper edge of a plate, where a button covers no words and nothing of another node.
-fn take_edge(room: &mut Room, plate: Area, size: Point) -> Option<Point> {
+/// Reserves a position on the lower or upper edge of a plate, at which a button covers no text and no other node.
+fn reserve_on_edge(room: &mut Occupancy, plate: Area, size: Point) -> Option<Point> {
     let (left, edge) = (plate.at.x - (plate.size.x - size.x) / 2.0, plate.size.y / 2.0 + 5.0);
-    let lefts = || (-1..=((plate.size.x - size.x) / 8.0) as i32 + 1).map(|k| left + 8.0 * f64::from(k));
+    let x_candidates = || (-1..=((plate.size.x - size.x) / 8.0) as i32 + 1).map(|k| left + 8.0 * f64::from(k));
     let mut places =
-        [edge, -edge].into_iter().flat_map(|y| lefts().map(move |x| Area { at: at(x, plate.at.y + y), size }));
+        [edge, -edge].into_iter().flat_map(|y| x_candidates().map(move |x| Area { at: at(x, plate.at.y + y), size }));
     let area = places.find(|area| {
-        room.is_within(*area)
-            && !room.covers_words(*area)
+        room.is_on_stage(*area)
+            && !room.covers_text(*area)
             && room.taken.iter().all(|it| *it == plate || !it.meets(area))
     })?;
     room.taken.push(area);
     Some(area.at)
 }
 
-fn take(room: &mut Room, wanted: Point, size: Point) -> Option<Point> {
-    let at = room.near(wanted, size)?;
+fn reserve_near(room: &mut Occupancy, wanted: Point, size: Point) -> Option<Point> {
+    let at = room.nearest_free(wanted, size)?;
     room.taken.push(Area { at, size });
     Some(at)
 }

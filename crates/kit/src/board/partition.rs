@@ -1,40 +1,46 @@
-//! A partition: its sides on pale grounds, and the rift between them, which is drawn as a wall.
+//! Draws a network partition: a tinted background for each side, and a zigzag wall between the sides.
+//!
+//! The picture is a Voronoi diagram. Each node contributes one or two *sites*, each a point with the index of its side.
+//! Every point of the stage belongs to the side of the nearest site, and the wall runs where two sides meet. If the
+//! wall would cross a link within a side, an extra site on that link bends the wall round it. If that fails, there is
+//! no wall, and each node gets a halo in its side's colour.
 
 use super::gathering::gather;
 use super::layout::Layout;
-use super::room::Room;
+use super::room::Occupancy;
 use super::staging::Staging;
-use super::svg::{Font, Svg, at, chip_width, grown, holds, pair, segment};
+use super::svg::{Font, Svg, at, chip_width, contains_point, coordinates, grown, segment};
 use crate::scene::{Area, Point, STAGE, Scene, SceneLink, Way, borders, groups};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 
-/// The rift keeps equally far from places that lie so far within the plates, so that a wide plate has more room.
+/// A wide plate has two sites, each this far inside its left or right edge.
 const INSET: f64 = 40.0;
 
-/// The rift leaves so much room on either side of an open link.
+/// Half the width of the opening that the wall has for a working link.
 const GAP: f64 = 13.0;
 
-/// At how many places a way is compared with the wall.
-const LOOKS: u8 = 24;
+/// The number of intervals in which a path is sampled, to see whether it crosses the wall.
+const SAMPLES: u8 = 24;
 
-/// A wall is bent round so many links at most, and only where they keep this far from the other side.
+/// The most extra sites that a wall may have.
 const BENDS_MAX: usize = 4;
+/// The minimum distance between an extra site and the wall.
 const CLEARANCE: f64 = 14.0;
 
-/// Without a wall, the tint of a side reaches so far beyond each of its nodes.
+/// The width of a halo.
 const HALO: f64 = 6.0;
 
 /// Nodes that no cut keeps apart.
 #[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct Side {
-    /// The nodes.
     pub nodes: Vec<NodeId>,
-    /// What they can do: see [`crate::session::Picture::side`].
+    /// A label that says what this side can still do: see [`crate::session::Picture::side`].
     pub verdict: Option<String>,
 }
 
-/// The places besides the nodes that a wall keeps its distance from, each with its side. They bend it round open links.
+/// The extra sites that bend a wall. Empty if the nodes' own sites are enough.
 pub(super) type Wall = Vec<(Point, usize)>;
 
 /// The sides, with the code that draws them. A first visit has no partition, and so does not load that code.
@@ -45,7 +51,7 @@ pub struct Partition {
     /// `None` if the layout has found no places between which a wall would cross only cut links.
     pub(super) wall: Option<Wall>,
     pub(super) gather: fn(&Self, &Staging, &mut Layout) -> Option<Wall>,
-    pub(super) draw: fn(&Self, &Staging, &Layout, (&mut Room, &mut Svg), Lang) -> String,
+    pub(super) draw: fn(&Self, &Staging, &Layout, (&mut Occupancy, &mut Svg), Lang) -> String,
     pub(super) crossing: fn(&Self, &Scene, (NodeId, NodeId), Way) -> Option<f64>,
 }
 
@@ -55,7 +61,8 @@ impl PartialEq for Partition {
     }
 }
 
-/// The groups of servers that cuts keep apart, each with the other nodes that reach it alone.
+/// The groups of servers that cuts keep apart; `None` if there are fewer than two. Any other node, such as a client,
+/// joins a group if it reaches only that one.
 pub fn sides(scene: &Scene, servers: &[NodeId], is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Option<Vec<Vec<NodeId>>> {
     let links = |is_cut: bool| scene.links.iter().filter(move |link| (link.cut_ab && link.cut_ba) == is_cut);
     links(true).next()?;
@@ -87,7 +94,7 @@ pub fn sides(scene: &Scene, servers: &[NodeId], is_cut: &dyn Fn(NodeId, NodeId) 
     Some(sides)
 }
 
-/// Groups with no cut between them are one side, even if they have no link: two modules that lost their voter.
+/// Merges groups that have no cut between them, such as two workers that are linked only to an unreachable coordinator.
 fn joined_unless_cut(groups: Vec<Vec<NodeId>>, is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<Vec<NodeId>> {
     let mut sides: Vec<Vec<NodeId>> = Vec::new();
     for group in groups {
@@ -99,7 +106,7 @@ fn joined_unless_cut(groups: Vec<Vec<NodeId>>, is_cut: &dyn Fn(NodeId, NodeId) -
     sides
 }
 
-/// Places near the left and right edge of each node, and its group. A node of no group counts as one of the nearest.
+/// The Voronoi sites of all nodes. A node in no group counts as a member of the nearest group.
 fn sites(scene: &Scene, groups: &[&[NodeId]]) -> Vec<(Point, usize)> {
     let group_of = |id: NodeId| groups.iter().position(|group| group.contains(&id));
     let grouped: Vec<(Point, usize)> =
@@ -119,7 +126,7 @@ fn group_at(sites: &[(Point, usize)], place: Point) -> usize {
 }
 
 fn lines(sites: &[(Point, usize)], size: Point) -> Vec<(Point, Point)> {
-    // Borders end at the edge of a lesson's own stage, so this one is made to fit into that.
+    // `borders` clips to the size `STAGE`, so the sites are scaled into that, and the result is scaled back.
     let scale = f64::min(STAGE.x / size.x, STAGE.y / size.y);
     let scaled = |place: Point, by: f64| at(place.x * by, place.y * by);
     let sites: Vec<_> = sites.iter().map(|(place, group)| (scaled(*place, scale), *group)).collect();
@@ -155,9 +162,9 @@ fn with_gaps(
 
 /// How far along the first line the second crosses it. A line includes its start, and not its end.
 pub fn intersection((a, b): (Point, Point), (c, d): (Point, Point)) -> Option<f64> {
-    let across = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x);
-    let first = ((c.x - a.x) * (d.y - c.y) - (c.y - a.y) * (d.x - c.x)) / across;
-    let second = ((c.x - a.x) * (b.y - a.y) - (c.y - a.y) * (b.x - a.x)) / across;
+    let determinant = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x);
+    let first = ((c.x - a.x) * (d.y - c.y) - (c.y - a.y) * (d.x - c.x)) / determinant;
+    let second = ((c.x - a.x) * (b.y - a.y) - (c.y - a.y) * (b.x - a.x)) / determinant;
     ((0.0..1.0).contains(&first) && (0.0..1.0).contains(&second)).then_some(first)
 }
 
@@ -170,17 +177,17 @@ pub fn fence(scene: &Scene, servers: &[NodeId], groups: &[Vec<NodeId>], size: Po
     lines.into_iter().map(|(from, to)| segment(from, to)).collect()
 }
 
-/// The part of the stage that is nearer to one site than to any other.
-fn cell(site: Point, sites: &[(Point, usize)], size: Point) -> Vec<Point> {
+/// The polygon that is nearer to `site` than to any other site: the stage, clipped by one half-plane after another.
+fn voronoi_cell(site: Point, sites: &[(Point, usize)], size: Point) -> Vec<Point> {
     let mut corners = vec![at(0.0, 0.0), at(size.x, 0.0), size, at(0.0, size.y)];
     for (other, _) in sites.iter().filter(|(other, _)| *other != site) {
-        let lead = |place: Point| place.distance(*other).powi(2) - place.distance(site).powi(2);
+        let nearer_by = |place: Point| place.distance(*other).powi(2) - place.distance(site).powi(2);
         let mut kept = Vec::new();
         for (k, from) in corners.iter().enumerate() {
             let to = corners[(k + 1) % corners.len()];
-            kept.extend((lead(*from) >= 0.0).then_some(*from));
-            if (lead(*from) >= 0.0) != (lead(to) >= 0.0) {
-                kept.push(from.toward(to, lead(*from) / (lead(*from) - lead(to))));
+            kept.extend((nearer_by(*from) >= 0.0).then_some(*from));
+            if (nearer_by(*from) >= 0.0) != (nearer_by(to) >= 0.0) {
+                kept.push(from.toward(to, nearer_by(*from) / (nearer_by(*from) - nearer_by(to))));
             }
         }
         corners = kept;
@@ -204,7 +211,7 @@ impl Partition {
         sites
     }
 
-    /// The end of the rift that is lowest, or else furthest to the right.
+    /// The end of the wall that is lowest, or else furthest to the right.
     pub(super) fn foot(&self, scene: &Scene, size: Point) -> Option<Point> {
         let lines = lines(&self.sites(scene), size).into_iter();
         let places = lines.flat_map(|(from, to)| (0..=20).map(move |k| from.toward(to, f64::from(k) / 20.0)));
@@ -213,7 +220,7 @@ impl Partition {
             .max_by_key(|place| (place.y + place.x / 4.0) as u32)
     }
 
-    /// How far along a way between two sides it meets the rift. Without a wall, that is its middle.
+    /// Where a path crosses the wall, from 0 to 1; `None` unless it joins two sides. Without a wall, it is 0.5.
     fn crossing(&self, scene: &Scene, (from, to): (NodeId, NodeId), way: Way) -> Option<f64> {
         let (own, other) = (self.side_of(from)?, self.side_of(to)?);
         if own == other || self.wall.is_none() {
@@ -225,12 +232,13 @@ impl Partition {
     }
 
     /// The ground of each side, and the wall.
-    fn walled(&self, staging: &Staging, size: Point, room: &Room, lang: Lang) -> Svg {
+    fn draw_with_wall(&self, staging: &Staging, size: Point, room: &Occupancy, lang: Lang) -> Svg {
         let (mut svg, sites) = (Svg::default(), self.sites(&staging.scene));
         for side in 0..self.sides.len() {
-            let cells = sites.iter().filter(|site| site.1 == side).map(|site| cell(site.0, &sites, size));
-            let outline =
-                |corners: Vec<Point>| format!("M{}Z", corners.into_iter().map(pair).collect::<Vec<_>>().join("L"));
+            let cells = sites.iter().filter(|site| site.1 == side).map(|site| voronoi_cell(site.0, &sites, size));
+            let outline = |corners: Vec<Point>| {
+                format!("M{}Z", corners.into_iter().map(coordinates).collect::<Vec<_>>().join("L"))
+            };
             svg.path(
                 &format!("side tint-{}", side % 7 + 1),
                 &cells.filter(|corners| !corners.is_empty()).map(outline).collect::<String>(),
@@ -251,12 +259,12 @@ impl Partition {
     }
 
     /// The tint of its side round each node.
-    fn tinted(&self, layout: &Layout, room: &Room, lang: Lang) -> Svg {
+    fn draw_with_halos(&self, layout: &Layout, room: &Occupancy, lang: Lang) -> Svg {
         let mut svg = Svg::default();
         svg.text += &format!("<g class=\"halos\" role=\"img\" aria-label=\"{}\">", lang.pick("Partition", "网络分区"));
         for (k, side) in self.sides.iter().enumerate() {
             for id in side.nodes.iter().filter(|id| !room.absent.contains(id)) {
-                let area = grown(layout.seat(*id).area, HALO);
+                let area = grown(layout.node_box(*id).area, HALO);
                 let radius = if layout.has_discs { area.size.x / 2.0 } else { 11.0 + HALO };
                 svg.rect(&format!("tint-{}", k % 7 + 1), area, radius);
             }
@@ -265,45 +273,62 @@ impl Partition {
         svg
     }
 
-    fn draw(&self, staging: &Staging, layout: &Layout, (room, notes): (&mut Room, &mut Svg), lang: Lang) -> String {
+    fn draw(
+        &self,
+        staging: &Staging,
+        layout: &Layout,
+        (room, overlay): (&mut Occupancy, &mut Svg),
+        lang: Lang,
+    ) -> String {
         let (sites, size) = (self.sites(&staging.scene), layout.size);
-        let svg =
-            if self.wall.is_some() { self.walled(staging, size, room, lang) } else { self.tinted(layout, room, lang) };
-        let font = Font::bold(layout.letters);
+        let svg = if self.wall.is_some() {
+            self.draw_with_wall(staging, size, room, lang)
+        } else {
+            self.draw_with_halos(layout, room, lang)
+        };
+        let font = Font::bold(layout.font_size);
         for (k, side) in self.sides.iter().enumerate() {
             let Some(words) = &side.verdict else { continue };
-            let middle = mean(side.nodes.iter().map(|id| layout.seat(*id).area.at));
-            let (wanted, room_for) =
+            let middle = mean(side.nodes.iter().map(|id| layout.node_box(*id).area.at));
+            let (wanted, label_size) =
                 (at(size.x / 2.0, size.y / 2.0).toward(middle, 1.4), at(chip_width(font, words), font.size + 8.0));
             let is_own = |place: Point| {
-                [-0.5, 0.5].iter().all(|end| group_at(&sites, at(place.x + end * room_for.x, place.y)) == k)
+                [-0.5, 0.5].iter().all(|end| group_at(&sites, at(place.x + end * label_size.x, place.y)) == k)
             };
-            if let Some(place) = room.near_where(wanted, room_for, &is_own) {
-                notes.chip(&format!("key tint-{}", k % 7 + 1), at(place.x - room_for.x / 2.0, place.y), font, words);
-                room.taken.push(Area { at: place, size: room_for });
-                room.read(notes);
+            if let Some(place) = room.nearest_free_where(wanted, label_size, &is_own) {
+                overlay.chip(
+                    &format!("key tint-{}", k % 7 + 1),
+                    at(place.x - label_size.x / 2.0, place.y),
+                    font,
+                    words,
+                );
+                room.taken.push(Area { at: place, size: label_size });
+                room.record_text(overlay);
             }
         }
         svg.text
     }
 
-    /// A wall that no way within a side crosses, if there is one for these places.
+    /// Adds sites until the wall crosses no path within a side. `None` if that fails for this layout.
     pub(super) fn find_wall(&self, staging: &Staging, layout: &Layout) -> Option<Wall> {
         let mut scene = staging.scene.clone();
         layout.ways.take();
         layout.place(&mut scene);
         let mut sites = self.sites(&scene);
-        let (ways, of_nodes) = (self.inner_ways(staging, layout), sites.len());
+        let (ways, node_site_count) = (self.paths_within_sides(staging, layout), sites.len());
         for _ in 0..=BENDS_MAX {
-            let strays = |(way, side): &(Way, usize)| {
-                let places = (0..=LOOKS).map(|k| way.at(f64::from(k) / f64::from(LOOKS)));
-                let astray = Vec::from_iter(places.filter(|place| group_at(&sites, *place) != *side));
-                Some((*astray.get(astray.len() / 2)?, *side))
+            // The middle of the stretch of a path that lies on the wrong side, if there is one.
+            let wrong_side_point = |(way, side): &(Way, usize)| {
+                let places = (0..=SAMPLES).map(|k| way.at(f64::from(k) / f64::from(SAMPLES)));
+                let on_wrong_side = Vec::from_iter(places.filter(|place| group_at(&sites, *place) != *side));
+                Some((*on_wrong_side.get(on_wrong_side.len() / 2)?, *side))
             };
-            let Some((place, side)) = ways.iter().find_map(strays) else { return Some(sites.split_off(of_nodes)) };
+            let Some((place, side)) = ways.iter().find_map(wrong_side_point) else {
+                return Some(sites.split_off(node_site_count));
+            };
             // The wall will pass halfway between this place and the other side's nearest.
             let mut others = scene.nodes.iter().filter(|node| self.side_of(node.id).is_some_and(|own| own != side));
-            if others.any(|node| holds(layout.seat(node.id).area, place.toward(node.at, 0.5)))
+            if others.any(|node| contains_point(layout.node_box(node.id).area, place.toward(node.at, 0.5)))
                 || sites.iter().any(|site| site.1 != side && site.0.distance(place) < 2.0 * CLEARANCE)
             {
                 break;
@@ -314,7 +339,7 @@ impl Partition {
     }
 
     /// The ways within each side. Nodes without a link may yet exchange a message, and so count with a straight line.
-    fn inner_ways(&self, staging: &Staging, layout: &Layout) -> Vec<(Way, usize)> {
+    fn paths_within_sides(&self, staging: &Staging, layout: &Layout) -> Vec<(Way, usize)> {
         let mut ways = Vec::new();
         for (side, Side { nodes, .. }) in self.sides.iter().enumerate() {
             for &a in nodes {
@@ -324,7 +349,7 @@ impl Partition {
                     if staging.scene.links.iter().any(|link| (link.a, link.b) == (a, b)) {
                         ways.extend([(layout.lane(a, b), side), (layout.lane(b, a), side)]);
                     } else {
-                        ways.push((Way::line(layout.seat(a).area.at, layout.seat(b).area.at), side));
+                        ways.push((Way::line(layout.node_box(a).area.at, layout.node_box(b).area.at), side));
                     }
                 }
             }
@@ -341,6 +366,6 @@ fn zigzag((from, to): (Point, Point)) -> String {
     let (way, teeth) = (Way::line(from, to), (from.distance(to) / 20.0) as u32 + 1);
     let tooth =
         |k: u32| way.beside(if k.is_multiple_of(2) { 5.0 } else { -5.0 }).at((f64::from(k) + 0.5) / f64::from(teeth));
-    let corners: Vec<String> = (0..teeth).map(tooth).chain([to]).map(pair).collect();
-    format!("M{}L{}", pair(from), corners.join("L"))
+    let corners: Vec<String> = (0..teeth).map(tooth).chain([to]).map(coordinates).collect();
+    format!("M{}L{}", coordinates(from), corners.join("L"))
 }

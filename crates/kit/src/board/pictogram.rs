@@ -1,6 +1,6 @@
 //! Pictograms, from Lucide.
 
-use super::svg::{Svg, at, pair};
+use super::svg::{Svg, at, coordinates};
 use crate::scene::{Pictogram, Point, decimal};
 use icondata_lu as lucide;
 
@@ -39,7 +39,7 @@ pub fn crown() -> &'static str {
 
 impl Svg {
     pub fn pictogram(&mut self, class: &str, strokes: &str, middle: Point, side: f64) {
-        let corner = pair(at(middle.x - side / 2.0, middle.y - side / 2.0));
+        let corner = coordinates(at(middle.x - side / 2.0, middle.y - side / 2.0));
         let scale = decimal(side / GRID, 3);
         self.text +=
             &format!("<g class=\"pictogram {class}\" transform=\"translate({corner}) scale({scale})\">{strokes}</g>");

@@ -1,8 +1,11 @@
-//! The numbers of a card's sentences, each on its subject.
+//! Draws pins: the numbered circles that tie each sentence of a story's card to its subject on the stage.
+//!
+//! A pin sits on the edge of its subject, and covers no text and no other pin. Positions are tried in this order: the
+//! left or right end of a fact or lamp; an edge that is clear of neighbours; any edge; the nearest free position.
 
 use super::layout::Layout;
 
-use super::room::{Room, Target};
+use super::room::{Occupancy, Target};
 use super::staging::{Card, Staging};
 use super::svg::{Font, Svg, at, grown, joined, segment};
 use crate::scene::{Area, Scene, SceneLink, Subject};
@@ -10,89 +13,95 @@ use engine::sim::{NodeId, RecordId};
 
 const RADIUS: f64 = 13.0;
 
-/// Where on the edge of its subject a pin may sit, the best first. A fact has it at one end, between no two rows.
+/// The positions on a subject's edge, the best first. (-1, -1) is its top left corner, and (1, 1) its bottom right.
 #[rustfmt::skip]
 const EDGES: [(f64, f64); 10] = [
     (-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0), (0.0, -1.0), (0.0, 1.0), (-0.5, -1.0), (-0.5, 1.0), (-1.0, 0.0), (1.0, 0.0),
 ];
+/// The left and right ends. Above or below a fact, a pin could be taken to mean the next row.
 const ENDS: &[(f64, f64)] = EDGES.split_at(8).1;
 
-/// A message without words is at most this wide. On a full stage, a fact that a card points at may cover it.
-const SIGN_MAX: f64 = 40.0;
+/// The maximum width of an unlabelled message. A callout may cover such messages if the stage is full.
+const SYMBOL_WIDTH_MAX: f64 = 40.0;
 
 impl Card {
-    /// Whether a message bears a number.
+    /// Whether the message that the record `sent` sent has a pin.
     pub(super) fn is_pinned(&self, sent: RecordId) -> bool {
         let mut pins = self.pins.iter().flatten();
         pins.any(|pin| matches!(pin, Subject::Messages(all) if all.first() == Some(&sent)))
     }
 }
 
-pub fn draw(card: &Card, staging: &Staging, layout: &Layout, room: &mut Room, notes: &mut Svg) {
-    let mut discs: Vec<Area> = Vec::new();
+pub fn draw(card: &Card, staging: &Staging, layout: &Layout, room: &mut Occupancy, overlay: &mut Svg) {
+    let mut placed_pins: Vec<Area> = Vec::new();
     let mut numbers = Svg::default();
     for (number, pin) in (1..).zip(card.pins.iter().flatten().take(card.told())) {
         if staging.is_beside_logs && matches!(pin, Subject::Cells(_)) || matches!(pin, Subject::Chart(_)) {
             continue;
         }
         if let Subject::Facts(nodes, fact) = pin
-            && let Some(id) = nodes.first().filter(|id| layout.seat(**id).is_dot())
+            && let Some(id) = nodes.first().filter(|id| layout.node_box(**id).is_dot())
         {
-            call_out((*id, fact), staging, layout, room, notes);
+            draw_callout((*id, fact), staging, layout, room, overlay);
         }
-        let mut areas = areas(pin, &staging.scene, layout, room);
+        let mut areas = subject_areas(pin, &staging.scene, layout, room);
         let is_fact = matches!(pin, Subject::Facts(..) | Subject::Lamp(_));
         if let Subject::Circle(..) = pin {
-            notes.circle("outline", areas[0].at, areas[0].size.x / 2.0);
-            // A pin on a corner of this square touches the circle from outside.
+            overlay.circle("outline", areas[0].at, areas[0].size.x / 2.0);
+            // Shrinks the bounding square until its corners lie just outside the circle: 0.146 is (1 - 1/√2) / 2.
             areas[0] = grown(areas[0], RADIUS / 2.0 - 0.146 * areas[0].size.x);
         } else if is_fact {
-            areas.iter().for_each(|area| notes.rect("outline", *area, 7.0));
+            areas.iter().for_each(|area| overlay.rect("outline", *area, 7.0));
         }
-        // On a narrow stage, the sign of the next lamp is where a lamp's pin would be.
+        // A pin must avoid the other lamps, which are close together on a narrow stage.
         let lamps = (room.targets.iter()).filter(|it| matches!(it.0, Target::Lamp(_)) && !areas.contains(&it.1));
-        let others: Vec<Area> = lamps.map(|it| it.1).chain(discs.iter().copied()).collect();
-        let place = |edges| areas.iter().find_map(|area| disc(*area, edges, room, &others));
+        let obstacles: Vec<Area> = lamps.map(|it| it.1).chain(placed_pins.iter().copied()).collect();
+        let place = |edges| areas.iter().find_map(|area| place_on_edge(*area, edges, room, &obstacles));
         // Between two plates or two labels, a pin would be read as the neighbour's.
-        let apart = || {
+        let clear_of_neighbours = || {
             let is_whole =
                 matches!(pin, Subject::Nodes(_) | Subject::Cells(_) | Subject::Messages(_) | Subject::Set(_));
             let own = areas.first().filter(|_| is_whole)?;
-            let is_rival = |it: &&(Target, Area)| matches!(it.0, Target::Node(_) | Target::Message(_)) && it.1 != *own;
-            let plates = room.targets.iter().filter(is_rival);
+            let is_neighbour =
+                |it: &&(Target, Area)| matches!(it.0, Target::Node(_) | Target::Message(_)) && it.1 != *own;
+            let plates = room.targets.iter().filter(is_neighbour);
             let cuts = staging.scene.links.iter().filter(|link| link.cut_ab || link.cut_ba).map(middle);
-            let others: Vec<Area> = plates
+            let obstacles: Vec<Area> = plates
                 .map(|it| it.1)
                 .chain(cuts.filter(|_| staging.partition.is_none()))
-                .chain(discs.iter().chain(&room.tips).copied())
+                .chain(placed_pins.iter().chain(&room.tips).copied())
                 .collect();
-            disc(*own, &EDGES, room, &others)
+            place_on_edge(*own, &EDGES, room, &obstacles)
         };
-        let off_tips = || disc(*areas.first()?, ENDS, room, &[&others[..], &room.tips[..]].concat());
-        let found =
-            is_fact.then(|| off_tips().or_else(|| place(ENDS))).flatten().or_else(apart).or_else(|| place(&EDGES));
+        let clear_of_arrowheads =
+            || place_on_edge(*areas.first()?, ENDS, room, &[&obstacles[..], &room.tips[..]].concat());
+        let found = is_fact
+            .then(|| clear_of_arrowheads().or_else(|| place(ENDS)))
+            .flatten()
+            .or_else(clear_of_neighbours)
+            .or_else(|| place(&EDGES));
         if found.is_none() {
             room.missing.push(format!("pin {number} has no place"));
         }
-        let Some(disc) = found.or_else(|| nearby(pin, card, layout, room)) else {
+        let Some(pin_area) = found.or_else(|| nearby(pin, card, layout, room)) else {
             continue;
         };
-        room.taken.push(disc);
-        discs.push(disc);
+        room.taken.push(pin_area);
+        placed_pins.push(pin_area);
         numbers.open("pin");
-        numbers.circle("", disc.at, RADIUS);
-        numbers.centred("", disc.at, Font::bold(15.0), &number.to_string());
+        numbers.circle("", pin_area.at, RADIUS);
+        numbers.centred("", pin_area.at, Font::bold(15.0), &number.to_string());
         numbers.close();
     }
-    room.read(&mut numbers);
-    notes.text += &numbers.text;
+    room.record_text(&mut numbers);
+    overlay.text += &numbers.text;
 }
 
-/// On a stage too small for a subject, its pin stands as near as it can to where that would be.
-fn nearby(pin: &Subject, card: &Card, layout: &Layout, room: &Room) -> Option<Area> {
+/// The fallback: the free position nearest to where the subject is, or would be if it had fitted.
+fn nearby(pin: &Subject, card: &Card, layout: &Layout, room: &Occupancy) -> Option<Area> {
     let wanted = match pin {
-        Subject::Nodes(nodes) | Subject::Facts(nodes, _) => layout.seat(*nodes.first()?).area.at,
-        Subject::Cells(cells) => layout.seat(cells.first()?.0).area.at,
+        Subject::Nodes(nodes) | Subject::Facts(nodes, _) => layout.node_box(*nodes.first()?).area.at,
+        Subject::Cells(cells) => layout.node_box(cells.first()?.0).area.at,
         Subject::Messages(all) => {
             let trail = card.trails.iter().find(|trail| all.contains(&trail.sent))?;
             layout.lane(trail.from, trail.to).at(0.5)
@@ -100,36 +109,36 @@ fn nearby(pin: &Subject, card: &Card, layout: &Layout, room: &Room) -> Option<Ar
         _ => return None,
     };
     let size = at(2.0 * RADIUS, 2.0 * RADIUS);
-    Some(Area { at: room.near(wanted, size).unwrap_or(wanted), size })
+    Some(Area { at: room.nearest_free(wanted, size).unwrap_or(wanted), size })
 }
 
-/// Writes a fact of a dot beside it.
-fn call_out(
+/// Writes a fact in a callout beside a node that is drawn as a dot, and so shows no facts itself.
+fn draw_callout(
     (id, fact): (NodeId, &'static str),
     staging: &Staging,
     layout: &Layout,
-    room: &mut Room,
-    notes: &mut Svg,
+    room: &mut Occupancy,
+    overlay: &mut Svg,
 ) -> Option<()> {
     let plate = staging.plates.get(id.index())?;
     let found = plate.facts.iter().find(|other| other.id == fact)?;
-    let (name, font) = (&staging.scene.nodes[id.index()].name, Font::bold(layout.letters + 1.0));
+    let (name, font) = (&staging.scene.nodes[id.index()].name, Font::bold(layout.font_size + 1.0));
     let words = format!("{} {name} · {}", plate.kind.noun, found.line());
-    let words = notes.fitted(&words, font, layout.size.x - 60.0);
-    let (dot, size) = (layout.seat(id).area, at(font.width(&words) + 24.0, 32.0));
+    let words = overlay.truncate_to_fit(&words, font, layout.size.x - 60.0);
+    let (dot, size) = (layout.node_box(id).area, at(font.width(&words) + 24.0, 32.0));
     let with_pin = at(size.x + 30.0, size.y + 10.0);
-    let over_signs = || {
+    let over_symbols = || {
         let mut room = room.clone();
-        room.taken.retain(|area| area.size.x > SIGN_MAX || room.targets.iter().any(|target| target.1 == *area));
-        room.near(dot.at, with_pin)
+        room.taken.retain(|area| area.size.x > SYMBOL_WIDTH_MAX || room.targets.iter().any(|target| target.1 == *area));
+        room.nearest_free(dot.at, with_pin)
     };
-    let area = Area { at: room.near(dot.at, with_pin).or_else(over_signs)?, size };
-    notes.path("outline", &segment(dot.at, area.at));
-    notes.rect("node__shape", area, 7.0);
-    notes.centred("", area.at, font, &words);
+    let area = Area { at: room.nearest_free(dot.at, with_pin).or_else(over_symbols)?, size };
+    overlay.path("outline", &segment(dot.at, area.at));
+    overlay.rect("node__shape", area, 7.0);
+    overlay.centred("", area.at, font, &words);
     room.taken.push(area);
     room.targets.push((Target::Fact(id, fact), area));
-    room.read(notes);
+    room.record_text(overlay);
     Some(())
 }
 
@@ -139,13 +148,13 @@ fn middle(link: &SceneLink) -> Area {
     Area { at: link.way.at(0.5), size: at(side, side) }
 }
 
-fn areas(pin: &Subject, scene: &Scene, layout: &Layout, room: &Room) -> Vec<Area> {
+fn subject_areas(pin: &Subject, scene: &Scene, layout: &Layout, room: &Occupancy) -> Vec<Area> {
     let link =
         |(a, b): (NodeId, NodeId)| scene.links.iter().find(|it| (it.a, it.b) == (a.min(b), a.max(b))).map(middle);
     let targets: Vec<Target> = match pin {
-        // A crowd is one thing.
-        Subject::Nodes(nodes) if nodes.iter().all(|id| layout.seat(*id).is_dot()) => {
-            let areas = nodes.iter().map(|id| layout.seat(*id).area);
+        // A group of dots gets one bounding box.
+        Subject::Nodes(nodes) if nodes.iter().all(|id| layout.node_box(*id).is_dot()) => {
+            let areas = nodes.iter().map(|id| layout.node_box(*id).area);
             return areas.reduce(joined).into_iter().collect();
         }
         Subject::Nodes(nodes) => nodes.iter().map(|id| Target::Node(*id)).collect(),
@@ -166,18 +175,18 @@ fn areas(pin: &Subject, scene: &Scene, layout: &Layout, room: &Room) -> Vec<Area
 }
 
 /// A place on the edge of an area where a pin covers no words and no other pin.
-fn disc(area: Area, edges: &[(f64, f64)], room: &Room, others: &[Area]) -> Option<Area> {
+fn place_on_edge(area: Area, edges: &[(f64, f64)], room: &Occupancy, obstacles: &[Area]) -> Option<Area> {
     let size = at(2.0 * RADIUS, 2.0 * RADIUS);
-    let aways: &[f64] = if edges == ENDS { &[12.0, 9.0] } else { &[2.0, 7.0, 12.0, 17.0] };
-    for away in aways {
+    let distances: &[f64] = if edges == ENDS { &[12.0, 9.0] } else { &[2.0, 7.0, 12.0, 17.0] };
+    for distance in distances {
         for (x, y) in edges {
-            let half = at(area.size.x / 2.0 + away, area.size.y / 2.0 + away);
-            let disc = Area { at: at(area.at.x + x * half.x, area.at.y + y * half.y), size };
-            if room.is_within(disc)
-                && !room.covers_words(grown(disc, -1.5))
-                && !others.iter().any(|other| other.meets(&disc))
+            let half = at(area.size.x / 2.0 + distance, area.size.y / 2.0 + distance);
+            let pin_area = Area { at: at(area.at.x + x * half.x, area.at.y + y * half.y), size };
+            if room.is_on_stage(pin_area)
+                && !room.covers_text(grown(pin_area, -1.5))
+                && !obstacles.iter().any(|other| other.meets(&pin_area))
             {
-                return Some(disc);
+                return Some(pin_area);
             }
         }
     }

@@ -1,9 +1,12 @@
-//! A node as a plate: pictogram, noun, role and facts.
+//! Draws a node as a plate: a box with a header (icon, kind and name, such as "Server S1") and a row for each fact.
+//! Small badges, called tabs, show its role on the top edge and its faults on the bottom edge.
+//!
+//! The header and the rows each have a few arrangements, chosen by the plate's size. All lengths are in pixels.
 
-use super::layout::Seat;
+use super::layout::NodeBox;
 use super::pictogram::{crown, strokes};
 use super::staging::Plate;
-use super::svg::{Font, Svg, area, at, chip_width, corner, cross, head, pair, px, segment, tinted};
+use super::svg::{Font, Svg, area, arrowhead, at, chip_width, coordinates, corner, cross, px, segment, tinted};
 use super::{Showing, time_left};
 use crate::scene::{Area, Cell, Fact, Pictogram, Piece, Point, SceneNode, Shape, TimerArc, Vital, decimal};
 use engine::i18n::Lang;
@@ -11,13 +14,13 @@ use engine::i18n::Lang;
 /// The room between two pieces of a value.
 const GAP: f64 = 5.0;
 /// How far dots are apart, where there is room.
-const DOT: f64 = 15.0;
+const DOT_SPACING: f64 = 15.0;
 /// The shortest bar of a timer.
 const BAR_MIN: f64 = 24.0;
 /// How wide a tab may be on a narrower plate without a zone.
 const TAB_MAX: f64 = 130.0;
 
-/// The room of one brick of a pile. The style sheet has the same for the dashes of `.pile`.
+/// A queue is drawn as a pile of bricks of this size. It must match the dashes of `.pile` in the style sheet.
 const BRICK: Point = Point { x: 16.0, y: 9.0 };
 
 /// A node as SVG, and where its parts are.
@@ -35,11 +38,11 @@ impl Drawn {
     /// A timer as a circle that runs out.
     pub fn ring(&mut self, middle: Point, radius: f64, timer: TimerArc, showing: Showing<'_>) {
         let (top, size) = (at(middle.x, middle.y - radius), px(radius));
-        let end = pair(at(top.x - 0.1, top.y));
-        self.arc("arc", &format!("M{}A{size} {size} 0 1 1 {end}", pair(top)), timer, showing);
+        let end = coordinates(at(top.x - 0.1, top.y));
+        self.arc("arc", &format!("M{}A{size} {size} 0 1 1 {end}", coordinates(top)), timer, showing);
     }
 
-    /// A line that runs out. While the run plays, its length is the painter's to set.
+    /// Draws a path that shortens as a timer runs out. While the run plays, the page's painter animates its length.
     fn arc(&mut self, class: &str, data: &str, timer: TimerArc, showing: Showing<'_>) {
         let left = decimal(if showing.resting { timer.left(showing.now) } else { 1.0 }, 4);
         self.svg.text +=
@@ -48,30 +51,30 @@ impl Drawn {
     }
 }
 
-pub fn class(node: &SceneNode, seat: Seat) -> String {
+pub fn class(node: &SceneNode, node_box: NodeBox) -> String {
     let mut class = tinted("node", node.glance.tint);
-    for (is, more) in [
+    for (applies, more) in [
         (node.vital == Vital::Up, " node--up"),
         (node.vital == Vital::Paused, " node--paused"),
         (node.vital == Vital::Down, " node--down"),
         (node.lying, " node--lying"),
         (node.glance.crowned, " node--crowned"),
-        (seat.is_dot(), " node--dot"),
+        (node_box.is_dot(), " node--dot"),
     ] {
-        class += if is { more } else { "" };
+        class += if applies { more } else { "" };
     }
     class
 }
 
-/// A dot of this size has its name in it.
-const NAMED: f64 = 28.0;
+/// A dot that is at least this wide shows the node's name.
+const NAMED_DOT_MIN: f64 = 28.0;
 
-/// All that a plate says, in a line.
-pub fn spoken(node: &SceneNode, plate: &Plate, lang: Lang) -> String {
+/// The node's kind, state and facts in one line.
+pub fn screen_reader_text(node: &SceneNode, plate: &Plate, lang: Lang) -> String {
     let mut words = format!("{} {}", plate.kind.noun, node.words);
     for fact in &plate.facts {
         let line = fact.line();
-        // A fact that is made of the glance is in the node's words already.
+        // Skips facts that have no text, or that the node's own description already contains.
         if line != fact.label && !words.contains(line.trim()) {
             words = words + lang.pick(", ", "，") + line.trim();
         }
@@ -88,38 +91,38 @@ fn padding(width: f64) -> f64 {
 }
 
 /// The width that a piece needs at least.
-fn least(piece: &Piece, font: Font, letters: f64) -> f64 {
+fn min_width(piece: &Piece, font: Font, font_size: f64) -> f64 {
     match piece {
         Piece::Words(words) | Piece::Good(words) | Piece::Bad(words) => font.width(words),
         Piece::Chip(words, _) => chip_width(font, words),
-        Piece::Cells(cells, _) => cells.last().map_or(0.0, |cell| cell_width(cell, letters)),
+        Piece::Cells(cells, _) => cells.last().map_or(0.0, |cell| cell_width(cell, font_size)),
         Piece::Dots(dots) => 9.0 * dots.len() as f64,
         Piece::Timer(_) => BAR_MIN + GAP + font.width("000 ms"),
     }
 }
 
-fn cell_width(cell: &Cell, letters: f64) -> f64 {
-    f64::max(Font::bold(letters).width(&cell.label) + 7.0, 20.0)
+fn cell_width(cell: &Cell, font_size: f64) -> f64 {
+    f64::max(Font::bold(font_size).width(&cell.label) + 7.0, 20.0)
 }
 
 pub fn draw(
     node: &SceneNode,
     plate: &Plate,
-    seat: Seat,
-    letters: f64,
+    node_box: NodeBox,
+    font_size: f64,
     is_pinned: &dyn Fn(&str) -> bool,
     showing: Showing<'_>,
 ) -> Drawn {
     let drawn = Drawn::default();
-    let mut pen = Pen { drawn, node, seat, letters, showing };
-    if seat.is_dot() {
+    let mut pen = Pen { drawn, node, node_box, font_size, showing };
+    if node_box.is_dot() {
         pen.dot();
         return pen.drawn;
     }
-    pen.drawn.svg.rect("node__shape", seat.area, 11.0);
+    pen.drawn.svg.rect("node__shape", node_box.area, 11.0);
     pen.pile(plate.facts.iter().map(|fact| f64::from(fact.pile)).sum());
     if node.glance.crowned && node.vital != Vital::Down {
-        pen.head();
+        pen.fill_header();
     }
     let has_role = pen.name_and_role(plate);
     if !has_role {
@@ -127,35 +130,38 @@ pub fn draw(
     }
     // A fact that a card points at takes the place of one that it does not.
     let pinned = plate.facts.iter().filter(|fact| is_pinned(fact.id)).count();
-    let mut spare = usize::from(seat.rows).saturating_sub(pinned);
-    let shown =
-        plate.facts.iter().filter(|fact| is_pinned(fact.id) || spare.checked_sub(1).map(|rest| spare = rest).is_some());
-    for (row, fact) in (0..seat.rows).zip(shown) {
+    let mut spare_rows = usize::from(node_box.rows).saturating_sub(pinned);
+    let shown = plate
+        .facts
+        .iter()
+        .filter(|fact| is_pinned(fact.id) || spare_rows.checked_sub(1).map(|rest| spare_rows = rest).is_some());
+    for (row, fact) in (0..node_box.rows).zip(shown) {
         pen.fact(fact, row);
     }
     pen.tabs(plate.kind.noun, has_role);
     pen.drawn
 }
 
+/// The state for drawing one node.
 struct Pen<'a> {
     drawn: Drawn,
     node: &'a SceneNode,
-    seat: Seat,
-    letters: f64,
+    node_box: NodeBox,
+    font_size: f64,
     showing: Showing<'a>,
 }
 
 impl Pen<'_> {
     fn padding(&self) -> f64 {
-        match self.seat.large {
+        match self.node_box.large {
             true => 16.0,
-            false => padding(self.seat.area.size.x),
+            false => padding(self.node_box.area.size.x),
         }
     }
 
-    /// Rows of bricks behind the words, until the plate is full.
+    /// Draws a queue behind the text: one brick for each waiting item, from the bottom up, until the plate is full.
     fn pile(&mut self, mut bricks: f64) {
-        let plate = self.seat.area;
+        let plate = self.node_box.area;
         let in_row = f64::from(((plate.size.x - 8.0) / BRICK.x) as u8);
         let mut begin = at(plate.at.x - in_row * BRICK.x / 2.0 + 1.0, corner(plate).y + plate.size.y - 7.0);
         while bricks > 0.0 && begin.y > corner(plate).y + 6.0 {
@@ -166,106 +172,109 @@ impl Pen<'_> {
         }
     }
 
-    /// One of a crowd. Without a zone it has no caption, so it keeps the shape of its glance, and its name if it can.
+    /// Draws the node as a dot. Outside a zone no caption says what it is, so it keeps its shape, and its name if that
+    /// fits.
     fn dot(&mut self) {
-        let (node, area, svg) = (self.node, self.seat.area, &mut self.drawn.svg);
-        let (radius, is_loose) = (area.size.x / 2.0, self.seat.loose_in.is_some());
+        let (node, area, svg) = (self.node, self.node_box.area, &mut self.drawn.svg);
+        let (radius, is_unzoned) = (area.size.x / 2.0, self.node_box.stage_width_if_unzoned.is_some());
         match node.glance.shape {
-            Shape::Square if is_loose => svg.rect("node__shape", area, 3.0),
-            Shape::Triangle if is_loose => {
+            Shape::Square if is_unzoned => svg.rect("node__shape", area, 3.0),
+            Shape::Triangle if is_unzoned => {
                 let tip = at(area.at.x, area.at.y - radius);
-                svg.path("node__shape", &head(area.at, tip, 1.8 * radius));
+                svg.path("node__shape", &arrowhead(area.at, tip, 1.8 * radius));
             }
             _ => svg.circle("node__shape", area.at, radius),
         }
         if node.vital == Vital::Down {
             svg.path("strike", &cross(area.at, radius * 0.7));
-        } else if is_loose && area.size.x >= NAMED {
-            svg.centred("node__noun", area.at, Font::bold(self.letters), &node.name);
+        } else if is_unzoned && area.size.x >= NAMED_DOT_MIN {
+            svg.centred("node__noun", area.at, Font::bold(self.font_size), &node.name);
         }
     }
 
-    /// The left and the right end of a line.
-    fn ends(&self) -> (f64, f64) {
-        let left = corner(self.seat.area).x;
-        (left + self.padding(), left + self.seat.area.size.x - self.padding())
+    /// The x at which a row's content starts, and the x at which it ends.
+    fn content_edges(&self) -> (f64, f64) {
+        let left = corner(self.node_box.area).x;
+        (left + self.padding(), left + self.node_box.area.size.x - self.padding())
     }
 
-    /// The filled head of the node whose role matters most.
-    fn head(&mut self) {
-        let (plate, height) = (self.seat.area, self.seat.header_height().min(self.seat.area.size.y));
+    /// Fills the header with colour, to mark a leader or a similar role.
+    fn fill_header(&mut self) {
+        let (plate, height) = (self.node_box.area, self.node_box.header_height().min(self.node_box.area.size.y));
         let (left, top) = (corner(plate).x, corner(plate).y);
         self.drawn.svg.rect("node__head", area(left, top + height / 2.0, plate.size.x, height), 11.0);
-        if self.seat.rows > 0 {
+        if self.node_box.rows > 0 {
             self.drawn.svg.rect("node__head", area(left, top + height - 6.0, plate.size.x, 12.0), 0.0);
         }
     }
 
-    /// The name and the role of a plain server, whose noun says nothing. Returns whether they had room.
+    /// Draws a header such as "S1 leader" for a plain server. Returns false, and draws nothing, for other kinds of node
+    /// or if it does not fit.
     fn name_and_role(&mut self, plate: &Plate) -> bool {
-        let ((left, right), y) = (self.ends(), corner(self.seat.area).y + 22.0);
+        let ((left, right), y) = (self.content_edges(), corner(self.node_box.area).y + 22.0);
         let (name, role) = (&self.node.name, &self.node.glance.role);
-        let roomy = if self.seat.area.size.x < 160.0 { 0.0 } else { 1.0 };
+        let roomy = if self.node_box.area.size.x < 160.0 { 0.0 } else { 1.0 };
         let (radius, bold, plain) =
-            (10.0 + 4.0 * roomy, Font::bold(self.letters + 1.0 + 2.0 * roomy), Font::plain(self.letters + roomy));
+            (10.0 + 4.0 * roomy, Font::bold(self.font_size + 1.0 + 2.0 * roomy), Font::plain(self.font_size + roomy));
         let is_server = plate.kind.noun == self.showing.lang.pick("Server", "服务器")
             && (!role.is_empty() || self.node.vital == Vital::Down);
         let role = if self.node.vital == Vital::Down { "" } else { role };
         let begin = left + 2.0 * radius + GAP;
         if !is_server
-            || self.seat.large
-            || self.seat.is_narrow()
+            || self.node_box.large
+            || self.node_box.is_narrow()
             || begin + bold.width(name) + GAP + plain.width(role) > right + 2.0
         {
             return false;
         }
-        self.emblem(plate, at(left + radius, y), radius);
+        self.draw_icon(plate, at(left + radius, y), radius);
         let after = begin + self.drawn.svg.words("node__noun", at(begin, y), bold, name) + GAP;
         self.drawn.svg.words("node__name node__role", at(after, y), plain, role);
         true
     }
 
+    /// Draws a header such as "Client C1": in two lines on a large or narrow plate, otherwise in one.
     fn noun_and_name(&mut self, plate: &Plate) {
-        let ((left, right), top) = (self.ends(), corner(self.seat.area).y);
+        let ((left, right), top) = (self.content_edges(), corner(self.node_box.area).y);
         let (noun, name) = (plate.kind.noun, self.node.name.as_str());
-        let (bold, plain) = (Font::bold(self.letters + 1.0), Font::plain(self.letters + 1.0));
-        let in_line = bold.width(noun) + GAP + plain.width(name);
-        if self.seat.large {
-            self.emblem(plate, at(left + 21.0, top + 36.0), 21.0);
+        let (bold, plain) = (Font::bold(self.font_size + 1.0), Font::plain(self.font_size + 1.0));
+        let line_width = bold.width(noun) + GAP + plain.width(name);
+        if self.node_box.large {
+            self.draw_icon(plate, at(left + 21.0, top + 36.0), 21.0);
             let svg = &mut self.drawn.svg;
-            let noun = svg.fitted(noun, Font::bold(20.0), right - left - 54.0);
+            let noun = svg.truncate_to_fit(noun, Font::bold(20.0), right - left - 54.0);
             svg.words("node__noun", at(left + 54.0, top + 26.0), Font::bold(20.0), &noun);
             svg.words("node__name", at(left + 54.0, top + 48.0), plain, name);
-        } else if self.seat.is_narrow() {
-            let (bold, plain) = (Font::bold(self.letters), Font::plain(self.letters));
-            let has_emblem = 26.0 + bold.width(name) <= right - left || self.seat.loose_in.is_some();
-            let before = if has_emblem { 26.0 } else { 0.0 };
-            let begin = self.seat.area.at.x - (before + bold.width(name)) / 2.0;
-            if has_emblem {
-                self.emblem(plate, at(begin + 11.0, top + 22.0), 11.0);
+        } else if self.node_box.is_narrow() {
+            let (bold, plain) = (Font::bold(self.font_size), Font::plain(self.font_size));
+            let has_icon = 26.0 + bold.width(name) <= right - left || self.node_box.stage_width_if_unzoned.is_some();
+            let before = if has_icon { 26.0 } else { 0.0 };
+            let begin = self.node_box.area.at.x - (before + bold.width(name)) / 2.0;
+            if has_icon {
+                self.draw_icon(plate, at(begin + 11.0, top + 22.0), 11.0);
             }
             let svg = &mut self.drawn.svg;
             svg.words("node__name node__name--alone", at(begin + before, top + 22.0), bold, name);
-            let noun = svg.fitted(noun, plain, right - left + 4.0);
-            svg.centred("node__noun", at(self.seat.area.at.x, top + 42.0), plain, &noun);
+            let noun = svg.truncate_to_fit(noun, plain, right - left + 4.0);
+            svg.centred("node__noun", at(self.node_box.area.at.x, top + 42.0), plain, &noun);
         } else {
             let radius = [14.0, 10.0, 0.0].into_iter();
-            let mut radius = radius.filter(|radius| 2.0 * radius + GAP + in_line <= right - left);
+            let mut radius = radius.filter(|radius| 2.0 * radius + GAP + line_width <= right - left);
             let (radius, y) = (radius.next().unwrap_or(0.0), top + 24.0);
             let mut x = left;
             if radius > 0.0 {
-                self.emblem(plate, at(left + radius, y), radius);
+                self.draw_icon(plate, at(left + radius, y), radius);
                 x += 2.0 * radius + GAP;
             }
             let svg = &mut self.drawn.svg;
-            let noun = svg.fitted(noun, bold, right - x - GAP - plain.width(name));
+            let noun = svg.truncate_to_fit(noun, bold, right - x - GAP - plain.width(name));
             x += svg.words("node__noun", at(x, y), bold, &noun) + GAP;
             svg.words("node__name", at(x, y), plain, name);
         }
     }
 
-    /// The pictogram, within the ring of a timer that has no bar.
-    fn emblem(&mut self, plate: &Plate, middle: Point, radius: f64) {
+    /// Draws the icon. The node's timer becomes a ring round it, unless a fact shows a timer as a bar.
+    fn draw_icon(&mut self, plate: &Plate, middle: Point, radius: f64) {
         let mut pieces = plate.facts.iter().flat_map(|fact| &fact.value);
         let has_bar = pieces.any(|piece| matches!(piece, Piece::Timer(_)));
         let svg = &mut self.drawn.svg;
@@ -280,49 +289,54 @@ impl Pen<'_> {
         }
     }
 
+    /// Draws a row: a disk icon if the fact is durable, its label, and its value. Large and stacked plates put the
+    /// value below the label. Others use one line, and drop the label if both do not fit.
     fn fact(&mut self, fact: &Fact, row: u8) {
-        let ((left, right), height) = (self.ends(), self.seat.row_height());
-        let top = corner(self.seat.area).y + self.seat.header_height() + height * f64::from(row);
+        let ((left, right), height) = (self.content_edges(), self.node_box.row_height());
+        let top = corner(self.node_box.area).y + self.node_box.header_height() + height * f64::from(row);
         let whole = area(left - 3.0, top + height / 2.0, right - left + 6.0, height - 1.0);
         self.drawn.facts.push((fact.id, whole));
-        let plain = Font::plain(self.letters);
+        let plain = Font::plain(self.font_size);
         let mut label = fact.label.to_owned();
         let (mut x, mut y) = (left, whole.at.y);
-        let disk = if fact.durable { self.letters + 4.0 } else { 0.0 };
-        let font = Font::bold(self.letters + if self.seat.large { 3.0 } else { 0.0 });
-        let all: f64 = fact.value.iter().map(|piece| least(piece, font, self.letters) + GAP).sum();
-        if self.seat.large {
+        let disk_width = if fact.durable { self.font_size + 4.0 } else { 0.0 };
+        let font = Font::bold(self.font_size + if self.node_box.large { 3.0 } else { 0.0 });
+        let value_width: f64 = fact.value.iter().map(|piece| min_width(piece, font, self.font_size) + GAP).sum();
+        if self.node_box.large {
             y = top + 14.0;
             label += if fact.durable { self.showing.lang.pick(" · on disk", " · 已存盘") } else { "" };
-        } else if self.seat.stacked {
+        } else if self.node_box.stacked {
             (x, y) = (left.max(whole.at.x - plain.width(&label) / 2.0), top + 9.0);
-        } else if !label.is_empty() && disk + plain.width(&label) + all > right - left + 0.5 {
+        } else if !label.is_empty() && disk_width + plain.width(&label) + value_width > right - left + 0.5 {
             self.drawn.svg.cut.push(core::mem::take(&mut label));
         }
         let svg = &mut self.drawn.svg;
         svg.open("fact");
-        if fact.durable && !self.seat.stacked && (self.seat.large || disk + all - GAP <= right - left) {
-            let middle = at(x + self.letters / 2.0, y);
-            svg.pictogram("fact__disk", strokes(Pictogram::Disk), middle, self.letters);
-            x += disk;
+        if fact.durable
+            && !self.node_box.stacked
+            && (self.node_box.large || disk_width + value_width - GAP <= right - left)
+        {
+            let middle = at(x + self.font_size / 2.0, y);
+            svg.pictogram("fact__disk", strokes(Pictogram::Disk), middle, self.font_size);
+            x += disk_width;
         }
         if !label.is_empty() {
-            let label = svg.fitted(&label, plain, right - x);
+            let label = svg.truncate_to_fit(&label, plain, right - x);
             x += svg.words("fact__label", at(x, y), plain, &label) + GAP;
         }
         let grows = |piece: &Piece| matches!(piece, Piece::Timer(_) | Piece::Cells(..) | Piece::Dots(_));
-        if self.seat.large {
+        if self.node_box.large {
             (x, y) = (left, top + 38.0);
-        } else if self.seat.stacked {
-            (x, y) = (left.max(whole.at.x - (all - GAP) / 2.0), top + 27.0);
+        } else if self.node_box.stacked {
+            (x, y) = (left.max(whole.at.x - (value_width - GAP) / 2.0), top + 27.0);
         } else if !fact.label.is_empty() && !fact.value.iter().any(grows) {
-            x = x.max(right - all + GAP);
+            x = x.max(right - value_width + GAP);
         }
-        let mut after = all;
+        let mut after = value_width;
         for piece in &fact.value {
-            let own = least(piece, font, self.letters);
-            after -= own + GAP;
-            let room = f64::max(right - x - after, own.min(right - x));
+            let piece_width = min_width(piece, font, self.font_size);
+            after -= piece_width + GAP;
+            let room = f64::max(right - x - after, piece_width.min(right - x));
             x += self.piece(piece, at(x, y), font, room) + GAP;
         }
         self.drawn.svg.close();
@@ -331,27 +345,27 @@ impl Pen<'_> {
     /// Draws a piece, and gives its width.
     fn piece(&mut self, piece: &Piece, begin: Point, font: Font, room: f64) -> f64 {
         let svg = &mut self.drawn.svg;
-        let mut say = |class, words: &str| {
-            let words = svg.fitted(words, font, room);
+        let mut draw_text = |class, words: &str| {
+            let words = svg.truncate_to_fit(words, font, room);
             svg.words(class, begin, font, &words)
         };
         match piece {
-            Piece::Words(words) => say("node__badge", words),
-            Piece::Good(words) => say("fact__good", words),
-            Piece::Bad(words) => say("fact__bad", words),
+            Piece::Words(words) => draw_text("node__badge", words),
+            Piece::Good(words) => draw_text("fact__good", words),
+            Piece::Bad(words) => draw_text("fact__bad", words),
             Piece::Chip(words, tint) => {
-                let words = svg.fitted(words, font, room - 10.0);
+                let words = svg.truncate_to_fit(words, font, room - 10.0);
                 svg.chip(&tinted("chip", *tint), begin, font, &words)
             }
             Piece::Cells(cells, before) => self.cells(cells, *before, begin, room),
             Piece::Dots(dots) => {
-                let apart = f64::min(DOT, room / dots.len() as f64);
+                let spacing = f64::min(DOT_SPACING, room / dots.len() as f64);
                 for (k, dot) in dots.iter().enumerate() {
                     let class = if dot.filled { "dot dot--filled" } else { "dot" };
-                    let middle = at(begin.x + apart * (k as f64 + 0.5), begin.y);
-                    svg.circle(&tinted(class, dot.tint), middle, f64::max(apart * 0.33, 1.0));
+                    let middle = at(begin.x + spacing * (k as f64 + 0.5), begin.y);
+                    svg.circle(&tinted(class, dot.tint), middle, f64::max(spacing * 0.33, 1.0));
                 }
-                apart * dots.len() as f64
+                spacing * dots.len() as f64
             }
             Piece::Timer(timer) => {
                 let end = begin.x + room - font.width("000 ms");
@@ -367,14 +381,15 @@ impl Pen<'_> {
         }
     }
 
-    /// The last cells that have room, after the number of the others.
+    /// Draws as many of a log's last cells as fit, after "+N" for the earlier ones. Returns the width.
     fn cells(&mut self, cells: &[Cell], before: u32, begin: Point, room: f64) -> f64 {
-        let (bold, plain) = (Font::bold(self.letters), Font::plain(self.letters));
+        let (bold, plain) = (Font::bold(self.font_size), Font::plain(self.font_size));
         let more = |first: usize| match before as usize + first {
             0 => String::new(),
             count => format!("+{count} "),
         };
-        let width = |first: usize| cells[first..].iter().map(|cell| cell_width(cell, self.letters) + 2.0).sum::<f64>();
+        let width =
+            |first: usize| cells[first..].iter().map(|cell| cell_width(cell, self.font_size) + 2.0).sum::<f64>();
         let fits = |first: &usize| plain.width(&more(*first)) + width(*first) <= room + 2.0;
         let first = (0..cells.len()).find(fits);
         let mut x = begin.x;
@@ -387,9 +402,9 @@ impl Pen<'_> {
             if self.node.glance.strip_framed.map(usize::from) == Some(k) {
                 class += " cell--framed";
             }
-            let frame = area(x, begin.y, cell_width(cell, self.letters).min(room), self.letters + 7.0);
+            let frame = area(x, begin.y, cell_width(cell, self.font_size).min(room), self.font_size + 7.0);
             let svg = &mut self.drawn.svg;
-            let label = svg.fitted(&cell.label, bold, room);
+            let label = svg.truncate_to_fit(&cell.label, bold, room);
             svg.open(&class);
             svg.rect("", frame, 3.0);
             svg.centred("", frame.at, bold, &label);
@@ -399,15 +414,15 @@ impl Pen<'_> {
         x - begin.x
     }
 
-    /// The role on the upper edge, and what is wrong on the lower.
+    /// Draws the role on the top edge, unless the header has it, and the faults on the bottom edge.
     fn tabs(&mut self, noun: &str, has_role: bool) {
-        let (plate, font) = (self.seat.area, Font::bold(self.letters));
+        let (plate, font) = (self.node_box.area, Font::bold(self.font_size));
         let (top, lang) = (corner(plate).y, self.showing.lang);
         let is_down = self.node.vital == Vital::Down;
         let role = &self.node.glance.role;
-        let is_loose = self.seat.loose_in.is_some();
-        // The glossary finds a node by its role, so a glance may have one that only repeats the noun.
-        let repeats = is_loose && role.eq_ignore_ascii_case(noun) && !self.node.glance.crowned;
+        let is_unzoned = self.node_box.stage_width_if_unzoned.is_some();
+        // A lesson may give a role that only repeats the node's kind, for the glossary's sake. It gets no tab.
+        let repeats = is_unzoned && role.eq_ignore_ascii_case(noun) && !self.node.glance.crowned;
         if !role.is_empty() && !is_down && !repeats && !has_role {
             self.tab("node__role", top - 1.0, font, role);
         }
@@ -419,7 +434,7 @@ impl Pen<'_> {
             let class = if is_down { "sign sign--down" } else { "sign" };
             self.tab(
                 class,
-                top + plate.size.y + if is_loose && self.seat.rows == 0 { 6.0 } else { 2.0 },
+                top + plate.size.y + if is_unzoned && self.node_box.rows == 0 { 6.0 } else { 2.0 },
                 font,
                 &signs.join(" · "),
             );
@@ -427,13 +442,13 @@ impl Pen<'_> {
     }
 
     fn tab(&mut self, class: &str, y: f64, font: Font, words: &str) {
-        let (plate, svg) = (self.seat.area, &mut self.drawn.svg);
+        let (plate, svg) = (self.node_box.area, &mut self.drawn.svg);
 
-        let room = self.seat.loose_in.map_or(0.0, |_| TAB_MAX).max(plate.size.x);
-        let words = svg.fitted(words, font, room - 4.0);
+        let room = self.node_box.stage_width_if_unzoned.map_or(0.0, |_| TAB_MAX).max(plate.size.x);
+        let words = svg.truncate_to_fit(words, font, room - 4.0);
         let width = chip_width(font, &words);
         let x = plate.at.x + f64::max((plate.size.x - width) / 2.0 - 10.0, 0.0);
-        let x = self.seat.loose_in.map_or(x, |stage| x.max(width / 2.0).min(stage - width / 2.0));
+        let x = self.node_box.stage_width_if_unzoned.map_or(x, |stage| x.max(width / 2.0).min(stage - width / 2.0));
         let tab = area(x - width / 2.0, y, width, font.size + 5.0);
         svg.open(class);
         svg.rect("", tab, 9.0);

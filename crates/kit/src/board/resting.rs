@@ -1,40 +1,46 @@
-//! While the run stands still, messages make room for one another, and each kind has its words.
+//! Places messages while the run is paused. They move a little from their true positions so that they do not overlap,
+//! and more of them get a label.
+//!
+//! Messages choose in order of importance. One whose label fits nowhere is drawn without it. The result is stored in
+//! each sprite's `rest`.
 
 use super::capsule::Face;
 use super::labelling::Candidate;
 use super::room::Target;
 use super::staging::{Staging, Trail};
-use super::svg::{Svg, grown, holds};
-use super::traffic::{Courier, Traffic};
+use super::svg::{Svg, contains_point, grown};
+use super::traffic::{Sprite, Traffic};
 use crate::scene::{Area, Capsule, SceneMessage};
 use engine::sim::MessageId;
 
-/// With more messages than this, none makes room for another.
-const RESTING_MAX: usize = 30;
+/// With more messages than this, only the important ones search for a free position.
+const PLACED_MAX: usize = 30;
 
-/// While the reader is about to catch a message, so many have words.
+/// How many messages get a label while the reader is choosing one to intercept.
 const CATCHABLE_MAX: usize = 12;
-/// How far along its way a message is drawn at least when a card stops, so that a broadcast is no heap.
-const SET_OUT: f64 = 0.35;
-/// How much further, if another follows it.
-const AHEAD: f64 = 0.35;
+/// When a story stops at a card, a message is drawn at least this far along its path. Otherwise the messages of a
+/// broadcast would all lie on their sender.
+const PROGRESS_MIN: f64 = 0.35;
+/// The extra progress of a message that another one follows on the same path.
+const LEAD_PROGRESS: f64 = 0.35;
 
-/// Gives words to more messages, and returns those that lead, whose words must be seen.
-pub(super) fn name(candidates: &[Candidate], staging: &Staging, labelled: &mut Vec<MessageId>) -> Vec<MessageId> {
-    let mut leading = name_kinds(candidates, labelled);
+/// Adds more messages to `labelled`. Returns those whose label is required.
+pub(super) fn add_labels(candidates: &[Candidate], staging: &Staging, labelled: &mut Vec<MessageId>) -> Vec<MessageId> {
+    let mut required_labels = label_each_kind(candidates, labelled);
     let catchable = || candidates.iter().filter(|it| staging.is_catching && it.message.lost.is_none());
     let all_are_periodic = catchable().all(|it| it.is_periodic);
     let wanted = catchable().filter(|it| all_are_periodic || !it.is_periodic);
     let wanted: Vec<MessageId> = wanted.take(CATCHABLE_MAX).map(|it| it.message.id).collect();
     labelled.extend(&wanted);
-    leading.extend(wanted);
-    leading
+    required_labels.extend(wanted);
+    required_labels
 }
 
-/// Those that lead are the first of each kind.
-fn name_kinds(candidates: &[Candidate], labelled: &mut Vec<MessageId>) -> Vec<MessageId> {
-    let (mut named, mut leading) = (Vec::<&Candidate>::new(), Vec::new());
-    for had_words in [true, false] {
+/// Labels each non-periodic message that repeats no other, and the first message of each kind. Returns those first
+/// messages. Messages that already have a label are considered first.
+fn label_each_kind(candidates: &[Candidate], labelled: &mut Vec<MessageId>) -> Vec<MessageId> {
+    let (mut named, mut required_labels) = (Vec::<&Candidate>::new(), Vec::new());
+    for had_label in [true, false] {
         for candidate in candidates.iter().filter(|it| it.message.lost.is_none()) {
             let (id, glyph) = (candidate.message.id, &candidate.message.glyph);
             let is_first = !named.iter().any(|other| match candidate.is_periodic {
@@ -42,107 +48,114 @@ fn name_kinds(candidates: &[Candidate], labelled: &mut Vec<MessageId>) -> Vec<Me
                 false => other.is_like(candidate),
             });
             let is_new = !candidate.is_periodic && !named.iter().any(|other| other.repeats(candidate));
-            if labelled.contains(&id) == had_words && (had_words || is_first || is_new) {
-                leading.extend(is_first.then_some(id));
+            if labelled.contains(&id) == had_label && (had_label || is_first || is_new) {
+                required_labels.extend(is_first.then_some(id));
                 named.push(candidate);
             }
         }
     }
     labelled.extend(named.iter().map(|candidate| candidate.message.id));
-    leading
+    required_labels
 }
 
 impl Traffic<'_> {
-    /// The card's messages choose their places first, and then those that lead.
-    pub(super) fn rest_all(
+    /// Places the messages in three passes: those that the card is about (which have a trail), those with a required
+    /// label, and the rest.
+    pub(super) fn place_while_paused(
         &mut self,
         (messages, capsules): (&[SceneMessage], &[Option<Capsule>]),
-        leading: &[MessageId],
+        required_labels: &[MessageId],
         staging: &Staging,
-        couriers: &mut [Courier],
+        sprites: &mut [Sprite],
     ) {
         let card = self.card;
         let trail = |message: &SceneMessage| card.trails.iter().find(|trail| trail.id == message.id);
-        for turn in 0..3 {
-            for ((message, courier), capsule) in messages.iter().zip(&mut *couriers).zip(capsules) {
-                let (trail, leads) = (trail(message), leading.contains(&message.id));
-                let own_turn = if trail.is_some() { 0 } else { 2 - usize::from(leads) };
-                if own_turn == turn && (turn < 2 || messages.len() <= RESTING_MAX) {
-                    let leads = leads || trail.is_some_and(|trail| self.leads(trail));
-                    let bare = self.bare(message, capsule.as_ref(), staging);
+        for pass in 0..3 {
+            for ((message, sprite), capsule) in messages.iter().zip(&mut *sprites).zip(capsules) {
+                let (trail, must_have_label) = (trail(message), required_labels.contains(&message.id));
+                let own_pass = if trail.is_some() { 0 } else { 2 - usize::from(must_have_label) };
+                if own_pass == pass && (pass < 2 || messages.len() <= PLACED_MAX) {
+                    let must_have_label = must_have_label || trail.is_some_and(|trail| self.must_have_label(trail));
+                    let unlabelled_face = self.unlabelled_face(message, capsule.as_ref(), staging);
                     if trail.is_some_and(|trail| !self.has_words(trail)) {
-                        // Its arrow is there, and a sign on each of many would be a heap.
-                        courier.look.face = Face::Dot;
+                        // Its trail already shows this message, so a dot is enough.
+                        sprite.look.face = Face::Dot;
                     }
-                    // Of two on one way, the one that arrives first stays ahead.
+                    // Of two messages on one path, the one that arrives first stays ahead.
                     let follows = |it: &SceneMessage| {
                         (it.from, it.to) == (message.from, message.to)
                             && (it.leg.until_at, it.id) > (message.leg.until_at, message.id)
                     };
-                    let least = SET_OUT + AHEAD * f64::from(u8::from(messages.iter().any(follows)));
+                    let progress_min = PROGRESS_MIN + LEAD_PROGRESS * f64::from(u8::from(messages.iter().any(follows)));
                     if staging.has_list && trail.is_none() {
-                        self.rest_on_arrow(message, bare, courier);
+                        self.place_on_arrow(message, unlabelled_face, sprite);
                     } else {
-                        self.rest(message, (bare, leads, least), courier);
+                        self.place_near_path(message, (unlabelled_face, must_have_label, progress_min), sprite);
                     }
-                    self.take_room(trail, courier);
+                    self.reserve_area(trail, sprite);
                 }
             }
         }
-        // Those that have found no room of their own at least cover no words.
-        for ((message, courier), capsule) in messages.iter().zip(couriers).zip(capsules) {
-            if courier.rest.is_none() {
-                if courier.look.has_words() {
-                    courier.look.face = self.bare(message, capsule.as_ref(), staging);
+        // A message that found no free position loses its label, and only moves off any text.
+        for ((message, sprite), capsule) in messages.iter().zip(sprites).zip(capsules) {
+            if sprite.rest.is_none() {
+                if sprite.look.has_words() {
+                    sprite.look.face = self.unlabelled_face(message, capsule.as_ref(), staging);
                 }
-                let part = Courier::progress(message, self.showing.now);
-                let place = self.room.off_words(message.way.at(part), courier.look.size_at_rest());
-                courier.rest = place.map(|at| (part, at));
+                let fraction = Sprite::progress(message, self.showing.now);
+                let place = self.room.nearest_off_text(message.way.at(fraction), sprite.look.size_at_rest());
+                sprite.rest = place.map(|at| (fraction, at));
             }
         }
     }
 
-    /// Finds a place where a message covers nothing. Unless it leads, it goes `bare` where its words have no room.
-    fn rest(&mut self, message: &SceneMessage, (bare, leads, least): (Face, bool, f64), courier: &mut Courier) {
-        let most = f64::from(message.leg.until_ppm) / 1e6;
-        let least = if self.card.is_reached { least.min(most) } else { 0.0 };
-        let wanted = (Courier::progress(message, self.showing.now).max(least), most);
-        let (way, look) = (message.way, &mut courier.look);
-        let beside = |size| Some((wanted.0, self.room.near(way.at(wanted.0), size)?));
-        courier.rest = self.room.along(way, wanted, look.size_at_rest());
-        if courier.rest.is_none() && leads {
-            courier.rest = beside(look.size_at_rest());
+    /// Finds a free position along the message's path, or anywhere nearby for a required label. If there is none, it
+    /// tries again without the label.
+    fn place_near_path(
+        &mut self,
+        message: &SceneMessage,
+        (unlabelled_face, must_have_label, progress_min): (Face, bool, f64),
+        sprite: &mut Sprite,
+    ) {
+        let progress_max = f64::from(message.leg.until_ppm) / 1e6;
+        let progress_min = if self.card.is_reached { progress_min.min(progress_max) } else { 0.0 };
+        let wanted = (Sprite::progress(message, self.showing.now).max(progress_min), progress_max);
+        let (way, look) = (message.way, &mut sprite.look);
+        let beside = |size| Some((wanted.0, self.room.nearest_free(way.at(wanted.0), size)?));
+        sprite.rest = self.room.free_along(way, wanted, look.size_at_rest());
+        if sprite.rest.is_none() && must_have_label {
+            sprite.rest = beside(look.size_at_rest());
         }
-        if courier.rest.is_none() {
-            look.face = bare;
-            // Off its way, a lost message might be beyond its cut.
-            courier.rest = self
+        if sprite.rest.is_none() {
+            look.face = unlabelled_face;
+            // A lost message stays on its path, or it might appear beyond the cut that stopped it.
+            sprite.rest = self
                 .room
-                .along(way, wanted, look.size_at_rest())
+                .free_along(way, wanted, look.size_at_rest())
                 .or_else(|| message.lost.is_none().then(|| beside(look.size_at_rest()))?);
         }
     }
 
-    /// Finds a place at which a message touches its arrow. It goes `bare` if its words have no room there.
-    fn rest_on_arrow(&self, message: &SceneMessage, bare: Face, courier: &mut Courier) {
-        let wanted = (Courier::progress(message, self.showing.now), f64::from(message.leg.until_ppm) / 1e6);
-        let way = courier.lane.piece(courier.span.0, courier.span.1);
+    /// Finds a free position at which the message touches its arrow, dropping its label if necessary.
+    fn place_on_arrow(&self, message: &SceneMessage, unlabelled_face: Face, sprite: &mut Sprite) {
+        let wanted = (Sprite::progress(message, self.showing.now), f64::from(message.leg.until_ppm) / 1e6);
+        let way = sprite.lane.piece(sprite.span.0, sprite.span.1);
         let place = |size| {
-            let found = self.room.along(way, wanted, size);
-            found.filter(|&(part, at)| holds(grown(Area { at, size }, 1.0), way.at(part)))
+            let found = self.room.free_along(way, wanted, size);
+            found.filter(|&(fraction, at)| contains_point(grown(Area { at, size }, 1.0), way.at(fraction)))
         };
-        courier.rest = place(courier.look.size_at_rest());
-        if courier.rest.is_none() {
-            courier.look.face = bare;
-            courier.rest = place(courier.look.size_at_rest());
+        sprite.rest = place(sprite.look.size_at_rest());
+        if sprite.rest.is_none() {
+            sprite.look.face = unlabelled_face;
+            sprite.rest = place(sprite.look.size_at_rest());
         }
     }
 
-    fn take_room(&mut self, trail: Option<&Trail>, Courier { look, rest, .. }: &Courier) {
+    fn reserve_area(&mut self, trail: Option<&Trail>, Sprite { look, rest, .. }: &Sprite) {
         if let Some((_, at)) = *rest {
             let (area, mut svg) = (Area { at, size: look.size_at_rest() }, Svg::default());
             look.draw(&mut svg, at);
-            self.room.read(&mut svg);
+            self.room.record_text(&mut svg);
             self.room.taken.push(area);
             if let (Some(trail), Face::Words(_)) = (trail, &look.face) {
                 self.room.targets.push((Target::Message(trail.sent), area));

@@ -1,4 +1,4 @@
-//! What stands where on the stage, and where there is room for more.
+//! Tracks which areas of the stage are occupied, and finds free positions for labels, pins and buttons.
 
 use super::plate::Drawn;
 use super::svg::{Svg, at, grown};
@@ -16,7 +16,7 @@ pub enum Target {
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Room {
+pub struct Occupancy {
     size: Point,
     /// Plates, capsules and pins: nothing is put upon them.
     pub taken: Vec<Area>,
@@ -24,33 +24,33 @@ pub struct Room {
     pub tips: Vec<Area>,
     /// The buttons, which are taken too. They lie over the messages.
     pub buttons: Vec<Area>,
-    /// All words.
-    pub inks: Vec<(Area, String)>,
+    /// Every text, with its bounding box.
+    pub text_boxes: Vec<(Area, String)>,
     pub targets: Vec<(Target, Area)>,
     /// The nodes that are left out.
     pub absent: Vec<NodeId>,
-    /// What could not be shown, in words.
+    /// A description of each item that did not fit, for tests.
     pub missing: Vec<String>,
 }
 
-impl Room {
+impl Occupancy {
     pub fn new(size: Point) -> Self {
         Self { size, ..Self::default() }
     }
 
-    pub fn seat(&mut self, id: NodeId, area: Area, drawn: &mut Drawn) {
+    pub fn add_node(&mut self, id: NodeId, area: Area, drawn: &mut Drawn) {
         self.taken.push(area);
         self.taken.append(&mut drawn.tabs);
         self.targets.push((Target::Node(id), area));
         for (fact, area) in &drawn.facts {
             self.targets.push((Target::Fact(id, fact), *area));
         }
-        self.read(&mut drawn.svg);
+        self.record_text(&mut drawn.svg);
     }
 
-    /// Takes note of the words that were written since it was last read.
-    pub fn read(&mut self, svg: &mut Svg) {
-        self.inks.append(&mut svg.inks);
+    /// Takes over the text boxes and the truncated texts that `svg` has collected since the last call.
+    pub fn record_text(&mut self, svg: &mut Svg) {
+        self.text_boxes.append(&mut svg.text_boxes);
         for words in svg.cut.drain(..) {
             self.missing.push(format!("no room for “{words}”"));
         }
@@ -61,63 +61,65 @@ impl Room {
         found.map(|(_, area)| *area)
     }
 
-    pub fn is_within(&self, area: Area) -> bool {
+    pub fn is_on_stage(&self, area: Area) -> bool {
         let half = at(area.size.x / 2.0, area.size.y / 2.0);
         (half.x..=self.size.x - half.x).contains(&area.at.x) && (half.y..=self.size.y - half.y).contains(&area.at.y)
     }
 
-    pub fn covers_words(&self, area: Area) -> bool {
-        self.inks.iter().any(|(ink, _)| ink.meets(&area))
+    pub fn covers_text(&self, area: Area) -> bool {
+        self.text_boxes.iter().any(|(text_box, _)| text_box.meets(&area))
     }
 
     pub fn is_free(&self, area: Area) -> bool {
         let area = grown(area, 2.0);
-        self.is_within(area) && !self.taken.iter().any(|other| other.meets(&area)) && !self.covers_words(area)
+        self.is_on_stage(area) && !self.taken.iter().any(|other| other.meets(&area)) && !self.covers_text(area)
     }
 
-    /// A free place for something of this size, on a way or just beside it, as near to a part of it as can be: how far
-    /// along the way that is, and where.
-    pub fn along(&self, way: Way, (wanted, most): (f64, f64), size: Point) -> Option<(f64, Point)> {
+    /// Finds a free position for a box of `size` on the path `way`, or just beside it. It is as near as possible to the
+    /// fraction `wanted` of the path; other fractions are tried up to `limit`. Returns the fraction and the position.
+    pub fn free_along(&self, way: Way, (wanted, limit): (f64, f64), size: Point) -> Option<(f64, Point)> {
         let length = way.from.distance(way.to);
         let mut best: Option<(f64, f64, Point)> = None;
-        for off in [0.0_f64, 14.0, -14.0, 28.0, -28.0] {
-            let lane = way.beside(off);
-            let parts = (1..20).map(|k| f64::from(k) / 20.0 * most);
-            for part in [wanted].into_iter().chain(parts) {
-                let cost = (part - wanted).abs() * length + 6.0 * off.abs();
-                let at = lane.at(part);
-                if best.is_none_or(|(least, ..)| cost < least) && self.is_free(Area { at, size }) {
-                    best = Some((cost, part, at));
+        for sideways in [0.0_f64, 14.0, -14.0, 28.0, -28.0] {
+            let lane = way.beside(sideways);
+            let fractions = (1..20).map(|k| f64::from(k) / 20.0 * limit);
+            for fraction in [wanted].into_iter().chain(fractions) {
+                // A pixel sideways costs as much as six pixels along the path.
+                let cost = (fraction - wanted).abs() * length + 6.0 * sideways.abs();
+                let at = lane.at(fraction);
+                if best.is_none_or(|(lowest, ..)| cost < lowest) && self.is_free(Area { at, size }) {
+                    best = Some((cost, fraction, at));
                 }
             }
         }
-        best.map(|(_, part, at)| (part, at))
+        best.map(|(_, fraction, at)| (fraction, at))
     }
 
-    /// The nearest of a few places round this one at which something covers no words. It may lie on a plate.
-    pub fn off_words(&self, wanted: Point, size: Point) -> Option<Point> {
+    /// A position near `wanted` at which a box of `size` covers no text. It may lie on a plate.
+    pub fn nearest_off_text(&self, wanted: Point, size: Point) -> Option<Point> {
+        // `wanted` itself (k = 7), then 8 directions on each of 11 circles, which are 8 pixels apart.
         let mut around = (7..96).map(|k| on_circle(wanted, f64::from(k / 8) * 8.0, f64::from(k % 8) / 8.0));
-        around.find(|&at| self.is_within(Area { at, size }) && !self.covers_words(Area { at, size }))
+        around.find(|&at| self.is_on_stage(Area { at, size }) && !self.covers_text(Area { at, size }))
     }
 
-    /// The free place for something of this size that is nearest to a place.
-    pub fn near(&self, wanted: Point, size: Point) -> Option<Point> {
-        self.near_where(wanted, size, &|_| true)
+    /// The free position nearest to `wanted` for a box of `size`.
+    pub fn nearest_free(&self, wanted: Point, size: Point) -> Option<Point> {
+        self.nearest_free_where(wanted, size, &|_| true)
     }
 
-    /// The same among the places that are `allowed`.
-    pub fn near_where(&self, wanted: Point, size: Point, allowed: &dyn Fn(Point) -> bool) -> Option<Point> {
+    /// Searches a grid for the position nearest to `wanted` that is both free and `allowed`.
+    pub fn nearest_free_where(&self, wanted: Point, size: Point, allowed: &dyn Fn(Point) -> bool) -> Option<Point> {
         const STEP: f64 = 8.0;
         let mut best = None;
-        // Most searches end close by, and spare the tests of all other places.
-        for reach in [80.0_f64, 1e4] {
-            let mut least = reach * reach;
+        // A small radius usually succeeds, which saves testing the whole stage.
+        for radius in [80.0_f64, 1e4] {
+            let mut lowest = radius * radius;
             for row in 0..(self.size.y / STEP) as u32 {
                 for column in 0..(self.size.x / STEP) as u32 {
                     let at = at(f64::from(column) * STEP, f64::from(row) * STEP);
                     let (x, y) = (at.x - wanted.x, at.y - wanted.y);
-                    if x * x + y * y < least && self.is_free(Area { at, size }) && allowed(at) {
-                        (least, best) = (x * x + y * y, Some(at));
+                    if x * x + y * y < lowest && self.is_free(Area { at, size }) && allowed(at) {
+                        (lowest, best) = (x * x + y * y, Some(at));
                     }
                 }
             }

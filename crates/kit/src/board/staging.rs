@@ -1,4 +1,4 @@
-//! What a run gives to be drawn.
+//! The input of drawing: a scene, the lesson's labels and layout for it, and what the story's current card highlights.
 
 use super::history::History;
 use super::layout::Layout;
@@ -15,7 +15,7 @@ pub struct Staging {
     pub plates: Vec<Plate>,
     /// One for each message of the scene; `None` where the lesson gives none.
     pub capsules: Vec<Option<Capsule>>,
-    /// The messages that go on all the time.
+    /// The periodic messages, such as heartbeats.
     pub periodic: Vec<MessageId>,
     /// The links that are in the scene only while a message is on them.
     pub transient_links: Vec<(NodeId, NodeId)>,
@@ -29,11 +29,11 @@ pub struct Staging {
     pub zones: Vec<Zone>,
     /// The zones of a narrow stage, if that draws discs above a table of nodes.
     pub discs: Vec<Zone>,
-    /// The lesson's sites.
+    /// The data centres, each drawn as a box round its nodes.
     pub sites: Vec<Site>,
     /// The lamps above the nodes.
     pub lamps: Vec<Lamp>,
-    /// The nodes that partitions are made of.
+    /// The servers, as opposed to clients. Only cuts between servers count as a partition.
     pub servers: Vec<NodeId>,
     /// The card that the run is at, or on its way to.
     pub card: Option<Card>,
@@ -43,14 +43,15 @@ pub struct Staging {
     pub is_beside_logs: bool,
     /// Whether a list below the stage names the messages, so that a label without room on its arrow can be left out.
     pub has_list: bool,
-    /// Whether the reader has a tool that catches messages.
+    /// Whether the reader is choosing a message to intercept.
     pub is_catching: bool,
-    /// Whether this is the lesson's opening, which runs by itself.
+    /// Whether this run is autoplay, the lesson's opening.
     pub is_opening: bool,
 }
 
 impl Staging {
-    /// Leaves the logs and their pins to the table. A plate keeps its main value, and what the card points at.
+    /// Shrinks the plates when a table of logs is shown beside them. Each loses its log, and keeps only its main fact
+    /// and those that the card points at.
     pub fn make_way_for_logs(&mut self) {
         let has = |fact: &Fact, is: fn(&Piece) -> bool| fact.value.iter().any(is);
 
@@ -103,22 +104,23 @@ impl Staging {
         }
     }
 
-    /// The nodes that the opening shows, unless it shows all.
+    /// The nodes that autoplay shows; `None` if it shows all.
     pub fn introduced(&self) -> Option<Vec<NodeId>> {
         let shown: Vec<NodeId> =
             self.scene.nodes.iter().map(|node| node.id).filter(|id| !self.introduces_later(*id)).collect();
         (shown.len() < self.scene.nodes.len()).then_some(shown)
     }
 
-    /// Whether the opening does without a node.
+    /// Whether autoplay hides this node.
     pub(super) fn introduces_later(&self, id: NodeId) -> bool {
         self.is_opening
             && self.zones.iter().any(|zone| zone.comes_later && zone.nodes.contains(&id))
             && self.scene.messages.iter().all(|message| message.from != id && message.to != id)
     }
 
-    /// How far along a way from one node to another the rift is, if it runs between them.
-    pub(super) fn rift_on(&self, ends: (NodeId, NodeId), way: Way) -> Option<f64> {
+    /// Where the path between two nodes crosses a partition's wall, from 0 to 1; `None` unless they are on different
+    /// sides.
+    pub(super) fn wall_crossing(&self, ends: (NodeId, NodeId), way: Way) -> Option<f64> {
         let partition = self.partition.as_ref()?;
         (partition.crossing)(partition, &self.scene, ends, way)
     }
@@ -150,7 +152,7 @@ pub struct Card {
     pub others: Vec<NodeId>,
 }
 
-/// A message that a card concerns.
+/// A message that a card is about. Its path stays on the stage after it has arrived or been lost.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Trail {
     /// The record of its sending.
@@ -181,7 +183,7 @@ pub enum Ending {
 }
 
 impl Card {
-    /// How many of its sentences have happened: they appear in order.
+    /// How many of the card's sentences are shown so far. They appear in order, each once its event has happened.
     pub fn told(&self) -> usize {
         let has_happened = |pin: &Subject| self.is_reached || !matches!(pin, Subject::Chart(_));
         self.pins.iter().take_while(|pin| pin.as_ref().is_some_and(has_happened)).count()
@@ -199,10 +201,10 @@ impl Card {
     }
 
     pub(super) fn names_link(&self, a: NodeId, b: NodeId) -> bool {
-        let is_it = |ends: &(NodeId, NodeId)| *ends == (a, b) || *ends == (b, a);
+        let is_this_link = |ends: &(NodeId, NodeId)| *ends == (a, b) || *ends == (b, a);
         self.pins.iter().flatten().any(|pin| match pin {
-            Subject::Link(from, to) => is_it(&(*from, *to)),
-            Subject::Links(all) => all.iter().any(is_it),
+            Subject::Link(from, to) => is_this_link(&(*from, *to)),
+            Subject::Links(all) => all.iter().any(is_this_link),
             _ => false,
         })
     }
@@ -231,7 +233,8 @@ impl Card {
         all
     }
 
-    /// The first of so many columns of the table of logs that show the entries which it points at, if it does.
+    /// The log index at which a table of `count` columns should start, to show the entries that the card points at.
+    /// `None` if it points at none.
     pub fn first_column(&self, count: u64) -> Option<u64> {
         let cells = self.pins[..self.told()].iter().flat_map(|pin| match pin {
             Some(Subject::Cells(cells)) => &cells[..],
@@ -243,7 +246,8 @@ impl Card {
         Some((last + 2).saturating_sub(count).min(first).max(1))
     }
 
-    /// A card that points at one set has all, since they are compared. One that points at none has none.
+    /// Whether sets of nodes, such as quorums, are drawn. A card with pins shows all sets if it points at any, and
+    /// otherwise none.
     pub(super) fn shows_sets(&self) -> bool {
         !self.is_reached || self.told() == 0 || self.pins.iter().flatten().any(|pin| matches!(pin, Subject::Set(_)))
     }
@@ -253,15 +257,15 @@ impl Card {
         pins.any(|pin| matches!(pin, Subject::Facts(nodes, id) if *id == fact && nodes.contains(&node)))
     }
 
-    /// Whether all that it does not concern steps back.
-    pub(super) fn dims(&self) -> bool {
+    /// Whether the stage dims everything that this card is not about.
+    pub(super) fn dims_others(&self) -> bool {
         self.is_reached && !self.pins.is_empty()
     }
 
     /// The nodes that the stage is about: on the way to the card, also those that send or are sent to.
     pub(super) fn concerned(&self, scene: &Scene) -> Vec<NodeId> {
         let mut all = self.actors(scene);
-        for message in scene.messages.iter().filter(|_| !self.dims()) {
+        for message in scene.messages.iter().filter(|_| !self.dims_others()) {
             all.extend([message.from, message.to]);
         }
         all

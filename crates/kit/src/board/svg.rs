@@ -1,13 +1,14 @@
-//! Writing SVG, and knowing how wide its words are.
+//! Geometry helpers, and an SVG writer that records where it puts text. An `Area` is a rectangle given by its centre
+//! and size.
 
 use crate::scene::{Area, Point, Tint, Way, decimal};
 
-/// A length as an attribute, to a tenth.
+/// Formats a length for an attribute, with at most one decimal.
 pub fn px(length: f64) -> String {
     decimal(length, 1)
 }
 
-/// A number held between two others. `f64::clamp` would bring the printing of floats into every first visit.
+/// Clamps a number. The panic message of `f64::clamp` would add float formatting to the first download.
 pub fn within(number: f64, least: f64, most: f64) -> f64 {
     number.max(least).min(most)
 }
@@ -16,12 +17,12 @@ pub const fn at(x: f64, y: f64) -> Point {
     Point { x, y }
 }
 
-/// An area by its left edge and the height of its middle.
+/// An area from the x of its left edge and the y of its centre.
 pub fn area(left: f64, y: f64, width: f64, height: f64) -> Area {
     Area { at: at(left + width / 2.0, y), size: at(width, height) }
 }
 
-/// An area with so much more on each side.
+/// Expands an area by `by` on each side, or shrinks it if `by` is negative.
 pub fn grown(area: Area, by: f64) -> Area {
     let size = at(area.size.x + 2.0 * by, area.size.y + 2.0 * by);
     Area { size, ..area }
@@ -41,38 +42,38 @@ pub fn joined(one: Area, other: Area) -> Area {
     area(left, (top + bottom) / 2.0, right - left, bottom - top)
 }
 
-pub fn holds(area: Area, place: Point) -> bool {
+pub fn contains_point(area: Area, place: Point) -> bool {
     let size = Point::default();
     area.meets(&Area { at: place, size })
 }
 
-pub fn pair(place: Point) -> String {
+pub fn coordinates(place: Point) -> String {
     format!("{} {}", px(place.x), px(place.y))
 }
 
 /// A straight line, as the data of a path.
 pub fn segment(from: Point, to: Point) -> String {
-    format!("M{}L{}", pair(from), pair(to))
+    format!("M{}L{}", coordinates(from), coordinates(to))
 }
 
 pub fn curve(way: Way) -> String {
-    format!("M{}Q{} {}", pair(way.from), pair(way.via), pair(way.to))
+    format!("M{}Q{} {}", coordinates(way.from), coordinates(way.via), coordinates(way.to))
 }
 
-pub fn cross(middle: Point, reach: f64) -> String {
-    let to = |x: f64, y: f64| at(middle.x + x * reach, middle.y + y * reach);
+pub fn cross(middle: Point, half_size: f64) -> String {
+    let to = |x: f64, y: f64| at(middle.x + x * half_size, middle.y + y * half_size);
     segment(to(-1.0, -1.0), to(1.0, 1.0)) + &segment(to(-1.0, 1.0), to(1.0, -1.0))
 }
 
-/// The head of an arrow that comes from one place, and has its tip at another.
-pub fn head(from: Point, tip: Point, length: f64) -> String {
+/// Path data for a triangular arrowhead at `tip`, pointing away from `from`.
+pub fn arrowhead(from: Point, tip: Point, length: f64) -> String {
     let base = tip.toward(from, length / from.distance(tip).max(0.01));
     let (x, y) = ((tip.y - base.y) * 0.55, (base.x - tip.x) * 0.55);
     let (one, other) = (at(base.x + x, base.y + y), at(base.x - x, base.y - y));
-    format!("{}L{}Z", segment(one, tip), pair(other))
+    format!("{}L{}Z", segment(one, tip), coordinates(other))
 }
 
-/// A class with that of a colour.
+/// `class`, followed by the CSS class of a colour.
 pub fn tinted(class: &str, tint: Tint) -> String {
     format!("{class} tint-{}", tint.0)
 }
@@ -93,9 +94,10 @@ impl Font {
         Self { size, bold: true }
     }
 
-    /// The stage is set in Arial, or a face of its widths, so words are measured without a browser.
+    /// Estimates the width of a text without a browser. The stage uses Arial, or a font with the same widths.
     pub fn width(self, words: &str) -> f64 {
         let ems = |letter: char| match (letter, self.bold) {
+            // Arrows, other symbols and Chinese characters.
             ('\u{2190}'.., _) | ('…', _) => 1.0,
             ('i' | 'j' | 'l' | '\'', false) => 0.23,
             ('i' | 'j' | 'l' | '\'' | ' ' | '.' | ',' | 'I' | '/', _) => 0.28,
@@ -112,13 +114,13 @@ impl Font {
     }
 }
 
-/// A piece of SVG in the making.
+/// A builder for a fragment of SVG.
 #[derive(Default)]
 pub struct Svg {
     pub text: String,
-    /// Its words, and where they are.
-    pub inks: Vec<(Area, String)>,
-    /// The words that had no room.
+    /// Each text that was written, with its bounding box.
+    pub text_boxes: Vec<(Area, String)>,
+    /// The texts that were truncated or dropped.
     pub cut: Vec<String>,
 }
 
@@ -148,47 +150,48 @@ impl Svg {
         self.text += &format!("<circle class=\"{class}\" cx=\"{x}\" cy=\"{y}\" r=\"{radius}\"/>");
     }
 
-    /// Words that begin at a place, half their height above and below it. Gives their width.
+    /// Writes left-aligned text, vertically centred on `begin`. Returns its width.
     pub fn words(&mut self, class: &str, begin: Point, font: Font, words: &str) -> f64 {
         let width = font.width(words);
         self.write(class, begin, font, "", words);
-        self.inked(area(begin.x, begin.y, width, font.size), words);
+        self.record_text_box(area(begin.x, begin.y, width, font.size), words);
         width
     }
 
-    /// Words round a middle.
+    /// Writes text centred on `middle`.
     pub fn centred(&mut self, class: &str, middle: Point, font: Font, words: &str) {
         let size = at(font.width(words), font.size);
         self.write(class, middle, font, " text-anchor=\"middle\"", words);
-        self.inked(Area { at: middle, size }, words);
+        self.record_text_box(Area { at: middle, size }, words);
     }
 
-    fn inked(&mut self, area: Area, words: &str) {
+    fn record_text_box(&mut self, area: Area, words: &str) {
         if !words.is_empty() {
-            self.inks.push((area, words.to_owned()));
+            self.text_boxes.push((area, words.to_owned()));
         }
     }
 
-    fn write(&mut self, class: &str, place: Point, font: Font, more: &str, words: &str) {
+    fn write(&mut self, class: &str, place: Point, font: Font, attributes: &str, words: &str) {
         let [x, y, size] = [place.x, place.y + font.size * 0.35, font.size].map(px);
         let weight = if font.bold { " font-weight=\"700\"" } else { "" };
         let words = html_escape::encode_text_minimal(words);
-        self.text +=
-            &format!("<text class=\"{class}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\"{weight}{more}>{words}</text>");
+        self.text += &format!(
+            "<text class=\"{class}\" x=\"{x}\" y=\"{y}\" font-size=\"{size}\"{weight}{attributes}>{words}</text>"
+        );
     }
 
-    /// As much of the words as has room. Letters are never made smaller.
-    pub fn fitted(&mut self, words: &str, font: Font, room: f64) -> String {
-        if font.width(words) <= room + 0.5 {
+    /// Shortens a text with "…" if it is wider than `width_max`.
+    pub fn truncate_to_fit(&mut self, words: &str, font: Font, width_max: f64) -> String {
+        if font.width(words) <= width_max + 0.5 {
             return words.to_owned();
         }
         self.cut.push(words.to_owned());
         let mut kept = words.to_owned();
-        while font.width(&kept) + font.size > room && kept.pop().is_some() {}
+        while font.width(&kept) + font.size > width_max && kept.pop().is_some() {}
         if kept.is_empty() { kept } else { kept + "…" }
     }
 
-    /// A value in its colour. Gives its width.
+    /// Draws a chip: text on a rounded, coloured background. Returns its width.
     pub fn chip(&mut self, class: &str, begin: Point, font: Font, words: &str) -> f64 {
         let chip = area(begin.x, begin.y, chip_width(font, words), font.size + 7.0);
         self.open(class);
@@ -217,9 +220,9 @@ mod tests {
     #[test]
     fn words_without_room_are_cut_and_reported() {
         let (mut svg, font) = (Svg::default(), Font::plain(10.0));
-        assert_eq!(svg.fitted("0123", font, 23.0), "0123");
+        assert_eq!(svg.truncate_to_fit("0123", font, 23.0), "0123");
         assert!(svg.cut.is_empty());
-        assert_eq!(svg.fitted("012345", font, 23.0), "01…");
+        assert_eq!(svg.truncate_to_fit("012345", font, 23.0), "01…");
         assert_eq!(svg.cut, ["012345"]);
     }
 }

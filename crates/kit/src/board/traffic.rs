@@ -1,46 +1,46 @@
-//! Messages on the stage: how each looks, and the way that it takes.
+//! Turns each message of a scene into a sprite: chooses how much of it is shown, and fits its path between the nodes.
 
 use super::capsule::{Face, Look, heading, reach_px};
-use super::flights::HEAD;
+use super::flights::ARROWHEAD_LENGTH;
 use super::labelling::Candidate;
 use super::layout::Layout;
-use super::room::Room;
+use super::room::Occupancy;
 use super::staging::{Card, Staging};
-use super::{Showing, Still};
+use super::{LazyDrawing, Showing};
 use crate::scene::{Capsule, Glyph, Point, SceneLink, SceneMessage, Tint, Vital, Way};
 use engine::internal::words::loss_words;
 use engine::sim::{LossReason, Micros};
 
-/// With this many nodes, messages are specks.
-const SWARM: usize = 20;
-/// So few specks show nothing of a crowd.
-const STRAYS_MAX: usize = 3;
+/// From this many nodes on, unlabelled messages are tiny dots.
+const MANY_NODES: usize = 20;
+/// On a stage with many nodes, more messages than this count as heavy traffic.
+const LIGHT_TRAFFIC_MAX: usize = 3;
 
-/// With more messages than this, they are specks too: their letters would be a heap, and costly to move.
-const FLOOD: usize = 120;
+/// With more messages than this, all are tiny dots, since labels would be unreadable and slow to animate.
+const DETAILED_MAX: usize = 120;
 
 /// How far the engine takes a message that a cut will stop, in parts per million.
 const HALFWAY_PPM: u32 = 500_000;
 
-/// At most this part of a way is left out at each end, to keep a message clear of the nodes.
-const END_MAX: f64 = 0.3;
+/// The largest fraction of a path that is trimmed at each end, to keep a message clear of the nodes.
+const TRIM_MAX: f64 = 0.3;
 
 /// A message as it is drawn.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Courier {
+pub struct Sprite {
     /// How it looks.
     pub look: Look,
-    /// Where it is drawn while the run stands still, and how far along its way that is.
+    /// While the run is paused: its progress from 0 to 1, and its position, chosen to avoid overlaps.
     pub rest: Option<(f64, Point)>,
     /// Whether it has an arrow of its own.
     pub has_arrow: bool,
-    /// From its sender's edge to its receiver's.
+    /// The path from its sender's edge to its receiver's.
     pub(super) lane: Way,
-    /// Where on that lane its way begins and ends.
+    /// The fractions of `lane` between which its centre moves.
     pub(super) span: (f64, f64),
 }
 
-impl Courier {
+impl Sprite {
     /// How far a message has come at a time, from 0 to 1.
     pub fn progress(message: &SceneMessage, now: Micros) -> f64 {
         let leg = message.leg;
@@ -48,29 +48,30 @@ impl Courier {
     }
 }
 
+/// The context for drawing messages. `flights.rs`, `resting.rs` and `trails.rs` add methods to it.
 pub struct Traffic<'a> {
     pub layout: &'a Layout,
     pub card: &'a Card,
     pub showing: Showing<'a>,
-    pub room: &'a mut Room,
+    pub room: &'a mut Occupancy,
 }
 
 impl Traffic<'_> {
-    pub(super) fn is_swarm(&self) -> bool {
-        self.layout.seats.len() >= SWARM
+    pub(super) fn has_many_nodes(&self) -> bool {
+        self.layout.node_boxes.len() >= MANY_NODES
     }
 
-    pub fn look(&self, glyph: &Glyph, capsule: Option<&Capsule>, way: Way, has_words: bool) -> Look {
+    pub fn look(&self, glyph: &Glyph, capsule: Option<&Capsule>, way: Way, has_label: bool) -> Look {
         // The cards of a lesson without capsules name messages by their letters.
         let named = || {
             let name = (self.showing.name_of)(glyph)?;
             Some(Capsule::new(name).carrying(glyph.letters.to_owned(), Tint::NEUTRAL))
         };
-        let words = has_words.then(|| capsule.cloned().or_else(named)).flatten();
+        let words = has_label.then(|| capsule.cloned().or_else(named)).flatten();
         let face = match words {
             Some(words) => Face::Words(words),
-            None if self.is_swarm() => Face::Speck,
-            None if capsule.is_some() => Face::Sign,
+            None if self.has_many_nodes() => Face::TinyDot,
+            None if capsule.is_some() => Face::Symbol,
             None => Face::Letters,
         };
         Look {
@@ -78,7 +79,7 @@ impl Traffic<'_> {
             glyph: glyph.clone(),
             heading: heading(way),
             has_tip: true,
-            letters: self.layout.letters,
+            font_size: self.layout.font_size,
             is_answer: capsule.is_some_and(|capsule| capsule.is_answer),
             delay: None,
             held: false,
@@ -86,37 +87,40 @@ impl Traffic<'_> {
         }
     }
 
-    /// One for each message of the scene. Lost messages that have a trail leave the scene. At a card, so do those that no
-    /// sentence points at, unless they are a crowd's.
-    pub(super) fn couriers(&mut self, staging: &mut Staging, still: Option<&Still>) -> Vec<Courier> {
+    /// Removes the messages that are not drawn from the scene, and returns a sprite for each of the others.
+    ///
+    /// A message that the story's card is about has a *trail*, which replaces it once it is lost. While a card dims the
+    /// stage, messages without a trail are removed too, unless the traffic is heavy.
+    pub(super) fn sprites(&mut self, staging: &mut Staging, lazy: Option<&LazyDrawing>) -> Vec<Sprite> {
         let (card, capsules) = (self.card, core::mem::take(&mut staging.capsules));
         let trail = |message: &SceneMessage| card.trails.iter().find(|trail| trail.id == message.id);
-        let is_crowd = staging.scene.messages.len() > if self.is_swarm() { STRAYS_MAX } else { FLOOD };
+        let is_heavy_traffic =
+            staging.scene.messages.len() > if self.has_many_nodes() { LIGHT_TRAFFIC_MAX } else { DETAILED_MAX };
         let all = core::mem::take(&mut staging.scene.messages).into_iter().zip(capsules);
         let is_absent = |id| self.room.absent.contains(&id);
         let (mut messages, capsules): (Vec<_>, Vec<_>) = all
-            .filter(|(message, _)| message.lost.is_none() || trail(message).is_none() && !card.dims())
-            .filter(|(message, _)| is_crowd || !card.dims() || trail(message).is_some())
+            .filter(|(message, _)| message.lost.is_none() || trail(message).is_none() && !card.dims_others())
+            .filter(|(message, _)| is_heavy_traffic || !card.dims_others() || trail(message).is_some())
             .filter(|(message, _)| !is_absent(message.from) && !is_absent(message.to))
             .unzip();
-        let (mut couriers, is_flood) = (Vec::new(), messages.len() > FLOOD);
+        let (mut sprites, are_too_many) = (Vec::new(), messages.len() > DETAILED_MAX);
         for (message, capsule) in messages.iter_mut().zip(&capsules) {
-            let has_words = !is_flood || trail(message).is_some();
-            let (look, lane) = (self.look(&message.glyph, capsule.as_ref(), message.way, has_words), message.way);
-            let span = shorten(message, &look, staging);
-            couriers.push(Courier { look, rest: None, has_arrow: false, lane, span });
+            let has_label = !are_too_many || trail(message).is_some();
+            let (look, lane) = (self.look(&message.glyph, capsule.as_ref(), message.way, has_label), message.way);
+            let span = trim_path(message, &look, staging);
+            sprites.push(Sprite { look, rest: None, has_arrow: false, lane, span });
         }
-        let still = still.filter(|_| self.showing.resting);
-        let candidates = self.candidates(&messages, &couriers, staging);
+        let lazy = lazy.filter(|_| self.showing.resting);
+        let candidates = self.candidates(&messages, &sprites, staging);
         let offsets = self.layout.labelled(&candidates, self.room, staging.stepped_at);
         let mut labelled = offsets.iter().map(|(id, _)| *id).collect();
-        let leading = still.map_or_else(Vec::new, |still| (still.name)(&candidates, staging, &mut labelled));
-        for ((message, capsule), Courier { look, .. }) in messages.iter_mut().zip(&capsules).zip(&mut couriers) {
-            let is_subject = trail(message).is_some();
-            if is_flood && !is_subject {
-                look.face = Face::Speck;
-            } else if !is_subject && !labelled.contains(&message.id) {
-                look.face = self.bare(message, capsule.as_ref(), staging);
+        let required_labels = lazy.map_or_else(Vec::new, |lazy| (lazy.add_labels)(&candidates, staging, &mut labelled));
+        for ((message, capsule), Sprite { look, .. }) in messages.iter_mut().zip(&capsules).zip(&mut sprites) {
+            let has_trail = trail(message).is_some();
+            if are_too_many && !has_trail {
+                look.face = Face::TinyDot;
+            } else if !has_trail && !labelled.contains(&message.id) {
+                look.face = self.unlabelled_face(message, capsule.as_ref(), staging);
             }
             if let Some((_, offset)) = offsets.iter().find(|(id, _)| *id == message.id) {
                 message.way = message.way.beside(*offset);
@@ -125,31 +129,31 @@ impl Traffic<'_> {
             look.delay = staging.delayed.iter().find(|(id, _)| *id == message.id).map(|(_, words)| words.clone());
             look.lost = message.lost.map(|reason| loss_words(reason, self.showing.lang));
         }
-        if let Some(still) = still {
-            (still.rest_all)(self, (&messages, &capsules), &leading, staging, &mut couriers);
+        if let Some(lazy) = lazy {
+            (lazy.place_while_paused)(self, (&messages, &capsules), &required_labels, staging, &mut sprites);
         }
         staging.scene.messages = messages;
-        couriers
+        sprites
     }
 
-    /// How a message looks without its words.
-    pub fn bare(&self, message: &SceneMessage, capsule: Option<&Capsule>, staging: &Staging) -> Face {
+    /// How a message looks without its label.
+    pub fn unlabelled_face(&self, message: &SceneMessage, capsule: Option<&Capsule>, staging: &Staging) -> Face {
         match self.look(&message.glyph, capsule, message.way, false).face {
-            Face::Sign | Face::Letters if staging.periodic.contains(&message.id) => Face::Dot,
+            Face::Symbol | Face::Letters if staging.periodic.contains(&message.id) => Face::Dot,
             face => face,
         }
     }
 
-    /// The messages that could have words though no card concerns them.
+    /// The messages among which `labelling.rs` chooses those that get a label.
     fn candidates<'m>(
         &self,
         messages: &'m [SceneMessage],
-        couriers: &[Courier],
+        sprites: &[Sprite],
         staging: &Staging,
     ) -> Vec<Candidate<'m>> {
         let mut candidates = Vec::new();
-        for (message, Courier { look, .. }) in messages.iter().zip(couriers) {
-            if let (Face::Words(capsule), true) = (&look.face, !self.is_swarm() && !self.card.dims()) {
+        for (message, Sprite { look, .. }) in messages.iter().zip(sprites) {
+            if let (Face::Words(capsule), true) = (&look.face, !self.has_many_nodes() && !self.card.dims_others()) {
                 candidates.push(Candidate {
                     message,
                     capsule: capsule.clone(),
@@ -167,17 +171,18 @@ impl Traffic<'_> {
     }
 }
 
-/// Keeps a message off its sender, off its arrowhead, and before a cut, as far as its way is long enough. Returns the
-/// part of the way that is left.
-fn shorten(message: &mut SceneMessage, look: &Look, staging: &Staging) -> (f64, f64) {
+/// Trims a message's path, so that it covers neither its sender nor its arrowhead, and stops before a cut. Returns the
+/// fractions of the old path at which the new one starts and ends.
+fn trim_path(message: &mut SceneMessage, look: &Look, staging: &Staging) -> (f64, f64) {
     let (lane, length) = (message.way, message.way.from.distance(message.way.to).max(1.0));
     let is_periodic = staging.periodic.contains(&message.id);
-    let (reach, head) = if is_periodic { (0.0, 0.0) } else { (reach_px(look.heading, look.size()), HEAD) };
-    let start = f64::min(reach / length, END_MAX);
-    let mut end = 1.0 - f64::min((reach + head) / length, END_MAX);
-    if meets_cut(message, staging) {
-        // The engine ends it halfway. This puts that place just before the cut.
-        let stop = staging.rift_on((message.from, message.to), lane).unwrap_or(0.5) - reach / length - 0.02;
+    let (reach, head) = if is_periodic { (0.0, 0.0) } else { (reach_px(look.heading, look.size()), ARROWHEAD_LENGTH) };
+    let start = f64::min(reach / length, TRIM_MAX);
+    let mut end = 1.0 - f64::min((reach + head) / length, TRIM_MAX);
+    if is_stopped_by_cut(message, staging) {
+        // The engine stops such a message at half its path, so the path is scaled to put its midpoint just before the
+        // cut.
+        let stop = staging.wall_crossing((message.from, message.to), lane).unwrap_or(0.5) - reach / length - 0.02;
         end = start + 2.0 * f64::max(stop - start, 0.0);
         message.leg.until_ppm = message.leg.until_ppm.min(HALFWAY_PPM);
     }
@@ -185,11 +190,11 @@ fn shorten(message: &mut SceneMessage, look: &Look, staging: &Staging) -> (f64, 
     (start, end)
 }
 
-fn meets_cut(message: &SceneMessage, staging: &Staging) -> bool {
+fn is_stopped_by_cut(message: &SceneMessage, staging: &Staging) -> bool {
     let (from, to) = (message.from, message.to);
-    let is_doomed = message.lost.map_or(message.leg.until_ppm == HALFWAY_PPM, |reason| reason == LossReason::Cut);
+    let stops_halfway = message.lost.map_or(message.leg.until_ppm == HALFWAY_PPM, |reason| reason == LossReason::Cut);
     let is_cut = |link: &SceneLink| {
         (link.a, link.b) == (from, to) && link.cut_ab || (link.b, link.a) == (from, to) && link.cut_ba
     };
-    is_doomed && staging.scene.links.iter().any(is_cut)
+    stops_halfway && staging.scene.links.iter().any(is_cut)
 }

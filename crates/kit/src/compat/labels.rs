@@ -9,23 +9,23 @@ use engine::sim::LossReason;
 /// How far a timer's arc is from a node's outline, in stage units.
 #[deprecated(note = "the stage draws plates: see `board::Board`")]
 pub const ARC_GAP: f64 = 9.0;
-/// How far a node reaches beyond its outline: its arc, and some air.
+/// How far a node extends beyond its outline: its timer's arc, plus a margin.
 const REACH: f64 = ARC_GAP + 5.0;
-/// The height of a role, of dots, and of a sign.
-const ROLE: f64 = 25.0;
-const DOTS: f64 = 13.0;
-const SIGN: f64 = 24.0;
+/// The heights of a role's label, a row of dots, and a fault's label.
+const ROLE_HEIGHT: f64 = 25.0;
+const DOTS_HEIGHT: f64 = 13.0;
+const FAULT_HEIGHT: f64 = 24.0;
 /// One cell of a strip.
 #[deprecated(note = "the stage draws plates: see `board::Board`")]
 pub const CELL: Point = Point { x: 44.0, y: 27.0 };
-/// How wide the number of the cells that are left out is.
-const MORE: f64 = 36.0;
+/// The width of the count of hidden cells.
+const HIDDEN_COUNT_WIDTH: f64 = 36.0;
 /// How far dots are apart when there is room.
-const DOT: f64 = 17.0;
+const DOT_SPACING: f64 = 17.0;
 /// The gap between two labels.
-const AIR: f64 = 2.0;
-/// The height of all that can be written outward of a node.
-const BLOCK: f64 = ROLE + CELL.y + DOTS + 2.0 * AIR;
+const GAP: f64 = 2.0;
+/// The total height of the labels on a node's outer side.
+const OUTER_HEIGHT: f64 = ROLE_HEIGHT + CELL.y + DOTS_HEIGHT + 2.0 * GAP;
 /// The number of nodes at which a stage is crowded, and the majority role is no longer labelled.
 const CROWD: usize = 8;
 /// How many lost messages have their reason written by them.
@@ -50,7 +50,7 @@ pub enum Says {
     Strip(usize),
     /// Its dots.
     Dots,
-    /// This, of [`SceneNode::signs`].
+    /// The fault at this index of [`SceneNode::signs`].
     Sign(usize),
 }
 
@@ -73,7 +73,7 @@ impl Area {
     }
 }
 
-/// Something written by a node.
+/// A label beside a node.
 #[derive(Clone, PartialEq, Debug)]
 #[deprecated(note = "the stage draws plates: see `board::Board`")]
 pub struct Label {
@@ -87,30 +87,30 @@ pub struct Label {
     pub tight: bool,
 }
 
-/// Everything written by the nodes.
+/// Places the labels of all nodes.
 #[deprecated(note = "the stage draws plates: see `board::Board`")]
 pub fn labels(scene: &Scene) -> Vec<Label> {
     let nodes = &scene.nodes;
     let common = common_role(nodes);
     let mut all = Vec::new();
     for (k, node) in nodes.iter().enumerate() {
-        let (glance, way) = (&node.glance, side(node));
-        let mut outer = Stack { nodes, k, way, from: node.radius + REACH };
+        let (glance, direction) = (&node.glance, side(node));
+        let mut outer = Stack { nodes, k, direction, from: node.radius + REACH };
         if !glance.role.is_empty() && common != Some(&*glance.role) {
-            all.push(outer.put(Says::Role, width(&glance.role, ROLE_LETTERS), ROLE));
+            all.push(outer.put(Says::Role, width(&glance.role, ROLE_LETTERS), ROLE_HEIGHT));
         }
         if !glance.strip.is_empty() {
             all.push(outer.put(Says::Strip(0), 0.0, CELL.y));
         }
         if !glance.dots.is_empty() {
-            all.push(outer.put(Says::Dots, DOT * glance.dots.len() as f64, DOTS));
+            all.push(outer.put(Says::Dots, DOT_SPACING * glance.dots.len() as f64, DOTS_HEIGHT));
         }
         // A node's fault signs go on its inner edge; any that do not fit there go on the outer side.
-        let mut inner = Stack { nodes, k, way: -way, from: node.radius - 4.0 };
+        let mut inner = Stack { nodes, k, direction: -direction, from: node.radius - 4.0 };
         for (n, sign) in node.signs.iter().enumerate() {
             let wide = width(sign, SIGN_LETTERS) + 14.0;
-            let stack = if n == 0 || inner.holds(SIGN) { &mut inner } else { &mut outer };
-            all.push(stack.put(Says::Sign(n), wide, SIGN));
+            let stack = if n == 0 || inner.fits(FAULT_HEIGHT) { &mut inner } else { &mut outer };
+            all.push(stack.put(Says::Sign(n), wide, FAULT_HEIGHT));
         }
     }
     all
@@ -123,7 +123,7 @@ pub fn reasons(scene: &Scene, labels: &[Label], words: impl Fn(LossReason) -> &'
     let lost: Vec<(usize, Point, LossReason)> = (scene.messages.iter().enumerate())
         .filter_map(|(k, message)| Some((k, message.position(message.leg.until_at), message.lost?)))
         .collect();
-    let mut told: Vec<(usize, Area)> = Vec::new();
+    let mut placed: Vec<(usize, Area)> = Vec::new();
     for (k, at, reason) in lost.iter().rev() {
         let area = |away: f64| Area {
             at: Point { x: at.x, y: at.y + away },
@@ -133,26 +133,26 @@ pub fn reasons(scene: &Scene, labels: &[Label], words: impl Fn(LossReason) -> &'
             area.within_stage()
                 && !scene.nodes.iter().any(|node| area.meets(&Area::of_node(node)))
                 && !labels.iter().any(|label| area.meets(&label.area))
-                && !told.iter().any(|(_, other)| area.meets(other))
+                && !placed.iter().any(|(_, other)| area.meets(other))
                 && !lost.iter().any(|(_, at, _)| area.meets(&Area { at: *at, size: LOST }))
         };
         if let Some(area) = [BELOW, ABOVE].map(area).into_iter().find(free) {
-            told.push((*k, area));
+            placed.push((*k, area));
         }
-        if told.len() == REASONS_MAX {
+        if placed.len() == REASONS_MAX {
             break;
         }
     }
-    told
+    placed
 }
 
-/// The side of a node on which it is written, down or up: away from the middle of the stage, where
-/// links run, unless the stage ends there.
+/// Whether a node's labels go below it (1) or above it (-1): away from the stage's centre, where links run, unless they
+/// would leave the stage.
 fn side(node: &SceneNode) -> f64 {
     let below = node.at.y > STAGE.y / 2.0;
-    let way = if below { 1.0 } else { -1.0 };
-    let end = node.at.y + way * (node.radius + REACH + BLOCK);
-    if (0.0..=STAGE.y).contains(&end) { way } else { -way }
+    let direction = if below { 1.0 } else { -1.0 };
+    let end = node.at.y + direction * (node.radius + REACH + OUTER_HEIGHT);
+    if (0.0..=STAGE.y).contains(&end) { direction } else { -direction }
 }
 
 /// True when there are so many nodes that their labels are reduced.
@@ -176,24 +176,24 @@ struct Stack<'a> {
     nodes: &'a [SceneNode],
     k: usize,
     /// Down is 1, up is -1.
-    way: f64,
+    direction: f64,
     /// How far from the node's middle the next begins.
     from: f64,
 }
 
 impl Stack<'_> {
     /// True when one more of that height ends within the stage.
-    fn holds(&self, high: f64) -> bool {
-        let end = self.nodes[self.k].at.y + self.way * (self.from + high);
+    fn fits(&self, height: f64) -> bool {
+        let end = self.nodes[self.k].at.y + self.direction * (self.from + height);
         (0.0..=STAGE.y).contains(&end)
     }
 
-    fn put(&mut self, says: Says, wide: f64, high: f64) -> Label {
+    fn put(&mut self, says: Says, wide: f64, height: f64) -> Label {
         let node = &self.nodes[self.k];
-        let y = node.at.y + self.way * (self.from + high / 2.0);
-        let y = f64::max(y, high / 2.0).min(STAGE.y - high / 2.0);
-        self.from += high + AIR;
-        let (left, right) = room(self.nodes, self.k, y, high);
+        let y = node.at.y + self.direction * (self.from + height / 2.0);
+        let y = f64::max(y, height / 2.0).min(STAGE.y - height / 2.0);
+        self.from += height + GAP;
+        let (left, right) = room(self.nodes, self.k, y, height);
         let room = f64::max(right - left, CELL.x);
         let (says, wide) = match says {
             Says::Strip(_) => strip(node, room),
@@ -203,34 +203,34 @@ impl Stack<'_> {
         let wide = wide.min(room);
         // Below the middle of the stage, links to nodes further down run inward.
         let off = node.at.x - STAGE.x / 2.0;
-        let past = if self.way > 0.0 && off.abs() > node.radius && !matches!(says, Says::Sign(_)) {
+        let outward_shift = if self.direction > 0.0 && off.abs() > node.radius && !matches!(says, Says::Sign(_)) {
             f64::max(0.0, wide / 2.0 - 0.8 * node.radius) * off.signum()
         } else {
             0.0
         };
-        let x = f64::max(node.at.x + past, left + wide / 2.0).min(right - wide / 2.0);
-        let area = Area { at: Point { x, y }, size: Point { x: wide, y: high } };
+        let x = f64::max(node.at.x + outward_shift, left + wide / 2.0).min(right - wide / 2.0);
+        let area = Area { at: Point { x, y }, size: Point { x: wide, y: height } };
         Label { node: self.k, says, area, tight }
     }
 }
 
-/// How many of the last cells there is room for, as the first that is drawn, and how wide they are
-/// with the number of those that are not.
+/// Fits a log's last cells into `room`. Returns the first cell that is drawn, and the width including the count of
+/// hidden cells.
 fn strip(node: &SceneNode, room: f64) -> (Says, f64) {
     let count = node.glance.strip.len();
     let fit = |room: f64| (libm::floor(room / CELL.x) as usize).clamp(1, count);
     let (shown, more) = match (fit(room), node.glance.strip_hidden) {
         (shown, 0) if shown == count => (shown, 0.0),
-        _ => (fit(room - MORE), MORE),
+        _ => (fit(room - HIDDEN_COUNT_WIDTH), HIDDEN_COUNT_WIDTH),
     };
     (Says::Strip(count - shown), CELL.x * shown as f64 + more)
 }
 
 /// The free horizontal range (left, right) for a node's label at that height, between the other nodes and their
 /// labels.
-fn room(nodes: &[SceneNode], k: usize, y: f64, high: f64) -> (f64, f64) {
+fn room(nodes: &[SceneNode], k: usize, y: f64, height: f64) -> (f64, f64) {
     let node = &nodes[k];
-    let (mut left, mut right) = (AIR, STAGE.x - AIR);
+    let (mut left, mut right) = (GAP, STAGE.x - GAP);
     for other in nodes.iter().filter(|other| other.at.x != node.at.x) {
         let sign = f64::signum(other.at.x - node.at.x);
         let mut end_at = |x: f64| {
@@ -240,22 +240,22 @@ fn room(nodes: &[SceneNode], k: usize, y: f64, high: f64) -> (f64, f64) {
                 left = left.max(x);
             }
         };
-        // Whether the label is within this of the other node, outward of it.
-        let (reach, way) = (other.radius + REACH, side(other));
-        let outward = (y - other.at.y) * way;
-        let beside = |from: f64, to: f64| outward + high / 2.0 > from && outward - high / 2.0 < to;
+        // `beside` tests whether the label overlaps a vertical range, measured outward from the other node's centre.
+        let (reach, direction) = (other.radius + REACH, side(other));
+        let outward = (y - other.at.y) * direction;
+        let beside = |from: f64, to: f64| outward + height / 2.0 > from && outward - height / 2.0 < to;
         if beside(-reach, reach) {
             end_at(other.at.x - sign * reach);
         }
         let glance = &other.glance;
-        let silent = glance.role.is_empty() && glance.strip.is_empty() && other.signs.len() < 2;
-        let signs = other.signs.len() as f64 * (SIGN + AIR);
-        let meet = other.at.x - (other.at.x - node.at.x) / 2.0 - sign * AIR;
-        if !silent && beside(reach, reach + BLOCK) {
-            end_at(meet);
+        let has_no_outer_labels = glance.role.is_empty() && glance.strip.is_empty() && other.signs.len() < 2;
+        let signs = other.signs.len() as f64 * (FAULT_HEIGHT + GAP);
+        let midpoint = other.at.x - (other.at.x - node.at.x) / 2.0 - sign * GAP;
+        if !has_no_outer_labels && beside(reach, reach + OUTER_HEIGHT) {
+            end_at(midpoint);
         }
         if signs > 0.0 && beside(-(other.radius + signs), 0.0) {
-            end_at(meet);
+            end_at(midpoint);
         }
     }
     (left, right)

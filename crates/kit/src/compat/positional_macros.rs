@@ -61,11 +61,11 @@ macro_rules! positional_built {
 macro_rules! positional_messages {
     ($wanted:ident, $message:ident, $(
         $pattern:pat $(if $guard:expr)? => $kind:ident $exchange:ident $letters:literal $handler:literal
-        $label:tt $(+ $badge:block)? $(, $description:tt)?;
+        $label:tt $(+ $chip:block)? $(, $description:tt)?;
     )+) => {
         $crate::messages! { $wanted, match $message { $($pattern $(if $guard)? => {
             kind: $kind, exchange: $exchange, letters: $letters, handler: $handler,
-            label: $label $(, badge: $badge)? $(, description: $description)?
+            label: $label $(, chip: $chip)? $(, description: $description)?
         })+ }}
     };
 }

@@ -1,4 +1,7 @@
-//! A lesson as tables of functions, so that no generic reaches those who show, search or test it.
+//! A lesson as tables of function pointers, so that the page, the command line and tests need no generics.
+//!
+//! Two searches appear here: *explore* visits reachable states systematically, and a *hunt* tries faults to find a
+//! failure. An `…Ask` holds a search's options. A *link* is a run encoded for a URL.
 
 mod building;
 mod glimpse;
@@ -36,11 +39,11 @@ pub struct Opening {
     pub about: &'static About,
     /// Its parameters.
     pub params: &'static [Param],
-    /// The short lessons under its roof; empty when it is all one.
+    /// The titles and settings of its stories, if it has several; otherwise empty.
     pub tracks: fn() -> &'static [Track],
-    /// When the home page holds it: see [`Lesson::SNAPSHOT_AT`].
+    /// The times of the first request and of the lesson's still picture: see [`Lesson::SNAPSHOT_AT`].
     pub snapshot_at: (Micros, Micros),
-    /// Whether a value of a parameter means something in a run with these: see [`Lesson::offers`].
+    /// Whether a parameter's value applies, given the other parameters: see [`Lesson::offers`].
     pub offers: fn(&Params, &str, i64) -> bool,
     /// Starts a run with these parameters (checked) and this seed: at time zero, nodes started.
     pub open: fn(Params, u64) -> Result<Box<dyn Session>, ParamError>,
@@ -56,7 +59,7 @@ pub struct Opening {
 pub struct Entry {
     /// Its entry point.
     pub opening: &'static Opening,
-    /// Its experiments on its own code.
+    /// Its experiments, which measure the protocol over many runs.
     pub experiments: fn() -> &'static [Experiment],
     /// How its broken variants are found, and the runs that show them.
     pub breakages: fn() -> &'static [Breakage],
@@ -64,9 +67,9 @@ pub struct Entry {
     pub tasks: fn() -> Vec<&'static str>,
     /// Its properties for a run with these parameters, in their initial state.
     pub properties: fn(&Params) -> Vec<PropertyView>,
-    /// Explores the states reachable from a shared moment: see [`crate::session::explore_link`].
+    /// Explores the states reachable from the end of a link's run: see [`crate::session::explore_link`].
     pub explore_link: fn(&str, &ExploreAsk, Look) -> Result<ExploreOutcome, LinkError>,
-    /// Looks for a failure from a shared moment: see [`crate::session::hunt`].
+    /// Searches for a failure from the end of a link's run: see [`crate::session::hunt`].
     pub hunt: fn(&str, &HuntAsk, LookOut) -> Result<HuntReport, LinkError>,
     /// Whether the client history up to a shared moment is linearizable, exploring at most the given number of
     /// configurations per key: see [`crate::session::linearity`].
@@ -79,7 +82,7 @@ pub struct Entry {
     /// Runs it under the random faults of this seed: see [`crate::session::fuzz`].
     #[cfg(not(target_arch = "wasm32"))]
     pub fuzz: fn(&Params, u64) -> Result<FuzzOutcome, ParamError>,
-    /// The same with disk faults: see [`crate::session::fuzz_disks`].
+    /// Like `fuzz`, with disk faults too: see [`crate::session::fuzz_disks`].
     #[cfg(not(target_arch = "wasm32"))]
     pub fuzz_disks: fn(&Params, u64, &[DiskFault]) -> Result<FuzzOutcome, ParamError>,
     /// Further settings to fuzz: see [`crate::session::Claims::SAFE_OPTIONS`].
@@ -140,7 +143,7 @@ pub struct TaskScripts {
     pub params: &'static [(&'static str, i64)],
     /// A script that solves it.
     pub solution: &'static str,
-    /// The tempting wrong move: a script that does not.
+    /// A script that looks like a solution, but does not solve the task.
     pub tempting: &'static str,
 }
 
@@ -191,7 +194,7 @@ impl Entry {
         all
     }
 
-    /// The property that a variant breaks, with nothing seen of it yet.
+    /// The property that a variant breaks, in its initial state.
     pub fn broken_property(&self, breakage: &Breakage) -> Option<PropertyView> {
         let params = Params::defaults(self.params).with_each(self.params, breakage.params);
         let mut properties = (self.properties)(&params.ok()?).into_iter();
@@ -238,8 +241,8 @@ impl Entry {
                 let watches = L::properties(params).into_iter();
                 watches.map(|watch| PropertyView::of(&watch)).collect()
             },
-            explore_link: |link, ask, look| explore_link::<L>(link, ask, look),
-            hunt: |link, ask, look| hunt::<L>(link, ask, look),
+            explore_link: |link, options, on_progress| explore_link::<L>(link, options, on_progress),
+            hunt: |link, options, on_progress| hunt::<L>(link, options, on_progress),
             linearity: linearity::<L>,
             keeps: || {
                 let mut nothing = core::iter::empty();
@@ -255,7 +258,7 @@ impl Entry {
             #[cfg(not(target_arch = "wasm32"))]
             minimise: minimise::<L>,
             #[cfg(not(target_arch = "wasm32"))]
-            explore: |params, ask, look, fan| explore_on::<L>(params, ask, look, fan),
+            explore: |params, options, on_progress, fan| explore_on::<L>(params, options, on_progress, fan),
             #[cfg(not(target_arch = "wasm32"))]
             task_scripts: task_scripts::<L>,
             #[cfg(not(target_arch = "wasm32"))]
@@ -299,9 +302,10 @@ macro_rules! lesson {
 
         /// Begins a hunt that several threads can share.
         #[cfg(not(test))]
-        pub static HUNTER: $crate::entry::BeginHunt = |link, ask| $crate::session::Hunter::of::<$lesson>(link, ask);
+        pub static HUNTER: $crate::entry::BeginHunt =
+            |link, options| $crate::session::Hunter::of::<$lesson>(link, options);
 
-        /// The whole of it.
+        /// The lesson's complete table of functions.
         #[cfg(not(test))]
         pub static ENTRY: $crate::entry::Entry =
             $crate::entry::Entry { opening: &OPENING, ..$crate::entry::Entry::of::<$lesson>() };

@@ -14,7 +14,7 @@ pub fn everybody_runs<P: Protocol>(world: &World<P>, _: &[Record<P>]) -> bool {
     world.slots().iter().all(|slot| slot.node.is_some())
 }
 
-/// True when a node started again, which its first start is not: that has no cause.
+/// Whether a node restarted in this step. A first boot has no cause, and does not count.
 pub fn restarted<P: Protocol>(_: &World<P>, records: &[Record<P>]) -> bool {
     let again = |record: &Record<P>| matches!(record.what, What::Booted { .. }) && record.cause.is_some();
     records.iter().any(again)
@@ -35,7 +35,7 @@ pub fn crashed<P: Protocol>(records: &[Record<P>]) -> bool {
     records.iter().any(|record| record.crashed().is_some())
 }
 
-/// The act of asking a node something.
+/// The input that gives a node a request.
 pub fn ask(id: NodeId, request: &impl Serialize) -> Input {
     Input::Request(id, Payload::of(request))
 }
@@ -62,7 +62,7 @@ pub fn wiped(id: NodeId, at: Micros) -> [Planned; 2] {
     [NodeFault::Crash, NodeFault::RestartWiped].map(|fault| Planned::once(at, Input::node(id, fault)))
 }
 
-/// For every second random plan: one of the clients crashes, and is back within a pace.
+/// For half of the random fault plans: crashes a client, and restarts it within the time `setting.pace`.
 pub fn client_crash(setting: &Setting, random: &mut Random) -> Vec<Planned> {
     if random.below(2) == 0 {
         return Vec::new();

@@ -1,4 +1,5 @@
-//! The goals of tasks and refutations.
+//! Goals: conditions that a run has to reach. A task has one, and so has a *refutation*, the stored run that disproves
+//! a common misconception.
 
 use super::monitors::Remember;
 use super::{Setting, lasting, seen};
@@ -38,22 +39,22 @@ pub fn solves<L: Teaching>(id: &'static str, task: &str) -> Watch<L::P> {
     task.expect("the lesson has the tasks that its refutations solve").goal.as_goal(id)
 }
 
-/// A refutation's goal: a step shows this.
-pub fn when<P: Protocol>(shows: fn(&World<P>, &[Record<P>]) -> bool) -> impl Monitor<P> {
-    seen(Text::new("", ""), shows)
+/// A monitor that hits at a step for which `condition` is true.
+pub fn when<P: Protocol>(condition: fn(&World<P>, &[Record<P>]) -> bool) -> impl Monitor<P> {
+    seen(Text::new("", ""), condition)
 }
 
-/// The same for a function with a memory of earlier steps.
+/// Like [`when`], but `condition` also gets a value that it keeps between steps.
 pub fn when_remembered<P: Protocol, M: Default + Clone + core::hash::Hash + 'static>(
-    shows: fn(&mut M, &World<P>, &[Record<P>]) -> bool,
+    condition: fn(&mut M, &World<P>, &[Record<P>]) -> bool,
 ) -> impl Monitor<P> {
     let observe = move |memory: &mut M, world: &World<P>, step: &[Record<P>]| {
-        shows(memory, world, step).then(|| Text::new("", ""))
+        condition(memory, world, step).then(|| Text::new("", ""))
     };
     Remember { memory: M::default(), observe }
 }
 
-/// A refutation's goal: this holds without interruption for a span of time.
+/// A monitor that hits once `holds` has been true without interruption for `span`.
 pub fn when_lasting<P: Protocol>(span: Micros, holds: fn(&World<P>) -> bool) -> impl Monitor<P> {
     lasting(span, Text::new("", ""), holds)
 }

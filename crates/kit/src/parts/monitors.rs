@@ -5,12 +5,12 @@ use engine::checks::{Kind, Monitor, Signal, Watch, sometimes};
 use engine::i18n::Text;
 use engine::sim::{DataLoss, Micros, NodeId, Power, Protocol, Record, RecordId, What, World};
 
-/// A property's id, kind, name and claim.
+/// A property's id, kind, name and description.
 pub type PropertyRow = (&'static str, Kind, Text, Text);
 
-/// The property of a row, under this monitor.
-pub fn property<P: Protocol>((id, kind, name, claim): PropertyRow, monitor: impl Monitor<P>) -> Watch<P> {
-    Watch::new(id, kind, name, claim, monitor)
+/// Builds a property from its row and the monitor that checks it.
+pub fn property<P: Protocol>((id, kind, name, description): PropertyRow, monitor: impl Monitor<P>) -> Watch<P> {
+    Watch::new(id, kind, name, description, monitor)
 }
 
 /// The notes of a step, with the nodes that made them.
@@ -21,19 +21,19 @@ pub fn notes<P: Protocol>(records: &[Record<P>]) -> impl Iterator<Item = (NodeId
     })
 }
 
-/// Whether a note of a step is of this kind.
-pub fn noted<P: Protocol>(records: &[Record<P>], is: impl Fn(NodeId, &P::Note) -> bool) -> bool {
-    told(records, |node, note| is(node, note).then_some(())).is_some()
+/// Whether any note of a step satisfies `predicate`.
+pub fn noted<P: Protocol>(records: &[Record<P>], predicate: impl Fn(NodeId, &P::Note) -> bool) -> bool {
+    told(records, |node, note| predicate(node, note).then_some(())).is_some()
 }
 
-/// The first result that `tells` returns for a step's notes.
-pub fn told<P: Protocol, T>(records: &[Record<P>], tells: impl Fn(NodeId, &P::Note) -> Option<T>) -> Option<T> {
+/// Like `find_map` over a step's notes: the first `Some` that `extract` returns.
+pub fn told<P: Protocol, T>(records: &[Record<P>], extract: impl Fn(NodeId, &P::Note) -> Option<T>) -> Option<T> {
     // A plain loop: it runs after every step, also in the page, which is compiled for size.
     for record in records {
         if let What::Noted { node, note } = &record.what
-            && let Some(told) = tells(*node, note)
+            && let Some(found) = extract(*node, note)
         {
-            return Some(told);
+            return Some(found);
         }
     }
     None
@@ -50,12 +50,12 @@ pub fn data_loss<P: Protocol>(world: &World<P>, records: &[Record<P>]) -> Option
     world.last_data_loss().filter(|loss| records.first().is_some_and(|first| first.id <= loss.record))
 }
 
-/// Hits when a step shows this.
+/// A monitor that hits, with `text`, at each step that satisfies `predicate`.
 pub fn seen<P: Protocol>(
     text: Text,
-    is: impl Fn(&World<P>, &[Record<P>]) -> bool + Clone + 'static,
+    predicate: impl Fn(&World<P>, &[Record<P>]) -> bool + Clone + 'static,
 ) -> impl Monitor<P> {
-    sometimes(move |world, records| is(world, records).then(|| text.clone()))
+    sometimes(move |world, records| predicate(world, records).then(|| text.clone()))
 }
 
 /// Observes a step and updates its memory; returning a text signals a hit.
@@ -66,15 +66,15 @@ pub fn remember<P: Protocol, M: Default + Clone + Hash + 'static>(observe: Obser
     Remember { memory: M::default(), observe }
 }
 
-/// [`remember`] for a function to which a step without notes means nothing: see [`Monitor::NEEDS_NOTES`].
+/// Like [`remember`], but steps without notes may be skipped: see [`Monitor::NEEDS_NOTES`].
 pub fn remember_notes<P: Protocol, M: Default + Clone + Hash + 'static>(observe: Observe<P, M>) -> impl Monitor<P> {
-    OfNotes(remember(observe))
+    NotesOnly(remember(observe))
 }
 
 #[derive(Clone, Hash)]
-struct OfNotes<M>(M);
+struct NotesOnly<M>(M);
 
-impl<P: Protocol, M: Monitor<P>> Monitor<P> for OfNotes<M> {
+impl<P: Protocol, M: Monitor<P>> Monitor<P> for NotesOnly<M> {
     const NEEDS_NOTES: bool = true;
 
     fn observe(&mut self, world: &World<P>, records: &[Record<P>]) -> Signal {
@@ -104,7 +104,7 @@ where
     }
 }
 
-/// Hits when this has held without interruption for a span of time.
+/// A monitor that hits once `holds` has been true without interruption for `span`.
 pub fn lasting<P: Protocol>(span: Micros, text: Text, holds: fn(&World<P>) -> bool) -> impl Monitor<P> {
     Lasting { span, text, holds, since: None }
 }
@@ -122,7 +122,7 @@ impl<P: Protocol> Clone for Lasting<P> {
     }
 }
 
-/// Since when it has held is all that it remembers.
+/// Only `since` changes during a run, so only it is hashed.
 impl<P: Protocol> Hash for Lasting<P> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.since.hash(hasher);
@@ -147,8 +147,8 @@ impl<P: Protocol> Monitor<P> for Lasting<P> {
     }
 }
 
-/// Waits, since the last fault or cure, for a step that shows progress. If `seen` looks only at the world, the property is
-/// witnessed only while it finds something.
+/// A liveness monitor. It hits when `seen` finds progress in a step, and starts over after each fault or repair. If
+/// `seen` looks only at the world, the property counts as met only while `seen` finds something.
 pub fn progress<P: Protocol>(seen: fn(&World<P>, &[Record<P>]) -> Option<Text>) -> impl Monitor<P> {
     Progress { last_fault: None, seen }
 }
@@ -181,8 +181,8 @@ impl<P: Protocol> Monitor<P> for Progress<P> {
     }
 }
 
-/// For an *eventually* about a state that a search also wants at the end of its run, and not only once after the last
-/// fault: it starts over whenever the state ends.
+/// A liveness monitor for a state that must still hold at the end of a run. It hits when `holds` becomes true, and
+/// starts over when it becomes false.
 pub fn settles<P: Protocol>(text: Text, holds: fn(&World<P>) -> bool) -> impl Monitor<P> {
     Settles { text, holds, has_held: false }
 }
@@ -211,7 +211,8 @@ impl<P: Protocol> Monitor<P> for Settles<P> {
     }
 }
 
-/// The work of a monitor that looks at every message in flight: see [`crate::session::Claims::step_work`].
+/// The cost that a step is charged for a monitor that scans all messages in flight: see
+/// [`crate::session::Claims::step_work`].
 pub fn flight_scan<P: Protocol>(world: &World<P>) -> u64 {
     world.in_flight().len() as u64 / 32
 }

@@ -1,4 +1,4 @@
-//! Questions whose answer is a node: the options are `nobody` and the running nodes.
+//! The options of a multiple-choice question whose answer is a node, such as "Who becomes leader?".
 
 use crate::session::Picture;
 use engine::i18n::Text;
@@ -9,14 +9,14 @@ pub fn running<P: Protocol>(world: &World<P>, ids: impl Iterator<Item = NodeId>)
     ids.filter(|id| world.node(*id).is_some())
 }
 
-/// `nobody`, then the names of the running nodes among these.
+/// The options: first the text `nobody`, then the name of each running node in `ids`.
 pub fn named<L: Picture>(world: &World<L::P>, nobody: Text, ids: impl Iterator<Item = NodeId>) -> Vec<Text> {
     let names = running(world, ids).map(|id| Text::same(L::name(world, id)));
     core::iter::once(nobody).chain(names).collect()
 }
 
-/// The option of [`named`] that is this node.
+/// The index of node `id` in the options that [`named`] returns.
 pub fn option_of<P: Protocol>(world: &World<P>, ids: impl Iterator<Item = NodeId>, id: NodeId) -> Option<usize> {
-    let place = running(world, ids).position(|other| other == id)?;
-    Some(place + 1)
+    let index = running(world, ids).position(|other| other == id)?;
+    Some(index + 1)
 }

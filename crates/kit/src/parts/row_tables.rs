@@ -10,7 +10,7 @@
 /// | `letters` | its abbreviation in the glossary and the space-time diagram |
 /// | `handler` | the name of the protocol's function that receives it |
 /// | `label` | about 20 letters that travel with it on the stage |
-/// | `badge`, optional | the value that it carries, as a text and a colour beside the label |
+/// | `chip`, optional | the value that it carries, as a text and a colour beside the label |
 /// | `description`, optional | the full text, where the label leaves out something that a trace needs |
 ///
 /// ```text
@@ -18,7 +18,7 @@
 ///     kit::messages! { wanted, match message {
 ///         Store { value, round } => {
 ///             kind: Data, exchange: Asks, letters: "S", handler: "on_store",
-///             label: ("store", "保存"), badge: (value.to_string(), Tint(1)),
+///             label: ("store", "保存"), chip: (value.to_string(), Tint(1)),
 ///             description: ("store {value} in round {round}", "第 {round} 轮保存 {value}"),
 ///         }
 ///     }}
@@ -28,7 +28,7 @@
 macro_rules! messages {
     ($wanted:ident, match $message:ident { $($pattern:pat $(if $guard:expr)? => {
         kind: $kind:ident, exchange: $exchange:ident, letters: $letters:literal, handler: $handler:literal,
-        label: $label:tt $(, badge: $chip:expr)? $(, description: $description:tt)? $(,)?
+        label: $label:tt $(, chip: $chip:expr)? $(, description: $description:tt)? $(,)?
     })+ }) => {{
         use $crate::session::{Exchange, MessageKind, MessageRow, Wanted};
         let lang = $wanted.lang();

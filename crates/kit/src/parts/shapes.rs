@@ -1,4 +1,5 @@
-//! Parts of the picture in one line each.
+//! Short constructors for what a lesson draws: message symbols, node summaries and positions, and rows of the State
+//! tab.
 
 use super::{NOBODY, blank, row};
 use crate::scene::{Glance, Glyph, Point, Shape, Tint};

@@ -1,4 +1,4 @@
-//! The points and lines of experiments.
+//! Helpers for declaring an experiment's plot: the x values to measure at, the series, the axes and theoretical curves.
 
 use crate::param;
 use crate::scene::Tint;
@@ -46,7 +46,7 @@ pub const fn log_axis(label: Text, unit: &'static str) -> Axis {
 /// The value that a theory predicts at a point, if it predicts one.
 pub type Formula = fn(&Params, f64) -> Option<f64>;
 
-/// The curve of a common mistake. It belongs to no measured line.
+/// The curve that a common misconception predicts. It is compared with no measured series.
 pub const fn wrong(label: Text, value: Formula) -> Theory {
     Theory { label, tint: Tint(6), about: None, value }
 }

@@ -1,4 +1,4 @@
-//! A run's initial protocol and world, and the positions of its nodes.
+//! Helpers for setting up a run: its network, its protocol variants, and its nodes' positions.
 
 use crate::scene::Point;
 use crate::session::{Param, Params, Place, VARIANT};
@@ -11,15 +11,15 @@ pub fn world(seed: u64, mean: Micros) -> WorldConfig {
     WorldConfig { seed, link: LinkSettings::with_latency(latency) }
 }
 
-/// A run's variants: the one that its parameters select from `all` by position, and those implied by the lines of a
-/// built rule.
+/// The variants that are switched on in a run: the one that the parameter [`VARIANT`] selects from `all`, plus any that
+/// follow from a rule which the learner has built in a task.
 pub fn variants<V: Variant>(params: &Params, specs: &'static [Param], all: &[V]) -> Variants<V> {
-    let named = params.place(specs, VARIANT, all).into();
+    let selected = params.place(specs, VARIANT, all).into();
     let built = params.built(specs).map_or(0, |built| built.variants());
-    Variants::of_bits(built).and(named)
+    Variants::of_bits(built).and(selected)
 }
 
-/// Nodes of one size.
+/// A node's position and size for each point, all with the same radius.
 pub fn placed(points: Vec<Point>, radius: f64) -> impl Iterator<Item = Place> {
     points.into_iter().map(move |at| Place { at, radius })
 }

@@ -1,4 +1,4 @@
-//! The room that things take: rectangles, and the width of words.
+//! Rectangles, and an estimate of the width of text.
 
 use super::Point;
 
@@ -12,15 +12,15 @@ pub struct Area {
 }
 
 impl Area {
-    /// True when the two share any place.
+    /// Whether the two rectangles overlap.
     pub fn meets(&self, other: &Self) -> bool {
         (self.at.x - other.at.x).abs() * 2.0 < self.size.x + other.size.x
             && (self.at.y - other.at.y).abs() * 2.0 < self.size.y + other.size.y
     }
 }
 
-/// How wide words are, at the most, in letters of that size.
-pub fn width(words: &str, letters: f64) -> f64 {
+/// A generous estimate of the width of `text`.
+pub fn width(text: &str, font_size: f64) -> f64 {
     let ems = |c: char| if c.is_ascii() { 0.59 } else { 1.0 };
-    letters * words.chars().map(ems).sum::<f64>()
+    font_size * text.chars().map(ems).sum::<f64>()
 }

@@ -29,6 +29,7 @@ pub struct Bar {
 
 /// A mark. Angles are in turns, clockwise from the top: a quarter is to the right.
 #[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub enum Mark {
     /// A part of a circle.
     Arc {
@@ -49,7 +50,6 @@ pub enum Mark {
     Way {
         /// The middle of the circle.
         centre: Point,
-        /// Its radius.
         radius: f64,
         /// The angle at which it begins.
         from: f64,
@@ -75,7 +75,6 @@ pub enum Mark {
     Dot {
         /// Its middle.
         at: Point,
-        /// Its radius.
         radius: f64,
         /// Its colour.
         tint: Tint,

@@ -18,9 +18,9 @@ pub struct Chart {
 /// The contents of a chart.
 #[derive(Clone, PartialEq, Debug)]
 pub enum ChartPlot {
-    /// Lines over the last time, oldest first.
+    /// Time series of the recent past, the oldest point first.
     Lines(Vec<ChartLine>),
-    /// Amounts that fill.
+    /// Bars that each show a fraction.
     Bars(Vec<ChartBar>),
 }
 
@@ -46,7 +46,7 @@ pub struct ChartLine {
     pub tint: Tint,
     /// How it is drawn.
     pub stroke: Stroke,
-    /// Its places, both from 0 to 1: to the right, and up.
+    /// Its points as (x, y), each from 0 to 1, with y pointing up.
     pub points: Vec<(f64, f64)>,
 }
 
@@ -59,6 +59,6 @@ pub struct ChartBar {
     pub value: String,
     /// How much of the bar is filled, from 0 to 1.
     pub share: f64,
-    /// True for the one that the run itself is about.
+    /// Whether this bar describes the current run, rather than an alternative shown for comparison.
     pub own: bool,
 }

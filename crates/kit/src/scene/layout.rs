@@ -42,19 +42,18 @@ pub fn row(count: u16, y: f64) -> Vec<Point> {
     (0..count).map(|k| Point { x: STAGE.x * (f64::from(k) + 1.0) / (f64::from(count) + 1.0), y }).collect()
 }
 
-/// The same places in the order in which they lie round their middle: the corners of the area that
-/// they span, where none lies within it.
-pub fn round(places: &[Point]) -> Vec<Point> {
-    let count = places.len().max(1) as f64;
+/// Sorts points by their angle round their centroid, so that joining them in order outlines a polygon.
+pub fn round(points: &[Point]) -> Vec<Point> {
+    let count = points.len().max(1) as f64;
     let middle = Point {
-        x: places.iter().map(|place| place.x).sum::<f64>() / count,
-        y: places.iter().map(|place| place.y).sum::<f64>() / count,
+        x: points.iter().map(|point| point.x).sum::<f64>() / count,
+        y: points.iter().map(|point| point.y).sum::<f64>() / count,
     };
-    let angle = |place: &Point| libm::atan2(place.y - middle.y, place.x - middle.x);
+    let angle = |point: &Point| libm::atan2(point.y - middle.y, point.x - middle.x);
     let mut corners: Vec<Point> = Vec::new();
-    for place in places {
-        let at = corners.partition_point(|corner| angle(corner) <= angle(place));
-        corners.insert(at, *place);
+    for point in points {
+        let at = corners.partition_point(|corner| angle(corner) <= angle(point));
+        corners.insert(at, *point);
     }
     corners
 }
@@ -75,8 +74,8 @@ mod tests {
 
     #[test]
     fn a_ring_starts_at_the_top_and_goes_clockwise() {
-        let places = ring(4, Point { x: 0.0, y: 0.0 }, Point { x: 10.0, y: 20.0 });
-        let rounded: Vec<_> = places.iter().map(|p| (libm::round(p.x), libm::round(p.y))).collect();
+        let points = ring(4, Point { x: 0.0, y: 0.0 }, Point { x: 10.0, y: 20.0 });
+        let rounded: Vec<_> = points.iter().map(|p| (libm::round(p.x), libm::round(p.y))).collect();
         assert_eq!(rounded, [(5.0, 0.0), (10.0, 10.0), (5.0, 20.0), (0.0, 10.0)]);
     }
 }

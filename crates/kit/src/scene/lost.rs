@@ -1,35 +1,36 @@
-//! Where lost messages lie: side by side, and not in a heap.
+//! Spreads out the symbols of messages that were lost at the same point, so that they do not overlap.
 
 use super::SceneMessage;
 
 /// How far the middles of two lost messages are apart at least, in stage units.
-const APART: f64 = 44.0;
+const SPACING_MIN: f64 = 44.0;
 /// Above this count, each message stays where it was lost: on a crowded stage they are small.
-const MANY: usize = 40;
+const SPREAD_MAX: usize = 40;
 
 /// Moves each lost message back along its path until it overlaps none that was lost earlier. A message with no room
 /// on its path is omitted; it still appears in the events.
 pub fn lay_apart(lost: &mut Vec<SceneMessage>) {
-    if lost.len() > MANY {
+    if lost.len() > SPREAD_MAX {
         return;
     }
-    let mut laid: Vec<SceneMessage> = Vec::with_capacity(lost.len());
+    let mut placed: Vec<SceneMessage> = Vec::with_capacity(lost.len());
     for mut message in lost.drain(..) {
         let length = message.way.from.distance(message.way.to).max(1.0);
-        let step = (APART / 4.0 / length * 1e6) as u32;
+        // A message stops at `until_ppm`, in parts per million of its path. Each try moves it a quarter of the spacing.
+        let step_ppm = (SPACING_MIN / 4.0 / length * 1e6) as u32;
         let is_free = |message: &SceneMessage| {
             let at = |of: &SceneMessage| of.position(of.leg.until_at);
-            let mut others = laid.iter();
-            others.all(|other| at(other).distance(at(message)) >= APART)
+            let mut others = placed.iter();
+            others.all(|other| at(other).distance(at(message)) >= SPACING_MIN)
         };
         while !is_free(&message) && message.leg.until_ppm > 0 {
-            message.leg.until_ppm = message.leg.until_ppm.saturating_sub(step.max(1));
+            message.leg.until_ppm = message.leg.until_ppm.saturating_sub(step_ppm.max(1));
         }
         if is_free(&message) {
-            laid.push(message);
+            placed.push(message);
         }
     }
-    *lost = laid;
+    *lost = placed;
 }
 
 #[cfg(test)]
@@ -64,7 +65,7 @@ mod tests {
         lay_apart(&mut all);
         let places = places(&all);
         assert_eq!((places.len(), places[0]), (4, 500.0), "the first stays");
-        let is_apart = |pair: &[f64]| pair[0] - pair[1] >= APART - 1e-6;
+        let is_apart = |pair: &[f64]| pair[0] - pair[1] >= SPACING_MIN - 1e-6;
         assert!(places.windows(2).all(is_apart), "{places:?}");
     }
 

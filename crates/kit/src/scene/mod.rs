@@ -179,6 +179,7 @@ pub struct Glance {
 
 /// A node on the stage.
 #[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct SceneNode {
     /// Which.
     pub id: NodeId,
@@ -186,7 +187,6 @@ pub struct SceneNode {
     pub name: String,
     /// Its middle.
     pub at: Point,
-    /// Its radius.
     pub radius: f64,
     /// Whether it runs.
     pub vital: Vital,
@@ -260,8 +260,8 @@ impl SceneMessage {
 
 /// Nodes that belong together just now, such as a quorum; sets may share nodes.
 #[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct SceneSet {
-    /// The nodes.
     pub nodes: Vec<NodeId>,
     /// The colour of the area round them.
     pub tint: Tint,
@@ -271,10 +271,10 @@ pub struct SceneSet {
 
 /// Everything on the stage after a step.
 #[derive(Clone, PartialEq, Debug, Default)]
+#[allow(missing_docs)]
 pub struct Scene {
     /// The marks behind everything else; the pointer stays the same as long as they do.
     pub backdrop: Rc<[Mark]>,
-    /// The nodes.
     pub nodes: Vec<SceneNode>,
     /// The links between them.
     pub links: Vec<SceneLink>,

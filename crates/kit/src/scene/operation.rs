@@ -6,8 +6,8 @@ use engine::sim::{NodeId, RecordId};
 /// A read or a write: see [`crate::session::Picture::HISTORY`].
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Operation {
-    /// Its client.
     pub client: NodeId,
     /// The record at which it began.
     pub called: RecordId,

@@ -9,9 +9,9 @@ const TICKS: f64 = 6.0;
 /// How many pieces a curve is drawn in.
 const PIECES: u32 = 96;
 /// Slack for comparing numbers that were computed in two ways.
-const SLACK: f64 = 1e-9;
+const EPSILON: f64 = 1e-9;
 
-/// From numbers to places on one axis, linear or logarithmic, with round numbers at its ends.
+/// Maps values to coordinates on one axis, linear or logarithmic, with round values at its ends.
 #[derive(Copy, Clone, PartialEq, Debug)]
 pub struct Scale {
     log: bool,
@@ -19,12 +19,12 @@ pub struct Scale {
     zero: bool,
     /// The numbers at the two ends.
     ends: (f64, f64),
-    /// The places of the two ends.
+    /// The coordinates of the two ends.
     places: (f64, f64),
 }
 
 impl Scale {
-    /// A scale that holds these numbers between these two places. A linear one holds zero too.
+    /// A scale that covers `numbers`, and maps them to the coordinate range `places`. A linear scale includes zero.
     pub fn new(log: bool, numbers: impl IntoIterator<Item = f64>, places: (f64, f64)) -> Self {
         let numbers = numbers.into_iter().filter(|number| number.is_finite());
         let (mut low, mut high, mut zero) = (f64::INFINITY, f64::NEG_INFINITY, false);
@@ -42,13 +42,13 @@ impl Scale {
         Self { log, zero, ends, places }
     }
 
-    /// Where the numbers that have a logarithm start.
+    /// The coordinate at which the axis starts, after any space reserved for zero.
     fn start(&self) -> f64 {
         let (start, end) = self.places;
         if self.zero { start + ZERO_SHARE * (end - start) } else { start }
     }
 
-    /// The place of a number; the nearest end for one that is outside.
+    /// The coordinate of a value, clamped to the axis.
     pub fn at(&self, number: f64) -> f64 {
         if self.log && number <= 0.0 {
             return self.places.0;
@@ -60,11 +60,11 @@ impl Scale {
         start + share.clamp(0.0, 1.0) * (self.places.1 - start)
     }
 
-    /// True when a number has a place of its own.
-    fn holds(&self, number: f64) -> bool {
+    /// Whether a value is within the axis's range.
+    fn covers(&self, number: f64) -> bool {
         let (from, to) = self.ends;
-        let slack = |end: f64| SLACK * if self.log { end } else { to - from };
-        (from - slack(from)..=to + slack(to)).contains(&number)
+        let tolerance = |end: f64| EPSILON * if self.log { end } else { to - from };
+        (from - tolerance(from)..=to + tolerance(to)).contains(&number)
     }
 
     /// The numbers to mark, in order.
@@ -75,9 +75,10 @@ impl Scale {
             let count = libm::round((to - from) / step) as u32;
             return (0..=count).map(|k| from + f64::from(k) * step).collect();
         }
-        let rungs: Vec<f64> = ladder(from, to).filter(|rung| self.holds(*rung)).collect();
-        let decades: Vec<f64> = rungs.iter().copied().filter(|rung| is_power(*rung)).collect();
-        let marked = if rungs.len() as f64 <= TICKS + 1.0 || decades.len() < 2 { rungs } else { decades };
+        // Marks 1, 2, 5, 10 and so on. If those are too many, it marks only powers of ten, or every nth of them.
+        let candidates: Vec<f64> = round_values(from, to).filter(|candidate| self.covers(*candidate)).collect();
+        let decades: Vec<f64> = candidates.iter().copied().filter(|candidate| is_power_of_ten(*candidate)).collect();
+        let marked = if candidates.len() as f64 <= TICKS + 1.0 || decades.len() < 2 { candidates } else { decades };
         let every = ((marked.len() as f64 - 1.0) / (TICKS + 1.0)) as usize + 1;
         let zero = self.zero.then_some(0.0);
         zero.into_iter().chain(marked.into_iter().step_by(every)).collect()
@@ -87,7 +88,7 @@ impl Scale {
     /// undefined or outside the range of the other axis.
     pub fn curve(&self, y: &Self, formula: impl Fn(f64) -> Option<f64>) -> String {
         let (mut path, mut command) = (String::new(), 'M');
-        for place in self.pieces(y, &formula) {
+        for place in self.sample_curve(y, &formula) {
             match place {
                 Some(Point { x, y }) => {
                     path += &format!("{command}{} {}", decimal(x, 1), decimal(y, 1));
@@ -101,16 +102,16 @@ impl Scale {
 
     /// Where [`Scale::curve`] ends; `None` if nothing of it is drawn.
     pub fn curve_end(&self, y: &Self, formula: impl Fn(f64) -> Option<f64>) -> Option<Point> {
-        self.pieces(y, &formula).into_iter().flatten().next_back()
+        self.sample_curve(y, &formula).into_iter().flatten().next_back()
     }
 
-    fn pieces(&self, y: &Self, formula: &dyn Fn(f64) -> Option<f64>) -> Vec<Option<Point>> {
+    fn sample_curve(&self, y: &Self, formula: &dyn Fn(f64) -> Option<f64>) -> Vec<Option<Point>> {
         let (start, end) = (self.start(), self.places.1);
         let (from, to) = self.ends;
         let place = |piece| {
             let share = f64::from(piece) / f64::from(PIECES);
             let number = if self.log { from * libm::pow(to / from, share) } else { from + share * (to - from) };
-            let value = formula(number).filter(|value| y.holds(*value))?;
+            let value = formula(number).filter(|value| y.covers(*value))?;
             Some(Point { x: start + share * (end - start), y: y.at(value) })
         };
         (0..=PIECES).map(place).collect()
@@ -128,7 +129,7 @@ pub fn tick_words(number: f64) -> String {
 
 /// A step of 1, 2 or 5 times a power of ten, so that about [`TICKS`] of them make the width.
 fn step(width: f64) -> f64 {
-    let least = width / TICKS * (1.0 - SLACK);
+    let least = width / TICKS * (1.0 - EPSILON);
     let power = libm::pow(10.0, libm::floor(libm::log10(least)));
     let round = [1.0, 2.0, 5.0].map(|factor| factor * power);
     round.into_iter().find(|round| *round >= least).unwrap_or(10.0 * power)
@@ -137,12 +138,12 @@ fn step(width: f64) -> f64 {
 fn round_linear(low: f64, high: f64) -> (f64, f64) {
     let high = if high > low { high } else { low + 1.0 };
     let step = step(high - low);
-    let (from, to) = (low / step + SLACK, high / step - SLACK);
+    let (from, to) = (low / step + EPSILON, high / step - EPSILON);
     (libm::floor(from) * step, libm::ceil(to) * step)
 }
 
-/// The rungs 1, 2, 5, 10, 20 ... from a decade below `low` to a decade above `high`.
-fn ladder(low: f64, high: f64) -> impl Iterator<Item = f64> {
+/// The values 1, 2, 5, 10, 20 ... from a decade below `low` to a decade above `high`.
+fn round_values(low: f64, high: f64) -> impl Iterator<Item = f64> {
     let decade = |number: f64| libm::floor(libm::log10(number)) as i32;
     let decades = decade(low) - 1..=decade(high) + 1;
     decades.flat_map(|decade| {
@@ -153,12 +154,12 @@ fn ladder(low: f64, high: f64) -> impl Iterator<Item = f64> {
 
 fn round_log(low: f64, high: f64) -> (f64, f64) {
     let below = |number: f64| {
-        let rungs = ladder(number, number);
-        rungs.filter(|rung| *rung <= number * (1.0 + SLACK)).last().unwrap_or(number)
+        let candidates = round_values(number, number);
+        candidates.filter(|candidate| *candidate <= number * (1.0 + EPSILON)).last().unwrap_or(number)
     };
     let above = |number: f64| {
-        let mut rungs = ladder(number, number);
-        rungs.find(|rung| *rung >= number * (1.0 - SLACK)).unwrap_or(number)
+        let mut candidates = round_values(number, number);
+        candidates.find(|candidate| *candidate >= number * (1.0 - EPSILON)).unwrap_or(number)
     };
     let ends = (below(low), above(high));
     if ends.0 < ends.1 {
@@ -168,9 +169,9 @@ fn round_log(low: f64, high: f64) -> (f64, f64) {
     (below(low * 0.9), above(high * 1.1))
 }
 
-fn is_power(number: f64) -> bool {
+fn is_power_of_ten(number: f64) -> bool {
     let power = libm::log10(number);
-    (power - libm::round(power)).abs() < SLACK
+    (power - libm::round(power)).abs() < EPSILON
 }
 
 #[cfg(test)]

@@ -1,24 +1,24 @@
-//! The part of time that a diagram shows: how it is moved and magnified, and the words on its axis.
+//! The time window of a diagram: panning, zooming, and the labels on its axis.
 
 use super::Axis;
 use engine::sim::Micros;
 
-/// The least and the most time that is shown at once.
-const SPANS: (Micros, Micros) = (Micros::from_ms(1), Micros::from_s(600));
+const SPAN_MIN: Micros = Micros::from_ms(1);
+const SPAN_MAX: Micros = Micros::from_s(600);
 /// The tenths of the window that lie before the present; the rest shows where messages are heading.
 const PAST_TENTHS: u64 = 9;
 
 /// The part of time that a diagram shows.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub struct Scope {
-    /// Its beginning; `None` while it goes along with the present.
+    /// Its start; `None` while the window scrolls to follow the present.
     pub from: Option<Micros>,
     /// How much time it spans.
     pub span: Micros,
 }
 
 impl Scope {
-    /// So much time, most of it before the present.
+    /// A window of length `span` that follows the present.
     pub const fn along(span: Micros) -> Self {
         Self { from: None, span }
     }
@@ -40,10 +40,10 @@ impl Scope {
         found.unwrap_or(self.span)
     }
 
-    /// Spans more or less time. The moment `around` stays where it is; without one, the present does while it is
-    /// gone along with, and else the middle.
+    /// Zooms to the length `span`, keeping the time `around` at its position. Without `around`, a window that follows
+    /// the present keeps doing so, and any other zooms round its middle.
     pub fn zoomed(self, now: Micros, span: Micros, around: Option<Micros>) -> Self {
-        let span = span.clamp(SPANS.0, SPANS.1);
+        let span = span.clamp(SPAN_MIN, SPAN_MAX);
         if self.from.is_none() && around.is_none() {
             return Self::along(span);
         }
@@ -68,7 +68,7 @@ impl Scope {
         self.moved(now, if thousandths < 0 { from - by } else { from + by })
     }
 
-    /// Shows a moment: as it is when it does already, else with that moment in its middle.
+    /// Centres the window on `at`, unless that time is already visible.
     pub fn showing(self, now: Micros, at: Micros) -> Self {
         let axis = self.axis(now);
         match (axis.from..=axis.until).contains(&at) {
@@ -77,7 +77,7 @@ impl Scope {
         }
     }
 
-    /// The window after time has advanced: the present never drifts out of view on its own.
+    /// The window after time has advanced from `before` to `now`. If the present has just left it, it starts to follow.
     pub fn gone_on(self, before: Micros, now: Micros) -> Self {
         let axis = self.axis(before);
         match (axis.from..=axis.until).contains(&before) && now > axis.until {
@@ -98,15 +98,15 @@ impl Axis {
         let step = self.step(count_max);
         let in_ms = step < 1_000 || self.until < Micros::from_s(1);
         let (unit, name) = if in_ms { (1_000, "ms") } else { (1_000_000, "s") };
-        let (mut places, mut scale) = (0, 1);
+        let (mut decimals, mut scale) = (0, 1);
         while !(step * scale).is_multiple_of(unit) {
-            (places, scale) = (places + 1, scale * 10);
+            (decimals, scale) = (decimals + 1, scale * 10);
         }
         let words = |at: Micros| {
             let number = at.0 / (unit / scale);
-            match places {
+            match decimals {
                 0 => format!("{number} {name}"),
-                _ => format!("{}.{:02$} {name}", number / scale, number % scale, places),
+                _ => format!("{}.{:02$} {name}", number / scale, number % scale, decimals),
             }
         };
         let ticks = self.round_moments(step).into_iter();

@@ -2,10 +2,10 @@
 
 use engine::sim::Micros;
 
-/// How many times closer each step of the zoom looks.
-const CLOSER: u64 = 4;
+/// The magnification of each zoom level.
+const ZOOM_FACTOR: u64 = 4;
 
-/// The least that is shown.
+/// The shortest time that is shown.
 const SPAN_MIN: Micros = Micros::from_ms(10);
 
 /// A stretch of time.
@@ -21,17 +21,18 @@ impl Stretch {
     /// The visible part of the time up to `until` at the given zoom level: the stretch starting at `from`, moved only
     /// if `now` is outside it.
     pub fn of(until: Micros, zoom: u32, from: Micros, now: Micros) -> Self {
-        let span = Micros(until.0 / CLOSER.pow(zoom)).max(SPAN_MIN);
-        let is_in = from <= now && now <= from + span;
-        let from = match is_in {
+        let span = Micros(until.0 / ZOOM_FACTOR.pow(zoom)).max(SPAN_MIN);
+        let shows_now = from <= now && now <= from + span;
+        let from = match shows_now {
             true => from,
             false => now - Micros(span.0 / 4).min(now),
         };
         Self { from: from.min(until - span), span }
     }
 
-    /// The stretch from just before `since` to just after `now`, of which these two span at least 70 %, unless that
-    /// would be less than `span_min`. It grows in steps, so that its marks seldom move.
+    /// A stretch that covers `since` to `now` with a margin on each side, and is at least `span_min` long. Above that
+    /// minimum, the interval fills at least 70 % of it. It grows in steps of 20 %, so that the timeline is seldom
+    /// rescaled.
     pub fn fitted(since: Micros, now: Micros, span_min: Micros) -> Self {
         let mut span = span_min.0.max(1_000);
         while span - span / 8 < (now - since).0 {
@@ -40,7 +41,7 @@ impl Stretch {
         Self { from: since - Micros(span / 12), span: Micros(span) }
     }
 
-    /// Whether it can be looked at more closely.
+    /// Whether it can be zoomed in further.
     pub fn can_be_closer(self) -> bool {
         self.span > SPAN_MIN
     }

@@ -105,16 +105,16 @@ pub fn span_rows(spans: &[Span], axis: Axis, now: Micros) -> Vec<SpanRow> {
     order.sort_by_key(|index| core::cmp::Reverse((spans[*index].start, spans[*index].id)));
     let mut by_id: Vec<usize> = (0..spans.len()).collect();
     by_id.sort_by_key(|index| spans[*index].id);
-    let whole_of = |index: usize| {
+    let parent_of = |index: usize| {
         let wanted = spans[index].parent.filter(|id| *id < spans[index].id)?;
         let place = by_id.binary_search_by_key(&wanted, |index| spans[*index].id);
         place.ok().map(|place| by_id[place])
     };
-    let mut parts: Vec<Vec<usize>> = vec![Vec::new(); spans.len()];
+    let mut children: Vec<Vec<usize>> = vec![Vec::new(); spans.len()];
     let mut stack: Vec<(usize, usize)> = Vec::new();
     for index in order {
-        match whole_of(index) {
-            Some(whole) => parts[whole].push(index),
+        match parent_of(index) {
+            Some(parent_index) => children[parent_index].push(index),
             None => stack.push((index, 0)),
         }
     }
@@ -126,7 +126,7 @@ pub fn span_rows(spans: &[Span], axis: Axis, now: Micros) -> Vec<SpanRow> {
             from_ppm: axis.ppm(spans[index].start),
             until_ppm: axis.ppm(spans[index].end.unwrap_or(now)),
         });
-        stack.extend(parts[index].iter().map(|part| (*part, depth + 1)));
+        stack.extend(children[index].iter().map(|child| (*child, depth + 1)));
     }
     rows
 }

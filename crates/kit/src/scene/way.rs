@@ -2,22 +2,24 @@
 
 use super::{Point, STAGE};
 
-/// How far from a node's outline a way passes where there is room: a message fits between, in its lane.
-const CLEAR: f64 = 25.0;
-/// How far from the middle of a node's name a way passes at least, and how high above the node's that is.
-const NAME: (f64, f64) = (54.0, 7.0);
+/// The clearance that a path tries to keep from a node's outline, so that a message fits in between.
+const CLEARANCE: f64 = 25.0;
+/// The clearance that a path tries to keep from the centre of a node's name.
+const NAME_CLEARANCE: f64 = 54.0;
+/// How far a node's name is above its centre.
+const NAME_OFFSET: f64 = 7.0;
 /// How much more a name counts than an outline.
 const NAME_WEIGHT: f64 = 5.0;
-/// How much room a way gives up for each unit that it would have to bend more.
-const STIFF: f64 = 0.12;
+/// The penalty for each unit of bend, in units of clearance.
+const BEND_PENALTY: f64 = 0.12;
 /// The furthest that a way bends, in sixty-fourths of its length.
 const BEND_MAX: u8 = 24;
-/// Where along its length a way may bend most, from its middle, as parts of its length.
+/// The shifts of the control point along the path that are tried, as fractions of its length.
 const LEANS: [f64; 3] = [0.0, -0.35, 0.35];
-/// In how many places a way is looked at.
-const LOOKS: u8 = 16;
+/// The number of intervals in which a path is sampled.
+const SAMPLES: u8 = 16;
 
-/// A way from one place to another, drawn toward a third.
+/// A path between two points: a quadratic Bézier curve.
 #[derive(Copy, Clone, PartialEq, Debug, Default)]
 pub struct Way {
     /// Where it begins.
@@ -36,54 +38,55 @@ impl Way {
 
     /// A path that bends this far to the right of the straight line, in the direction of travel, and leans towards
     /// one end.
-    fn bent(from: Point, to: Point, off: f64, lean: f64) -> Self {
+    fn bent(from: Point, to: Point, offset: f64, lean: f64) -> Self {
         let line = Self { from, via: from.toward(to, 0.5 + lean), to };
-        Self { via: line.beside(2.0 * off).via, ..line }
+        Self { via: line.beside(2.0 * offset).via, ..line }
     }
 
-    /// A way past these others, each with its radius: as straight as leaves room for messages.
-    pub fn past(from: Point, to: Point, others: &[(Point, f64)]) -> Self {
-        let long = from.distance(to);
+    /// A path that avoids `obstacles`, each a centre and a radius. It tries ever larger bends to both sides, and scores
+    /// each by its clearance minus a penalty for bending.
+    pub fn past(from: Point, to: Point, obstacles: &[(Point, f64)]) -> Self {
+        let length = from.distance(to);
         // Labels are on the outer side of the nodes, so try bending inward first.
         let middle = STAGE.toward(Point::default(), 0.5);
         let (x, y) = (middle.x - from.x, middle.y - from.y);
         let inward = if (to.x - from.x) * y > (to.y - from.y) * x { 1.0 } else { -1.0 };
-        let mut best = (f64::MIN, Self::line(from, to));
+        let (mut best_score, mut best_way) = (f64::MIN, Self::line(from, to));
         for bend in 0..=BEND_MAX {
-            let off = f64::from(bend) / 64.0 * long;
-            if best.0 >= CLEAR - STIFF * off {
+            let offset = f64::from(bend) / 64.0 * length;
+            if best_score >= CLEARANCE - BEND_PENALTY * offset {
                 break;
             }
             // A line leans nowhere.
             let leans = if bend == 0 { &LEANS[..1] } else { &LEANS[..] };
             for side in [inward, -inward] {
                 for lean in leans {
-                    let way = Self::bent(from, to, side * off, *lean);
-                    let worth = way.room(others) - STIFF * off;
-                    if worth > best.0 {
-                        best = (worth, way);
+                    let way = Self::bent(from, to, side * offset, *lean);
+                    let score = way.clearance(obstacles) - BEND_PENALTY * offset;
+                    if score > best_score {
+                        (best_score, best_way) = (score, way);
                     }
                 }
             }
         }
-        best.1
+        best_way
     }
 
-    /// How much room the way leaves to these others, and to their names above all; no more than is needed.
-    fn room(self, others: &[(Point, f64)]) -> f64 {
-        let mut room = CLEAR;
-        for k in 1..LOOKS {
-            let at = self.at(f64::from(k) / f64::from(LOOKS));
-            for (other, radius) in others {
+    /// The path's smallest distance from the obstacles, capped at `CLEARANCE`, and reduced where it passes near a name.
+    fn clearance(self, obstacles: &[(Point, f64)]) -> f64 {
+        let mut clearance = CLEARANCE;
+        for k in 1..SAMPLES {
+            let at = self.at(f64::from(k) / f64::from(SAMPLES));
+            for (other, radius) in obstacles {
                 let away = |above: f64| {
                     let (x, y) = (other.x - at.x, other.y - above - at.y);
                     (x * x + y * y).sqrt()
                 };
-                let to_name = f64::min(away(NAME.1) - NAME.0, 0.0);
-                room = room.min(away(0.0) - radius).min(CLEAR + NAME_WEIGHT * to_name);
+                let to_name = f64::min(away(NAME_OFFSET) - NAME_CLEARANCE, 0.0);
+                clearance = clearance.min(away(0.0) - radius).min(CLEARANCE + NAME_WEIGHT * to_name);
             }
         }
-        room
+        clearance
     }
 
     /// The place a fraction `part` of the way along.
@@ -104,10 +107,10 @@ impl Way {
     }
 
     /// The same path, shifted this far to the right of the direction of travel.
-    pub fn beside(self, off: f64) -> Self {
-        let long = self.from.distance(self.to).max(1.0);
-        let x = -(self.to.y - self.from.y) / long * off;
-        let y = (self.to.x - self.from.x) / long * off;
+    pub fn beside(self, offset: f64) -> Self {
+        let length = self.from.distance(self.to).max(1.0);
+        let x = -(self.to.y - self.from.y) / length * offset;
+        let y = (self.to.x - self.from.x) / length * offset;
         let moved = |place: Point| Point { x: place.x + x, y: place.y + y };
         Self { from: moved(self.from), via: moved(self.via), to: moved(self.to) }
     }

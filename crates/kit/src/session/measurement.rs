@@ -15,8 +15,8 @@ pub const POINTS_MAX: usize = 24;
 
 /// One trial to be run.
 #[derive(Copy, Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct Trial {
-    /// Which series.
     pub series: usize,
     /// Which point of it.
     pub point: usize,
@@ -24,7 +24,6 @@ pub struct Trial {
     pub x: f64,
     /// Which trial of that point, from zero.
     pub trial: u32,
-    /// Its seed.
     pub seed: u64,
 }
 

@@ -1,4 +1,6 @@
-//! Expressions. Most are copied from the source, around their translated parts.
+//! Translates expressions. Most are copied from the source, with their subexpressions translated. Where MicroPython
+//! differs from CPython, the expression calls a shim instead: one of our Python functions `_ns_*`, which behaves as
+//! CPython does. For example, `[*a, b]` becomes `(_ns_list(a) + [b])`.
 
 use super::{DEPTH_MAX, TOO_DEEP, Writer, listed, quoted};
 use ruff_python_ast::visitor::{Visitor, walk_comprehension, walk_expr, walk_stmt};
@@ -8,11 +10,11 @@ use ruff_python_ast::{
 };
 use ruff_text_size::{Ranged, TextRange, TextSize};
 
-/// The expressions directly within something.
+/// Collects the direct subexpressions of a syntax node.
 #[derive(Default)]
-struct Parts<'a>(Vec<&'a Expr>);
+struct Subexpressions<'a>(Vec<&'a Expr>);
 
-impl<'a> Visitor<'a> for Parts<'a> {
+impl<'a> Visitor<'a> for Subexpressions<'a> {
     fn visit_expr(&mut self, part: &'a Expr) {
         self.0.push(part);
     }
@@ -31,8 +33,8 @@ fn is_super(expr: &Expr) -> bool {
     matches!(expr, Expr::Call(call) if is_named(&call.func, "super"))
 }
 
-/// The function that mends the builtin that it calls.
-fn mender_of_call(call: &ExprCall) -> Option<&str> {
+/// The name, without `_ns_`, of the shim that this call of a builtin needs.
+fn shim_for_call(call: &ExprCall) -> Option<&str> {
     match call.func.as_name_expr()?.id.as_str() {
         name @ ("slice" | "float") => Some(name),
         // MicroPython's compiler would drop the call.
@@ -69,11 +71,11 @@ impl<'a> Writer<'a> {
     fn attributes(&mut self, expr: &'a Expr) -> String {
         match owner(expr) {
             Some(owner) => format!("_ns_attributes({})", self.operand(owner)),
-            None => self.kept(expr).replacen("vars", "_ns_written(vars)", 1),
+            None => self.with_translated_parts(expr).replacen("vars", "_ns_written(vars)", 1),
         }
     }
 
-    /// An expression that can stand anywhere, on any number of lines.
+    /// Translates an expression, and puts it in parentheses unless it is a name.
     pub(super) fn operand(&mut self, expr: &'a Expr) -> String {
         match self.expression(expr) {
             text if expr.is_name_expr() => text,
@@ -81,20 +83,21 @@ impl<'a> Writer<'a> {
         }
     }
 
-    /// A statement without a body.
+    /// Copies a statement without a body from the source, translating its expressions.
     pub(super) fn copied(&mut self, statement: &'a Stmt) -> String {
-        let mut parts = Parts::default();
+        let mut parts = Subexpressions::default();
         walk_stmt(&mut parts, statement);
         self.spliced(statement.range(), parts)
     }
 
-    fn spliced(&mut self, range: TextRange, mut parts: Parts<'a>) -> String {
+    /// The source in `range`, with each of `parts` replaced by its translation.
+    fn spliced(&mut self, range: TextRange, mut parts: Subexpressions<'a>) -> String {
         parts.0.sort_by_key(|part| part.start());
         let (mut text, mut at) = (String::new(), range.start());
         for part in parts.0 {
             text += &self.source[TextRange::new(at, part.start())];
             let new = self.expression(part);
-            // As in `return[*a]`.
+            // Without a space, a shim's name would merge with a keyword before it, as in `return{*a}`.
             if new.starts_with('_') && text.ends_with(char::is_alphanumeric) {
                 text.push(' ');
             }
@@ -109,26 +112,27 @@ impl<'a> Writer<'a> {
             return self.refuse(expr, TOO_DEEP);
         }
         self.depth += 1;
-        let text = self.changed(expr).unwrap_or_else(|| self.kept(expr));
+        let text = self.rewritten(expr).unwrap_or_else(|| self.with_translated_parts(expr));
         self.depth -= 1;
         text
     }
 
-    fn kept(&mut self, expr: &'a Expr) -> String {
-        let mut parts = Parts::default();
+    fn with_translated_parts(&mut self, expr: &'a Expr) -> String {
+        let mut parts = Subexpressions::default();
         walk_expr(&mut parts, expr);
         self.spliced(expr.range(), parts)
     }
 
-    fn changed(&mut self, expr: &'a Expr) -> Option<String> {
+    /// The replacement for an expression, or `None` if only its subexpressions need translating.
+    fn rewritten(&mut self, expr: &'a Expr) -> Option<String> {
         Some(match expr {
-            Expr::Name(name) if name.ctx.is_load() && self.mender(&name.id).is_some() => {
-                format!("_ns_{}({})", self.mender(&name.id)?, name.id)
+            Expr::Name(name) if name.ctx.is_load() && self.shim(&name.id).is_some() => {
+                format!("_ns_{}({})", self.shim(&name.id)?, name.id)
             }
-            Expr::Call(call) if mender_of_call(call).is_some() => {
-                let mender = mender_of_call(call)?;
-                let (callee, kept) = (&self.source[call.func.range()], self.kept(expr));
-                format!("_ns_{mender}({callee}){}", kept.strip_prefix(callee)?)
+            Expr::Call(call) if shim_for_call(call).is_some() => {
+                let shim = shim_for_call(call)?;
+                let (callee, kept) = (&self.source[call.func.range()], self.with_translated_parts(expr));
+                format!("_ns_{shim}({callee}){}", kept.strip_prefix(callee)?)
             }
             Expr::Attribute(it) if it.ctx.is_load() && is_super(&it.value) => {
                 let name = quoted(&self.mangled(&it.attr));
@@ -137,7 +141,7 @@ impl<'a> Writer<'a> {
             Expr::Attribute(it) if it.ctx.is_load() && LACKING.split(' ').any(|name| it.attr == *name) => {
                 format!("_ns_attribute({}, {})", self.operand(&it.value), quoted(&it.attr))
             }
-            Expr::BinOp(it) if it.op.is_mod() && self.is_beyond_micropython(it) => {
+            Expr::BinOp(it) if it.op.is_mod() && self.needs_percent_shim(it) => {
                 let (template, values) = (self.operand(&it.left), self.operand(&it.right));
                 format!("_ns_percent({template}, {values})")
             }
@@ -158,7 +162,7 @@ impl<'a> Writer<'a> {
                 format!("{}[{}]", self.attributes(&it.value), self.operand(&it.slice))
             }
             Expr::Attribute(it) => {
-                let kept = self.kept(expr);
+                let kept = self.with_translated_parts(expr);
                 kept.strip_suffix(it.attr.as_str())?.to_owned() + &self.mangled(&it.attr)
             }
             Expr::Subscript(it) if it.slice.as_slice_expr()?.step.is_some() => {
@@ -166,15 +170,15 @@ impl<'a> Writer<'a> {
                 format!("_ns_stepped({value})[{slice}]")
             }
             Expr::Call(call) => {
-                let (report, line) = (self.report_of(call)?, self.line_at(expr.start()));
-                format!("{report}({line}, {})", self.kept(expr))
+                let (tracer, line) = (self.tracer_around_call(call)?, self.line_at(expr.start()));
+                format!("{tracer}({line}, {})", self.with_translated_parts(expr))
             }
             _ => return None,
         })
     }
 
-    /// Whether it may format with more than `%s`, `%r` and `%d`.
-    fn is_beyond_micropython(&self, percent: &ExprBinOp) -> bool {
+    /// Whether this `%` operation may use other conversions than `%s`, `%r` and `%d`.
+    fn needs_percent_shim(&self, percent: &ExprBinOp) -> bool {
         let Expr::StringLiteral(template) = &*percent.left else {
             return self.has_precision;
         };
@@ -182,8 +186,9 @@ impl<'a> Writer<'a> {
         fields.any(|it| !it.starts_with(['s', 'r', 'd']))
     }
 
-    /// The function that mends the builtin of this name, and leaves alone a program's own variable.
-    fn mender<'n>(&self, name: &'n str) -> Option<&'n str> {
+    /// The name, without `_ns_`, of the shim for a builtin. The shim leaves a program's own variable of that name
+    /// alone.
+    fn shim<'n>(&self, name: &'n str) -> Option<&'n str> {
         match name {
             // A dict calls `__hash__`, and compares the result with MicroPython's own hashes.
             "hash" if self.is_in_hash => Some("inner_hash"),
@@ -193,7 +198,7 @@ impl<'a> Writer<'a> {
         }
     }
 
-    /// The items of a display as a list, if one has a star.
+    /// The items of a list, tuple or set literal as a sum of lists. `None` if no item is starred.
     fn unpacked(&mut self, items: &'a [Expr]) -> Option<String> {
         items.iter().find(|item| item.is_starred_expr())?;
         let part = |item: &'a Expr| match item {
@@ -204,7 +209,8 @@ impl<'a> Writer<'a> {
         Some(format!("({})", parts.join(" + ")))
     }
 
-    /// MicroPython has no `**` here, and computes a value before its key.
+    /// Translates a dict literal. MicroPython lacks `**` in one, and evaluates each value before its key. So a literal
+    /// with `**`, or with a key that may call a function, is built from a list of pairs.
     fn dict(&mut self, items: &'a [DictItem]) -> String {
         let (mut plain, mut pairs, mut is_plain) = (String::new(), Vec::new(), true);
         for DictItem { key, value } in items {
@@ -222,10 +228,11 @@ impl<'a> Writer<'a> {
         }
     }
 
+    /// Builds the dict from pairs if its key may call a function, so that the key is evaluated before the value.
     fn dict_comprehension(&mut self, it: &'a ExprDictComp) -> Option<String> {
         let key = it.key.as_deref()?;
         self.source[key.range()].find('(')?;
-        let mut parts = Parts::default();
+        let mut parts = Subexpressions::default();
         for generator in &it.generators {
             walk_comprehension(&mut parts, generator);
         }
@@ -235,7 +242,7 @@ impl<'a> Writer<'a> {
         Some(format!("_ns_dict([({key}, {value}) {rest}])"))
     }
 
-    /// An f-string, by the operator `%`.
+    /// Translates an f-string into `template % (values)`.
     fn formatted(&mut self, text: &'a ExprFString) -> String {
         let (mut template, mut values) = (String::new(), Vec::new());
         for part in &text.value {
@@ -262,9 +269,9 @@ impl<'a> Writer<'a> {
 
     fn field(&mut self, field: &'a InterpolatedElement) -> String {
         let value = self.operand(&field.expression);
-        let is_shown = field.debug_text.is_some() && field.format_spec.is_none();
+        let defaults_to_repr = field.debug_text.is_some() && field.format_spec.is_none();
         let value = match field.conversion {
-            ConversionFlag::None if !is_shown => value,
+            ConversionFlag::None if !defaults_to_repr => value,
             ConversionFlag::None | ConversionFlag::Repr => format!("'%r' % ({value},)"),
             ConversionFlag::Str => format!("'%s' % ({value},)"),
             ConversionFlag::Ascii => format!("_ns_ascii({value})"),

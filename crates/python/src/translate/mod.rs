@@ -26,7 +26,7 @@ pub struct Translation {
 /// An exception that a program raises before it runs.
 pub struct Refusal {
     pub line: u32,
-    pub words: String,
+    pub message: String,
 }
 
 /// With `is_traced`, the result reports each line that may have changed or sent something.
@@ -43,13 +43,13 @@ pub fn translate(source: &str, is_traced: bool) -> Result<Translation, Refusal> 
         ..Writer::default()
     };
     if let Some(error) = parsed.errors().first() {
-        let words = error.error.to_string();
-        let words = match words.to_lowercase() {
+        let message = error.error.to_string();
+        let message = match message.to_lowercase() {
             lower if lower.contains("nested") || lower.contains("recursion") => TOO_DEEP.into(),
-            lower if lower.contains("indent") => format!("IndentationError: {words}"),
-            _ => format!("SyntaxError: {words}"),
+            lower if lower.contains("indent") => format!("IndentationError: {message}"),
+            _ => format!("SyntaxError: {message}"),
         };
-        writer.refuse(&error.location, &words);
+        writer.refuse(&error.location, &message);
     } else if let Mod::Module(module) = parsed.syntax() {
         writer.statements(&module.body);
     }
@@ -57,14 +57,16 @@ pub fn translate(source: &str, is_traced: bool) -> Result<Translation, Refusal> 
     let Some(refusal) = writer.refusal else {
         return Ok(Translation { text, lines });
     };
-    // Dropping a tree recurses, and the parser does not bound a chain of operators.
+    // Dropping the syntax tree recurses, and the parser does not bound a chain of operators. So a tree that may be deep
+    // enough to overflow the stack is leaked.
     let operators = |line: &str| line.bytes().filter(u8::is_ascii_punctuation).count();
-    if refusal.words == TOO_DEEP || operators(source) > 5_000 {
+    if refusal.message == TOO_DEEP || operators(source) > 5_000 {
         core::mem::forget(parsed);
     }
     Err(refusal)
 }
 
+/// Walks the syntax tree, and writes the translated program.
 #[derive(Default)]
 struct Writer<'a> {
     source: &'a str,
@@ -77,15 +79,17 @@ struct Writer<'a> {
     depth: u16,
     /// Set by `from __future__ import annotations`.
     are_annotations_text: bool,
-    /// The innermost class, and whether no function has begun since.
+    /// The name of the innermost enclosing class.
     class: Option<&'a str>,
+    /// Whether the code is directly in a class, and not within one of its methods.
     is_in_class_body: bool,
     /// Whether the innermost function is a `__hash__`.
     is_in_hash: bool,
     /// Whether the program may define a descriptor, or ask by name for a special method.
     has_special_attributes: bool,
-    /// Whether it may have a template such as `%.2f`.
+    /// Whether the program may have a format string such as `%.2f`.
     has_precision: bool,
+    /// How many temporary variables the current `case` of a `match` has used.
     temporaries: u32,
 }
 
@@ -94,26 +98,26 @@ impl Writer<'_> {
         self.line_ends.partition_point(|end| *end < at.to_usize()) as u32 + 1
     }
 
-    /// Writes one statement, or the head of one, that comes from this place.
+    /// Writes one statement, or the head of one, and maps its lines to those of `from` in the source.
     fn write(&mut self, from: &impl Ranged, code: &str) {
         let first = self.line_at(from.start());
         self.lines.extend((first..).take(code.split('\n').count()));
         self.text += &format!("{}{code}\n", " ".repeat(self.indent));
     }
 
-    /// The first refusal counts.
-    fn refuse(&mut self, at: &impl Ranged, words: &str) -> String {
-        let (line, words) = (self.line_at(at.start()), words.to_owned());
-        self.refusal.get_or_insert(Refusal { line, words });
+    /// Records an error, unless there is an earlier one. Returns an empty placeholder for the translation.
+    fn refuse(&mut self, at: &impl Ranged, message: &str) -> String {
+        let (line, message) = (self.line_at(at.start()), message.to_owned());
+        self.refusal.get_or_insert(Refusal { line, message });
         String::new()
     }
 
     fn lacks(&mut self, at: &impl Ranged, what: &str) -> String {
-        let words = format!("NotImplementedError: unlike CPython, this Python lacks {what}");
-        self.refuse(at, &words)
+        let message = format!("NotImplementedError: unlike CPython, this Python lacks {what}");
+        self.refuse(at, &message)
     }
 
-    /// A private name as its class stores it.
+    /// Python's name mangling: within `class A`, `__x` becomes `_A__x`.
     fn mangled(&self, name: &str) -> String {
         match self.class.map(|class| class.trim_start_matches('_')) {
             Some(class) if name.starts_with("__") && !name.ends_with("__") => {
@@ -123,7 +127,7 @@ impl Writer<'_> {
         }
     }
 
-    /// A name that a statement defines or reads.
+    /// A variable's name, mangled if it stands directly in a class body.
     fn local(&self, name: &str) -> String {
         match self.is_in_class_body {
             true => self.mangled(name),
@@ -144,7 +148,7 @@ fn quoted(text: &str) -> String {
     literal + "\""
 }
 
-/// The items of a tuple.
+/// Puts a comma after each item, so that even one item makes a tuple.
 fn listed(items: impl IntoIterator<Item = String>) -> String {
     items.into_iter().map(|item| item + ",").collect()
 }

@@ -1,4 +1,8 @@
-//! `match`, as a chain of `if`.
+//! Translates `match`, which MicroPython lacks, into a chain of `if` and `elif`.
+//!
+//! The subject is stored in `_ns_0`, and each pattern becomes a condition on it: `case 1 | 2` gives roughly `if _ns_0
+//! == 1 or _ns_0 == 2`. A helper function unpacks a sequence, mapping or object into a list, or returns `None` if the
+//! shape differs. Those lists are stored in the temporaries `_ns_1`, `_ns_2` and so on.
 
 use super::{Writer, listed, quoted};
 use ruff_python_ast::{Pattern, StmtMatch};
@@ -12,6 +16,7 @@ struct Condition {
 }
 
 impl Condition {
+    /// Assigns `value` to `name`, by an expression that is always true.
     fn bind(&mut self, name: Option<&str>, value: &str) {
         self.bindings.extend(name.map(|name| format!("({name} := {value}) is {name}")));
     }
@@ -29,13 +34,13 @@ impl<'a> Writer<'a> {
         // A body runs after the last use of its temporaries, so a `match` within it may take the same.
         let subject = self.operand(&statement.subject);
         self.write(statement, &format!("_ns_0 = {subject}"));
-        for (place, case) in statement.cases.iter().enumerate() {
+        for (index, case) in statement.cases.iter().enumerate() {
             self.temporaries = 0;
             let mut condition = Condition::default();
             self.pattern(&case.pattern, "_ns_0", &mut condition);
             let guard = case.guard.as_ref().map(|guard| self.operand(guard));
             condition.bindings.extend(guard);
-            let keyword = if place == 0 { "if" } else { "elif" };
+            let keyword = if index == 0 { "if" } else { "elif" };
             self.block(case, &format!("{keyword} {}", condition.text()), &case.body);
         }
     }
@@ -77,17 +82,17 @@ impl<'a> Writer<'a> {
                 condition.bind(it.rest.as_deref(), &format!("{parts}[-1]"));
             }
             Pattern::MatchClass(it) => {
-                let (places, keywords) = (&it.arguments.patterns, &it.arguments.keywords);
-                let (class, count) = (self.operand(&it.cls), places.len());
+                let (positional, keywords) = (&it.arguments.patterns, &it.arguments.keywords);
+                let (class, count) = (self.operand(&it.cls), positional.len());
                 let names = listed(keywords.iter().map(|it| quoted(&it.attr)));
                 let call = format!("_ns_instance({subject}, {class}, {count}, ({names}))");
-                let mut patterns = places.iter().chain(keywords.iter().map(|it| &it.pattern));
+                let mut patterns = positional.iter().chain(keywords.iter().map(|it| &it.pattern));
                 self.parts(&call, &mut patterns, condition);
             }
         }
     }
 
-    /// Matches the items of the list that a call gives, unless it gives `None`. The result names that list.
+    /// Adds tests that `call` returns a list, and that its items match `patterns`. Returns the temporary for that list.
     fn parts(
         &mut self,
         call: &str,
@@ -97,8 +102,8 @@ impl<'a> Writer<'a> {
         self.temporaries += 1;
         let parts = format!("_ns_{}", self.temporaries);
         condition.tests.push(format!("({parts} := {call}) is not None"));
-        for (place, pattern) in patterns.enumerate() {
-            self.pattern(pattern, &format!("{parts}[{place}]"), condition);
+        for (index, pattern) in patterns.enumerate() {
+            self.pattern(pattern, &format!("{parts}[{index}]"), condition);
         }
         parts
     }

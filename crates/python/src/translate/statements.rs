@@ -1,4 +1,5 @@
-//! Statements. Each gets a line of its own, and loses its annotations.
+//! Translates statements. Each is written on a line of its own, without its type annotations. The `_ns_*` functions in
+//! the output are our Python helpers, which make MicroPython behave as CPython does.
 
 use super::{Writer, quoted};
 use core::mem::replace;
@@ -10,7 +11,7 @@ use ruff_text_size::Ranged;
 
 const BUILT_IN_BASES: [&str; 7] = ["int", "float", "str", "list", "tuple", "set", "frozenset"];
 
-fn prefix(is_async: bool) -> &'static str {
+fn async_prefix(is_async: bool) -> &'static str {
     if is_async { "async " } else { "" }
 }
 
@@ -22,14 +23,14 @@ impl<'a> Writer<'a> {
     pub(super) fn statements(&mut self, all: &'a [Stmt]) {
         for statement in all {
             self.statement(statement);
-            if let Some(report) = self.report_after(statement) {
+            if let Some(tracer) = self.tracer_after_statement(statement) {
                 let line = self.line_at(statement.start());
-                self.write(statement, &format!("{report}({line})"));
+                self.write(statement, &format!("{tracer}({line})"));
             }
         }
     }
 
-    /// A head and its body, unless that is empty.
+    /// Writes `head:` and the indented body. Writes nothing if the body is empty, as for an absent `else`.
     pub(super) fn block(&mut self, from: &impl Ranged, head: &str, body: &'a [Stmt]) {
         if !body.is_empty() {
             self.write(from, &format!("{head}:"));
@@ -45,7 +46,7 @@ impl<'a> Writer<'a> {
             Stmt::ClassDef(it) => self.class(it),
             Stmt::AnnAssign(it) => self.annotated(it),
             Stmt::Match(it) => self.cases(it),
-            Stmt::Try(it) => self.attempt(it),
+            Stmt::Try(it) => self.try_statement(it),
             Stmt::If(it) => {
                 let head = format!("if {}", self.operand(&it.test));
                 self.block(it, &head, &it.body);
@@ -62,18 +63,19 @@ impl<'a> Writer<'a> {
             }
             Stmt::For(it) => {
                 let (target, items) = (self.operand(&it.target), self.operand(&it.iter));
-                // MicroPython makes a counting loop of it, which accepts `range(2.5)`.
+                // MicroPython compiles `for … in range(…)` to a counting loop, which wrongly accepts `range(2.5)`.
+                // Unless the arguments are integer literals, a tuple hides the call from that optimisation.
                 let is_literal = |it: &str| it.bytes().all(|it| b"0123456789_*(), ".contains(&it));
                 let items = match items.strip_prefix("(range(").is_some_and(|it| !is_literal(it)) {
                     true => format!("({items},)[0]"),
                     false => items,
                 };
-                self.block(it, &format!("{}for {target} in {items}", prefix(it.is_async)), &it.body);
+                self.block(it, &format!("{}for {target} in {items}", async_prefix(it.is_async)), &it.body);
                 self.block(it, "else", &it.orelse);
             }
             Stmt::With(it) => {
-                let items: Vec<_> = it.items.iter().map(|item| self.context(item)).collect();
-                self.block(it, &format!("{}with {}", prefix(it.is_async), items.join(", ")), &it.body);
+                let items: Vec<_> = it.items.iter().map(|item| self.with_item(item)).collect();
+                self.block(it, &format!("{}with {}", async_prefix(it.is_async), items.join(", ")), &it.body);
             }
             Stmt::TypeAlias(it) => {
                 let name = self.expression(&it.name);
@@ -94,7 +96,7 @@ impl<'a> Writer<'a> {
         }
     }
 
-    fn context(&mut self, item: &'a WithItem) -> String {
+    fn with_item(&mut self, item: &'a WithItem) -> String {
         let manager = self.operand(&item.context_expr);
         match &item.optional_vars {
             Some(target) => format!("{manager} as {}", self.operand(target)),
@@ -102,7 +104,7 @@ impl<'a> Writer<'a> {
         }
     }
 
-    fn attempt(&mut self, it: &'a StmtTry) {
+    fn try_statement(&mut self, it: &'a StmtTry) {
         if it.is_star {
             self.lacks(it, "except*");
         }
@@ -117,6 +119,7 @@ impl<'a> Writer<'a> {
         self.block(it, "finally", &it.finalbody);
     }
 
+    /// Writes `x: T = value` as a plain assignment. In a class body, it also records `T` in `__annotations__`.
     fn annotated(&mut self, it: &'a StmtAnnAssign) {
         let target = self.operand(&it.target);
         let value = it.value.as_ref().map(|value| self.operand(value));
@@ -130,8 +133,8 @@ impl<'a> Writer<'a> {
         }
     }
 
-    /// What stands before a definition. Its type parameters are only names.
-    fn opening(&mut self, types: Option<&TypeParams>, decorators: &'a [Decorator]) {
+    /// Writes what precedes a `def` or `class`: `T = object` for each type parameter, and the decorators.
+    fn definition_preamble(&mut self, types: Option<&TypeParams>, decorators: &'a [Decorator]) {
         for parameter in types.iter().flat_map(|it| it.iter()).filter(|_| !self.is_in_class_body).collect::<Vec<_>>() {
             self.write(parameter, &format!("{} = object", parameter.name()));
         }
@@ -149,7 +152,7 @@ impl<'a> Writer<'a> {
     }
 
     fn function(&mut self, it: &'a StmtFunctionDef) {
-        self.opening(it.type_params.as_deref(), &it.decorator_list);
+        self.definition_preamble(it.type_params.as_deref(), &it.decorator_list);
         match it.name.as_str() {
             "__getattribute__" => drop(self.lacks(&it.name, "__getattribute__")),
             "__bool__" | "__len__" | "__repr__" | "__str__" if self.is_in_class_body => {
@@ -158,9 +161,10 @@ impl<'a> Writer<'a> {
             _ => {}
         }
         let (all, mut parameters) = (&it.parameters, Vec::new());
-        // One that is only positional gets a name that no caller uses.
-        for only in &all.posonlyargs {
-            parameters.push(format!("_ns_{}", self.parameter(only)));
+        // MicroPython has no positional-only parameters. Each gets a prefix so that no caller can name it, and the body
+        // begins by copying it to its real name.
+        for positional in &all.posonlyargs {
+            parameters.push(format!("_ns_{}", self.parameter(positional)));
         }
         parameters.extend(all.args.iter().map(|it| self.parameter(it)));
         let star = all.vararg.as_ref().map(|it| format!("*{}", it.name));
@@ -168,12 +172,12 @@ impl<'a> Writer<'a> {
         parameters.extend(all.kwonlyargs.iter().map(|it| self.parameter(it)));
         parameters.extend(all.kwarg.as_ref().map(|it| format!("**{}", it.name)));
         let (name, parameters) = (self.local(&it.name), parameters.join(", "));
-        self.write(&it.name, &format!("{}def {name}({parameters}):", prefix(it.is_async)));
+        self.write(&it.name, &format!("{}def {name}({parameters}):", async_prefix(it.is_async)));
         let was_in_class_body = replace(&mut self.is_in_class_body, false);
         let was_in_hash = replace(&mut self.is_in_hash, name == "__hash__");
         self.indent += 1;
-        for only in &all.posonlyargs {
-            self.write(only, &format!("{0} = _ns_{0}", only.name()));
+        for positional in &all.posonlyargs {
+            self.write(positional, &format!("{0} = _ns_{0}", positional.name()));
         }
         self.statements(&it.body);
         self.indent -= 1;
@@ -181,16 +185,17 @@ impl<'a> Writer<'a> {
     }
 
     fn class(&mut self, it: &'a StmtClassDef) {
-        self.opening(it.type_params.as_deref(), &it.decorator_list);
+        self.definition_preamble(it.type_params.as_deref(), &it.decorator_list);
         let is_root = it.arguments.as_ref().is_none_or(|it| it.is_empty()) && it.decorator_list.is_empty();
         let is_built_in = |base: &Expr| BUILT_IN_BASES.contains(&&self.source[base.range()]);
         let has_slots = |statement: &Stmt| self.source[statement.range()].starts_with("__slots__");
-        let completions = [
+        // Decorators that add what MicroPython's classes lack, each with whether this class needs it.
+        let shims = [
             (is_root, "@_ns_root"),
             (it.bases().iter().any(is_built_in), "@_ns_derived"),
             (it.body.iter().any(has_slots), "@_ns_slotted"),
         ];
-        for (_, decorator) in completions.iter().filter(|it| it.0) {
+        for (_, decorator) in shims.iter().filter(|(is_needed, _)| *is_needed) {
             self.write(&it.name, decorator);
         }
         let base = |base: &'a Expr| match base {

@@ -182,7 +182,7 @@ impl Raft {
             server.match_index = Vec::new();
             *server.rounds = Rounds::default();
         }
-        // A lease of the last leader may still count on us.
+        // With leases, keep refusing votes: the last leader's lease may still depend on it.
         server.heard_from_leader &= self.reads == Reads::Lease;
         server.votes = Vec::new();
         server.role = Role::Follower;
@@ -193,7 +193,7 @@ impl Raft {
         if !self.variants.has(Variant::TermVoteApart) {
             disk.current_term = server.current_term;
         } else if disk.current_term != server.current_term {
-            // A crash falls between handlers, so only a later one can come too late.
+            // Crashes happen only between handlers, so this variant writes the term in a later handler.
             cx.arm(Timer::TermWrite, self.heartbeat_interval());
         }
         if !self.variants.has(Variant::VoteNotPersisted) {
@@ -241,10 +241,10 @@ impl Raft {
         let free =
             ask.next_term > term || (ask.next_term == term && server.voted_for.is_none_or(|voted| voted == from));
         let remembers = self.variants.has(Variant::SilentLeaderCounts) && server.leader.is_some();
-        let led = server.role == Role::Leader || server.heard_from_leader || remembers;
+        let has_leader = server.role == Role::Leader || server.heard_from_leader || remembers;
         let up_to_date = self.variants.has(Variant::PreVoteForAnyLog)
             || self.is_up_to_date(disk, ask.last_log_index, ask.last_log_term);
-        let reply = PreVoteReply { term, next_term: ask.next_term, vote_granted: free && !led && up_to_date };
+        let reply = PreVoteReply { term, next_term: ask.next_term, vote_granted: free && !has_leader && up_to_date };
         cx.send(from, Message::PreVoteReply(reply));
     }
 
@@ -257,10 +257,10 @@ impl Raft {
         reply: &PreVoteReply,
         cx: &mut Cx<Self>,
     ) {
-        let of_this_try = server.role == Role::PreCandidate && reply.next_term == server.current_term + 1;
+        let is_current = server.role == Role::PreCandidate && reply.next_term == server.current_term + 1;
         let is_late = server.role == Role::Candidate && reply.next_term == server.current_term;
         let as_vote = is_late && self.variants.has(Variant::PreVoteCounted);
-        if !(of_this_try || as_vote) || !reply.vote_granted || server.votes.contains(&from) {
+        if !(is_current || as_vote) || !reply.vote_granted || server.votes.contains(&from) {
             return;
         }
         server.votes.push(from);

@@ -30,7 +30,7 @@ impl Entry {
         Self { term, client: leader, sequence: 0, command: Command::Get { key: Key(0) } }
     }
 
-    /// Whether it is such an entry.
+    /// Whether this is a leader's no-op entry.
     pub fn is_no_op(&self) -> bool {
         self.sequence == 0
     }
@@ -123,7 +123,7 @@ impl Log {
         &self.entries
     }
 
-    /// The same with their indexes.
+    /// The entries that no snapshot covers, each with its index.
     pub fn numbered(&self) -> impl DoubleEndedIterator<Item = (Index, &Entry)> + ExactSizeIterator {
         let first = self.covered() + 1;
         let entries = self.entries.iter().enumerate();
@@ -146,7 +146,7 @@ impl Log {
         self.snapshot = Some(snapshot);
     }
 
-    /// The first index of the term of the entry at `index`. Terms never fall along a log.
+    /// The index of the first entry of `term` after the snapshot. Terms never decrease along a log.
     pub fn first_of_term(&self, term: Term) -> Index {
         self.covered() + self.entries.partition_point(|entry| entry.term < term) as Index + 1
     }

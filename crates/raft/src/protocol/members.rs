@@ -49,7 +49,7 @@ impl Change {
 }
 
 impl Raft {
-    /// The servers that belong at first: where some can join, the last does not.
+    /// The initial members. If membership can change, the last server starts outside the cluster.
     pub(super) fn first_members(&self) -> Vec<NodeId> {
         let last = NodeId(self.servers.saturating_sub(1));
         let belongs = |id: &NodeId| !self.membership || *id != last;
@@ -64,7 +64,7 @@ impl Raft {
         self.members_at(log, Index::MAX)
     }
 
-    /// The same by the changes up to an index.
+    /// The members according to the changes up to index `last`.
     pub fn members_at(&self, log: &Log, last: Index) -> Vec<NodeId> {
         let covered = log.snapshot().map(|snapshot| snapshot.members.clone());
         let mut members = covered.unwrap_or_else(|| self.first_members());
@@ -87,7 +87,7 @@ impl Raft {
         members.filter(move |id| *id != me)
     }
 
-    /// Whether a majority of the members is among these.
+    /// Whether `among` is true for a majority of the members.
     pub(super) fn is_majority(&self, log: &Log, among: impl Fn(NodeId) -> bool) -> bool {
         let members = self.members(log);
         members.iter().filter(|id| among(**id)).count() > members.len() / 2

@@ -95,7 +95,7 @@ impl Raft {
     fn send_entries(&self, server: &Server, disk: &Disk, to: NodeId, count_max: usize, cx: &mut Cx<Self>) {
         let next = server.next_index[to.index()];
         let prev_log_index = next - 1;
-        // nextIndex is at most one past the leader's log, which only grows: so a snapshot covers the entry.
+        // nextIndex is at most one past the leader's log, so a missing entry can only have been compacted.
         let Some(prev_log_term) = disk.log.term_at(prev_log_index) else {
             self.send_snapshot(server, disk, to, cx);
             return;
@@ -121,8 +121,8 @@ impl Raft {
         cx: &mut Cx<Self>,
     ) {
         // 1. Reply false to a leader whose term is over.
-        let is_over = append.term < server.current_term;
-        let result = if is_over && !self.variants.has(Variant::OldLeaderObeyed) {
+        let is_stale = append.term < server.current_term;
+        let result = if is_stale && !self.variants.has(Variant::OldLeaderObeyed) {
             AppendResult::StaleTerm
         } else {
             self.hear_from_leader(server, from, cx);
@@ -226,25 +226,25 @@ impl Raft {
             // neither falls.
             AppendResult::Success { match_index } => {
                 let after = (match_index + 1).min(past_end);
-                let news = after > next || match_index > server.match_index[from.index()];
+                let is_progress = after > next || match_index > server.match_index[from.index()];
                 let known = &mut server.match_index[from.index()];
-                let stale_too = self.variants.has(Variant::StaleAckCounted);
-                let last = if stale_too { Index::MAX } else { past_end - 1 };
+                let counts_stale_acks = self.variants.has(Variant::StaleAckCounted);
+                let last = if counts_stale_acks { Index::MAX } else { past_end - 1 };
                 *known = match_index.max(*known).min(last);
                 server.next_index[from.index()] = after.max(next);
                 self.advance_commit_index(server, disk, cx);
-                if news && after < past_end {
+                if is_progress && after < past_end {
                     self.send_append_entries(server, disk, from, cx);
                 }
             }
             // If the logs differ: go back, a term at a time, and retry.
             AppendResult::Conflict { term, index } => {
-                let ours = term.and_then(|term| disk.log.last_of_term(term));
+                let our_last_of_term = term.and_then(|term| disk.log.last_of_term(term));
                 // Our own entries of that term are of use only before the point of conflict.
-                let after_ours = ours.map(|last| last + 1).filter(|&after| after < next);
-                let back = after_ours.unwrap_or(index).max(1);
-                if back < next {
-                    server.next_index[from.index()] = back;
+                let after_ours = our_last_of_term.map(|last| last + 1).filter(|&after| after < next);
+                let retry_from = after_ours.unwrap_or(index).max(1);
+                if retry_from < next {
+                    server.next_index[from.index()] = retry_from;
                     let probes = self.variants.has(Variant::CommitsTooFar);
                     let count_max = if probes { 0 } else { BATCH_MAX };
                     self.send_entries(server, disk, from, count_max, cx);
@@ -278,7 +278,7 @@ impl Raft {
         if self.variants.has(Variant::OwnLogChecked) && n > disk.log.last_index() {
             return;
         }
-        // Entries before N are of its term or older, so none of them could do instead.
+        // If entry N is from an older term, so are all earlier entries, and no smaller N could be committed.
         let own_term = disk.log.term_at(n) == Some(server.current_term);
         let counts = own_term || self.variants.has(Variant::CommitByCounting);
         if n > server.commit_index && counts {

@@ -1,5 +1,5 @@
-//! The checks of [`kit::scene::labels`], which the page does not draw. No lesson runs them: the names stay for programs
-//! that were written against them, and the tests lead to those of the stage that is drawn.
+//! Deprecated overlap checks for [`kit::scene::labels`], a layout that the page no longer draws. They remain because
+//! they were released. The test functions forward to the checks of the current stage.
 
 use crate::Tested;
 use crate::suites::{alive, stage};
@@ -10,8 +10,8 @@ use kit::session::describe::loss_words;
 use kit::session::words::{NamesOf, parse};
 use kit::session::{Session, words::Act};
 
-/// How far apart the moments that are looked at are.
-const EVERY: Micros = Micros::from_ms(11);
+/// The interval at which a run's scene is sampled.
+const SAMPLE_INTERVAL: Micros = Micros::from_ms(11);
 
 /// How long a lost message stays, at the speed that the page begins with.
 pub const LINGER: Micros = Micros::from_ms(33);
@@ -22,11 +22,11 @@ pub fn each_moment(run: &mut dyn Session, script: &str, end: Micros, mut look: i
     let mut acts = acts.into_iter().peekable();
     let mut now = Micros::ZERO;
     while now < end {
-        now += EVERY;
+        now += SAMPLE_INTERVAL;
         while let Some(act) = acts.next_if(|act| act.at <= now) {
             run.advance(act.at, u32::MAX);
             if let Act::Input(input) = act.act {
-                // Nobody may lead now, and then nobody is crashed.
+                // An act may be refused, such as crashing the leader while there is none.
                 let _ = run.inject(input);
             }
         }
@@ -37,7 +37,7 @@ pub fn each_moment(run: &mut dyn Session, script: &str, end: Micros, mut look: i
     }
 }
 
-/// Everything of a scene that lies upon something else.
+/// Describes each overlap in a scene. `told` has the areas of the texts that say why messages were lost.
 pub fn overlaps(scene: &Scene, labels: &[Label], told: &[Area]) -> Vec<String> {
     let mut found = Vec::new();
     let name = |label: &Label| format!("{} {:?}", scene.nodes[label.node].name, label.says);
@@ -70,7 +70,7 @@ pub fn overlaps(scene: &Scene, labels: &[Label], told: &[Area]) -> Vec<String> {
     found
 }
 
-/// The stage as the page draws it.
+/// A scene's labels, and the areas of the texts that say why messages were lost.
 pub fn drawn(scene: &Scene, lang: Lang) -> (Vec<Label>, Vec<Area>) {
     let labels = labels(scene);
     let told = reasons(scene, &labels, |reason| loss_words(reason, lang));
@@ -81,12 +81,12 @@ pub fn every_lesson_and_stored_run_can_be_read(entry: &Tested) {
     stage::no_plates_meet_in_any_stored_run(entry);
 }
 
-/// What a message takes where it is drawn largest.
-const MESSAGE: Point = Point { x: 44.0, y: 44.0 };
+/// The largest size of a drawn message.
+const MESSAGE_SIZE: Point = Point { x: 44.0, y: 44.0 };
 
 /// The messages that lie upon a label, a node or one another.
 pub fn covered(scene: &Scene, at: Micros) -> Vec<String> {
-    let place = |message: &SceneMessage| Area { at: message.position(at), size: MESSAGE };
+    let place = |message: &SceneMessage| Area { at: message.position(at), size: MESSAGE_SIZE };
     let labels = labels(scene);
     let mut found = Vec::new();
     for (k, message) in scene.messages.iter().enumerate() {
@@ -105,8 +105,8 @@ pub fn the_picture_on_the_home_page_is_clear(entry: &Tested) {
     alive::every_lesson_opens_alive(entry);
 }
 
-/// How far round a server's name nothing passes: half of its two letters, and half of a message.
-const NAME: Point = Point { x: 33.0, y: 28.0 };
+/// The clearance around a server's name: half the size of its two letters, plus half that of a message.
+const NAME_CLEARANCE: Point = Point { x: 33.0, y: 28.0 };
 
 /// The links on which a message would pass over the name of a third node, whichever way it goes.
 pub fn names_passed(scene: &Scene) -> Vec<String> {
@@ -114,12 +114,14 @@ pub fn names_passed(scene: &Scene) -> Vec<String> {
     let mut found = Vec::new();
     for link in &scene.links {
         for way in [link.way, link.way.back()] {
-            let places = (0..=40).map(|k| way.beside(LANE).at(f64::from(k) / 40.0));
+            let places = (0..=40).map(|k| way.beside(LANE_OFFSET).at(f64::from(k) / 40.0));
             let places: Vec<Point> = places.collect();
             let others = scene.nodes.iter().filter(named);
             let others = others.filter(|node| node.id != link.a && node.id != link.b);
             let passed = others.filter(|node| {
-                let near = |at: &Point| (at.x - node.at.x).abs() < NAME.x && (at.y - node.at.y + 7.0).abs() < NAME.y;
+                let near = |at: &Point| {
+                    (at.x - node.at.x).abs() < NAME_CLEARANCE.x && (at.y - node.at.y + 7.0).abs() < NAME_CLEARANCE.y
+                };
                 places.iter().any(near)
             });
             found.extend(passed.map(|node| format!("{} – {} passes {}", link.a, link.b, node.name)));
@@ -129,7 +131,7 @@ pub fn names_passed(scene: &Scene) -> Vec<String> {
 }
 
 /// How far from the middle of a link messages travel.
-const LANE: f64 = 9.0;
+const LANE_OFFSET: f64 = 9.0;
 
 pub fn no_message_passes_over_the_name_of_another_node(entry: &Tested) {
     stage::no_plates_meet_on_the_fullest_stage(entry);

@@ -1,4 +1,8 @@
 //! The tests of [`crate::practice_tests!`].
+//!
+//! A *pool* is the recorded questions of one kind. Each is a `Moment`: a step of a stored run. Replaying it gives a
+//! `Marked`, which has what the learner is given and the right answer. A *case* is one situation that a kind
+//! distinguishes.
 #![allow(missing_docs)]
 
 use super::record::{CASE_MIN, POOL_MAX, POOL_MIN, Recorder};
@@ -37,7 +41,7 @@ impl Pools {
         if std::env::var_os("NETSPLIT_WRITE").is_some() {
             let pools = parse(&text);
             for kind in 0..practice.kinds.len() {
-                let stored = Vec::from_iter(pools.of(kind).map(|it| pools.replay(it, it.link).1));
+                let stored = Vec::from_iter(pools.pool(kind).map(|it| pools.replay(it, it.link).1));
                 text += &Recorder { practice, kind, generators: pools.generators(kind) }.new_lines(&stored);
             }
             std::fs::write(lesson.folder().join(FILE), &text).expect("the lesson's folder can be written");
@@ -45,7 +49,7 @@ impl Pools {
         parse(&text)
     }
 
-    fn of(&self, kind: usize) -> impl Iterator<Item = &Moment> {
+    fn pool(&self, kind: usize) -> impl Iterator<Item = &Moment> {
         self.moments.iter().filter(move |it| it.kind == kind)
     }
 
@@ -84,7 +88,7 @@ pub fn every_id_means_the_question_that_was_recorded(pools: &Pools) {
         let has_section = [' ', '}'].iter().any(|end| prose.contains(&format!("{{#{section}{end}")));
         assert!(has_section && !kind.section.starts_with("story."), "{}: Reading has no {}", kind.id, kind.section);
         let mut givens = BTreeSet::new();
-        for (moment, number) in pools.of(index).zip(1..) {
+        for (moment, number) in pools.pool(index).zip(1..) {
             let (id, (_, marked)) = (pools.id(moment), pools.replay(moment, moment.link));
             let found = (number, classify(kind, &marked).0, &*digest(&marked));
             assert_eq!(found, (moment.number, moment.case, moment.digest), "{id} has changed");
@@ -93,7 +97,8 @@ pub fn every_id_means_the_question_that_was_recorded(pools: &Pools) {
     }
 }
 
-/// A prompt is made from what is given. So if equal prompts have equal answers, equal givens do too.
+/// Checks on stored and random questions that the prompt alone determines the answer: equal prompts must have equal
+/// answers.
 pub fn every_question_can_be_answered(pools: &Pools) {
     for (index, kind) in pools.practice.kinds.iter().enumerate() {
         let mut answers: HashMap<Prompt, Answer> = HashMap::new();
@@ -108,7 +113,7 @@ pub fn every_question_can_be_answered(pools: &Pools) {
                 None => assert_eq!(flaw(kind, marked, &answer), None, "{} and {answer:?}", place()),
             }
         };
-        pools.of(index).for_each(|it| check(&pools.replay(it, it.link).1));
+        pools.pool(index).for_each(|it| check(&pools.replay(it, it.link).1));
         let (generators, random, mut count) = (pools.generators(index), &mut Random::stream(1, 0), 0);
         let wanted = runs(RANDOM_MOMENTS);
         for (seed, generator) in (0..wanted * 5).zip(generators.iter().cycle()) {
@@ -127,6 +132,7 @@ pub fn every_question_can_be_answered(pools: &Pools) {
     }
 }
 
+/// The first requirement on options, translations and explanations that a question fails.
 fn flaw(kind: &KindInfo, marked: &Marked, answer: &Answer) -> Option<&'static str> {
     let [prompt, chinese] = Lang::ALL.map(|lang| marked.given.ask(lang));
     let [why, chinese_why] = Lang::ALL.map(|lang| marked.given.explanation(answer, lang));
@@ -136,7 +142,7 @@ fn flaw(kind: &KindInfo, marked: &Marked, answer: &Answer) -> Option<&'static st
     let is_shown = |(id, index): &(String, Option<usize>)| {
         prompt.state.iter().chain(&prompt.event).any(|it| it.id == *id && index.unwrap_or(0) < it.values.len())
     };
-    let demands = [
+    let requirements = [
         (
             (2..=6).contains(&texts.len()) && texts.len() == prompt.options.len(),
             "it needs two to six different options",
@@ -149,20 +155,20 @@ fn flaw(kind: &KindInfo, marked: &Marked, answer: &Answer) -> Option<&'static st
         (kind.form == Form::Know || !why.deciding.is_empty(), "it outlines nothing"),
         (kind.form != Form::Know || !marked.truth.is_empty(), "a claim needs `truth`"),
     ];
-    demands.into_iter().find(|(holds, _)| !holds).map(|(_, flaw)| flaw)
+    requirements.into_iter().find(|(holds, _)| !holds).map(|(_, flaw)| flaw)
 }
 
 pub fn no_answer_can_be_guessed(pools: &Pools) {
     let mut flaws = Vec::new();
     for (index, kind) in pools.practice.kinds.iter().enumerate() {
-        let size = pools.of(index).count();
+        let size = pools.pool(index).count();
         flaws.extend((!(POOL_MIN..=POOL_MAX).contains(&size)).then(|| format!("{} has {size} moments", kind.id)));
         for (place, case) in kind.cases.iter().enumerate() {
-            let count = pools.of(index).filter(|it| it.case == place).count();
+            let count = pools.pool(index).filter(|it| it.case == place).count();
             flaws.extend((count < CASE_MIN).then(|| format!("{}/{} has {count} moments", kind.id, case.id)));
         }
         let mut wins: BTreeMap<String, usize> = BTreeMap::new();
-        for moment in pools.of(index) {
+        for moment in pools.pool(index) {
             let (_, marked) = pools.replay(moment, moment.link);
             for guess in winning_guesses(&marked, &classify(kind, &marked).1, moment.number) {
                 *wins.entry(guess).or_default() += 1;
@@ -191,11 +197,12 @@ fn winning_guesses(marked: &Marked, answer: &Answer, number: u32) -> BTreeSet<St
     guesses
 }
 
+/// A question answered "I cannot tell" must have a valid twin. For one answered "Yes" or "No", a search must find none.
 pub fn twins_are_the_same_to_the_node_and_rules_have_none(pools: &Pools) {
     let practice = pools.practice;
     for (kind, info) in practice.kinds.iter().enumerate() {
         let generators = pools.generators(kind);
-        for moment in pools.of(kind) {
+        for moment in pools.pool(kind) {
             let id = pools.id(moment);
             assert_eq!(moment.twin.is_some(), info.cases[moment.case].answer == Some(CANNOT_TELL), "the twin of {id}");
             if info.form != Form::Know {

@@ -1,4 +1,7 @@
-//! Fills a pool. Stored moments stay as they are, so an id keeps its meaning.
+//! Fills a pool, which is the recorded questions (*moments*) of one kind.
+//!
+//! Random runs yield candidates. The one that best balances the pool's cases and answers is shrunk and appended, until
+//! no more is needed. Stored questions never change, so an id keeps its meaning.
 
 use super::run::{Plan, Run, classify, digest};
 use super::search::{Generator, pick};
@@ -8,9 +11,11 @@ use engine::sim::Random;
 use practice::{Answer, CANNOT_TELL, Field, KindInfo, Marked, Practice};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The fewest moments of a case and of a pool, the size at which a balanced pool is full, and its largest size.
+/// The fewest questions for each case.
 pub const CASE_MIN: usize = 5;
+/// The fewest questions in a pool.
 pub const POOL_MIN: usize = 20;
+/// From this size on, a pool grows only to improve its balance.
 const POOL_FULL: usize = 36;
 pub const POOL_MAX: usize = 60;
 
@@ -69,7 +74,7 @@ impl Recorder<'_> {
         }
         while let Some(index) = most_needed(&pool, &candidates) {
             let candidate = candidates.remove(index);
-            let Some((marked, links)) = self.prove(&candidate) else { continue };
+            let Some((marked, links)) = self.shrink_and_link(&candidate) else { continue };
             let Candidate { traits, variation, .. } = candidate;
             let (number, case) = (pool.len() + 1, kind.cases[traits.case].id);
             if pool.iter().all(|it| it.case != traits.case) {
@@ -81,7 +86,8 @@ impl Recorder<'_> {
         lines
     }
 
-    /// Every second run continues an earlier one from near a moment. All cases get equal turns, which favours rare ones.
+    /// Collects new questions from random runs. Every second run branches from an earlier candidate's run. Each pair of
+    /// case and answer is equally likely to supply that candidate, which favours rare ones.
     fn candidates(&self, mut seen: BTreeSet<String>) -> Vec<Candidate> {
         let kind = &self.practice.kinds[self.kind];
         let mut groups: BTreeMap<(usize, Answer), Vec<Candidate>> = BTreeMap::new();
@@ -102,8 +108,8 @@ impl Recorder<'_> {
                     let Some(marked) = marked.filter(|it| seen.insert(it.given.json())) else { continue };
                     let traits = Traits::of(kind, &marked);
                     let group = groups.entry((traits.case, traits.answer.clone())).or_default();
-                    let place = sampling.between(0, group.len() as u64) as usize;
-                    group.insert(place, Candidate { traits, plan: run.so_far(), variation, generator });
+                    let index = sampling.between(0, group.len() as u64) as usize;
+                    group.insert(index, Candidate { traits, plan: run.so_far(), variation, generator });
                     if group.len() > CANDIDATES_MAX {
                         let longest = (0..group.len()).max_by_key(|it| group[*it].plan.acts.len());
                         group.remove(longest.unwrap_or(0));
@@ -118,7 +124,7 @@ impl Recorder<'_> {
     }
 
     /// Shrinks a candidate, and gives its links. `None` if it needs a twin, and none is found.
-    fn prove(&self, candidate: &Candidate) -> Option<(Marked, String)> {
+    fn shrink_and_link(&self, candidate: &Candidate) -> Option<(Marked, String)> {
         let (practice, kind, variation) = (self.practice, self.kind, candidate.variation);
         let mark = |run: &Run| run.simulation.mark(kind, variation, Lang::En);
         let is_same = |run: &Run| mark(run).is_some_and(|it| it.given.json() == candidate.traits.json);
@@ -135,21 +141,23 @@ impl Recorder<'_> {
 /// The candidate that a pool lacks most: of a case with too few moments, or else with the rarest answer.
 fn most_needed(pool: &[Traits], candidates: &[Candidate]) -> Option<usize> {
     let count = |is_alike: &dyn Fn(&Traits) -> bool| pool.iter().filter(|it| is_alike(it)).count();
-    let guessable = |of: &Traits| {
+    let same_guess_count = |of: &Traits| {
         count(&|it| it.answer == of.answer).max(count(&|it| of.position.is_some() && it.position == of.position))
     };
     let rank = |of: &Traits| {
         let in_case = count(&|it| it.case == of.case);
-        (in_case >= CASE_MIN, guessable(of), in_case, count(&|it| it.shape == of.shape))
+        (in_case >= CASE_MIN, same_guess_count(of), in_case, count(&|it| it.shape == of.shape))
     };
-    let ((has_case, alike, ..), index) = candidates.iter().map(|it| rank(&it.traits)).zip(0..).min()?;
-    let commonest = pool.iter().map(guessable).max().unwrap_or(0);
+    let ((is_case_filled, alike, ..), index) = candidates.iter().map(|it| rank(&it.traits)).zip(0..).min()?;
+    let commonest = pool.iter().map(same_guess_count).max().unwrap_or(0);
+    // Below `POOL_FULL`, add an answer that at most half of the pool has. From there on, add only rarer answers, and
+    // only while one guess would get over a third right.
     let is_needed = match pool.len() {
         ..POOL_MIN => true,
         size @ POOL_MIN..POOL_FULL => alike * 2 <= size,
         size => alike < commonest && commonest * 3 > size,
     };
-    (pool.len() < POOL_MAX && (!has_case || is_needed)).then_some(index)
+    (pool.len() < POOL_MAX && (!is_case_filled || is_needed)).then_some(index)
 }
 
 /// A question for its author to read.

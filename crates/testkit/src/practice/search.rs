@@ -1,4 +1,4 @@
-//! Random runs in which a kind's moments occur.
+//! Generates random runs, whose steps are searched for practice questions.
 
 use super::run::{Plan, Run};
 use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId, Random};
@@ -95,7 +95,7 @@ pub struct Generator {
 }
 
 impl Generator {
-    /// Those of a kind's searches.
+    /// A generator for each search that lists `kind`.
     pub fn all(practice: &Practice, searches: &[Search], kind: &str) -> Vec<Self> {
         let own = searches.iter().filter(|it| it.kinds.contains(&kind));
         let all = Vec::from_iter(own.map(|it| Self::new(practice, *it)));
@@ -148,7 +148,8 @@ impl Generator {
         play_for(&mut run, Micros(gap_max.0 * 4));
     }
 
-    /// Whole milliseconds. Short gaps are common, since they hit an exchange that is under way.
+    /// A random wait before the next act, in whole milliseconds. Short waits are favoured, since they interrupt an
+    /// exchange of messages.
     fn gap(&self, random: &mut Random) -> Micros {
         let most_ms = self.search.gap_max.0 / 1_000 / [1, 1, 4, 12][random.below(4) as usize];
         Micros::from_ms(random.between(1, most_ms))
@@ -160,8 +161,9 @@ impl Generator {
     }
 
     fn draw(&self, act: Act, run: &Run, random: &mut Random) -> Option<Input> {
-        let on = |nodes: &[NodeId], fault| Vec::from_iter(nodes.iter().map(|id| Input::node(*id, fault)));
-        let offered = |is_it: fn(&Input) -> bool| Vec::from_iter(run.simulation.offers().into_iter().filter(is_it));
+        let on_nodes = |nodes: &[NodeId], fault| Vec::from_iter(nodes.iter().map(|id| Input::node(*id, fault)));
+        let offered =
+            |is_wanted: fn(&Input) -> bool| Vec::from_iter(run.simulation.offers().into_iter().filter(is_wanted));
         let on_messages = |fault| {
             let retarget = |it| if let Input::Message(id, _) = it { Some(Input::Message(id, fault)) } else { None };
             Vec::from_iter(run.simulation.offers().into_iter().filter_map(retarget))
@@ -171,10 +173,10 @@ impl Generator {
             Act::Fire => offered(|it| matches!(it, Input::FireTimer(..))),
             Act::Lie => offered(|it| matches!(it, Input::Node(..))),
             Act::Line(line) => self.parse(line),
-            Act::Crash => on(&self.servers, NodeFault::Crash),
-            Act::Restart => on(&self.nodes, NodeFault::Restart),
-            Act::Pause => on(&self.nodes, NodeFault::Pause),
-            Act::Resume => on(&self.nodes, NodeFault::Resume),
+            Act::Crash => on_nodes(&self.servers, NodeFault::Crash),
+            Act::Restart => on_nodes(&self.nodes, NodeFault::Restart),
+            Act::Pause => on_nodes(&self.nodes, NodeFault::Pause),
+            Act::Resume => on_nodes(&self.nodes, NodeFault::Resume),
             Act::Partition => {
                 let sides: (Vec<_>, Vec<_>) = self.servers.iter().partition(|_| random.below(2) == 0);
                 let is_split = !sides.0.is_empty() && !sides.1.is_empty();

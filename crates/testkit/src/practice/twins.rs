@@ -10,7 +10,7 @@ use practice::{Practice, Simulation};
 const RECENT_MESSAGES: usize = 16;
 const TWINS_COMPARED: usize = 8;
 
-/// A claim about the last step of a run.
+/// A question that asks whether a node can know a statement to be true, at the last step of `run`.
 pub struct Claim<'a> {
     pub practice: &'a Practice,
     pub run: &'a dyn Simulation,
@@ -20,7 +20,8 @@ pub struct Claim<'a> {
 }
 
 impl Claim<'_> {
-    /// Tries so many edited runs, with more edits towards the end. Of the first twins, it takes the most alike.
+    /// Plays up to `tries` randomly edited copies of the run, with one edit at first and four at the end. Of the first
+    /// [`TWINS_COMPARED`] twins, returns the closest to the original.
     pub fn find_twin(&self, generators: &[Generator], tries: u64) -> Option<Run> {
         let own = self.run.mark(self.kind, self.variation, Lang::En)?;
         let inputs = self.run.inputs_digest(own.me);
@@ -58,6 +59,7 @@ impl Claim<'_> {
         let others = Vec::from_iter(generator.nodes.iter().copied().filter(|id| *id != me));
         let (other, losses) = (pick(&others, random)?, self.run.losses());
         let recent_loss = pick(&losses[losses.len().saturating_sub(RECENT_MESSAGES)..], random);
+        // The edit happens when a recent message was sent, some time after that, or with an existing act.
         let at = match random.below(4) {
             0 => recent_loss.as_ref()?.0,
             1 => random.span(recent_loss.as_ref()?.0, plan.end),

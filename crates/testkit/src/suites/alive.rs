@@ -1,14 +1,14 @@
-//! What a lesson shows before its story begins: a system that goes on by itself.
+//! Checks that a lesson's autoplay shows messages in flight at once, and often enough afterwards.
 
 use crate::Tested;
 use engine::i18n::Lang;
 use engine::sim::Micros;
 use kit::entry::Entry;
 
-/// A lesson shows at least so much motion before it begins again, in frames.
+/// The fewest frames, of the first 600, that must show a message.
 const MOVING_MIN: usize = 90;
 
-/// For how many frames of the first ten seconds something is on its way, at the lesson's usual speed.
+/// How many frames show a message in the first ten seconds, at 60 frames a second and the lesson's usual speed.
 fn moving(entry: &Entry) -> usize {
     let mut run = kit::entry::living_run(entry.opening, true).expect("its defaults can be opened");
     let frame = Micros(u64::from(run.speed_milli()) * 1_000 / 60);

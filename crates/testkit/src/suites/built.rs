@@ -1,5 +1,7 @@
-//! The rules that learners build: the right lines get on, and each mistake is caught by the search that the page
-//! makes.
+//! Tests the exercises in which a learner builds a rule of the protocol by choosing among lines.
+//!
+//! A line is `Needed`, `Wrong` or `Idle` (harmless), and `chosen` is a bit mask of lines. With the needed lines the
+//! protocol must make progress, and each mistake must be caught by the page's failure search (`hunt`).
 
 #[doc(hidden)]
 #[allow(deprecated)]
@@ -14,7 +16,7 @@ use kit::session::{
 use std::cell::Cell;
 
 /// The settings in which the page tries these lines.
-pub(super) fn set_in(entry: &Entry, built: Built) -> Params {
+pub(super) fn params_for_lines(entry: &Entry, built: Built) -> Params {
     let id = built_task(built.rule.id);
     let task = (entry.task_scripts)().into_iter().find(|task| task.id == id);
     let task = task.unwrap_or_else(|| panic!("{}: no task {id}", entry.about.id));
@@ -22,11 +24,11 @@ pub(super) fn set_in(entry: &Entry, built: Built) -> Params {
     params.expect("the lesson has such settings")
 }
 
-/// Tries lines as the page does.
-pub(super) fn tried(entry: &Entry, rule: &'static Rule, chosen: u32, runs_max: u32) -> HuntReport {
-    let run = (entry.open)(set_in(entry, Built { rule, chosen }), 1);
+/// Runs the page's failure search on the protocol with the `chosen` lines.
+pub(super) fn search_with_lines(entry: &Entry, rule: &'static Rule, chosen: u32, runs_max: u32) -> HuntReport {
+    let run = (entry.open)(params_for_lines(entry, Built { rule, chosen }), 1);
     let link = run.expect("they are allowed").link().expect("it fits");
-    let ask = HuntAsk {
+    let request = HuntAsk {
         property: None,
         runs_max,
         disk_faults: Vec::new(),
@@ -34,7 +36,7 @@ pub(super) fn tried(entry: &Entry, rule: &'static Rule, chosen: u32, runs_max: u
         // One run confirms an overdue *eventually*.
         shrink_max: 1,
     };
-    (entry.hunt)(&link, &ask, &mut |_| true).expect("the link opens")
+    (entry.hunt)(&link, &request, &mut |_| true).expect("the link opens")
 }
 
 fn rules_of(entry: &Tested) -> &'static [Rule] {
@@ -43,7 +45,7 @@ fn rules_of(entry: &Tested) -> &'static [Rule] {
     rules
 }
 
-fn each(entry: &Tested, check: impl Fn(&Entry, &'static Rule)) {
+fn for_each_rule(entry: &Tested, check: impl Fn(&Entry, &'static Rule)) {
     for rule in rules_of(entry) {
         check(entry, rule);
     }
@@ -54,9 +56,9 @@ pub fn a_lesson_with_several_variants_has_a_rule_to_build(entry: &Tested) {
     assert!(has_rule || entry.variants().count() < 2, "{}", entry.about.id);
 }
 
-/// A rule that held is also handed in: the page lets clients ask until its task is solved.
+/// With the needed lines, the page must be able to make a run that solves the rule's task, to be handed in.
 pub fn the_right_lines_get_on(entry: &Tested) {
-    each(entry, |entry, rule| {
+    for_each_rule(entry, |entry, rule| {
         let chosen = rule.needed();
         let proof = kit::entry::proof(entry, Built { rule, chosen });
         assert!(proof.is_some(), "{} {}", entry.about.id, rule.id);
@@ -65,13 +67,13 @@ pub fn the_right_lines_get_on(entry: &Tested) {
 
 pub fn each_single_mistake_is_caught(entry: &Tested) {
     let missed = Cell::new(0);
-    each(entry, |entry, rule| {
+    for_each_rule(entry, |entry, rule| {
         for (place, line) in rule.lines.iter().enumerate() {
             if line.part == Part::Idle {
                 continue;
             }
             let name = format!("{} {}, `{}`", entry.about.id, rule.id, line.id);
-            let report = tried(entry, rule, rule.needed() ^ (1 << place), BUILT_RUNS);
+            let report = search_with_lines(entry, rule, rule.needed() ^ (1 << place), BUILT_RUNS);
             if matches!(report.end, HuntEnd::Found(_)) {
                 println!("{name}: caught in run {} of {BUILT_RUNS}", report.runs);
             } else {
@@ -88,12 +90,12 @@ const TIE_BREAKS: [(&str, &str); 1] = [("message-log", "highest")];
 
 pub fn an_idle_line_changes_no_step(entry: &Tested) {
     let runs = runs(20).try_into().expect("few");
-    each(entry, |entry, rule| {
-        let steps = |chosen| tried(entry, rule, chosen, runs).steps;
+    for_each_rule(entry, |entry, rule| {
+        let steps = |chosen| search_with_lines(entry, rule, chosen, runs).steps;
         let right = steps(rule.needed());
         for (place, line) in rule.lines.iter().enumerate() {
             if TIE_BREAKS.contains(&(entry.about.id, line.id)) {
-                let report = tried(entry, rule, rule.needed() | 1 << place, BUILT_RUNS);
+                let report = search_with_lines(entry, rule, rule.needed() | 1 << place, BUILT_RUNS);
                 assert!(!matches!(report.end, HuntEnd::Found(_)), "{} {}, `{}`", entry.about.id, rule.id, line.id);
             } else if line.part == Part::Idle {
                 let with = steps(rule.needed() | 1 << place);
@@ -105,9 +107,9 @@ pub fn an_idle_line_changes_no_step(entry: &Tested) {
 
 /// A learner who chooses nothing, or everything, must not get away with it either.
 pub fn no_lines_and_all_lines_are_caught(entry: &Tested) {
-    each(entry, |entry, rule| {
+    for_each_rule(entry, |entry, rule| {
         for chosen in [0, (1 << rule.lines.len()) - 1] {
-            let report = tried(entry, rule, chosen, BUILT_RUNS);
+            let report = search_with_lines(entry, rule, chosen, BUILT_RUNS);
             let caught = matches!(report.end, HuntEnd::Found(_));
             assert!(caught, "{} {}: {chosen:b}", entry.about.id, rule.id);
         }
@@ -133,8 +135,8 @@ fn stem(name: &str) -> String {
     name.trim_end_matches("ed").trim_end_matches('s').to_owned()
 }
 
-/// Whether something is left to do with a variant: to build the rule that it leaves out, or to break it in a task.
-fn is_set(entry: &Entry, variant: &Choice) -> bool {
+/// Whether a task uses the variant, or a line of some rule corresponds to it.
+fn is_exercised(entry: &Entry, variant: &Choice) -> bool {
     let mut tasks = (entry.task_scripts)().into_iter();
     let in_task = tasks.any(|task| task.params.contains(&(VARIANT, variant.value)));
     let mut lines = rules(entry.params).iter().flat_map(|rule| rule.lines);
@@ -143,12 +145,12 @@ fn is_set(entry: &Entry, variant: &Choice) -> bool {
 
 pub fn every_variant_is_the_matter_of_a_task_or_a_line_of_a_rule(entry: &Tested) {
     let mut variants = entry.variants();
-    let idle = variants.find(|variant| !is_set(entry, variant));
-    let idle = idle.map(|variant| variant.name);
-    assert_eq!(idle, None, "{}", entry.about.id);
+    let unused = variants.find(|variant| !is_exercised(entry, variant));
+    let unused = unused.map(|variant| variant.name);
+    assert_eq!(unused, None, "{}", entry.about.id);
 }
 
-/// The Code tab lights them.
+/// The Code tab highlights each line's condition, which it finds by `data-variant`.
 pub fn every_line_is_a_condition_in_the_protocols_source(entry: &Tested) {
     let html = entry.source().html;
     for rule in rules_of(entry) {
@@ -160,7 +162,7 @@ pub fn every_line_is_a_condition_in_the_protocols_source(entry: &Tested) {
 }
 
 pub fn every_rule_mixes_lines_that_belong_with_lines_that_do_not(entry: &Tested) {
-    each(entry, |entry, rule| {
+    for_each_rule(entry, |entry, rule| {
         for part in [Part::Needed, Part::Wrong, Part::Idle] {
             let has = rule.lines.iter().any(|line| line.part == part);
             assert!(has, "{} {} has no {part:?} line", entry.about.id, rule.id);

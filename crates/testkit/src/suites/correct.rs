@@ -1,6 +1,6 @@
 //! The correct protocol holds under random faults, in every setting that the lesson names.
 
-use super::built::{set_in, tried};
+use super::built::{params_for_lines, search_with_lines};
 use crate::Tested;
 use crate::seeds::{all_hold, runs};
 use kit::Setting;
@@ -20,7 +20,7 @@ fn params(entry: &Entry, settings: &[Setting]) -> Params {
 }
 
 /// The settings that differ from the defaults, as the command line takes them.
-fn words(entry: &Entry, params: &Params) -> String {
+fn describe_settings(entry: &Entry, params: &Params) -> String {
     let changed = entry.params.iter().filter_map(|spec| {
         let value = params.get(entry.params, spec.key);
         (value != spec.default).then(|| format!(" {}={}", spec.key, spec.word(value)))
@@ -28,8 +28,8 @@ fn words(entry: &Entry, params: &Params) -> String {
     format!("{}{}", entry.about.id, changed.collect::<String>())
 }
 
-fn holds(entry: &Entry, params: &Params, full: u64) {
-    let name = words(entry, params);
+fn assert_holds(entry: &Entry, params: &Params, full: u64) {
+    let name = describe_settings(entry, params);
     all_hold(&name, full, |seed| {
         let outcome = (entry.fuzz)(params, seed).expect("these parameters are allowed");
         assert_eq!(outcome.violation, None, "{name}, seed {seed}");
@@ -37,13 +37,13 @@ fn holds(entry: &Entry, params: &Params, full: u64) {
     });
 }
 
-/// The same check in a setting that only the lesson's own tests name, for the share of `full` seeds that [`all_hold`] runs.
+/// Asserts that random runs violate no property in these settings. [`all_hold`] decides how many of `full` seeds run.
 pub fn holds_in(entry: &Entry, settings: &[Setting], full: u64) {
-    holds(entry, &params(entry, settings), full);
+    assert_holds(entry, &params(entry, settings), full);
 }
 
-/// Makes the page's search with the right lines of each rule. With its right lines, every rule
-/// is the same protocol, so rules in one setting make the same runs.
+/// For each rule that learners build from lines, asserts that the page's failure search finds nothing with the right
+/// lines. Those always give the correct protocol, so each setting is searched only once.
 fn right_lines_hold(entry: &Entry) {
     let runs = runs(BUILT_RUNS.into()).try_into().expect("thousands");
     let mut covered = Vec::new();
@@ -51,10 +51,10 @@ fn right_lines_hold(entry: &Entry) {
         let chosen = rule.needed();
         let built = Built { rule, chosen };
         assert_eq!(built.variants(), 0, "{}", rule.id);
-        let setting = set_in(entry, built).with(entry.params, RULE, 0);
+        let setting = params_for_lines(entry, built).with(entry.params, RULE, 0);
         let setting = setting.expect("a rule can be left unbuilt");
         if !covered.contains(&setting) {
-            let (name, report) = (words(entry, &setting), tried(entry, rule, chosen, runs));
+            let (name, report) = (describe_settings(entry, &setting), search_with_lines(entry, rule, chosen, runs));
             assert_eq!(report.end, HuntEnd::Nothing, "{name}, rule {}", rule.id);
             eprintln!("{name}, rule {}: {runs} runs hold", rule.id);
             covered.push(setting);
@@ -67,18 +67,18 @@ pub fn the_correct_protocol_holds_in_every_setting(entry: &Tested) {
     let mut covered = Vec::new();
     // The page's search varies only the faults. Every setting must also hold whatever the seed of its world.
     for params in entry.algorithms() {
-        holds(entry, &params, ALGORITHM_RUNS);
+        assert_holds(entry, &params, ALGORITHM_RUNS);
         covered.push(params);
     }
-    let of_variants = (entry.breakages)().iter().map(|one| {
-        let params = params(entry, one.params).with(entry.params, VARIANT, 0);
+    let variant_settings = (entry.breakages)().iter().map(|breakage| {
+        let params = params(entry, breakage.params).with(entry.params, VARIANT, 0);
         let params = params.expect("every lesson has its correct protocol");
         (params, VARIANT_RUNS)
     });
     let options = entry.fuzzed().into_iter();
-    for (params, full) in of_variants.chain(options.map(|params| (params, OPTION_RUNS))) {
+    for (params, full) in variant_settings.chain(options.map(|params| (params, OPTION_RUNS))) {
         if !covered.contains(&params) {
-            holds(entry, &params, full);
+            assert_holds(entry, &params, full);
             covered.push(params);
         }
     }

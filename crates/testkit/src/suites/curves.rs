@@ -8,12 +8,15 @@ use crate::{Lack, Tested};
 use kit::session::experiment::{Experiment, Sample, Summary, trial_seed};
 use kit::session::{Param, ParamKind, Params, span};
 
-/// The trials of a first look. A point whose interval then misses its curve gets `MORE` times as many.
+/// The trials of a first, cheap check. A point that misses its curve is checked again with `RETRY_FACTOR` times as
+/// many.
 const TRIALS: u32 = 32;
-const MORE: u32 = 12;
-/// The half-widths of a 95 % interval that make four standard errors: thousands of points are compared.
+const RETRY_FACTOR: u32 = 12;
+/// The second check's tolerance, in half-widths of a 95 % interval. It is four standard errors, since thousands of
+/// points are compared.
 const HALF_WIDTHS: f64 = 2.05;
 
+/// How measurements must relate to a curve: within a relative tolerance, or bounded by it.
 #[derive(Copy, Clone)]
 enum Fit {
     Within(f64),
@@ -31,7 +34,8 @@ fn fit(rows: &[String], experiment: &Experiment, curve: usize) -> Fit {
     }
 }
 
-/// The lowest value first, and the highest last.
+/// The values at which a parameter is tested: a range's ends, or all choices. The lowest is first, and the highest
+/// last.
 fn ends(spec: &Param) -> Vec<i64> {
     match spec.kind {
         ParamKind::Choice(choices) => choices.iter().map(|choice| choice.value).collect(),
@@ -61,18 +65,18 @@ fn settings(specs: &'static [Param]) -> Vec<Params> {
     settings
 }
 
-/// The distance from a sample's value within which `half_widths` of its interval lie, below and above.
-fn reach(summary: Summary, sample: &Sample, half_widths: f64) -> (f64, f64) {
+/// The margins of error below and above a sample's value, scaled by `half_widths`.
+fn error_margins(summary: Summary, sample: &Sample, half_widths: f64) -> (f64, f64) {
     // A median has its spread instead of an interval.
-    let of_median = (sample.high - sample.low) / f64::from(sample.trials).sqrt();
+    let median_margin = (sample.high - sample.low) / f64::from(sample.trials).sqrt();
     let (below, above) = match summary {
-        Summary::Median => (of_median, of_median),
+        Summary::Median => (median_margin, median_margin),
         _ => (sample.value - sample.low, sample.high - sample.value),
     };
     (below * half_widths, above * half_widths)
 }
 
-/// The first and last points of each line that miss their curves.
+/// Measures the first and last point of each theoretical curve, and describes those that miss it.
 fn misses(experiment: &Experiment, params: &Params, rows: &[String]) -> Vec<String> {
     let (xs, lines) = ((experiment.points)(params), (experiment.series)(params).len());
     let mut misses = Vec::new();
@@ -80,44 +84,44 @@ fn misses(experiment: &Experiment, params: &Params, rows: &[String]) -> Vec<Stri
         let Some(series) = theory.about.filter(|series| *series < lines) else {
             continue;
         };
-        let said = |point: usize| Some((point, (theory.value)(params, xs[point])?));
-        let mut points: Vec<_> = (0..xs.len()).filter_map(said).collect();
-        points.retain(|(_, said)| said.is_finite());
+        let predicted = |point: usize| Some((point, (theory.value)(params, xs[point])?));
+        let mut points: Vec<_> = (0..xs.len()).filter_map(predicted).collect();
+        points.retain(|(_, predicted)| predicted.is_finite());
         // A difference of a thousandth of a linear axis cannot be seen.
         let top = points.iter().fold(0.0, |top, (_, y)| y.abs().max(top));
-        let unseen = if experiment.y.log { 0.0 } else { top / 1e3 + 1e-9 };
+        let negligible = if experiment.y.log { 0.0 } else { top / 1e3 + 1e-9 };
         if points.len() > 2 {
             points.drain(1..points.len() - 1);
         }
-        for (point, said) in points {
+        for (point, predicted) in points {
             let miss = |trials: u32, half_widths: f64| {
                 let seed = |trial| trial_seed(1, series, point, trial);
                 let run = |trial| (experiment.trial)(params, series, xs[point], seed(trial));
                 let values: Vec<f64> = (0..trials).filter_map(run).collect();
                 let sample = Sample::of(experiment.summary, &values)?;
-                let (below, mut above) = reach(experiment.summary, &sample, half_widths);
+                let (below, mut above) = error_margins(experiment.summary, &sample, half_widths);
                 // An event that no trial saw has an interval without width; the rule of three gives it one.
                 if sample.max == 0.0 && experiment.summary == Summary::Mean {
                     above = half_widths * 3.0 * top.max(1.0) / f64::from(trials);
                 }
                 let (under, over) = match fit(rows, experiment, curve) {
-                    Fit::Within(share) => (share * said.abs(), share * said.abs()),
-                    Fit::AtMost => (f64::INFINITY, 1e-9 * said.abs()),
-                    Fit::AtLeast => (1e-9 * said.abs(), f64::INFINITY),
+                    Fit::Within(share) => (share * predicted.abs(), share * predicted.abs()),
+                    Fit::AtMost => (f64::INFINITY, 1e-9 * predicted.abs()),
+                    Fit::AtLeast => (1e-9 * predicted.abs(), f64::INFINITY),
                 };
-                let is_low = sample.value + above < said - under - unseen;
-                let is_high = sample.value - below > said + over + unseen;
+                let is_low = sample.value + above < predicted - under - negligible;
+                let is_high = sample.value - below > predicted + over + negligible;
                 (is_low || is_high).then_some(sample.value)
             };
             let trials = TRIALS.min(experiment.trials);
-            if let Some(value) = miss(trials, 1.0).and_then(|_| miss(trials * MORE, HALF_WIDTHS)) {
+            if let Some(value) = miss(trials, 1.0).and_then(|_| miss(trials * RETRY_FACTOR, HALF_WIDTHS)) {
                 let word = |spec: &Param| {
                     let value = params.get(experiment.params, spec.key);
                     format!("{}={}", spec.key, spec.word(value))
                 };
                 let words: Vec<_> = experiment.params.iter().map(word).collect();
                 let (id, x) = (experiment.id, xs[point]);
-                misses.push(format!("{id} {curve} {words:?} at {x}: {value}, not {said}"));
+                misses.push(format!("{id} {curve} {words:?} at {x}: {value}, not {predicted}"));
             }
         }
     }

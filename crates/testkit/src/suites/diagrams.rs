@@ -1,4 +1,5 @@
-//! The cut in the space-time diagram, over real runs.
+//! Tests cuts of the space-time diagram on real runs. A cut picks a time for each node, and is consistent if no message
+//! is received before the cut but sent after it.
 
 use crate::Tested;
 use engine::i18n::Lang;
@@ -7,13 +8,13 @@ use kit::entry::Entry;
 use kit::scene::Span;
 use kit::session::{Cut, Params, Session, SpaceTime};
 
-/// A run in which clients ask all the while and a node crashes and comes back.
+/// A run with constant requests, in which a node crashes and restarts.
 fn busy(entry: &Entry, seed: u64) -> Box<dyn Session> {
     let mut session = open(entry, seed);
     for round in 0..12 {
         session.advance(Micros::from_ms(round * 100), 500);
         for choice in session.requests().into_iter().take(4) {
-            // Who is down or has too much to do refuses.
+            // A client that is down or busy refuses the request.
             let _ = session.inject(Input::Request(choice.node, choice.request));
         }
         let fault = match round {
@@ -22,7 +23,7 @@ fn busy(entry: &Entry, seed: u64) -> Box<dyn Session> {
             _ => None,
         };
         if let Some(fault) = fault {
-            // A lesson may have other words for who can crash.
+            // A lesson may refuse this fault for node 0.
             let _ = session.inject(Input::node(NodeId(0), fault));
         }
     }

@@ -1,4 +1,5 @@
-//! Every story by *Continue* alone: that it comes to its end, and that what it speaks of can be followed.
+//! Plays a story by pressing only *Continue*. Checks that it reaches its end, and that messages move slowly enough for
+//! a reader to follow.
 
 #[doc(hidden)]
 #[allow(deprecated)]
@@ -14,7 +15,7 @@ pub const FRAME_US: u64 = 16_667;
 /// The longest real time that one press of *Continue* takes.
 pub const CONTINUE_US_MAX: u64 = 30_000_000;
 
-/// The seeds of a walk through a story. A brief run takes the last, which is the one that a visitor begins with.
+/// The seeds with which stories are played. A default test run takes only the last, which a visitor begins with.
 pub(super) const SEEDS: [u64; 3] = [5, 2, 1];
 
 use super::story::tracks;
@@ -23,14 +24,15 @@ pub fn open(entry: &Entry, params: &Params, seed: u64) -> Box<dyn Session> {
     (entry.open)(params.clone(), seed).expect("a track can be opened")
 }
 
-/// What one press of *Continue* came to.
+/// The result of one press of *Continue*.
 #[derive(Debug)]
 pub struct Pressed {
     pub driven: Driven,
     /// The name of the step that it went to.
     pub id: &'static str,
+    /// Whether that step is about metrics over time, so that its messages need not be readable.
     pub skims: bool,
-    /// How virtual time went by: after each frame, beginning before the first.
+    /// The virtual time before the first frame, and after each frame.
     pub times: Vec<Micros>,
 }
 
@@ -65,6 +67,7 @@ pub fn press(run: &mut dyn Session) -> Option<Pressed> {
     Some(pressed)
 }
 
+/// Calls `check` with a new run for each story and seed.
 pub fn every(entry: &Entry, mut check: impl FnMut(&Entry, &mut dyn Session)) {
     for params in tracks(entry) {
         for seed in share(SEEDS.into()) {
@@ -73,11 +76,11 @@ pub fn every(entry: &Entry, mut check: impl FnMut(&Entry, &mut dyn Session)) {
     }
 }
 
-/// Presses *Continue* to the end of the story, and calls `look` before the first press and after each. Every press
+/// Presses *Continue* to the end of the story, and calls `visit` before the first press and after each. Every press
 /// must arrive in time, and its messages must be slow enough to follow. Returns how many presses did not skim.
-pub(super) fn walk(id: &str, run: &mut dyn Session, mut look: impl FnMut(&dyn Session)) -> usize {
-    let (mut presses, mut watched) = (0, 0);
-    look(run);
+pub(super) fn walk(id: &str, run: &mut dyn Session, mut visit: impl FnMut(&dyn Session)) -> usize {
+    let (mut presses, mut unskimmed) = (0, 0);
+    visit(run);
     while let Some(pressed) = press(run) {
         let at = format!("{id}: {} after {} ms", pressed.id, pressed.real_us() / 1_000);
         assert_eq!(pressed.driven, Driven::Arrived, "{at}");
@@ -86,17 +89,17 @@ pub(super) fn walk(id: &str, run: &mut dyn Session, mut look: impl FnMut(&dyn Se
             let mut found = hurried(run, &pressed);
             found.retain(|words| is_followed(words));
             assert!(found.is_empty(), "{at}: {found:?}");
-            watched += 1;
+            unskimmed += 1;
         }
         presses += 1;
-        look(run);
+        visit(run);
     }
     let story = run.story();
     let missed = story.iter().filter(|step| step.reached.is_none());
     assert_eq!(missed.count(), 0, "{id}");
     let steps = story.len();
     assert!(presses >= steps - 1, "{id}: {presses} presses for {steps} steps");
-    watched
+    unskimmed
 }
 
 /// The messages that went by too quickly to be followed while a press of *Continue* went on, in words.
@@ -105,20 +108,21 @@ pub fn hurried(run: &dyn Session, pressed: &Pressed) -> Vec<String> {
         return Vec::new();
     };
     let diagram = run.space_time(*from, *until, usize::MAX);
-    // A frame is lost at each end.
-    let least = (MESSAGE_US_MIN * 9 / 10 / FRAME_US) as usize;
+    // Allow 10 % less, since a flight's first and last frames may not be counted.
+    let frames_min = (MESSAGE_US_MIN * 9 / 10 / FRAME_US) as usize;
     let mut found = Vec::new();
     for arrow in diagram.arrows {
         let within = arrow.sent_at >= *from && arrow.ended.is_some() && !arrow.lost;
         let frames = pressed.frames(arrow.sent_at, arrow.end_at);
-        if within && arrow.sent_at < arrow.end_at && frames < least {
+        if within && arrow.sent_at < arrow.end_at && frames < frames_min {
             found.push(format!("{} in {frames} frames", arrow.letters));
         }
     }
     found
 }
 
-/// What goes on all the time is not followed.
+/// Whether a reader should be able to follow a message that [`hurried`] lists. Background traffic, such as heartbeats,
+/// is exempt, and is recognised by its letters.
 pub fn is_followed(words: &str) -> bool {
     !["H ", "ok ", "P ", "= "].iter().any(|letters| words.starts_with(letters))
 }

@@ -1,4 +1,5 @@
-//! Holds the account of a run against the rows of its trace, as the events table shows them.
+//! Checks a run's account against its trace, as the events table shows it: every important event must be mentioned, and
+//! every sentence must agree with the events that it cites.
 
 use engine::checks::Verdict;
 use engine::i18n::Lang;
@@ -28,18 +29,20 @@ impl<'a> Evidence<'a> {
         Self { run, rows }
     }
 
-    /// The notes above a detail, the ends of requests and the losses that no line covers.
+    /// The events that `lines` should cite but do not: notes ranked above `Detail`, ends of requests, and lost
+    /// messages.
     pub fn untold(&self, lines: &[AccountLine]) -> Vec<&EventRow> {
-        let told: BTreeSet<_> = lines.iter().flat_map(|line| &line.records).collect();
-        let is_due = |row: &&EventRow| match row.kind {
+        let cited: BTreeSet<_> = lines.iter().flat_map(|line| &line.records).collect();
+        let must_be_cited = |row: &&EventRow| match row.kind {
             EventKind::Note => self.run.rank(row.id) > Some(Rank::Detail),
             EventKind::Client => row.words.contains(" is answered: ") || row.words.contains(" stops waiting"),
             _ => row.words.starts_with("lost "),
         };
-        self.rows.iter().filter(|row| !told.contains(&row.id)).filter(is_due).collect()
+        self.rows.iter().filter(|row| !cited.contains(&row.id)).filter(must_be_cited).collect()
     }
 
-    /// Whether the rows of an English line bear out its sentence.
+    /// Whether an English sentence agrees with the rows that it cites. Depending on the kind of event, it must name
+    /// their nodes, repeat their text, and give their number ("twice", "3").
     pub fn supports(&self, line: &AccountLine) -> bool {
         let row = |id| &self.rows[self.rows.binary_search_by_key(id, |row| row.id).expect("it has happened")];
         let rows: Vec<&EventRow> = line.records.iter().map(row).collect();
@@ -52,17 +55,17 @@ impl<'a> Evidence<'a> {
         }
         let nodes = self.run.nodes();
         let names_node = |row: &&EventRow| row.node.is_some_and(|id| has_word(sentence, &nodes[id.index()].1));
-        let has_words = |row: &&EventRow| sentence.contains(predicate(row));
+        let quotes_row = |row: &&EventRow| sentence.contains(predicate(row));
         let has_count = rows.len() == 1
             || rows.len() == 2 && has_word(sentence, "twice")
             || has_word(sentence, &rows.len().to_string());
         let names_all = rows.iter().all(names_node) || sentence.contains(" nodes");
         match last.kind {
-            EventKind::Note if sentence.starts_with("Each of ") => names_all && rows.iter().all(has_words),
+            EventKind::Note if sentence.starts_with("Each of ") => names_all && rows.iter().all(quotes_row),
             EventKind::Note if rows.len() == 1 || sentence.contains(" the last of ") => {
-                has_count && names_node(&last) && has_words(&last)
+                has_count && names_node(&last) && quotes_row(&last)
             }
-            EventKind::Client if last.words.contains(" is answered: ") => has_count && names_all && has_words(&last),
+            EventKind::Client if last.words.contains(" is answered: ") => has_count && names_all && quotes_row(&last),
             EventKind::Message => {
                 // A message's label may name other nodes than its row does.
                 let unquoted: String = sentence.split(['“', '”']).step_by(2).collect();

@@ -9,7 +9,11 @@ use kit::session::{Session, in_flight};
 /// With more nodes or messages than this, a stage is a crowd, in which messages may share arrows and have no words.
 const NODES_MAX: usize = 19;
 const MESSAGES_MAX: usize = 40;
+/// With more messages than this, arrows are not required.
+const ARROWS_MAX: usize = 100;
 
+/// Asserts that no unlabelled message covers a label, that each message has an arrow unless it is periodic, and that it
+/// or a message like it is labelled. `board.couriers[i]` says how message `i` is drawn.
 pub(super) fn assert_flights_can_be_read(staging: &Staging, board: &Board, now: Micros) {
     let (messages, places, arrows) =
         (&board.scene.messages, board.places(now), [&*board.flights.shared, &board.flights.own].concat());
@@ -18,29 +22,29 @@ pub(super) fn assert_flights_can_be_read(staging: &Staging, board: &Board, now: 
         let place = staging.scene.messages.iter().position(|it| it.id == messages[index].id)?;
         staging.capsules[place].as_ref()
     };
-    let worded = || (0..messages.len()).filter(|index| board.couriers[*index].look.has_words());
-    for (index, (message, courier)) in messages.iter().zip(&board.couriers).enumerate() {
+    let labelled = || (0..messages.len()).filter(|index| board.sprites[*index].look.has_words());
+    for (index, (message, sprite)) in messages.iter().zip(&board.sprites).enumerate() {
         let name = &message.words;
         if message.lost.is_some() || message.from == message.to {
             continue;
         }
-        if !is_crowd && !courier.look.has_words() && !board.is_under_words(index, &places) {
+        if !is_crowd && !sprite.look.has_words() && !board.is_under_words(index, &places) {
             let middle = Area { at: places[index], size: Point::default() };
-            let size = |other: usize| board.couriers[other].look.size().toward(Point::default(), 0.1);
-            let covered = worded().find(|other| Area { at: places[*other], size: size(*other) }.meets(&middle));
+            let size = |other: usize| board.sprites[other].look.size().toward(Point::default(), 0.1);
+            let covered = labelled().find(|other| Area { at: places[*other], size: size(*other) }.meets(&middle));
             assert_eq!(covered, None, "“{name}” lies on words");
         }
         if staging.periodic.contains(&message.id) {
-            assert!(!courier.has_arrow || courier.look.has_words(), "the periodic “{name}” has an arrow in motion");
+            assert!(!sprite.has_arrow || sprite.look.has_words(), "the periodic “{name}” has an arrow in motion");
             continue;
         }
         let has_arrow = arrows.contains(&format!("data-from=\"{}\" data-to=\"{}\"", message.from.0, message.to.0));
-        assert!(has_arrow && (is_crowd || courier.has_arrow) || messages.len() > 100, "“{name}” has no arrow");
-        let names_it = |other: usize| {
+        assert!(has_arrow && (is_crowd || sprite.has_arrow) || messages.len() > ARROWS_MAX, "“{name}” has no arrow");
+        let is_same_kind = |other: usize| {
             messages[other].glyph == message.glyph
                 && (message.glyph.shape != Shape::Pill || capsule(other) == capsule(index))
         };
-        assert!(is_crowd || capsule(index).is_none() || worded().any(names_it), "no words tell what “{name}” is");
+        assert!(is_crowd || capsule(index).is_none() || labelled().any(is_same_kind), "no words tell what “{name}” is");
     }
 }
 
@@ -48,6 +52,7 @@ pub(super) fn assert_flights_can_be_read(staging: &Staging, board: &Board, now: 
 pub(super) fn assert_flights_are_listed(run: &dyn Session, staging: &Staging) {
     let (rows, scene) = (in_flight(run, Lang::En), &staging.scene);
     let id_of = |name: &str| scene.nodes.iter().find(|node| node.name == name).expect("a row names nodes").id;
+    // `names` lists nodes, ranges and counts, as in "S1 S3–S5 C1×2".
     let is_among = |names: &str, id: NodeId| {
         let mut parts = names.split(' ').filter_map(|part| part.split('×').next());
         parts.any(|part| match part.split_once('–') {
@@ -57,8 +62,8 @@ pub(super) fn assert_flights_are_listed(run: &dyn Session, staging: &Staging) {
     };
     for (message, capsule) in scene.messages.iter().zip(&staging.capsules) {
         let own = Vec::from_iter(rows.iter().filter(|row| row.messages.contains(&message.id)));
-        let is_due = message.lost.is_none() && !staging.periodic.contains(&message.id);
-        assert_eq!(own.len(), usize::from(is_due), "the rows of “{}”", message.words);
+        let must_be_listed = message.lost.is_none() && !staging.periodic.contains(&message.id);
+        assert_eq!(own.len(), usize::from(must_be_listed), "the rows of “{}”", message.words);
         let Some(row) = own.first() else { continue };
         let mut routes = row.routes.split("; ").filter_map(|route| route.split_once(" → "));
         let has_ends = routes.any(|(from, to)| is_among(from, message.from) && is_among(to, message.to));

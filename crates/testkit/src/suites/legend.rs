@@ -1,4 +1,5 @@
-//! The stage's legend has every message that is ever on the stage, and what words name is there to be seen.
+//! Checks that the legend has exactly the messages that appear on the stage, and that each glossary term for a part of
+//! the stage names something that is drawn.
 
 use crate::seeds::seeds;
 use crate::{Lack, Tested};
@@ -21,7 +22,8 @@ fn rows(entry: &Tested, lang: Lang, section: &str) -> Vec<Vec<&'static str>> {
     text.lines().map(|row| row.split('\t').collect()).collect()
 }
 
-/// The Rust of a lesson: what no stored run shows, such as what only a setting brings, stands there.
+/// All Rust source of a lesson. A legend row for a message that no stored run sends is accepted if its letters appear
+/// there.
 fn source(entry: &Tested) -> String {
     fn read(folder: &Path) -> String {
         let entries = fs::read_dir(folder).expect("a lesson has a folder");
@@ -40,21 +42,21 @@ fn shape_name(shape: Shape) -> String {
     format!("{shape:?}").to_lowercase()
 }
 
-/// The rows of the legend that a message goes by.
+/// The legend's rows that match a glyph. A row begins with the letters and the shape; an empty shape matches any.
 fn kinds<'a>(legend: &'a [Vec<&'static str>], glyph: &Glyph) -> Vec<&'a Vec<&'static str>> {
     let shape = shape_name(glyph.shape);
-    let is_it = |row: &&Vec<&str>| row[0] == glyph.letters && (row[1].is_empty() || row[1] == shape);
-    legend.iter().filter(is_it).collect()
+    let is_match = |row: &&Vec<&str>| row[0] == glyph.letters && (row[1].is_empty() || row[1] == shape);
+    legend.iter().filter(is_match).collect()
 }
 
-/// Looks at the stage after each step of a stored run, for as long as `look` gives true; returns its last answer.
-fn scenes_of(entry: &Tested, line: &str, lang: Lang, mut look: impl FnMut(&dyn Session, &Scene) -> bool) -> bool {
+/// Looks at the stage after each step of a stored run, for as long as `visit` gives true; returns its last answer.
+fn scenes_of(entry: &Tested, line: &str, lang: Lang, mut visit: impl FnMut(&dyn Session, &Scene) -> bool) -> bool {
     let (_, link) = line.split_once(' ').expect("a name and a link");
     let mut run = (entry.open_link)(link).expect("a stored run opens");
     run.set_questions(false);
     run.seek(0);
     for _ in 0..STEPS {
-        if !look(&*run, &run.scene(Micros::ZERO, lang)) {
+        if !visit(&*run, &run.scene(Micros::ZERO, lang)) {
             return false;
         }
         if !run.step() {
@@ -67,12 +69,13 @@ fn scenes_of(entry: &Tested, line: &str, lang: Lang, mut look: impl FnMut(&dyn S
 pub fn every_message_is_in_the_legend_once_and_every_line_is_of_a_message(entry: &Tested) {
     let (id, source) = (entry.about.id, source(entry));
     let legend = rows(entry, Lang::En, "legend");
-    let mut unseen = legend.clone();
-    unseen.retain(|row| !source.contains(&format!("\"{}\"", row[0])));
+    let mut unmatched = legend.clone();
+    unmatched.retain(|row| !source.contains(&format!("\"{}\"", row[0])));
     let (stored, mut has_messages) = (entry.rows("runs.txt"), false);
-    for (place, line) in (0..).zip(&stored) {
-        // Beyond its share, a brief run goes on only for what it has yet to see.
-        if place >= seeds(stored.len() as u64) && has_messages && unseen.is_empty() {
+    for (index, line) in (0..).zip(&stored) {
+        // After its quota of stored runs, the test continues only while some row is unmatched or no message has
+        // appeared.
+        if index >= seeds(stored.len() as u64) && has_messages && unmatched.is_empty() {
             break;
         }
         scenes_of(entry, line, Lang::En, |_, scene| {
@@ -81,36 +84,36 @@ pub fn every_message_is_in_the_legend_once_and_every_line_is_of_a_message(entry:
                 let [kind] = kinds[..] else {
                     panic!("{id}: {glyph:?} is in the legend {} times", kinds.len());
                 };
-                unseen.retain(|row| row != kind);
+                unmatched.retain(|row| row != kind);
                 has_messages = true;
             }
             true
         });
     }
     assert!(has_messages, "{id}: no stored run has a message");
-    assert!(unseen.is_empty(), "{id}: no message has the letters of {unseen:?}");
+    assert!(unmatched.is_empty(), "{id}: no message has the letters of {unmatched:?}");
 }
 
 pub fn what_words_name_is_on_the_stage_in_both_languages(entry: &Tested) {
     for lang in Lang::ALL {
         let id = entry.about.id;
-        let mut unseen = rows(entry, lang, "named");
-        entry.assert_has(Lack::StageTerms, !unseen.is_empty());
+        let mut unmatched = rows(entry, lang, "named");
+        entry.assert_has(Lack::StageTerms, !unmatched.is_empty());
         for line in entry.rows("runs.txt") {
             let is_any_left = scenes_of(entry, &line, lang, |run, scene| {
-                unseen.retain(|row| !is_there(entry, run, scene, row[1], row[2]));
-                !unseen.is_empty()
+                unmatched.retain(|row| !is_on_stage(entry, run, scene, row[1], row[2]));
+                !unmatched.is_empty()
             });
             if !is_any_left {
                 break;
             }
         }
-        assert_eq!(unseen, [[""; 0]; 0], "{id} in {lang:?}: named nowhere on the stage");
+        assert_eq!(unmatched, [[""; 0]; 0], "{id} in {lang:?}: named nowhere on the stage");
     }
 }
 
-/// Whether the stage shows what a word names.
-fn is_there(entry: &Tested, run: &dyn Session, scene: &Scene, on_stage: &str, forms: &str) -> bool {
+/// Whether the stage shows an element of the kind `on_stage`. For a role, `forms` lists its spellings, with commas.
+fn is_on_stage(entry: &Tested, run: &dyn Session, scene: &Scene, on_stage: &str, forms: &str) -> bool {
     let servers = run.nodes().iter().filter(|(.., server)| *server).count();
     let mut nodes = scene.nodes.iter().map(|node| &node.glance);
     match on_stage {

@@ -14,9 +14,9 @@ use engine::i18n::Lang;
 use engine::sim::{Input, Micros, NodeFault, Random};
 use kit::session::{Playable, Session};
 
-/// Outside a long sweep, so many variations of each script are played.
+/// The variations of each script that a full test run plays. `NETSPLIT_SWEEP` plays all recorded ones.
 const VARIATIONS: u64 = 3;
-/// A variation takes at most twice the steps of its script, and so many more.
+/// A variation may take twice the steps of its script, plus this number.
 const STEPS_EXTRA: u32 = 500;
 
 pub fn tasks_are_solved_at_their_recorded_steps(entry: &Tested) {
@@ -34,7 +34,8 @@ pub fn tasks_are_solved_at_their_recorded_steps(entry: &Tested) {
             ["varied", _, task, ref steps @ ..] => {
                 for (seed, step) in (0..sample(VARIATIONS)).zip(steps) {
                     let mut was_lost = false;
-                    let varied = varied(entry, &*run, seed, &mut |run| was_lost = check_boxes(run, task, was_lost));
+                    let varied =
+                        varied(entry, &*run, seed, &mut |run| was_lost = check_conditions(run, task, was_lost));
                     assert_eq!(solved_at(&*varied, task), *step, "{task} in {:?}", varied.link());
                 }
             }
@@ -49,8 +50,9 @@ fn solved_at(run: &dyn Session, id: &str) -> String {
     task.solved.map_or_else(|| "-".to_owned(), |step| step.to_string())
 }
 
-/// An unsolved task has an empty box, and a task that was lost stays lost. Returns whether it is lost.
-fn check_boxes(run: &dyn Session, task: &str, was_lost: bool) -> bool {
+/// Asserts that a task has an unmet condition exactly while it is unsolved, and that once it is lost (no longer
+/// solvable) it stays lost. Returns whether it is lost.
+fn check_conditions(run: &dyn Session, task: &str, was_lost: bool) -> bool {
     let lines = run.conditions(task, Lang::En);
     let is_lost = lines.iter().any(|line| line.is_lost);
     let is_open = lines.iter().any(|line| !line.is_met);
@@ -60,8 +62,8 @@ fn check_boxes(run: &dyn Session, task: &str, was_lost: bool) -> bool {
 }
 
 /// The run with one to three changes to its acts, and half as long again. Changing this would void every record.
-/// `look` sees it before and after each act, and at its end.
-fn varied(entry: &Tested, original: &dyn Session, seed: u64, look: &mut dyn FnMut(&dyn Session)) -> Box<dyn Session> {
+/// `visit` sees it before and after each act, and at its end.
+fn varied(entry: &Tested, original: &dyn Session, seed: u64, visit: &mut dyn FnMut(&dyn Session)) -> Box<dyn Session> {
     let (mut random, end) = (Random::stream(seed, original.digest()), original.status());
     let mut acts: Vec<(Micros, Input)> = original.script().0.into_iter().map(|act| (act.at, act.input)).collect();
     for _ in 0..=random.below(3) {
@@ -74,33 +76,33 @@ fn varied(entry: &Tested, original: &dyn Session, seed: u64, look: &mut dyn FnMu
     let steps_left = |run: &dyn Session| (2 * end.step + STEPS_EXTRA).saturating_sub(run.status().step);
     for (at, input) in acts {
         run.advance(at, steps_left(&*run));
-        look(&*run);
+        visit(&*run);
         // A change may have made it impossible.
         let _ = run.inject(input);
-        look(&*run);
+        visit(&*run);
     }
     run.advance(end.now + Micros(end.now.0 / 2), steps_left(&*run));
-    look(&*run);
+    visit(&*run);
     run
 }
 
 /// Leaves an act out, moves or repeats one, or adds a fault, which is mostly cured later.
 fn change(acts: &mut Vec<(Micros, Input)>, original: &dyn Session, random: &mut Random) {
     let (nodes, end) = (original.nodes(), original.status().now);
-    let place = random.below(acts.len().max(1) as u64) as usize;
+    let index = random.below(acts.len().max(1) as u64) as usize;
     let [one, other] = [(); 2].map(|()| nodes[random.below(nodes.len() as u64) as usize].0);
     let at = random.span(Micros::ZERO, end);
-    let lasts = Micros(end.0 >> random.below(8));
-    let of_node = |fault, cure| [(at, Input::node(one, fault)), (at + lasts, Input::node(one, cure))];
-    match (random.below(10), acts.get(place).cloned()) {
-        (0 | 1, Some(_)) => drop(acts.remove(place)),
-        (2, Some(_)) => acts[place].0 = at,
-        (3, Some(_)) => acts[place].0 += lasts,
+    let duration = Micros(end.0 >> random.below(8));
+    let fault_and_cure = |fault, cure| [(at, Input::node(one, fault)), (at + duration, Input::node(one, cure))];
+    match (random.below(10), acts.get(index).cloned()) {
+        (0 | 1, Some(_)) => drop(acts.remove(index)),
+        (2, Some(_)) => acts[index].0 = at,
+        (3, Some(_)) => acts[index].0 += duration,
         (4, Some((_, input))) => acts.push((at, input)),
-        (5, _) => acts.extend(of_node(NodeFault::Pause, NodeFault::Resume)),
-        (6, _) => acts.extend(of_node(NodeFault::Crash, NodeFault::RestartWiped)),
-        (7, _) => acts.extend(of_node(NodeFault::Slow(lasts), NodeFault::Slow(Micros::ZERO))),
-        (8, _) => acts.extend([(at, Input::Cut(one, other)), (at + lasts, Input::Heal(one, other))]),
-        _ => acts.extend(of_node(NodeFault::Crash, NodeFault::Restart)),
+        (5, _) => acts.extend(fault_and_cure(NodeFault::Pause, NodeFault::Resume)),
+        (6, _) => acts.extend(fault_and_cure(NodeFault::Crash, NodeFault::RestartWiped)),
+        (7, _) => acts.extend(fault_and_cure(NodeFault::Slow(duration), NodeFault::Slow(Micros::ZERO))),
+        (8, _) => acts.extend([(at, Input::Cut(one, other)), (at + duration, Input::Heal(one, other))]),
+        _ => acts.extend(fault_and_cure(NodeFault::Crash, NodeFault::Restart)),
     }
 }

@@ -1,6 +1,7 @@
-//! Free play, as a reader sees it at reading speed on a laptop and a phone, after pairs of random acts.
+//! Plays pairs of random acts frame by frame, on a laptop's and a phone's stage. Checks that the messages' labels can
+//! be read, and that the account of the acts is complete and true.
 //!
-//! With `NETSPLIT_TOLD=FOLDER` what the page says of each pair is also written there, to be read.
+//! With `NETSPLIT_TOLD=FOLDER`, the accounts are also written there for review.
 
 use super::evidence::Evidence;
 use super::flights::{assert_flights_are_listed, assert_flights_can_be_read};
@@ -22,11 +23,15 @@ const STAGES: [Point; 2] = [Point { x: 922.0, y: 450.0 }, Point { x: 390.0, y: 3
 /// The height of that phone's stage above a table of nodes.
 const DISCS_HEIGHT: f64 = 219.0;
 const FRAME_S: f64 = 0.05;
-/// Each seed begins with an act of another kind.
+/// How many kinds of act `choose` knows. Each seed begins with a different kind.
 const KINDS: u64 = 13;
+/// A label that moves faster, in pixels a second, cannot be read.
+const LABEL_SPEED_MAX: f64 = 350.0;
+/// How long a label must be visible, in seconds.
+const LABEL_VISIBLE_S_MIN: f64 = 1.2;
 
 /// A run on a stage, and what was measured of it.
-struct Watched {
+struct StagedRun {
     run: Box<dyn Session>,
     /// The acts before this step are the page's.
     first_step: u32,
@@ -35,13 +40,22 @@ struct Watched {
     layout: Layout,
     size: Point,
     board: Board,
-    /// For how long each message in flight has been seen, where it was last, and whether it has words.
-    seen: Vec<(MessageId, f64, Point, bool)>,
+    /// The messages of the previous frame.
+    tracked: Vec<TrackedMessage>,
+    /// For how long no message has been in flight, although events are pending.
     still_s: f64,
     figures: Figures,
 }
 
-/// Each pair counts cases, and the flawed ones among them.
+/// A message that is followed from frame to frame.
+struct TrackedMessage {
+    id: MessageId,
+    visible_s: f64,
+    at: Point,
+    has_words: bool,
+}
+
+/// Readability statistics. Each pair is (cases checked, cases that failed).
 #[derive(Default, Debug)]
 struct Figures {
     too_brief: (u32, u32),
@@ -56,7 +70,7 @@ fn count(pair: &mut (u32, u32), is_flawed: bool) {
     *pair = (pair.0 + 1, pair.1 + u32::from(is_flawed));
 }
 
-impl Watched {
+impl StagedRun {
     /// What the stage shows now, and its size.
     fn staging(&self) -> (Staging, Point) {
         let mut staging =
@@ -76,11 +90,16 @@ impl Watched {
         assert_flights_are_listed(&*self.run, &staging);
     }
 
-    /// The messages on the stage now were not seen from their start, or have been struck, or moved with a plate.
-    fn forget_ways(&mut self) {
-        let (now, all) = (self.run.status().now, self.board.scene.messages.iter().zip(&self.board.couriers));
-        self.seen = all
-            .map(|(message, courier)| (message.id, f64::INFINITY, message.position(now), courier.look.has_words()))
+    /// Restarts the tracking, at the start or after an act. The messages already in flight never count as too brief.
+    fn reset_tracking(&mut self) {
+        let (now, all) = (self.run.status().now, self.board.scene.messages.iter().zip(&self.board.sprites));
+        self.tracked = all
+            .map(|(message, sprite)| TrackedMessage {
+                id: message.id,
+                visible_s: f64::INFINITY,
+                at: message.position(now),
+                has_words: sprite.look.has_words(),
+            })
             .collect();
     }
 
@@ -101,35 +120,35 @@ impl Watched {
 
     fn measure(&mut self) {
         let (status, figures) = (self.run.status(), &mut self.figures);
-        let all = self.board.scene.messages.iter().zip(&self.board.couriers);
+        let all = self.board.scene.messages.iter().zip(&self.board.sprites);
         let flying = || all.clone().filter(|(message, _)| message.lost.is_none());
         self.still_s = if flying().next().is_some() || status.next_at.is_none() { 0.0 } else { self.still_s + FRAME_S };
         figures.longest_still_s = figures.longest_still_s.max(self.still_s);
         let places = self.board.places(status.now);
-        let labels =
-            all.clone().zip(&places).filter(|((it, courier), _)| it.lost.is_none() && courier.look.has_words());
-        let labels: Vec<Area> = labels.map(|((_, courier), at)| Area { at: *at, size: courier.look.size() }).collect();
+        let labels = all.clone().zip(&places).filter(|((it, sprite), _)| it.lost.is_none() && sprite.look.has_words());
+        let labels: Vec<Area> = labels.map(|((_, sprite), at)| Area { at: *at, size: sprite.look.size() }).collect();
         for (k, label) in labels.iter().enumerate() {
             count(
                 &mut figures.overlapping,
                 labels.iter().enumerate().any(|(other, area)| other != k && area.meets(label)),
             );
         }
-        let before = core::mem::take(&mut self.seen);
-        for ((message, courier), at) in all.clone().zip(places) {
-            let has_words = courier.look.has_words();
-            let last = before.iter().find(|last| last.0 == message.id);
-            if let Some((_, _, was_at, had_words)) = last {
+        let before = core::mem::take(&mut self.tracked);
+        for ((message, sprite), at) in all.clone().zip(places) {
+            let has_words = sprite.look.has_words();
+            let last = before.iter().find(|last| last.id == message.id);
+            if let Some(TrackedMessage { at: was_at, has_words: had_words, .. }) = last {
                 count(&mut figures.silenced, *had_words && !has_words);
                 if *had_words && message.lost.is_none() {
-                    count(&mut figures.too_fast, at.distance(*was_at) / FRAME_S > 350.0);
+                    count(&mut figures.too_fast, at.distance(*was_at) / FRAME_S > LABEL_SPEED_MAX);
                 }
             }
-            self.seen.push((message.id, last.map_or(0.0, |last| last.1) + FRAME_S, at, has_words));
+            let visible_s = last.map_or(0.0, |last| last.visible_s) + FRAME_S;
+            self.tracked.push(TrackedMessage { id: message.id, visible_s, at, has_words });
         }
-        for (id, seen_s, _, _) in before.iter().filter(|last| last.3) {
-            if self.seen.iter().all(|now| now.0 != *id) {
-                count(&mut figures.too_brief, *seen_s < 1.2 - FRAME_S / 2.0);
+        for TrackedMessage { id, visible_s, .. } in before.iter().filter(|last| last.has_words) {
+            if self.tracked.iter().all(|now| now.id != *id) {
+                count(&mut figures.too_brief, *visible_s < LABEL_VISIBLE_S_MIN - FRAME_S / 2.0);
             }
         }
     }
@@ -197,59 +216,59 @@ impl Watched {
     fn act(&mut self, kind: u64, random: &mut Random) -> Vec<Rc<Chapter>> {
         let is_possible = |inputs: &Vec<Input>| self.run.check(&inputs[0]).is_ok();
         let inputs = (kind..kind + 2 * KINDS).find_map(|kind| self.choose(kind, random).filter(is_possible));
-        let before =
+        let (status_before, digest_before, account_before) =
             (self.run.status(), self.run.digest(), chapters(&mut self.account, &*self.run, self.first_step, Lang::En));
         for input in inputs.expect("some act is possible") {
             self.run.inject(input).expect("it was checked");
         }
         self.draw();
-        self.forget_ways();
+        self.reset_tracking();
         let mut narration = Narration::of(&*self.run, self.first_step, None).expect("the act is found");
         assert!(narration.work(self.run.status().now, &|| false));
-        let mut told = before.2.clone();
+        let mut reported = account_before.clone();
         for _ in 0..5 {
             self.play(1.0);
             let earlier =
-                core::mem::replace(&mut told, chapters(&mut self.account, &*self.run, self.first_step, Lang::En));
-            let (old, new) = (lines(&earlier), lines(&told));
+                core::mem::replace(&mut reported, chapters(&mut self.account, &*self.run, self.first_step, Lang::En));
+            let (old, new) = (lines(&earlier), lines(&reported));
             let stays = |(old, new): (&AccountLine, &AccountLine)| new.records.starts_with(&old.records);
             assert!(old.len() <= new.len() && old.iter().zip(&new).all(stays), "the account only grows");
         }
         let [en, zh] = Lang::ALL.map(|lang| narration.report(&*self.run, self.first_step, 0, lang));
         assert_eq!((en.conclusion.is_some(), en.gauges.len()), (zh.conclusion.is_some(), zh.gauges.len()));
         let mut undone = self.run.fork().expect("a run of the kit");
-        undone.take_back(before.0.step, before.0.now);
+        undone.take_back(status_before.step, status_before.now);
         assert_eq!(
             (undone.status().now, undone.status().in_past, undone.digest()),
-            (before.0.now, false, before.1),
+            (status_before.now, false, digest_before),
             "Undo"
         );
         assert_eq!(
             chapters(&mut self.account, &*undone, self.first_step, Lang::En),
-            before.2,
+            account_before,
             "the account after Undo"
         );
-        told
+        reported
     }
 
     /// The account leaves nothing out, each line rests on rows of the trace, and Chinese has the same lines.
-    fn assert_told(&self, en: &[Rc<Chapter>], name: &str) -> String {
+    fn assert_account(&self, en: &[Rc<Chapter>], name: &str) -> String {
         let zh = chapters(&mut Account::default(), &*self.run, self.first_step, Lang::Zh);
         assert!(
             en.iter().all(|it| it.title.starts_with("You ")) && zh.iter().all(|it| it.title.starts_with('你')),
             "{name}"
         );
-        let (evidence, told) = (Evidence::since(&*self.run, en[0].step), lines(en));
-        assert!(told.iter().map(|it| &it.records).eq(lines(&zh).iter().map(|it| &it.records)), "{name}");
-        let untold = evidence.untold(&told);
+        let (evidence, reported) = (Evidence::since(&*self.run, en[0].step), lines(en));
+        assert!(reported.iter().map(|it| &it.records).eq(lines(&zh).iter().map(|it| &it.records)), "{name}");
+        let untold = evidence.untold(&reported);
         assert!(untold.is_empty(), "{name}: {untold:?}");
-        for line in &told {
+        for line in &reported {
             assert!(evidence.supports(line), "{name}: {line:?}");
-            let mut planted = line.clone();
-            planted.sentence = "Nobody becomes leader of term 99.".into();
-            assert!(!evidence.supports(&planted), "{name}: a false sentence passes");
+            let mut falsified = line.clone();
+            falsified.sentence = "Nobody becomes leader of term 99.".into();
+            assert!(!evidence.supports(&falsified), "{name}: a false sentence passes");
         }
-        let has_note = told.iter().any(|line| self.run.rank(line.records[0]) > Some(Rank::Detail));
+        let has_note = reported.iter().any(|line| self.run.rank(line.records[0]) > Some(Rank::Detail));
         assert!(!has_note || !evidence.untold(&[]).is_empty(), "{name}: an empty account passes");
         let in_words =
             |it: &Rc<Chapter>| it.lines.iter().fold(it.title.clone(), |all, line| all + "\n  " + &line.sentence) + "\n";
@@ -267,7 +286,7 @@ fn lines(chapters: &[Rc<Chapter>]) -> Vec<AccountLine> {
 }
 
 pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
-    let (id, mut figures, mut told) = (entry.about.id, Figures::default(), String::new());
+    let (id, mut figures, mut reported) = (entry.about.id, Figures::default(), String::new());
     let settings = tracks(entry);
     for seed in 0..seeds(KINDS) {
         let (params, name) = (settings[seed as usize % settings.len()].clone(), format!("{id}, seed {seed}"));
@@ -278,7 +297,7 @@ pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
         let (clock, layout, board, size) =
             (ReadingClock::default(), Layout::default(), Board::default(), STAGES[seed as usize / 2 % 2]);
         let counted = if is_crowd { Figures::default() } else { core::mem::take(&mut figures) };
-        let mut watched = Watched {
+        let mut staged = StagedRun {
             first_step: run.status().step,
             account: Account::default(),
             run,
@@ -286,30 +305,30 @@ pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
             layout,
             size,
             board,
-            seen: Vec::new(),
+            tracked: Vec::new(),
             still_s: 0.0,
             figures: counted,
         };
         let mut random = Random::stream(seed, 0);
-        watched.draw();
-        watched.forget_ways();
-        watched.play(0.5 + random.below(4) as f64);
+        staged.draw();
+        staged.reset_tracking();
+        staged.play(0.5 + random.below(4) as f64);
         // The last kind crashes a node, and then restarts it.
         let second = if seed % KINDS == KINDS - 1 { seed } else { random.below(KINDS) };
         let [_, account] = [seed, second].map(|kind| {
-            let account = watched.act(kind, &mut random);
-            watched.assert_legible_at_rest(&name);
+            let account = staged.act(kind, &mut random);
+            staged.assert_legible_at_rest(&name);
             account
         });
-        told += &watched.assert_told(&account, &name);
-        told += "\n";
+        reported += &staged.assert_account(&account, &name);
+        reported += "\n";
         if !is_crowd {
-            figures = watched.figures;
+            figures = staged.figures;
         }
     }
     if let Some(folder) = std::env::var_os("NETSPLIT_TOLD") {
         let file = std::path::Path::new(&folder).join(format!("{id}.txt"));
-        std::fs::write(file, format!("{told}{figures:?}\n")).expect("the folder is there");
+        std::fs::write(file, format!("{reported}{figures:?}\n")).expect("the folder is there");
     }
     for (all, flawed) in [figures.too_brief, figures.too_fast, figures.overlapping] {
         assert!(flawed * 20 <= all, "{id}: {figures:?}");

@@ -1,5 +1,8 @@
-//! The playground, played as the page plays it. What it says after each order of presses is recorded in
-//! `playground.txt`, to be read by whoever changes it.
+//! Tests a lesson's playground by pressing its suggested acts as the page does. The page's text after each order of
+//! presses is recorded in `playground.txt`, so that changes can be reviewed.
+//!
+//! Side 0 has the safeguard, and side 1 lacks it. Each side's *outcome* is its one-line result, which is *settled* once
+//! the run reaches its `horizon`. The *promise* is the property that the page shows.
 
 use crate::Tested;
 use crate::seeds::seeds;
@@ -13,10 +16,10 @@ use std::io::Write;
 
 const RECORD: &str = "playground.txt";
 const FRAME_S: f64 = 0.05;
-/// The display's time from the first press to the outcomes, which leaves a learner 5 of 30 s for the presses.
+/// The most seconds of animation from the first press to the outcomes. Of 30 s in all, it leaves 5 for the presses.
 const WATCHED_S_MAX: f64 = 25.0;
 
-/// A playground in a learner's hands.
+/// A playground, driven by a simulated learner.
 pub struct Trial {
     pub player: Player,
     pub run: Box<dyn Session>,
@@ -25,12 +28,12 @@ pub struct Trial {
 
 impl Trial {
     pub fn new(entry: &Opening, side: usize) -> Self {
-        Self::of(entry, &entry.first_params(), side)
+        Self::for_story(entry, &entry.first_params(), side)
     }
 
-    fn of(entry: &Opening, story: &Params, side: usize) -> Self {
-        let like = (entry.open)(story.clone(), 1).expect("the lesson opens");
-        let started = Player::start(&*like, entry.open);
+    fn for_story(entry: &Opening, story: &Params, side: usize) -> Self {
+        let story_run = (entry.open)(story.clone(), 1).expect("the lesson opens");
+        let started = Player::start(&*story_run, entry.open);
         let (mut player, mut run) = started.expect("each move of the start is possible, on both sides");
         if side == 1 {
             player.switch(&mut *run);
@@ -103,8 +106,8 @@ impl Trial {
         self.view().outcomes.expect("there is an act")
     }
 
-    /// What the run's link opens.
-    fn shared(&self, entry: &Tested) -> Self {
+    /// The playground, opened again from its run's link.
+    fn reopened(&self, entry: &Tested) -> Self {
         let run = (entry.open_link)(&self.run.link().expect("it fits into a link")).expect("the link opens");
         assert_eq!(run.digest(), self.run.digest());
         let player = Player::resume(&*run, entry.open).expect("the link opens the playground");
@@ -141,8 +144,8 @@ impl Trial {
             words += &format!("    before: {}. {}\n", answer.outcomes[view.side].words, answer.sentences.join(" "));
         }
         let report = self.player.explanation(&*self.run, lang);
-        for told in report.unwrap_or_default().consequences {
-            words += &format!("    {} {}\n", told.at, told.sentence);
+        for consequence in report.unwrap_or_default().consequences {
+            words += &format!("    {} {}\n", consequence.at, consequence.sentence);
         }
         for title in view.missing.1.iter().filter(|_| view.missing.0 == view.side) {
             words += &format!("    no counterpart: {title}\n");
@@ -150,7 +153,8 @@ impl Trial {
         words
     }
 
-    fn told_both_ways(&mut self, lang: Lang) -> String {
+    /// The page's text for the current side, and then for the other.
+    fn text_of_both_sides(&mut self, lang: Lang) -> String {
         self.outcomes();
         let with = self.page_text(lang);
         self.player.switch(&mut *self.run);
@@ -193,30 +197,30 @@ fn orders(count: usize) -> Vec<Vec<usize>> {
 }
 
 pub fn every_order_of_presses_is_told_as_recorded(entry: &Tested) {
-    let told: Vec<String> = stories(entry).iter().map(|story| record(entry, story)).collect();
-    if !told.is_empty() {
-        entry.compare(RECORD, &told.join("\n"));
+    let transcript: Vec<String> = stories(entry).iter().map(|story| record(entry, story)).collect();
+    if !transcript.is_empty() {
+        entry.compare(RECORD, &transcript.join("\n"));
     }
 }
 
 fn record(entry: &Tested, story: &Params) -> String {
-    let mut told = String::new();
+    let mut transcript = String::new();
     for lang in Lang::ALL {
-        let mut trial = Trial::of(entry, story, 0);
+        let mut trial = Trial::for_story(entry, story, 0);
         let promise = promise(&*trial.run, Some(&trial.player), lang).expect("it has a property");
         let view = trial.player.view(&*trial.run, lang);
-        told.extend(view.question.map(|question| format!("== {question}\n")));
+        transcript.extend(view.question.map(|question| format!("== {question}\n")));
         let labels: Vec<_> = view.suggestions.into_iter().map(|it| it.label).collect();
         trial.follow(&Trial::watch);
-        let (labels, both) = (labels.join(" | "), trial.told_both_ways(lang));
-        told += &format!("{}\n{}\n{labels}\n{both}\n", view.scene, promise.words);
+        let (labels, both) = (labels.join(" | "), trial.text_of_both_sides(lang));
+        transcript += &format!("{}\n{}\n{labels}\n{both}\n", view.scene, promise.words);
     }
-    let start = Trial::of(entry, story, 0);
+    let start = Trial::for_story(entry, story, 0);
     let suggestions = start.view().suggestions;
-    // After other presses, an alternative gives the run that it gives alone.
+    // A suggestion that starts the run over discards earlier presses, so it is tested only in first position.
     let is_new = |order: &Vec<usize>| order[1..].iter().all(|it| !suggestions[*it].starts_over);
     for order in orders(suggestions.len()).into_iter().filter(is_new) {
-        let mut trial = Trial::of(entry, story, 0);
+        let mut trial = Trial::for_story(entry, story, 0);
         let is_possible = order.iter().all(|place| {
             let is_pressed = trial.press(*place);
             trial.watch();
@@ -224,42 +228,43 @@ fn record(entry: &Tested, story: &Params) -> String {
         });
         if is_possible {
             let labels: Vec<_> = order.iter().map(|it| &*suggestions[*it].label).collect();
-            told += &format!("{}\n{}", labels.join("; "), trial.told_both_ways(Lang::En));
+            transcript += &format!("{}\n{}", labels.join("; "), trial.text_of_both_sides(Lang::En));
         }
     }
     for (id, name, _) in start.run.nodes().into_iter().take(8) {
-        let mut trial = Trial::of(entry, story, 0);
+        let mut trial = Trial::for_story(entry, story, 0);
         trial.act(Input::node(id, NodeFault::Crash));
         trial.follow(&Trial::watch);
-        told += &format!("After a crash of {name}\n{}", trial.told_both_ways(Lang::En));
+        transcript += &format!("After a crash of {name}\n{}", trial.text_of_both_sides(Lang::En));
     }
-    told
+    transcript
 }
 
 pub fn the_presses_give_two_outcomes_at_any_pace_and_from_either_side(entry: &Tested) {
     for story in stories(entry) {
-        println!("{:?}", Trial::of(entry, &story, 0).view().question);
+        println!("{:?}", Trial::for_story(entry, &story, 0).view().question);
         assert_two_outcomes(entry, &story);
     }
 }
 
 fn assert_two_outcomes(entry: &Tested, story: &Params) {
     let expected = assert_explained(entry, story);
-    let judged = |both: &[Outcome; 2]| both.each_ref().map(|it| it.is_good);
+    let verdicts = |both: &[Outcome; 2]| both.each_ref().map(|it| it.is_good);
     for side in [0, 1] {
-        let mut hasty = Trial::of(entry, story, side);
+        let mut hasty = Trial::for_story(entry, story, side);
         hasty.follow(&|_| ());
         assert_eq!(hasty.view().outcomes.as_ref(), Some(&expected), "pressed at once, on side {side}");
         assert!(hasty.watched_s <= WATCHED_S_MAX, "{} s", hasty.watched_s);
-        // The start may be over by then, so the outcomes may be others. The safeguard must still keep its promise.
-        let mut late = Trial::of(entry, story, side);
+        // After a long wait, the prepared situation may have passed, so the outcomes may differ. The side with the
+        // safeguard must still keep its promise.
+        let mut late = Trial::for_story(entry, story, side);
         late.wait(Micros(late.run.pace().0 * 6));
         late.follow(&Trial::watch);
         let kept = promise(&*late.run, Some(&late.player), Lang::En).and_then(|it| it.verdict);
         assert!(side == 1 || !matches!(kept, Some(Verdict::Violated(..))), "after a long wait: {kept:?}");
         late.player.explanation(&*late.run, Lang::En);
         for percent in [1, 10, 50] {
-            let mut trial = Trial::of(entry, story, side);
+            let mut trial = Trial::for_story(entry, story, side);
             let gap = Micros(trial.run.pace().0 * percent / 100);
             trial.follow(&|trial| {
                 trial.watch();
@@ -269,16 +274,16 @@ fn assert_two_outcomes(entry: &Tested, story: &Params) {
             });
             let found = trial.outcomes().expect("there are acts");
             assert_ne!(found[0].words, found[1].words, "{gap} between presses, on side {side}");
-            assert_eq!(judged(&found), judged(&expected), "{gap} between presses, on side {side}: {found:?}");
+            assert_eq!(verdicts(&found), verdicts(&expected), "{gap} between presses, on side {side}: {found:?}");
         }
     }
 }
 
 /// The outcomes of the suggested presses, which each side explains in its own way.
 fn assert_explained(entry: &Tested, story: &Params) -> [Outcome; 2] {
-    let mut trial = Trial::of(entry, story, 0);
+    let mut trial = Trial::for_story(entry, story, 0);
     assert!((1..=3).contains(&trial.view().suggestions.iter().filter(|it| !it.starts_over).count()));
-    assert_eq!(trial.run.nodes(), Trial::of(entry, story, 1).run.nodes());
+    assert_eq!(trial.run.nodes(), Trial::for_story(entry, story, 1).run.nodes());
     trial.follow(&Trial::watch);
     assert!(trial.watched_s <= WATCHED_S_MAX, "{} s", trial.watched_s);
     let (view, digest) = (trial.view(), trial.run.digest());
@@ -298,17 +303,18 @@ fn assert_explained(entry: &Tested, story: &Params) -> [Outcome; 2] {
     outcomes
 }
 
-/// An optional act after the experiment adds to its answer, on either side, and takes nothing from it.
-fn assert_answer_stays(trial: &mut Trial, outcomes: &[Outcome; 2], told: [&[Consequence]; 2]) {
+/// Asserts that pressing a remaining, optional suggestion keeps the earlier outcomes and sentences, and adds a sentence
+/// on each side.
+fn assert_answer_stays(trial: &mut Trial, outcomes: &[Outcome; 2], by_side: [&[Consequence]; 2]) {
     let Some(next) = trial.view().suggestions.iter().position(|it| it.is_possible && !it.is_done && !it.starts_over)
     else {
         return;
     };
     assert!(trial.press(next));
     let mut added = 0;
-    for told in told {
+    for consequences in by_side {
         trial.watch();
-        let sentences = told.iter().map(|it| it.sentence.clone()).collect();
+        let sentences = consequences.iter().map(|it| it.sentence.clone()).collect();
         assert_eq!(trial.view().answer, Some(AnswerView { sentences, outcomes: outcomes.clone(), next }));
         let (side, missing) = trial.view().missing;
         let is_left_out = side == trial.view().side && !missing.is_empty();
@@ -332,8 +338,8 @@ pub fn every_story_has_a_promise_of_at_most_fifteen_words(entry: &Tested) {
     }
 }
 
-/// One thing that a learner might do.
-fn meddle(trial: &mut Trial, random: &mut Random) {
+/// Does one random thing: undo, switch sides, seek, inject a fault, wait, or press a suggestion.
+fn random_action(trial: &mut Trial, random: &mut Random) {
     let mut pick = |count: usize| random.below(count.max(1) as u64) as usize;
     let [one, other] = [(); 2].map(|()| NodeId(pick(trial.run.nodes().len()) as u16));
     match pick(12) {
@@ -356,41 +362,42 @@ fn meddle(trial: &mut Trial, random: &mut Random) {
 
 pub fn after_any_acts_an_outcome_is_that_of_the_runs_link(entry: &Tested) {
     for story in stories(entry) {
-        println!("{:?}", Trial::of(entry, &story, 0).view().question);
+        println!("{:?}", Trial::for_story(entry, &story, 0).view().question);
         assert_links_agree(entry, &story);
     }
 }
 
 fn assert_links_agree(entry: &Tested, story: &Params) {
     for seed in 0..seeds(20).max(4) {
-        let (mut trial, mut random) = (Trial::of(entry, story, 0), Random::stream(seed, 0));
+        let (mut trial, mut random) = (Trial::for_story(entry, story, 0), Random::stream(seed, 0));
         for _ in 0..8 {
-            meddle(&mut trial, &mut random);
+            random_action(&mut trial, &mut random);
             let report = trial.player.explanation(&*trial.run, Lang::En);
             assert!(report.is_none_or(|it| it.consequences.len() <= 3), "seed {seed}");
         }
         assert!(trial.act(Input::node(NodeId(0), NodeFault::Skew(1))), "seed {seed}");
         let outcomes = trial.outcomes().expect("there is an act");
-        assert_eq!(trial.shared(entry).outcomes(), Some(outcomes), "seed {seed}");
-        assert_of_the_present(entry, &mut trial, &mut random, seed);
+        assert_eq!(trial.reopened(entry).outcomes(), Some(outcomes), "seed {seed}");
+        assert_outcomes_over_time(entry, &mut trial, &mut random, seed);
     }
 }
 
-/// At random moments, each side's outcome is that of its own link, and *Watch* changes neither.
-fn assert_of_the_present(entry: &Tested, trial: &mut Trial, random: &mut Random, seed: u64) {
+/// Asserts at two random times that each side's outcome is the one that its link gives, and that switching sides
+/// changes neither outcome.
+fn assert_outcomes_over_time(entry: &Tested, trial: &mut Trial, random: &mut Random, seed: u64) {
     let last_act = trial.run.script().0.last().expect("there is an act").at;
     trial.wait(Micros(random.below(trial.run.pace().0 / 2)));
     let (end, horizon) = (trial.run.status().now, trial.view().horizon);
     let earlier = last_act + Micros(1 + random.below((end - last_act).0));
     let [one, other] = [(); 2].map(|()| {
-        let seen = [earlier, end].map(|at| {
+        let outcomes_by_time = [earlier, end].map(|at| {
             trial.run.seek_time(at);
             let (both, view) = (trial.present(), trial.view());
             let (shown, name) = (&both[view.side], format!("seed {seed}, side {}, at {at}", view.side));
             if view.compared_at.is_none() {
                 assert_eq!(view.is_settled, Some(at) >= horizon, "{name}");
                 // Without the acts that had no counterpart, a link may settle sooner, and so lack the note of a violation.
-                let own = &trial.shared(entry).present()[view.side].words;
+                let own = &trial.reopened(entry).present()[view.side].words;
                 assert!(shown.words.starts_with(own) || own.starts_with(&shown.words), "{name}: {shown:?}, {own}");
             }
             let is_broken = trial.run.properties().iter().any(|it| matches!(it.verdict, Verdict::Violated(..)));
@@ -399,7 +406,7 @@ fn assert_of_the_present(entry: &Tested, trial: &mut Trial, random: &mut Random,
         });
         trial.player.switch(&mut *trial.run);
         trial.wait(end - trial.run.status().now);
-        seen
+        outcomes_by_time
     });
     assert_eq!(one, other, "seed {seed}");
 }

@@ -1,4 +1,5 @@
-//! A lesson's prose has words for all that the lesson names, and both languages have the same of it.
+//! Checks a lesson's prose: every story step, task and variant has a section, the HTML is well formed, and both
+//! languages have the same structure. A section (`Told`) is a tuple of its id, its title and its HTML.
 
 use crate::{Tested, Told};
 use engine::i18n::Lang;
@@ -89,7 +90,7 @@ pub fn named(prose: &[Told], kind: &str) -> Vec<&'static str> {
     prose.iter().filter_map(|(id, _, _)| of_kind(id)).collect()
 }
 
-/// What a lesson shows by name, the prose has words for, in the same order; and no more than that.
+/// The prose has exactly one section for each story step, task and variant, in the lesson's order.
 pub fn what_a_lesson_names_has_its_words(entry: &Tested) {
     let prose = entry.prose(Lang::En);
     let session = (entry.open)(Params::defaults(entry.params), 1).unwrap();
@@ -105,7 +106,7 @@ pub fn what_a_lesson_names_has_its_words(entry: &Tested) {
     }
 }
 
-/// Whoever chose what did not come true is answered: a question has a list of answers below its explanation.
+/// Each prediction question ends with a list of responses to its choices, equally long in both languages.
 pub fn every_choice_in_a_question_is_answered(entry: &Tested) {
     let answers = |html: &str| {
         let mut parts = html.split("<hr />").skip(2);
@@ -113,15 +114,15 @@ pub fn every_choice_in_a_question_is_answered(entry: &Tested) {
         (list.trim_start().starts_with("<ol>") && parts.next().is_none()).then(|| list.matches("<li>").count())
     };
     assert_eq!(answers("<p>?</p><hr /><p>So.</p>"), None);
-    let of = |lang| {
+    let in_language = |lang| {
         let prose = entry.prose(lang).iter();
         let asked = prose.filter(|(id, ..)| id.starts_with("predict."));
         asked.map(|(id, _, html)| (*id, answers(html))).collect::<Vec<_>>()
     };
-    let (en, zh) = (of(Lang::En), of(Lang::Zh));
+    let (en, zh) = (in_language(Lang::En), in_language(Lang::Zh));
     assert_eq!(en, zh, "{}", entry.about.id);
-    let silent = en.iter().find(|(_, answers)| answers.is_none());
-    assert_eq!(silent, None, "{}", entry.about.id);
+    let unanswered = en.iter().find(|(_, answers)| answers.is_none());
+    assert_eq!(unanswered, None, "{}", entry.about.id);
 }
 
 /// What is wrong with the real systems that a lesson names for its broken variants, in words: each
@@ -135,12 +136,14 @@ pub fn unsourced(variants: &[&str], en: &[Told], zh: &[Told]) -> Option<String> 
     }
     let has_no_incident = |variant: &str| {
         let id = format!("real.{variant}");
-        let says = |prose: &[Told], words: &str| (prose.iter()).any(|told| told.0 == id && told.2.contains(words));
+        let says = |prose: &[Told], words: &str| {
+            (prose.iter()).any(|(section, _, html)| *section == id && html.contains(words))
+        };
         says(en, "No known incident") && says(zh, "尚无已知事故")
     };
     variants.iter().find_map(|variant| {
-        let of = |prose| sources(prose, &format!("real.{variant}"));
-        match (of(en), of(zh)) {
+        let in_language = |prose| sources(prose, &format!("real.{variant}"));
+        match (in_language(en), in_language(zh)) {
             (en, zh) if en != zh => Some(format!("{variant}: {en:?} in en, {zh:?} in zh-CN")),
             (sources, _) if sources.is_empty() && !has_no_incident(variant) => Some(format!("{variant}: no source")),
             _ => None,
@@ -148,7 +151,7 @@ pub fn unsourced(variants: &[&str], en: &[Told], zh: &[Told]) -> Option<String> 
     })
 }
 
-/// Where the links of a section lead; in order of the alphabet, as sentences differ in theirs.
+/// The targets of a section's links, sorted, since translations may order them differently.
 fn sources(prose: &[Told], id: &str) -> Vec<&'static str> {
     let section = prose.iter().find(|(section, _, _)| *section == id);
     let mut links: Vec<_> = section.into_iter().flat_map(|(_, _, html)| attributes(html, "href")).collect();
@@ -190,11 +193,12 @@ fn variants(params: &[Param]) -> Vec<&'static str> {
 pub fn too_early(cards: &[(&str, &[String])], explained: &str) -> Vec<String> {
     let explained: Vec<(&str, &str)> = explained.lines().filter_map(|line| line.split_once(' ')).collect();
     let mut early = Vec::new();
-    for (place, (card, terms)) in cards.iter().enumerate() {
+    for (index, (card, terms)) in cards.iter().enumerate() {
         for term in *terms {
-            let there = explained.iter().find(|(name, _)| name == term);
-            let there = there.and_then(|(_, there)| cards.iter().position(|(card, _)| card == there));
-            if there.is_none_or(|there| place < there) {
+            let explained_at = explained.iter().find(|(name, _)| name == term);
+            let explained_at =
+                explained_at.and_then(|(_, explained_at)| cards.iter().position(|(card, _)| card == explained_at));
+            if explained_at.is_none_or(|explained_at| index < explained_at) {
                 early.push(format!("`{term}` is used in {card} before it is explained"));
             }
         }

@@ -29,12 +29,14 @@ const SCREENS: [(&str, Point); 3] = [
     ("projector", Point { x: 900.0, y: 375.0 }),
 ];
 
-/// The areas of those screens, in the same units.
+const PHONE_STAGE: Point = SCREENS[1].1;
+/// The area of each whole screen of [`SCREENS`], in the same units as its stage.
 const SCREEN_AREAS: [f64; 3] = [1366.0 * 768.0, 390.0 * 844.0, 900.0 * 506.0];
 
 /// How much of the screen the drawing takes at least, at the median card.
 const SHARE_MIN: f64 = 0.38;
 
+/// The title and the HTML of a section of the prose; empty if there is none.
 fn section(entry: &Tested, lang: Lang, name: &str) -> (&'static str, &'static str) {
     let found = entry.prose(lang).iter().find(|(id, ..)| *id == name);
     found.map_or(("", ""), |(_, title, html)| (*title, *html))
@@ -68,34 +70,35 @@ fn board(entry: &Tested, run: &dyn Session, card: Option<usize>, lang: Lang, siz
     Board::new(staging, &layout, showing)
 }
 
-/// Whether a lesson lays out its own stage. The others are drawn from their glances, as well as those allow.
+/// Whether a lesson lays out its own stage. Other lessons get a generic layout, which is checked less strictly.
 fn has_zones(run: &dyn Session) -> bool {
     !run.staging(Micros::ZERO, None, Lang::En).zones.is_empty()
 }
 
-/// The chips of a card that the stage does not have.
-fn strange_chips(html: &str, drawn: &str) -> Vec<String> {
+/// Describes each chip (a value in a coloured box) that is in a card's text, but not in the stage's SVG.
+fn missing_chips(html: &str, svg: &str) -> Vec<String> {
     let chips = html.split("<b class=\"chip ").skip(1);
     let chips = chips.filter_map(|rest| rest.split_once("</b>")?.0.split_once("\">"));
     let is_drawn = |(tint, words): &(&str, &str)| {
-        let mut groups = drawn.split("<g class=\"").filter_map(|group| group.split_once('"'));
+        let mut groups = svg.split("<g class=\"").filter_map(|group| group.split_once('"'));
         groups.any(|(class, rest)| class.ends_with(tint) && rest.contains(&format!(">{words}</text></g>")))
     };
-    let strange = chips.filter(|chip| !is_drawn(chip));
-    strange.map(|(tint, words)| format!("no chip “{words}” of {tint}")).collect()
+    let missing = chips.filter(|chip| !is_drawn(chip));
+    missing.map(|(tint, words)| format!("no chip “{words}” of {tint}")).collect()
 }
 
-/// The cards of a lesson on one screen, in one language.
-struct Shown {
+/// The results of checking a lesson's cards on one screen, in one language.
+struct ScreenReport {
     screen: usize,
     lang: Lang,
     /// How much of the screen the drawing takes at each card.
     shares: Vec<f64>,
+    /// The cards and their drawings as HTML, for `NETSPLIT_SHOTS`.
     shots: String,
     flaws: Vec<String>,
 }
 
-impl Shown {
+impl ScreenReport {
     fn add_card(&mut self, entry: &Tested, run: &dyn Session, card: usize, id: &str) {
         let ((screen, size), lang) = (SCREENS[self.screen], self.lang);
         // Beside the table or the chart, every screen has the stage of a phone.
@@ -108,7 +111,7 @@ impl Shown {
             });
             assert!(place < count, "{id} points at a line or bar that the chart lacks");
         }
-        let board = board(entry, run, Some(card), lang, if is_beside { SCREENS[1].1 } else { size });
+        let board = board(entry, run, Some(card), lang, if is_beside { PHONE_STAGE } else { size });
         let (title, html) = section(entry, lang, &format!("story.{id}"));
         let still = board.still(run.status().now);
         self.shots += &format!(
@@ -120,7 +123,7 @@ impl Shown {
         if has_zones(run) {
             let table = has_table(run).then(|| Table::of(run, card, lang));
             let unseen = unseen(html, &board, table.as_ref());
-            let found = board.flaws().into_iter().chain(strange_chips(html, &still)).chain(unseen);
+            let found = board.flaws().into_iter().chain(missing_chips(html, &still)).chain(unseen);
             let placed = |flaw| format!("{id}, {screen}, {}: {flaw}", lang.tag());
             self.flaws.extend(found.map(placed));
             // A node that the card leaves out keeps its place.
@@ -134,7 +137,7 @@ impl Shown {
     fn finish(mut self, lesson: &str) -> Vec<String> {
         let (screen, _) = SCREENS[self.screen];
         let name = format!("{lesson}.{screen}.{}", self.lang.tag());
-        keep_shots(&name, &self.shots);
+        write_shots(&name, &self.shots);
         self.shares.sort_by(f64::total_cmp);
         let median = self.shares.get(self.shares.len() / 2);
         if let Some(share) = median.filter(|share| **share < SHARE_MIN) {
@@ -148,9 +151,9 @@ impl Shown {
 /// A walk through a story costs far more than the checks at its cards, so they all share one.
 pub fn every_story_can_be_followed_and_read(entry: &Tested) {
     let on_screen = |screen| {
-        Lang::ALL.map(|lang| Shown { screen, lang, shares: Vec::new(), shots: String::new(), flaws: Vec::new() })
+        Lang::ALL.map(|lang| ScreenReport { screen, lang, shares: Vec::new(), shots: String::new(), flaws: Vec::new() })
     };
-    let mut all: Vec<Shown> = (0..SCREENS.len()).flat_map(on_screen).collect();
+    let mut all: Vec<ScreenReport> = (0..SCREENS.len()).flat_map(on_screen).collect();
     let (id, mut watched) = (entry.about.id, 0);
     let (mut replayed, mut offered, mut is_laid_out) = (0, 0, false);
     for seed in share(SEEDS.into()) {
@@ -164,8 +167,8 @@ pub fn every_story_can_be_followed_and_read(entry: &Tested) {
                 let id = story[card].id;
                 assert_sentences_have_subjects(entry, run, card, id);
                 if seed == kit::entry::SEED {
-                    for shown in &mut all {
-                        shown.add_card(entry, run, card, id);
+                    for report in &mut all {
+                        report.add_card(entry, run, card, id);
                     }
                     replayed += replay_without(entry, run, id);
                     (offered, is_laid_out) = (run.without().len(), has_zones(run));
@@ -180,7 +183,7 @@ pub fn every_story_can_be_followed_and_read(entry: &Tested) {
     assert!(flaws.is_empty(), "{id}:\n{}", flaws.join("\n"));
 }
 
-fn keep_shots(name: &str, figures: &str) {
+fn write_shots(name: &str, figures: &str) {
     let Some(folder) = std::env::var_os("NETSPLIT_SHOTS") else {
         return;
     };
@@ -192,6 +195,7 @@ fn keep_shots(name: &str, figures: &str) {
     std::fs::write(Path::new(&folder).join(format!("{name}.html")), page).expect("the page can be written");
 }
 
+/// Asserts that each of a card's sentences has a pin that points at something.
 fn assert_sentences_have_subjects(entry: &Tested, run: &dyn Session, card: usize, id: &str) {
     let staging = run.staging(Micros::ZERO, run.card(card, Lang::En), Lang::En);
     let card = staging.card.expect("a card was asked for");
@@ -212,14 +216,14 @@ pub fn no_plates_meet_in_any_stored_run(entry: &Tested) {
         let run = (entry.open_link)(link).expect("a stored run opens");
         // A reader may have broken anything on the way to a card.
         for card in 0..run.story().len() {
-            board(entry, &*run, Some(card), Lang::Zh, SCREENS[1].1);
+            board(entry, &*run, Some(card), Lang::Zh, PHONE_STAGE);
         }
         assert_plates_apart(entry, &*run, name);
     }
 }
 
 pub(super) fn draws_pile(entry: &Tested, run: &dyn Session) -> bool {
-    board(entry, run, None, Lang::En, SCREENS[1].1).figures.iter().any(|it| it.markup.contains("class=\"pile\""))
+    board(entry, run, None, Lang::En, PHONE_STAGE).figures.iter().any(|it| it.markup.contains("class=\"pile\""))
 }
 
 fn assert_plates_apart(entry: &Tested, run: &dyn Session, name: &str) {
@@ -227,8 +231,8 @@ fn assert_plates_apart(entry: &Tested, run: &dyn Session, name: &str) {
         let figures = board(entry, run, None, Lang::En, size).figures;
         assert_eq!(figures.len(), run.nodes().len(), "{name}, {screen}");
         for (k, plate) in figures.iter().enumerate().filter(|(_, it)| !it.is_dot) {
-            let met = figures.iter().position(|other| other != plate && other.area.meets(&plate.area));
-            assert_eq!(met, None, "{name}, {screen}: node {k}");
+            let overlapping = figures.iter().position(|other| other != plate && other.area.meets(&plate.area));
+            assert_eq!(overlapping, None, "{name}, {screen}: node {k}");
         }
     }
 }
@@ -257,7 +261,7 @@ pub fn no_plates_meet_on_the_fullest_stage(entry: &Tested) {
     }
 }
 
-/// Each replay without the mechanism that this card offers ends otherwise. Returns how many there are.
+/// Asserts that each *Replay without …* on this card changes the outcome. Returns how many the card offers.
 fn replay_without(entry: &Tested, run: &dyn Session, id: &str) -> usize {
     let offered = || run.without().iter().filter(|without| without.card == id);
     for without in offered() {

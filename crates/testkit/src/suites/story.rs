@@ -7,7 +7,7 @@ use engine::sim::Micros;
 use kit::entry::Entry;
 use kit::session::{Advance, Drive, Driven, Params, Session, Track};
 
-/// The parameters of every track of a lesson; the defaults when it is all one.
+/// The parameters of each of a lesson's stories (`Track`s), or the defaults if it declares none.
 pub fn tracks(entry: &Entry) -> Vec<Params> {
     let defaults = Params::defaults(entry.params);
     let chosen = |track: &Track| {
@@ -49,7 +49,8 @@ fn follow(session: &mut dyn Session) -> Vec<&'static str> {
     asked
 }
 
-/// The same for a story that sets no tasks. Its acts may be milliseconds apart, so it is played as on a slow screen.
+/// Like [`follow`], for a story without tasks. Its acts may be milliseconds apart, so it is played by *Continue*, at 20
+/// frames a second.
 fn demonstrate(session: &mut dyn Session) -> Vec<&'static str> {
     let mut asked = Vec::new();
     while let Some(mut drive) = Drive::begin_unwatched(session) {
@@ -116,11 +117,12 @@ pub fn every_story_step_question_and_task_has_its_words(entry: &Tested) {
             let found = entry.prose(lang).iter().any(|(id, ..)| id == name);
             assert!(found, "{} lacks {name} in {}", entry.about.id, lang.tag());
         }
-        let text = |name: &str| entry.prose(lang).iter().find(|told| told.0 == name);
-        // The page opens on the first experiment. It lists no other without a text, so the guide names its command.
-        for (place, experiment) in (entry.experiments)().iter().enumerate() {
+        let text = |name: &str| entry.prose(lang).iter().find(|(id, ..)| *id == name);
+        // The first experiment needs a text, since the page opens on it. The page hides any other that has no text, so
+        // the teacher's guide must give its command.
+        for (index, experiment) in (entry.experiments)().iter().enumerate() {
             let command = format!("netsplit measure {}", experiment.id);
-            let is_named = place > 0 && text("teach").is_some_and(|told| told.2.contains(&command));
+            let is_named = index > 0 && text("teach").is_some_and(|(_, _, html)| html.contains(&command));
             let has_text = text(&format!("experiment.{}", experiment.id)).is_some();
             assert!(has_text || is_named, "{} in {}", experiment.id, lang.tag());
         }

@@ -10,10 +10,10 @@ use kit::scene::Stretch;
 use kit::session::{Playable, Session, SpaceTimeArrow};
 
 const STEPS: u32 = 120;
-/// A message is dropped after every so many steps.
+/// The number of steps from one dropped message to the next.
 const DROP_EVERY: u32 = 25;
 
-/// Plays on, and returns the messages that the stage showed as more than periodic.
+/// Plays [`STEPS`] steps, and returns the non-periodic messages that the stage showed.
 fn play(run: &mut dyn Session) -> Vec<MessageId> {
     let mut shown = Vec::new();
     for step in 1..=STEPS {
@@ -28,7 +28,7 @@ fn play(run: &mut dyn Session) -> Vec<MessageId> {
     shown
 }
 
-fn is_of(arrow: &Arrow, message: &SpaceTimeArrow) -> bool {
+fn depicts(arrow: &Arrow, message: &SpaceTimeArrow) -> bool {
     let ends_alike = match arrow.ending {
         Ending::Flying => message.ended.is_none(),
         ending => message.end_at == arrow.times.1 && message.lost == (ending != Ending::Arrived),
@@ -49,11 +49,11 @@ pub fn the_arrows_are_the_messages_of_the_trace(entry: &Tested) {
         count += arrows.len();
         let messages = run.space_time(Micros::ZERO, now, usize::MAX).arrows;
         for message in messages.iter().filter(|it| shown.contains(&it.message)) {
-            let place = arrows.iter().position(|arrow| !arrow.is_periodic && is_of(arrow, message));
+            let place = arrows.iter().position(|arrow| !arrow.is_periodic && depicts(arrow, message));
             arrows.remove(place.unwrap_or_else(|| panic!("no arrow for {message:?}")));
         }
         for arrow in arrows {
-            assert!(messages.iter().any(|message| is_of(&arrow, message)), "no message for {arrow:?}");
+            assert!(messages.iter().any(|message| depicts(&arrow, message)), "no message for {arrow:?}");
         }
     }
     assert!(count > 0, "no arrow was checked");

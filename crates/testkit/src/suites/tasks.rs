@@ -1,4 +1,5 @@
-//! Every task of every lesson can be solved, can be failed, and is not fooled.
+//! Checks that each task is solved by its solution, but not by its tempting wrong script or by doing nothing. Also
+//! checks the lesson's stored runs.
 
 use crate::seeds::share;
 use crate::{Lack, Tested};
@@ -8,7 +9,7 @@ use kit::entry::{Entry, StoredCheck, TaskScripts};
 use kit::session::words::{NamesOf, parse, play};
 use kit::session::{Params, Playable, Session, TaskView, VARIANT};
 
-/// A brief run takes the last.
+/// A default test run takes only the last seed.
 const SEEDS: [u64; 5] = [u64::MAX, 2_026, 3, 2, 1];
 
 fn open(entry: &Entry, task: &TaskScripts, seed: u64) -> Box<dyn Session> {
@@ -48,7 +49,7 @@ fn played(entry: &Entry, task: &TaskScripts, script: &str, seed: u64) -> TaskVie
     view
 }
 
-fn each(entry: &Entry, check: impl Fn(&Entry, &TaskScripts, u64)) {
+fn for_each_task_and_seed(entry: &Entry, check: impl Fn(&Entry, &TaskScripts, u64)) {
     let tasks = (entry.task_scripts)();
     assert!(!tasks.is_empty(), "{} has no tasks", entry.about.id);
     for task in &tasks {
@@ -59,21 +60,21 @@ fn each(entry: &Entry, check: impl Fn(&Entry, &TaskScripts, u64)) {
 }
 
 pub fn the_solution_solves(entry: &Tested) {
-    each(entry, |entry, task, seed| {
+    for_each_task_and_seed(entry, |entry, task, seed| {
         let view = played(entry, task, task.solution, seed);
         assert!(view.solved.is_some(), "{} is not solved, seed {seed}", task.id);
     });
 }
 
 pub fn the_tempting_wrong_move_does_not(entry: &Tested) {
-    each(entry, |entry, task, seed| {
+    for_each_task_and_seed(entry, |entry, task, seed| {
         let view = played(entry, task, task.tempting, seed);
         assert_eq!(view.solved, None, "{} is fooled, seed {seed}", task.id);
     });
 }
 
 pub fn doing_nothing_does_not(entry: &Tested) {
-    each(entry, |entry, task, seed| {
+    for_each_task_and_seed(entry, |entry, task, seed| {
         let mut session = open(entry, task, seed);
         session.advance(Micros::from_s(15), u32::MAX);
         assert_eq!(view(&*session, task).solved, None, "{} solves itself, seed {seed}", task.id);
@@ -99,12 +100,13 @@ pub fn the_solution_in_other_parameters_does_not_count(entry: &Tested) {
     }
 }
 
+/// Each stored run must show its effect, and its control run must not.
 pub fn every_stored_run_shows_what_it_is_stored_for(entry: &Tested) {
     let stored = entry.stored_runs();
     assert!(stored.iter().any(|run| run.name.starts_with("mistake.")));
-    let idle = stored.iter().filter(|run| run.control_shows);
-    let idle: Vec<&str> = idle.map(|run| &*run.name).collect();
-    assert!(idle.is_empty(), "their controls show it too: {idle:?}");
+    let inconclusive = stored.iter().filter(|run| run.control_shows);
+    let inconclusive: Vec<&str> = inconclusive.map(|run| &*run.name).collect();
+    assert!(inconclusive.is_empty(), "their controls show it too: {inconclusive:?}");
     for checked in stored {
         let name = &checked.name;
         assert!(checked.shows, "{name} does not show it");

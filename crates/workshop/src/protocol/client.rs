@@ -1,4 +1,5 @@
-//! A client. It makes one request at a time, and numbers them from one.
+//! A simulated client. It makes one request (`Ask`) at a time, and numbers them from one. Requests come from the run's
+//! inputs; if the workshop `is_busy`, the client also generates its own.
 
 use super::{Ask, Disk, Message, Op, Timer, Workshop};
 use crate::assignment::Retry;
@@ -6,14 +7,14 @@ use engine::sim::{Cx, Micros, NodeId};
 
 /// How long a client waits before it asks again.
 const RESEND_AFTER: Micros = Micros::from_ms(200);
-/// How long one waits that never asks again.
+/// How long a client that never retries waits before it gives up.
 pub const PATIENCE: Micros = Micros::from_s(1);
 /// The most requests of one client in a run. It bounds the work of the checks.
 const REQUESTS_MAX: u32 = 60;
-/// How many a busy client makes of its own accord.
+/// How many requests a busy client generates.
 const OWN_REQUESTS: u32 = 10;
-/// How often a client without requests looks on. Its steps let deadlines be noticed.
-const LOOK_EVERY: Micros = Micros::from_ms(500);
+/// A client without requests still takes a step this often, so that monitors notice a missed deadline.
+const IDLE_TICK: Micros = Micros::from_ms(500);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Client {
@@ -28,11 +29,11 @@ pub struct Client {
 
 impl Client {
     pub fn boot(workshop: &Workshop, cx: &mut Cx<Workshop>) -> Self {
-        let place = cx.me().0 - workshop.assignment.servers;
+        let client_index = cx.me().0 - workshop.assignment.servers;
         if workshop.assignment.ops.is_empty() {
-            cx.arm(Timer::Next, LOOK_EVERY);
+            cx.arm(Timer::Next, IDLE_TICK);
         } else if workshop.is_busy {
-            cx.arm(Timer::Next, Micros::from_ms(10 + 60 * u64::from(place)));
+            cx.arm(Timer::Next, Micros::from_ms(10 + 60 * u64::from(client_index)));
         }
         Self::default()
     }
@@ -43,26 +44,27 @@ impl Client {
 
     pub fn on_request(&mut self, workshop: &Workshop, disk: &mut Disk, ask: Ask, cx: &mut Cx<Workshop>) {
         let assignment = workshop.assignment;
-        // A link can ask for anything.
-        let is_sound = assignment.ops.contains(&ask.op)
+        // A request may come from a shared link, so it is validated.
+        let is_valid = assignment.ops.contains(&ask.op)
             && ask.server < assignment.servers
             && (ask.op != Op::Add || (-9..=9).contains(&ask.value));
-        if is_sound && disk.requests + (self.waiting.len() as u32) < REQUESTS_MAX {
+        if is_valid && disk.requests + (self.waiting.len() as u32) < REQUESTS_MAX {
             self.waiting.push(ask);
             self.go_on(workshop, disk, cx);
         }
     }
 
+    /// Starts the next request, if there is one and none is open.
     pub fn go_on(&mut self, workshop: &Workshop, disk: &mut Disk, cx: &mut Cx<Workshop>) {
         let assignment = workshop.assignment;
         if assignment.ops.is_empty() {
-            return cx.arm(Timer::Next, LOOK_EVERY);
+            return cx.arm(Timer::Next, IDLE_TICK);
         }
         let mut ask = match self.open {
             None if !self.waiting.is_empty() => self.waiting.remove(0),
             None if workshop.is_busy && disk.requests < OWN_REQUESTS => {
-                let place = u32::from(cx.me().0 - assignment.servers);
-                let count = disk.requests * u32::from(assignment.clients) + place;
+                let client_index = u32::from(cx.me().0 - assignment.servers);
+                let count = disk.requests * u32::from(assignment.clients) + client_index;
                 assignment.ask(count, cx.random())
             }
             _ => return,
@@ -114,7 +116,7 @@ impl Client {
             None => cx.give_up(number.into()),
         }
         self.last = Some((ask, answer));
-        // In a step of its own, so that the history has this answer before the next request.
+        // The next request starts in a later step, so that the history has this answer before it.
         if !self.waiting.is_empty() {
             cx.arm(Timer::Next, Micros::from_ms(1));
         } else if workshop.is_busy {

@@ -16,7 +16,7 @@ use std::rc::Rc;
 /// The role that faults aim at, as a program names it in `node.role`.
 pub const LEADER: &str = "leader";
 
-/// Whether a role is that one, in any case of letters.
+/// Whether a role is "leader", ignoring case.
 pub fn is_leader(role: &str) -> bool {
     role.eq_ignore_ascii_case(LEADER)
 }
@@ -92,14 +92,14 @@ pub enum Timer {
     Named(String),
     /// A client stops waiting for an answer.
     Timeout,
-    /// A client goes on.
+    /// A client starts its next request.
     Next,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum Note {
     Printed(String),
-    /// Its type, and its fields as JSON.
+    /// An event that the program reports to the monitors, such as "leader": its type, and its fields as JSON.
     Announced(String, String),
     Role(String),
     Failed(Error),
@@ -126,15 +126,15 @@ pub struct Disk {
     pub stored: Stored,
     /// How many requests a client has made.
     pub requests: u32,
-    /// The number of each client's last request, where a server is given each only once.
+    /// For each client, the number of the last request that this server got. Filters duplicates if clients never retry.
     pub taken: [u32; 3],
 }
 
-/// The seed that every handler gets in an unlucky run.
+/// The `fixed_seed` of an "unlucky" run, in which every handler draws the same random numbers.
 pub const UNLUCKY_SEED: i32 = 1;
 
 impl Workshop {
-    /// That of a check.
+    /// The set-up for checking a program: clients make only the requests that they are given.
     pub fn new(assignment: &'static Assignment, program: Program) -> Self {
         Self { assignment, program, is_busy: false, fixed_seed: None, observer: None }
     }
@@ -193,7 +193,7 @@ impl Protocol for Workshop {
         }
     }
 
-    /// Of several that take themselves for the leader, the last to have become it.
+    /// The target of a fault that aims at the leader: of the servers with that role, the last to have taken it.
     fn select(&self, _: u8, nodes: &[Option<&Node>]) -> Option<NodeId> {
         let leader = |(id, node): (u16, &Option<&Node>)| match node {
             Some(Node::Server(server)) if is_leader(&server.role) => Some((server.role_since, id)),

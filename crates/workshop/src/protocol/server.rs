@@ -11,19 +11,20 @@ use engine::sim::{Cx, Micros, NodeId};
 use python::{Call, Done, Op, Python};
 use std::rc::Rc;
 
+/// The fuel (the interpreter's budget of work) for serialising a program's `disk`.
 const READING_FUEL: u32 = 2_000_000;
-/// For the variables and `show()`, which the page gets for every node that has changed.
+/// The fuel for listing the variables and calling `show()`, which the page does for every node that has changed.
 const LOOK_FUEL: u32 = 4_000_000;
-/// Once the values of a look have so many characters together, the rest are cut, with a sign.
+/// Once the values of a `Look` have this many characters in total, further long values are truncated with `…`.
 const LOOK_CHARS_MAX: usize = 40_000;
-/// For a read that only measures, of which a run has hundreds.
+/// The fuel for a read that only measures a cost. A run has hundreds of them.
 const PROBE_FUEL: u32 = 200_000;
 pub const TIMERS_MAX: usize = 200;
 const CAN_COMMIT: &str = "can_commit";
 
 /// Prices in the engine's units of work. Together they bound a run's time, its steps and its trace.
-const FUEL_A_UNIT: u32 = 32;
-const BYTES_A_UNIT: usize = 16;
+const FUEL_PER_WORK_UNIT: u32 = 32;
+const BYTES_PER_WORK_UNIT: usize = 16;
 const CALL_WORK: u64 = 20;
 const EFFECT_WORK: u64 = 20;
 const COPY_WORK: u64 = 500;
@@ -42,20 +43,20 @@ pub trait Observer: core::fmt::Debug {
     fn called(&self, server: NodeId, call: Call<'_>, done: &Done, python: &Python);
 }
 
-/// What a node shows: names and values.
+/// A snapshot of a server for display. Each pair is a name and a value.
 #[derive(Default)]
 pub struct Look {
     pub disk: Vec<(String, String)>,
     pub memory: Vec<(String, String)>,
     pub globals: Vec<(String, String)>,
-    /// The rest is from `show()`.
+    /// This field and the next two come from the program's `show()`.
     pub role: Option<String>,
     pub facts: Vec<(String, String)>,
     pub strip: Vec<String>,
     pub error: Option<Error>,
 }
 
-/// A server's `disk` as Python, and the work of getting it.
+/// A server's serialised `disk`, and the work that serialising took.
 #[derive(Default)]
 pub struct Reading {
     pub text: String,
@@ -72,22 +73,22 @@ pub struct Stored {
 
 impl Stored {
     /// Makes a call in a copy, since even looking changes the fuel of later calls.
-    fn ask(&self, call: Call<'_>, fuel: u32) -> Option<Done> {
+    fn call_in_copy(&self, call: Call<'_>, fuel: u32) -> Option<Done> {
         Some(self.python.clone()?.call(call, fuel))
     }
 
     /// Its `disk`, which is read once after each handler.
     pub fn reading(&self) -> &Reading {
         self.reading.get_or_init(|| {
-            let done = self.ask(Call::new(Op::Disk, ""), READING_FUEL);
+            let done = self.call_in_copy(Call::new(Op::Disk, ""), READING_FUEL);
             let reading = done.map(|done| Reading { work: COPY_WORK + work(&done), text: done.text });
             Rc::new(reading.unwrap_or_default())
         })
     }
 
-    /// What it would answer a request with at once.
+    /// The answer that the server would give to a request at once. The server is not changed.
     pub fn answer(&self, ask: Ask) -> Option<String> {
-        let done = self.ask(Call::new(Op::Request, &request(1, 0, ask)), PROBE_FUEL)?;
+        let done = self.call_in_copy(Call::new(Op::Request, &request(1, 0, ask)), PROBE_FUEL)?;
         let mut effects = effects::read(&done.text).ok()?.into_iter();
         effects.find_map(|effect| match effect {
             Effect::Reply(.., value) => Some(value.to_owned()),
@@ -109,7 +110,7 @@ impl Look {
         let mut room = LOOK_CHARS_MAX;
         for (letter, rest) in records(&done.text).take(150) {
             let (name, value) = rest.split_once('\x01').unwrap_or((rest, ""));
-            // The released language cuts a value at 200 characters, without a sign.
+            // Release 0.1.1's Python silently truncates at 200 characters. Cutting at 199 adds the `…`.
             let chars_max = if python.is_released() { 199 } else { room.max(200) };
             let pair = (cut(name, NAME_CHARS_MAX), cut(value, chars_max));
             room = room.saturating_sub(pair.1.chars().count());
@@ -155,7 +156,7 @@ fn request(client: u16, number: u32, ask: Ask) -> String {
 }
 
 fn work(done: &Done) -> u64 {
-    CALL_WORK + u64::from(done.fuel / FUEL_A_UNIT) + (done.text.len() / BYTES_A_UNIT) as u64
+    CALL_WORK + u64::from(done.fuel / FUEL_PER_WORK_UNIT) + (done.text.len() / BYTES_PER_WORK_UNIT) as u64
 }
 
 fn call(python: &mut Python, call: &mut Call<'_>, fuel: u32, fixed_seed: Option<i32>, cx: &mut Cx<Workshop>) -> Done {
@@ -167,7 +168,7 @@ fn call(python: &mut Python, call: &mut Call<'_>, fuel: u32, fixed_seed: Option<
 }
 
 /// The `disk` of an interpreter that has crashed.
-fn salvage(mut crashed: Python, cx: &mut Cx<Workshop>) -> Result<String, Error> {
+fn recover_disk(mut crashed: Python, cx: &mut Cx<Workshop>) -> Result<String, Error> {
     let done = call(&mut crashed, &mut Call::new(Op::Disk, ""), READING_FUEL, None, cx);
     if let Some(error) = Error::of(&done) {
         return Err(error);
@@ -181,13 +182,14 @@ impl Server {
         let mut server = Self::default();
         cx.spend(COPY_WORK);
         let crashed = core::mem::take(&mut disk.stored).python;
-        let saved = crashed.map_or(Ok(String::new()), |crashed| salvage(crashed, cx));
+        let saved = crashed.map_or(Ok(String::new()), |crashed| recover_disk(crashed, cx));
         match (&*workshop.program.compiled, saved) {
             (Err(error), _) => server.fail(error.clone(), cx),
             (_, Err(error)) => server.fail(error, cx),
             (Ok(python), Ok(saved)) => {
                 disk.stored.python = Some(python.clone());
                 let mut boot = Call::new(Op::Boot, &saved);
+                // The Python side unpacks this into the size of the cluster and this server's number.
                 boot.number = i32::from(workshop.assignment.servers) * 256 + i32::from(cx.me().0 + 1);
                 server.handle(workshop, disk, boot, cx);
             }
@@ -268,11 +270,12 @@ impl Server {
                 cx.send(NodeId(servers + client - 1), Message::Answer(number, value.to_owned()));
             }
             Effect::Reply(..) => return Err(Error::NoRequest),
-            // In the released language, that is how the prelude told of it.
+            // Only in release 0.1.1's Python is this announcement genuine: `can_commit()` made it there.
             Effect::Announce(CAN_COMMIT, _) if !workshop.program.is_released() => {
                 return Err(Error::OwnVote);
             }
             Effect::Vote(txn) => {
+                // One vote in eight is no. `can_commit` in `prelude.py` uses the same formula.
                 let is_able = (i64::from(seed / 256) + i64::from(txn)).rem_euclid(8) != 0;
                 let fields = format!("{{\"txn\": {txn}, \"yes\": {is_able}}}");
                 cx.note(Note::Announced(CAN_COMMIT.to_owned(), fields));

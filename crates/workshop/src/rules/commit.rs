@@ -1,4 +1,7 @@
-//! Atomic commit. S1 coordinates, and the other servers take part.
+//! The properties of atomic commit. S1 coordinates, and the other servers are participants.
+//!
+//! The rules read the servers' announcements: "can_commit" for a vote, and "decided" for a decision. They remember them
+//! under the key (transaction, server), or (transaction, 0) where the server does not matter.
 
 use super::{Event, Memory, Rule, Side, Step, Violation};
 use crate::json;
@@ -9,13 +12,14 @@ use engine::sim::Micros;
 const YES: &str = "true";
 const NO: &str = "false";
 
-/// The announcements of this type about transactions that were asked for: the event, the number, and a truth.
+/// The step's announcements of this type about requested transactions: the event, the transaction, and the boolean
+/// `field` as `YES` or `NO`.
 fn announcements<'a>(step: &'a Step<'_>, kind: &'static str, field: &str) -> Result<Vec<(Event, i64, &'a str)>, Text> {
     let mut all = Vec::new();
     for (event, fields) in step.announced(kind) {
         let txn = step.whole(event.node, fields, kind, "txn")?;
         match json::field(fields, field) {
-            Some(truth @ (YES | NO)) if step.was_asked(Op::Commit, txn) => all.push((event, txn, truth)),
+            Some(yes_or_no @ (YES | NO)) if step.was_asked(Op::Commit, txn) => all.push((event, txn, yes_or_no)),
             Some(YES | NO) => {}
             _ => {
                 return Err(text!(
@@ -29,21 +33,22 @@ fn announcements<'a>(step: &'a Step<'_>, kind: &'static str, field: &str) -> Res
     Ok(all)
 }
 
-/// The decisions of a step, and what a client was told.
+/// The decisions that servers announced in this step, and the one that a client received.
 fn decisions<'a>(step: &'a Step<'_>) -> Result<Vec<(Event, i64, &'a str)>, Text> {
-    static A_TRUTH: Text = Text::new("True or False", " True 或 False");
+    static A_BOOLEAN: Text = Text::new("True or False", " True 或 False");
     let mut all = announcements(step, "decided", "commit")?;
     match step.answered(Op::Commit) {
-        Some((ended, truth @ (YES | NO))) => all.push((ended.event(), ended.ask.value.into(), truth)),
-        Some((ended, other)) => return Err(step.misshapen(ended, other, &A_TRUTH)),
+        Some((ended, yes_or_no @ (YES | NO))) => all.push((ended.event(), ended.ask.value.into(), yes_or_no)),
+        Some((ended, other)) => return Err(step.wrong_type_message(ended, other, &A_BOOLEAN)),
         None => {}
     }
     Ok(all)
 }
 
-fn decision_side(step: &Step<'_>, event: Event, txn: i64, truth: &str) -> Side {
+/// A decision as evidence for a violation.
+fn decision_side(step: &Step<'_>, event: Event, txn: i64, yes_or_no: &str) -> Side {
     let name = step.name(event.node);
-    event.side(match truth {
+    event.side(match yes_or_no {
         YES => text!("Transaction {txn} is committed for {name}", "事务 {txn} 在 {name} 看来已提交"),
         _ => text!("Transaction {txn} is aborted for {name}", "事务 {txn} 在 {name} 看来已中止"),
     })
@@ -51,8 +56,8 @@ fn decision_side(step: &Step<'_>, event: Event, txn: i64, truth: &str) -> Side {
 
 /// Remembers each node's first answer from `can_commit`.
 fn keep_votes(votes: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
-    for (event, txn, truth) in announcements(step, "can_commit", "yes")? {
-        votes.entry((txn, event.node.0)).or_insert_with(|| step.keep(event, truth));
+    for (event, txn, yes_or_no) in announcements(step, "can_commit", "yes")? {
+        votes.entry((txn, event.node.0)).or_insert_with(|| step.keep(event, yes_or_no));
     }
     Ok(())
 }
@@ -63,19 +68,19 @@ pub static DECIDE_ALIKE: Rule = Rule {
     headline: Text::new("The decisions differ", "决定不一致"),
     claim: Text::new("No transaction is both committed and aborted.", "任何事务都不会既提交又中止。"),
     judge: |decided, step| {
-        for (event, txn, truth) in decisions(step)? {
-            let first = decided.entry((txn, 0)).or_insert_with(|| step.keep(event, truth));
-            if first.text != truth {
+        for (event, txn, yes_or_no) in decisions(step)? {
+            let first = decided.entry((txn, 0)).or_insert_with(|| step.keep(event, yes_or_no));
+            if first.text != yes_or_no {
                 let (one, other) =
-                    if truth == YES { (event.node, first.event.node) } else { (first.event.node, event.node) };
+                    if yes_or_no == YES { (event.node, first.event.node) } else { (first.event.node, event.node) };
                 let why = text!(
                     "Transaction {txn} is committed for {0}, and aborted for {1}.",
                     "事务 {txn} 在 {0} 看来已提交，在 {1} 看来却已中止。",
                     step.name(one),
                     step.name(other)
                 );
-                let sides = [(first.event, &*first.text), (event, truth)];
-                let sides = sides.map(|(event, truth)| decision_side(step, event, txn, truth));
+                let sides = [(first.event, &*first.text), (event, yes_or_no)];
+                let sides = sides.map(|(event, yes_or_no)| decision_side(step, event, txn, yes_or_no));
                 return Err(Violation::between(why, sides));
             }
         }
@@ -93,11 +98,11 @@ pub static EVERY_YES: Rule = Rule {
     ),
     judge: |votes, step| {
         keep_votes(votes, step)?;
-        for (event, txn, truth) in decisions(step)? {
+        for (event, txn, yes_or_no) in decisions(step)? {
             let vote = |id: u16| votes.get(&(txn, id)).map(|kept| &*kept.text);
             let mut participants = 1..step.world.protocol().assignment.servers;
             let name = step.name(event.node);
-            if truth == YES
+            if yes_or_no == YES
                 && let Some(other) = participants.find(|id| vote(*id) != Some(YES))
             {
                 let why = text!(
@@ -107,10 +112,13 @@ pub static EVERY_YES: Rule = Rule {
                 );
                 let said_no = text!("can_commit says no at S{0}", "S{0} 的 can_commit 表示拒绝", other + 1);
                 let no = votes.get(&(txn, other)).map(|kept| kept.event.side(said_no));
-                let decision = decision_side(step, event, txn, truth);
+                let decision = decision_side(step, event, txn, yes_or_no);
                 return Err(Violation::between(why, no.into_iter().chain([decision])));
             }
-            if truth == NO && step.calm_since == Some(Micros::ZERO) && participants.all(|id| vote(id) != Some(NO)) {
+            if yes_or_no == NO
+                && step.healthy_since == Some(Micros::ZERO)
+                && participants.all(|id| vote(id) != Some(NO))
+            {
                 return Err(text!(
                     "Transaction {txn} is aborted for {name}, although nothing failed and no participant said no.",
                     "事务 {txn} 在 {name} 看来已中止，但既没有故障，也没有参与者拒绝。"
@@ -133,6 +141,7 @@ pub static ALL_DECIDE: Rule = Rule {
     judge: |waiting, step| {
         keep_votes(waiting, step)?;
         for (event, txn, _) in announcements(step, "decided", "commit")? {
+            // A decision overwrites the server's vote, so every remaining `YES` is still undecided.
             waiting.insert((txn, event.node.0), step.keep(event, ""));
         }
         let is_late = |at| step.deadline(at).is_some_and(|at| step.world.now() > at);

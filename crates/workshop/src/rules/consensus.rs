@@ -1,6 +1,10 @@
-//! Leaders, logs and agreement on one value.
+//! The properties of elections, replicated logs and agreement on one value.
+//!
+//! A program reports events by `announce("leader", term=…)` and `announce("applied", …)`, and may also set `node.role`.
+//! Each rule has its own `Memory` of earlier events, keyed by (term or index, server), with 0 for an unused part. A
+//! `Side` is an event that is shown as evidence for a violation.
 
-use super::{Event, Kept, Memory, Rule, Side, Step, Violation, and};
+use super::{Event, Memory, Remembered, Rule, Side, Step, Violation, and};
 use crate::json;
 use crate::protocol::{LEADER, Message, Node, Note, Op, is_leader};
 use engine::i18n::{Text, text};
@@ -46,13 +50,15 @@ pub static LEADER_STAYS: Rule = Rule {
     judge: leader_stays,
 };
 
-/// Remembers the leader of each term. Its text is empty until it crashes.
+/// Once the deadline has passed, no new term may get a leader, and the leader of the last term must be the only one.
+/// `leaders` has each term's announcement, whose text is empty until `RESTARTED` is appended.
 fn leader_stays(leaders: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
+    const RESTARTED: char = 'x';
     let is_due = step.deadline(Micros::ZERO).is_some_and(|at| step.world.now() >= at);
     if let (What::Booted { node }, Some(mut last)) = (&step.records[0].what, leaders.last_entry())
         && last.get().event.node == *node
     {
-        last.get_mut().text.push('x');
+        last.get_mut().text.push(RESTARTED);
     }
     for (event, fields) in step.announced(LEADER) {
         let term = step.whole(event.node, fields, LEADER, "term")?;
@@ -73,12 +79,14 @@ fn leader_stays(leaders: &mut Memory, step: &Step<'_>) -> Result<(), Violation> 
         Some(Node::Server(server)) => Some(&*server.role),
         _ => None,
     };
-    let crowned = |id: &NodeId| role(*id).is_some_and(is_leader);
-    let leads = |it: &&Kept| it.text.is_empty() && (role(it.event.node) == Some("") || crowned(&it.event.node));
+    let has_leader_role = |id: &NodeId| role(*id).is_some_and(is_leader);
+    // A program need not set `node.role`. If it does, the role must agree with the announcement.
+    let leads =
+        |it: &&Remembered| it.text.is_empty() && (role(it.event.node) == Some("") || has_leader_role(&it.event.node));
     let Some(leader) = leaders.values().next_back().filter(leads) else {
-        return Err(leaderless(leaders, step, step.world.ids().find(crowned)));
+        return Err(leaderless(leaders, step, step.world.ids().find(has_leader_role)));
     };
-    let is_rival = |id: &NodeId| *id != leader.event.node && crowned(id);
+    let is_rival = |id: &NodeId| *id != leader.event.node && has_leader_role(id);
     let Some(rival) = step.world.ids().find(is_rival) else {
         return Ok(());
     };
@@ -94,18 +102,18 @@ fn leader_stays(leaders: &mut Memory, step: &Step<'_>) -> Result<(), Violation> 
     Err(Violation::between(why, sides))
 }
 
-/// Why nobody leads, though one server may have the role.
-fn leaderless(leaders: &Memory, step: &Step<'_>, crowned: Option<NodeId>) -> Violation {
+/// Explains why nobody leads. `claimant` is a server that has the role of leader all the same.
+fn leaderless(leaders: &Memory, step: &Step<'_>, claimant: Option<NodeId>) -> Violation {
     let healthy = Text::new("The network has been healthy for 6 s.", "网络已正常 6 秒。");
-    let Some(crowned) = crowned else {
+    let Some(claimant) = claimant else {
         return Text::new(
             "The network has been healthy for 6 s, and there is no leader.",
             "网络已正常 6 秒，仍然没有领导者。",
         )
         .into();
     };
-    let name = step.name(crowned);
-    let own = leaders.iter().rfind(|(_, it)| it.event.node == crowned);
+    let name = step.name(claimant);
+    let own = leaders.iter().rfind(|(_, it)| it.event.node == claimant);
     let Some((((term, _), own), ((last, _), latest))) = own.zip(leaders.last_key_value()) else {
         return unannounced(&name).into();
     };
@@ -143,7 +151,8 @@ pub static LEADER_ANNOUNCED: Rule = Rule {
     judge: leader_announced,
 };
 
-/// Remembers each server that has announced itself. The text is its role while it leads, and `OVER` afterwards.
+/// Remembers each server's last announcement. Its text follows the server's role: empty at first, `LEADER` once the
+/// server takes that role, and `OVER` once it gives the role up.
 fn leader_announced(announced: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
     const OVER: &str = "over";
     for (event, _) in step.announced(LEADER) {
@@ -164,8 +173,8 @@ fn leader_announced(announced: &mut Memory, step: &Step<'_>) -> Result<(), Viola
             continue;
         }
         let (name, own) = (step.name(event.node), announced.get(&(0, event.node.0)));
-        let is_crowned = matches!(step.world.node(event.node), Some(Node::Server(it)) if is_leader(&it.role));
-        if is_crowned && own.is_none_or(|it| it.text == OVER) {
+        let has_leader_role = matches!(step.world.node(event.node), Some(Node::Server(it)) if is_leader(&it.role));
+        if has_leader_role && own.is_none_or(|it| it.text == OVER) {
             return Err(unannounced(&name).into());
         } else if announced.is_empty() {
             return Err(text!(

@@ -1,16 +1,21 @@
-//! What clients may be told: of a number, of ids, of broadcast values.
+//! The properties of the answers that clients get: a linearizable number, unique ids, broadcast, and a counter that
+//! converges.
+//!
+//! An `Exchange` is a client's request (`ask`) with its answer. Each rule has its own `Memory` of earlier events. The
+//! sides of a violation are the events that are shown as evidence for it.
 
-use super::{A_NUMBER, Event, Exchange, Kept, Memory, Rule, Step, Violation, and};
+use super::{A_NUMBER, Event, Exchange, Memory, Remembered, Rule, Step, Violation, and};
 use crate::json;
 use crate::protocol::{Message, Op};
 use engine::checks::linearizable::{self, Answer, Model, Operation, Verdict};
 use engine::i18n::{Text, text};
 use engine::sim::NodeId;
 
-/// A history that takes the search longer counts as linearizable.
+/// The budget of the search for a linearization. A history that exceeds it counts as linearizable.
 const CONFIGURATIONS_MAX: u64 = 20_000;
 
-/// Where the two answers are remembered of the last request that got different ones. The first names the request.
+/// Two reserved keys in `Memory`, for the two answers of the last request that got different ones. The first entry's
+/// text also names the request, as in "C1 #2: 7".
 const ANSWERED_TWICE: [(i64, u16); 2] = [(i64::MAX, 0), (i64::MAX, 1)];
 
 pub static LINEARIZABLE: Rule = Rule {
@@ -63,7 +68,8 @@ fn operation(exchange: &Exchange) -> Operation<Number> {
     }
 }
 
-/// Remembers the answers that servers have sent, by their requests' numbers and clients.
+/// Checks the whole history whenever an add or a read is answered. `sent` only serves to explain a violation: it has
+/// the first answer that was sent for each (request number, client).
 fn is_linearizable(sent: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
     for (server, client, message) in step.sent() {
         if let Message::Answer(number, value) = message {
@@ -73,8 +79,8 @@ fn is_linearizable(sent: &mut Memory, step: &Step<'_>) -> Result<(), Violation> 
                 let mut first = first.clone();
                 first.text = format!("{} #{number}: {}", step.name(client), first.text);
                 let both = ANSWERED_TWICE.into_iter().zip([first, step.keep(server, &value)]);
-                // A later step may only repeat the answer of the one that went wrong.
-                let is_new = |(place, it): (_, Kept)| sent.get(&place).is_none_or(|old| old.text != it.text);
+                // Keep the step that first gave the differing answer, and not a later one that repeats it.
+                let is_new = |(key, it): (_, Remembered)| sent.get(&key).is_none_or(|old| old.text != it.text);
                 if both.clone().any(is_new) {
                     sent.extend(both);
                 }
@@ -84,28 +90,29 @@ fn is_linearizable(sent: &mut Memory, step: &Step<'_>) -> Result<(), Violation> 
     let Some((ended, answer)) = step.answered(Op::Add).or(step.answered(Op::Read)) else {
         return Ok(());
     };
-    let answer = json::whole(answer).ok_or_else(|| step.misshapen(ended, answer, &A_NUMBER))?;
+    let answer = json::whole(answer).ok_or_else(|| step.wrong_type_message(ended, answer, &A_NUMBER))?;
     let history: Vec<_> = step.history.iter().map(operation).collect();
     let Verdict::Not(found) = linearizable::check(&Number, &history, CONFIGURATIONS_MAX).verdict else {
         return Ok(());
     };
     let (client, ask) = (step.name(ended.client), ended.ask);
-    let before = found.order.iter().take_while(|place| **place != found.stuck);
-    let apply = |state, place: &usize| Number.apply(&state, &history[*place].input).map_or(state, |it| it.0);
-    let fitting = before.chain([&found.stuck]).fold(0, apply);
-    let words = match step.history[found.stuck].asked == ended.asked {
+    // Replay the order that the search found, to compute the answer that the stuck request should have got.
+    let before = found.order.iter().take_while(|index| **index != found.stuck);
+    let apply = |state, index: &usize| Number.apply(&state, &history[*index].input).map_or(state, |it| it.0);
+    let expected = before.chain([&found.stuck]).fold(0, apply);
+    let summary = match step.history[found.stuck].asked == ended.asked {
         true => text!(
             "{client} got {answer} for “{ask}”. {0} would have fitted.",
             "{client} 的请求“{ask}”得到了 {answer}，而 {0} 才说得通。",
-            fitting
+            expected
         ),
         false => text!("{client} got {answer} for “{ask}”.", "{client} 的请求“{ask}”得到了 {answer}。"),
     };
-    Err(with_evidence(words, sent, step, ended))
+    Err(with_evidence(summary, sent, step, ended))
 }
 
 /// Adds what contradicts a wrong answer: two answers to one request, or else the requests before it.
-fn with_evidence(words: Text, sent: &Memory, step: &Step<'_>, wrong: &Exchange) -> Violation {
+fn with_evidence(summary: Text, sent: &Memory, step: &Step<'_>, wrong: &Exchange) -> Violation {
     if let [Some(first), Some(second)] = ANSWERED_TWICE.map(|key| sent.get(&key)) {
         let request = &first.text;
         let twice = text!(
@@ -115,11 +122,11 @@ fn with_evidence(words: Text, sent: &Memory, step: &Step<'_>, wrong: &Exchange) 
         );
         let answer = request.split_once(": ").map_or("", |it| it.1);
         let sides = [step.answer_side(first.event, answer), step.answer_side(second.event, &second.text)];
-        return Violation::between(and(words, twice), sides);
+        return Violation::between(and(summary, twice), sides);
     }
     let others = step.history.iter().filter(|it| it.asked != wrong.asked);
     let value = |it: &Exchange| operation(it).answer.map(|answer| answer.output);
-    // One that ended before the wrong one began contradicts it more surely than one that overlaps it.
+    // Prefer as evidence a request that ended before the wrong one began, over one that overlaps it.
     let differing =
         others.clone().filter(|it| it.answer.is_some() && (value(it) != value(wrong) || wrong.ask.op == Op::Add));
     let rival = differing.max_by_key(|it| (it.ended < Some(wrong.asked), it.ended));
@@ -128,7 +135,7 @@ fn with_evidence(words: Text, sent: &Memory, step: &Step<'_>, wrong: &Exchange) 
     others.reverse();
     let listed =
         Text::made(format!("Other requests: {}.", others.join("; ")), format!("其他请求：{}。", others.join("；")));
-    Violation::between(if others.is_empty() { words } else { and(words, listed) }, sides)
+    Violation::between(if others.is_empty() { summary } else { and(summary, listed) }, sides)
 }
 
 pub static UNIQUE: Rule = Rule {
@@ -175,7 +182,7 @@ fn values_read<'a>(step: &'a Step<'_>) -> Result<Option<(&'a Exchange, Vec<i64>)
     let Some((read, answer)) = step.answered(Op::Read) else {
         return Ok(None);
     };
-    let values = json::wholes(answer).ok_or_else(|| step.misshapen(read, answer, &A_LIST))?;
+    let values = json::wholes(answer).ok_or_else(|| step.wrong_type_message(read, answer, &A_LIST))?;
     Ok(Some((read, values)))
 }
 
@@ -223,20 +230,20 @@ pub static REACHES_ALL: Rule = Rule {
         };
         let (server, value) = (NodeId(read.ask.server), missing.ask.value);
         let (name, first) = (step.name(server), step.name(NodeId(missing.ask.server)));
-        let words = text!(
+        let summary = text!(
             "{name} lacks the value {value}, which {first} acknowledged more than 3 s ago.",
             "{name} 缺少值 {value}，而 {first} 在 3 秒多以前就确认了它。"
         );
         let why = match step.lost.get(&server) {
             Some((from, at)) => and(
-                words,
+                summary,
                 text!(
                     "A message from {0} to {name} was lost at {at}.",
                     "{0} 发给 {name} 的一条消息在 {at} 丢失了。",
                     step.name(*from)
                 ),
             ),
-            None => words,
+            None => summary,
         };
         Err(Violation::between(why, [missing, read].map(|it| step.exchange_side(it))))
     },
@@ -284,10 +291,11 @@ fn converges(sums: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
     let Some((read, answer)) = step.answered(Op::Read) else {
         return Ok(());
     };
-    let sum = json::whole(answer).ok_or_else(|| step.misshapen(read, answer, &A_NUMBER))?;
+    let sum = json::whole(answer).ok_or_else(|| step.wrong_type_message(read, answer, &A_NUMBER))?;
     let Some(settled) = step.settled_after(Op::Add).filter(|at| *at <= read.asked.0) else {
         return Ok(());
     };
+    // An acknowledged add must count. An unanswered one may or may not, so `doubtful` has the sum of each subset.
     let (mut certain, mut doubtful) = (0, vec![0]);
     for add in step.history.iter().filter(|it| it.ask.op == Op::Add) {
         let amount = i64::from(add.ask.value);

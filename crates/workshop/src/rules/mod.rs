@@ -1,7 +1,8 @@
-//! The properties of the assignments.
+//! The properties of the assignments. Each is a `Rule`, whose function `judge` is called after every step. `Judge` is
+//! the monitor that calls it, and that tracks the clients' requests and the health of the network for it.
 //!
-//! Each is an *always*: progress has a deadline, counted from the end of the last fault. So every failure happens at a
-//! step, and shrinking can remove requests too.
+//! Even progress is checked step by step, against a deadline that is counted from the end of the last fault. So every
+//! failure happens at a definite step, and shrinking can remove requests too.
 
 mod commit;
 mod consensus;
@@ -25,16 +26,16 @@ use sides::{Event, Violation};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// A rule forgets the lowest numbers beyond so many, since every copy of a run holds what it remembers.
+/// The most entries in a rule's `Memory`, which every copy of a run holds. The lowest keys are dropped first.
 const MEMORY_MAX: usize = 2_000;
 
-/// A violation's words name the last restart, unless the run has more crashes than so many, or a held message: then
+/// A violation's message mentions the last restart, unless the run has more crashes than this, or a held message: then
 /// that restart explains little.
-const CRASHES_TOLD_MAX: usize = 2;
-/// How that sentence ends.
+const BLAME_RESTART_CRASHES_MAX: usize = 2;
+/// The end of the sentence about a restart, by which `blames_restart` recognises it.
 const ONLY_ITS_DISK: &str = "with nothing but its disk.";
 
-/// Whether a violation's words name a restart.
+/// Whether a violation's message mentions a restart.
 pub fn blames_restart(why: &Text) -> bool {
     why.en.contains(ONLY_ITS_DISK)
 }
@@ -52,27 +53,29 @@ pub struct Rule {
     pub name: Text,
     /// Says that it is violated.
     pub headline: Text,
+    /// States the property in full.
     pub claim: Text,
     judge: fn(&mut Memory, &Step<'_>) -> Result<(), Violation>,
 }
 
-/// What a rule remembers, under a number and a node of its choice.
-type Memory = BTreeMap<(i64, u16), Kept>;
+/// A rule's state. The key is a number, such as a term, and a node's id. A rule sets a part that it does not need to 0.
+type Memory = BTreeMap<(i64, u16), Remembered>;
 
+/// An event that a rule remembers, with a text whose meaning is up to that rule.
 #[derive(Clone, Hash)]
-struct Kept {
+struct Remembered {
     event: Event,
     at: Micros,
     text: String,
 }
 
-/// A client's request.
+/// A client's request, and its answer if it got one.
 #[derive(Clone, Hash)]
 struct Exchange {
     client: NodeId,
     number: u64,
     ask: Ask,
-    /// Each moment as a time, and as the number of its record.
+    /// When the request began: the time, and the id of the record. `ended` has the same form.
     asked: (Micros, u32),
     ended: Option<(Micros, u32)>,
     answer: Option<Rc<str>>,
@@ -95,17 +98,17 @@ struct Step<'a> {
     /// The request that ended in this step.
     ended: Option<&'a Exchange>,
     /// Since when the network has been sound, and enough nodes have been up. Zero if nothing has ever failed.
-    calm_since: Option<Micros>,
+    healthy_since: Option<Micros>,
     /// For each server, the sender and the time of the last message to it that was lost.
     lost: &'a BTreeMap<NodeId, (NodeId, Micros)>,
 }
 
 /// Whether a step's first record is an act that copies a message. What other acts send, a handler has sent.
 pub fn copies_a_message(record: &Record<Workshop>) -> bool {
-    strikes_a_message(record, MessageFault::Duplicate)
+    is_message_fault(record, MessageFault::Duplicate)
 }
 
-fn strikes_a_message(record: &Record<Workshop>, fault: MessageFault) -> bool {
+fn is_message_fault(record: &Record<Workshop>, fault: MessageFault) -> bool {
     matches!(&record.what, What::Input { input, .. } if matches!(**input, Input::Message(_, it) if it == fault))
 }
 
@@ -121,18 +124,19 @@ impl Step<'_> {
         self.world.protocol().name(id)
     }
 
-    fn keep(&self, event: Event, text: &str) -> Kept {
+    fn keep(&self, event: Event, text: &str) -> Remembered {
         let (at, text) = (self.world.now(), text.to_owned());
-        Kept { event, at, text }
+        Remembered { event, at, text }
     }
 
+    /// How long a program has to make progress once faults have ended.
     fn settle(&self) -> Micros {
         self.world.protocol().assignment.trial.settle()
     }
 
     /// The deadline for something that has been due since this time; `None` while faults last.
     fn deadline(&self, due: Micros) -> Option<Micros> {
-        Some(self.calm_since?.max(due) + self.settle())
+        Some(self.healthy_since?.max(due) + self.settle())
     }
 
     /// The deadline after the last request of this type; `None` while one is open, too.
@@ -180,7 +184,7 @@ impl Step<'_> {
         })
     }
 
-    /// A server sends this answer.
+    /// Evidence for a violation: a server sent this answer.
     fn answer_side(&self, event: Event, answer: &str) -> Side {
         let (name, answer) = (self.name(event.node), json::shown(answer, 20));
         event.side(text!("{name} answers {answer}", "{name} 回答 {answer}"))
@@ -197,12 +201,12 @@ impl Step<'_> {
     }
 
     fn exchange_side(&self, exchange: &Exchange) -> Side {
-        let told = self.describe(exchange);
-        exchange.event().side(Text::made(told.clone(), told))
+        let description = self.describe(exchange);
+        exchange.event().side(Text::made(description.clone(), description))
     }
 
-    /// The words for an answer of the wrong form.
-    fn misshapen(&self, exchange: &Exchange, answer: &str, wanted: &Text) -> Text {
+    /// The message for an answer of the wrong type.
+    fn wrong_type_message(&self, exchange: &Exchange, answer: &str, wanted: &Text) -> Text {
         let (client, ask, answer) = (self.name(exchange.client), exchange.ask, json::shown(answer, 40));
         Text::made(
             format!("{client} got {answer} for “{ask}”. The answer must be {}.", wanted.en),
@@ -229,8 +233,8 @@ struct Judge {
     rule: &'static Rule,
     memory: Memory,
     history: Vec<Exchange>,
-    calm_since: Option<Micros>,
-    /// The rest only explains a violation.
+    healthy_since: Option<Micros>,
+    /// This field and the following ones only explain a violation, so they are not hashed.
     lost: BTreeMap<NodeId, (NodeId, Micros)>,
     restarted: Option<(NodeId, Micros)>,
     crashes: usize,
@@ -239,7 +243,7 @@ struct Judge {
 
 impl core::hash::Hash for Judge {
     fn hash<H: core::hash::Hasher>(&self, hasher: &mut H) {
-        (&self.memory, &self.history, self.calm_since).hash(hasher);
+        (&self.memory, &self.history, self.healthy_since).hash(hasher);
     }
 }
 
@@ -255,7 +259,7 @@ impl Judge {
             rule,
             memory: Memory::new(),
             history: Vec::new(),
-            calm_since: Some(Micros::ZERO),
+            healthy_since: Some(Micros::ZERO),
             lost: BTreeMap::new(),
             restarted: None,
             crashes: 0,
@@ -268,11 +272,11 @@ impl Judge {
         for record in records {
             let moment = (record.at, record.id.0);
             self.crashes += usize::from(record.crashed().is_some());
-            self.has_held |= strikes_a_message(record, MessageFault::Hold);
+            self.has_held |= is_message_fault(record, MessageFault::Hold);
             match &record.what {
                 What::Input { input, .. } if matches!(**input, Input::Request(..)) => {}
                 What::Input { .. } | What::Spoiled { .. } => {
-                    self.calm_since = is_calm(world).then_some(record.at + Micros(1));
+                    self.healthy_since = is_healthy(world).then_some(record.at + Micros(1));
                 }
                 What::Invoked { node, op, request } => self.history.push(Exchange {
                     client: *node,
@@ -284,7 +288,7 @@ impl Judge {
                 }),
                 What::Replied { node, reply, .. } => {
                     ended = self.history.iter().rposition(|it| it.client == *node);
-                    if let Some(exchange) = ended.map(|place| &mut self.history[place]) {
+                    if let Some(exchange) = ended.map(|index| &mut self.history[index]) {
                         (exchange.ended, exchange.answer) = (Some(moment), reply.as_deref().map(Rc::from));
                     }
                 }
@@ -304,8 +308,8 @@ impl Judge {
             world,
             records,
             history: &self.history,
-            ended: ended.map(|place| &self.history[place]),
-            calm_since: self.calm_since,
+            ended: ended.map(|index| &self.history[index]),
+            healthy_since: self.healthy_since,
             lost: &self.lost,
         };
         // An act that the world refused leaves no record.
@@ -321,7 +325,7 @@ impl Monitor<Workshop> for Judge {
         match (self.step(world, records).map_err(|it| it.why), self.restarted) {
             (Ok(()), _) => Signal::Quiet,
             (Err(why), Some((node, at)))
-                if self.rule.id != RUNS.id && self.crashes <= CRASHES_TOLD_MAX && !self.has_held =>
+                if self.rule.id != RUNS.id && self.crashes <= BLAME_RESTART_CRASHES_MAX && !self.has_held =>
             {
                 let restart = text!(
                     "{0} restarted at {at}, {ONLY_ITS_DISK}",
@@ -336,13 +340,13 @@ impl Monitor<Workshop> for Judge {
 }
 
 /// Whether progress is due: nothing is wrong, except for a minority that is down where the assignment allows it.
-fn is_calm(world: &World<Workshop>) -> bool {
+fn is_healthy(world: &World<Workshop>) -> bool {
     let (assignment, network) = (world.protocol().assignment, world.network());
     let link = LinkSettings::with_latency(LATENCY);
-    let mut spare = u16::from(assignment.trial.minority_fails) * ((assignment.servers - 1) / 2);
+    let mut tolerated_crashes = u16::from(assignment.trial.minority_fails) * ((assignment.servers - 1) / 2);
     let are_well = world.ids().zip(world.slots()).all(|(id, slot)| match slot.power {
-        Power::Down(_) if spare > 0 && id.0 < assignment.servers => {
-            spare -= 1;
+        Power::Down(_) if tolerated_crashes > 0 && id.0 < assignment.servers => {
+            tolerated_crashes -= 1;
             true
         }
         Power::Down(_) | Power::Paused(_) => false,

@@ -1,4 +1,4 @@
-//! That a program runs, and that it answers.
+//! The properties that a program runs without errors, and that it answers requests in time.
 
 use super::{Event, Exchange, Memory, Rule, Step, Violation};
 use crate::protocol::{Message, Node, Note, PATIENCE};
@@ -6,10 +6,10 @@ use crate::trial::DELAY_MAX_MS;
 use engine::i18n::{Text, text};
 use engine::sim::{Micros, Power, What};
 
-/// The work that a run may take at once, and for each second of its time. The solutions in the tests take about
-/// a tenth, and a third in their worst runs.
-const WORK_AT_ONCE: u64 = 1_000_000;
-const WORK_A_SECOND: u64 = 150_000;
+/// A run's budget of work is this base, plus an amount for each simulated second. The solutions in the tests use about
+/// a tenth of it, and a third in their worst runs.
+const BASE_WORK: u64 = 1_000_000;
+const WORK_PER_SECOND: u64 = 150_000;
 const ALONE_WITHIN: Micros = Micros::from_ms(300);
 
 pub static TOO_MUCH_WORK: Text = Text::new(
@@ -32,7 +32,7 @@ fn runs(_: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
             return Err(error.words(&step.name(node), world.protocol().program.source()).into());
         }
     }
-    match world.work() > WORK_AT_ONCE + world.now().as_ms() * (WORK_A_SECOND / 1_000) {
+    match world.work() > BASE_WORK + world.now().as_ms() * (WORK_PER_SECOND / 1_000) {
         true => Err(TOO_MUCH_WORK.clone().into()),
         false => Ok(()),
     }
@@ -61,7 +61,7 @@ pub static ANSWERS_WITH_MAJORITY: Rule = Rule {
 };
 
 fn answers(_: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
-    let Some(calm_since) = step.calm_since else {
+    let Some(healthy_since) = step.healthy_since else {
         return Ok(());
     };
     let overdue = |exchange: &Exchange, waited: Micros| {
@@ -74,12 +74,14 @@ fn answers(_: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
         Violation::between(why, [step.exchange_side(exchange)])
     };
     let is_up = |server| step.world.slots()[usize::from(server)].power == Power::Up;
+    // A client gave up, although its server is up and it asked after all delayed messages had arrived.
     if let Some(ended) = step.ended.filter(|ended| ended.answer.is_none())
-        && (calm_since == Micros::ZERO || calm_since + Micros::from_ms(DELAY_MAX_MS - 1) <= ended.asked.0)
+        && (healthy_since == Micros::ZERO || healthy_since + Micros::from_ms(DELAY_MAX_MS - 1) <= ended.asked.0)
         && is_up(ended.ask.server)
     {
         return Err(overdue(ended, PATIENCE));
     }
+    // A client is still waiting after its deadline.
     let clients = step.world.ids().zip(step.world.slots());
     for (client, slot) in clients.skip(step.world.protocol().assignment.servers.into()) {
         if matches!(&slot.node, Some(Node::Client(it)) if it.open.is_some())
@@ -103,9 +105,10 @@ pub static ANSWERS_ALONE: Rule = Rule {
     judge: answers_alone,
 };
 
-/// Remembers the requests that servers have got and not answered, by their numbers and clients.
+/// `owed` has the requests that servers have received and not yet answered, keyed by (request number, client).
 fn answers_alone(owed: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
     match step.records[0].what {
+        // A fault at a server releases it from what it owes.
         What::Input { node: Some(node), .. } => owed.retain(|_, kept| kept.event.node != node),
         What::Delivered { from, to, .. } if !step.world.protocol().is_server(from) => {
             let (asker, slot) = (&step.world.slots()[from.index()], &step.world.slots()[to.index()]);

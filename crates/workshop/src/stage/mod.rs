@@ -17,8 +17,11 @@ use kit::session::{
     Task, Teaching,
 };
 
+/// The workshop's implementation of `Lesson`.
 pub struct Bench;
 
+/// The settings that a link stores. No form shows them, so they have no labels. With `busy`, clients generate their own
+/// requests. With `unlucky`, every handler draws the same random numbers.
 pub static PARAMS: [Param; 4] = [
     param!("assignment", 0..=9, default: 0,
         label: ("", ""),
@@ -37,7 +40,7 @@ pub static PARAMS: [Param; 4] = [
 
 static ROLES: [Role; 1] = [Role::new(0, "leader", Text::new("the leader", "领导者"))];
 
-/// The assignment as it is listed.
+/// The assignment with its usual number of servers.
 pub fn listed(params: &Params) -> &'static Assignment {
     &ASSIGNMENTS[params.number(&PARAMS, "assignment") as usize]
 }
@@ -83,7 +86,7 @@ pub fn begin(params: Params, program: &Program, seed: u64) -> Run<Bench> {
     let own = Supplied {
         protocol: Workshop { program: program.clone(), ..Bench::protocol(&params) },
         appendix: crate::link::appendix(program),
-        // It would undo the handler's changes of memory too, since the disk holds the whole interpreter.
+        // Losing one write would also undo the handler's changes in memory, since the disk holds the whole interpreter.
         refuses: |input| {
             matches!(input, Input::Node(_, NodeFault::Disk(DiskFault::Loses))).then_some(InputError::OutOfRange)
         },
@@ -127,7 +130,7 @@ impl Claims for Bench {
     fn properties(params: &Params) -> Vec<Watch<Workshop>> {
         assignment(params).all_rules().map(|rule| rule.watch()).collect()
     }
-    /// A copy shares most of a server's 1 MiB with the copy before it.
+    /// Estimates the size of a snapshot. It shares most of each server's 1 MiB with the snapshot before it.
     fn weight(world: &World<Workshop>) -> usize {
         usize::from(world.protocol().assignment.servers) * 2_500
     }
@@ -152,6 +155,7 @@ impl Teaching for Bench {
     fn refutations() -> Vec<Refutation<Workshop>> {
         Vec::new()
     }
+    /// The requests that the page offers: one of each type for each client.
     fn requests(world: &World<Workshop>) -> Vec<(NodeId, Ask)> {
         let assignment = world.protocol().assignment;
         let made: u32 = world.slots().iter().map(|slot| slot.disk.requests).sum();

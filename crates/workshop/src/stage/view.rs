@@ -1,4 +1,5 @@
-//! Any program's nodes as plates, and its messages as capsules.
+//! Draws any student's program: its nodes as plates, and its messages as capsules. A server is drawn from its `Look`, a
+//! snapshot of its variables and of what the program's optional `show()` returns.
 
 use super::{Bench, assignment};
 use crate::json::{self, cut, shown};
@@ -12,14 +13,14 @@ use kit::scene::{
 use kit::session::{NodeView, Params, Picture, Place};
 use kit::{NOBODY, blank, placed, row};
 
-/// From so many servers on, they are dots.
+/// With this many servers or more, they are drawn as dots.
 const CROWD: u16 = 10;
 const NAME_CHARS: usize = 24;
 const VALUE_CHARS: usize = 14;
 const NAMES_MAX: usize = 2_000;
 
-/// A program's name for a variable, which the stage takes only as a static text. At most 600 KB are kept.
-fn kept_name(name: &str) -> &'static str {
+/// Interns a name, because the stage takes only `&'static str`. `NAMES_MAX` bounds the leak at 600 KB.
+fn interned(name: &str) -> &'static str {
     thread_local! {
         static NAMES: RefCell<Vec<&'static str>> = const { RefCell::new(Vec::new()) };
     }
@@ -33,6 +34,7 @@ fn kept_name(name: &str) -> &'static str {
     })
 }
 
+/// A colour from a hash of the word, so that equal words look alike.
 fn tint(word: &str) -> Tint {
     Tint::cycle(word.bytes().fold(0u64, |sum, byte| (sum * 31 + u64::from(byte)) % 65_521) + 1)
 }
@@ -65,7 +67,7 @@ fn client_facts(world: &World<Workshop>, id: NodeId, lang: Lang) -> Vec<Fact> {
 /// What `show()` gives; without it, the node's variables.
 fn server_facts(look: &Look) -> Vec<Fact> {
     let fact = |(name, value): &(String, String)| {
-        let name = kept_name(&cut(name, NAME_CHARS));
+        let name = interned(&cut(name, NAME_CHARS));
         Fact::words(name, name, cut(value, VALUE_CHARS))
     };
     let mut facts: Vec<Fact> = look.facts.iter().take(3).map(fact).collect();
@@ -99,36 +101,28 @@ impl Picture for Bench {
     }
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {
         let (count, clients) = (assignment(params).servers, assignment(params).clients);
-        let servers = |form, wide, tall| Zone::of(form, (0..count).map(NodeId)).on_laptop(wide).on_phone(tall);
+        let server_ids = (0..count).map(NodeId);
         let servers = match count {
-            1 => servers(
-                Form::Line,
-                Spot::on_stage().x(0.92).y(0.5).box_width_px(230.0).box_rows(3),
-                Spot::on_stage().x(0.5).y(0.0).box_width_px(240.0).box_rows(3),
-            ),
-            CROWD.. => servers(
-                Form::Ring,
-                Spot::on_stage().x(0.27..=0.98).y(0.03..=0.98),
-                Spot::on_stage().x(0.02..=0.98).y(0.03..=0.74),
-            )
-            .captioned(lang.pick("Servers", "服务器")),
-            5.. => servers(
-                Form::Ring,
-                Spot::on_stage().x(0.27..=1.0).y(0.0..=1.0).box_width_px(156.0).box_rows(2),
-                Spot::on_stage().x(0.0..=1.0).y(0.0..=0.68).box_width_px(122.0).box_rows(1),
-            ),
-            _ => servers(
-                Form::Ring,
-                Spot::on_stage().x(0.32..=1.0).y(0.0..=1.0).box_width_px(176.0).box_rows(3),
-                Spot::on_stage().x(0.0..=1.0).y(0.0..=0.6).box_width_px(128.0).box_rows(2),
-            ),
+            1 => Zone::of(Form::Line, server_ids)
+                .on_laptop(Spot::on_stage().x(0.92).y(0.5).box_width_px(230.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.5).y(0.0).box_width_px(240.0).box_rows(3)),
+            CROWD.. => Zone::of(Form::Ring, server_ids)
+                .on_laptop(Spot::on_stage().x(0.27..=0.98).y(0.03..=0.98))
+                .on_phone(Spot::on_stage().x(0.02..=0.98).y(0.03..=0.74))
+                .captioned(lang.pick("Servers", "服务器")),
+            5.. => Zone::of(Form::Ring, server_ids)
+                .on_laptop(Spot::on_stage().x(0.27..=1.0).y(0.0..=1.0).box_width_px(156.0).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=0.68).box_width_px(122.0).box_rows(1)),
+            _ => Zone::of(Form::Ring, server_ids)
+                .on_laptop(Spot::on_stage().x(0.32..=1.0).y(0.0..=1.0).box_width_px(176.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=0.6).box_width_px(128.0).box_rows(2)),
         };
-        let (wide, tall) = (
-            Spot::on_stage().x(0.0).y(0.06..=0.94).box_width_px(132.0).box_rows(1),
-            Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(118.0).box_rows(1),
-        );
-        vec![servers, Zone::of(Form::Line, (count..count + clients).map(NodeId)).on_laptop(wide).on_phone(tall)]
+        let clients = Zone::of(Form::Line, (count..count + clients).map(NodeId))
+            .on_laptop(Spot::on_stage().x(0.0).y(0.06..=0.94).box_width_px(132.0).box_rows(1))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(118.0).box_rows(1));
+        vec![servers, clients]
     }
+
     fn kind(world: &World<Workshop>, id: NodeId, lang: Lang) -> NodeKind {
         match (Self::is_server(world, id), world.protocol().assignment.ops) {
             (true, _) => NodeKind::new(Pictogram::Server, lang.pick("Server", "服务器")),
@@ -206,8 +200,8 @@ impl Picture for Bench {
         let on_disk = look.disk.iter().map(|it| (it, "disk."));
         let in_memory = look.memory.iter().map(|it| (it, "node."));
         let in_memory = in_memory.chain(look.globals.iter().map(|it| (it, "")));
-        let variable = |((name, value), of): (&(String, String), &str)| {
-            row(kept_name(&format!("{of}{name}")), value, of == "disk.")
+        let variable = |((name, value), prefix): (&(String, String), &str)| {
+            row(interned(&format!("{prefix}{name}")), value, prefix == "disk.")
         };
         let all = on_disk.chain(in_memory.filter(|_| is_up));
         let mut rows: Vec<_> = all.map(variable).collect();
@@ -223,7 +217,7 @@ impl Picture for Bench {
     fn glyph(message: &Message) -> Glyph {
         match message {
             Message::Peer(kind, _) => Glyph {
-                letters: kept_name(&cut(kind, 60).chars().take(2).collect::<String>()),
+                letters: interned(&cut(kind, 60).chars().take(2).collect::<String>()),
                 shape: Shape::Circle,
                 tint: tint(kind),
             },

@@ -1,40 +1,44 @@
-//! The earlier steps on which a step probably depended.
+//! Guesses the earlier steps on which a step depended, to explain a violation.
 //!
-//! A trace knows what a handler wrote, but not what it read. So each cause has a distance: the greater, the less likely
-//! it is to matter.
+//! A trace knows what a handler wrote, but not what it read. So heuristics propose causes, as pairs of a distance and a
+//! position in the trace. The greater the distance, the less likely the cause is to matter. For a step that adds a
+//! third vote to `node.votes`, the sending of that vote is at distance 1, and the counting of the second vote at 2.
+//!
+//! Here a fact is one of the events that violate the property, such as "S3 leads term 7". A round is a series of steps
+//! that add to a variable since it was last reset. A `place` is an index into the steps.
 
 use super::difference::{Difference, Parts};
 use super::{Change, EffectKind, Event, Origin, Step};
 use crate::protocol::LEADER;
 use std::collections::BTreeMap;
 
-/// The step that sent its message, or that handled the same before.
-const MESSAGE: u32 = 1;
-/// A step that added to what it added to, since that was last emptied: another vote.
-const ROUND: u32 = 2;
-/// The step in which its server became the leader.
-const LEADERSHIP: u32 = 2;
-/// The last step that changed what it changed, or that set its timer.
-const PREVIOUS: u32 = 7;
-/// The last step that changed anything, if it changed nothing itself.
-const READ: u32 = 2;
-/// A step that followed from a fact, or one of the last requests.
-const CONTEXT: u32 = 4;
+/// To the step that sent the handled message, or that handled an earlier copy of it.
+const MESSAGE_DISTANCE: u32 = 1;
+/// To another step of the same round.
+const ROUND_DISTANCE: u32 = 2;
+/// To the step in which the server became the leader.
+const LEADERSHIP_DISTANCE: u32 = 2;
+/// To the previous change of the same variable, or to the step that set the timer that fired.
+const PREVIOUS_DISTANCE: u32 = 7;
+/// From a step that changed nothing to its server's last change, which it presumably read.
+const READ_DISTANCE: u32 = 2;
+/// To one of the last requests. It is also the limit for steps that followed from a fact.
+const CONTEXT_DISTANCE: u32 = 4;
 const REQUESTS_MAX: usize = 4;
 /// A round has at most so many steps. A longer chain is a log or a counter.
 const ROUND_STEPS_MAX: usize = 6;
-/// So many steps of a server are searched, and so many changes of a step.
+/// The search looks at this many steps of a server, and at `CHANGES_MAX` changes of each.
 const STEPS_MAX: usize = 400;
 const CHANGES_MAX: usize = 12;
 
-/// The place of a step, and of one of its effects.
+/// A position in the trace: the index of a step, and optionally of one of its effects.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Spot {
+pub struct Position {
     pub place: usize,
     pub effect: Option<usize>,
 }
 
-impl Spot {
+impl Position {
     pub fn step(place: usize) -> Self {
         let effect = None;
         Self { place, effect }
@@ -54,47 +58,48 @@ impl Spot {
 pub struct Causes<'a>(pub &'a [Step]);
 
 impl Causes<'_> {
-    /// A fact itself. If it is about a log's entry or a transaction, also the other steps that are.
-    pub fn of_fact(&self, fact: Spot) -> Vec<(u32, Spot)> {
+    /// Where the search starts: the fact itself, what followed from it or undid it, and the other steps that concern
+    /// the same log entry or transaction.
+    pub fn related_to_fact(&self, fact: Position) -> Vec<(u32, Position)> {
         let mut found = vec![(0, fact)];
         let effect = fact.effect.map(|at| &self.0[fact.place].effects[at].kind);
         let text = effect.and_then(announced).unwrap_or_default();
         match (field(text, "client"), field(text, "number")) {
-            (Some(client), Some(number)) => found.extend(self.of_entry(client, number)),
+            (Some(client), Some(number)) => found.extend(self.log_entry_moves(client, number)),
             _ => found.extend(self.undoings(fact.place)),
         }
         found.extend(self.aftermath(fact.place));
         if let Some(txn) = field(text, "txn") {
             let is_about = |it: &EffectKind| announced(it).is_some_and(|text| field(text, "txn") == Some(txn));
             let all = (0..self.0.len()).flat_map(|place| self.effects(place, is_about));
-            found.extend(all.map(|spot| (ROUND, spot)));
+            found.extend(all.map(|position| (ROUND_DISTANCE, position)));
         }
         found
     }
 
     /// The last requests that changed something. A wrong sum has no other cause to show.
-    pub fn last_requests(&self) -> impl Iterator<Item = (u32, Spot)> {
-        let counts = |it: &Step| matches!(it.event, Event::Request(_)) && it.changes().next().is_some();
-        let all = (0..self.0.len()).rev().filter(move |at| counts(&self.0[*at]));
-        all.take(REQUESTS_MAX).map(|at| (CONTEXT, Spot::step(at)))
+    pub fn last_requests(&self) -> impl Iterator<Item = (u32, Position)> {
+        let is_changing_request = |it: &Step| matches!(it.event, Event::Request(_)) && it.changes().next().is_some();
+        let all = (0..self.0.len()).rev().filter(move |at| is_changing_request(&self.0[*at]));
+        all.take(REQUESTS_MAX).map(|at| (CONTEXT_DISTANCE, Position::step(at)))
     }
 
-    /// What should have followed from a step may be what is missing. So these are the steps that followed from a
-    /// request, and the last message that the step's server has ignored since.
-    fn aftermath(&self, place: usize) -> Vec<(u32, Spot)> {
+    /// The last message that the step's server has ignored since, and, for a request, the steps that it triggered. They
+    /// help where the mistake is that something did not happen.
+    fn aftermath(&self, place: usize) -> Vec<(u32, Position)> {
         let (step, later) = (&self.0[place], place + 1..self.0.len());
         let is_ignored =
             |it: &Step| it.server == step.server && matches!(it.event, Event::Message(_)) && it.effects.is_empty();
         let ignored = later.rev().find(|at| is_ignored(&self.0[*at]));
-        let mut found = Vec::from_iter(ignored.map(|at| (ROUND, Spot::step(at))));
+        let mut found = Vec::from_iter(ignored.map(|at| (ROUND_DISTANCE, Position::step(at))));
         if matches!(step.event, Event::Request(_)) {
             let start = self.first_delivery(place).unwrap_or(place);
-            let mut distances = BTreeMap::from([(start, ROUND), (place, ROUND)]);
+            let mut distances = BTreeMap::from([(start, ROUND_DISTANCE), (place, ROUND_DISTANCE)]);
             for (at, later) in self.0.iter().enumerate().skip(start) {
                 let cause = later.origin().and_then(|it| distances.get(&it.place));
-                if let Some(distance) = cause.map(|it| it + 1).filter(|it| *it <= CONTEXT) {
+                if let Some(distance) = cause.map(|it| it + 1).filter(|it| *it <= CONTEXT_DISTANCE) {
                     distances.insert(at, distance);
-                    found.push((distance, Spot::step(at)));
+                    found.push((distance, Position::step(at)));
                 }
             }
         }
@@ -109,68 +114,69 @@ impl Causes<'_> {
     }
 
     /// The changes that put a request on a disk, or took it off.
-    fn of_entry(&self, client: &str, number: &str) -> Vec<(u32, Spot)> {
-        let is_it = |it: &&str| (field(it, "client"), field(it, "number")) == (Some(client), Some(number));
-        let holds = |value: Option<&str>| value.and_then(Parts::of).is_some_and(|it| it.items.iter().any(is_it));
+    fn log_entry_moves(&self, client: &str, number: &str) -> Vec<(u32, Position)> {
+        let is_wanted = |it: &&str| (field(it, "client"), field(it, "number")) == (Some(client), Some(number));
+        let holds = |value: Option<&str>| value.and_then(Parts::of).is_some_and(|it| it.items.iter().any(is_wanted));
         let moves = |kind: &EffectKind| {
-            stored(kind).is_some_and(|it| holds(it.before.as_deref()) != holds(it.after.as_deref()))
+            disk_change(kind).is_some_and(|it| holds(it.before.as_deref()) != holds(it.after.as_deref()))
         };
         let last_ones = (0..self.0.len()).rev().take(10 * STEPS_MAX);
         let all = last_ones.map(|place| self.effects(place, moves).collect::<Vec<_>>());
         // An entry that is taken off and put back by one handler has not moved.
-        let moved = all.filter(|spots| spots.len() % 2 == 1).flatten();
-        moved.map(|spot| (MESSAGE, spot)).collect()
+        let moved = all.filter(|positions| positions.len() % 2 == 1).flatten();
+        moved.map(|position| (MESSAGE_DISTANCE, position)).collect()
     }
 
     /// The later changes that took away what a step had added.
-    fn undoings(&self, place: usize) -> Vec<(u32, Spot)> {
+    fn undoings(&self, place: usize) -> Vec<(u32, Position)> {
         let later = (place + 1..self.0.len()).filter(|at| self.0[*at].server == self.0[place].server);
         let later: Vec<_> = later.take(STEPS_MAX).flat_map(|at| self.parts(at)).collect();
-        let undoing = |(_, added): (Spot, Difference)| {
+        let undoing = |(_, added): (Position, Difference)| {
             let item = added.after.as_deref().filter(|_| added.grown.is_some())?;
             let removes = |it: &Difference| {
                 let was = it.before.as_deref().filter(|_| it.after.is_none());
                 it.path == added.path && was.is_some_and(|was| was.contains(item))
             };
-            Some((ROUND, later.iter().find(|it| removes(&it.1))?.0))
+            Some((ROUND_DISTANCE, later.iter().find(|it| removes(&it.1))?.0))
         };
         self.parts(place).into_iter().filter_map(undoing).collect()
     }
 
-    pub fn of_step(&self, place: usize) -> Vec<(u32, Spot)> {
+    /// The direct causes of a step. A start, a restart and a crash have none.
+    pub fn direct_causes(&self, place: usize) -> Vec<(u32, Position)> {
         let (step, mut found) = (&self.0[place], Vec::new());
         let is_boot = |at: &usize| matches!(self.0[*at].event, Event::Start | Event::Restart);
         if is_boot(&place) || step.handler().is_none() {
             return found;
         }
-        let distance = step.delivery().map_or(PREVIOUS, |_| MESSAGE);
+        let distance = step.delivery().map_or(PREVIOUS_DISTANCE, |_| MESSAGE_DISTANCE);
         let origin = step.origin().filter(|it| !is_boot(&it.place));
-        found.extend(origin.map(|it| (distance, Spot::of(it))));
-        found.extend(self.first_delivery(place).map(|at| (MESSAGE, Spot::step(at))));
-        found.extend(self.leadership(place).map(|it| (LEADERSHIP, it)));
+        found.extend(origin.map(|it| (distance, Position::of(it))));
+        found.extend(self.first_delivery(place).map(|at| (MESSAGE_DISTANCE, Position::step(at))));
+        found.extend(self.leadership(place).map(|it| (LEADERSHIP_DISTANCE, it)));
         let is_own = |it: &Step| it.server == step.server && it.handler().is_some() && it.changes().next().is_some();
         let own = (0..place).rev().filter(|at| is_own(&self.0[*at]));
         let own: Vec<_> = own.take(STEPS_MAX).collect();
         let parts = self.parts(place);
         if parts.is_empty() {
-            let on_disk = |at: &usize| self.effects(*at, |it| stored(it).is_some()).last();
-            let last = [own.iter().find_map(on_disk), own.first().copied().map(Spot::step)];
+            let on_disk = |at: &usize| self.effects(*at, |it| disk_change(it).is_some()).last();
+            let last = [own.iter().find_map(on_disk), own.first().copied().map(Position::step)];
             let last = last.into_iter().flatten().filter(|it| !is_boot(&it.place));
-            found.extend(last.map(|it| (READ, it)));
+            found.extend(last.map(|it| (READ_DISTANCE, it)));
         }
         let earlier: Vec<_> = own.iter().flat_map(|at| self.parts(*at).into_iter().rev()).collect();
         for (_, part) in parts {
-            found.extend(round(&part, &earlier, |it| is_boot(&it.place)));
+            found.extend(earlier_changes(&part, &earlier, |it| is_boot(&it.place)));
         }
         found
     }
 
     /// Where a server became the leader, if it has not crashed or changed its role since.
-    fn leadership(&self, place: usize) -> Option<Spot> {
+    fn leadership(&self, place: usize) -> Option<Position> {
         let leads = |it: &EffectKind| announced(it).and_then(|it| it.split('(').next()) == Some(LEADER);
         for at in (0..=place).rev().filter(|at| self.0[*at].server == self.0[place].server) {
-            if let Some(spot) = self.effects(at, leads).next() {
-                return Some(spot);
+            if let Some(position) = self.effects(at, leads).next() {
+                return Some(position);
             }
             let step = &self.0[at];
             if step.handler().is_none() || step.changes().any(|it| &*it.0.name == "node.role") {
@@ -180,35 +186,40 @@ impl Causes<'_> {
         None
     }
 
-    fn effects(&self, place: usize, is_it: impl Fn(&EffectKind) -> bool) -> impl Iterator<Item = Spot> {
+    fn effects(&self, place: usize, is_wanted: impl Fn(&EffectKind) -> bool) -> impl Iterator<Item = Position> {
         let all = self.0[place].effects.iter().enumerate();
-        all.filter_map(move |(at, it)| is_it(&it.kind).then_some(Spot::effect(place, at)))
+        all.filter_map(move |(at, it)| is_wanted(&it.kind).then_some(Position::effect(place, at)))
     }
 
     /// The smallest parts of variables that a step changed.
-    fn parts(&self, place: usize) -> Vec<(Spot, Difference)> {
+    fn parts(&self, place: usize) -> Vec<(Position, Difference)> {
         let all = self.0[place].effects.iter().enumerate();
         let changes = all.filter_map(|(at, effect)| match &effect.kind {
-            EffectKind::Change(change) => Some((Spot::effect(place, at), change)),
+            EffectKind::Change(change) => Some((Position::effect(place, at), change)),
             _ => None,
         });
         let mut parts = Vec::new();
-        for (spot, change) in changes.take(CHANGES_MAX) {
-            parts.extend(change.smallest_differences().into_iter().map(|it| (spot, it)));
+        for (position, change) in changes.take(CHANGES_MAX) {
+            parts.extend(change.smallest_differences().into_iter().map(|it| (position, it)));
         }
         parts
     }
 }
 
-/// The changes that built up a part of a variable, back to the one that began it. `earlier` has the latest first.
-fn round(part: &Difference, earlier: &[(Spot, Difference)], is_boot: impl Fn(&Spot) -> bool) -> Vec<(u32, Spot)> {
+/// The earlier changes of the same part of a variable: all of its round if it is in one, and otherwise only the latest.
+/// `earlier` has the latest change first.
+fn earlier_changes(
+    part: &Difference,
+    earlier: &[(Position, Difference)],
+    is_boot: impl Fn(&Position) -> bool,
+) -> Vec<(u32, Position)> {
     let path = part.grown.as_ref().unwrap_or(&part.path);
     let (mut steps, mut is_round) = (Vec::new(), false);
-    for (spot, other) in earlier {
+    for (position, other) in earlier {
         let grows = other.grown.as_ref().is_some_and(|it| is_within(it, path));
         if grows || is_within(path, &other.path) || is_within(&other.path, path) {
             is_round = !grows && is_within(path, &other.path);
-            steps.push(*spot);
+            steps.push(*position);
             if is_round || steps.len() > ROUND_STEPS_MAX {
                 break;
             }
@@ -220,10 +231,10 @@ fn round(part: &Difference, earlier: &[(Spot, Difference)], is_boot: impl Fn(&Sp
     steps.retain(|it| !is_boot(it));
     // The beginning may be that of an earlier round, since setting a variable to the value that it has is no change.
     let distance = |at: usize| match part.grown {
-        _ if !is_round => PREVIOUS,
-        Some(_) if at + 1 < steps.len() => ROUND,
-        _ if at + 1 < steps.len() => 2 * ROUND,
-        _ => PREVIOUS - 1,
+        _ if !is_round => PREVIOUS_DISTANCE,
+        Some(_) if at + 1 < steps.len() => ROUND_DISTANCE,
+        _ if at + 1 < steps.len() => 2 * ROUND_DISTANCE,
+        _ => PREVIOUS_DISTANCE - 1,
     };
     let kept = steps.iter().take(if is_round { steps.len() } else { 1 });
     kept.enumerate().map(|(at, it)| (distance(at), *it)).collect()
@@ -237,7 +248,7 @@ fn announced(effect: &EffectKind) -> Option<&str> {
 }
 
 /// A change of the disk.
-fn stored(effect: &EffectKind) -> Option<&Change> {
+fn disk_change(effect: &EffectKind) -> Option<&Change> {
     match effect {
         EffectKind::Change(change) if change.name.starts_with("disk.") => Some(change),
         _ => None,

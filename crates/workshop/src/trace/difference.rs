@@ -1,4 +1,5 @@
-//! What differs between two values that Python has written out.
+//! A structural diff of two Python values, given as their `repr`. It lets a trace say "disk.log[2:] added: 7" instead
+//! of printing a long log twice. Lists are compared by position, dicts and objects by key, and sets by membership.
 
 use super::step::Change;
 use std::collections::BTreeMap;
@@ -19,7 +20,7 @@ pub struct Difference {
     pub before: Option<String>,
     /// What it is. `None` if it was removed.
     pub after: Option<String>,
-    /// The collection that it adds to, or the number that it raises by one.
+    /// If this adds to a collection or increments a number, the path of that collection or number.
     pub(super) grown: Option<String>,
 }
 
@@ -30,29 +31,29 @@ impl Change {
         parts.unwrap_or_else(|| self.compared(usize::MAX))
     }
 
-    /// None if only the order of a set or a dict differs.
+    /// The parts that differ, even within short values. Empty if only the order of a set or a dict differs.
     pub(super) fn smallest_differences(&self) -> Vec<Difference> {
         self.compared(0)
     }
 
     fn compared(&self, short_bytes: usize) -> Vec<Difference> {
         let (path, depth) = (self.name.to_string(), 0);
-        let place = Place { path, depth, short_bytes };
-        place.compare(self.before.as_deref(), self.after.as_deref())
+        let comparer = Comparer { path, depth, short_bytes };
+        comparer.compare(self.before.as_deref(), self.after.as_deref())
     }
 }
 
 /// A value with parts, such as `[1, 2]`, `deque([1, 2])` or `Entry(term=1)`.
 pub(super) struct Parts<'a> {
-    /// All up to the first part. It ends with a bracket.
+    /// The text before the first item, such as `[` or `Entry(`.
     opening: &'a str,
     pub items: Vec<&'a str>,
 }
 
-/// The bytes of a value that stand outside its strings, each with its place and the number of brackets around it.
+/// The bytes of a value outside its string literals, as (offset, byte, depth of brackets).
 fn outline(text: &str) -> impl Iterator<Item = (usize, u8, usize)> {
     let (mut quote, mut is_escaped, mut depth) = (None, false, 0usize);
-    text.bytes().enumerate().filter_map(move |(place, byte)| {
+    text.bytes().enumerate().filter_map(move |(offset, byte)| {
         if let Some(end) = quote {
             quote = (is_escaped || byte != end).then_some(end);
             is_escaped = !is_escaped && byte == b'\\';
@@ -65,11 +66,12 @@ fn outline(text: &str) -> impl Iterator<Item = (usize, u8, usize)> {
         }
         let around = depth;
         depth += usize::from(matches!(byte, b'(' | b'[' | b'{'));
-        Some((place, byte, around))
+        Some((offset, byte, around))
     })
 }
 
 impl<'a> Parts<'a> {
+    /// Splits a value into its items, looking through wrappers such as `deque(…)`. `None` for a scalar.
     pub fn of(text: &'a str) -> Option<Self> {
         let parts = Self::outermost(text)?;
         let inner = match parts.opening {
@@ -82,12 +84,12 @@ impl<'a> Parts<'a> {
     }
 
     fn outermost(text: &'a str) -> Option<Self> {
-        let mut outside = outline(text).filter(|it| it.2 == 0);
-        let (open, ..) = outside.find(|it| matches!(it.1, b'(' | b'[' | b'{'))?;
-        let (close, ..) = outside.next().filter(|it| it.0 == text.len() - 1)?;
-        let commas = outline(text).filter(|it| (it.1, it.2) == (b',', 1));
+        let mut outside = outline(text).filter(|&(_, _, depth)| depth == 0);
+        let (open, ..) = outside.find(|&(_, byte, _)| matches!(byte, b'(' | b'[' | b'{'))?;
+        let (close, ..) = outside.next().filter(|&(offset, ..)| offset == text.len() - 1)?;
+        let commas = outline(text).filter(|&(_, byte, depth)| (byte, depth) == (b',', 1));
         let mut start = open + 1;
-        let items = commas.map(|it| it.0).chain([close]).map(|end| {
+        let items = commas.map(|(offset, ..)| offset).chain([close]).map(|end| {
             let item = text[start..end].trim();
             start = end + 1;
             item
@@ -95,33 +97,33 @@ impl<'a> Parts<'a> {
         Some(Self { opening: &text[..=open], items: items.filter(|item| !item.is_empty()).collect() })
     }
 
-    /// The items as keys and values, if each has this sign between the two.
-    fn pairs(&self, sign: u8) -> Option<Vec<(&'a str, &'a str)>> {
+    /// The items as keys and values, if each has the separator: `:` in a dict, or `=` in an object.
+    fn pairs(&self, separator: u8) -> Option<Vec<(&'a str, &'a str)>> {
         let pair = |item: &&'a str| {
-            let (at, ..) = outline(item).find(|it| (it.1, it.2) == (sign, 0))?;
+            let (at, ..) = outline(item).find(|&(_, byte, depth)| (byte, depth) == (separator, 0))?;
             Some((&item[..at], item[at + 1..].trim()))
         };
         self.items.iter().map(pair).collect()
     }
 }
 
-/// A part of a variable that is compared.
-struct Place {
+/// Compares the part of a variable at `path`.
+struct Comparer {
     path: String,
     depth: usize,
     short_bytes: usize,
 }
 
-impl Place {
-    fn inner(&self, step: &str) -> Self {
-        Self { path: format!("{}{step}", self.path), depth: self.depth + 1, short_bytes: self.short_bytes }
+impl Comparer {
+    fn inner(&self, accessor: &str) -> Self {
+        Self { path: format!("{}{accessor}", self.path), depth: self.depth + 1, short_bytes: self.short_bytes }
     }
 
-    /// The difference of the items at this step from here.
-    fn items(&self, step: &str, before: &[&str], after: &[&str]) -> Difference {
+    /// The difference that replaces the items `before` by `after`. `accessor` extends the path, as in `[2:]`.
+    fn items(&self, accessor: &str, before: &[&str], after: &[&str]) -> Difference {
         let listed = |items: &[&str]| (!items.is_empty()).then(|| items.join(", "));
         Difference {
-            path: self.inner(step).path,
+            path: self.inner(accessor).path,
             before: listed(before),
             after: listed(after),
             grown: before.is_empty().then(|| self.path.clone()),
@@ -136,9 +138,9 @@ impl Place {
             return parts;
         }
         let [old, new] = [before, after].map(|it| it?.parse::<u32>().ok());
-        let counts = old.zip(new).is_some_and(|(old, new)| new.checked_sub(old) == Some(1));
+        let is_increment = old.zip(new).is_some_and(|(old, new)| new.checked_sub(old) == Some(1));
         vec![Difference {
-            grown: counts.then(|| self.path.clone()),
+            grown: is_increment.then(|| self.path.clone()),
             ..self.items("", before.as_slice(), after.as_slice())
         }]
     }
@@ -146,41 +148,42 @@ impl Place {
     fn by_parts(&self, old: &Parts, new: &Parts) -> Option<Vec<Difference>> {
         match old.opening {
             _ if old.opening != new.opening => None,
-            "[" | "(" => Some(self.by_places(&old.items, &new.items)),
+            "[" | "(" => Some(self.by_positions(&old.items, &new.items)),
             "{" => self.by_keys(old, new, b':').or_else(|| Some(self.by_members(old, new))),
             _ => self.by_keys(old, new, b'='),
         }
     }
 
-    fn by_keys(&self, old: &Parts, new: &Parts, sign: u8) -> Option<Vec<Difference>> {
-        let (old, new) = (old.pairs(sign)?, new.pairs(sign)?);
+    fn by_keys(&self, old: &Parts, new: &Parts, separator: u8) -> Option<Vec<Difference>> {
+        let (old, new) = (old.pairs(separator)?, new.pairs(separator)?);
         let [was, is] = [&old, &new].map(|it| it.iter().copied().collect::<BTreeMap<_, _>>());
         let added = new.iter().filter(|(key, _)| !was.contains_key(key));
         let keys = old.iter().chain(added).map(|(key, _)| *key);
         let differing = keys.filter(|key| was.get(key) != is.get(key));
         let part = |key| {
-            let step = match sign {
+            let accessor = match separator {
                 b':' => format!("[{key}]"),
                 _ => format!(".{key}"),
             };
             match (was.get(key).copied(), is.get(key).copied()) {
-                (None, after) => vec![self.items(&step, &[], after.as_slice())],
-                (before, after) => self.inner(&step).compare(before, after),
+                (None, after) => vec![self.items(&accessor, &[], after.as_slice())],
+                (before, after) => self.inner(&accessor).compare(before, after),
             }
         };
         Some(differing.flat_map(part).take(DIFFERENCES_MAX + 1).collect())
     }
 
-    fn by_places(&self, old: &[&str], new: &[&str]) -> Vec<Difference> {
+    /// Compares two sequences, ignoring their common prefix and suffix.
+    fn by_positions(&self, old: &[&str], new: &[&str]) -> Vec<Difference> {
         let start = old.iter().zip(new).take_while(|(a, b)| a == b).count();
         let (old, new) = (&old[start..], &new[start..]);
         let from_end = old.iter().rev().zip(new.iter().rev());
-        let kept = from_end.take_while(|(a, b)| a == b).count();
-        let (old, new) = (&old[..old.len() - kept], &new[..new.len() - kept]);
+        let common_suffix = from_end.take_while(|(a, b)| a == b).count();
+        let (old, new) = (&old[..old.len() - common_suffix], &new[..new.len() - common_suffix]);
         match (old, new) {
             ([], []) => Vec::new(),
             ([old], [new]) => self.inner(&format!("[{start}]")).compare(Some(old), Some(new)),
-            _ if kept == 0 => vec![self.items(&format!("[{start}:]"), old, new)],
+            _ if common_suffix == 0 => vec![self.items(&format!("[{start}:]"), old, new)],
             _ => vec![self.items(&format!("[{start}:{}]", start + old.len()), old, new)],
         }
     }

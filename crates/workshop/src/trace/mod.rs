@@ -31,11 +31,11 @@ pub enum Fate {
     Lost,
 }
 
-/// The trace of a program's run. Everything that it gives is as of the moment that it last followed.
+/// The trace of a program's run. Its methods describe the run as it was at the last call of [`Trace::follow`].
 pub struct Trace {
     program: Program,
     replay: Option<Replay>,
-    /// How many of the run's steps are behind.
+    /// How many steps the run had taken when it was last followed.
     present: u32,
 }
 
@@ -51,7 +51,7 @@ impl Trace {
         self.follow_for(run, u32::MAX);
     }
 
-    /// The same, but plays at most so many steps. False if it is still behind.
+    /// Like [`Trace::follow`], but plays at most `steps_max` steps. Returns whether it has caught up.
     pub fn follow_for(&mut self, run: &dyn Session, steps_max: u32) -> bool {
         let (present, script) = (run.status().step, run.script());
         self.replay.take_if(|it| !it.agrees(run, &script, present));
@@ -96,9 +96,9 @@ impl Trace {
 
     /// What has become of a message and its copies.
     pub fn fate(&self, message: MessageId) -> Fate {
-        let post = self.replay.as_ref().and_then(|it| it.original(message));
+        let tracked = self.replay.as_ref().and_then(|it| it.original(message));
         let is_past = |step: &u32| *step <= self.present;
-        match post.map(|it| (it.arrived.filter(is_past), it.lost.filter(is_past))) {
+        match tracked.map(|it| (it.arrived.filter(is_past), it.lost.filter(is_past))) {
             Some((Some(step), _)) => Fate::Arrived(step),
             Some((_, Some(_))) => Fate::Lost,
             _ => Fate::InFlight,

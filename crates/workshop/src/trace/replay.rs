@@ -1,6 +1,10 @@
-//! Plays a run again, and makes steps of its records and of its servers' outputs.
+//! Builds a trace by playing a run again in a private world.
+//!
+//! Each `Step` merges two sources. The engine's records say which messages were really sent, delivered or lost.
+//! `Twins`, which repeats each handler in an instrumented interpreter, adds the changes of variables and the line
+//! numbers. Each entry of a twin's output has a letter for its kind.
 
-use super::causes::Spot;
+use super::causes::Position;
 use super::step::{Change, Delivery, Effect, EffectKind, Event, Origin, Sent, Step};
 use super::twin::{Entry, Output, Twins};
 use crate::effects::{self, COUNT_MAX};
@@ -21,23 +25,32 @@ const BYTES_MAX: usize = 64 << 20;
 const ITEM_BYTES: usize = 100;
 const NAME_CHARS_MAX: usize = 100;
 
+// Values of `Entry::letter`.
+const ANNOUNCE: u8 = b'a';
+const VOTE: u8 = b'v';
+const SEND: u8 = b's';
+const REPLY: u8 = b'r';
+const PRINT: u8 = b'p';
+
 /// A message of the run.
-pub struct Post {
-    /// Itself, unless it is a copy. Only the original's other fields are used.
+pub struct TrackedMessage {
+    /// The message that the network duplicated to make this one, or else its own id. Only the original is kept up to
+    /// date.
     original: MessageId,
     payload: Rc<Message>,
     text: Rc<str>,
     sent_at: Micros,
     pub origin: Option<Origin>,
+    /// How many of its copies, itself included, have not been lost.
     in_flight: u32,
     /// The step in which a copy first arrived, and that in which the last was lost.
     pub arrived: Option<u32>,
     pub lost: Option<u32>,
 }
 
-/// What is known of a server.
+/// A server's current variables, and where each of its timers was set.
 #[derive(Default)]
-struct Known {
+struct ServerState {
     variables: BTreeMap<Rc<str>, Rc<str>>,
     timers: BTreeMap<String, Origin>,
 }
@@ -45,21 +58,22 @@ struct Known {
 pub struct Replay {
     pub world: World<Workshop>,
     pub steps: Vec<Step>,
-    /// The number of the first step that violated a rule, with the facts that did.
+    /// The number of the first step that violated a rule, and the events that are the evidence.
     pub violation: Option<(u32, Vec<rules::Side>)>,
-    /// Where servers made the records that rules can name. A client's answer counts as made where it was sent.
-    pub spots: BTreeMap<RecordId, Spot>,
+    /// The position in `steps` of each record that may be evidence. A client's answer maps to where it was sent.
+    pub positions: BTreeMap<RecordId, Position>,
     judges: rules::Sides,
     params: Params,
     seed: u64,
     /// The acts that were played.
     script: Script,
     twins: Rc<Twins>,
-    servers: BTreeMap<NodeId, Known>,
-    /// By their ids.
-    posts: Vec<Post>,
+    servers: BTreeMap<NodeId, ServerState>,
+    /// Indexed by `MessageId`.
+    messages: Vec<TrackedMessage>,
     /// The step in which each client's request first arrived.
     requests: BTreeMap<(NodeId, u32), u32>,
+    /// An estimate of the trace's size.
     bytes: usize,
 }
 
@@ -78,7 +92,7 @@ impl Replay {
         Self {
             judges: rules::sides(workshop.assignment),
             violation: None,
-            spots: BTreeMap::new(),
+            positions: BTreeMap::new(),
             world: World::new(workshop, Bench::config(&params, seed)),
             steps: Vec::new(),
             params,
@@ -86,7 +100,7 @@ impl Replay {
             script: Script::default(),
             twins,
             servers: BTreeMap::new(),
-            posts: Vec::new(),
+            messages: Vec::new(),
             requests: BTreeMap::new(),
             bytes: 0,
         }
@@ -107,17 +121,17 @@ impl Replay {
         self.seed == run.seed() && self.params == *run.params() && own == other
     }
 
-    pub fn original(&self, message: MessageId) -> Option<&Post> {
-        let post = self.posts.get(message.0 as usize)?;
-        Some(&self.posts[post.original.0 as usize])
+    pub fn original(&self, message: MessageId) -> Option<&TrackedMessage> {
+        let tracked = self.messages.get(message.0 as usize)?;
+        Some(&self.messages[tracked.original.0 as usize])
     }
 
-    fn original_mut(&mut self, message: MessageId) -> &mut Post {
-        let original = self.posts[message.0 as usize].original;
-        &mut self.posts[original.0 as usize]
+    fn original_mut(&mut self, message: MessageId) -> &mut TrackedMessage {
+        let original = self.messages[message.0 as usize].original;
+        &mut self.messages[original.0 as usize]
     }
 
-    /// Plays on until so many steps are behind.
+    /// Plays on until the world has taken `until` steps, or the trace is full.
     pub fn play(&mut self, script: &Script, until: u32) {
         while self.played() < until && !self.is_full() {
             let mut records = Vec::new();
@@ -128,10 +142,10 @@ impl Replay {
                 return;
             }
             for (place, record) in records.iter().enumerate() {
-                self.post(record, &records[..place]);
+                self.track_message(record, &records[..place]);
             }
             for (place, record) in records.iter().enumerate() {
-                self.read(record, &records[place + 1..]);
+                self.add_step(record, &records[place + 1..]);
                 self.locate(record);
             }
             if self.violation.is_none() {
@@ -141,31 +155,32 @@ impl Replay {
         }
     }
 
+    /// Enters a record in `positions`.
     fn locate(&mut self, record: &Record<Workshop>) {
         let is_client = |id: &NodeId| !self.world.protocol().is_server(*id);
         let last = self.steps.last().filter(|it| it.record == record.id);
-        let spot = match &record.what {
-            _ if last.is_some() => Some(Spot::step(self.steps.len() - 1)),
+        let position = match &record.what {
+            _ if last.is_some() => Some(Position::step(self.steps.len() - 1)),
             What::Sent { message, .. } => self.sending(*message),
             What::Delivered { message, to, .. } if is_client(to) => self.sending(*message),
-            What::Noted { .. } | What::Replied { .. } => record.cause.and_then(|it| self.spots.get(&it).copied()),
+            What::Noted { .. } | What::Replied { .. } => record.cause.and_then(|it| self.positions.get(&it).copied()),
             _ => None,
         };
-        if let Some(spot) = spot {
-            self.spots.entry(record.id).or_insert(spot);
+        if let Some(position) = position {
+            self.positions.entry(record.id).or_insert(position);
         }
     }
 
-    fn sending(&self, message: MessageId) -> Option<Spot> {
-        self.original(message)?.origin.map(Spot::of)
+    fn sending(&self, message: MessageId) -> Option<Position> {
+        self.original(message)?.origin.map(Position::of)
     }
 
     /// Takes note of a message that is sent or lost.
-    fn post(&mut self, record: &Record<Workshop>, earlier: &[Record<Workshop>]) {
+    fn track_message(&mut self, record: &Record<Workshop>, earlier: &[Record<Workshop>]) {
         if let What::Lost { message, .. } = record.what {
-            let post = self.original_mut(message);
-            post.in_flight -= 1;
-            post.lost = (post.in_flight == 0).then_some(record.step + 1);
+            let tracked = self.original_mut(message);
+            tracked.in_flight -= 1;
+            tracked.lost = (tracked.in_flight == 0).then_some(record.step + 1);
         }
         let What::Sent { message, from, payload, .. } = &record.what else {
             return;
@@ -181,7 +196,7 @@ impl Replay {
         });
         let copied = before.filter(|it| Rc::ptr_eq(&it.payload, payload));
         let text = copied.map_or_else(|| self.text(*from, payload).into(), |it| it.text.clone());
-        self.posts.push(Post {
+        self.messages.push(TrackedMessage {
             original: copied.map_or(*message, |it| it.original),
             payload: payload.clone(),
             text,
@@ -191,9 +206,9 @@ impl Replay {
             arrived: None,
             lost: None,
         });
-        let post = self.original_mut(*message);
-        post.in_flight += 1;
-        self.bytes += ITEM_BYTES + 2 * post.text.len();
+        let tracked = self.original_mut(*message);
+        tracked.in_flight += 1;
+        self.bytes += ITEM_BYTES + 2 * tracked.text.len();
     }
 
     fn text(&self, from: NodeId, message: &Message) -> String {
@@ -212,15 +227,15 @@ impl Replay {
         }
     }
 
-    /// Makes a step of a record that begins one. `later` are the other records of the world's step.
-    fn read(&mut self, record: &Record<Workshop>, later: &[Record<Workshop>]) {
+    /// Adds a step if the record is a server's start, crash, timer or delivery. `later` are the records that follow it.
+    fn add_step(&mut self, record: &Record<Workshop>, later: &[Record<Workshop>]) {
         let number = record.step + 1;
         let event = match &record.what {
             _ if record.crashed().is_some() => Event::Crash,
             What::Booted { node } if self.servers.contains_key(node) => Event::Restart,
             What::Booted { .. } => Event::Start,
             What::Fired { node, timer: Timer::Named(name) } => {
-                let origin = self.known(*node).timers.remove(name);
+                let origin = self.server_state(*node).timers.remove(name);
                 Event::Timer(cut(name, NAME_CHARS_MAX), origin)
             }
             What::Delivered { message, from, .. } => self.arrive(*message, *from, number),
@@ -230,39 +245,39 @@ impl Replay {
         let Some(server) = record.node().filter(is_server) else {
             return;
         };
-        let own: Vec<_> = later.iter().filter(|it| it.cause == Some(record.id)).collect();
-        self.known(server);
+        let caused: Vec<_> = later.iter().filter(|it| it.cause == Some(record.id)).collect();
+        self.server_state(server);
         let effects = match (&event, self.twins.take(server)) {
-            (Event::Crash, _) => self.delete(server, |name| !name.starts_with("disk.")),
-            (_, Some(output)) => self.effects(&output, number, &own),
+            (Event::Crash, _) => self.delete_variables(server, |name| !name.starts_with("disk.")),
+            (_, Some(output)) => self.effects(&output, number, &caused),
             (_, None) => Vec::new(),
         };
         let mut step = Step { number, at: record.at, record: record.id, server, event, effects };
-        step.effects.extend(own.iter().find_map(|it| self.error(it)));
+        step.effects.extend(caused.iter().find_map(|it| self.error(it)));
         self.bytes += ITEM_BYTES * (1 + step.effects.len());
         // A request that was kept from the program ran no handler.
         let is_copy = |it: &&Record<_>| matches!(it.what, What::Noted { note: Note::Copy, .. });
-        if !own.iter().any(is_copy) {
+        if !caused.iter().any(is_copy) {
             self.steps.push(step);
         }
     }
 
-    fn known(&mut self, server: NodeId) -> &mut Known {
+    fn server_state(&mut self, server: NodeId) -> &mut ServerState {
         self.servers.entry(server).or_default()
     }
 
     fn arrive(&mut self, id: MessageId, from: NodeId, number: u32) -> Event {
-        let post = self.original_mut(id);
+        let tracked = self.original_mut(id);
         let mut delivery = Delivery {
             id,
             from,
-            text: post.text.clone(),
-            sent_at: post.sent_at,
-            origin: post.origin,
-            repeats: post.arrived,
+            text: tracked.text.clone(),
+            sent_at: tracked.sent_at,
+            origin: tracked.origin,
+            repeats: tracked.arrived,
         };
-        post.arrived.get_or_insert(number);
-        let Message::Ask(request, _) = *post.payload else {
+        tracked.arrived.get_or_insert(number);
+        let Message::Ask(request, _) = *tracked.payload else {
             return Event::Message(delivery);
         };
         let first = *self.requests.entry((from, request)).or_insert(number);
@@ -279,16 +294,17 @@ impl Replay {
         Some(Effect { line: crate::line_of(&words), kind: EffectKind::Error(words) })
     }
 
-    /// What a handler did. `own` are the records that it caused: a message without one was never sent.
-    fn effects(&mut self, output: &Output, step: u32, own: &[&Record<Workshop>]) -> Vec<Effect> {
-        let sent = own.iter().filter_map(|record| match record.what {
+    /// A handler's effects. Sends and announcements in `output` are paired, in order, with the records that the handler
+    /// caused (`caused`). Those without a record never took effect.
+    fn effects(&mut self, output: &Output, step: u32, caused: &[&Record<Workshop>]) -> Vec<Effect> {
+        let sent = caused.iter().filter_map(|record| match record.what {
             What::Sent { message, to, .. } => Some((message, to)),
             _ => None,
         });
-        let is_original = |(id, _): &(MessageId, _)| self.posts[id.0 as usize].original == *id;
+        let is_original = |(id, _): &(MessageId, _)| self.messages[id.0 as usize].original == *id;
         let mut sent = sent.filter(is_original).collect::<Vec<_>>().into_iter();
-        let is_void = own.iter().any(|it| it.crashed().is_some() || self.error(it).is_some());
-        let mut announced = own.iter().filter_map(|record| match &record.what {
+        let has_failed = caused.iter().any(|it| it.crashed().is_some() || self.error(it).is_some());
+        let mut announced = caused.iter().filter_map(|record| match &record.what {
             What::Noted { note: Note::Announced(kind, fields), .. } => Some((record.id, json::call(kind, fields))),
             _ => None,
         });
@@ -298,20 +314,20 @@ impl Replay {
             let origin = Origin { step, line, place, effect: effects.len() };
             let kind = if let Some((name, value)) = variable(entry) {
                 named.push(name.clone());
-                let change = self.set(output.server, name, value);
+                let change = self.set_variable(output.server, name, value);
                 // A set that is read back from a disk may have another order.
                 let is_real = |it: &Change| line.is_some() || !it.smallest_differences().is_empty();
                 change.filter(is_real).map(EffectKind::Change)
-            } else if matches!(entry.letter, b'a' | b'v') {
+            } else if matches!(entry.letter, ANNOUNCE | VOTE) {
                 announced.next().map(|(record, text)| {
-                    self.spots.insert(record, Spot::of(origin));
+                    self.positions.insert(record, Position::of(origin));
                     self.bytes += text.len();
                     EffectKind::Announce(text)
                 })
-            } else if matches!(entry.letter, b's' | b'r') {
+            } else if matches!(entry.letter, SEND | REPLY) {
                 sent.next().map(|(id, to)| self.send(id, to, origin))
-            } else if entry.letter == b'p' || !is_void {
-                self.other(output.server, entry, origin)
+            } else if entry.letter == PRINT || !has_failed {
+                self.print_or_timer(output.server, entry, origin)
             } else {
                 None
             };
@@ -319,27 +335,27 @@ impl Replay {
         }
         if output.is_complete {
             named.sort();
-            effects.extend(self.delete(output.server, |name| named.binary_search(name).is_err()));
+            effects.extend(self.delete_variables(output.server, |name| named.binary_search(name).is_err()));
         }
         effects
     }
 
     fn send(&mut self, id: MessageId, to: NodeId, origin: Origin) -> EffectKind {
-        let post = self.original_mut(id);
-        post.origin = Some(origin);
-        let text = post.text.clone();
-        match *post.payload {
+        let tracked = self.original_mut(id);
+        tracked.origin = Some(origin);
+        let text = tracked.text.clone();
+        match *tracked.payload {
             Message::Answer(..) => EffectKind::Reply(Sent { id, to, text }),
             _ => EffectKind::Send(Sent { id, to, text }),
         }
     }
 
-    fn other(&mut self, server: NodeId, entry: &Entry, origin: Origin) -> Option<EffectKind> {
+    fn print_or_timer(&mut self, server: NodeId, entry: &Entry, origin: Origin) -> Option<EffectKind> {
         self.bytes += entry.rest.len();
         Some(match effects::effect(entry.letter, &entry.rest).ok()? {
             effects::Effect::Print(_) => EffectKind::Print(cut(&entry.rest, WHOLE_CHARS_MAX)),
             effects::Effect::SetTimer(name, delay) => {
-                self.known(server).timers.insert(name.to_owned(), origin);
+                self.server_state(server).timers.insert(name.to_owned(), origin);
                 EffectKind::SetTimer(cut(name, NAME_CHARS_MAX), delay)
             }
             effects::Effect::CancelTimer(name) => EffectKind::CancelTimer(cut(name, NAME_CHARS_MAX)),
@@ -347,8 +363,8 @@ impl Replay {
         })
     }
 
-    fn set(&mut self, server: NodeId, name: Rc<str>, after: Option<Rc<str>>) -> Option<Change> {
-        let variables = &mut self.known(server).variables;
+    fn set_variable(&mut self, server: NodeId, name: Rc<str>, after: Option<Rc<str>>) -> Option<Change> {
+        let variables = &mut self.server_state(server).variables;
         if variables.get(&name) == after.as_ref() {
             return None;
         }
@@ -360,10 +376,10 @@ impl Replay {
         Some(Change { name, before, after })
     }
 
-    fn delete(&mut self, server: NodeId, is_gone: impl Fn(&Rc<str>) -> bool) -> Vec<Effect> {
-        let names = self.known(server).variables.keys();
+    fn delete_variables(&mut self, server: NodeId, is_gone: impl Fn(&Rc<str>) -> bool) -> Vec<Effect> {
+        let names = self.server_state(server).variables.keys();
         let names: Vec<_> = names.filter(|name| is_gone(name)).cloned().collect();
-        let changes = names.into_iter().filter_map(|it| self.set(server, it, None));
+        let changes = names.into_iter().filter_map(|it| self.set_variable(server, it, None));
         let effect = |change| Effect { line: None, kind: EffectKind::Change(change) };
         changes.map(effect).collect()
     }

@@ -1,6 +1,10 @@
-//! The two sides of a failure: the steps that led to each of two facts that contradict each other.
+//! Explains a failure by the few steps that led to it.
+//!
+//! A violation usually consists of two conflicting events, here called facts, such as "S1 leads term 7" and "S3 leads
+//! term 7". Each gets a `Side`: its nearest probable causes, plus the last crashes and restarts of the servers
+//! involved, with each step trimmed to its relevant effects. A `place` is an index into the trace's steps.
 
-use super::causes::{Causes, Spot};
+use super::causes::{Causes, Position};
 use super::{EffectKind, Event, Fate, Step, Trace};
 use crate::rules;
 use engine::i18n::Text;
@@ -11,9 +15,9 @@ const STEPS_MAX: usize = 12;
 /// A cause that is further from the fact than this is left out: see [`Causes`].
 const DISTANCE_MAX: u32 = 8;
 const CRASHES_MAX: usize = 3;
-/// Two show that it repeats.
+/// The most steps that handle an identical message and change nothing. Two suffice to show the repetition.
 const ECHOES_MAX: usize = 2;
-/// A step shows all that matter of its effects, and fills up to so many with others.
+/// A step shows every effect that links it to another step, and is filled up to this number with other effects.
 const EFFECTS_MAX: usize = 7;
 
 /// How one of the facts of a failure came about.
@@ -28,7 +32,7 @@ pub struct Side {
     pub steps: Vec<Step>,
 }
 
-/// The places of steps, each with those of its effects that link it to another.
+/// The indexes of a side's steps, each with the indexes of the effects that link it to another step.
 type Chosen = BTreeMap<usize, BTreeSet<usize>>;
 
 impl Trace {
@@ -41,17 +45,17 @@ impl Trace {
         };
         let steps = self.steps();
         let steps = &steps[..steps.partition_point(|it| it.number <= *number)];
-        let spots = facts.iter().filter_map(|it| Some((it, self.spot(it, steps)?)));
-        let is_alone = facts.len() == 1;
-        let side = |(fact, spot)| (fact, spot, nearest(steps, spot, is_alone));
-        let found: Vec<_> = spots.map(side).collect();
-        let first = found.iter().filter_map(|it| it.2.keys().next()).min();
-        let since = first.copied().filter(|_| !is_alone).unwrap_or(0);
+        let positions = facts.iter().filter_map(|it| Some((it, self.position(it, steps)?)));
+        let is_only_side = facts.len() == 1;
+        let side = |(fact, position)| (fact, position, nearest(steps, position, is_only_side));
+        let found: Vec<_> = positions.map(side).collect();
+        let first = found.iter().filter_map(|(_, _, chosen)| chosen.keys().next()).min();
+        let since = first.copied().filter(|_| !is_only_side).unwrap_or(0);
         let (mut sides, mut shown) = (Vec::new(), BTreeSet::new());
         // A crash that bears on both sides is shown in the later.
-        for (fact, spot, mut chosen) in found.into_iter().rev() {
+        for (fact, position, mut chosen) in found.into_iter().rev() {
             let servers: BTreeSet<_> = chosen.keys().map(|at| steps[*at].server).collect();
-            let is_involved = |at: &usize| is_alone || servers.contains(&steps[*at].server);
+            let is_involved = |at: &usize| is_only_side || servers.contains(&steps[*at].server);
             let crashes = (since..steps.len()).rev().filter(|at| steps[*at].handler().is_none());
             let crashes = crashes.filter(is_involved).filter(|at| shown.insert(*at));
             for crash in crashes.take(CRASHES_MAX) {
@@ -60,11 +64,11 @@ impl Trace {
                     chosen.entry(place).or_default();
                 }
             }
-            let brief = |(at, links): (&usize, _)| self.brief(*at, links, *at == spot.place);
+            let trimmed = |(at, links): (&usize, _)| self.trimmed(*at, links, *at == position.place);
             let side = Side {
                 title: fact.label.clone(),
-                step: steps[spot.place].number,
-                steps: chosen.iter().map(brief).collect(),
+                step: steps[position.place].number,
+                steps: chosen.iter().map(trimmed).collect(),
             };
             sides.insert(0, side);
         }
@@ -72,19 +76,21 @@ impl Trace {
     }
 
     /// Where a fact came about. For a client that got no answer, that is where its request last arrived.
-    fn spot(&self, fact: &rules::Side, steps: &[Step]) -> Option<Spot> {
-        let made = self.replay.as_ref()?.spots.get(&fact.record).copied();
-        let is_its = |it: &Step| it.server == fact.node || it.delivery().is_some_and(|it| it.from == fact.node);
-        let last = || steps.iter().rposition(is_its).or(steps.len().checked_sub(1));
-        made.or_else(|| last().map(Spot::step))
+    fn position(&self, fact: &rules::Side, steps: &[Step]) -> Option<Position> {
+        let made = self.replay.as_ref()?.positions.get(&fact.record).copied();
+        let involves_node = |it: &Step| it.server == fact.node || it.delivery().is_some_and(|it| it.from == fact.node);
+        let last = || steps.iter().rposition(involves_node).or(steps.len().checked_sub(1));
+        made.or_else(|| last().map(Position::step))
     }
 
-    /// A step with the effects that bear on a side.
-    fn brief(&self, place: usize, links: &BTreeSet<usize>, is_fact: bool) -> Step {
+    /// A copy of a step with only the effects in `links`, and the most informative of the others.
+    fn trimmed(&self, place: usize, links: &BTreeSet<usize>, is_fact: bool) -> Step {
         let mut step = self.steps()[place].clone();
         let matters = |kind: &EffectKind| match (kind, &step.event) {
-            (EffectKind::Change(it), Event::Crash) => self.was_learnt(&it.name, place),
-            (EffectKind::Change(it), Event::Restart) => it.before.is_some() || self.was_learnt(&it.name, place),
+            (EffectKind::Change(it), Event::Crash) => self.changed_since_start(&it.name, place),
+            (EffectKind::Change(it), Event::Restart) => {
+                it.before.is_some() || self.changed_since_start(&it.name, place)
+            }
             (EffectKind::Send(it), _) => is_fact || self.fate(it.id) == Fate::Lost,
             (EffectKind::SetTimer(..) | EffectKind::CancelTimer(_), _) => is_fact,
             _ => true,
@@ -109,8 +115,8 @@ impl Trace {
         step
     }
 
-    /// Whether a variable had changed since the start, at the last crash up to this place.
-    fn was_learnt(&self, name: &str, place: usize) -> bool {
+    /// Whether a handler changed this variable between the server's previous start and the step at `place`.
+    fn changed_since_start(&self, name: &str, place: usize) -> bool {
         let (steps, server) = (&self.steps()[..place], self.steps()[place].server);
         let own = steps.iter().rev().filter(|it| it.server == server);
         let mut own = own.take_while(|it| !matches!(it.event, Event::Start | Event::Restart));
@@ -118,26 +124,26 @@ impl Trace {
     }
 }
 
-/// The steps that are nearest to a fact, by Dijkstra's algorithm. Of two as near, the later comes first.
-fn nearest(steps: &[Step], fact: Spot, is_alone: bool) -> Chosen {
-    let order = |(distance, spot): (u32, Spot)| (distance, usize::MAX - spot.place, spot);
+/// The steps nearest to a fact in the graph of causes, by Dijkstra's algorithm. A tie goes to the later step.
+fn nearest(steps: &[Step], fact: Position, is_only_side: bool) -> Chosen {
+    let order = |(distance, position): (u32, Position)| (distance, usize::MAX - position.place, position);
     let (causes, mut chosen) = (Causes(steps), Chosen::new());
-    let requests = causes.last_requests().filter(|_| is_alone);
-    let about = causes.of_fact(fact).into_iter().chain(requests);
-    let mut waiting: BTreeSet<_> = about.map(order).collect();
-    while let Some((distance, _, spot)) = waiting.pop_first() {
-        if !chosen.contains_key(&spot.place) {
-            let alike = chosen.keys().filter(|at| is_echo(&steps[**at], &steps[spot.place]));
+    let requests = causes.last_requests().filter(|_| is_only_side);
+    let about = causes.related_to_fact(fact).into_iter().chain(requests);
+    let mut queue: BTreeSet<_> = about.map(order).collect();
+    while let Some((distance, _, position)) = queue.pop_first() {
+        if !chosen.contains_key(&position.place) {
+            let alike = chosen.keys().filter(|at| is_echo(&steps[**at], &steps[position.place]));
             if chosen.len() == STEPS_MAX || distance > DISTANCE_MAX || alike.count() == ECHOES_MAX {
                 continue;
             }
             // What led to a later step belongs to the other side.
-            if spot.place <= fact.place {
-                let further = causes.of_step(spot.place).into_iter();
-                waiting.extend(further.map(|(more, it)| order((distance + more, it))));
+            if position.place <= fact.place {
+                let further = causes.direct_causes(position.place).into_iter();
+                queue.extend(further.map(|(more, it)| order((distance + more, it))));
             }
         }
-        chosen.entry(spot.place).or_default().extend(spot.effect);
+        chosen.entry(position.place).or_default().extend(position.effect);
     }
     let origins: Vec<_> = chosen.keys().filter_map(|at| steps[*at].origin()).collect();
     for origin in origins {
@@ -148,7 +154,7 @@ fn nearest(steps: &[Step], fact: Spot, is_alone: bool) -> Chosen {
     chosen
 }
 
-/// Whether two steps of a server handled the same words from one sender, and changed nothing.
+/// Whether two steps of a server handled identical messages from one sender, and changed nothing.
 fn is_echo(one: &Step, other: &Step) -> bool {
     let [one, other] = [one, other].map(|step| {
         let delivery = step.delivery().filter(|_| step.changes().next().is_none());

@@ -1,4 +1,5 @@
-//! Finds out what each call of a server did, by making it again in a twin: an interpreter that reports lines.
+//! Finds out which line of a handler did what, by repeating each call in a twin: a second interpreter that runs an
+//! instrumented copy of the program. (This is unrelated to the twin of a practice question.)
 //!
 //! A twin's memory is laid out differently, so it may act differently. Then it is dropped until the next restart, and
 //! the server's own interpreter gives the changes, without lines.
@@ -11,10 +12,11 @@ use engine::sim::NodeId;
 use python::{Call, Done, Op, Python};
 use std::collections::{BTreeMap, VecDeque};
 
-/// Once the twins of a trace have used so much, the rest has no lines.
+/// The budget of work for all twins of a trace. Later steps get no line numbers.
 const FUEL_MAX: u64 = 4_000_000_000;
 
-/// One record of an output: see effects.rs. `D`, `N` and `G` give a variable of `disk`, of `node`, or a global.
+/// One item of a handler's output. The letter is its kind: `D`, `N` and `G` give a variable of `disk`, of `node`, or a
+/// global, and lower-case letters are effects, such as `s` for a send. `rest` has the unparsed fields.
 pub struct Entry {
     pub letter: u8,
     pub rest: String,
@@ -33,7 +35,7 @@ pub struct Twins {
     traced: Option<Program>,
     running: RefCell<BTreeMap<NodeId, Python>>,
     fuel_used: Cell<u64>,
-    /// Those that the replay has not taken yet.
+    /// The outputs that the replay has not taken yet.
     outputs: RefCell<VecDeque<Output>>,
 }
 
@@ -64,10 +66,10 @@ impl Twins {
         };
         let again = twin.call(call, traced.fuel);
         self.fuel_used.set(self.fuel_used.get() + u64::from(again.fuel));
-        // A traceback also names the calls that report lines.
-        let [own, others] = [&done.text, &again.text]
+        // The text of a traceback (`e`) is not compared, since the twin's also lists the tracing calls.
+        let [original, repeated] = [&done.text, &again.text]
             .map(|output| effects(output).map(|(letter, rest)| (letter, (letter != b'e').then_some(rest))));
-        let is_same = own.eq(others) && again.stop.is_none();
+        let is_same = original.eq(repeated) && again.stop.is_none();
         is_same.then(|| {
             running.insert(server, twin);
             again.text
@@ -94,11 +96,12 @@ impl core::fmt::Debug for Twins {
     }
 }
 
+/// The items of an output other than variables and line numbers.
 fn effects(output: &str) -> impl Iterator<Item = (u8, &str)> {
     records(output).filter(|(letter, _)| !b"DNGl".contains(letter))
 }
 
-/// A record `l` gives the line of all records since the one before it. Zero is no line.
+/// Parses a twin's output. An item `l` gives the line of all items since the previous `l`; zero means unknown.
 fn with_lines(output: &str) -> Vec<Entry> {
     let (mut entries, mut placed) = (Vec::<Entry>::new(), 0);
     for (letter, rest) in records(output) {

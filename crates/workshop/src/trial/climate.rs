@@ -1,6 +1,8 @@
-//! The harsh networks of a check.
+//! The fault profiles ("climates") under which a program is checked, and which of them each assignment uses.
 //!
-//! The plans of the lessons are too kind to grade with: most wrong programs need several faults within a few messages.
+//! A climate combines the quality of the links, faults at random times (`Blow`), and optionally an adversary that times
+//! its faults by what the servers do (`Aim`, which describes each). The lessons' random faults are too mild for
+//! grading: most wrong programs fail only after several faults within a few messages.
 
 use super::DELAY_MAX_MS;
 use super::hunter::{Aim, Meanwhile, Odds, Prey, Reach, reigns};
@@ -14,18 +16,19 @@ pub enum Blow {
     Pause,
     /// One server is cut off from the other servers.
     Isolate,
+    /// The servers are partitioned into halves.
     Split,
     /// The servers are split in halves, and one of them reaches both.
     Bridge,
     /// No client reaches one server, so it only answers the others.
     Hide,
-    /// One direction of one link, which may be a client's.
+    /// One direction of one link is cut, which may be a client's.
     Cut,
     /// One direction between two servers is slow.
     Lag,
 }
 
-/// A change of the world itself, which not every correct program has to bear.
+/// A change of the assignment's assumptions. Some correct programs are exempt from it.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Twist {
     FiveServers,
@@ -39,7 +42,7 @@ pub struct Climate {
     pub delay_ms: u64,
     pub loss_percent: u32,
     pub duplication_percent: u32,
-    /// They strike one server at the start, when all servers still race for the first term or ballot.
+    /// Faults that hit one server at the start, when all servers still race for the first term or ballot.
     pub opening: &'static [Blow],
     pub blows: &'static [Blow],
     /// The longest time between two blows, and the longest that one lasts.
@@ -61,12 +64,12 @@ const MILD: Climate = Climate {
     twist: None,
 };
 
-/// Short crashes, after which a node meets the messages of its former life.
-const FLICKER: Climate =
+/// Short crashes, after which a node receives messages from before its crash.
+const SHORT_CRASHES: Climate =
     Climate { delay_ms: 120, duplication_percent: 20, blows: &[Crash], gap_ms: 120, lasting_ms: 20, ..MILD };
 
-/// A fast network that keeps parting.
-const PARTING: Climate = Climate { blows: &[Isolate, Isolate, Split, Cut, Pause, Crash], ..MILD };
+/// A fast network with frequent partitions.
+const PARTITIONS: Climate = Climate { blows: &[Isolate, Isolate, Split, Cut, Pause, Crash], ..MILD };
 
 const LOSSY: Climate = Climate {
     delay_ms: 60,
@@ -88,8 +91,8 @@ const STALE: Climate = Climate {
     ..MILD
 };
 
-/// Whoever leads is struck.
-const UNREST: Climate = Climate {
+/// Leaders crash often.
+const LEADER_CRASHES: Climate = Climate {
     loss_percent: 20,
     blows: &[CrashLeader, CrashLeader, Isolate, Cut],
     gap_ms: 250,
@@ -97,7 +100,7 @@ const UNREST: Climate = Climate {
     ..MILD
 };
 
-/// All at once.
+/// Delays, loss, duplicates, crashes and partitions together.
 const STORM: Climate = Climate {
     delay_ms: 200,
     loss_percent: 10,
@@ -108,7 +111,7 @@ const STORM: Climate = Climate {
     ..MILD
 };
 
-/// Rivals who cannot hear each other ask a server that forgets.
+/// Two candidates or proposers cannot reach each other, and the server between them restarts after it has replied.
 const FORGETFUL: Climate = Climate {
     duplication_percent: 20,
     opening: &[Bridge, Hide],
@@ -127,25 +130,25 @@ const LOPSIDED: Climate = Climate {
     ..MILD
 };
 
-/// Both sides of a split go their own way, and hear much twice.
-const ECHOING: Climate =
+/// A partition into halves, with many duplicates on each side.
+const SPLIT_DUPLICATES: Climate =
     Climate { delay_ms: 100, duplication_percent: 70, opening: &[Split], blows: &[Split, CrashLeader], ..MILD };
 
 /// Answers take about as long as a timeout, so they arrive in the next round.
 const SLUGGISH: Climate = Climate { delay_ms: 250, loss_percent: 10, duplication_percent: 50, ..MILD };
 
-/// What is sent to all reaches only some.
-const HALF_TOLD: Climate = Climate { aim: Some(Aim::Blow(Prey::Spreader)), ..MILD };
+/// A broadcast reaches only some servers.
+const PARTIAL_BROADCAST: Climate = Climate { aim: Some(Aim::Blow(Prey::Spreader)), ..MILD };
 
 /// Leaders come and go, and leave logs that differ.
 const SUCCESSION: Climate = Climate { aim: Some(Aim::Blow(Prey::Leader)), ..MILD };
 
 /// Replies return in a later round, when those of that round are lost or late.
-const HAUNTED: Climate =
+const OLD_REPLIES: Climate =
     Climate { blows: &[Isolate, Split, Lag, Cut, CrashLeader], gap_ms: 300, aim: Some(Aim::Echo), ..MILD };
 
-/// Neither the clock nor chance tells one life of a server from the next.
-const RELIVED: Climate = Climate { aim: Some(Aim::Clock), twist: Some(Twist::Unlucky), ..MILD };
+/// After a restart, a server sees the same clock times and random numbers as before.
+const REPEATED_CLOCK: Climate = Climate { aim: Some(Aim::Clock), twist: Some(Twist::Unlucky), ..MILD };
 
 const SWARM: Climate = Climate { aim: Some(Aim::Swarm), ..MILD };
 const DELAYS: Climate = Climate { aim: Some(Aim::Delays), ..MILD };
@@ -169,6 +172,7 @@ const fn story(story: &'static reigns::Story) -> Climate {
     Climate { aim: Some(Aim::Reigns(story)), ..MILD }
 }
 
+/// The base of the Paxos climates below: no message is held or duplicated.
 const IN_ORDER: Odds = Odds {
     reach: Reach::BareMajority,
     overtaken_promise: 0,
@@ -191,37 +195,40 @@ const JUMBLED: Climate = ballots(Odds {
     doubled: 80,
 });
 
-/// The seeds take the climates of a list in turn. One that is repeated finds a mistake that few others do.
+/// Seeds cycle through such a list. A climate is listed several times if it finds a mistake that few others do.
 pub type Climates = &'static [Climate];
 
-pub const FOR_ANY: Climates = &[FLICKER, PARTING, LOSSY, STALE, UNREST, STORM];
-pub const FOR_IDS: Climates = &[FLICKER, PARTING, LOSSY, STALE, UNREST, STORM, RELIVED];
+pub const FOR_ANY: Climates = &[SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM];
+pub const FOR_IDS: Climates = &[SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM, REPEATED_CLOCK];
 #[rustfmt::skip]
 pub const FOR_ELECTION: Climates = &[
-    FORGETFUL, ECHOING, SLUGGISH, SLUGGISH, LOPSIDED, FLICKER, PARTING, LOSSY, STALE, UNREST, STORM, HAUNTED,
+    FORGETFUL, SPLIT_DUPLICATES, SLUGGISH, SLUGGISH, LOPSIDED, SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES,
+    STORM, OLD_REPLIES,
 ];
 #[rustfmt::skip]
 pub const FOR_REGISTER: Climates = &[
-    HALF_TOLD, LOPSIDED, FORGETFUL, FLICKER, PARTING, LOSSY, STALE, UNREST, STORM, HAUNTED,
+    PARTIAL_BROADCAST, LOPSIDED, FORGETFUL, SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM, OLD_REPLIES,
 ];
-// In these two, the climates with few acts come first, since their failures are easier to read.
+// For Paxos and Raft, the climates with few acts come first, since their failures are easier to read.
 #[rustfmt::skip]
 pub const FOR_PAXOS: Climates = &[
-    FORGETFUL, LOPSIDED, LOPSIDED, HALF_TOLD, FLICKER, PARTING, LOSSY, STALE, UNREST, STORM, FORGETFUL,
+    FORGETFUL, LOPSIDED, LOPSIDED, PARTIAL_BROADCAST, SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM,
+    FORGETFUL,
     DOUBLED, DOUBLED, LATE_PROMISE, LATE_ACCEPTED, LATE_ACCEPTED, LATE_ACCEPTED, LATE_ACCEPTED, LATE_ACCEPTED,
     LATE_ACCEPT, LATE_ACCEPT, LATE_ACCEPT, LATE_ACCEPT, LATE_ACCEPT, LATE_ACCEPT, LATE_ACCEPT, LATE_ACCEPT,
-    on_five(JUMBLED), on_five(ECHOING), on_five(DOUBLED_PROMISE), on_five(DOUBLED_PROMISE),
+    on_five(JUMBLED), on_five(SPLIT_DUPLICATES), on_five(DOUBLED_PROMISE), on_five(DOUBLED_PROMISE),
 ];
 #[rustfmt::skip]
 pub const FOR_RAFT: Climates = &[
-    SUCCESSION, FORGETFUL, LOPSIDED, FLICKER, PARTING, LOSSY, STALE, UNREST, STORM,
-    SUCCESSION, FORGETFUL, LOPSIDED, FLICKER, PARTING, LOSSY, STALE, UNREST, STORM,
+    SUCCESSION, FORGETFUL, LOPSIDED, SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM,
+    SUCCESSION, FORGETFUL, LOPSIDED, SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM,
     story(&reigns::LATE_APPEND), story(&reigns::LATE_VOTE), story(&reigns::LEFTOVERS), story(&reigns::LONG_LOG),
     story(&reigns::FIGURE_8), story(&reigns::FIGURE_8), story(&reigns::LONG_LOG), story(&reigns::ANY),
-    on_five(ECHOING), on_five(story(&reigns::MINORITY)), on_five(story(&reigns::OVERWRITTEN)), on_five(story(&reigns::ANY)),
+    on_five(SPLIT_DUPLICATES), on_five(story(&reigns::MINORITY)), on_five(story(&reigns::OVERWRITTEN)),
+    on_five(story(&reigns::ANY)),
 ];
 
-/// Some seeds have a second run, in which only a contradiction counts. The gaps bound the time of a check.
+/// The climates of each seed's second run, in which only safety is judged. `None` skips that run, to save time.
 pub type SecondClimates = &'static [Option<Climate>];
 
 pub const SECOND_FOR_PAXOS: SecondClimates = &[None, Some(SWARM)];
@@ -231,7 +238,8 @@ pub const SECOND_FOR_RAFT: SecondClimates = &[
     Some(SWARM), Some(on_five(DELAYS)),
 ];
 
-/// Some seeds have a short run, mostly on a very fast network, which stages one mistake. There too, progress is not judged.
+/// The climates of each seed's short run, which provokes one particular mistake, mostly on a very fast network. Only
+/// safety is judged, and `None` skips the run.
 pub type ShortClimates = &'static [Option<Climate>];
 
 #[rustfmt::skip]

@@ -1,4 +1,6 @@
-//! The runs of a check: their networks, their plans, and following one.
+//! Makes the runs that check a program. A climate is a profile of faults, from which a seed draws a `Plan` of timed
+//! faults and requests. `follow` executes a plan. A plan may have a hunter: an adversary that watches each step, and
+//! adds faults in response.
 
 pub mod climate;
 mod hunter;
@@ -37,12 +39,14 @@ pub enum Ending {
     Wait,
 }
 
-/// How an assignment is tried.
+/// The faults and the load under which an assignment's programs are checked.
 #[derive(Copy, Clone, Debug)]
 pub struct Trial {
+    /// The climates of each seed's main run. The next two fields are for the extra runs that some seeds have.
     pub climates: Climates,
     pub second_climates: SecondClimates,
     pub short_climates: ShortClimates,
+    /// How long faults go on, from the start of a run.
     pub faults_ms: u64,
     pub requests: u32,
     /// The requests of the run without faults, in which costs are measured.
@@ -78,6 +82,7 @@ pub struct Tried {
     pub world: World<Workshop>,
     pub seed: u64,
     pub outcome: Outcome,
+    /// The messages that faults have hit, which shrinking needs to find them again.
     pub struck: Struck,
     /// The longest timer that the program has set.
     pub longest_timer: Micros,
@@ -89,7 +94,7 @@ impl Tried {
         self.outcome.violated.as_ref().map(|it| it.property)
     }
 
-    /// All of it, to be played.
+    /// The whole run, in a form that can be replayed.
     pub fn scenario(&self) -> Scenario {
         Scenario::tried(self.world.protocol(), self.seed, &self.outcome.script, self.world.now())
     }
@@ -131,8 +136,8 @@ pub fn follow(workshop: &Workshop, seed: u64, mut plan: Plan, mut on_step: impl 
         longest_timer = timers.map(|it| it.fire_at - it.armed_at).fold(longest_timer, Micros::max);
         let step = Step { world: &world, records: &records };
         on_step(&step);
-        let blows = plan.hunter.as_mut().map(|hunter| hunter.after(&step));
-        blows.into_iter().flatten().for_each(|blow| plan.add(blow));
+        let faults = plan.hunter.as_mut().map(|hunter| hunter.after(&step));
+        faults.into_iter().flatten().for_each(|fault| plan.add(fault));
     }
     let (steps, struck) = (world.steps(), plan.recast.struck);
     let outcome = Outcome { steps, violated, script };
@@ -144,12 +149,13 @@ fn is_a_client_waiting(world: &World<Workshop>) -> bool {
     world.ids().any(is_waiting)
 }
 
-/// The act at the node that it hits, if the world allows it. Its undoing joins the plan.
+/// Turns a planned input into an act on a definite node or message, and plans its undoing if it is temporary. `None` if
+/// the input is not possible now.
 fn resolve(world: &World<Workshop>, planned: Planned, plan: &mut Plan) -> Option<Act> {
-    let is_spared = plan.spares_memory && planned.undo_after.is_some();
+    let pauses_instead = plan.spares_memory && planned.undo_after.is_some();
     let input = match planned.input {
         Input::Message(id, fault) => Input::Message(plan.recast.message(world, id)?, fault),
-        Input::Node(target, NodeFault::Crash) if is_spared => Input::Node(target, NodeFault::Pause),
+        Input::Node(target, NodeFault::Crash) if pauses_instead => Input::Node(target, NodeFault::Pause),
         input => input,
     };
     let input = match (world.check(&input).ok()?, input) {

@@ -1,4 +1,8 @@
-//! The plan of a run: requests, and the faults of one climate.
+//! Draws the plan of a run from a seed: its requests and faults, each with a time.
+//!
+//! A typical run has a period of faults, and then a healthy period in which the program must make progress. The faults
+//! come from a `Climate`: the quality of the links, faults at random times (`Blow`), and optionally a `Hunter`, an
+//! adversary that adds faults while the run is under way.
 
 use super::climate::{Blow, Climate, Twist};
 use super::hunter::{Aim, HOP, Hunter, Outage};
@@ -10,22 +14,25 @@ use engine::explore::Planned;
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, NodeId, Payload, Random, Target};
 use std::collections::VecDeque;
 
-/// Apart from the streams of worlds.
+/// The first random stream for plans, far from the streams that a world uses.
 const STREAM: u64 = 1 << 49;
 const LAG: Latency = Latency::Uniform(Micros::from_ms(200), Micros::from_ms(DELAY_MAX_MS));
 /// A run whose clients still wait goes on for so long at most.
 const OVERTIME: Micros = Micros::from_s(10);
-/// How long a run lasts at most whose hunter ends it.
+/// This and the next three are the time limits of runs that a hunter normally ends earlier.
 const BALLOTS_MS: u64 = 2_000;
 const DELAYS_MS: u64 = 4_000;
 const REIGNS_MS: u64 = 20_000;
 const SHORT_MS: u64 = 8_000;
-/// More than the leaders of any story get.
+/// More requests than any scripted series of leaders needs.
 const REIGNS_REQUESTS: u16 = 18;
 /// How long the nodes run between the two pauses of a long outage, and by how much a pause outlasts the longest timer.
 const AWAKE_MS: u64 = 700;
 /// Every other long outage lasts at least so long, for a program that compares times instead of setting a timer.
 const OUTAGE_MS: u64 = 600_000;
+const CLOCK_JUMPS: u32 = 6;
+/// Links take their probabilities in parts per million.
+const PPM_PER_PERCENT: u32 = 10_000;
 
 #[derive(Default)]
 pub struct Plan {
@@ -35,6 +42,7 @@ pub struct Plan {
     pub(super) until: Micros,
     pub(super) overtime: Micros,
     pub(super) hunter: Option<Box<dyn Hunter>>,
+    /// While shrinking, maps the message ids in `acts` to those of this run.
     pub(super) recast: Recast,
     /// Whether a server is paused where it would crash and restart.
     pub spares_memory: bool,
@@ -43,7 +51,7 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// Some of the acts of a run in which these messages were struck.
+    /// A plan that repeats acts of an earlier run. `struck` has the messages that faults hit in that run.
     pub fn again(acts: &[Planned], until: Micros, struck: Struck) -> Self {
         Self {
             acts: acts.iter().take_while(|act| act.at <= until).cloned().collect(),
@@ -55,30 +63,30 @@ impl Plan {
 
     /// One request, and no faults.
     pub(super) fn one_request(assignment: &'static Assignment, until: Micros) -> Self {
-        let mut draw = Draw::new(assignment, 0);
-        draw.request(10, 0);
-        Self { until, ..draw.plan }
+        let mut planner = Planner::new(assignment, 0);
+        planner.request(10, 0);
+        Self { until, ..planner.plan }
     }
 
     /// S1 is asked for an id, restarts, and is asked again.
     pub(super) fn two_lives(assignment: &'static Assignment) -> Self {
-        let mut draw = Draw::new(assignment, 0);
+        let mut planner = Planner::new(assignment, 0);
         let (op, value, server) = (Op::Id, 0, 0);
-        draw.ask(10, 0, Ask { op, value, server });
-        draw.put(400, Input::node(NodeId(server), NodeFault::Crash));
-        draw.put(401, Input::node(NodeId(server), NodeFault::Restart));
-        draw.ask(410, 0, Ask { op, value, server });
-        draw.stop(800)
+        planner.ask(10, 0, Ask { op, value, server });
+        planner.schedule(400, Input::node(NodeId(server), NodeFault::Crash));
+        planner.schedule(401, Input::node(NodeId(server), NodeFault::Restart));
+        planner.ask(410, 0, Ask { op, value, server });
+        planner.stop(800)
     }
 
     /// Adds an act after all that are no later.
     pub(super) fn add(&mut self, act: Planned) {
-        let place = self.acts.partition_point(|it| it.at <= act.at);
-        self.acts.insert(place, act);
+        let index = self.acts.partition_point(|it| it.at <= act.at);
+        self.acts.insert(index, act);
     }
 }
 
-struct Draw {
+struct Planner {
     assignment: &'static Assignment,
     random: Random,
     plan: Plan,
@@ -89,20 +97,20 @@ struct Draw {
 
 /// A run without faults. Its requests follow each other closely.
 pub fn calm(assignment: &'static Assignment, seed: u64) -> Plan {
-    let mut draw = Draw::new(assignment, seed);
+    let mut planner = Planner::new(assignment, seed);
     let count = assignment.trial.calm_requests;
-    for place in 0..count {
-        let client = place as u16 % assignment.clients;
-        draw.request(10 + u64::from(place) * 25, client);
+    for index in 0..count {
+        let client = index as u16 % assignment.clients;
+        planner.request(10 + u64::from(index) * 25, client);
     }
-    draw.end(u64::from(count) * 25)
+    planner.end(u64::from(count) * 25)
 }
 
 /// The climates of a seed's run, and of its second if it has one.
 pub fn climates_of(assignment: &Assignment, seed: u64) -> (&'static Climate, Option<&'static Climate>) {
     let (first, second) = (assignment.trial.climates, assignment.trial.second_climates);
-    let place = |count: usize| (seed % count as u64) as usize;
-    (&first[place(first.len())], second[place(second.len())].as_ref())
+    let index = |count: usize| (seed % count as u64) as usize;
+    (&first[index(first.len())], second[index(second.len())].as_ref())
 }
 
 /// The climate of a seed's short run, if it has one.
@@ -113,51 +121,51 @@ pub fn short_climate_of(assignment: &Assignment, seed: u64) -> Option<&'static C
 
 /// A run under faults.
 pub fn harsh(assignment: &'static Assignment, climate: &Climate, seed: u64) -> Plan {
-    let (mut draw, trial) = (Draw::new(assignment, seed), assignment.trial);
-    draw.weather(climate);
-    draw.blows(climate);
+    let (mut planner, trial) = (Planner::new(assignment, seed), assignment.trial);
+    planner.degrade_links(climate);
+    planner.blows(climate);
     if let Some(aim) = climate.aim {
         let (random, until) = (Random::stream(seed, STREAM + 1), trial.faults_ms);
         let hunter = aim.hunter(random, assignment.servers, Micros::from_ms(until));
-        draw.plan.hunter = Some(hunter);
+        planner.plan.hunter = Some(hunter);
         match aim {
-            Aim::Ballots(_) | Aim::Swarm => return draw.one_each(BALLOTS_MS),
-            Aim::Reigns(_) => return draw.adds(assignment.clients, REIGNS_MS),
+            Aim::Ballots(_) | Aim::Swarm => return planner.one_request_per_client(BALLOTS_MS),
+            Aim::Reigns(_) => return planner.adds(assignment.clients, REIGNS_MS),
             Aim::Delays => {
-                draw.put(0, Input::Link(LinkTo::All, LinkChange::Reordering(1_000_000)));
+                planner.schedule(0, Input::Link(LinkTo::All, LinkChange::Reordering(100 * PPM_PER_PERCENT)));
                 // The last client is left for the hunter's reads.
-                return draw.adds(assignment.clients - 1, DELAYS_MS);
+                return planner.adds(assignment.clients - 1, DELAYS_MS);
             }
             Aim::Takeover | Aim::Lives(_) | Aim::SecondVote | Aim::OldVotes | Aim::TiedWrites => {
                 // The hunter makes the requests.
-                draw.put(0, Input::Link(LinkTo::All, LinkChange::Latency(Latency::Fixed(HOP))));
-                return draw.stop(SHORT_MS);
+                planner.schedule(0, Input::Link(LinkTo::All, LinkChange::Latency(Latency::Fixed(HOP))));
+                return planner.stop(SHORT_MS);
             }
-            _ => draw.put(until, Input::HealAll),
+            _ => planner.schedule(until, Input::HealAll),
         }
     }
     let jumps = trial.clocks_jump && !matches!(climate.aim, Some(Aim::Clock));
-    for _ in 0..if jumps { 6 } else { 0 } {
-        let (at_ms, server) = (draw.random.below(trial.faults_ms), draw.server());
-        let jump_ms = draw.random.below(1_000) as i64 - 600;
-        draw.put(at_ms, Input::node(server, NodeFault::Skew(jump_ms * 1_000)));
+    for _ in 0..if jumps { CLOCK_JUMPS } else { 0 } {
+        let (at_ms, server) = (planner.random.below(trial.faults_ms), planner.server());
+        let jump_ms = planner.random.below(1_000) as i64 - 600;
+        planner.schedule(at_ms, Input::node(server, NodeFault::Skew(jump_ms * 1_000)));
     }
-    draw.requests(trial.requests);
+    planner.requests(trial.requests);
     // Progress is not judged on five servers.
     if climate.twist == Some(Twist::FiveServers) {
-        return draw.stop(trial.faults_ms);
+        return planner.stop(trial.faults_ms);
     }
-    if trial.minority_fails && draw.random.below(3) == 0 {
-        let first = draw.server().0;
+    if trial.minority_fails && planner.random.below(3) == 0 {
+        let first = planner.server().0;
         for next in 0..(assignment.servers - 1) / 2 {
             let server = NodeId((first + next) % assignment.servers);
-            draw.put(trial.faults_ms + 1, Input::node(server, NodeFault::Crash));
+            planner.schedule(trial.faults_ms + 1, Input::node(server, NodeFault::Crash));
         }
     }
     for client in (0..assignment.clients).filter(|_| trial.ending == Ending::Requests) {
-        draw.request(trial.faults_ms + 1 + DELAY_MAX_MS, client);
+        planner.request(trial.faults_ms + 1 + DELAY_MAX_MS, client);
     }
-    draw.end(trial.faults_ms + 1)
+    planner.end(trial.faults_ms + 1)
 }
 
 /// A run with one outage that outlasts a timer of this length.
@@ -165,28 +173,29 @@ pub fn harsh(assignment: &'static Assignment, climate: &Climate, seed: u64) -> P
 /// All nodes are paused for most of it, so its length costs no steps. They are paused once more after it has ended, so
 /// that a program that retries ever more slowly has no timer left to wait for when its progress is due.
 pub fn long_outage(assignment: &'static Assignment, seed: u64, timer: Micros) -> Plan {
-    let (mut draw, trial) = (Draw::new(assignment, seed), assignment.trial);
+    let (mut planner, trial) = (Planner::new(assignment, seed), assignment.trial);
     let random = Random::stream(seed, STREAM + 2);
-    draw.plan.hunter = Some(Box::new(Outage::new(random, Micros::from_ms(trial.faults_ms), assignment.servers > 1)));
-    draw.requests(trial.requests);
-    let pause_ms = (timer.as_ms() + AWAKE_MS).max(draw.random.below(2) * OUTAGE_MS);
-    let resumed_ms = draw.pause_all(trial.faults_ms + 1, pause_ms);
-    (0..assignment.clients).for_each(|client| draw.request(resumed_ms + 1, client));
+    planner.plan.hunter = Some(Box::new(Outage::new(random, Micros::from_ms(trial.faults_ms), assignment.servers > 1)));
+    planner.requests(trial.requests);
+    let pause_ms = (timer.as_ms() + AWAKE_MS).max(planner.random.below(2) * OUTAGE_MS);
+    let resumed_ms = planner.pause_all(trial.faults_ms + 1, pause_ms);
+    (0..assignment.clients).for_each(|client| planner.request(resumed_ms + 1, client));
     let healed_ms = resumed_ms + AWAKE_MS;
-    draw.put(healed_ms, Input::HealAll);
-    (0..assignment.servers).for_each(|server| draw.put(healed_ms, Input::node(NodeId(server), NodeFault::Restart)));
-    let calm_ms = draw.pause_all(healed_ms + 1, timer.as_ms() + 1);
+    planner.schedule(healed_ms, Input::HealAll);
+    (0..assignment.servers)
+        .for_each(|server| planner.schedule(healed_ms, Input::node(NodeId(server), NodeFault::Restart)));
+    let healthy_ms = planner.pause_all(healed_ms + 1, timer.as_ms() + 1);
     for client in (0..assignment.clients).filter(|_| trial.ending == Ending::Requests) {
-        draw.request(calm_ms + DELAY_MAX_MS, client);
+        planner.request(healthy_ms + DELAY_MAX_MS, client);
     }
     match trial.minority_fails {
         // All timers fire at once then, and a correct program can lose that race. So progress is not judged.
-        true => draw.stop(calm_ms + DELAY_MAX_MS + AWAKE_MS),
-        false => draw.end(calm_ms),
+        true => planner.stop(healthy_ms + DELAY_MAX_MS + AWAKE_MS),
+        false => planner.end(healthy_ms),
     }
 }
 
-impl Draw {
+impl Planner {
     fn new(assignment: &'static Assignment, seed: u64) -> Self {
         let mut random = Random::stream(seed, STREAM);
         Self {
@@ -198,15 +207,15 @@ impl Draw {
         }
     }
 
-    fn put(&mut self, at_ms: u64, input: Input) {
+    fn schedule(&mut self, at_ms: u64, input: Input) {
         self.plan.add(Planned::once(Micros::from_ms(at_ms), input));
     }
 
     /// Pauses every node for so long, and returns when they go on.
     fn pause_all(&mut self, at_ms: u64, span_ms: u64) -> u64 {
         for id in (0..self.assignment.servers + self.assignment.clients).map(NodeId) {
-            self.put(at_ms, Input::node(id, NodeFault::Pause));
-            self.put(at_ms + span_ms, Input::node(id, NodeFault::Resume));
+            self.schedule(at_ms, Input::node(id, NodeFault::Pause));
+            self.schedule(at_ms + span_ms, Input::node(id, NodeFault::Resume));
         }
         at_ms + span_ms
     }
@@ -215,8 +224,8 @@ impl Draw {
     fn requests(&mut self, count: u32) {
         let (trial, clients) = (self.assignment.trial, self.assignment.clients);
         let mut at_ms = 0;
-        for place in 0..count {
-            let (client, gap_ms) = match place as u16 {
+        for index in 0..count {
+            let (client, gap_ms) = match index as u16 {
                 first if first < clients => (first, 40),
                 _ => (self.random.below(clients.into()) as u16, 2 * trial.faults_ms / u64::from(trial.requests)),
             };
@@ -226,26 +235,27 @@ impl Draw {
     }
 
     /// Each client makes one request.
-    fn one_each(mut self, until_ms: u64) -> Plan {
+    fn one_request_per_client(mut self, until_ms: u64) -> Plan {
         self.requests(self.assignment.clients.into());
         self.stop(until_ms)
     }
 
     /// Each of so many clients always has an add to make, since a read may leave no entry in a log.
     fn adds(mut self, clients: u16, until_ms: u64) -> Plan {
-        for place in 0..REIGNS_REQUESTS {
+        for index in 0..REIGNS_REQUESTS {
             let ask = self.assignment.ask(0, &mut self.random);
-            self.ask(10 + 20 * u64::from(place), place % clients, ask);
+            self.ask(10 + 20 * u64::from(index), index % clients, ask);
         }
         self.stop(until_ms)
     }
 
-    /// The run ends without a time for progress.
+    /// Finishes a plan that ends at this time, with no period in which progress is checked.
     fn stop(mut self, until_ms: u64) -> Plan {
         self.plan.until = Micros::from_ms(until_ms);
         self.plan
     }
 
+    /// Adds the assignment's next request, with a random value and server.
     fn request(&mut self, at_ms: u64, client: u16) {
         if !self.assignment.ops.is_empty() {
             let mut ask = self.assignment.ask(self.requests, &mut self.random);
@@ -260,58 +270,58 @@ impl Draw {
 
     fn ask(&mut self, at_ms: u64, client: u16, ask: Ask) {
         let client = NodeId(self.assignment.servers + client);
-        self.put(at_ms, Input::Request(client, Payload::of(&ask)));
+        self.schedule(at_ms, Input::Request(client, Payload::of(&ask)));
     }
 
     fn server(&mut self) -> NodeId {
         NodeId(self.random.below(self.assignment.servers.into()) as u16)
     }
 
-    /// Another of the first `count` nodes.
+    /// A random node among the first `count`, other than `one`.
     fn other(&mut self, one: NodeId, count: u16) -> NodeId {
         NodeId((one.0 + 1 + self.random.below(u64::from(count) - 1) as u16) % count)
     }
 
     /// Sets what all links do for the whole time of faults.
-    fn weather(&mut self, climate: &Climate) {
+    fn degrade_links(&mut self, climate: &Climate) {
         use LinkChange::{Duplication, Loss, Reordering};
         let mut changes = Vec::new();
         if climate.delay_ms > 0 {
             let slow = Latency::Uniform(Micros::from_ms(5), Micros::from_ms(climate.delay_ms));
             changes.push((LinkChange::Latency(slow), LinkChange::Latency(LATENCY)));
-            changes.push((Reordering(1_000_000), Reordering(0)));
+            changes.push((Reordering(100 * PPM_PER_PERCENT), Reordering(0)));
         }
-        changes.push((Loss(climate.loss_percent * 10_000), Loss(0)));
-        let twice = climate.duplication_percent * 10_000;
+        changes.push((Loss(climate.loss_percent * PPM_PER_PERCENT), Loss(0)));
+        let twice = climate.duplication_percent * PPM_PER_PERCENT;
         changes.push((Duplication(twice), Duplication(0)));
         let until_ms = self.assignment.trial.faults_ms;
-        for (change, cure) in changes.into_iter().filter(|(change, cure)| change != cure) {
-            self.put(0, Input::Link(LinkTo::All, change));
-            self.put(until_ms, Input::Link(LinkTo::All, cure));
+        for (change, undo) in changes.into_iter().filter(|(change, undo)| change != undo) {
+            self.schedule(0, Input::Link(LinkTo::All, change));
+            self.schedule(until_ms, Input::Link(LinkTo::All, undo));
         }
     }
 
     fn blows(&mut self, climate: &Climate) {
         for blow in climate.opening {
-            self.strike(0, climate.lasting_ms, *blow, self.first);
+            self.add_temporary_fault(0, climate.lasting_ms, *blow, self.first);
         }
         let mut at_ms = self.random.between(1, climate.gap_ms);
         while at_ms < self.assignment.trial.faults_ms && !climate.blows.is_empty() {
             let lasting_ms = self.random.between(1, climate.lasting_ms);
             let blow = climate.blows[self.random.below(climate.blows.len() as u64) as usize];
             let one = self.server();
-            self.strike(at_ms, lasting_ms, blow, one);
+            self.add_temporary_fault(at_ms, lasting_ms, blow, one);
             at_ms += self.random.between(1, climate.gap_ms);
         }
     }
 
-    fn strike(&mut self, at_ms: u64, lasting_ms: u64, blow: Blow, one: NodeId) {
+    fn add_temporary_fault(&mut self, at_ms: u64, lasting_ms: u64, blow: Blow, one: NodeId) {
         let lasting_ms = lasting_ms.min(self.assignment.trial.faults_ms - at_ms);
         let input = self.fault(blow, one);
         // The engine knows no undoing of a delay.
         if let Input::Link(link, _) = input {
-            let cure = Input::Link(link, LinkChange::Latency(LATENCY));
-            self.put(at_ms + lasting_ms, cure);
+            let undo = Input::Link(link, LinkChange::Latency(LATENCY));
+            self.schedule(at_ms + lasting_ms, undo);
         }
         self.plan.add(Planned { at: Micros::from_ms(at_ms), input, undo_after: Some(Micros::from_ms(lasting_ms)) });
     }
@@ -319,6 +329,7 @@ impl Draw {
     fn fault(&mut self, blow: Blow, one: NodeId) -> Input {
         let servers = self.assignment.servers;
         let after = |count: u16| NodeId((one.0 + count) % servers);
+        // Counting from `one`, splits the servers at `second`. Those before `first` stay connected to both groups.
         let groups = |first: u16, second: u16| {
             let groups = [first..second, second..servers];
             Input::Partition(groups.map(|it| it.map(after).collect()).into())
@@ -345,10 +356,11 @@ impl Draw {
         }
     }
 
-    fn end(mut self, calm_ms: u64) -> Plan {
+    /// Finishes a plan whose faults end at `healthy_ms`, adding the time and the requests that show progress.
+    fn end(mut self, healthy_ms: u64) -> Plan {
         let (assignment, ending) = (self.assignment, self.assignment.trial.ending);
         // Clients may still have requests to catch up with.
-        let settled_ms = calm_ms + self.assignment.trial.settle().as_ms() + 1_000;
+        let settled_ms = healthy_ms + self.assignment.trial.settle().as_ms() + 1_000;
         match ending {
             Ending::Reads => {
                 for server in 0..assignment.servers {

@@ -1,6 +1,6 @@
-//! Acts on single messages, in a run that differs from the one they were made for.
+//! Finds the message that a fault should hit when a run is repeated with fewer acts, as in shrinking.
 //!
-//! Messages are numbered as they are sent, so leaving out one act renumbers all later ones.
+//! Messages are numbered as they are sent, so leaving out one act renumbers all later messages.
 
 use crate::protocol::{Message, Workshop};
 use engine::sim::{MessageId, NodeId, World};
@@ -12,11 +12,11 @@ pub type Struck = BTreeMap<MessageId, (NodeId, NodeId, Rc<Message>)>;
 
 #[derive(Default)]
 pub struct Recast {
-    /// Those of the other run.
+    /// The messages that were hit in the earlier run.
     before: Struck,
-    /// For their numbers there, those here.
-    numbers: BTreeMap<MessageId, MessageId>,
-    /// Those of this run.
+    /// Maps an id in the earlier run to the id in this run.
+    new_ids: BTreeMap<MessageId, MessageId>,
+    /// The messages that have been hit in this run.
     pub struck: Struck,
 }
 
@@ -25,24 +25,25 @@ impl Recast {
         Self { before, ..Self::default() }
     }
 
-    /// The message that an act hits here: the most alike of those of its type on its link.
+    /// This run's counterpart of the earlier run's message `id`: one in flight of the same type on the same link,
+    /// preferably with the same content. An id that the earlier run did not hit is taken as it is.
     pub fn message(&mut self, world: &World<Workshop>, id: MessageId) -> Option<MessageId> {
-        let here = match (self.numbers.get(&id), self.before.get(&id)) {
-            (Some(here), _) => *here,
+        let new_id = match (self.new_ids.get(&id), self.before.get(&id)) {
+            (Some(new_id), _) => *new_id,
             (None, None) => id,
             (None, Some((from, to, message))) => {
-                let alike = world.in_flight().iter().filter(|(number, it)| {
+                let candidates = world.in_flight().iter().filter(|(number, it)| {
                     (it.from, it.to) == (*from, *to)
                         && is_same_type(&it.payload, message)
                         && !self.struck.contains_key(number)
                 });
-                *alike.max_by_key(|(number, it)| (it.payload == *message, **number == id))?.0
+                *candidates.max_by_key(|(number, it)| (it.payload == *message, **number == id))?.0
             }
         };
-        let flight = world.in_flight().get(&here)?;
-        self.numbers.insert(id, here);
-        self.struck.insert(here, (flight.from, flight.to, flight.payload.clone()));
-        Some(here)
+        let flight = world.in_flight().get(&new_id)?;
+        self.new_ids.insert(id, new_id);
+        self.struck.insert(new_id, (flight.from, flight.to, flight.payload.clone()));
+        Some(new_id)
     }
 }
 

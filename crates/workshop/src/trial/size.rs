@@ -1,4 +1,8 @@
 //! Whether a program is written for any number of servers, or only for the three of its assignment.
+//!
+//! A program for three servers must not be failed for what it does on five. Three heuristics recognise one: it never
+//! takes the `len` of the servers, its ballot numbers leave room for only three or four, or it takes two for a
+//! majority.
 
 use super::hunter::{Hunter, Step};
 use super::{Plan, follow};
@@ -34,7 +38,7 @@ pub fn counts_servers(workshop: &Workshop) -> bool {
 
 /// Whether two servers take the same ballot in this run, by a scheme such as `3 * round + me` that is meant for three.
 pub fn ballots_collide(workshop: &Workshop, seed: u64, plan: Plan) -> bool {
-    if workshop.assignment.has_leader() || !reckons_with_three(&code(workshop)) {
+    if workshop.assignment.has_leader() || !has_constant_for_three(&code(workshop)) {
         return false;
     }
     // Who has sent each number in each field of the first kind of broadcast.
@@ -58,37 +62,39 @@ pub fn ballots_collide(workshop: &Workshop, seed: u64, plan: Plan) -> bool {
 }
 
 /// Whether code without spaces has a factor or a constant that leaves room for only three or four servers.
-fn reckons_with_three(code: &str) -> bool {
+fn has_constant_for_three(code: &str) -> bool {
     code.contains("<<2")
         || code.match_indices(['3', '4']).any(|(at, _)| {
             let (before, after) = (&code[..at], &code[at + 1..]);
-            let is_whole = !before.ends_with(|it: char| it.is_alphanumeric() || "._".contains(it))
+            let stands_alone = !before.ends_with(|it: char| it.is_alphanumeric() || "._".contains(it))
                 && !after.starts_with(|it: char| it.is_ascii_digit() || "._".contains(it));
-            is_whole && (before.ends_with(['*', '/', '%', '=', '+']) || after.starts_with('*'))
+            stands_alone && (before.ends_with(['*', '/', '%', '=', '+']) || after.starts_with('*'))
         })
 }
 
-/// Whether two servers get further by themselves in some round, as they may if they are two of three.
+/// Whether the program takes two servers for a majority. For each round of messages in turn, all but two servers crash
+/// when that round begins. The two must then not start another round, answer a client or elect a leader.
 pub fn two_suffice(workshop: &Workshop) -> bool {
     (1..=ROUNDS_MAX).any(|round| {
         let mut plan = Plan::one_request(workshop.assignment, PROBE);
-        plan.hunter = Some(Box::new(Pair { round, rounds: Rounds::default() }));
-        let (mut rounds, mut is_over, mut is_further) = (Rounds::default(), false, false);
+        plan.hunter = Some(Box::new(CrashAllButTwo { round, rounds: Rounds::default() }));
+        let (mut rounds, mut answered_early, mut has_progressed) = (Rounds::default(), false, false);
         let mut has_heard = false;
         follow(workshop, 0, plan, |step| {
-            let (is_pair, is_new) = (rounds.0.len() >= round, rounds.begins(step).is_some());
+            let (only_two_up, is_new) = (rounds.0.len() >= round, rounds.begins(step).is_some());
             let hears = step.heard().is_some_and(|(_, from, to)| from != to);
-            let (is_led_on, answers) = (is_new && hears, step.answerer().is_some());
-            has_heard |= is_pair && hears;
+            let (starts_next_round, answers) = (is_new && hears, step.answerer().is_some());
+            has_heard |= only_two_up && hears;
             // An answer that comes before any message of the round but a server's own does not rest on the round.
-            is_over |= answers && !has_heard;
-            is_further |= is_pair && !is_over && (is_led_on || answers || step.new_leader().is_some());
+            answered_early |= answers && !has_heard;
+            has_progressed |=
+                only_two_up && !answered_early && (starts_next_round || answers || step.new_leader().is_some());
         });
-        is_further
+        has_progressed
     })
 }
 
-/// The types that the first server to ask has sent to several.
+/// The rounds so far, as (sender, message type). Each new type that the first broadcaster broadcasts begins a round.
 #[derive(Default)]
 struct Rounds(Vec<(NodeId, String)>);
 
@@ -103,12 +109,12 @@ impl Rounds {
 }
 
 /// Crashes all servers but two when one of them begins this round.
-struct Pair {
+struct CrashAllButTwo {
     round: usize,
     rounds: Rounds,
 }
 
-impl Hunter for Pair {
+impl Hunter for CrashAllButTwo {
     fn after(&mut self, step: &Step<'_>) -> Vec<Planned> {
         let Some(server) = self.rounds.begins(step).filter(|_| self.rounds.0.len() == self.round) else {
             return Vec::new();

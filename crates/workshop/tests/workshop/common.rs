@@ -1,3 +1,5 @@
+//! Helpers that compile and play programs, and that load the solutions and their deliberately wrong versions.
+
 use engine::checks::Verdict;
 use engine::i18n::{Lang, Text};
 use engine::sim::{Input, Micros};
@@ -39,6 +41,7 @@ pub fn is_set(variable: &str) -> bool {
     std::env::var_os(variable).is_some()
 }
 
+/// Whether this is the exhaustive test run, `cargo xtask sweep`.
 pub fn is_sweep() -> bool {
     is_set("NETSPLIT_SWEEP")
 }
@@ -84,7 +87,7 @@ pub fn look_at(run: &dyn Session) -> String {
 /// A typical mistake, as edits of the reference solution.
 pub struct Wrong {
     pub name: String,
-    /// What it violates in that run.
+    /// The id of the property that it violates.
     pub property: String,
     /// The seed of a run that shows it; none for a cost.
     pub seed: Option<u64>,

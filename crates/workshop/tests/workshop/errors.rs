@@ -1,20 +1,20 @@
-//! A program that goes wrong by itself violates `runs`, with the line and a hint.
+//! A program that raises an error or exceeds a limit violates the property `runs`. The message has the line and a hint.
 
 use crate::common::*;
 use engine::sim::{Input, NodeFault, NodeId};
 use netsplit_workshop::line_of;
 
-/// A program, the line that is named, and a part of the words.
+/// A program, the line that its error message must name, and a part of that message.
 type Case<'a> = (&'a str, Option<u32>, &'a str);
 
-/// Gives all the words.
+/// Asserts that each program fails as expected. Returns all the English messages, joined.
 fn assert_fail(cases: &[Case<'_>]) -> String {
     let mut all = String::new();
-    for (source, line, words) in cases {
+    for (source, line, expected) in cases {
         let run = play("exactly-once", source, &[], 2_000);
         let (property, why) = violation(&*run).expect(source);
         assert_eq!((property, line_of(&why)), ("runs", *line), "{source:.80}: {why:?}");
-        assert!(why.en.contains(words), "{source:.80}: {}", why.en);
+        assert!(why.en.contains(expected), "{source:.80}: {}", why.en);
         assert!(!why.zh.is_ascii(), "{source:.80}");
         all += &why.en;
     }
@@ -88,19 +88,19 @@ fn calls_are_checked() {
         ("def on_request(req): reply(req, 1e999)", None, "reply(…) was given something"),
         ("reply({'client': 9, 'number': 1})", None, "that no client made"),
     ]);
-    for (source, words) in [
+    for (source, expected) in [
         ("send(2, 'a')", "there is no node 2"),
         ("send(1, {})", "is a str"),
         ("reply(1)", "is the request"),
         ("set_timer(100, 'a')", "a name and a number"),
         ("cancel_timer(1)", "is a str"),
     ] {
-        assert_fail(&[(source, Some(1), words)]);
+        assert_fail(&[(source, Some(1), expected)]);
     }
 }
 
 #[rustfmt::skip]
-const SLIPS: &[Case<'static>] = &[
+const COMMON_MISTAKES: &[Case<'static>] = &[
     ("x = 1\n  y = 2", Some(2), "by four spaces"),
     ("def on_start(): # a\n\nx = 1", Some(3), "must be indented"),
     ("if me == 1\n    pass", Some(1), "needs a colon"),
@@ -143,7 +143,7 @@ const SLIPS: &[Case<'static>] = &[
 fn every_hint_is_reached() {
     let acts = [NodeFault::Crash, NodeFault::Restart].map(|fault| (1, Input::node(NodeId(0), fault)));
     let run = play("exactly-once", "disk.f = [iter(())]", &acts, 2);
-    let shown = assert_fail(SLIPS) + &violation(&*run).unwrap().1.en;
+    let shown = assert_fail(COMMON_MISTAKES) + &violation(&*run).unwrap().1.en;
     let source = include_str!("../../src/error.rs");
     let (_, hints) = source.split_once("static HINTS").unwrap();
     for hint in hints.split("Text::new(").skip(1) {
@@ -175,7 +175,7 @@ fn a_misspelt_handler_is_named_and_a_helper_is_not() {
 
 #[test]
 fn an_invisible_character_is_named_in_place_of_a_hint() {
-    let said = assert_fail(&[
+    let messages = assert_fail(&[
         (
             "disk.total = 0\ndisk.total\u{200b} += 1",
             Some(2),
@@ -190,7 +190,7 @@ fn an_invisible_character_is_named_in_place_of_a_hint() {
         ("def on_start\u{200e}(): pass", Some(1), "U+200E"),
     ]);
     for hint in ["first value", "lacks this key", "brackets", "full-width"] {
-        assert!(!said.contains(hint), "{said}");
+        assert!(!messages.contains(hint), "{messages}");
     }
     assert_fail(&[("x = 'a\u{200b}'\ndisk.total", Some(2), "in on_first_start(). Line 1 has")]);
 }
@@ -198,8 +198,8 @@ fn an_invisible_character_is_named_in_place_of_a_hint() {
 #[test]
 fn an_invisible_character_that_changes_nothing_is_not_named() {
     let harmless = "# a\u{200b}\n'''it's\n\u{200b}'''\nx = '\u{26a0}\u{fe0f} a\u{3000}b'\n\tx = 1";
-    let said = assert_fail(&[(harmless, Some(5), "by four spaces")]);
-    assert!(!said.contains("invisible"), "{said}");
+    let messages = assert_fail(&[(harmless, Some(5), "by four spaces")]);
+    assert!(!messages.contains("invisible"), "{messages}");
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Whatever a program does or puts out, the host neither panics nor shows much of it.
+//! Whatever a program does or outputs, the host does not panic, and shows only a bounded text without control
+//! characters.
 
 use crate::common::*;
 use engine::sim::{Input, Micros, NodeFault, NodeId};
@@ -7,7 +8,8 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 
-/// Writes past the prelude, straight into a call's output.
+/// Defines `forge`, which bypasses the API and writes raw records into a handler's output. A record is the byte 0, a
+/// letter (`s` send, `r` reply, `a` announce, `e` error, …), and fields that are separated by the byte 1.
 const FORGE: &str = "import _runtime\ndef forge(text): _runtime.out.write(text)\n";
 
 fn assert_is_shown_safely(run: &dyn Session) {
@@ -133,7 +135,7 @@ fn generated_programs_do_no_harm() {
         "raise Exception(A)",
         "return {'role': A, 'facts': {A: B}, 'strip': [B]}",
     ]);
-    // Most lines fail, and a node that has failed does nothing more.
+    // Most generated lines raise, and a failed node does nothing more. So seven in eight are wrapped in `try`.
     let line = (forms, value.clone(), value, 0..8).prop_map(|(form, a, b, luck)| {
         let line = form.replace('A', &a).replace('B', &b);
         if luck == 0 { format!(" {line}\n") } else { format!(" try: {line}\n except Exception: pass\n") }

@@ -1,13 +1,15 @@
-//! Right programs pass their assignments, and wrong ones do not.
+//! For each assignment, both solutions (`reference.py` and `second.py`) pass, while the starter and the mistakes in
+//! `wrong.txt` fail. `Checker::calm` runs without faults, and a seed selects a run with faults.
 
 use crate::common::*;
 use netsplit_workshop::{ASSIGNMENTS, Checker, RUNS_DEFAULT, check};
 use std::ops::Range;
 
+/// In the sweep, a check must catch each mistake from each of these starting seeds.
 const FIRST_SEEDS: [u64; 5] = [0, 1_000, 31_337, 1 << 32, u64::MAX - RUNS_DEFAULT];
 
-/// The seeds on which a solution is tried. A brief run gives the two solutions of an assignment different climates.
-fn share(brief: Range<u64>, full: Range<u64>) -> Range<u64> {
+/// The seeds on which a solution is tried: `brief` by default, `full` with `NETSPLIT_ALL`, and 2,000 in the sweep.
+fn seeds_to_try(brief: Range<u64>, full: Range<u64>) -> Range<u64> {
     match (is_sweep(), is_set("NETSPLIT_ALL")) {
         (true, _) => 0..2_000,
         (false, true) => full,
@@ -28,7 +30,7 @@ fn reference_passes_at_the_recorded_costs(id: &str, seeds: u64) {
     let calm = checker.calm().unwrap();
     let recorded: Vec<_> = assignment(id).costs.iter().map(|it| it.reference).collect();
     assert_eq!((calm.failure, calm.costs), (None, recorded), "{id}");
-    assert_passes(id, &checker, share(0..2, 0..seeds));
+    assert_passes(id, &checker, seeds_to_try(0..2, 0..seeds));
 }
 
 fn second_passes(id: &str) {
@@ -36,7 +38,7 @@ fn second_passes(id: &str) {
     if is_sweep() || is_set("NETSPLIT_ALL") {
         assert_eq!(checker.calm().unwrap().failure, None, "{id}");
     }
-    assert_passes(id, &checker, share(2..4, 12..24));
+    assert_passes(id, &checker, seeds_to_try(2..4, 12..24));
 }
 
 /// With `NETSPLIT_WRITE=1`, `wrong.txt` gets the first seed that shows each mistake.

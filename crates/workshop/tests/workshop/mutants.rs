@@ -1,9 +1,11 @@
-//! Every small change of a program, by rules that know no algorithm.
+//! Generates the mutants of a Python program for mutation testing, by textual changes that know no algorithm.
 
 use std::collections::BTreeSet;
 
+/// This and `SECOND` replace `min(` or `max(` by a function that always returns the same argument.
 const FIRST: &str = "(lambda a, b: a)(";
 const SECOND: &str = "(lambda a, b: b)(";
+/// Pieces of code, each with its replacements.
 #[rustfmt::skip]
 const SWAPS: &[(&str, &[&str])] = &[
     (" < ", &[" <= "]), (" <= ", &[" < "]), (" > ", &[" >= "]), (" >= ", &[" > "]),
@@ -36,13 +38,14 @@ pub fn mutants(source: &str) -> Vec<Mutant> {
     all
 }
 
+/// The mutations of one line: a swap, a changed condition, the statement removed, or one of several targets unassigned.
 fn changes(code: &str) -> BTreeSet<String> {
     let mut all = BTreeSet::new();
-    for (old, news) in SWAPS {
+    for (old, replacements) in SWAPS {
         let places = code.match_indices(old).map(|(at, _)| (&code[..at], &code[at + old.len()..]));
-        // Nobody orders the names of messages.
+        // Skip comparisons with strings: `kind <= "vote"` is no realistic mistake.
         for (before, after) in places.filter(|(_, after)| !after.starts_with('"')) {
-            all.extend(news.iter().map(|new| format!("{before}{new}{after}")));
+            all.extend(replacements.iter().map(|new| format!("{before}{new}{after}")));
         }
     }
     match code.strip_suffix(':').map(|head| head.split_once(' ')) {
@@ -63,9 +66,9 @@ fn changes(code: &str) -> BTreeSet<String> {
 /// A condition that always or never holds, or lacks one of its parts.
 fn conditions(test: &str) -> Vec<String> {
     let mut all = vec!["True".to_owned(), "False".to_owned()];
-    for joint in [" and ", " or "].into_iter().filter(|it| test.contains(it)) {
-        let parts = Vec::from_iter(test.split(joint));
-        all.extend((0..parts.len()).map(|at| [&parts[..at], &parts[at + 1..]].concat().join(joint)));
+    for operator in [" and ", " or "].into_iter().filter(|it| test.contains(it)) {
+        let parts = Vec::from_iter(test.split(operator));
+        all.extend((0..parts.len()).map(|at| [&parts[..at], &parts[at + 1..]].concat().join(operator)));
     }
     all
 }

@@ -1,4 +1,5 @@
-//! A trace: each handler's effects with their lines, and the two sides of a failure.
+//! Tests of `Trace`: each handler's effects with their lines, and a failure's sides, which are the steps that led to
+//! each of two conflicting events.
 
 use crate::common::*;
 use engine::i18n::Lang;
@@ -18,17 +19,17 @@ fn sides_of(id: &str, source: &str, first_seed: u64) -> Vec<String> {
     let checker = checker(id, source);
     let seed = (first_seed..500).find(|seed| checker.fails(*seed).unwrap());
     let failure = checker.failure(seed.unwrap()).unwrap().unwrap();
-    told_sides(source, &*failure.scenario.play(assignment(id), &program(source)))
+    rendered_sides(source, &*failure.scenario.play(assignment(id), &program(source)))
 }
 
-fn told_sides(source: &str, run: &dyn Session) -> Vec<String> {
+fn rendered_sides(source: &str, run: &dyn Session) -> Vec<String> {
     let trace = traced(source, run);
-    let texts = trace.sides().into_iter().map(|side| told(&trace, &side.steps));
+    let texts = trace.sides().into_iter().map(|side| render(&trace, &side.steps));
     texts.collect()
 }
 
 /// Steps as text: each heading, and below it the effects after their lines.
-fn told(trace: &Trace, steps: &[Step]) -> String {
+fn render(trace: &Trace, steps: &[Step]) -> String {
     let mut text = String::new();
     for step in steps {
         text += &format!("{}\n", trace.heading(step, Lang::En));
@@ -40,7 +41,8 @@ fn told(trace: &Trace, steps: &[Step]) -> String {
     text
 }
 
-fn wrong(id: &str, name: &str) -> Vec<String> {
+/// The sides, as text, for the mistake of this name in the assignment's `wrong.txt`.
+fn sides_of_mistake(id: &str, name: &str) -> Vec<String> {
     let wrong = wrong_ones(id).into_iter().find(|it| it.name == name).unwrap();
     sides_of(id, &wrong.source, wrong.seed.unwrap())
 }
@@ -57,7 +59,7 @@ fn a_trace_follows_a_run_back_and_forth_and_into_a_branch() {
     let (mut trace, end) = (Trace::new(&program(&source)), run.status().step);
     assert!(!trace.follow_for(&*run, 10));
     trace.follow(&*run);
-    let all = told(&trace, trace.steps());
+    let all = render(&trace, trace.steps());
     let last = trace.steps().last().unwrap().clone();
 
     run.seek(last.number - 1);
@@ -65,20 +67,20 @@ fn a_trace_follows_a_run_back_and_forth_and_into_a_branch() {
     assert!(trace.step(last.number).is_none());
     run.seek(end);
     assert!(trace.follow_for(&*run, 0));
-    assert_eq!(told(&trace, trace.steps()), all);
+    assert_eq!(render(&trace, trace.steps()), all);
 
     run.seek(end / 2);
     run.inject(crash(0)[0].1.clone()).unwrap();
     run.advance(Micros::from_ms(600), STEPS_MAX);
     trace.follow(&*run);
     let fresh = traced(&source, &*run);
-    assert_eq!(told(&trace, trace.steps()), told(&fresh, fresh.steps()));
+    assert_eq!(render(&trace, trace.steps()), render(&fresh, fresh.steps()));
     assert_eq!(trace.steps().last().unwrap().number, end / 2 + 1);
 }
 
 #[test]
 fn a_repeated_request_shows_both_deliveries_and_what_the_crash_forgot() {
-    let sides = wrong("exactly-once", "table-in-memory");
+    let sides = sides_of_mistake("exactly-once", "table-in-memory");
     assert_eq!(sides.len(), 2);
     assert!(!sides[0].contains("a repeat of"), "{}", sides[0]);
     for part in ["S1 crashes", "forgets node.last = {", "a repeat of step"] {
@@ -88,7 +90,7 @@ fn a_repeated_request_shows_both_deliveries_and_what_the_crash_forgot() {
 
 #[test]
 fn a_request_that_counted_twice_is_shown_where_it_counted_again() {
-    let sides = wrong("exactly-once", "old-duplicate-runs-again");
+    let sides = sides_of_mistake("exactly-once", "old-duplicate-runs-again");
     let (_, last) = sides[1].rsplit_once("S1 gets ").unwrap();
     assert!(last.contains("a repeat of") && last.contains("disk.total: "), "{last}");
 }
@@ -107,7 +109,7 @@ fn each_leader_is_shown_with_its_votes_and_their_senders() {
     let link = CodeLink::read(include_str!("../vote-in-memory.txt").trim()).unwrap();
     let mut run = link.load(&program(&link.source)).unwrap();
     while run.replay().is_some() {}
-    let sides = told_sides(&link.source, &*run);
+    let sides = rendered_sides(&link.source, &*run);
     assert_eq!(sides.len(), 2);
     for side in &sides {
         for part in [" gets vote(", " sends vote(", " gets ask("] {
@@ -123,7 +125,7 @@ fn each_leader_is_shown_with_its_votes_and_their_senders() {
 
 #[test]
 fn an_index_is_shown_with_both_ways_by_which_it_was_filled() {
-    let sides = wrong("raft", "any-log-wins");
+    let sides = sides_of_mistake("raft", "any-log-wins");
     assert_eq!(sides.len(), 2);
     for side in &sides {
         for part in ["disk.log[", "announces leader(", "announces applied("] {
@@ -135,7 +137,7 @@ fn an_index_is_shown_with_both_ways_by_which_it_was_filled() {
 
 #[test]
 fn each_chosen_value_is_shown_with_its_acceptances() {
-    let sides = wrong("paxos", "own-value-despite-an-accepted-one");
+    let sides = sides_of_mistake("paxos", "own-value-despite-an-accepted-one");
     assert_eq!(sides.len(), 2);
     for side in &sides {
         for part in [" gets accepted(", " gets accept(", " gets promise("] {
@@ -146,7 +148,7 @@ fn each_chosen_value_is_shown_with_its_acceptances() {
 
 #[test]
 fn a_missing_answer_has_one_side_with_the_answer_that_was_lost() {
-    let sides = wrong("exactly-once", "never-repeats-an-answer");
+    let sides = sides_of_mistake("exactly-once", "never-repeats-an-answer");
     assert_eq!(sides.len(), 1);
     assert!(sides[0].contains(" (lost)\n") && sides[0].contains("a repeat of"), "{sides:?}");
 }
@@ -204,7 +206,7 @@ S1 restarts
   1 seen = 0
 "
     );
-    assert_eq!(told(&trace, trace.steps()), expected);
+    assert_eq!(render(&trace, trace.steps()), expected);
     let [request, ping, timer] = [1, 2, 3].map(|place| &trace.steps()[place]);
     let origins = [ping.origin(), timer.origin(), trace.origin(ping.delivery().unwrap().id)];
     let origins = origins.map(|it| it.map(|it| (it.step, it.line.unwrap())));
@@ -247,10 +249,10 @@ def on_request(req):
 ";
     let run = play("exactly-once", source, &[], 60);
     let trace = traced(source, &*run);
-    let (told, printed) = (told(&trace, trace.steps()), printed(&*run));
+    let (text, printed) = (render(&trace, trace.steps()), printed(&*run));
     let ending = format!("  - node.count: 0 → 1\n  - print: {}\n", printed[0]);
-    assert!(told.starts_with("S1 starts\n  2 node.count = 0\n"), "{told}");
-    assert!(told.ends_with(&ending), "{told}");
+    assert!(text.starts_with("S1 starts\n  2 node.count = 0\n"), "{text}");
+    assert!(text.ends_with(&ending), "{text}");
 }
 
 #[test]
@@ -258,9 +260,9 @@ fn an_error_follows_what_its_handler_did_before_it() {
     let source = "def on_request(req):\n node.a = '\\x1b'\n print('\\x1b\\u202e!')\n reply(req)\n 1 / 0\n";
     let trace = traced(source, &*play("exactly-once", source, &[], 60));
     let sides = trace.sides();
-    let told = told(&trace, &sides[0].steps);
+    let text = render(&trace, &sides[0].steps);
     let effects = "\n  2 node.a = '\\x1b'\n  3 print:   !\n  5 S1, line 5: ZeroDivisionError";
-    assert!(sides.len() == 1 && told.contains(effects), "{told}");
+    assert!(sides.len() == 1 && text.contains(effects), "{text}");
 }
 
 #[test]
@@ -272,8 +274,8 @@ fn a_link_of_the_released_language_has_changes_without_lines() {
     let mut run = CodeLink::read(&link).unwrap().load(&program(LINES)).unwrap();
     while run.replay().is_some() {}
     let trace = traced(LINES, &*run);
-    let told = told(&trace, trace.steps());
-    assert!(told.contains("\n  - disk.log[0:] added: "), "{told}");
+    let text = render(&trace, trace.steps());
+    assert!(text.contains("\n  - disk.log[0:] added: "), "{text}");
 }
 
 #[test]

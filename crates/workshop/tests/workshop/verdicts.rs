@@ -1,13 +1,15 @@
-//! Which programs the runs on five servers and without luck count against, and the words of a failure.
+//! Tests that verdicts are fair and well explained. The special runs (five servers, repeating random numbers, long
+//! outages) must fail wrong programs and spare right ones, and a failure's message must name its cause.
 
 use crate::common::*;
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use netsplit_workshop::{CodeLink, Failure, Scenario};
 
-/// The seed of the first run of `paxos` on five servers that are split, and how many seeds lie between such runs.
-const SPLIT_FIVE: (u64, usize) = (28, 31);
+/// The first seed at which `paxos` runs on five partitioned servers, and the interval between such seeds.
+const SPLIT_FIVE_SEED: u64 = 28;
+const SPLIT_FIVE_EVERY: usize = 31;
 /// The seed of the first run of `unique-ids` in which random numbers and times repeat.
-const UNLUCKY: u64 = 6;
+const UNLUCKY_SEED: u64 = 6;
 
 fn edited(id: &str, old: &str, new: &str) -> String {
     let source = solution(id, "reference.py");
@@ -15,7 +17,7 @@ fn edited(id: &str, old: &str, new: &str) -> String {
     source.replace(old, new)
 }
 
-/// The failure of a mistake in `wrong.txt`, which must play to the same words, also from its link.
+/// The failure of a mistake in `wrong.txt`. Asserts that replaying it gives the same violation, also from its link.
 fn shared_failure(id: &str, name: &str) -> Failure {
     let wrong = wrong_ones(id).into_iter().find(|it| it.name == name).unwrap();
     let failure = checker(id, &wrong.source).failure(wrong.seed.unwrap());
@@ -32,7 +34,7 @@ fn shared_failure(id: &str, name: &str) -> Failure {
     failure
 }
 
-fn calm_words(id: &str, source: &str) -> String {
+fn failure_without_faults(id: &str, source: &str) -> String {
     let failure = checker(id, source).calm().unwrap().failure;
     failure.unwrap().why.en.into_owned()
 }
@@ -80,7 +82,7 @@ fn a_program_for_three_servers_does_not_fail_on_five() {
     ];
     for source in sources {
         let checker = checker("paxos", &source);
-        for seed in (SPLIT_FIVE.0..).step_by(SPLIT_FIVE.1).take(6) {
+        for seed in (SPLIT_FIVE_SEED..).step_by(SPLIT_FIVE_EVERY).take(6) {
             assert_eq!(checker.violated(seed), Ok(None), "seed {seed}: {source}");
         }
     }
@@ -91,7 +93,7 @@ fn an_id_may_rest_on_64_random_bits_but_not_on_48() {
     let violated = |parts: u32| {
         let id = format!("[randint(0, 65535) for _ in range({parts})]");
         let source = format!("def on_request(req): reply(req, {id})");
-        checker("unique-ids", &source).violated(UNLUCKY).unwrap()
+        checker("unique-ids", &source).violated(UNLUCKY_SEED).unwrap()
     };
     assert_eq!([3, 4].map(violated), [Some("unique"), None]);
     let failure = shared_failure("unique-ids", "random-31-bits");
@@ -106,7 +108,7 @@ fn a_small_random_number_is_still_small_when_it_is_hashed_or_a_seed() {
              def digest(it): return hashlib.sha256(str(it).encode()).hexdigest()\n\
              def on_request(req): reply(req, {id})"
         );
-        checker("unique-ids", &source).violated(UNLUCKY).unwrap()
+        checker("unique-ids", &source).violated(UNLUCKY_SEED).unwrap()
     };
     for id in [
         "digest(randint(1, 1000000))",
@@ -135,7 +137,7 @@ fn a_program_is_told_which_announcement_it_omits() {
         ("commit", "decided", "has not announced “decided”"),
     ] {
         let source = edited(id, &format!("announce(\"{kind}\", "), "dict(");
-        let why = calm_words(id, &source);
+        let why = failure_without_faults(id, &source);
         assert!(why.contains(words), "{why}");
     }
 }
@@ -193,7 +195,7 @@ def on_request(req):
 def on_message(src, msg):
     disk.adds.update(msg['adds'])
 ";
-    assert!(calm_words("counter", history).starts_with("Bytes in one message"));
+    assert!(failure_without_faults("counter", history).starts_with("Bytes in one message"));
 }
 
 /// The seeds that also have a run with a long outage.

@@ -66,7 +66,7 @@ pub enum Message {
     Post(Post),
     /// To the sequencer: please give this post a place.
     Place(Post),
-    /// The confirmation of either.
+    /// Acknowledges a `Post` or a `Place`.
     Got(PostId),
 }
 
@@ -90,7 +90,7 @@ pub enum Request {
     Post,
 }
 
-/// What is worth telling.
+/// The events that a member reports.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[non_exhaustive]
 pub enum Note {

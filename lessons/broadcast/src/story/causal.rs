@@ -35,6 +35,7 @@ const CARDS: &[Card] = &[
         .compare_outcomes_after(Micros::from_ms(80)),
 ];
 
+/// Two acts, one per call: slows the link from P1 to P3, and then lets P1 ask.
 fn ask_slowly(world: &World<Broadcast>) -> Option<Input> {
     match world.network().settings(P1, P3).latency {
         SLOW => Some(ask(P1, &Request::Ask)),
@@ -42,28 +43,35 @@ fn ask_slowly(world: &World<Broadcast>) -> Option<Input> {
     }
 }
 
-const FIRST: &[Text] =
+const FIRST_ARRIVALS: &[Text] =
     &[Text::new("the question", "问题"), Text::new("the answer", "回答"), Text::new("neither", "都到不了")];
-const EARLY: &[Text] = &[
+const QUESTION_FIRST: usize = 0;
+const ANSWER_FIRST: usize = 1;
+const NEITHER_ARRIVES: usize = 2;
+
+const ANSWER_FATES: &[Text] = &[
     Text::new("show it at once", "立即显示"),
     Text::new("hold it back", "暂存起来"),
     Text::new("never get it", "永远收不到它"),
 ];
+const SHOWN_AT_ONCE: usize = 0;
+const HELD_BACK: usize = 1;
+const NEVER_RECEIVED: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Broadcast>> {
     vec![
         Question::<Broadcast>::new("first")
             .asked_when(p1_asks)
-            .options(|_| FIRST.to_vec())
+            .options(|_| FIRST_ARRIVALS.to_vec())
             .answer(first_at_p3)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(NEITHER_ARRIVES),
         Question::<Broadcast>::new("early")
             .asked_when(p2_answers)
-            .options(|_| EARLY.to_vec())
+            .options(|_| ANSWER_FATES.to_vec())
             .answer(fate_of_answer)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(NEVER_RECEIVED),
     ]
 }
 
@@ -78,8 +86,8 @@ fn p2_answers(_: &World<Broadcast>, step: Step) -> bool {
 fn first_at_p3(_: &World<Broadcast>, step: Step) -> Option<usize> {
     told(step, |id, note| match note {
         Note::Shown(entry) | Note::Held(entry) if id == P3 => match entry.kind {
-            Kind::Question if entry.author == P1 => Some(0),
-            _ => is_answer(entry).then_some(1),
+            Kind::Question if entry.author == P1 => Some(QUESTION_FIRST),
+            _ => is_answer(entry).then_some(ANSWER_FIRST),
         },
         _ => None,
     })
@@ -91,13 +99,13 @@ fn is_answer(entry: &Entry) -> bool {
 
 fn fate_of_answer(_: &World<Broadcast>, step: Step) -> Option<usize> {
     told(step, |id, note| match note {
-        Note::Shown(entry) if id == P3 && is_answer(entry) => Some(0),
-        Note::Held(entry) if id == P3 && is_answer(entry) => Some(1),
+        Note::Shown(entry) if id == P3 && is_answer(entry) => Some(SHOWN_AT_ONCE),
+        Note::Held(entry) if id == P3 && is_answer(entry) => Some(HELD_BACK),
         _ => None,
     })
 }
 
-/// The slow copy arrives after 400 ms.
+/// Long enough for the question to cross the slow link, which takes 400 ms.
 const ARRIVED_MS: u64 = 480;
 
 fn playground() -> Playground<Broadcast> {
@@ -133,8 +141,8 @@ fn outcome(played: &Played<Broadcast>, lang: Lang) -> Outcome {
 }
 
 fn explain(played: &Played<Broadcast>, lang: Lang) -> Vec<Sentence> {
-    // Whether P3 has the question, and whether it has held the answer back or shown it too early.
-    let (mut sentences, mut has_question, mut early) = (Vec::new(), false, None);
+    // `is_answer_shown` stays `None` unless the answer reaches P3 before the question.
+    let (mut sentences, mut has_question, mut is_answer_shown) = (Vec::new(), false, None);
     for (record, id, note) in played.notes() {
         let words = match *note {
             Note::Posted(it) if it.kind != Kind::Question => say!(
@@ -144,7 +152,7 @@ fn explain(played: &Played<Broadcast>, lang: Lang) -> Vec<Sentence> {
                 label(it, lang)
             ),
             Note::Held(_) if id == P3 => {
-                early = Some(false);
+                is_answer_shown = Some(false);
                 say!(
                     lang,
                     "The answer overtakes the slow question. P2 had seen that question, so P3 holds the answer back.",
@@ -152,7 +160,7 @@ fn explain(played: &Played<Broadcast>, lang: Lang) -> Vec<Sentence> {
                 )
             }
             Note::Shown(it) if id == P3 && it.kind != Kind::Question && !has_question => {
-                early = Some(true);
+                is_answer_shown = Some(true);
                 say!(
                     lang,
                     "The answer overtakes the slow question. FIFO (first in, first out) orders only each author's own posts, so P3 shows it.",
@@ -161,7 +169,7 @@ fn explain(played: &Played<Broadcast>, lang: Lang) -> Vec<Sentence> {
             }
             Note::Shown(it) if id == P3 && it.kind == Kind::Question => {
                 has_question = true;
-                question_arrives(early, lang)
+                question_arrives(is_answer_shown, lang)
             }
             _ => continue,
         };

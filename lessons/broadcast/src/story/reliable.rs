@@ -8,7 +8,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Micros, World};
 use kit::scene::Subject;
 use kit::session::{Lesson, Params, Prediction};
-use kit::{NO, Question, ask, crash, everybody_runs, given, is_down, no_or_yes, noted, on_note, told, track};
+use kit::{NO, Question, YES, ask, crash, everybody_runs, given, is_down, no_or_yes, noted, on_note, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "reliable",
@@ -24,7 +24,7 @@ pub const SCRIPT: Script = Script::new(
 const CARDS: &[Card] = &[
     Card::new("group", everybody_runs).pins(|seen| vec![members(seen), seen.node(P1)]),
     Card::new("half", on_note!(Note::Posted(_)))
-        .act(post_past_one)
+        .act(cut_link_then_post)
         .pins(|seen| vec![seen.fact(P1, "last"), post(seen, P1, P2), seen.once_card_reached(Subject::Link(P1, P3))]),
     Card::new("gone", |world, _| is_down(world, P1))
         .act(|world| crash(world, P1))
@@ -39,37 +39,40 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![post(seen, P3, P2), seen.fact(P2, "last"), seen.node(P1)]),
 ];
 
-fn post_past_one(world: &World<Broadcast>) -> Option<Input> {
+fn cut_link_then_post(world: &World<Broadcast>) -> Option<Input> {
     match world.network().cut(P1, P3) {
         Some(_) => Some(ask(P1, &Request::Post)),
         None => Some(Input::Cut(P1, P3)),
     }
 }
 
-const AGAIN: &[Text] = &[
+const COPY_FATES: &[Text] = &[
     Text::new("show it again", "再显示一次"),
     Text::new("ignore it", "忽略它"),
     Text::new("never get it back", "不会再收到它"),
 ];
+const SHOWN_AGAIN: usize = 0;
+const IGNORED: usize = 1;
+const NEVER_RETURNS: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Broadcast>> {
     vec![
         Question::<Broadcast>::new("orphan")
-            .asked_when(is_orphaned)
+            .asked_when(author_down_before_p3_has_post)
             .options(no_or_yes)
-            .answer(|world, _| chat(world, P3).first().map(|_| 1))
+            .answer(|world, _| chat(world, P3).first().map(|_| YES))
             .within(Micros::from_s(5))
             .otherwise(NO),
         Question::<Broadcast>::new("again")
             .asked_when(p3_relays)
-            .options(|_| AGAIN.to_vec())
+            .options(|_| COPY_FATES.to_vec())
             .answer(fate_of_copy)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(NEVER_RETURNS),
     ]
 }
 
-fn is_orphaned(world: &World<Broadcast>, _: Step) -> bool {
+fn author_down_before_p3_has_post(world: &World<Broadcast>, _: Step) -> bool {
     is_down(world, P1) && !chat(world, P1).is_empty() && chat(world, P3).is_empty()
 }
 
@@ -80,8 +83,8 @@ fn p3_relays(_: &World<Broadcast>, step: Step) -> bool {
 fn fate_of_copy(world: &World<Broadcast>, step: Step) -> Option<usize> {
     let is_repeat = |entry: &Entry| chat(world, P2).iter().filter(|it| *it == entry).count() > 1;
     told(step, |id, note| match note {
-        Note::Shown(entry) if id == P2 && is_repeat(entry) => Some(0),
-        Note::Ignored(_) if id == P2 => Some(1),
+        Note::Shown(entry) if id == P2 && is_repeat(entry) => Some(SHOWN_AGAIN),
+        Note::Ignored(_) if id == P2 => Some(IGNORED),
         _ => None,
     })
 }

@@ -8,7 +8,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::{Lesson, Params, Prediction, Seen};
-use kit::{NO, Question, ask, crash, everybody_runs, given, is_down, no_or_yes, noted, restart_somebody, track};
+use kit::{NO, Question, YES, ask, crash, everybody_runs, given, is_down, no_or_yes, noted, restart_somebody, track};
 
 pub const SCRIPT: Script =
     Script::new("total", track!("Two at once", "同时发帖", ["order" = "total", "spread" = "retry"]), CARDS, questions)
@@ -17,8 +17,8 @@ pub const SCRIPT: Script =
 const CARDS: &[Card] = &[
     Card::new("sequencer", everybody_runs).pins(|seen| vec![members(seen), seen.node(P1)]),
     Card::new("both", both_have_posted)
-        .act(|world| posts(world, P2, 1).or(posts(world, P3, 1)))
-        .pins(|seen| vec![requests(seen), seen.fact(P2, "last")]),
+        .act(|world| post_up_to(world, P2, 1).or(post_up_to(world, P3, 1)))
+        .pins(|seen| vec![requests_to_sequencer(seen), seen.fact(P2, "last")]),
     Card::new("placed", |world, _| chat(world, P1).len() >= 2).pins(|seen| {
         vec![seen.fact(P1, "earlier"), seen.messages(|it| it.from == P1 && matches!(it.payload, Message::Post(_)))]
     }),
@@ -27,14 +27,14 @@ const CARDS: &[Card] = &[
         .offer_replay(given!["order" = "causal"], compare_orders)
         .compare_outcomes_after(Micros::from_ms(80)),
     Card::new("stopped", repeats_in_vain)
-        .act(|world| crash(world, P1).or(posts(world, P2, 2)))
-        .pins(|seen| vec![seen.node(P1), requests(seen), seen.node(P2)]),
+        .act(|world| crash(world, P1).or(post_up_to(world, P2, 2)))
+        .pins(|seen| vec![seen.node(P1), requests_to_sequencer(seen), seen.node(P2)]),
     Card::new("resumed", |world, _| all_show(world, 3))
         .act(restart_somebody::<This>)
         .pins(|seen| vec![seen.node(P1), chats(seen)]),
 ];
 
-fn requests(seen: &Seen<'_, Broadcast>) -> Option<Subject> {
+fn requests_to_sequencer(seen: &Seen<'_, Broadcast>) -> Option<Subject> {
     seen.all_carrying(|it| matches!(it, Message::Place(_)))
 }
 
@@ -49,8 +49,8 @@ fn compare_orders(world: &World<Broadcast>, lang: Lang) -> String {
     }
 }
 
-/// Lets a member post, unless it has written so many entries.
-fn posts(world: &World<Broadcast>, id: NodeId, count: u32) -> Option<Input> {
+/// Lets a member post, unless it has already written `count` entries.
+fn post_up_to(world: &World<Broadcast>, id: NodeId, count: u32) -> Option<Input> {
     (posted(world, id) < count).then(|| ask(id, &Request::Post))
 }
 
@@ -84,7 +84,7 @@ fn questions(_: &Params) -> Vec<Prediction<Broadcast>> {
 }
 
 fn is_same_order(world: &World<Broadcast>, _: Step) -> Option<usize> {
-    all_show(world, 2).then(|| usize::from(chat(world, P2)[..2] == chat(world, P3)[..2]))
+    all_show(world, 2).then(|| if chat(world, P2)[..2] == chat(world, P3)[..2] { YES } else { NO })
 }
 
 fn posts_without_sequencer(world: &World<Broadcast>, step: Step) -> bool {
@@ -93,5 +93,5 @@ fn posts_without_sequencer(world: &World<Broadcast>, step: Step) -> bool {
 
 fn shows_own_post(world: &World<Broadcast>, step: Step) -> Option<usize> {
     let is_last = |entry: &Entry| entry.nth == posted(world, entry.author);
-    noted(step, |id, note| matches!(note, Note::Shown(it) if it.author == id && is_last(it))).then_some(1)
+    noted(step, |id, note| matches!(note, Note::Shown(it) if it.author == id && is_last(it))).then_some(YES)
 }

@@ -8,6 +8,7 @@ use lesson_broadcast::protocol::{Kind, Message, Note};
 use std::collections::BTreeSet;
 use testkit::{Played, played};
 
+/// A member's chat, as the author and the number of each post. Members count from 1 here.
 fn chat(played: &Played<This>, member: usize) -> Vec<(u16, u32)> {
     let chat = played.world.slots()[member - 1].disk.chat.iter();
     chat.map(|entry| (entry.author.0 + 1, entry.nth)).collect()
@@ -15,18 +16,19 @@ fn chat(played: &Played<This>, member: usize) -> Vec<(u16, u32)> {
 
 #[test]
 fn one_post_takes_n_minus_one_messages_or_n_times_as_many_with_relay() {
-    let counts = |settings: &[Setting]| {
+    let posts_and_all_messages = |settings: &[Setting]| {
         let played = played::<This>(settings, 1, "0s request P1 post; 5s end");
         let posts = played.sent().filter(|it| matches!(it, Message::Post(_)));
         (posts.count(), played.sent().count())
     };
-    assert_eq!(counts(given!["spread" = "once"]), (2, 2));
-    assert_eq!(counts(given!["spread" = "retry", "nodes" = 4]), (3, 6));
-    assert_eq!(counts(given!["spread" = "relay"]), (6, 12));
-    assert_eq!(counts(given!["spread" = "relay", "nodes" = 4]), (12, 24));
+    assert_eq!(posts_and_all_messages(given!["spread" = "once"]), (2, 2));
+    assert_eq!(posts_and_all_messages(given!["spread" = "retry", "nodes" = 4]), (3, 6));
+    assert_eq!(posts_and_all_messages(given!["spread" = "relay"]), (6, 12));
+    assert_eq!(posts_and_all_messages(given!["spread" = "relay", "nodes" = 4]), (12, 24));
 }
 
-/// P1 posts m1 and m3. P2 posts m2 after showing m1. P3 receives them in every order.
+/// P1 posts m1 and m3. P2 posts m2 after showing m1. Their copies for P3 have the message ids 1 (m1), 3 (m2) and 5
+/// (m3). The script holds these three, and releases them in every order.
 #[test]
 fn three_posts_have_six_orders_three_in_fifo_order_and_two_in_causal_order() {
     let orders = |order: &[Setting]| -> Vec<String> {
@@ -82,9 +84,10 @@ fn relay_on_ordered_links_keeps_an_answer_behind_its_question() {
 
 #[test]
 fn the_answer_overtakes_as_often_as_the_formula_says() {
+    let (fifo_order, causal_order) = (0, 1);
     let known = [(0.0, 0.2047), (50.0, 0.0753)];
-    testkit::measures(&This::EXPERIMENTS[0], &[], 0, &known);
-    testkit::measures(&This::EXPERIMENTS[0], &[], 1, &[(0.0, 0.0)]);
+    testkit::measures(&This::EXPERIMENTS[0], &[], fifo_order, &known);
+    testkit::measures(&This::EXPERIMENTS[0], &[], causal_order, &[(0.0, 0.0)]);
 }
 
 #[test]

@@ -9,7 +9,7 @@ const OPEN_MAX: usize = 64;
 impl LookAside {
     /// Begins a read at the cache, or a write at the database. An app has one write open at most.
     pub(super) fn begin(&self, app: &mut App, disk: &mut Disk, request: Request, cx: &mut Cx<Self>) {
-        let may_write = !self.is_read_only && app.open.values().all(|it| it.request == Request::Read);
+        let may_write = !self.is_read_only && app.open.values().all(|operation| operation.request == Request::Read);
         if app.open.len() >= OPEN_MAX || (request == Request::Raise && !may_write) {
             cx.note(Note::Declined);
             return;
@@ -29,34 +29,34 @@ impl LookAside {
     pub(super) fn on_answer(&self, app: &mut App, answer: Message, cx: &mut Cx<Self>) {
         use Message::{Deleted, Hit, Miss, Price, Refused, Stored, Wait, Written};
         let op = answer.op();
-        let Some(mut it) = app.open.get(&op).copied() else {
+        let Some(mut operation) = app.open.get(&op).copied() else {
             return;
         };
-        match (it.step, answer) {
+        match (operation.step, answer) {
             (Step::Get | Step::Wait, Hit { price, .. }) => {
-                return finish(app, op, it.request, price, cx);
+                return finish(app, op, operation.request, price, cx);
             }
-            (Step::Get | Step::Wait, Miss { lease, .. }) => (it.step, it.lease) = (Step::Query, lease),
-            (Step::Get, Wait { .. }) => it.step = Step::Wait,
+            (Step::Get | Step::Wait, Miss { lease, .. }) => (operation.step, operation.lease) = (Step::Query, lease),
+            (Step::Get, Wait { .. }) => operation.step = Step::Wait,
             (Step::Query, Price { price, .. }) => {
-                (it.step, it.price) = (Step::Store, Some(price));
+                (operation.step, operation.price) = (Step::Store, Some(price));
                 cx.note(Note::Offered(price));
             }
             (Step::Write, Written { price, .. }) if self.variants.has(Variant::DeleteFirst) => {
-                return finish(app, op, it.request, price, cx);
+                return finish(app, op, operation.request, price, cx);
             }
             (Step::Write, Written { price, .. }) if self.variants.has(Variant::UpdateOnWrite) => {
-                (it.step, it.price) = (Step::Store, Some(price));
+                (operation.step, operation.price) = (Step::Store, Some(price));
             }
-            (Step::Write, Written { price, .. }) => (it.step, it.price) = (Step::Delete, Some(price)),
+            (Step::Write, Written { price, .. }) => (operation.step, operation.price) = (Step::Delete, Some(price)),
             // A reader whose store is refused still returns its price, which was the true one during its read.
-            (Step::Store, Stored { .. } | Refused { .. }) | (Step::Delete, Deleted { .. }) => match it.price {
-                Some(price) => return finish(app, op, it.request, price, cx),
-                None => it.step = Step::Write,
+            (Step::Store, Stored { .. } | Refused { .. }) | (Step::Delete, Deleted { .. }) => match operation.price {
+                Some(price) => return finish(app, op, operation.request, price, cx),
+                None => operation.step = Step::Write,
             },
             _ => return,
         }
-        self.take_step(app, op, it, cx);
+        self.take_step(app, op, operation, cx);
     }
 
     /// Asks the cache again after a wait (section 3.2.1), or repeats a message that got no answer.

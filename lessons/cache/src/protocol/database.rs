@@ -38,7 +38,7 @@ impl LookAside {
         }
     }
 
-    /// Stops repeating it (section 4.1).
+    /// Stops repeating the delete once the cache has confirmed it (section 4.1).
     pub(super) fn on_deleted(&self, disk: &mut Disk, op: u64, cx: &mut Cx<Self>) {
         if op == disk.writes.into() {
             disk.owes_delete = false;

@@ -13,7 +13,7 @@ pub enum Message {
         /// The asker's number for its operation.
         op: u64,
     },
-    /// The cache has it.
+    /// The cache has the price.
     Hit {
         /// The asker's number for its operation.
         op: u64,
@@ -55,7 +55,7 @@ pub enum Message {
         /// The asker's number for its operation.
         op: u64,
     },
-    /// The cache has not, because the lease is void.
+    /// The cache has not stored the price, because the lease is void.
     Refused {
         /// The asker's number for its operation.
         op: u64,
@@ -65,7 +65,7 @@ pub enum Message {
         /// The asker's number for its operation.
         op: u64,
     },
-    /// The database has raised it to this.
+    /// The database confirms a write, with the new price.
     Written {
         /// The asker's number for its operation.
         op: u64,
@@ -76,7 +76,7 @@ pub enum Message {
         /// The asker's number for its operation.
         op: u64,
     },
-    /// The cache has done so.
+    /// The cache confirms a delete.
     Deleted {
         /// The asker's number for its operation.
         op: u64,
@@ -138,7 +138,7 @@ pub enum Reply {
     Raised(u32),
 }
 
-/// What is worth telling.
+/// The events that nodes report.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[non_exhaustive]
 pub enum Note {

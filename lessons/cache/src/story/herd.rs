@@ -1,6 +1,6 @@
 //! Four apps miss at once, and a lease lets only one of them ask the database.
 
-use super::{Card, Script, Step, cached, nth};
+use super::{Card, Script, Step, cached, nth_request};
 use crate::CacheLesson as This;
 use crate::prices::{cache, open, queries};
 use crate::protocol::{DATABASE, LookAside, Message, Note, Request};
@@ -8,7 +8,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{NO, Question, everybody_runs, given, no_or_yes, on_note, told, track};
+use kit::{NO, Question, YES, everybody_runs, given, no_or_yes, on_note, told, track};
 
 pub const SCRIPT: Script = Script::new(
     "herd",
@@ -18,10 +18,11 @@ pub const SCRIPT: Script = Script::new(
 );
 
 const CARDS: &[Card] = &[
-    Card::new("crowd", everybody_runs).pins(|seen| vec![cached(seen), Some(Subject::Nodes(apps(seen))), load(seen)]),
+    Card::new("crowd", everybody_runs)
+        .pins(|seen| vec![cached(seen), Some(Subject::Nodes(apps(seen))), query_counter(seen)]),
     Card::new("rush", all_have_begun)
         .act(all_read)
-        .pins(|seen| vec![seen.all_carrying(|it| matches!(it, Message::Get { .. })), load(seen)]),
+        .pins(|seen| vec![seen.all_carrying(|it| matches!(it, Message::Get { .. })), query_counter(seen)]),
     Card::new("wait", cache_has_answered_all).pins(|seen| {
         vec![
             seen.all_carrying(|it| matches!(it, Message::Miss { .. })),
@@ -29,11 +30,11 @@ const CARDS: &[Card] = &[
         ]
     }),
     Card::new("single", |world, _| queries(world) > 0)
-        .pins(|seen| vec![seen.all_carrying(|it| matches!(it, Message::Query { .. })), load(seen)]),
+        .pins(|seen| vec![seen.all_carrying(|it| matches!(it, Message::Query { .. })), query_counter(seen)]),
     Card::new("filled", |world, _| cache(world).price.is_some())
         .pins(|seen| vec![seen.all_carrying(|it| matches!(it, Message::Store { .. })), cached(seen)]),
     Card::new("served", |world, _| open(world).next().is_none())
-        .pins(|seen| vec![seen.facts(&apps(seen), "price"), load(seen)])
+        .pins(|seen| vec![seen.facts(&apps(seen), "price"), query_counter(seen)])
         .offer_replay(given!["variant" = "no-lease"], queries_made)
         .compare_outcomes_after(Micros::from_ms(50)),
 ];
@@ -42,7 +43,7 @@ fn apps(seen: &Seen<'_, LookAside>) -> Vec<NodeId> {
     seen.world.protocol().app_ids().collect()
 }
 
-fn load(seen: &Seen<'_, LookAside>) -> Option<Subject> {
+fn query_counter(seen: &Seen<'_, LookAside>) -> Option<Subject> {
     seen.fact(DATABASE, "queries")
 }
 
@@ -53,7 +54,7 @@ fn queries_made(world: &World<LookAside>, lang: Lang) -> String {
 
 fn all_read(world: &World<LookAside>) -> Option<Input> {
     let mut apps = world.protocol().app_ids();
-    apps.find_map(|id| nth(world, id, 1, Request::Read))
+    apps.find_map(|id| nth_request(world, id, 1, Request::Read))
 }
 
 fn all_have_begun(world: &World<LookAside>, _: Step) -> bool {
@@ -72,6 +73,10 @@ const QUERIES: &[Text] = &[
     Text::new("four or more", "四次或更多"),
     Text::new("they will not finish in five seconds", "五秒内完成不了"),
 ];
+const AT_MOST_ONE: usize = 0;
+const TWO_OR_THREE: usize = 1;
+const FOUR_OR_MORE: usize = 2;
+const UNFINISHED: usize = 3;
 
 fn questions(_: &Params) -> Vec<Prediction<LookAside>> {
     vec![
@@ -80,21 +85,25 @@ fn questions(_: &Params) -> Vec<Prediction<LookAside>> {
             .options(|_| QUERIES.to_vec())
             .answer(count_of_queries)
             .within(Micros::from_s(5))
-            .otherwise(3),
+            .otherwise(UNFINISHED),
         Question::<LookAside>::new("more")
             .asked_when(on_note!(Note::Stored(_)))
             .options(no_or_yes)
-            .answer(|_, step| told(step, is_query))
+            .answer(|_, step| told(step, yes_if_query))
             .within(Micros::from_s(2))
             .otherwise(NO),
     ]
 }
 
 fn count_of_queries(world: &World<LookAside>, _: Step) -> Option<usize> {
-    let option = queries(world).min(4) as usize / 2;
+    let option = match queries(world) {
+        0 | 1 => AT_MOST_ONE,
+        2 | 3 => TWO_OR_THREE,
+        _ => FOUR_OR_MORE,
+    };
     open(world).next().is_none().then_some(option)
 }
 
-fn is_query(_: NodeId, note: &Note) -> Option<usize> {
-    matches!(note, Note::Queried(..)).then_some(1)
+fn yes_if_query(_: NodeId, note: &Note) -> Option<usize> {
+    matches!(note, Note::Queried(..)).then_some(YES)
 }

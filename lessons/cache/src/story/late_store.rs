@@ -1,6 +1,6 @@
 //! A paused reader offers the cache an old price, and its lease is void by then.
 
-use super::{Card, Script, Step, cached, nth, prices};
+use super::{Card, Script, Step, cached, nth_request, prices};
 use crate::CacheLesson as This;
 use crate::prices::{A1, A2, cache, is_delete_due, price};
 use crate::protocol::{CACHE, DATABASE, LookAside, Message, Note, Request};
@@ -29,14 +29,14 @@ const CARDS: &[Card] = &[
         ]
     }),
     Card::new("miss", on_note!(Note::Granted(..)))
-        .act(|world| nth(world, A1, 1, Request::Read))
+        .act(|world| nth_request(world, A1, 1, Request::Read))
         .pins(|seen| vec![seen.between(A1, CACHE), seen.between(CACHE, A1), seen.fact(CACHE, "lease")]),
     Card::new("query", on_note!(Note::Queried(..)))
         .pins(|seen| vec![seen.between(A1, DATABASE), seen.between(DATABASE, A1)]),
     Card::new("pause", |world, _| is_paused(world))
         .act(|_| Some(Input::node(A1, NodeFault::Pause)))
         .pins(|seen| vec![seen.node(A1), seen.between(DATABASE, A1)]),
-    Card::new("write", on_note!(Note::Wrote(_))).act(|world| nth(world, A2, 1, Request::Raise)).pins(|seen| {
+    Card::new("write", on_note!(Note::Wrote(_))).act(|world| nth_request(world, A2, 1, Request::Raise)).pins(|seen| {
         vec![seen.between(A2, DATABASE), seen.fact(DATABASE, "price"), seen.node(A1).and(seen.between(DATABASE, A1))]
     }),
     Card::new("void", on_note!(Note::Voided(_)))
@@ -45,7 +45,7 @@ const CARDS: &[Card] = &[
         .act(resume)
         .pins(|seen| vec![seen.between(A1, CACHE), seen.between(CACHE, A1), cached(seen)]),
     Card::new("refilled", on_note!(Note::Stored(_)))
-        .act(|world| nth(world, A2, 2, Request::Read))
+        .act(|world| nth_request(world, A2, 2, Request::Read))
         .pins(|seen| {
             vec![seen.fact(A2, "lease"), seen.all_carrying(|it| matches!(it, Message::Store { .. })), cached(seen)]
         })
@@ -61,24 +61,30 @@ fn resume(world: &World<LookAside>) -> Option<Input> {
     is_paused(world).then(|| Input::node(A1, NodeFault::Resume))
 }
 
-const DELETE: &[Text] = &[Text::new("nothing", "什么也不改变"), Text::new("void the lease", "作废租约")];
-const STORE: &[Text] =
+const DELETE_EFFECTS: &[Text] = &[Text::new("nothing", "什么也不改变"), Text::new("void the lease", "作废租约")];
+const NO_EFFECT: usize = 0;
+const VOIDS_LEASE: usize = 1;
+
+const STORE_FATES: &[Text] =
     &[Text::new("store it", "存下它"), Text::new("refuse it", "拒绝它"), Text::new("never get it", "收不到它")];
+const STORED: usize = 0;
+const REFUSED: usize = 1;
+const NEVER_ARRIVES: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<LookAside>> {
     vec![
         Question::<LookAside>::new("delete")
             .asked_when(writes_during_lease)
-            .options(|_| DELETE.to_vec())
+            .options(|_| DELETE_EFFECTS.to_vec())
             .answer(effect_of_delete)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(NO_EFFECT),
         Question::<LookAside>::new("late")
             .asked_when(offers_old_price)
-            .options(|_| STORE.to_vec())
+            .options(|_| STORE_FATES.to_vec())
             .answer(fate_of_store)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(NEVER_ARRIVES),
     ]
 }
 
@@ -88,7 +94,7 @@ fn writes_during_lease(world: &World<LookAside>, step: Step) -> bool {
 
 fn effect_of_delete(_: &World<LookAside>, step: Step) -> Option<usize> {
     let voids = noted(step, |_, note| matches!(note, Note::Voided(_)));
-    noted(step, |_, note| matches!(note, Note::Deleted(_))).then_some(voids.into())
+    noted(step, |_, note| matches!(note, Note::Deleted(_))).then_some(if voids { VOIDS_LEASE } else { NO_EFFECT })
 }
 
 fn offers_old_price(world: &World<LookAside>, step: Step) -> bool {
@@ -97,8 +103,8 @@ fn offers_old_price(world: &World<LookAside>, step: Step) -> bool {
 
 fn fate_of_store(world: &World<LookAside>, step: Step) -> Option<usize> {
     told(step, |_, note| match note {
-        Note::Stored(it) if *it < price(world) => Some(0),
-        Note::Refused(it) if *it < price(world) => Some(1),
+        Note::Stored(it) if *it < price(world) => Some(STORED),
+        Note::Refused(it) if *it < price(world) => Some(REFUSED),
         _ => None,
     })
 }
@@ -143,31 +149,32 @@ fn outcome(played: &Played<LookAside>, lang: Lang) -> Outcome {
 }
 
 fn explain(played: &Played<LookAside>, lang: Lang) -> Vec<Sentence> {
-    let (mut told, mut now, mut has_written) = (Vec::new(), price(played.start), false);
+    let (mut sentences, mut latest, mut has_written) = (Vec::new(), price(played.start), false);
     let has_lease = cache(played.start).lease.is_some();
     for (record, _, note) in played.notes() {
         if let Note::Wrote(new) = note {
-            (now, has_written) = (*new, true);
+            (latest, has_written) = (*new, true);
         }
         let words = phrases! { lang, match note {
-            Note::Voided(_) => say("A2 writes {now}, and sends the cache a delete. The cache is empty, but the delete voids A1's lease.",
-                "A2 写入 {now} 并删除缓存。缓存虽是空的，这次删除却作废了 A1 的租约。"),
-            Note::Deleted(None) if !has_lease => say("A2 writes {now}, and sends the cache a delete. The cache is still empty, so nothing changes.",
-                "A2 写入 {now} 并删除缓存。缓存还是空的，这次删除毫无作用。"),
-            Note::Deleted(Some(old)) => say("A2 writes {now}, and deletes the {old} from the cache.", "A2 写入 {now}，并从缓存中删掉 {old}。"),
+            Note::Voided(_) => say("A2 writes {latest}, and sends the cache a delete. The cache is empty, but the delete voids A1's lease.",
+                "A2 写入 {latest} 并删除缓存。缓存虽是空的，这次删除却作废了 A1 的租约。"),
+            Note::Deleted(None) if !has_lease => say("A2 writes {latest}, and sends the cache a delete. The cache is still empty, so nothing changes.",
+                "A2 写入 {latest} 并删除缓存。缓存还是空的，这次删除毫无作用。"),
+            Note::Deleted(Some(old)) => say("A2 writes {latest}, and deletes the {old} from the cache.", "A2 写入 {latest}，并从缓存中删掉 {old}。"),
             Note::Refused(old) if !has_written => say("The lease has expired, so the cache refuses the {old} that comes with it.",
                 "租约已经到期，所以缓存拒绝了随它而来的 {old}。"),
-            Note::Refused(old) => say("A1's read began before the write. Its {old} comes with a void lease, so the cache refuses it.", "A1 的读取在写入之前就开始了。它的 {old} 带着作废的租约，缓存拒绝了它。"),
-            Note::Stored(old) if *old < now => say("A1's {old} comes after the delete. The cache cannot tell that it is old, and stores it.",
+            Note::Refused(old) => say("A1's read began before the write. Its {old} comes with a void lease, so the cache refuses it.",
+                "A1 的读取在写入之前就开始了。它的 {old} 带着作废的租约，缓存拒绝了它。"),
+            Note::Stored(old) if *old < latest => say("A1's {old} comes after the delete. The cache cannot tell that it is old, and stores it.",
                 "A1 的 {old} 在删除之后才到。缓存看不出它已过时，照样存下。"),
-            Note::Stored(_) => say("A reader has fetched {now} from the database, and the cache stores it.", "读者从数据库取到 {now}，缓存存下了它。"),
-            Note::Served(_, old) if *old < now => say("A2 reads {old}, although it wrote {now}. No further delete will come.",
-                "A2 明明写入了 {now}，却读到 {old}。不会再有删除来纠正它。"),
-            Note::Served(..) => say("A2 reads {now} from the cache.", "A2 从缓存读到 {now}。"),
+            Note::Stored(_) => say("A reader has fetched {latest} from the database, and the cache stores it.", "读者从数据库取到 {latest}，缓存存下了它。"),
+            Note::Served(_, old) if *old < latest => say("A2 reads {old}, although it wrote {latest}. No further delete will come.",
+                "A2 明明写入了 {latest}，却读到 {old}。不会再有删除来纠正它。"),
+            Note::Served(..) => say("A2 reads {latest} from the cache.", "A2 从缓存读到 {latest}。"),
             _ => continue,
         } };
-        told.push(Sentence::new(record, CACHE, words));
+        sentences.push(Sentence::new(record, CACHE, words));
     }
-    told.truncate(3);
-    told
+    sentences.truncate(3);
+    sentences
 }

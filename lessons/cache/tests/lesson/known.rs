@@ -43,26 +43,28 @@ fn answer(world: &World<LookAside>, app: NodeId) -> Option<Reply> {
     }
 }
 
-/// How many orders the apps' steps have, how many of them end with a stale cache, and in how many a reader that first
-/// asks after the answered write gets the old price.
-fn interleavings(world: &World<LookAside>, may_expire: bool, late: &[NodeId]) -> [u32; 3] {
+/// Explores every order of the apps' steps. Returns three counts: all orders, those that end with a stale cache, and
+/// those in which a late reader gets the old price. A reader is late if it asks the cache after the write was answered.
+/// With `may_expire`, a lease may also expire once. The write raises the price from 10 to 12.
+fn interleavings(world: &World<LookAside>, may_expire: bool, late_readers: &[NodeId]) -> [u32; 3] {
     let is_written = world.ids().any(|id| answer(world, id) == Some(Reply::Raised(12)));
     let is_get =
         |app| world.in_flight().values().any(|it| it.from == app && matches!(*it.payload, Message::Get { .. }));
     let mut next: Vec<[u32; 3]> = Vec::new();
     for app in world.protocol().app_ids() {
-        let late: Vec<NodeId> = late.iter().copied().chain((is_written && is_get(app)).then_some(app)).collect();
-        next.extend(after_step(world, app).map(|world| interleavings(&world, may_expire, &late)));
+        let late_readers: Vec<NodeId> =
+            late_readers.iter().copied().chain((is_written && is_get(app)).then_some(app)).collect();
+        next.extend(after_step(world, app).map(|world| interleavings(&world, may_expire, &late_readers)));
     }
     if may_expire && world.slots()[CACHE.index()].timers.contains_key(&Timer::Lease) {
         let mut world = world.clone();
         world.apply(&Input::FireTimer(CACHE, Payload::of(&Timer::Lease)), Micros::ZERO, &mut ());
         world.run_until(Micros::ZERO, &mut ());
-        next.push(interleavings(&world, false, late));
+        next.push(interleavings(&world, false, late_readers));
     }
     let price = world.slots()[DATABASE.index()].disk.price();
     let is_stale = cached(world).is_some_and(|cached| cached != price);
-    let has_missed = late.iter().any(|app| answer(world, *app) == Some(Reply::Read(10)));
+    let has_missed = late_readers.iter().any(|app| answer(world, *app) == Some(Reply::Read(10)));
     let sum = |one: [u32; 3], other: [u32; 3]| [0, 1, 2].map(|k| one[k] + other[k]);
     next.into_iter().reduce(sum).unwrap_or([1, is_stale.into(), has_missed.into()])
 }
@@ -104,8 +106,9 @@ fn a_hit_takes_two_messages_a_miss_six_and_a_write_four_or_six() {
 
 #[test]
 fn two_hundred_reads_a_second_cause_eleven_queries_and_with_leases_one() {
-    testkit::measures(&This::EXPERIMENTS[0], &[], 0, &[(200.0, 11.0)]);
-    testkit::measures(&This::EXPERIMENTS[0], &[], 1, &[(200.0, 1.0)]);
+    let (without_leases, with_leases) = (0, 1);
+    testkit::measures(&This::EXPERIMENTS[0], &[], without_leases, &[(200.0, 11.0)]);
+    testkit::measures(&This::EXPERIMENTS[0], &[], with_leases, &[(200.0, 1.0)]);
 }
 
 #[test]

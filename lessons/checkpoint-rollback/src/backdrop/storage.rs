@@ -1,6 +1,7 @@
-//! The memory of the database beside its disk. Each has pages above and log records below.
+//! Draws the database in two columns, memory and disk. Each has pages above and log records below. An LSN is a log
+//! record's sequence number, and a CLR is a record that undoes an update.
 
-use super::{PLAIN, Sight, Sketch, Status};
+use super::{Landmark, PLAIN, Sketch, Status};
 use crate::bank::{Sim, database, store};
 use crate::protocol::{Database, Disk, Entry, Lsn, Page, Variant, page_of};
 use crate::view::{CONTROL, MONEY, SAVED, UNDONE, accounts, last};
@@ -12,45 +13,46 @@ use kit::scene::{Align, Tint};
 type Column = (i32, i32);
 const MEMORY: Column = (4, 174);
 const DISK: Column = (210, 396);
-/// The headings of the logs and of the cache, and the distance between lines.
-const LOG: i32 = 156;
-const CACHE: i32 = 241;
-const LINE: i32 = 17;
+/// The y of the headings of the logs and of the cache, and the distance between lines.
+const LOG_Y: i32 = 156;
+const CACHE_Y: i32 = 241;
+const LINE_GAP: i32 = 17;
 /// How many records of the log on disk are shown, and the distance between them: each has room for a pin.
-const RECORDS: usize = 5;
-const RECORD: i32 = 26;
+const RECORDS_SHOWN: usize = 5;
+const RECORD_GAP: i32 = 26;
 /// Where the pins of each column stand.
 const MEMORY_PIN: i32 = MEMORY.1 + 12;
 const DISK_PIN: i32 = DISK.0 - 8;
 
+/// A comment on a page, and the page's colour.
 type Remark = (&'static str, Tint);
 
-fn frame(sketch: &mut Sketch, (left, right): Column, y: i32, high: i32, tint: Tint) {
-    sketch.rect([left.midpoint(right), y, right - left, high], tint, false);
+fn draw_frame(sketch: &mut Sketch, (left, right): Column, y: i32, height: i32, tint: Tint) {
+    sketch.rect([left.midpoint(right), y, right - left, height], tint, false);
 }
 
-fn line(sketch: &mut Sketch, column: Column, y: i32, [left, right]: [&str; 2], tint: Tint) {
+fn draw_row(sketch: &mut Sketch, column: Column, y: i32, [left, right]: [&str; 2], tint: Tint) {
     sketch.text(column.0 + 9, y, Align::Start, left, tint);
     if !right.is_empty() {
         sketch.text(column.1 - 8, y, Align::End, right, tint);
     }
 }
 
-/// Draws a page, and gives its height on the backdrop.
-fn page(sketch: &mut Sketch, column: Column, place: u8, page: &Page, remark: Remark) -> i32 {
-    let (y, (words, tint)) = (42 + 41 * i32::from(place), remark);
-    let (values, lsn) = (accounts(place.into(), page), numbered("LSN", page.lsn));
-    frame(sketch, column, y, 37, tint);
+/// Draws a page, and returns the y of its middle.
+fn page(sketch: &mut Sketch, column: Column, index: u8, page: &Page, remark: Remark) -> i32 {
+    let (y, (words, tint)) = (42 + 41 * i32::from(index), remark);
+    let (values, lsn) = (accounts(index.into(), page), numbered("LSN", page.lsn));
+    draw_frame(sketch, column, y, 37, tint);
     if words.is_empty() {
-        line(sketch, column, y, [&values, &lsn], tint);
+        draw_row(sketch, column, y, [&values, &lsn], tint);
     } else {
-        line(sketch, column, y - 8, [&values, &lsn], tint);
-        line(sketch, column, y + 8, [words, ""], tint);
+        draw_row(sketch, column, y - 8, [&values, &lsn], tint);
+        draw_row(sketch, column, y + 8, [words, ""], tint);
     }
     y
 }
 
-fn record((lsn, it): &(Lsn, Entry), lang: Lang) -> String {
+fn record_text((lsn, it): &(Lsn, Entry), lang: Lang) -> String {
     let what = match it {
         Entry::Update(it) | Entry::Clr(it, _) => {
             format!("A{} {}→{}", it.account + 1, it.before, it.after)
@@ -61,7 +63,7 @@ fn record((lsn, it): &(Lsn, Entry), lang: Lang) -> String {
 }
 
 fn status(disk: &Disk, it: &Entry) -> Status {
-    let commits = |txn| (disk.log.iter()).any(|it| matches!(it.1, Entry::Commit(of, ..) if of == txn));
+    let commits = |txn| (disk.log.iter()).any(|it| matches!(it.1, Entry::Commit(committed, ..) if committed == txn));
     match it {
         Entry::Update(change) if commits(change.txn) => Status::Committed,
         Entry::Update(_) => Status::Uncommitted,
@@ -80,24 +82,24 @@ fn last_change(disk: &Disk, page: &Page) -> Option<Status> {
 pub fn draw(sketch: &mut Sketch, world: &Sim, lang: Lang) {
     let (disk, db) = (store(world), database(world));
     let titles = [lang.pick("Pages in memory", "内存中的数据页"), ""];
-    line(sketch, MEMORY, 12, titles, CONTROL);
+    draw_row(sketch, MEMORY, 12, titles, CONTROL);
     if let Some(db) = db {
-        memory(sketch, db, disk, lang);
+        draw_memory(sketch, db, disk, lang);
     } else {
         let words = lang.pick("erased by the crash", "已被崩溃清空");
-        frame(sketch, MEMORY, 164, 280, UNDONE);
+        draw_frame(sketch, MEMORY, 164, 280, UNDONE);
         sketch.text(89, 164, Align::Middle, words, UNDONE);
     }
     let logs_first = !world.protocol().variants.has(Variant::PageBeforeLog);
-    let redo = db.and_then(|db| db.recovery.as_ref()).map(|work| work.next);
+    let next_to_redo = db.and_then(|db| db.recovery.as_ref()).map(|work| work.next);
     // During and just after a recovery, only its work has colour.
     let is_undone = db.is_some() && matches!(disk.log.last(), Some((_, Entry::End(_))));
-    pages_on_disk(sketch, disk, logs_first, redo.is_some() || is_undone, lang);
+    draw_disk_pages(sketch, disk, logs_first, next_to_redo.is_some() || is_undone, lang);
     let titles = [lang.pick("Log on disk", "磁盘上的日志"), ""];
-    line(sketch, DISK, LOG, titles, CONTROL);
-    frame(sketch, DISK, LOG + 80, 142, PLAIN);
-    for (row, it) in (1..).zip(last(&disk.log, RECORDS)) {
-        let is_redone = redo == Some(it.0 + 1);
+    draw_row(sketch, DISK, LOG_Y, titles, CONTROL);
+    draw_frame(sketch, DISK, LOG_Y + 80, 142, PLAIN);
+    for (row, it) in (1..).zip(last(&disk.log, RECORDS_SHOWN)) {
+        let is_redone = next_to_redo == Some(it.0 + 1);
         let status = if is_redone { Status::Redo } else { status(disk, &it.1) };
         let (en, zh, tint) = match status {
             Status::Redo => ("redo", "重做", CONTROL),
@@ -108,20 +110,20 @@ pub fn draw(sketch: &mut Sketch, world: &Sim, lang: Lang) {
             Status::Other if it.0 == disk.master => ("master", "主指针", CONTROL),
             Status::Other => ("", "", PLAIN),
         };
-        let is_grey = match redo {
+        let is_grey = match next_to_redo {
             Some(_) => !is_undone && !matches!(status, Status::Redo | Status::Clr),
             None => is_undone,
         };
-        let (y, tint) = (LOG + RECORD * row, if is_grey { PLAIN } else { tint });
-        line(sketch, DISK, y, [&record(it, lang), lang.pick(en, zh)], tint);
-        sketch.sight(Sight::Record(status), DISK_PIN, y + 2, 0.0);
+        let (y, tint) = (LOG_Y + RECORD_GAP * row, if is_grey { PLAIN } else { tint });
+        draw_row(sketch, DISK, y, [&record_text(it, lang), lang.pick(en, zh)], tint);
+        sketch.landmark(Landmark::Record(status), DISK_PIN, y + 2, 0.0);
     }
 }
 
-fn memory(sketch: &mut Sketch, db: &Database, disk: &Disk, lang: Lang) {
-    for (place, (it, saved)) in (0..).zip(db.buffer.iter().zip(&disk.pages)) {
+fn draw_memory(sketch: &mut Sketch, db: &Database, disk: &Disk, lang: Lang) {
+    for (index, (it, saved)) in (0..).zip(db.buffer.iter().zip(&disk.pages)) {
         let (en, zh, tint) = match last_change(disk, it) {
-            _ if place == 0 && db.tail.is_empty() && disk.log.is_empty() => {
+            _ if index == 0 && db.tail.is_empty() && disk.log.is_empty() => {
                 ("changes are made here", "修改只在内存中进行", PLAIN)
             }
             _ if it == saved => ("", "", PLAIN),
@@ -129,34 +131,36 @@ fn memory(sketch: &mut Sketch, db: &Database, disk: &Disk, lang: Lang) {
             _ if db.recovery.is_some() => ("redone from the log", "已按日志重做", CONTROL),
             _ => ("newer than on disk", "比磁盘上的新", MONEY),
         };
-        let y = page(sketch, MEMORY, place, it, (lang.pick(en, zh), tint));
-        sketch.sight(Sight::InMemory(place.into()), MEMORY_PIN, y + 2, 0.0);
+        let y = page(sketch, MEMORY, index, it, (lang.pick(en, zh), tint));
+        sketch.landmark(Landmark::InMemory(index.into()), MEMORY_PIN, y + 2, 0.0);
     }
-    let cache = db.cache.iter().any(Option::is_some).then_some((CACHE, 57, "OS cache", "操作系统缓存"));
-    for (y, high, en, zh) in [(LOG, 60, "Log tail in memory", "内存中的日志尾部")].into_iter().chain(cache) {
-        line(sketch, MEMORY, y, [lang.pick(en, zh), ""], CONTROL);
-        frame(sketch, MEMORY, y + 9 + high / 2, high, PLAIN);
+    let cache = db.cache.iter().any(Option::is_some).then_some((CACHE_Y, 57, "OS cache", "操作系统缓存"));
+    for (y, height, en, zh) in [(LOG_Y, 60, "Log tail in memory", "内存中的日志尾部")].into_iter().chain(cache)
+    {
+        draw_row(sketch, MEMORY, y, [lang.pick(en, zh), ""], CONTROL);
+        draw_frame(sketch, MEMORY, y + 9 + height / 2, height, PLAIN);
     }
     for (row, it) in (1..).zip(last(&db.tail, 3)) {
-        let y = LOG + 4 + LINE * row;
-        line(sketch, MEMORY, y, [&record(it, lang), ""], MONEY);
-        sketch.sight(Sight::Tail, MEMORY_PIN, y + 2, 0.0);
+        let y = LOG_Y + 4 + LINE_GAP * row;
+        draw_row(sketch, MEMORY, y, [&record_text(it, lang), ""], MONEY);
+        sketch.landmark(Landmark::Tail, MEMORY_PIN, y + 2, 0.0);
     }
-    for (row, (place, it)) in (1..).zip(db.cache.iter().enumerate()) {
+    for (row, (index, it)) in (1..).zip(db.cache.iter().enumerate()) {
         if let Some(it) = it {
-            let y = CACHE + 3 + LINE * row;
-            line(sketch, MEMORY, y, [&accounts(place, it), ""], MONEY);
+            let y = CACHE_Y + 3 + LINE_GAP * row;
+            draw_row(sketch, MEMORY, y, [&accounts(index, it), ""], MONEY);
         }
     }
 }
 
-fn pages_on_disk(sketch: &mut Sketch, disk: &Disk, logs_first: bool, is_grey: bool, lang: Lang) {
+fn draw_disk_pages(sketch: &mut Sketch, disk: &Disk, logs_first: bool, is_grey: bool, lang: Lang) {
     let titles = [lang.pick("Pages on disk", "磁盘上的数据页"), ""];
-    line(sketch, DISK, 12, titles, CONTROL);
-    for (place, it) in (0..).zip(&disk.pages) {
+    draw_row(sketch, DISK, 12, titles, CONTROL);
+    for (index, it) in (0..).zip(&disk.pages) {
+        // Whether the log has a later change to this page, with the wanted status.
         let lacks = |wanted| {
             disk.log_from(it.lsn + 1).iter().any(|(_, later)| {
-                matches!(later, Entry::Update(change) | Entry::Clr(change, _) if page_of(change.account) == usize::from(place))
+                matches!(later, Entry::Update(change) | Entry::Clr(change, _) if page_of(change.account) == usize::from(index))
                     && status(disk, later) == wanted
             })
         };
@@ -168,11 +172,11 @@ fn pages_on_disk(sketch: &mut Sketch, disk: &Disk, logs_first: bool, is_grey: bo
             Some(Status::Uncommitted) if logs_first => ("uncommitted; logged first", "未提交，但已先写日志", MONEY),
             Some(Status::Uncommitted) => ("has an uncommitted change", "含有未提交的修改", MONEY),
             _ if lacks(Status::Committed) => ("lacks a committed change", "缺少已提交的修改", MONEY),
-            _ if place == 2 && disk.log.is_empty() => ("only disk survives a crash", "崩溃后只有磁盘内容还在", PLAIN),
+            _ if index == 2 && disk.log.is_empty() => ("only disk survives a crash", "崩溃后只有磁盘内容还在", PLAIN),
             _ => ("", "", PLAIN),
         };
         let tint = if is_grey && it.lsn <= disk.flushed() { PLAIN } else { tint };
-        let y = page(sketch, DISK, place, it, (lang.pick(en, zh), tint));
-        sketch.sight(Sight::OnDisk(place.into()), DISK_PIN, y + 2, 0.0);
+        let y = page(sketch, DISK, index, it, (lang.pick(en, zh), tint));
+        sketch.landmark(Landmark::OnDisk(index.into()), DISK_PIN, y + 2, 0.0);
     }
 }

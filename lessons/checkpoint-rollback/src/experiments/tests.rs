@@ -3,11 +3,13 @@
 use super::*;
 use kit::session::experiment::Sample;
 
-/// Each mean lies within three standard errors of its number. The mistake misses the last point.
+/// Checks a series at known points `(x, y)`. The measured mean must be within three standard errors of y, and the
+/// formula must give y. The misconception's curve must miss the last point, whose sample is returned.
 #[track_caller]
 fn check(id: &str, settings: &[(&str, i64)], series: usize, points: &[(f64, f64)]) -> Sample {
     let trials = testkit::Trials::named(&EXPERIMENTS, id, settings);
     let formula = |about, x| trials.formulas(about, x).next()?;
+    // A 95 % interval reaches 1.96 standard errors to each side.
     let is_near =
         |sample: &Sample, value: f64| (sample.mean - value).abs() <= (sample.high - sample.low) / 2.0 / 1.96 * 3.0;
     let mut last = None;
@@ -24,19 +26,19 @@ fn check(id: &str, settings: &[(&str, i64)], series: usize, points: &[(f64, f64)
 
 #[test]
 fn traffic_lengthens_a_rollback_unless_checkpoints_are_forced() {
-    check("ck-domino", &[], 0, &[(0.5, 0.632), (1.0, 1.655), (3.0, 8.058)]);
-    check("ck-to-the-start", &[], 0, &[(0.5, 0.0), (1.0, 0.0057), (3.0, 0.550)]);
-    assert_eq!(check("ck-domino", &[], 1, &[(0.5, 0.387), (1.0, 0.625), (3.0, 0.947)]).max, 1.0);
-    check("ck-domino", &[], 2, &[(1.0, 4.6)]);
+    check("ck-domino", &[], STEPS_INDEPENDENT, &[(0.5, 0.632), (1.0, 1.655), (3.0, 8.058)]);
+    check("ck-to-the-start", &[], MEASURED, &[(0.5, 0.0), (1.0, 0.0057), (3.0, 0.550)]);
+    assert_eq!(check("ck-domino", &[], STEPS_BY_INDEX, &[(0.5, 0.387), (1.0, 0.625), (3.0, 0.947)]).max, 1.0);
+    check("ck-domino", &[], FORCED_CHECKPOINTS, &[(1.0, 4.6)]);
 }
 
 #[test]
 fn channels_into_the_initiator_hold_a_round_trip_of_payments() {
-    check("ck-in-transit", &[("nodes", 2)], 0, &[(100.0, 2.0)]);
-    check("ck-in-transit", &[], 0, &[(100.0, 6.0)]);
-    check("ck-in-transit", &[], 1, &[(100.0, 4.0)]);
-    check("ck-in-transit", &[("nodes", 5)], 0, &[(200.0, 40.0)]);
-    check("ck-in-transit", &[("nodes", 5)], 1, &[(200.0, 16.0)]);
+    check("ck-in-transit", &[("nodes", 2)], ALL_CHANNELS, &[(100.0, 2.0)]);
+    check("ck-in-transit", &[], ALL_CHANNELS, &[(100.0, 6.0)]);
+    check("ck-in-transit", &[], INTO_INITIATOR, &[(100.0, 4.0)]);
+    check("ck-in-transit", &[("nodes", 5)], ALL_CHANNELS, &[(200.0, 40.0)]);
+    check("ck-in-transit", &[("nodes", 5)], INTO_INITIATOR, &[(200.0, 16.0)]);
 }
 
 #[test]
@@ -44,7 +46,7 @@ fn short_and_long_intervals_both_waste_time() {
     check(
         "ck-interval",
         &[],
-        0,
+        MEASURED,
         &[
             (40.0, 1.5197),
             (20.0, 1.2991),
@@ -58,7 +60,7 @@ fn short_and_long_intervals_both_waste_time() {
     check(
         "ck-interval",
         &[("uptime_s", 20)],
-        0,
+        MEASURED,
         &[
             (40.0, 3.7223),
             (20.0, 2.0434),
@@ -85,9 +87,9 @@ fn the_best_interval_is_a_little_shorter_than_youngs() {
 
 #[test]
 fn a_crash_falls_in_the_middle_of_an_interval_on_average() {
-    check("ck-redo", &[("duration_ms", 0)], 0, &[(2.0, 50.0)]);
-    check("ck-redo", &[], 0, &[(0.5, 17.5), (2.0, 55.0), (10.0, 255.0)]);
-    check("ck-lost", &[], 0, &[(10.0, 0.1), (200.0, 2.0), (1_000.0, 10.0)]);
-    check("ck-lost", &[], 1, &[(200.0, 0.0)]);
-    check("ck-wait", &[], 0, &[(10.0, 5.0), (1_000.0, 500.0)]);
+    check("ck-redo", &[("duration_ms", 0)], MEASURED, &[(2.0, 50.0)]);
+    check("ck-redo", &[], MEASURED, &[(0.5, 17.5), (2.0, 55.0), (10.0, 255.0)]);
+    check("ck-lost", &[], EARLY_ANSWER, &[(10.0, 0.1), (200.0, 2.0), (1_000.0, 10.0)]);
+    check("ck-lost", &[], SAFE_ANSWER, &[(200.0, 0.0)]);
+    check("ck-wait", &[], MEASURED, &[(10.0, 5.0), (1_000.0, 500.0)]);
 }

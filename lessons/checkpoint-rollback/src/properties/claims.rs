@@ -1,6 +1,11 @@
-//! The monitors. Each returns a text when its property is violated or witnessed.
+//! The monitors of the bank's properties. Each runs after every step, and returns a text when it hits: an *always*
+//! property is violated, or the event of a *sometimes* property has occurred. A first `&mut` argument is the monitor's
+//! memory between steps.
 
-use crate::bank::{Sim, Step, completed, database, has, is_recovering, money, newest, process, recorded, store, total};
+use crate::bank::{
+    Sim, Step, completed_snapshot, database, has, is_recovering, money, newest_snapshot, process, recorded, store,
+    total,
+};
 use crate::protocol::{
     ACCOUNTS, Counts, DEPOSIT, Disk, Entry, Lsn, Mode, Note, PAGES, PROCESSES_MAX, Page, Part, Reply, balances, page_of,
 };
@@ -8,14 +13,15 @@ use engine::i18n::{Text, text};
 use engine::sim::Record;
 use kit::{add_once, data_loss, notes};
 
+/// A snapshot completes with the wrong total.
 pub fn snapshot_sums(_: &mut (), world: &Sim, records: &Step) -> Option<Text> {
-    let (held, moving) = recorded(completed(world, records)?);
+    let (held, moving) = recorded(completed_snapshot(world, records)?);
     let (sum, total) = (held + moving, total(world));
     (sum != total)
         .then(|| text!("The snapshot holds {sum} instead of {total}.", "快照的总额是 {sum}，而不是 {total}。"))
 }
 
-/// The same, unless the write that completes the snapshot is lost: the disk then has an earlier line, or none.
+/// Like `snapshot_sums`, but skips a step that loses data: the disk may then have an earlier snapshot, or none.
 pub fn stored_snapshot_sums(_: &mut (), world: &Sim, records: &Step) -> Option<Text> {
     snapshot_sums(&mut (), world, records).filter(|_| data_loss(world, records).is_none())
 }
@@ -26,6 +32,7 @@ pub fn conserved(_: &mut (), world: &Sim, _: &Step) -> Option<Text> {
     (sum != total).then(|| text!("The bank holds {sum} instead of {total}.", "银行的总额是 {sum}，而不是 {total}。"))
 }
 
+/// The chosen recovery line has an orphan: a payment that was received, but not sent.
 pub fn line_consistent(_: &mut (), world: &Sim, records: &Step) -> Option<Text> {
     let line = has!(records, Note::Line).then_some(&store(world).line)?;
     for (from, sender) in world.ids().zip(line) {
@@ -41,6 +48,7 @@ pub fn line_consistent(_: &mut (), world: &Sim, records: &Step) -> Option<Text> 
     None
 }
 
+/// A payment arrives out of order. `last` counts the payments received, by receiver and sender.
 pub fn fifo(last: &mut [Counts; PROCESSES_MAX], world: &Sim, records: &Step) -> Option<Text> {
     for (id, note) in notes(records) {
         match note {
@@ -58,6 +66,7 @@ pub fn fifo(last: &mut [Counts; PROCESSES_MAX], world: &Sim, records: &Step) -> 
     None
 }
 
+/// A page on disk is ahead of the log on disk.
 pub fn wal(_: &mut (), world: &Sim, _: &Step) -> Option<Text> {
     let disk = store(world);
     let lsn = disk.pages.iter().find(|page| page.lsn > disk.flushed())?.lsn;
@@ -74,7 +83,8 @@ pub fn wal(_: &mut (), world: &Sim, _: &Step) -> Option<Text> {
     ))
 }
 
-/// Remembers the latest confirmed request of each client, and the latest confirmed transaction of each page.
+/// The open database lacks a confirmed transfer. `ops` has each client's latest confirmed request, and `txns` each
+/// page's latest confirmed transaction.
 pub fn durable((ops, txns): &mut ([u32; 2], [Lsn; PAGES]), world: &Sim, records: &Step) -> Option<Text> {
     let db = database(world)?;
     for (_, note) in notes(records) {
@@ -94,35 +104,35 @@ pub fn durable((ops, txns): &mut ([u32; 2], [Lsn; PAGES]), world: &Sim, records:
 /// The net effect of all transfers whose commit record has ever been on disk.
 #[derive(Clone, Default, Hash)]
 pub struct Ledger {
-    read: Lsn,
+    last_read: Lsn,
     net: [i32; ACCOUNTS],
     /// The first record, the last record, the master pointer and the pages at the previous step.
-    shape: ([Lsn; 3], [Page; PAGES]),
+    fingerprint: ([Lsn; 3], [Page; PAGES]),
 }
 
 impl Ledger {
     /// Reads the new records. Returns whether the disk has changed.
     fn follow(&mut self, disk: &Disk) -> bool {
-        for (lsn, entry) in disk.log_from(self.read + 1) {
-            self.read = *lsn;
+        for (lsn, entry) in disk.log_from(self.last_read + 1) {
+            self.last_read = *lsn;
             if let Entry::Commit(.., order) = entry {
                 self.net[usize::from(order.from)] -= i32::from(order.amount);
                 self.net[usize::from(order.to)] += i32::from(order.amount);
             }
         }
         // A faulty disk can lose records, whose numbers are then used again.
-        self.read = self.read.min(disk.flushed());
+        self.last_read = self.last_read.min(disk.flushed());
         let first = disk.log.first().map_or(0, |record| record.0);
-        let shape = ([first, disk.flushed(), disk.master], disk.pages);
-        core::mem::replace(&mut self.shape, shape) != shape
+        let fingerprint = ([first, disk.flushed(), disk.master], disk.pages);
+        core::mem::replace(&mut self.fingerprint, fingerprint) != fingerprint
     }
 
     fn compare(&self, found: [i32; ACCOUNTS]) -> Option<Text> {
-        let place = (0..ACCOUNTS).find(|place| found[*place] != DEPOSIT + self.net[*place])?;
-        let (account, found, right) = (place + 1, found[place], DEPOSIT + self.net[place]);
+        let index = (0..ACCOUNTS).find(|index| found[*index] != DEPOSIT + self.net[*index])?;
+        let (account, found, expected) = (index + 1, found[index], DEPOSIT + self.net[index]);
         Some(text!(
-            "Recovery from the disk of D gives account {account} a balance of {found} instead of {right}.",
-            "从 D 的磁盘恢复，账户 {account} 的余额是 {found}，而不是 {right}。"
+            "Recovery from the disk of D gives account {account} a balance of {found} instead of {expected}.",
+            "从 D 的磁盘恢复，账户 {account} 的余额是 {found}，而不是 {expected}。"
         ))
     }
 }
@@ -133,6 +143,7 @@ pub fn recovered_exactly(ledger: &mut Ledger, world: &Sim, records: &Step) -> Op
     ledger.compare(balances(&db.buffer))
 }
 
+/// A recovery from the present disk would give wrong balances.
 pub fn redo_kept(ledger: &mut Ledger, world: &Sim, _: &Step) -> Option<Text> {
     let found = ledger.follow(store(world)).then(|| store(world).recovered())?;
     ledger.compare(found)
@@ -154,7 +165,7 @@ pub fn to_the_start(world: &Sim, records: &Step, saved: usize) -> Option<Text> {
 /// One channel of a complete snapshot holds at least this amount.
 pub fn caught(world: &Sim, records: &Step, least: u32) -> Option<Text> {
     let text = Text::new("A complete snapshot has a payment in a channel.", "完整快照的信道中有付款。");
-    let mut parts = completed(world, records)?.iter();
+    let mut parts = completed_snapshot(world, records)?.iter();
     parts.any(|part| fullest(part) >= least).then_some(text)
 }
 
@@ -167,18 +178,19 @@ pub fn fullest(part: &Part) -> u32 {
     sums.into_iter().fold(0, u32::max)
 }
 
-/// Remembers the combinations of balances since the snapshot began. A full memory proves nothing.
-pub fn unreal(seen: &mut Vec<Counts>, world: &Sim, records: &Step) -> Option<Text> {
-    const SEEN_MAX: usize = 128;
+/// A snapshot completes with balances that never occurred together. `occurred` collects the combinations since the
+/// snapshot began. Once it is full, it may lack some, so nothing is reported.
+pub fn unreal(occurred: &mut Vec<Counts>, world: &Sim, records: &Step) -> Option<Text> {
+    const OCCURRED_MAX: usize = 128;
     if world.protocol().mode != Mode::Snapshots || notes(records).next().is_none() {
         return None;
     }
     let mut balances = Counts::default();
-    if let Some(line) = completed(world, records) {
+    if let Some(line) = completed_snapshot(world, records) {
         for (balance, part) in balances.iter_mut().zip(line) {
             *balance = part.state.balance;
         }
-        if seen.len() < SEEN_MAX && !seen.contains(&balances) {
+        if occurred.len() < OCCURRED_MAX && !occurred.contains(&balances) {
             return Some(Text::new(
                 "The recorded balances never occurred together during the snapshot.",
                 "记录的各个余额在快照期间从未同时出现。",
@@ -188,21 +200,21 @@ pub fn unreal(seen: &mut Vec<Counts>, world: &Sim, records: &Step) -> Option<Tex
     for id in world.protocol().process_ids() {
         balances[id.index()] = process(world, id)?.state.balance;
     }
-    if newest(world) == store(world).complete() {
-        seen.clear();
+    if newest_snapshot(world) == store(world).complete() {
+        occurred.clear();
     }
-    if seen.len() < SEEN_MAX {
-        add_once(seen, balances);
+    if occurred.len() < OCCURRED_MAX {
+        add_once(occurred, balances);
     }
     None
 }
 
-/// The same, unless the write that completes the snapshot is lost.
-pub fn stored_unreal(seen: &mut Vec<Counts>, world: &Sim, records: &Step) -> Option<Text> {
-    unreal(seen, world, records).filter(|_| data_loss(world, records).is_none())
+/// Like `unreal`, but skips a step in which a disk loses data.
+pub fn stored_unreal(occurred: &mut Vec<Counts>, world: &Sim, records: &Step) -> Option<Text> {
+    unreal(occurred, world, records).filter(|_| data_loss(world, records).is_none())
 }
 
-/// Remembers the latest request that each process answered with a payment.
+/// A rollback undoes a confirmed payment. `paid` has the latest request that each process answered with a payment.
 pub fn undone(paid: &mut Counts, world: &Sim, records: &Step) -> Option<Text> {
     let (id, _) = notes(records).next()?;
     let (op, reply) = process(world, id)?.state.session;
@@ -223,10 +235,10 @@ pub struct Interruptions {
 }
 
 /// A recovery finishes after at least `least` further crashes.
-pub fn interrupted(seen: &mut Interruptions, world: &Sim, records: &Step, least: u32) -> Option<Text> {
+pub fn interrupted(state: &mut Interruptions, world: &Sim, records: &Step, least: u32) -> Option<Text> {
     let has_crashed = records.iter().filter_map(Record::crashed).any(|id| id <= world.protocol().keeper());
-    seen.crashes += u32::from(seen.was_recovering && has_crashed);
-    seen.was_recovering = is_recovering(world);
-    (has!(records, Note::Resumed) && core::mem::take(&mut seen.crashes) >= least)
+    state.crashes += u32::from(state.was_recovering && has_crashed);
+    state.was_recovering = is_recovering(world);
+    (has!(records, Note::Resumed) && core::mem::take(&mut state.crashes) >= least)
         .then_some(Text::new("The interrupted recovery has finished.", "被打断的恢复已经完成。"))
 }

@@ -9,6 +9,11 @@ use kit::session::words::{NamesOf, parse, play};
 use kit::session::{ExploreAsk, LinearVerdict, Run, Session, explore_link, linearity};
 use testkit::requests_read_back;
 
+// The values of the parameter `mode`.
+const CHECKPOINT_MODE: i64 = 0;
+const SNAPSHOT_MODE: i64 = 1;
+const WAL_MODE: i64 = 2;
+
 const WAL: &[Setting] = given!["mode" = "wal"];
 
 fn played(settings: &[Setting], script: &str, seed: u64) -> Run<This> {
@@ -19,7 +24,7 @@ fn played(settings: &[Setting], script: &str, seed: u64) -> Run<This> {
     run
 }
 
-/// The violated *always* properties, or the witnessed properties of another kind.
+/// The ids of the properties of this kind whose monitors have hit.
 fn hits(run: &Run<This>, kind: Kind) -> Vec<&'static str> {
     let all = run.properties().into_iter().filter(|view| view.kind == kind);
     all.filter(|view| matches!(view.verdict, Verdict::Violated(..) | Verdict::Witnessed(..)))
@@ -39,7 +44,7 @@ fn requests_are_read_as_they_are_written() {
 fn odd_requests_are_harmless_at_every_node() {
     let odd =
         ["pay 1 1>1", "pay 1 1>4", "pay 255 1>2", "move 1 1>9", "move 0 1>2", "snapshot 256", "checkpoint 4", "audit"];
-    for (mode, nodes) in [(0, 5), (1, 5), (2, 3)] {
+    for (mode, nodes) in [(CHECKPOINT_MODE, 5), (SNAPSHOT_MODE, 5), (WAL_MODE, 3)] {
         let script: String = (1..=nodes).flat_map(|id| odd.map(|it| format!("1ms request {id} {it}\n"))).collect();
         assert!(hits(&played(&[("mode", mode)], &(script + "3s end"), 1), Kind::Always).is_empty());
     }
@@ -78,7 +83,7 @@ fn a_snapshot_written_in_place_is_lost_with_the_keeper() {
 
 #[test]
 fn all_methods_survive_torn_writes() {
-    for (mode, servers) in [(0, 4), (1, 4), (2, 1)] {
+    for (mode, servers) in [(CHECKPOINT_MODE, 4), (SNAPSHOT_MODE, 4), (WAL_MODE, 1)] {
         for seed in 0..8 {
             let mut script = "0s every 310ms: request 2 move 1 1>3; 0s every 430ms: request 3 move 1 4>5; ".to_owned();
             for id in 1..=servers {
@@ -123,7 +128,7 @@ fn a_restart_during_undo_asks_whether_undo_starts_again() {
     run.set_questions(true);
     run.inject(kit::session::repairs(&run).remove(0)).unwrap();
     assert_eq!(run.prediction().unwrap().id, "again");
-    assert_eq!(run.answer(1).unwrap().right, 0);
+    assert_eq!(run.answer(kit::YES).unwrap().right, kit::NO);
 }
 
 #[test]

@@ -15,12 +15,13 @@ impl State {
 }
 
 impl Process {
+    /// The index of an item among those that arrived ahead of their turn.
     fn early_place(&self, from: NodeId, seq: u32) -> Option<usize> {
-        self.early.iter().position(|item| (item.0, item.1) == (from, seq))
+        self.early.iter().position(|&(sender, number, _)| (sender, number) == (from, seq))
     }
 
     fn awaits_ack(&self, to: NodeId) -> bool {
-        self.outbox.iter().any(|item| item.0 == to)
+        self.outbox.iter().any(|&(receiver, ..)| receiver == to)
     }
 
     /// Numbers an item, and keeps it until it is acknowledged.
@@ -114,7 +115,7 @@ impl Bank {
 
     /// Sends the oldest unacknowledged items of a channel again.
     pub(super) fn resend_to(&self, node: &Process, to: NodeId, cx: &mut Context) {
-        for (_, seq, load) in node.outbox.iter().filter(|item| item.0 == to).take(WINDOW) {
+        for (_, seq, load) in node.outbox.iter().filter(|(receiver, ..)| *receiver == to).take(WINDOW) {
             cx.send(to, Message::Data(node.epoch, *seq, *load));
         }
         if node.awaits_ack(to) {
@@ -125,7 +126,7 @@ impl Bank {
     /// Forgets the acknowledged items.
     pub(super) fn on_ack(&self, node: &mut Process, to: NodeId, next: u32, cx: &mut Context) {
         let before = node.outbox.len();
-        node.outbox.retain(|item| item.0 != to || item.1 >= next);
+        node.outbox.retain(|&(receiver, seq, _)| receiver != to || seq >= next);
         if !node.awaits_ack(to) {
             cx.disarm(Timer::Resend(to));
         } else if node.outbox.len() < before {
@@ -142,8 +143,8 @@ impl Bank {
                 self.deliver(node, disk, item, cx);
             }
         }
-        while let Some(place) = node.early_place(from, node.next_in[from.index()]) {
-            let item = node.early.remove(place);
+        while let Some(position) = node.early_place(from, node.next_in[from.index()]) {
+            let item = node.early.remove(position);
             node.next_in[from.index()] += 1;
             if self.is_ordered() {
                 self.deliver(node, disk, item, cx);

@@ -65,7 +65,8 @@ impl Bank {
         cx.note(Note::Saved(index));
     }
 
-    /// The sender and the receiver of an orphan among the latest candidates.
+    /// The sender and the receiver of an orphan: a payment that the receiver's candidate state has received, but the
+    /// sender's has not sent. A process's candidate is its latest reported state that is not yet discarded.
     fn orphan(&self, node: &Keeper) -> Option<(NodeId, NodeId)> {
         if self.has(Variant::OrphansIgnored) || (self.has(Variant::FirstOrphanOnly) && node.orphans > 0) {
             return None;

@@ -96,6 +96,7 @@ impl Bank {
         self.send_parts(node, cx);
     }
 
+    /// Whether a channel is fully recorded: its marker has arrived and, with colours, so has every white payment.
     fn is_recorded(&self, open: &Recording, from: NodeId) -> bool {
         let caught = open.part.caught.iter().filter(|payment| payment.from == from);
         let white = open.part.state.received[from.index()] + caught.count() as u32;

@@ -27,6 +27,7 @@ fn line(bank: Bank, acts: &[(u64, Input)]) -> Vec<Part> {
 /// The two examples are test cases of Princeton's COS 418, assignment 2.
 #[test]
 fn snapshots_record_the_known_balances_and_channels() {
+    // `caught` lists the expected payments in transit, as sender, receiver and amount.
     let check = |opening: &[u32], acts: &[(u64, Input)], balances: &[u32], caught: &[(u16, u16, u32)]| {
         for colours in [false, true] {
             let mut bank = Bank { colours, ..Bank::new(Mode::Snapshots, opening.len() as u16) };
@@ -45,6 +46,7 @@ fn snapshots_record_the_known_balances_and_channels() {
 
 #[test]
 fn a_zigzag_rolls_back_to_the_start_unless_checkpoints_are_forced() {
+    // `expect` has each process's checkpoint index and balance on the recovery line.
     let check = |forces, victim, expect: [(u32, u32); 2]| {
         let fault = |fault| Input::node(NodeId(victim), fault);
         let acts = [
@@ -84,7 +86,8 @@ fn crashed_disk() -> Disk {
 /// Restarts the database for a number of steps. Returns the records that redo applied.
 fn redone(disk: &mut Disk, steps: u32) -> Vec<Lsn> {
     let (bank, mut random, mut effects) = (Bank::new(Mode::Wal, 0), Random::stream(1, 1), Effects::new());
-    let cx = &mut Cx::new(NodeId(0), 0, Lie(0), &mut random, &mut effects);
+    let sound_disk = Lie(0);
+    let cx = &mut Cx::new(NodeId(0), 0, sound_disk, &mut random, &mut effects);
     let mut db = bank.boot_database(disk, false, cx);
     for _ in 0..steps {
         bank.on_recovery_step(&mut db, disk, cx);

@@ -134,9 +134,9 @@ impl Database {
     /// The least advanced transaction that holds its locks. Locks are granted in order of arrival, so no deadlock can form.
     fn runnable(&self) -> Option<usize> {
         let (mut locked, mut least, mut found) = (0, Stage::Decided, None);
-        for (place, txn) in self.active.iter().enumerate() {
+        for (index, txn) in self.active.iter().enumerate() {
             if txn.locks() & locked == 0 && txn.stage < least {
-                (least, found) = (txn.stage, Some(place));
+                (least, found) = (txn.stage, Some(index));
             }
             locked |= txn.locks();
         }
@@ -145,8 +145,8 @@ impl Database {
 
     /// Answers the decided transactions, which releases their locks.
     fn answer(&mut self, cx: &mut Context) {
-        while let Some(place) = self.active.iter().position(|txn| txn.stage == Stage::Decided) {
-            let txn = self.active.remove(place);
+        while let Some(index) = self.active.iter().position(|txn| txn.stage == Stage::Decided) {
+            let txn = self.active.remove(index);
             let session = self.sessions[txn.client.index() - 1];
             if let (Reply::Done, Some(transfer)) = (session.1, txn.transfer) {
                 cx.note(Note::Confirmed(txn.client, txn.op, txn.first, transfer));
@@ -178,8 +178,8 @@ impl Bank {
 
     /// Advances one transaction. All its changes stay in memory.
     pub(super) fn on_step(&self, db: &mut Database, cx: &mut Context) {
-        let Some(place) = db.runnable() else { return };
-        let Transaction { first, transfer, stage, client, op } = db.active[place];
+        let Some(index) = db.runnable() else { return };
+        let Transaction { first, transfer, stage, client, op } = db.active[index];
         if let Some(order) = transfer {
             let (txn, amount) = (first.min(db.last + 1), i32::from(order.amount));
             let update = |account, by| {
@@ -192,11 +192,11 @@ impl Bank {
                 Stage::Debited => (update(order.to, amount), Stage::Credited),
                 _ => (Entry::Commit(txn, client, op, order), Stage::Decided),
             };
-            (db.active[place].first, db.active[place].stage) = (txn, stage);
+            (db.active[index].first, db.active[index].stage) = (txn, stage);
             self.plan_writes(db, cx);
             cx.note(db.append(entry));
         } else {
-            db.active.remove(place);
+            db.active.remove(index);
             let sum = balances(&db.buffer).iter().sum();
             cx.send(client, Message::Answer((op, Reply::Sum(sum))));
         }

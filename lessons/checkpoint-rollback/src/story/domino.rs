@@ -1,17 +1,17 @@
 //! Processes save checkpoints on their own, and one crash rolls them back one after another.
 
-use super::{Card, Script, keeper, of_all, pay_once, pays, sight, transfer};
+use super::{Card, Script, fact_of_all, keeper, landmark, pay_once, payment_from, transfer};
 use crate::CheckpointLesson as This;
-use crate::backdrop::Sight;
+use crate::backdrop::Landmark;
 use crate::bank::{P1, P2, Sim, Step, has, is_working, money, process, total};
-use crate::protocol::{Bank, Note, Request};
+use crate::protocol::{Bank, Note, Request, Transfer};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, RULE, Rule};
 use kit::{
-    NO, Question, Setting, ask, crash, everybody_runs, given, is_down, no_or_yes, notes, restart_somebody, track,
+    NO, Question, Setting, YES, ask, crash, everybody_runs, given, is_down, no_or_yes, notes, restart_somebody, track,
 };
 
 pub const SCRIPT: Script =
@@ -19,27 +19,38 @@ pub const SCRIPT: Script =
         .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("bank", everybody_runs).pins(|seen| vec![Some(of_all(seen, "balance")), sight(seen, Sight::Headline)]),
+    Card::new("bank", everybody_runs)
+        .pins(|seen| vec![Some(fact_of_all(seen, "balance")), landmark(seen, Landmark::Headline)]),
     Card::new("saved", |_, records| has!(records, Note::Saved(_)))
-        .act(|world| pay_once(world, 3, 1, 0))
-        .pins(|seen| vec![pays(seen, P2), sight(seen, Sight::Checkpoint(0))]),
+        .act(|world| pay_once(world, Transfer { amount: 3, from: 1, to: 0 }))
+        .pins(|seen| vec![payment_from(seen, P2), landmark(seen, Landmark::Checkpoint(0))]),
     Card::new("three", all_saved)
-        .act(|world| pay_once(world, 2, 0, 1))
-        .pins(|seen| vec![pays(seen, P1), sight(seen, Sight::Checkpoint(1))]),
+        .act(|world| pay_once(world, Transfer { amount: 2, from: 0, to: 1 }))
+        .pins(|seen| vec![payment_from(seen, P1), landmark(seen, Landmark::Checkpoint(1))]),
     Card::new("unsaved", |_, records| has!(records, Note::Received(_)))
-        .act(|world| pay_once(world, 4, 1, 0))
-        .pins(|seen| vec![pays(seen, P2), sight(seen, Sight::Arrow(1, 0))]),
+        .act(|world| pay_once(world, Transfer { amount: 4, from: 1, to: 0 }))
+        .pins(|seen| vec![payment_from(seen, P2), landmark(seen, Landmark::Arrow(1, 0))]),
     Card::new("crash", |world, _| is_down(world, P2))
         .act(|world| crash(world, P2))
-        .pins(|seen| vec![seen.node(P2), sight(seen, Sight::Checkpoint(1)), sight(seen, Sight::Headline)]),
-    Card::new("orphan", |_, records| has!(records, Note::Orphan(..)))
-        .act(restart_somebody::<This>)
-        .pins(|seen| vec![seen.node(keeper(seen)), sight(seen, Sight::Arrow(1, 0)), sight(seen, Sight::Work(0))]),
+        .pins(|seen| vec![seen.node(P2), landmark(seen, Landmark::Checkpoint(1)), landmark(seen, Landmark::Headline)]),
+    Card::new("orphan", |_, records| has!(records, Note::Orphan(..))).act(restart_somebody::<This>).pins(|seen| {
+        vec![seen.node(keeper(seen)), landmark(seen, Landmark::Arrow(1, 0)), landmark(seen, Landmark::Work(0))]
+    }),
     Card::new("domino", |_, records| has!(records, Note::Line)).pins(|seen| {
-        vec![sight(seen, Sight::Arrow(0, 1)), sight(seen, Sight::Checkpoint(1)), sight(seen, Sight::Line)]
+        vec![
+            landmark(seen, Landmark::Arrow(0, 1)),
+            landmark(seen, Landmark::Checkpoint(1)),
+            landmark(seen, Landmark::Line),
+        ]
     }),
     Card::new("resume", |world, _| is_working(world))
-        .pins(|seen| vec![sight(seen, Sight::Headline), sight(seen, Sight::Work(0)), sight(seen, Sight::Work(2))])
+        .pins(|seen| {
+            vec![
+                landmark(seen, Landmark::Headline),
+                landmark(seen, Landmark::Work(0)),
+                landmark(seen, Landmark::Work(2)),
+            ]
+        })
         .offer_replay(given!["policy" = "index"], surviving_payments),
 ];
 
@@ -53,6 +64,10 @@ fn surviving_payments(world: &Sim, lang: Lang) -> String {
     say!(lang, "{kept} payments survive", "保住了 {kept} 笔付款")
 }
 
+// The index of an option of `how-far` is the number of discarded checkpoints.
+const NONE_DISCARDED: usize = 0;
+const TWO_OR_MORE: usize = 2;
+
 fn questions(_: &Params) -> Vec<Prediction<Bank>> {
     vec![
         Question::<Bank>::new("how-far")
@@ -60,13 +75,13 @@ fn questions(_: &Params) -> Vec<Prediction<Bank>> {
             .options(|_| {
                 vec![Text::new("none", "零个"), Text::new("one", "一个"), Text::new("two or more", "至少两个")]
             })
-            .answer(|_, records| Some(restored(records, P1)?.0.min(2) as usize))
+            .answer(|_, records| restored(records, P1).map(|(lost, _)| (lost as usize).min(TWO_OR_MORE)))
             .within(Micros::from_s(30))
-            .otherwise(0),
+            .otherwise(NONE_DISCARDED),
         Question::<Bank>::new("bystander")
             .asked_when(|world, records| world.protocol().processes > 2 && has!(records, Note::Orphan(..)))
             .options(no_or_yes)
-            .answer(|_, records| Some((!restored(records, NodeId(2))?.1).into()))
+            .answer(|_, records| restored(records, NodeId(2)).map(|(_, kept)| if kept { NO } else { YES }))
             .within(Micros::from_s(30))
             .otherwise(NO),
     ]
@@ -80,7 +95,8 @@ fn restored(records: &Step, id: NodeId) -> Option<(u32, bool)> {
     }
 }
 
-/// No named variant skips the search for orphans, so this is the rule "line" with only its line "whole".
+/// Turns off the search for orphans. No named variant does that, so this builds a rule of `setup::RULES`: rule 0
+/// ("line"), with only its fifth line ("whole") in the bit mask.
 const NO_SEARCH: &[Setting] = &[(RULE, Rule::value(0, 1 << 4))];
 
 /// A payer returns to a checkpoint from before its payment, with the payee or alone.
@@ -118,14 +134,14 @@ fn outcome(played: &Played<Bank>, lang: Lang) -> Outcome {
     let Some((held, moving)) = money(played.world) else {
         return Outcome::neutral(say!(lang, "not recovered yet", "尚未恢复"));
     };
-    let (sum, due) = (held + moving, total(played.world));
-    let gap = sum.abs_diff(due);
-    let words = match sum - due {
+    let (sum, initial_total) = (held + moving, total(played.world));
+    let gap = sum.abs_diff(initial_total);
+    let words = match sum - initial_total {
         0 => say!(lang, "still {sum} coins", "仍是 {sum} 枚"),
         1.. => say!(lang, "{sum} coins: {gap} from nowhere", "{sum} 枚：凭空多出 {gap} 枚"),
         _ => say!(lang, "{sum} coins: {gap} lost", "{sum} 枚：少了 {gap} 枚"),
     };
-    Outcome::new(sum == due, words)
+    Outcome::new(sum == initial_total, words)
 }
 
 fn explain(played: &Played<Bank>, lang: Lang) -> Vec<Sentence> {
@@ -146,8 +162,8 @@ fn explain(played: &Played<Bank>, lang: Lang) -> Vec<Sentence> {
                 );
                 (P2, words)
             }
-            Note::Stopping(_) => (P2, returns(unsaved, lang)),
-            Note::Restored { kept, .. } if node == P1 && unsaved > 0 => (P1, payee(kept, unsaved, lang)),
+            Note::Stopping(_) => (P2, payer_sentence(unsaved, lang)),
+            Note::Restored { kept, .. } if node == P1 && unsaved > 0 => (P1, payee_sentence(kept, unsaved, lang)),
             _ => continue,
         };
         sentences.push(Sentence::new(record, node, words));
@@ -155,7 +171,7 @@ fn explain(played: &Played<Bank>, lang: Lang) -> Vec<Sentence> {
     sentences
 }
 
-fn returns(unsaved: u32, lang: Lang) -> String {
+fn payer_sentence(unsaved: u32, lang: Lang) -> String {
     match unsaved {
         0 => say!(
             lang,
@@ -170,7 +186,7 @@ fn returns(unsaved: u32, lang: Lang) -> String {
     }
 }
 
-fn payee(keeps: bool, amount: u32, lang: Lang) -> String {
+fn payee_sentence(keeps: bool, amount: u32, lang: Lang) -> String {
     match keeps {
         true => say!(
             lang,

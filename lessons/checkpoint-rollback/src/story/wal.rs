@@ -1,9 +1,9 @@
 //! A database loses power, and its log redoes the committed transfer and undoes the unfinished one.
 
-use super::{Card, Script, sight, transfer};
+use super::{Card, Script, landmark, transfer};
 use crate::CheckpointLesson as This;
-use crate::backdrop::{Sight, Status};
-use crate::bank::{DATABASE, Sim, Step, database, has, is_in_table, is_working, money, store};
+use crate::backdrop::{Landmark, Status};
+use crate::bank::{DATABASE, Sim, Step, database, has, is_confirmed_on_disk, is_working, money, store};
 use crate::protocol::{Bank, Entry, Node, Note, Request, Timer, Transfer, page_of};
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeId, Payload};
@@ -17,34 +17,37 @@ pub const SCRIPT: Script =
     Script::new("wal", track!("Write-ahead log", "预写日志", ["mode" = "wal"]), CARDS, questions);
 
 const CARDS: &[Card] = &[
-    Card::new("pages", everybody_runs)
-        .pins(|seen| vec![seen.node(DATABASE), sight(seen, Sight::InMemory(0)), sight(seen, Sight::OnDisk(2))]),
+    Card::new("pages", everybody_runs).pins(|seen| {
+        vec![seen.node(DATABASE), landmark(seen, Landmark::InMemory(0)), landmark(seen, Landmark::OnDisk(2))]
+    }),
     Card::new("update", updates)
         .act(|world| order(world, NodeId(1), transfer(10, 2, 4)))
-        .pins(|seen| vec![sight(seen, Sight::InMemory(1)), sight(seen, Sight::Tail)]),
+        .pins(|seen| vec![landmark(seen, Landmark::InMemory(1)), landmark(seen, Landmark::Tail)]),
     Card::new("commit", |_, records| has!(records, Note::Confirmed(..))).pins(|seen| {
         let reply = seen.message(|it| it.from == DATABASE).or(seen.node(DATABASE));
-        vec![record(seen, Status::Commit), reply, sight(seen, Sight::OnDisk(2))]
+        vec![record(seen, Status::Commit), reply, landmark(seen, Landmark::OnDisk(2))]
     }),
-    Card::new("steal", is_stolen)
-        .act(steal)
-        .pins(|seen| vec![sight(seen, Sight::OnDisk(0)), sight(seen, Sight::Tail), record(seen, Status::Uncommitted)]),
-    Card::new("power", |_, records| crashed(records))
-        .act(|world| crash(world, DATABASE))
-        .pins(|seen| vec![seen.node(DATABASE), sight(seen, Sight::OnDisk(2)), sight(seen, Sight::OnDisk(0))]),
+    Card::new("steal", is_stolen).act(steal).pins(|seen| {
+        vec![landmark(seen, Landmark::OnDisk(0)), landmark(seen, Landmark::Tail), record(seen, Status::Uncommitted)]
+    }),
+    Card::new("power", |_, records| crashed(records)).act(|world| crash(world, DATABASE)).pins(|seen| {
+        vec![seen.node(DATABASE), landmark(seen, Landmark::OnDisk(2)), landmark(seen, Landmark::OnDisk(0))]
+    }),
     Card::new("redo", |_, records| has!(records, Note::Redone(_, Some(_))))
         .act(restart_somebody::<This>)
-        .pins(|seen| vec![seen.node(DATABASE), record(seen, Status::Redo), sight(seen, Sight::InMemory(2))]),
+        .pins(|seen| vec![seen.node(DATABASE), record(seen, Status::Redo), landmark(seen, Landmark::InMemory(2))]),
     Card::new("undo", |_, records| has!(records, Note::Logged(_, Entry::End(_)))).pins(|seen| {
-        vec![record(seen, Status::Uncommitted), sight(seen, Sight::InMemory(0)), record(seen, Status::Clr)]
+        vec![record(seen, Status::Uncommitted), landmark(seen, Landmark::InMemory(0)), record(seen, Status::Clr)]
     }),
     Card::new("open", |world, _| is_working(world))
-        .pins(|seen| vec![sight(seen, Sight::InMemory(0)), sight(seen, Sight::InMemory(1)), seen.node(NodeId(2))])
+        .pins(|seen| {
+            vec![landmark(seen, Landmark::InMemory(0)), landmark(seen, Landmark::InMemory(1)), seen.node(NodeId(2))]
+        })
         .offer_replay(given!["variant" = "redo-blind"], sum_of_accounts),
 ];
 
 fn record(seen: &Seen<'_, Bank>, status: Status) -> Option<Subject> {
-    sight(seen, Sight::Record(status))
+    landmark(seen, Landmark::Record(status))
 }
 
 fn sum_of_accounts(world: &Sim, lang: Lang) -> String {
@@ -71,6 +74,7 @@ fn steal(world: &Sim) -> Option<Input> {
     is_due.then(|| Input::FireTimer(DATABASE, Payload::of(&Timer::PageWrite)))
 }
 
+/// Whether the page that an unfinished transfer has debited is on disk. Databases call such a write a *steal*.
 fn is_stolen(world: &Sim, _: &Step) -> bool {
     let txn = database(world).and_then(|db| db.active.first());
     txn.is_some_and(|txn| txn.transfer.is_some_and(|order| store(world).pages[page_of(order.from)].lsn >= txn.first))
@@ -81,7 +85,7 @@ fn questions(_: &Params) -> Vec<Prediction<Bank>> {
         Question::<Bank>::new("in-table")
             .asked_when(updates)
             .options(no_or_yes)
-            .answer(|world, records| is_in_table(world, records).map(usize::from))
+            .answer(|world, records| is_confirmed_on_disk(world, records).map(|on_disk| if on_disk { YES } else { NO }))
             .within(Micros::from_s(10))
             .otherwise(NO),
         Question::<Bank>::new("in-or-out")
@@ -108,6 +112,7 @@ fn undo_has_begun(world: &Sim, records: &Step) -> Option<bool> {
 
 /// Whether the next compensation record repeats an earlier one.
 fn undoes_twice(world: &Sim, records: &Step) -> Option<usize> {
-    let (last, earlier) = store(world).log.split_last()?;
-    has!(records, Note::Logged(_, Entry::Clr(..))).then(|| earlier.iter().any(|record| record.1 == last.1).into())
+    let ((_, last), earlier) = store(world).log.split_last()?;
+    has!(records, Note::Logged(_, Entry::Clr(..)))
+        .then(|| if earlier.iter().any(|(_, entry)| entry == last) { YES } else { NO })
 }

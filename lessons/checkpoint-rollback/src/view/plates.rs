@@ -1,7 +1,7 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! Where the nodes stand in each of the three modes, and the facts on their plates.
 
 use super::MONEY;
-use crate::bank::{DATABASE, P1, P2, Sim, money, newest, process, recorded, store, total};
+use crate::bank::{DATABASE, P1, P2, Sim, money, newest_snapshot, process, recorded, store, total};
 use crate::protocol::{Bank, Mode, Node, Part};
 use crate::{CheckpointLesson as This, backdrop};
 use engine::i18n::{Lang, say};
@@ -10,64 +10,98 @@ use kit::joined;
 use kit::scene::{Fact, Form, Piece, Spot, Zone};
 use kit::session::{NodeFacts, Wording};
 
-/// The backdrop has the right of a wide stage, and the bottom of a tall one.
+const P3: NodeId = NodeId(2);
+
+/// The backdrop, if there is one, is on the right on a laptop, and at the bottom on a phone.
 pub fn zones(bank: &Bank) -> Vec<Zone> {
-    let at = |x, y, width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
-    let one = |id, wide, tall| Zone::of(Form::Line, [id]).on_laptop(wide).on_phone(tall);
-    let all = |form, wide, tall| Zone::of(form, bank.process_ids()).on_laptop(wide).on_phone(tall);
-    let ground = |left, top| {
+    match bank.mode {
+        Mode::Wal => database_zones(bank),
+        Mode::Checkpoints => checkpoint_zones(bank),
+        Mode::Snapshots => snapshot_zones(bank),
+    }
+}
+
+fn database_zones(bank: &Bank) -> Vec<Zone> {
+    let clients = [NodeId(1), NodeId(2)];
+    vec![
         Zone::of(Form::Backdrop(backdrop::area(bank.mode)), [])
-            .on_laptop(Spot::on_stage().x(left..=0.99).y(0.02..=0.98))
-            .on_phone(Spot::on_stage().x(0.0..=1.0).y(top..=1.0))
-    };
-    let (keeper, client, p3) = (bank.keeper(), NodeId(bank.keeper().0 + 1), NodeId(2));
-    let mut zones = match (bank.mode, bank.processes) {
-        (Mode::Wal, _) => vec![
-            ground(0.4, 0.26),
-            one(DATABASE, at(0.115, 1.0, 220.0, 2).large(), at(0.0, 0.0, 140.0, 1)),
-            Zone::of(Form::Line, [client, NodeId(2)])
-                .on_laptop(Spot::on_stage().x(0.0..=0.24).y(0.0).box_width_px(165.0).box_rows(2))
-                .on_phone(Spot::on_stage().x(0.77..=1.0).y(0.0).box_width_px(60.0)),
-        ],
-        (Mode::Checkpoints, count) => vec![
-            ground(0.41, 0.48),
-            one(keeper, at(0.27, 0.0, 150.0, 1), at(1.0, 0.4 * f64::from(count < 4), 110.0, 0)),
-            one(client, at(0.0, 0.0, 110.0, 0), at(0.0, 0.4 * f64::from(count < 4), 80.0, 0)).aside(),
-        ],
-        // The channel from P1 to P2 spans the stage, so that a payment has room behind the marker.
-        (Mode::Snapshots, 2 | 3) => vec![
-            one(P1, at(0.0, 0.0, 190.0, 3), at(0.0, 0.0, 140.0, 2)),
-            one(P2, at(1.0, 0.0, 190.0, 3), at(0.0, 1.0, 140.0, 2)),
-            one(keeper, at(0.06, 1.0, 250.0, 3), at(1.0, 1.0, 164.0, 3)),
-            one(client, at(1.0, 1.0, 130.0, 0), at(1.0, 0.5, 62.0, 0)).aside(),
-        ],
-        (Mode::Snapshots, _) => vec![
-            all(
-                Form::Ring,
-                Spot::on_stage().x(0.0..=0.68).y(0.0..=1.0).box_width_px(170.0).box_rows(3),
-                Spot::on_stage().x(0.0..=1.0).y(0.0..=0.62).box_width_px(104.0).box_rows(1),
-            ),
-            one(keeper, at(1.0, 0.0, 220.0, 3), at(1.0, 1.0, 200.0, 3)),
-            one(client, at(1.0, 1.0, 130.0, 0), at(0.0, 1.0, 100.0, 0)).aside(),
-        ],
-    };
-    match (bank.mode, bank.processes) {
-        (Mode::Checkpoints, 2 | 3) => zones.extend([
-            Zone::of(Form::Line, [P1, P2])
+            .on_laptop(Spot::on_stage().x(0.4..=0.99).y(0.02..=0.98))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.26..=1.0)),
+        Zone::of(Form::Line, [DATABASE])
+            .on_laptop(Spot::on_stage().x(0.115).y(1.0).box_width_px(220.0).box_rows(2).large())
+            .on_phone(Spot::on_stage().x(0.0).y(0.0).box_width_px(140.0).box_rows(1)),
+        Zone::of(Form::Line, clients)
+            .on_laptop(Spot::on_stage().x(0.0..=0.24).y(0.0).box_width_px(165.0).box_rows(2))
+            .on_phone(Spot::on_stage().x(0.77..=1.0).y(0.0).box_width_px(60.0)),
+    ]
+}
+
+fn checkpoint_zones(bank: &Bank) -> Vec<Zone> {
+    let (keeper, client) = (bank.keeper(), NodeId(bank.keeper().0 + 1));
+    let phone_y = if bank.processes < 4 { 0.4 } else { 0.0 };
+    let mut zones = vec![
+        Zone::of(Form::Backdrop(backdrop::area(bank.mode)), [])
+            .on_laptop(Spot::on_stage().x(0.41..=0.99).y(0.02..=0.98))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.48..=1.0)),
+        Zone::of(Form::Line, [keeper])
+            .on_laptop(Spot::on_stage().x(0.27).y(0.0).box_width_px(150.0).box_rows(1))
+            .on_phone(Spot::on_stage().x(1.0).y(phone_y).box_width_px(110.0)),
+        Zone::of(Form::Line, [client])
+            .on_laptop(Spot::on_stage().x(0.0).y(0.0).box_width_px(110.0))
+            .on_phone(Spot::on_stage().x(0.0).y(phone_y).box_width_px(80.0))
+            .aside(),
+        match bank.processes {
+            2 | 3 => Zone::of(Form::Line, [P1, P2])
                 .on_laptop(Spot::on_stage().x(0.0).y(0.25..=1.0).box_width_px(160.0).box_rows(2))
                 .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(110.0).box_rows(1)),
-            one(p3, at(0.27, 0.72, 160.0, 2), at(0.45, 0.335, 110.0, 1)),
-        ]),
-        (Mode::Checkpoints, _) => zones.push(all(
-            Form::Grid,
-            Spot::on_stage().x(0.0..=0.28).y(0.28..=1.0).box_width_px(120.0).box_rows(1),
-            Spot::on_stage().x(0.0..=1.0).y(0.21..=0.41).box_width_px(76.0),
-        )),
-        (Mode::Snapshots, 3) => zones.push(one(p3, at(0.62, 1.0, 190.0, 3), at(1.0, 0.0, 140.0, 2))),
-        _ => {}
+            _ => Zone::of(Form::Grid, bank.process_ids())
+                .on_laptop(Spot::on_stage().x(0.0..=0.28).y(0.28..=1.0).box_width_px(120.0).box_rows(1))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.21..=0.41).box_width_px(76.0)),
+        },
+    ];
+    if bank.processes == 3 {
+        zones.push(
+            Zone::of(Form::Line, [P3])
+                .on_laptop(Spot::on_stage().x(0.27).y(0.72).box_width_px(160.0).box_rows(2))
+                .on_phone(Spot::on_stage().x(0.45).y(0.335).box_width_px(110.0).box_rows(1)),
+        );
     }
-    // With two processes, the third node is the keeper.
-    zones.truncate(if bank.processes == 2 { 4 } else { usize::MAX });
+    zones
+}
+
+fn snapshot_zones(bank: &Bank) -> Vec<Zone> {
+    let (keeper, client) = (bank.keeper(), NodeId(bank.keeper().0 + 1));
+    if !matches!(bank.processes, 2 | 3) {
+        return vec![
+            Zone::of(Form::Ring, bank.process_ids())
+                .on_laptop(Spot::on_stage().x(0.0..=0.68).y(0.0..=1.0).box_width_px(170.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=0.62).box_width_px(104.0).box_rows(1)),
+            Zone::of(Form::Line, [keeper])
+                .on_laptop(Spot::on_stage().x(1.0).y(0.0).box_width_px(220.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(1.0).y(1.0).box_width_px(200.0).box_rows(3)),
+            Zone::of(Form::Line, [client])
+                .on_laptop(Spot::on_stage().x(1.0).y(1.0).box_width_px(130.0))
+                .on_phone(Spot::on_stage().x(0.0).y(1.0).box_width_px(100.0))
+                .aside(),
+        ];
+    }
+    let laptop = Spot::on_stage().box_width_px(190.0).box_rows(3);
+    let phone = Spot::on_stage().box_width_px(140.0).box_rows(2);
+    // The channel from P1 to P2 spans the stage, so that a payment has room behind the marker.
+    let mut zones = vec![
+        Zone::of(Form::Line, [P1]).on_laptop(laptop.x(0.0).y(0.0)).on_phone(phone.x(0.0).y(0.0)),
+        Zone::of(Form::Line, [P2]).on_laptop(laptop.x(1.0).y(0.0)).on_phone(phone.x(0.0).y(1.0)),
+        Zone::of(Form::Line, [keeper])
+            .on_laptop(Spot::on_stage().x(0.06).y(1.0).box_width_px(250.0).box_rows(3))
+            .on_phone(Spot::on_stage().x(1.0).y(1.0).box_width_px(164.0).box_rows(3)),
+        Zone::of(Form::Line, [client])
+            .on_laptop(Spot::on_stage().x(1.0).y(1.0).box_width_px(130.0))
+            .on_phone(Spot::on_stage().x(1.0).y(0.5).box_width_px(62.0))
+            .aside(),
+    ];
+    if bank.processes == 3 {
+        zones.push(Zone::of(Form::Line, [P3]).on_laptop(laptop.x(0.62).y(1.0)).on_phone(phone.x(1.0).y(0.0)));
+    }
     zones
 }
 
@@ -79,7 +113,7 @@ pub fn coins(amount: u32, lang: Lang) -> String {
 }
 
 /// The payments that these parts have recorded in their channels.
-fn caught(parts: &[Part], otherwise: &str, lang: Lang) -> Fact {
+fn in_transit_fact(parts: &[Part], otherwise: &str, lang: Lang) -> Fact {
     let value = match recorded(parts).1.unsigned_abs() {
         0 => Piece::Words(otherwise.to_owned()),
         amount => Piece::Chip(coins(amount, lang), MONEY),
@@ -87,7 +121,7 @@ fn caught(parts: &[Part], otherwise: &str, lang: Lang) -> Fact {
     Fact::new("transit", lang.pick("in transit", "在途"), vec![value])
 }
 
-fn sum(world: &Sim, (held, moving): (i32, i32), lang: Lang) -> Fact {
+fn total_fact(world: &Sim, (held, moving): (i32, i32), lang: Lang) -> Fact {
     let is_right = held + moving == total(world);
     let piece = if is_right { Piece::Good } else { Piece::Bad };
     let value = vec![piece((held + moving).to_string())];
@@ -96,28 +130,28 @@ fn sum(world: &Sim, (held, moving): (i32, i32), lang: Lang) -> Fact {
 
 pub fn show(world: &Sim, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let (bank, mut shown) = (world.protocol(), Vec::new());
-    let is_alone = bank.mode == Mode::Checkpoints;
+    let is_uncoordinated = bank.mode == Mode::Checkpoints;
     let words = |id, en, zh, value: String| Fact::words(id, lang.pick(en, zh), value);
     match world.node(id) {
         Some(Node::Client(node)) => {
             shown.extend(node.queue.first().map(|it| words("wish", "", "", This::request(it, lang))))
         }
         Some(Node::Database(db)) => {
-            shown.extend(money(world).map(|money| sum(world, money, lang)));
+            shown.extend(money(world).map(|money| total_fact(world, money, lang)));
             let state =
                 if db.recovery.is_none() { lang.pick("open", "开放") } else { lang.pick("closed", "暂停服务") };
             shown.push(words("state", "state", "状态", state.to_owned()));
         }
-        Some(Node::Keeper(node)) if is_alone => {
+        Some(Node::Keeper(node)) if is_uncoordinated => {
             shown.push(words("orphans", "orphans found", "孤儿消息", node.orphans.to_string()))
         }
-        _ if id == bank.keeper() && bank.mode == Mode::Snapshots => shown = snapshot(world, lang),
+        _ if id == bank.keeper() && bank.mode == Mode::Snapshots => shown = snapshot_facts(world, lang),
         _ => {}
     }
     if let Some(node) = process(world, id) {
         shown.push(words("balance", "balance", "余额", node.state.balance.to_string()));
-        if !is_alone {
-            shown.extend(recording(world, id, lang));
+        if !is_uncoordinated {
+            shown.extend(recording_facts(world, id, lang));
         }
     }
     let saved = world.slots()[id.index()].disk.checkpoints.last();
@@ -128,8 +162,8 @@ pub fn show(world: &Sim, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
 }
 
 /// What a process has put into the latest snapshot.
-fn recording(world: &Sim, id: NodeId, lang: Lang) -> Vec<Fact> {
-    let (disk, index) = (store(world), newest(world));
+fn recording_facts(world: &Sim, id: NodeId, lang: Lang) -> Vec<Fact> {
+    let (disk, index) = (store(world), newest_snapshot(world));
     let open = process(world, id).and_then(|node| node.recordings.last());
     let stored = disk.line.get(id.index()).or(disk.part(id, index));
     let mut parts = [open.map(|open| &open.part), disk.part(id, index), stored].into_iter().flatten();
@@ -143,12 +177,12 @@ fn recording(world: &Sim, id: NodeId, lang: Lang) -> Vec<Fact> {
     };
     vec![
         Fact::words("recorded", label, part.state.balance.to_string()),
-        caught(core::slice::from_ref(part), otherwise, lang),
+        in_transit_fact(core::slice::from_ref(part), otherwise, lang),
     ]
 }
 
 /// The keeper's latest complete snapshot.
-fn snapshot(world: &Sim, lang: Lang) -> Vec<Fact> {
+fn snapshot_facts(world: &Sim, lang: Lang) -> Vec<Fact> {
     let (line, label) = (&store(world).line, lang.pick("snapshot", "快照"));
     if store(world).complete() == 0 {
         let (held, moving) = (lang.pick("all balances", "所有余额"), lang.pick("coins in transit", "在途的付款"));
@@ -167,14 +201,14 @@ fn snapshot(world: &Sim, lang: Lang) -> Vec<Fact> {
         pairs.any(|(receiver, sent)| receiver.state.received[from] > sent)
     });
     let (held, moving) = recorded(line);
-    let mut verdict = sum(world, (held, moving), lang);
+    let mut verdict = total_fact(world, (held, moving), lang);
     if !has_orphan && held + moving == total(world) {
         let words = say!(lang, "{}, consistent", "{}，一致", held + moving);
         verdict.value = vec![Piece::Good(words)];
     }
     vec![
         Fact::words("snapshot", label, balances).on_disk(),
-        caught(line, lang.pick("none", "无"), lang).on_disk(),
+        in_transit_fact(line, lang.pick("none", "无"), lang).on_disk(),
         verdict.on_disk(),
     ]
 }

@@ -67,7 +67,7 @@ pub struct Reply {
     pub stamp_us: i64,
 }
 
-/// What is worth telling.
+/// The events that nodes report.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[non_exhaustive]
 pub enum Note {

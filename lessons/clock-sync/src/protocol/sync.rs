@@ -4,7 +4,7 @@ use super::{ClockSync, Interval, Message, Note, RESEND, Sample, Server, TIME, Ti
 use engine::sim::{Cx, NodeId};
 
 pub(super) const MILLION: i128 = 1_000_000;
-/// Clocks show whole microseconds.
+/// A margin at each end of an interval, because clocks round to whole microseconds.
 const ROUNDING_US: i64 = 2;
 
 impl ClockSync {
@@ -26,9 +26,9 @@ impl ClockSync {
     }
 
     /// Takes the reply to the open question as the new measurement (RFC 5905 section 8).
-    pub(super) fn on_time(&self, server: &mut Server, answers_us: i64, time_us: i64, cx: &mut Cx<Self>) {
+    pub(super) fn on_time(&self, server: &mut Server, echoed_us: i64, time_us: i64, cx: &mut Cx<Self>) {
         let answered_us = self.local_us(cx);
-        let asked = server.asked_us.filter(|open| *open == answers_us || self.variants.has(Variant::AnyReply));
+        let asked = server.asked_us.filter(|open| *open == echoed_us || self.variants.has(Variant::AnyReply));
         let asked = asked.filter(|it| *it <= answered_us || !self.variants.has(Variant::RefusesNegativeTrip));
         let Some(mut asked_us) = asked else {
             return cx.note(Note::Ignored);

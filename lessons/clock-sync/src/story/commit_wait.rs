@@ -1,6 +1,6 @@
 //! A server waits out its uncertainty, so that a later write gets a larger stamp.
 
-use super::{Card, Script, charted, delay, synchronise};
+use super::{Card, Script, chart_pin, set_delay_ms, synchronise};
 use crate::ClockSyncLesson as This;
 use crate::chart::Chart;
 use crate::clocks::{Step, client, interval, ms, server};
@@ -16,13 +16,13 @@ pub const SCRIPT: Script =
 const CARDS: &[Card] = &[
     Card::new("stamps", everybody_runs).pins(|seen| vec![seen.node(CLIENT), seen.nodes(&[S1, S2]), seen.node(TIME)]),
     Card::new("unequal", |world, _| interval(world, S1).and(interval(world, S2)).is_some()).act(synchronise_both).pins(
-        |seen| vec![seen.timed(seen.between(S1, TIME)), charted(seen, Chart::latest, S1), seen.fact(S2, "bound")],
+        |seen| vec![seen.timed(seen.between(S1, TIME)), chart_pin(seen, Chart::latest, S1), seen.fact(S2, "bound")],
     ),
     Card::new("stamped", |world, _| has_stamped_first(world))
         .act(write_twice)
-        .pins(|seen| vec![seen.between(CLIENT, S1), seen.fact(S1, "stamp"), charted(seen, Chart::latest, S1)]),
+        .pins(|seen| vec![seen.between(CLIENT, S1), seen.fact(S1, "stamp"), chart_pin(seen, Chart::latest, S1)]),
     Card::new("waited", on_note!(Note::Committed { .. }))
-        .pins(|seen| vec![seen.fact(S1, "wait"), charted(seen, Chart::earliest, S1), seen.between(S1, CLIENT)]),
+        .pins(|seen| vec![seen.fact(S1, "wait"), chart_pin(seen, Chart::earliest, S1), seen.between(S1, CLIENT)]),
     Card::new("next", |_, step| noted(step, |id, note| id == S2 && matches!(note, Note::Stamped { .. })))
         .pins(|seen| vec![seen.between(CLIENT, S2), seen.fact(S2, "stamp")]),
     Card::new("ordered", |_, step| answers(step).next().is_some())
@@ -33,7 +33,7 @@ const CARDS: &[Card] = &[
 /// S1's question is slow, which leaves its clock ahead and its interval wide.
 fn synchronise_both(world: &World<ClockSync>) -> Option<Input> {
     let first = |id| synchronise(world, id).filter(|_| interval(world, id).is_none());
-    delay(world, S1, TIME, 70).or_else(|| first(S1)).or_else(|| first(S2))
+    set_delay_ms(world, S1, TIME, 70).or_else(|| first(S1)).or_else(|| first(S2))
 }
 
 /// The client begins the second write by itself, so that a replay without the wait begins it sooner.
@@ -61,11 +61,18 @@ const WAITS: &[Text] = &[
     Text::new("after up to 50 ms", "至多 50 ms 之后"),
     Text::new("after more than 50 ms, if at all", "50 ms 以上，甚至不答复"),
 ];
+const NO_WAIT: usize = 0;
+const SHORT_WAIT: usize = 1;
+const LONG_WAIT: usize = 2;
+
 const ORDERS: &[Text] = &[
     Text::new("a larger one", "更大"),
     Text::new("a smaller one, or the same", "更小或相同"),
     Text::new("none within five seconds", "五秒内得不到时间戳"),
 ];
+const LARGER: usize = 0;
+const NOT_LARGER: usize = 1;
+const NO_STAMP: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<ClockSync>> {
     vec![
@@ -74,13 +81,13 @@ fn questions(_: &Params) -> Vec<Prediction<ClockSync>> {
             .options(|_| WAITS.to_vec())
             .answer(wait)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(LONG_WAIT),
         Question::<ClockSync>::new("order")
             .asked_when(writes_again)
             .options(|_| ORDERS.to_vec())
             .answer(order)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(NO_STAMP),
     ]
 }
 
@@ -91,7 +98,11 @@ fn begins_first_write(world: &World<ClockSync>, _: Step) -> bool {
 
 fn wait(_: &World<ClockSync>, step: Step) -> Option<usize> {
     told(step, |_, note| match note {
-        Note::Committed { waited_us, .. } => Some(usize::from(*waited_us > 0) + usize::from(*waited_us > 50_000)),
+        Note::Committed { waited_us, .. } => Some(match *waited_us {
+            ..=0 => NO_WAIT,
+            1..=50_000 => SHORT_WAIT,
+            _ => LONG_WAIT,
+        }),
         _ => None,
     })
 }
@@ -102,5 +113,6 @@ fn writes_again(world: &World<ClockSync>, step: Step) -> bool {
 
 fn order(world: &World<ClockSync>, step: Step) -> Option<usize> {
     let [earlier, later] = answers(step).next().and(client(world))?.stamps;
-    Some(usize::from(later?.1 <= earlier?.1))
+    let ((_, later_us), (_, earlier_us)) = (later?, earlier?);
+    Some(if later_us <= earlier_us { NOT_LARGER } else { LARGER })
 }

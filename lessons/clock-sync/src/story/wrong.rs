@@ -1,6 +1,6 @@
 //! A clock that has just been synchronised is still wrong, and only an interval is an honest answer.
 
-use super::{Card, Script, charted, delay, synchronise};
+use super::{Card, Script, chart_pin, set_delay_ms, synchronise};
 use crate::ClockSyncLesson as This;
 use crate::chart::Chart;
 use crate::clocks::{Step, bound_ms, error_us, interval, is_outside, ms, server, wall_us};
@@ -19,26 +19,28 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("clocks", everybody_runs)
-        .pins(|seen| vec![seen.fact(TIME, "clock"), seen.fact(S1, "clock"), charted(seen, Chart::estimate, S1)]),
+        .pins(|seen| vec![seen.fact(TIME, "clock"), seen.fact(S1, "clock"), chart_pin(seen, Chart::estimate, S1)]),
     Card::new("behind", |world, _| is_set_back(world))
         .act(|world| (!is_set_back(world)).then(|| Input::node(S1, NodeFault::Skew(-BEHIND_US))))
-        .pins(|seen| vec![charted(seen, Chart::estimate, S1), seen.fact(S1, "bound")]),
+        .pins(|seen| vec![chart_pin(seen, Chart::estimate, S1), seen.fact(S1, "bound")]),
     Card::new("asked", on_note!(Note::Answered { .. }))
-        .act(|world| delay(world, TIME, S1, 70).or_else(|| synchronise(world, S1)))
+        .act(|world| set_delay_ms(world, TIME, S1, 70).or_else(|| synchronise(world, S1)))
         .pins(|seen| vec![seen.timed(seen.between(S1, TIME)), seen.timed(seen.between(TIME, S1))]),
     Card::new("corrected", on_note!(Note::Synchronised { .. }))
         .pins(|seen| vec![seen.fact(S1, "trip"), seen.fact(S1, "clock"), seen.timed(seen.between(TIME, S1))]),
     Card::new("zero", on_note!(Note::Synchronised { .. })).act(|world| synchronise(world, S1)).pins(|seen| {
-        vec![seen.timed(seen.messages(|_| true)), seen.fact(S1, "offset"), charted(seen, Chart::estimate, S1)]
+        vec![seen.timed(seen.messages(|_| true)), seen.fact(S1, "offset"), chart_pin(seen, Chart::estimate, S1)]
     }),
     Card::new("interval", on_note!(Note::Read { .. }))
         .act(|_| Some(ask(S1, &Request::Read)))
-        .pins(|seen| vec![charted(seen, Chart::earliest, S1), charted(seen, Chart::latest, S1), seen.fact(S1, "bound")])
-        .offer_replay(given!["variant" = "trusts-estimate"], claim),
+        .pins(|seen| {
+            vec![chart_pin(seen, Chart::earliest, S1), chart_pin(seen, Chart::latest, S1), seen.fact(S1, "bound")]
+        })
+        .offer_replay(given!["variant" = "trusts-estimate"], error_and_bound),
     Card::new("drifts", |_, step| step.iter().any(|it| matches!(it.what, What::Lost { .. })))
         .act(cut_and_drift)
         .fast_forward()
-        .pins(|seen| vec![seen.links(&[S1], &[TIME]), charted(seen, Chart::estimate, S1), seen.fact(S1, "bound")]),
+        .pins(|seen| vec![seen.links(&[S1], &[TIME]), chart_pin(seen, Chart::estimate, S1), seen.fact(S1, "bound")]),
 ];
 
 const BEHIND_US: i64 = 500_000;
@@ -56,8 +58,8 @@ fn cut_and_drift(world: &World<ClockSync>) -> Option<Input> {
     }
 }
 
-/// What S1 says of its clock, and how that clock stands.
-fn claim(world: &World<ClockSync>, lang: Lang) -> String {
+/// S1's true error, and the uncertainty that it admits.
+fn error_and_bound(world: &World<ClockSync>, lang: Lang) -> String {
     let error = error(ms(error_us(world, S1)), lang);
     match interval(world, S1).map(bound_ms) {
         None => say!(lang, "S1 states no time", "S1 不报时"),
@@ -72,11 +74,19 @@ const ERRORS: &[Text] = &[
     Text::new("more than 5 ms ahead", "快 5 ms 以上"),
     Text::new("it will get no reply in time", "它不会及时收到回复"),
 ];
+const ACCURATE: usize = 0;
+const BEHIND: usize = 1;
+const AHEAD: usize = 2;
+const NO_REPLY: usize = 3;
+
 const CORRECTIONS: &[Text] = &[
     Text::new("by 5 ms at most", "至多 5 ms"),
     Text::new("by more than 5 ms", "超过 5 ms"),
     Text::new("it will get no reply in time", "它不会及时收到回复"),
 ];
+const SMALL_CORRECTION: usize = 0;
+const LARGE_CORRECTION: usize = 1;
+const NO_SECOND_REPLY: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<ClockSync>> {
     vec![
@@ -85,21 +95,21 @@ fn questions(_: &Params) -> Vec<Prediction<ClockSync>> {
             .options(|_| ERRORS.to_vec())
             .answer(error_left)
             .within(Micros::from_s(2))
-            .otherwise(3),
+            .otherwise(NO_REPLY),
         Question::<ClockSync>::new("again")
             .asked_when(asks_again_while_wrong)
             .options(|_| CORRECTIONS.to_vec())
             .answer(correction)
             .within(Micros::from_s(2))
-            .otherwise(2),
+            .otherwise(NO_SECOND_REPLY),
     ]
 }
 
 fn error_left(world: &World<ClockSync>, step: Step) -> Option<usize> {
     let option = match ms(error_us(world, S1)) {
-        -5..=5 => 0,
-        ..-5 => 1,
-        _ => 2,
+        -5..=5 => ACCURATE,
+        ..-5 => BEHIND,
+        _ => AHEAD,
     };
     noted(step, |_, note| matches!(note, Note::Synchronised { .. })).then_some(option)
 }
@@ -111,7 +121,9 @@ fn asks_again_while_wrong(world: &World<ClockSync>, step: Step) -> bool {
 
 fn correction(_: &World<ClockSync>, step: Step) -> Option<usize> {
     told(step, |_, note| match note {
-        Note::Synchronised { offset_us, .. } => Some(usize::from(ms(*offset_us).abs() > 5)),
+        Note::Synchronised { offset_us, .. } => {
+            Some(if ms(*offset_us).abs() > 5 { LARGE_CORRECTION } else { SMALL_CORRECTION })
+        }
         _ => None,
     })
 }
@@ -132,19 +144,19 @@ fn playground() -> Playground<ClockSync> {
         .start(scene, &[WaitMs(10), sync(), WaitMs(40)])
         .suggest(
             Text::new("Slow T's replies", "让 T 的回复变慢"),
-            &[Do(|world| delay(world, TIME, S1, SLOW_MS)), WaitMs(10)],
+            &[Do(|world| set_delay_ms(world, TIME, S1, SLOW_MS)), WaitMs(10)],
         )
         .suggest(Text::new("Synchronise again", "再同步一次"), &[sync(), WaitMs(2 * SLOW_MS + 20)])
         .offer(
             Text::new("Slow the question too", "让询问也变慢"),
-            &[Do(|world| delay(world, S1, TIME, SLOW_MS)), sync(), WaitMs(2 * SLOW_MS + 20)],
+            &[Do(|world| set_delay_ms(world, S1, TIME, SLOW_MS)), sync(), WaitMs(2 * SLOW_MS + 20)],
         )
 }
 
 fn outcome(played: &Played<ClockSync>, lang: Lang) -> Outcome {
     match interval(played.world, S1) {
-        Some(_) => Outcome::new(!is_outside(played.world, S1), claim(played.world, lang)),
-        None => Outcome::neutral(claim(played.world, lang)),
+        Some(_) => Outcome::new(!is_outside(played.world, S1), error_and_bound(played.world, lang)),
+        None => Outcome::neutral(error_and_bound(played.world, lang)),
     }
 }
 

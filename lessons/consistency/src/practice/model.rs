@@ -1,4 +1,4 @@
-//! `consistency/model`: the strongest model that allows a history.
+//! The practice question `consistency/model`: which is the strongest model that allows a given history?
 
 use super::history::{Operation, cells, operations, row};
 use crate::lamps::History;
@@ -16,6 +16,7 @@ const LINEARIZABLE: &str = "linearizable";
 const SEQUENTIAL: &str = "sequential";
 const CAUSAL: &str = "causal";
 const EVENTUAL: &str = "eventual";
+const OPERATIONS_MAX: usize = 6;
 const COLUMNS_MAX: u16 = 5;
 const LIMITS: Limits<'static> = Limits { effort: 100_000, ..Limits::of(100_000) };
 
@@ -26,25 +27,18 @@ pub struct Model {
     evidence: Evidence,
 }
 
-/// The operations that a reason names, by their indexes.
+/// Why a history meets one model and no stronger one. The numbers are indexes into the history.
 enum Evidence {
+    /// Linearizable: every read returns the latest write.
     Fresh,
-    Overlap {
-        read: usize,
-        write: usize,
-    },
-    Stale {
-        read: usize,
-        newer: usize,
-        order: Vec<usize>,
-    },
-    /// Two reads, each with the write that it misses.
+    /// Linearizable: a read overlaps a write, so either may come first.
+    Overlap { read: usize, write: usize },
+    /// Sequential: a read misses the value of an operation that had ended, but `order` explains every read.
+    Stale { read: usize, newer: usize, order: Vec<usize> },
+    /// Causal: no single order fits two reads. Each is paired with the write that it misses.
     Crossed([(usize, usize); 2]),
-    /// A causal chain, which ends in the read that misses a write.
-    Chain {
-        chain: Vec<usize>,
-        missed: usize,
-    },
+    /// Eventual: a causal chain ends in a read that misses a write.
+    Chain { chain: Vec<usize>, missed: usize },
 }
 
 /// The pairs of operations on one key.
@@ -58,7 +52,7 @@ impl Evidence {
     /// `None` if the history has no short explanation.
     fn find(history: &[Operation]) -> Option<Self> {
         let writes_overlap = |one: &Operation, other: &Operation| one.is_write && other.is_write && one.overlaps(other);
-        // A reason could not tell two equal reads of one client apart.
+        // The explanation could not order two overlapping writes, or tell two equal reads of one client apart.
         let is_unclear =
             |one: &Operation, other: &Operation| writes_overlap(one, other) || one.access() == other.access();
         if pairs(history).any(|(one, other)| is_unclear(&history[one], &history[other])) {
@@ -116,6 +110,7 @@ impl Kind for Model {
         )
     }
 
+    /// Takes the history up to the answer of a read, if it is small and a client reads a key that another writes.
     fn given(view: &View<'_, Store>) -> Option<Self> {
         let (_, Message::Answer(answer)) = view.message()? else { return None };
         if answer.client != view.me || !matches!(answer.command, Command::Get { .. }) {
@@ -123,7 +118,7 @@ impl Kind for Model {
         }
         let history = operations(view.protocol, view.everything()?.1)?;
         let writes = history.iter().filter(|it| it.is_write).count();
-        let is_small = history.len() <= 6 && history.iter().all(|it| it.end <= COLUMNS_MAX);
+        let is_small = history.len() <= OPERATIONS_MAX && history.iter().all(|it| it.end <= COLUMNS_MAX);
         let is_shared = pairs(&history).any(|(read, write)| {
             !history[read].is_write && history[write].is_write && history[read].client != history[write].client
         });
@@ -209,17 +204,17 @@ impl Kind for Model {
                     path(order)
                 ),
             ),
-            Evidence::Crossed([one, other]) => (
+            Evidence::Crossed([(read, write), (other_read, other_write)]) => (
                 "no-order",
-                vec![one.0, one.1, other.0, other.1],
+                vec![read, write, other_read, other_write],
                 say!(
                     lang,
                     "A single order would need {} before {}, and {} before {}. With each client's own order and reads, that makes a cycle, so the history is neither sequential nor linearizable. It is causal, not just eventual: no client misses a write that it made or had learned of.",
                     "要排成一个顺序，{}须在 {}之前，{}须在 {}之前。再加上各客户端自己的顺序和读到的值，就形成了环，所以不满足顺序一致性，更不可线性化。但没有客户端漏掉自己写过或已经得知的写入，比最终一致更强的因果一致仍然成立。",
-                    name(one.0),
-                    name(one.1),
-                    name(other.0),
-                    name(other.1)
+                    name(read),
+                    name(write),
+                    name(other_read),
+                    name(other_write)
                 ),
             ),
             Evidence::Chain { ref chain, missed } => {
@@ -240,8 +235,8 @@ impl Kind for Model {
             }
         };
         deciding.into_iter().map(|it| &history[it]).fold(Explanation::new(case, reason), |so_far, it| {
-            let place = cells(history, it.client).iter().take_while(|cell| **cell != Some(it)).count();
-            so_far.outline_value(&it.client_name(), place)
+            let cell_index = cells(history, it.client).iter().take_while(|cell| **cell != Some(it)).count();
+            so_far.outline_value(&it.client_name(), cell_index)
         })
     }
 }

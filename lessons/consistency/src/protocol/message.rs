@@ -66,9 +66,9 @@ pub struct Answer {
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[non_exhaustive]
 pub enum Message {
-    /// To a replica, or from there to the primary.
+    /// An operation, sent by a client to its replica, or forwarded from there to the primary.
     Ask(Operation),
-    /// The way back.
+    /// The answer, which returns along the route of its request.
     Answer(Answer),
     /// From the replica that accepted a write to another.
     Copy(Write),
@@ -100,7 +100,7 @@ pub enum Request {
     Move(NodeId),
 }
 
-/// What is worth telling.
+/// The events that handlers report.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[non_exhaustive]
 pub enum Note {

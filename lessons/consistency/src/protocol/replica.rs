@@ -72,20 +72,20 @@ impl Store {
 
     /// Sends a write to the replicas that have not confirmed it.
     pub(super) fn send_copies(&self, stored: &Stored, number: u32, cx: &mut Cx<Self>) {
-        if let Some((write, silent)) = stored.unconfirmed.iter().find(|it| it.0.number == number) {
-            silent.iter().for_each(|to| cx.send(*to, Message::Copy(*write)));
+        if let Some((write, awaited)) = stored.unconfirmed.iter().find(|it| it.0.number == number) {
+            awaited.iter().for_each(|to| cx.send(*to, Message::Copy(*write)));
             cx.arm(Timer::Copy(number), self.resend);
         }
     }
 
     /// Stops repeating a copy to a replica that has it.
     pub(super) fn on_got(&self, stored: &mut Stored, from: NodeId, number: u32, cx: &mut Cx<Self>) {
-        stored.unconfirmed.retain_mut(|(write, silent)| {
-            silent.retain(|other| (write.number, *other) != (number, from));
-            if silent.is_empty() {
+        stored.unconfirmed.retain_mut(|(write, awaited)| {
+            awaited.retain(|other| (write.number, *other) != (number, from));
+            if awaited.is_empty() {
                 cx.disarm(Timer::Copy(number));
             }
-            !silent.is_empty()
+            !awaited.is_empty()
         });
     }
 
@@ -100,8 +100,8 @@ impl Store {
             cx.note(Note::Held(write));
         }
         stored.held.push(write);
-        while let Some(place) = stored.held.iter().position(|it| self.is_ready(stored, it)) {
-            let write = stored.held.remove(place);
+        while let Some(index) = stored.held.iter().position(|it| self.is_ready(stored, it)) {
+            let write = stored.held.remove(index);
             apply(stored, write);
             cx.note(Note::Applied(write));
         }
@@ -113,7 +113,7 @@ impl Store {
         }
     }
 
-    /// A copy comes after the earlier writes of its replica, so that a count says which writes are here.
+    /// Whether a copy can be applied. The writes of each replica apply in order, so that one count says which are here.
     fn is_ready(&self, stored: &Stored, write: &Write) -> bool {
         write.number == stored.vector[write.stamp.replica.index()] + 1
             && (covers(&stored.vector, &write.needs) || self.variants.has(Variant::CopiesDoNotWait))

@@ -1,8 +1,8 @@
 //! The network splits, and a replica that is cut off must choose between an old answer and none.
 
 use super::{
-    CAUSAL, Card, LINEARIZABLE, Requests, Script, c1, c2, finds_nothing, found, is_done, next, read_of, reads_x_at_r2,
-    values,
+    CAUSAL, Card, LINEARIZABLE, Requests, Script, c1, c2, describe_read, finds_nothing, is_done, next_request,
+    read_question, reads_x_at_r2, replica_values,
 };
 use crate::ConsistencyLesson as This;
 use crate::protocol::Request::{Read, Write};
@@ -18,7 +18,7 @@ pub const SCRIPT: Script =
     Script::new("cap", track!("The price: CAP", "代价：CAP", [NONE; "mode" = "causal"]), CARDS, questions)
         .chosen_if(|params| This::protocol(params).level > Level::Eventual);
 
-const PRICE: &Requests = &[(1, Write(X, None)), (2, Read(X)), (2, Write(Y, None))];
+const REQUESTS: &Requests = &[(1, Write(X, None)), (2, Read(X)), (2, Write(Y, None))];
 
 const CARDS: &[Card] = &[
     Card::new("sites", everybody_runs)
@@ -27,23 +27,23 @@ const CARDS: &[Card] = &[
         .act(split)
         .pins(|seen| vec![seen.once_card_reached(Subject::Link(R1, R2)), seen.node(c2(seen))]),
     Card::new("ahead", |world, _| is_done(world, 1))
-        .act(|world| next(world, &PRICE[..1]))
+        .act(|world| next_request(world, &REQUESTS[..1]))
         .pins(|seen| vec![seen.fact(c1(seen), "last"), seen.fact(R2, "values")]),
     Card::new("choice", |world, _| requests(world) == 2)
-        .act(|world| next(world, &PRICE[..2]))
+        .act(|world| next_request(world, &REQUESTS[..2]))
         .pins(|seen| vec![seen.fact(c2(seen), "last"), seen.node(R2), seen.once_card_reached(LINEARIZABLE)]),
     Card::new("available", |world, step| finds_nothing(world, step, 2))
         .pins(|seen| {
             vec![seen.fact(c2(seen), "last"), seen.once_card_reached(LINEARIZABLE), seen.once_card_reached(CAUSAL)]
         })
-        .offer_replay(given!["mode" = "linearizable"], |world, lang| read_of(world, 2, lang))
+        .offer_replay(given!["mode" = "linearizable"], |world, lang| describe_read(world, 2, lang))
         .compare_outcomes_after(Micros::from_ms(300)),
     Card::new("diverged", |world, _| is_done(world, 3))
-        .act(|world| next(world, PRICE))
-        .pins(|seen| vec![seen.fact(c2(seen), "last"), values(seen)]),
+        .act(|world| next_request(world, REQUESTS))
+        .pins(|seen| vec![seen.fact(c2(seen), "last"), replica_values(seen)]),
     Card::new("healed", |world, _| copies_agree(world))
         .act(|world| is_split(world).then_some(Input::HealAll))
-        .pins(|seen| vec![values(seen), seen.once_card_reached(CAUSAL)]),
+        .pins(|seen| vec![replica_values(seen), seen.once_card_reached(CAUSAL)]),
 ];
 
 fn is_split(world: &World<Store>) -> bool {
@@ -59,7 +59,7 @@ fn split(world: &World<Store>) -> Option<Input> {
 
 fn questions(_: &Params) -> Vec<Prediction<Store>> {
     vec![
-        found("cut-off", |world, step| is_split(world) && reads_x_at_r2(world, step, 2)),
+        read_question("cut-off", |world, step| is_split(world) && reads_x_at_r2(world, step, 2)),
         Question::<Store>::new("merge")
             .asked_when(has_healed)
             .options(no_or_yes)

@@ -1,8 +1,8 @@
 //! An eventually consistent store gives ever older answers, and the lamps of the stronger levels go out.
 
 use super::{
-    AGREE, CAUSAL, COPY_MS, Card, LINEARIZABLE, Requests, SEQUENTIAL, Script, c1, c2, finds_nothing, found, is_done,
-    next, read_of, reads_x_at_r2, values, with_slow_copies,
+    AGREE, CAUSAL, COPY_MS, Card, LINEARIZABLE, Requests, SEQUENTIAL, Script, c1, c2, describe_read, finds_nothing,
+    is_done, next_request, read_question, reads_x_at_r2, replica_values, with_slow_copies,
 };
 use crate::ConsistencyLesson as This;
 use crate::protocol::Request::{Move, Read, Write};
@@ -24,7 +24,7 @@ pub const SCRIPT: Script =
         .playground(playground);
 
 #[rustfmt::skip]
-const LAMPS: &Requests = &[
+const REQUESTS: &Requests = &[
     (1, Write(X, None)), (2, Write(Y, None)),
     (2, Read(X)),
     (1, Read(Y)),
@@ -34,38 +34,40 @@ const LAMPS: &Requests = &[
 const CARDS: &[Card] = &[
     Card::new("lamps", everybody_runs).pins(|seen| {
         let clients = Subject::Nodes(seen.world.protocol().client_ids().collect());
-        vec![values(seen), Some(clients), seen.once_card_reached(LINEARIZABLE)]
+        vec![replica_values(seen), Some(clients), seen.once_card_reached(LINEARIZABLE)]
     }),
     Card::new("writes", |world, _| is_done(world, 2))
-        .act(|world| with_slow_copies(world, &LAMPS[..2]))
-        .pins(|seen| vec![seen.fact(c1(seen), "last"), seen.fact(c2(seen), "last"), values(seen)]),
-    Card::new("stale", |world, step| finds_nothing(world, step, 3)).act(|world| next(world, &LAMPS[..3])).pins(
-        |seen| {
+        .act(|world| with_slow_copies(world, &REQUESTS[..2]))
+        .pins(|seen| vec![seen.fact(c1(seen), "last"), seen.fact(c2(seen), "last"), replica_values(seen)]),
+    Card::new("stale", |world, step| finds_nothing(world, step, 3))
+        .act(|world| next_request(world, &REQUESTS[..3]))
+        .pins(|seen| {
             vec![seen.fact(c2(seen), "last"), seen.once_card_reached(LINEARIZABLE), seen.once_card_reached(SEQUENTIAL)]
-        },
-    ),
-    Card::new("crossed", |world, step| finds_nothing(world, step, 4)).act(|world| next(world, &LAMPS[..4])).pins(
-        |seen| vec![seen.fact(c1(seen), "last"), seen.once_card_reached(SEQUENTIAL), seen.once_card_reached(CAUSAL)],
-    ),
+        }),
+    Card::new("crossed", |world, step| finds_nothing(world, step, 4))
+        .act(|world| next_request(world, &REQUESTS[..4]))
+        .pins(|seen| {
+            vec![seen.fact(c1(seen), "last"), seen.once_card_reached(SEQUENTIAL), seen.once_card_reached(CAUSAL)]
+        }),
     Card::new("vanished", |world, step| finds_nothing(world, step, 6))
-        .act(|world| next(world, LAMPS))
+        .act(|world| next_request(world, REQUESTS))
         .pins(|seen| vec![seen.between(c1(seen), R2), seen.fact(c1(seen), "last"), seen.once_card_reached(CAUSAL)])
-        .offer_replay(given!["mode" = "causal"], |world, lang| read_of(world, 1, lang))
+        .offer_replay(given!["mode" = "causal"], |world, lang| describe_read(world, 1, lang))
         .compare_outcomes_after(Micros::from_ms(COPY_MS)),
     Card::new("converged", |world, _| copies_agree(world))
-        .pins(|seen| vec![values(seen), seen.once_card_reached(AGREE)]),
+        .pins(|seen| vec![replica_values(seen), seen.once_card_reached(AGREE)]),
 ];
 
 fn questions(_: &Params) -> Vec<Prediction<Store>> {
     vec![
-        found("other", |world, step| reads_x_at_r2(world, step, 2)),
-        found("own", |world, step| reads_x_at_r2(world, step, 1)),
+        read_question("other", |world, step| reads_x_at_r2(world, step, 2)),
+        read_question("own", |world, step| reads_x_at_r2(world, step, 1)),
     ]
 }
 
 const C1: NodeId = NodeId(2);
 const C2: NodeId = NodeId(3);
-/// Long enough for a learner who lets time pass between presses.
+/// The latency of a copy in the playground: long enough for a learner who lets time pass between two actions.
 const SLOW_COPY_MS: u64 = 1_700;
 /// A request and its answer take at most this long.
 const ANSWERED_MS: u64 = 150;
@@ -80,21 +82,21 @@ fn playground() -> Playground<Store> {
         "C1 wrote x=1 at R1. The copy for R2 is slow. Answers are linearizable if none misses a finished write, sequential if one order explains them all, and causal if no client misses a write that it made or saw. A client's token counts those writes.",
         "C1 在 R1 写入了 x=1，发往 R2 的复制很慢。可线性化指读取不漏掉已完成的写入；顺序一致指有一种顺序能解释所有答复；因果一致指客户端不漏掉自己写过或见过的写入，它的令牌记着这些写入的次数。",
     );
-    let written = [
+    let c1_writes = [
         WaitMs(10),
         Do(|world| slow(world, R1, R2, SLOW_COPY_MS)),
         Do(|_| Some(ask(C1, &Write(X, None)))),
         WaitMs(ANSWERED_MS),
     ];
-    let other = [Do(|_| Some(ask(C2, &Read(X)))), WaitMs(ANSWERED_MS)];
-    let own = [Do(|_| Some(ask(C1, &Move(R2)))), Do(|_| Some(ask(C1, &Read(X)))), WaitMs(SLOW_COPY_MS)];
+    let c2_reads = [Do(|_| Some(ask(C2, &Read(X)))), WaitMs(ANSWERED_MS)];
+    let c1_moves_and_reads = [Do(|_| Some(ask(C1, &Move(R2)))), Do(|_| Some(ask(C1, &Read(X)))), WaitMs(SLOW_COPY_MS)];
     Playground::new(level, Micros::from_ms(SLOW_COPY_MS), outcome, explain)
-        .start(scene, &written)
-        .suggest(Text::new("Let C2 read x at R2", "让 C2 在 R2 读取 x"), &other)
-        .suggest(Text::new("Let C1 move to R2 and read x", "让 C1 改用 R2 并读取 x"), &own)
+        .start(scene, &c1_writes)
+        .suggest(Text::new("Let C2 read x at R2", "让 C2 在 R2 读取 x"), &c2_reads)
+        .suggest(Text::new("Let C1 move to R2 and read x", "让 C1 改用 R2 并读取 x"), &c1_moves_and_reads)
 }
 
-/// Tells the first read of C1 that missed its own x, or else its last read of x.
+/// Reports the first read in which C1 missed its own x, or else its last read of x.
 fn outcome(played: &Played<Store>, lang: Lang) -> Outcome {
     let reads = || {
         played.notes().filter_map(|(_, id, note)| match note {

@@ -9,6 +9,13 @@ use lesson_consistency::ConsistencyLesson as This;
 use lesson_consistency::protocol::Message;
 use testkit::{Played, played};
 
+/// The index of the causal lamp in [`lamps`].
+const CAUSAL: usize = 2;
+
+// The indexes of the experiment's series.
+const WITHOUT_TOKEN: usize = 0;
+const WITH_TOKEN: usize = 1;
+
 /// Whether the lamps linearizable, sequential and causal are lit; `None` for one that no longer judges.
 fn lamps(played: &Played<This>) -> [Option<bool>; 3] {
     let properties = played.run.properties();
@@ -43,7 +50,7 @@ fn of_four_outcomes_one_is_linearizable_three_are_sequential_and_all_are_causal(
     assert_eq!(lit, [1, 3, 4]);
 }
 
-/// The lamps search, and the monitors do not: each confirms the other.
+/// The lamps search for a valid order, while the monitors follow the protocol's order, so each checks the other.
 #[test]
 fn each_level_keeps_its_own_lamp_lit_and_can_put_out_the_one_above() {
     let levels = [
@@ -52,10 +59,10 @@ fn each_level_keeps_its_own_lamp_lit_and_can_put_out_the_one_above() {
         given!["mode" = "causal"],
         given!["mode" = "eventual"],
     ];
-    for (place, level) in levels.into_iter().enumerate() {
+    for (own_lamp, level) in levels.into_iter().enumerate() {
         let settings =
             [&level[..], given!["nodes" = 3, "clients" = 3, "ask_every_ms" = 300, "resend_ms" = 300]].concat();
-        let mut is_above_out = place == 0;
+        let mut is_above_out = own_lamp == 0;
         for seed in 0..testkit::seeds::seeds(400).max(60) {
             let played = played::<This>(
                 &settings,
@@ -63,9 +70,9 @@ fn each_level_keeps_its_own_lamp_lit_and_can_put_out_the_one_above() {
                 "0s latency R1>R2 fixed 2s; 0s latency R2>R3 fixed 2s; 0s loss all 5%; 8s end",
             );
             let lamps = lamps(&played);
-            assert!(lamps[place..].iter().all(|lamp| *lamp == Some(true)), "{level:?}, seed {seed}");
+            assert!(lamps[own_lamp..].iter().all(|lamp| *lamp == Some(true)), "{level:?}, seed {seed}");
             assert!(played.failed().iter().all(|id| ["converges", "answered"].contains(id)));
-            is_above_out |= lamps[place.saturating_sub(1)] == Some(false);
+            is_above_out |= lamps[own_lamp.saturating_sub(1)] == Some(false);
         }
         assert!(is_above_out, "{level:?}");
     }
@@ -78,7 +85,7 @@ fn the_causal_monitor_and_the_causal_lamp_agree_on_a_broken_token() {
     let verdicts = (0..60).map(|seed| {
         let played = played::<This>(settings, seed, "0s latency R1>R2 fixed 2s; 0s latency R2>R3 fixed 2s; 8s end");
         let is_broken = played.failed().contains(&"causal");
-        assert_eq!(lamps(&played)[2], Some(!is_broken), "seed {seed}");
+        assert_eq!(lamps(&played)[CAUSAL], Some(!is_broken), "seed {seed}");
         is_broken
     });
     assert!((1..60).contains(&verdicts.filter(|is_broken| *is_broken).count()));
@@ -93,13 +100,13 @@ fn a_convergent_run_that_is_not_causal_memory_keeps_the_causal_lamp_lit() {
     let played = played::<This>(given!["mode" = "causal"], 1, script);
     // C1 wrote 1, 3 and 5, and C2 wrote 2 and 4: its last x wins the tie of stamps.
     assert_eq!(reads(&played), [None, Some(5), Some(4)]);
-    assert_eq!((lamps(&played)[2], played.failed()), (Some(true), vec![]));
+    assert_eq!((lamps(&played)[CAUSAL], played.failed()), (Some(true), vec![]));
 }
 
 #[test]
 fn without_a_token_a_quarter_of_the_reads_miss_and_with_one_they_wait_25_ms_on_average() {
-    testkit::measures(&This::EXPERIMENTS[0], &[], 0, &[(100.0, 0.2453)]);
-    testkit::measures(&This::EXPERIMENTS[0], &[], 1, &[(100.0, 0.0)]);
+    testkit::measures(&This::EXPERIMENTS[0], &[], WITHOUT_TOKEN, &[(100.0, 0.2453)]);
+    testkit::measures(&This::EXPERIMENTS[0], &[], WITH_TOKEN, &[(100.0, 0.0)]);
     let wait_us = |seed: u64| {
         let script = format!(
             "0s latency all fixed 0ms; 0s latency R1>R2 exponential 0ms 100ms; 0s latency R1>R3 exponential 0ms 100ms; \

@@ -33,7 +33,7 @@ impl ConsistentHashing {
         self.begin(client, disk, cx);
     }
 
-    /// Asks the next thing, unless it still waits. It is numbered, on disk, before it leaves.
+    /// Starts the next queued request, unless one is open. Its number is on disk before it is sent.
     fn begin(&self, client: &mut Client, disk: &mut Disk, cx: &mut Cx<Self>) {
         if client.waiting.is_some() || client.queue.is_empty() {
             return;
@@ -43,7 +43,7 @@ impl ConsistentHashing {
         self.ask(client, waiting, cx);
     }
 
-    /// Routers take turns, by request and by try.
+    /// Sends a request. Each new request, and each retry, goes to the next router.
     fn ask(&self, client: &mut Client, mut waiting: Waiting, cx: &mut Cx<Self>) {
         let turn = waiting.number + u64::from(waiting.attempts);
         let turn = u16::try_from(turn % u64::from(self.routers.max(1))).unwrap_or(0);

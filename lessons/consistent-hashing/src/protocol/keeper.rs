@@ -18,6 +18,7 @@ impl ConsistentHashing {
         }
     }
 
+    /// Whether a node has answered a recent ping.
     fn answers(&self, router: &Router, id: NodeId) -> bool {
         let silent = router.silent.get(id.index());
         silent.is_some_and(|pings| *pings < self.silent_max)
@@ -35,13 +36,12 @@ impl ConsistentHashing {
         next.unwrap_or(&disk.view).members.nodes.clone()
     }
 
-    /// Proposes a ring when the members should be others; a proposal that is out of date gives way
-    /// to a later one.
+    /// Proposes a new ring if the target membership differs from the latest ring. It replaces any pending proposal.
     fn consider(&self, router: &mut Router, disk: &mut Disk, cx: &mut Cx<Self>) {
         let goal = self.goal(router, disk);
         let next = disk.pending.as_ref().map(|pending| &pending.view);
         let latest = next.unwrap_or(&disk.view);
-        // A blank member that the ring cannot spare fetches its keys for a next ring of the same members.
+        // If a member with a wiped disk cannot be left out, a new ring of the same members makes it fetch its keys.
         let refills = next.is_none() && !router.blank.is_empty() && !self.variants.has(Variant::FirstEdition);
         if goal.is_empty() || (latest.members.nodes == goal && !refills) {
             return;
@@ -120,7 +120,7 @@ impl ConsistentHashing {
         }
         let proposed = disk.pending.as_ref().map(|pending| pending.view.epoch());
         self.consider(router, disk, cx);
-        // The first time was when it was proposed.
+        // Repeat an older proposal. `consider` has already sent a new one.
         if proposed.is_some() && disk.pending.as_ref().map(|next| next.view.epoch()) == proposed {
             self.send_prepare(router, disk, cx);
         }
@@ -144,7 +144,7 @@ impl ConsistentHashing {
         if epoch < now {
             cx.send(from, Message::Ring(disk.view.members.clone()));
         } else if epoch == now && now > 0 && disk.view.contains(from) && !in_service {
-            // Left out like one that crashed, it will be taken in again, and fetch its keys.
+            // This member has lost its disk. It is left out of the ring, and fetches its keys when it joins again.
             if !router.blank.contains(&from) {
                 router.blank.push(from);
             }

@@ -82,7 +82,7 @@ pub enum Message {
     },
     /// A replica has carried out a router's request.
     Done(u64, Reply),
-    /// A replica did not.
+    /// A replica refuses a router's request.
     Refused(u64, Refusal),
     /// The replica that numbered a write passes it on to another.
     Store {
@@ -94,11 +94,11 @@ pub enum Message {
         /// The item to store.
         item: Item,
     },
-    /// It is stored.
+    /// Acknowledges the `Store` with this number.
     Stored(u64),
     /// The keeper checks whether a node is alive.
     Ping,
-    /// It is; its epoch, and whether it has all that a member must have.
+    /// Answers a ping, with the node's epoch and whether it is an up-to-date member.
     Pong(u64, bool),
     /// The keeper names the next ring.
     Prepare {
@@ -109,7 +109,7 @@ pub enum Message {
     },
     /// The sender has all that it needs in the ring of this epoch.
     Prepared(u64),
-    /// This is the ring.
+    /// Announces the committed ring.
     Ring(Members),
     /// A new replica asks an old one for keys.
     Fetch {
@@ -151,21 +151,21 @@ pub enum Note {
     Returns(NodeId),
     /// The keeper refuses to take a node out: fewer than R would be left.
     TooFew,
-    /// A node is a member already, or is none.
+    /// A join or a leave of this node would change nothing.
     NoChange(NodeId),
     /// The keeper proposes a ring.
     Proposes(Members),
-    /// The keeper makes it the ring.
+    /// The keeper commits the proposed ring.
     Commits(Members),
     /// A node will become a replica of this many keys, and fetches them.
     Fetches(u16),
-    /// A node has fetched all.
+    /// A node has fetched all its keys for the ring of this epoch.
     Fetched(u64),
     /// A node took over these keys from another.
     TookOver(NodeId, Vec<Key>),
     /// A node is no replica of these keys any more, and drops them.
     Dropped(Vec<Key>),
-    /// A node answered a read.
+    /// A node answered a read: the key, the request's epoch, and the version found.
     Served(Key, u64, Option<Version>),
     /// A node refuses a request of an older ring.
     RefusedStale(u64),

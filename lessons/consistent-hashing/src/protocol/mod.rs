@@ -19,13 +19,13 @@
 //! replica when no answer comes (`router`). A read is answered by the replica it reaches; a write is
 //! numbered by it, stored by *every* replica, and acknowledged only then (`storage`).
 //!
-//! The members have an *epoch*. Every request carries that of the router, and a node of another epoch
+//! The members have an *epoch*. Every request carries the router's epoch, and a node of another epoch
 //! refuses it and tells which ring it knows. A change of members goes in two steps (`keeper`):
-//! 1. *Prepare*: the keeper names the next ring. Who becomes a replica of a key fetches it from an old
-//!    one. Who has heard of the next ring takes no more writes, in the old epoch, to keys whose
+//! 1. *Prepare*: the keeper names the next ring. A new replica of a key fetches it from an old
+//!    one. A node that has heard of the next ring takes no more writes, in the old epoch, to keys whose
 //!    replicas change: these are *fenced*.
 //! 2. *Commit*: when every member of the next ring has what it needs, the keeper makes it the ring.
-//!    Until then the old ring answers. Another change may replace one that does not get on.
+//!    Until then the old ring answers. Another change may replace one that is stuck.
 //!
 //! The keeper pings the nodes. One that is silent for long is left out of the ring, like one that
 //! leaves, and is taken in again when it answers.
@@ -80,7 +80,7 @@ pub enum Variant {
     Modulo,
     /// Each node has one point on the ring, however many are configured.
     OnePoint,
-    /// Replicas go to the next points of the ring, be they of the same machine.
+    /// Replicas go to the next points of the ring, even if they belong to the same machine.
     SameMachine,
     /// Routers other than the keeper never learn of a new ring, and no node checks epochs.
     StaleRouter,

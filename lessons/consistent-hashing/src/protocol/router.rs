@@ -45,7 +45,7 @@ impl ConsistentHashing {
         }
     }
 
-    /// A later ring than the one known. The keeper makes rings and learns none.
+    /// Adopts a ring if it is newer than the known one. The keeper decides the rings, so it adopts none.
     fn learn_ring(&self, disk: &mut Disk, members: &Members, cx: &mut Cx<Self>) {
         let knows_one = !disk.view.members.is_none();
         if cx.me() == self.keeper() || (self.is_stale(cx.me()) && knows_one) {
@@ -73,14 +73,14 @@ impl ConsistentHashing {
 
     /// Asks the next replica in turn; without a ring, waits for one.
     fn try_next(&self, router: &mut Router, disk: &Disk, number: u64, cx: &mut Cx<Self>) {
-        let Some(place) = router.calls.iter().position(|call| call.number == number) else {
+        let Some(index) = router.calls.iter().position(|call| call.number == number) else {
             return;
         };
-        let call = &mut router.calls[place];
+        let call = &mut router.calls[index];
         if call.attempts >= ATTEMPTS_MAX {
             cx.note(Note::RouterGaveUp(call.op.key()));
             cx.disarm(Timer::Attempt(number));
-            router.calls.remove(place);
+            router.calls.remove(index);
             return;
         }
         let (key, epoch) = (call.op.key(), disk.view.epoch());
@@ -108,11 +108,11 @@ impl ConsistentHashing {
     }
 
     fn on_done(&self, router: &mut Router, number: u64, reply: Reply, cx: &mut Cx<Self>) {
-        if let Some(place) = router.calls.iter().position(|call| call.number == number) {
-            let call = router.calls.remove(place);
-            let (client, asked) = call.client;
+        if let Some(index) = router.calls.iter().position(|call| call.number == number) {
+            let call = router.calls.remove(index);
+            let (client, client_number) = call.client;
             cx.disarm(Timer::Attempt(number));
-            cx.send(client, Message::Answer(asked, reply));
+            cx.send(client, Message::Answer(client_number, reply));
         }
     }
 }

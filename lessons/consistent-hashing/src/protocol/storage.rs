@@ -54,8 +54,8 @@ impl ConsistentHashing {
         }
     }
 
-    /// Whether a request made by the ring of `epoch` may be carried out here. A write names its key:
-    /// one whose replicas are changing is fenced.
+    /// Checks whether a request that was routed by the ring of `epoch` may be carried out here. `write` is the key of a
+    /// write. Such a write is refused (fenced) while the key's replicas are changing.
     fn admit(&self, disk: &mut Disk, epoch: u64, write: Option<Key>, cx: &mut Cx<Self>) -> Result<(), Refusal> {
         if self.variants.has(Variant::StaleRouter) {
             return Ok(());
@@ -140,7 +140,7 @@ impl ConsistentHashing {
         storage.writes.push(Write { number, call, key, version, waiting });
     }
 
-    /// A ring was committed for which this node is prepared: it is a member.
+    /// Switches to the pending ring, if it has the committed `epoch` and this node is prepared for it.
     fn commit_prepared(&self, disk: &mut Disk, epoch: u64, cx: &mut Cx<Self>) {
         let ready = |pending: &mut Pending| pending.prepared && pending.view.epoch() == epoch;
         if let Some(pending) = disk.pending.take_if(ready) {
@@ -295,8 +295,8 @@ impl ConsistentHashing {
         };
         let mut taken = Vec::new();
         for (key, item) in items {
-            if let Some(place) = fetch.missing.iter().position(|missing| missing == key) {
-                fetch.missing.remove(place);
+            if let Some(index) = fetch.missing.iter().position(|missing| missing == key) {
+                fetch.missing.remove(index);
                 taken.push(*key);
                 if let Some(item) = item {
                     disk.store(*key, *item);
@@ -313,13 +313,13 @@ impl ConsistentHashing {
 }
 
 fn on_stored(storage: &mut Storage, from: NodeId, number: u64, cx: &mut Cx<ConsistentHashing>) {
-    let Some(place) = storage.writes.iter().position(|write| write.number == number) else {
+    let Some(index) = storage.writes.iter().position(|write| write.number == number) else {
         return;
     };
-    let write = &mut storage.writes[place];
+    let write = &mut storage.writes[index];
     write.waiting.retain(|id| *id != from);
     if write.waiting.is_empty() {
-        let write = storage.writes.remove(place);
+        let write = storage.writes.remove(index);
         let (router, call) = write.call;
         let reply = Reply::Written(write.key, write.version);
         cx.send(router, Message::Done(call, reply));

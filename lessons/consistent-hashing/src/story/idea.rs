@@ -1,11 +1,11 @@
 //! Three nodes, a key that walks clockwise to the first point, and nodes that join.
 
 use super::{
-    Card, HANDED_OVER, Script, all_members, changed_owners, client_asks, everything_answered, fill_when_idle,
-    is_known_to_all, keys_and_members, latest_write, member_ids, members_or_nobody, middle, moved_question, transfers,
-    unsettled,
+    Card, FIRST_MEMBER, HANDED_OVER, NOBODY, Script, all_members, changed_owners, client_asks, everything_answered,
+    fill_when_idle, is_known_to_all, keys_and_members, latest_write, member_ids, members_or_nobody, middle,
+    moved_question, transfers, unsettled,
 };
-use crate::idea::{point_of, way_of_the_story, whole_point_of};
+use crate::idea::{point_of, walking_key_pin, whole_point_of};
 use crate::properties::ring_now;
 use crate::protocol::placement::Scheme;
 use crate::protocol::{Key, Message, Note, Op, Request};
@@ -23,38 +23,40 @@ pub const SCRIPT: Script =
         .playground(playground)
         .fallback_pin(middle);
 
-/// The key that walks: of those on the ring it has the longest way, and moves when the first node joins.
-pub const WALKS: Key = Key(4);
+/// The key that the story follows. It is the furthest from its owner's point, and moves when the first node joins.
+pub const WALKING_KEY: Key = Key(4);
 /// The nodes that join, in order: one in the middle of the largest arc, and one that leaves another node almost
 /// nothing.
-const JOIN: [NodeId; 2] = [NodeId(4), NodeId(3)];
+const JOINERS: [NodeId; 2] = [NodeId(4), NodeId(3)];
 /// The first members.
-const FIRST: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
+const INITIAL: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 
 const CARDS: &[Card] = &[
     Card::new("circle", |world, _| has_joined(world, 0)).pins(|seen| {
-        let point = member_ids(seen).contains(&FIRST[1]).then(|| whole_point_of(seen.world.protocol(), FIRST[1]));
-        vec![point, all_members(seen), seen.nodes(&JOIN)]
+        let point = member_ids(seen).contains(&INITIAL[1]).then(|| whole_point_of(seen.world.protocol(), INITIAL[1]));
+        vec![point, all_members(seen), seen.nodes(&JOINERS)]
     }),
-    Card::new("walk", owner_found).act(|world| client_asks(world, Request::Do(Op::Put(WALKS, 1)))).pins(|seen| {
+    Card::new("walk", owner_found).act(|world| client_asks(world, Request::Do(Op::Put(WALKING_KEY, 1)))).pins(|seen| {
         let client = seen.world.protocol().client_ids().next().map(Subject::node);
-        vec![client, seen.once_card_reached(way_of_the_story()), latest_write(seen)]
+        vec![client, seen.once_card_reached(walking_key_pin()), latest_write(seen)]
     }),
     Card::new("places", everything_answered).act(fill_when_idle).fast_forward().pins(keys_and_members),
     Card::new("newcomer", |world, _| has_joined(world, 1))
-        .act(take_next)
-        .pins(|seen| vec![Some(point_of(seen.world.protocol(), JOIN[0])), transfers(seen), seen.facts(&FIRST, "keys")])
+        .act(join_next_spare)
+        .pins(|seen| {
+            vec![Some(point_of(seen.world.protocol(), JOINERS[0])), transfers(seen), seen.facts(&INITIAL, "keys")]
+        })
         .offer_replay(given!["variant" = "modulo"], changed_owners)
         .compare_outcomes_after(HANDED_OVER),
-    Card::new("uneven", |world, _| has_joined(world, 2)).act(take_next).pins(|seen| {
-        let others = seen.nodes(&[FIRST[2], FIRST[0], JOIN[0]]);
-        vec![Some(point_of(seen.world.protocol(), JOIN[1])), seen.nodes(&[FIRST[1], JOIN[1]]), others]
+    Card::new("uneven", |world, _| has_joined(world, 2)).act(join_next_spare).pins(|seen| {
+        let others = seen.nodes(&[INITIAL[2], INITIAL[0], JOINERS[0]]);
+        vec![Some(point_of(seen.world.protocol(), JOINERS[1])), seen.nodes(&[INITIAL[1], JOINERS[1]]), others]
     }),
 ];
 
 /// Whether it is the write that the story follows.
 pub fn walks(request: Request) -> bool {
-    matches!(request, Request::Do(Op::Put(WALKS, _)))
+    matches!(request, Request::Do(Op::Put(WALKING_KEY, _)))
 }
 
 fn is_write((_, message): &(NodeId, &Message)) -> bool {
@@ -74,10 +76,10 @@ fn has_joined(world: &World<Ch>, count: usize) -> bool {
 }
 
 /// The act that takes the next spare into the ring.
-fn take_next(world: &World<Ch>) -> Option<Input> {
+fn join_next_spare(world: &World<Ch>) -> Option<Input> {
     let keeper = world.protocol().keeper();
     let wanted = &world.slot(keeper)?.disk.wanted;
-    let next = JOIN.into_iter().find(|id| !wanted.contains(id))?;
+    let next = JOINERS.into_iter().find(|id| !wanted.contains(id))?;
     Some(ask(keeper, &Request::Join(next)))
 }
 
@@ -90,11 +92,11 @@ fn questions(_: &Params) -> Vec<Prediction<Ch>> {
             .answer(|world, records| {
                 let (owner, _) = sent(records).find(is_write)?;
                 let members = &ring_now(world)?.members.nodes;
-                let place = members.iter().position(|id| *id == owner)?;
-                Some(place + 1)
+                let index = members.iter().position(|id| *id == owner)?;
+                Some(FIRST_MEMBER + index)
             })
             .within(horizon)
-            .otherwise(0),
+            .otherwise(NOBODY),
         moved_question(),
     ]
 }
@@ -119,7 +121,7 @@ pub fn playground() -> Playground<Ch> {
     let fill = Do(|world| client_asks(world, Request::Fill));
     Playground::new(ring, Micros::from_ms(90), outcome, explain)
         .start(scene, &[WaitMs(100), fill, WaitMs(300)])
-        .suggest(Text::new("Add one more node", "增加一个节点"), &[Do(take_next), WaitMs(90)])
+        .suggest(Text::new("Add one more node", "增加一个节点"), &[Do(join_next_spare), WaitMs(90)])
 }
 
 /// How many keys have changed owner, and whether any went between two nodes that were members before and after.
@@ -155,6 +157,7 @@ fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
     let (old, new) = (config.members, config.members + 1);
     let mut sentences = Vec::new();
     for (record, node, note) in played.notes() {
+        // Three sentences, in order: the join, one handover, and the commit. The count so far selects the next.
         let (node, words) = match (note, sentences.len()) {
             (Note::Joins(id), 0) if is_ring => (
                 *id,

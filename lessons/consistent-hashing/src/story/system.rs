@@ -1,14 +1,14 @@
 //! A whole system: keys have replicas, a node joins, and a read survives the crash of its key's owner.
 
 use super::{
-    Card, HANDED_OVER, STORY_KEY, Script, changed_owners, client_asks, every_key_stored, keys_and_members,
-    members_or_nobody, middle, moved_question, read_the_key, tells_idea, transfers,
+    Card, FIRST_MEMBER, HANDED_OVER, NOBODY, STORY_KEY, Script, changed_owners, client_asks, every_key_stored,
+    is_idea_story, keys_and_members, members_or_nobody, middle, moved_question, read_the_key, transfers,
 };
 use crate::backdrop::part_of_ring;
 use crate::outlook::has;
 use crate::properties::{ring_now, written};
 use crate::protocol::{Message, Note, Op, Reply, Request, node_label};
-use crate::setup::tells_leaving;
+use crate::setup::is_virtual_nodes_story;
 use crate::{Ch, HashingLesson as This};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Record, What, World};
@@ -24,18 +24,18 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| !tells_idea(params) && !tells_leaving(params))
+.chosen_if(|params| !is_idea_story(params) && !is_virtual_nodes_story(params))
 .playground(playground)
 .fallback_pin(middle);
 
 /// Where the ring has long stretches of the newcomer, and of the owner of the story's key, in turns.
-const OF_NEWCOMER: f64 = 0.048;
-const OF_OWNER: f64 = 0.914;
+const NEWCOMER_ANGLE: f64 = 0.048;
+const OWNER_ANGLE: f64 = 0.914;
 
 const CARDS: &[Card] = &[
     Card::new("ring", on_note!(Note::Commits(_))).pins(|seen| {
         vec![
-            seen.once_card_reached(part_of_ring(OF_OWNER)),
+            seen.once_card_reached(part_of_ring(OWNER_ANGLE)),
             middle(seen),
             seen.facts(owner_and_copies(seen.world).0, "part"),
         ]
@@ -47,9 +47,9 @@ const CARDS: &[Card] = &[
         .act(|world| client_asks(world, Request::Fill))
         .fast_forward()
         .pins(keys_and_members),
-    Card::new("join", on_note!(Note::Proposes(_))).act(take_one_in).pins(|seen| {
+    Card::new("join", on_note!(Note::Proposes(_))).act(join_a_spare).pins(|seen| {
         let prepare = seen.message(|it| it.to == newcomer(seen) && matches!(it.payload, Message::Prepare { .. }));
-        vec![seen.node(newcomer(seen)), prepare, seen.once_card_reached(part_of_ring(OF_NEWCOMER))]
+        vec![seen.node(newcomer(seen)), prepare, seen.once_card_reached(part_of_ring(NEWCOMER_ANGLE))]
     }),
     Card::new("handover", on_note!(Note::TookOver(..)))
         .pins(|seen| vec![outer_transfers(seen), seen.fact(newcomer(seen), "missing")]),
@@ -62,9 +62,9 @@ const CARDS: &[Card] = &[
         .compare_outcomes_after(HANDED_OVER),
     Card::new("crash", member_crashed).act(crash_the_owner).pins(|seen| {
         let (owner, copies) = owner_and_copies(seen.world);
-        // The number goes to the first of them, and the last replica has more room beside it.
+        // The pin's number is drawn at the first node listed, and the last replica has more room for it.
         let copies = Vec::from_iter(copies.iter().rev().copied());
-        vec![seen.facts(owner, "part"), seen.facts(&copies, "part"), seen.once_card_reached(part_of_ring(OF_OWNER))]
+        vec![seen.facts(owner, "part"), seen.facts(&copies, "part"), seen.once_card_reached(part_of_ring(OWNER_ANGLE))]
     }),
     Card::new("failover", on_note!(Note::FailsOver(..))).act(read_the_key).pins(|seen| {
         let (_, copies) = owner_and_copies(seen.world);
@@ -115,7 +115,7 @@ fn member_crashed(world: &World<Ch>, records: &[Record<Ch>]) -> bool {
     crashed(records) && members.any(|id| is_down(world, *id))
 }
 
-fn take_one_in(world: &World<Ch>) -> Option<Input> {
+fn join_a_spare(world: &World<Ch>) -> Option<Input> {
     let config = world.protocol();
     let wanted = &world.slot(config.keeper())?.disk.wanted;
     let spare = config.storage_ids().find(|id| !wanted.contains(id))?;
@@ -126,6 +126,11 @@ fn crash_the_owner(world: &World<Ch>) -> Option<Input> {
     let owner = ring_now(world)?.owner(STORY_KEY)?;
     (!is_down(world, owner)).then(|| Input::node(owner, NodeFault::Crash))
 }
+
+// The options of `write-waits`.
+const ACKNOWLEDGED: usize = 0;
+const RING_CHANGES: usize = 1;
+const NEITHER: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Ch>> {
     let horizon = Micros::from_s(5);
@@ -139,7 +144,7 @@ fn questions(_: &Params) -> Vec<Prediction<Ch>> {
             .options(members_or_nobody)
             .answer(who_served)
             .within(horizon)
-            .otherwise(0),
+            .otherwise(NOBODY),
         Question::<Ch>::new("write-waits")
             .asked_when(write_with_a_replica_down)
             .options(|_| {
@@ -151,10 +156,10 @@ fn questions(_: &Params) -> Vec<Prediction<Ch>> {
             })
             .answer(|_, records| {
                 let proposes = noted(records, |_, note| matches!(note, Note::Proposes(_)));
-                proposes.then_some(1).or(written(records).next().map(|_| 0))
+                proposes.then_some(RING_CHANGES).or(written(records).next().map(|_| ACKNOWLEDGED))
             })
             .within(horizon)
-            .otherwise(2),
+            .otherwise(NEITHER),
     ]
 }
 
@@ -170,7 +175,7 @@ fn who_served(world: &World<Ch>, records: &[Record<Ch>]) -> Option<usize> {
     let served = |id, note: &Note| matches!(note, Note::Served(..)).then_some(id);
     let id = told(records, served)?;
     let mut members = ring_now(world)?.members.nodes.iter();
-    members.position(|member| *member == id).map(|place| place + 1)
+    members.position(|member| *member == id).map(|index| FIRST_MEMBER + index)
 }
 
 /// A key is read after its owner has crashed, with three copies or one.
@@ -219,15 +224,15 @@ fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
     let others = strung(others.map(node_label), lang.pick(" and ", " 和 "));
     let (mut sentences, mut reads) = (Vec::new(), 0);
     for &record in &played.records {
-        let alone = core::slice::from_ref(record);
-        let is_read = sent(alone).any(|(_, it)| matches!(it, Message::Read { .. }));
+        let this_record = core::slice::from_ref(record);
+        let is_read = sent(this_record).any(|(_, it)| matches!(it, Message::Read { .. }));
         reads += usize::from(is_read);
         let (node, words) = match &record.what {
-            _ if crashed(alone) && others.is_empty() => (
+            _ if crashed(this_record) && others.is_empty() => (
                 owner,
                 say!(lang, "S{owner} crashes. It has the only copy of k1.", "S{owner} 崩溃了。k1 只在它那里存有一份。"),
             ),
-            _ if crashed(alone) => (
+            _ if crashed(this_record) => (
                 owner,
                 say!(
                     lang,

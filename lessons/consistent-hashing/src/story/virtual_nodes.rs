@@ -1,14 +1,14 @@
 //! Two nodes leave, and with many points each, all the others share their keys.
 
 use super::{
-    Card, STORY_KEY, Script, all_members, client_asks, everything_answered, fill_when_idle, is_known_to_all,
-    member_ids, middle, read_the_key, tells_idea, transfers, unsettled,
+    Card, STORY_KEY, Script, all_members, client_asks, everything_answered, fill_when_idle, is_idea_story,
+    is_known_to_all, member_ids, middle, read_the_key, transfers, unsettled,
 };
 use crate::backdrop::{first_ring, part_of_ring};
 use crate::idea::shares;
 use crate::properties::{committed, ring_now};
 use crate::protocol::{Note, Request};
-use crate::setup::tells_leaving;
+use crate::setup::is_virtual_nodes_story;
 use crate::{Ch, HashingLesson as This};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, Record, World};
@@ -27,13 +27,13 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| !tells_idea(params) && tells_leaving(params))
+.chosen_if(|params| !is_idea_story(params) && is_virtual_nodes_story(params))
 .playground(playground)
 .fallback_pin(middle)
 .demonstration(&[], &["break-points"]);
 
 /// The nodes that leave, in order: the fullest, and the one that would get all its keys without virtual nodes.
-const LEAVE: [NodeId; 2] = [NodeId(3), NodeId(1)];
+const LEAVERS: [NodeId; 2] = [NodeId(3), NodeId(1)];
 
 const CARDS: &[Card] = &[
     Card::new("points", |world, _| has_left(world, 0))
@@ -41,23 +41,23 @@ const CARDS: &[Card] = &[
     Card::new("luck", everything_answered)
         .act(fill_when_idle)
         .fast_forward()
-        .pins(|seen| vec![seen.facts(&member_ids(seen), "keys"), seen.node(LEAVE[0])]),
+        .pins(|seen| vec![seen.facts(&member_ids(seen), "keys"), seen.node(LEAVERS[0])]),
     Card::new("leaving", on_note!(Note::Proposes(_)))
-        .act(|world| take_out(world, LEAVE[0]))
-        .pins(|seen| vec![seen.node(LEAVE[0]), middle(seen)]),
+        .act(|world| take_out(world, LEAVERS[0]))
+        .pins(|seen| vec![seen.node(LEAVERS[0]), middle(seen)]),
     Card::new("shared-out", all_have_their_keys)
         .pins(|seen| vec![transfers(seen), seen.facts(&stayers(seen), "gained")]),
     Card::new("even-again", |world, _| has_left(world, 1))
-        .pins(|seen| vec![seen.node(LEAVE[0]), seen.facts(&stayers(seen), "gained"), all_members(seen)]),
+        .pins(|seen| vec![seen.node(LEAVERS[0]), seen.facts(&stayers(seen), "gained"), all_members(seen)]),
     Card::new("three-left", |world, _| has_left(world, 2))
-        .act(|world| take_out(world, LEAVE[1]))
-        .pins(|seen| vec![seen.node(LEAVE[1]), all_members(seen)])
+        .act(|world| take_out(world, LEAVERS[1]))
+        .pins(|seen| vec![seen.node(LEAVERS[1]), all_members(seen)])
         .offer_replay(given!["variant" = "one-point"], largest_share)
         .compare_outcomes_after(Micros::from_ms(100)),
 ];
 
 fn stayers(seen: &Seen<'_, Ch>) -> Vec<NodeId> {
-    member_ids(seen).into_iter().filter(|id| *id != LEAVE[0]).collect()
+    member_ids(seen).into_iter().filter(|id| *id != LEAVERS[0]).collect()
 }
 
 /// The most keys that one node owns.
@@ -79,7 +79,7 @@ fn take_out(world: &World<Ch>, id: NodeId) -> Option<Input> {
     is_member.then(|| ask(keeper, &Request::Leave(id)))
 }
 
-/// The ring is smaller than at first by so many nodes, and every running node knows it.
+/// Whether at least `count` nodes have left the ring, and every running node knows it.
 fn has_left(world: &World<Ch>, count: usize) -> bool {
     let most = usize::from(world.protocol().members) - count;
     ring_now(world).is_some_and(|ring| (1..=most).contains(&ring.members.nodes.len()) && is_known_to_all(world, ring))
@@ -102,6 +102,17 @@ pub fn gained(world: &World<Ch>, id: NodeId) -> usize {
     stored.filter(|key| !first.replicas(*key).contains(&id)).count()
 }
 
+// The options of `takers`.
+const ONE_TAKER: usize = 0;
+const SOME_TAKERS: usize = 1;
+const FOUR_TAKERS: usize = 2;
+// The options of `largest`.
+const A_THIRD: usize = 0;
+const A_HALF: usize = 1;
+const TWO_THIRDS: usize = 2;
+/// The last option of both questions.
+const LEAVE_FAILS: usize = 3;
+
 fn questions(_: &Params) -> Vec<Prediction<Ch>> {
     const STAYS: Text = Text::new("the node fails to leave", "该节点未能离开");
     let horizon = Micros::from_s(5);
@@ -122,10 +133,14 @@ fn questions(_: &Params) -> Vec<Prediction<Ch>> {
             .answer(|world, records| {
                 committed(world, records)?;
                 let takers = world.ids().filter(|id| gained(world, *id) > 0);
-                Some((takers.count() / 2).min(2))
+                Some(match takers.count() {
+                    0 | 1 => ONE_TAKER,
+                    2 | 3 => SOME_TAKERS,
+                    _ => FOUR_TAKERS,
+                })
             })
             .within(horizon)
-            .otherwise(3),
+            .otherwise(LEAVE_FAILS),
         Question::<Ch>::new("largest")
             .asked_when(|world, records| shrinks_to(world, records, 3))
             .options(|_| {
@@ -138,15 +153,19 @@ fn questions(_: &Params) -> Vec<Prediction<Ch>> {
             })
             .answer(|world, records| {
                 committed(world, records)?;
-                let most = shares(world).into_iter().map(|it| it.1).max()?;
-                Some(usize::from(most > 41) + usize::from(most > 58))
+                let most = shares(world).into_iter().map(|(_, percent)| percent).max()?;
+                Some(match most {
+                    ..=41 => A_THIRD,
+                    42..=58 => A_HALF,
+                    _ => TWO_THIRDS,
+                })
             })
             .within(horizon)
-            .otherwise(3),
+            .otherwise(LEAVE_FAILS),
     ]
 }
 
-/// One node of a ring is asked to leave, and so many will remain.
+/// Whether this step asks one node to leave, so that `count` will remain.
 fn shrinks_to(world: &World<Ch>, records: &[Record<Ch>], count: usize) -> bool {
     let is_next = |_, note: &Note| matches!(note, Note::Proposes(next) if next.nodes.len() == count);
     noted(records, |_, note| matches!(note, Note::Leaves(_)))
@@ -172,13 +191,13 @@ pub fn playground() -> Playground<Ch> {
     Playground::new(points, Micros::from_ms(90), outcome, explain)
         .asks(Text::new("A node leaves: who gets its keys?", "一个节点离开，它的键归谁？"))
         .start(scene, &[WaitMs(100), fill, WaitMs(1_150)])
-        .suggest(Text::new("Take S4 out", "让 S4 离开"), &[Do(|world| take_out(world, LEAVE[0])), WaitMs(90)])
+        .suggest(Text::new("Take S4 out", "让 S4 离开"), &[Do(|world| take_out(world, LEAVERS[0])), WaitMs(90)])
         .suggest(Text::new("Take S2 out", "让 S2 离开"), &[Do(take_second_out), WaitMs(90)])
         .offer(Text::new("Read k1 five times", "连读 k1 五次"), &reads.collect::<Vec<_>>())
 }
 
 fn take_second_out(world: &World<Ch>) -> Option<Input> {
-    take_out(world, LEAVE[1]).filter(|_| take_out(world, LEAVE[0]).is_none())
+    take_out(world, LEAVERS[1]).filter(|_| take_out(world, LEAVERS[0]).is_none())
 }
 
 fn outcome(played: &Played<Ch>, lang: Lang) -> Outcome {
@@ -189,7 +208,7 @@ fn outcome(played: &Played<Ch>, lang: Lang) -> Outcome {
     let words = largest_share(world, lang);
     if ring_now(world) != ring_now(played.start) {
         // S4 begins with half of the keys by chance, which says nothing about points.
-        if ring_now(world).is_some_and(|ring| ring.contains(LEAVE[0])) {
+        if ring_now(world).is_some_and(|ring| ring.contains(LEAVERS[0])) {
             return Outcome::neutral(words);
         }
         // Twice the fair number of keys is too many.

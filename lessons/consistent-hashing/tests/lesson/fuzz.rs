@@ -1,4 +1,4 @@
-//! No acknowledged key is left behind in settings that the lesson does not name, and every ring keeps its bounds.
+//! The properties hold under random faults in unusual settings, and every possible membership keeps its bounds.
 
 use engine::sim::NodeId;
 use lesson_consistent_hashing::ENTRY;
@@ -17,8 +17,7 @@ fn it_holds_with_other_numbers() {
     }
 }
 
-/// Shares are a matter of names, not of chance: every set of members, for every number of points,
-/// is as even as the lesson claims; and a single point never is.
+/// Shares depend only on the nodes' names, so every set of at least three of the ten nodes is checked, as a bit mask.
 #[test]
 fn every_ring_of_the_lesson_is_as_even_as_it_claims() {
     use lesson_consistent_hashing::protocol::node_label;

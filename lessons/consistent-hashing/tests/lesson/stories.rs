@@ -8,6 +8,10 @@ use lesson_consistent_hashing::ENTRY;
 use testkit::suites::drive::{open, press};
 use testkit::suites::story::tracks;
 
+// The stories, by index.
+const IDEA: usize = 0;
+const VIRTUAL_NODES: usize = 2;
+
 fn played_to(track: usize, card: &str) -> Box<dyn Session> {
     let mut run = open(&ENTRY, &tracks(&ENTRY)[track], 1);
     loop {
@@ -22,7 +26,7 @@ fn played_to(track: usize, card: &str) -> Box<dyn Session> {
 #[test]
 fn virtual_nodes_spread_the_keys_of_nodes_that_leave() {
     let card = "three-left";
-    let run = played_to(2, card);
+    let run = played_to(VIRTUAL_NODES, card);
     let without = run.without().iter().find(|it| it.card == card).unwrap();
     let both = without.both(&*run, ENTRY.open).unwrap();
     for (run, most) in both.iter().zip([10, 19]) {
@@ -34,8 +38,9 @@ fn virtual_nodes_spread_the_keys_of_nodes_that_leave() {
 
 #[test]
 fn the_keys_that_moved_are_circled() {
-    for (track, card, moved) in [(0, "places", 0), (0, "newcomer", 1), (2, "even-again", 12)] {
+    for (track, card, moved) in [(IDEA, "places", 0), (IDEA, "newcomer", 1), (VIRTUAL_NODES, "even-again", 12)] {
         let scene = played_to(track, card).scene(Micros::ZERO, Lang::En);
+        // The circle round a key is drawn as two small arcs.
         let is_half = |mark: &&Mark| matches!(mark, Mark::Arc { radius, .. } if *radius < 20.0);
         assert_eq!(scene.backdrop.iter().filter(is_half).count(), 2 * moved, "{card}");
     }

@@ -1,4 +1,5 @@
-//! Lost disks: a storage node's is survived, and the keeper's ends the claim.
+//! Wiped disks. The system survives that of a storage node. After the keeper's, readability is no longer guaranteed,
+//! which is the verdict `Unclaimed`.
 
 use engine::checks::Verdict;
 use engine::explore::random::Setting;

@@ -1,4 +1,4 @@
-//! The formulas.
+//! The formulas that predict the losses of last-writer-wins and the rounds of gossip.
 
 use crate::protocol::Gossip;
 
@@ -16,6 +16,7 @@ pub fn rounds(gossip: Gossip, replicas: f64) -> f64 {
 
 /// Solves the Markov chain over the number of informed replicas, backwards from `n`.
 fn exact_rounds(gossip: Gossip, n: usize) -> f64 {
+    // For each number of informed replicas, the mean number of rounds that remain.
     let mut remaining = vec![0.0; n + 1];
     for informed in (1..n).rev() {
         let gains = gains(gossip, n, informed);

@@ -1,5 +1,6 @@
 //! One trial of each experiment. Messages take almost no time, so rounds never overlap.
 
+use super::{DEDUPLICATED, RESENT, SENT_ONCE};
 use crate::cluster::{R1, R2, World, agree, total, unacked};
 use crate::protocol::{Counters, Gossip, Message, Mode, Request, Variant};
 use engine::protocols::variants::Variants;
@@ -91,12 +92,13 @@ pub fn rounds(series: usize, replicas: u16, seed: u64) -> Option<f64> {
 pub fn times_counted(series: usize, loss: f64, duplication_percent: u16, seed: u64) -> Option<f64> {
     let undeduped = Variants::from(Variant::OpsUndeduped);
     let (mode, variants, percent) = match series {
-        0 => (Mode::Op, undeduped.and(Variant::SentOnce.into()), duplication_percent),
-        1 => (Mode::Op, undeduped, 0),
-        2 => (Mode::Op, Variants::NONE, 0),
+        SENT_ONCE => (Mode::Op, undeduped.and(Variant::SentOnce.into()), duplication_percent),
+        RESENT => (Mode::Op, undeduped, 0),
+        DEDUPLICATED => (Mode::Op, Variants::NONE, 0),
         _ => (Mode::State, Variants::NONE, 0),
     };
     let mut world = start(Counters { variants, ..Counters::new(mode, 2) }, seed);
+    // Links take probabilities in parts per million.
     let loss = LinkChange::Loss((loss * 1e6) as u32);
     let duplication = LinkChange::Duplication(u32::from(percent) * 10_000);
     for (from, to, change) in [(R1, R2, loss), (R2, R1, loss), (R1, R2, duplication)] {

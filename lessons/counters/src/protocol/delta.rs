@@ -27,7 +27,7 @@ pub struct Buffer {
     last: u64,
     /// The last change of each slot.
     changed: LiteMap<Identity, u64>,
-    /// The life of each peer's disk, and the last change that it acknowledged.
+    /// For each peer, the random id of its disk (its `life`), and the last change that it acknowledged.
     acked: LiteMap<NodeId, (u64, u64)>,
 }
 

@@ -68,7 +68,7 @@ pub enum Message {
     Latest(Count, Stamp),
     /// The slots that changed in an interval.
     Delta(Interval, Sealed),
-    /// The interval was merged into the disk with this life.
+    /// The interval was merged. The number is the random id of the disk that merged it.
     DeltaAck(Interval, u64),
     /// The amounts of consecutive operations, with the name of the first.
     Op(Ticket, Vec<i64>),
@@ -76,7 +76,7 @@ pub enum Message {
     OpAck(Ticket),
 }
 
-/// Slots in transit.
+/// Slots in transit, with a checksum if checksums are on.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct Sealed {
     /// The slots.

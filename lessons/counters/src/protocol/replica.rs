@@ -75,7 +75,7 @@ impl Counters {
         Reply::Counted(amount)
     }
 
-    /// States and deltas merge alike. A delta's news is buffered too, so that it spreads further.
+    /// Merges a state or a delta. The slots that a delta has changed are buffered, so that they spread further.
     fn learn(&self, buffer: &mut Buffer, disk: &mut Disk, sealed: &Sealed, cx: &mut Cx<Self>) {
         let changed = disk.counter.merge(&sealed.counter, self.variants);
         if !changed.is_empty() {
@@ -91,8 +91,8 @@ impl Counters {
         cx.arm(Timer::Gossip, self.gossip_every);
         let picks_one = !self.to_all && self.mode != Mode::Op;
         let picked = picks_one.then(|| cx.random().below(u64::from(self.replicas) - 1));
-        for (place, peer) in (0..).zip(self.peers(cx.me())) {
-            if picked.is_some_and(|picked| picked != place) {
+        for (index, peer) in (0..).zip(self.peers(cx.me())) {
+            if picked.is_some_and(|picked| picked != index) {
                 continue;
             }
             match self.mode {

@@ -3,12 +3,14 @@
 use super::*;
 use engine::sim::{Effects, Lie, Random};
 
+const HONEST: Lie = Lie(0);
 const PEER: NodeId = NodeId(1);
 
 fn owner(node: u16) -> Identity {
     Identity { node: NodeId(node), life: 1 }
 }
 
+/// A counter from slots given as (node, additions, subtractions).
 fn counter(slots: &[(u16, i64, i64)]) -> Counter {
     let mut counter = Counter::default();
     for &(node, p, n) in slots {
@@ -58,9 +60,9 @@ fn only_the_maximum_obeys_all_four_laws() {
 }
 
 /// Delivers messages to a new replica.
-fn after(mode: Mode, messages: &[Message]) -> (Buffer, Disk, Vec<Note>) {
+fn replica_after(mode: Mode, messages: &[Message]) -> (Buffer, Disk, Vec<Note>) {
     let (mut random, mut effects) = (Random::stream(1, 0), Effects::new());
-    let mut cx = Cx::new(NodeId(0), 0, Lie(0), &mut random, &mut effects);
+    let mut cx = Cx::new(NodeId(0), 0, HONEST, &mut random, &mut effects);
     let counters = Counters::new(mode, 2);
     let mut buffer = Buffer::start(&counters, &mut cx);
     let mut disk = Disk { life: 1, ..Disk::default() };
@@ -80,23 +82,23 @@ fn increment(sequence: u64) -> Message {
 
 #[test]
 fn retried_and_late_requests_count_once() {
-    let (_, disk, _) = after(Mode::State, &[1, 1, 2, 1].map(increment));
+    let (_, disk, _) = replica_after(Mode::State, &[1, 1, 2, 1].map(increment));
     assert_eq!(disk.counter.total().value(), 2);
 }
 
 /// As in Akka's tests, the delta of the second increment is 2.
 #[test]
 fn a_delta_holds_the_new_count_of_changed_slots_only() {
-    let (earlier, ..) = after(Mode::Delta, &[increment(1)]);
+    let (earlier, ..) = replica_after(Mode::Delta, &[increment(1)]);
     let ack = Message::DeltaAck(earlier.delta_for(PEER, &Counter::default()).0, 1);
-    let (buffer, mut disk, _) = after(Mode::Delta, &[increment(1), ack, increment(2)]);
+    let (buffer, mut disk, _) = replica_after(Mode::Delta, &[increment(1), ack, increment(2)]);
     disk.counter.set(owner(1), Count::of(7));
     assert_eq!(buffer.delta_for(PEER, &disk.counter).1, counter(&[(0, 2, 0)]));
 }
 
 #[test]
 fn an_acknowledgement_from_before_a_crash_is_ignored() {
-    let (mut buffer, disk, _) = after(Mode::Delta, &[]);
+    let (mut buffer, disk, _) = replica_after(Mode::Delta, &[]);
     let (stale, _) = Buffer::default().delta_for(PEER, &disk.counter);
     buffer.on_delta_ack(PEER, stale, 1);
     assert!(!buffer.is_acked_by(PEER));
@@ -105,7 +107,7 @@ fn an_acknowledgement_from_before_a_crash_is_ignored() {
 #[test]
 fn operations_apply_once_and_in_order() {
     let op = |first, amounts: &[i64]| Message::Op(ticket(1, first), amounts.to_vec());
-    let (.., notes) = after(Mode::Op, &[op(2, &[-3]), op(1, &[5]), op(1, &[5]), op(1, &[5, -3])]);
+    let (.., notes) = replica_after(Mode::Op, &[op(2, &[-3]), op(1, &[5]), op(1, &[5]), op(1, &[5, -3])]);
     assert_eq!(notes, [Note::Gap, Note::Learned(5), Note::Duplicate, Note::Learned(2)]);
 }
 
@@ -114,5 +116,5 @@ fn only_acknowledged_operations_leave_the_outbox() {
     let mut stale = ticket(0, 2);
     stale.issuer.life = 9;
     let messages = [increment(1), increment(2), Message::OpAck(stale), Message::OpAck(ticket(0, 1))];
-    assert_eq!(after(Mode::Op, &messages).1.outbox.amounts, [1]);
+    assert_eq!(replica_after(Mode::Op, &messages).1.outbox.amounts, [1]);
 }

@@ -1,7 +1,8 @@
 //! Replicas send the updates themselves, and one that arrives twice must count only once.
 
 use super::{
-    Card, Script, adds, asks, counted, drop_one, drops, highest_value, is_settled, others, request, yes_or_no,
+    Card, Script, WILL, WILL_NOT, adds, client_request, drop_one, drops, fact_of_peers, fact_of_updated, highest_value,
+    is_settled, request, yes_or_no,
 };
 use crate::CountersLesson as This;
 use crate::cluster::{R1, Record, World, agree, has_spread, merged, total};
@@ -13,14 +14,14 @@ use kit::{Question, everybody_runs, given, noted, on_note, track};
 pub const SCRIPT: Script = Script::new("operations", track!("Operations", "操作", ["mode" = "op"]), CARDS, questions);
 
 const CARDS: &[Card] = &[
-    Card::new("totals", everybody_runs).pins(|seen| vec![seen.fact(R1, "value"), others(seen, "sends")]),
+    Card::new("totals", everybody_runs).pins(|seen| vec![seen.fact(R1, "value"), fact_of_peers(seen, "sends")]),
     Card::new("op", on_note!(Note::Counted(_))).act(|world| request(world, R1, Request::Add(5))).pins(|seen| {
         // The last replica is the farthest, so its arrow has room for the label.
         let op = seen.message(|it| it.to.0 + 1 == seen.world.protocol().replicas && is_op(it.payload));
-        vec![asks(seen), op, counted(seen, "outbox")]
+        vec![client_request(seen), op, fact_of_updated(seen, "outbox")]
     }),
     Card::new("applied", |world, _| has_spread(world))
-        .pins(|seen| vec![others(seen, "applied"), seen.carrying(is_op_ack)]),
+        .pins(|seen| vec![fact_of_peers(seen, "applied"), seen.carrying(is_op_ack)]),
     Card::new("ack-lost", drops)
         .act(|world| drop_one(world, |_, message| is_op_ack(message)))
         .catching()
@@ -49,21 +50,22 @@ fn questions(_: &Params) -> Vec<Prediction<Counters>> {
             .asked_when(|_, records| adds(records))
             .options(yes_or_no)
             .answer(|world, records| {
-                noted(records, |_, note| matches!(note, Note::Counted(_))).then(|| usize::from(!agree(world)))
+                noted(records, |_, note| matches!(note, Note::Counted(_)))
+                    .then(|| if agree(world) { WILL } else { WILL_NOT })
             })
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
         Question::<Counters>::new("resent")
             .asked_when(loses_ack)
             .options(yes_or_no)
-            .answer(|world, _| if is_over(world) { Some(0) } else { is_settled(world).then_some(1) })
+            .answer(|world, _| if has_overcounted(world) { Some(WILL) } else { is_settled(world).then_some(WILL_NOT) })
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
     ]
 }
 
 /// Whether a replica has counted more than all contributions.
-fn is_over(world: &World) -> bool {
+fn has_overcounted(world: &World) -> bool {
     let sum = merged(world).total();
     world.protocol().replica_ids().any(|id| !sum.covers(total(world, id)))
 }

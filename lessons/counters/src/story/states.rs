@@ -1,7 +1,10 @@
 //! Both sides of a split network count in their own slots, and merging whole states loses nothing.
 
-use super::{Card, Script, all, asks, brought, confirms, counted, first_sends, gossip_questions, highest_value};
-use super::{is_split, news, others, request};
+use super::{
+    Card, Script, arrived_count, client_request, confirms, fact_of_all, fact_of_updated, gossip_questions,
+    highest_value, r1_sends,
+};
+use super::{count_from_r1, fact_of_peers, is_split, request};
 use crate::CountersLesson as This;
 use crate::cluster::{R1, R2, Record, World, agree, has_spread, total};
 use crate::protocol::{Counters, Message, Note, Request};
@@ -13,22 +16,25 @@ use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::{ask, everybody_runs, given, track};
 
+/// The index of the stage's label "all disks merged".
+const ALL_DISKS_MERGED: usize = 0;
+
 pub const SCRIPT: Script =
     Script::new("states", track!("States", "状态", ["mode" = "state"]), CARDS, gossip_questions).playground(playground);
 
 const CARDS: &[Card] = &[
     Card::new("zero", everybody_runs)
-        .pins(|seen| vec![Some(Subject::node(R2)), all(seen, "slots"), seen.fact(R1, "value")]),
+        .pins(|seen| vec![Some(Subject::node(R2)), fact_of_all(seen, "slots"), seen.fact(R1, "value")]),
     Card::new("add", |_, records| confirms(records, 2))
         .act(|world| request(world, R1, Request::Add(2)))
-        .pins(|seen| vec![asks(seen), counted(seen, "slots"), others(seen, "slots")]),
-    Card::new("tell", first_gossips).pins(|seen| vec![Some(Subject::fact(R1, "round")), news(seen)]),
+        .pins(|seen| vec![client_request(seen), fact_of_updated(seen, "slots"), fact_of_peers(seen, "slots")]),
+    Card::new("tell", r1_gossips).pins(|seen| vec![Some(Subject::fact(R1, "round")), count_from_r1(seen)]),
     Card::new("merge", |world, _| has_spread(world)).pins(|seen| {
-        let learner = seen.noted(|note| matches!(note, Note::Learned(_)));
+        let receiver = seen.noted(|note| matches!(note, Note::Learned(_)));
         vec![
-            brought(seen, &|_, to| Some(to) == learner).and_then(|it| seen.once_card_reached(it)),
-            learner.and_then(|id| seen.fact(id, "merge")),
-            all(seen, "value"),
+            arrived_count(seen, &|_, to| Some(to) == receiver).and_then(|it| seen.once_card_reached(it)),
+            receiver.and_then(|id| seen.fact(id, "merge")),
+            fact_of_all(seen, "value"),
         ]
     }),
     Card::new("split", |world, _| is_split(world)).act(split).pins(|seen| {
@@ -36,27 +42,43 @@ const CARDS: &[Card] = &[
         let clients = Subject::Nodes((0..counters.clients).map(|k| NodeId(counters.replicas + k)).collect());
         vec![seen.once_card_reached(Subject::Link(R1, R2)), seen.once_card_reached(clients)]
     }),
-    Card::new("left", |_, records| confirms(records, 3))
-        .act(|world| request(world, R1, Request::Add(3)))
-        .pins(|seen| vec![asks(seen), counted(seen, "slots"), seen.node(NodeId(seen.world.protocol().replicas))]),
+    Card::new("left", |_, records| confirms(records, 3)).act(|world| request(world, R1, Request::Add(3))).pins(
+        |seen| {
+            vec![
+                client_request(seen),
+                fact_of_updated(seen, "slots"),
+                seen.node(NodeId(seen.world.protocol().replicas)),
+            ]
+        },
+    ),
     Card::new("apart", |_, records| confirms(records, 4)).act(|world| request(world, R2, Request::Add(4))).pins(
-        |seen| vec![counted(seen, "slots"), seen.facts(&[R1, R2], "value"), seen.once_card_reached(Subject::Set(0))],
+        |seen| {
+            vec![
+                fact_of_updated(seen, "slots"),
+                seen.facts(&[R1, R2], "value"),
+                seen.once_card_reached(Subject::Set(ALL_DISKS_MERGED)),
+            ]
+        },
     ),
     Card::new("heal", |world, _| agree(world))
         .act(|world| is_split(world).then_some(Input::HealAll))
         .pins(|seen| {
-            vec![brought(seen, &|from, to| from.0 % 2 != to.0 % 2), all(seen, "value"), seen.fact(R2, "slots")]
+            vec![
+                arrived_count(seen, &|from, to| from.0 % 2 != to.0 % 2),
+                fact_of_all(seen, "value"),
+                seen.fact(R2, "slots"),
+            ]
         })
         .offer_replay(given!["variant" = "plain-lww"], highest_value)
         .compare_outcomes_after(Micros::from_s(3)),
     Card::new("minus", |_, records| confirms(records, -1))
         .act(|world| request(world, R1, Request::Sub(1)))
-        .pins(|seen| vec![asks(seen), counted(seen, "p"), counted(seen, "n")])
+        .pins(|seen| vec![client_request(seen), fact_of_updated(seen, "p"), fact_of_updated(seen, "n")])
         .only_if(|params| This::protocol(params).subtracts),
 ];
 
-fn first_gossips(_: &World, records: &[Record]) -> bool {
-    first_sends(records, |message| matches!(message, Message::State(_) | Message::Latest(..)))
+fn r1_gossips(_: &World, records: &[Record]) -> bool {
+    r1_sends(records, |message| matches!(message, Message::State(_) | Message::Latest(..)))
 }
 
 /// Separates the left half of the stage from the right half.
@@ -115,16 +137,16 @@ fn outcome(played: &Played<Counters>, lang: Lang) -> Outcome {
 fn explain(played: &Played<Counters>, lang: Lang) -> Vec<Sentence> {
     let has_slots = played.world.protocol().has_slots();
     let (mut sentences, mut added) = (Vec::new(), [0; 2]);
-    // There is room for one merge: the first after the latest addition.
+    // The explanation has room for only one merge: the first after the latest addition.
     let (mut merge, mut has_news) = (None, false);
     for (record, id, note) in played.notes() {
         match *note {
             Note::Counted(amount) => {
                 (added[usize::from(id == R2)], has_news) = (amount, true);
-                sentences.push(Sentence::new(record, id, adds(id, amount, has_slots, lang)));
+                sentences.push(Sentence::new(record, id, describe_addition(id, amount, has_slots, lang)));
             }
             Note::Learned(value) if has_news => {
-                let words = merges(id, value, added, has_slots, lang);
+                let words = describe_merge(id, value, added, has_slots, lang);
                 (merge, has_news) = (Some(Sentence::new(record, id, words)), false);
             }
             _ => {}
@@ -138,7 +160,7 @@ fn peer(id: NodeId) -> NodeId {
     if id == R1 { R2 } else { R1 }
 }
 
-fn adds(id: NodeId, amount: i64, has_slots: bool, lang: Lang) -> String {
+fn describe_addition(id: NodeId, amount: i64, has_slots: bool, lang: Lang) -> String {
     let peer = peer(id);
     match has_slots {
         true => say!(
@@ -154,7 +176,7 @@ fn adds(id: NodeId, amount: i64, has_slots: bool, lang: Lang) -> String {
     }
 }
 
-fn merges(id: NodeId, value: i64, [left, right]: [i64; 2], has_slots: bool, lang: Lang) -> String {
+fn describe_merge(id: NodeId, value: i64, [left, right]: [i64; 2], has_slots: bool, lang: Lang) -> String {
     let peer = peer(id);
     match (has_slots, left + right - value) {
         (true, _) => say!(

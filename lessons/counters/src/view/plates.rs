@@ -1,6 +1,6 @@
-//! The stage in words: where the nodes stand, what their plates say, and what messages carry.
+//! The layout of the stage, the facts on the plates, and the counts that messages show.
 
-use super::{carried, cells, short, tint};
+use super::{cells, message_tint, short, tint};
 use crate::cluster::{World, client, unacked};
 use crate::protocol::{Client, Counter, Counters, Disk, Message, Mode, Reply, Timer, Variant};
 use crate::words::{signed, slots};
@@ -15,28 +15,28 @@ const LISTED_MAX: usize = 3;
 /// The story's partition runs down the middle: R1, R3 and their clients are on the left, the others on the right.
 pub fn zones(counters: &Counters) -> Vec<Zone> {
     let (count, mut zones) = (counters.replicas, Vec::new());
-    let (wide_px, tall_px) = if count > 4 { (250.0, 174.0) } else { (210.0, 158.0) };
     for side in 0..2 {
-        let across = |x: f64| if side == 0 { x } else { 1.0 - x };
-        let column = |x, (top, bottom), width, rows| {
-            Spot::on_stage().x(across(x)).y(top..=bottom).box_width_px(width).box_rows(rows)
-        };
+        let is_left = side == 0;
+        let mirrored = |x: f64| if is_left { x } else { 1.0 - x };
         let replicas = (side..count).step_by(2).map(NodeId);
-        let (wide, tall) = match count {
-            2 => ((0.2, 0.2), (0.7, 0.7)),
-            3 if side == 1 => ((0.0, 0.0), (0.44, 0.44)),
-            3 | 4 => ((0.0, 1.0), (0.44, 1.0)),
-            _ => ((0.0, 1.0), (0.25, 1.0)),
+        let laptop = Spot::on_stage().x(mirrored(0.2)).box_width_px(if count > 4 { 250.0 } else { 210.0 }).box_rows(3);
+        let phone = Spot::on_stage().x(mirrored(0.0)).box_width_px(if count > 4 { 174.0 } else { 158.0 }).box_rows(2);
+        let (laptop, phone) = match count {
+            2 => (laptop.y(0.2), phone.y(0.7)),
+            3 if !is_left => (laptop.y(0.0), phone.y(0.44)),
+            3 | 4 => (laptop.y(0.0..=1.0), phone.y(0.44..=1.0)),
+            _ => (laptop.y(0.0..=1.0), phone.y(0.25..=1.0)),
         };
-        zones.push(
-            Zone::of(Form::Line, replicas)
-                .on_laptop(column(0.2, wide, wide_px, 3))
-                .on_phone(column(0.0, tall, tall_px, 2)),
-        );
+        zones.push(Zone::of(Form::Line, replicas).on_laptop(laptop).on_phone(phone));
+
         let clients = (side..counters.clients).step_by(2).map(|k| NodeId(count + k));
-        let (down, inner) = if counters.clients > 2 { ((0.1, 1.0), 0.33) } else { ((0.62, 0.62), 0.1) };
-        let row = Spot::on_stage().x(across(0.0)..=across(inner)).y(0.05).box_width_px(110.0);
-        zones.push(Zone::of(Form::Line, clients).on_laptop(column(0.0, down, 120.0, 1)).on_phone(row));
+        let laptop = Spot::on_stage().x(mirrored(0.0)).box_width_px(120.0).box_rows(1);
+        let phone = Spot::on_stage().y(0.05).box_width_px(110.0);
+        let (laptop, phone) = match counters.clients > 2 {
+            true => (laptop.y(0.1..=1.0), phone.x(mirrored(0.0)..=mirrored(0.33))),
+            false => (laptop.y(0.62), phone.x(mirrored(0.0)..=mirrored(0.1))),
+        };
+        zones.push(Zone::of(Form::Line, clients).on_laptop(laptop).on_phone(phone));
     }
     zones
 }
@@ -44,10 +44,10 @@ pub fn zones(counters: &Counters) -> Vec<Zone> {
 pub fn facts(world: &World, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
     let (counters, slot) = (world.protocol(), world.slot(id)?);
     if !counters.is_replica(id) {
-        return Some(vec![errand(client(world, id)?, lang)]);
+        return Some(vec![request_fact(client(world, id)?, lang)]);
     }
     let mut facts = match counters.has_slots() {
-        true => vector(world, &slot.disk, lang),
+        true => slot_facts(world, &slot.disk, lang),
         false => {
             let value = short(slot.disk.total.value());
             vec![Fact::words("value", lang.pick("value", "值"), value).on_disk()]
@@ -55,13 +55,13 @@ pub fn facts(world: &World, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
     };
     let is_cut = |peer| world.network().cut(id, peer).is_some();
     if counters.peers(id).any(is_cut) {
-        let near = names(counters.peers(id).filter(|peer| !is_cut(*peer)).collect(), lang);
-        facts.push(Fact::words("reach", lang.pick("still reaches", "还能连通"), near));
+        let reachable = names(counters.peers(id).filter(|peer| !is_cut(*peer)).collect(), lang);
+        facts.push(Fact::words("reach", lang.pick("still reaches", "还能连通"), reachable));
     }
     match counters.mode {
-        Mode::State => facts.extend(gossip(counters, (id, slot), lang)),
-        Mode::Delta => facts.extend(deltas(world, id, lang)),
-        Mode::Op => facts.extend(operations(world, (id, &slot.disk), lang)),
+        Mode::State => facts.extend(gossip_facts(counters, (id, slot), lang)),
+        Mode::Delta => facts.extend(delta_facts(world, id, lang)),
+        Mode::Op => facts.extend(operation_facts(world, (id, &slot.disk), lang)),
     }
     Some(facts)
 }
@@ -74,7 +74,7 @@ fn names(all: Vec<NodeId>, lang: Lang) -> String {
     }
 }
 
-fn errand(client: &Client, lang: Lang) -> Fact {
+fn request_fact(client: &Client, lang: Lang) -> Fact {
     let (en, zh, value) = match (client.waiting, client.last) {
         (Some((_, request)), _) => ("asks", "请求", request.amount().map_or("?".to_owned(), signed)),
         (None, Some(Reply::Counted(amount))) => ("confirmed", "已确认", signed(amount)),
@@ -85,7 +85,7 @@ fn errand(client: &Client, lang: Lang) -> Fact {
 }
 
 /// The slots, and their sum written out.
-fn vector(world: &World, disk: &Disk, lang: Lang) -> Vec<Fact> {
+fn slot_facts(world: &World, disk: &Disk, lang: Lang) -> Vec<Fact> {
     let (cells, total) = (cells(world, disk), disk.counter.total());
     let known = disk.counter.slots();
     let mut sum = joined(known.iter().map(|slot| short(slot.1.p)), " + ");
@@ -96,7 +96,7 @@ fn vector(world: &World, disk: &Disk, lang: Lang) -> Vec<Fact> {
         2..=LISTED_MAX if total.p < 100 => format!("{sum} = {}", short(total.value())),
         _ => short(total.value()),
     };
-    // More cells need the room of the label.
+    // More than four cells leave no room for the label.
     let label = if cells.len() > 4 { "" } else { lang.pick("slots", "槽位") };
     vec![
         Fact::new("slots", label, vec![Piece::Cells(cells, 0)]).on_disk(),
@@ -104,8 +104,8 @@ fn vector(world: &World, disk: &Disk, lang: Lang) -> Vec<Fact> {
     ]
 }
 
-/// The next round, and then what only a card brings onto the plate.
-fn gossip(counters: &Counters, (id, slot): (NodeId, &Slot<Counters>), lang: Lang) -> Vec<Fact> {
+/// The timer of the next round, followed by facts that appear only when a story's card points at them.
+fn gossip_facts(counters: &Counters, (id, slot): (NodeId, &Slot<Counters>), lang: Lang) -> Vec<Fact> {
     use Variant::{Averages, KnownKept, MergeAdds, Overwrites, PlainLww};
     let timer = arc(slot, &Timer::Gossip).map(Piece::Timer);
     let own = slot.disk.counter.get(slot.disk.identity(id));
@@ -123,7 +123,7 @@ fn gossip(counters: &Counters, (id, slot): (NodeId, &Slot<Counters>), lang: Lang
 }
 
 /// Who has acknowledged every change. A replica that has no record of a peer sends it the whole state.
-fn deltas(world: &World, id: NodeId, lang: Lang) -> [Fact; 4] {
+fn delta_facts(world: &World, id: NodeId, lang: Lang) -> [Fact; 4] {
     let peers = world.protocol().peers(id);
     let acked: Vec<_> = peers.filter(|peer| unacked(world, id).all(|it| it != *peer)).collect();
     let sends_all = world
@@ -131,7 +131,7 @@ fn deltas(world: &World, id: NodeId, lang: Lang) -> [Fact; 4] {
         .values()
         .any(|it| it.from == id && matches!(&*it.payload, Message::Delta(interval, _) if interval.since.is_none()));
     let acks = match acked.is_empty() && sends_all {
-        // Without a label, it stays on the plate of a crashed replica.
+        // The fact has no label, so that it stays on the plate of a crashed replica.
         _ if world.node(id).is_none() => {
             Fact::new("acks", "", vec![Piece::Bad(say!(lang, "acks forgotten", "确认记录丢失"))])
         }
@@ -152,7 +152,7 @@ fn numbered(issuer: NodeId, sequence: u64) -> Piece {
 }
 
 /// What a replica has sent, and what it has received.
-fn operations(world: &World, (id, disk): (NodeId, &Disk), lang: Lang) -> Vec<Fact> {
+fn operation_facts(world: &World, (id, disk): (NodeId, &Disk), lang: Lang) -> Vec<Fact> {
     let mut facts = Vec::new();
     if disk.outbox.last > 0 {
         let value = match disk.outbox.amounts[..] {
@@ -189,5 +189,5 @@ pub fn counts(counter: &Counter, lang: Lang) -> (String, Tint) {
         1..=LISTED_MAX => slots(counter),
         count => say!(lang, "{count} slots", "{count} 个槽位"),
     };
-    (words, carried(counter))
+    (words, message_tint(counter))
 }

@@ -26,19 +26,19 @@ impl Balancer {
         Self { unanswered: vec![0; shop.design.servers.into()], turn: 0 }
     }
 
-    /// Whether the server at this place gets requests.
-    pub(crate) fn uses(&self, place: u16) -> bool {
-        self.unanswered[usize::from(place)] <= MISSES
+    /// Whether the server with this index gets requests.
+    pub(crate) fn uses(&self, index: u16) -> bool {
+        self.unanswered[usize::from(index)] <= MISSES
     }
 
     pub(super) fn on_message(&mut self, shop: &Shop, from: NodeId, message: &Message, cx: &mut Cx<Shop>) {
         match (message, shop.design.part(from)) {
             (&Message::Ask(call, _), _) => {
                 let count = shop.design.servers;
-                match (1..=count).map(|step| (self.turn + step) % count).find(|place| self.uses(*place)) {
-                    Some(place) => {
-                        self.turn = place;
-                        cx.send(shop.design.server(place), message.clone());
+                match (1..=count).map(|step| (self.turn + step) % count).find(|index| self.uses(*index)) {
+                    Some(index) => {
+                        self.turn = index;
+                        cx.send(shop.design.server(index), message.clone());
                     }
                     None => {
                         cx.note(Note::NoServer { call });
@@ -46,11 +46,11 @@ impl Balancer {
                     }
                 }
             }
-            (Message::Healthy, Part::Server(place)) => {
-                if !self.uses(place) {
+            (Message::Healthy, Part::Server(index)) => {
+                if !self.uses(index) {
                     cx.note(Note::Readmits { server: from });
                 }
-                self.unanswered[usize::from(place)] = 0;
+                self.unanswered[usize::from(index)] = 0;
             }
             _ => cx.send(USERS, message.clone()),
         }
@@ -58,8 +58,8 @@ impl Balancer {
 
     /// Probes every server, also those that it has removed.
     pub(super) fn on_timer(&mut self, shop: &Shop, cx: &mut Cx<Shop>) {
-        for (place, unanswered) in (0..).zip(&mut self.unanswered) {
-            let server = shop.design.server(place);
+        for (index, unanswered) in (0..).zip(&mut self.unanswered) {
+            let server = shop.design.server(index);
             if *unanswered == MISSES {
                 cx.note(Note::Removes { server });
             }

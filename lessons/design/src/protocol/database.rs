@@ -12,7 +12,7 @@ use super::{about, is_order};
 use engine::sim::{Cx, Micros, NodeId};
 use std::collections::VecDeque;
 
-/// The mean time of a piece of work.
+/// The mean time of a piece of work, in a small database and in a large one.
 pub(crate) const SMALL_WORK: Micros = Micros::from_ms(40);
 pub(crate) const LARGE_WORK: Micros = Micros::from_ms(12);
 const SHIP_EVERY: Micros = Micros::from_s(1);
@@ -22,7 +22,7 @@ const BEAT_EVERY: Micros = Micros::from_ms(200);
 /// An order that is stored, and waits for the standby.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Uncommitted {
-    /// The length of the log with it.
+    /// The length of the log once this order was stored.
     end: u32,
     server: NodeId,
     call: Call,
@@ -39,7 +39,7 @@ pub struct Database {
     /// Whether a semi-synchronous primary has stopped waiting for its standby.
     pub(crate) is_alone: bool,
     lease_until: Micros,
-    /// With three copies.
+    /// The Raft server, in a design with three databases.
     pub(crate) replica: Option<Box<Replica>>,
 }
 

@@ -1,4 +1,6 @@
-//! A design: the parts of a shop and their settings. It also numbers the nodes.
+//! A design: the parts of a shop and their settings.
+//!
+//! It also numbers the nodes, in this order: users, balancer, provider, databases, servers, caches, monitor, backup.
 
 use super::PRIMARY;
 use engine::sim::NodeId;
@@ -59,23 +61,25 @@ pub struct Design {
     pub servers: u16,
     pub checks: Checks,
     pub retries: Retries,
+    /// Whether a payment carries an idempotency key.
     pub has_key: bool,
     pub payment: Payment,
+    /// Whether an order whose payment times out is confirmed anyway, and charged later.
     pub has_fallback: bool,
     pub is_queue_bounded: bool,
     pub is_database_large: bool,
     pub caches: u16,
     pub standby: Standby,
-    /// Only with a standby.
+    /// Whether a monitor promotes the standby when the primary is silent. It needs a standby.
     pub has_failover: bool,
     pub backup: Backup,
     /// No handler reads it: it only decides which nodes an outage of a zone strikes.
     pub zones: u16,
-    /// Only with failover.
+    /// Whether the primary serves only under a lease from the monitor. It needs failover.
     pub has_fencing: bool,
 }
 
-/// What a node is, with its place among its kind.
+/// What a node is. Databases, servers and caches each have an index, from zero.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     Users,
@@ -89,8 +93,8 @@ pub enum Part {
 }
 
 impl Part {
-    /// Its side, from 0 for A. At least half of several servers are beside the primary, so that a split between
-    /// the sides matters.
+    /// The availability zone that the part is in if the design has enough zones: 0 for A, 1 for B, 2 for C. At least
+    /// half of several servers are on the primary's side, so that a partition between the sides matters.
     pub fn side(self) -> Option<u16> {
         match self {
             Self::Database(side) | Self::Cache(side) => Some(side),
@@ -123,12 +127,12 @@ impl Design {
         part.side().map(|side| if side < self.zones { side } else { 0 })
     }
 
-    pub fn server(&self, place: u16) -> NodeId {
-        NodeId(PRIMARY.0 + self.databases() + place)
+    pub fn server(&self, index: u16) -> NodeId {
+        NodeId(PRIMARY.0 + self.databases() + index)
     }
 
-    pub fn cache(&self, place: u16) -> NodeId {
-        self.server(self.servers + place)
+    pub fn cache(&self, index: u16) -> NodeId {
+        self.server(self.servers + index)
     }
 
     /// The cache that a server reads, in a design that has one: that of its own side, or else the only one.
@@ -148,9 +152,9 @@ impl Design {
         self.cache(self.caches).0 + u16::from(self.has_failover) + u16::from(self.backup != Backup::Off)
     }
 
-    /// The nodes whose parts are such.
-    pub fn nodes(&self, is: impl Fn(Part) -> bool) -> Vec<NodeId> {
-        (0..self.node_count()).map(NodeId).filter(|id| is(self.part(*id))).collect()
+    /// The ids of the parts that pass a test.
+    pub fn nodes(&self, is_wanted: impl Fn(Part) -> bool) -> Vec<NodeId> {
+        (0..self.node_count()).map(NodeId).filter(|id| is_wanted(self.part(*id))).collect()
     }
 
     pub fn part(&self, id: NodeId) -> Part {

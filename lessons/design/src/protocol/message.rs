@@ -1,4 +1,4 @@
-//! What the parts send, wait for, are asked and report.
+//! The shop's messages, timers, requests and notes.
 
 use super::Orders;
 use engine::sim::{Micros, NodeId};
@@ -30,22 +30,25 @@ pub enum Entry {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 #[non_exhaustive]
 pub enum Message {
-    /// An order, or a request for this page.
+    /// A user's request, with the number of the page that it wants. An order ignores the page.
     Ask(Call, u8),
-    /// Whether it was served.
+    /// The answer to a user, with whether the request was served.
     Answer(Call, bool),
     Probe,
     Healthy,
+    /// A server asks a cache for this page.
     Get(Call, u8),
     /// Whether the cache has the page.
     Got(Call, bool),
+    /// A server adds this page to a cache.
     Put(u8),
+    /// A server asks a database to read a page or to store an order.
     Query(Call),
-    /// Whether the database did it. Only a primary does.
+    /// Whether the database carried out the query. Only a primary does.
     Queried(Call, bool),
     Charge(Call),
     Charged(Call),
-    /// The log from this index on.
+    /// To the standby: the entries of the primary's log from this index on.
     Ship(u32, Vec<Entry>),
     /// The length of the standby's log.
     Holds(u32),
@@ -55,7 +58,7 @@ pub enum Message {
     Lease(Micros),
     /// The standby is the primary now.
     Promoted,
-    /// The backup has read so much of the log.
+    /// The backup asks for new orders. It has read this many entries of the log.
     Fetch(u32),
     /// The length of the log, and the orders to save.
     Copy(u32, Orders),
@@ -64,7 +67,7 @@ pub enum Message {
     Declined(Call),
     /// Between three databases.
     Raft(raft::protocol::Message),
-    /// The sender leads them in this term.
+    /// The sender is the Raft leader of this term.
     Leads(Term),
 }
 
@@ -94,7 +97,7 @@ pub enum Timer {
     Timeout(Call),
     /// The provider has done a charge for this server.
     Receipt(NodeId, Call),
-    /// The same for a card that it has declined.
+    /// The provider has finished declining a card for this server.
     Refusal(NodeId, Call),
     Raft(raft::protocol::Timer),
 }
@@ -157,13 +160,13 @@ pub enum Note {
     Readmits {
         server: NodeId,
     },
-    /// All workers are busy, most of them with this, and so many requests wait already.
+    /// A server queues a request behind `ahead` others. All its workers are busy, most of them waiting for `wait`.
     Queues {
         call: Call,
         wait: Wait,
         ahead: u32,
     },
-    /// The same when the queue is full.
+    /// A server refuses a request, because its workers are busy and its queue is full.
     Refuses {
         call: Call,
         wait: Wait,
@@ -191,7 +194,9 @@ pub enum Note {
     Commits {
         order: u32,
     },
+    /// A semi-synchronous primary stops waiting for its standby.
     GoesAlone,
+    /// The standby has caught up, so the primary waits for it again.
     Rejoins,
     Promotes,
     TakesOver,
@@ -207,7 +212,7 @@ pub enum Note {
     DeclinesCard {
         order: u32,
     },
-    /// The user is told so. That ends the request as served, with no order.
+    /// A user learns that the card was declined. The request counts as served, but no order is confirmed.
     ToldOfCard {
         call: Call,
     },

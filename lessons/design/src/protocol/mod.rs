@@ -133,7 +133,7 @@ pub struct Disk {
     pub(crate) is_open: Option<bool>,
     /// The users: whether a rush was last begun or ended.
     pub(crate) is_rush: Option<bool>,
-    /// The provider.
+    /// The provider: whether it declines every seventh card.
     pub(crate) declines_cards: bool,
     /// One of three databases: Raft's own state, and the index of the last entry that has changed the table.
     pub(crate) raft: raft::protocol::Disk,
@@ -153,7 +153,7 @@ impl Disk {
     }
 }
 
-/// Between half and one and a half of a mean.
+/// A random time between half and one and a half times the mean.
 fn about(mean: Micros, cx: &mut Cx<Shop>) -> Micros {
     cx.random().span(Micros(mean.0 / 2), Micros(mean.0 + mean.0 / 2))
 }

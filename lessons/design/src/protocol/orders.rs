@@ -8,7 +8,7 @@ use serde::Serialize;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 pub struct Orders(Vec<u32>);
 
-/// The word and the bit of an order.
+/// The index of the word that holds an order's bit, and the mask of that bit.
 fn place(order: u32) -> (usize, u32) {
     let nth = order / ORDER_EVERY;
     ((nth / u32::BITS) as usize, 1 << (nth % u32::BITS))
@@ -22,26 +22,26 @@ impl Orders {
         }
     }
 
-    fn word(&self, at: usize) -> u32 {
-        self.0.get(at).copied().unwrap_or(0)
+    fn word(&self, index: usize) -> u32 {
+        self.0.get(index).copied().unwrap_or(0)
     }
 
     pub(crate) fn contains(&self, order: u32) -> bool {
-        let (at, bit) = place(order);
-        self.word(at) & bit != 0
+        let (index, bit) = place(order);
+        self.word(index) & bit != 0
     }
 
     /// Whether the order is new.
     pub(crate) fn insert(&mut self, order: u32) -> bool {
-        let (is_new, (at, bit)) = (!self.contains(order), place(order));
-        self.0.resize(self.0.len().max(at + 1), 0);
-        self.0[at] |= bit;
+        let (is_new, (index, bit)) = (!self.contains(order), place(order));
+        self.0.resize(self.0.len().max(index + 1), 0);
+        self.0[index] |= bit;
         is_new
     }
 
     pub(crate) fn remove(&mut self, order: u32) {
-        let (at, bit) = place(order);
-        if let Some(word) = self.0.get_mut(at) {
+        let (index, bit) = place(order);
+        if let Some(word) = self.0.get_mut(index) {
             *word &= !bit;
         }
     }
@@ -50,22 +50,22 @@ impl Orders {
         self.0.iter().map(|word| word.count_ones()).sum()
     }
 
-    /// Those that the other set lacks.
+    /// The orders of this set that the other lacks.
     pub(crate) fn without(&self, other: &Self) -> Self {
-        Self(self.0.iter().enumerate().map(|(at, word)| word & !other.word(at)).collect())
+        Self(self.0.iter().enumerate().map(|(index, word)| word & !other.word(index)).collect())
     }
 
-    /// Whether the other set has them all.
+    /// Whether this set is a subset of the other.
     pub(crate) fn is_within(&self, other: &Self) -> bool {
-        self.0.iter().enumerate().all(|(at, word)| word & !other.word(at) == 0)
+        self.0.iter().enumerate().all(|(index, word)| word & !other.word(index) == 0)
     }
 
     /// The orders, oldest first.
     pub(crate) fn iter(&self) -> impl Iterator<Item = u32> {
         let words = (0..).zip(&self.0).filter(|(_, word)| **word != 0);
-        words.flat_map(|(at, word)| {
+        words.flat_map(|(index, word)| {
             let bits = (0..u32::BITS).filter(move |bit| word >> bit & 1 == 1);
-            bits.map(move |bit| (at * u32::BITS + bit) * ORDER_EVERY)
+            bits.map(move |bit| (index * u32::BITS + bit) * ORDER_EVERY)
         })
     }
 }

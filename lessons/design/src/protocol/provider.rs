@@ -8,7 +8,8 @@ use engine::sim::{Cx, Micros, NodeId};
 /// The mean time from a charge to its receipt.
 const WORK: Micros = Micros::from_ms(80);
 
-/// It shares no factor with any number of servers, nor with the gap between orders.
+/// Every seventh card is declined. Seven shares no factor with any number of servers, nor with the gap between orders,
+/// so the declined cards are spread evenly.
 const DECLINE_EVERY: u32 = 7;
 
 /// Charges an order, whether or not anybody still waits for the receipt.

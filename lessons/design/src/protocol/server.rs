@@ -66,8 +66,8 @@ impl Server {
                 self.charge(shop, disk, call, cx);
             }
             (&Message::Queried(call, is_done), Some((page, Wait::Database))) => {
-                for place in (0..shop.design.caches).filter(|_| is_done) {
-                    cx.send(shop.design.cache(place), Message::Put(page));
+                for index in (0..shop.design.caches).filter(|_| is_done) {
+                    cx.send(shop.design.cache(index), Message::Put(page));
                 }
                 self.answer(shop, disk, call, is_done, cx);
             }
@@ -113,7 +113,7 @@ impl Server {
         if self.workers.len() < WORKERS {
             return self.begin(shop, disk, call, page, cx);
         }
-        let count = |wait: &Wait| self.workers.values().filter(|work| work.1 == *wait).count();
+        let count = |wait: &Wait| self.workers.values().filter(|(_, awaited)| awaited == wait).count();
         let wait = [Wait::Cache, Wait::Provider, Wait::Database].into_iter().max_by_key(count).unwrap_or(Wait::Cache);
         if shop.design.is_queue_bounded && self.queue.len() >= QUEUE_MAX {
             cx.note(Note::Refuses { call, wait });

@@ -12,7 +12,7 @@ use litemap::LiteMap;
 
 /// The mean time between two requests.
 pub const GAP: Micros = Micros::from_ms(20);
-/// A rush brings so many times as many.
+/// A rush multiplies the rate of requests by this factor.
 pub const RUSH_TIMES: u32 = 4;
 const TIMEOUT: Micros = Micros::from_ms(1_500);
 /// The mean waits before the second and the third attempt.
@@ -21,12 +21,12 @@ const BACKOFF: [Micros; 2] = [Micros::from_s(1), Micros::from_s(4)];
 /// The requests that have not ended, and figures for the stage.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Users {
-    /// The current attempt of each, with its page, and whether it was placed by hand.
+    /// The current attempt of each open request, with its page, and whether the learner or a script placed it.
     pub(crate) open: LiteMap<Call, (u8, bool)>,
     pub(crate) attempts: u32,
     pub(crate) ended: u32,
     pub(crate) served: u32,
-    /// Those of the served whose card was declined.
+    /// How many of the served requests were orders whose card was declined.
     pub(crate) declined: u32,
     /// A bit for each of the latest requests that ended: whether it was served.
     pub(crate) latest: u64,

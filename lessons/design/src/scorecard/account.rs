@@ -1,4 +1,6 @@
-//! What happens to the request that a cell names, from the fault to the result. Each sentence tells of one event.
+//! An account: a few sentences that explain the result of a run by following one request, from the fault to its end.
+//!
+//! The run is replayed to collect events. Then `choice` picks those that matter, and `words` makes a sentence of each.
 
 mod choice;
 mod faults;
@@ -7,9 +9,9 @@ mod words;
 pub use faults::Fault;
 
 use super::{Cell, Trial};
-use crate::books::{self, ShopWorld};
 use crate::properties::Records;
 use crate::protocol::{BALANCER, Call, Message, Note, PRIMARY, Part, Request, STANDBY, USERS};
+use crate::state::{self, ShopWorld};
 use engine::i18n::{Lang, Text};
 use engine::sim::{Input, LossReason, MessageId, Micros, NodeId, What};
 
@@ -18,7 +20,7 @@ const QUERIES_MANY: usize = 4;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sentence {
-    /// How many steps are behind once its event has happened.
+    /// The number of steps that the run has taken just after the event.
     pub step: u32,
     pub at: Micros,
     /// Where it happens.
@@ -28,9 +30,9 @@ pub struct Sentence {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Account {
-    /// "order 35".
+    /// The name of the request, such as "order 35".
     pub request: Option<Text>,
-    /// How many steps are behind just before the first sentence, or before the request is first sent if that is sooner.
+    /// The step at which a replay starts: just before the first event, or before the request is sent if that is sooner.
     pub start: u32,
     pub sentences: Vec<Sentence>,
 }
@@ -41,9 +43,14 @@ enum Event {
     Fault(Input),
     Rush,
     Retry(Call),
-    /// A message of the request, lost between these nodes, and whether by chance.
-    Lost(Message, NodeId, NodeId, bool),
-    /// A database has committed the order, and whether the standby had it then.
+    /// A message that belongs to the request is lost.
+    Lost {
+        message: Message,
+        from: NodeId,
+        to: NodeId,
+        is_random: bool,
+    },
+    /// A database has committed the order. If it has a standby, the flag says whether that had the order too.
     Commit(Option<bool>),
     /// The request has ended with this attempt.
     End {
@@ -70,11 +77,11 @@ enum Strain {
 }
 
 fn strain(world: &ShopWorld, primary: NodeId) -> Option<Strain> {
-    if world.protocol().design.has_raft() && !books::has_majority(world) {
+    if world.protocol().design.has_raft() && !state::has_majority(world) {
         return Some(Strain::NoMajority);
     }
-    let database = books::database(world, primary)?;
-    if primary == PRIMARY && !books::serves(world, primary) {
+    let database = state::database(world, primary)?;
+    if primary == PRIMARY && !state::serves(world, primary) {
         Some(Strain::NoLease)
     } else if database.is_stalled(world.now()) {
         Some(Strain::WaitsForStandby)
@@ -90,9 +97,9 @@ struct Occurrence {
     event: Event,
 }
 
-/// Collects the faults, the turns of the run, and the events of one request.
+/// Collects the faults, the turning points such as a failover, and the events of one request.
 #[derive(Default)]
-struct Witness {
+struct EventLog {
     request: u32,
     start: u32,
     in_flight: Vec<(MessageId, Message)>,
@@ -100,11 +107,11 @@ struct Witness {
     all: Vec<Occurrence>,
 }
 
-impl Witness {
+impl EventLog {
     fn observe(&mut self, world: &ShopWorld, records: Records) {
         for record in records {
             let event = match &record.what {
-                What::Input { input, .. } if faults::is_told(input) => Event::Fault((**input).clone()),
+                What::Input { input, .. } if faults::has_sentence(input) => Event::Fault((**input).clone()),
                 What::Input { input, .. } if **input == kit::ask(USERS, &Request::Rush) => Event::Rush,
                 What::Sent { message, from, payload, .. } => {
                     let Some(call) = payload.call().filter(|call| call.request == self.request) else { continue };
@@ -120,7 +127,12 @@ impl Witness {
                 }
                 What::Lost { message, from, to, reason, .. } => {
                     let Some((_, lost)) = self.in_flight.iter().find(|(id, _)| id == message) else { continue };
-                    Event::Lost(lost.clone(), *from, *to, *reason == LossReason::Chance)
+                    Event::Lost {
+                        message: lost.clone(),
+                        from: *from,
+                        to: *to,
+                        is_random: *reason == LossReason::Chance,
+                    }
                 }
                 What::Noted { node, note } => match self.event(world, records, *node, *note) {
                     Some(event) => event,
@@ -129,23 +141,24 @@ impl Witness {
                 _ => continue,
             };
             let node = match &event {
-                Event::Lost(_, _, to, false) => *to,
-                Event::Fault(Input::Partition(groups)) => place_of_partition(world, groups),
+                Event::Lost { to, is_random: false, .. } => *to,
+                Event::Fault(Input::Partition(groups)) => node_for_partition(world, groups),
                 _ => record.node().unwrap_or(BALANCER),
             };
             self.all.push(Occurrence { step: record.step + 1, at: record.at, node, event });
         }
-        let node = books::acting_primary(world);
+        let node = state::acting_primary(world);
         let before = core::mem::replace(&mut self.strain, strain(world, node));
         if let Some(strain) = self.strain.filter(|_| self.strain != before) {
             self.all.push(Occurrence { step: world.steps(), at: world.now(), node, event: Event::Strain(strain) });
         }
     }
 
+    /// The event for a note, unless the note is irrelevant to the request.
     fn event(&self, world: &ShopWorld, records: Records, node: NodeId, note: Note) -> Option<Event> {
         let request = match note {
             Note::Ended { call, is_served: false } if call.request != self.request => {
-                return Some(Event::Served { percent: books::served_percent(world)? });
+                return Some(Event::Served { percent: state::served_percent(world)? });
             }
             Note::Stands { .. }
             | Note::Elected { .. }
@@ -166,7 +179,7 @@ impl Witness {
         (request == self.request).then(|| match note {
             Note::Commits { order } => {
                 let has_standby = world.protocol().design.has_standby() && node != STANDBY;
-                Event::Commit(has_standby.then(|| books::disk(world, STANDBY).orders.contains(order)))
+                Event::Commit(has_standby.then(|| state::disk(world, STANDBY).orders.contains(order)))
             }
             Note::Ended { call, is_served } => {
                 let has_timed_out = kit::noted(records, |_, note| matches!(note, Note::TimedOut { .. }));
@@ -177,29 +190,29 @@ impl Witness {
     }
 }
 
-/// A database in the first group, or else its first node.
-fn place_of_partition(world: &ShopWorld, groups: &[Vec<NodeId>]) -> NodeId {
+/// The node at which a partition is shown: a database in the first group, or else that group's first node.
+fn node_for_partition(world: &ShopWorld, groups: &[Vec<NodeId>]) -> NodeId {
     let mut nodes = groups.iter().flatten().copied();
     let is_database = |id: &NodeId| matches!(world.protocol().design.part(*id), Part::Database(_));
     groups.first().and_then(|first| first.iter().copied().find(is_database)).or(nodes.next()).unwrap_or(BALANCER)
 }
 
 impl Trial {
-    /// The account of its own cell.
+    /// Replays the run to explain `cell`, which must be the result of this trial.
     pub fn account(&self, cell: &Cell) -> Account {
         let Some(request) = cell.request else { return Account::default() };
-        let mut witness = Witness { request, ..Witness::default() };
+        let mut log = EventLog { request, ..EventLog::default() };
         let world = self.play(&mut |world, records| {
-            witness.observe(world, records);
+            log.observe(world, records);
             true
         });
-        let chosen = witness.choose(cell);
-        let start = chosen.iter().map(|place| witness.all[*place].step - 1).fold(witness.start, u32::min);
-        let sentence = |(_, told): (usize, &Occurrence)| {
-            let [en, zh] = Lang::ALL.map(|lang| words::sentence(&world, request, told, lang));
-            Sentence { step: told.step, at: told.at, node: told.node, words: Text::made(en, zh) }
+        let chosen = log.choose(cell);
+        let start = chosen.iter().map(|index| log.all[*index].step - 1).fold(log.start, u32::min);
+        let sentence = |(_, occurrence): (usize, &Occurrence)| {
+            let [en, zh] = Lang::ALL.map(|lang| words::sentence(&world, request, occurrence, lang));
+            Sentence { step: occurrence.step, at: occurrence.at, node: occurrence.node, words: Text::made(en, zh) }
         };
-        let sentences = witness.all.iter().enumerate().filter(|(place, _)| chosen.contains(place)).map(sentence);
+        let sentences = log.all.iter().enumerate().filter(|(index, _)| chosen.contains(index)).map(sentence);
         let [en, zh] = Lang::ALL.map(|lang| crate::words::request_name(request, lang));
         Account { request: Some(Text::made(en, zh)), start, sentences: sentences.collect() }
     }

@@ -1,4 +1,5 @@
-//! The address of a design: `#/design?level=4&servers=2&checks=shallow&cell=cache&watch=1`.
+//! The URL of a design, such as `#/design?level=4&servers=2&checks=shallow&cell=cache&watch=1`, and the request that
+//! submits the design for grading.
 
 use super::{Brief, Choice, Choices, Incident, Level};
 use crate::protocol::Request;
@@ -9,7 +10,7 @@ use engine::sim::Input;
 pub struct Address {
     pub level: Level,
     pub choices: Choices,
-    /// The cell that is open.
+    /// The incident whose result is open on the scorecard.
     pub cell: Option<Incident>,
     /// Whether that cell's run is shown.
     pub is_watched: bool,
@@ -29,6 +30,7 @@ impl Address {
         }
     }
 
+    /// The inverse of [`Self::submission`].
     pub(crate) fn submitted(request: Request) -> Option<Self> {
         let (level, choices) = match request {
             Request::Submit { level, choices } => {
@@ -40,13 +42,13 @@ impl Address {
         Some(Self::of(level, Choices::from_values(choices)?))
     }
 
-    /// The design that an act hands in.
+    /// The design that an input submits, if it submits one.
     pub fn handed_in(input: &Input) -> Option<Self> {
         let Input::Request(_, request) = input else { return None };
         Self::submitted(request.read()?)
     }
 
-    /// It always names the servers, since an address without any choice stands for the reader's own design.
+    /// The query string. It always has `servers`, since a URL without any choice stands for the reader's own design.
     pub fn query(&self) -> String {
         let servers = Choice::Servers;
         let others = self.choices.with(servers, Choices::default().get(servers)).words("&");
@@ -57,7 +59,7 @@ impl Address {
         parts.join("&")
     }
 
-    /// The query of a course comes last, as in a lesson's address.
+    /// The URL's fragment. The course comes last, as in a lesson's URL.
     pub fn hash(&self, course: Option<&str>) -> String {
         format!("#/design?{}{}", self.query(), course.map_or_else(String::new, |course| format!("&course={course}")))
     }

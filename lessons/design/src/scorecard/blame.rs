@@ -1,20 +1,23 @@
-//! Why a run failed. The reason is read from the run, and never from the name of the incident.
+//! Finds out why a run missed its targets.
+//!
+//! During the run, [`Blame`] remembers the latest trouble of each request, such as a full queue. If too few requests
+//! are served, the commonest trouble among the first failures is the reason. The name of the incident is never used.
 
 use super::judge::{Judge, Share, Target};
 use super::trouble::{self, Delay, Trouble};
 use super::{CLOSES, Reason};
-use crate::books::{self, ShopWorld};
 use crate::properties::Records;
 use crate::protocol::{Call, Entry, Message, Note, Orders, USERS, is_order};
+use crate::state::{self, ShopWorld};
 use engine::sim::{Input, MessageId, Micros, NodeId, What};
 use litemap::LiteMap;
 
 /// Only the first failures give the reason. Later ones are often those of the overload that follows.
 const BLAMED_MAX: usize = 100;
-/// A storm is judged by the requests that end in so much time before the shop closes.
-const LAST: Micros = Micros::from_s(3);
+/// A retry storm is detected from the requests that end within this time before the shop closes.
+const STORM_WINDOW: Micros = Micros::from_s(3);
 
-/// What a run failed of, and a request that shows it.
+/// Why a target was missed, and a request that serves as an example.
 #[derive(Clone, Copy)]
 pub struct Finding {
     pub trouble: Trouble,
@@ -69,10 +72,10 @@ impl Blame {
                 What::Delivered { message, .. } => _ = self.in_flight.remove(message),
                 What::Lost { message, from, reason, .. } => match self.in_flight.remove(message) {
                     Some(Message::Ask(call, _) | Message::Answer(call, _)) => {
-                        self.keep(world, call, Some(trouble::of_loss(world, *reason)));
+                        self.record_trouble(world, call, Some(trouble::why_message_lost(world, *reason)));
                     }
                     Some(Message::Query(call)) => {
-                        self.keep(world, call, trouble::with_database(world, *from).map(Trouble::from));
+                        self.record_trouble(world, call, trouble::database_problem(world, *from).map(Trouble::from));
                     }
                     _ => {}
                 },
@@ -90,7 +93,10 @@ impl Blame {
             self.in_flight.insert(id, message.clone());
         }
         if let Message::Ask(Call { request, attempt: 2 }, _) = *message {
-            self.note_delay(request, self.troubles.get(&request).map(|it| it.reason), true);
+            self.note_delay(
+                request,
+                Delay { reason: self.troubles.get(&request).map(|it| it.reason), is_retried: true },
+            );
         }
         if let Message::Ask(Call { request, attempt: 1 }, _) = *message
             && from == USERS
@@ -103,43 +109,45 @@ impl Blame {
 
     fn on_note(&mut self, world: &ShopWorld, node: NodeId, note: Note) {
         match note {
-            Note::NoServer { call } => self.keep(world, call, trouble::of_balancer(world)),
+            Note::NoServer { call } => self.record_trouble(world, call, trouble::why_no_healthy_server(world)),
             Note::Queues { call, wait, .. } | Note::Refuses { call, wait } => {
-                self.keep(world, call, Some(trouble::of_busy_server(world, node, wait)));
+                self.record_trouble(world, call, Some(trouble::why_server_busy(world, node, wait)));
             }
             Note::Fails { call, wait } => {
-                self.keep(world, call, trouble::held_up_by(world, node, wait).map(Trouble::from));
+                self.record_trouble(world, call, trouble::held_up_by(world, node, wait).map(Trouble::from));
             }
-            Note::Defers { order } => self.note_delay(order, Some(Reason::SlowProvider), false),
+            Note::Defers { order } => {
+                self.note_delay(order, Delay { reason: Some(Reason::SlowProvider), is_retried: false })
+            }
             Note::Ended { call, is_served } => self.on_end(call, is_served, world.now()),
             Note::ToldOfCard { call } => self.on_end(call, true, world.now()),
-            Note::Commits { order } if node != books::acting_primary(world) => _ = self.after_takeover.insert(order),
+            Note::Commits { order } if node != state::acting_primary(world) => _ = self.after_takeover.insert(order),
             _ => {}
         }
     }
 
-    /// Servers go on with attempts that their users have given up. What becomes of those fails no request.
-    fn keep(&mut self, world: &ShopWorld, call: Call, trouble: Option<Trouble>) {
-        let is_awaited = books::users(world).is_some_and(|users| users.open.contains_key(&call));
+    /// Remembers the trouble of an attempt, unless its user has already given that attempt up.
+    fn record_trouble(&mut self, world: &ShopWorld, call: Call, trouble: Option<Trouble>) {
+        let is_awaited = state::users(world).is_some_and(|users| users.open.contains_key(&call));
         if let Some(trouble) = trouble.filter(|_| is_awaited) {
             self.troubles.insert(call.request, trouble);
         }
     }
 
-    /// What made an order's first attempt fail outweighs all else that meets it.
-    fn note_delay(&mut self, request: u32, reason: Option<Reason>, is_retried: bool) {
-        if is_order(request) && self.delays.get(&request).is_none_or(|it| is_retried && !it.is_retried) {
-            self.delays.insert(request, Delay { reason, is_retried });
+    /// Keeps the first cause of an order's delay. Only a cause that led to a retry can replace it.
+    fn note_delay(&mut self, request: u32, delay: Delay) {
+        if is_order(request) && self.delays.get(&request).is_none_or(|it| delay.is_retried && !it.is_retried) {
+            self.delays.insert(request, delay);
         }
     }
 
     fn on_end(&mut self, Call { request, attempt }: Call, is_served: bool, now: Micros) {
         let trouble = self.troubles.remove(&request);
         if let Some(trouble) = trouble {
-            self.note_delay(request, Some(trouble.reason), false);
+            self.note_delay(request, Delay { reason: Some(trouble.reason), is_retried: false });
         }
         let failed = (!is_served).then_some(request);
-        if (CLOSES - LAST..CLOSES).contains(&now) {
+        if (CLOSES - STORM_WINDOW..CLOSES).contains(&now) {
             self.last.share.add(is_served);
             self.last.retries += u32::from(attempt) - 1;
             self.last.first_failed = self.last.first_failed.or(failed);
@@ -154,7 +162,7 @@ impl Blame {
     pub fn explain(&self, judge: &Judge, world: &ShopWorld) -> Vec<(Target, Finding)> {
         let mut all = Vec::from_iter(judge.missed(world).into_iter().map(|it| (it, self.why_missed(it, judge, world))));
         // If pages and orders both fall short, what struck most requests of any kind comes first.
-        let pages = all.iter().position(|it| it.0 == Target::PagesPercent);
+        let pages = all.iter().position(|(target, _)| *target == Target::PagesPercent);
         if let Some(first) = pages.filter(|_| judge.misses_orders() && !self.is_storm(world)) {
             let commonest = self.why_unserved(|_| true);
             if commonest.request.is_some_and(is_order) {
@@ -177,11 +185,11 @@ impl Blame {
             // A copy that is left may have the orders, so the story is that of the missing majority.
             Target::Lost if judge.is_all_gone(world) && world.protocol().design.has_raft() => {
                 let failure = self.failures.iter().find(|it| it.trouble.reason == Reason::NoMajority);
-                let gone = Finding::of(Reason::Gone, books::confirmed(world).iter().last());
+                let gone = Finding::of(Reason::Gone, state::confirmed(world).iter().last());
                 failure.map_or(gone, |it| Finding { trouble: it.trouble, request: Some(it.request) })
             }
             Target::Lost if judge.is_all_gone(world) => {
-                Finding::of(Reason::Gone, books::confirmed(world).iter().last())
+                Finding::of(Reason::Gone, state::confirmed(world).iter().last())
             }
             Target::SlowMs => Finding::of(Reason::Late, Some(judge.times.percentile(95).order)),
             Target::Lost => self.why_lost(world),
@@ -192,7 +200,7 @@ impl Blame {
             Target::PagesPercent => self.why_unserved(|request| !is_order(request)),
             Target::OrdersPercent => self.why_unserved(is_order),
             Target::Unpaid => {
-                let unpaid = books::unpaid(world);
+                let unpaid = state::unpaid(world);
                 let first = unpaid.iter().next();
                 Finding::of(Reason::NotCharged, first)
             }
@@ -201,7 +209,7 @@ impl Blame {
 
     /// The lost orders that the old primary accepted after the takeover, oldest first.
     pub fn lost_after_takeover(&self, world: &ShopWorld) -> Vec<u32> {
-        let lost = books::lost(world);
+        let lost = state::lost(world);
         lost.iter().filter(|order| self.after_takeover.contains(*order)).collect()
     }
 
@@ -209,8 +217,8 @@ impl Blame {
         if let Some(order) = self.lost_after_takeover(world).first() {
             return Finding::of(Reason::SplitBrain, Some(*order));
         }
-        let was_deleted = books::disk(world, books::acting_primary(world)).log.contains(&Entry::DeleteAll);
-        let first = books::lost(world).iter().next();
+        let was_deleted = state::disk(world, state::acting_primary(world)).log.contains(&Entry::DeleteAll);
+        let first = state::lost(world).iter().next();
         Finding::of(if was_deleted { Reason::Deleted } else { Reason::NotCopied }, first)
     }
 
@@ -223,12 +231,12 @@ impl Blame {
     }
 
     /// The commonest reason among the first failures of such requests, with its commonest symptom.
-    fn why_unserved(&self, counts: fn(u32) -> bool) -> Finding {
-        let first: Vec<&Failure> = self.failures.iter().filter(|it| counts(it.request)).take(BLAMED_MAX).collect();
+    fn why_unserved(&self, is_included: fn(u32) -> bool) -> Finding {
+        let first: Vec<&Failure> = self.failures.iter().filter(|it| is_included(it.request)).take(BLAMED_MAX).collect();
         let frequency = |own: Trouble| {
-            let of_reason = first.iter().filter(|other| other.trouble.reason == own.reason).count();
-            let of_symptom = first.iter().filter(|other| other.trouble == own).count();
-            (of_reason, of_symptom)
+            let same_reason = first.iter().filter(|other| other.trouble.reason == own.reason).count();
+            let same_symptom = first.iter().filter(|other| other.trouble == own).count();
+            (same_reason, same_symptom)
         };
         // Of equally common ones, the last of the reversed list is the earliest.
         match first.iter().rev().max_by_key(|failure| frequency(failure.trouble)) {

@@ -1,4 +1,6 @@
-//! A brief: what a client can pay, what may go wrong, and what must hold all the same.
+//! A brief: a level of the design game in which a client sets the budget, the incidents and the targets.
+//!
+//! A teacher's own brief travels in URLs and task ids as seven numbers, its *terms*. This file parses and prints them.
 
 use super::{Incident, Targets};
 use core::ops::RangeInclusive;
@@ -28,21 +30,24 @@ static TERMS: [Term; 7] = [
     Term { key: "ms", range: 100..=20_000, allows_any: true, default: Some(ANY) },
 ];
 
+/// The index of `incidents` in [`TERMS`].
+const INCIDENTS_TERM: usize = 1;
+
 impl Term {
     fn read(&self, word: &str) -> Result<u16, Text> {
         if self.key == "incidents" {
             return word.split(',').map(str::trim).try_fold(0, |all, id| {
                 let incident = Incident::of_briefs().find(|it| it.id().eq_ignore_ascii_case(id));
-                let id = quoted(id);
+                let id = truncated(id);
                 Ok(all
                     | bit(incident.ok_or_else(|| text!("a brief has no incident `{id}`", "委托没有 `{id}` 这种事故"))?))
             });
         }
         let number = word.parse().ok().filter(|number| self.range.contains(number));
-        number.or((self.allows_any && word == "any").then_some(ANY)).ok_or_else(|| self.refusal(&quoted(word)))
+        number.or((self.allows_any && word == "any").then_some(ANY)).ok_or_else(|| self.range_error(&truncated(word)))
     }
 
-    fn refusal(&self, word: &str) -> Text {
+    fn range_error(&self, word: &str) -> Text {
         let key = self.key;
         let (least, most) = self.range.clone().into_inner();
         text!(
@@ -52,12 +57,12 @@ impl Term {
     }
 }
 
-/// As much of a wrong word as a message repeats.
-fn quoted(word: &str) -> String {
+/// Shortens invalid input for an error message.
+fn truncated(word: &str) -> String {
     word.chars().take(24).collect()
 }
 
-fn word(term: u16) -> String {
+fn format_term(term: u16) -> String {
     if term == ANY { "any".to_owned() } else { term.to_string() }
 }
 
@@ -65,29 +70,30 @@ const fn bit(incident: Incident) -> u16 {
     1 << incident as u16
 }
 
+pub(super) const fn bit_set(mut incidents: &[Incident]) -> u16 {
+    let mut bits = 0;
+    while let [incident, others @ ..] = incidents {
+        bits |= bit(*incident);
+        incidents = others;
+    }
+    bits
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Brief {
     pub budget: u8,
-    /// A bit for each.
-    incidents: u16,
+    /// A bit set, indexed by the number of each [`Incident`].
+    pub(super) incidents: u16,
     pub targets: Targets,
 }
 
 impl Brief {
-    pub(super) const fn new(budget: u8, mut named: &[Incident], targets: Targets) -> Self {
-        let mut incidents = 0;
-        while let [incident, others @ ..] = named {
-            incidents |= bit(*incident);
-            named = others;
-        }
-        Self { budget, incidents, targets }
-    }
-
     fn named(self) -> impl Iterator<Item = Incident> {
         Incident::of_briefs().filter(move |it| self.incidents & bit(*it) != 0)
     }
 
-    /// A calm day comes first, where the targets ask for less than such a day must give.
+    /// The incidents to run. If the targets are lower than usual, a day without faults comes first, on which the usual
+    /// targets apply.
     pub(super) fn incidents(self) -> Vec<Incident> {
         let calm = (self.targets.of_calm_day() != self.targets).then_some(Incident::Calm);
         calm.into_iter().chain(self.named()).collect()
@@ -102,7 +108,7 @@ impl Brief {
     pub(super) fn of_terms(terms: [u16; 7]) -> Result<Self, Text> {
         let is_wrong = |(term, value): &(&Term, u16)| !(term.range.contains(value) || term.allows_any && *value == ANY);
         if let Some((term, value)) = TERMS.iter().zip(terms).find(is_wrong) {
-            return Err(term.refusal(&word(value)));
+            return Err(term.range_error(&format_term(value)));
         }
         let [budget, incidents, pages, orders, limits @ ..] = terms;
         if Incident::of_briefs().fold(incidents, |unknown, it| unknown & !bit(it)) != 0 {
@@ -122,14 +128,14 @@ impl Brief {
 
     /// Its terms as one name, such as `13-8210-95-95-10-0-any`.
     pub(super) fn code(self) -> String {
-        self.terms().map(word).join("-")
+        self.terms().map(format_term).join("-")
     }
 
-    /// `None` if it is no such name at all.
+    /// Parses [`Self::code`]. `None` if the text has another form, and an error if a term is out of range.
     pub(super) fn of_code(code: &str) -> Option<Result<Self, Text>> {
         let terms = Vec::from_iter(code.split('-').take(TERMS.len()).map(|word| word.parse().unwrap_or(ANY)));
         let terms: [_; 7] = terms.try_into().ok()?;
-        (terms.map(word).join("-") == code).then(|| Self::of_terms(terms))
+        (terms.map(format_term).join("-") == code).then(|| Self::of_terms(terms))
     }
 
     /// Whether an address gives one of its terms under this key.
@@ -158,8 +164,8 @@ impl Brief {
 
     /// Each term with its key. The budget comes last, so that an address which is cut short is refused.
     pub fn pairs(self) -> Vec<(&'static str, String)> {
-        let mut all = Vec::from_iter(TERMS.iter().map(|term| term.key).zip(self.terms().map(word)));
-        all[1].1 = Vec::from_iter(self.named().map(Incident::id)).join(",");
+        let mut all = Vec::from_iter(TERMS.iter().map(|term| term.key).zip(self.terms().map(format_term)));
+        all[INCIDENTS_TERM].1 = Vec::from_iter(self.named().map(Incident::id)).join(",");
         all.rotate_left(1);
         all
     }

@@ -4,8 +4,8 @@ use super::blame::Blame;
 use super::judge::{Judge, Share, Target};
 use super::trouble::{Delay, Symptom};
 use super::{Incident, Reason, Targets, Trial};
-use crate::books::{self, ShopWorld};
 use crate::protocol::PRIMARY;
+use crate::state::{self, ShopWorld};
 use engine::sim::Micros;
 use serde::{Deserialize, Serialize};
 
@@ -33,7 +33,7 @@ pub struct Cause {
 /// How a design did in one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cell {
-    /// That of its first cause; `None` if it passed.
+    /// The reason of the first of `causes`; `None` if the run passed.
     pub reason: Option<Reason>,
     /// The first request that failed for that reason. In a run that passed, the first order after the first fault,
     /// if there is one.
@@ -54,6 +54,7 @@ pub struct Cell {
     pub(super) lost_after_takeover: u32,
     /// Whether the final primary is down or offline, so that nobody can read the orders that it has.
     pub is_primary_away: bool,
+    /// Orders that were charged more than once.
     pub twice: u32,
     /// Confirmed orders that were never charged.
     pub unpaid: u32,
@@ -68,13 +69,13 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// Whether the orders are further below their target than the pages are, or nearer to it.
+    /// Whether orders do no better than pages, each measured against its own target.
     pub fn do_orders_decide(&self) -> bool {
         let Targets { pages_percent, orders_percent, .. } = self.targets;
         orders_percent > 0 && self.orders.percent() + pages_percent <= self.pages.percent() + orders_percent
     }
 
-    /// The share that decides.
+    /// The percentage served of orders or of pages, whichever does worse against its target.
     pub fn served_percent(&self) -> u32 {
         if self.do_orders_decide() { self.orders.percent() } else { self.pages.percent() }
     }
@@ -89,12 +90,12 @@ impl Cell {
 }
 
 fn sample(world: &ShopWorld) -> Sample {
-    let users = books::users(world);
+    let users = state::users(world);
     Sample {
         attempts: users.map_or(0, |users| users.attempts),
         served: users.map_or(0, |users| users.served),
-        confirmed: books::confirmed(world).count(),
-        lost: books::lost(world).count(),
+        confirmed: state::confirmed(world).count(),
+        lost: state::lost(world).count(),
     }
 }
 
@@ -112,30 +113,30 @@ impl Trial {
             true
         });
         let findings = blame.explain(&judge, &world);
-        let finding = findings.first().map(|it| it.1);
+        let finding = findings.first().map(|(_, finding)| *finding);
         let causes = findings.iter().map(|(target, it)| Cause {
             target: *target,
             reason: it.trouble.reason,
             symptom: it.trouble.symptom,
         });
         let request = finding.map_or(blame.first_order_after_fault, |finding| finding.request);
-        let first_confirmed = books::confirmed(&world).iter().next();
+        let first_confirmed = state::confirmed(&world).iter().next();
         Cell {
             reason: finding.map(|finding| finding.trouble.reason),
             request: request.or(first_confirmed),
             causes: causes.collect(),
             delay: blame.delay(&judge),
-            is_zone_gone: books::is_offline(&world, PRIMARY),
+            is_zone_gone: state::is_offline(&world, PRIMARY),
             incident: self.incident,
-            failed_but_charged: books::failed_but_charged(&world),
+            failed_but_charged: state::failed_but_charged(&world),
             pages: judge.pages,
             orders: judge.orders,
             targets: self.targets,
             lost: judge.lost(&world),
             lost_after_takeover: blame.lost_after_takeover(&world).len() as u32,
-            is_primary_away: books::is_primary_away(&world),
-            twice: books::charged_twice(&world).count(),
-            unpaid: books::unpaid(&world).count(),
+            is_primary_away: state::is_primary_away(&world),
+            twice: state::charged_twice(&world).count(),
+            unpaid: state::unpaid(&world).count(),
             order_ms: judge.times.percentile(50).took_ms,
             slow_ms: judge.times.percentile(95).took_ms,
             samples,

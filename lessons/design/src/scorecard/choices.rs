@@ -25,32 +25,74 @@ pub enum Choice {
 
 use Choice::*;
 
-/// Each choice, the first level that offers it, and its lowest value with the price of that and of each further one.
-/// Each further copy costs as much as the database.
+#[derive(Clone, Copy)]
+struct Offer {
+    choice: Choice,
+    first_level: u8,
+    lowest: u8,
+    /// The price in coins of each value, from `lowest` up.
+    prices: &'static [u8],
+}
+
+/// The price of a standby is not here: each further copy costs as much as the database.
 #[rustfmt::skip]
-const TABLE: [(Choice, u8, u8, &[u8]); 14] = [
-    (Servers,  1, 1, &[3, 6, 9, 12]),
-    (Checks,   1, 0, &[0, 1, 2]),
-    (Retries,  2, 0, &[0, 0, 0]),
-    (Key,      2, 0, &[0, 1]),
-    (Payment,  3, 0, &[0, 0, 2]),
-    (Fallback, 3, 0, &[0, 1]),
-    (Queue,    4, 0, &[0, 0]),
-    (Database, 4, 0, &[3, 6]),
-    (Caches,   4, 0, &[0, 2, 4]),
-    (Standby,  5, 0, &[0, 0, 0, 0, 0]),
-    (Failover, 5, 0, &[0, 1]),
-    (Backup,   6, 0, &[0, 1, 2]),
-    (Zones,    7, 1, &[0, 2, 4]),
-    (Fencing,  8, 0, &[0, 1]),
+const TABLE: [Offer; 14] = [
+    Offer { choice: Servers,  first_level: 1, lowest: 1, prices: &[3, 6, 9, 12] },
+    Offer { choice: Checks,   first_level: 1, lowest: 0, prices: &[0, 1, 2] },
+    Offer { choice: Retries,  first_level: 2, lowest: 0, prices: &[0, 0, 0] },
+    Offer { choice: Key,      first_level: 2, lowest: 0, prices: &[0, 1] },
+    Offer { choice: Payment,  first_level: 3, lowest: 0, prices: &[0, 0, 2] },
+    Offer { choice: Fallback, first_level: 3, lowest: 0, prices: &[0, 1] },
+    Offer { choice: Queue,    first_level: 4, lowest: 0, prices: &[0, 0] },
+    Offer { choice: Database, first_level: 4, lowest: 0, prices: &[3, 6] },
+    Offer { choice: Caches,   first_level: 4, lowest: 0, prices: &[0, 2, 4] },
+    Offer { choice: Standby,  first_level: 5, lowest: 0, prices: &[0, 0, 0, 0, 0] },
+    Offer { choice: Failover, first_level: 5, lowest: 0, prices: &[0, 1] },
+    Offer { choice: Backup,   first_level: 6, lowest: 0, prices: &[0, 1, 2] },
+    Offer { choice: Zones,    first_level: 7, lowest: 1, prices: &[0, 2, 4] },
+    Offer { choice: Fencing,  first_level: 8, lowest: 0, prices: &[0, 1] },
 ];
 
 /// The value of [`Standby`] for three copies.
 pub const RAFT: u8 = 4;
 
+/// The other values of the choices that are not counts.
+pub(super) mod value {
+    pub const OFF: u8 = 0;
+    pub const ON: u8 = 1;
+
+    // Checks
+    pub const SHALLOW: u8 = 1;
+    pub const DEEP: u8 = 2;
+
+    // Retries
+    pub const AT_ONCE: u8 = 1;
+    pub const BACKOFF: u8 = 2;
+
+    // Payment
+    pub const TIMEOUT: u8 = 1;
+    pub const BREAKER: u8 = 2;
+
+    // Queue
+    pub const ENDLESS: u8 = 0;
+    pub const BOUNDED: u8 = 1;
+
+    // Database
+    pub const SMALL: u8 = 0;
+    pub const LARGE: u8 = 1;
+
+    // Standby
+    pub const ASYNC: u8 = 1;
+    pub const SYNC: u8 = 2;
+    pub const SEMI: u8 = 3;
+
+    // Backup
+    pub const LOG: u8 = 2;
+}
+
 impl Choice {
     pub fn all() -> impl Iterator<Item = Self> {
-        TABLE.iter().map(|row| row.0)
+        TABLE.iter().map(|row| row.choice)
     }
 
     pub fn param(self) -> &'static Param {
@@ -59,21 +101,21 @@ impl Choice {
 
     /// The first level that offers it.
     pub fn level(self) -> u8 {
-        TABLE[self as usize].1
+        TABLE[self as usize].first_level
     }
 
     pub fn values(self) -> core::ops::Range<u8> {
-        let (.., lowest, prices) = TABLE[self as usize];
+        let Offer { lowest, prices, .. } = TABLE[self as usize];
         lowest..lowest + prices.len() as u8
     }
 }
 
-/// A choice whose value means nothing unless another is within a range.
+/// A dependency: `choice` may exceed `without` only if `other` is in `least..=most`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Need {
     pub choice: Choice,
     pub other: Choice,
-    /// The highest value of the choice that is possible without.
+    /// The highest value of the choice that needs nothing.
     without: u8,
     least: u8,
     most: u8,
@@ -81,11 +123,11 @@ pub struct Need {
 
 /// In an order in which dropping one choice can only break the later needs.
 const NEEDS: [Need; 5] = [
-    Need { choice: Fallback, without: 0, other: Payment, least: 1, most: 2 },
+    Need { choice: Fallback, without: value::OFF, other: Payment, least: value::TIMEOUT, most: value::BREAKER },
     Need { choice: Caches, without: 1, other: Servers, least: 2, most: 4 },
-    Need { choice: Failover, without: 0, other: Standby, least: 1, most: 3 },
+    Need { choice: Failover, without: value::OFF, other: Standby, least: value::ASYNC, most: value::SEMI },
     Need { choice: Zones, without: 2, other: Standby, least: RAFT, most: RAFT },
-    Need { choice: Fencing, without: 0, other: Failover, least: 1, most: 1 },
+    Need { choice: Fencing, without: value::OFF, other: Failover, least: value::ON, most: value::ON },
 ];
 
 impl Need {
@@ -102,7 +144,7 @@ impl Need {
         }
     }
 
-    /// The same with the settings that it is about.
+    /// The error message, in the syntax of settings, such as "`fencing=on` needs `failover=on`".
     pub(super) fn refusal(self) -> Text {
         let (choice, other) = (self.choice.param(), self.other.param());
         let values = (self.least..=self.most).map(|value| other.word(value.into()));
@@ -126,7 +168,7 @@ impl Default for Choices {
 impl Choices {
     /// The design of a run with these parameters.
     pub fn of(params: &Params) -> Self {
-        Self(TABLE.map(|row| params.get(&PARAMS, row.0.param().key) as u8))
+        Self(TABLE.map(|row| params.get(&PARAMS, row.choice.param().key) as u8))
     }
 
     /// `None` if a value is out of its range.
@@ -140,7 +182,7 @@ impl Choices {
 
     /// The parameters of a run of it.
     pub fn params(self) -> Params {
-        let settings = TABLE.map(|row| (row.0.param().key, i64::from(self.get(row.0))));
+        let settings = TABLE.map(|row| (row.choice.param().key, i64::from(self.get(row.choice))));
         Params::defaults(&PARAMS).with_each(&PARAMS, &settings).expect("a design has values of its choices")
     }
 
@@ -179,7 +221,7 @@ impl Choices {
         match (choice, self.get(choice) - choice.values().start) {
             (Standby, RAFT) => 2 * self.price(Database),
             (Standby, 1..) => self.price(Database),
-            (_, place) => TABLE[choice as usize].3[usize::from(place)],
+            (_, index) => TABLE[choice as usize].prices[usize::from(index)],
         }
     }
 

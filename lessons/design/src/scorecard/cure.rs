@@ -1,11 +1,13 @@
-//! The change that cures a reason. A cell's hint and its story both follow from it, so they cannot disagree.
+//! Suggests the change of a design that fixes a failed run. The scorecard's hint and its link to a lesson both come
+//! from that change, so they cannot disagree.
 
+use super::choices::value;
 use super::trouble::Symptom;
 use super::{Cause, Cell, Choice, Choices, Incident, RAFT, Reason};
 
-/// A lower limit on the time to confirm leaves no room for a second attempt after a timeout.
+/// About how long an order takes if its first attempt times out. A stricter target rules out retries.
 const RETRY_MS: u32 = 1_800;
-/// The same for a third attempt with backoff.
+/// About how long an order takes if it needs three attempts with backoff. A stricter target rules out backoff.
 const BACKOFF_MS: u32 = 8_000;
 
 /// One change of a design.
@@ -19,48 +21,48 @@ pub struct Cure {
 #[derive(Clone, Copy, PartialEq)]
 struct Remedy {
     choice: Choice,
-    /// The values with which it does. The first is the one to suggest.
+    /// The values of the choice that help. The first is the one to suggest.
     values: &'static [u8],
 }
 
 const SECOND_SERVER: Remedy = Remedy { choice: Choice::Servers, values: &[2, 3, 4] };
 const THIRD_SERVER: Remedy = Remedy { choice: Choice::Servers, values: &[3, 4] };
 const FOURTH_SERVER: Remedy = Remedy { choice: Choice::Servers, values: &[4] };
-const NO_DEEP_CHECKS: Remedy = Remedy { choice: Choice::Checks, values: &[1, 0] };
-const ANY_CHECKS: Remedy = Remedy { choice: Choice::Checks, values: &[1, 2] };
-const DEEP_CHECKS: Remedy = Remedy { choice: Choice::Checks, values: &[2] };
-const BACKOFF: Remedy = Remedy { choice: Choice::Retries, values: &[2] };
-const ANY_RETRIES: Remedy = Remedy { choice: Choice::Retries, values: &[1, 2] };
-const NO_BACKOFF: Remedy = Remedy { choice: Choice::Retries, values: &[1, 0] };
-const NO_RETRIES: Remedy = Remedy { choice: Choice::Retries, values: &[0] };
-const KEY: Remedy = Remedy { choice: Choice::Key, values: &[1] };
-const BREAKER_OR_TIMEOUT: Remedy = Remedy { choice: Choice::Payment, values: &[2, 1] };
-const BREAKER: Remedy = Remedy { choice: Choice::Payment, values: &[2] };
-const FALLBACK: Remedy = Remedy { choice: Choice::Fallback, values: &[1] };
-const NO_FALLBACK: Remedy = Remedy { choice: Choice::Fallback, values: &[0] };
-const BOUNDED_QUEUE: Remedy = Remedy { choice: Choice::Queue, values: &[1] };
-const ENDLESS_QUEUE: Remedy = Remedy { choice: Choice::Queue, values: &[0] };
-const LARGE_DATABASE: Remedy = Remedy { choice: Choice::Database, values: &[1] };
+const NO_DEEP_CHECKS: Remedy = Remedy { choice: Choice::Checks, values: &[value::SHALLOW, value::OFF] };
+const ANY_CHECKS: Remedy = Remedy { choice: Choice::Checks, values: &[value::SHALLOW, value::DEEP] };
+const DEEP_CHECKS: Remedy = Remedy { choice: Choice::Checks, values: &[value::DEEP] };
+const BACKOFF: Remedy = Remedy { choice: Choice::Retries, values: &[value::BACKOFF] };
+const ANY_RETRIES: Remedy = Remedy { choice: Choice::Retries, values: &[value::AT_ONCE, value::BACKOFF] };
+const NO_BACKOFF: Remedy = Remedy { choice: Choice::Retries, values: &[value::AT_ONCE, value::OFF] };
+const NO_RETRIES: Remedy = Remedy { choice: Choice::Retries, values: &[value::OFF] };
+const KEY: Remedy = Remedy { choice: Choice::Key, values: &[value::ON] };
+const BREAKER_OR_TIMEOUT: Remedy = Remedy { choice: Choice::Payment, values: &[value::BREAKER, value::TIMEOUT] };
+const BREAKER: Remedy = Remedy { choice: Choice::Payment, values: &[value::BREAKER] };
+const FALLBACK: Remedy = Remedy { choice: Choice::Fallback, values: &[value::ON] };
+const NO_FALLBACK: Remedy = Remedy { choice: Choice::Fallback, values: &[value::OFF] };
+const BOUNDED_QUEUE: Remedy = Remedy { choice: Choice::Queue, values: &[value::BOUNDED] };
+const ENDLESS_QUEUE: Remedy = Remedy { choice: Choice::Queue, values: &[value::ENDLESS] };
+const LARGE_DATABASE: Remedy = Remedy { choice: Choice::Database, values: &[value::LARGE] };
 const ANY_CACHE: Remedy = Remedy { choice: Choice::Caches, values: &[1, 2] };
 const SECOND_CACHE: Remedy = Remedy { choice: Choice::Caches, values: &[2] };
-const ANY_STANDBY: Remedy = Remedy { choice: Choice::Standby, values: &[3, 2, 1, RAFT] };
-const SEMI_OR_SYNC: Remedy = Remedy { choice: Choice::Standby, values: &[3, 2] };
-const SEMI: Remedy = Remedy { choice: Choice::Standby, values: &[3] };
-const SYNC: Remedy = Remedy { choice: Choice::Standby, values: &[2, RAFT] };
-const ASYNC: Remedy = Remedy { choice: Choice::Standby, values: &[1, 0] };
+const ANY_STANDBY: Remedy = Remedy { choice: Choice::Standby, values: &[value::SEMI, value::SYNC, value::ASYNC, RAFT] };
+const SEMI_OR_SYNC: Remedy = Remedy { choice: Choice::Standby, values: &[value::SEMI, value::SYNC] };
+const SEMI: Remedy = Remedy { choice: Choice::Standby, values: &[value::SEMI] };
+const SYNC: Remedy = Remedy { choice: Choice::Standby, values: &[value::SYNC, RAFT] };
+const ASYNC: Remedy = Remedy { choice: Choice::Standby, values: &[value::ASYNC, value::OFF] };
 const THREE_COPIES: Remedy = Remedy { choice: Choice::Standby, values: &[RAFT] };
-const FAILOVER: Remedy = Remedy { choice: Choice::Failover, values: &[1] };
-const BACKUP_OF_LOG: Remedy = Remedy { choice: Choice::Backup, values: &[2] };
+const FAILOVER: Remedy = Remedy { choice: Choice::Failover, values: &[value::ON] };
+const BACKUP_OF_LOG: Remedy = Remedy { choice: Choice::Backup, values: &[value::LOG] };
 const SECOND_ZONE: Remedy = Remedy { choice: Choice::Zones, values: &[2, 3] };
 const THIRD_ZONE: Remedy = Remedy { choice: Choice::Zones, values: &[3] };
-const FENCING: Remedy = Remedy { choice: Choice::Fencing, values: &[1] };
-const NO_FENCING: Remedy = Remedy { choice: Choice::Fencing, values: &[0] };
+const FENCING: Remedy = Remedy { choice: Choice::Fencing, values: &[value::ON] };
+const NO_FENCING: Remedy = Remedy { choice: Choice::Fencing, values: &[value::OFF] };
 
 /// What lets a shop bear more load, whatever brings it.
 const CAPACITY: [Remedy; 5] = [ANY_CACHE, SECOND_SERVER, LARGE_DATABASE, THIRD_SERVER, FOURTH_SERVER];
 
 impl Reason {
-    /// At least one, in the order in which to try them. Each comes after any that it needs.
+    /// The remedies for this reason, in the order in which to try them. Each comes after any that it depends on.
     fn remedies(self) -> &'static [Remedy] {
         match self {
             Self::SplitBrain | Self::OldPrimary => &[FENCING],
@@ -91,7 +93,7 @@ impl Reason {
 }
 
 impl Cell {
-    /// What to change next in the design that it is of. `None` if it passed, or if no change is known to help.
+    /// What to change next in `choices`, the design of this run. `None` if it passed, or if no change is known to help.
     pub fn cure(&self, choices: Choices) -> Option<Cure> {
         self.causes.iter().find_map(|cause| self.cure_of(*cause, choices))
     }
@@ -129,7 +131,7 @@ impl Cell {
         all.into_iter().filter_map(|remedy| self.within_targets(remedy)).collect()
     }
 
-    /// What takes the place of a remedy that would miss another target.
+    /// The remedy itself, unless it would miss another target. In that case a substitute, if there is one.
     fn within_targets(&self, remedy: Remedy) -> Option<Remedy> {
         let targets = self.targets;
         match (remedy, self.incident) {
@@ -160,7 +162,7 @@ impl Cure {
             Choice::Zones => ("redundancy", "two-of-three"),
             Choice::Checks => ("load-balancing", "health"),
             // These users retry already. The cure changes how long they wait.
-            Choice::Retries if choices.get(Choice::Retries) > 0 => ("retry", "jitter"),
+            Choice::Retries if choices.get(Choice::Retries) > value::OFF => ("retry", "jitter"),
             Choice::Retries | Choice::Key | Choice::Payment | Choice::Fallback => ("retry", "lost"),
             Choice::Queue => ("retry", "storm"),
             Choice::Database | Choice::Caches => ("cache", "herd"),

@@ -1,5 +1,6 @@
 //! The incidents: the faults that each brings, and when.
 
+use super::choices::value;
 use super::{Choice, Choices};
 use crate::protocol::{BALANCER, Design, PRIMARY, PROVIDER, Part, Request, USERS};
 use engine::i18n::{Lang, Text};
@@ -9,36 +10,51 @@ use serde::{Deserialize, Serialize};
 
 /// Trouble begins half way between two shipments to an asynchronous standby.
 const BEGINS: Micros = Micros::from_ms(2_500);
+/// When users stop sending new requests.
 pub const CLOSES: Micros = Micros::from_s(24);
 /// By then every request has ended.
 pub const JUDGED: Micros = Micros::from_s(37);
+const LOSS_PPM: u32 = 100_000;
 
 /// What a design is tested against. Most faults last long, since users with backoff would outwait a short one.
 ///
 /// The numbers are the bits in the task id of a teacher's brief, so none may change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Incident {
+    /// A server crashes.
     Server = 0,
+    /// Messages between the users and the balancer are lost.
     Loss = 1,
+    /// The payment provider is slow.
     Provider = 2,
+    /// The caches crash, and restart empty.
     Cache = 3,
+    /// The primary crashes for good.
     Database = 4,
+    /// Somebody deletes all orders, and later restores the backup.
     Deletion = 5,
+    /// Zone B goes offline. Two seconds after it is back, zone A goes offline for good.
     Zone = 6,
+    /// A partition separates the primary and some servers from the other databases, servers and the monitor.
     Split = 7,
+    /// The monitor, or Raft's third database, crashes for good.
     Monitor = 8,
+    /// Like `Zone`, but zone A fails just as B returns, so a standby has no time to catch up.
     Encore = 9,
     /// An ordinary day.
     Calm = 10,
+    /// Four times as many users come.
     Rush = 11,
+    /// The provider is slow, and declines some cards.
     Cards = 12,
+    /// The monitor and all databases but the primary crash for good.
     Spares = 13,
 }
 
 use Incident::*;
 
 impl Incident {
-    /// Those of the levels.
+    /// The incidents of the levels, in the order in which they are introduced.
     pub const ALL: [Self; 10] = [Server, Loss, Provider, Cache, Database, Deletion, Zone, Split, Monitor, Encore];
 
     /// Those that a brief can name.
@@ -87,11 +103,11 @@ impl Incident {
                 "This shop has no monitor, so its third database crashes instead.",
                 "这家网店没有监视器，所以宕机的是第三个数据库。",
             )),
-            Monitor if choices.get(Choice::Failover) == 0 => Some(lang.pick(
+            Monitor if choices.get(Choice::Failover) == value::OFF => Some(lang.pick(
                 "This shop has no monitor, so there was nothing to crash.",
                 "这家网店没有监视器，所以没有任何部件宕机。",
             )),
-            Spares if choices.get(Choice::Standby) == 0 => Some(lang.pick(
+            Spares if choices.get(Choice::Standby) == value::OFF => Some(lang.pick(
                 "This shop has no standby, so there was nothing to crash.",
                 "这家网店没有备库，所以没有任何部件宕机。",
             )),
@@ -124,7 +140,7 @@ impl Incident {
         let begins: Vec<Input> = match self {
             Server => crashes(vec![design.server(0)]),
             Loss => [(USERS, BALANCER), (BALANCER, USERS)]
-                .map(|(from, to)| Input::Link(LinkTo::OneWay(from, to), LinkChange::Loss(100_000)))
+                .map(|(from, to)| Input::Link(LinkTo::OneWay(from, to), LinkChange::Loss(LOSS_PPM)))
                 .into(),
             Calm => Vec::new(),
             Rush => return (vec![ask(USERS, &Request::Rush)], vec![ask(USERS, &Request::EndRush)]),

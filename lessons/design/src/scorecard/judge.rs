@@ -2,12 +2,12 @@
 
 use super::order_times::OrderTimes;
 use super::{CLOSES, Incident, Targets, Trial};
-use crate::books::{self, ShopWorld};
 use crate::properties::Records;
 use crate::protocol::{GAP, Note, ORDER_EVERY, RUSH_TIMES, is_order};
+use crate::state::{self, ShopWorld};
 use serde::{Deserialize, Serialize};
 
-/// No cell without a rush has more requests than this, since two of them are always at least half the mean gap apart.
+/// An upper bound on the requests of a run without a rush, since they are always at least half the mean gap apart.
 const REQUESTS_MAX: u32 = (CLOSES.0 / (GAP.0 / 2)) as u32 + 1;
 const ORDERS_MAX: u32 = REQUESTS_MAX / ORDER_EVERY;
 
@@ -54,6 +54,7 @@ pub struct Judge {
     pub times: OrderTimes,
     pub pages: Share,
     pub orders: Share,
+    /// The first order that was charged twice.
     pub first_repeated: Option<u32>,
 }
 
@@ -72,11 +73,11 @@ impl Judge {
 
     /// Whether every order counts as lost, because its database is out of reach.
     pub fn is_all_gone(&self, world: &ShopWorld) -> bool {
-        self.targets.needs_reachable_orders && books::is_primary_away(world)
+        self.targets.needs_reachable_orders && state::is_primary_away(world)
     }
 
     pub fn lost(&self, world: &ShopWorld) -> u32 {
-        if self.is_all_gone(world) { books::confirmed(world).count() } else { books::lost(world).count() }
+        if self.is_all_gone(world) { state::confirmed(world).count() } else { state::lost(world).count() }
     }
 
     pub fn observe(&mut self, records: Records) {
@@ -92,24 +93,24 @@ impl Judge {
         }
     }
 
-    /// Empty if the run passes. A wrong result comes before a missing one.
+    /// The missed targets; empty if the run passes. Lost orders and double charges come before unserved requests.
     pub fn missed(&self, world: &ShopWorld) -> Vec<Target> {
         let all = [
             (Target::Lost, !self.targets.allows_lost(self.lost(world))),
             (Target::ChargedTwice, self.first_repeated.is_some()),
             (Target::PagesPercent, self.misses_pages()),
             (Target::OrdersPercent, self.misses_orders()),
-            (Target::Unpaid, !self.targets.allows_unpaid(books::unpaid(world).count())),
+            (Target::Unpaid, !self.targets.allows_unpaid(state::unpaid(world).count())),
             (Target::SlowMs, !self.targets.allows_slow(self.times.percentile(95).took_ms)),
         ];
         all.into_iter().filter_map(|(target, is_missed)| is_missed.then_some(target)).collect()
     }
 
     /// Whether a cell misses a target now, and will miss it however its run goes on.
-    fn has_failed_for_good(&self, load_max: u32) -> bool {
+    fn has_failed_for_good(&self, load_factor: u32) -> bool {
         self.first_repeated.is_some()
-            || self.pages.must_miss_target(self.targets.pages_percent, load_max * (REQUESTS_MAX - ORDERS_MAX))
-            || self.orders.must_miss_target(self.targets.orders_percent, load_max * ORDERS_MAX)
+            || self.pages.must_miss_target(self.targets.pages_percent, load_factor * (REQUESTS_MAX - ORDERS_MAX))
+            || self.orders.must_miss_target(self.targets.orders_percent, load_factor * ORDERS_MAX)
     }
 }
 
@@ -117,10 +118,10 @@ impl Trial {
     /// Whether the run of a cell passes. It looks for no reason, and so can stop early.
     pub fn passes(&self) -> bool {
         let mut judge = Judge::new(self.targets);
-        let load_max = if self.incident == Some(Incident::Rush) { RUSH_TIMES } else { 1 };
+        let load_factor = if self.incident == Some(Incident::Rush) { RUSH_TIMES } else { 1 };
         let world = self.play(&mut |_, records| {
             judge.observe(records);
-            !judge.has_failed_for_good(load_max)
+            !judge.has_failed_for_good(load_factor)
         });
         judge.missed(&world).is_empty()
     }

@@ -1,28 +1,38 @@
-//! The levels. Each adds an incident, some choices and some coins.
+//! The levels of the design game. Each of the first eight adds an incident, some choices and some coins. After them
+//! come an open level without a budget, and the briefs, in which a client sets the budget, the incidents and the
+//! targets.
 
 use super::stock::{STOCK, Stock};
 use super::{Brief, Choice, Choices, Incident, SEED, Targets, Trial};
 use engine::i18n::{Text, text};
 use serde::{Deserialize, Serialize};
 
-/// For each level: its budget, the coins of its cheapest solution, and what one solution changes in that of the level
-/// before. A changed budget or price would change marks.
+struct Row {
+    budget: u8,
+    /// The price of the cheapest solution.
+    cheapest: u8,
+    /// How one solution differs from the solution of the previous level.
+    changes: &'static str,
+}
+
+/// Levels 1 to 8. A changed budget or price would change students' marks.
 #[rustfmt::skip]
-const LEVELS: [(u8, u8, &str); 8] = [
-    (14, 12, "servers=2 checks=shallow"),
-    (15, 13, "retries=backoff key=on"),
-    (16, 16, "payment=breaker fallback=on"),
-    (17, 16, "queue=bounded"),
-    (20, 20, "standby=semi failover=on"),
-    (22, 22, "backup=log"),
-    (28, 26, "zones=2 caches=2"),
-    (30, 28, "fencing=on checks=deep"),
+const LEVELS: [Row; 8] = [
+    Row { budget: 14, cheapest: 12, changes: "servers=2 checks=shallow" },
+    Row { budget: 15, cheapest: 13, changes: "retries=backoff key=on" },
+    Row { budget: 16, cheapest: 16, changes: "payment=breaker fallback=on" },
+    Row { budget: 17, cheapest: 16, changes: "queue=bounded" },
+    Row { budget: 20, cheapest: 20, changes: "standby=semi failover=on" },
+    Row { budget: 22, cheapest: 22, changes: "backup=log" },
+    Row { budget: 28, cheapest: 26, changes: "zones=2 caches=2" },
+    Row { budget: 30, cheapest: 28, changes: "fencing=on checks=deep" },
 ];
 
 /// One of the eight levels, the open level after them, or one of the briefs after that.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Level {
     number: u8,
+    /// The brief, if a teacher wrote it.
     own: Option<Brief>,
 }
 
@@ -35,17 +45,17 @@ impl Level {
         Self { number, own: None }
     }
 
-    /// The eight, and the open level.
+    /// Levels 1 to 8, and the open level.
     pub fn all() -> impl Iterator<Item = Self> {
         (1..=Self::OPEN.number).map(Self::at)
     }
 
-    /// The game's own briefs.
+    /// The built-in briefs.
     pub fn briefs() -> impl Iterator<Item = Self> {
         (Self::OPEN.number + 1..).take(STOCK.len()).map(Self::at)
     }
 
-    /// That of a teacher's own brief.
+    /// The level for a brief that a teacher wrote.
     pub fn own(brief: Brief) -> Self {
         Self { number: u8::MAX, own: Some(brief) }
     }
@@ -78,7 +88,7 @@ impl Level {
         task.strip_prefix("brief-").map_or_else(|| Self::parse(task.trim_start_matches("level-")), Self::parse_brief)
     }
 
-    /// Its part of an address.
+    /// The part of a URL's query that names this level.
     pub fn query(self) -> String {
         match self.own {
             Some(brief) => Vec::from_iter(brief.pairs().iter().map(|(key, word)| format!("{key}={word}"))).join("&"),
@@ -90,7 +100,7 @@ impl Level {
         if self > Self::OPEN { "brief" } else { "level" }
     }
 
-    /// What a message calls it.
+    /// How an error message refers to this level.
     pub fn mention(self) -> Text {
         let name = self.name();
         if self.brief().is_some() {
@@ -131,17 +141,17 @@ impl Level {
         Self::all().chain(Self::briefs()).find(|level| *level > self)
     }
 
-    fn row(self) -> Option<&'static (u8, u8, &'static str)> {
+    fn row(self) -> Option<&'static Row> {
         LEVELS.get(usize::from(self.number) - 1)
     }
 
     pub fn budget(self) -> Option<u8> {
-        self.row().map(|row| row.0).or(self.brief().map(|brief| brief.budget))
+        self.row().map(|row| row.budget).or(self.brief().map(|brief| brief.budget))
     }
 
-    /// The fewest coins that win it, as the long sweep finds them.
+    /// The price of the cheapest winning design, which the tests confirm by a search.
     pub fn cheapest(self) -> Option<u8> {
-        self.row().map(|row| row.1).or_else(|| self.stock().map(|_| self.solution().coins()))
+        self.row().map(|row| row.cheapest).or_else(|| self.stock().map(|_| self.solution().coins()))
     }
 
     /// One design that wins it. Where none is known, it is the last level's.
@@ -150,7 +160,7 @@ impl Level {
             return Choices::parse(stock.cheapest).expect("they are choices");
         }
         let changes =
-            LEVELS.iter().take(self.number.into()).map(|row| Choices::parse(row.2).expect("they are choices"));
+            LEVELS.iter().take(self.number.into()).map(|row| Choices::parse(row.changes).expect("they are choices"));
         changes.fold(Choices::default(), |design, changed| {
             changed.differences(Choices::default()).fold(design, |design, it| design.with(it, changed.get(it)))
         })
@@ -175,7 +185,7 @@ impl Level {
         solutions.chain([Choices::default()]).any(|design| self.is_won_by(design))
     }
 
-    /// The run of one of its cells.
+    /// The run of a design against one incident, judged by this level's targets.
     pub fn trial(self, choices: Choices, incident: Incident, seed: u64) -> Trial {
         let targets = self.brief().map_or_else(Targets::default, |brief| brief.targets);
         Trial::of(choices, incident, seed).judged_by(if incident == Incident::Calm {
@@ -222,7 +232,8 @@ impl Level {
         self.budget().is_none_or(|budget| choices.coins() <= budget)
     }
 
-    /// Whether the design is allowed, affordable, and passes every incident. The newest is likeliest to stop it.
+    /// Whether the design is allowed, affordable, and passes every incident. The last incident is run first, since it
+    /// is the likeliest to fail.
     pub fn is_won_by(self, choices: Choices) -> bool {
         let passes = |incident: &Incident| self.trial(choices, *incident, SEED).passes();
         self.refusal(choices).is_none() && self.affords(choices) && self.incidents().iter().rev().all(passes)

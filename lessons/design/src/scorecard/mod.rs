@@ -1,4 +1,7 @@
-//! The scorecard: a design is tested against incidents, one run for each. The page and the command line share this.
+//! The scorecard of the design game, which the page and the command line share.
+//!
+//! A design ([`Choices`]) is run once against each [`Incident`] of its [`Level`]. Such a run is a [`Trial`], and its
+//! result is a [`Cell`] of the scorecard. A [`Brief`] is a level with a client's own budget, incidents and [`Targets`].
 
 mod account;
 mod address;
@@ -32,7 +35,7 @@ pub use runs::Trial;
 pub use targets::Targets;
 
 /// The share of pages, and of orders, that a design must serve.
-pub const TARGET_PERCENT: u32 = crate::books::TARGET_PERCENT;
+pub const TARGET_PERCENT: u32 = crate::state::TARGET_PERCENT;
 
 /// The seed of every cell, so that a design has one scorecard for everybody.
 pub const SEED: u64 = 1;

@@ -33,8 +33,8 @@ impl OrderTimes {
                 What::Noted { note: Note::Ended { call, is_served }, .. } => {
                     let Some(began) = self.began.remove(&call.request).filter(|_| *is_served) else { continue };
                     let took_ms = (record.at - began).as_ms() as u32;
-                    let place = self.confirmed.partition_point(|it| it.took_ms <= took_ms);
-                    self.confirmed.insert(place, OrderTime { order: call.request, took_ms });
+                    let index = self.confirmed.partition_point(|it| it.took_ms <= took_ms);
+                    self.confirmed.insert(index, OrderTime { order: call.request, took_ms });
                 }
                 _ => {}
             }

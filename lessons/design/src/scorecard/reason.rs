@@ -1,11 +1,12 @@
-//! Why a cell failed, by name and in sentences.
+//! The reasons for which a design can fail an incident, and the sentences that explain each on the scorecard.
 
+use super::choices::value;
 use super::trouble::Symptom;
 use super::{Cause, Cell, Choice, Choices};
 use engine::i18n::{Lang, say};
 use serde::{Deserialize, Serialize};
 
-/// JSON has these names.
+/// Why a run missed a target. The names of the variants appear in JSON output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Reason {
     /// The old primary confirmed orders after the takeover.
@@ -63,7 +64,7 @@ pub enum Reason {
 use Reason::*;
 
 /// The same words in English and in Chinese.
-type Words = (&'static str, &'static str);
+type Bilingual = (&'static str, &'static str);
 
 /// The number of orders with its verb: "3 orders were".
 fn orders(count: u32, kind: &str) -> String {
@@ -71,11 +72,12 @@ fn orders(count: u32, kind: &str) -> String {
 }
 
 impl Cell {
-    /// Why it missed each target, for the design that it is of. What several causes share is said once.
+    /// Why this run of the design `choices` missed each target. A sentence that several causes share appears once.
     pub fn explanation(&self, choices: Choices, lang: Lang) -> Option<String> {
         let mut all = Vec::new();
         for (index, cause) in self.causes.iter().enumerate() {
-            if self.reason == Some(Gone) && cause.reason == NoDatabase && self.of_pages(*cause, choices).is_none() {
+            if self.reason == Some(Gone) && cause.reason == NoDatabase && self.explain_pages(*cause, choices).is_none()
+            {
                 kit::add_once(
                     &mut all,
                     say!(lang, "Without a database, too many requests failed.", "没有了数据库，太多请求都失败了。"),
@@ -102,23 +104,24 @@ impl Cell {
     }
 
     fn sentences(&self, cause: Cause, choices: Choices, lang: Lang) -> Vec<String> {
-        let wrong =
-            self.wrong_result(cause.reason, choices, lang).or_else(|| self.of_figure(cause.reason, choices, lang));
+        let wrong = self
+            .explain_wrong_result(cause.reason, choices, lang)
+            .or_else(|| self.explain_gone_or_late(cause.reason, choices, lang));
         let words = match cause.reason {
-            Late => vec![Some(of_delay(self.delay.reason)), of_attempts(self.delay.is_retried, choices)],
-            Gone => vec![of_backup(choices)],
+            Late => vec![Some(explain_delay(self.delay.reason)), explain_attempts(self.delay.is_retried, choices)],
+            Gone => vec![explain_backup(choices)],
             _ if wrong.is_some() => Vec::new(),
             reason => vec![
-                of_servers(reason, choices),
-                of_load(reason, cause.symptom, choices),
-                of_database(reason, choices),
+                explain_servers(reason, choices),
+                explain_load(reason, cause.symptom, choices),
+                explain_database(reason, choices),
                 (reason == NoMajority && self.is_zone_gone && choices.get(Choice::Zones) == 2).then_some((
                     "Both of the others were in zone A, and went offline with it.",
                     "另外两个都在可用区 A，随它一起掉线了。",
                 )),
-                of_checks(cause.symptom),
-                self.of_pages(cause, choices),
-                of_retries(reason, choices).filter(|_| {
+                explain_checks(cause.symptom),
+                self.explain_pages(cause, choices),
+                explain_retries(reason, choices).filter(|_| {
                     self.cure_of(cause, choices).is_some_and(|it| it.choice == Choice::Retries && it.value > 0)
                 }),
             ],
@@ -127,7 +130,7 @@ impl Cell {
     }
 
     /// The reasons that only briefs have, and that come with a figure.
-    fn of_figure(&self, reason: Reason, choices: Choices, lang: Lang) -> Option<String> {
+    fn explain_gone_or_late(&self, reason: Reason, choices: Choices, lang: Lang) -> Option<String> {
         let lost = if lang == Lang::En { orders(self.lost, "confirmed ") } else { self.lost.to_string() };
         match reason {
             Gone => {
@@ -149,8 +152,8 @@ impl Cell {
         }
     }
 
-    fn why_gone(&self, choices: Choices) -> Words {
-        let has_copy = choices.get(Choice::Standby) > 0;
+    fn why_gone(&self, choices: Choices) -> Bilingual {
+        let has_copy = choices.get(Choice::Standby) > value::OFF;
         if self.is_zone_gone && !has_copy {
             (
                 "The only database was in zone A, which went offline for good.",
@@ -161,7 +164,7 @@ impl Cell {
                 "Every copy of the database was in zone A, and went offline with it for good.",
                 "数据库的所有副本都在可用区 A，随它一起永久掉线了。",
             )
-        } else if has_copy && choices.get(Choice::Failover) == 0 && !choices.has_raft() {
+        } else if has_copy && choices.get(Choice::Failover) == value::OFF && !choices.has_raft() {
             (
                 "The primary is gone for good, and nothing told the standby to take over.",
                 "主库永久不可用，也没有谁让备库接替它。",
@@ -180,13 +183,13 @@ impl Cell {
     }
 
     /// Where orders may fail, the trouble of the database matters only through what it does to pages.
-    fn of_pages(&self, cause: Cause, choices: Choices) -> Option<Words> {
+    fn explain_pages(&self, cause: Cause, choices: Choices) -> Option<Bilingual> {
         let is_of_database = matches!(cause.reason, NoDatabase | WaitsForStandby);
         if !is_of_database || self.targets.orders_percent > 0 || cause.symptom != Symptom::NoFreeWorker {
             return None;
         }
         Some(match choices.get(Choice::Queue) {
-            0 => (
+            value::ENDLESS => (
                 "Orders may fail here. But they held the workers, so pages waited in endless queues until their users gave up.",
                 "这里允许订单失败。但订单占住了工作线程，页面请求只好在没有上限的队列里等到用户放弃。",
             ),
@@ -197,7 +200,7 @@ impl Cell {
         })
     }
 
-    fn wrong_result(&self, reason: Reason, choices: Choices, lang: Lang) -> Option<String> {
+    fn explain_wrong_result(&self, reason: Reason, choices: Choices, lang: Lang) -> Option<String> {
         let counted = |count: u32, kind| if lang == Lang::En { orders(count, kind) } else { count.to_string() };
         let (lost, twice, unpaid) =
             (counted(self.lost, "confirmed "), counted(self.twice, ""), counted(self.unpaid, "confirmed "));
@@ -216,7 +219,7 @@ impl Cell {
                 "Two primaries accepted orders at the same time, so {lost} lost.",
                 "两个主库同时接受订单，结果丢失了 {lost} 笔已确认的订单。"
             ),
-            NotCopied if choices.get(Choice::Standby) == 3 => say!(
+            NotCopied if choices.get(Choice::Standby) == value::SEMI => say!(
                 lang,
                 "The primary had stopped waiting for its standby. The standby then took over before it had caught up, so {lost} lost.",
                 "主库已经不再等待备库，而备库还没追上就接替了主库，结果丢失了 {lost} 笔已确认的订单。"
@@ -226,7 +229,7 @@ impl Cell {
                 "The standby took over before it had every order, so {lost} lost.",
                 "备库还没拿到全部订单就接替了主库，结果丢失了 {lost} 笔已确认的订单。"
             ),
-            Deleted if choices.get(Choice::Backup) > 0 => say!(
+            Deleted if choices.get(Choice::Backup) > value::OFF => say!(
                 lang,
                 "The backup lacked the newest of the deleted orders, so {lost} lost.",
                 "被删的订单中，最新的那些不在备份里，结果丢失了 {lost} 笔已确认的订单。"
@@ -236,7 +239,7 @@ impl Cell {
                 "All three copies agreed on the deletion, so {lost} lost.",
                 "三份副本一致执行了删除，结果丢失了 {lost} 笔已确认的订单。"
             ),
-            Deleted if choices.get(Choice::Standby) > 0 => say!(
+            Deleted if choices.get(Choice::Standby) > value::OFF => say!(
                 lang,
                 "The standby copied the deletion too, so {lost} lost.",
                 "备库把删除也照做了，结果丢失了 {lost} 笔已确认的订单。"
@@ -262,12 +265,12 @@ impl Cell {
 }
 
 /// Why requests reached no server.
-fn of_servers(reason: Reason, choices: Choices) -> Option<Words> {
+fn explain_servers(reason: Reason, choices: Choices) -> Option<Bilingual> {
     Some(match reason {
         DeadServer if choices.get(Choice::Servers) == 1 => {
             ("The only server was down, so nobody answered the requests.", "唯一的服务器宕机了，请求无人答复。")
         }
-        DeadServer if choices.get(Choice::Checks) == 0 => (
+        DeadServer if choices.get(Choice::Checks) == value::OFF => (
             "The balancer kept sending requests to a server that was down or cut off.",
             "均衡器一直把请求发给已经宕机或失联的服务器。",
         ),
@@ -283,7 +286,7 @@ fn of_servers(reason: Reason, choices: Choices) -> Option<Words> {
             "Every server was in the zone that went offline, so the balancer could reach none.",
             "所有服务器都在掉线的那个可用区里，均衡器一台也联系不上。",
         ),
-        LostMessage if choices.get(Choice::Retries) == 0 => (
+        LostMessage if choices.get(Choice::Retries) == value::OFF => (
             "Requests and answers were lost on the way, and nobody tried again.",
             "请求和答复在路上丢了，没有人再试一次。",
         ),
@@ -293,7 +296,7 @@ fn of_servers(reason: Reason, choices: Choices) -> Option<Words> {
 }
 
 /// Why the servers or the database could not keep up.
-fn of_load(reason: Reason, symptom: Symptom, choices: Choices) -> Option<Words> {
+fn explain_load(reason: Reason, symptom: Symptom, choices: Choices) -> Option<Bilingual> {
     let were_workers_busy = symptom == Symptom::NoFreeWorker;
     Some(match reason {
         Overloaded => (
@@ -304,7 +307,7 @@ fn of_load(reason: Reason, symptom: Symptom, choices: Choices) -> Option<Words> 
             "The fault was soon over, but it left long queues. The servers kept answering users who had given up, whose retries kept the queues long.",
             "故障很快就过去了，却留下了很长的队列。服务器一直在答复已经放弃的用户，而他们的重试让队列始终很长。",
         ),
-        SlowProvider if were_workers_busy && choices.get(Choice::Payment) == 1 => (
+        SlowProvider if were_workers_busy && choices.get(Choice::Payment) == value::TIMEOUT => (
             "Even with the timeout, every order held a worker for 0.9 s, so other requests found none free.",
             "即使有超时，每笔订单也要占用一个工作线程 0.9 秒，其他请求找不到空闲的线程。",
         ),
@@ -316,7 +319,7 @@ fn of_load(reason: Reason, symptom: Symptom, choices: Choices) -> Option<Words> 
             "The provider did not answer in time, and an order without a payment failed.",
             "支付方没有按时答复，没能扣款的订单就失败了。",
         ),
-        NoCache if choices.get(Choice::Database) == 0 => (
+        NoCache if choices.get(Choice::Database) == value::SMALL => (
             "The servers could not reach a cache, and the database could not answer every request alone.",
             "服务器联系不上缓存，单靠数据库应付不了所有请求。",
         ),
@@ -324,7 +327,7 @@ fn of_load(reason: Reason, symptom: Symptom, choices: Choices) -> Option<Words> 
             "While the cache did not answer, each request for a page held a worker for an extra 0.1 s, so other requests found none free.",
             "缓存没有答复期间，每个页面请求都要多占用工作线程 0.1 秒，其他请求找不到空闲的线程。",
         ),
-        DatabaseBusy if choices.get(Choice::Queue) == 1 => (
+        DatabaseBusy if choices.get(Choice::Queue) == value::BOUNDED => (
             "While the cache was down or still filling, more requests came than the database could answer, so too many were refused.",
             "缓存宕机和重新填充期间，请求多得数据库处理不过来，太多请求因此被拒绝。",
         ),
@@ -336,7 +339,7 @@ fn of_load(reason: Reason, symptom: Symptom, choices: Choices) -> Option<Words> 
             "Requests piled up during the fault, and the servers in use had too few workers to catch up in time.",
             "故障期间请求越积越多，而仍在使用的服务器工作线程太少，来不及处理完。",
         ),
-        ServersBusy if choices.get(Choice::Queue) == 1 => (
+        ServersBusy if choices.get(Choice::Queue) == value::BOUNDED => (
             "The database kept up with the rush, but the servers’ short queues overflowed, so too many requests were refused.",
             "数据库跟得上抢购，但服务器的短队列装不下，太多请求因此被拒绝。",
         ),
@@ -354,16 +357,16 @@ fn of_load(reason: Reason, symptom: Symptom, choices: Choices) -> Option<Words> 
 }
 
 /// Why servers had no primary that would answer them.
-fn of_database(reason: Reason, choices: Choices) -> Option<Words> {
+fn explain_database(reason: Reason, choices: Choices) -> Option<Bilingual> {
     Some(match reason {
-        NoDatabase if choices.get(Choice::Standby) == 0 => {
+        NoDatabase if choices.get(Choice::Standby) == value::OFF => {
             ("Servers could not reach the only database.", "服务器联系不上唯一的数据库。")
         }
         NoDatabase => (
             "Servers could not reach the primary, and nothing told the standby to take over.",
             "服务器联系不上主库，也没有谁让备库接替它。",
         ),
-        CutOffServer if choices.get(Choice::Checks) == 2 => (
+        CutOffServer if choices.get(Choice::Checks) == value::DEEP => (
             "Some servers could not reach a working primary, and still got requests until they had missed two health checks.",
             "有些服务器联系不上可用的主库，而在连续两次健康检查没有回应之前，它们仍会收到请求。",
         ),
@@ -400,15 +403,15 @@ fn of_database(reason: Reason, choices: Choices) -> Option<Words> {
 }
 
 /// Why the backup did not save the orders of a database that is gone.
-fn of_backup(choices: Choices) -> Option<Words> {
-    (choices.get(Choice::Backup) > 0).then_some((
+fn explain_backup(choices: Choices) -> Option<Bilingual> {
+    (choices.get(Choice::Backup) > value::OFF).then_some((
         "The backup survived, but it can only be restored into a working primary.",
         "备份还在，但它只能恢复到仍在工作的主库里。",
     ))
 }
 
-/// What met most of the orders that were confirmed too late.
-fn of_delay(reason: Option<Reason>) -> Words {
+/// What delayed most of the orders that were confirmed too late.
+fn explain_delay(reason: Option<Reason>) -> Bilingual {
     match reason {
         None => (
             "The time went into storing each order in the database, and charging it.",
@@ -434,9 +437,9 @@ fn of_delay(reason: Option<Reason>) -> Words {
     }
 }
 
-fn of_attempts(is_retried: bool, choices: Choices) -> Option<Words> {
+fn explain_attempts(is_retried: bool, choices: Choices) -> Option<Bilingual> {
     is_retried.then_some(match choices.get(Choice::Retries) {
-        1 => (
+        value::AT_ONCE => (
             "So they needed further attempts, and each failed one can take 1.5 s.",
             "于是它们需要重试，而每次失败的尝试最多要花 1.5 秒。",
         ),
@@ -447,8 +450,8 @@ fn of_attempts(is_retried: bool, choices: Choices) -> Option<Words> {
     })
 }
 
-/// What deep health checks made of the cause.
-fn of_checks(symptom: Symptom) -> Option<Words> {
+/// An extra sentence if the cause made every server fail its deep health checks.
+fn explain_checks(symptom: Symptom) -> Option<Bilingual> {
     (symptom == Symptom::FailedChecks).then_some((
         "So no server passed its deep health checks, and the balancer had nowhere to send requests.",
         "于是没有一台服务器通过深层健康检查，均衡器无处可发。",
@@ -456,14 +459,16 @@ fn of_checks(symptom: Symptom) -> Option<Words> {
 }
 
 /// Why a cause that did not last failed so many requests, if backoff is its cure.
-fn of_retries(reason: Reason, choices: Choices) -> Option<Words> {
+fn explain_retries(reason: Reason, choices: Choices) -> Option<Bilingual> {
     // The sentence on lost messages says it already.
     if reason == LostMessage {
         return None;
     }
     match choices.get(Choice::Retries) {
-        0 => Some(("Nobody tried again later.", "没有人稍后再试一次。")),
-        1 => Some(("Users tried again at once, which was too soon.", "用户立即重试，可那时问题还没有过去。")),
+        value::OFF => Some(("Nobody tried again later.", "没有人稍后再试一次。")),
+        value::AT_ONCE => {
+            Some(("Users tried again at once, which was too soon.", "用户立即重试，可那时问题还没有过去。"))
+        }
         _ => None,
     }
 }

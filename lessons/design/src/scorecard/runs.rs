@@ -1,11 +1,12 @@
-//! A run that is judged. It is played on a bare world for its verdict, and as a session to be watched or shared.
+//! One run of a design against an incident. It is played directly in the simulator to get a verdict, and as a session
+//! when somebody wants to watch or share it.
 
 use super::{Address, Choices, Incident, JUDGED, Level, Targets};
 use crate::DesignLesson as This;
-use crate::books::ShopWorld;
 use crate::properties::Records;
 use crate::protocol::USERS;
 use crate::setup::PARAMS;
+use crate::state::ShopWorld;
 use engine::sim::{Input, Micros, Schedule, World};
 use kit::entry::Opening;
 use kit::session::script::{Entry, Script};
@@ -26,7 +27,7 @@ pub struct Trial {
 }
 
 impl Trial {
-    /// The run of a cell. Its faults are scheduled at time zero, so that they still come after a learner's own act.
+    /// A design under an incident. All faults are scheduled at time zero, so they still come if a learner intervenes.
     pub fn of(choices: Choices, incident: Incident, seed: u64) -> Self {
         let mut trial = Self {
             params: choices.params(),
@@ -97,14 +98,14 @@ impl Trial {
         engine::sim::digest(&trace)
     }
 
-    /// The same run as a session at its end. The messages of the followed request have words.
+    /// The same run as a session at its end. The stage labels the messages of the followed request.
     pub fn session(&self, lesson: &Opening, followed: Option<u32>) -> Option<Box<dyn Session>> {
         let params = self.params.with(&PARAMS, "follow", followed.unwrap_or(0).into()).ok()?;
         let mut run = (lesson.open)(params, self.seed).ok()?;
         run.set_questions(false);
         for entry in &self.script.0 {
             run.seek(entry.step);
-            // It lets time pass, and takes no step.
+            // No event is due before the input, so this only moves the clock.
             if run.status().next_at.is_none_or(|next| next > entry.at) {
                 run.advance(entry.at, 1);
             }

@@ -10,7 +10,7 @@ pub struct Targets {
     pub orders_percent: u32,
     /// `None` if any number of confirmed orders may be lost.
     pub lost_max: Option<u32>,
-    /// The same for confirmed orders that are never charged.
+    /// `None` if any number of confirmed orders may stay unpaid.
     pub unpaid_max: Option<u32>,
     /// The time within which 95 % of the confirmed orders must have been confirmed.
     pub slow_ms_max: Option<u32>,
@@ -19,14 +19,14 @@ pub struct Targets {
 }
 
 impl Default for Targets {
-    /// Those of the levels.
+    /// The targets of the numbered levels and the open level.
     fn default() -> Self {
         Self { needs_reachable_orders: false, ..Self::USUAL }
     }
 }
 
 impl Targets {
-    /// Those of a brief that names none.
+    /// The targets of a brief that sets none of its own.
     pub(super) const USUAL: Self = Self {
         pages_percent: TARGET_PERCENT,
         orders_percent: TARGET_PERCENT,
@@ -57,7 +57,7 @@ impl Targets {
         self.slow_ms_max.is_none_or(|most| slow_ms <= most)
     }
 
-    /// All of them, in a few sentences.
+    /// Describes all targets in a few sentences.
     pub fn words(self, lang: Lang) -> String {
         let pages = self.pages_percent;
         let served = match self.orders_percent {

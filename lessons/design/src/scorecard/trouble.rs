@@ -1,8 +1,8 @@
-//! What is in the way of a request, read from the state of the shop at the moment when the request meets it.
+//! Diagnoses why a request is delayed or fails, from the state of the shop at that time.
 
 use super::Reason;
-use crate::books::{self, ShopWorld};
 use crate::protocol::{BALANCER, Design, Node, PAGES, PROVIDER, USERS, Wait};
+use crate::state::{self, ShopWorld};
 use engine::sim::{LossReason, Micros, NodeId};
 use serde::{Deserialize, Serialize};
 
@@ -28,7 +28,7 @@ pub struct Trouble {
 /// Why an order was confirmed late.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Delay {
-    /// `None` if nothing unusual met it.
+    /// `None` if nothing unusual happened to the order.
     pub reason: Option<Reason>,
     pub is_retried: bool,
 }
@@ -54,21 +54,21 @@ fn reaches(world: &ShopWorld, from: NodeId, to: NodeId) -> bool {
 
 /// The servers that run, and that the balancer can reach.
 fn reachable_servers(world: &ShopWorld) -> Vec<NodeId> {
-    books::servers(world).into_iter().filter(|server| reaches(world, BALANCER, *server)).collect()
+    state::servers(world).into_iter().filter(|server| reaches(world, BALANCER, *server)).collect()
 }
 
 fn is_every_server_offline(world: &ShopWorld) -> bool {
-    books::servers(world).into_iter().all(|server| is_cut(world, BALANCER, server))
+    state::servers(world).into_iter().all(|server| is_cut(world, BALANCER, server))
 }
 
 /// Whether the database that a server takes for the primary would answer it.
 fn has_working_primary(world: &ShopWorld, server: NodeId) -> bool {
-    let primary = books::disk(world, server).primary();
-    reaches(world, server, primary) && books::serves(world, primary)
+    let primary = state::disk(world, server).primary();
+    reaches(world, server, primary) && state::serves(world, primary)
 }
 
 /// Why a message between the users and a server was lost.
-pub fn of_loss(world: &ShopWorld, loss: LossReason) -> Trouble {
+pub fn why_message_lost(world: &ShopWorld, loss: LossReason) -> Trouble {
     Trouble::from(match loss {
         LossReason::Chance => Reason::LostMessage,
         _ if is_every_server_offline(world) => Reason::ZoneOffline,
@@ -77,26 +77,26 @@ pub fn of_loss(world: &ShopWorld, loss: LossReason) -> Trouble {
 }
 
 /// Why no server has passed its health checks. `None` if the cause is over, and the balancer has yet to learn that.
-pub fn of_balancer(world: &ShopWorld) -> Option<Trouble> {
+pub fn why_no_healthy_server(world: &ShopWorld) -> Option<Trouble> {
     let servers = reachable_servers(world);
     if servers.is_empty() {
         let reason = if is_every_server_offline(world) { Reason::ZoneOffline } else { Reason::NoHealthyServer };
         return Some(reason.into());
     }
-    let reason = servers.into_iter().find_map(|server| with_database(world, server))?;
+    let reason = servers.into_iter().find_map(|server| database_problem(world, server))?;
     Some(Trouble { reason, symptom: Symptom::FailedChecks })
 }
 
 /// Why a server has no free worker.
-pub fn of_busy_server(world: &ShopWorld, server: NodeId, wait: Wait) -> Trouble {
-    let reason = held_up_by(world, server, wait).or_else(|| of_rush(world)).unwrap_or(Reason::TooFewWorkers);
+pub fn why_server_busy(world: &ShopWorld, server: NodeId, wait: Wait) -> Trouble {
+    let reason = held_up_by(world, server, wait).or_else(|| rush_bottleneck(world)).unwrap_or(Reason::TooFewWorkers);
     Trouble { reason, symptom: Symptom::NoFreeWorker }
 }
 
 /// The bottleneck of a rush. Its orders alone are too many for a small database, and its pages for any.
-fn of_rush(world: &ShopWorld) -> Option<Reason> {
+fn rush_bottleneck(world: &ShopWorld) -> Option<Reason> {
     let design = &world.protocol().design;
-    books::disk(world, USERS).is_rush?;
+    state::disk(world, USERS).is_rush?;
     Some(if design.is_database_large && design.caches > 0 { Reason::ServersBusy } else { Reason::DatabaseSmall })
 }
 
@@ -104,23 +104,23 @@ fn of_rush(world: &ShopWorld) -> Option<Reason> {
 pub fn held_up_by(world: &ShopWorld, server: NodeId, wait: Wait) -> Option<Reason> {
     let awaited = match wait {
         Wait::Provider => (world.slots()[PROVIDER.index()].slow > Micros::ZERO).then_some(Reason::SlowProvider),
-        Wait::Database => with_database(world, server),
+        Wait::Database => database_problem(world, server),
         Wait::Cache => None,
     };
-    awaited.or_else(|| with_cache(world, server))
+    awaited.or_else(|| cache_problem(world, server))
 }
 
 /// What keeps the database from answering a server, apart from its load.
-pub fn with_database(world: &ShopWorld, server: NodeId) -> Option<Reason> {
-    let primary = books::disk(world, server).primary();
+pub fn database_problem(world: &ShopWorld, server: NodeId) -> Option<Reason> {
+    let primary = state::disk(world, server).primary();
     if world.protocol().design.has_raft() {
-        return with_raft(world, server);
+        return raft_problem(world, server);
     }
     let monitor = world.protocol().design.monitor();
     let has_missed_takeover =
-        primary != books::acting_primary(world) && monitor.is_some_and(|monitor| is_cut(world, monitor, server));
+        primary != state::acting_primary(world) && monitor.is_some_and(|monitor| is_cut(world, monitor, server));
     if has_working_primary(world, server) {
-        let is_stalled = books::database(world, primary).is_some_and(|database| database.is_stalled(world.now()));
+        let is_stalled = state::database(world, primary).is_some_and(|database| database.is_stalled(world.now()));
         return is_stalled.then_some(if has_missed_takeover { Reason::OldPrimary } else { Reason::WaitsForStandby });
     }
     let does_monitor_run = monitor.map(|monitor| world.node(monitor).is_some());
@@ -134,8 +134,8 @@ pub fn with_database(world: &ShopWorld, server: NodeId) -> Option<Reason> {
     })
 }
 
-fn with_raft(world: &ShopWorld, server: NodeId) -> Option<Reason> {
-    if !books::has_majority(world) {
+fn raft_problem(world: &ShopWorld, server: NodeId) -> Option<Reason> {
+    if !state::has_majority(world) {
         Some(Reason::NoMajority)
     } else if has_working_primary(world, server) {
         None
@@ -146,8 +146,8 @@ fn with_raft(world: &ShopWorld, server: NodeId) -> Option<Reason> {
     }
 }
 
-/// What follows if a server does not get its pages from a cache.
-fn with_cache(world: &ShopWorld, server: NodeId) -> Option<Reason> {
+/// The problem that results if a server's cache is absent, unreachable or still filling.
+fn cache_problem(world: &ShopWorld, server: NodeId) -> Option<Reason> {
     let design = &world.protocol().design;
     if design.caches == 0 {
         return is_overloaded(design).then_some(Reason::Overloaded);

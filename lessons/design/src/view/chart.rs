@@ -1,8 +1,8 @@
 //! The chart under the stage: how many requests are sent, and how many are served.
 
 use super::{DATABASE, FAILED};
-use crate::books::{self, ShopWorld};
 use crate::protocol::Shop;
+use crate::state::{self, ShopWorld};
 use engine::i18n::{Lang, say};
 use engine::sim::Micros;
 use kit::scene::{Chart, ChartLine, ChartPlot, Stroke};
@@ -12,22 +12,35 @@ pub const SAMPLING: Sampling<Shop> = Sampling { every: Micros::from_ms(250), rea
 
 /// How much time the chart shows where there is no history strip.
 const SHOWN: Micros = Micros::from_s(30);
-/// The least rate that reaches the top.
+/// The vertical axis goes up to at least this rate.
 const TOP_MIN: f64 = 60.0;
+/// A smaller difference between two rates may be chance.
+const NOTICEABLE_RATE: u32 = 12;
+/// Leaves room above the highest point.
+const HEADROOM: f64 = 1.1;
+
+// The columns of a sample, which are also the lines of the chart.
 pub const SENT: usize = 0;
 pub const SERVED: usize = 1;
 
 fn read(world: &ShopWorld) -> Sample {
-    books::users(world).map_or([0; 3], |users| [users.attempts, users.served, 0])
+    let mut sample = Sample::default();
+    if let Some(users) = state::users(world) {
+        sample[SENT] = users.attempts;
+        sample[SERVED] = users.served;
+    }
+    sample
 }
 
-/// How many there were in the second before a time. Users who crash lose their counts.
-fn rate(past: &Past<'_>, of: usize, at: Micros) -> u32 {
-    past.at(at)[of].saturating_sub(past.at(at - Micros::from_s(1))[of])
+/// How much a counter grew in the second before `at`. It can also fall, since users who crash lose their counts.
+fn rate(past: &Past<'_>, column: usize, at: Micros) -> u32 {
+    past.at(at)[column].saturating_sub(past.at(at - Micros::from_s(1))[column])
 }
 
 pub fn gauges(past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
-    let gauge = |of, name| Gauge::new(name, rate(past, of, past.now), lang.pick(" a second", " 个/秒"), 12);
+    let gauge = |column, name| {
+        Gauge::new(name, rate(past, column, past.now), lang.pick(" a second", " 个/秒"), NOTICEABLE_RATE)
+    };
     vec![
         gauge(SERVED, lang.pick("Served requests", "得到服务的请求")),
         gauge(SENT, lang.pick("Sent requests", "发出的请求")),
@@ -35,15 +48,16 @@ pub fn gauges(past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
 }
 
 pub fn chart(past: &Past<'_>, lang: Lang) -> Chart {
-    let points = |of, top: f64| past.points(SHOWN, &|at| f64::from(rate(past, of, at)) / top);
-    let top = points(SENT, 1.0).iter().chain(&points(SERVED, 1.0)).fold(TOP_MIN, |most, it| it.1.max(most)) * 1.1;
-    let [sent, served] = [SENT, SERVED].map(|of| rate(past, of, past.now));
-    let line = |of, label, value: u32, tint| ChartLine {
+    let points = |column, top: f64| past.points(SHOWN, &|at| f64::from(rate(past, column, at)) / top);
+    let top =
+        points(SENT, 1.0).iter().chain(&points(SERVED, 1.0)).fold(TOP_MIN, |most, (_, rate)| rate.max(most)) * HEADROOM;
+    let [sent, served] = [SENT, SERVED].map(|column| rate(past, column, past.now));
+    let line = |column, label, value: u32, tint| ChartLine {
         label,
         value: value.to_string(),
         tint,
         stroke: Stroke::Plain,
-        points: points(of, top),
+        points: points(column, top),
     };
     Chart {
         title: say!(lang, "requests a second", "每秒请求数"),

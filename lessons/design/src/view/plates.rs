@@ -1,11 +1,11 @@
 //! What each part says on its plate and in the State tab.
 
 use super::{CACHE, DATABASE, ORDER, PAYMENT, SERVER, WARNING, name};
-use crate::books::{self, ShopWorld, TARGET_PERCENT};
 use crate::protocol::{
     GAP, LARGE_WORK, Node, ORDER_EVERY, PAGES, PRIMARY, Part, RUSH_TIMES, SMALL_WORK, Server, Timer, USERS, WORKERS,
     Wait, is_order,
 };
+use crate::state::{self, ShopWorld, TARGET_PERCENT};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Dot, Fact, Piece, Tint};
@@ -14,22 +14,22 @@ use kit::{NOBODY, arc, disk_row, memory_row};
 use raft::protocol::Role;
 
 /// A count that is marked as bad unless it is zero.
-fn trouble(id: &'static str, label: &'static str, count: u32) -> Fact {
+fn problem_count(id: &'static str, label: &'static str, count: u32) -> Fact {
     let piece = if count == 0 { Piece::Words } else { Piece::Bad };
     Fact::new(id, label, vec![piece(count.to_string())])
 }
 
 fn queue(waiting: usize, lang: Lang) -> Fact {
-    trouble("queue", lang.pick("queue", "排队"), waiting as u32).piled(waiting)
+    problem_count("queue", lang.pick("queue", "排队"), waiting as u32).piled(waiting)
 }
 
 pub fn facts(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let (design, node) = (&world.protocol().design, world.node(id));
-    let orders = |label| Fact::words("orders", label, books::disk(world, id).orders.count().to_string()).on_disk();
+    let orders = |label| Fact::words("orders", label, state::disk(world, id).orders.count().to_string()).on_disk();
     match (design.part(id), node) {
         (Part::Users, _) => users(world, lang, facts),
         (_, Some(Node::Balancer(balancer))) => {
-            let (used, all) = ((0..design.servers).filter(|place| balancer.uses(*place)).count(), design.servers);
+            let (used, all) = ((0..design.servers).filter(|index| balancer.uses(*index)).count(), design.servers);
             let piece = if used < all.into() { Piece::Bad } else { Piece::Words };
             let value = vec![piece(say!(lang, "{used} of {all}", "{used} / {all} 台"))];
             facts.show_as("used", Fact::new("used", lang.pick("uses", "在用"), value));
@@ -41,60 +41,60 @@ pub fn facts(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         }
         (Part::Database(_), _) => database(world, id, lang, facts),
         (Part::Provider, _) => {
-            let twice = books::charged_twice(world).count();
+            let twice = state::charged_twice(world).count();
             if twice > 0 {
-                facts.show_as("repeated", trouble("twice", lang.pick("twice", "重复扣款"), twice).on_disk());
+                facts.show_as("repeated", problem_count("twice", lang.pick("twice", "重复扣款"), twice).on_disk());
             }
-            let failed = if world.last_data_loss().is_none() { books::failed_but_charged(world) } else { 0 };
-            let unpaid = books::unpaid(world).count();
-            if books::disk(world, id).declines_cards && (unpaid > 0 || failed == 0) {
-                facts.show_as("unpaid", trouble("unpaid", lang.pick("unpaid", "未付款"), unpaid));
-            } else if failed > 0 && twice == 0 && books::final_percent(world).is_some() {
+            let failed = if world.last_data_loss().is_none() { state::failed_but_charged(world) } else { 0 };
+            let unpaid = state::unpaid(world).count();
+            if state::disk(world, id).declines_cards && (unpaid > 0 || failed == 0) {
+                facts.show_as("unpaid", problem_count("unpaid", lang.pick("unpaid", "未付款"), unpaid));
+            } else if failed > 0 && twice == 0 && state::final_percent(world).is_some() {
                 facts.show_as(
                     "failed_but_charged",
-                    trouble("failed", lang.pick("failed, but charged", "失败却已扣款"), failed),
+                    problem_count("failed", lang.pick("failed, but charged", "失败却已扣款"), failed),
                 );
             }
             facts.tint(PAYMENT).show_as("charged", orders(lang.pick("charged", "已扣款")));
         }
-        (Part::Monitor, _) if books::disk(world, id).is_promoted => {
+        (Part::Monitor, _) if state::disk(world, id).is_promoted => {
             facts.role(say!(lang, "promoted D2", "已提升 D2"));
         }
         (Part::Monitor, _) => _ = facts.timer(world.slot(id).and_then(|slot| arc(slot, &Timer::Tick))),
         (Part::Backup, _) => _ = facts.show_as("orders", orders(lang.pick("orders", "订单"))),
         _ => {}
     }
-    if books::is_offline(world, id) {
+    if state::is_offline(world, id) {
         facts.role(lang.pick("offline", "掉线")).crowned(false).tint(Tint::NEUTRAL);
     }
 }
 
 fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
-    if books::disk(world, USERS).is_rush == Some(true) {
+    if state::disk(world, USERS).is_rush == Some(true) {
         facts.role(lang.pick("rush", "抢购"));
     }
-    let lost = books::lost(world).count();
+    let lost = state::lost(world).count();
     if lost > 0 {
-        facts.show_as("lost", trouble("lost", lang.pick("lost orders", "丢失的订单"), lost).on_disk());
+        facts.show_as("lost", problem_count("lost", lang.pick("lost orders", "丢失的订单"), lost).on_disk());
     }
-    let in_all = books::final_percent(world);
-    if let Some(open) = books::backlog(world).filter(|_| in_all.is_none() && !books::serves_nobody(world)) {
-        facts.show_as("backlog", trouble("waiting", lang.pick("waiting", "在等答复"), open));
+    let final_percent = state::final_percent(world);
+    if let Some(open) = state::backlog(world).filter(|_| final_percent.is_none() && !state::serves_nobody(world)) {
+        facts.show_as("backlog", problem_count("waiting", lang.pick("waiting", "在等答复"), open));
     }
-    let served = match in_all.or(books::served_percent(world)) {
+    let served = match final_percent.or(state::served_percent(world)) {
         None => Piece::Words(NOBODY.to_owned()),
         // A brief has its own targets, so the lamps judge the final share.
-        Some(percent) if in_all.is_some() => Piece::Words(format!("{percent} %")),
+        Some(percent) if final_percent.is_some() => Piece::Words(format!("{percent} %")),
         Some(percent @ TARGET_PERCENT..) => Piece::Good(format!("{percent} %")),
         Some(percent) => Piece::Bad(format!("{percent} %")),
     };
-    let label = match books::final_percents(world) {
+    let label = match state::final_percents(world) {
         Some([pages, orders]) if pages < orders => lang.pick("pages served", "页面服务率"),
         Some(_) => lang.pick("orders served", "订单服务率"),
         None => lang.pick("served lately", "近期得到服务"),
     };
     // Only requests that have ended are counted, so the share still looks good while a backlog builds up.
-    let is_outdated = in_all.is_none() && books::backlog(world).is_some() && matches!(served, Piece::Good(_));
+    let is_outdated = final_percent.is_none() && state::backlog(world).is_some() && matches!(served, Piece::Good(_));
     if is_outdated {
         new_requests(world, lang, facts);
     }
@@ -103,20 +103,21 @@ fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
         new_requests(world, lang, facts);
     }
     facts.inspect(|| {
-        let open = books::users(world).map_or(0, |users| users.open.len());
-        [memory_row("open", open.to_string()), disk_row("confirmed", books::confirmed(world).count().to_string())]
+        let open = state::users(world).map_or(0, |users| users.open.len());
+        [memory_row("open", open.to_string()), disk_row("confirmed", state::confirmed(world).count().to_string())]
     });
 }
 
 /// New requests a second, while the shop is open.
 fn rate(world: &ShopWorld) -> Option<u64> {
-    let disk = books::disk(world, USERS);
+    let disk = state::disk(world, USERS);
     let times = if disk.is_rush == Some(true) { RUSH_TIMES } else { 1 };
-    let is_open = books::users(world).is_some() && disk.is_open.unwrap_or(world.protocol().is_open);
+    let is_open = state::users(world).is_some() && disk.is_open.unwrap_or(world.protocol().is_open);
     is_open.then(|| u64::from(times) * 1_000_000 / GAP.0)
 }
 
-/// What new requests ask of the only database, as a share of its limit: orders, and pages that the only cache lacks.
+/// The database's load from new requests, as a percentage of its `limit` of queries a second. The load consists of
+/// orders and cache misses. It is shown only in a design with one database and one cache.
 fn load(world: &ShopWorld, limit: u64, lang: Lang) -> Option<Fact> {
     let design = &world.protocol().design;
     if design.databases() != 1 || design.caches != 1 {
@@ -128,7 +129,7 @@ fn load(world: &ShopWorld, limit: u64, lang: Lang) -> Option<Fact> {
     };
     let all = rate(world)?;
     // With longer queues much of the load is retries, which this figure leaves out.
-    if books::waiting(world) as u64 > all * 3 / 2 {
+    if state::waiting(world) as u64 > all * 3 / 2 {
         return None;
     }
     let hits = (all - all / u64::from(ORDER_EVERY)) * cached / u64::from(PAGES);
@@ -155,10 +156,10 @@ fn server(world: &ShopWorld, id: NodeId, server: &Server, lang: Lang, facts: &mu
     };
     let mut dots: Vec<Dot> = server.workers.values().map(dot).collect();
     dots.resize(WORKERS, Dot { of: id, tint: Tint::NEUTRAL, filled: false });
-    let (shop, disk) = (world.protocol(), books::disk(world, id));
+    let (shop, disk) = (world.protocol(), state::disk(world, id));
     if server.is_breaker_open(shop) {
         facts.role(say!(lang, "breaker open", "已熔断"));
-    } else if books::acting_primary(world) != PRIMARY {
+    } else if state::acting_primary(world) != PRIMARY {
         facts.role(say!(lang, "uses {}", "使用 {}", name(shop, disk.primary())));
     }
     facts.show_as("queue", queue(server.queue.len(), lang));
@@ -169,7 +170,7 @@ fn server(world: &ShopWorld, id: NodeId, server: &Server, lang: Lang, facts: &mu
 }
 
 fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
-    let (disk, running) = (books::disk(world, id), books::database(world, id));
+    let (disk, running) = (state::disk(world, id), state::database(world, id));
     facts.tint(DATABASE);
     if let Some(replica) = running.and_then(|it| it.replica.as_ref()) {
         let role = match replica.role() {
@@ -181,7 +182,7 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         facts.timer(world.slot(id).and_then(|slot| arc(slot, &Timer::Raft(raft::protocol::Timer::Election))));
         facts.inspect(|| [disk_row("currentTerm", disk.raft.current_term.to_string())]);
     } else if world.protocol().design.has_standby() {
-        let (serves, has_failed_over) = (books::serves(world, id), books::acting_primary(world) != PRIMARY);
+        let (serves, has_failed_over) = (state::serves(world, id), state::acting_primary(world) != PRIMARY);
         let role = match (id == PRIMARY, has_failed_over) {
             (true, true) => lang.pick("old primary", "旧主库"),
             (true, false) if running.is_some() && !serves && !disk.is_promoted => lang.pick("no lease", "没有租约"),
@@ -197,7 +198,7 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     }
     let count = disk.orders.count().to_string();
     facts.show_as("orders", Fact::words("orders", lang.pick("orders", "订单"), count).on_disk());
-    let followed = books::followed(world);
+    let followed = state::followed(world);
     if followed > 0 && is_order(followed) {
         let label = if disk.orders.contains(followed) {
             lang.pick("has order", "有订单")
@@ -206,7 +207,8 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         };
         facts.show(Fact::new("followed", label, vec![Piece::Chip(followed.to_string(), ORDER)]).on_disk());
     }
-    // These come last, so that a plate of one row shows them only at a card. The first piece of work is being done.
+    // These come last, so that a plate of one row shows them only when a story's card points at them.
+    // The first piece of work is in progress, so it does not count as queued.
     if let Some(it) = running {
         facts.show(queue(it.work.len().saturating_sub(1), lang));
         let work = if world.protocol().design.is_database_large { LARGE_WORK } else { SMALL_WORK };

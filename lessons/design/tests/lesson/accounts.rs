@@ -1,4 +1,5 @@
-//! A cell and the run that shows it.
+//! Tests that a result on the scorecard (a cell) agrees with the replay of its run, and with the sentences that explain
+//! it (its account).
 
 use crate::briefs::{TEMPTING, tempting};
 use crate::known::{KNOWN, design};
@@ -21,24 +22,24 @@ fn a_cell_its_run_and_the_link_of_that_have_one_digest() {
 /// Read `accounts.txt` after a change: the test cannot tell whether the words are true.
 #[test]
 fn each_known_answer_is_told_as_recorded() {
-    let mut told = String::new();
+    let mut explained = String::new();
     let starting = Incident::ALL[..8].iter().map(|incident| (0, "", *incident));
-    let of_levels = starting.chain(KNOWN.map(|it| (it.0, it.1, it.3)));
-    let of_levels = of_levels.map(|(level, changes, incident)| ((Level::OPEN, design(level, changes)), incident));
-    let of_briefs = TEMPTING.iter().map(|(id, changes, incident, _)| (tempting(id, changes), *incident));
-    for ((level, design), incident) in of_levels.chain(of_briefs) {
+    let level_cases = starting.chain(KNOWN.map(|(level, changes, _, incident, ..)| (level, changes, incident)));
+    let level_cases = level_cases.map(|(level, changes, incident)| ((Level::OPEN, design(level, changes)), incident));
+    let brief_cases = TEMPTING.iter().map(|(id, changes, incident, _)| (tempting(id, changes), *incident));
+    for ((level, design), incident) in level_cases.chain(brief_cases) {
         let trial = level.trial(design, incident, SEED);
         let cell = trial.cell();
         let account = trial.account(&cell);
         assert!((2..=6).contains(&account.sentences.len()), "{account:?}");
         assert!(account.sentences.is_sorted_by_key(|it| it.step) && account.start < account.sentences[0].step);
-        told += &format!("{}: {}\n", incident.id(), design.words(" ")).replace(" \n", "\n");
+        explained += &format!("{}: {}\n", incident.id(), design.words(" ")).replace(" \n", "\n");
         for lang in Lang::ALL {
-            told += &format!("  {}\n", cell.explanation(design, lang).unwrap_or("passes".to_owned()));
-            told.extend(account.sentences.iter().map(|it| format!("    {} {}\n", it.at, it.words.get(lang))));
+            explained += &format!("  {}\n", cell.explanation(design, lang).unwrap_or("passes".to_owned()));
+            explained.extend(account.sentences.iter().map(|it| format!("    {} {}\n", it.at, it.words.get(lang))));
         }
     }
-    crate::TESTED.compare("accounts.txt", &told);
+    crate::TESTED.compare("accounts.txt", &explained);
 }
 
 #[test]
@@ -58,9 +59,12 @@ fn the_search_makes_the_winning_design_lose_an_order() {
     let cell = trial.cell();
     println!("run {}: {} acts: {:?}", report.runs, find.acts, trial.account(&cell));
     assert!(cell.lost > 0 && matches!(cell.reason, Some(Reason::NotCopied | Reason::SplitBrain)), "{:?}", cell.reason);
-    let told = trial.account(&cell).sentences;
+    let explained = trial.account(&cell).sentences;
     let faults = trial.faults(&|part, _| format!("{part:?}"));
-    assert!(!faults.is_empty() && faults.iter().all(|fault| told.iter().any(|it| it.at == fault.at)), "{told:?}");
+    assert!(
+        !faults.is_empty() && faults.iter().all(|fault| explained.iter().any(|it| it.at == fault.at)),
+        "{explained:?}"
+    );
     assert_eq!(trial.session(&OPENING, cell.request).unwrap().digest(), found.digest());
 }
 

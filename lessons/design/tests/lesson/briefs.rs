@@ -1,4 +1,5 @@
-//! The briefs: what wins each, what only seems to, and what the page says of the winners.
+//! Tests the briefs, which are levels with a client's own budget and targets: which designs win each, which only look
+//! as if they would, and what the page says of the winners.
 
 use crate::known::design;
 use crate::levels::designs;
@@ -9,7 +10,7 @@ fn brief(id: &str) -> Level {
     Level::parse_brief(id).unwrap()
 }
 
-/// A brief run takes that of the page.
+/// Five seeds. A shortened test run uses only the page's seed.
 fn seeds() -> Vec<u64> {
     share(vec![5, 4, 3, 2, SEED])
 }
@@ -52,6 +53,7 @@ pub const TEMPTING: &[(&str, &str, Incident, Reason)] = &[
     ("market", "backup=off", Incident::Deletion, Reason::Deleted),
 ];
 
+/// A brief, and its cheapest winning design with these changes.
 pub fn tempting(id: &str, changes: &str) -> (Level, Choices) {
     (brief(id), design(0, &format!("{} {changes}", brief(id).solution().words(" "))))
 }
@@ -119,7 +121,7 @@ fn has_the_bare_parts(design: Choices, level: Level) -> bool {
         && (!keeps_all_in(Incident::Encore) || design.get(Choice::Zones) > 1 && design.get(Choice::Standby) > 1)
 }
 
-/// Outside a long sweep, only the first brief is searched.
+/// Unless `NETSPLIT_SWEEP` is set, only the first brief is searched.
 #[test]
 fn no_other_design_wins() {
     let count = if std::env::var_os("NETSPLIT_SWEEP").is_some() { usize::MAX } else { 1 };
@@ -130,7 +132,7 @@ fn no_other_design_wins() {
         found.retain(|design| {
             let failed = incidents.iter().position(|it| !level.trial(*design, *it, SEED).passes());
             // The incident that stopped one design is likely to stop the next.
-            failed.inspect(|place| incidents[..=*place].rotate_right(1)).is_none()
+            failed.inspect(|index| incidents[..=*index].rotate_right(1)).is_none()
         });
         found.iter().for_each(|design| println!("{} {}", level.name(), design.words(" ")));
         found
@@ -147,7 +149,8 @@ fn a_failure_is_explained_by_what_the_client_minds() {
         ("bank", "failover=off", Incident::Encore, "nothing told the standby to take over"),
     ] {
         let (level, choices) = tempting(id, changes);
-        let told = level.trial(choices, incident, SEED).cell().explanation(choices, engine::i18n::Lang::En).unwrap();
-        assert!(told.contains(words), "{id}, {changes}: {told}");
+        let explanation =
+            level.trial(choices, incident, SEED).cell().explanation(choices, engine::i18n::Lang::En).unwrap();
+        assert!(explanation.contains(words), "{id}, {changes}: {explanation}");
     }
 }

@@ -1,4 +1,5 @@
-//! In a brief, each missed target has its cause, and the hints cure it.
+//! Tests the hints in briefs (levels with a client's own targets): each missed target has a cause, and following the
+//! hints meets every target.
 
 use crate::briefs::tempting;
 use crate::reasons::random_design;
@@ -6,7 +7,7 @@ use engine::i18n::Lang;
 use engine::sim::Random;
 use lesson_design::scorecard::{Cell, Choice, Choices, Incident, Level, SEED};
 
-fn missed(cell: &Cell) -> usize {
+fn count_missed_targets(cell: &Cell) -> usize {
     let targets = cell.targets;
     let are_met = [
         targets.allows_lost(cell.lost),
@@ -19,23 +20,23 @@ fn missed(cell: &Cell) -> usize {
     are_met.iter().filter(|is_met| !**is_met).count()
 }
 
-/// Applies hints until every target is met. The error has the way on which they ran out, or came back to a design.
+/// Applies hints until every target is met. If they run out or go in a circle, the error lists the steps taken.
 fn follow_hints(level: Level, incident: Incident, mut design: Choices) -> Result<(), String> {
-    let mut way = format!("{}, {incident:?}, `{}`", level.name(), design.words(" "));
+    let mut history = format!("{}, {incident:?}, `{}`", level.name(), design.words(" "));
     let mut tried = Vec::new();
     while !tried.contains(&design) {
         tried.push(design);
         let cell = level.trial(design, incident, SEED).cell();
-        assert_eq!(cell.causes.len(), missed(&cell), "{way}");
-        assert!(cell.causes.iter().all(|it| !cell.explanation_of(*it, design, Lang::Zh).is_empty()), "{way}");
+        assert_eq!(cell.causes.len(), count_missed_targets(&cell), "{history}");
+        assert!(cell.causes.iter().all(|it| !cell.explanation_of(*it, design, Lang::Zh).is_empty()), "{history}");
         let Some(reason) = cell.reason else { return Ok(()) };
-        way += &format!(": {reason:?}");
+        history += &format!(": {reason:?}");
         let Some(cure) = cell.cure(design) else { break };
-        way += &format!(", so {:?}={}", cure.choice, cure.value);
+        history += &format!(", so {:?}={}", cure.choice, cure.value);
         design = cure.applied(design);
-        assert!(level.refusal(design).is_none(), "{way}");
+        assert!(level.refusal(design).is_none(), "{history}");
     }
-    Err(way)
+    Err(history)
 }
 
 #[test]

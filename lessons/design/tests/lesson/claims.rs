@@ -1,4 +1,5 @@
-//! A property is claimed only where the design earns it.
+//! Tests that a property is guaranteed only by designs with the mechanism for it; otherwise its verdict is "unclaimed".
+//! Also tests the two corrections to the backup in edition 2.
 
 use engine::checks::Verdict;
 use kit::session::Session;

@@ -1,4 +1,4 @@
-//! The known answers: each has the same verdict, for the same reason, on ten seeds.
+//! Designs whose result under an incident is known. Each must have the same verdict, for the same reason, on ten seeds.
 
 use lesson_design::scorecard::{Cell, Choice, Choices, Incident, Level, Reason, Trial};
 use std::ops::RangeInclusive;
@@ -13,13 +13,15 @@ pub fn design(level: u8, changes: &str) -> Choices {
     design
 }
 
-/// A design with its coins, an incident, the reason, and the share of orders that are served.
+/// The arguments of [`design`], that design's price, the incident, the reason for failing it, and the percentage of
+/// orders that are served.
 pub type Known = (u8, &'static str, u8, Incident, Option<Reason>, RangeInclusive<u32>);
 
 #[rustfmt::skip]
 pub const KNOWN: [Known; 31] = {
     use {Incident::*, Reason::*};
     [
+        // level, changes             coins  incident  reason                 % of orders served
         (0, "servers=3",                 14, Server,   Some(DeadServer),      65..=75),
         (1, "",                          12, Server,   None,                  95..=100),
         (2, "key=off",                   12, Loss,     Some(ChargedTwice),    95..=100),

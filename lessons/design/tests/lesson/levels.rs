@@ -56,7 +56,7 @@ pub fn designs(level: Level) -> Vec<Choices> {
     all
 }
 
-/// The choices without which an incident cannot be passed, each from its level on. They leave a twelfth to be played.
+/// Whether a design has the choices without which the level cannot be won. This cuts the search to a twelfth.
 fn has_the_bare_parts(design: Choices, level: Level) -> bool {
     let least =
         [(Choice::Retries, 1), (Choice::Key, 1), (Choice::Failover, 1), (Choice::Backup, 1), (Choice::Zones, 2)];
@@ -70,10 +70,10 @@ fn solutions(level: Level, refuted: &mut BTreeSet<Choices>) -> Vec<Choices> {
     all.retain(|design| has_the_bare_parts(*design, level) && !refuted.contains(design));
     all.retain(|design| {
         let failed = incidents.iter().position(|incident| !Trial::of(*design, *incident, SEED).passes());
-        if let Some(place) = failed {
+        if let Some(index) = failed {
             refuted.insert(*design);
             // The incident that stopped one design is likely to stop the next.
-            incidents[..=place].rotate_right(1);
+            incidents[..=index].rotate_right(1);
         }
         failed.is_none()
     });
@@ -101,7 +101,7 @@ fn the_solutions_of_each_level_are_counted() {
     assert_eq!(counts, COUNTS[..last]);
 }
 
-/// Both incidents of the zones are passed by no way of copying orders, however much is spent on the rest.
+/// No kind of standby passes both outages of zones, however much is spent on the other parts.
 #[test]
 fn no_standby_passes_the_open_level() {
     for standby in ["off failover=off", "async", "sync", "semi"] {

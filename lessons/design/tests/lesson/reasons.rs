@@ -1,4 +1,5 @@
-//! A reason names the cause of a failure, and its hint leads to the cure.
+//! Tests that the scorecard names the true cause of a failure, and that following its hints leads to a design that
+//! passes.
 
 use crate::known::design;
 use engine::i18n::Lang;
@@ -17,7 +18,7 @@ pub fn random_design(level: Level, random: &mut Random) -> Choices {
     level.restricted(design)
 }
 
-/// A cell, and the level in which a learner meets it.
+/// A design and an incident, in a level that has both.
 #[derive(Clone, Copy)]
 struct Case {
     level: Level,
@@ -54,7 +55,8 @@ impl Case {
         format!("level {}, {:?}, design `{design}`: {:?}. {why}", self.level.name(), self.incident, cell.reason)
     }
 
-    /// Whether what a reason says can be so. The judge reads the run, and this reads only the incident and the design.
+    /// Whether this reason is possible, going only by the incident and the design. The scorecard goes by the run
+    /// instead, so this is an independent check.
     fn can_fail_for(self, reason: Reason) -> bool {
         let has = |choice: Choice| self.design.get(choice) > choice.values().start;
         let is = |incident: Incident| self.incident == incident;
@@ -95,22 +97,26 @@ impl Case {
 
 /// Follows the hints until the cell passes, and checks each reason on the way. No design passes *Two zones*: there the
 /// hints end with a standby that loses orders, and the result is `None`.
-fn cured(mut case: Case, mut cell: Cell) -> Option<Case> {
-    let mut way = String::new();
+fn follow_hints(mut case: Case, mut cell: Cell) -> Option<Case> {
+    let mut history = String::new();
     for _ in 0..HINTS_MAX {
         let Some(reason) = cell.reason else { return Some(case) };
-        way += &format!("\n  {}", case.described(&cell));
-        assert!(cell.causes.iter().all(|it| case.can_fail_for(it.reason)), "not all of {:?} can be:{way}", cell.causes);
+        history += &format!("\n  {}", case.described(&cell));
+        assert!(
+            cell.causes.iter().all(|it| case.can_fail_for(it.reason)),
+            "not all of {:?} can be:{history}",
+            cell.causes
+        );
         let Some(cure) = cell.cure(case.design) else {
-            assert_eq!((case.incident, reason), (Incident::Encore, Reason::NotCopied), "no hint is left:{way}");
+            assert_eq!((case.incident, reason), (Incident::Encore, Reason::NotCopied), "no hint is left:{history}");
             return None;
         };
         let next = case.with(cure.choice, cure.value);
-        assert!(case.level.refusal(next.design).is_none(), "the level does not offer {cure:?}:{way}");
+        assert!(case.level.refusal(next.design).is_none(), "the level does not offer {cure:?}:{history}");
         case = next;
         cell = case.trial().cell();
     }
-    panic!("the hints lead to no cure:{way}");
+    panic!("the hints lead to no cure:{history}");
 }
 
 #[test]
@@ -120,7 +126,7 @@ fn in_random_designs_the_reason_is_the_cause_and_the_hints_lead_to_the_cure() {
         let described = case.described(&cell);
         assert_eq!(case.trial().passes(), cell.reason.is_none(), "the grader's verdict differs: {described}");
         let Some(reason) = cell.reason else { continue };
-        let Some(passing) = cured(case, cell.clone()) else { continue };
+        let Some(passing) = follow_hints(case, cell.clone()) else { continue };
         // The blamed part matters if the cured design fails without its change. A key is the exception: it always ends
         // double charges, but a later cure may also end the retries that caused them.
         let blamed = cell.cure(case.design).unwrap().choice;

@@ -1,4 +1,4 @@
-//! A database that runs Raft.
+//! Tests the design option `standby=raft`, in which three databases agree by Raft.
 
 use engine::i18n::Lang;
 use lesson_design::scorecard::{Choices, Incident, Level, SEED};
@@ -18,10 +18,10 @@ fn no_level_offers_it() {
 fn the_crash_of_its_leader_is_told_as_an_election() {
     let market = Level::parse_brief("market").unwrap();
     let trial = market.trial(market.solution(), Incident::Database, SEED);
-    let told = trial.account(&trial.cell()).sentences;
-    assert_eq!(told.len(), 4);
-    for (sentence, words) in told.iter().zip(["D1 crashes", "asks for votes", "leads term 2", "is confirmed"]) {
-        assert!(sentence.words.get(Lang::En).contains(words), "{told:?}");
+    let sentences = trial.account(&trial.cell()).sentences;
+    assert_eq!(sentences.len(), 4);
+    for (sentence, words) in sentences.iter().zip(["D1 crashes", "asks for votes", "leads term 2", "is confirmed"]) {
+        assert!(sentence.words.get(Lang::En).contains(words), "{sentences:?}");
     }
 }
 

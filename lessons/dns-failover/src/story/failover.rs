@@ -1,7 +1,8 @@
 //! A site crashes and the record changes, but users reach the backup only when the caches expire.
 
 use super::{
-    A, B, Card, NEXT_VISITS, Script, answered, each, for_users, ids, is_served, r1, users_served, visit, yes_or_no,
+    A, B, Card, NEXT_VISITS, Script, WILL, WILL_NOT, fact_of_each, fact_with_users, ids, is_served, r1, r1_responses,
+    users_served, visit, yes_or_no,
 };
 use crate::DnsLesson as This;
 use crate::parts::{Step, all_at, is_in_sync, outcome, points_to_b, user};
@@ -23,57 +24,64 @@ const CARDS: &[Card] = &[
         vec![
             seen.nodes(&ids(seen, Job::Site)),
             seen.nodes(&ids(seen, Job::User)),
-            each(seen, Job::NameServer, "record"),
+            fact_of_each(seen, Job::NameServer, "record"),
         ]
     }),
     Card::new("lookup", is_served).pins(|seen| {
         vec![
             seen.message(|it| it.from == r1(seen) && matches!(it.payload, Message::Query { .. })),
-            answered(seen, Name::Www).map(|_| Subject::fact(r1(seen), "cache")),
+            r1_responses(seen, Name::Www).map(|_| Subject::fact(r1(seen), "cache")),
             seen.carrying(|it| matches!(it, Message::Page { .. })),
         ]
     }),
-    Card::new("cached", on_note!(Note::Hit)).act(|world| visit(world, neighbour(world), Name::Www)).pins(|seen| {
-        let resolver = r1(seen);
-        vec![
-            seen.message(|it| it.to == resolver).map(|_| Subject::node(resolver)),
-            seen.message(|it| it.from == resolver),
-            seen.fact(resolver, "ttl"),
-        ]
-    }),
+    Card::new("cached", on_note!(Note::Hit)).act(|world| visit(world, second_user_of_r1(world), Name::Www)).pins(
+        |seen| {
+            let resolver = r1(seen);
+            vec![
+                seen.message(|it| it.to == resolver).map(|_| Subject::node(resolver)),
+                seen.message(|it| it.from == resolver),
+                seen.fact(resolver, "ttl"),
+            ]
+        },
+    ),
     Card::new("crash", |_, step| outcome(step) == Some(Visit::TimedOut(Site::A)))
         .act(|world| crash(world, A))
         .fast_forward()
         .pins(|seen| {
             let has_failed = |id| user(seen.world, id).is_some_and(|user| user.last == Some(Visit::TimedOut(Site::A)));
             let visitor = seen.world.protocol().ids(Job::User).find(|id| has_failed(*id));
-            vec![seen.node(A), each(seen, Job::NameServer, "record"), seen.node(visitor.unwrap_or(B))]
+            vec![seen.node(A), fact_of_each(seen, Job::NameServer, "record"), seen.node(visitor.unwrap_or(B))]
         }),
     Card::new("probe", on_note!(Note::ProbeFailed(Site::A))).fast_forward().pins(|seen| {
         vec![
             seen.nodes(&[vec![B, A], ids(seen, Job::Checker)].concat()),
             seen.noted(|note| matches!(note, Note::ProbeFailed(_))).map(|id| Subject::fact(id, "verdict")),
-            each(seen, Job::NameServer, "record"),
+            fact_of_each(seen, Job::NameServer, "record"),
         ]
     }),
     Card::new("changed", |world, _| points_to_b(world) && is_in_sync(world))
         .fast_forward()
         .pins(|seen| {
-            let caches = for_users(seen, &ids(seen, Job::Resolver), "cache");
-            vec![each(seen, Job::Checker, "verdict"), each(seen, Job::NameServer, "record"), caches]
+            let caches = fact_with_users(seen, &ids(seen, Job::Resolver), "cache");
+            vec![fact_of_each(seen, Job::Checker, "verdict"), fact_of_each(seen, Job::NameServer, "record"), caches]
         })
         .offer_replay(given!["ttl_s" = 0], users_served)
         .compare_outcomes_after(NEXT_VISITS),
     Card::new("moved", |world, _| all_at(world, Site::B)).fast_forward().pins(|seen| {
-        vec![each(seen, Job::Resolver, "cache"), seen.facts(&[ids(seen, Job::User), vec![B]].concat(), "page")]
+        vec![fact_of_each(seen, Job::Resolver, "cache"), seen.facts(&[ids(seen, Job::User), vec![B]].concat(), "page")]
     }),
 ];
 
 /// The rank of a second user of R1, or of U1 if there is none.
-fn neighbour(world: &World<Dns>) -> u16 {
+fn second_user_of_r1(world: &World<Dns>) -> u16 {
     let dns = world.protocol();
     if dns.users > dns.resolvers { dns.resolvers } else { 0 }
 }
+
+// The options of the question "how-long".
+const UNDER_22_S: usize = 0;
+const UP_TO_32_S: usize = 1;
+const LONGER: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Dns>> {
     vec![
@@ -88,15 +96,17 @@ fn questions(_: &Params) -> Vec<Prediction<Dns>> {
             })
             .answer(first_recovery)
             .within(Micros::from_s(40))
-            .otherwise(2),
+            .otherwise(LONGER),
         Question::<Dns>::new("next-user")
             .asked_when(|world, _| points_to_b(world))
             .options(yes_or_no)
             .answer(|_, step| {
-                sent(step).find_map(|(to, it)| matches!(it, Message::Connect { .. }).then_some(usize::from(to == A)))
+                sent(step).find_map(|(to, it)| {
+                    matches!(it, Message::Connect { .. }).then_some(if to == A { WILL_NOT } else { WILL })
+                })
             })
             .within(Micros::from_s(60))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
     ]
 }
 
@@ -104,7 +114,11 @@ fn questions(_: &Params) -> Vec<Prediction<Dns>> {
 fn first_recovery(world: &World<Dns>, step: &Step) -> Option<usize> {
     let (id, _) = sent(step).find(|(_, message)| matches!(message, Message::Page { .. }))?;
     let waited_ms = (world.now() - user(world, id)?.served_at).as_ms();
-    Some(usize::from(waited_ms >= 22_000) + usize::from(waited_ms > 32_000))
+    Some(match waited_ms {
+        ..22_000 => UNDER_22_S,
+        22_000..=32_000 => UP_TO_32_S,
+        _ => LONGER,
+    })
 }
 
 /// Time for the checkers to notice a crash, for a short TTL to run out, and for every user's next visit.
@@ -200,7 +214,7 @@ fn explain(played: &Played<Dns>, lang: Lang) -> Vec<Sentence> {
     sentences
 }
 
-/// Tells how this resolver, or else the first of all, learns of B.
+/// The sentence on how a resolver learns of B: the given resolver, or else the first that does.
 fn asks_again(played: &Played<Dns>, resolver: Option<NodeId>, lang: Lang) -> Option<Sentence> {
     let (record, node, _) = played.notes().find(|(_, node, note)| {
         resolver.is_none_or(|it| it == *node)

@@ -1,6 +1,9 @@
 //! A secondary copies the zone, a cache remembers a missing name, and the copy expires without its primary.
 
-use super::{Card, Script, answered, each, edit, ids, is_served, is_visiting, point_to_b, r1, visit, yes_or_no};
+use super::{
+    Card, Script, WILL, WILL_NOT, edit, fact_of_each, ids, is_served, is_visiting, point_to_b, r1, r1_responses, visit,
+    yes_or_no,
+};
 use crate::DnsLesson as This;
 use crate::parts::{Step, fired, is_in_sync, outcome, points_to_b, zone};
 use crate::protocol::{Ask, Data, Dns, Job, Message, Name, Note, Outcome, PRIMARY, Timer};
@@ -11,6 +14,8 @@ use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
 use kit::{Question, answers, crash, everybody_runs, given, is_down, on_note, sent, track};
 
+const FIRST_USER: u16 = 0;
+
 pub const SCRIPT: Script =
     Script::new("zone", track!("Copies of a zone", "区域的副本", ["mode" = "zone"]), CARDS, questions);
 
@@ -18,17 +23,17 @@ const CARDS: &[Card] = &[
     Card::new("copies", everybody_runs).pins(|seen| vec![seen.node(PRIMARY), seen.node(last_server(seen.world))]),
     Card::new("notify", asks_for_serial).act(point_to_b).pins(|seen| {
         let notify = seen.carrying(|it| matches!(it, Message::Notify { .. }));
-        vec![seen.node(PRIMARY), notify, of_last(seen, "record")]
+        vec![seen.node(PRIMARY), notify, secondary_fact(seen, "record")]
     }),
     Card::new("transfer", |world, _| is_in_sync(world))
         .pins(|seen| {
             let last = last_server(seen.world);
-            // A message that the reader's own acts kept from being sent leaves its sentence to a node.
+            // If the learner's faults have prevented the transfer, the pin points at the secondary instead.
             let transfer = seen.carrying(|it| matches!(it, Message::Transfer(_))).or_else(|| seen.node(last));
             vec![Some(Subject::node(PRIMARY)), transfer, seen.node(last)]
         })
         .offer_replay(given!["variant" = "serial-forgotten"], secondary_says),
-    Card::new("negative", is_missing).act(|world| visit(world, 0, Name::New)).pins(|seen| {
+    Card::new("negative", is_missing).act(|world| visit(world, FIRST_USER, Name::New)).pins(|seen| {
         let resolver = r1(seen);
         vec![
             seen.message(|it| it.to == resolver && matches!(it.payload, Message::Query { name: Name::New, .. })),
@@ -39,21 +44,21 @@ const CARDS: &[Card] = &[
     }),
     Card::new("added", |world, _| has_new(world) && is_in_sync(world))
         .act(|world| edit(world, has_new(world), Ask::AddNew))
-        .pins(|seen| vec![seen.fact(PRIMARY, "new"), of_last(seen, "new")]),
-    Card::new("still", is_missing).act(|world| visit(world, 0, Name::New)).pins(|seen| {
+        .pins(|seen| vec![seen.fact(PRIMARY, "new"), secondary_fact(seen, "new")]),
+    Card::new("still", is_missing).act(|world| visit(world, FIRST_USER, Name::New)).pins(|seen| {
         let servers = Subject::Facts(ids(seen, Job::NameServer), "new");
-        vec![Some(servers), answered(seen, Name::New), seen.fact(r1(seen), "new")]
+        vec![Some(servers), r1_responses(seen, Name::New), seen.fact(r1(seen), "new")]
     }),
     Card::new("alone", |_, step| fired(step) == Some(Timer::Retry))
         .act(|world| crash(world, PRIMARY))
         .fast_forward()
         .pins(|seen| {
             let lost = seen.message(|it| it.lost && matches!(it.payload, Message::SoaQuery));
-            vec![seen.node(PRIMARY), lost.or_else(|| seen.node(last_server(seen.world))), of_last(seen, "valid")]
+            vec![seen.node(PRIMARY), lost.or_else(|| seen.node(last_server(seen.world))), secondary_fact(seen, "valid")]
         }),
     Card::new("expired", on_note!(Note::Expired))
         .fast_forward()
-        .pins(|seen| vec![of_last(seen, "record"), each(seen, Job::Resolver, "ttl")]),
+        .pins(|seen| vec![secondary_fact(seen, "record"), fact_of_each(seen, Job::Resolver, "ttl")]),
 ];
 
 fn last_server(world: &World<Dns>) -> NodeId {
@@ -61,7 +66,7 @@ fn last_server(world: &World<Dns>) -> NodeId {
     dns.id(Job::NameServer, dns.secondaries)
 }
 
-fn of_last(seen: &Seen<'_, Dns>, fact: &'static str) -> Option<Subject> {
+fn secondary_fact(seen: &Seen<'_, Dns>, fact: &'static str) -> Option<Subject> {
     seen.fact(last_server(seen.world), fact)
 }
 
@@ -86,23 +91,23 @@ fn has_new(world: &World<Dns>) -> bool {
 fn questions(_: &Params) -> Vec<Prediction<Dns>> {
     vec![
         Question::<Dns>::new("new-name")
-            .asked_when(|world, _| has_new(world) && is_visiting(world, 0, Name::New))
+            .asked_when(|world, _| has_new(world) && is_visiting(world, FIRST_USER, Name::New))
             .options(yes_or_no)
             .answer(|world, step| {
-                let first = world.protocol().id(Job::User, 0);
-                answers(step).any(|(id, ..)| id == first).then(|| usize::from(!is_served(world, step)))
+                let first = world.protocol().id(Job::User, FIRST_USER);
+                answers(step).any(|(id, ..)| id == first).then(|| if is_served(world, step) { WILL } else { WILL_NOT })
             })
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
         Question::<Dns>::new("no-primary")
             .asked_when(|world, _| is_down(world, PRIMARY))
             .options(yes_or_no)
             .answer(next_visit)
             .within(Micros::from_s(70))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
     ]
 }
 
 fn next_visit(world: &World<Dns>, step: &Step) -> Option<usize> {
-    outcome(step).map(|_| usize::from(!is_served(world, step)))
+    outcome(step).map(|_| if is_served(world, step) { WILL } else { WILL_NOT })
 }

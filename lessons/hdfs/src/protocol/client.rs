@@ -3,7 +3,7 @@
 use super::{Call, HOP_S, Hdfs, Job, Message, Nodes, Note, Packet, Phase, Reply, Request, Timer};
 use engine::sim::{Cx, NodeId};
 
-/// A request ends after so many repeated calls to the name node.
+/// The most times that a client repeats a call to the name node before it gives up.
 const RETRIES_MAX: u16 = 5;
 
 /// Ends the request. Without a reply, its outcome is unknown.

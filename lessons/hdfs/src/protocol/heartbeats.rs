@@ -71,40 +71,40 @@ impl Hdfs {
         name: &mut NameNode,
         disk: &mut Disk,
         from: NodeId,
-        (header, only, replicas): (Header, Option<u16>, &[Replica]),
+        (header, single_block, replicas): (Header, Option<u16>, &[Replica]),
         cx: &mut Cx<Self>,
     ) {
         if name.dead.has(from) || self.has(Variant::SenderChecked) && from >= self.name_node() {
             return;
         }
         let entry = &mut name.entries[from.index()];
-        let is_in_order = match only {
+        let is_in_order = match single_block {
             Some(_) => name.reported.has(from) && header.changes == entry.known.changes + 1,
             None => header.changes >= entry.known.changes,
         };
-        let trusts = self.has(Variant::TrustsOldReport);
+        let trusts_old_reports = self.has(Variant::TrustsOldReport);
         if is_in_order && header.registration == entry.known.registration {
             entry.known.changes = header.changes;
             entry.confirm(header.done);
             name.reported.set(from, true);
-        } else if !trusts {
+        } else if !trusts_old_reports {
             return;
         }
         let count = disk.files.len() as u16;
-        for (block, replica) in (only.unwrap_or(0)..).zip(replicas) {
+        for (block, replica) in (single_block.unwrap_or(0)..).zip(replicas) {
             let is_unknown = block >= count && replica.state != State::Absent;
             if is_unknown && !name.safe_mode && entry.delete(block) {
                 cx.note(Note::Unknown(block, from));
             }
         }
-        let blocks = only.map_or(0..count, |block| block..count.min(block + 1));
-        for (place, block) in blocks.enumerate() {
+        let blocks = single_block.map_or(0..count, |block| block..count.min(block + 1));
+        for (index, block) in blocks.enumerate() {
             let (file, known) = (&mut disk.files[usize::from(block)], &mut name.blocks[usize::from(block)]);
-            let is_doomed = entry.orders.contains(&Order::Delete(block)) && !trusts;
-            if is_doomed || self.has(Variant::OnlyPipeline) && !file.pipeline.contains(&from) {
+            let awaits_deletion = entry.orders.contains(&Order::Delete(block)) && !trusts_old_reports;
+            if awaits_deletion || self.has(Variant::OnlyPipeline) && !file.pipeline.contains(&from) {
                 continue;
             }
-            let replica = replicas.get(place).copied().unwrap_or_default();
+            let replica = replicas.get(index).copied().unwrap_or_default();
             if file.len.is_none() && file.writer.is_none() && file.matches(replica) {
                 // The first recovered replica closes the file. An empty file is deleted.
                 file.len = Some(replica.len);

@@ -59,7 +59,7 @@ pub enum Call {
 pub enum Message {
     /// A request to register, with a unique number.
     Register(u64),
-    /// The number of that request, and the registration.
+    /// The reply to `Register`: the number of the request, and that of the new registration.
     Registered(u64, u64),
     /// This registration is void.
     Reregister(u64),
@@ -132,9 +132,9 @@ pub enum Request {
 /// The result of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 pub enum Reply {
-    /// A file was closed with so many known replicas.
+    /// A file was closed: its block, and the number of known replicas.
     Written(u16, u16),
-    /// A file was read, and had so many packets.
+    /// A file was read: its block, and the number of packets.
     Read(u16, u16),
     /// The replication factor was set.
     Done,
@@ -148,14 +148,14 @@ pub enum Reply {
     Busy,
 }
 
-/// An event worth telling.
+/// An event that a handler reports. A leading `u16` is the number of a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 pub enum Note {
     /// Safe mode has ended.
     LeftSafeMode,
     /// A new block goes to these nodes.
     Placed(u16, Nodes),
-    /// So many packets of a block are acknowledged.
+    /// A block, and the number of its packets that are acknowledged.
     Acked(u16, u16),
     /// A writer drops these nodes. The flag is true after a checksum error.
     Dropped(Nodes, bool),
@@ -175,7 +175,7 @@ pub enum Note {
     Dead(NodeId),
     /// A copy of a block to this node is ordered.
     Copying(u16, NodeId),
-    /// That copy has arrived.
+    /// The ordered copy of a block has arrived at this node.
     Copied(u16, NodeId),
     /// The replica on this node is outdated, and will be deleted.
     Outdated(u16, NodeId),

@@ -43,9 +43,9 @@ use engine::sim::{Cx, Lie, Micros, NodeId, Protocol, Random};
 pub const FILES_MAX: u16 = 26;
 /// The fault of a network card that damages all outgoing file data.
 pub const BAD_NIC: Lie = Lie(1);
-/// The interval of heartbeats, and of the check for missing replicas, in Hadoop's seconds.
+/// The interval of heartbeats, and of the check for missing replicas, in seconds of cluster time.
 const HEARTBEAT_S: u64 = 3;
-/// A node waits so many seconds for each hop of a pipeline.
+/// The timeout for each hop of a pipeline, in seconds of cluster time.
 const HOP_S: u64 = 2;
 
 /// A rule that is left out or put in.
@@ -113,7 +113,7 @@ pub struct Hdfs {
     pub packets: u16,
     /// The holders of each file that exists at the start.
     pub initial: Vec<Vec<NodeId>>,
-    /// The length of one of Hadoop's seconds in the run.
+    /// The simulated length of a second of *cluster time*, in which Hadoop's intervals are given. Runs may compress it.
     pub second: Micros,
     /// The interval of full block reports.
     pub report_s: u64,
@@ -123,7 +123,7 @@ pub struct Hdfs {
     pub lease_s: u64,
     /// The time to copy a block.
     pub copy_s: u64,
-    /// A data node with so many replicas is full.
+    /// The most replicas that a data node holds.
     pub capacity: u16,
     /// The nodes that are leaving the cluster. They serve their replicas, but get no new ones.
     pub decommissioned: Nodes,
@@ -178,7 +178,7 @@ impl Hdfs {
         Nodes(nodes.0 & !self.decommissioned.0)
     }
 
-    /// So many of Hadoop's seconds.
+    /// Converts seconds of cluster time to simulated time.
     pub fn seconds(&self, count: u64) -> Micros {
         Micros(self.second.0 * count)
     }

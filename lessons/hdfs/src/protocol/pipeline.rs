@@ -58,8 +58,8 @@ impl Hdfs {
         damaged: bool,
         cx: &mut Cx<Self>,
     ) {
-        if let Some(place) = data.forwarded.iter().position(|other| other == packet) {
-            data.forwarded.swap_remove(place);
+        if let Some(index) = data.forwarded.iter().position(|other| other == packet) {
+            data.forwarded.swap_remove(index);
             cx.disarm(Timer::Ack(packet.block));
         }
         cx.send(packet.around(cx.me()).0, Message::Ack(packet.clone(), failed, damaged));

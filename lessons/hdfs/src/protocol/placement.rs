@@ -28,7 +28,7 @@ impl Hdfs {
         self.racks_of(self.staying(self.data_nodes()).only(&lives))
     }
 
-    /// The largest share of `total` replicas that one of so many racks may hold.
+    /// The most of `total` replicas that one rack may hold, in a cluster of `racks` racks.
     pub(super) fn rack_limit(&self, total: u16, racks: u16) -> u16 {
         if self.has(Variant::OnePerRack) {
             return 1;
@@ -68,11 +68,11 @@ impl Hdfs {
         is_usable: &dyn Fn(NodeId) -> bool,
         random: &mut Random,
     ) -> Option<NodeId> {
-        let beside = |id| chosen.iter().filter(|other| self.rack(**other) == self.rack(id)).count();
-        let allowed = |id| is_usable(id) && !chosen.contains(&id) && beside(id) < limit.into();
+        let chosen_in_rack_of = |id| chosen.iter().filter(|other| self.rack(**other) == self.rack(id)).count();
+        let allowed = |id| is_usable(id) && !chosen.contains(&id) && chosen_in_rack_of(id) < limit.into();
         let preferred = |id| match chosen {
             _ if self.has(Variant::RackBlind) => true,
-            [first, ..] if beside(*first) == chosen.len() => beside(id) == 0,
+            [first, ..] if chosen_in_rack_of(*first) == chosen.len() => chosen_in_rack_of(id) == 0,
             [_, second] => self.rack(id) == self.rack(*second),
             _ => true,
         };

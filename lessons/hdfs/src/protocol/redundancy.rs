@@ -5,12 +5,19 @@ use engine::sim::{Cx, NodeId};
 
 /// The silence after which a node is stale.
 const STALE_S: u64 = 30;
-/// Safe mode continues so long after enough blocks were reported.
+/// How long safe mode continues after enough blocks were reported.
 const EXTENSION_S: u64 = 30;
-/// A copy that has not arrived by then is ordered again.
+/// The time after which a copy that has not arrived is ordered again.
 const PENDING_S: u64 = 30;
-/// A node with so many unconfirmed orders gets no further work.
+/// The number of unconfirmed orders at which a node gets no further work.
 pub(super) const BACKLOG: usize = 8;
+
+// The queues of blocks that wait for a copy, the most urgent first.
+const LAST_REPLICA: u8 = 0;
+const VERY_FEW_REPLICAS: u8 = 1;
+const TOO_FEW_REPLICAS: u8 = 2;
+const SINGLE_RACK: u8 = 3;
+const NO_SOURCE: u8 = 4;
 
 /// The number of blocks that must be reported before safe mode can end.
 pub(super) fn threshold(blocks: u32) -> u32 {
@@ -33,12 +40,12 @@ impl Hdfs {
         let live = self.staying(holders);
         match live.size() {
             count if count >= wanted => {
-                (wanted > 1 && !self.has(Variant::RackBlind) && self.racks_of(live) < 2).then_some(3)
+                (wanted > 1 && !self.has(Variant::RackBlind) && self.racks_of(live) < 2).then_some(SINGLE_RACK)
             }
-            0 if holders.size() == 0 => Some(4),
-            0 | 1 => Some(0),
-            count if count * 3 < wanted => Some(1),
-            _ => Some(2),
+            0 if holders.size() == 0 => Some(NO_SOURCE),
+            0 | 1 => Some(LAST_REPLICA),
+            count if count * 3 < wanted => Some(VERY_FEW_REPLICAS),
+            _ => Some(TOO_FEW_REPLICAS),
         }
     }
 
@@ -73,7 +80,7 @@ impl Hdfs {
             }
         }
         let mut budget = 2 * name.reported.size();
-        for queue in &queues[..4] {
+        for queue in &queues[..usize::from(NO_SOURCE)] {
             for &block in queue {
                 if budget > 0 && self.replicate(name, disk, block, cx) {
                     budget -= 1;

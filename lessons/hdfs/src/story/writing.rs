@@ -1,8 +1,11 @@
 //! A file is written through a pipeline that breaks, and a new stamp exposes the partial replica.
 
-use super::{Card, Script, at_end, copy, copy_order, count, first_client, held, is_ready, known, once_any, reports};
-use crate::cluster::{Cluster, Records, available, counted, fallen, file, letter, writing};
-use crate::plates::followed;
+use super::{
+    Card, Script, copy, copy_order, file_holders, first_client, is_ready, name_node_fact, pin_if_any, pin_nodes,
+    replica_count, reports,
+};
+use crate::cluster::{Cluster, Records, available, counted, down_nodes, file, letter, writing};
+use crate::plates::followed_block;
 use crate::protocol::{Call, Hdfs, Message, Node, Nodes, Note, Reply, Request, State};
 use crate::{HdfsLesson as This, tasks};
 use engine::i18n::{Lang, Text, say};
@@ -18,16 +21,17 @@ pub const SCRIPT: Script =
         .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("boot", everybody_runs)
-        .pins(|seen| vec![data_nodes(seen), at_end(seen, held(seen)), known(seen, "files", Nodes(0))]),
+    Card::new("boot", everybody_runs).pins(|seen| {
+        vec![data_nodes(seen), pin_nodes(seen, file_holders(seen)), name_node_fact(seen, "files", Nodes(0))]
+    }),
     Card::new("ready", |world, _| is_ready(world))
         .fast_forward()
-        .pins(|seen| vec![reports(seen), known(seen, "where", held(seen))]),
+        .pins(|seen| vec![reports(seen), name_node_fact(seen, "where", file_holders(seen))]),
     Card::new("placed", on_note!(Note::Placed(..))).act(put).pins(|seen| {
         vec![
             seen.message(|it| it.from == first_client(seen.world)),
-            known(seen, "where", Nodes(0)),
-            at_end(seen, writers(seen)),
+            name_node_fact(seen, "where", Nodes(0)),
+            pin_nodes(seen, pipeline_nodes(seen)),
         ]
     }),
     Card::new("acked", on_note!(Note::Acked(..))).pins(|seen| {
@@ -36,50 +40,54 @@ const CARDS: &[Card] = &[
             seen.node(first_client(seen.world)),
         ]
     }),
-    Card::new("stamp", on_note!(Note::Restamped(..)))
-        .act(break_pipeline)
-        .pins(|seen| vec![once_any(fallen(seen.world)), bad_news(seen), known(seen, "stamp", writers(seen))]),
+    Card::new("stamp", on_note!(Note::Restamped(..))).act(break_pipeline).pins(|seen| {
+        vec![pin_if_any(down_nodes(seen.world)), failure_ack(seen), name_node_fact(seen, "stamp", pipeline_nodes(seen))]
+    }),
     Card::new("third", on_note!(Note::Copied(..))).fast_forward().pins(|seen| {
         vec![
             seen.carrying(|it| matches!(it, Message::Answer(_, Reply::Written(..)))),
             copy_order(seen).or_else(|| copy(seen)),
-            count(seen),
+            replica_count(seen),
         ]
     }),
     Card::new("old", on_note!(Note::Outdated(..)))
         .act(restart_somebody::<This>)
         .pins(|seen| {
-            vec![at_end(seen, partial(seen.world)), known(seen, "stamp", held(seen)), known(seen, "delete", Nodes(0))]
+            vec![
+                pin_nodes(seen, partial_holders(seen.world)),
+                name_node_fact(seen, "stamp", file_holders(seen)),
+                name_node_fact(seen, "delete", Nodes(0)),
+            ]
         })
         .offer_replay(given!["variant" = "no-stamp"], fate_of_partial),
 ];
 
-/// The holders come last, so that the two numbers sit on different nodes.
+/// Pins all data nodes. The holders come last, so that this pin and the holders' own pin sit on different nodes.
 fn data_nodes(seen: &Seen<'_, Hdfs>) -> Option<Subject> {
-    let (all, held) = (seen.world.protocol().data_nodes(), held(seen));
-    seen.once_card_reached(Subject::Nodes(Nodes(all.0 & !held.0).chain(held).collect()))
+    let (all, file_holders) = (seen.world.protocol().data_nodes(), file_holders(seen));
+    seen.once_card_reached(Subject::Nodes(Nodes(all.0 & !file_holders.0).chain(file_holders).collect()))
 }
 
-fn writers(seen: &Seen<'_, Hdfs>) -> Nodes {
+fn pipeline_nodes(seen: &Seen<'_, Hdfs>) -> Nodes {
     let all = seen.world.protocol().data_nodes();
-    file(seen.world, followed(seen.world)).map_or(all, |file| Nodes::of(&file.pipeline))
+    file(seen.world, followed_block(seen.world)).map_or(all, |file| Nodes::of(&file.pipeline))
 }
 
 /// The acknowledgement that tells the client of a failed node, or else the client.
-fn bad_news(seen: &Seen<'_, Hdfs>) -> Option<Subject> {
+fn failure_ack(seen: &Seen<'_, Hdfs>) -> Option<Subject> {
     let client = first_client(seen.world);
     seen.message(|it| it.to == client && matches!(it.payload, Message::Ack(_, Nodes(1..), _))).or(seen.node(client))
 }
 
 /// The nodes with an incomplete replica of the block that the stage follows.
-fn partial(world: &Cluster) -> Nodes {
-    let state = |id: NodeId| world.slots()[id.index()].disk.replica(followed(world)).state;
+fn partial_holders(world: &Cluster) -> Nodes {
+    let state = |id: NodeId| world.slots()[id.index()].disk.replica(followed_block(world)).state;
     let is_partial = |id| matches!(state(id), State::Rbw | State::Rwr);
     world.protocol().data_nodes().only(&is_partial)
 }
 
 fn fate_of_partial(world: &Cluster, lang: Lang) -> String {
-    match partial(world).0 & counted(world, followed(world)).0 {
+    match partial_holders(world).0 & counted(world, followed_block(world)).0 {
         0 => say!(lang, "the partial replica does not count", "残缺的副本不算数"),
         _ => say!(lang, "the partial replica counts", "残缺的副本被计入"),
     }
@@ -91,7 +99,7 @@ fn put(world: &Cluster) -> Option<Input> {
 }
 
 fn is_pipeline_broken(world: &Cluster) -> bool {
-    writing(world).is_some_and(|packet| Nodes::of(&packet.pipeline).0 & fallen(world).0 != 0)
+    writing(world).is_some_and(|packet| Nodes::of(&packet.pipeline).0 & down_nodes(world).0 != 0)
 }
 
 /// Crashes the last node of a pipeline. If the write is already over, another one begins.
@@ -102,6 +110,14 @@ fn break_pipeline(world: &Cluster) -> Option<Input> {
     let last = *packet.pipeline.last()?;
     (packet.number > 1 && !is_pipeline_broken(world)).then(|| Input::node(last, NodeFault::Crash))
 }
+
+/// The first option of the question "racks". Each further option stands for one more rack.
+const ONE_RACK: usize = 0;
+
+// The options of "mid-write".
+const FAILS: usize = 0;
+const SUCCEEDS: usize = 1;
+const WAITS: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Hdfs>> {
     vec![
@@ -116,7 +132,7 @@ fn questions(_: &Params) -> Vec<Prediction<Hdfs>> {
             })
             .answer(racks_chosen)
             .within(Micros::from_s(1))
-            .otherwise(0),
+            .otherwise(ONE_RACK),
         Question::<Hdfs>::new("mid-write")
             .asked_when(|world, records| crashed(records) && is_pipeline_broken(world))
             .options(|_| {
@@ -126,9 +142,11 @@ fn questions(_: &Params) -> Vec<Prediction<Hdfs>> {
                     Text::new("it waits for the node", "等待该节点"),
                 ]
             })
-            .answer(|_, records| Some(matches!(tasks::reply(records)?, Reply::Written(..)).into()))
+            .answer(|_, records| {
+                Some(if matches!(tasks::reply(records)?, Reply::Written(..)) { SUCCEEDS } else { FAILS })
+            })
             .within(Micros::from_s(20))
-            .otherwise(2),
+            .otherwise(WAITS),
     ]
 }
 
@@ -200,6 +218,7 @@ fn outcome(played: &Played<Hdfs>, lang: Lang) -> Outcome {
     }
 }
 
+/// Narrates the crashes, copies and reads of file a. `left` follows the running nodes that hold it.
 fn explain(played: &Played<Hdfs>, lang: Lang) -> Vec<Sentence> {
     let (hdfs, original) = (played.world.protocol(), available(played.start, FILE));
     let (mut left, mut sender, mut sentences) = (original, NodeId(0), Vec::new());
@@ -210,7 +229,7 @@ fn explain(played: &Played<Hdfs>, lang: Lang) -> Vec<Sentence> {
                 let lost = left.only(&|other| hdfs.rack(other) == hdfs.rack(*id));
                 left = Nodes(left.0 & !lost.0);
                 let is_too_soon = lost != original && lost.0 & !original.0 == 0;
-                (*id, goes_down(lost, left, is_too_soon, lang))
+                (*id, describe_loss(lost, left, is_too_soon, lang))
             }
             What::Noted { node, note } => match *note {
                 Note::Copied(FILE, to) => {
@@ -239,7 +258,7 @@ fn explain(played: &Played<Hdfs>, lang: Lang) -> Vec<Sentence> {
                 continue;
             }
             What::Replied { node, reply, .. } => match reply {
-                Some(Reply::Read(..)) => (*node, reads(sender, original, left, lang)),
+                Some(Reply::Read(..)) => (*node, describe_read(sender, original, left, lang)),
                 Some(Reply::Unreadable) if left.size() == 0 => (
                     *node,
                     say!(
@@ -252,7 +271,8 @@ fn explain(played: &Played<Hdfs>, lang: Lang) -> Vec<Sentence> {
             },
             _ => continue,
         };
-        // The last place goes to the latest event, but not at the cost of the crash that it follows from.
+        // There is room for three sentences, and a later event replaces the third. But once no replica is left, a note
+        // of the name node must not replace the crash that caused it.
         if sentences.len() == 3 && left.size() == 0 && matches!(record.what, What::Noted { .. }) {
             continue;
         }
@@ -266,7 +286,7 @@ fn listed(nodes: Nodes, lang: Lang) -> String {
     strung(nodes.map(|id| format!("D{id}")), lang.pick(" and ", "、"))
 }
 
-fn goes_down(lost: Nodes, left: Nodes, is_too_soon: bool, lang: Lang) -> String {
+fn describe_loss(lost: Nodes, left: Nodes, is_too_soon: bool, lang: Lang) -> String {
     let (lost, rest) = (listed(lost, lang), listed(left, lang));
     match left.size() {
         0 if is_too_soon => say!(
@@ -287,7 +307,7 @@ fn goes_down(lost: Nodes, left: Nodes, is_too_soon: bool, lang: Lang) -> String 
     }
 }
 
-fn reads(from: NodeId, original: Nodes, left: Nodes, lang: Lang) -> String {
+fn describe_read(from: NodeId, original: Nodes, left: Nodes, lang: Lang) -> String {
     match original.0 & left.0 {
         0 => say!(
             lang,

@@ -14,6 +14,7 @@ struct Played {
     watches: Vec<Watch<Hdfs>>,
     /// The source and the target of each ordered copy.
     copies: Vec<(NodeId, NodeId)>,
+    /// The number of copies that the name node has ordered.
     ordered: usize,
 }
 
@@ -53,6 +54,7 @@ impl Played {
         holders.map(|id| hdfs.rack(id)).collect()
     }
 
+    /// The properties that promise nothing for this run, because one of their assumptions is broken.
     fn unclaimed(&self) -> Vec<&'static str> {
         ids(&self.watches, |it| matches!(it, Verdict::Unclaimed(..)))
     }
@@ -62,11 +64,12 @@ impl Played {
     }
 }
 
-fn each(ms: u64, nodes: impl IntoIterator<Item = u16>, fault: NodeFault) -> Vec<(u64, Input)> {
+fn faults_at_ms(ms: u64, nodes: impl IntoIterator<Item = u16>, fault: NodeFault) -> Vec<(u64, Input)> {
     let act = |id| (ms, Input::node(NodeId(id), fault));
     nodes.into_iter().map(act).collect()
 }
 
+/// A write at 1.5 s by the client with this node id. Clients follow the data nodes and the name node.
 fn put(client: u16) -> Vec<(u64, Input)> {
     vec![(1_500, ask(NodeId(client), &Request::Put))]
 }
@@ -77,14 +80,14 @@ const TWO_RACKS: &[Setting] = given!["racks" = 2, "recheck_s" = 5, "files" = 0];
 fn the_last_rack_takes_all_replicas_until_a_second_returns() {
     // The second rack never registers, or is declared dead.
     for ms in [0, 100] {
-        let down = each(ms, 3..6, NodeFault::Crash);
+        let down = faults_at_ms(ms, 3..6, NodeFault::Crash);
         let alone = play(TWO_RACKS, 1, &[down.clone(), put(7)]);
         assert_eq!((alone.racks(0), alone.ordered), (vec![0, 0, 0], 0));
         assert_eq!(alone.unclaimed(), ["healed"]);
         let old = play(given![TWO_RACKS; "edition" = "1"], 1, &[down.clone(), put(7)]);
         assert_eq!(old.racks(0), [0, 0]);
         assert!(!old.is_healed());
-        let back = each(2_500, 3..6, NodeFault::Restart);
+        let back = faults_at_ms(2_500, 3..6, NodeFault::Restart);
         let both = play(TWO_RACKS, 1, &[down, put(7), back]);
         assert_eq!(both.racks(0), [0, 0, 1]);
         assert!(both.is_healed() && both.unclaimed().is_empty());
@@ -93,7 +96,7 @@ fn the_last_rack_takes_all_replicas_until_a_second_returns() {
 
 #[test]
 fn the_last_rack_restores_the_replicas_of_a_dead_one() {
-    let down = each(400, 3..6, NodeFault::Crash);
+    let down = faults_at_ms(400, 3..6, NodeFault::Crash);
     let run = play(given![TWO_RACKS; "files" = 6], 1, &[down]);
     for block in 0..6 {
         assert!(run.racks(block).starts_with(&[0, 0, 0]));
@@ -122,7 +125,7 @@ fn a_third_replica_is_copied_within_the_rack_of_its_source() {
 
 #[test]
 fn a_rack_that_loses_its_disks_is_refilled() {
-    let acts = [NodeFault::Crash, NodeFault::RestartWiped].map(|fault| each(400, 0..3, fault));
+    let acts = [NodeFault::Crash, NodeFault::RestartWiped].map(|fault| faults_at_ms(400, 0..3, fault));
     let run = play(&[], 1, &acts);
     assert!((0..8).all(|block| run.racks(block).len() == 3));
     assert!(run.is_healed() && run.unclaimed().is_empty());
@@ -130,7 +133,7 @@ fn a_rack_that_loses_its_disks_is_refilled() {
 
 #[test]
 fn healing_is_not_claimed_for_a_file_without_a_running_holder() {
-    let down = each(400, [0], NodeFault::Crash);
+    let down = faults_at_ms(400, [0], NodeFault::Crash);
     let run = play(given!["replication" = 1], 1, &[down]);
     assert_eq!(run.unclaimed(), ["healed"]);
 }
@@ -138,7 +141,7 @@ fn healing_is_not_claimed_for_a_file_without_a_running_holder() {
 #[test]
 fn nothing_about_files_is_claimed_without_the_journal() {
     let after = |restart| {
-        let acts = [NodeFault::Crash, restart].map(|fault| each(400, [9], fault));
+        let acts = [NodeFault::Crash, restart].map(|fault| faults_at_ms(400, [9], fault));
         play(&[], 1, &acts).unclaimed()
     };
     assert!(after(NodeFault::Restart).is_empty());

@@ -1,6 +1,6 @@
 //! The experiments on SWIM: the time until a crash is first detected, and the share of probes that fail wrongly.
 
-use super::{DELAY, LOSS, SERVER, loss};
+use super::{DELAY, LOSS_PARAMS, MEASURED, SERVER, loss};
 use crate::protocol::{Heartbeat, Note, Swim};
 use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, World, WorldConfig};
@@ -19,9 +19,14 @@ fn started(swim: &Swim, loss_ppm: u32, seed: u64) -> World<Heartbeat> {
     world
 }
 
+// The series of `FIRST_DETECTION`. In the first two, the members are in step: their periods begin together.
+pub(super) const RANDOM: usize = 0;
+const SHUFFLED: usize = 1;
+const OUT_OF_STEP: usize = 2;
+
 /// The periods from a crash to the first probe of the crashed member. In step, the period of that probe counts too.
 fn first_detection(_: &Params, series: usize, members: f64, seed: u64) -> Option<f64> {
-    let swim = Swim { shuffles: series == 1, in_step: series < 2, ..Swim::new(members as u16) };
+    let swim = Swim { shuffles: series == SHUFFLED, in_step: series < OUT_OF_STEP, ..Swim::new(members as u16) };
     let mut world = started(&swim, 0, seed);
     let mut records = Vec::new();
     world.apply(&Input::node(SERVER, NodeFault::Crash), Micros::ZERO, &mut records);
@@ -33,21 +38,33 @@ fn first_detection(_: &Params, series: usize, members: f64, seed: u64) -> Option
 }
 
 /// The probability that this many random choices all miss one member of a group.
-fn missed(members: f64, choices: f64) -> f64 {
+fn all_miss(members: f64, choices: f64) -> f64 {
     pow(1.0 - 1.0 / (members - 1.0), choices)
 }
 
-/// The formulas need a group of at least two members.
-#[rustfmt::skip]
+/// The expected periods until the first probe, in a group of `n` ≥ 2 members.
 static FIRST_THEORY: [Theory; 4] = [
-    Theory { label: Text::new("theory, random", "理论值，随机"), tint: Tint(5), about: Some(0), value: |_, n| (n >= 2.0).then(|| 1.0 / (1.0 - missed(n, n - 1.0))) },
-    Theory { label: Text::new("theory, shuffled", "理论值，洗牌"), tint: Tint(3), about: Some(1), value: |_, n| {
-        let others = libm::round(n) - 1.0;
-        (n >= 2.0).then(|| (1..=others as u32).map(|t| pow(f64::from(t) / others, others)).sum())
-    } },
-    Theory { label: Text::new("theory, out of step", "理论值，周期不同步"), tint: Tint(1), about: Some(2), value: |_, n| {
-        (n >= 2.0).then(|| (n - 1.0) * (1.0 - missed(n, n)) / (n * (1.0 - missed(n, n - 1.0))))
-    } },
+    Theory {
+        label: Text::new("theory, random", "理论值，随机"),
+        tint: Tint(5),
+        about: Some(RANDOM),
+        value: |_, n| (n >= 2.0).then(|| 1.0 / (1.0 - all_miss(n, n - 1.0))),
+    },
+    Theory {
+        label: Text::new("theory, shuffled", "理论值，洗牌"),
+        tint: Tint(3),
+        about: Some(SHUFFLED),
+        value: |_, n| {
+            let others = libm::round(n) - 1.0;
+            (n >= 2.0).then(|| (1..=others as u32).map(|t| pow(f64::from(t) / others, others)).sum())
+        },
+    },
+    Theory {
+        label: Text::new("theory, out of step", "理论值，周期不同步"),
+        tint: Tint(1),
+        about: Some(OUT_OF_STEP),
+        value: |_, n| (n >= 2.0).then(|| (n - 1.0) * (1.0 - all_miss(n, n)) / (n * (1.0 - all_miss(n, n - 1.0)))),
+    },
     sweep::wrong(Text::new("“One whole round”", "“整整一轮”"), |_, n| Some(n - 1.0)),
 ];
 
@@ -90,7 +107,7 @@ const PERIODS: u16 = 40;
 /// The share of probes that fail although every member runs. No suspicion expires, so every helper stays available.
 fn false_probes(params: &Params, _: usize, helpers: f64, seed: u64) -> Option<f64> {
     let swim = Swim { helpers: helpers as u16, suspicion: PERIODS * 2, in_step: true, ..Swim::new(7) };
-    let mut world = started(&swim, u32::from(params.count(&LOSS, "loss")) * 10_000, seed);
+    let mut world = started(&swim, u32::from(params.count(&LOSS_PARAMS, "loss")) * 10_000, seed);
     let end = Micros(swim.period.0 * u64::from(PERIODS)) + DELAY;
     let (mut failed, mut records) = (0, Vec::new());
     while world.now() < end && world.step(&mut records) {
@@ -100,13 +117,20 @@ fn false_probes(params: &Params, _: usize, helpers: f64, seed: u64) -> Option<f6
     Some(f64::from(failed) / f64::from(PERIODS * swim.members))
 }
 
-#[rustfmt::skip]
 static FALSE_THEORY: [Theory; 2] = [
-    Theory { label: Text::new("theory", "理论值"), tint: Tint(5), about: Some(0), value: |params, k| {
-        let arrives = 1.0 - loss(params);
-        Some((1.0 - pow(arrives, 2.0)) * pow(1.0 - pow(arrives, 4.0), k))
-    } },
-    sweep::wrong(Text::new("“One message a path”", "“每条路径一条消息”"), |params, k| Some(pow(loss(params), k + 1.0))),
+    Theory {
+        label: Text::new("theory", "理论值"),
+        tint: Tint(5),
+        about: Some(MEASURED),
+        value: |params, helpers| {
+            // The direct probe needs two messages to arrive, and the probe through each helper needs four.
+            let arrives = 1.0 - loss(params);
+            Some((1.0 - pow(arrives, 2.0)) * pow(1.0 - pow(arrives, 4.0), helpers))
+        },
+    },
+    sweep::wrong(Text::new("“One message a path”", "“每条路径一条消息”"), |params, helpers| {
+        Some(pow(loss(params), helpers + 1.0))
+    }),
 ];
 
 pub const FALSE_PROBE: Experiment = Experiment {
@@ -114,7 +138,7 @@ pub const FALSE_PROBE: Experiment = Experiment {
     title: Text::new("How often a healthy member fails a probe", "对健康成员的探测有多少会失败"),
     x: sweep::axis(Text::new("Helpers", "协助者数"), ""),
     y: sweep::log_axis(Text::new("Share of probes that fail", "失败的探测所占比例"), ""),
-    params: &LOSS,
+    params: &LOSS_PARAMS,
     points: |_| (0..=5).map(f64::from).collect(),
     series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }],
     trial: false_probes,

@@ -1,7 +1,7 @@
 //! False alarms that are too rare to count, measured by importance sampling: we draw delays that often cause an alarm,
 //! and weight each alarm by how much less likely its delays are on the real network.
 
-use super::{DELAY, DELAY_STREAM, DETECTOR, DEVIATION, JUDGED, LEARNED, USUAL_US, deviations};
+use super::{DELAY, DELAY_STREAM, DETECTOR, DEVIATION, INTERVAL_US, TRIAL_HEARTBEATS, WINDOW, deviations};
 use engine::sim::{Latency, Micros, Random};
 
 /// The highest threshold at which normal delays raise enough alarms to count them.
@@ -23,25 +23,25 @@ pub fn share(threshold: f64, seed: u64) -> f64 {
     // The likeliest cause of an alarm is an early heartbeat followed by an equally late one.
     let shift = allowed / core::f64::consts::SQRT_2;
     let mut random = Random::stream(seed, DELAY_STREAM);
-    let mut intervals = Vec::with_capacity(LEARNED);
-    let (mut before, _) = shifted(&mut random, 0.0);
+    let mut intervals = Vec::with_capacity(WINDOW);
+    let (mut previous_delay, _) = shifted(&mut random, 0.0);
     let mut alarms = 0.0;
-    for _ in 1..LEARNED as u32 + JUDGED {
-        if intervals.len() == LEARNED - 1 {
+    for _ in 1..WINDOW as u32 + TRIAL_HEARTBEATS {
+        if intervals.len() == WINDOW - 1 {
             let (early, early_weight) = shifted(&mut random, -shift);
             let (late, late_weight) = shifted(&mut random, shift);
             // The detector learns from the early heartbeat before it judges the late one.
-            intervals.push(USUAL_US + early - before);
+            intervals.push(INTERVAL_US + early - previous_delay);
             let (mean, deviation) = DETECTOR.usual(&intervals);
-            if (USUAL_US + late - early - mean) as f64 > allowed * deviation as f64 {
+            if (INTERVAL_US + late - early - mean) as f64 > allowed * deviation as f64 {
                 alarms += early_weight * late_weight;
             }
             intervals.pop();
             intervals.remove(0);
         }
-        let (this, _) = shifted(&mut random, 0.0);
-        intervals.push(USUAL_US + this - before);
-        before = this;
+        let (next_delay, _) = shifted(&mut random, 0.0);
+        intervals.push(INTERVAL_US + next_delay - previous_delay);
+        previous_delay = next_delay;
     }
-    alarms / f64::from(JUDGED)
+    alarms / f64::from(TRIAL_HEARTBEATS)
 }

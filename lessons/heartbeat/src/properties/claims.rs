@@ -1,5 +1,5 @@
-//! The safety monitors. They observe the world itself, not the nodes' beliefs about it, and remember when something
-//! was last wrong.
+//! The safety checks of the heartbeat detector. They compare what the nodes believe with the real faults, and remember
+//! when each fault was last present. In this file, `monitor` is the node that receives the heartbeats.
 
 use super::{HeartbeatLesson, suspicion_where};
 use crate::protocol::{Accrual, DELAYS_MAX, Heartbeat, LocalUs, Message, Note, OUTAGE, Watched};
@@ -12,7 +12,7 @@ use kit::session::Picture;
 use kit::{add_once, inputs, is_down, notes};
 
 /// The shortest and the longest delay on a link.
-pub fn delays(link: LinkSettings) -> (Micros, Micros) {
+pub fn delay_range(link: LinkSettings) -> (Micros, Micros) {
     match link.latency {
         Latency::Fixed(delay) => (delay, delay),
         Latency::Uniform(low, high) => (low, high),
@@ -23,7 +23,7 @@ pub fn delays(link: LinkSettings) -> (Micros, Micros) {
 
 /// How long a fault can have an effect after it is over: until the delays or intervals that were measured meanwhile are
 /// forgotten, and a timeout.
-pub fn aftermath(heartbeat: &Heartbeat) -> Micros {
+pub fn fault_effect_span(heartbeat: &Heartbeat) -> Micros {
     let remembered = match &heartbeat.accrual {
         Some(accrual) => accrual.window.into(),
         None => DELAYS_MAX as u64,
@@ -52,56 +52,56 @@ pub fn seconds(span: Micros) -> String {
     decimal(span.0 as f64 / 1e6, 1)
 }
 
-/// A claim about one monitor and its servers.
-pub trait Claim: Clone + Hash + 'static {
+/// A check of one monitor node and its servers.
+pub trait Check: Clone + Hash + 'static {
     /// Observes a step.
     fn check(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Signal;
 }
 
-/// A claim with a separate memory for each of at most two monitors.
+/// Runs a separate copy of a check for each of at most two monitor nodes.
 #[derive(Clone, Hash)]
-pub struct Each<C>([C; 2]);
+pub struct PerMonitor<C>([C; 2]);
 
-impl<C: Claim> Each<C> {
-    pub fn new(claim: C) -> Self {
-        Self([claim.clone(), claim])
+impl<C: Check> PerMonitor<C> {
+    pub fn new(rule: C) -> Self {
+        Self([rule.clone(), rule])
     }
 }
 
-impl<C: Claim> Monitor<Heartbeat> for Each<C> {
+impl<C: Check> Monitor<Heartbeat> for PerMonitor<C> {
     fn observe(&mut self, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Signal {
-        let claims = world.protocol().monitor_ids().zip(&mut self.0);
-        let mut signals = claims.map(|(monitor, claim)| claim.check(monitor, world, records));
+        let rules = world.protocol().monitor_ids().zip(&mut self.0);
+        let mut signals = rules.map(|(monitor, rule)| rule.check(monitor, world, records));
         signals.find(|signal| matches!(signal, Signal::Hit(_))).unwrap_or(Signal::Quiet)
     }
 }
 
-/// When something was last wrong.
+/// Remembers when a fault was last present.
 #[derive(Copy, Clone, Default, Hash)]
-struct Wrong {
-    /// The last moment; `None` when nothing was wrong so far.
+struct FaultTracker {
+    /// `None` if the fault has never occurred.
     last: Option<Micros>,
-    /// Whether it was wrong after the last step. It then was so until the next one, however long that took.
-    still: bool,
+    /// Whether the fault was present after the last step, and so lasts until the next step.
+    is_present: bool,
 }
 
-impl Wrong {
-    /// Takes in how it is after a step.
-    fn see(&mut self, is_wrong: bool, now: Micros) {
-        if is_wrong || self.still {
+impl FaultTracker {
+    /// Records whether the fault is present after a step.
+    fn update(&mut self, is_wrong: bool, now: Micros) {
+        if is_wrong || self.is_present {
             self.last = Some(now);
         }
-        self.still = is_wrong;
+        self.is_present = is_wrong;
     }
 
-    /// Whether it was wrong less than a span ago.
+    /// Whether the fault was present at most `span` ago.
     fn is_recent(self, now: Micros, span: Micros) -> bool {
         self.last.is_some_and(|at| now - at <= span)
     }
 }
 
 /// Whether a node is down, slow, or has a clock of the wrong rate; a pause is none of these.
-fn is_ill(world: &World<Heartbeat>, id: NodeId) -> bool {
+fn is_impaired(world: &World<Heartbeat>, id: NodeId) -> bool {
     world.slot(id).is_some_and(|slot| {
         let is_down = matches!(slot.power, Power::Down(_));
         is_down || slot.slow > Micros::ZERO || slot.clock.drift_ppm() != 0
@@ -117,46 +117,46 @@ fn is_silent(world: &World<Heartbeat>, id: NodeId) -> bool {
 
 /// No node is suspected without a reason.
 #[derive(Clone)]
-pub struct Calm {
+pub struct JustifiedSuspicion {
     /// The fault-free link settings.
     link: LinkSettings,
-    /// Whether each node was ill.
-    ill: Vec<Wrong>,
+    /// When each node was last down, slow or drifting.
+    impaired: Vec<FaultTracker>,
     /// Whether each node was paused or stopped.
-    silent: Vec<Wrong>,
+    silent: Vec<FaultTracker>,
     /// Whether something was wrong with the way from each server to the monitor, and back.
-    links: Vec<[Wrong; 2]>,
+    links: Vec<[FaultTracker; 2]>,
 }
 
-/// The settings of links do not change.
-impl Hash for Calm {
+/// Leaves out `link`, which never changes.
+impl Hash for JustifiedSuspicion {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (&self.ill, &self.silent, &self.links).hash(hasher);
+        (&self.impaired, &self.silent, &self.links).hash(hasher);
     }
 }
 
-impl Calm {
+impl JustifiedSuspicion {
     /// Nothing was wrong so far.
     pub fn new(link: LinkSettings) -> Self {
-        Self { link, ill: Vec::new(), silent: Vec::new(), links: Vec::new() }
+        Self { link, impaired: Vec::new(), silent: Vec::new(), links: Vec::new() }
     }
 
     /// Records the faults present after a step.
-    fn look(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) {
+    fn track(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) {
         let now = world.now();
         let nodes = world.slots().len();
-        self.ill.resize(nodes, Wrong::default());
-        self.silent.resize(nodes, Wrong::default());
-        self.links.resize(nodes, [Wrong::default(); 2]);
+        self.impaired.resize(nodes, FaultTracker::default());
+        self.silent.resize(nodes, FaultTracker::default());
+        self.links.resize(nodes, [FaultTracker::default(); 2]);
         for id in world.ids() {
-            self.ill[id.index()].see(is_ill(world, id), now);
-            self.silent[id.index()].see(is_silent(world, id), now);
+            self.impaired[id.index()].update(is_impaired(world, id), now);
+            self.silent[id.index()].update(is_silent(world, id), now);
         }
-        // Whose message it was is no longer known when it is lost.
-        let by_hand = inputs(records).any(|input| matches!(input, Input::Message(..)));
+        // A dropped message no longer reveals its link, so a fault of any message counts for every link.
+        let message_tampered = inputs(records).any(|input| matches!(input, Input::Message(..)));
         let network = world.network();
         let mut held = Vec::new();
-        let (_, most) = delays(self.link);
+        let (_, most) = delay_range(self.link);
         for flight in world.in_flight().values() {
             // Links keep the order of messages, so a slow one delays others even after its link is mended.
             if flight.held || flight.leg.until_at - flight.leg.from_at > most {
@@ -164,59 +164,60 @@ impl Calm {
             }
         }
         let is_wrong = |from, to| {
-            by_hand
+            message_tampered
                 || network.cut(from, to).is_some()
                 || network.settings(from, to) != self.link
                 || held.contains(&(from, to))
         };
         for server in world.protocol().server_ids() {
             let [to, back] = &mut self.links[server.index()];
-            to.see(is_wrong(server, monitor), now);
-            back.see(is_wrong(monitor, server), now);
+            to.update(is_wrong(server, monitor), now);
+            back.update(is_wrong(monitor, server), now);
         }
     }
 
     /// Whether a watcher had a reason to suspect a node.
-    fn has_reason(&self, world: &World<Heartbeat>, watcher: NodeId, of: NodeId) -> bool {
+    fn has_reason(&self, world: &World<Heartbeat>, watcher: NodeId, target: NodeId) -> bool {
         let heartbeat = world.protocol();
-        let span = aftermath(heartbeat);
-        let recent = |wrong: Wrong| wrong.is_recent(world.now(), span);
+        let span = fault_effect_span(heartbeat);
+        let recent = |wrong: FaultTracker| wrong.is_recent(world.now(), span);
         let is_monitor = watcher >= heartbeat.monitor();
-        let server = if is_monitor { of } else { watcher };
+        let server = if is_monitor { target } else { watcher };
         let [to, back] = self.links[server.index()];
         // The monitor needs heartbeats alone; a server needs them to arrive and the answers to come back.
-        recent(self.ill[watcher.index()])
-            || recent(self.ill[of.index()])
-            || recent(self.silent[of.index()])
+        recent(self.impaired[watcher.index()])
+            || recent(self.impaired[target.index()])
+            || recent(self.silent[target.index()])
             || recent(to)
             || (!is_monitor && recent(back))
     }
 }
 
-impl Claim for Calm {
+impl Check for JustifiedSuspicion {
     fn check(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Signal {
-        self.look(monitor, world, records);
+        self.track(monitor, world, records);
         let mut new = notes(records).filter_map(|(watcher, note)| match note {
             Note::Suspected { node } => Some((watcher, *node)),
             _ => None,
         });
         // Nor may a suspicion persist without a reason, unless the watcher has yet to read the messages it missed
         // during a pause.
-        let span = aftermath(world.protocol());
+        let span = fault_effect_span(world.protocol());
         let read_all = |id: NodeId| !self.silent[id.index()].is_recent(world.now(), span);
-        let is_wrong = |watcher: NodeId, of| watcher.max(of) == monitor && !self.has_reason(world, watcher, of);
-        let lasting = || suspicion_where(world, &|watcher, of| read_all(watcher) && is_wrong(watcher, of));
-        let wrong = new.find(|(watcher, of)| is_wrong(*watcher, *of)).or_else(lasting);
-        wrong.map_or(Signal::Quiet, |(watcher, of)| Signal::Hit(groundless(world, watcher, of)))
+        let is_wrong =
+            |watcher: NodeId, target| watcher.max(target) == monitor && !self.has_reason(world, watcher, target);
+        let lasting = || suspicion_where(world, &|watcher, target| read_all(watcher) && is_wrong(watcher, target));
+        let wrong = new.find(|(watcher, target)| is_wrong(*watcher, *target)).or_else(lasting);
+        wrong.map_or(Signal::Quiet, |(watcher, target)| Signal::Hit(unjustified_text(world, watcher, target)))
     }
 }
 
-fn groundless(world: &World<Heartbeat>, watcher: NodeId, of: NodeId) -> Text {
-    let name = HeartbeatLesson::name(world, watcher.max(of));
-    if watcher > of {
+fn unjustified_text(world: &World<Heartbeat>, watcher: NodeId, target: NodeId) -> Text {
+    let name = HeartbeatLesson::name(world, watcher.max(target));
+    if watcher > target {
         text!(
-            "{name} suspects S{of}, although S{of} has been running and sending heartbeats all the time.",
-            "{name} 怀疑 S{of}，而 S{of} 一直在运行，也一直在发送心跳。"
+            "{name} suspects S{target}, although S{target} has been running and sending heartbeats all the time.",
+            "{name} 怀疑 S{target}，而 S{target} 一直在运行，也一直在发送心跳。"
         )
     } else {
         text!(
@@ -228,17 +229,17 @@ fn groundless(world: &World<Heartbeat>, watcher: NodeId, of: NodeId) -> Text {
 
 /// The monitor does not trust a server that is down for longer than it may.
 #[derive(Clone, Default, Hash)]
-pub struct InTime {
+pub struct TimelyDetection {
     /// When each server sent its last heartbeat, by its own clock and in true time.
     sent: Vec<Option<(LocalUs, Micros)>>,
     /// When something of each server last arrived at the monitor.
     arrived: Vec<Micros>,
     /// Whether the monitor did not run at its usual pace.
-    monitor_away: Wrong,
+    monitor_fault: FaultTracker,
 }
 
-impl InTime {
-    fn look(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) {
+impl TimelyDetection {
+    fn track(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) {
         self.sent.resize(world.slots().len(), None);
         self.arrived.resize(world.slots().len(), Micros::ZERO);
         for record in records {
@@ -254,8 +255,8 @@ impl InTime {
                 _ => {}
             }
         }
-        let is_away = is_ill(world, monitor) || is_silent(world, monitor);
-        self.monitor_away.see(is_away, world.now());
+        let is_faulty = is_impaired(world, monitor) || is_silent(world, monitor);
+        self.monitor_fault.update(is_faulty, world.now());
     }
 
     fn last_sent(&self, id: NodeId) -> Micros {
@@ -271,37 +272,38 @@ impl InTime {
         ))
     }
 
-    /// Whether the monitor may not have caught up since it was away.
-    fn was_away(&self, world: &World<Heartbeat>) -> bool {
-        let span = aftermath(world.protocol()).max(silence_max(world.protocol()));
-        self.monitor_away.is_recent(world.now(), span)
+    /// Whether the monitor may still be catching up after a fault of its own.
+    fn monitor_was_faulty(&self, world: &World<Heartbeat>) -> bool {
+        let span = fault_effect_span(world.protocol()).max(silence_max(world.protocol()));
+        self.monitor_fault.is_recent(world.now(), span)
     }
 
     /// Whether a server has been silent for longer than the monitor may trust it.
-    fn is_over(&self, monitor: NodeId, world: &World<Heartbeat>, id: NodeId, watched: &Watched) -> bool {
+    fn is_overdue(&self, monitor: NodeId, world: &World<Heartbeat>, id: NodeId, watched: &Watched) -> bool {
         let heartbeat = world.protocol();
         // The monitor looks at its servers from time to time only.
-        let look = heartbeat.look_every();
+        let check_interval = heartbeat.look_every();
         if let Some(accrual) = &heartbeat.accrual {
             let silence = world.now() - self.arrived[id.index()];
-            return silence > patience_max(heartbeat, accrual) + look;
+            return silence > patience_max(heartbeat, accrual) + check_interval;
         }
         let us = |span: Micros| LocalUs::try_from(span.0).unwrap_or(LocalUs::MAX);
         let clock = world.slot(monitor).map(|slot| &slot.clock);
         let now = clock.map_or(0, |clock| us(clock.monotonic(world.now())));
         let last = self.sent[id.index()].zip(watched.least_delay());
-        last.is_none_or(|((sent, _), delay)| now > sent + delay + us(heartbeat.timeout() + look))
+        last.is_none_or(|((sent, _), delay)| now > sent + delay + us(heartbeat.timeout() + check_interval))
     }
 }
 
-impl Claim for InTime {
+impl Check for TimelyDetection {
     fn check(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Signal {
-        self.look(monitor, world, records);
+        self.track(monitor, world, records);
         let (now, heartbeat) = (world.now(), world.protocol());
-        // At the start it gives everybody the time to be heard.
+        // At its start, the monitor trusts every server until a first heartbeat could have arrived.
         let grace = heartbeat.timeout() + heartbeat.interval + heartbeat.look_every();
-        let wrong = trusted_dead(monitor, world)
-            .find(|(id, watched)| now > grace && !self.was_away(world) && self.is_over(monitor, world, *id, watched));
+        let wrong = trusted_dead(monitor, world).find(|(id, watched)| {
+            now > grace && !self.monitor_was_faulty(world) && self.is_overdue(monitor, world, *id, watched)
+        });
         wrong.map_or(Signal::Quiet, |(id, _)| self.still_trusts(monitor, world, id))
     }
 }
@@ -314,19 +316,19 @@ fn trusted_dead(monitor: NodeId, world: &World<Heartbeat>) -> impl Iterator<Item
     servers.filter(|(id, watched)| watched.trusted && is_down(world, *id))
 }
 
-/// Hits when a monitor trusts a dead server, and [`InTime`] allows it more time than the claim says.
+/// Hits when a monitor trusts a dead server, and [`TimelyDetection`] allows it more time than the stated bound.
 #[derive(Clone, Default, Hash)]
-pub struct MoreTime(InTime);
+pub struct DeadlineExtended(TimelyDetection);
 
-impl Claim for MoreTime {
+impl Check for DeadlineExtended {
     fn check(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Signal {
-        let (Self(seen), heartbeat) = (self, world.protocol());
-        seen.look(monitor, world, records);
+        let (Self(detection), heartbeat) = (self, world.protocol());
+        detection.track(monitor, world, records);
         for (id, _) in trusted_dead(monitor, world) {
-            if seen.was_away(world) {
-                return away(world, monitor);
+            if detection.monitor_was_faulty(world) {
+                return monitor_fault_hit(world, monitor);
             }
-            let is_late = seen.arrived[id.index()] > seen.last_sent(id) + heartbeat.interval;
+            let is_late = detection.arrived[id.index()] > detection.last_sent(id) + heartbeat.interval;
             if is_late && heartbeat.accrual.is_some() {
                 let name = HeartbeatLesson::name(world, monitor);
                 return Signal::Hit(text!(
@@ -339,26 +341,29 @@ impl Claim for MoreTime {
     }
 }
 
-/// Once [`MoreTime`] has hit, hits when a dead server is trusted for longer than the claim says, in true time.
+/// Once [`DeadlineExtended`] has hit, hits when a dead server is trusted for longer than the stated bound, in true time.
 #[derive(Clone, Default, Hash)]
-pub struct TooLong(MoreTime, bool);
+pub struct DeadlineMissed {
+    extension: DeadlineExtended,
+    was_extended: bool,
+}
 
-impl Claim for TooLong {
+impl Check for DeadlineMissed {
     fn check(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Signal {
-        self.1 |= self.0.check(monitor, world, records) != Signal::Quiet;
-        let Self(MoreTime(seen), true) = &*self else { return Signal::Quiet };
+        self.was_extended |= self.extension.check(monitor, world, records) != Signal::Quiet;
+        let Self { extension: DeadlineExtended(detection), was_extended: true } = &*self else { return Signal::Quiet };
         let heartbeat = world.protocol();
         let most = silence_max(heartbeat) + heartbeat.look_every();
         let due = |id: NodeId| match heartbeat.accrual {
-            Some(_) => seen.last_sent(id) + heartbeat.interval,
-            None => seen.last_sent(id).max(seen.arrived[id.index()]),
+            Some(_) => detection.last_sent(id) + heartbeat.interval,
+            None => detection.last_sent(id).max(detection.arrived[id.index()]),
         };
         let wrong = trusted_dead(monitor, world).find(|(id, _)| world.now() > due(*id) + most);
-        wrong.map_or(Signal::Quiet, |(id, _)| seen.still_trusts(monitor, world, id))
+        wrong.map_or(Signal::Quiet, |(id, _)| detection.still_trusts(monitor, world, id))
     }
 }
 
-fn away(world: &World<Heartbeat>, monitor: NodeId) -> Signal {
+fn monitor_fault_hit(world: &World<Heartbeat>, monitor: NodeId) -> Signal {
     let name = HeartbeatLesson::name(world, monitor);
     Signal::Hit(text!(
         "{name} was down, paused or slow, or its clock ran at the wrong rate.",
@@ -372,19 +377,20 @@ pub struct NoOrderInDoubt {
     /// Since when the monitor hears nothing from each server, because the link is cut.
     cut_since: Vec<Option<Micros>>,
     /// Whether the monitor did not run at its usual pace.
-    monitor_away: Wrong,
-    /// Whether it hits at the orders that the monitor's absence excuses, instead of at the others.
-    of_excuses: bool,
+    monitor_fault: FaultTracker,
+    /// An order is tolerated after a recent fault of the monitor itself. If this is set, only those orders are hits;
+    /// otherwise only the others are.
+    reports_tolerated: bool,
 }
 
 impl NoOrderInDoubt {
-    /// Hits at an order that is excused.
-    pub fn excuses() -> Self {
-        Self { of_excuses: true, ..Self::default() }
+    /// The check that hits at tolerated orders instead of violations.
+    pub fn tolerated_orders() -> Self {
+        Self { reports_tolerated: true, ..Self::default() }
     }
 }
 
-impl Claim for NoOrderInDoubt {
+impl Check for NoOrderInDoubt {
     fn check(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Signal {
         let (now, heartbeat) = (world.now(), world.protocol());
         self.cut_since.resize(usize::from(heartbeat.servers), None);
@@ -394,21 +400,21 @@ impl Claim for NoOrderInDoubt {
                 None => None,
             };
         }
-        let is_away = is_ill(world, monitor) || is_silent(world, monitor);
-        self.monitor_away.see(is_away, now);
-        // By then all that are cut off are suspected. A monitor that was away needs longer to know them.
+        let is_faulty = is_impaired(world, monitor) || is_silent(world, monitor);
+        self.monitor_fault.update(is_faulty, now);
+        // After `patience`, every cut-off server is suspected. After a fault of its own, the monitor needs longer.
         let patience = silence_max(heartbeat);
-        let long = |since: &&Option<Micros>| since.is_some_and(|at| now - at > patience);
-        let away_for = patience + heartbeat.interval + heartbeat.interval;
-        let silent = self.cut_since.iter().filter(long).count();
+        let is_long_ago = |since: &&Option<Micros>| since.is_some_and(|at| now - at > patience);
+        let recovery_span = patience + heartbeat.interval + heartbeat.interval;
+        let silent = self.cut_since.iter().filter(is_long_ago).count();
         let is_cut_off = silent * 2 >= usize::from(heartbeat.servers);
-        let is_excused = self.monitor_away.is_recent(now, away_for);
+        let is_tolerated = self.monitor_fault.is_recent(now, recovery_span);
         let ordered = notes(records).find_map(|(id, note)| match note {
             Note::Ordered { node } if id == monitor => Some(*node),
             _ => None,
         });
-        match ordered.filter(|_| is_cut_off && is_excused == self.of_excuses) {
-            Some(_) if is_excused => away(world, monitor),
+        match ordered.filter(|_| is_cut_off && is_tolerated == self.reports_tolerated) {
+            Some(_) if is_tolerated => monitor_fault_hit(world, monitor),
             Some(node) => {
                 let name = HeartbeatLesson::name(world, monitor);
                 let servers = heartbeat.servers;

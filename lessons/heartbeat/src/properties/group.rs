@@ -1,4 +1,5 @@
-//! The claims about a SWIM group.
+//! The properties of a SWIM group: only a member raises its own incarnation, no list goes back to older entries, and
+//! all lists end up correct.
 
 use super::{has_begun, member, running_members};
 use crate::protocol::{Entry, Heartbeat, Message, Note, Status};
@@ -13,11 +14,11 @@ pub fn properties() -> Vec<Watch<Heartbeat>> {
         Watch::always("own-incarnation", Text::new("No invented incarnations", "化身号不可伪造"), Text::new(
             "No message gives a member a higher incarnation than that member has ever had.",
             "任何消息中某个成员的化身号，都不会高于该成员曾经用过的最大值。",
-        ), remember(invented)),
+        ), remember(invented_incarnation)),
         Watch::always("view-grows", Text::new("Lists never go back", "成员表不会倒退"), Text::new(
             "Until a member restarts, it replaces an entry only with a higher incarnation, or with a worse status in the same incarnation.",
             "只要成员不重启，它的表项就只会被更高的化身号，或同一化身号下更差的状态取代。",
-        ), remember(went_back)),
+        ), remember(regressed_entry)),
         Watch::sometimes("refuted", Text::new("A refutation", "反驳"), Text::new(
             "An accused member raises its incarnation.",
             "被指控的成员提高自己的化身号。",
@@ -40,7 +41,7 @@ pub fn lists_are_correct(world: &World<Heartbeat>) -> bool {
 }
 
 /// The member whose handler ran in this step, with its list.
-fn acting<'a>(world: &'a World<Heartbeat>, records: &[Record<Heartbeat>]) -> Option<(NodeId, &'a [Entry])> {
+fn acting_member<'a>(world: &'a World<Heartbeat>, records: &[Record<Heartbeat>]) -> Option<(NodeId, &'a [Entry])> {
     let id = records.iter().find_map(|record| match record.what {
         What::Delivered { to: node, .. } | What::Fired { node, .. } => Some(node),
         _ => None,
@@ -49,8 +50,12 @@ fn acting<'a>(world: &'a World<Heartbeat>, records: &[Record<Heartbeat>]) -> Opt
 }
 
 /// Remembers the highest incarnation of each member, and looks for a higher one in messages.
-fn invented(highest: &mut Vec<u32>, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Option<Text> {
-    let (id, list) = acting(world, records)?;
+fn invented_incarnation(
+    highest: &mut Vec<u32>,
+    world: &World<Heartbeat>,
+    records: &[Record<Heartbeat>],
+) -> Option<Text> {
+    let (id, list) = acting_member(world, records)?;
     highest.resize(list.len(), 0);
     highest[id.index()] = highest[id.index()].max(list[id.index()].incarnation);
     let wrong = sent(records).find_map(|(_, message)| {
@@ -68,16 +73,20 @@ fn invented(highest: &mut Vec<u32>, world: &World<Heartbeat>, records: &[Record<
 }
 
 /// Remembers each list until its member restarts, and looks for an entry that has decreased.
-fn went_back(lists: &mut Vec<Vec<Entry>>, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Option<Text> {
+fn regressed_entry(
+    lists: &mut Vec<Vec<Entry>>,
+    world: &World<Heartbeat>,
+    records: &[Record<Heartbeat>],
+) -> Option<Text> {
     lists.resize(world.slots().len(), Vec::new());
     for record in records {
         if let What::Booted { node, .. } = record.what {
             lists[node.index()].clear();
         }
     }
-    let (id, list) = acting(world, records)?;
+    let (id, list) = acting_member(world, records)?;
     let before = &mut lists[id.index()];
-    let lower = world.ids().zip(&*before).find(|(of, old)| list[of.index()] < **old);
+    let lower = world.ids().zip(&*before).find(|(other, old)| list[other.index()] < **old);
     let lower = lower.map(|(node, _)| node);
     list.clone_into(before);
     let node = lower?;

@@ -107,8 +107,8 @@ impl Heartbeat {
         }
     }
 
-    /// Takes in a heartbeat, and learns from the interval before it, unless the monitor was away meanwhile. True when
-    /// the server was suspected until now.
+    /// Records a heartbeat and, if `learns`, adds the interval before it to the window. Returns true if this ends a
+    /// suspicion.
     pub(super) fn heard_by_accrual(
         &self,
         accrual: &Accrual,

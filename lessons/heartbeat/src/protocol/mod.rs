@@ -32,14 +32,14 @@
 //! 2. *Accuracy*: the next heartbeat of a server that runs arrives one interval and the variation of the delay
 //!    after the last one at the latest. The timeout is longer.
 //! 3. *The watcher's own pause* is no evidence against others: their heartbeats may be waiting for it. A watcher
-//!    that looks around later than it meant to has not run meanwhile, and judges nobody for one timeout.
+//!    that checks later than it meant to has not run meanwhile, and judges nobody for one timeout.
 //! 4. *Doubt*: many servers seldom crash at once, but one broken link of the monitor makes all of them silent. So
 //!    a monitor that trusts no majority of its servers goes on suspecting, but gives no orders. Servers that are cut off
 //!    together do not fall silent at the same moment, and do not come back at the same moment. So two intervals pass
 //!    between a suspicion and the order, and between the end of a doubt and the next order.
 //!
 //! # What is decided here
-//! - Watchers look around at a fixed pace, instead of having a timer for each node. A node that goes on after a pause
+//! - Watchers check nodes at a fixed pace, instead of having a timer for each node. A node that goes on after a pause
 //!   then finds out first that it was away.
 //! - An order is repeated until the server confirms it, also when heartbeats come again: somebody else may have the
 //!   server's work by then. A server that has started anew since it was last heard confirms and goes on, since the
@@ -149,7 +149,7 @@ pub struct Heartbeat {
     pub interval: Micros,
     /// How many heartbeats in a row have to be missing before a server is suspected.
     pub missed: u16,
-    /// How the monitor learns its patience; `None` for the fixed timeout.
+    /// The settings of the learned timeout (φ); `None` for the fixed timeout.
     pub accrual: Option<Accrual>,
     /// Whether the monitor orders suspected servers to stop.
     pub acts: bool,
@@ -188,7 +188,7 @@ impl Heartbeat {
         Micros(self.interval.0 * (2 * u64::from(self.missed) + 1) / 2)
     }
 
-    /// The time between two looks of the monitor at its servers.
+    /// The time between two of the monitor's checks for expired timeouts.
     pub fn look_every(&self) -> Micros {
         Micros((self.interval.0 / 4).max(1))
     }
@@ -221,7 +221,7 @@ pub enum Node {
 }
 
 impl Node {
-    /// The server, when it is one.
+    /// The node's state, if it is a server.
     pub fn server(&self) -> Option<&Server> {
         match self {
             Self::Server(server) => Some(server),
@@ -229,7 +229,7 @@ impl Node {
         }
     }
 
-    /// The monitor, when it is that.
+    /// The node's state, if it is a monitor.
     pub fn monitor(&self) -> Option<&Monitor> {
         match self {
             Self::Monitor(monitor) => Some(monitor),

@@ -29,11 +29,11 @@ pub struct Monitor {
     pub servers: Vec<Watched>,
     /// The order it has given to each server.
     pub orders: Vec<Order>,
-    /// When it looked at its servers.
+    /// The timing of its periodic checks of the servers.
     pub looks: Looks,
-    /// Whether it trusted no majority of its servers when it last looked.
+    /// Whether it trusted no majority of its servers at the last check, and so may be cut off itself.
     pub doubts: bool,
-    /// The last look at which that was so.
+    /// The time of the last check at which `doubts` was true.
     pub doubted_at: LocalUs,
 }
 
@@ -69,16 +69,16 @@ impl Heartbeat {
         }
     }
 
-    /// A server lived when it sent this. Every heartbeat is answered, also an old one.
+    /// A heartbeat proves that its server was alive at `sent_at`. Even an outdated heartbeat is acknowledged.
     pub(super) fn on_heartbeat(&self, monitor: &mut Monitor, from: NodeId, sent_at: LocalUs, cx: &mut Cx<Self>) {
         let now = self.clock_us(cx);
         let learns = !self.is_quiet(&monitor.looks, cx);
         let server = &mut monitor.servers[from.index()];
-        let comes_back = match &self.accrual {
+        let ends_suspicion = match &self.accrual {
             Some(accrual) => self.heard_by_accrual(accrual, server, (sent_at, now), learns),
             None => self.heard(server, sent_at, now),
         };
-        if comes_back {
+        if ends_suspicion {
             cx.note(Note::Trusted { node: from });
             if monitor.orders[from.index()] == Order::Confirmed {
                 monitor.orders[from.index()] = Order::None;

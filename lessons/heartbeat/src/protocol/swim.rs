@@ -115,7 +115,7 @@ pub struct Member {
 }
 
 impl Member {
-    /// The other members that it lists as faulty, or else all the remaining ones.
+    /// The other members that are listed as faulty if `faulty` is true, and otherwise those that are not.
     fn others(&self, me: NodeId, faulty: bool) -> Vec<NodeId> {
         let entries = (0..).map(NodeId).zip(&self.list);
         entries

@@ -1,4 +1,4 @@
-//! The rules of the detector, one at a time, and what comes of them in a small world.
+//! Tests of the fixed timeout and the φ detector: single rules, and short runs with faults.
 
 use super::*;
 use engine::sim::{Input, Latency, LinkSettings, NodeFault, Record, What, World, WorldConfig};
@@ -7,8 +7,8 @@ const MS: LocalUs = 1_000;
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 
-/// What becomes of a node whose heartbeats were sent and arrived at these times, in milliseconds.
-fn heard(heartbeat: &Heartbeat, beats: &[(LocalUs, LocalUs)]) -> Watched {
+/// A watcher's view of a node after these heartbeats, each given as (sent, arrived) in milliseconds.
+fn view_after(heartbeat: &Heartbeat, beats: &[(LocalUs, LocalUs)]) -> Watched {
     let mut watched = Watched::new(0, 450 * MS);
     for (sent_at, now) in beats {
         heartbeat.heard(&mut watched, sent_at * MS, now * MS);
@@ -20,7 +20,7 @@ fn heard(heartbeat: &Heartbeat, beats: &[(LocalUs, LocalUs)]) -> Watched {
 fn a_heartbeat_is_fresh_from_when_it_was_sent() {
     let heartbeat = Heartbeat::new(5);
     let check = |beats: &[(LocalUs, LocalUs)], fresh_until_ms: LocalUs| {
-        let watched = heard(&heartbeat, beats);
+        let watched = view_after(&heartbeat, beats);
         assert_eq!(watched.fresh_until, fresh_until_ms * MS, "{beats:?}");
     };
     check(&[], 450);
@@ -36,8 +36,8 @@ fn a_heartbeat_is_fresh_from_when_it_was_sent() {
 fn the_least_delay_is_forgotten_after_eight_heartbeats() {
     let heartbeat = Heartbeat::new(5);
     let beats: Vec<_> = (1..=9).map(|k| (100 * k, 100 * k + if k == 1 { 5 } else { 50 })).collect();
-    assert_eq!(heard(&heartbeat, &beats[..8]).least_delay(), Some(5 * MS));
-    assert_eq!(heard(&heartbeat, &beats).least_delay(), Some(50 * MS));
+    assert_eq!(view_after(&heartbeat, &beats[..8]).least_delay(), Some(5 * MS));
+    assert_eq!(view_after(&heartbeat, &beats).least_delay(), Some(50 * MS));
 }
 
 #[test]
@@ -48,7 +48,7 @@ fn a_timeout_leaves_room_for_half_an_interval() {
     assert_eq!(heartbeat.timeout(), Micros::from_ms(150));
 }
 
-/// Runs a world with these acts, in milliseconds, until a time: the notes, with the nodes that made them.
+/// Runs until `until_ms`, applying each input at its time in milliseconds. Returns every note with its node.
 fn notes(heartbeat: Heartbeat, acts: &[(u64, Input)], until_ms: u64) -> Vec<(NodeId, Note)> {
     let latency = Latency::Fixed(Micros::from_ms(12));
     let link = LinkSettings::with_latency(latency);
@@ -154,7 +154,7 @@ fn mean_and_deviation_are_those_of_the_intervals() {
     };
     let intervals = [100, 200, 125, 340, 130].map(|ms| ms * MS);
     check(&intervals, 179 * MS, 7_584 * MS * MS);
-    // Even heartbeats leave it as patient as the least deviation.
+    // With perfectly regular heartbeats, the minimum deviation applies.
     assert_eq!(accrual(20).usual(&[100 * MS; 5]), (100 * MS, 10 * MS));
     assert_eq!(accrual(20).patience(&[100 * MS; 5]), 156_120);
 }

@@ -10,7 +10,7 @@ pub type LocalUs = i64;
 /// How many delays a watcher remembers of each node.
 pub const DELAYS_MAX: usize = 8;
 
-/// A span as a difference of readings.
+/// A duration as signed microseconds, for arithmetic with clock readings.
 pub(super) fn span_us(span: Micros) -> LocalUs {
     LocalUs::try_from(span.0).unwrap_or(LocalUs::MAX)
 }
@@ -23,15 +23,15 @@ fn elapsed_us(cx: &Cx<Heartbeat>) -> LocalUs {
 /// A watcher's view of one node.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Watched {
-    /// Whether it takes the node for alive.
+    /// Whether the watcher believes that the node is alive.
     pub trusted: bool,
-    /// Since when, by the watcher's clock.
+    /// When `trusted` last changed, by the watcher's clock.
     pub since: LocalUs,
     /// When the newest sign of life was sent, by the clock that stamped it; `None` before the first.
     pub newest: Option<LocalUs>,
     /// When it arrived, by the watcher's clock.
     pub heard_at: Option<LocalUs>,
-    /// How far the last signs of life arrived after their stamps, the latest last.
+    /// Arrival time minus sending time of the latest messages, oldest first.
     pub delays: Vec<LocalUs>,
     /// The last intervals between arrivals, the latest last, for a watcher that learns from them.
     pub intervals: Vec<LocalUs>,
@@ -79,12 +79,12 @@ impl Heartbeat {
         if self.variants.has(Variant::WallClock) { cx.now_us() } else { elapsed_us(cx) }
     }
 
-    /// The first look of a watcher is one period after its start.
+    /// The initial timing of a watcher's checks: its start counts as the previous check.
     pub(super) fn first_look(&self, cx: &Cx<Self>) -> Looks {
         Looks { last: elapsed_us(cx), quiet_until: LocalUs::MIN }
     }
 
-    /// Takes in a sign of life with the time at which it was sent. True when the node was suspected until now.
+    /// Records a heartbeat or an acknowledgement, and moves the freshness point. Returns true if this ends a suspicion.
     pub(super) fn heard(&self, watched: &mut Watched, sent_at: LocalUs, now: LocalUs) -> bool {
         if watched.newest.is_some_and(|newest| sent_at <= newest) {
             return false;
@@ -104,15 +104,15 @@ impl Heartbeat {
         self.refresh(watched, fresh_until, now)
     }
 
-    /// A new sign of life has arrived, which counts until then. True when the node was suspected until now.
+    /// Records an arrival with its new freshness point. Returns true if this ends a suspicion.
     pub(super) fn refresh(&self, watched: &mut Watched, fresh_until: LocalUs, now: LocalUs) -> bool {
         watched.heard_at = Some(now);
         watched.fresh_until = fresh_until;
-        let comes_back = !watched.trusted && now < fresh_until && !self.variants.has(Variant::NeverForgives);
-        if comes_back {
+        let ends_suspicion = !watched.trusted && now < fresh_until && !self.variants.has(Variant::NeverForgives);
+        if ends_suspicion {
             watched.set_trusted(true, now);
         }
-        comes_back
+        ends_suspicion
     }
 
     /// Whether a watcher is suspending judgement because it was paused.
@@ -126,8 +126,8 @@ impl Heartbeat {
         let now = elapsed_us(cx);
         let gap_us = now - looks.last;
         looks.last = now;
-        let was_away = gap_us > span_us(every) * 3 / 2;
-        if was_away && !self.variants.has(Variant::BlamesOwnPause) {
+        let was_paused = gap_us > span_us(every) * 3 / 2;
+        if was_paused && !self.variants.has(Variant::BlamesOwnPause) {
             if now >= looks.quiet_until {
                 cx.note(Note::WasAway { gap_us });
             }

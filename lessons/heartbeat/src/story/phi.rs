@@ -1,7 +1,8 @@
 //! The monitor learns its timeout from the heartbeats, and grows patient when they become irregular.
 
 use super::{
-    Card, S1, S2, Script, at_monitor, crash_s1, heard, monitor, restart, s1_crashes, suspects_s1, timeout, trusts_s1,
+    Card, S1, S2, Script, crash_s1, last_arrival_from, monitor, monitor_fact, restart_s1, s1_crashes, suspects_s1,
+    timeout, trusts_s1,
 };
 use crate::protocol::{Heartbeat, LocalUs, OUTAGE, Watched};
 use crate::view::span;
@@ -22,32 +23,32 @@ pub const SCRIPT: Script = Script::new(
 const CARDS: &[Card] = &[
     Card::new("learn", |world, _| has_learned(world))
         .fast_forward()
-        .pins(|seen| vec![intervals(seen), at_monitor(seen, "timeout")]),
+        .pins(|seen| vec![intervals(seen), monitor_fact(seen, "timeout")]),
     Card::new("late", |world, _| phi(world, world.protocol().monitor(), S2) >= 1.0 && !runs(world, S2))
         .act(pause)
         .pins(|seen| vec![Some(Subject::node(S2)), seen.fact(S2, "silence"), seen.node(monitor(seen))]),
     Card::new("on-time", |world, _| runs(world, S2) && phi(world, world.protocol().monitor(), S2) < 0.5)
         .act(resume)
-        .pins(|seen| vec![heard(seen, S2), seen.fact(S2, "silence"), at_monitor(seen, "threshold")]),
-    Card::new("restless", |world, _| is_patient(world))
-        .act(disturb)
+        .pins(|seen| vec![last_arrival_from(seen, S2), seen.fact(S2, "silence"), monitor_fact(seen, "threshold")]),
+    Card::new("restless", |world, _| timeouts_are_long(world))
+        .act(add_jitter)
         .fast_forward()
-        .pins(|seen| vec![intervals(seen), at_monitor(seen, "timeout"), at_monitor(seen, "steady")]),
+        .pins(|seen| vec![intervals(seen), monitor_fact(seen, "timeout"), monitor_fact(seen, "steady")]),
     Card::new("silence", s1_crashes)
         .act(crash_s1)
-        .pins(|seen| vec![seen.node(S1), seen.fact(S1, "silence"), at_monitor(seen, "timeout")]),
+        .pins(|seen| vec![seen.node(S1), seen.fact(S1, "silence"), monitor_fact(seen, "timeout")]),
     Card::new("threshold", suspects_s1).pins(|seen| {
-        vec![Some(Subject::fact(S1, "silence")), at_monitor(seen, "suspects"), at_monitor(seen, "steady")]
+        vec![Some(Subject::fact(S1, "silence")), monitor_fact(seen, "suspects"), monitor_fact(seen, "steady")]
     }),
     Card::new("kept", trusts_s1)
         .act(end_outage)
-        .pins(|seen| vec![seen.fact(S1, "verdict"), at_monitor(seen, "gap"), at_monitor(seen, "timeout")])
+        .pins(|seen| vec![seen.fact(S1, "verdict"), monitor_fact(seen, "gap"), monitor_fact(seen, "timeout")])
         .offer_replay(given!["variant" = "outages-count"], timeout_for_s1)
         .compare_outcomes_after(Micros::from_ms(200)),
 ];
 
 /// The latency that makes heartbeats irregular: from a few milliseconds to most of an interval.
-const RESTLESS: Latency = Latency::Uniform(Micros::from_ms(5), Micros::from_ms(90));
+const JITTERY: Latency = Latency::Uniform(Micros::from_ms(5), Micros::from_ms(90));
 
 fn intervals(seen: &Seen<'_, Heartbeat>) -> Option<Subject> {
     Some(Subject::fact(monitor(seen), "intervals"))
@@ -55,7 +56,7 @@ fn intervals(seen: &Seen<'_, Heartbeat>) -> Option<Subject> {
 
 fn timeout_for_s1(world: &World<Heartbeat>, lang: Lang) -> String {
     let both = world.protocol().accrual.as_ref().zip(watched(world, S1));
-    let timeout = span(both.map_or(0, |(accrual, seen)| accrual.patience(&seen.intervals)));
+    let timeout = span(both.map_or(0, |(accrual, view)| accrual.patience(&view.intervals)));
     say!(lang, "timeout for S1: {timeout}", "S1 的超时：{timeout}")
 }
 
@@ -74,7 +75,7 @@ pub fn silence_us(world: &World<Heartbeat>, monitor: NodeId, server: NodeId) -> 
 /// Restarts S1 once its silence counts as an outage.
 fn end_outage(world: &World<Heartbeat>) -> Option<Input> {
     let heartbeat = world.protocol();
-    restart(world).filter(|_| silence_us(world, heartbeat.monitor(), S1) > heartbeat.interval.0 * OUTAGE)
+    restart_s1(world).filter(|_| silence_us(world, heartbeat.monitor(), S1) > heartbeat.interval.0 * OUTAGE)
 }
 
 /// φ of a server now: -log10 of the probability that its next heartbeat comes later still.
@@ -106,7 +107,7 @@ fn has_learned(world: &World<Heartbeat>) -> bool {
 }
 
 /// Whether the monitor allows every server twice the interval of its heartbeats.
-fn is_patient(world: &World<Heartbeat>) -> bool {
+fn timeouts_are_long(world: &World<Heartbeat>) -> bool {
     let heartbeat = world.protocol();
     let twice = LocalUs::try_from(heartbeat.interval.0 * 2).unwrap_or(LocalUs::MAX);
     let mut servers = heartbeat.server_ids().filter(|id| runs(world, *id));
@@ -125,25 +126,29 @@ fn resume(world: &World<Heartbeat>) -> Option<Input> {
     matches!(power, Power::Paused(_)).then(|| Input::node(S2, NodeFault::Resume))
 }
 
-fn disturbance() -> Input {
-    Input::Link(LinkTo::All, LinkChange::Latency(RESTLESS))
+fn jitter() -> Input {
+    Input::Link(LinkTo::All, LinkChange::Latency(JITTERY))
 }
 
-fn disturb(world: &World<Heartbeat>) -> Option<Input> {
-    let is_calm = world.network().default_settings().latency != RESTLESS;
-    is_calm.then(disturbance)
+fn add_jitter(world: &World<Heartbeat>) -> Option<Input> {
+    let is_steady = world.network().default_settings().latency != JITTERY;
+    is_steady.then(jitter)
 }
 
-/// Those of the fixed timeout, and how the monitor's patience changes with the network.
+// The options of "patience".
+const AS_BEFORE: usize = 0;
+const LONGER: usize = 1;
+
+/// The questions of the story on the fixed timeout, and one on how jitter changes the learned timeout.
 fn questions(params: &Params) -> Vec<Prediction<Heartbeat>> {
     let mut all = timeout::questions(params);
     all.push(
         Question::<Heartbeat>::new("patience")
-            .asked_when(|_, records| inputs(records).any(|input| *input == disturbance()))
+            .asked_when(|_, records| inputs(records).any(|input| *input == jitter()))
             .options(|_| vec![Text::new("as long as before", "与以前一样长"), Text::new("longer", "更长")])
-            .answer(|world, _| is_patient(world).then_some(1))
+            .answer(|world, _| timeouts_are_long(world).then_some(LONGER))
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(AS_BEFORE),
     );
     all
 }

@@ -16,15 +16,18 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("ping", |_, records| sends(records, Kind::Ping))
-        .pins(|seen| vec![Some(Subject::Nodes(members(seen))), seen.carrying(|it| is(it, Kind::Ping))]),
+        .pins(|seen| vec![Some(Subject::Nodes(members(seen))), seen.carrying(|it| has_kind(it, Kind::Ping))]),
     Card::new("ack", |_, records| sends(records, Kind::Ack)).pins(|seen| {
-        let latest = seen.records.iter().rev().copied().find_map(answer);
-        vec![latest.and_then(|it| leaving(seen, it)), seen.facts(&members(seen), "list")]
+        let latest = seen.records.iter().rev().copied().find_map(sent_ack);
+        vec![latest.and_then(|it| ack_from(seen, it)), seen.facts(&members(seen), "list")]
     }),
     Card::new("asked", |world, records| cut(world).is_none() && sends(records, Kind::PingReq)).act(cut).pins(|seen| {
-        vec![seen.message(|it| it.lost).map(|_| Subject::Link(S1, S2)), seen.all_carrying(|it| is(it, Kind::PingReq))]
+        vec![
+            seen.message(|it| it.lost).map(|_| Subject::Link(S1, S2)),
+            seen.all_carrying(|it| has_kind(it, Kind::PingReq)),
+        ]
     }),
-    Card::new("relayed", |_, records| records.iter().any(|record| relayed(record).is_some()))
+    Card::new("relayed", |_, records| records.iter().any(|record| relayed_ack(record).is_some()))
         .pins(detour_pins)
         // By then the period of the probe is over.
         .offer_replay(given!["helpers" = 0], suspicions)
@@ -32,18 +35,23 @@ const CARDS: &[Card] = &[
     Card::new("suspect", |world, _| is_down(world, S3) && !accusers(world, Status::Suspect).is_empty())
         .act(|world| crash(world, S3))
         .fast_forward()
-        .pins(|seen| vec![Some(Subject::node(S3)), lost_probe(seen), lists(seen)]),
+        .pins(|seen| vec![Some(Subject::node(S3)), lost_probe(seen), lists_of_accusers(seen)]),
     Card::new("spread", |world, _| accusers(world, Status::Suspect).len() * 2 > running_members(world).count())
         .fast_forward()
-        .pins(|seen| vec![seen.message(|it| it.arrived && accuses(it.payload)).or_else(|| lists(seen)), lists(seen)]),
+        .pins(|seen| {
+            vec![
+                seen.message(|it| it.arrived && accuses_s3(it.payload)).or_else(|| lists_of_accusers(seen)),
+                lists_of_accusers(seen),
+            ]
+        }),
     Card::new("faulty", |world, _| accusers(world, Status::Faulty).len() == running_members(world).count())
         .fast_forward()
-        .pins(|seen| vec![Some(Subject::node(S3)), lists(seen)]),
+        .pins(|seen| vec![Some(Subject::node(S3)), lists_of_accusers(seen)]),
     Card::new("rejoin", on_note!(Note::Refuted { .. })).act(restart_somebody::<This>).pins(|seen| {
         vec![
-            seen.message(|it| it.to == S3 && it.arrived && accuses(it.payload)),
+            seen.message(|it| it.to == S3 && it.arrived && accuses_s3(it.payload)),
             seen.noted(|note| matches!(note, Note::Refuted { .. })).map(|id| Subject::fact(id, "incarnation")),
-            lists(seen),
+            lists_of_accusers(seen),
         ]
     }),
 ];
@@ -58,18 +66,18 @@ fn packet(message: &Message) -> Option<&Packet> {
     }
 }
 
-fn is(message: &Message, kind: Kind) -> bool {
+fn has_kind(message: &Message, kind: Kind) -> bool {
     packet(message).is_some_and(|packet| packet.kind == kind)
 }
 
-fn accuses(message: &Message) -> bool {
+fn accuses_s3(message: &Message) -> bool {
     packet(message).is_some_and(|packet| {
         packet.updates.iter().any(|update| update.node == S3 && update.entry.status != Status::Alive)
     })
 }
 
 fn sends(records: &[Record<Heartbeat>], kind: Kind) -> bool {
-    sent(records).any(|(_, message)| is(message, kind))
+    sent(records).any(|(_, message)| has_kind(message, kind))
 }
 
 /// The probe that a message acknowledges.
@@ -78,16 +86,16 @@ fn acknowledged(message: &Message) -> Option<Probe> {
 }
 
 /// The acknowledgement that is sent in a record: its sender, and its probe.
-fn answer(record: &Record<Heartbeat>) -> Option<(NodeId, Probe)> {
+fn sent_ack(record: &Record<Heartbeat>) -> Option<(NodeId, Probe)> {
     match &record.what {
         What::Sent { from, payload, .. } => Some((*from, acknowledged(payload)?)),
         _ => None,
     }
 }
 
-/// The same, if a helper passes it on.
-fn relayed(record: &Record<Heartbeat>) -> Option<(NodeId, Probe)> {
-    answer(record).filter(|(from, probe)| probe.target != *from)
+/// The acknowledgement that a helper passes on in a record: the helper, and the probe.
+fn relayed_ack(record: &Record<Heartbeat>) -> Option<(NodeId, Probe)> {
+    sent_ack(record).filter(|(from, probe)| probe.target != *from)
 }
 
 /// The running members that list S3 with this status or a worse one.
@@ -99,22 +107,22 @@ fn members(seen: &Seen<'_, Heartbeat>) -> Vec<NodeId> {
     seen.world.ids().collect()
 }
 
-fn lists(seen: &Seen<'_, Heartbeat>) -> Option<Subject> {
+fn lists_of_accusers(seen: &Seen<'_, Heartbeat>) -> Option<Subject> {
     seen.facts(&accusers(seen.world, Status::Suspect), "list")
 }
 
 /// An acknowledgement as it leaves its sender.
-fn leaving(seen: &Seen<'_, Heartbeat>, (by, probe): (NodeId, Probe)) -> Option<Subject> {
+fn ack_from(seen: &Seen<'_, Heartbeat>, (by, probe): (NodeId, Probe)) -> Option<Subject> {
     seen.message(|it| it.from == by && acknowledged(it.payload) == Some(probe))
 }
 
 /// The latest acknowledgement that a helper has passed on, on both its legs.
 fn detour_pins(seen: &Seen<'_, Heartbeat>) -> Pins {
-    let Some((by, probe)) = seen.records.iter().rev().copied().find_map(relayed) else {
+    let Some((by, probe)) = seen.records.iter().rev().copied().find_map(relayed_ack) else {
         return vec![None, None, seen.facts(&members(seen), "list")];
     };
     let coming = seen.message(|it| it.to == by && acknowledged(it.payload) == Some(probe));
-    vec![coming, leaving(seen, (by, probe)), seen.fact(probe.origin, "list")]
+    vec![coming, ack_from(seen, (by, probe)), seen.fact(probe.origin, "list")]
 }
 
 /// A message that S3 has missed, if possible from one of its accusers.
@@ -137,6 +145,15 @@ fn cut(world: &World<Heartbeat>) -> Option<Input> {
     is_open.then(|| Input::Partition(vec![vec![S1], vec![S2]]))
 }
 
+// The options of "indirect".
+const SOMEBODY_SUSPECTED: usize = 0;
+const NOBODY_SUSPECTED: usize = 1;
+
+// The options of "clears".
+const REFUTED: usize = 0;
+const DECLARED_FAULTY: usize = 1;
+const NEITHER: usize = 2;
+
 fn questions(_: &Params) -> Vec<Prediction<Heartbeat>> {
     vec![
         Question::<Heartbeat>::new("indirect")
@@ -147,9 +164,9 @@ fn questions(_: &Params) -> Vec<Prediction<Heartbeat>> {
                     Text::new("no, nobody", "不会，谁也不会"),
                 ]
             })
-            .answer(|_, records| listed(records, Status::Suspect).map(|_| 0))
+            .answer(|_, records| listed(records, Status::Suspect).map(|_| SOMEBODY_SUSPECTED))
             .within(Micros::from_s(5))
-            .otherwise(1),
+            .otherwise(NOBODY_SUSPECTED),
         Question::<Heartbeat>::new("clears")
             .asked_when(|_, records| listed(records, Status::Suspect).is_some())
             .options(|_| {
@@ -161,7 +178,7 @@ fn questions(_: &Params) -> Vec<Prediction<Heartbeat>> {
             })
             .answer(|_, records| told(records, outcome))
             .within(Micros::from_s(30))
-            .otherwise(2),
+            .otherwise(NEITHER),
     ]
 }
 
@@ -177,8 +194,8 @@ fn one_link_cut(world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> bool
 /// The option for the end of a suspicion.
 fn outcome(_: NodeId, note: &Note) -> Option<usize> {
     match note {
-        Note::Refuted { .. } => Some(0),
-        Note::Listed(update) if update.entry.status == Status::Faulty => Some(1),
+        Note::Refuted { .. } => Some(REFUTED),
+        Note::Listed(update) if update.entry.status == Status::Faulty => Some(DECLARED_FAULTY),
         _ => None,
     }
 }

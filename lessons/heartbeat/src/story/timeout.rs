@@ -1,7 +1,8 @@
 //! A monitor suspects whoever is silent for a fixed time, whether that server has crashed or is only cut off.
 
 use super::{
-    Card, S1, S2, Script, at_monitor, crash_s1, heard, monitor, restart, s1_crashes, suspects_s1, suspicion, trusts_s1,
+    Card, S1, S2, Script, crash_s1, last_arrival_from, monitor, monitor_fact, restart_s1, s1_crashes, suspects_s1,
+    suspicion, trusts_s1,
 };
 use crate::HeartbeatLesson as This;
 use crate::properties::watched;
@@ -27,24 +28,27 @@ const CARDS: &[Card] = &[
     Card::new("heartbeat", |_, records| sent(records).any(|(_, message)| matches!(message, Message::Heartbeat { .. })))
         .pins(|seen| vec![Some(Subject::node(monitor(seen))), seen.message(|it| it.to == monitor(seen))]),
     Card::new("answer", |_, records| sent(records).any(|(_, message)| matches!(message, Message::Ack { .. })))
-        .pins(|seen| vec![seen.message(|it| it.from == monitor(seen)), at_monitor(seen, "trusts")]),
+        .pins(|seen| vec![seen.message(|it| it.from == monitor(seen)), monitor_fact(seen, "trusts")]),
     Card::new("crash", s1_crashes)
         .act(crash_s1)
-        .pins(|seen| vec![seen.node(S1), seen.fact(S1, "verdict"), at_monitor(seen, "timeout")]),
-    Card::new("suspected", suspects_s1)
-        .pins(|seen| vec![Some(Subject::fact(S1, "silence")), at_monitor(seen, "suspects"), seen.node(monitor(seen))]),
-    Card::new("restart", trusts_s1).act(restart).pins(|seen| vec![heard(seen, S1), seen.fact(S1, "verdict")]),
-    Card::new("one-way", |world, _| suspicion(world, S2) == [true, true])
-        .act(cut_heartbeats)
-        .pins(|seen| vec![Some(Subject::Link(S2, monitor(seen))), at_monitor(seen, "suspects"), seen.fact(S2, "view")]),
+        .pins(|seen| vec![seen.node(S1), seen.fact(S1, "verdict"), monitor_fact(seen, "timeout")]),
+    Card::new("suspected", suspects_s1).pins(|seen| {
+        vec![Some(Subject::fact(S1, "silence")), monitor_fact(seen, "suspects"), seen.node(monitor(seen))]
+    }),
+    Card::new("restart", trusts_s1)
+        .act(restart_s1)
+        .pins(|seen| vec![last_arrival_from(seen, S1), seen.fact(S1, "verdict")]),
+    Card::new("one-way", |world, _| suspicion(world, S2) == [true, true]).act(cut_heartbeats).pins(|seen| {
+        vec![Some(Subject::Link(S2, monitor(seen))), monitor_fact(seen, "suspects"), seen.fact(S2, "view")]
+    }),
     Card::new("doubt", on_note!(Note::Doubts { .. })).act(cut_off_monitor).pins(|seen| {
         let middle = NodeId(seen.world.protocol().servers / 2);
-        vec![Some(Subject::Link(middle, monitor(seen))), at_monitor(seen, "suspects")]
+        vec![Some(Subject::Link(middle, monitor(seen))), monitor_fact(seen, "suspects")]
     }),
     Card::new("back", |world, _| monitor_trusts_all(world))
         .act(heal)
         .pins(|seen| {
-            vec![seen.messages(|it| it.to == monitor(seen) && it.arrived), at_monitor(seen, "trusts"), alarms(seen)]
+            vec![seen.messages(|it| it.to == monitor(seen) && it.arrived), monitor_fact(seen, "trusts"), alarms(seen)]
         })
         .offer_replay(given!["act" = "on", "variant" = "acts-in-doubt"], still_running)
         .compare_outcomes_after(Micros::from_ms(300)),
@@ -87,6 +91,15 @@ fn heal(world: &World<Heartbeat>) -> Option<Input> {
     is_cut.then_some(Input::HealAll)
 }
 
+// The options of "who-notices".
+const NOBODY_NOTICES: usize = 0;
+const MONITOR_NOTICES: usize = 1;
+const SERVER_NOTICES: usize = 2;
+
+// The options of "after-pause".
+const SUSPECTS_NOBODY: usize = 0;
+const SUSPECTS_SERVERS: usize = 1;
+
 pub fn questions(_: &Params) -> Vec<Prediction<Heartbeat>> {
     vec![
         Question::<Heartbeat>::new("who-notices")
@@ -100,29 +113,29 @@ pub fn questions(_: &Params) -> Vec<Prediction<Heartbeat>> {
             })
             .answer(who_notices)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(NOBODY_NOTICES),
         Question::<Heartbeat>::new("no-heartbeats")
-            .asked_when(|world, records| cut_one_way(world, records, true))
+            .asked_when(|world, records| cut_one_way(world, records, /* heartbeats */ true))
             .options(who_options)
             .answer(who_suspects)
             .within(Micros::from_s(5))
-            .otherwise(3),
+            .otherwise(NEITHER),
         Question::<Heartbeat>::new("no-answers")
-            .asked_when(|world, records| cut_one_way(world, records, false))
+            .asked_when(|world, records| cut_one_way(world, records, /* heartbeats */ false))
             .options(who_options)
             .answer(who_suspects)
             .within(Micros::from_s(5))
-            .otherwise(3),
+            .otherwise(NEITHER),
         Question::<Heartbeat>::new("after-pause")
             .asked_when(|world, records| resumed(records) == Some(world.protocol().monitor()))
             .options(|_| vec![Text::new("nobody", "谁也不怀疑"), Text::new("one server or more", "一台或多台服务器")])
             .answer(|world, records| {
                 let monitor = world.protocol().monitor();
                 let suspects = |(id, note): (NodeId, &Note)| id == monitor && matches!(note, Note::Suspected { .. });
-                notes(records).any(suspects).then_some(1)
+                notes(records).any(suspects).then_some(SUSPECTS_SERVERS)
             })
             .within(Micros::from_s(1))
-            .otherwise(0),
+            .otherwise(SUSPECTS_NOBODY),
     ]
 }
 
@@ -130,7 +143,9 @@ pub fn questions(_: &Params) -> Vec<Prediction<Heartbeat>> {
 fn who_notices(world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Option<usize> {
     let monitor = world.protocol().monitor();
     told(records, |id, note| match note {
-        Note::Suspected { node } if is_down(world, *node) => Some(if id >= monitor { 1 } else { 2 }),
+        Note::Suspected { node } if is_down(world, *node) => {
+            Some(if id >= monitor { MONITOR_NOTICES } else { SERVER_NOTICES })
+        }
         _ => None,
     })
 }
@@ -140,12 +155,18 @@ fn cut_one_way(world: &World<Heartbeat>, records: &[Record<Heartbeat>], heartbea
     let monitor = world.protocol().monitor();
     inputs(records).any(|input| match input {
         Input::Cut(from, to) => {
-            let is_it = if heartbeats { *to } else { *from } == monitor;
-            is_it && world.network().cut(*to, *from).is_none()
+            let has_direction = if heartbeats { *to } else { *from } == monitor;
+            has_direction && world.network().cut(*to, *from).is_none()
         }
         _ => false,
     })
 }
+
+// Indexes into `who_options`.
+const ONLY_MONITOR: usize = 0;
+const ONLY_SERVER: usize = 1;
+const BOTH: usize = 2;
+const NEITHER: usize = 3;
 
 fn who_options(_: &World<Heartbeat>) -> Vec<Text> {
     vec![
@@ -156,30 +177,31 @@ fn who_options(_: &World<Heartbeat>) -> Vec<Text> {
     ]
 }
 
-/// The option for the server whose link is cut one way, once it is clear that no other node will follow.
+/// Who suspects whom across the link that is cut one way. A one-sided suspicion counts only after two timeouts, because
+/// until then the other side may follow.
 fn who_suspects(world: &World<Heartbeat>, _: &[Record<Heartbeat>]) -> Option<usize> {
     let (network, heartbeat) = (world.network(), world.protocol());
     let monitor = heartbeat.monitor();
     let is_one_way = |id: &NodeId| network.cut(*id, monitor).is_some() != network.cut(monitor, *id).is_some();
     let server = heartbeat.server_ids().find(is_one_way)?;
     let watched = world.node(monitor)?.monitor()?.servers.get(server.index())?;
-    let of_monitor = world.node(server)?.server()?.monitors.first()?;
-    let timeouts = i64::try_from(heartbeat.timeout().0 * 2).unwrap_or(i64::MAX);
-    let for_long = |id: NodeId, since: i64| {
+    let view_of_monitor = world.node(server)?.server()?.monitors.first()?;
+    let two_timeouts_us = i64::try_from(heartbeat.timeout().0 * 2).unwrap_or(i64::MAX);
+    let has_lasted = |id: NodeId, since: i64| {
         let now = world.slot(id).map_or(0, |slot| slot.clock.monotonic(world.now()).0);
-        i64::try_from(now).unwrap_or(i64::MAX) - since >= timeouts
+        i64::try_from(now).unwrap_or(i64::MAX) - since >= two_timeouts_us
     };
     match suspicion(world, server) {
-        [true, true] => Some(2),
-        [true, false] => for_long(monitor, watched.since).then_some(0),
-        [false, true] => for_long(server, of_monitor.since).then_some(1),
+        [true, true] => Some(BOTH),
+        [true, false] => has_lasted(monitor, watched.since).then_some(ONLY_MONITOR),
+        [false, true] => has_lasted(server, view_of_monitor.since).then_some(ONLY_SERVER),
         [false, false] => None,
     }
 }
 
 /// The node that goes on after a pause in this step.
 fn resumed(records: &[Record<Heartbeat>]) -> Option<NodeId> {
-    records.iter().find_map(|record| struck(record, NodeFault::Resume))
+    records.iter().find_map(|record| fault_target(record, NodeFault::Resume))
 }
 
 /// A pause and a crash cause the same silence, so a timeout is either slow or sometimes wrong.
@@ -200,8 +222,8 @@ fn playground() -> Playground<Heartbeat> {
         .suggest(Text::new("Crash S2", "让 S2 崩溃"), &[Do(|world| crash(world, S2)), WaitMs(950)])
 }
 
-/// The node that a record strikes with this fault.
-fn struck(record: &Record<Heartbeat>, fault: NodeFault) -> Option<NodeId> {
+/// The node into which a record injects this fault.
+fn fault_target(record: &Record<Heartbeat>, fault: NodeFault) -> Option<NodeId> {
     match &record.what {
         What::Input { input, node } if matches!(**input, Input::Node(_, it) if it == fault) => *node,
         _ => None,
@@ -224,7 +246,7 @@ fn outcome(played: &Played<Heartbeat>, lang: Lang) -> Outcome {
     for record in &played.records {
         if let What::Booted { node } = record.what {
             down_since[node.index()] = None;
-        } else if let Some(id) = struck(record, NodeFault::Crash).filter(|id| *id < monitor) {
+        } else if let Some(id) = fault_target(record, NodeFault::Crash).filter(|id| *id < monitor) {
             down_since[id.index()] = Some(record.at);
             (crashed, delay) = (Some(id), None);
         } else if let Some(id) = suspected(record, monitor) {
@@ -277,7 +299,7 @@ fn explain(played: &Played<Heartbeat>, lang: Lang) -> Vec<Sentence> {
                     "S2 真的崩溃了。监控器察觉到的只是静默，只能等到超时才怀疑它。"
                 ),
             ),
-            _ if struck(record, NodeFault::Pause).is_some() => (
+            _ if fault_target(record, NodeFault::Pause).is_some() => (
                 S1,
                 say!(
                     lang,
@@ -285,7 +307,7 @@ fn explain(played: &Played<Heartbeat>, lang: Lang) -> Vec<Sentence> {
                     "S1 只是暂停了，但监控器无法把这种静默与崩溃区分开。"
                 ),
             ),
-            _ if is_trusted && struck(record, NodeFault::Resume).is_some() => (
+            _ if is_trusted && fault_target(record, NodeFault::Resume).is_some() => (
                 monitor,
                 say!(
                     lang,

@@ -15,8 +15,12 @@ const SHOWN: Micros = Micros::from_ms(1_500);
 /// A server stays in the chart for so long after its deadline. Otherwise its silence would seem to end as it is suspected.
 const OVERDUE_US: LocalUs = 60_000;
 
-/// How long the server has been silent that is closest to its deadline, and how long it may be, in milliseconds; and the
-/// number of that server, from one. Zeros while there is none.
+// The columns of a sample that are drawn as lines.
+const SILENCE_MS: usize = 0;
+const ALLOWED_MS: usize = 1;
+
+/// Samples the server that is closest to its deadline: its silence, the allowed silence, and its number, counted from
+/// one. All are zero if there is no such server.
 fn read(world: &World<Heartbeat>) -> Sample {
     let id = world.protocol().monitor();
     let Some(monitor) = world.node(id).and_then(|node| node.monitor()) else {
@@ -28,23 +32,25 @@ fn read(world: &World<Heartbeat>) -> Sample {
     let trusted = trusted.filter(|(_, watched)| watched.trusted || now < watched.fresh_until + OVERDUE_US);
     let known = trusted.filter_map(|(number, watched)| Some((number, watched, watched.heard_at?)));
     let closest = known.min_by_key(|(_, watched, _)| watched.fresh_until);
-    closest
-        .map_or([0; 3], |(number, watched, heard_at)| [ms(now - heard_at), ms(watched.fresh_until - heard_at), number])
+    closest.map_or([0; 3], |(number, watched, heard_at)| {
+        let (silence_ms, allowed_ms) = (ms(now - heard_at), ms(watched.fresh_until - heard_at));
+        [silence_ms, allowed_ms, number]
+    })
 }
 
 /// The chart.
 pub fn chart(world: &World<Heartbeat>, past: &Past<'_>, lang: Lang) -> Chart {
-    let deadlines = past.points(SHOWN, &|at| f64::from(past.at(at)[1]));
+    let deadlines = past.points(SHOWN, &|at| f64::from(past.at(at)[ALLOWED_MS]));
     let top = deadlines.iter().fold(1.0, |most, it| it.1.max(most)) * 1.2;
     let [silence, allowed, number] = past.here();
-    let line = |k: usize, label, value: u32, tint, stroke| ChartLine {
+    let line = |column: usize, label, value: u32, tint, stroke| ChartLine {
         label,
         value: format!("{value} ms"),
         tint,
         stroke,
-        points: past.points(SHOWN, &|at| (f64::from(past.at(at)[k]) / top).min(1.0)),
+        points: past.points(SHOWN, &|at| (f64::from(past.at(at)[column]) / top).min(1.0)),
     };
-    let names = [lang.pick("allowed", "允许"), lang.pick("silence", "静默")];
+    let [allowed_label, silence_label] = [lang.pick("allowed", "允许"), lang.pick("silence", "静默")];
     let title = match number.checked_sub(1).and_then(|index| u16::try_from(index).ok()) {
         Some(index) => {
             let name = HeartbeatLesson::name(world, NodeId(index));
@@ -60,10 +66,10 @@ pub fn chart(world: &World<Heartbeat>, past: &Past<'_>, lang: Lang) -> Chart {
         ),
         title,
         plot: ChartPlot::Lines(vec![
-            line(1, names[0], allowed, Tint::NEUTRAL, Stroke::Dashed),
-            line(0, names[1], silence, super::SUSPECTED, Stroke::Plain),
+            line(ALLOWED_MS, allowed_label, allowed, Tint::NEUTRAL, Stroke::Dashed),
+            line(SILENCE_MS, silence_label, silence, super::SUSPECTED, Stroke::Plain),
         ]),
-        table: vec![(names[1], format!("{silence} ms")), (names[0], format!("{allowed} ms"))],
+        table: vec![(silence_label, format!("{silence} ms")), (allowed_label, format!("{allowed} ms"))],
     }
 }
 
@@ -91,18 +97,19 @@ mod tests {
 
     #[test]
     fn a_server_that_is_silent_comes_ever_closer_to_its_deadline() {
-        for (mode, allowed_ms) in [(0, 340..=360), (1, 140..=200)] {
+        let (fixed, phi) = (0, 1);
+        for (mode, allowed_ms) in [(fixed, 340..=360), (phi, 140..=200)] {
             let chart = chart_after_crash(mode, 130);
             assert_eq!(chart.title, "next deadline: S1");
-            let ms = |k: usize| {
-                let (_, value) = &chart.table[k];
+            let ms = |column: usize| {
+                let (_, value) = &chart.table[column];
                 let number = value.trim_end_matches(" ms").parse::<u32>();
                 number.expect("it is a number of milliseconds")
             };
-            assert!(ms(0) >= 110, "{:?}", chart.table);
-            assert!(allowed_ms.contains(&ms(1)), "{:?}", chart.table);
+            assert!(ms(SILENCE_MS) >= 110, "{:?}", chart.table);
+            assert!(allowed_ms.contains(&ms(ALLOWED_MS)), "{:?}", chart.table);
         }
-        let later = chart_after_crash(0, 1_000);
+        let later = chart_after_crash(fixed, 1_000);
         assert_ne!(later.title, "next deadline: S1", "it is suspected");
     }
 }

@@ -2,7 +2,7 @@
 
 use super::super::properties::running_members;
 use super::super::words::status_word;
-use super::plates::bare;
+use super::plates::unlabelled_fact;
 use super::{ALIVE, SUSPECTED};
 use crate::protocol::{Entry, Heartbeat, Kind, Member, Packet, Status, Timer, Update};
 use engine::i18n::{Lang, say};
@@ -17,16 +17,15 @@ pub const DETAILED_MAX: u16 = 8;
 const TIMED_MAX: u16 = 16;
 
 pub fn zone(members: u16, lang: Lang) -> Zone {
-    let (all, whole) = ((0..members).map(NodeId), [0.0, 0.0, 1.0, 1.0]);
+    let all = (0..members).map(NodeId);
     match members {
         ..=DETAILED_MAX => Zone::of(Form::Ring, all)
             .on_laptop(Spot::on_stage().x(0.04..=0.96).y(0.0..=1.0).box_width_px(170.0).box_rows(2))
-            .on_phone(Spot::new(whole, 120.0, 1)),
-        9..=12 => Zone::of(Form::Ring, all).on_laptop(Spot::new(whole, 120.0, 1)).on_phone(Spot::new(whole, 64.0, 0)),
-        _ => Zone::of(Form::Ring, all)
-            .on_laptop(Spot::dots(whole))
-            .on_phone(Spot::dots(whole))
-            .captioned(lang.pick("Members", "成员")),
+            .on_phone(Spot::on_stage().box_width_px(120.0).box_rows(1)),
+        9..=12 => Zone::of(Form::Ring, all)
+            .on_laptop(Spot::on_stage().box_width_px(120.0).box_rows(1))
+            .on_phone(Spot::on_stage().box_width_px(64.0)),
+        _ => Zone::of(Form::Ring, all).captioned(lang.pick("Members", "成员")),
     }
 }
 
@@ -41,7 +40,7 @@ fn chip(Update { node, entry }: Update, lang: Lang) -> (String, Tint) {
     (say!(lang, "S{node}: {status}", "S{node}：{status}"), tint)
 }
 
-/// The worst entry of its list, its open probe, and its incarnation.
+/// A member's facts: the worst entry of its list, its open probe, and its incarnation.
 pub fn facts(id: NodeId, member: &Member, lang: Lang) -> Vec<Fact> {
     let entries = (0..).map(NodeId).zip(member.list.iter().copied());
     let accused = entries.filter(|(_, entry)| entry.status != Status::Alive);
@@ -52,22 +51,22 @@ pub fn facts(id: NodeId, member: &Member, lang: Lang) -> Vec<Fact> {
         }
         None => Piece::Good(say!(lang, "list: all alive", "全部成员存活")),
     };
-    let mut facts = vec![bare("list", list)];
+    let mut facts = vec![unlabelled_fact("list", list)];
     if let more @ 1.. = accused.count().saturating_sub(1) {
         facts[0].value.push(Piece::Words(format!("+{more}")));
     }
     if let Some(probe) = member.probe {
         let words = say!(lang, "waits for S{}", "等待 S{} 答复", probe.target);
-        facts.push(bare("probe", Piece::Words(words)));
+        facts.push(unlabelled_fact("probe", Piece::Words(words)));
     }
     if let own @ 1.. = member.list[id.index()].incarnation {
         let words = say!(lang, "incarnation {own}", "化身号 {own}");
-        facts.push(bare("incarnation", Piece::Words(words)));
+        facts.push(unlabelled_fact("incarnation", Piece::Words(words)));
     }
     facts
 }
 
-/// Of its gossip, a message shows the worst news.
+/// A message's label, with the worst status among the updates that it carries.
 pub fn capsule(packet: &Packet, lang: Lang) -> Capsule {
     let target = packet.probe.target;
     let capsule = Capsule::new(match packet.kind {

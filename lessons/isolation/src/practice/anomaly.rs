@@ -1,4 +1,4 @@
-//! `isolation/anomaly`: the name of what went wrong between two transactions.
+//! The practice question `isolation/anomaly`: which anomaly does a history of two transactions show?
 
 use super::by_name;
 use crate::anomalies::{dependency_cycle, dirty_read, lost_update_by_stamps, read_skew};
@@ -10,7 +10,7 @@ use kit::scene::Tint;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
 
-// Each is both an option and a case.
+// Each id names both an option of the question and the case that it answers.
 const DIRTY_READ: &str = "dirty-read";
 const LOST_UPDATE: &str = "lost-update";
 const READ_SKEW: &str = "read-skew";
@@ -70,6 +70,7 @@ impl Kind for Anomaly {
         )
     }
 
+    /// Takes the history once both clients have committed their first transactions, if these were interleaved.
     fn given(view: &View<'_, Isolation>) -> Option<Self> {
         let (_, Message::Do(_, Statement::Commit)) = view.message()? else { return None };
         let (world, trace) = view.everything()?;
@@ -87,8 +88,8 @@ impl Kind for Anomaly {
             };
             history.push(Row { client: client.0, statement });
         }
-        let turns = history.windows(2).filter(|it| it[0].client != it[1].client).count();
-        (turns > 1).then_some(Self { history })
+        let client_switches = history.windows(2).filter(|it| it[0].client != it[1].client).count();
+        (client_switches > 1).then_some(Self { history })
     }
 
     fn prompt(&self, lang: Lang) -> Prompt {
@@ -116,7 +117,7 @@ impl Kind for Anomaly {
         prompt
     }
 
-    /// Leaves out a history with two anomalies, and one that the reasons do not fit.
+    /// `None` for a history with two anomalies, or one that no explanation in `reason` fits.
     fn answer(&self, outcome: &Outcome<'_, Isolation>) -> Option<Answer> {
         let (world, trace) = (outcome.world, outcome.trace);
         let skew = read_skew(&mut Default::default(), world, trace);
@@ -161,14 +162,16 @@ impl Anomaly {
         all
     }
 
-    /// The rows that show an anomaly, and the words.
+    /// The rows of the history that show an anomaly, and its explanation.
     fn reason(&self, anomaly: &str, lang: Lang) -> Option<(Vec<usize>, String)> {
-        let (seen, missed): (Vec<_>, Vec<_>) = self.dependencies().into_iter().partition(|it| it.read == it.written);
+        // The reads that returned the other client's write, and those that did not.
+        let (observed, missed): (Vec<_>, Vec<_>) =
+            self.dependencies().into_iter().partition(|it| it.read == it.written);
         let commit_row = |client: u16| self.history.iter().rposition(|it| it.client == client);
         let missed_by = |client: u16| missed.iter().copied().find(|it| it.reader == client);
         Some(match anomaly {
             DIRTY_READ => {
-                let Dependency { rows, reader, writer, key, read, .. } = *seen.first()?;
+                let Dependency { rows, reader, writer, key, read, .. } = *observed.first()?;
                 let commit = commit_row(writer)?;
                 (
                     vec![rows[0], rows[1], commit],
@@ -197,7 +200,7 @@ impl Anomaly {
                 )
             }
             READ_SKEW => {
-                let Dependency { rows, reader, writer, key, read, .. } = *seen.first()?;
+                let Dependency { rows, reader, writer, key, read, .. } = *observed.first()?;
                 let old = missed_by(reader)?;
                 (
                     vec![old.rows[0], commit_row(writer)?, rows[0]],
@@ -225,9 +228,9 @@ impl Anomaly {
             }
             _ => {
                 let order = missed.first().map(|it| (it.reader, it.writer));
-                let (first, second) = order.or(seen.first().map(|it| (it.writer, it.reader)))?;
+                let (first, second) = order.or(observed.first().map(|it| (it.writer, it.reader)))?;
                 (
-                    missed.iter().chain(&seen).map(|it| it.rows[0]).collect(),
+                    missed.iter().chain(&observed).map(|it| it.rows[0]).collect(),
                     say!(
                         lang,
                         "Every read returns a committed value, so none is dirty. The reads and the final balances are the same as if all of C{first} had run before C{second}. With a lost update, read skew or write skew, no such serial order would exist.",

@@ -1,4 +1,4 @@
-//! `isolation/write`: the database takes a write, lets it wait, or aborts its transaction.
+//! The practice question `isolation/write`: does the database take a write, let it wait, or abort its transaction?
 
 use super::by_name;
 use crate::protocol::{self, Isolation, Key, Level, Lock, Message, Node, Note, Statement};
@@ -199,7 +199,8 @@ impl Write {
         (0..self.locks.len()).filter(|it| is_rival(&self.locks[*it])).collect()
     }
 
-    /// Databases differ in whether a write may pass a waiter, and in whether one with a conflict waits before it fails.
+    /// Whether real databases would answer differently. They differ in whether a write may pass a waiter, and in
+    /// whether a write with a conflict waits before it fails.
     fn is_disputed(&self) -> bool {
         let rivals = self.rival_locks();
         let is_holder = |waiter: &ClientLock| rivals.iter().any(|it| self.locks[*it].client == waiter.client);

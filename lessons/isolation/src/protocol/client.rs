@@ -3,7 +3,7 @@
 use super::{Answer, Call, Client, DB, Disk, Isolation, Key, Message, Note, Request, Statement, Timer};
 use engine::sim::{Cx, Micros};
 
-/// While so many requests wait, a client takes no further one.
+/// The most requests that a client holds at once.
 pub const REQUESTS_MAX: usize = 4;
 
 /// A request's statements and its reply, as far as the answers so far decide them.

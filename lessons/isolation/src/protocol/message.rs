@@ -95,7 +95,7 @@ impl Request {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum Note {
-    // The database's.
+    // Reported by the database.
     Received {
         client: NodeId,
         statement: Statement,
@@ -125,7 +125,7 @@ pub enum Note {
         client: NodeId,
         is_aborted: bool,
     },
-    // A client's.
+    // Reported by a client.
     Retries,
     Declined,
 }

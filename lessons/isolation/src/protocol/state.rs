@@ -19,7 +19,7 @@ pub struct Version {
 pub struct Disk {
     /// The number of the database's last commit.
     pub stamp: u32,
-    /// By key, the oldest first, without the opening balance.
+    /// The committed versions of each key, oldest first, without the opening balance.
     pub versions: [Vec<Version>; 3],
     /// By client, the last transaction that began, and the last that committed.
     pub begun: [u32; NODES_MAX],
@@ -56,11 +56,11 @@ pub enum Lock {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Transaction {
     pub client: NodeId,
-    /// That of its latest statement.
+    /// The number of its latest statement.
     pub call: Call,
     /// The last commit before its first statement arrived.
     pub snapshot: u32,
-    /// By key.
+    /// Its uncommitted writes and its locks, indexed by key.
     pub writes: [Option<i64>; 3],
     pub locks: [Option<Lock>; 3],
     /// The stamp of each version that it has read. It is kept only to be shown and judged.
@@ -89,9 +89,9 @@ impl Database {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Client {
-    /// Each with its number. Only the first is under way.
+    /// The open requests, each with its number. Only the first is under way.
     pub requests: Vec<(u64, Request)>,
-    /// The answers to that one's statements, in its present attempt.
+    /// The answers to the first request's statements, in its present attempt.
     pub answers: Vec<Answer>,
     /// How many statements its open transaction has had; 0 if there is none.
     pub step: u32,

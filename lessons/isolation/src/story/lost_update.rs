@@ -1,12 +1,13 @@
 //! Two deposits read the same balance. The later one has to start again, or it overwrites the other.
 
 use super::{
-    BALANCES, Card, Script, database_pin, final_balance, fix_latency, overtakes, pause_c1, reads, reply, resume_c1,
-    start, was_overtaken, yes_if_c2_waits,
+    BALANCES, Card, OTHER_BALANCE, Script, database_pin, final_balance, fix_latency, overtakes, pause_c1, reads, reply,
+    resume_c1, start, was_overtaken, yes_if_c2_waits,
 };
 use crate::IsolationLesson as This;
 use crate::anomalies::overwritten;
 use crate::bank::{C1, C2, World, balance, is_settled, stored};
+use crate::properties::LOST_UPDATE_LAMP;
 use crate::protocol::Key::X;
 use crate::protocol::{Answer, DB, Isolation, Note, Request};
 use crate::words::name;
@@ -28,8 +29,9 @@ pub const SCRIPT: Script = Script::new(
 .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("accounts", everybody_runs)
-        .pins(|seen| vec![seen.fact(DB, "x"), seen.nodes(&[C1, C2]), seen.once_card_reached(Subject::Lamp(1))]),
+    Card::new("accounts", everybody_runs).pins(|seen| {
+        vec![seen.fact(DB, "x"), seen.nodes(&[C1, C2]), seen.once_card_reached(Subject::Lamp(LOST_UPDATE_LAMP))]
+    }),
     Card::new("reads", |world, _| reads(world, C1) > 0)
         .act(|world| start(world, C1, Request::Deposit(X, 10)))
         .pins(|seen| vec![seen.fact(C1, "request"), seen.between(DB, C1)]),
@@ -62,15 +64,16 @@ fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
             .options(|_| BALANCES.to_vec())
             .answer(final_balance)
             .within(Micros::from_s(3))
-            .otherwise(3),
+            .otherwise(OTHER_BALANCE),
     ]
 }
 
+/// Time for one deposit.
 const DEPOSITED_MS: u64 = 350;
-/// A conflict, the longest wait before a retry, and a deposit.
+/// Time for a conflict, the longest wait before a retry, and a deposit.
 const RETRIED_MS: u64 = 1_050;
 
-/// The idle timeout is off, since it would abort the paused transaction on both sides.
+/// C2 deposits while C1 is paused in its own deposit. The idle timeout is off, since it would abort C1 at either level.
 fn playground() -> Playground<Isolation> {
     let level = Safeguard::new(
         (Text::new("Snapshot isolation", "快照隔离"), given!["idle_ms" = 0]),

@@ -1,6 +1,8 @@
 //! A client crashes halfway through a move. Only a timeout frees its lock, and that must undo its write.
 
-use super::{BALANCES, Card, OTHER, Script, database_pin, final_balance, overtakes, reads, reply, start};
+use super::{
+    BALANCES, Card, OTHER, OTHER_BALANCE, Script, database_pin, final_balance, overtakes, reads, reply, start,
+};
 use crate::IsolationLesson as This;
 use crate::bank::{C1, C2, Step, World};
 use crate::protocol::Key::{X, Y};
@@ -45,6 +47,7 @@ fn deposit_words(world: &World, lang: Lang) -> String {
 }
 
 const VALUES: &[Text] = &[Text::new("40", "40"), Text::new("50", "50"), OTHER];
+const OTHER_VALUE: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
     vec![
@@ -53,20 +56,20 @@ fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
             .options(|_| VALUES.to_vec())
             .answer(value_read)
             .within(Micros::from_s(1))
-            .otherwise(2),
+            .otherwise(OTHER_VALUE),
         Question::<Isolation>::new("freed")
             .asked_when(on_note!(Note::Blocked { client: C2, .. }))
             .options(|_| BALANCES.to_vec())
             .answer(final_balance)
             .within(Micros::from_s(5))
-            .otherwise(3),
+            .otherwise(OTHER_BALANCE),
     ]
 }
 
 fn value_read(_: &World, step: Step) -> Option<usize> {
     told(step, |_, note| match note {
         Note::Answered { client: C2, answer, .. } => {
-            Some([40, 50].iter().position(|it| *answer == Answer::Value(*it)).unwrap_or(2))
+            Some([40, 50].iter().position(|it| *answer == Answer::Value(*it)).unwrap_or(OTHER_VALUE))
         }
         _ => None,
     })

@@ -6,6 +6,7 @@ use super::{
 };
 use crate::IsolationLesson as This;
 use crate::bank::{C1, C2, Step, World};
+use crate::properties::READ_SKEW_LAMP;
 use crate::protocol::Key::{X, Y};
 use crate::protocol::{Answer, DB, Isolation, Request};
 use engine::i18n::{Lang, Text, say};
@@ -36,7 +37,7 @@ const CARDS: &[Card] = &[
         .act(resume_c1)
         .pins(|seen| vec![seen.between(C1, DB), seen.fact(DB, "y"), seen.fact(C1, "state")]),
     Card::new("sum", |world, _| reply(world, C1).is_some())
-        .pins(|seen| vec![seen.fact(C1, "state"), seen.once_card_reached(Subject::Lamp(2))])
+        .pins(|seen| vec![seen.fact(C1, "state"), seen.once_card_reached(Subject::Lamp(READ_SKEW_LAMP))])
         .offer_replay(given!["level" = "read-committed"], audit_words),
 ];
 
@@ -48,10 +49,11 @@ fn audit_words(world: &World, lang: Lang) -> String {
 }
 
 const SUMS: &[Text] = &[Text::new("80", "80"), Text::new("100", "100"), Text::new("120", "120"), OTHER];
+const OTHER_SUM: usize = 3;
 
 fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
     let sum = |world: &World, _: Step| {
-        reply(world, C1).map(|it| [80, 100, 120].iter().position(|sum| it == Answer::Value(*sum)).unwrap_or(3))
+        reply(world, C1).map(|it| [80, 100, 120].iter().position(|sum| it == Answer::Value(*sum)).unwrap_or(OTHER_SUM))
     };
     vec![
         Question::<Isolation>::new("move-waits")
@@ -65,6 +67,6 @@ fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
             .options(|_| SUMS.to_vec())
             .answer(sum)
             .within(Micros::from_s(3))
-            .otherwise(3),
+            .otherwise(OTHER_SUM),
     ]
 }

@@ -13,7 +13,8 @@ fn balances(run: &Played<This>) -> String {
     Key::ALL.map(|key| format!("{key}={}", run.world.slots()[DB.index()].disk.newest(key).value)).join(" ")
 }
 
-/// Plays a recorded line's statements, one each second, and returns the line that this protocol gives.
+/// Plays a recorded line's statements, one each second, and returns the line that this protocol gives. A line is `name
+/// | level | steps | balances`. A step is `request = reply`, with `@n` if the reply waited until step n.
 fn replayed(line: &'static str, variant: &'static str) -> String {
     let [name, level, steps, _] = Vec::from_iter(line.split(" | "))[..] else { panic!("{line}") };
     let requests = Vec::from_iter((1..).zip(steps.split("; ").map(|step| step.split_once(" = ").unwrap().0)));
@@ -54,6 +55,8 @@ fn every_interleaving_gives_the_replies_waits_and_values_of_postgresql() {
     }
 }
 
+/// A run in the format of `scenarios.txt`: the balances, the replies, the aborts and timeouts, and the lamps that are
+/// off.
 fn outcome(run: &Played<This>) -> String {
     let replies = run.world.protocol().client_ids().map(|id| {
         let own = run.replies().filter(|(client, _)| *client == id);

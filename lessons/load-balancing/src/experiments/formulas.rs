@@ -1,4 +1,4 @@
-//! The formulas that take more than a line.
+//! The longer formulas behind the experiments' theory curves, from balls-into-bins and queueing theory.
 
 use kit::choose;
 use libm::{exp, pow};
@@ -49,7 +49,7 @@ pub fn shares_of_two() -> [f64; 6] {
 
 /// The mean response time under round robin, in units of work. Each server gets every n-th arrival, so it is an
 /// En/M/1 queue. The probability that an arrival finds it busy is the fixed point below 1 of this iteration.
-pub fn in_turns(servers: f64, load: f64) -> f64 {
+pub fn round_robin_response(servers: f64, load: f64) -> f64 {
     let rate = servers * load;
     let busy = (0..300).fold(0.0, |busy, _| pow(rate / (rate + 1.0 - busy), servers));
     1.0 / (1.0 - busy)
@@ -57,7 +57,7 @@ pub fn in_turns(servers: f64, load: f64) -> f64 {
 
 /// The share of a server that is always idle, under least connections. The number of busy servers is a birth-death
 /// process, and a request chooses evenly among the idle ones.
-pub fn captured(servers: u16, load: f64) -> f64 {
+pub fn black_hole_share(servers: u16, load: f64) -> f64 {
     let (mut weight, mut total, mut share) = (1.0, 0.0, 0.0);
     for busy in 0..servers {
         let idle = f64::from(servers - busy);

@@ -10,13 +10,16 @@ const IDLE: Candidate = Candidate { weight: WEIGHT_MAX, load: 0, credit: 0 };
 pub fn max_load(policy: Policy, n: usize, seed: u64) -> Option<f64> {
     let (mut pool, mut random) = (vec![IDLE; n], Random::stream(seed, 0));
     for _ in 0..n {
-        let place = policy.pick(&mut pool, Variants::NONE, &mut random)?;
-        pool[place].load += 1;
+        let index = policy.pick(&mut pool, Variants::NONE, &mut random)?;
+        pool[index].load += 1;
     }
     pool.iter().map(|it| it.load).max().map(f64::from)
 }
 
 /// The mean response time with unbounded queues, in units of work. The policy sees new loads once per `period`.
+///
+/// This simulates a Markov chain. Each event is one draw from 0 to 1 + `load`: a draw below 1 selects a server that
+/// finishes a request, if it has any, and any other draw is an arrival.
 pub fn response(policy: Policy, servers: usize, load: f64, period: f64, seed: u64) -> Option<f64> {
     let (mut pool, mut random) = (vec![IDLE; servers], Random::stream(seed, 0));
     let mut queues = vec![0; servers];
@@ -33,19 +36,19 @@ pub fn response(policy: Policy, servers: usize, load: f64, period: f64, seed: u6
         }
         // Each server has a chance to finish at rate 1, and adds `load` to the rate of arrivals.
         let draw = random.unit() * (1.0 + load);
-        let mut place = (draw * servers as f64) as usize;
-        if let Some(queue) = queues.get_mut(place) {
+        let mut index = (draw * servers as f64) as usize;
+        if let Some(queue) = queues.get_mut(index) {
             *queue = u32::saturating_sub(*queue, 1);
         } else {
-            place = policy.pick(&mut pool, Variants::NONE, &mut random)?;
-            queues[place] += 1;
+            index = policy.pick(&mut pool, Variants::NONE, &mut random)?;
+            queues[index] += 1;
             if event >= events / 5 {
                 // Exponential work has no memory, so position k means k units of time on average.
-                (sum, count) = (sum + f64::from(queues[place]), count + 1.0);
+                (sum, count) = (sum + f64::from(queues[index]), count + 1.0);
             }
         }
         if period == 0.0 {
-            pool[place].load = queues[place];
+            pool[index].load = queues[index];
         }
     }
     Some(sum / count)

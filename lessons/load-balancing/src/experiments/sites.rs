@@ -1,7 +1,7 @@
 //! Trials of the whole protocol, on a network with negligible delay.
 
 use super::super::BalancingLesson as This;
-use super::super::parts::{S3, Site, backend, balancer, totals};
+use super::super::parts::{ENDED, FAILURES, S3, Site, backend, balancer, totals};
 use crate::protocol::{Balancing, Check, Policy, QUICK_ERROR};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Random};
 use kit::session::{Lesson, Params};
@@ -14,7 +14,7 @@ pub const LIGHT_LOAD: f64 = 0.15;
 const CRASH_STREAM: u64 = 1 << 33;
 
 /// A site that serves only pages and has no checks.
-fn plain(policy: Policy, servers: u16, load: f64) -> Balancing {
+fn plain_site(policy: Policy, servers: u16, load: f64) -> Balancing {
     let mut protocol = Balancing {
         servers,
         users: 1,
@@ -43,15 +43,16 @@ fn failure_share(world: &mut Site, gaps: [u64; 2]) -> Option<f64> {
         advance(world, Micros(world.protocol().gap.0 * gaps));
         totals(world)
     });
-    (after[0] > before[0]).then(|| f64::from(after[1] - before[1]) / f64::from(after[0] - before[0]))
+    (after[ENDED] > before[ENDED])
+        .then(|| f64::from(after[FAILURES] - before[FAILURES]) / f64::from(after[ENDED] - before[ENDED]))
 }
 
 /// The share of requests that go to a server with quick errors.
 pub fn black_hole(policy: Policy, servers: u16, load: f64, seed: u64) -> Option<f64> {
-    let mut world = start(plain(policy, servers, load), seed, Micros::ZERO);
+    let mut world = start(plain_site(policy, servers, load), seed, Micros::ZERO);
     world.apply(&Input::node(S3, NodeFault::Lie(QUICK_ERROR)), Micros::ZERO, &mut ());
     let mut share = 0.0;
-    // Each stretch replaces the balancer's recent choices.
+    // The balancer remembers its last 200 choices, so the three samples are about 200 requests apart.
     for gaps in [260, 460, 660] {
         let until = Micros(world.protocol().gap.0 * gaps);
         advance(&mut world, until);
@@ -63,7 +64,7 @@ pub fn black_hole(policy: Policy, servers: u16, load: f64, seed: u64) -> Option<
 /// The requests that a crashed server loses before probes mark it down.
 pub fn lost(policy: Policy, passive: bool, inter_s: f64, seed: u64) -> Option<f64> {
     let inter = Micros((inter_s * 1e6) as u64);
-    let mut protocol = Balancing { inter, ..plain(policy, 6, 0.6) };
+    let mut protocol = Balancing { inter, ..plain_site(policy, 6, 0.6) };
     (protocol.settings.check, protocol.settings.passive) = (Check::Shallow, passive);
     let at = Micros::from_s(2) + Random::stream(seed, CRASH_STREAM).span(Micros::ZERO, inter);
     let mut world = start(protocol, seed, at);
@@ -75,7 +76,7 @@ pub fn lost(policy: Policy, passive: bool, inter_s: f64, seed: u64) -> Option<f6
 /// The share of successes while a share of ten servers is marked down. They have crashed, or only lost the database.
 pub fn successes(panics: bool, crashed: bool, down: f64, seed: u64) -> Option<f64> {
     let mut protocol =
-        Balancing { queue: 10, fall: 1, panic_pct: if panics { 50 } else { 0 }, ..plain(Policy::Random, 10, 0.6) };
+        Balancing { queue: 10, fall: 1, panic_pct: if panics { 50 } else { 0 }, ..plain_site(Policy::Random, 10, 0.6) };
     protocol.settings.check = Check::Deep;
     let database = protocol.database();
     let mut world = start(protocol, seed, Micros::ZERO);
@@ -89,9 +90,9 @@ pub fn successes(panics: bool, crashed: bool, down: f64, seed: u64) -> Option<f6
 /// The mean response time under light traffic: the total time that requests are open, divided by their number.
 pub fn response_ms(servers: u16, seed: u64) -> Option<f64> {
     const REQUESTS: u32 = 400;
-    let mut world = start(plain(Policy::Random, servers, LIGHT_LOAD / f64::from(servers)), seed, Micros::ZERO);
+    let mut world = start(plain_site(Policy::Random, servers, LIGHT_LOAD / f64::from(servers)), seed, Micros::ZERO);
     let mut open_us = 0;
-    while totals(&world)[0] < REQUESTS {
+    while totals(&world)[ENDED] < REQUESTS {
         let open: u32 = balancer(&world)?.backends.iter().map(|it| it.open).sum();
         open_us += u64::from(open) * (world.next_at()? - world.now()).0;
         world.step(&mut ());

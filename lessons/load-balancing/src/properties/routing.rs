@@ -1,4 +1,5 @@
-//! Monitors of a balancer's choices.
+//! Monitors of a balancer's choices. Most are named after a property, and return a description of its violation in this
+//! step. A first `&mut` argument is the monitor's memory. A `Seat` is a server among the current candidates.
 
 use super::super::parts::{Site, Step, balancer_at, chosen};
 use crate::protocol::{Ask, Backend, Balancer, ERRORS_MAX, Note, Outcome, Policy, Seat, Timer};
@@ -12,21 +13,21 @@ const HERD: u32 = 6;
 const EXCESS: u64 = 3;
 
 /// The balancer that acted in this step.
-fn actor<'a>(world: &'a Site, records: &Step) -> Option<(NodeId, &'a Balancer)> {
+fn acting_balancer<'a>(world: &'a Site, records: &Step) -> Option<(NodeId, &'a Balancer)> {
     let id = records.last()?.node()?;
     Some((id, balancer_at(world, id)?))
 }
 
 /// A monitor's memory of one balancer. A restart of the balancer clears it.
-fn own<'a, M: Default>(all: &'a mut [M; 2], id: NodeId, world: &Site, records: &Step) -> &'a mut M {
-    let memory = &mut all[usize::from(id.0 - world.protocol().servers)];
+fn memory_of<'a, M: Default>(memories: &'a mut [M; 2], id: NodeId, world: &Site, records: &Step) -> &'a mut M {
+    let memory = &mut memories[usize::from(id.0 - world.protocol().servers)];
     if restarted(world, records) {
         *memory = M::default();
     }
     memory
 }
 
-fn fired(records: &Step) -> Option<Timer> {
+fn fired_timer(records: &Step) -> Option<Timer> {
     records.iter().find_map(|record| match record.what {
         What::Fired { timer, .. } => Some(timer),
         _ => None,
@@ -34,28 +35,28 @@ fn fired(records: &Step) -> Option<Timer> {
 }
 
 /// A restarted balancer knows nothing of drains, ejections, slow starts and turns.
-pub fn forgot(world: &Site, records: &Step) -> Option<Text> {
-    (restarted(world, records) && actor(world, records).is_some()).then(|| {
+pub fn balancer_restarted(world: &Site, records: &Step) -> Option<Text> {
+    (restarted(world, records) && acting_balancer(world, records).is_some()).then(|| {
         Text::new("a balancer restarted, and forgot what it knew of the servers.", "均衡器重启，忘记了各服务器的状态。")
     })
 }
 
-pub fn forgot_or_pardoned(world: &Site, records: &Step) -> Option<Text> {
-    if matches!(fired(records), Some(Timer::Ejection(_))) && inputs(records).next().is_some() {
+pub fn restart_or_manual_readmission(world: &Site, records: &Step) -> Option<Text> {
+    if matches!(fired_timer(records), Some(Timer::Ejection(_))) && inputs(records).next().is_some() {
         return Some(Text::new("an ejection was ended by hand.", "一次摘除被手动结束。"));
     }
-    forgot(world, records)
+    balancer_restarted(world, records)
 }
 
-pub fn forgot_or_ramps(world: &Site, records: &Step) -> Option<Text> {
-    if turn(world, records).is_some_and(|(_, it)| it.seats.iter().any(|seat| seat.ramping)) {
+pub fn restart_or_slow_start(world: &Site, records: &Step) -> Option<Text> {
+    if round_robin_choice(world, records).is_some_and(|(_, it)| it.seats.iter().any(|seat| seat.ramping)) {
         return Some(Text::new("a server was in slow start.", "有服务器处于慢启动。"));
     }
-    forgot(world, records)
+    balancer_restarted(world, records)
 }
 
 pub fn ejected_unused(world: &Site, records: &Step) -> Option<Text> {
-    let (server, (_, balancer)) = (routed(records)?, actor(world, records)?);
+    let (server, (_, balancer)) = (routed_server(records)?, acting_balancer(world, records)?);
     let it = &balancer.backends[server.index()];
     let is_removed = it.drained || ((!it.up || it.ejected) && !world.protocol().too_few(balancer));
     is_removed.then(|| text!("S{server} was out of service, but got a request.", "S{server} 已被移出，却收到了请求。"))
@@ -72,19 +73,19 @@ pub fn drain_forgotten(drains: &mut Vec<(NodeId, NodeId)>, world: &Site, records
             _ => {}
         }
     }
-    let (server, (id, _)) = (routed(records)?, actor(world, records)?);
+    let (server, (id, _)) = (routed_server(records)?, acting_balancer(world, records)?);
     drains
         .contains(&(id, server))
         .then(|| text!("S{server} was drained, but got a request.", "S{server} 已被排空，却收到了请求。"))
 }
 
 /// The chosen server. A duplicate that is made by hand is not a choice.
-fn routed(records: &Step) -> Option<NodeId> {
+fn routed_server(records: &Step) -> Option<NodeId> {
     chosen(records).filter(|_| records.iter().any(|it| matches!(it.what, What::Delivered { .. })))
 }
 
 pub fn capped(world: &Site, records: &Step) -> Option<Text> {
-    let count = actor(world, records)?.1.count(|it| it.ejected);
+    let count = acting_balancer(world, records)?.1.count(|it| it.ejected);
     (count > world.protocol().cap())
         .then(|| text!("{count} servers are ejected at once.", "{count} 台服务器同时被摘除。"))
 }
@@ -93,7 +94,7 @@ pub fn never_nobody(world: &Site, records: &Step) -> Option<Text> {
     if world.protocol().panic_pct == 0 || !noted(records, |_, note| *note == Note::NoServer) {
         return None;
     }
-    let (id, balancer) = actor(world, records)?;
+    let (id, balancer) = acting_balancer(world, records)?;
     let works = |it: &&Backend| !it.drained && is_well(world, it.id) && reach(world, id, [it.id].into_iter()) == 1;
     let server = balancer.backends.iter().find(works)?.id;
     Some(text!(
@@ -104,7 +105,7 @@ pub fn never_nobody(world: &Site, records: &Step) -> Option<Text> {
 
 /// A server with more than half of the open requests loses every comparison with a server of equal weight.
 pub fn share_bounded(world: &Site, records: &Step) -> Option<Text> {
-    let (server, (_, balancer)) = (routed(records)?, actor(world, records)?);
+    let (server, (_, balancer)) = (routed_server(records)?, acting_balancer(world, records)?);
     let it = &balancer.backends[server.index()];
     let mut pool = balancer.seats.iter().map(|seat| &balancer.backends[seat.id.index()]);
     let (held, total) = (it.open - 1, pool.clone().map(|it| it.open).sum::<u32>() - 1);
@@ -123,14 +124,14 @@ pub fn share_bounded(world: &Site, records: &Step) -> Option<Text> {
 type Round = (Vec<Seat>, Vec<NodeId>);
 
 /// A round has as many choices as the sum of the weights. If no server exceeds its weight, all counts are exact.
-pub fn fair(all: &mut [Round; 2], world: &Site, records: &Step) -> Option<Text> {
-    let (id, balancer) = actor(world, records)?;
-    let (seats, round) = own(all, id, world, records);
+pub fn fair(memories: &mut [Round; 2], world: &Site, records: &Step) -> Option<Text> {
+    let (id, balancer) = acting_balancer(world, records)?;
+    let (seats, round) = memory_of(memories, id, world, records);
     if *seats != balancer.seats {
         seats.clone_from(&balancer.seats);
         round.clear();
     }
-    let server = routed(records)?;
+    let server = routed_server(records)?;
     if balancer.settings.policy != Policy::RoundRobin || seats.iter().any(|seat| seat.ramping) {
         return None;
     }
@@ -149,15 +150,15 @@ pub fn fair(all: &mut [Round; 2], world: &Site, records: &Step) -> Option<Text> 
 }
 
 /// The server that round robin chose in this step, and its balancer.
-fn turn<'a>(world: &'a Site, records: &Step) -> Option<(NodeId, &'a Balancer)> {
-    let (server, (_, balancer)) = (routed(records)?, actor(world, records)?);
+fn round_robin_choice<'a>(world: &'a Site, records: &Step) -> Option<(NodeId, &'a Balancer)> {
+    let (server, (_, balancer)) = (routed_server(records)?, acting_balancer(world, records)?);
     (balancer.settings.policy == Policy::RoundRobin).then_some((server, balancer))
 }
 
 /// Counts the requests of each server for as long as it is a candidate of weight 1 at every turn.
-pub fn turns_kept(all: &mut [Vec<Option<u32>>; 2], world: &Site, records: &Step) -> Option<Text> {
-    let counts = own(all, actor(world, records)?.0, world, records);
-    let (server, Balancer { seats, backends, .. }) = turn(world, records)?;
+pub fn turns_kept(memories: &mut [Vec<Option<u32>>; 2], world: &Site, records: &Step) -> Option<Text> {
+    let counts = memory_of(memories, acting_balancer(world, records)?.0, world, records);
+    let (server, Balancer { seats, backends, .. }) = round_robin_choice(world, records)?;
     counts.resize(backends.len(), Some(0));
     let ramps = seats.iter().any(|seat| seat.ramping);
     for (count, it) in counts.iter_mut().zip(backends) {
@@ -175,34 +176,40 @@ pub fn turns_kept(all: &mut [Vec<Option<u32>>; 2], world: &Site, records: &Step)
     ))
 }
 
-/// A server's failures in a row, and the time on the balancer's clock until which it must get no request.
-type Ban = (u32, Micros);
+/// The monitor's own record of when a server has to be ejected.
+#[derive(Clone, Copy, Default, Hash)]
+pub struct Ban {
+    failures_in_a_row: u32,
+    /// The server must get no request before this time on the balancer's clock.
+    until: Micros,
+}
 
-pub fn errors_bounded(all: &mut [Vec<Ban>; 2], world: &Site, records: &Step) -> Option<Text> {
-    let (protocol, (id, balancer)) = (world.protocol(), actor(world, records)?);
-    let bans = own(all, id, world, records);
+/// Finds a request to a server that should be ejected, by counting its failures independently of the balancer.
+pub fn errors_bounded(memories: &mut [Vec<Ban>; 2], world: &Site, records: &Step) -> Option<Text> {
+    let (protocol, (id, balancer)) = (world.protocol(), acting_balancer(world, records)?);
+    let bans = memory_of(memories, id, world, records);
     bans.resize(balancer.backends.len(), Ban::default());
     let now = world.slot(id)?.clock.monotonic(world.now());
     // A reader can end an ejection early by firing its timer.
-    if let Some(Timer::Ejection(server)) = fired(records) {
+    if let Some(Timer::Ejection(server)) = fired_timer(records) {
         bans[server.index()] = Ban::default();
     }
     for (_, note) in notes(records).filter(|_| balancer.settings.passive) {
         match *note {
-            Note::Ejected(server, span) => bans[server.index()] = (0, now + span),
-            Note::Closed(server, Outcome::Served) => bans[server.index()].0 = 0,
+            Note::Ejected(server, span) => bans[server.index()] = Ban { failures_in_a_row: 0, until: now + span },
+            Note::Closed(server, Outcome::Served) => bans[server.index()].failures_in_a_row = 0,
             Note::Closed(server, outcome) if outcome != Outcome::Busy && !balancer.backends[server.index()].ejected => {
                 let ban = &mut bans[server.index()];
-                ban.0 += 1;
-                if ban.0 >= ERRORS_MAX && balancer.count(|it| it.ejected) < protocol.cap() {
-                    *ban = (0, now + protocol.base);
+                ban.failures_in_a_row += 1;
+                if ban.failures_in_a_row >= ERRORS_MAX && balancer.count(|it| it.ejected) < protocol.cap() {
+                    *ban = Ban { failures_in_a_row: 0, until: now + protocol.base };
                 }
             }
             _ => {}
         }
     }
-    let server = routed(records)?;
-    (now < bans[server.index()].1 && !protocol.too_few(balancer)).then(|| {
+    let server = routed_server(records)?;
+    (now < bans[server.index()].until && !protocol.too_few(balancer)).then(|| {
         text!(
             "S{server} has just failed five requests in a row, and got another.",
             "S{server} 刚刚连续失败五次，却又得到一个请求。"
@@ -212,16 +219,16 @@ pub fn errors_bounded(all: &mut [Vec<Ban>; 2], world: &Site, records: &Step) -> 
 
 /// Remembers each ejection until it is due to end: the balancer, the server, and that time on the balancer's clock.
 pub fn ejection_cut_short(bans: &mut Vec<(NodeId, NodeId, Micros)>, world: &Site, records: &Step) -> Option<Text> {
-    let (id, balancer) = actor(world, records)?;
+    let (id, balancer) = acting_balancer(world, records)?;
     let now = world.slot(id)?.clock.monotonic(world.now());
-    bans.retain(|(by, _, until)| *by != id || now < *until);
+    bans.retain(|(owner, _, until)| *owner != id || now < *until);
     for (_, note) in notes(records) {
         if let Note::Ejected(server, span) = *note {
             bans.push((id, server, now + span));
         }
     }
-    let server = routed(records).filter(|_| !world.protocol().too_few(balancer))?;
-    bans.iter().any(|(by, of, _)| (*by, *of) == (id, server)).then(|| {
+    let server = routed_server(records).filter(|_| !world.protocol().too_few(balancer))?;
+    bans.iter().any(|(owner, banned, _)| (*owner, *banned) == (id, server)).then(|| {
         text!("S{server} got a request before its ejection was due to end.", "S{server} 的摘除期未满，却收到了请求。")
     })
 }
@@ -229,23 +236,26 @@ pub fn ejection_cut_short(bans: &mut Vec<(NodeId, NodeId, Micros)>, world: &Site
 /// The account of a returning server since the candidates last changed.
 #[derive(Clone, Default, Hash)]
 pub struct Account {
+    /// The seconds since the server returned; `None` outside slow start.
     back_s: Option<u16>,
     /// The sum of its slow-start weights over all choices, in hundredths.
     earned: u64,
     got: u64,
 }
 
-/// Credits start at zero, and a server in debt is never chosen. Each of its earlier requests cost
-/// at least the weight of the servers outside slow start. Hence (requests - 1) * that weight <= earned credit.
-pub fn no_flood(all: &mut [(Vec<Seat>, Vec<Account>); 2], world: &Site, records: &Step) -> Option<Text> {
-    let (protocol, (id, balancer)) = (world.protocol(), actor(world, records)?);
-    let (seats, accounts) = own(all, id, world, records);
+/// Finds a server in slow start that gets more requests from round robin than its weight has earned.
+///
+/// Credits start at zero, and a server in debt is never chosen. Each of its earlier requests cost at least `price`, the
+/// total weight of the servers outside slow start. Hence (requests - 1) * price <= earned credit.
+pub fn no_flood(memories: &mut [(Vec<Seat>, Vec<Account>); 2], world: &Site, records: &Step) -> Option<Text> {
+    let (protocol, (id, balancer)) = (world.protocol(), acting_balancer(world, records)?);
+    let (seats, accounts) = memory_of(memories, id, world, records);
     accounts.resize(balancer.backends.len(), Account::default());
     if *seats != balancer.seats {
         seats.clone_from(&balancer.seats);
         accounts.iter_mut().for_each(|it| (it.earned, it.got) = (0, 0));
     }
-    if fired(records) == Some(Timer::Tick) {
+    if fired_timer(records) == Some(Timer::Tick) {
         for it in accounts.iter_mut() {
             it.back_s = it.back_s.map(|s| s + 1).filter(|s| *s < protocol.slow_start_s);
         }
@@ -255,7 +265,7 @@ pub fn no_flood(all: &mut [(Vec<Seat>, Vec<Account>); 2], world: &Site, records:
             accounts[server.index()].back_s = Some(0);
         }
     }
-    let server = routed(records).filter(|_| balancer.settings.policy == Policy::RoundRobin)?;
+    let server = routed_server(records).filter(|_| balancer.settings.policy == Policy::RoundRobin)?;
     let mut price = 0;
     for seat in seats {
         let it = &mut accounts[seat.id.index()];

@@ -3,7 +3,7 @@
 
 use super::super::parts::{S3, Site, totals};
 use super::This;
-use super::tests::{health, run};
+use super::tests::{health_params, run};
 use crate::protocol::{Ask, Balancing, HANG, Message, Note, Outcome, QUICK_ERROR, RECENT};
 use engine::explore::drive;
 use engine::sim::{Micros, NodeFault, NodeId, Record};
@@ -21,8 +21,8 @@ fn choices(records: &Trace) -> Vec<NodeId> {
 }
 
 fn between(records: &Trace, from: Micros, seconds: u64) -> &Trace {
-    let place = |at| records.partition_point(|it| it.at < at);
-    &records[place(from)..place(from + Micros::from_s(seconds))]
+    let index = |at| records.partition_point(|it| it.at < at);
+    &records[index(from)..index(from + Micros::from_s(seconds))]
 }
 
 /// The largest share of one server in any 200 consecutive choices, as a multiple of the fair share.
@@ -30,8 +30,8 @@ fn peak(settings: &[Setting], seed: u64, faults: &[(u64, NodeFault)]) -> f64 {
     let (world, records) = run(settings, seed, faults, 30);
     let servers = usize::from(world.protocol().servers);
     let (chosen, mut counts, mut most) = (choices(&records), vec![0; servers], 0);
-    for (place, id) in chosen.iter().enumerate() {
-        if let Some(old) = place.checked_sub(RECENT) {
+    for (index, id) in chosen.iter().enumerate() {
+        if let Some(old) = index.checked_sub(RECENT) {
             counts[chosen[old].index()] -= 1;
         }
         counts[id.index()] += 1;
@@ -112,7 +112,7 @@ fn a_returning_server_is_used_but_not_flooded() {
 #[test]
 fn without_one_server_a_half_of_two_and_two_thirds_of_three_remain() {
     for (servers, headroom) in [(2, 0.5), (3, 0.667)] {
-        let params = health(given!["mode" = "spread", "work" = "fixed", "orders_pct" = 0]);
+        let params = health_params(given!["mode" = "spread", "work" = "fixed", "orders_pct" = 0]);
         let usual = This::protocol(&params);
         // The traffic would keep all servers fully busy.
         let gap = Micros(usual.work.0 / u64::from(servers));

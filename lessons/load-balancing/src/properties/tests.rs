@@ -11,7 +11,7 @@ use kit::session::{Claims, Lesson, Params};
 use kit::{Setting, ask, given, notes};
 use testkit::{ids, requests_read_back, watched};
 
-pub fn health(settings: &[Setting]) -> Params {
+pub fn health_params(settings: &[Setting]) -> Params {
     let all = [given!["mode" = "health"], settings].concat();
     Params::defaults(This::PARAMS).with_each(This::PARAMS, &all).unwrap()
 }
@@ -23,7 +23,7 @@ pub fn run(
     faults: &[(u64, NodeFault)],
     until_s: u64,
 ) -> (Site, Vec<Record<Balancing>>) {
-    let params = health(settings);
+    let params = health_params(settings);
     let mut world = Site::new(This::protocol(&params), This::config(&params, seed));
     let acts: Vec<_> = faults.iter().map(|(ms, fault)| (Micros::from_ms(*ms), Input::node(S3, *fault))).collect();
     let mut records = Vec::new();
@@ -63,7 +63,7 @@ fn pardons_let_a_tenth_of_all_requests_fail() {
 
 #[test]
 fn slow_start_has_known_weights() {
-    let mut protocol = This::protocol(&health(given!["slow_start_s" = 60]));
+    let mut protocol = This::protocol(&health_params(given!["slow_start_s" = 60]));
     assert_eq!([0, 30, 59, 60].map(|s| protocol.ramp_pct(s)), [10, 50, 98, 100]);
     protocol.aggression_pct = 200;
     assert_eq!(protocol.ramp_pct(15), 50);
@@ -74,7 +74,7 @@ fn slow_start_has_known_weights() {
 #[test]
 fn the_cap_rounds_down_but_allows_one_ejection() {
     for (nodes, pct, cap) in [(6, 0, 1), (6, 10, 1), (19, 10, 1), (20, 10, 2), (7, 50, 3), (6, 100, 6)] {
-        let params = health(&[("nodes", nodes), ("max_ejection_pct", pct)]);
+        let params = health_params(&[("nodes", nodes), ("max_ejection_pct", pct)]);
         assert_eq!(This::protocol(&params).cap(), cap, "{pct} % of {nodes}");
     }
 }
@@ -101,7 +101,11 @@ fn panic_begins_below_the_threshold_and_ignores_drained_servers() {
     }
 }
 
+// The balancer, the database and the users follow the six servers.
 const B1: NodeId = NodeId(6);
+const DATABASE: NodeId = NodeId(7);
+const U1: NodeId = NodeId(8);
+const U2: NodeId = NodeId(9);
 
 fn crash(id: NodeId) -> Input {
     Input::node(id, NodeFault::Crash)
@@ -110,7 +114,7 @@ fn crash(id: NodeId) -> Input {
 /// The verdict of a property or a task after 25 seconds.
 fn verdict_of(id: &str, settings: &[Setting], acts: &[(u64, Input)]) -> Verdict {
     let task = tasks().into_iter().find(|task| task.id == id);
-    let params = health(task.as_ref().map_or(settings, |task| task.params));
+    let params = health_params(task.as_ref().map_or(settings, |task| task.params));
     let property = This::properties(&params).into_iter().find(|it| it.id == id);
     let watch = property.or(task.map(|task| task.goal)).expect(id);
     watched(This::protocol(&params), This::config(&params, 1), vec![watch], acts, 25).remove(0).verdict
@@ -126,7 +130,7 @@ fn failures_become_rare_only_if_a_crash_is_detected() {
 #[test]
 fn unlimited_ejections_break_the_cap() {
     let settings = given!["variant" = "ejects-everyone", "orders_pct" = 80];
-    let verdict = verdict_of("capped", settings, &[(1, crash(NodeId(7)))]);
+    let verdict = verdict_of("capped", settings, &[(1, crash(DATABASE))]);
     assert!(matches!(verdict, Verdict::Violated(..)));
 }
 
@@ -146,7 +150,7 @@ fn a_flood_is_noticed_after_a_switch_to_round_robin() {
 fn a_crash_without_traffic_does_not_count_as_unseen() {
     for acts in [
         [(1, ask(B1, &Ask::Drain(S3))), (1_000, crash(S3)), (10_000, ask(B1, &Ask::Undrain(S3)))],
-        [(1, crash(NodeId(8))), (1, crash(NodeId(9))), (1_000, crash(S3))],
+        [(1, crash(U1)), (1, crash(U2)), (1_000, crash(S3))],
     ] {
         assert!(!matches!(verdict_of("unseen", &[], &acts), Verdict::Witnessed(..)));
     }
@@ -156,12 +160,7 @@ fn a_crash_without_traffic_does_not_count_as_unseen() {
 fn crashing_the_users_is_not_maintenance() {
     // An early crash stops the traffic. A late one erases the users' counts of failures.
     for ms in [2, 11_000] {
-        let acts = [
-            (1, crash(S3)),
-            (ms, crash(NodeId(8))),
-            (ms, crash(NodeId(9))),
-            (12_000, Input::node(S3, NodeFault::Restart)),
-        ];
+        let acts = [(1, crash(S3)), (ms, crash(U1)), (ms, crash(U2)), (12_000, Input::node(S3, NodeFault::Restart))];
         assert!(!matches!(verdict_of("maintenance", &[], &acts), Verdict::Witnessed(..)));
     }
 }
@@ -181,31 +180,32 @@ fn slow_start_saves_most_failures_of_a_cold_server() {
     assert!(with <= 20 && without >= 55, "{with} and {without}");
 }
 
-fn verdicts(variant: Variant, act: Input, is: fn(&Verdict) -> bool) -> Vec<&'static str> {
-    let params = health(given!["orders_pct" = 100]);
+fn ids_with_verdict(variant: Variant, act: Input, is: fn(&Verdict) -> bool) -> Vec<&'static str> {
+    let params = health_params(given!["orders_pct" = 100]);
     let protocol = Balancing { variants: variant.into(), ..This::protocol(&params) };
     ids(&watched(protocol, This::config(&params, 1), This::properties(&params), &[(1, act)], 12), is)
 }
 
 #[test]
 fn monitors_notice_missing_rules() {
-    let violated = |variant, act| verdicts(variant, act, |it| matches!(it, Verdict::Violated(..)));
-    assert_eq!(violated(Variant::EjectsEveryone, Input::node(NodeId(7), NodeFault::Crash)), ["capped", "never-nobody"]);
-    assert_eq!(violated(Variant::NoFilter, ask(NodeId(6), &Ask::Drain(S3))), ["ejected-unused"]);
-    assert!(violated(Variant::None, ask(NodeId(6), &Ask::Weight(NodeId(u16::MAX), 0))).is_empty());
+    let violated = |variant, act| ids_with_verdict(variant, act, |it| matches!(it, Verdict::Violated(..)));
+    assert_eq!(violated(Variant::EjectsEveryone, Input::node(DATABASE, NodeFault::Crash)), ["capped", "never-nobody"]);
+    assert_eq!(violated(Variant::NoFilter, ask(B1, &Ask::Drain(S3))), ["ejected-unused"]);
+    assert!(violated(Variant::None, ask(B1, &Ask::Weight(NodeId(u16::MAX), 0))).is_empty());
 }
 
 #[test]
 fn recovery_is_not_witnessed_while_the_trouble_lasts() {
-    let pending = |variant, act| verdicts(variant, act, |it| *it == Verdict::Pending);
+    let pending = |variant, act| ids_with_verdict(variant, act, |it| *it == Verdict::Pending);
     let lie = || Input::node(S3, NodeFault::Lie(QUICK_ERROR));
     assert!(pending(Variant::BlackHole, lie()).contains(&"errors-rare"));
     assert!(!pending(Variant::None, lie()).contains(&"errors-rare"));
-    assert!(pending(Variant::None, Input::node(NodeId(6), NodeFault::Pause)).contains(&"all-used"));
+    assert!(pending(Variant::None, Input::node(B1, NodeFault::Pause)).contains(&"all-used"));
 }
 
+/// The properties that no longer apply, because the run has broken one of their assumptions. None may be violated.
 fn unclaimed(settings: &[Setting], acts: &[(u64, Input)]) -> Vec<&'static str> {
-    let params = health(settings);
+    let params = health_params(settings);
     let (protocol, config) = (This::protocol(&params), This::config(&params, 1));
     let watches = watched(protocol, config, This::properties(&params), acts, 15);
     assert!(ids(&watches, |it| matches!(it, Verdict::Violated(..))).is_empty());
@@ -237,19 +237,19 @@ fn an_ejection_that_is_ended_by_hand_ends_the_claim_of_its_length() {
 fn settings_that_void_a_claim_say_so() {
     assert_eq!(unclaimed(given!["rate" = 60], &[]), ["errors-rare"]);
     let no_panic = given!["panic_pct" = 0, "check" = "deep"];
-    assert_eq!(unclaimed(no_panic, &[(1, crash(NodeId(7)))]), ["never-nobody"]);
+    assert_eq!(unclaimed(no_panic, &[(1, crash(DATABASE))]), ["never-nobody"]);
 }
 
 #[test]
 fn a_second_or_missing_outcome_is_caught() {
     let (world, mut records) = run(&[], 1, &[], 5);
-    let objects = |records: &[_]| users::one_outcome(&mut Default::default(), &world, records).is_some();
-    assert!(!objects(&records));
+    let is_violated = |records: &[_]| users::one_outcome(&mut Default::default(), &world, records).is_some();
+    assert!(!is_violated(&records));
     let end = records.iter().position(|it| matches!(it.what, What::Noted { note: Note::Ended(..), .. }));
     let end = records.remove(end.unwrap());
-    assert!(objects(&records));
+    assert!(is_violated(&records));
     records.extend([end.clone(), end]);
-    assert!(objects(&records));
+    assert!(is_violated(&records));
 }
 
 #[test]

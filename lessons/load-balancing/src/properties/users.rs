@@ -8,13 +8,21 @@ use engine::sim::{Input, Micros, NodeId, What};
 use kit::session::Traffic;
 use kit::{add_once, inputs, is_down, notes};
 
+#[derive(Clone, PartialEq, Hash)]
+struct OpenRequest {
+    user: NodeId,
+    id: u64,
+    deadline: Micros,
+}
+
 /// The open requests in order of their deadlines, and the users that have had a fault.
 #[derive(Clone, Default, Hash)]
 pub struct Waiting {
-    open: Vec<(NodeId, u64, Micros)>,
+    open: Vec<OpenRequest>,
     faulty: Vec<NodeId>,
 }
 
+/// Finds a request that ends twice, or that is still open after its deadline at a user without faults.
 pub fn one_outcome(Waiting { open, faulty }: &mut Waiting, world: &Site, records: &Step) -> Option<Text> {
     for record in records {
         match &record.what {
@@ -22,31 +30,32 @@ pub fn one_outcome(Waiting { open, faulty }: &mut Waiting, world: &Site, records
                 if matches!(**input, Input::Node(..)) && *node > world.protocol().database() =>
             {
                 add_once(faulty, *node);
-                open.retain(|it| Some(it.0) != record.crashed());
+                open.retain(|it| Some(it.user) != record.crashed());
             }
             What::Sent { from, payload, .. } => {
                 // The network, or a reader, may duplicate a request.
                 if let Message::Request(id, _) = **payload
-                    && open.last() != Some(&(*from, id, record.at + DEADLINE))
+                    && open.last() != Some(&OpenRequest { user: *from, id, deadline: record.at + DEADLINE })
                     && !inputs(records).any(|input| matches!(input, Input::Message(..)))
                 {
-                    open.push((*from, id, record.at + DEADLINE));
+                    open.push(OpenRequest { user: *from, id, deadline: record.at + DEADLINE });
                 }
             }
             What::Noted { node, note: Note::Ended(id, _) } => {
-                let Some(place) = open.iter().position(|it| (it.0, it.1) == (*node, *id)) else {
+                let Some(index) = open.iter().position(|it| (it.user, it.id) == (*node, *id)) else {
                     return Some(Text::new("A request ended twice.", "一个请求结束了两次。"));
                 };
-                open.remove(place);
+                open.remove(index);
             }
             _ => {}
         }
     }
-    let oldest = open.iter().find(|it| !faulty.contains(&it.0))?;
-    (world.now() > oldest.2).then(|| Text::new("A request is open after its deadline.", "一个请求过了期限仍未结束。"))
+    let oldest = open.iter().find(|it| !faulty.contains(&it.user))?;
+    (world.now() > oldest.deadline)
+        .then(|| Text::new("A request is open after its deadline.", "一个请求过了期限仍未结束。"))
 }
 
-fn is_disturbed(records: &Step) -> bool {
+fn has_fault_or_repair(records: &Step) -> bool {
     inputs(records).any(|input| !matches!(input, Input::Request(..)))
 }
 
@@ -66,7 +75,7 @@ pub struct ErrorsRare {
 
 impl Monitor<Balancing> for ErrorsRare {
     fn observe(&mut self, world: &Site, records: &Step) -> Signal {
-        if is_disturbed(records) {
+        if has_fault_or_repair(records) {
             (self.fault_at, self.failed, self.ended) = (world.now(), 0, 0);
             return Signal::Reset;
         }
@@ -105,22 +114,24 @@ pub fn are_in_use(world: &Site) -> bool {
 /// A bit for each server that has been chosen since the last fault. Only the highest weight promises a request,
 /// because least connections prefers any idle server of a higher weight.
 #[derive(Clone, Default, Hash)]
-pub struct AllUsed(u32);
+pub struct AllUsed {
+    chosen_bits: u32,
+}
 
 impl Monitor<Balancing> for AllUsed {
     fn observe(&mut self, world: &Site, records: &Step) -> Signal {
-        if is_disturbed(records) {
-            self.0 = 0;
+        if has_fault_or_repair(records) {
+            self.chosen_bits = 0;
             return Signal::Reset;
         }
         let (Some(server), Some(balancer)) = (chosen(records), balancer(world)) else {
             return Signal::Quiet;
         };
-        self.0 |= 1 << server.0;
+        self.chosen_bits |= 1 << server.0;
         let weight = |it: &Backend| u32::from(it.is_usable()) * it.weight * it.ramp_pct;
         let mut running = balancer.backends.iter().filter(|it| !is_down(world, it.id));
         let highest = running.clone().map(weight).max().unwrap_or(0);
-        if highest > 0 && running.all(|it| it.up && (weight(it) < highest || self.0 >> it.id.0 & 1 == 1)) {
+        if highest > 0 && running.all(|it| it.up && (weight(it) < highest || self.chosen_bits >> it.id.0 & 1 == 1)) {
             return Signal::Hit(Text::new("The healthy servers get requests.", "健康的服务器都得到了请求。"));
         }
         Signal::Quiet

@@ -8,7 +8,7 @@ use engine::sim::{Cx, Micros, NodeId};
 
 /// The number of choices that a balancer keeps for its statistics.
 pub const RECENT: usize = 200;
-/// One request, in the unit of saved credit.
+/// The fixed-point scale of `Backend::saved`: this much saved credit is worth one request.
 const REQUEST: i64 = 1 << 16;
 
 /// The settings that an operator can change while a balancer runs.
@@ -35,7 +35,8 @@ pub struct Backend {
     pub(super) back_s: u16,
     /// The credit in round robin since the candidates last changed.
     credit: i64,
-    /// The earlier credit. It is measured in requests, because their price changes with the candidates.
+    /// The credit left over from earlier sets of candidates. It is measured in requests, because the credit that a
+    /// request costs changes with the candidates.
     saved: i64,
     /// The requests that were sent to the server and have not ended.
     pub open: u32,
@@ -57,7 +58,7 @@ pub struct Backend {
     pub(super) times_ejected: u64,
     /// The number of all failed requests.
     pub failed: u32,
-    /// The server's part of [`Balancer::recent`].
+    /// How often the server occurs in [`Balancer::recent`].
     pub picked: u32,
 }
 
@@ -68,7 +69,7 @@ impl Backend {
     }
 }
 
-/// A server's place among the candidates.
+/// A server that is a candidate for requests. A change to any seat starts a new round of round robin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Seat {
     /// The server.
@@ -186,8 +187,8 @@ impl Balancing {
     /// The candidates are the usable servers. Panic mode admits every server that is not drained (Envoy).
     fn find_candidates(&self, balancer: &mut Balancer, cx: &mut Cx<Self>) {
         let has = |variant| self.variants.has(variant);
-        let never = has(Variant::NoPanic) || has(Variant::EjectsEveryone) || has(Variant::DeepCheck);
-        let panics = !never && self.too_few(balancer);
+        let lacks_panic_mode = has(Variant::NoPanic) || has(Variant::EjectsEveryone) || has(Variant::DeepCheck);
+        let panics = !lacks_panic_mode && self.too_few(balancer);
         if panics != balancer.panics {
             balancer.panics = panics;
             cx.note(Note::Panic(panics));
@@ -219,7 +220,7 @@ impl Balancing {
             }
         };
         let mut pool: Vec<Candidate> = balancer.seats.iter().map(candidate).collect();
-        let place = match balancer.settings.policy {
+        let index = match balancer.settings.policy {
             Policy::RoundRobin if !pool.is_empty() => {
                 balancer.price = pool.iter().map(|it| i64::from(it.weight)).sum();
                 let saved =
@@ -232,7 +233,7 @@ impl Balancing {
         for (seat, candidate) in balancer.seats.iter().zip(pool) {
             balancer.backends[seat.id.index()].credit = candidate.credit;
         }
-        Some(balancer.seats[place].id)
+        Some(balancer.seats[index].id)
     }
 
     /// Passes a result or a timeout on to the user, and to the passive check (Envoy).

@@ -64,13 +64,13 @@ impl Policy {
 pub(super) fn round_robin(pool: &mut [Candidate], saved: &[i64], variants: Variants<Variant>) -> usize {
     let offset = i64::from(variants.has(Variant::Offset));
     let (mut sum, mut best, mut most) = (0, 0, i64::MIN);
-    for (place, candidate) in pool.iter_mut().enumerate() {
+    for (index, candidate) in pool.iter_mut().enumerate() {
         let earned = if variants.has(Variant::EqualCredit) { 1 } else { i64::from(candidate.weight) };
         candidate.credit += earned;
         sum += earned;
-        let wealth = candidate.credit + saved.get(place).unwrap_or(&0) + offset;
+        let wealth = candidate.credit + saved.get(index).unwrap_or(&0) + offset;
         if candidate.credit > 0 && wealth > most {
-            (best, most) = (place, wealth);
+            (best, most) = (index, wealth);
         }
     }
     if !variants.has(Variant::KeepsCredit) {
@@ -89,9 +89,9 @@ fn any(count: usize, random: &mut Random) -> usize {
 /// Draws candidates until one is accepted. The cost does not depend on the size of the pool.
 fn by_weight(pool: &[Candidate], random: &mut Random) -> usize {
     loop {
-        let place = any(pool.len(), random);
-        if random.chance_ppm(pool[place].weight * (1_000_000 / WEIGHT_MAX)) {
-            return place;
+        let index = any(pool.len(), random);
+        if random.chance_ppm(pool[index].weight * (1_000_000 / WEIGHT_MAX)) {
+            return index;
         }
     }
 }
@@ -106,6 +106,6 @@ fn two_choices(pool: &[Candidate], random: &mut Random) -> usize {
 /// Compares all candidates, and breaks a tie at random.
 fn least(pool: &[Candidate], random: &mut Random) -> Option<usize> {
     let best = pool.iter().min_by(|a, b| a.compare(b))?;
-    let mut tied = (0..pool.len()).filter(|place| pool[*place].compare(best).is_eq());
+    let mut tied = (0..pool.len()).filter(|index| pool[*index].compare(best).is_eq());
     tied.nth(any(tied.clone().count(), random))
 }

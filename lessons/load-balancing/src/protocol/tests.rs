@@ -10,7 +10,7 @@ fn picks(policy: Policy, pool: &[(u32, u32)], count: usize) -> String {
     let mut pool: Vec<_> = pool.iter().map(candidate).collect();
     let mut random = Random::stream(1, 0);
     let places = (0..count).filter_map(|_| policy.pick(&mut pool, Variants::NONE, &mut random));
-    places.map(|place| char::from(b'a' + place as u8)).collect()
+    places.map(|index| char::from(b'a' + index as u8)).collect()
 }
 
 #[test]

@@ -1,8 +1,11 @@
 //! Four policies choose a server for each request, and differ in the queues that they leave.
 
-use super::{A_WHILE, Card, S1, S2, SAMPLE, Script, b1, failures, instruct, of_servers, picks, share, shares, strikes};
+use super::{
+    ABOUT_AVERAGE, Card, REPLAY_SPAN, S1, S2, SAMPLE, Script, b1, failures_text, injects, instruct, picks,
+    server_facts, share_answer, share_options,
+};
 use crate::BalancingLesson as This;
-use crate::parts::{S3, Site, Step, backend, balancer, chosen, next_pair, totals};
+use crate::parts::{LONGEST_QUEUE, S3, Site, Step, backend, balancer, chosen, next_pair, totals};
 use crate::protocol::{self, Ask, Balancing, ERRORS_MAX, Message, Node, Note, Policy, QUICK_ERROR, RECENT};
 use core::cmp::Reverse;
 use engine::i18n::{Lang, Text, say};
@@ -25,12 +28,12 @@ const CARDS: &[Card] = &[
             seen.fact(balancer(seen.world).and_then(|it| it.recent.last().copied()).unwrap_or(S1), "open"),
         ]
     }),
-    Card::new("turns", |world, _| has_run(world, Policy::RoundRobin, 48) && totals(world)[2] >= 2)
+    Card::new("turns", |world, _| has_routed(world, Policy::RoundRobin, 48) && totals(world)[LONGEST_QUEUE] >= 2)
         .act(|world| switch(world, Policy::RoundRobin))
         .fast_forward()
         .pins(|seen| {
             let longest = seen.fact(busiest(seen.world), "queue");
-            vec![Some(Subject::fact(b1(seen), "chose")), of_servers(seen, "share"), longest]
+            vec![Some(Subject::fact(b1(seen), "chose")), server_facts(seen, "share"), longest]
         }),
     Card::new("random", shows_random)
         .act(|world| switch(world, Policy::Random))
@@ -40,21 +43,21 @@ const CARDS: &[Card] = &[
         let pair = next_pair(seen.world).map_or(seen.node(b1(seen)), |pair| seen.facts(&pair, "open"));
         vec![seen.fact(b1(seen), "drawn"), pair, seen.fact(b1(seen), "rule")]
     }),
-    Card::new("least", |world, _| has_run(world, Policy::Least, SAMPLE) && !is_well(world, S3))
+    Card::new("least", |world, _| has_routed(world, Policy::Least, SAMPLE) && !is_well(world, S3))
         .act(slow_down)
         .fast_forward()
-        .pins(|seen| vec![of_servers(seen, "open"), seen.node(S3), seen.fact(S3, "share")])
-        .offer_replay(given!["variant" = "stale-load"], failures)
-        .compare_outcomes_after(A_WHILE),
+        .pins(|seen| vec![server_facts(seen, "open"), seen.node(S3), seen.fact(S3, "share")])
+        .offer_replay(given!["variant" = "stale-load"], failures_text)
+        .compare_outcomes_after(REPLAY_SPAN),
     Card::new("weights", shows_weights)
         .act(|world| switch(world, Policy::RoundRobin).or_else(|| instruct(world, Ask::Weight(S1, 5))))
         .fast_forward()
-        .pins(|seen| vec![seen.fact(b1(seen), "rule"), of_servers(seen, "share")]),
+        .pins(|seen| vec![seen.fact(b1(seen), "rule"), server_facts(seen, "share")]),
 ];
 
 const SLOW: NodeFault = NodeFault::Slow(Micros::from_ms(500));
 
-/// A rule is told first, and its effects when they have come.
+/// Points at the balancer's rule from the start, before the run has reached the card and shows the rule's effects.
 fn rule(seen: &Seen<'_, Balancing>) -> Option<Subject> {
     Some(Subject::fact(b1(seen), "rule"))
 }
@@ -70,28 +73,29 @@ fn busiest(world: &Site) -> NodeId {
     world.protocol().server_ids().max_by_key(|id| queued(world, *id)).unwrap_or(S1)
 }
 
-/// Of the idlest, the farthest from the busiest, since a number between two neighbours could belong to either.
+/// The server with the shortest queue. A tie goes to the one farthest from the busiest, so that their pins stand apart.
 fn idlest(world: &Site) -> NodeId {
     let (servers, busiest) = (world.protocol().server_ids(), busiest(world));
     servers.min_by_key(|id| (queued(world, *id), Reverse(id.0.abs_diff(busiest.0)))).unwrap_or(S1)
 }
 
-fn has_run(world: &Site, policy: Policy, requests: usize) -> bool {
+/// Whether the balancer has routed at least this many requests under `policy`.
+fn has_routed(world: &Site, policy: Policy, requests: usize) -> bool {
     balancer(world).is_some_and(|it| it.settings.policy == policy && it.recent.len() >= requests)
 }
 
 fn shows_random(world: &Site, _: &Step) -> bool {
-    has_run(world, Policy::Random, 60) && (totals(world)[2] >= 5 || picks(world) >= SAMPLE)
+    has_routed(world, Policy::Random, 60) && (totals(world)[LONGEST_QUEUE] >= 5 || picks(world) >= SAMPLE)
 }
 
 fn shows_two_choices(world: &Site, _: &Step) -> bool {
-    has_run(world, Policy::TwoChoices, 100)
-        && (totals(world)[2] <= 2 || picks(world) >= SAMPLE)
+    has_routed(world, Policy::TwoChoices, 100)
+        && (totals(world)[LONGEST_QUEUE] <= 2 || picks(world) >= SAMPLE)
         && (has_clear_winner(world) || picks(world) == RECENT)
 }
 
 fn shows_weights(world: &Site, _: &Step) -> bool {
-    has_run(world, Policy::RoundRobin, 20) && backend(world, S1).is_some_and(|it| it.weight == 5)
+    has_routed(world, Policy::RoundRobin, 20) && backend(world, S1).is_some_and(|it| it.weight == 5)
 }
 
 /// Whether the two servers that are compared next differ in their open requests.
@@ -111,21 +115,21 @@ fn slow_down(world: &Site) -> Option<Input> {
 fn questions(_: &Params) -> Vec<Prediction<Balancing>> {
     vec![
         Question::<Balancing>::new("next")
-            .asked_when(|world, _| has_run(world, Policy::RoundRobin, 8))
+            .asked_when(|world, _| has_routed(world, Policy::RoundRobin, 8))
             .options(|world| world.protocol().server_ids().map(|id| Text::same(format!("S{id}"))).collect())
             .answer(|_, records| chosen(records).map(NodeId::index))
             .within(Micros::from_s(20))
-            .otherwise(0),
+            .otherwise(S1.index()),
         Question::<Balancing>::new("slow")
-            .asked_when(|world, records| strikes(records, S3, SLOW) && picks(world) < 20)
-            .options(shares)
-            .answer(|world, _| share(world, S3))
+            .asked_when(|world, records| injects(records, S3, SLOW) && picks(world) < 20)
+            .options(share_options)
+            .answer(|world, _| share_answer(world, S3))
             .within(Micros::from_s(200))
-            .otherwise(1),
+            .otherwise(ABOUT_AVERAGE),
     ]
 }
 
-/// S2's share is told once there have been this many requests for each server.
+/// The playground reports S2's share after this many requests per server.
 const FAIR_SHARE: u16 = 10;
 
 /// A server that fails at once looks idle, and attracts requests until its answers are checked.
@@ -187,7 +191,7 @@ fn explain(played: &Played<Balancing>, lang: Lang) -> Vec<Sentence> {
         sentences.push(Sentence::new(record, S2, words));
     }
     let sample = usize::from(FAIR_SHARE * played.world.protocol().servers);
-    let forwards = || sent().filter(|it| matches!(it.3, Message::Forward(..)));
+    let forwards = || sent().filter(|(.., message)| matches!(message, Message::Forward(..)));
     if let Some((record, ..)) = ejection {
         let words = say!(
             lang,
@@ -196,7 +200,7 @@ fn explain(played: &Played<Balancing>, lang: Lang) -> Vec<Sentence> {
         );
         sentences.push(Sentence::new(record, balancer, words));
     } else if let Some((record, ..)) = forwards().nth(sample - 1) {
-        let got = forwards().take(sample).filter(|it| it.2 == S2).count();
+        let got = forwards().take(sample).filter(|(_, _, to, _)| *to == S2).count();
         let (percent, servers) = (100 * got / sample, played.world.protocol().servers);
         let words = say!(
             lang,

@@ -1,7 +1,8 @@
 //! Probes find a crashed server, miss one that fails quickly, and condemn all when the database is down.
 
 use super::{
-    A_WHILE, Card, S1, S2, SAMPLE, Script, b1, failures, instruct, of_servers, others, picks, share, shares, strikes,
+    ABOUT_AVERAGE, Card, REPLAY_SPAN, S1, S2, SAMPLE, Script, b1, failures_text, injects, instruct, others, picks,
+    server_facts, share_answer, share_options,
 };
 use crate::BalancingLesson as This;
 use crate::parts::{S3, Site, Step, backend, balancer};
@@ -37,16 +38,16 @@ const CARDS: &[Card] = &[
             let passed = seen.message(|it| it.from == S3 && matches!(it.payload, Message::Health(..)));
             vec![passed, seen.node(S3), seen.facts(&others(seen, S3), "queue")]
         }),
-    Card::new("favourite", |world, _| lies(world) && is_unguarded(world) && picks(world) >= SAMPLE)
-        .act(mislead)
+    Card::new("favourite", |world, _| s2_fails_quickly(world) && passive_check_is_off(world) && picks(world) >= SAMPLE)
+        .act(break_s2_unnoticed)
         .fast_forward()
-        .pins(|seen| vec![of_servers(seen, "probes"), result(seen, Outcome::Error), seen.fact(S2, "share")]),
+        .pins(|seen| vec![server_facts(seen, "probes"), result(seen, Outcome::Error), seen.fact(S2, "share")]),
     Card::new("ejected", on_note!(Note::Ejected(S2, _)))
         .act(|world| instruct(world, Ask::Passive(true)))
         .fast_forward()
         .pins(|seen| vec![seen.fact(b1(seen), "checks"), seen.fact(S2, "verdict"), links_but(seen, S2)])
-        .offer_replay(given!["variant" = "black-hole"], failures)
-        .compare_outcomes_after(A_WHILE),
+        .offer_replay(given!["variant" = "black-hole"], failures_text)
+        .compare_outcomes_after(REPLAY_SPAN),
     Card::new("outage", |world, _| is_running_out(world))
         .act(|world| instruct(world, Ask::Check(Check::Deep)).or_else(|| crash(world, world.protocol().database())))
         .fast_forward()
@@ -57,12 +58,12 @@ const CARDS: &[Card] = &[
         }),
     Card::new("panic", |world, records| panics_with_none_up(world) && serves(records))
         .fast_forward()
-        .pins(|seen| vec![of_servers(seen, "probes"), seen.fact(b1(seen), "checks"), result(seen, Outcome::Served)])
-        .offer_replay(given!["panic_pct" = 0], failures)
-        .compare_outcomes_after(A_WHILE),
+        .pins(|seen| vec![server_facts(seen, "probes"), seen.fact(b1(seen), "checks"), result(seen, Outcome::Served)])
+        .offer_replay(given!["panic_pct" = 0], failures_text)
+        .compare_outcomes_after(REPLAY_SPAN),
 ];
 
-const LIE: NodeFault = NodeFault::Lie(QUICK_ERROR);
+const QUICK_ERRORS: NodeFault = NodeFault::Lie(QUICK_ERROR);
 
 /// The first server that has answered a probe.
 fn probed(seen: &Seen<'_, Balancing>) -> NodeId {
@@ -76,10 +77,10 @@ fn links_but(seen: &Seen<'_, Balancing>, one: NodeId) -> Option<Subject> {
     seen.links(&[b1(seen)], &others(seen, one))
 }
 
-/// The latest such result, or else the balancer, at the card.
+/// Points at the latest result with this outcome, or else at the balancer, once the run has reached the card.
 fn result(seen: &Seen<'_, Balancing>, wanted: Outcome) -> Option<Subject> {
-    let is_it = |message: &Message| matches!(message, Message::Result(_, outcome) if *outcome == wanted);
-    seen.node(b1(seen)).map(|b1| seen.message(|it| is_it(it.payload)).unwrap_or(b1))
+    let is_wanted = |message: &Message| matches!(message, Message::Result(_, outcome) if *outcome == wanted);
+    seen.node(b1(seen)).map(|b1| seen.message(|it| is_wanted(it.payload)).unwrap_or(b1))
 }
 
 fn is_marked_down(world: &Site, id: NodeId) -> bool {
@@ -101,37 +102,51 @@ fn serves(records: &Step) -> bool {
     sent(records).any(|(_, it)| matches!(it, Message::Result(_, Outcome::Served)))
 }
 
-fn is_unguarded(world: &Site) -> bool {
+fn passive_check_is_off(world: &Site) -> bool {
     balancer(world).is_some_and(|it| !it.settings.passive)
 }
 
-fn lies(world: &Site) -> bool {
+fn s2_fails_quickly(world: &Site) -> bool {
     world.slot(S2).is_some_and(|slot| slot.lie == QUICK_ERROR)
 }
 
-fn mislead(world: &Site) -> Option<Input> {
-    instruct(world, Ask::Passive(false)).or_else(|| (!lies(world)).then(|| Input::node(S2, LIE)))
+fn break_s2_unnoticed(world: &Site) -> Option<Input> {
+    instruct(world, Ask::Passive(false)).or_else(|| (!s2_fails_quickly(world)).then(|| Input::node(S2, QUICK_ERRORS)))
 }
+
+// The options of "lost".
+const FEWER_THAN_TWELVE: usize = 0;
+const TWELVE_OR_MORE: usize = 1;
+
+// The options of "pages".
+const REFUSED: usize = 0;
+const STILL_ROUTED: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Balancing>> {
     vec![
         Question::<Balancing>::new("lost")
             .asked_when(|world, records| {
-                strikes(records, S3, NodeFault::Crash) && backend(world, S3).is_some_and(|it| it.failed == 0)
+                injects(records, S3, NodeFault::Crash) && backend(world, S3).is_some_and(|it| it.failed == 0)
             })
             .options(|_| vec![Text::new("fewer than 12", "少于 12 个"), Text::new("12 or more", "12 个或更多")])
-            .answer(|world, _| backend(world, S3).filter(|it| !it.up).map(|it| usize::from(it.failed + it.open >= 12)))
+            .answer(|world, _| {
+                backend(world, S3)
+                    .filter(|it| !it.up)
+                    .map(|it| if it.failed + it.open >= 12 { TWELVE_OR_MORE } else { FEWER_THAN_TWELVE })
+            })
             .within(Micros::from_s(60))
-            .otherwise(1),
+            .otherwise(TWELVE_OR_MORE),
         Question::<Balancing>::new("liar")
-            .asked_when(|world, records| strikes(records, S2, LIE) && is_unguarded(world) && picks(world) < 20)
-            .options(shares)
-            .answer(|world, _| share(world, S2))
+            .asked_when(|world, records| {
+                injects(records, S2, QUICK_ERRORS) && passive_check_is_off(world) && picks(world) < 20
+            })
+            .options(share_options)
+            .answer(|world, _| share_answer(world, S2))
             .within(Micros::from_s(200))
-            .otherwise(1),
+            .otherwise(ABOUT_AVERAGE),
         Question::<Balancing>::new("pages")
             .asked_when(|world, records| {
-                strikes(records, world.protocol().database(), NodeFault::Crash)
+                injects(records, world.protocol().database(), NodeFault::Crash)
                     && balancer(world).is_some_and(|it| it.settings.check == Check::Deep)
             })
             .options(|_| {
@@ -141,9 +156,13 @@ fn questions(_: &Params) -> Vec<Prediction<Balancing>> {
                 ]
             })
             .answer(|_, records| {
-                told(records, |_, note| [Note::NoServer, Note::Panic(true)].iter().position(|it| it == note))
+                told(records, |_, note| match note {
+                    Note::NoServer => Some(REFUSED),
+                    Note::Panic(true) => Some(STILL_ROUTED),
+                    _ => None,
+                })
             })
             .within(Micros::from_s(60))
-            .otherwise(1),
+            .otherwise(STILL_ROUTED),
     ]
 }

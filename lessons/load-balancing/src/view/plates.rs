@@ -1,6 +1,6 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! The layout of the site, and the facts on its plates: each server's load and health, and the balancer's rule.
 
-use super::{LOAD, ROOMY};
+use super::{LOAD, ONE_ROW_MAX};
 use crate::parts::{Site, backend, next_pair};
 use crate::protocol::{Backend, Balancer, Balancing, Check, ERRORS_MAX, Node, Policy, Variant};
 use engine::i18n::{Lang, say};
@@ -12,32 +12,34 @@ use kit::{NOBODY, number};
 const FEW: u16 = 6;
 /// How many of its latest choices a balancer shows.
 const CHOICES: usize = 5;
-/// Beside health checks, a share of fewer requests is left out: a chance 0% would look like a verdict.
+/// With health checks, shares are hidden until this many requests: a 0% by chance would look like an ejection.
 const PICKS_MIN: u32 = 50;
 
 /// The servers stand side by side under the balancer. A phone has half of them above it.
-pub fn zones(it: &Balancing, lang: Lang) -> Vec<Zone> {
-    let (all, half, database) = (it.servers, it.servers.div_ceil(2), it.database());
+pub fn zones(protocol: &Balancing, lang: Lang) -> Vec<Zone> {
+    let (all, half, database) = (protocol.servers, protocol.servers.div_ceil(2), protocol.database());
     // The margin leaves room for a pin beside the outermost plates.
     let margin = if all <= FEW { 0.01 } else { 0.0 };
-    let at = |place: u16| margin + (1.0 - 2.0 * margin) * f64::from(place) / f64::from(all - 1);
-    let (first, second, width, rows) = match all {
-        ..=ROOMY => (
-            [at(0), 1.0, at(half - 1), 1.0],
-            [at(half), 1.0, at(all - 1), 1.0],
-            f64::min(134.0, 860.0 / f64::from(all)),
-            3,
-        ),
-        _ => ([0.0, 0.7, 1.0, 0.7], [0.0, 1.0, 1.0, 1.0], 84.0, 1),
+    let x_of = |index: u16| margin + (1.0 - 2.0 * margin) * f64::from(index) / f64::from(all - 1);
+    let (first_on_laptop, second_on_laptop) = if all <= ONE_ROW_MAX {
+        let row = Spot::on_stage().y(1.0).box_width_px(f64::min(134.0, 860.0 / f64::from(all))).box_rows(3);
+        (row.x(x_of(0)..=x_of(half - 1)), row.x(x_of(half)..=x_of(all - 1)))
+    } else {
+        let row = Spot::on_stage().x(0.0..=1.0).box_width_px(84.0).box_rows(1);
+        (row.y(0.7), row.y(1.0))
     };
-    let tall = |edge: f64, inner: f64| match all {
-        ..=FEW => Spot::on_stage().x(0.0..=1.0).y(edge).box_width_px(117.0).box_rows(2),
-        _ if all <= ROOMY => Spot::on_stage().x(0.0..=1.0).y(edge).box_width_px(68.0).box_rows(1),
-        _ => Spot::on_stage().x(0.0..=1.0).y(edge.min(inner)..=edge.max(inner)).box_width_px(66.0),
+    let phone_row = match all {
+        ..=FEW => Spot::on_stage().box_width_px(117.0).box_rows(2),
+        _ if all <= ONE_ROW_MAX => Spot::on_stage().box_width_px(68.0).box_rows(1),
+        _ => Spot::on_stage().box_width_px(66.0),
+    };
+    let (first_on_phone, second_on_phone) = match all {
+        ..=ONE_ROW_MAX => (phone_row.y(0.0), phone_row.y(1.0)),
+        _ => (phone_row.y(0.0..=0.2), phone_row.y(0.8..=1.0)),
     };
     // On a phone, messages need room above the balancer's tab.
-    let y = if all <= ROOMY { 0.555 } else { 0.5 };
-    let balancers = match it.balancers {
+    let y = if all <= ONE_ROW_MAX { 0.555 } else { 0.5 };
+    let (balancers_on_laptop, balancers_on_phone) = match protocol.balancers {
         1 => (
             Spot::on_stage().x(0.5).y(0.0).box_width_px(260.0).box_rows(2),
             Spot::on_stage().x(0.5).y(y).box_width_px(196.0).box_rows(2),
@@ -47,15 +49,13 @@ pub fn zones(it: &Balancing, lang: Lang) -> Vec<Zone> {
             Spot::on_stage().x(0.35..=0.65).y(0.5).box_width_px(84.0),
         ),
     };
-    let users = (1..=it.users).map(|k| NodeId(database.0 + k));
+    let users = (1..=protocol.users).map(|k| NodeId(database.0 + k));
     // Three groups of users are dots on a phone.
-    let caption = if it.users > 2 { lang.pick("Users", "用户") } else { "" };
+    let caption = if protocol.users > 2 { lang.pick("Users", "用户") } else { "" };
     vec![
-        Zone::of(Form::Grid, (0..half).map(NodeId)).on_laptop(Spot::new(first, width, rows)).on_phone(tall(0.0, 0.2)),
-        Zone::of(Form::Grid, (half..all).map(NodeId))
-            .on_laptop(Spot::new(second, width, rows))
-            .on_phone(tall(1.0, 0.8)),
-        Zone::of(Form::Line, it.balancer_ids()).on_laptop(balancers.0).on_phone(balancers.1),
+        Zone::of(Form::Grid, (0..half).map(NodeId)).on_laptop(first_on_laptop).on_phone(first_on_phone),
+        Zone::of(Form::Grid, (half..all).map(NodeId)).on_laptop(second_on_laptop).on_phone(second_on_phone),
+        Zone::of(Form::Line, protocol.balancer_ids()).on_laptop(balancers_on_laptop).on_phone(balancers_on_phone),
         Zone::of(Form::Line, [database])
             .on_laptop(Spot::on_stage().x(1.0).y(0.15).box_width_px(160.0))
             .on_phone(Spot::on_stage().x(1.0).y(0.5).box_width_px(68.0).box_rows(1))
@@ -69,8 +69,8 @@ pub fn zones(it: &Balancing, lang: Lang) -> Vec<Zone> {
 
 pub fn facts(world: &Site, id: NodeId, lang: Lang) -> Vec<Fact> {
     match (backend(world, id), world.node(id)) {
-        (Some(it), _) => server(world, it, lang),
-        (_, Some(Node::Balancer(it))) => balancer(world, it, lang),
+        (Some(it), _) => server_facts(world, it, lang),
+        (_, Some(Node::Balancer(it))) => balancer_facts(world, it, lang),
         (_, Some(Node::User(it))) => {
             let failed = match it.failed {
                 0 => Piece::Words("0".to_owned()),
@@ -88,14 +88,14 @@ fn opinion(id: &'static str, piece: Piece) -> Fact {
     Fact::new(id, "", vec![piece])
 }
 
-/// What the balancer holds of a server, and the server's real queue.
-fn server(world: &Site, it: &Backend, lang: Lang) -> Vec<Fact> {
-    let (servers, open) = (world.protocol().servers, it.open);
-    let mut facts = health(world, it, lang);
-    let Some(Node::Server(server)) = world.node(it.id) else {
+/// The balancer's view of a server, and the server's real queue.
+fn server_facts(world: &Site, view: &Backend, lang: Lang) -> Vec<Fact> {
+    let (servers, open) = (world.protocol().servers, view.open);
+    let mut facts = health_facts(world, view, lang);
+    let Some(Node::Server(server)) = world.node(view.id) else {
         let words = say!(lang, "{open} still open", "{open} 个仍未完成");
         facts.push(opinion("open", Piece::Words(words)));
-        if servers <= FEW && is_avoided(world, it) {
+        if servers <= FEW && is_avoided(world, view) {
             let words = [say!(lang, "looks busy", "显得很忙"), say!(lang, "so is avoided", "因此被避开")];
             facts.extend(words.map(|words| opinion("avoided", Piece::Words(words))));
         }
@@ -105,10 +105,10 @@ fn server(world: &Site, it: &Backend, lang: Lang) -> Vec<Fact> {
         ..=FEW => lang.pick("open requests", "未完成请求"),
         _ => lang.pick("open", "未完成"),
     };
-    facts.extend((servers <= ROOMY).then(|| Fact::words("open", label, open.to_string())));
+    facts.extend((servers <= ONE_ROW_MAX).then(|| Fact::words("open", label, open.to_string())));
     let total = crate::parts::balancer(world).map_or(0, |it| number(it.recent.len()));
-    let share = format!("{}%", (it.picked * 100 + total / 2) / total.max(1));
-    // With most servers down, the shares tell of the time before.
+    let share = format!("{}%", (view.picked * 100 + total / 2) / total.max(1));
+    // With most servers down, the shares still describe the time before the outage.
     let is_outdated = crate::parts::balancer(world).is_some_and(|it| world.protocol().too_few(it));
     if (total >= PICKS_MIN && !is_outdated) || world.protocol().settings.check == Check::Off {
         facts.push(Fact::words("share", lang.pick("share", "份额"), share));
@@ -123,27 +123,27 @@ fn server(world: &Site, it: &Backend, lang: Lang) -> Vec<Fact> {
 }
 
 /// Whether only its open requests keep new ones away from a server.
-fn is_avoided(world: &Site, it: &Backend) -> bool {
-    let is_better = |other: &Backend| other.is_usable() && other.open < it.open;
+fn is_avoided(world: &Site, view: &Backend) -> bool {
+    let is_better = |other: &Backend| other.is_usable() && other.open < view.open;
     let prefers = |by: &Balancer| by.settings.policy == Policy::Least && by.backends.iter().any(is_better);
-    it.is_usable() && crate::parts::balancer(world).is_some_and(prefers)
+    view.is_usable() && crate::parts::balancer(world).is_some_and(prefers)
 }
 
 /// What the checks say of a server. Narrow plates leave that to their colour and their tab.
-fn health(world: &Site, it: &Backend, lang: Lang) -> Vec<Fact> {
-    let (protocol, is_running) = (world.protocol(), world.node(it.id).is_some());
+fn health_facts(world: &Site, view: &Backend, lang: Lang) -> Vec<Fact> {
+    let (protocol, is_running) = (world.protocol(), world.node(view.id).is_some());
     let mut facts = Vec::new();
     if protocol.servers > FEW || protocol.settings.check == Check::Off {
         return facts;
     }
-    if !it.up && !is_running {
+    if !view.up && !is_running {
         let words = say!(lang, "marked down", "已标记为下线");
         facts.push(opinion("verdict", Piece::Bad(words)));
-    } else if it.up && it.ejected {
+    } else if view.up && view.ejected {
         let words = say!(lang, "failed {ERRORS_MAX} times", "连续失败 {ERRORS_MAX} 次");
         facts.push(opinion("verdict", Piece::Bad(words)));
     }
-    let failed = match (it.up, it.contrary) {
+    let failed = match (view.up, view.contrary) {
         (true, count) => count,
         (false, 0) => protocol.fall,
         (false, _) => 0,
@@ -154,15 +154,15 @@ fn health(world: &Site, it: &Backend, lang: Lang) -> Vec<Fact> {
         _ => Piece::Bad(say!(lang, "{failed} probes failed", "{failed} 次探测失败")),
     };
     facts.extend((is_running || failed > 0).then(|| opinion("probes", probes)));
-    if it.ramp_pct < 100 && it.is_usable() {
-        let (label, part) = (lang.pick("weight", "权重"), it.ramp_pct);
+    if view.ramp_pct < 100 && view.is_usable() {
+        let (label, part) = (lang.pick("weight", "权重"), view.ramp_pct);
         facts.push(Fact::words("weight", label, format!("{part}%")));
     }
     facts
 }
 
 /// A balancer's rule in plain words, with its latest choices or with what its checks leave to choose from.
-fn balancer(world: &Site, it: &Balancer, lang: Lang) -> Vec<Fact> {
+fn balancer_facts(world: &Site, balancer: &Balancer, lang: Lang) -> Vec<Fact> {
     let takes = lang.pick("takes", "选择");
     let has_checks = world.protocol().settings.check != Check::Off;
     if !has_checks && let Some([winner, loser]) = next_pair(world) {
@@ -173,8 +173,8 @@ fn balancer(world: &Site, it: &Balancer, lang: Lang) -> Vec<Fact> {
             Fact::words("rule", takes, taken),
         ];
     }
-    let rule = match it.settings.policy {
-        Policy::RoundRobin if it.backends.iter().any(|it| it.weight > 1) => {
+    let rule = match balancer.settings.policy {
+        Policy::RoundRobin if balancer.backends.iter().any(|it| it.weight > 1) => {
             lang.pick("in turn, by weight", "按权重轮流")
         }
         Policy::RoundRobin => lang.pick("servers in turn", "依次轮流"),
@@ -184,25 +184,25 @@ fn balancer(world: &Site, it: &Balancer, lang: Lang) -> Vec<Fact> {
     };
     let rule = Fact::words("rule", takes, rule);
     if has_checks {
-        let (usable, all) = (it.count(Backend::is_usable), it.backends.len());
+        let (usable, all) = (balancer.count(Backend::is_usable), balancer.backends.len());
         let words = say!(lang, "{usable} of {all}", "{usable} 台，共 {all} 台");
-        let value = match world.protocol().too_few(it) {
+        let value = match world.protocol().too_few(balancer) {
             true => Piece::Bad(words),
             false => Piece::Words(words),
         };
         let usable = Fact::new("usable", lang.pick("usable servers", "可用"), vec![value]);
-        return vec![usable, checks(world.protocol(), it, lang), rule];
+        return vec![usable, checks_fact(world.protocol(), balancer, lang), rule];
     }
     let cell = |id: &NodeId| Cell { label: format!("S{id}"), tint: LOAD, solid: true };
-    let latest = &it.recent[it.recent.len().saturating_sub(CHOICES)..];
+    let latest = &balancer.recent[balancer.recent.len().saturating_sub(CHOICES)..];
     let cells = Piece::Cells(latest.iter().map(cell).collect(), 0);
     vec![rule, Fact::new("chose", lang.pick("chose", "刚选了"), vec![cells])]
 }
 
-fn checks(protocol: &Balancing, it: &Balancer, lang: Lang) -> Fact {
-    let is_passive = it.settings.passive && !protocol.variants.has(Variant::BlackHole);
-    let words = match (it.settings.check, is_passive) {
-        _ if it.panics => lang.pick("ignored: uses all", "不再理会，全部使用"),
+fn checks_fact(protocol: &Balancing, balancer: &Balancer, lang: Lang) -> Fact {
+    let is_passive = balancer.settings.passive && !protocol.variants.has(Variant::BlackHole);
+    let words = match (balancer.settings.check, is_passive) {
+        _ if balancer.panics => lang.pick("ignored: uses all", "不再理会，全部使用"),
         (Check::Deep, _) => lang.pick("the database too", "连数据库一起探测"),
         (Check::Shallow, true) => lang.pick("probes and answers", "探测和真实答复"),
         (Check::Shallow, false) => lang.pick("probes only", "只有探测"),

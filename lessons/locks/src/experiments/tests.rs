@@ -9,7 +9,7 @@ fn check(experiment: &Experiment, settings: &[(&str, i64)], expect: &[(f64, f64)
     for &(x, chance) in expect {
         let [right, wrong] = [0, 1].map(|curve| (experiment.theory[curve].value)(&trials.params, x));
         assert!((right.unwrap() - chance).abs() < 1e-4, "{x}: {right:?}");
-        let share = trials.values(0, x, 1_000).iter().sum::<f64>() / 1_000.0;
+        let share = trials.values(MEASURED, x, 1_000).iter().sum::<f64>() / 1_000.0;
         let tolerance = 3.0 * libm::sqrt(chance * (1.0 - chance) / 1_000.0);
         assert!((share - chance).abs() <= tolerance, "{x}: {share}");
         is_refuted |= wrong.is_some_and(|wrong| (share - wrong).abs() > tolerance);
@@ -35,10 +35,10 @@ fn an_odd_number_of_servers_guarantees_no_winner() {
 
 #[test]
 fn the_overlap_begins_just_above_the_allowance() {
-    let params = Params::defaults(&OF_DRIFT);
+    let params = Params::defaults(&DRIFT_PARAMS);
     for (percent, expect) in [(1.21, -0.45), (1.2146, 0.0), (1.22, 0.53), (2.0, 76.08), (5.0, 356.19)] {
         let misses = |found: Option<f64>| (found.unwrap() - expect).abs() > 0.01;
-        assert!(!misses((DRIFT.trial)(&params, 0, percent, 1)), "{percent}");
+        assert!(!misses((DRIFT.trial)(&params, MEASURED, percent, 1)), "{percent}");
         assert_eq!(DRIFT_THEORY.each_ref().map(|curve| misses((curve.value)(&params, percent))), [false, true]);
     }
 }
@@ -46,7 +46,7 @@ fn the_overlap_begins_just_above_the_allowance() {
 #[test]
 fn message_delay_raises_the_drift_limit() {
     let known = [(20.0, 12_146.0, 0.0), (90.0, 19_368.0, 1.0)];
-    testkit::gives(&LIMIT, &[], (0, 1), &known);
+    testkit::gives(&LIMIT, &[], (MEASURED, 1), &known);
 }
 
 #[test]

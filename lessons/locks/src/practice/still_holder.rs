@@ -29,6 +29,7 @@ enum Event {
     Refused,
 }
 
+/// The statement that the learner has to judge.
 #[derive(Copy, Clone, Serialize)]
 #[serde(rename_all = "snake_case")]
 enum Claim {
@@ -168,8 +169,8 @@ impl Kind for StillHolder {
 }
 
 impl StillHolder {
-    /// Near the end of a lease, the allowance for drift would decide. After a pause without renewals, it would matter
-    /// whether a restart of the service prolongs a lease.
+    /// Whether the lesson's rule alone answers the question. It does not near the end of a lease, where the allowance
+    /// for drift decides, or after a pause without renewals, where a restart of the service may prolong the lease.
     fn is_clear_cut(&self) -> bool {
         let is_near_end = self.age_ms.abs_diff(self.lease_ms) < self.lease_ms / 10;
         let has_paused = self.age_ms >= self.lease_ms.max((self.unconfirmed + 2) * self.renewal_ms);

@@ -1,4 +1,5 @@
-//! The monitors behind the properties. Each describes the event that it has found.
+//! The monitors behind the properties. Each returns a description of the event that it finds in a step, and a first
+//! `&mut` argument is its memory. In the texts, K is the lock service and S the storage.
 
 use crate::facts::{added, believes, book, fault, is_backed, jumped, name, owner, server_fault, worker, workers};
 use crate::protocol::{Claim, Locks, Mode, Note, Phase, Reply, Timer, Token, Worker};
@@ -16,10 +17,11 @@ pub fn stale_access(highest: &mut Token, _: &World<Locks>, records: &[Record<Loc
         Note::Read(token @ 1..) | Note::Wrote(token, ..) => Some(token),
         _ => None,
     })?;
-    let seen = token.max(*highest);
-    *highest = seen;
-    (token < seen)
-        .then(|| text!("S accepted token {token} after token {seen}.", "S 在令牌 {seen} 之后又接受了令牌 {token}。"))
+    let newest = token.max(*highest);
+    *highest = newest;
+    (token < newest).then(|| {
+        text!("S accepted token {token} after token {newest}.", "S 在令牌 {newest} 之后又接受了令牌 {token}。")
+    })
 }
 
 pub fn lost_update(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
@@ -49,7 +51,7 @@ pub fn missing_update(unconfirmed: &mut i64, world: &World<Locks>, records: &[Re
 }
 
 /// A write that does not exceed the last one. It remembers that value, since the disk may not.
-pub fn counts_again(last: &mut u64, _: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
+pub fn value_not_rising(last: &mut u64, _: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
     let new = told(records, |_, note| match *note {
         Note::Wrote(_, _, new) => Some(new),
         _ => None,
@@ -63,7 +65,8 @@ pub fn counts_again(last: &mut u64, _: &World<Locks>, records: &[Record<Locks>])
     })
 }
 
-pub fn reissued(last: &mut Token, world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
+/// Finds a token that is not higher than the previous one, or a lease with two holders.
+pub fn reissued_token(last: &mut Token, world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
     let token = told(records, |_, note| match *note {
         Note::Issued(token, _) => Some(token),
         _ => None,
@@ -75,6 +78,7 @@ pub fn reissued(last: &mut Token, world: &World<Locks>, records: &[Record<Locks>
         .then(|| text!("K issued token {token} again.", "K 再次发出了令牌 {token}。"))
 }
 
+/// Finds two workers that both consider their leases valid.
 pub fn two_believe(world: &World<Locks>, _: &[Record<Locks>]) -> Option<Text> {
     let mut ids = workers(world, Worker::holds).filter(|id| believes(world, *id));
     let [one, other] = [ids.next()?, ids.next()?].map(|id| name(world, id));
@@ -83,11 +87,11 @@ pub fn two_believe(world: &World<Locks>, _: &[Record<Locks>]) -> Option<Text> {
 
 /// Whether this step breaks an assumption of mutual exclusion.
 pub fn breaks_timing(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
-    mistimed(world, records).is_some()
+    timing_breach(world, records).is_some()
 }
 
 /// How this step breaks an assumption of mutual exclusion. A timer that is fired by hand acts as a fast clock.
-pub(super) fn mistimed(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
+pub(super) fn timing_breach(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
     let is_forced = |record: &Record<Locks>| {
         record.blame.is_some() && matches!(record.what, What::Fired { timer: Timer::Lease(_) | Timer::Delay, .. })
     };
@@ -98,7 +102,7 @@ pub(super) fn mistimed(world: &World<Locks>, records: &[Record<Locks>]) -> Optio
         }
         Some((_, NodeFault::Restart)) if locks.restart_delay >= locks.ttl => return None,
         Some(_) if jumped(world, records) => ("a server's clock jumped ahead.", "有服务器的时钟向前跳变。"),
-        Some(_) if forgot(world, records) => {
+        Some(_) if server_restarted(world, records) => {
             ("a server restarted without waiting for one lease length.", "有服务器重启后没有等满一个租约时长。")
         }
         None if records.iter().any(is_forced) => ("a lease or a delay was ended by hand.", "有租约或延迟被手动结束。"),
@@ -108,13 +112,14 @@ pub(super) fn mistimed(world: &World<Locks>, records: &[Record<Locks>]) -> Optio
 }
 
 /// Whether a Redlock server restarted in this step.
-pub fn forgot(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
+pub fn server_restarted(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
     matches!(server_fault(world, records), Some(NodeFault::Restart | NodeFault::RestartWiped))
 }
 
-pub fn exclusion(void: &mut bool, world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
-    *void |= breaks_timing(world, records);
-    if *void { None } else { two_believe(world, records) }
+/// Finds two holders at once, unless the run has broken a timing assumption.
+pub fn exclusion(timing_is_broken: &mut bool, world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
+    *timing_is_broken |= breaks_timing(world, records);
+    if *timing_is_broken { None } else { two_believe(world, records) }
 }
 
 /// The worker that took the lock in this step, and its token.
@@ -154,7 +159,8 @@ pub fn late_write(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Tex
     Some(text!("S refused the write of {who}.", "S 拒绝了 {who} 的写入。"))
 }
 
-pub fn split(world: &World<Locks>, _: &[Record<Locks>]) -> Option<Text> {
+/// Finds a Redlock round in which every key is taken, but no worker has a majority.
+pub fn split_vote(world: &World<Locks>, _: &[Record<Locks>]) -> Option<Text> {
     let loses = |claim: Claim| {
         let asks = |node: &Worker| node.phase == Phase::Asking && node.attempt == claim.attempt;
         worker(world, claim.worker).is_some_and(asks) && !is_backed(world, claim.worker)
@@ -165,22 +171,22 @@ pub fn split(world: &World<Locks>, _: &[Record<Locks>]) -> Option<Text> {
     })
 }
 
-/// Follows the workers that were waiting at the last fault or cure.
+/// Hits when a job succeeds and none of the workers that waited at the last fault or repair is still waiting.
 #[derive(Clone, Default, Hash)]
 pub struct Served {
     since: Option<RecordId>,
-    owed: Vec<NodeId>,
+    still_waiting: Vec<NodeId>,
 }
 
 impl Monitor<Locks> for Served {
     fn observe(&mut self, world: &World<Locks>, records: &[Record<Locks>]) -> Signal {
         if self.since != world.last_fault() {
             self.since = world.last_fault();
-            self.owed = workers(world, Worker::waits).collect();
+            self.still_waiting = workers(world, Worker::waits).collect();
             return Signal::Reset;
         }
-        self.owed.retain(|id| worker(world, *id).is_some_and(Worker::waits));
-        if self.owed.is_empty() && added(world, records) {
+        self.still_waiting.retain(|id| worker(world, *id).is_some_and(Worker::waits));
+        if self.still_waiting.is_empty() && added(world, records) {
             return Signal::Hit(Text::new(
                 "A job succeeded, and no earlier waiter is left.",
                 "有作业成功，此前的等待者也都已获得过锁。",
@@ -198,17 +204,19 @@ pub fn turns(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Traffic>
     }
 }
 
-/// Follows the latest holder, and starts over if it crashes.
+/// Hits when a worker takes the lock, and starts over if that worker crashes while it holds the lock.
 #[derive(Clone, Default, Hash)]
-pub struct Freed(Option<NodeId>);
+pub struct Freed {
+    holder: Option<NodeId>,
+}
 
 impl Monitor<Locks> for Freed {
     fn observe(&mut self, world: &World<Locks>, records: &[Record<Locks>]) -> Signal {
         if let Some((id, _)) = taker(records) {
-            self.0 = Some(id);
+            self.holder = Some(id);
             return Signal::Hit(Text::new("A worker took the lock.", "有工作节点获得了锁。"));
         }
-        match self.0.take_if(|id| !worker(world, *id).is_some_and(Worker::holds)) {
+        match self.holder.take_if(|id| !worker(world, *id).is_some_and(Worker::holds)) {
             Some(id) if is_down(world, id) => Signal::Reset,
             _ => Signal::Quiet,
         }

@@ -25,7 +25,7 @@ fn violated(run: &Run<This>) -> Vec<&'static str> {
     views.filter(|view| matches!(view.verdict, Verdict::Violated(..))).map(|view| view.id).collect()
 }
 
-fn shows(run: &Run<This>, id: &str) -> bool {
+fn has_occurred(run: &Run<This>, id: &str) -> bool {
     let view = run.properties().into_iter().find(|view| view.id == id);
     matches!(view.unwrap().verdict, Verdict::Witnessed(..))
 }
@@ -40,8 +40,8 @@ fn each_variant_breaks_only_its_own_safety_properties() {
         &["exclusion", "in-turn"],
         &[],
     ];
-    for (one, expect) in BROKEN.iter().zip(expect) {
-        assert_eq!(violated(&played(one.shown_in, one.script)), expect, "{}", one.variant);
+    for (breakage, expect) in BROKEN.iter().zip(expect) {
+        assert_eq!(violated(&played(breakage.shown_in, breakage.script)), expect, "{}", breakage.variant);
     }
 }
 
@@ -56,7 +56,7 @@ fn only_drift_beyond_the_allowance_ends_the_claim_of_exclusion() {
     for (drift, expect) in [("+0.5%", &["exclusion"][..]), ("+0.6%", &[])] {
         let script = format!("0s drift K {drift}\n{}", solution("break-release"));
         let run = played(given!["variant" = "release-unchecked"], &script);
-        assert!(shows(&run, "two-believe"));
+        assert!(has_occurred(&run, "two-believe"));
         assert_eq!(violated(&run), expect);
     }
 }
@@ -64,9 +64,9 @@ fn only_drift_beyond_the_allowance_ends_the_claim_of_exclusion() {
 #[test]
 fn a_restart_delay_and_a_stamp_protect_redlock() {
     let delayed = given!["mode" = "redlock", "restart_delay_ms" = 10_000];
-    assert!(!shows(&played(delayed, solution("redlock-amnesia")), "two-believe"));
+    assert!(!has_occurred(&played(delayed, solution("redlock-amnesia")), "two-believe"));
     let run = played(given!["mode" = "redlock", "fence" = "stamp"], solution("redlock-pause"));
-    assert!(shows(&run, "late-write") && violated(&run).is_empty());
+    assert!(has_occurred(&run, "late-write") && violated(&run).is_empty());
 }
 
 #[test]
@@ -76,7 +76,7 @@ fn three_workers_can_split_five_servers() {
             "0s partition W1 | {first}\n0s partition W2 | M5\n0s request W1 work\n\
              40ms request W2 work\n80ms request W3 work\n150ms end"
         );
-        assert_eq!(shows(&played(given!["mode" = "redlock"], &script), "nobody-wins"), expect);
+        assert_eq!(has_occurred(&played(given!["mode" = "redlock"], &script), "nobody-wins"), expect);
     }
 }
 
@@ -84,7 +84,7 @@ fn three_workers_can_split_five_servers() {
 fn a_crashed_holder_blocks_the_lock_until_its_lease_expires() {
     for (end, expect) in [(9, false), (15, true)] {
         let run = played(&[], &format!("0s request W1 long\n1s request W2 work\n2s crash W1\n{end}s end"));
-        assert_eq!([shows(&run, "freed"), shows(&run, "served")], [expect; 2]);
+        assert_eq!([has_occurred(&run, "freed"), has_occurred(&run, "served")], [expect; 2]);
     }
 }
 
@@ -92,7 +92,8 @@ fn a_crashed_holder_blocks_the_lock_until_its_lease_expires() {
 fn the_counter_is_linearizable_only_with_a_fence() {
     let script = "0s duplication all 30%\n0s every 170ms: request W3 look\n0s every 2300ms undo 1900ms: pause W1\n\
                   0s every 300ms: request W1 work\n0s every 300ms: request W2 work\n20s end";
-    for (fence, expect) in [(0, true), (1, true), (2, false)] {
+    let (token, stamp, none) = (0, 1, 2);
+    for (fence, expect) in [(token, true), (stamp, true), (none, false)] {
         let run = played(&[("fence", fence), ("ttl_ms", 500), ("check", 0)], script);
         let found = linearity::<This>(&run.link().unwrap(), 100_000, Lang::En).unwrap();
         assert_ne!(found.verdict, LinearVerdict::GaveUp);
@@ -113,7 +114,7 @@ fn is_ordinary_lock(script: &str) -> bool {
     let mut records = Vec::new();
     drive(&mut world, &mut [], &acts, Micros::from_s(20), &mut records);
     let mut history = Vec::new();
-    for (place, record) in (0..).zip(&records) {
+    for (index, record) in (0..).zip(&records) {
         let (node, input): (_, fn(u64) -> lock::Input) = match &record.what {
             What::Noted { node, note: Note::Holds(_) } => (node, lock::Input::Acquire),
             What::Sent { from, payload, .. } if matches!(**payload, Message::Release(_)) => {
@@ -121,7 +122,7 @@ fn is_ordinary_lock(script: &str) -> bool {
             }
             _ => continue,
         };
-        let (client, called) = (u64::from(node.0), 2 * place);
+        let (client, called) = (u64::from(node.0), 2 * index);
         history.push(Operation::<lock::Lock> {
             client,
             called,

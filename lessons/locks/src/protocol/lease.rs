@@ -1,4 +1,6 @@
 //! Leases with rising tokens (Burrows 2006). The queue uses the same leases as its sessions.
+//!
+//! The `Book` is the service's durable list of the holder and the waiters. A `Claim` names one attempt of one worker.
 
 use super::{
     Book, Claim, Context, Disk, Entry, Grant, Locks, Message, Mode, Note, Phase, Timer, Token, Variant, Watches,

@@ -1,4 +1,6 @@
 //! The queue of the ZooKeeper recipe. Its five steps are: create, list, compare, watch, and list again.
+//!
+//! The service keeps the queue in its durable `Book`. An entry's GUID is its `Claim`: the worker and its attempt.
 
 use super::{
     Book, Claim, Context, Disk, Entry, Locks, Message, Mode, Note, Phase, Timer, Token, Variant, Watches, Worker, lease,
@@ -76,10 +78,10 @@ impl Locks {
 
     /// Steps 3 and 4: the lowest entry holds the lock. Every other entry watches its predecessor.
     pub(super) fn on_listed(&self, node: &mut Worker, disk: &mut Disk, queue: &[Token], cx: &mut Context) {
-        let Some(place) = queue.iter().position(|token| *token == node.token) else {
+        let Some(index) = queue.iter().position(|token| *token == node.token) else {
             return self.on_lost(node, disk, cx);
         };
-        let ahead = &queue[..place];
+        let ahead = &queue[..index];
         let watched = if self.herd || self.variants.has(Variant::WatchesFirst) {
             ahead.first()
         } else if self.variants.has(Variant::SearchesList) {

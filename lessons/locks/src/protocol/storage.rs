@@ -54,6 +54,7 @@ impl Locks {
     }
 }
 
+/// The storage's record of the worker behind an attempt, by which it recognises repeated messages.
 fn visitor(store: &mut Store, claim: Claim) -> &mut Visitor {
     let index = claim.worker.index();
     if store.visitors.len() <= index {

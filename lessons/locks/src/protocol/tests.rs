@@ -9,6 +9,7 @@ use engine::sim::{
 const W1: NodeId = NodeId(2);
 const W2: NodeId = NodeId(3);
 const W3: NodeId = NodeId(4);
+const HONEST: Lie = Lie(0);
 
 fn job(id: NodeId, request: Request) -> Input {
     Input::Request(id, Payload::of(&request))
@@ -31,7 +32,7 @@ fn notes(locks: Locks, acts: &[(u64, Input)]) -> Vec<(u64, Note)> {
     notes.collect()
 }
 
-fn when(notes: &[(u64, Note)], note: Note) -> u64 {
+fn time_ms_of(notes: &[(u64, Note)], note: Note) -> u64 {
     let found = notes.iter().find(|(_, other)| *other == note);
     found.unwrap_or_else(|| panic!("no {note:?} in {notes:?}")).0
 }
@@ -42,7 +43,7 @@ fn accepted<const N: usize>(fence: Fence, accesses: [(NodeId, Token, Option<u64>
     let mut store = Store::default();
     accesses.map(|(worker, token, value)| {
         let (mut random, mut effects) = (Random::stream(1, 1), Effects::new());
-        let mut cx = Cx::new(locks.storage(), 0, Lie(0), &mut random, &mut effects);
+        let mut cx = Cx::new(locks.storage(), 0, HONEST, &mut random, &mut effects);
         let access = Access { claim: Claim { worker, attempt: 1 }, token };
         match value {
             Some(value) => locks.on_write(&mut store, access, value, &mut cx),
@@ -87,7 +88,7 @@ fn redlock_subtracts_the_elapsed_time_and_the_drift() {
             ],
         );
         match expect {
-            Some(valid) => assert_eq!(when(&notes, Note::Lapsed) - when(&notes, Note::Holds(0)), valid),
+            Some(valid) => assert_eq!(time_ms_of(&notes, Note::Lapsed) - time_ms_of(&notes, Note::Holds(0)), valid),
             None => assert_eq!(notes[0], (elapsed, Note::TooLate)),
         }
     }
@@ -111,7 +112,7 @@ fn three_waiters_take_turns_as_in_zookeepers_write_lock_test() {
         Note::Holds(35),
         Note::Wrote(35, 2, 3),
     ];
-    assert!(turns.map(|note| when(&notes, note)).is_sorted());
+    assert!(turns.map(|note| time_ms_of(&notes, note)).is_sorted());
 }
 
 #[test]
@@ -119,11 +120,11 @@ fn the_lock_delay_follows_an_expiry_but_not_a_release() {
     let locks = Locks { lock_delay: Micros::from_s(15), think: Micros::from_ms(2_760), ..Locks::new(Mode::Lease, 3) };
     let work = |ms, id| (ms, job(id, Request::Work));
     let released = notes(locks.clone(), &[work(0, W1), work(2_981, W2)]);
-    assert_eq!(when(&released, Note::Released(33, 0)), 3_000);
-    assert_eq!(when(&released, Note::Issued(34, W2)), 3_001);
+    assert_eq!(time_ms_of(&released, Note::Released(33, 0)), 3_000);
+    assert_eq!(time_ms_of(&released, Note::Issued(34, W2)), 3_001);
     let crash = (100, Input::node(W1, NodeFault::Crash));
     let expired = notes(locks, &[work(0, W1), crash, work(24_999, W2), work(25_000, W3)]);
-    assert_eq!(when(&expired, Note::Issued(34, W3)), 20 + 25_000);
+    assert_eq!(time_ms_of(&expired, Note::Issued(34, W3)), 20 + 25_000);
 }
 
 #[test]
@@ -136,11 +137,11 @@ fn a_restarted_service_grants_a_full_lease_and_keeps_its_counter() {
         (9_000, job(W2, Request::Work)),
     ];
     let notes = notes(Locks::new(Mode::Lease, 2), &acts);
-    assert_eq!(when(&notes, Note::Expired(33, 0)), 19_000);
-    assert!(when(&notes, Note::Holds(34)) > 19_000);
+    assert_eq!(time_ms_of(&notes, Note::Expired(33, 0)), 19_000);
+    assert!(time_ms_of(&notes, Note::Holds(34)) > 19_000);
 }
 
-/// The notes of one job of W1 in the queue. Its create is message 0.
+/// The notes of one job of W1 in the queue. A fault is (milliseconds, message id, fault), and the create is message 0.
 fn queued(locks: Locks, faults: &[(u64, u32, MessageFault)]) -> Vec<(u64, Note)> {
     let mut acts = vec![(0, job(W1, Request::Work))];
     for &(ms, id, fault) in faults {
@@ -158,7 +159,7 @@ fn after_a_lost_reply_the_worker_finds_its_guid_in_the_queue() {
     let lost_reply = [(30, 1, MessageFault::Drop)];
     let correct = Locks::new(Mode::Queue, 1);
     let notes = queued(correct.clone(), &lost_reply);
-    assert!(when(&notes, Note::Found(33)) < when(&notes, Note::Wrote(33, 0, 1)));
+    assert!(time_ms_of(&notes, Note::Found(33)) < time_ms_of(&notes, Note::Wrote(33, 0, 1)));
     assert!(!has(&notes, Note::Issued(34, W1)));
 
     let blind = Locks { variants: Variant::NoGuid.into(), ..correct.clone() };
@@ -181,6 +182,6 @@ fn a_repeated_create_makes_a_second_entry_and_the_worker_deletes_the_spare_one()
     // The reply about the first entry is lost, so only the list shows that entry.
     let faults = [(10, 0, MessageFault::Duplicate), (25, 2, MessageFault::Drop)];
     let notes = queued(Locks::new(Mode::Queue, 1), &faults);
-    assert!(when(&notes, Note::Issued(34, W1)) < when(&notes, Note::Released(33, 0)));
-    assert!(when(&notes, Note::Wrote(34, 0, 1)) < 1_000);
+    assert!(time_ms_of(&notes, Note::Issued(34, W1)) < time_ms_of(&notes, Note::Released(33, 0)));
+    assert!(time_ms_of(&notes, Note::Wrote(34, 0, 1)) < 1_000);
 }

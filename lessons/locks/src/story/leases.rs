@@ -1,7 +1,8 @@
 //! A holder sleeps through its lease, and the storage refuses its late write by its token.
 
 use super::{
-    Card, Script, everybody, first_worker, hit, horizon_s, job, long_job, of_first, of_service, of_storage, read,
+    Card, Script, all_workers, first_worker, first_worker_fact, inject, long_job, question_horizon, read_message,
+    service_fact, start_job, storage_fact,
 };
 use crate::LocksLesson as This;
 use crate::facts::{added, book, fault, is_backed, name, worker, workers, writers};
@@ -20,27 +21,28 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("start", everybody_runs)
-        .pins(|seen| vec![of_storage(seen, "value"), everybody(seen), of_service(seen, "rule")]),
+        .pins(|seen| vec![storage_fact(seen, "value"), all_workers(seen), service_fact(seen, "rule")]),
     Card::new("grant", on_note!(Note::Holds(_)))
         .act(long_job)
-        .pins(|seen| vec![granted(seen), of_service(seen, "lease")]),
+        .pins(|seen| vec![granted(seen), service_fact(seen, "lease")]),
     Card::new("renew", on_note!(Note::Renewed)).act(long_job).pins(|seen| {
-        vec![read(seen), seen.carrying(|it| matches!(it, Message::KeepAlive(..))), of_service(seen, "lease")]
+        vec![read_message(seen), seen.carrying(|it| matches!(it, Message::KeepAlive(..))), service_fact(seen, "lease")]
     }),
     Card::new("check", on_note!(Note::Decided(true)))
         .act(long_job)
         .fast_forward()
-        .pins(|seen| vec![of_first(seen, "job"), of_first(seen, "lease")]),
+        .pins(|seen| vec![first_worker_fact(seen, "job"), first_worker_fact(seen, "lease")]),
     Card::new("pause", holder_stopped)
-        .act(|world| hit_writer(world, NodeFault::Pause))
-        .pins(|seen| vec![seen.node(first_worker(seen)), of_service(seen, "lease")]),
-    Card::new("expire", on_note!(Note::Reopened)).pins(|seen| vec![of_service(seen, "lease"), of_first(seen, "job")]),
+        .act(|world| inject_at_writer(world, NodeFault::Pause))
+        .pins(|seen| vec![seen.node(first_worker(seen)), service_fact(seen, "lease")]),
+    Card::new("expire", on_note!(Note::Reopened))
+        .pins(|seen| vec![service_fact(seen, "lease"), first_worker_fact(seen, "job")]),
     Card::new("next", added)
-        .act(|world| job(world, 1, Request::Work))
-        .pins(|seen| vec![granted(seen), write(seen), of_storage(seen, "fence")]),
+        .act(|world| start_job(world, 1, Request::Work))
+        .pins(|seen| vec![granted(seen), write(seen), storage_fact(seen, "fence")]),
     Card::new("refuse", on_note!(Note::Refused(_, true)))
-        .act(|world| hit_writer(world, NodeFault::Resume))
-        .pins(|seen| vec![write(seen), of_storage(seen, "rule")])
+        .act(|world| inject_at_writer(world, NodeFault::Resume))
+        .pins(|seen| vec![write(seen), storage_fact(seen, "rule")])
         .offer_replay(given!["variant" = "no-token"], additions),
 ];
 
@@ -60,16 +62,26 @@ fn additions(world: &World<Locks>, lang: Lang) -> String {
 }
 
 /// Pauses or resumes a worker between its check and its write.
-fn hit_writer(world: &World<Locks>, fault: NodeFault) -> Option<Input> {
-    workers(world, |node| node.phase == Phase::Decided).find_map(|id| hit(world, id, fault))
+fn inject_at_writer(world: &World<Locks>, fault: NodeFault) -> Option<Input> {
+    workers(world, |node| node.phase == Phase::Decided).find_map(|id| inject(world, id, fault))
 }
 
 fn holder_stopped(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
     matches!(fault(records), Some((id, NodeFault::Pause | NodeFault::Crash)) if is_backed(world, id))
 }
 
+// The options of "when-free".
+const AT_ONCE: usize = 0;
+const ON_EXPIRY: usize = 1;
+const NOT_BEFORE_RETURN: usize = 2;
+
+// The options of "whose-write".
+const ACCEPTED: usize = 0;
+const REFUSED: usize = 1;
+const NEVER_ARRIVES: usize = 2;
+
 fn questions(params: &Params) -> Vec<Prediction<Locks>> {
-    let seconds = horizon_s(params);
+    let horizon = question_horizon(params);
     vec![
         Question::<Locks>::new("when-free")
             .asked_when(holder_stopped)
@@ -80,9 +92,9 @@ fn questions(params: &Params) -> Vec<Prediction<Locks>> {
                     Text::new("not before the holder returns", "持有者回来之前不会"),
                 ]
             })
-            .answer(by_note!(Note::Released(..) => 0, Note::Expired(..) => 1))
-            .within(Micros::from_s(seconds))
-            .otherwise(2),
+            .answer(by_note!(Note::Released(..) => AT_ONCE, Note::Expired(..) => ON_EXPIRY))
+            .within(horizon)
+            .otherwise(NOT_BEFORE_RETURN),
         Question::<Locks>::new("whose-write")
             .asked_when(writer_resumed)
             .options(|_| {
@@ -92,9 +104,9 @@ fn questions(params: &Params) -> Vec<Prediction<Locks>> {
                     Text::new("it never reaches S", "不会到达 S"),
                 ]
             })
-            .answer(by_note!(Note::Wrote(..) => 0, Note::Refused(_, true) => 1))
-            .within(Micros::from_s(seconds))
-            .otherwise(2),
+            .answer(by_note!(Note::Wrote(..) => ACCEPTED, Note::Refused(_, true) => REFUSED))
+            .within(horizon)
+            .otherwise(NEVER_ARRIVES),
     ]
 }
 
@@ -140,7 +152,7 @@ fn outcome(played: &Played<Locks>, lang: Lang) -> Outcome {
         has_refused |= matches!(note, Note::Refused(_, true));
     }
     let is_busy = workers(world, |node| node.phase > Phase::Looking).next().is_some();
-    // The lock is lost on both sides, so the words answer the question about the data.
+    // W1 loses the lock with or without tokens, so the outcome reports only on the data.
     let words = match added.saturating_sub(value) {
         1 => say!(lang, "data damaged: an addition is lost", "数据受损：丢失了一次更新"),
         lost @ 2.. => say!(lang, "data damaged: {lost} additions are lost", "数据受损：丢失了 {lost} 次更新"),

@@ -1,13 +1,14 @@
 //! A majority of five servers grants the lock, and one clock that jumps lets two workers hold it.
 
 use super::{
-    Card, Script, first_worker, hit, horizon_s, job, long_job, of_first, of_storage, of_workers, taker, yes_or_no,
+    Card, IT_WILL, IT_WILL_NOT, Script, first_worker, first_worker_fact, inject, long_job, new_holder,
+    question_horizon, start_job, storage_fact, worker_facts, yes_or_no,
 };
 use crate::LocksLesson as This;
 use crate::facts::{jumped, owner, workers};
 use crate::properties::monitors::{late_write, lost_update, two_believe};
 use crate::protocol::{Locks, Message, Note, Phase, Request, Worker};
-use engine::sim::{Input, Micros, NodeFault, NodeId, Record, World};
+use engine::sim::{Input, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
 use kit::{Question, everybody_runs, on_note, sent, track};
@@ -18,8 +19,8 @@ const CARDS: &[Card] = &[
     Card::new("five", everybody_runs).pins(|seen| {
         vec![
             Some(Subject::Nodes(seen.world.protocol().server_ids().collect())),
-            of_workers(seen, |_| true, "needs"),
-            of_storage(seen, "fence"),
+            worker_facts(seen, |_| true, "needs"),
+            storage_fact(seen, "fence"),
         ]
     }),
     Card::new("cut", |world, _| cut_off(world).is_none()).act(cut_off).pins(|seen| {
@@ -28,22 +29,28 @@ const CARDS: &[Card] = &[
             seen.once_card_reached(Subject::Facts(seen.world.protocol().worker_ids().skip(1).collect(), "has")),
         ]
     }),
-    Card::new("majority", on_note!(Note::Holds(_))).act(long_job).pins(|seen| vec![keys(seen), of_first(seen, "has")]),
+    Card::new("majority", on_note!(Note::Holds(_)))
+        .act(long_job)
+        .pins(|seen| vec![keys(seen), first_worker_fact(seen, "has")]),
     Card::new("rival", on_note!(Note::Outvoted))
-        .act(|world| job(world, 2, Request::Work))
-        .pins(|seen| vec![keys(seen), of_workers(seen, |node| node.phase == Phase::BackingOff, "has")]),
+        .act(|world| start_job(world, 2, Request::Work))
+        .pins(|seen| vec![keys(seen), worker_facts(seen, |node| node.phase == Phase::BackingOff, "has")]),
     Card::new("jump", jumped).act(jump).pins(|seen| vec![seen.node(SHARED), seen.node(first_worker(seen))]),
     Card::new("two", |world, records| two_believe(world, records).is_some()).pins(|seen| {
         vec![
-            taker(seen).and(seen.once_card_reached(Subject::Set(1))),
-            seen.once_card_reached(Subject::Set(0)),
+            new_holder(seen).and(seen.once_card_reached(Subject::Set(SECOND_MAJORITY))),
+            seen.once_card_reached(Subject::Set(FIRST_MAJORITY)),
             seen.node(SHARED),
         ]
     }),
     Card::new("lost", stale_write)
         .fast_forward()
-        .pins(|seen| vec![of_storage(seen, "writers"), seen.node(seen.world.protocol().storage())]),
+        .pins(|seen| vec![storage_fact(seen, "writers"), seen.node(seen.world.protocol().storage())]),
 ];
+
+// The sets of servers that the stage outlines, one for each holder.
+const FIRST_MAJORITY: usize = 0;
+const SECOND_MAJORITY: usize = 1;
 
 /// The Redlock server that both majorities share.
 const SHARED: NodeId = NodeId(2);
@@ -64,7 +71,7 @@ fn cut_off(world: &World<Locks>) -> Option<Input> {
 }
 
 fn jump(world: &World<Locks>) -> Option<Input> {
-    hit(world, SHARED, NodeFault::Skew(world.protocol().ttl.0.cast_signed()))
+    inject(world, SHARED, NodeFault::Skew(world.protocol().ttl.0.cast_signed()))
 }
 
 fn stale_write(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
@@ -72,20 +79,20 @@ fn stale_write(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
 }
 
 fn questions(params: &Params) -> Vec<Prediction<Locks>> {
-    let seconds = horizon_s(params);
+    let horizon = question_horizon(params);
     vec![
         Question::<Locks>::new("enough")
             .asked_when(asks_through_cut)
             .options(yes_or_no)
-            .answer(by_note!(Note::Holds(_) => 0, Note::Outvoted => 1))
-            .within(Micros::from_s(seconds))
-            .otherwise(1),
+            .answer(by_note!(Note::Holds(_) => IT_WILL, Note::Outvoted => IT_WILL_NOT))
+            .within(horizon)
+            .otherwise(IT_WILL_NOT),
         Question::<Locks>::new("jump")
             .asked_when(|world, records| jumped(world, records) && workers(world, Worker::holds).count() == 1)
             .options(yes_or_no)
-            .answer(|world, records| two_believe(world, records).map(|_| 0))
-            .within(Micros::from_s(seconds))
-            .otherwise(1),
+            .answer(|world, records| two_believe(world, records).map(|_| IT_WILL))
+            .within(horizon)
+            .otherwise(IT_WILL_NOT),
     ]
 }
 

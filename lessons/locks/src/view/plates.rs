@@ -1,4 +1,4 @@
-//! The stage in words: where the nodes stand, what their plates say, and what messages carry.
+//! The layout of lock servers, storage and workers, the facts on their plates, and the labels of messages with tokens.
 
 use super::{colour, tag};
 use crate::facts::{name, owner, watches, worker, workers, writers};
@@ -11,66 +11,57 @@ use kit::{arc, is_well, joined};
 /// The most entries that a message lists.
 const LISTED_MAX: usize = 4;
 
-fn line(ids: core::ops::Range<u16>, wide: Spot, tall: Spot) -> Zone {
-    Zone::of(Form::Line, ids.map(NodeId)).on_laptop(wide).on_phone(tall)
+fn line(ids: core::ops::Range<u16>) -> Zone {
+    Zone::of(Form::Line, ids.map(NodeId))
 }
 
 /// The workers face the lock service and the storage, which never talk to each other.
 pub fn zones(locks: &Locks) -> Vec<Zone> {
-    let (first, end) = (locks.servers + 1, locks.servers + 1 + locks.workers);
-    let row = Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(115.0).box_rows(2);
+    let (first_worker, end) = (locks.servers + 1, locks.servers + 1 + locks.workers);
+    let phone_row = Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(115.0).box_rows(2);
     if locks.mode == Mode::Redlock {
-        let servers = |ids, [left, right]: [f64; 2], from, to, width| {
-            line(
-                ids,
-                Spot::on_stage().x(left..=right).y(0.02).box_width_px(136.0).box_rows(1),
-                Spot::on_stage().x(from..=to).y(0.02).box_width_px(width).box_rows(1),
-            )
-        };
-        // The middle server needs room for the sign of its clock.
+        let top = Spot::on_stage().y(0.02).box_rows(1);
+        let laptop_top = top.box_width_px(136.0);
         return vec![
-            servers(0..2, [0.0, 0.215], 0.0, 0.23, 62.0),
-            servers(2..3, [0.43, 0.43], 0.5, 0.5, 84.0),
-            servers(3..5, [0.645, 0.86], 0.77, 1.0, 62.0),
-            line(
-                5..6,
-                Spot::on_stage().x(1.0).y(0.52).box_width_px(200.0).box_rows(3),
-                Spot::on_stage().x(1.0).y(0.48).box_width_px(165.0).box_rows(3),
-            )
-            .aside(),
-            line(first..end, Spot::on_stage().x(0.0..=0.7).y(1.0).box_width_px(200.0).box_rows(3), row),
+            line(0..2).on_laptop(laptop_top.x(0.0..=0.215)).on_phone(top.x(0.0..=0.23).box_width_px(62.0)),
+            // The middle server needs room for the icon of its wrong clock.
+            line(2..3).on_laptop(laptop_top.x(0.43)).on_phone(top.x(0.5).box_width_px(84.0)),
+            line(3..5).on_laptop(laptop_top.x(0.645..=0.86)).on_phone(top.x(0.77..=1.0).box_width_px(62.0)),
+            // The storage.
+            line(5..6)
+                .on_laptop(Spot::on_stage().x(1.0).y(0.52).box_width_px(200.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(1.0).y(0.48).box_width_px(165.0).box_rows(3))
+                .aside(),
+            line(first_worker..end)
+                .on_laptop(Spot::on_stage().x(0.0..=0.7).y(1.0).box_width_px(200.0).box_rows(3))
+                .on_phone(phone_row),
         ];
     }
-    let rows = if locks.mode == Mode::Queue { [3, 2] } else { [2, 3] };
-    let mut zones = vec![
-        line(
-            0..1,
-            Spot::on_stage().x(1.0).y(0.0).box_width_px(290.0).box_rows(rows[0]).large(),
-            Spot::on_stage().x(0.0).y(0.0).box_width_px(184.0).box_rows(rows[0]),
-        ),
-        line(
-            1..2,
-            Spot::on_stage().x(1.0).y(1.0).box_width_px(290.0).box_rows(rows[1]).large(),
-            Spot::on_stage().x(1.0).y(0.0).box_width_px(166.0).box_rows(rows[1]),
-        ),
-    ];
+    let (service_rows, other_rows) = if locks.mode == Mode::Queue { (3, 2) } else { (2, 3) };
+    let service = line(0..1)
+        .on_laptop(Spot::on_stage().x(1.0).y(0.0).box_width_px(290.0).box_rows(service_rows).large())
+        .on_phone(Spot::on_stage().x(0.0).y(0.0).box_width_px(184.0).box_rows(service_rows));
+    let mut storage = line(1..2)
+        .on_laptop(Spot::on_stage().x(1.0).y(1.0).box_width_px(290.0).box_rows(other_rows).large())
+        .on_phone(Spot::on_stage().x(1.0).y(0.0).box_width_px(166.0).box_rows(other_rows));
     // The story of the queue needs the storage only at its end.
-    zones[1].aside = locks.mode == Mode::Queue;
-    let column = |top, bottom| Spot::on_stage().x(0.0).y(top..=bottom).box_width_px(250.0).box_rows(rows[1]);
+    storage.aside = locks.mode == Mode::Queue;
+    let mut zones = vec![service, storage];
+    let column = Spot::on_stage().x(0.0).box_width_px(250.0).box_rows(other_rows);
     if locks.mode == Mode::Lease && locks.workers == 3 {
         // A phone has room for the lease of one worker, and the story is about the first.
-        zones.push(line(
-            first..first + 1,
-            column(0.0, 0.0),
-            Spot::on_stage().x(0.0).y(1.0).box_width_px(150.0).box_rows(3),
-        ));
-        zones.push(line(
-            first + 1..end,
-            column(0.5, 1.0),
-            Spot::on_stage().x(0.6..=1.0).y(1.0).box_width_px(98.0).box_rows(2),
-        ));
+        zones.push(
+            line(first_worker..first_worker + 1)
+                .on_laptop(column.y(0.0))
+                .on_phone(Spot::on_stage().x(0.0).y(1.0).box_width_px(150.0).box_rows(3)),
+        );
+        zones.push(
+            line(first_worker + 1..end)
+                .on_laptop(column.y(0.5..=1.0))
+                .on_phone(Spot::on_stage().x(0.6..=1.0).y(1.0).box_width_px(98.0).box_rows(2)),
+        );
     } else {
-        zones.push(line(first..end, column(0.0, 1.0), row));
+        zones.push(line(first_worker..end).on_laptop(column.y(0.0..=1.0)).on_phone(phone_row));
     }
     zones
 }
@@ -103,12 +94,12 @@ fn timer(slot: &Slot<Locks>, timer: Timer) -> Option<Piece> {
 pub fn facts(world: &World<Locks>, id: NodeId, slot: &Slot<Locks>, lang: Lang) -> Vec<Fact> {
     let locks = world.protocol();
     match locks.mode {
-        _ if id == locks.storage() => storage(world, &slot.disk.store, lang),
-        Mode::Lease if id == Locks::SERVICE => lease(world, slot, lang),
-        Mode::Queue if id == Locks::SERVICE => queue(world, slot, lang),
+        _ if id == locks.storage() => storage_facts(world, &slot.disk.store, lang),
+        Mode::Lease if id == Locks::SERVICE => lease_facts(world, slot, lang),
+        Mode::Queue if id == Locks::SERVICE => queue_facts(world, slot, lang),
         _ if slot.node.is_none() => Vec::new(),
         _ => match (worker(world, id), owner(world, id)) {
-            (Some(node), _) => job(world, (id, slot), node, lang),
+            (Some(node), _) => worker_facts(world, (id, slot), node, lang),
             (None, Some(owner)) => {
                 let chip = worker_chip(world, owner.worker);
                 vec![Fact::new("key", lang.pick("to", "给"), vec![chip])]
@@ -121,7 +112,7 @@ pub fn facts(world: &World<Locks>, id: NodeId, slot: &Slot<Locks>, lang: Lang) -
     }
 }
 
-fn holder(world: &World<Locks>, book: &Book, lang: Lang) -> Fact {
+fn holder_fact(world: &World<Locks>, book: &Book, lang: Lang) -> Fact {
     let value = match book.entries.first() {
         Some(entry) => name(world, entry.owner.worker),
         None => say!(lang, "nobody", "无"),
@@ -129,9 +120,9 @@ fn holder(world: &World<Locks>, book: &Book, lang: Lang) -> Fact {
     Fact::words("holder", lang.pick("holder", "持有者"), value).on_disk()
 }
 
-fn lease(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Vec<Fact> {
+fn lease_facts(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Vec<Fact> {
     let book = &slot.disk.book;
-    let mut holder = holder(world, book, lang);
+    let mut holder = holder_fact(world, book, lang);
     let (label, left) = match book.entries.first() {
         Some(entry) => {
             holder.value.push(token_chip(entry.token, lang));
@@ -152,7 +143,7 @@ fn lease(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Vec<Fact> {
     vec![holder, Fact::new("lease", label, Vec::from_iter(left)), Fact::words("rule", lang.pick("admits", "放行"), one)]
 }
 
-fn queue(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Vec<Fact> {
+fn queue_facts(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Vec<Fact> {
     let entries = &slot.disk.book.entries;
     let cell = |entry: &Entry| Cell {
         label: tag(entry.token),
@@ -165,14 +156,14 @@ fn queue(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Vec<Fact> {
     };
     let mut facts = vec![
         Fact::new("queue", lang.pick("queue", "队列"), vec![cells]).on_disk(),
-        holder(world, &slot.disk.book, lang),
+        holder_fact(world, &slot.disk.book, lang),
     ];
-    facts.extend(session(world, slot, lang));
+    facts.extend(session_fact(world, slot, lang));
     facts
 }
 
 /// The session that matters: one that nobody renews, or else the holder's.
-fn session(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Option<Fact> {
+fn session_fact(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Option<Fact> {
     let entries = &slot.disk.book.entries;
     let entry_of = |id| entries.iter().find(|entry| entry.owner.worker == id);
     // Tokens are consecutive, so a gap is a waiter that has left.
@@ -189,7 +180,7 @@ fn session(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Option<Fact>
     Some(Fact::new("lease", lang.pick("session", "会话"), value))
 }
 
-fn storage(world: &World<Locks>, store: &Store, lang: Lang) -> Vec<Fact> {
+fn storage_facts(world: &World<Locks>, store: &Store, lang: Lang) -> Vec<Fact> {
     let (locks, highest) = (world.protocol(), store.highest);
     let number = store.value.to_string();
     let mut facts = vec![Fact::words("value", lang.pick("number", "数值"), number).on_disk()];
@@ -222,9 +213,9 @@ fn storage(world: &World<Locks>, store: &Store, lang: Lang) -> Vec<Fact> {
 }
 
 /// What a worker has, what it does, and how long it trusts its lease.
-fn job(world: &World<Locks>, (id, slot): (NodeId, &Slot<Locks>), node: &Worker, lang: Lang) -> Vec<Fact> {
+fn worker_facts(world: &World<Locks>, (id, slot): (NodeId, &Slot<Locks>), node: &Worker, lang: Lang) -> Vec<Fact> {
     let (locks, token) = (world.protocol(), node.token);
-    let keys = node.votes.iter().filter(|vote| vote.1).count();
+    let keys = node.votes.iter().filter(|(_, granted)| *granted).count();
     let has = match locks.mode {
         Mode::Redlock if node.phase >= Phase::Asking => {
             Some(Piece::Words(say!(lang, "{keys} of {} keys", "{keys}/{} 个键", locks.servers)))
@@ -268,8 +259,8 @@ fn job(world: &World<Locks>, (id, slot): (NodeId, &Slot<Locks>), node: &Worker, 
 /// The servers that each Redlock holder counts as its majority, whether or not they still agree.
 pub fn majorities(world: &World<Locks>, lang: Lang) -> Vec<SceneSet> {
     let set = |id| {
-        let votes = worker(world, id)?.votes.iter().filter(|vote| vote.1);
-        let nodes: Vec<NodeId> = votes.map(|vote| vote.0).collect();
+        let votes = worker(world, id)?.votes.iter().filter(|(_, granted)| *granted);
+        let nodes: Vec<NodeId> = votes.map(|(server, _)| *server).collect();
         let name = name(world, id);
         (!nodes.is_empty()).then(|| SceneSet {
             nodes,

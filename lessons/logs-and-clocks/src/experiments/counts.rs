@@ -1,6 +1,6 @@
 //! How high the counter of a hybrid clock climbs, and how many cuts are consistent.
 
-use super::DELAY;
+use super::{DELAY, MEASURED};
 use crate::protocol::{Clocks, Entry, Event, Log, Request, Stamp, is_consistent};
 use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, NodeId, Random, World, WorldConfig};
@@ -13,7 +13,7 @@ use kit::{ask, param};
 const PAYER: NodeId = NodeId(0);
 const RECEIVER: NodeId = NodeId(1);
 
-/// The highest counter at a bank that is paid from the future and then has one event per millisecond.
+/// The highest counter at a bank that receives a payment from a clock that is ahead, and then has one event per millisecond.
 fn highest_counter(_: &Params, _: usize, ahead_ms: f64, seed: u64) -> Option<f64> {
     let link = LinkSettings::with_latency(Latency::Fixed(DELAY));
     let mut world = World::new(Clocks::new(2), WorldConfig { seed, link });
@@ -34,7 +34,7 @@ static COUNTER_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(MEASURED),
         value: |_, ahead| Some((1.0 + ahead - DELAY.as_ms() as f64).max(0.0)),
     },
     Theory {
@@ -95,8 +95,9 @@ static CUT_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(MEASURED),
         value: |params, j| {
+            // Of the (m + 1)² cuts, i · (m - j + 1) end before the payment but include the receipt.
             let [m, i] = sizes(params).map(f64::from);
             Some(1.0 - i * (m - j + 1.0) / ((m + 1.0) * (m + 1.0)))
         },

@@ -34,7 +34,8 @@ struct Event {
 }
 
 impl Event {
-    fn of(Entry { bank, number, stamp, .. }: &Entry) -> Option<Self> {
+    /// The entry's event, if it makes a good question: it knows of another bank, and its numbers are small.
+    fn if_suitable(Entry { bank, number, stamp, .. }: &Entry) -> Option<Self> {
         let knows_of_others = stamp.vector.iter().sum::<u32>() > *number;
         (knows_of_others && TIMES.contains(&stamp.time)).then(|| Self {
             vector: stamp.vector.clone(),
@@ -48,18 +49,18 @@ impl Event {
         Field::new(name, name, counts.chain([Value::words(self.lamport_time)]))
     }
 
-    /// The first place in which its vector is larger than the other's, and the same in words: "B2 (3 > 1)".
+    /// The first index at which its vector is larger than the other's, and the same in words: "B2 (3 > 1)".
     fn lead_over(&self, other: &Self, lang: Lang) -> Option<(usize, String)> {
-        let place = self.vector.iter().zip(&other.vector).position(|(own, other)| own > other)?;
+        let index = self.vector.iter().zip(&other.vector).position(|(own, other)| own > other)?;
         Some((
-            place,
+            index,
             say!(
                 lang,
                 "{} ({}\u{a0}>\u{a0}{})",
                 "{} 位更大（{}\u{a0}>\u{a0}{}）",
-                bank_name(place),
-                self.vector[place],
-                other.vector[place]
+                bank_name(index),
+                self.vector[index],
+                other.vector[index]
             ),
         ))
     }
@@ -89,9 +90,9 @@ impl Kind for Pair {
 
     fn given(view: &View<'_, Clocks>) -> Option<Self> {
         let (world, _) = view.everything().filter(|_| view.me != view.protocol.collector())?;
-        let new = Event::of(world.slot(view.me)?.disk.log.get(view.disk.log.len())?)?;
+        let new = Event::if_suitable(world.slot(view.me)?.disk.log.get(view.disk.log.len())?)?;
         let next_bank = world.slot(NodeId((view.me.0 + 1) % view.protocol.banks))?;
-        let old = Event::of(next_bank.disk.log.iter().nth_back(usize::from(view.variation / 2))?)?;
+        let old = Event::if_suitable(next_bank.disk.log.iter().nth_back(usize::from(view.variation / 2))?)?;
         Some(if view.variation.is_multiple_of(2) { Self { x: old, y: new } } else { Self { x: new, y: old } })
     }
 
@@ -129,10 +130,10 @@ impl Kind for Pair {
                 "In every place, {later}'s count is at least as large as {earlier}'s. So {later} knows of all the events that {earlier} counts, including {earlier} itself: {earlier} happened before {later}, not after it. To be concurrent, each would have to be larger somewhere.",
                 "{later} 的向量每一位都不小于 {earlier} 的，可见 {earlier} 计入的事件（包括它本身）{later} 都知道，所以 {earlier} 先行发生于 {later}，而不是相反。只有各有更大的位时，两者才是并发的。"
             );
-            (0..x.vector.len()).fold(Explanation::new(case, reason), |so_far, place| so_far.outline_value(later, place))
+            (0..x.vector.len()).fold(Explanation::new(case, reason), |so_far, index| so_far.outline_value(later, index))
         };
-        let Some((x_place, x_lead)) = x.lead_over(y, lang) else { return in_order("nowhere-larger", "X", "Y") };
-        let Some((y_place, y_lead)) = y.lead_over(x, lang) else { return in_order("nowhere-smaller", "Y", "X") };
+        let Some((x_index, x_lead)) = x.lead_over(y, lang) else { return in_order("nowhere-larger", "X", "Y") };
+        let Some((y_index, y_lead)) = y.lead_over(x, lang) else { return in_order("nowhere-smaller", "Y", "X") };
         let apart = x.lamport_time.abs_diff(y.lamport_time);
         let remark = match apart {
             0 => lang.pick("Their equal Lamport times show this too.", "两者的 Lamport 时间相同，也说明了这一点。"),
@@ -147,6 +148,6 @@ impl Kind for Pair {
             "X 在 {x_lead}，所以 X 不先行发生于 Y；Y 在 {y_lead}，所以 Y 也不先行发生于 X。{remark}"
         );
         let case = if apart >= FAR_APART { "far-apart" } else { "each-larger" };
-        Explanation::new(case, reason).outline_value("X", x_place).outline_value("Y", y_place)
+        Explanation::new(case, reason).outline_value("X", x_index).outline_value("Y", y_index)
     }
 }

@@ -10,8 +10,8 @@ use engine::i18n::{Text, say, text};
 use engine::sim::{Input, NodeFault, NodeId, Record, World};
 use kit::{add_once, both, data_loss, inputs, noted, told};
 
-/// The entry that was written in a step, with those that it follows on directly; `None` once a disk was wiped.
-fn judged<'a>(
+/// The entry that was written in a step, with its direct causes; `None` once a disk was wiped.
+fn new_entry_and_causes<'a>(
     wiped: &mut bool,
     world: &'a World<Clocks>,
     records: &[Record<Clocks>],
@@ -22,9 +22,8 @@ fn judged<'a>(
     Some((entry, causes.collect()))
 }
 
-/// How an event does not have a later time than its cause: the event before it at its bank, or the payment that it
-/// received.
-fn not_later(entry: &Entry, cause: &Entry, order: Order, time_of: impl Fn(&Entry) -> String) -> Text {
+/// Describes the violation that `entry` has no later time than its `cause`.
+fn not_later_text(entry: &Entry, cause: &Entry, order: Order, time_of: impl Fn(&Entry) -> String) -> Text {
     let (bank, other) = (entry.bank, cause.bank);
     let (time, before) = (time_of(entry), time_of(cause));
     both(|lang| {
@@ -47,14 +46,15 @@ fn not_later(entry: &Entry, cause: &Entry, order: Order, time_of: impl Fn(&Entry
 
 /// A cause whose Lamport time is not smaller.
 pub fn causes_first(wiped: &mut bool, world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
-    let (entry, causes) = judged(wiped, world, records)?;
+    let (entry, causes) = new_entry_and_causes(wiped, world, records)?;
     let mut causes = causes.into_iter();
     let cause = causes.find(|cause| cause.stamp.time >= entry.stamp.time)?;
     let time_of = |entry: &Entry| entry.stamp.time.to_string();
-    Some(not_later(entry, cause, Order::Lamport, time_of))
+    Some(not_later_text(entry, cause, Order::Lamport, time_of))
 }
 
-/// An entry whose time is no later than that of its bank's last one. It remembers those, since a disk may not.
+/// Finds an entry whose time is no later than that of its bank's previous entry. `last` keeps each bank's previous
+/// entry, since a disk may lose it.
 pub fn time_falls<const IS_HYBRID: bool>(
     last: &mut Vec<Entry>,
     _: &World<Clocks>,
@@ -72,26 +72,24 @@ pub fn time_falls<const IS_HYBRID: bool>(
     let before = before?;
     let (new, old) = (&entry.stamp, &before.stamp);
     match IS_HYBRID {
-        true => {
-            (new.hybrid <= old.hybrid).then(|| not_later(entry, &before, Order::Hybrid, |it| hybrid(it.stamp.hybrid)))
-        }
-        false => {
-            (new.time <= old.time).then(|| not_later(entry, &before, Order::Lamport, |it| it.stamp.time.to_string()))
-        }
+        true => (new.hybrid <= old.hybrid)
+            .then(|| not_later_text(entry, &before, Order::Hybrid, |it| hybrid(it.stamp.hybrid))),
+        false => (new.time <= old.time)
+            .then(|| not_later_text(entry, &before, Order::Lamport, |it| it.stamp.time.to_string())),
     }
 }
 
 /// A cause whose hybrid time is not smaller.
 pub fn hybrid_first(wiped: &mut bool, world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
-    let (entry, causes) = judged(wiped, world, records)?;
+    let (entry, causes) = new_entry_and_causes(wiped, world, records)?;
     let mut causes = causes.into_iter();
     let cause = causes.find(|cause| cause.stamp.hybrid >= entry.stamp.hybrid)?;
     let time_of = |entry: &Entry| hybrid(entry.stamp.hybrid);
-    Some(not_later(entry, cause, Order::Hybrid, time_of))
+    Some(not_later_text(entry, cause, Order::Hybrid, time_of))
 }
 
-/// A hybrid time that is further ahead than the bound of all that the bank's own clock has shown at events.
-pub fn near(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
+/// Finds a hybrid time that exceeds the latest wall-clock time in its bank's log by more than the bound.
+pub fn beyond_bound(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
     let bound = span_us(world.protocol().bound?);
     let entry = written(world, records)?;
     let log = &world.slot(entry.bank)?.disk.log;
@@ -106,25 +104,25 @@ pub fn near(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
     })
 }
 
-/// The same, but it remembers what a clock showed at a write that was lost, since the log does not.
-pub fn near_despite_losses(
-    shown: &mut Vec<(NodeId, i64)>,
+/// Like [`beyond_bound`], but also allows for the wall-clock times of lost writes, which the log lacks.
+pub fn beyond_bound_despite_losses(
+    lost_readings: &mut Vec<(NodeId, i64)>,
     world: &World<Clocks>,
     records: &[Record<Clocks>],
 ) -> Option<Text> {
     if let Some(loss) = data_loss(world, records).filter(|loss| !loss.is_wipe) {
-        shown.push((loss.node, world.slot(loss.node)?.clock.read(world.now())));
+        lost_readings.push((loss.node, world.slot(loss.node)?.clock.read(world.now())));
     }
-    let found = near(world, records)?;
+    let found = beyond_bound(world, records)?;
     let entry = written(world, records)?;
     let least_us = entry.stamp.hybrid.time_us - span_us(world.protocol().bound?);
-    let was_shown = shown.iter().any(|&(bank, clock_us)| bank == entry.bank && clock_us >= least_us);
+    let was_shown = lost_readings.iter().any(|&(bank, clock_us)| bank == entry.bank && clock_us >= least_us);
     (!was_shown).then_some(found)
 }
 
-/// A vector that is not the largest of those before, with the event itself counted.
+/// Finds a vector that is not the element-wise maximum of its causes' vectors, with the event itself counted.
 pub fn vector_exact(wiped: &mut bool, world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
-    let (entry, causes) = judged(wiped, world, records)?;
+    let (entry, causes) = new_entry_and_causes(wiped, world, records)?;
     let mut expected = vec![0; entry.stamp.vector.len()];
     for cause in causes {
         for (most, number) in expected.iter_mut().zip(&cause.stamp.vector) {
@@ -132,12 +130,12 @@ pub fn vector_exact(wiped: &mut bool, world: &World<Clocks>, records: &[Record<C
         }
     }
     expected[entry.bank.index()] = entry.number;
-    let wrong = (0..expected.len()).find(|place| expected[*place] != entry.stamp.vector[*place])?;
-    let (bank, of) = (entry.bank, wrong + 1);
+    let wrong = (0..expected.len()).find(|index| expected[*index] != entry.stamp.vector[*index])?;
+    let (bank, counted_bank) = (entry.bank, wrong + 1);
     let (number, right) = (entry.stamp.vector[wrong], expected[wrong]);
     Some(text!(
-        "In the vector of B{bank}, the number for B{of} is {number}. It should be {right}.",
-        "在 B{bank} 的向量中，B{of} 的数是 {number}，而它应当是 {right}。"
+        "In the vector of B{bank}, the number for B{counted_bank} is {number}. It should be {right}.",
+        "在 B{bank} 的向量中，B{counted_bank} 的数是 {number}，而它应当是 {right}。"
     ))
 }
 
@@ -171,8 +169,8 @@ pub fn lost_cause(wiped: &mut bool, world: &World<Clocks>, records: &[Record<Clo
     })
 }
 
-/// A monitor that has no hits once a disk was wiped, or a bank has lost entries: the collector cannot tell new entries
-/// from old ones then.
+/// Suppresses a monitor's hits once a disk was wiped or a bank has lost entries, because the collector then cannot tell
+/// new entries from old ones. The pair is the memory of [`lost_entries`].
 #[derive(Clone, Hash)]
 pub struct UntilLoss<M>(pub (bool, bool), pub M);
 
@@ -187,10 +185,10 @@ impl<M: Monitor<Clocks>> Monitor<Clocks> for UntilLoss<M> {
     }
 }
 
-/// A monitor that reads the logs, without its hits where they no longer say what happened. A bank gives the number of
-/// a lost entry to its next one.
+/// Suppresses those hits of a monitor that depend on lost entries. A bank reuses the number of a lost entry, so a
+/// lookup by number could find the wrong event.
 #[derive(Clone, Hash)]
-pub struct Intact<M> {
+pub struct WhileIntact<M> {
     monitor: M,
     needs_whole_log: bool,
     /// The nodes that have lost data.
@@ -199,7 +197,7 @@ pub struct Intact<M> {
     lost: Vec<(NodeId, u32)>,
 }
 
-impl<M> Intact<M> {
+impl<M> WhileIntact<M> {
     /// For a monitor that needs what a step has written, and the payment that it received.
     pub fn entries(monitor: M) -> Self {
         Self { monitor, needs_whole_log: false, damaged: Vec::new(), lost: Vec::new() }
@@ -210,13 +208,13 @@ impl<M> Intact<M> {
         Self { needs_whole_log: true, ..Self::entries(monitor) }
     }
 
-    fn is_in_doubt(&self, entry: &Entry) -> bool {
+    fn depends_on_lost_data(&self, entry: &Entry) -> bool {
         (self.needs_whole_log && self.damaged.contains(&entry.bank))
             || matches!(entry.event, Event::WasPaid { by, entry: number } if self.lost.contains(&(by, number)))
     }
 }
 
-impl<M: Monitor<Clocks>> Monitor<Clocks> for Intact<M> {
+impl<M: Monitor<Clocks>> Monitor<Clocks> for WhileIntact<M> {
     fn observe(&mut self, world: &World<Clocks>, records: &[Record<Clocks>]) -> Signal {
         let signal = self.monitor.observe(world, records);
         if let Some(loss) = data_loss(world, records) {
@@ -231,14 +229,16 @@ impl<M: Monitor<Clocks>> Monitor<Clocks> for Intact<M> {
             return Signal::Quiet;
         }
         match signal {
-            Signal::Hit(_) if written(world, records).is_some_and(|entry| self.is_in_doubt(entry)) => Signal::Quiet,
+            Signal::Hit(_) if written(world, records).is_some_and(|entry| self.depends_on_lost_data(entry)) => {
+                Signal::Quiet
+            }
             signal => signal,
         }
     }
 }
 
 /// Whether this step completes a snapshot, and no disk has been wiped.
-fn completes(wiped: &mut bool, records: &[Record<Clocks>]) -> bool {
+fn completes_snapshot(wiped: &mut bool, records: &[Record<Clocks>]) -> bool {
     *wiped |= wipes(records);
     !*wiped && noted(records, |_, note| *note == Note::SnapshotTaken)
 }
@@ -256,7 +256,7 @@ fn unpaid(log: &Log, cut: &[u32]) -> Option<NodeId> {
 
 /// A snapshot with a receipt whose payment is missing.
 pub fn cut_consistent(wiped: &mut bool, world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
-    let disk = collected(world).filter(|_| completes(wiped, records))?;
+    let disk = collected(world).filter(|_| completes_snapshot(wiped, records))?;
     let bank = match world.last_data_loss() {
         None => {
             let mut banks = world.protocol().bank_ids().zip(world.slots());
@@ -275,6 +275,6 @@ pub fn cut_consistent(wiped: &mut bool, world: &World<Clocks>, records: &[Record
 
 /// A snapshot with the wrong total.
 pub fn money(wiped: &mut bool, world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
-    let excess = completes(wiped, records).then(|| backup(world))??.too_much();
+    let excess = completes_snapshot(wiped, records).then(|| backup(world))??.too_much();
     (excess != 0).then(|| text!("The total in the snapshot is off by {excess}.", "快照中的总金额相差 {excess}。"))
 }

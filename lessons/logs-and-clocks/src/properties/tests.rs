@@ -1,7 +1,8 @@
-//! Each property is broken by its variant, and holds with the same acts where no rule is left out.
+//! Each property is violated by its broken variant, and holds for the correct protocol under the same inputs.
 
 use super::{ClocksLesson, properties};
 use crate::protocol::{Clocks, Order, Request, Variant};
+use crate::setup::{MODE_BACKUP, MODE_COUNTERS};
 use engine::checks::{Verdict, Watch};
 use engine::sim::{DiskFault, Input, Latency, LinkSettings, Micros, NodeFault, NodeId, Schedule, WorldConfig};
 use kit::ask;
@@ -13,27 +14,28 @@ const B2: NodeId = NodeId(1);
 const B3: NodeId = NodeId(2);
 const L: NodeId = NodeId(3);
 
-/// What a run with these acts, in milliseconds, comes to after three seconds.
-fn watches(variant: Variant, acts: &[(u64, Input)]) -> Vec<Watch<Clocks>> {
+/// The properties with their verdicts after three seconds. Each input comes with its time in milliseconds.
+fn watches(variant: Variant, inputs: &[(u64, Input)]) -> Vec<Watch<Clocks>> {
     let clocks = Clocks { variants: variant.into(), ..Clocks::new(3) };
-    watches_of(clocks, acts)
+    watches_of(clocks, inputs)
 }
 
-fn watches_of(clocks: Clocks, acts: &[(u64, Input)]) -> Vec<Watch<Clocks>> {
+fn watches_of(clocks: Clocks, inputs: &[(u64, Input)]) -> Vec<Watch<Clocks>> {
     let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(10)));
     let config = WorldConfig { seed: 1, link };
     let watches = properties(&clocks);
-    watched(clocks, config, watches, acts, 3)
+    watched(clocks, config, watches, inputs, 3)
 }
 
-fn violated(variant: Variant, acts: &[(u64, Input)]) -> Vec<&'static str> {
+fn violated(variant: Variant, inputs: &[(u64, Input)]) -> Vec<&'static str> {
     let is_violated = |verdict: &Verdict| matches!(verdict, Verdict::Violated(..));
-    ids(&watches(variant, acts), is_violated)
+    ids(&watches(variant, inputs), is_violated)
 }
 
-fn witnessed(variant: Variant, acts: &[(u64, Input)]) -> Vec<&'static str> {
+/// The *sometimes* and *eventually* properties that have come true.
+fn occurred(variant: Variant, inputs: &[(u64, Input)]) -> Vec<&'static str> {
     let is_witnessed = |verdict: &Verdict| matches!(verdict, Verdict::Witnessed(..));
-    ids(&watches(variant, acts), is_witnessed)
+    ids(&watches(variant, inputs), is_witnessed)
 }
 
 fn pay(at_ms: u64, from: NodeId, to: NodeId) -> (u64, Input) {
@@ -47,7 +49,7 @@ fn check(at_ms: u64, bank: NodeId) -> (u64, Input) {
 #[test]
 fn each_wrong_way_to_count_is_caught() {
     // The count of B1 is ahead, then that of B2; both check their books, and B1 restarts.
-    let acts = [
+    let inputs = [
         check(100, B1),
         pay(200, B1, B2),
         check(300, B2),
@@ -59,7 +61,7 @@ fn each_wrong_way_to_count_is_caught() {
         check(800, B1),
     ];
     for variant in [Variant::None, Variant::KeepsEqual] {
-        assert_eq!(violated(variant, &acts), [""; 0], "{variant:?}");
+        assert_eq!(violated(variant, &inputs), [""; 0], "{variant:?}");
     }
     for variant in [
         Variant::ReceiveIgnored,
@@ -68,20 +70,20 @@ fn each_wrong_way_to_count_is_caught() {
         Variant::TakesSenders,
         Variant::PaymentsOnly,
     ] {
-        assert_eq!(violated(variant, &acts), ["causes-first"], "{variant:?}");
+        assert_eq!(violated(variant, &inputs), ["causes-first"], "{variant:?}");
     }
 }
 
 #[test]
 fn a_vector_that_lacks_a_number_is_caught() {
-    let acts = [pay(100, B1, B2), pay(200, B3, B2), pay(300, B2, B1)];
-    assert_eq!(violated(Variant::None, &acts), [""; 0]);
-    assert_eq!(violated(Variant::VectorPruned, &acts), ["vector-exact"]);
+    let inputs = [pay(100, B1, B2), pay(200, B3, B2), pay(300, B2, B1)];
+    assert_eq!(violated(Variant::None, &inputs), [""; 0]);
+    assert_eq!(violated(Variant::VectorPruned, &inputs), ["vector-exact"]);
 }
 
 #[test]
 fn a_bank_whose_disk_was_wiped_is_a_new_one() {
-    let acts = [
+    let inputs = [
         check(100, B1),
         check(110, B1),
         pay(200, B1, B2),
@@ -91,59 +93,60 @@ fn a_bank_whose_disk_was_wiped_is_a_new_one() {
         pay(600, B1, B2),
         (700, Input::Cut(B3, B2)),
     ];
-    assert_eq!(violated(Variant::None, &acts), [""; 0]);
-    assert_eq!(unclaimed(false, &acts[..4]), [""; 0]);
-    assert_eq!(unclaimed(false, &acts), ["causes-first", "vector-exact", "complete"]);
-    assert_eq!(unclaimed(true, &acts[..4]), [""; 0]);
-    assert_eq!(unclaimed(true, &acts), ["hybrid-first", "cut-consistent", "money", "complete"]);
+    assert_eq!(violated(Variant::None, &inputs), [""; 0]);
+    assert_eq!(unclaimed(false, &inputs[..4]), [""; 0]);
+    assert_eq!(unclaimed(false, &inputs), ["causes-first", "vector-exact", "complete"]);
+    assert_eq!(unclaimed(true, &inputs[..4]), [""; 0]);
+    assert_eq!(unclaimed(true, &inputs), ["hybrid-first", "cut-consistent", "money", "complete"]);
 }
 
-fn unclaimed(backs_up: bool, acts: &[(u64, Input)]) -> Vec<&'static str> {
+/// The properties that no longer apply, because the run has broken one of their assumptions.
+fn unclaimed(backs_up: bool, inputs: &[(u64, Input)]) -> Vec<&'static str> {
     let clocks = Clocks { backs_up, ..Clocks::new(3) };
-    ids(&watches_of(clocks, acts), |verdict| matches!(verdict, Verdict::Unclaimed(..)))
+    ids(&watches_of(clocks, inputs), |verdict| matches!(verdict, Verdict::Unclaimed(..)))
 }
 
 #[test]
 fn nothing_is_claimed_of_a_receipt_whose_payment_a_disk_has_lost() {
-    let acts = [(50, Input::node(B1, NodeFault::Disk(DiskFault::Loses))), pay(100, B1, B2)];
-    assert_eq!(unclaimed(false, &acts), ["causes-first", "vector-exact", "complete"]);
+    let inputs = [(50, Input::node(B1, NodeFault::Disk(DiskFault::Loses))), pay(100, B1, B2)];
+    assert_eq!(unclaimed(false, &inputs), ["causes-first", "vector-exact", "complete"]);
 }
 
 #[test]
 fn what_can_be_seen_is_seen_when_it_happens() {
     let behind = (50, Input::node(B2, NodeFault::Skew(-1_000_000)));
-    assert_eq!(witnessed(Variant::None, &[pay(100, B1, B2)]), ["complete"], "one payment, and clocks that agree");
-    assert_eq!(witnessed(Variant::None, &[behind, pay(100, B1, B2)]), ["effect-first", "complete"]);
-    assert_eq!(witnessed(Variant::None, &[check(100, B1), check(900, B2)]), ["concurrent", "complete"]);
+    assert_eq!(occurred(Variant::None, &[pay(100, B1, B2)]), ["complete"], "one payment, and clocks that agree");
+    assert_eq!(occurred(Variant::None, &[behind, pay(100, B1, B2)]), ["effect-first", "complete"]);
+    assert_eq!(occurred(Variant::None, &[check(100, B1), check(900, B2)]), ["concurrent", "complete"]);
 }
 
 #[test]
 fn the_log_is_complete_once_everything_gets_through_unless_entries_are_sent_once() {
     let lost = [(50, Input::Cut(B1, L)), check(100, B1)];
-    assert_eq!(witnessed(Variant::None, &lost), [""; 0]);
+    assert_eq!(occurred(Variant::None, &lost), [""; 0]);
     let healed = [lost.as_slice(), &[(500, Input::Heal(B1, L))]].concat();
-    assert_eq!(witnessed(Variant::None, &healed), ["complete"]);
-    assert_eq!(witnessed(Variant::SendsOnce, &healed), [""; 0]);
+    assert_eq!(occurred(Variant::None, &healed), ["complete"]);
+    assert_eq!(occurred(Variant::SendsOnce, &healed), [""; 0]);
 }
 
 /// What is violated, and what is seen, with hybrid clocks and a bound of half a second.
-fn hybrid(variant: Variant, acts: &[(u64, Input)]) -> [Vec<&'static str>; 2] {
+fn hybrid(variant: Variant, inputs: &[(u64, Input)]) -> [Vec<&'static str>; 2] {
     let clocks = Clocks { bound: Some(Micros::from_ms(500)), variants: variant.into(), ..Clocks::new(3) };
-    let watches = watches_of(clocks, acts);
+    let watches = watches_of(clocks, inputs);
     let violated = ids(&watches, |verdict| matches!(verdict, Verdict::Violated(..)));
-    let witnessed = ids(&watches, |verdict| matches!(verdict, Verdict::Witnessed(..)));
-    [violated, witnessed]
+    let occurred = ids(&watches, |verdict| matches!(verdict, Verdict::Witnessed(..)));
+    [violated, occurred]
 }
 
 #[test]
 fn hybrid_clocks_are_carried_along_within_the_bound() {
-    let acts = |ahead_ms: i64| {
+    let inputs = |ahead_ms: i64| {
         let skew = NodeFault::Skew(ahead_ms * 1_000);
         [(50, Input::node(B1, skew)), pay(100, B1, B2), check(200, B2)]
     };
-    let check = |variant, ahead_ms, violated: &[&str], witnessed: &[&str]| {
-        let found = hybrid(variant, &acts(ahead_ms));
-        assert_eq!(found, [violated, witnessed], "{variant:?}, {ahead_ms} ms");
+    let check = |variant, ahead_ms, violated: &[&str], occurred: &[&str]| {
+        let found = hybrid(variant, &inputs(ahead_ms));
+        assert_eq!(found, [violated, occurred], "{variant:?}, {ahead_ms} ms");
     };
     let carried = ["effect-first", "ahead", "complete"];
     check(Variant::None, 5, &[], &["complete"]);
@@ -157,9 +160,9 @@ fn hybrid_clocks_are_carried_along_within_the_bound() {
 fn a_backup_by_time_has_too_much_money_and_one_by_hybrid_time_has_not() {
     let found = |order| {
         let clocks = Clocks { order, backs_up: true, ..Clocks::new(3) };
-        let acts =
+        let inputs =
             [(50, Input::node(B2, NodeFault::Skew(-1_000_000))), pay(100, B1, B2), (200, ask(L, &Request::BackUp(1)))];
-        let watches = watches_of(clocks, &acts);
+        let watches = watches_of(clocks, &inputs);
         ids(&watches, |verdict| matches!(verdict, Verdict::Witnessed(..)))
     };
     assert_eq!(found(Order::Clock), ["effect-first", "doubled", "complete"]);
@@ -169,8 +172,8 @@ fn a_backup_by_time_has_too_much_money_and_one_by_hybrid_time_has_not() {
 #[test]
 fn money_is_conserved_unless_a_disk_loses_a_payment() {
     for (fault, is_created) in [(DiskFault::Sound, false), (DiskFault::Loses, true)] {
-        let acts = [(50, Input::node(B1, NodeFault::Disk(fault))), pay(100, B1, B2)];
-        let watches = watches_of(Clocks { backs_up: true, ..Clocks::new(3) }, &acts);
+        let inputs = [(50, Input::node(B1, NodeFault::Disk(fault))), pay(100, B1, B2)];
+        let watches = watches_of(Clocks { backs_up: true, ..Clocks::new(3) }, &inputs);
         let violated = ids(&watches, |verdict| matches!(verdict, Verdict::Violated(..)));
         assert_eq!(violated.contains(&"conserved"), is_created);
     }
@@ -185,8 +188,8 @@ fn steps_of_a_long_run(mode: i64, first: &[Input]) -> u32 {
         run.advance(run.status().now + Micros::from_ms(200), u32::MAX);
         run.inject(input.clone()).expect("accepted");
     }
-    let acts = [ask(B1, &Request::Pay(B2)), ask(B3, &Request::Check), ask(B2, &Request::Check)];
-    for input in acts {
+    let inputs = [ask(B1, &Request::Pay(B2)), ask(B3, &Request::Check), ask(B2, &Request::Check)];
+    for input in inputs {
         let schedule = Schedule { every: Micros::from_s(1), times: 8_400, input, undo_after: None };
         run.inject(Input::Every(Box::new(schedule))).expect("accepted");
     }
@@ -196,18 +199,19 @@ fn steps_of_a_long_run(mode: i64, first: &[Input]) -> u32 {
 
 #[test]
 fn requests_keep_a_run_going_for_100_000_steps() {
-    assert!(steps_of_a_long_run(0, &[]) >= 100_000);
+    assert!(steps_of_a_long_run(MODE_COUNTERS, &[]) >= 100_000);
 }
 
 #[test]
 fn a_small_backup_does_not_shorten_a_run() {
     for backup in [Request::BackUp(3), Request::Snapshot] {
-        let steps = steps_of_a_long_run(2, &[ask(B1, &Request::Pay(B2)), ask(L, &backup)]);
+        let steps = steps_of_a_long_run(MODE_BACKUP, &[ask(B1, &Request::Pay(B2)), ask(L, &backup)]);
         assert!(steps >= 100_000, "{backup:?}: {steps}");
     }
 }
 
 #[test]
 fn a_backup_that_needs_the_whole_log_counts_as_work() {
-    assert!(steps_of_a_long_run(2, &[ask(L, &Request::BackUp(17))]) < 10_000);
+    // The log's index covers only the first 16 entries in each order.
+    assert!(steps_of_a_long_run(MODE_BACKUP, &[ask(L, &Request::BackUp(17))]) < 10_000);
 }

@@ -1,12 +1,13 @@
-//! The banks' balances at a line in the collected log: a cut through the run (Mattern 1989).
+//! The banks' balances at a cut through the run (Mattern 1989). A *line* is the cut after the first entries of the
+//! sorted log, which are *above* it.
 //!
-//! A cut is consistent when it has the cause of all that it has. Then the banks could really have stood like that, with the
-//! payments on their way that were sent above the line and not received there.
+//! A cut is consistent if it includes the causes of all its entries. It is then a state that the banks could really
+//! have been in, where payments that were sent but not yet received are in transit.
 
 use super::{Entry, Event, Log, Order, includes, sorted};
 
 /// Every bank's initial balance.
-pub const BEGINS_WITH: i64 = 100;
+pub const INITIAL_BALANCE: i64 = 100;
 /// How much every payment is.
 pub const PAYMENT: i64 = 10;
 
@@ -48,7 +49,7 @@ impl Backup {
         is_above: impl Fn(usize) -> bool,
         banks: u16,
     ) -> Self {
-        let mut backup = Self { banks: vec![BEGINS_WITH; usize::from(banks)], on_the_way: 0 };
+        let mut backup = Self { banks: vec![INITIAL_BALANCE; usize::from(banks)], on_the_way: 0 };
         for entry in above {
             let receipts = log.receipts_of((entry.bank, entry.number));
             let is_received = receipts.iter().any(|at| is_above(*at));
@@ -69,9 +70,8 @@ impl Backup {
         self.banks.iter().sum::<i64>() + self.on_the_way
     }
 
-    /// How much more there is than there ever was: for each payment that was received above the line and sent below it, it
-    /// is counted twice.
+    /// The excess over the initial total. A payment counts twice if the backup has its receipt but not its sending.
     pub fn too_much(&self) -> i64 {
-        self.sum() - self.banks.iter().map(|_| BEGINS_WITH).sum::<i64>()
+        self.sum() - self.banks.iter().map(|_| INITIAL_BALANCE).sum::<i64>()
     }
 }

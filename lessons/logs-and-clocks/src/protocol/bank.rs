@@ -4,7 +4,7 @@ use super::{Clocks, Disk, Entry, Event, Message, Note, RESEND_AFTER, Stamp, Time
 use engine::sim::{Cx, Micros, NodeId};
 
 /// Automatic events stop at this log length, because logs are never truncated.
-const ACTS_UNTIL: usize = 40;
+const AUTOMATIC_ENTRIES_MAX: usize = 40;
 /// The share of automatic events that are payments.
 const PAYS_PPM: u32 = 600_000;
 
@@ -35,12 +35,12 @@ impl Clocks {
 
     /// An automatic event: the bank pays a random other bank or checks its books.
     pub(super) fn act(&self, clocks: &mut Stamp, disk: &mut Disk, cx: &mut Cx<Self>) {
-        if disk.log.len() >= ACTS_UNTIL {
+        if disk.log.len() >= AUTOMATIC_ENTRIES_MAX {
             return;
         }
         if cx.random().chance_ppm(PAYS_PPM) {
-            let away = cx.random().between(1, u64::from(self.banks) - 1) as u16;
-            self.pay(clocks, disk, NodeId((cx.me().0 + away) % self.banks), cx);
+            let offset = cx.random().between(1, u64::from(self.banks) - 1) as u16;
+            self.pay(clocks, disk, NodeId((cx.me().0 + offset) % self.banks), cx);
         } else {
             self.check(clocks, disk, cx);
         }
@@ -68,8 +68,8 @@ impl Clocks {
         self.write(clocks, disk, Event::Checked, stamp, cx);
     }
 
-    /// A payment arrives, with the number and the stamp of the payer's entry. A copy of one that came before is no event, nor
-    /// is one that is refused.
+    /// Logs the receipt of a payment, which carries the number and the stamp of the payer's entry. Duplicates and
+    /// refused payments are not logged.
     pub(super) fn on_payment(
         &self,
         clocks: &mut Stamp,
@@ -115,7 +115,7 @@ impl Clocks {
         }
     }
 
-    /// The collector has the log up to this entry. One that comes late costs no more than that entries are sent again.
+    /// The collector has the log up to entry `number`. An outdated confirmation only causes entries to be sent again.
     pub(super) fn on_confirmed(&self, disk: &mut Disk, number: u32, cx: &mut Cx<Self>) {
         if self.variants.has(Variant::SendsOnce) {
             return;

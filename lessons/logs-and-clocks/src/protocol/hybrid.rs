@@ -11,7 +11,7 @@ use serde::Serialize;
 pub struct Hybrid {
     /// The latest reading of a wall clock that the event knows of, in microseconds since the run began.
     pub time_us: i64,
-    /// How many events in a row that led to it had that same time.
+    /// Orders the events that share `time_us`: it grows by one from cause to effect.
     pub count: u32,
 }
 
@@ -51,7 +51,7 @@ impl Clocks {
     }
 }
 
-/// A span as a difference of readings.
+/// A duration as signed microseconds, for arithmetic with clock readings.
 pub fn span_us(span: Micros) -> i64 {
     i64::try_from(span.0).unwrap_or(i64::MAX)
 }

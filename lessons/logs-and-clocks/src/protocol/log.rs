@@ -1,4 +1,4 @@
-//! Entries of logs, and the orders in which a reader can have them (Lamport 1978).
+//! Log entries, and the orders in which the collector can sort them (Lamport 1978).
 
 use super::{Log, Stamp};
 use engine::sim::{NodeId, Sorted};
@@ -33,7 +33,7 @@ pub struct Entry {
     pub event: Event,
     /// The bank's wall-clock time, in microseconds since the run began.
     pub clock_us: i64,
-    /// Its stamp by the clocks that count.
+    /// Its Lamport time, vector and hybrid time.
     pub stamp: Stamp,
 }
 
@@ -67,7 +67,7 @@ pub enum Order {
     Hybrid,
     /// By vector sum: anything that happened before an event has a smaller sum.
     Vector,
-    /// Not at all: as the entries came.
+    /// In order of arrival.
     Arrival,
     /// By wall clocks, except that every entry waits for its causes.
     Causal,
@@ -77,31 +77,31 @@ impl Order {
     /// Every order.
     pub const ALL: [Self; 6] = [Self::Clock, Self::Lamport, Self::Hybrid, Self::Vector, Self::Arrival, Self::Causal];
 
-    /// The sort key of an entry that arrived after `came` others: smaller keys come first.
-    pub(super) fn place(self, entry: &Entry, came: usize) -> (i64, u32, NodeId, u32) {
+    /// The sort key of an entry that arrived after `position` others: smaller keys come first.
+    pub(super) fn place(self, entry: &Entry, position: usize) -> (i64, u32, NodeId, u32) {
         let first = match self {
             Self::Clock | Self::Causal => entry.clock_us,
             Self::Lamport => i64::try_from(entry.stamp.time).unwrap_or(i64::MAX),
             Self::Hybrid => entry.stamp.hybrid.time_us,
             Self::Vector => entry.stamp.vector.iter().copied().map(i64::from).sum(),
-            Self::Arrival => i64::try_from(came).unwrap_or(i64::MAX),
+            Self::Arrival => i64::try_from(position).unwrap_or(i64::MAX),
         };
-        let then = match self {
+        let tie_break = match self {
             Self::Hybrid => entry.stamp.hybrid.count,
             _ => 0,
         };
-        (first, then, entry.bank, entry.number)
+        (first, tie_break, entry.bank, entry.number)
     }
 }
 
-/// Whether an entry's causal history appears above it in a sorted log.
+/// Where an entry's direct causes are in a sorted log.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Standing {
-    /// All of it.
+    /// All causes come before the entry.
     Sound,
-    /// Some of it appears below.
+    /// A cause comes after the entry.
     Early,
-    /// Some of it is not in the log.
+    /// A cause is missing from the log.
     Orphan,
 }
 
@@ -110,18 +110,19 @@ pub fn sorted(log: &Log, order: Order) -> Vec<(&Entry, Standing)> {
     sorted_since(log, order, 0)
 }
 
-/// The same for the entries from position `first` on.
+/// Like [`sorted`], but only for the entries from position `first` on.
 pub fn sorted_since(log: &Log, order: Order, first: usize) -> Vec<(&Entry, Standing)> {
-    let mut came: Vec<usize> = (first..log.len()).collect();
-    came.sort_by_key(|at| log.get(*at).map(|entry| order.place(entry, *at)));
+    let mut positions: Vec<usize> = (first..log.len()).collect();
+    positions.sort_by_key(|at| log.get(*at).map(|entry| order.place(entry, *at)));
     if order == Order::Causal {
-        return causes_first(log, &came, first);
+        return causes_first(log, &positions, first);
     }
     let row = |at| Some((log.get(at)?, log.standing(at, order)));
-    came.into_iter().filter_map(row).collect()
+    positions.into_iter().filter_map(row).collect()
 }
 
-/// Repeatedly lists the earliest entry whose causes are listed. The entries before position `first` count as listed.
+/// A topological sort: repeatedly lists the earliest entry whose causes are listed. `by_clock` has the positions in
+/// wall-clock order, and an entry's rank is its index there. The entries before position `first` count as listed.
 fn causes_first<'a>(log: &'a Log, by_clock: &[usize], first: usize) -> Vec<(&'a Entry, Standing)> {
     // Only entries that are not yet listed have a rank.
     let mut ranks = vec![None; by_clock.len()];

@@ -11,9 +11,9 @@ pub enum Message {
     Payment {
         /// The number of its entry in the payer's log.
         entry: u32,
-        /// The stamp of that entry, as far as it travels.
+        /// The stamp of that entry, with a shortened vector in one broken variant.
         stamp: Stamp,
-        /// Whether the trace tells its hybrid time. This does not travel.
+        /// Whether the message is displayed with its hybrid time. This is not part of the protocol.
         #[serde(skip)]
         tells_hybrid: bool,
     },
@@ -45,7 +45,7 @@ pub enum Request {
     Pay(NodeId),
     /// Asks a bank to check its books, a purely local event.
     Check,
-    /// The collector is to sort otherwise.
+    /// Asks the collector to change its sort order.
     Sort(Order),
     /// Asks the collector to make a backup from this many entries of its sorted log.
     BackUp(u32),
@@ -87,7 +87,7 @@ pub enum Note {
     },
     /// The collector has new entries.
     Collected {
-        /// Whose.
+        /// The bank that wrote them.
         bank: NodeId,
         /// How many.
         entries: u32,

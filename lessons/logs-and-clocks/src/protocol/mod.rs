@@ -12,15 +12,15 @@
 //!
 //! # What it assumes
 //! Nodes stop and start again, and keep their disks. Messages can be lost, doubled, delayed and reordered. Wall clocks
-//! may show anything. News travels from bank to bank with payments only: of what people tell each other on the telephone,
-//! no counter knows.
+//! may show anything. Information passes between banks only in payments: the clocks know nothing of other channels,
+//! such as a telephone call.
 //!
 //! # How it works
-//! - *Lamport time*: a bank counts its events. A payment carries the count of its bank, and the receiver goes on after the
+//! - *Lamport time*: a bank counts its events. A payment carries the count of its bank, and the receiver continues from the
 //!   larger of the two.
-//! - *Vectors*: a bank keeps such a count for every bank, and of each takes the larger one.
+//! - *Vectors*: a bank keeps such a count for every bank, and merges them by element-wise maximum.
 //! - *Hybrid clocks* (`hybrid`): a bank stamps events with the latest time of day that it knows of, its own clock's or one
-//!   that came with a payment, and counts events that have the same.
+//!   that came with a payment, and counts events that share that time.
 //! - *Backups* (`backup`): the collector can tell what every bank had, as far as the entries above a line in its log say.
 //! - *Snapshots* (`snapshot`): the collector agrees on a consistent cut with the banks, while payments continue.
 //! - Every event is an entry in the bank's log, with all stamps, before anything leaves. The bank sends the collector
@@ -33,8 +33,7 @@
 //!    that bank happened before it. So an event happened before another exactly if its vector is nowhere larger and not
 //!    the same.
 //! 3. *The collector has no gaps*: it takes the next entry of a bank and no later one, and says which it has. A bank sends
-//!    all that follow on that one. So what the collector has of a log is always its beginning, and grows.
-//!
+//!    all that follow on that one. So what the collector has of a log is a growing prefix.
 //! 4. *Hybrid clocks* grow along causes for the same reason as Lamport times. They stay near the clocks: their time is always one
 //!    that a clock has shown. A bank refuses payments from more than a bound ahead of its own clock, so its hybrid clock is
 //!    never further ahead of the latest time that its own clock has shown.
@@ -98,7 +97,7 @@ pub enum Variant {
     /// A bank sends each entry to the collector only once, and the collector accepts whatever
     /// arrives.
     SendsOnce,
-    /// That a bank is paid does not count as an event.
+    /// A receipt does not count as an event.
     ReceiptUncounted,
     /// A bank that is paid goes on after the count of the payment, also when its own is larger.
     TakesSenders,
@@ -140,7 +139,7 @@ pub struct Clocks {
     pub banks: u16,
     /// The collector's initial sort order.
     pub order: Order,
-    /// How far ahead of its own clock a bank believes others to be; `None` to believe everything.
+    /// How far a payment's time may be ahead of the receiver's clock before it is refused; `None` for no limit.
     pub bound: Option<Micros>,
     /// Whether the collector makes backups.
     pub backs_up: bool,
@@ -163,7 +162,7 @@ impl Clocks {
         }
     }
 
-    /// Whether the part of the lesson goes by hybrid times, and not by Lamport times and vectors.
+    /// Whether the run displays hybrid times instead of Lamport times and vectors.
     pub(crate) fn goes_by_hybrid(&self) -> bool {
         self.bound.is_some() || self.backs_up
     }
@@ -184,7 +183,7 @@ impl Clocks {
 pub struct Disk {
     /// A bank's log or, at the collector, the entries received from all banks in order of arrival.
     pub log: Log,
-    /// The number of the last entry that a bank takes the collector to have.
+    /// The number of a bank's last entry that the collector has confirmed.
     pub confirmed: u32,
     /// The collector's sort order.
     pub order: Order,

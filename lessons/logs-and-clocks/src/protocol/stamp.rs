@@ -68,7 +68,7 @@ impl Clocks {
         stamp
     }
 
-    /// After which Lamport time a bank goes on that is paid.
+    /// The Lamport time from which a receiver continues: the larger of its own and the payment's.
     fn larger(&self, own: u64, payment: u64) -> u64 {
         if self.variants.has(Variant::ReceiveIgnored) {
             return own;
@@ -94,9 +94,9 @@ impl Clocks {
 
 /// Leaves the two largest numbers; of equal ones, the first.
 fn keep_two_largest(vector: &mut [u32]) {
-    let mut places: Vec<usize> = (0..vector.len()).collect();
-    places.sort_by_key(|place| core::cmp::Reverse(vector[*place]));
-    for place in places.into_iter().skip(2) {
-        vector[place] = 0;
+    let mut indexes: Vec<usize> = (0..vector.len()).collect();
+    indexes.sort_by_key(|index| core::cmp::Reverse(vector[*index]));
+    for index in indexes.into_iter().skip(2) {
+        vector[index] = 0;
     }
 }

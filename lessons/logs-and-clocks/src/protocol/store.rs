@@ -25,7 +25,7 @@ pub struct Log {
     entries: Pages<Entry>,
     len: usize,
     banks: Vec<BankIndex>,
-    /// The number of receipts, by order and standing.
+    /// The number of receipts, by sort order and by [`Standing`]: whether their causes come first, later or not at all.
     standings: [[i32; 3]; Order::ALL.len()],
     /// The positions of the first entries, by order. A small backup needs no others, however long the log is.
     tops: Rc<[Vec<usize>; Order::ALL.len()]>,
@@ -59,11 +59,11 @@ impl Log {
         }
     }
 
-    /// Adds a new entry to the first entries of an order, if it is one of them.
+    /// Inserts the entry at position `at` into `tops`, if it is among the first `TOP` in this order.
     fn rank(&mut self, at: usize, order: Order) {
-        let place = |at| self.get(at).map(|entry| order.place(entry, at));
-        let (own, top) = (place(at), &self.tops[order as usize]);
-        let above = top.iter().rposition(|other| place(*other) < own);
+        let sort_key = |at| self.get(at).map(|entry| order.place(entry, at));
+        let (own, top) = (sort_key(at), &self.tops[order as usize]);
+        let above = top.iter().rposition(|other| sort_key(*other) < own);
         let rank = above.map_or(0, |above| above + 1);
         if rank < TOP {
             let top = &mut Rc::make_mut(&mut self.tops)[order as usize];
@@ -92,6 +92,7 @@ impl Log {
         &mut self.banks[bank.index()]
     }
 
+    /// Adds `change` to `standings` for the receipts at these positions, in every order.
     fn tally(&mut self, receipts: &[usize], change: i32) {
         for at in receipts {
             for order in Order::ALL {
@@ -178,13 +179,13 @@ impl Log {
 
     /// The standing of the entry at a position. In causal order, an entry waits and so does not count as early.
     pub fn standing(&self, at: usize, order: Order) -> Standing {
-        let place = |at| self.get(at).map(|entry| order.place(entry, at));
+        let sort_key = |at| self.get(at).map(|entry| order.place(entry, at));
         let mut standing = Standing::Sound;
         for cause in self.get(at).into_iter().flat_map(Entry::causes) {
             let Some(cause) = self.position(cause) else {
                 return Standing::Orphan;
             };
-            if order != Order::Causal && place(cause) > place(at) {
+            if order != Order::Causal && sort_key(cause) > sort_key(at) {
                 standing = Standing::Early;
             }
         }

@@ -1,4 +1,4 @@
-//! The rules of the stamps, with the known answers of others, and what comes of them in a small world.
+//! Tests of the clocks, the collector and backups, against published examples and in short runs.
 
 use super::*;
 use engine::sim::{Input, Latency, LinkChange, LinkSettings, LinkTo, NodeFault, Payload, Random, World, WorldConfig};
@@ -13,25 +13,25 @@ fn ask(node: NodeId, request: Request) -> Input {
     Input::Request(node, Payload::of(&request))
 }
 
-/// Three banks to which these acts were done, in milliseconds, one second after the last. A message takes 10 ms.
-fn world(variant: Variant, acts: &[(u64, Input)]) -> World<Clocks> {
+/// Runs three banks until one second after the last input. Times are in milliseconds, and a message takes 10 ms.
+fn world(variant: Variant, inputs: &[(u64, Input)]) -> World<Clocks> {
     let clocks = Clocks { variants: variant.into(), ..Clocks::new(3) };
-    run(clocks, acts)
+    run(clocks, inputs)
 }
 
-fn run(clocks: Clocks, acts: &[(u64, Input)]) -> World<Clocks> {
+fn run(clocks: Clocks, inputs: &[(u64, Input)]) -> World<Clocks> {
     let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(10)));
     let mut world = World::new(clocks, WorldConfig { seed: 1, link });
-    let go_on = |world: &mut World<Clocks>, until: Micros| {
+    let advance = |world: &mut World<Clocks>, until: Micros| {
         world.run_before(until, &mut ());
     };
     let mut last = Micros::ZERO;
-    for (at_ms, act) in acts {
+    for (at_ms, input) in inputs {
         last = Micros::from_ms(*at_ms);
-        go_on(&mut world, last);
-        world.apply(act, last, &mut ());
+        advance(&mut world, last);
+        world.apply(input, last, &mut ());
     }
-    go_on(&mut world, last + Micros::from_s(1));
+    advance(&mut world, last + Micros::from_s(1));
     world
 }
 
@@ -95,8 +95,8 @@ fn vectors_are_compared_and_merged_as_elsewhere() {
 
 #[test]
 fn a_clock_that_is_behind_puts_a_receipt_above_its_payment() {
-    let acts = [(1, Input::node(B, NodeFault::Skew(-1_000_000))), (2, ask(A, Request::Pay(B)))];
-    let world = world(Variant::None, &acts);
+    let inputs = [(1, Input::node(B, NodeFault::Skew(-1_000_000))), (2, ask(A, Request::Pay(B)))];
+    let world = world(Variant::None, &inputs);
     let order = |order| -> Vec<(NodeId, Standing)> {
         let all = sorted(log(&world, L), order).into_iter();
         all.map(|(entry, standing)| (entry.bank, standing)).collect()
@@ -120,7 +120,7 @@ fn a_copy_of_a_payment_is_no_event() {
 
 #[test]
 fn the_collector_gets_everything_in_the_end_unless_entries_are_sent_once() {
-    let acts = [
+    let inputs = [
         (1, Input::Cut(A, L)),
         (2, ask(A, Request::Check)),
         (3, ask(A, Request::Check)),
@@ -128,7 +128,7 @@ fn the_collector_gets_everything_in_the_end_unless_entries_are_sent_once() {
         (501, ask(A, Request::Check)),
     ];
     let collected = |variant| {
-        let world = world(variant, &acts);
+        let world = world(variant, &inputs);
         let entries = log(&world, L).iter();
         entries.map(|entry| entry.number).collect::<Vec<_>>()
     };
@@ -138,26 +138,26 @@ fn the_collector_gets_everything_in_the_end_unless_entries_are_sent_once() {
 
 #[test]
 fn a_restart_forgets_nothing_unless_it_is_broken() {
-    let acts = [
+    let inputs = [
         (1, ask(A, Request::Check)),
         (2, ask(A, Request::Check)),
         (50, Input::node(A, NodeFault::Crash)),
         (60, Input::node(A, NodeFault::Restart)),
         (70, ask(A, Request::Check)),
     ];
-    assert_eq!(times(&world(Variant::None, &acts), A), [1, 2, 3]);
-    assert_eq!(times(&world(Variant::RestartForgets, &acts), A), [1, 2, 1]);
+    assert_eq!(times(&world(Variant::None, &inputs), A), [1, 2, 3]);
+    assert_eq!(times(&world(Variant::RestartForgets, &inputs), A), [1, 2, 1]);
 }
 
 #[test]
 fn what_a_bank_cannot_do_it_does_not_do() {
-    let acts = [
+    let inputs = [
         (1, ask(A, Request::Pay(A))),
         (2, ask(A, Request::Pay(L))),
         (3, ask(A, Request::Sort(Order::Lamport))),
         (4, ask(L, Request::Check)),
     ];
-    let world = world(Variant::None, &acts);
+    let world = world(Variant::None, &inputs);
     assert!(log(&world, A).is_empty() && log(&world, L).is_empty());
 }
 
@@ -205,12 +205,12 @@ fn a_payment_from_the_far_future_is_refused_within_a_bound() {
 
 #[test]
 fn a_backup_has_all_money_unless_a_payment_stands_below_its_receipt() {
-    let acts = [
+    let inputs = [
         (1, ask(A, Request::Pay(B))),
         (50, Input::node(B, NodeFault::Skew(-1_000_000))),
         (60, ask(C, Request::Pay(B))),
     ];
-    let world = world(Variant::None, &acts);
+    let world = world(Variant::None, &inputs);
     let backup = |order, line| Backup::of(log(&world, L), order, line, 3);
     let check = |order, line, banks: [i64; 3], on_the_way, too_much| {
         let found = backup(order, line);
@@ -262,7 +262,7 @@ fn a_payment_makes_some_cuts_inconsistent() {
 #[test]
 fn a_bank_keeps_later_events_out_of_a_snapshot_even_after_a_restart() {
     for restarted in [A, C, L] {
-        let acts = [
+        let inputs = [
             (1, Input::node(L, NodeFault::Skew(5_000_000))),
             (2, ask(A, Request::Pay(B))),
             (90, Input::Cut(L, B)),
@@ -272,7 +272,7 @@ fn a_bank_keeps_later_events_out_of_a_snapshot_even_after_a_restart() {
             (200, ask(A, Request::Pay(B))),
             (300, Input::HealAll),
         ];
-        let world = run(Clocks { backs_up: true, ..Clocks::new(3) }, &acts);
+        let world = run(Clocks { backs_up: true, ..Clocks::new(3) }, &inputs);
         assert_eq!(world.slots()[L.index()].disk.cut, [1, 1, 0]);
         assert!(is_consistent(log(&world, L), &[1, 1, 0]));
         assert!(!is_consistent(log(&world, L), &[1, 2, 0]));
@@ -306,9 +306,9 @@ fn the_collector_compares_two_of_its_entries() {
         ([(A, 1), (A, 1)], None),
         ([(A, 1), (L, 9)], None),
     ] {
-        let mut acts = lecture();
-        acts.push((100, ask(L, Request::Compare(asked))));
-        let found = world(Variant::None, &acts).slots()[L.index()].disk.compared;
+        let mut inputs = lecture();
+        inputs.push((100, ask(L, Request::Compare(asked))));
+        let found = world(Variant::None, &inputs).slots()[L.index()].disk.compared;
         assert_eq!(found.map(|found| (found.entries[0].0, found.is_ordered)), expect);
     }
 }
@@ -351,12 +351,12 @@ fn the_index_agrees_with_the_definitions() {
         let mut random = Random::stream(seed, 0);
         let (mut log, mut plain) = (Log::default(), Vec::new());
         for _ in 0..seed / 2 {
-            let [bank, away] = [2, 2].map(|most| random.between(0, most) as u16);
-            let by = NodeId((bank + away) % 3);
+            let [bank, offset] = [2, 2].map(|most| random.between(0, most) as u16);
+            let by = NodeId((bank + offset) % 3);
             let entry = Entry {
                 bank: NodeId(bank),
                 number: log.last_of(NodeId(bank)) + 1 + u32::from(random.chance_ppm(30_000)),
-                event: match away {
+                event: match offset {
                     0 => Event::Checked,
                     _ => Event::WasPaid { by, entry: random.between(1, u64::from(log.last_of(by)) + 2) as u32 },
                 },

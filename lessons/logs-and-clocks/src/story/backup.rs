@@ -1,8 +1,8 @@
 //! A backup that is made of the log counts money twice, unless its cut respects causes.
 
 use super::{
-    B1, B2, B3, Card, Script, at_banks, collector, has_b3, is_behind, is_settled, last_entry, lists_receipt, order,
-    pay, payment, place, set_back, sort, sorts_by,
+    B1, B2, B3, Card, Script, bank_facts, collector, has_b3, is_b2_behind, is_settled, last_entry, lists_receipt,
+    order, pay, payment, set_b2_back, sort, sorts_by, table_row,
 };
 use crate::ClocksLesson as This;
 use crate::properties::{has_collected, written};
@@ -20,12 +20,12 @@ pub const SCRIPT: Script =
 const CARDS: &[Card] = &[
     Card::new("money", |world, _| lists_receipt(world, Standing::Sound) && is_settled(world))
         .act(|world| pay(world, B1, B2))
-        .pins(|seen| vec![last_entry(seen, B1), seen.node(collector(seen)), at_banks(seen, "money")]),
+        .pins(|seen| vec![last_entry(seen, B1), seen.node(collector(seen)), bank_facts(seen, "money")]),
     Card::new("line", |world, _| has_line(world))
         .act(draw_line)
         .pins(|seen| vec![line(seen), seen.fact(B1, "money"), money_of_others(seen)]),
-    Card::new("late-clock", |world, _| is_behind(world))
-        .act(set_back)
+    Card::new("late-clock", |world, _| is_b2_behind(world))
+        .act(set_b2_back)
         .pins(|seen| vec![seen.fact(B2, "clock"), order(seen), line(seen)])
         .only_if(has_b3),
     Card::new("doubled", |world, _| too_much(world) > 0 && is_settled(world))
@@ -42,23 +42,23 @@ const CARDS: &[Card] = &[
         .only_if(has_b3),
     Card::new("snapshot", on_note!(Note::SnapshotTaken))
         .act(take_snapshot)
-        .pins(|seen| vec![snapshot_question(seen), at_banks(seen, "cut"), line(seen)])
+        .pins(|seen| vec![snapshot_request(seen), bank_facts(seen, "cut"), line(seen)])
         .only_if(has_b3),
 ];
 
-/// After which entry the story draws the line.
-const LINE: u32 = 1;
+/// How many entries the story backs up. The table draws a line below them.
+const BACKUP_ENTRIES: u32 = 1;
 
 fn line(seen: &Seen<'_, Clocks>) -> Option<Subject> {
-    place(seen, None)
+    table_row(seen, None)
 }
 
 fn money_of_others(seen: &Seen<'_, Clocks>) -> Option<Subject> {
     seen.once_card_reached(Subject::Facts(seen.world.protocol().bank_ids().skip(1).collect(), "money"))
 }
 
-/// One question stands for all, which would cover the log.
-fn snapshot_question(seen: &Seen<'_, Clocks>) -> Option<Subject> {
+/// Points only at the snapshot request to B1, because the labels of all requests would cover the log.
+fn snapshot_request(seen: &Seen<'_, Clocks>) -> Option<Subject> {
     seen.message(|it| it.to == B1 && matches!(it.payload, Message::Snapshot(_)))
 }
 
@@ -69,16 +69,16 @@ fn take_snapshot(world: &World<Clocks>) -> Option<Input> {
 }
 
 fn has_line(world: &World<Clocks>) -> bool {
-    collected(world).is_some_and(|disk| disk.line >= LINE)
+    collected(world).is_some_and(|disk| disk.line >= BACKUP_ENTRIES)
 }
 
 fn draw_line(world: &World<Clocks>) -> Option<Input> {
     let collector = world.protocol().collector();
     let runs = world.node(collector).is_some();
-    (runs && !has_line(world)).then(|| ask(collector, &Request::BackUp(LINE)))
+    (runs && !has_line(world)).then(|| ask(collector, &Request::BackUp(BACKUP_ENTRIES)))
 }
 
-/// How much money the backup has that never was.
+/// By how much the backup's total exceeds the real total.
 fn too_much(world: &World<Clocks>) -> i64 {
     backup(world).map_or(0, |backup| backup.too_much())
 }
@@ -92,20 +92,20 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
     vec![
         Question::<Clocks>::new("sum-by-time")
             .asked_when(|world, records| {
-                is_payment(world, records) && is_behind(world) && sorts_by(world, Order::Clock)
+                is_payment(world, records) && is_b2_behind(world) && sorts_by(world, Order::Clock)
             })
             .options(options)
-            .answer(sum)
+            .answer(total_answer)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(EXACT),
         Question::<Clocks>::new("sum-by-hybrid")
             .asked_when(|world, records| {
-                is_payment(world, records) && is_behind(world) && sorts_by(world, Order::Hybrid)
+                is_payment(world, records) && is_b2_behind(world) && sorts_by(world, Order::Hybrid)
             })
             .options(options)
-            .answer(sum)
+            .answer(total_answer)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(EXACT),
     ]
 }
 
@@ -114,6 +114,11 @@ fn is_payment(world: &World<Clocks>, records: &[Record<Clocks>]) -> bool {
     let entry = written(world, records);
     entry.is_some_and(|entry| matches!(entry.event, Event::Paid { .. }))
 }
+
+// Indexes into `options`.
+const EXACT: usize = 0;
+const TOO_MUCH: usize = 1;
+const TOO_LITTLE: usize = 2;
 
 fn options(_: &World<Clocks>) -> Vec<Text> {
     vec![
@@ -124,11 +129,11 @@ fn options(_: &World<Clocks>) -> Vec<Text> {
 }
 
 /// Whether the backup's total is right, too high or too low, once the collector has everything.
-fn sum(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<usize> {
+fn total_answer(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<usize> {
     let is_known = has_collected(records) && is_settled(world);
     is_known.then(|| match too_much(world) {
-        0 => 0,
-        1.. => 1,
-        _ => 2,
+        0 => EXACT,
+        1.. => TOO_MUCH,
+        _ => TOO_LITTLE,
     })
 }

@@ -1,8 +1,8 @@
 //! A slow clock lists a receipt before its payment, and counters tell what could have caused what.
 
 use super::{
-    B1, B2, B3, BEHIND_US, Card, Script, at_banks, check, first_entry, has_b3, is_behind, is_settled, knows,
-    last_entry, lists_receipt, offset_us, order, pay, payment, pays, set_back, sort, sorts_by, vector_question,
+    B1, B2, B3, BEHIND_US, Card, Script, bank_facts, check, first_entry, has_b3, is_b2_behind, is_settled, knows,
+    last_entry, lists_receipt, offset_us, order, pay, payment, pays, set_b2_back, sort, sorts_by, vector_question,
 };
 use crate::ClocksLesson as This;
 use crate::properties::{has_collected, written};
@@ -30,8 +30,8 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.fact(B1, "logged"), payment(seen), order(seen)]),
     Card::new("sorted", |world, _| lists_receipt(world, Standing::Sound))
         .pins(|seen| vec![order(seen), last_entry(seen, B2)]),
-    Card::new("skew", |world, _| is_behind(world))
-        .act(set_back)
+    Card::new("skew", |world, _| is_b2_behind(world))
+        .act(set_b2_back)
         .pins(|seen| vec![seen.fact(B2, "clock"), order(seen)])
         .only_if(has_b3),
     Card::new("early", |world, _| sorts_by(world, Order::Clock) && lists_receipt(world, Standing::Early))
@@ -40,7 +40,7 @@ const CARDS: &[Card] = &[
         .only_if(has_b3),
     Card::new("lamport", |world, _| sorts_by(world, Order::Lamport))
         .act(|world| sort(world, Order::Lamport))
-        .pins(|seen| vec![at_banks(seen, "lamport"), seen.fact(B2, "rule"), last_entry(seen, B2)])
+        .pins(|seen| vec![bank_facts(seen, "lamport"), seen.fact(B2, "rule"), last_entry(seen, B2)])
         .only_if(has_b3),
     Card::new("concurrent", |world, _| newest_is_last(world) == Some(false))
         .act(|world| check(world, B3))
@@ -70,8 +70,16 @@ fn newest_is_last(world: &World<Clocks>) -> Option<bool> {
     (newest.event == Event::Checked).then_some(last == newest)
 }
 
-/// From this difference on, a payment between two clocks is worth a question.
+/// The least skew between payer and receiver at which the learner is asked about a payment.
 const WORTH_ASKING_US: i64 = 100_000;
+
+// The options of "first-line".
+const PAYMENT_FIRST: usize = 0;
+const RECEIPT_FIRST: usize = 1;
+
+// The options of "where-listed".
+const AT_THE_END: usize = 0;
+const FURTHER_UP: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
     vec![
@@ -80,7 +88,7 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .options(|_| vec![Text::new("the payment", "付款"), Text::new("the receipt", "收款")])
             .answer(first_line)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(PAYMENT_FIRST),
         Question::<Clocks>::new("where-listed")
             .asked_when(|world, records| {
                 let entry = written(world, records);
@@ -90,7 +98,7 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .options(|_| vec![Text::new("at the end", "在末尾"), Text::new("further up", "在更靠前的地方")])
             .answer(where_listed)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(AT_THE_END),
         vector_question("next-vector"),
     ]
 }
@@ -113,7 +121,7 @@ fn first_line(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<usize
     let receipt = disk.log.iter().rev().find(is_receipt)?;
     let at = disk.log.position((receipt.bank, receipt.number))?;
     let standing = disk.log.standing(at, disk.order);
-    Some(usize::from(standing == Standing::Early))
+    Some(if standing == Standing::Early { RECEIPT_FIRST } else { PAYMENT_FIRST })
 }
 
 /// Whether the newest entry is listed last, once the collector has it.
@@ -121,7 +129,7 @@ fn where_listed(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<usi
     if !has_collected(records) || !is_settled(world) {
         return None;
     }
-    newest_is_last(world).map(|is_last| usize::from(!is_last))
+    newest_is_last(world).map(|is_last| if is_last { AT_THE_END } else { FURTHER_UP })
 }
 
 /// A payment, the report of its receipt and the confirmation each take at most this long.
@@ -184,13 +192,13 @@ fn outcome(played: &Played<Clocks>, lang: Lang) -> Outcome {
 }
 
 fn explain(played: &Played<Clocks>, lang: Lang) -> Vec<Sentence> {
-    let mut sentences = Vec::from_iter(received(played, lang).into_iter().flatten());
-    sentences.extend(listed(played, lang));
+    let mut sentences = Vec::from_iter(explain_receipt(played, lang).into_iter().flatten());
+    sentences.extend(explain_sorting(played, lang));
     sentences
 }
 
 /// The receipt by the clocks, and by the counters.
-fn received(played: &Played<Clocks>, lang: Lang) -> Option<[Sentence; 2]> {
+fn explain_receipt(played: &Played<Clocks>, lang: Lang) -> Option<[Sentence; 2]> {
     let (record, ..) = played.notes().find(|(_, node, _)| *node == B2)?;
     let last = |bank| played.world.slot(bank)?.disk.log.last();
     let (payment, receipt) = (last(B1)?, last(B2)?);
@@ -217,7 +225,7 @@ fn received(played: &Played<Clocks>, lang: Lang) -> Option<[Sentence; 2]> {
 }
 
 /// The log once it is sorted by Lamport time.
-fn listed(played: &Played<Clocks>, lang: Lang) -> Option<Sentence> {
+fn explain_sorting(played: &Played<Clocks>, lang: Lang) -> Option<Sentence> {
     let (sorts, collector, _) = played.notes().find(|(_, _, note)| matches!(note, Note::Sorts(_)))?;
     let (last, ..) = played.notes().next_back()?;
     let (record, words) = match lists_payments_first(played.world) {

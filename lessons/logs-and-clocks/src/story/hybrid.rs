@@ -22,7 +22,7 @@ const CARDS: &[Card] = &[
     Card::new("ahead", |world, _| offset_us(world, B1) >= AHEAD_US / 2)
         .act(|world| set_ahead(world, AHEAD_US))
         .pins(|seen| vec![seen.fact(B1, "clock"), seen.fact(B2, "clock")]),
-    Card::new("carried", |world, _| is_carried(world) && is_settled(world))
+    Card::new("carried", |world, _| is_b2_pulled_ahead(world) && is_settled(world))
         .act(|world| pay(world, B1, B2))
         .pins(|seen| vec![payment(seen), seen.fact(B2, "hybrid"), last_entry(seen, B2)]),
     Card::new("hour", |world, _| offset_us(world, B1) >= FAR_AHEAD_US / 2)
@@ -38,6 +38,7 @@ const CARDS: &[Card] = &[
 const AHEAD_US: i64 = 300_000;
 const FAR_AHEAD_US: i64 = 3_600_000_000;
 
+/// Points at the time that the other banks would adopt if they believed B1's clock.
 fn misled(seen: &Seen<'_, Clocks>) -> Option<Subject> {
     seen.once_card_reached(Subject::Facts(seen.world.protocol().bank_ids().skip(1).collect(), "misled"))
 }
@@ -52,12 +53,12 @@ fn set_ahead(world: &World<Clocks>, by_us: i64) -> Option<Input> {
 }
 
 /// Whether the last event at B2 has a later time than its own clock showed.
-fn is_carried(world: &World<Clocks>) -> bool {
+fn is_b2_pulled_ahead(world: &World<Clocks>) -> bool {
     let last = world.slot(B2).and_then(|slot| slot.disk.log.last());
     last.is_some_and(|entry| ahead_us(entry) > 0)
 }
 
-/// From this difference on, the time of a payment is worth a question.
+/// How far a payment must be ahead of its receiver's clock for the learner to be asked about it.
 const WORTH_ASKING_US: i64 = 50_000;
 /// A clock that is off by this much or more is obviously wrong.
 const ABSURD_US: i64 = 60_000_000;
@@ -67,15 +68,15 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
         Question::<Clocks>::new("which-time")
             .asked_when(|world, records| (WORTH_ASKING_US..ABSURD_US).contains(&payment_ahead_us(world, records)))
             .options(options)
-            .answer(taken_over)
+            .answer(adopted_time)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(OWN_TIME),
         Question::<Clocks>::new("an-hour-ahead")
             .asked_when(|world, records| payment_ahead_us(world, records) >= ABSURD_US)
             .options(options)
-            .answer(taken_over)
+            .answer(adopted_time)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(OWN_TIME),
     ]
 }
 
@@ -93,6 +94,11 @@ fn payment_ahead_us(world: &World<Clocks>, records: &[Record<Clocks>]) -> i64 {
     stamp.zip(clock).map_or(0, |(hybrid, clock_us)| hybrid.time_us - clock_us)
 }
 
+// Indexes into `options`.
+const OWN_TIME: usize = 0;
+const PAYMENT_TIME: usize = 1;
+const REFUSES: usize = 2;
+
 fn options(_: &World<Clocks>) -> Vec<Text> {
     vec![
         Text::new("the time of its own clock", "它自己的时钟的时间"),
@@ -102,11 +108,11 @@ fn options(_: &World<Clocks>) -> Vec<Text> {
 }
 
 /// How the receiving bank handles a payment's timestamp.
-fn taken_over(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<usize> {
+fn adopted_time(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<usize> {
     if noted(records, |_, note| matches!(note, Note::Refused { .. })) {
-        return Some(2);
+        return Some(REFUSES);
     }
     let entry = written(world, records)?;
     let is_receipt = matches!(entry.event, Event::WasPaid { .. });
-    is_receipt.then(|| usize::from(ahead_us(entry) > 0))
+    is_receipt.then(|| if ahead_us(entry) > 0 { PAYMENT_TIME } else { OWN_TIME })
 }

@@ -2,7 +2,7 @@
 
 use super::{
     B1, B2, B3, Card, Script, check, collector, first_entry, has_b3, is_settled, knows, last_entry, pay, payment, pays,
-    place, sort, sorts_by, vector_question,
+    sort, sorts_by, table_row, vector_question,
 };
 use crate::ClocksLesson as This;
 use crate::properties::written;
@@ -28,16 +28,16 @@ const CARDS: &[Card] = &[
         .act(|world| pay(world, B1, B2))
         .pins(|seen| vec![seen.fact(B1, "rule"), payment(seen), seen.fact(B2, "lamport")]),
     Card::new("larger", |world, _| has_entry(world, B2) && is_settled(world))
-        .pins(|seen| vec![payment(seen), seen.fact(B2, "rule"), place(seen, Some(RECEIPT))])
+        .pins(|seen| vec![payment(seen), seen.fact(B2, "rule"), table_row(seen, Some(RECEIPT))])
         .only_if(has_b3)
         .offer_replay(given!["variant" = "receive-ignored"], lamport_times),
     Card::new("before", |world, _| is_compared(world, B1))
         .act(|world| compare(world, B1))
-        .pins(|seen| vec![first_entry(seen, B1), place(seen, Some(RECEIPT))])
+        .pins(|seen| vec![first_entry(seen, B1), table_row(seen, Some(RECEIPT))])
         .only_if(has_b3),
     Card::new("unrelated", |world, _| is_compared(world, B3))
         .act(|world| compare(world, B3))
-        .pins(|seen| vec![seen.node(B3), first_entry(seen, B3), place(seen, Some(RECEIPT))])
+        .pins(|seen| vec![seen.node(B3), first_entry(seen, B3), table_row(seen, Some(RECEIPT))])
         .only_if(has_b3),
     Card::new("places", |world, _| sorts_by(world, Order::Vector))
         .act(|world| sort(world, Order::Vector))
@@ -85,6 +85,9 @@ fn compare(world: &World<Clocks>, bank: NodeId) -> Option<Input> {
     is_due.then(|| ask(collector, &Request::Compare([(bank, 1), RECEIPT])))
 }
 
+// The first option of "next-number".
+const TIME_ONE: usize = 0;
+
 fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
     vec![
         Question::<Clocks>::new("next-number")
@@ -96,7 +99,7 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .options(|_| ["1", "2", "3"].map(|it| Text::new(it, it)).into())
             .answer(next_number)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(TIME_ONE),
         vector_question("merged-vector"),
     ]
 }

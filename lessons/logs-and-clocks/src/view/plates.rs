@@ -1,4 +1,5 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! The layout of the banks, the collector and its log, and the facts on their plates: each bank's clock, and how its
+//! last timestamp was computed.
 
 use super::{backup, clocks, collected, table};
 use crate::protocol::{Clocks, Disk, Entry, Event, Hybrid, Message, Node, Order, Stamp, Variant, span_us};
@@ -14,29 +15,27 @@ pub const STAMP: Tint = Tint(4);
 
 /// B2, which the stories pay, stands between the other banks. The collector stands above its log.
 pub fn zones(banks: u16) -> Vec<Zone> {
-    let log = |wide| {
-        Zone::of(Form::Backdrop(table::AREA), [])
-            .on_laptop(Spot::dots(wide))
-            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.675..=1.0))
-    };
+    let log = Zone::of(Form::Backdrop(table::AREA), []).on_phone(Spot::on_stage().x(0.0..=1.0).y(0.675..=1.0));
     if banks > 3 {
         let all = Zone::of(Form::Grid, (0..=banks).map(NodeId))
             .on_laptop(Spot::on_stage().x(0.0..=0.42).y(0.0..=1.0).box_width_px(190.0).box_rows(2))
             .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=0.57).box_width_px(176.0).box_rows(1));
-        return vec![all, log([0.56, 0.0, 1.0, 1.0])];
+        return vec![all, log.on_laptop(Spot::on_stage().x(0.56..=1.0).y(0.0..=1.0))];
     }
-    let line = |nodes: &[u16], wide, tall| {
-        Zone::of(Form::Line, nodes.iter().copied().map(NodeId)).on_laptop(wide).on_phone(Spot::new(tall, 176.0, 2))
-    };
-    let large = |corners| Spot::new(corners, 226.0, 2).large();
+    let line = |nodes: &[u16]| Zone::of(Form::Line, nodes.iter().copied().map(NodeId));
+    let laptop_box = Spot::on_stage().box_width_px(226.0).box_rows(2).large();
+    let phone_box = Spot::on_stage().box_width_px(176.0).box_rows(2);
+    let (b1, b2, b3, collector) = (0, 1, 2, banks);
     vec![
         match banks {
-            2 => line(&[0], large([0.0, 0.9, 0.0, 0.9]), [0.5, 0.0, 0.5, 0.0]),
-            _ => line(&[0, 2], large([0.0, 0.9, 1.0, 0.9]), [0.0, 0.0, 1.0, 0.0]),
+            2 => line(&[b1]).on_laptop(laptop_box.x(0.0).y(0.9)).on_phone(phone_box.x(0.5).y(0.0)),
+            _ => line(&[b1, b3]).on_laptop(laptop_box.x(0.0..=1.0).y(0.9)).on_phone(phone_box.x(0.0..=1.0).y(0.0)),
         },
-        line(&[1], large([0.5, 0.0, 0.5, 0.0]), [0.0, 0.54, 0.0, 0.54]),
-        line(&[banks], Spot::on_stage().x(0.5).y(0.53).box_width_px(192.0).box_rows(1), [1.0, 0.54, 1.0, 0.54]),
-        log([0.27, 0.625, 0.73, 1.0]),
+        line(&[b2]).on_laptop(laptop_box.x(0.5).y(0.0)).on_phone(phone_box.x(0.0).y(0.54)),
+        line(&[collector])
+            .on_laptop(Spot::on_stage().x(0.5).y(0.53).box_width_px(192.0).box_rows(1))
+            .on_phone(phone_box.x(1.0).y(0.54)),
+        log.on_laptop(Spot::on_stage().x(0.27..=0.73).y(0.625..=1.0)),
     ]
 }
 
@@ -52,22 +51,22 @@ pub fn facts(world: &World<Clocks>, id: NodeId, lang: Lang, facts: &mut NodeFact
 }
 
 fn variables(world: &World<Clocks>, id: NodeId, lang: Lang) -> Vec<ViewRow> {
-    let (disk, kept) = (&world.slots()[id.index()].disk, |en, zh, value: String| disk_row(lang.pick(en, zh), value));
-    let mut rows = vec![kept("log entries", "日志条目数", disk.log.len().to_string())];
+    let (disk, row) = (&world.slots()[id.index()].disk, |en, zh, value: String| disk_row(lang.pick(en, zh), value));
+    let mut rows = vec![row("log entries", "日志条目数", disk.log.len().to_string())];
     if id == world.protocol().collector() {
-        rows.push(kept("sorted by", "排序依据", sorted_by(disk.order, lang).to_owned()));
+        rows.push(row("sorted by", "排序依据", sorted_by(disk.order, lang).to_owned()));
         return rows;
     }
     let clocks = clocks(world, id);
-    rows.extend(backup(world).map(|backup| kept("in the backup", "备份中", backup.banks[id.index()].to_string())));
+    rows.extend(backup(world).map(|backup| row("in the backup", "备份中", backup.banks[id.index()].to_string())));
     match world.protocol().goes_by_hybrid() {
-        true => rows.push(kept("hybrid time", "混合时间", hybrid(clocks.hybrid))),
+        true => rows.push(row("hybrid time", "混合时间", hybrid(clocks.hybrid))),
         false => rows.extend([
-            kept("Lamport time", "Lamport 时间", clocks.time.to_string()),
-            kept("vector", "向量", vector(&clocks)),
+            row("Lamport time", "Lamport 时间", clocks.time.to_string()),
+            row("vector", "向量", vector(&clocks)),
         ]),
     }
-    rows.push(kept("confirmed", "已确认", disk.confirmed.to_string()));
+    rows.push(row("confirmed", "已确认", disk.confirmed.to_string()));
     rows
 }
 
@@ -75,7 +74,7 @@ fn variables(world: &World<Clocks>, id: NodeId, lang: Lang) -> Vec<ViewRow> {
 fn plate(world: &World<Clocks>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
     let (protocol, log, slot) = (world.protocol(), collected(world)?, world.slot(id)?);
     if id == protocol.collector() {
-        return Some(collector(log, lang));
+        return Some(collector_facts(log, lang));
     }
     let last = slot.disk.log.last();
     let event = last.map_or_else(|| NOBODY.to_owned(), |entry| did(entry.event, lang));
@@ -104,16 +103,16 @@ fn plate(world: &World<Clocks>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
             let label = lang.pick("refused:", "拒收：");
             facts.push(Fact::new("refused", label, vec![why]));
         }
-        facts.extend(misled(world, clock_us, lang));
+        facts.extend(misled_fact(world, clock_us, lang));
     } else if log.order == Order::Lamport || log.order != Order::Vector && miscounts(protocol) {
         let label = lang.pick("Lamport clock", "Lamport 时钟");
         facts.push(Fact::words("lamport", label, clocks.time.to_string()));
-        facts.extend(last.and_then(|entry| counted(world, entry, lang)));
+        facts.extend(last.and_then(|entry| lamport_formula(world, entry, lang)));
     } else if log.order == Order::Vector {
         let label = lang.pick("vector clock", "向量时钟");
         let chip = Piece::Chip(vector(clocks), STAMP);
-        facts.extend([Fact::new("vector", label, vec![chip]), known(clocks, lang)]);
-        facts.extend(last.and_then(|entry| merged(world, entry)));
+        facts.extend([Fact::new("vector", label, vec![chip]), labelled_vector(clocks, lang)]);
+        facts.extend(last.and_then(|entry| vector_formula(world, entry)));
     } else {
         facts.push(clock);
     }
@@ -126,17 +125,17 @@ fn miscounts(protocol: &Clocks) -> bool {
     protocol.variants.has(Variant::ReceiveIgnored) || protocol.variants.has(Variant::RestartForgets)
 }
 
-/// The collector's order, and the places of two vectors that it has compared.
-fn collector(disk: &Disk, lang: Lang) -> Vec<Fact> {
+/// The collector's order, and its latest comparison of two vectors, element by element.
+fn collector_facts(disk: &Disk, lang: Lang) -> Vec<Fact> {
     let order = sorted_by(disk.order, lang);
     let mut facts = vec![Fact::words("order", lang.pick("sorts by", "排序"), order).on_disk()];
     if let Some(compared) = disk.compared.filter(|_| disk.order == Order::Vector)
         && let [Some(one), Some(other)] = compared.entries.map(|id| disk.log.find(id))
     {
-        let places = one.stamp.vector.iter().zip(&other.stamp.vector);
-        let places = places.map(|(a, b)| format!("{a}{}{b}", if a > b { ">" } else { "≤" }));
+        let pairs = one.stamp.vector.iter().zip(&other.stamp.vector);
+        let pairs = pairs.map(|(a, b)| format!("{a}{}{b}", if a > b { ">" } else { "≤" }));
         let label = lang.pick("places", "逐位");
-        facts.insert(0, Fact::words("places", label, joined(places, ", ")));
+        facts.insert(0, Fact::words("places", label, joined(pairs, ", ")));
     } else {
         let (label, count) = (lang.pick("log entries", "日志条目"), disk.log.len());
         facts.push(Fact::words("entries", label, count.to_string()).on_disk());
@@ -157,7 +156,7 @@ fn sources(world: &World<Clocks>, entry: &Entry) -> (Stamp, Option<Stamp>) {
 }
 
 /// How an entry got its Lamport time; nothing where a broken bank has counted otherwise.
-fn counted(world: &World<Clocks>, entry: &Entry, lang: Lang) -> Option<Fact> {
+fn lamport_formula(world: &World<Clocks>, entry: &Entry, lang: Lang) -> Option<Fact> {
     let (own, payment) = sources(world, entry);
     let (own, time) = (own.time, entry.stamp.time);
     let sum = match payment.map(|payment| payment.time) {
@@ -174,7 +173,7 @@ fn counted(world: &World<Clocks>, entry: &Entry, lang: Lang) -> Option<Fact> {
 }
 
 /// How a receipt got its vector; nothing where a part of the payment's did not travel.
-fn merged(world: &World<Clocks>, entry: &Entry) -> Option<Fact> {
+fn vector_formula(world: &World<Clocks>, entry: &Entry) -> Option<Fact> {
     let (own, payment) = sources(world, entry);
     let mut one = Stamp::zero(world.protocol().banks);
     *one.vector.get_mut(entry.bank.index())? = 1;
@@ -185,8 +184,8 @@ fn merged(world: &World<Clocks>, entry: &Entry) -> Option<Fact> {
     Some(Fact::words("rule", "", sum))
 }
 
-/// A vector with the name of each place.
-fn known(clocks: &Stamp, lang: Lang) -> Fact {
+/// A vector with the bank's name on each count.
+fn labelled_vector(clocks: &Stamp, lang: Lang) -> Fact {
     let cell = |(of, count): (NodeId, &u32)| Cell {
         label: format!("B{of}:{count}"),
         tint: table::tint(of),
@@ -198,7 +197,7 @@ fn known(clocks: &Stamp, lang: Lang) -> Fact {
 }
 
 /// The time that a bank would take over from the fastest clock, if that is beyond the bound.
-fn misled(world: &World<Clocks>, clock_us: i64, lang: Lang) -> Option<Fact> {
+fn misled_fact(world: &World<Clocks>, clock_us: i64, lang: Lang) -> Option<Fact> {
     let read = |id| Some(world.slot(id)?.clock.read(world.now()));
     let fastest_us = world.protocol().bank_ids().filter_map(read).max()?;
     let label = lang.pick("if misled", "若被误导");

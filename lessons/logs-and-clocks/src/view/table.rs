@@ -11,9 +11,9 @@ use kit::{disk_row, number, strung};
 /// How many lines the stage shows: the last entries that came.
 pub const SHOWN: usize = 7;
 /// Only this many of the newest entries are sorted, unless the index cannot tell which of them are in the backup.
-const SORTED: usize = 512;
+const SORTED_MAX: usize = 512;
 /// The height of a line. A unit is a pixel on a phone.
-const LINE: f64 = 19.0;
+const LINE_HEIGHT: f64 = 19.0;
 /// The whole table.
 pub const AREA: Area = Area { at: Point { x: 195.0, y: 67.0 }, size: Point { x: 390.0, y: 134.0 } };
 /// Where the columns begin: the stamp, the event, and the remark. Pins stand before the first.
@@ -29,14 +29,14 @@ pub fn tint(bank: NodeId) -> Tint {
     TINTS.get(bank.index()).copied().unwrap_or_default()
 }
 
-/// The stamp by which the log is sorted, unless that is the time; of entries that are not sorted, how many came before.
-fn stamp(entry: &Entry, order: Order, place: usize) -> String {
+/// An entry's logical timestamp in this order: empty for wall-clock orders, and its `rank` for the order of arrival.
+fn stamp(entry: &Entry, order: Order, rank: usize) -> String {
     match order {
         Order::Clock | Order::Causal => String::new(),
         Order::Lamport => entry.stamp.time.to_string(),
         Order::Hybrid => hybrid(entry.stamp.hybrid),
         Order::Vector => vector(&entry.stamp),
-        Order::Arrival => place.to_string(),
+        Order::Arrival => rank.to_string(),
     }
 }
 
@@ -62,7 +62,7 @@ fn remark(disk: &Disk, entry: &Entry, standing: Standing, lang: Lang) -> Option<
 }
 
 /// A summary of a backup's contents, for the line that marks its end.
-fn sum(backup: &Backup, lang: Lang) -> String {
+fn backup_summary(backup: &Backup, lang: Lang) -> String {
     let banks = backup.banks.iter().sum::<i64>();
     let (on_the_way, sum) = (backup.on_the_way, backup.sum());
     let words = say!(
@@ -76,9 +76,9 @@ fn sum(backup: &Backup, lang: Lang) -> String {
     }
 }
 
-/// The rows of the table, and the place after which the backup ends. The entries in a cut are listed first.
-fn arranged(disk: &Disk, backs_up: bool) -> (Vec<(&Entry, Standing)>, usize) {
-    let first = disk.log.len().saturating_sub(SORTED);
+/// The rows of the table, and the rank after which the backup ends. The entries in a cut are listed first.
+fn sorted_rows(disk: &Disk, backs_up: bool) -> (Vec<(&Entry, Standing)>, usize) {
+    let first = disk.log.len().saturating_sub(SORTED_MAX);
     let line = if backs_up && disk.cut.is_empty() { disk.line } else { 0 };
     let Some(top) = disk.log.top(disk.order, line) else {
         return (sorted_since(&disk.log, disk.order, 0), line as usize);
@@ -91,18 +91,19 @@ fn arranged(disk: &Disk, backs_up: bool) -> (Vec<(&Entry, Standing)>, usize) {
     (rows, backed_up)
 }
 
-/// A line on the stage: an entry with its place in the sorted log, or `None` for the end of the backup.
+/// A line on the stage: an entry with its rank in the sorted log, or `None` for the end of the backup.
 type Line<'a> = Option<(usize, &'a Entry, Standing)>;
 
+/// The lines on the stage: the newest entries in sorted order, with the end of the backup inserted among them.
 fn lines<'a>(disk: &Disk, all: &[(&'a Entry, Standing)], backed_up: Option<usize>) -> Vec<Line<'a>> {
     // The backup takes the room of an entry.
     let most = SHOWN - usize::from(backed_up.is_some());
     let newest: Vec<_> = disk.log.iter().rev().take(most).collect();
     let (mut lines, mut above) = (Vec::new(), 0);
-    for (place, (entry, standing)) in (disk.log.len() - all.len() + 1..).zip(all) {
+    for (rank, (entry, standing)) in (disk.log.len() - all.len() + 1..).zip(all) {
         if newest.contains(entry) {
-            lines.push(Some((place, *entry, *standing)));
-            above += usize::from(Some(place) <= backed_up);
+            lines.push(Some((rank, *entry, *standing)));
+            above += usize::from(Some(rank) <= backed_up);
         }
     }
     if backed_up.is_some() {
@@ -113,35 +114,36 @@ fn lines<'a>(disk: &Disk, all: &[(&'a Entry, Standing)], backed_up: Option<usize
 
 /// The distance between lines. A short log with a backup is spread out, so that the cut stands out.
 fn pitch(lines: &[Line<'_>]) -> f64 {
-    let spread = LINE * f64::from(number(SHOWN)) / f64::from(number(lines.len()));
-    if lines.iter().any(Option::is_none) { spread.clamp(LINE, 2.0 * LINE) } else { LINE }
+    let spread = LINE_HEIGHT * f64::from(number(SHOWN)) / f64::from(number(lines.len()));
+    if lines.iter().any(Option::is_none) { spread.clamp(LINE_HEIGHT, 2.0 * LINE_HEIGHT) } else { LINE_HEIGHT }
 }
 
 /// The middle of a line.
-fn height(lines: &[Line<'_>], row: usize) -> f64 {
+fn centre_y(lines: &[Line<'_>], row: usize) -> f64 {
     pitch(lines) * (f64::from(number(row)) + 0.5)
 }
 
-/// The place for a pin before an entry's line, or after that of the backup, so that neighbours both have room.
-pub fn place(disk: &Disk, backs_up: bool, entry: Option<(NodeId, u32)>) -> Option<Subject> {
-    let (all, backed_up) = arranged(disk, backs_up);
+/// Where a pin goes: left of an entry's line or, for `None`, right of the backup's, so that adjacent pins do not meet.
+pub fn pin_position(disk: &Disk, backs_up: bool, entry: Option<(NodeId, u32)>) -> Option<Subject> {
+    let (all, backed_up) = sorted_rows(disk, backs_up);
     let lines = lines(disk, &all, backs_up.then_some(backed_up));
     let row = lines.iter().position(|line| line.map(|(_, it, _)| (it.bank, it.number)) == entry)?;
     let x = if entry.is_some() { 17.0 } else { 376.0 };
-    let y = height(&lines, row) + 2.0;
+    let y = centre_y(&lines, row) + 2.0;
     Some(Subject::Circle(Point { x, y }, 0.0))
 }
 
-/// What the stage says of an entry that has no [`remark`]: what its place in the order shows, and what it hides.
-fn aside(disk: &Disk, entry: &Entry, lang: Lang) -> Option<(&'static str, Tint)> {
+/// The last column of an entry without a [`remark`]. If Lamport order lists the newest entry above an older, concurrent
+/// one, it marks those entries. Otherwise it marks the latest receipt and its payment.
+fn hint(disk: &Disk, entry: &Entry, lang: Lang) -> Option<(&'static str, Tint)> {
     let newest = disk.log.last().filter(|_| disk.compared.is_none())?;
-    let hides = |older: &Entry| {
+    let is_concurrent_but_below = |older: &Entry| {
         disk.order == Order::Lamport && older.stamp.time > newest.stamp.time && older.stamp.is_concurrent(&newest.stamp)
     };
-    if hides(entry) {
+    if is_concurrent_but_below(entry) {
         return Some((lang.pick("older, concurrent", "较早，并发"), COMPARED));
     }
-    if disk.log.iter().rev().take(SHOWN).any(hides) {
+    if disk.log.iter().rev().take(SHOWN).any(is_concurrent_but_below) {
         return (entry == newest).then_some((lang.pick("newest", "最新"), COMPARED));
     }
     // Only the latest receipt and its payment are marked, so that the pair stands out.
@@ -156,8 +158,8 @@ fn aside(disk: &Disk, entry: &Entry, lang: Lang) -> Option<(&'static str, Tint)>
 }
 
 /// What an entry is sorted by.
-fn key(entry: &Entry, order: Order, place: usize, lang: Lang) -> String {
-    let stamp = stamp(entry, order, place);
+fn sort_key_text(entry: &Entry, order: Order, rank: usize, lang: Lang) -> String {
+    let stamp = stamp(entry, order, rank);
     match order {
         Order::Clock | Order::Causal => time_of_day(entry.clock_us),
         Order::Lamport => format!("Lamport {stamp}"),
@@ -168,33 +170,37 @@ fn key(entry: &Entry, order: Order, place: usize, lang: Lang) -> String {
 
 /// The table, and the same in words for the State tab; with the backup where there is one.
 pub fn backdrop(disk: &Disk, backup: Option<&Backup>, lang: Lang) -> Backdrop {
-    let (all, backed_up) = arranged(disk, backup.is_some());
+    let (all, backed_up) = sorted_rows(disk, backup.is_some());
     let [key_x, event_x, remark_x] = COLUMNS;
-    let outline = |x, y, wide, high, tint| {
-        Mark::Bar(Bar { at: Point { x, y }, size: Point { x: wide, y: high }, tint, filled: false })
+    let outline = |x, y, width, height, tint| {
+        Mark::Bar(Bar { at: Point { x, y }, size: Point { x: width, y: height }, tint, filled: false })
     };
     // The frame shows where the log is while it is short.
     let frame = outline(key_x - 6.0, AREA.at.y, 358.0, AREA.size.y, Tint::NEUTRAL);
     let mut marks = vec![frame];
     let lines = lines(disk, &all, backup.map(|_| backed_up));
     for (row, line) in lines.iter().enumerate() {
-        let y = height(&lines, row);
+        let y = centre_y(&lines, row);
         let text = |x, text, tint| Mark::label((x, y + 5.6), Align::Start, text, tint);
-        let bar = |y, high, tint| outline(key_x - 4.0, y, 354.0, high, tint);
-        if let Some((place, entry, standing)) = *line {
-            marks.push(text(key_x, key(entry, disk.order, place, lang), Tint::NEUTRAL));
-            let (remark, aside) = (remark(disk, entry, standing, lang), aside(disk, entry, lang));
-            // Older lines without a remark step back.
-            let is_news = remark.is_some() || aside.is_some() || disk.log.last() == Some(entry);
-            marks.push(text(event_x, event(entry, lang), if is_news { tint(entry.bank) } else { Tint::NEUTRAL }));
+        let bar = |y, height, tint| outline(key_x - 4.0, y, 354.0, height, tint);
+        if let Some((rank, entry, standing)) = *line {
+            marks.push(text(key_x, sort_key_text(entry, disk.order, rank, lang), Tint::NEUTRAL));
+            let (remark, hint) = (remark(disk, entry, standing, lang), hint(disk, entry, lang));
+            // Older lines without a remark get no colour.
+            let is_highlighted = remark.is_some() || hint.is_some() || disk.log.last() == Some(entry);
+            marks.push(text(
+                event_x,
+                event(entry, lang),
+                if is_highlighted { tint(entry.bank) } else { Tint::NEUTRAL },
+            ));
             if let Some((words, tint)) = remark {
-                marks.extend([bar(y, LINE - 1.0, tint), text(remark_x, words, tint)]);
-            } else if let Some((words, tint)) = aside {
+                marks.extend([bar(y, LINE_HEIGHT - 1.0, tint), text(remark_x, words, tint)]);
+            } else if let Some((words, tint)) = hint {
                 marks.push(text(remark_x, words.to_owned(), tint));
             }
         } else if let Some(backup) = backup {
             let tint = if backup.too_much() == 0 { COMPARED } else { WRONG };
-            let thickness = 2.0 + (pitch(&lines) - LINE) / 4.0;
+            let thickness = 2.0 + (pitch(&lines) - LINE_HEIGHT) / 4.0;
             let end = y - pitch(&lines) / 2.0 + thickness / 2.0;
             let (at, size) = (Point { x: key_x - 4.0, y: end }, Point { x: 354.0, y: thickness });
             marks.push(Mark::Bar(Bar { at, size, tint, filled: true }));
@@ -202,24 +208,27 @@ pub fn backdrop(disk: &Disk, backup: Option<&Backup>, lang: Lang) -> Backdrop {
             // With nothing above it, the line looks like the table's border.
             let words = match backed_up {
                 0 => say!(lang, "not in the backup yet:", "以下条目尚未计入备份："),
-                _ => sum(backup, lang),
+                _ => backup_summary(backup, lang),
             };
             marks.push(text(key_x, words, tint));
         }
     }
-    Backdrop { marks: marks.into(), views: vec![view(disk, &all, backup.map(|it| sum(it, lang)), lang)] }
+    Backdrop {
+        marks: marks.into(),
+        views: vec![state_view(disk, &all, backup.map(|it| backup_summary(it, lang)), lang)],
+    }
 }
 
 /// The names of the rows in the State tab, which shows as many of the last entries.
 const ROWS: [&str; 20] =
     ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13", "14", "15", "16", "17", "18", "19", "20"];
 
-fn view(disk: &Disk, all: &[(&Entry, Standing)], backup: Option<String>, lang: Lang) -> NodeView {
+fn state_view(disk: &Disk, all: &[(&Entry, Standing)], backup: Option<String>, lang: Lang) -> NodeView {
     let last = all.len().saturating_sub(ROWS.len());
     let rows = (disk.log.len() - all.len() + last + 1..).zip(&all[last..]).zip(ROWS);
-    let rows = rows.map(|((place, (entry, standing)), name)| {
+    let rows = rows.map(|((rank, (entry, standing)), name)| {
         let remark = remark(disk, entry, *standing, lang).map(|(words, _)| words);
-        let parts = [stamp(entry, disk.order, place), time_of_day(entry.clock_us), event(entry, lang)];
+        let parts = [stamp(entry, disk.order, rank), time_of_day(entry.clock_us), event(entry, lang)];
         let parts = parts.into_iter().chain(remark);
         let value = strung(parts.filter(|part| !part.is_empty()), " · ");
         disk_row(name, value)
@@ -250,7 +259,7 @@ mod tests {
         let mut disk = Disk { log, ..Disk::default() };
         let mut newest_above = |line, cut: &[u32]| {
             (disk.line, disk.cut) = (line, cut.to_vec());
-            let (rows, backed_up) = arranged(&disk, true);
+            let (rows, backed_up) = sorted_rows(&disk, true);
             let above = rows[..backed_up - (600 - rows.len())].iter();
             let numbers = above.map(|(entry, _)| entry.number);
             numbers.filter(|number| *number > 597).collect::<Vec<_>>()

@@ -1,4 +1,5 @@
-//! The coordinator hands out tasks, and repeats those that are lost.
+//! The coordinator hands out tasks, and repeats those that are lost. In every handler, `missed` holds the number of
+//! pings in a row that each node has not answered.
 
 use super::{Attempt, Disk, Job, MapReduce, Message, Note, PINGS_MISSED_MAX, Task, Timer, Variant, line_of};
 use engine::sim::{Cx, Micros, NodeId};
@@ -147,6 +148,7 @@ impl MapReduce {
         }
     }
 
+    /// For each map, the worker that has its output, if the map is done.
     fn holders(&self, job: &Job) -> Vec<Option<NodeId>> {
         (0..self.maps).map(|map| job.done_by(Task::Map(map))).collect()
     }

@@ -32,16 +32,16 @@ pub enum Message {
     },
     /// The worker's answer.
     Alive {
-        /// That of the ping.
+        /// The value of `started` in the ping.
         started: u32,
         /// The attempts that it runs.
         running: Vec<u32>,
-        /// Those whose outputs it has, each with its map.
+        /// The outputs that it has, each as a map and the number of the attempt.
         outputs: Vec<(u8, u32)>,
     },
     /// To a worker: send a reduce its share of a map's output.
     Fetch { map: u8, reduce: u8 },
-    /// That share.
+    /// The answer to `Fetch`: a reduce's share of a map's output.
     Counts {
         map: u8,
         reduce: u8,
@@ -55,7 +55,7 @@ pub enum Message {
         number: u32,
         line: Line,
     },
-    /// Make that file the final one.
+    /// To the file store: make an attempt's temporary file the final one.
     Rename {
         reduce: u8,
         /// The attempt's number.
@@ -63,7 +63,7 @@ pub enum Message {
         /// How many lines the file must have.
         lines: u8,
     },
-    /// That is done.
+    /// The file store confirms a rename.
     Renamed {
         /// The attempt's number.
         number: u32,
@@ -92,15 +92,15 @@ pub enum Request {
     Start,
 }
 
-/// What is worth telling.
+/// The events that handlers report.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[non_exhaustive]
 pub enum Note {
     /// The coordinator gives a task to a worker for the first time.
     Started(Task, NodeId),
-    /// It does so again, since the earlier attempts are given up.
+    /// It assigns a task again, since the earlier attempts are given up.
     Repeated(Task, NodeId),
-    /// It does so beside an attempt that still runs.
+    /// It starts a backup attempt, beside an attempt that still runs.
     BackedUp(Task, NodeId),
     /// It counts a task as done by this worker.
     Accepted(Task, NodeId),

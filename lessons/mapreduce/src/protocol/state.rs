@@ -103,7 +103,7 @@ impl Job {
         self.done.iter().filter(|it| matches!(it.task, Task::Map(_))).count() as u8
     }
 
-    /// How many reduces do.
+    /// How many reduces count as done.
     pub fn reduces_done(&self) -> u8 {
         self.done.len() as u8 - self.maps_done()
     }

@@ -3,21 +3,21 @@
 use super::{Disk, File, Line, MapReduce, Message, Note, Task, Variant};
 use engine::sim::{Cx, NodeId};
 
-/// The file that fits, or else a new one of this attempt.
+/// The first file of this reduce that `fits` accepts. If there is none, it creates one for the attempt `number`.
 fn open(files: &mut Vec<File>, (reduce, number): (u8, u32), fits: impl Fn(&File) -> bool) -> &mut File {
-    let place = files.iter().position(|it| it.reduce == reduce && fits(it)).unwrap_or_else(|| {
+    let index = files.iter().position(|it| it.reduce == reduce && fits(it)).unwrap_or_else(|| {
         files.push(File { reduce, number, lines: Vec::new(), is_renamed: false });
         files.len() - 1
     });
-    &mut files[place]
+    &mut files[index]
 }
 
 impl MapReduce {
     /// Puts a line into the attempt's own file, unless it is there (section 3.3).
     pub(super) fn on_write(&self, disk: &mut Disk, reduce: u8, number: u32, line: Line, cx: &mut Cx<Self>) {
         let file = open(&mut disk.temporary, (reduce, number), |it| it.number == number);
-        let Err(place) = file.lines.binary_search_by_key(&line.word, |it| it.word) else { return };
-        file.lines.insert(place, line);
+        let Err(index) = file.lines.binary_search_by_key(&line.word, |it| it.word) else { return };
+        file.lines.insert(index, line);
         cx.note(Note::Wrote(Task::Reduce(reduce), line));
         if self.variants.has(Variant::DirectWrite) {
             open(&mut disk.finals, (reduce, number), |_| true).lines.push(line);

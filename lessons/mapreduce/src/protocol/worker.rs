@@ -123,7 +123,7 @@ impl MapReduce {
         let Some(running) = &mut worker.reduce else { return };
         running.steps += 1;
         let running = *running;
-        if let Some(line) = running.steps.checked_sub(2).and_then(|place| worker.lines().nth(place.into())) {
+        if let Some(line) = running.steps.checked_sub(2).and_then(|index| worker.lines().nth(index.into())) {
             write(running, line, cx);
         }
         match running.steps {

@@ -1,6 +1,6 @@
 //! One slow worker holds up the whole job, unless its tasks get backup attempts.
 
-use super::{Card, Script, coordinator, is_chosen, order, start};
+use super::{Card, SECOND_REDUCE, STRAGGLER_STORY, Script, coordinator, is_chosen, run_message, start};
 use crate::MapReduceLesson as This;
 use crate::job::{Step, W1, W2, W3, has_ended, job, maps_done};
 use crate::protocol::{COORDINATOR, MapReduce, Message, Note, STORE, STRAGGLES, Task};
@@ -16,8 +16,11 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| is_chosen(params, 1) && This::protocol(params).backup_after.is_some())
+.chosen_if(|params| is_chosen(params, STRAGGLER_STORY) && This::protocol(params).backup_after.is_some())
 .fallback_pin(coordinator);
+
+/// The map that the straggler W3 gets.
+const SLOW_MAP: Task = Task::Map(2);
 
 const CARDS: &[Card] = &[
     Card::new("slowest", everybody_runs).pins(|seen| vec![seen.fact(COORDINATOR, "maps"), seen.node(W3)]),
@@ -26,7 +29,7 @@ const CARDS: &[Card] = &[
         .fast_forward()
         .pins(|seen| vec![seen.facts(&[W1, W2], "outputs"), seen.fact(W3, "task"), seen.message(|it| it.from == W3)]),
     Card::new("backup", on_note!(Note::BackedUp(..)))
-        .pins(|seen| vec![order(seen, Task::Map(2)), seen.fact(W3, "task")]),
+        .pins(|seen| vec![run_message(seen, SLOW_MAP), seen.fact(W3, "task")]),
     Card::new("wins", |world, _| maps_done(world) == 3).fast_forward().pins(|seen| {
         vec![
             seen.carrying(|it| matches!(it, Message::Done { .. })),
@@ -36,7 +39,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("again", on_note!(Note::BackedUp(Task::Reduce(_), _)))
         .fast_forward()
-        .pins(|seen| vec![seen.fact(W3, "detail"), order(seen, Task::Reduce(1))]),
+        .pins(|seen| vec![seen.fact(W3, "detail"), run_message(seen, Task::Reduce(SECOND_REDUCE))]),
     Card::new("early", |world, _| has_ended(world))
         .fast_forward()
         .pins(|seen| vec![seen.fact(STORE, "file-2"), seen.node(W3)])
@@ -60,37 +63,50 @@ fn duration(world: &World<MapReduce>, lang: Lang) -> String {
 
 const DURATIONS: &[Text] =
     &[Text::new("less than 3 s", "不到 3 秒"), Text::new("3 to 10 s", "3 到 10 秒"), Text::new("longer", "更久")];
+const UNDER_3_S: usize = 0;
+const UP_TO_10_S: usize = 1;
+const LONGER: usize = 2;
+
 const WINNERS: &[Text] = &[
     Text::new("W3", "W3"),
     Text::new("another worker", "另一个工作节点"),
     Text::new("none within 15 s", "15 秒内都不会"),
 ];
+const STRAGGLER_WINS: usize = 0;
+const OTHER_WINS: usize = 1;
+const NO_WINNER: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<MapReduce>> {
     vec![
         Question::<MapReduce>::new("winner")
-            .asked_when(on_note!(Note::BackedUp(Task::Map(2), _)))
+            .asked_when(on_note!(Note::BackedUp(SLOW_MAP, _)))
             .options(|_| WINNERS.to_vec())
             .answer(winner)
             .within(Micros::from_s(15))
-            .otherwise(2),
+            .otherwise(NO_WINNER),
         Question::<MapReduce>::new("duration")
             .asked_when(|world, _| maps_done(world) == 3)
             .options(|_| DURATIONS.to_vec())
-            .answer(length)
+            .answer(duration_option)
             .within(Micros::from_s(10))
-            .otherwise(2),
+            .otherwise(LONGER),
     ]
 }
 
 fn winner(_: &World<MapReduce>, step: Step) -> Option<usize> {
     told(step, |_, note| match note {
-        Note::Accepted(Task::Map(2), by) => Some(usize::from(*by != W3)),
+        Note::Accepted(SLOW_MAP, by) => Some(if *by == W3 { STRAGGLER_WINS } else { OTHER_WINS }),
         _ => None,
     })
 }
 
-fn length(world: &World<MapReduce>, _: Step) -> Option<usize> {
+fn duration_option(world: &World<MapReduce>, _: Step) -> Option<usize> {
     let took = job(world)?.took?;
-    Some(usize::from(took >= Micros::from_s(3)) + usize::from(took > Micros::from_s(10)))
+    Some(if took < Micros::from_s(3) {
+        UNDER_3_S
+    } else if took <= Micros::from_s(10) {
+        UP_TO_10_S
+    } else {
+        LONGER
+    })
 }

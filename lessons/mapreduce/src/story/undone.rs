@@ -1,6 +1,7 @@
-//! A finished map is lost with its worker, and a finished reduce is not.
+//! The story of a crashed worker. Its finished map must be repeated, because the output was on its own disk. A finished
+//! reduce need not be, because its file is in the store. The playground shows why a reduce writes a temporary file.
 
-use super::{Card, Script, coordinator, order, second_file, start, workers};
+use super::{Card, SECOND_REDUCE, Script, coordinator, run_message, second_file, start, workers};
 use crate::MapReduceLesson as This;
 use crate::job::{Step, W1, W2, W3, final_lines, has_ended, job, maps_done, worker, wrong_lines};
 use crate::protocol::{COORDINATOR, MapReduce, Message, Note, STORE, Task, Variant};
@@ -41,7 +42,7 @@ const CARDS: &[Card] = &[
     .act(|world| crash(world, W1))
     .pins(|seen| vec![seen.node(W1), seen.fact(W2, "detail")]),
     Card::new("undone", on_note!(Note::Undone(..)))
-        .pins(|seen| vec![seen.node(W1), seen.fact(COORDINATOR, "maps"), order(seen, Task::Map(0))]),
+        .pins(|seen| vec![seen.node(W1), seen.fact(COORDINATOR, "maps"), run_message(seen, Task::Map(0))]),
     Card::new("refetched", |world, _| worker(world, W3).is_some_and(|it| it.reduce.is_some() && it.has_fetched_all()))
         .fast_forward()
         .pins(|seen| {
@@ -78,7 +79,7 @@ fn progress(world: &World<MapReduce>, lang: Lang) -> String {
 fn questions(_: &Params) -> Vec<Prediction<MapReduce>> {
     vec![
         Question::<MapReduce>::new("falls")
-            .asked_when(has_lost_a_holder)
+            .asked_when(has_lost_map_output)
             .options(no_or_yes)
             .answer(|_, step| noted(step, |_, it| matches!(it, Note::Undone(..))).then_some(YES))
             .within(Micros::from_s(3))
@@ -92,7 +93,7 @@ fn questions(_: &Params) -> Vec<Prediction<MapReduce>> {
     ]
 }
 
-fn has_lost_a_holder(world: &World<MapReduce>, step: Step) -> bool {
+fn has_lost_map_output(world: &World<MapReduce>, step: Step) -> bool {
     let is_lost = |map| job(world).and_then(|job| job.done_by(Task::Map(map))).is_some_and(|id| is_down(world, id));
     crashed(step) && !has_ended(world) && (0..3).any(is_lost)
 }
@@ -122,8 +123,8 @@ fn playground() -> Playground<MapReduce> {
 
 fn outcome(played: &Played<MapReduce>, lang: Lang) -> Outcome {
     let words = second_file(played.world, lang);
-    match final_lines(played.world, 1) {
-        Some(_) => Outcome::new(wrong_lines(played.world, 1).is_none(), words),
+    match final_lines(played.world, SECOND_REDUCE) {
+        Some(_) => Outcome::new(wrong_lines(played.world, SECOND_REDUCE).is_none(), words),
         None => Outcome::neutral(words),
     }
 }
@@ -133,12 +134,21 @@ fn explain(played: &Played<MapReduce>, lang: Lang) -> Vec<Sentence> {
     let mut sentences = Vec::new();
     for (record, node, note) in played.notes() {
         let words = phrases! { lang, match note {
-            Note::Repeated(task @ Task::Reduce(1), to) => say("W3 answers no pings, so the coordinator gives its task, {}, to W{}.",
+            Note::Repeated(task @ Task::Reduce(SECOND_REDUCE), to) => say(
+                "W3 answers no pings, so the coordinator gives its task, {}, to W{}.",
                 "W3 不回应探测，于是协调者把它的任务 {} 交给 W{}。", name(*task, lang), number(*to)),
-            Note::Published(Task::Reduce(1)) if is_direct => say("One attempt has appended its two lines to file 2.", "一次尝试把自己的两行追加到了文件 2。"),
-            Note::Published(Task::Reduce(1)) => say("One attempt has written its two lines, and renames its file to file 2.", "一次尝试写好了两行，把自己的文件重命名为文件 2。"),
-            Note::Republished(Task::Reduce(1)) if is_direct => say("The other attempt appends the same two lines, so every count is there twice.", "另一次尝试又追加了同样的两行，每个计数都出现了两遍。"),
-            Note::Republished(Task::Reduce(1)) => say("The other attempt renames its file too. That replaces file 2 by the same two lines.", "另一次尝试也重命名了自己的文件，文件 2 被同样的两行取代。"),
+            Note::Published(Task::Reduce(SECOND_REDUCE)) if is_direct => say(
+                "One attempt has appended its two lines to file 2.",
+                "一次尝试把自己的两行追加到了文件 2。"),
+            Note::Published(Task::Reduce(SECOND_REDUCE)) => say(
+                "One attempt has written its two lines, and renames its file to file 2.",
+                "一次尝试写好了两行，把自己的文件重命名为文件 2。"),
+            Note::Republished(Task::Reduce(SECOND_REDUCE)) if is_direct => say(
+                "The other attempt appends the same two lines, so every count is there twice.",
+                "另一次尝试又追加了同样的两行，每个计数都出现了两遍。"),
+            Note::Republished(Task::Reduce(SECOND_REDUCE)) => say(
+                "The other attempt renames its file too. That replaces file 2 by the same two lines.",
+                "另一次尝试也重命名了自己的文件，文件 2 被同样的两行取代。"),
             _ => continue,
         } };
         sentences.push(Sentence::new(record, node, words));

@@ -20,7 +20,7 @@ pub enum Message {
     Propose {
         version: u32,
         in_sync: NodeSet,
-        /// That of the broker to add, from its fetch. Edition 1 has none, and must keep its digests.
+        /// The disk id from the fetch of the broker to add. Edition 1 has none, and omits the field to keep its digests.
         #[serde(skip_serializing_if = "Option::is_none")]
         disk_id: Option<u32>,
     },
@@ -39,7 +39,7 @@ pub enum Message {
         epoch: u32,
         end: LogEnd,
         is_periodic: bool,
-        /// As in `Propose`.
+        /// The id of the follower's disk; `None` in edition 1.
         #[serde(skip_serializing_if = "Option::is_none")]
         disk_id: Option<u32>,
     },

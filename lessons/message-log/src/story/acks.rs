@@ -74,6 +74,7 @@ fn has_three_brokers(params: &Params) -> bool {
     This::protocol(params).brokers == 3
 }
 
+/// Separates B1 and the producer from the other brokers and the controller; `None` once B1 is cut off.
 fn cut_off(world: &World) -> Option<Input> {
     let protocol = world.protocol();
     let sides =
@@ -81,22 +82,25 @@ fn cut_off(world: &World) -> Option<Input> {
     world.network().cut(B1, protocol.controller()).is_none().then_some(Input::Partition(sides))
 }
 
-const COPIES: &[Text] = &[
+const COPIES_OPTIONS: &[Text] = &[
     Text::new("one", "一个"),
     Text::new("two", "两个"),
     Text::new("three", "三个"),
     Text::new("it will not be confirmed in time", "不会及时得到确认"),
 ];
 
+/// The index of the last of the `COPIES_OPTIONS`.
+const NOT_IN_TIME: usize = 3;
+
 fn questions(_: &Params) -> Vec<Prediction<MessageLog>> {
     let is_stranded = |world: &World, step: Step| appends(step) && cut_off(world).is_none();
     vec![
         Question::<MessageLog>::new("copies")
             .asked_when(|_, step| appends(step))
-            .options(|_| COPIES.to_vec())
+            .options(|_| COPIES_OPTIONS.to_vec())
             .answer(copies_at_confirmation)
             .within(Micros::from_s(3))
-            .otherwise(3),
+            .otherwise(NOT_IN_TIME),
         Question::<MessageLog>::new("stranded")
             .asked_when(is_stranded)
             .options(no_or_yes)
@@ -106,6 +110,7 @@ fn questions(_: &Params) -> Vec<Prediction<MessageLog>> {
     ]
 }
 
+/// The option for how many brokers have a record when the producer gets its confirmation. Index 0 is one copy.
 fn copies_at_confirmation(world: &World, step: Step) -> Option<usize> {
     told(step, |_, note| match note {
         Note::Acknowledged { number } => copies(world, *number).checked_sub(1),
@@ -113,7 +118,7 @@ fn copies_at_confirmation(world: &World, step: Step) -> Option<usize> {
     })
 }
 
-/// Long enough for an election.
+/// How long the playground runs after a message is sent: long enough for an election.
 const SENT_MS: u64 = 1_500;
 const HEALED_MS: u64 = 2_000;
 
@@ -146,18 +151,18 @@ fn outcome(played: &Played<MessageLog>, lang: Lang) -> Outcome {
 }
 
 fn explain(played: &Played<MessageLog>, lang: Lang) -> Vec<Sentence> {
-    let is_hasty = played.world.protocol().variants.has(Variant::AcksOne);
+    let confirms_early = played.world.protocol().variants.has(Variant::AcksOne);
     let mut sentences = Vec::new();
     for (record, node, note) in played.notes() {
         let words = phrases! { lang, match note {
-            Note::Appended { number, .. } if is_hasty => say("{} stores m{number} and says “saved”, although nobody else has it.",
+            Note::Appended { number, .. } if confirms_early => say("{} stores m{number} and says “saved”, although nobody else has it.",
                 "{} 存下 m{number} 就回答“已保存”，而别的代理都还没有它。", broker(node)),
             Note::Appended { number, .. } if node == B1 => say("B1 stores m{number}, and will say “saved” only once B2 and B3 have it.",
                 "B1 存下了 m{number}，要等 B2 和 B3 也有了它，才回答“已保存”。"),
             Note::Elected { leader, .. } => say("K hears nothing from B1, and makes {} the leader.", "K 收不到 B1 的消息，任命 {} 为领导者。", broker(*leader)),
-            Note::Truncated { .. } if is_hasty => say("B1 deletes the only copy, since the new leader lacks it. P has no reason to send it again.",
+            Note::Truncated { .. } if confirms_early => say("B1 deletes the only copy, since the new leader lacks it. P has no reason to send it again.",
                 "新领导者没有这条消息，于是 B1 删掉了唯一的一份。P 没有理由再发一次。"),
-            Note::Confirmed { number, .. } if !is_hasty && node != B1 => say("P was still waiting, so it sent m{number} to {}, which confirms it once it is copied.",
+            Note::Confirmed { number, .. } if !confirms_early && node != B1 => say("P was still waiting, so it sent m{number} to {}, which confirms it once it is copied.",
                 "P 一直在等，于是把 m{number} 发给了 {}；复制完成后，它才得到确认。", broker(node)),
             _ => continue,
         } };

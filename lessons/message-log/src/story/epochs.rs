@@ -9,7 +9,7 @@ use crate::cluster::{B1, B2, B3, Step, World, copies, is_kept, view};
 use crate::protocol::{Message, MessageLog, Node, Note};
 use engine::sim::{Input, Micros};
 use kit::session::{Params, Prediction};
-use kit::{NO, Question, crash, given, is_down, no_or_yes, noted, on_note, restarted, track};
+use kit::{NO, Question, YES, crash, given, is_down, no_or_yes, noted, on_note, restarted, track};
 
 pub const SCRIPT: Script = Script::new(
     "epochs",
@@ -51,10 +51,10 @@ fn is_b2_back(world: &World, step: Step) -> bool {
 }
 
 fn questions(_: &Params) -> Vec<Prediction<MessageLog>> {
-    let survives = |world: &World, _: Step| (view(world).epoch > 1).then(|| usize::from(is_kept(world, 1)));
+    let survives = |world: &World, _: Step| (view(world).epoch > 1).then(|| if is_kept(world, 1) { YES } else { NO });
     let is_b1_back = |world: &World, step: Step| restarted(world, step) && !is_down(world, B1) && copies(world, 2) == 3;
     let cuts =
-        |_: &World, step: Step| noted(step, |id, it| id == B1 && matches!(it, Note::Truncated { .. })).then_some(1);
+        |_: &World, step: Step| noted(step, |id, it| id == B1 && matches!(it, Note::Truncated { .. })).then_some(YES);
     vec![
         Question::<MessageLog>::new("survives")
             .asked_when(is_b2_back)

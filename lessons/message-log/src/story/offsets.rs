@@ -9,7 +9,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction};
-use kit::{NO, Question, crash, crashed, given, is_awake, is_down, no_or_yes, noted, on_note, track};
+use kit::{NO, Question, YES, crash, crashed, given, is_awake, is_down, no_or_yes, noted, on_note, track};
 
 /// The nodes of a run with one broker.
 const DB: NodeId = NodeId(2);
@@ -38,7 +38,7 @@ const CARDS: &[Card] = &[
         .act(|world| crash(world, C1))
         .fast_forward()
         .pins(|seen| vec![seen.node(C1), seen.fact(C2, "generation"), controller_fact(seen, "offset")]),
-    Card::new("recognised", |_, step| reaches_database(step))
+    Card::new("recognised", |_, step| c2_reaches_database(step))
         .pins(|seen| vec![seen.between(B1, C2), apply(seen), seen.fact(DB, "offset")]),
     Card::new("committed", |world, _| view(world).committed > 0)
         .pins(|seen| vec![seen.carrying(|it| matches!(it, Message::Commit { .. })), controller_fact(seen, "offset")]),
@@ -49,7 +49,7 @@ const CARDS: &[Card] = &[
         .act(|world| pause(world, C2))
         .fast_forward()
         .pins(|seen| vec![seen.node(C2), seen.fact(C1, "generation"), seen.fact(DB, "applied")]),
-    Card::new("zombie", |_, step| reaches_database(step))
+    Card::new("zombie", |_, step| c2_reaches_database(step))
         .act(|world| resume(world, C2))
         .pins(|seen| vec![apply(seen), controller_fact(seen, "reader"), seen.fact(DB, "offset")])
         .offer_replay(given!["variant" = "no-offset-check"], effects)
@@ -60,7 +60,7 @@ fn apply(seen: &Seen) -> Option<Subject> {
     seen.carrying(|it| matches!(it, Message::Apply { .. }))
 }
 
-fn reaches_database(step: Step) -> bool {
+fn c2_reaches_database(step: Step) -> bool {
     noted(step, |_, note| matches!(note, Note::Applied { consumer: C2, .. } | Note::Recognised { consumer: C2, .. }))
 }
 
@@ -70,7 +70,7 @@ fn effects(world: &World, lang: Lang) -> String {
 }
 
 fn questions(_: &Params) -> Vec<Prediction<MessageLog>> {
-    let hears_c2 = |_: &World, step: Step| reaches_database(step).then_some(1);
+    let hears_c2 = |_: &World, step: Step| c2_reaches_database(step).then_some(YES);
     let has_c1_crashed =
         |world: &World, step: Step| crashed(step) && is_down(world, C1) && database(world).applied == [1];
     let is_c2_back = |world: &World, _: Step| view(world).generation > 2 && is_awake(world, C2);

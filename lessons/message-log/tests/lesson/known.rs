@@ -32,10 +32,14 @@ fn every_scenario_gives_its_outcome() {
     assert_eq!(check_scenarios(include_str!("scenarios.txt"), outcome), 26);
 }
 
+const LEADER: u16 = 0;
+const FOLLOWER: u16 = 1;
+const HONEST: Lie = Lie(0);
+
 /// Hands a message to one of two brokers, and returns its answer.
 fn answer(me: u16, (node, disk): &mut (Node, Disk), message: &Message) -> Message {
     let (mut random, mut effects) = (Random::stream(0, 0), Effects::new());
-    let cx = &mut Cx::new(NodeId(me), 0, Lie(0), &mut random, &mut effects);
+    let cx = &mut Cx::new(NodeId(me), 0, HONEST, &mut random, &mut effects);
     This::protocol(&Params::defaults(This::PARAMS)).on_message(node, disk, NodeId(1 - me), message, cx);
     effects.sends.pop().unwrap().1
 }
@@ -51,6 +55,7 @@ fn a_follower_cuts_its_log_to_the_longest_common_prefix() {
     let cases = Vec::from_iter(lines(include_str!("truncation.txt")));
     assert_eq!(cases.len(), 20);
     for case in cases {
+        // A case is: the epochs of the leader's log | those of the follower's | its length after each cut.
         let columns =
             Vec::from_iter(case.split('|').map(|it| Vec::from_iter(it.split(' ').flat_map(str::parse::<u32>))));
         let mut leader = (Node::Broker(Some(Leader { epoch: 9, ..Leader::default() })), disk(&columns[0]));
@@ -58,10 +63,10 @@ fn a_follower_cuts_its_log_to_the_longest_common_prefix() {
         let mut fetch = Message::Fetch { epoch: 9, end: follower.1.end(), is_periodic: true, disk_id: None };
         for expected in &columns[2] {
             let before = leader.clone();
-            fetch = answer(1, &mut follower, &answer(0, &mut leader, &fetch));
+            fetch = answer(FOLLOWER, &mut follower, &answer(LEADER, &mut leader, &fetch));
             assert_eq!(follower.1.end().offset, *expected, "{case}");
             assert_eq!(leader, before, "a fetch from a log that differs must not count: {case}");
         }
-        assert!(matches!(answer(0, &mut leader, &fetch), Message::Records { .. }), "{case}");
+        assert!(matches!(answer(LEADER, &mut leader, &fetch), Message::Records { .. }), "{case}");
     }
 }

@@ -1,5 +1,6 @@
 //! Rules under random input: probes that fail now and then, and a trend line through noisy samples.
 
+use super::MEASURED;
 use crate::protocol::{FULL_PPM, MISSED, SCRAPE_EVERY, Sample, Target, predicted};
 use engine::i18n::Text;
 use engine::sim::{Latency, Micros, Random};
@@ -9,16 +10,22 @@ use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
 use kit::sweep;
 
-/// The probes until an alert. Series 0 uses the monitor's rule, and series 1 counts failures among the last twenty.
+/// The series with the monitor's rule: three failed probes in a row.
+pub(super) const IN_A_ROW: usize = 0;
+/// The series with another rule: three failed probes among the last twenty.
+pub(super) const OF_TWENTY: usize = 1;
+
+/// How many probes it takes until an alert, if each fails with a chance of `percent` %.
 fn probes(_: &Params, series: usize, percent: f64, seed: u64) -> Option<f64> {
     let mut random = Random::stream(seed, 0);
     let (mut target, mut recent) = (Target::default(), 0_u32);
     let count = (1..u32::MAX).find(|_| {
         let fails = random.chance_ppm(percent as u32 * 10_000);
         target.missed = if fails { target.missed + 1 } else { 0 };
+        // One bit for each of the last twenty probes, set if it failed.
         recent = (recent << 1 | u32::from(fails)) % (1 << 20);
         match series {
-            0 => target.is_silent() == Some(true),
+            IN_A_ROW => target.is_silent() == Some(true),
             _ => recent.count_ones() >= MISSED.into(),
         }
     });
@@ -29,7 +36,7 @@ static STRIKES_THEORY: [Theory; 3] = [
     Theory {
         label: Text::new("theory: in a row", "理论：连续三次"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(IN_A_ROW),
         value: |_, percent| {
             let gap = 100.0 / percent;
             Some(gap * (1.0 + gap * (1.0 + gap)))
@@ -38,7 +45,7 @@ static STRIKES_THEORY: [Theory; 3] = [
     Theory {
         label: Text::new("theory: of twenty", "理论：二十次中三次"),
         tint: Tint(3),
-        about: Some(1),
+        about: Some(OF_TWENTY),
         value: |_, percent| (percent >= 20.0).then_some(300.0 / percent),
     },
     Theory {
@@ -86,6 +93,7 @@ const USED_PPM: u32 = 700_000;
 fn false_alarm(params: &Params, _: usize, count: f64, seed: u64) -> Option<f64> {
     let chosen = params.of(&PARAMS);
     let mut random = Random::stream(seed, 0);
+    // `Latency` serves as a normal distribution here: its values are parts per million, not times.
     let reading = Latency::Normal(Micros(USED_PPM.into()), Micros(chosen.number("noise") * 10_000));
     let sample = |k| Sample {
         at: Micros(SCRAPE_EVERY.0 * k),
@@ -97,6 +105,8 @@ fn false_alarm(params: &Params, _: usize, count: f64, seed: u64) -> Option<f64> 
     Some(f64::from(u8::from(predicted(&samples, ahead) >= FULL_PPM.into())))
 }
 
+/// The chance that a least-squares line through `n` noisy samples predicts a full disk. The prediction is normally
+/// distributed; its variance and the free space are in units of one sample's noise.
 fn false_alarm_rate(params: &Params, n: f64) -> Option<f64> {
     let chosen = params.of(&PARAMS);
     let reach = chosen.number("ahead") as f64 + (n - 1.0) / 2.0;
@@ -106,7 +116,7 @@ fn false_alarm_rate(params: &Params, n: f64) -> Option<f64> {
 }
 
 static TREND_THEORY: [Theory; 2] = [
-    Theory { label: Text::new("theory", "理论值"), tint: Tint(5), about: Some(0), value: false_alarm_rate },
+    Theory { label: Text::new("theory", "理论值"), tint: Tint(5), about: Some(MEASURED), value: false_alarm_rate },
     Theory {
         label: Text::new("“Two samples show the trend”", "“两个样本就能看出趋势”"),
         tint: Tint(6),

@@ -31,7 +31,8 @@ pub fn is_chosen(params: &Params) -> bool {
 
 /// The seconds until the failures reach the limit, in theory.
 pub fn until_limit(percent: f64) -> f64 {
-    14.4 * f64::from(BUDGET_PPM) / 1e4 * seconds(HOUR) / percent
+    const FAST_BURN_RATE: f64 = 14.4;
+    FAST_BURN_RATE * f64::from(BUDGET_PPM) / 1e4 * seconds(HOUR) / percent
 }
 
 /// After a healthy hour, the given percentage of requests fail. Returns the seconds until the alert fires.

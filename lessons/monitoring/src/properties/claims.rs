@@ -1,4 +1,6 @@
-//! The safety monitors. They observe the world itself, not the monitor node's beliefs about it.
+//! The checks of the properties about alerts. They read the true state of the world, not what the monitor node
+//! believes. Most are a [`Claim`]: a guarantee that applies only while its assumptions hold, such as a working link
+//! to the users.
 
 use super::super::parts::{firing, is_about_failures, is_alarmed, operator, target, users};
 use super::disks::noise_margin_ppm;
@@ -10,80 +12,80 @@ use engine::sim::{Input, LinkSettings, Micros, NodeId, Power, Record, RecordId, 
 use kit::scene::decimal;
 use kit::{inputs, notes};
 
-/// What a step shows of a claim.
+/// The result of checking a claim after one step.
 pub enum Finding {
     Kept,
     Broken(Text),
-    /// It is not known to be kept, but one of its assumptions is broken.
-    Excused,
+    /// The guarantee may have failed, but so has one of its assumptions, so this is no violation.
+    AssumptionFailed,
 }
 
-/// A claim that rests on assumptions.
+/// A guarantee that applies only under certain assumptions.
 pub trait Claim: Clone + Hash + 'static {
-    /// Why it is excused, as a clause that follows "because".
-    const EXCUSE: Text;
-    /// What has happened, for a claim that needs its excuse only when its promise has failed.
+    /// The assumption that failed, as a clause that follows "because".
+    const FAILED_ASSUMPTION: Text;
+    /// How the guarantee failed. Only set if `Finding::AssumptionFailed` always means that it did fail.
     const FAILURE: Option<Text> = None;
 
     fn check(&mut self, world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Finding;
 }
 
-/// Hits when a claim is broken or, if it is `of_excuses`, when it is excused.
+/// Hits when a claim is broken or, with `watches_assumptions`, when one of its assumptions fails instead.
 #[derive(Clone, Hash)]
 struct Judge<C> {
     claim: C,
-    of_excuses: bool,
+    watches_assumptions: bool,
 }
 
 impl<C: Claim> Monitor<Monitoring> for Judge<C> {
     fn observe(&mut self, world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Signal {
         match self.claim.check(world, records) {
-            Finding::Broken(how) if !self.of_excuses => Signal::Hit(how),
-            Finding::Excused if self.of_excuses => Signal::Hit(C::EXCUSE),
+            Finding::Broken(how) if !self.watches_assumptions => Signal::Hit(how),
+            Finding::AssumptionFailed if self.watches_assumptions => Signal::Hit(C::FAILED_ASSUMPTION),
             _ => Signal::Quiet,
         }
     }
 }
 
-/// Hits with [`Claim::FAILURE`] when a claim needs its excuse.
+/// Hits with [`Claim::FAILURE`] when a guarantee has failed along with one of its assumptions.
 #[derive(Clone, Hash)]
 struct Failure<C>(C);
 
 impl<C: Claim> Monitor<Monitoring> for Failure<C> {
     fn observe(&mut self, world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Signal {
         match (self.0.check(world, records), C::FAILURE) {
-            (Finding::Excused, Some(how)) => Signal::Hit(how),
+            (Finding::AssumptionFailed, Some(how)) => Signal::Hit(how),
             _ => Signal::Quiet,
         }
     }
 }
 
-/// The property of a claim: unclaimed from the first step in which it needs its excuse.
-pub fn always<C: Claim>(id: &'static str, name: Text, words: Text, claim: C) -> Watch<Monitoring> {
-    let judge = |of_excuses| Judge { claim: claim.clone(), of_excuses };
-    let watch = Watch::always(id, name, words, judge(false)).unless(judge(true));
+/// Makes a safety property of a claim. It is reported as not guaranteed from the first `AssumptionFailed` on.
+pub fn always<C: Claim>(id: &'static str, name: Text, description: Text, claim: C) -> Watch<Monitoring> {
+    let judge = |watches_assumptions| Judge { claim: claim.clone(), watches_assumptions };
+    let watch = Watch::always(id, name, description, judge(false)).unless(judge(true));
     if C::FAILURE.is_some() { watch.regardless(Failure(claim)) } else { watch }
 }
 
-/// Since when nothing has been wrong.
+/// Tracks how long something has been free of faults.
 #[derive(Copy, Clone, Default, Hash)]
-pub(super) struct Calm {
+pub(super) struct FaultFree {
     since: Micros,
-    is_wrong: bool,
+    has_fault: bool,
 }
 
-impl Calm {
+impl FaultFree {
     /// Records the status after a step. A fault present after the previous step has lasted until now.
-    pub(super) fn see(&mut self, is_wrong: bool, now: Micros) {
-        if is_wrong || self.is_wrong {
+    pub(super) fn update(&mut self, has_fault: bool, now: Micros) {
+        if has_fault || self.has_fault {
             self.since = now;
         }
-        self.is_wrong = is_wrong;
+        self.has_fault = has_fault;
     }
 
-    /// Whether it has lasted for a span.
+    /// Whether there has been no fault during the last `span`.
     pub(super) fn lasts(self, now: Micros, span: Micros) -> bool {
-        !self.is_wrong && now - self.since >= span
+        !self.has_fault && now - self.since >= span
     }
 }
 
@@ -93,64 +95,65 @@ pub(super) fn seconds(span: Micros) -> String {
 }
 
 /// Whether a node does not run, or not at its usual pace.
-pub(super) fn is_ill(world: &World<Monitoring>, id: NodeId) -> bool {
+pub(super) fn is_impaired(world: &World<Monitoring>, id: NodeId) -> bool {
     world.slot(id).is_none_or(|slot| slot.power != Power::Up || slot.slow > Micros::ZERO || slot.clock.drift_ppm() != 0)
 }
 
-/// Whether the monitor can ask the users' entry as it should.
+/// Tracks how long the monitor has been able to scrape the users' counters without any fault.
 #[derive(Clone)]
-struct Sight {
+struct UsersReachable {
     /// The fault-free link settings.
     link: LinkSettings,
-    calm: Calm,
+    fault_free: FaultFree,
 }
 
-/// The settings of links do not change.
-impl Hash for Sight {
+/// `link` never changes, so it is left out of the hash.
+impl Hash for UsersReachable {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.calm.hash(hasher);
+        self.fault_free.hash(hasher);
     }
 }
 
 /// A message that takes longer than this was held up.
 const HELD_UP: Micros = Micros::from_ms(200);
 
-impl Sight {
+impl UsersReachable {
     fn new(link: LinkSettings) -> Self {
-        let calm = Calm::default();
-        Self { link, calm }
+        let fault_free = FaultFree::default();
+        Self { link, fault_free }
     }
 
-    fn look(&mut self, world: &World<Monitoring>, records: &[Record<Monitoring>]) {
+    fn update(&mut self, world: &World<Monitoring>, records: &[Record<Monitoring>]) {
         let monitoring = world.protocol();
         let (monitor, users) = (monitoring.monitor(), monitoring.users());
-        let by_hand = |input: &Input| matches!(input, Input::Message(..) | Input::FireTimer(..));
+        let is_tampered = |input: &Input| matches!(input, Input::Message(..) | Input::FireTimer(..));
         let network = world.network();
         let ways = [(monitor, users), (users, monitor)];
-        let is_closed = |(from, to): &(NodeId, NodeId)| {
+        let is_degraded = |(from, to): &(NodeId, NodeId)| {
             network.cut(*from, *to).is_some() || network.settings(*from, *to) != self.link
         };
         // Links keep the order of messages, so one that is held up delays those after it.
         let mut flights = world.in_flight().values();
-        let is_wrong = is_ill(world, monitor)
-            || is_ill(world, users)
-            || ways.iter().any(is_closed)
-            || inputs(records).any(by_hand)
+        let has_fault = is_impaired(world, monitor)
+            || is_impaired(world, users)
+            || ways.iter().any(is_degraded)
+            || inputs(records).any(is_tampered)
             || flights.any(|flight| {
                 let is_late = flight.held || flight.leg.until_at - flight.leg.from_at > HELD_UP;
                 is_late && ways.contains(&(flight.from, flight.to))
             });
-        self.calm.see(is_wrong, world.now());
+        self.fault_free.update(has_fault, world.now());
     }
 }
 
 /// The time within which a failure alert fires when half of the requests fail; `None` if that rate is too low to
 /// trigger one.
 pub fn noticed_within(monitoring: &Monitoring) -> Option<Micros> {
+    const HALF_PPM: u64 = 500_000;
     let rules = monitoring.rules().into_iter();
-    let soon = rules.filter(|rule| rule.limit_ppm < 500_000);
-    let soon = soon.map(|rule| Micros(rule.long.0 * rule.limit_ppm / 500_000));
-    soon.min().map(|span| span + monitoring.pending_for + Micros::from_s(2))
+    let candidates = rules.filter(|rule| rule.limit_ppm < HALF_PPM);
+    let candidates = candidates.map(|rule| Micros(rule.long.0 * rule.limit_ppm / HALF_PPM));
+    candidates.min().map(|span| span + monitoring.pending_for + Micros::from_s(2))
 }
 
 /// Time is cut into slices of this length, in each of which half of the requests have to fail.
@@ -160,16 +163,16 @@ const SLICE: Micros = Micros::from_ms(500);
 #[derive(Clone, Hash)]
 pub struct Noticed {
     within: Micros,
-    sight: Sight,
+    reachable: UsersReachable,
     /// How many requests the users had sent after the last step, and how many had failed.
     counted: (u64, u64),
-    /// The same at the beginning of the present slice.
+    /// The value of `counted` at the beginning of the present slice.
     begun: (u64, u64),
     /// When the present slice ends.
     slice_end: Micros,
     /// Since when half of the requests have failed in every slice.
     suffering_since: Option<Micros>,
-    /// When such an alert last fired.
+    /// When an alert about failing requests was last firing.
     alarmed_at: Option<Micros>,
 }
 
@@ -178,7 +181,7 @@ impl Noticed {
     pub fn new(within: Micros, link: LinkSettings) -> Self {
         Self {
             within,
-            sight: Sight::new(link),
+            reachable: UsersReachable::new(link),
             counted: (0, 0),
             begun: (0, 0),
             slice_end: SLICE,
@@ -190,8 +193,9 @@ impl Noticed {
     /// Judges the slices that have ended before this moment.
     fn end_slices(&mut self, now: Micros) {
         while self.slice_end <= now {
-            let asked = self.counted.0.saturating_sub(self.begun.0);
-            let failed = self.counted.1.saturating_sub(self.begun.1);
+            let ((asked_now, failed_now), (asked_before, failed_before)) = (self.counted, self.begun);
+            let asked = asked_now.saturating_sub(asked_before);
+            let failed = failed_now.saturating_sub(failed_before);
             let suffers = asked > 0 && failed * 2 >= asked;
             let since = self.suffering_since.unwrap_or(self.slice_end - SLICE);
             self.suffering_since = suffers.then_some(since);
@@ -206,13 +210,13 @@ impl Claim for Noticed {
         "Half of the users' requests or more kept failing, and M raised no alert about that in time.",
         "用户的请求持续有一半或更多失败，M 却没有及时就此告警。",
     ));
-    const EXCUSE: Text =
+    const FAILED_ASSUMPTION: Text =
         Text::new("M could not ask U undisturbed for long enough.", "M 未能在足够长的时间内不受干扰地询问 U。");
 
     fn check(&mut self, world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Finding {
         let now = world.now();
         self.end_slices(now);
-        self.sight.look(world, records);
+        self.reachable.update(world, records);
         self.counted = users(world).map_or((0, 0), |users| (users.asked, users.failed));
         if is_alarmed(world) {
             self.alarmed_at = Some(now);
@@ -223,8 +227,8 @@ impl Claim for Noticed {
         let Some(since) = self.suffering_since.filter(suffers) else {
             return Finding::Kept;
         };
-        if !self.sight.calm.lasts(now, self.within) {
-            return Finding::Excused;
+        if !self.reachable.fault_free.lasts(now, self.within) {
+            return Finding::AssumptionFailed;
         }
         let span = seconds(known_until - since);
         Finding::Broken(text!(
@@ -238,14 +242,14 @@ impl Claim for Noticed {
 #[derive(Clone, Default, Hash)]
 pub struct AllClear {
     /// Whether the clocks of the monitor and the users have run at their usual rate.
-    clocks: Calm,
+    clocks: FaultFree,
 }
 
 /// Samples are a little older than the monitor takes them to be, as they travel.
 const FRESH_ENOUGH: Micros = Micros(FRESH.0 + 100_000);
 
 impl Claim for AllClear {
-    const EXCUSE: Text = Text::new(
+    const FAILED_ASSUMPTION: Text = Text::new(
         "the clocks of M and U had not run at the right rate for two seconds.",
         "M 和 U 的时钟以正确的快慢运行还不到两秒。",
     );
@@ -256,8 +260,8 @@ impl Claim for AllClear {
             let slot = world.slot(id);
             slot.is_some_and(|slot| slot.clock.drift_ppm() != 0)
         };
-        let is_wrong = drifts(monitoring.monitor()) || drifts(monitoring.users());
-        self.clocks.see(is_wrong, world.now());
+        let has_fault = drifts(monitoring.monitor()) || drifts(monitoring.users());
+        self.clocks.update(has_fault, world.now());
         let ends = notes(records).any(|(_, note)| match note {
             Note::Resolved { alert } => is_about_failures(*alert),
             _ => false,
@@ -266,16 +270,16 @@ impl Claim for AllClear {
             return Finding::Kept;
         }
         let clock = world.slot(monitoring.users()).map(|slot| &slot.clock);
-        let here = clock.map_or(Micros::ZERO, |clock| clock.monotonic(world.now()));
+        let users_now = clock.map_or(Micros::ZERO, |clock| clock.monotonic(world.now()));
         let newest = target(world, monitoring.users()).and_then(|target| target.samples.last());
-        let age = newest.map(|sample| here - sample.at);
+        let age = newest.map(|sample| users_now - sample.at);
         if age.is_some_and(|age| age <= FRESH_ENOUGH) {
             return Finding::Kept;
         }
         if !self.clocks.lasts(world.now(), FRESH + FRESH) {
-            return Finding::Excused;
+            return Finding::AssumptionFailed;
         }
-        let age = seconds(age.unwrap_or(here));
+        let age = seconds(age.unwrap_or(users_now));
         Finding::Broken(text!(
             "M ended the alert about failing requests, but it has heard nothing from the users for {age} seconds.",
             "M 解除了关于请求失败的告警，而它已有 {age} 秒没有收到用户的数据。"
@@ -296,7 +300,7 @@ struct Handled {
 }
 
 impl Handled {
-    fn see(&mut self, born: Micros, requests: u64) {
+    fn update(&mut self, born: Micros, requests: u64) {
         let before = self.starts.last().copied();
         if before.is_none_or(|(last, _)| last != born) {
             if self.starts.len() == STARTS_MAX {
@@ -309,21 +313,21 @@ impl Handled {
     }
 
     /// The total it had handled when it reported this sample.
-    fn when_told(&self, sample: &Sample) -> Option<u64> {
+    fn total_at(&self, sample: &Sample) -> Option<u64> {
         let mut starts = self.starts.iter();
         let (_, by_then) = starts.find(|(born, _)| *born == sample.born)?;
         Some(by_then + sample.requests)
     }
 }
 
-/// The monitor counts no requests that there were not.
+/// The monitor never counts more requests than a server has handled.
 #[derive(Clone, Default, Hash)]
 pub struct TrueCounts {
     servers: Vec<Handled>,
 }
 
 impl Claim for TrueCounts {
-    const EXCUSE: Text =
+    const FAILED_ASSUMPTION: Text =
         Text::new("a server restarted too often to check its counts.", "有服务器重启次数太多，无法核对它的计数。");
 
     fn check(&mut self, world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Finding {
@@ -332,26 +336,26 @@ impl Claim for TrueCounts {
         self.servers.resize(count, Handled::default());
         for (id, handled) in monitoring.server_ids().zip(&mut self.servers) {
             if let Some(server) = world.node(id).and_then(|node| node.server()) {
-                handled.see(server.born, server.requests);
+                handled.update(server.born, server.requests);
             }
         }
-        let told = records.iter().find_map(|record| match record.what {
+        let sender = records.iter().find_map(|record| match record.what {
             What::Delivered { from, to, .. } if to == monitoring.monitor() => Some(from),
             _ => None,
         });
-        let invents = |id: &NodeId| {
+        let overcount = |id: &NodeId| {
             let samples = &target(world, *id)?.samples;
             let handled = self.servers.get(id.index())?;
             let counted = monitoring.increase(samples, WINDOW);
             let (first, last) = (samples.first()?, samples.last()?);
-            let told = handled.when_told(last).zip(handled.when_told(first));
-            let really = told.map(|(last, first)| last.saturating_sub(first));
+            let totals = handled.total_at(last).zip(handled.total_at(first));
+            let really = totals.map(|(last, first)| last.saturating_sub(first));
             (counted.requests > really.unwrap_or(0)).then_some((counted.requests, really))
         };
-        let found = told.and_then(|id| Some((id, invents(&id)?)));
+        let found = sender.and_then(|id| Some((id, overcount(&id)?)));
         found.map_or(Finding::Kept, |(id, (counted, really))| {
             let Some(really) = really else {
-                return Finding::Excused;
+                return Finding::AssumptionFailed;
             };
             Finding::Broken(text!(
                 "By M's count, S{id} has handled {counted} requests in the last few seconds. In truth it was {really}.",
@@ -361,33 +365,33 @@ impl Claim for TrueCounts {
     }
 }
 
-/// After a disturbance, the oldest sample of a window can be so much older than the window.
+/// By how much the oldest sample of a window can precede the window after a fault.
 const AFTERMATH: Micros = Micros::from_s(2);
 
 /// No alert about failures lasts long after them.
 #[derive(Clone, Hash)]
-pub struct Stale {
-    sight: Sight,
+pub struct NoStaleAlert {
+    reachable: UsersReachable,
     /// How many requests of users had failed after the last step.
     failed: u64,
     /// When the last of them did.
     failed_at: Micros,
 }
 
-impl Stale {
+impl NoStaleAlert {
     /// Nothing has failed so far.
     pub fn new(link: LinkSettings) -> Self {
-        Self { sight: Sight::new(link), failed: 0, failed_at: Micros::ZERO }
+        Self { reachable: UsersReachable::new(link), failed: 0, failed_at: Micros::ZERO }
     }
 }
 
-impl Claim for Stale {
-    const EXCUSE: Text =
+impl Claim for NoStaleAlert {
+    const FAILED_ASSUMPTION: Text =
         Text::new("M could not ask U undisturbed for long enough.", "M 未能在足够长的时间内不受干扰地询问 U。");
 
     fn check(&mut self, world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Finding {
         let now = world.now();
-        self.sight.look(world, records);
+        self.reachable.update(world, records);
         let failed = users(world).map_or(0, |users| users.failed);
         if failed != self.failed {
             (self.failed, self.failed_at) = (failed, now);
@@ -396,7 +400,7 @@ impl Claim for Stale {
         let firing = rules.filter(|rule| firing(world).contains(&rule.alert));
         let over = firing.map(|rule| rule.short + Micros::from_s(1)).min();
         match over.filter(|over| now - self.failed_at >= *over) {
-            Some(over) if !self.sight.calm.lasts(now, over + AFTERMATH) => Finding::Excused,
+            Some(over) if !self.reachable.fault_free.lasts(now, over + AFTERMATH) => Finding::AssumptionFailed,
             Some(_) => {
                 let span = seconds(now - self.failed_at);
                 Finding::Broken(text!(
@@ -409,22 +413,22 @@ impl Claim for Stale {
     }
 }
 
-/// The operator misses a monitor that does not run.
+/// The operator notices when the monitor has stopped.
 #[derive(Clone, Default, Hash)]
-pub struct Missed {
-    /// When the monitor last ran, or something of it was last on its way.
+pub struct DeadMonitorNoticed {
+    /// When the monitor last ran, or one of its reports was last in flight.
     alive_at: Micros,
-    /// Whether the operator is on duty.
-    duty: Calm,
+    /// How long the operator has been running normally.
+    duty: FaultFree,
 }
 
 /// The operator knows within this time that the monitor has stopped.
 const MISSED_WITHIN: Micros = Micros(SILENCE.0 + 500_000);
 
-impl Claim for Missed {
+impl Claim for DeadMonitorNoticed {
     const FAILURE: Option<Text> =
         Some(Text::new("M had stopped, and O did not know it.", "M 已停止运行，O 却不知道。"));
-    const EXCUSE: Text = Text::new(
+    const FAILED_ASSUMPTION: Text = Text::new(
         "O was down, paused or slow, or its clock ran at the wrong rate.",
         "O 曾宕机、停顿或变慢，或者它的时钟快慢不准。",
     );
@@ -432,7 +436,7 @@ impl Claim for Missed {
     fn check(&mut self, world: &World<Monitoring>, _: &[Record<Monitoring>]) -> Finding {
         let (now, monitoring) = (world.now(), world.protocol());
         let (monitor, on_duty) = (monitoring.monitor(), monitoring.operator());
-        self.duty.see(is_ill(world, on_duty), now);
+        self.duty.update(is_impaired(world, on_duty), now);
         let runs = world.slot(monitor).is_some_and(|slot| slot.power == Power::Up);
         let mut flights = world.in_flight().values();
         if runs || flights.any(|flight| (flight.from, flight.to) == (monitor, on_duty)) {
@@ -440,7 +444,7 @@ impl Claim for Missed {
         }
         let is_known = operator(world).is_some_and(|operator| operator.misses);
         match now - self.alive_at > MISSED_WITHIN && !is_known {
-            true if !self.duty.lasts(now, MISSED_WITHIN) => Finding::Excused,
+            true if !self.duty.lasts(now, MISSED_WITHIN) => Finding::AssumptionFailed,
             true => {
                 let span = seconds(now - self.alive_at);
                 Finding::Broken(text!(
@@ -455,13 +459,13 @@ impl Claim for Missed {
 
 /// The operator knows which alerts are firing, for longer than would be possible without fresh reports.
 #[derive(Clone, Default, Hash)]
-pub struct Told {
+pub struct OperatorInformed {
     last_fault: Option<RecordId>,
     /// Since when the operator has known it.
     since: Option<Micros>,
 }
 
-impl Monitor<Monitoring> for Told {
+impl Monitor<Monitoring> for OperatorInformed {
     fn observe(&mut self, world: &World<Monitoring>, _: &[Record<Monitoring>]) -> Signal {
         if world.last_fault() != self.last_fault {
             self.last_fault = world.last_fault();

@@ -1,7 +1,8 @@
-//! Each property is broken on purpose, and holds where the same faults are a good reason.
+//! Each property catches its broken variant, and holds for the correct protocol under the same faults.
 
-use super::{of_disks, properties};
+use super::{disk_properties, properties};
 use crate::MonitoringLesson;
+use crate::parts::HONEST;
 use crate::protocol::{Ask, Disks, Monitoring, STUCK, SWALLOWS, Variant};
 use engine::checks::{Verdict, Watch};
 use engine::i18n::Lang;
@@ -14,12 +15,17 @@ const USERS: NodeId = NodeId(1);
 const MONITOR: NodeId = NodeId(2);
 const OPERATOR: NodeId = NodeId(3);
 
+// The share of its requests that a faulty server fails.
+const FAILS_A_TENTH: Lie = Lie(10);
+const FAILS_HALF: Lie = Lie(50);
+const FAILS_ALL: Lie = Lie(100);
+
 /// One server, so that every request fails when it does.
 fn monitoring(variant: Variant, has_budget: bool) -> Monitoring {
     Monitoring { budget_ppm: has_budget.then_some(10_000), variants: variant.into(), ..Monitoring::new(1) }
 }
 
-/// What a run with these acts, in milliseconds, comes to after so many seconds.
+/// The properties with their verdicts after `until_s` seconds. Each input comes with its time in milliseconds.
 fn watches(monitoring: &Monitoring, acts: &[(u64, Input)], until_s: u64) -> Vec<Watch<Monitoring>> {
     let watches = properties(monitoring, link());
     watched(monitoring.clone(), config(), watches, acts, until_s)
@@ -37,7 +43,7 @@ fn is_violated(verdict: &Verdict) -> bool {
     matches!(verdict, Verdict::Violated(..))
 }
 
-/// Neither by a variant nor by the correct protocol.
+/// The result of `violated` if neither the variant nor the correct protocol violates anything.
 const NOTHING: [Vec<&str>; 2] = [Vec::new(), Vec::new()];
 
 /// What is violated within eight seconds, by a variant and by the correct protocol.
@@ -54,7 +60,7 @@ fn on(node: NodeId, fault: NodeFault) -> Input {
 
 #[test]
 fn failures_that_only_users_feel_have_to_be_noticed() {
-    for fault in [Input::Cut(USERS, S1), on(S1, NodeFault::Lie(Lie(100))), on(S1, NodeFault::Pause)] {
+    for fault in [Input::Cut(USERS, S1), on(S1, NodeFault::Lie(FAILS_ALL)), on(S1, NodeFault::Pause)] {
         let found = violated(Variant::ServersOnly, &[(1_000, fault.clone())]);
         assert_eq!(found, [vec!["noticed"], vec![]], "{fault:?}");
     }
@@ -118,7 +124,7 @@ fn a_full_disk_has_to_be_foreseen_but_not_too_early() {
     assert_eq!(after(Variant::None, &pause), [""; 0], "written all at once");
     let mut late = filling(Variant::None);
     late.disks.as_mut().expect("they fill").by_trend = false;
-    let watches = watched(late, config(), of_disks(link()).into(), &[], 35);
+    let watches = watched(late, config(), disk_properties(link()).into(), &[], 35);
     assert_eq!(ids(&watches, is_violated), ["foreseen"], "a fixed limit");
 }
 
@@ -161,7 +167,7 @@ fn the_operator_knows_in_the_end_what_fires() {
 #[test]
 fn a_report_that_is_sent_once_can_be_lost_for_good() {
     let acts =
-        [(1_000, Input::Cut(MONITOR, OPERATOR)), (2_000, on(S1, NodeFault::Lie(Lie(100)))), (5_000, Input::HealAll)];
+        [(1_000, Input::Cut(MONITOR, OPERATOR)), (2_000, on(S1, NodeFault::Lie(FAILS_ALL))), (5_000, Input::HealAll)];
     for (variant, is_lost) in [(Variant::FireAndForget, true), (Variant::None, false)] {
         let watches = watches(&monitoring(variant, false), &acts, 20);
         let pending = ids(&watches, |verdict| *verdict == Verdict::Pending);
@@ -175,12 +181,12 @@ fn every_claim_holds_under_every_lie() {
     let services =
         [monitoring(Variant::None, false), monitoring(Variant::None, true), filling(Variant::None), at_servers];
     for service in &services {
-        for lie in [Lie(10), Lie(50), Lie(100), SWALLOWS, STUCK] {
+        for lie in [FAILS_A_TENTH, FAILS_HALF, FAILS_ALL, SWALLOWS, STUCK] {
             let acts = [
                 (1_000, on(S1, NodeFault::Lie(lie))),
                 (9_000, on(S1, NodeFault::Crash)),
                 (9_100, on(S1, NodeFault::Restart)),
-                (15_000, on(S1, NodeFault::Lie(Lie(0)))),
+                (15_000, on(S1, NodeFault::Lie(HONEST))),
             ];
             let found = ids(&watches(service, &acts, 50), is_violated);
             assert_eq!(found, [""; 0], "{lie:?} in {service:?}");
@@ -220,11 +226,12 @@ fn noise_weakens_the_claims_by_a_margin() {
     for (variant, by_trend, broken) in
         [(Variant::TwoSamples, true, "no-false-warning"), (Variant::None, false, "foreseen")]
     {
-        let all = watched(noisy(variant, 10_000, by_trend), config(), of_disks(link()).into(), &[], 35);
+        let all = watched(noisy(variant, 10_000, by_trend), config(), disk_properties(link()).into(), &[], 35);
         assert!(ids(&all, is_violated).contains(&broken));
     }
 }
 
+/// The properties that are not guaranteed in this run, because one of their assumptions failed.
 fn unclaimed(monitoring: &Monitoring, acts: &[(u64, Input)], until_s: u64) -> Vec<&'static str> {
     ids(&watches(monitoring, acts, until_s), |verdict| matches!(verdict, Verdict::Unclaimed(..)))
 }

@@ -41,8 +41,8 @@ pub struct Growth {
     pub failed: u64,
 }
 
-/// The place of the sample with which a window begins that ends with the newest: the latest that is old enough, or the
-/// oldest that there is.
+/// The index of the first sample of a window that ends at the newest sample. It is the latest sample that is at
+/// least `window` older, or else the oldest.
 pub(super) fn beginning(samples: &[Sample], window: Micros) -> usize {
     let newest = samples.last().map_or(Micros::ZERO, |sample| sample.at);
     let is_old = |sample: &Sample| sample.at + window <= newest;
@@ -63,7 +63,7 @@ impl Monitoring {
             if after.is_reset_since(&before) && !self.variants.has(Variant::ResetIsNegative) {
                 before = Sample::default();
             }
-            // Where a restart goes unnoticed, a smaller value taken from a larger one wraps round.
+            // If a restart goes unnoticed, `to` can be less than `from`, and the difference wraps round.
             let add = |sum: u64, from: u64, to: u64| sum.wrapping_add(to.wrapping_sub(from));
             growth.requests = add(growth.requests, before.requests, after.requests);
             growth.failed = add(growth.failed, before.failed, after.failed);

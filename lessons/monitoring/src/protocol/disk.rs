@@ -7,13 +7,13 @@ use engine::sim::{Latency, Micros, Random};
 
 /// How full a full disk is, in parts per million.
 pub const FULL_PPM: u32 = 1_000_000;
-/// How full a disk is that a fixed limit warns of.
+/// The usage at which the warning by a fixed limit fires.
 const NEARLY_PPM: u32 = 900_000;
 /// The guard suppresses trend warnings while at least this much of a disk is free.
 pub const GUARD_PPM: u32 = 400_000;
 /// How far ahead the monitor looks by default.
 pub const AHEAD: Micros = Micros::from_s(10);
-/// How far the samples reach back through which it draws a line.
+/// The time span of the samples through which the trend line is fitted.
 pub const TREND: Micros = Micros::from_s(5);
 
 /// How the servers' disks fill up, and when the monitor warns about it.
@@ -62,12 +62,14 @@ pub fn predicted(samples: &[Sample], after: Micros) -> i128 {
     let sum = |of: &dyn Fn(&Sample) -> i128| samples.iter().map(of).sum::<i128>();
     let count = sum(&|_| 1);
     let (ages, all_used) = (sum(&age), sum(&used));
-    let spread = count * sum(&|sample| age(sample) * age(sample)) - ages * ages;
-    let together = count * sum(&|sample| age(sample) * used(sample)) - ages * all_used;
-    let to_middle = count * i128::from(after.0) - ages;
-    match spread {
+    // The result is mean usage + slope × time from the mean age, where slope = covariance / variance. All
+    // terms are scaled by powers of `count`, so that only the last step divides.
+    let variance = count * sum(&|sample| age(sample) * age(sample)) - ages * ages;
+    let covariance = count * sum(&|sample| age(sample) * used(sample)) - ages * all_used;
+    let from_mean_age = count * i128::from(after.0) - ages;
+    match variance {
         0 => used(newest),
-        _ => (all_used * spread + together * to_middle) / (count * spread),
+        _ => (all_used * variance + covariance * from_mean_age) / (count * variance),
     }
 }
 
@@ -77,6 +79,7 @@ impl Monitoring {
         let Some(disks) = self.disks.filter(|disks| disks.jitter_ppm > 0) else {
             return disk.used_ppm;
         };
+        // `Latency` serves as a normal distribution here: its values are parts per million, not times.
         let noisy = Latency::Normal(Micros(disk.used_ppm.into()), Micros(disks.jitter_ppm.into()));
         u32::try_from(noisy.draw(random).0).map_or(FULL_PPM, |used| used.min(FULL_PPM))
     }
@@ -100,13 +103,13 @@ impl Monitoring {
             return Some(newest.used_ppm >= NEARLY_PPM);
         }
         let samples = &samples[beginning(samples, TREND)..];
-        let is_whole = newest.at - samples.first()?.at >= TREND;
+        let spans_window = newest.at - samples.first()?.at >= TREND;
         let samples = match self.variants.has(Variant::TwoSamples) {
             true => &samples[samples.len().saturating_sub(2)..],
             false => samples,
         };
-        let then = predicted(samples, disks.ahead) + i128::from(disks.written_ppm);
+        let predicted_ppm = predicted(samples, disks.ahead) + i128::from(disks.written_ppm);
         let has_room = disks.is_guarded && newest.used_ppm <= FULL_PPM - GUARD_PPM;
-        is_whole.then_some(!has_room && then > i128::from(FULL_PPM))
+        spans_window.then_some(!has_room && predicted_ppm > i128::from(FULL_PPM))
     }
 }

@@ -7,9 +7,9 @@ use engine::sim::{Cx, Micros, NodeId};
 
 /// The time between two rounds of the monitor.
 pub const SCRAPE_EVERY: Micros = Micros::from_ms(250);
-/// How many questions in a row have to stay without an answer before a node counts as silent.
+/// After this many unanswered scrapes in a row, a node counts as silent.
 pub const MISSED: u8 = 3;
-/// How long ago the monitor may have asked for a sample that it still judges by.
+/// The greatest age of a sample that is still evaluated, counted from its scrape.
 pub const FRESH: Micros = Micros(SCRAPE_EVERY.0 * 4);
 
 /// The monitor's view of a node.
@@ -150,17 +150,17 @@ impl Monitoring {
     fn settle(&self, firing: &mut Vec<Alert>, alert: Alert, holds: Option<bool>, cx: &mut Cx<Self>) {
         let unknown = self.variants.has(Variant::NoDataIsFine).then_some(false);
         let holds = holds.or(unknown);
-        let place = firing.iter().position(|other| *other == alert);
-        if self.variants.has(Variant::FiresOnce) && place.is_some() && holds == Some(true) {
+        let index = firing.iter().position(|other| *other == alert);
+        if self.variants.has(Variant::FiresOnce) && index.is_some() && holds == Some(true) {
             return;
         }
-        match (place, holds) {
+        match (index, holds) {
             (None, Some(true)) => {
                 firing.push(alert);
                 cx.note(Note::Fires { alert });
             }
-            (Some(place), Some(false)) if !self.variants.has(Variant::NeverResolves) => {
-                firing.remove(place);
+            (Some(index), Some(false)) if !self.variants.has(Variant::NeverResolves) => {
+                firing.remove(index);
                 cx.note(Note::Resolved { alert });
             }
             _ => {}

@@ -14,7 +14,7 @@ pub struct Operator {
     pub newest: Option<Micros>,
     /// The firing alerts, according to that report.
     pub firing: Vec<Alert>,
-    /// Whether reports stay away.
+    /// Whether the monitor's next report is overdue.
     pub misses: bool,
 }
 
@@ -40,7 +40,7 @@ impl Monitoring {
         }
     }
 
-    /// A monitor that reports changes only cannot be missed.
+    /// Restarts the timeout for the next report. There is none if the monitor reports only changes.
     fn wait_for_report(&self, cx: &mut Cx<Self>) {
         if !self.variants.has(Variant::FireAndForget) {
             cx.arm(Timer::Silence, SILENCE);

@@ -56,15 +56,15 @@ impl Monitoring {
         }
     }
 
-    /// Whether more requests than that have failed in a window. Time for which there are no samples counts as time without
+    /// Whether the failures in a window exceed `limit_ppm`. Time for which there are no samples counts as time without
     /// failures: this can show that the limit is exceeded, but not that it is kept.
     fn exceeds(&self, limit_ppm: u64, window: Micros, samples: &[Sample]) -> Option<bool> {
         let grown = self.increase(samples, window);
         let during = |count: u64, span: Micros| u128::from(count) * u128::from(span.0);
         let failed = during(grown.failed, grown.over.min(window)) * 1_000_000;
         let allowed = during(grown.requests, window) * u128::from(limit_ppm);
-        let is_excused = self.variants.has(Variant::NeedsOneFailure) && grown.failed == 0;
-        let is_over = failed > allowed && !is_excused;
+        let lacks_failure = self.variants.has(Variant::NeedsOneFailure) && grown.failed == 0;
+        let is_over = failed > allowed && !lacks_failure;
         (is_over || grown.over >= window).then_some(is_over)
     }
 }

@@ -1,4 +1,4 @@
-//! A server: it answers users and the monitor, and one does not prove the other (Huang and others 2017).
+//! A server. It can answer the monitor's scrapes while it fails its users' requests (Huang and others 2017).
 
 use super::{Disk, FULL_PPM, Message, Monitoring, Sample, Timer};
 use engine::sim::{Cx, Lie, Micros};

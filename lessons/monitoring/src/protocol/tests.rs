@@ -1,11 +1,12 @@
-//! The arithmetic of counters and limits, with numbers that others have published, and what comes of the rules in a small
-//! world.
+//! Tests the arithmetic of counters and limits against published numbers, and which alerts fire in small runs.
 
 use super::*;
 use engine::sim::{Input, Latency, Lie, LinkSettings, NodeFault, Record, What, World, WorldConfig};
 
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
+/// The server fails 100 % of its requests.
+const FAILS_ALL: Lie = Lie(100);
 
 /// Samples taken every five minutes, each with the start of its node in minutes and a counter.
 fn every_five_minutes(counters: &[(u64, u64)]) -> Vec<Sample> {
@@ -53,11 +54,10 @@ fn a_window_begins_with_the_latest_sample_that_is_old_enough() {
     assert_eq!([5, 6, 10, 11, 60].map(grown), [1, 2, 2, 3, 10]);
 }
 
-/// The line through samples of a disk, each with its time and how full the disk was; and its value so much later. The second
-/// series is that of Prometheus' own tests of `deriv`.
+/// Samples are `(seconds, usage)`. The sawtooth series is that of Prometheus' own tests of `deriv`.
 #[test]
 fn a_line_tells_how_full_a_disk_will_be() {
-    let told = |samples: &[(u64, u32)], after_s: u64| {
+    let predict = |samples: &[(u64, u32)], after_s: u64| {
         let sample = |(at_s, used_ppm): &(u64, u32)| Sample {
             at: Micros::from_s(*at_s),
             used_ppm: *used_ppm,
@@ -66,13 +66,13 @@ fn a_line_tells_how_full_a_disk_will_be() {
         let samples: Vec<_> = samples.iter().map(sample).collect();
         predicted(&samples, Micros::from_s(after_s))
     };
-    assert_eq!(told(&[(0, 0), (1, 1), (2, 2)], 3), 5);
+    assert_eq!(predict(&[(0, 0), (1, 1), (2, 2)], 3), 5);
     let saw = [0, 10, 20, 30, 40, 0, 10, 20, 30, 40, 50].map(|used| used * 1_000_000);
     let saw: Vec<_> = (0..).map(|k| 300 * k).zip(saw).collect();
-    let a_second = (told(&saw, 1_000) - told(&saw, 0)) / 1_000;
+    let a_second = (predict(&saw, 1_000) - predict(&saw, 0)) / 1_000;
     assert_eq!(a_second, 10_606, "0.010606 a second");
-    assert_eq!(told(&[(7, 3)], 9), 3);
-    assert_eq!(told(&[], 9), 0);
+    assert_eq!(predict(&[(7, 3)], 9), 3);
+    assert_eq!(predict(&[], 9), 0);
 }
 
 /// The table of the workbook: which share of a month's budget each alert lets go.
@@ -89,8 +89,8 @@ fn limits_follow_from_the_budget() {
     assert_eq!(rules.iter().map(shorter).collect::<Vec<_>>(), [12, 12]);
 }
 
-/// Whether the rule of a fixed share holds when so many of ten requests a sample fail.
-fn judged(failures: &[u64]) -> Option<bool> {
+/// Whether the rule on a fixed share of failures fires. Each entry is the failures among one sample's ten requests.
+fn rule_holds(failures: &[u64]) -> Option<bool> {
     let monitoring = Monitoring::new(1);
     let mut sample = Sample::default();
     let mut samples = vec![sample];
@@ -105,12 +105,12 @@ fn judged(failures: &[u64]) -> Option<bool> {
 
 #[test]
 fn nothing_is_all_right_before_the_whole_window_is_known() {
-    assert_eq!(judged(&[]), None);
-    assert_eq!(judged(&[0, 0, 0]), None);
-    assert_eq!(judged(&[0; 8]), Some(false));
-    assert_eq!(judged(&[5, 5]), Some(true));
-    assert_eq!(judged(&[1, 1, 1, 1, 0, 0, 0, 0]), Some(false), "just 5 %");
-    assert_eq!(judged(&[1, 1, 1, 1, 1, 0, 0, 0]), Some(true));
+    assert_eq!(rule_holds(&[]), None);
+    assert_eq!(rule_holds(&[0, 0, 0]), None);
+    assert_eq!(rule_holds(&[0; 8]), Some(false));
+    assert_eq!(rule_holds(&[5, 5]), Some(true));
+    assert_eq!(rule_holds(&[1, 1, 1, 1, 0, 0, 0, 0]), Some(false), "just 5 %");
+    assert_eq!(rule_holds(&[1, 1, 1, 1, 1, 0, 0, 0]), Some(true));
 }
 
 /// Runs a world with these acts, in milliseconds, until a time: the notes, with the nodes that made them.
@@ -153,7 +153,7 @@ fn a_gray_failure_shows_in_the_numbers_of_users_alone() {
     let cut = Input::Cut(monitoring.users(), S2);
     assert_eq!(fired(&monitoring, &[]), []);
     assert_eq!(fired(&monitoring, &[(1_000, cut)]), [Alert::Errors]);
-    let lies = on(S1, NodeFault::Lie(Lie(100)));
+    let lies = on(S1, NodeFault::Lie(FAILS_ALL));
     assert_eq!(fired(&monitoring, &[(1_000, lies)]), [Alert::Errors]);
     let mut both = fired(&monitoring, &[(1_000, on(S2, NodeFault::Crash))]);
     both.sort_by_key(|alert| *alert == Alert::Errors);
@@ -182,7 +182,7 @@ fn an_alert_outlives_the_monitor_that_raised_it() {
 
 #[test]
 fn a_lost_report_is_made_good_and_a_dead_monitor_is_missed() {
-    let told = |variant: Variant, fault: fn(&Monitoring) -> [(u64, Input); 3]| {
+    let operator_notes = |variant: Variant, fault: fn(&Monitoring) -> [(u64, Input); 3]| {
         let monitoring = Monitoring { variants: variant.into(), ..Monitoring::new(3) };
         let operator = monitoring.operator();
         let acts = fault(&monitoring);
@@ -199,14 +199,14 @@ fn a_lost_report_is_made_good_and_a_dead_monitor_is_missed() {
         ]
     };
     let woken = Note::Woken { alert: Alert::Errors };
-    assert_eq!(told(Variant::None, lost), [Note::MonitorMissing, woken]);
-    assert_eq!(told(Variant::FireAndForget, lost), []);
+    assert_eq!(operator_notes(Variant::None, lost), [Note::MonitorMissing, woken]);
+    assert_eq!(operator_notes(Variant::FireAndForget, lost), []);
 }
 
 #[test]
 fn one_failure_in_ten_burns_slowly_and_a_full_outage_fast() {
     let monitoring = Monitoring { budget_ppm: Some(10_000), ..Monitoring::new(1) };
-    let after_ms = |percent: u16| {
+    let first_alert = |percent: u16| {
         let lies = [(1_000, on(S1, NodeFault::Lie(Lie(percent))))];
         let notes = notes(monitoring.clone(), &lies, 60_000);
         let mut fires = notes.into_iter().filter_map(|(_, note)| match note {
@@ -215,16 +215,16 @@ fn one_failure_in_ten_burns_slowly_and_a_full_outage_fast() {
         });
         fires.next()
     };
-    assert_eq!(after_ms(100), Some(Alert::FastBurn));
-    assert_eq!(after_ms(10), Some(Alert::SlowBurn));
-    assert_eq!(after_ms(5), None);
+    assert_eq!(first_alert(100), Some(Alert::FastBurn));
+    assert_eq!(first_alert(10), Some(Alert::SlowBurn));
+    assert_eq!(first_alert(5), None);
 }
 
 #[test]
 fn servers_count_their_errors_but_not_requests_that_vanish() {
     let at_servers = Monitoring { at_servers: true, ..Monitoring::new(3) };
     let lie = |lie| [(1_000, on(S2, NodeFault::Lie(lie)))];
-    assert_eq!(fired(&at_servers, &lie(Lie(100))), [Alert::Errors]);
+    assert_eq!(fired(&at_servers, &lie(FAILS_ALL)), [Alert::Errors]);
     assert_eq!(fired(&at_servers, &lie(SWALLOWS)), []);
     assert_eq!(fired(&at_servers, &[(1_000, Input::Cut(at_servers.users(), S2))]), []);
     assert_eq!(fired(&Monitoring::new(3), &lie(SWALLOWS)), [Alert::Errors]);
@@ -290,7 +290,7 @@ fn a_deep_check_detects_failed_writes_but_no_gray_failure() {
     assert!(seen.contains(&(deep.monitor(), Note::Fires { alert })));
     assert!(seen.contains(&(deep.monitor(), Note::Resolved { alert })));
     assert!(!seen.contains(&(deep.operator(), Note::Woken { alert })));
-    for gray in [Input::Cut(deep.users(), S1), on(S1, NodeFault::Lie(Lie(100)))] {
+    for gray in [Input::Cut(deep.users(), S1), on(S1, NodeFault::Lie(FAILS_ALL))] {
         assert_eq!(fired(&deep, &[(1_000, gray)]), [Alert::Errors]);
     }
 }

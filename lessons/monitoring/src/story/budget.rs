@@ -1,8 +1,8 @@
 //! An outage burns the error budget fast and a leak burns it slowly, and each has its own alert.
 
-use super::{Card, S1, Script, at_monitor, at_users, heal, is_all_well, known_alert, knows, on_duty};
+use super::{Card, S1, Script, at_monitor, at_users, heal, is_all_well, known_alert, knows, pin_operator};
 use crate::MonitoringLesson as This;
-use crate::parts::{firing, target, users};
+use crate::parts::{HONEST, firing, target, users};
 use crate::protocol::{Alert, Monitoring, Note, Rule};
 use engine::i18n::Text;
 use engine::sim::{Input, Lie, Micros, NodeFault, Record, World};
@@ -23,7 +23,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![at_users(seen, "failing"), at_users(seen, "burn")]),
     Card::new("fast", |world, _| knows(world, Alert::FastBurn))
         .fast_forward()
-        .pins(|seen| vec![at_monitor(seen, "long"), on_duty(seen)]),
+        .pins(|seen| vec![at_monitor(seen, "long"), pin_operator(seen)]),
     Card::new("repaired", |world, _| is_served(world)).act(heal).fast_forward().pins(|seen| {
         let monitoring = seen.world.protocol();
         let servers: Vec<_> = monitoring.server_ids().collect();
@@ -31,7 +31,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("reset", |world, _| is_all_well(world))
         .fast_forward()
-        .pins(|seen| vec![at_monitor(seen, "short"), at_monitor(seen, "long"), on_duty(seen)])
+        .pins(|seen| vec![at_monitor(seen, "short"), at_monitor(seen, "long"), pin_operator(seen)])
         .offer_replay(given!["variant" = "one-window"], known_alert),
     Card::new("leak", |world, _| is_leaking(world))
         .act(leak)
@@ -39,7 +39,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.fact(S1, "work"), at_users(seen, "burn"), at_monitor(seen, "long")]),
     Card::new("slow", |world, _| knows(world, Alert::SlowBurn))
         .fast_forward()
-        .pins(|seen| vec![at_monitor(seen, "long"), at_monitor(seen, "longest"), on_duty(seen)]),
+        .pins(|seen| vec![at_monitor(seen, "long"), at_monitor(seen, "longest"), pin_operator(seen)]),
 ];
 
 fn cut_off_users(world: &World<Monitoring>) -> Option<Input> {
@@ -62,26 +62,37 @@ fn is_served(world: &World<Monitoring>) -> bool {
     is_open && last.is_some_and(|(_, ok)| *ok)
 }
 
-/// Makes one request in ten fail, once the last hour is no longer full of failures: the fast alert could come back.
+/// Makes S1 fail enough requests that a tenth of all fail. It waits until the fast alert's long window is below its
+/// limit again, or that alert could fire once more.
 fn leak(world: &World<Monitoring>) -> Option<Input> {
     let monitoring = world.protocol();
-    let is_honest = world.slot(S1).is_some_and(|slot| slot.lie == Lie(0));
+    let is_honest = world.slot(S1).is_some_and(|slot| slot.lie == HONEST);
     let samples = &target(world, monitoring.users())?.samples;
-    let is_over = |rule: &Rule| {
+    let may_exceed_limit = |rule: &Rule| {
         let hour = Rule { short: rule.long, ..*rule };
         monitoring.holds(&hour, samples) != Some(false)
     };
-    let is_quiet = firing(world).is_empty() && !monitoring.rules().first().is_some_and(is_over);
+    let is_quiet = firing(world).is_empty() && !monitoring.rules().first().is_some_and(may_exceed_limit);
     let lie = Lie(monitoring.servers * 10);
     (is_honest && is_quiet).then(|| Input::node(S1, NodeFault::Lie(lie)))
 }
 
 /// Whether a request has failed at the server that lies.
 fn is_leaking(world: &World<Monitoring>) -> bool {
-    let lies = world.slot(S1).is_some_and(|slot| slot.lie != Lie(0));
+    let lies = world.slot(S1).is_some_and(|slot| slot.lie != HONEST);
     let last = users(world).and_then(|users| users.log.last());
     lies && last == Some(&(S1, false))
 }
+
+// The options of "how-soon".
+const AT_ONCE: usize = 0;
+const AFTER_SECONDS: usize = 1;
+const AFTER_AN_HOUR: usize = 2;
+
+// The options of "which-alert".
+const NO_ALERT: usize = 0;
+const FAST_ALERT: usize = 1;
+const SLOW_ALERT: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
     vec![
@@ -96,7 +107,7 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
             })
             .answer(how_soon)
             .within(Micros::from_s(15))
-            .otherwise(2),
+            .otherwise(AFTER_AN_HOUR),
         Question::<Monitoring>::new("which-alert")
             .asked_when(|_, records| {
                 inputs(records).any(|input| matches!(input, Input::Node(_, NodeFault::Lie(lie)) if lie.0 > 0))
@@ -110,13 +121,13 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
             })
             .answer(|_, records| {
                 told(records, |_, note| match note {
-                    Note::Fires { alert: Alert::FastBurn } => Some(1),
-                    Note::Fires { alert: Alert::SlowBurn } => Some(2),
+                    Note::Fires { alert: Alert::FastBurn } => Some(FAST_ALERT),
+                    Note::Fires { alert: Alert::SlowBurn } => Some(SLOW_ALERT),
                     _ => None,
                 })
             })
             .within(Micros::from_s(60))
-            .otherwise(0),
+            .otherwise(NO_ALERT),
     ]
 }
 
@@ -127,8 +138,8 @@ fn how_soon(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Option
     told(records, |_, note| fires(note))?;
     let suffered = Micros(users(world)?.failed * world.protocol().ask_every.0);
     Some(match suffered {
-        short if short < Micros::from_s(1) => 0,
-        some if some < Micros::from_s(4) => 1,
-        _ => 2,
+        short if short < Micros::from_s(1) => AT_ONCE,
+        some if some < Micros::from_s(4) => AFTER_SECONDS,
+        _ => AFTER_AN_HOUR,
     })
 }

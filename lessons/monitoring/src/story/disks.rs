@@ -1,6 +1,6 @@
 //! Disks fill up, and the trend of their samples warns before they are full.
 
-use super::{Card, S1, Script, at_users, known_alert, knows, on_duty};
+use super::{Card, S1, Script, at_users, known_alert, knows, pin_operator};
 use crate::MonitoringLesson as This;
 use crate::parts::{is_full, target, users};
 use crate::protocol::{Alert, Ask, Message, Monitoring, Note};
@@ -30,11 +30,11 @@ const CARDS: &[Card] = &[
     }),
     Card::new("warned", |world, _| knows(world, Alert::FullSoon { node: S1 }))
         .fast_forward()
-        .pins(|seen| vec![seen.once_card_reached(trend::crossing(seen.world)), on_duty(seen), servers(seen)])
+        .pins(|seen| vec![seen.once_card_reached(trend::crossing(seen.world)), pin_operator(seen), servers(seen)])
         .offer_replay(given!["warning" = "nearly"], known_alert),
     Card::new("full", |world, _| is_full(world, S1) && has_failed(world))
         .fast_forward()
-        .pins(|seen| vec![servers(seen), at_users(seen, "answers"), on_duty(seen)]),
+        .pins(|seen| vec![servers(seen), at_users(seen, "answers"), pin_operator(seen)]),
     Card::new("cleaned", |world, _| !is_full(world, S1) && !has_failed(world)).act(clean_up).fast_forward().pins(
         |seen| vec![seen.carrying(|it| matches!(it, Message::CleanUp)), servers(seen), at_users(seen, "answers")],
     ),
@@ -60,6 +60,15 @@ fn clean_up(world: &World<Monitoring>) -> Option<Input> {
     is_full(world, S1).then(|| ask(world.protocol().operator(), &Ask::CleanUp))
 }
 
+// The options of "when-full".
+const FULL_IN_10_S: usize = 0;
+const FULL_IN_30_S: usize = 1;
+const FULL_LATER: usize = 2;
+
+// The options of "next-warning".
+const WARNS_SOON: usize = 0;
+const WARNS_LATER: usize = 1;
+
 fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
     vec![
         Question::<Monitoring>::new("when-full")
@@ -73,24 +82,26 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
             })
             .answer(when_full)
             .within(Micros::from_s(40))
-            .otherwise(2),
+            .otherwise(FULL_LATER),
         Question::<Monitoring>::new("next-warning")
             .asked_when(|_, records| inputs(records).any(|input| matches!(input, Input::Request(..))))
             .options(|_| vec![Text::new("within ten seconds", "十秒之内"), Text::new("later", "更晚")])
             .answer(|_, records| {
-                told(records, |_, note| matches!(note, Note::Fires { alert: Alert::FullSoon { .. } }).then_some(0))
+                told(records, |_, note| {
+                    matches!(note, Note::Fires { alert: Alert::FullSoon { .. } }).then_some(WARNS_SOON)
+                })
             })
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(WARNS_LATER),
     ]
 }
 
 /// The option for when the disk of S1 is full. The question comes up when the run is five seconds old.
 fn when_full(world: &World<Monitoring>, _: &[Record<Monitoring>]) -> Option<usize> {
     let option = match world.now() {
-        soon if soon < Micros::from_s(15) => 0,
-        some if some < Micros::from_s(35) => 1,
-        _ => 2,
+        soon if soon < Micros::from_s(15) => FULL_IN_10_S,
+        some if some < Micros::from_s(35) => FULL_IN_30_S,
+        _ => FULL_LATER,
     };
     is_full(world, S1).then_some(option)
 }

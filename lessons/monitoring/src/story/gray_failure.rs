@@ -1,6 +1,6 @@
 //! Users cannot reach a server that passes its health checks, which only their own numbers show.
 
-use super::{Card, S1, Script, at_monitor, at_users, heal, is_all_well, known_alert, knows, on_duty};
+use super::{Card, S1, Script, at_monitor, at_users, heal, is_all_well, known_alert, knows, pin_operator};
 use crate::MonitoringLesson as This;
 use crate::parts::{all_answer, is_alarmed, is_woken, target, users};
 use crate::protocol::{Alert, MISSED, Message, Monitoring, Note, SCRAPE_EVERY, Variant};
@@ -35,22 +35,21 @@ const CARDS: &[Card] = &[
             vec![
                 at_monitor(seen, "failures"),
                 seen.carrying(|it| matches!(it, Message::Report { firing, .. } if !firing.is_empty())),
-                on_duty(seen),
+                pin_operator(seen),
             ]
         })
         .offer_replay(given!["variant" = "servers-only"], known_alert),
-    Card::new("blind", |world, _| is_blind(world))
-        .act(blind)
-        .fast_forward()
-        .pins(|seen| vec![cut(seen, seen.world.protocol().monitor()), at_monitor(seen, "failures"), on_duty(seen)]),
+    Card::new("blind", |world, _| is_blind(world)).act(cut_monitor_from_users).fast_forward().pins(|seen| {
+        vec![cut(seen, seen.world.protocol().monitor()), at_monitor(seen, "failures"), pin_operator(seen)]
+    }),
     Card::new("clear", |world, _| is_all_well(world))
         .act(heal)
         .fast_forward()
-        .pins(|seen| vec![at_users(seen, "answers"), at_monitor(seen, "failures"), on_duty(seen)]),
+        .pins(|seen| vec![at_users(seen, "answers"), at_monitor(seen, "failures"), pin_operator(seen)]),
     Card::new("crash", |world, _| is_down(world, S1) && knows(world, Alert::Silent { node: S1 }) && is_woken(world))
         .act(|world| crash(world, S1))
         .fast_forward()
-        .pins(|seen| vec![seen.node(S1), at_users(seen, "answers"), on_duty(seen)]),
+        .pins(|seen| vec![seen.node(S1), at_users(seen, "answers"), pin_operator(seen)]),
     Card::new("restart", |_, records| {
         noted(records, |_, note| *note == Note::Resolved { alert: Alert::Silent { node: S1 } })
     })
@@ -67,14 +66,14 @@ fn is_sample(message: &Message) -> bool {
     matches!(message, Message::Sample { .. })
 }
 
-/// The question to the last server stands for all, and leaves room for the answer of the first.
+/// Pins the scrapes of the last server and of the users only, which leaves room for the first server's answer.
 fn scrapes(seen: &Seen<'_, Monitoring>) -> Option<Subject> {
     let monitoring = seen.world.protocol();
     let asked = [NodeId(monitoring.servers - 1), monitoring.users()];
     seen.messages(|it| asked.contains(&it.to) && matches!(it.payload, Message::Scrape { .. }))
 }
 
-/// A cut link of the users. A lost message would cover its marks.
+/// Pins the cut link between the users and `other`. Pinning a lost message would hide the link's marks.
 fn cut(seen: &Seen<'_, Monitoring>, other: NodeId) -> Option<Subject> {
     seen.once_card_reached(Subject::Link(seen.world.protocol().users(), other))
 }
@@ -85,41 +84,50 @@ fn lost_server(world: &World<Monitoring>) -> NodeId {
 }
 
 fn cut_users(world: &World<Monitoring>) -> Option<Input> {
-    let (entry, server) = (world.protocol().users(), lost_server(world));
-    let is_open = world.network().cut(entry, server).is_none();
-    is_open.then_some(Input::Cut(entry, server))
+    let (users_id, server) = (world.protocol().users(), lost_server(world));
+    let is_open = world.network().cut(users_id, server).is_none();
+    is_open.then_some(Input::Cut(users_id, server))
 }
 
 /// Whether a request has failed because its way is cut, while the monitor hears from everybody.
 fn is_gray(world: &World<Monitoring>) -> bool {
-    let (entry, server) = (world.protocol().users(), lost_server(world));
+    let (users_id, server) = (world.protocol().users(), lost_server(world));
     let last = users(world).and_then(|users| users.log.last());
     let has_failed = last == Some(&(server, false));
-    has_failed && world.network().cut(entry, server).is_some() && all_answer(world)
+    has_failed && world.network().cut(users_id, server).is_some() && all_answer(world)
 }
 
-fn blind(world: &World<Monitoring>) -> Option<Input> {
-    let (watcher, entry) = (world.protocol().monitor(), world.protocol().users());
-    let is_open = world.network().cut(watcher, entry).is_none();
-    is_open.then_some(Input::Cut(watcher, entry))
+fn cut_monitor_from_users(world: &World<Monitoring>) -> Option<Input> {
+    let (monitor, users_id) = (world.protocol().monitor(), world.protocol().users());
+    let is_open = world.network().cut(monitor, users_id).is_none();
+    is_open.then_some(Input::Cut(monitor, users_id))
 }
 
 /// Whether the operator knows of failures, and that there are no numbers any more.
 fn is_blind(world: &World<Monitoring>) -> bool {
-    let entry = world.protocol().users();
-    knows(world, Alert::Silent { node: entry }) && is_woken(world)
+    let users_id = world.protocol().users();
+    knows(world, Alert::Silent { node: users_id }) && is_woken(world)
 }
 
 fn restart(world: &World<Monitoring>) -> Option<Input> {
     is_down(world, S1).then(|| Input::node(S1, NodeFault::Restart))
 }
 
+// The options of "who-notices".
+const NO_ALERT: usize = 0;
+const ABOUT_SERVER: usize = 1;
+const ABOUT_USERS: usize = 2;
+
+// The options of "no-data".
+const ALERT_ENDS: usize = 0;
+const ALERT_GOES_ON: usize = 1;
+
 fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
     vec![
         Question::<Monitoring>::new("who-notices")
             .asked_when(|world, records| {
-                let entry = world.protocol().users();
-                inputs(records).any(|input| matches!(input, Input::Cut(from, _) if *from == entry))
+                let users_id = world.protocol().users();
+                inputs(records).any(|input| matches!(input, Input::Cut(from, _) if *from == users_id))
             })
             .options(|_| {
                 vec![
@@ -130,11 +138,11 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
             })
             .answer(first_alert)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(NO_ALERT),
         Question::<Monitoring>::new("no-data")
             .asked_when(|world, records| {
-                let (entry, watcher) = (world.protocol().users(), world.protocol().monitor());
-                is_alarmed(world) && inputs(records).any(|input| *input == Input::Cut(watcher, entry))
+                let (users_id, monitor) = (world.protocol().users(), world.protocol().monitor());
+                is_alarmed(world) && inputs(records).any(|input| *input == Input::Cut(monitor, users_id))
             })
             .options(|_| {
                 vec![
@@ -142,28 +150,28 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
                     Text::new("It goes on, and another one comes.", "它会持续，并且又来一个告警。"),
                 ]
             })
-            .answer(what_becomes)
+            .answer(alert_without_data)
             .within(Micros::from_s(5))
-            .otherwise(1),
+            .otherwise(ALERT_GOES_ON),
     ]
 }
 
 /// The option of the first alert: about a server, or about the users.
 fn first_alert(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Option<usize> {
     told(records, |_, note| match note {
-        Note::Fires { alert } if world.protocol().is_urgent(*alert) => Some(2),
-        Note::Fires { .. } => Some(1),
+        Note::Fires { alert } if world.protocol().is_urgent(*alert) => Some(ABOUT_USERS),
+        Note::Fires { .. } => Some(ABOUT_SERVER),
         _ => None,
     })
 }
 
-/// The option for an alert about failures that the monitor has no more numbers for, once it is clear that it goes on.
-fn what_becomes(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Option<usize> {
+/// Whether the alert about failures ends or goes on, once the monitor gets no more samples from the users.
+fn alert_without_data(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Option<usize> {
     let ends = noted(records, |_, note| matches!(note, Note::Resolved { .. }));
-    let unheard = target(world, world.protocol().users()).map_or(0, |target| target.missed);
+    let missed_scrapes = target(world, world.protocol().users()).map_or(0, |target| target.missed);
     match ends {
-        true => Some(0),
-        false => (unheard > 2 * MISSED && is_alarmed(world)).then_some(1),
+        true => Some(ALERT_ENDS),
+        false => (missed_scrapes > 2 * MISSED && is_alarmed(world)).then_some(ALERT_GOES_ON),
     }
 }
 
@@ -222,11 +230,11 @@ fn explain(played: &Played<Monitoring>, lang: Lang) -> Vec<Sentence> {
     );
     let mut sentences = vec![Sentence::new(lost, it.users(), words)];
     // The first message on a link that arrives so many of the monitor's rounds after the loss.
-    let heard = |way: (NodeId, NodeId), rounds: u64| {
+    let delivery_after = |way: (NodeId, NodeId), rounds: u64| {
         let mut later = records().filter(|record| record.at.0 > lost.at.0 + rounds * SCRAPE_EVERY.0);
         later.find(|record| matches!(record.what, What::Delivered { from, to, .. } if (from, to) == way))
     };
-    if let Some(record) = heard((NodeId(0), it.monitor()), 1) {
+    if let Some(record) = delivery_after((NodeId(0), it.monitor()), 1) {
         let words = say!(
             lang,
             "The monitor reaches the servers by another path, so all health checks still pass.",
@@ -236,7 +244,7 @@ fn explain(played: &Played<Monitoring>, lang: Lang) -> Vec<Sentence> {
     }
     let (end, words) = match it.variants.has(Variant::ServersOnly) {
         true => (
-            heard((it.monitor(), it.operator()), 4),
+            delivery_after((it.monitor(), it.operator()), 4),
             say!(
                 lang,
                 "The monitor ignores the users' failures and reports no trouble. The operator sleeps on.",

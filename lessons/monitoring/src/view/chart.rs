@@ -12,37 +12,49 @@ pub const SAMPLING: Sampling<Monitoring> = Sampling { every: Micros::from_ms(100
 /// How much time the chart shows where there is no history strip.
 const SHOWN: Micros = Micros::from_s(15);
 
+// The columns of a `Sample`.
+const REQUESTS: usize = 0;
+const FAILURES: usize = 1;
+const FULLEST_DISK_PPM: usize = 2;
+
 /// How many requests the users have sent, how many of them have failed, and how full the fullest disk is, in parts per
 /// million.
 fn read(world: &World<Monitoring>) -> Sample {
     let count = |number: u64| u32::try_from(number).unwrap_or(u32::MAX);
     let servers = world.protocol().server_ids();
     let fullest = servers.map(|id| used_ppm(world, id)).max().unwrap_or(0);
-    users(world).map_or([0, 0, fullest], |users| [count(users.asked), count(users.failed), fullest])
+    let (requests, failures) = users(world).map_or((0, 0), |users| (count(users.asked), count(users.failed)));
+    [requests, failures, fullest]
 }
 
-/// The share of requests that failed in a window that ends then.
+/// The share of requests that failed in a window that ends at `at`.
 fn failed(past: &Past<'_>, at: Micros, window: Micros) -> f64 {
     let (now, before) = (past.at(at), past.at(at - window));
-    let grown = |k: usize| f64::from(now[k].saturating_sub(before[k]));
-    (grown(1) / grown(0).max(1.0)).min(1.0)
+    let grown = |column: usize| f64::from(now[column].saturating_sub(before[column]));
+    (grown(FAILURES) / grown(REQUESTS).max(1.0)).min(1.0)
 }
 
-/// That share as the monitor's rules see it: time before the run counts as time without failures.
+/// The share of failures as the monitor's rules see it: time before the run counts as time without failures.
 fn share(past: &Past<'_>, at: Micros, window: Micros) -> f64 {
     failed(past, at, window) * (at.min(window).0 as f64 / window.0 as f64)
 }
 
-/// The users' failures of late, and the fullest disk where disks fill up.
+/// The least change of a gauge, in percentage points, that is more than chance.
+const NOTICEABLE_PERCENT: u32 = 5;
+
+/// The users' recent failure rate, and the fullest disk where disks fill up.
 pub fn gauges(monitoring: &Monitoring, past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
-    let gauge = |en, zh, value| Gauge::new(lang.pick(en, zh), value, lang.pick("\u{a0}%", "%"), 5);
+    let gauge = |en, zh, value| Gauge::new(lang.pick(en, zh), value, lang.pick("\u{a0}%", "%"), NOTICEABLE_PERCENT);
     let mut gauges = vec![gauge(
         "The 2-second failure rate",
         "最近 2 秒的请求失败率",
         (share(past, past.now, WINDOW) * 100.0 + 0.5) as u32,
     )];
-    gauges
-        .extend(monitoring.disks.map(|_| gauge("Use of the fullest disk", "最满磁盘的用量", past.here()[2] / 10_000)));
+    gauges.extend(
+        monitoring
+            .disks
+            .map(|_| gauge("Use of the fullest disk", "最满磁盘的用量", past.here()[FULLEST_DISK_PPM] / 10_000)),
+    );
     gauges
 }
 
@@ -73,7 +85,7 @@ pub fn chart(monitoring: &Monitoring, past: &Past<'_>, lang: Lang) -> Chart {
     let all = lang.pick("failures", "失败率");
     let lines = if monitoring.disks.is_some() {
         let disk = lang.pick("fullest disk", "最满的磁盘");
-        let used = |at| f64::from(past.at(at)[2]) / 1e6;
+        let used = |at| f64::from(past.at(at)[FULLEST_DISK_PPM]) / 1e6;
         vec![line(disk, super::MONITOR, &used), failures(all, super::FAILED, long)]
     } else if long == short {
         vec![bound, failures(all, super::FAILED, long)]
@@ -86,8 +98,8 @@ pub fn chart(monitoring: &Monitoring, past: &Past<'_>, lang: Lang) -> Chart {
         // The monitor's figures lag behind these, so the title tells them apart.
         None => lang.pick("actual share of failures", "实际的请求失败率"),
     };
-    let told = lines.iter().map(|line| (line.label, line.value.clone()));
-    let table: Vec<(&'static str, String)> = told.collect();
+    let readings = lines.iter().map(|line| (line.label, line.value.clone()));
+    let table: Vec<(&'static str, String)> = readings.collect();
     let values = table.iter().map(|(name, value)| format!("{name} {value}"));
     let values = values.collect::<Vec<_>>().join(lang.pick(", ", "，"));
     Chart {
@@ -105,6 +117,10 @@ mod tests {
     use engine::sim::{Input, NodeId};
     use kit::entry::Opening;
     use kit::session::Params;
+
+    // Values of the setting `mode`.
+    const SIGNALS: i64 = 0;
+    const BUDGET: i64 = 1;
 
     /// The numbers of the chart, a while after the users lost sight of all three servers.
     fn after_cut(mode: i64, cut_s: u64, ms: u64) -> Vec<(&'static str, String)> {
@@ -128,12 +144,12 @@ mod tests {
             number.expect("it is a share in percent")
         };
         let shares = |mode, ms| after_cut(mode, 13, ms).iter().map(percent).collect::<Vec<_>>();
-        assert_eq!(shares(0, 0), [5, 0]);
-        assert_eq!(shares(0, 4_000), [5, 100]);
-        let budget = shares(1, 3_000);
+        assert_eq!(shares(SIGNALS, 0), [5, 0]);
+        assert_eq!(shares(SIGNALS, 4_000), [5, 100]);
+        let budget = shares(BUDGET, 3_000);
         assert_eq!([budget[0], budget[2]], [14, 100]);
         assert!((19..=26).contains(&budget[1]), "{budget:?}");
-        let early = percent(&after_cut(1, 1, 3_000)[1]);
+        let early = percent(&after_cut(BUDGET, 1, 3_000)[1]);
         assert!((19..=26).contains(&early), "in the first hour: {early}");
     }
 }

@@ -1,4 +1,4 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! Where the users, the servers, the monitor and the operator stand, and the facts on their plates.
 
 use super::{FAILED, WELL, percent, trend};
 use crate::MonitoringLesson;
@@ -14,32 +14,34 @@ use kit::session::Picture;
 /// How many of the users' last answers their plate has room for.
 const ANSWERS_MAX: usize = 4;
 
-/// The users and the monitor each have their own way to the servers. A trend takes half of the stage.
+/// The servers stand in a row at the bottom. In a run with disks, the plot of the trend takes half of the stage.
 pub fn zones(monitoring: &Monitoring, lang: Lang) -> Vec<Zone> {
-    let at = |x, y, width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
-    let one = |id, wide, tall| Zone::of(Form::Line, [id]).on_laptop(wide).on_phone(tall);
     let (users, monitor, operator) = (monitoring.users(), monitoring.monitor(), monitoring.operator());
     let right = if monitoring.disks.is_some() { 0.33 } else { 0.56 };
-    let servers = |wide, tall| Zone::of(Form::Line, monitoring.server_ids()).on_laptop(wide).on_phone(tall);
+    let servers = Zone::of(Form::Line, monitoring.server_ids());
     let servers = match monitoring.servers {
-        0..=3 => servers(
-            Spot::on_stage().x(0.0..=right).y(1.0).box_width_px(70.0 + 200.0 * right).box_rows(1),
-            Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(115.0).box_rows(1),
-        ),
-        _ => servers(
-            Spot::on_stage().x(0.01..=right + 0.08).y(1.0).box_width_px(120.0).box_rows(1),
-            Spot::on_stage().x(0.02..=0.98).y(1.0).box_width_px(84.0),
-        )
-        .captioned(lang.pick("Servers", "服务器")),
+        0..=3 => servers
+            .on_laptop(Spot::on_stage().x(0.0..=right).y(1.0).box_width_px(70.0 + 200.0 * right).box_rows(1))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(115.0).box_rows(1)),
+        _ => servers
+            .on_laptop(Spot::on_stage().x(0.01..=right + 0.08).y(1.0).box_width_px(120.0).box_rows(1))
+            .on_phone(Spot::on_stage().x(0.02..=0.98).y(1.0).box_width_px(84.0))
+            .captioned(lang.pick("Servers", "服务器")),
     };
     if monitoring.disks.is_some() {
         return vec![
             Zone::of(Form::Backdrop(trend::AREA), [])
                 .on_laptop(Spot::on_stage().x(0.45..=0.99).y(0.0..=1.0))
                 .on_phone(Spot::on_stage().x(0.01..=0.99).y(0.0..=0.45)),
-            one(users, at(0.0, 0.0, 150.0, 1), at(0.0, 0.58, 110.0, 1)),
-            one(monitor, at(0.31, 0.0, 150.0, 1), at(0.455, 0.58, 100.0, 0)),
-            one(operator, at(0.0, 0.36, 150.0, 1), at(1.0, 0.58, 130.0, 1)),
+            Zone::of(Form::Line, [users])
+                .on_laptop(Spot::on_stage().x(0.0).y(0.0).box_width_px(150.0).box_rows(1))
+                .on_phone(Spot::on_stage().x(0.0).y(0.58).box_width_px(110.0).box_rows(1)),
+            Zone::of(Form::Line, [monitor])
+                .on_laptop(Spot::on_stage().x(0.31).y(0.0).box_width_px(150.0).box_rows(1))
+                .on_phone(Spot::on_stage().x(0.455).y(0.58).box_width_px(100.0)),
+            Zone::of(Form::Line, [operator])
+                .on_laptop(Spot::on_stage().x(0.0).y(0.36).box_width_px(150.0).box_rows(1))
+                .on_phone(Spot::on_stage().x(1.0).y(0.58).box_width_px(130.0).box_rows(1)),
             servers,
         ];
     }
@@ -48,15 +50,22 @@ pub fn zones(monitoring: &Monitoring, lang: Lang) -> Vec<Zone> {
         None => ("", 2, 168.0),
     };
     vec![
-        one(users, at(0.0, 0.0, 250.0, rows).large(), at(0.0, 0.55, 170.0, 2)),
-        one(monitor, at(1.0, 0.0, 270.0, 3).large(), at(1.0, 0.0, width, 3)).captioned(caption),
-        one(operator, at(1.0, 1.0, 270.0, 2), at(0.0, 0.0, 340.0 - width, 2)),
+        Zone::of(Form::Line, [users])
+            .on_laptop(Spot::on_stage().x(0.0).y(0.0).box_width_px(250.0).box_rows(rows).large())
+            .on_phone(Spot::on_stage().x(0.0).y(0.55).box_width_px(170.0).box_rows(2)),
+        Zone::of(Form::Line, [monitor])
+            .on_laptop(Spot::on_stage().x(1.0).y(0.0).box_width_px(270.0).box_rows(3).large())
+            .on_phone(Spot::on_stage().x(1.0).y(0.0).box_width_px(width).box_rows(3))
+            .captioned(caption),
+        Zone::of(Form::Line, [operator])
+            .on_laptop(Spot::on_stage().x(1.0).y(1.0).box_width_px(270.0).box_rows(2))
+            .on_phone(Spot::on_stage().x(0.0).y(0.0).box_width_px(340.0 - width).box_rows(2)),
         servers,
     ]
 }
 
 /// Words that are red if they name a fault.
-fn judged(is_bad: bool, words: String) -> Vec<Piece> {
+fn red_if(is_bad: bool, words: String) -> Vec<Piece> {
     vec![match is_bad {
         true => Piece::Bad(words),
         false => Piece::Good(words),
@@ -67,19 +76,19 @@ pub fn facts(world: &World<Monitoring>, id: NodeId, lang: Lang) -> Vec<Fact> {
     let monitoring = world.protocol();
     match world.node(id) {
         _ if id < monitoring.users() && monitoring.disks.is_some() => {
-            let used = judged(is_full(world, id), percent(used_ppm(world, id)));
+            let used = red_if(is_full(world, id), percent(used_ppm(world, id)));
             vec![Fact::new("disk", lang.pick("disk", "磁盘"), used).on_disk()]
         }
         Some(Node::Server(_)) if errors(world, id) > 0 => {
-            let share = judged(true, percent(errors(world, id) * 10_000));
+            let share = red_if(true, percent(errors(world, id) * 10_000));
             vec![Fact::new("work", lang.pick("errors", "出错"), share)]
         }
         Some(Node::Server(server)) => {
             let count = server.requests.to_string();
             vec![Fact::words("work", lang.pick("counter", "计数器"), count)]
         }
-        Some(Node::Users(users)) => experience(world, users, lang),
-        Some(Node::Monitor(monitor)) => findings(world, monitor, lang),
+        Some(Node::Users(users)) => users_facts(world, users, lang),
+        Some(Node::Monitor(monitor)) => monitor_facts(world, monitor, lang),
         Some(Node::Operator(operator)) => alerts(world, operator, lang),
         None => Vec::new(),
     }
@@ -92,7 +101,7 @@ pub fn errors(world: &World<Monitoring>, id: NodeId) -> u32 {
 }
 
 /// The share of requests that the present faults make fail, in parts per million.
-fn doomed_ppm(world: &World<Monitoring>) -> u32 {
+fn failing_ppm(world: &World<Monitoring>) -> u32 {
     let monitoring = world.protocol();
     let is_cut = |from, to| world.network().cut(from, to).is_some();
     let users = monitoring.users();
@@ -104,11 +113,11 @@ fn doomed_ppm(world: &World<Monitoring>) -> u32 {
 }
 
 /// How the users fare, and what they were promised.
-fn experience(world: &World<Monitoring>, users: &Users, lang: Lang) -> Vec<Fact> {
+fn users_facts(world: &World<Monitoring>, users: &Users, lang: Lang) -> Vec<Fact> {
     if world.protocol().disks.is_some() {
         let last = match users.log.last() {
-            Some((_, false)) => judged(true, say!(lang, "request failed", "请求失败")),
-            Some(_) => judged(false, say!(lang, "request done", "请求成功")),
+            Some((_, false)) => red_if(true, say!(lang, "request failed", "请求失败")),
+            Some(_) => red_if(false, say!(lang, "request done", "请求成功")),
             None => Vec::new(),
         };
         return vec![Fact::new("answers", "", last)];
@@ -128,19 +137,19 @@ fn experience(world: &World<Monitoring>, users: &Users, lang: Lang) -> Vec<Fact>
         let failed = say!(lang, "{} of {}", "{}/{}", users.failed, users.asked);
         return vec![results, Fact::words("failed", lang.pick("failed", "失败"), failed)];
     };
-    let doomed = doomed_ppm(world);
-    if doomed == 0 {
-        let promise = tenths(f64::from(1_000_000 - budget));
+    let failing = failing_ppm(world);
+    if failing == 0 {
+        let promise = percent_rounded_up(f64::from(1_000_000 - budget));
         let promise = say!(lang, "{promise} succeed", "{promise} 成功");
-        let budget = tenths(budget.into());
+        let budget = percent_rounded_up(budget.into());
         return vec![
             results,
             Fact::words("promise", lang.pick("promise", "承诺"), promise),
             Fact::words("budget", lang.pick("error budget", "错误预算"), budget),
         ];
     }
-    let rate = decimal(f64::from(doomed) / f64::from(budget), 1) + "×";
-    let share = judged(true, percent(doomed));
+    let rate = decimal(f64::from(failing) / f64::from(budget), 1) + "×";
+    let share = red_if(true, percent(failing));
     vec![
         results,
         Fact::new("failing", lang.pick("failing now", "当前失败率"), share),
@@ -149,32 +158,32 @@ fn experience(world: &World<Monitoring>, users: &Users, lang: Lang) -> Vec<Fact>
 }
 
 /// Parts per million in percent, rounded up so that a share above a limit never reads as that limit.
-fn tenths(ppm: f64) -> String {
+fn percent_rounded_up(ppm: f64) -> String {
     decimal(libm::ceil(ppm / 1e3) / 10.0, 1) + " %"
 }
 
 /// The share of failures in a window, against a limit. As in the rules, time without samples has no failures.
-fn against(world: &World<Monitoring>, (window, limit_ppm): (Micros, u64), lang: Lang) -> Vec<Piece> {
+fn share_against_limit(world: &World<Monitoring>, (window, limit_ppm): (Micros, u64), lang: Lang) -> Vec<Piece> {
     let monitoring = world.protocol();
     if monitoring.variants.has(Variant::ServersOnly) {
         return vec![Piece::Words(say!(lang, "not watched", "未监控"))];
     }
     let users = target(world, monitoring.users());
     let Some(users) = users.filter(|users| users.is_silent() != Some(true)) else {
-        return judged(true, say!(lang, "no data", "没有数据"));
+        return red_if(true, say!(lang, "no data", "没有数据"));
     };
     let grown = monitoring.increase(&users.samples, window);
     let covered = grown.over.min(window).0 as f64 / window.0 as f64;
     let ppm = 1e6 * covered * (grown.failed as f64 / grown.requests.max(1) as f64).min(1.0);
     let limit = limit_ppm as f64;
     let sign = if ppm > limit { " > " } else { " ≤ " };
-    judged(ppm > limit, tenths(ppm) + sign + &tenths(limit))
+    red_if(ppm > limit, percent_rounded_up(ppm) + sign + &percent_rounded_up(limit))
 }
 
 /// What the monitor concludes from its samples.
-fn findings(world: &World<Monitoring>, monitor: &Monitor, lang: Lang) -> Vec<Fact> {
+fn monitor_facts(world: &World<Monitoring>, monitor: &Monitor, lang: Lang) -> Vec<Fact> {
     let (monitoring, rules) = (world.protocol(), world.protocol().rules());
-    let share = |id, label, of| Fact::new(id, label, against(world, of, lang));
+    let share = |id, label, of| Fact::new(id, label, share_against_limit(world, of, lang));
     if let [fast, slow] = rules[..] {
         let (short, long) = ((fast.short, fast.limit_ppm), (HOUR, fast.limit_ppm));
         let longest = (slow.long, slow.limit_ppm);
@@ -188,12 +197,12 @@ fn findings(world: &World<Monitoring>, monitor: &Monitor, lang: Lang) -> Vec<Fac
     let name = |id| MonitoringLesson::name(world, id);
     let failing = || servers().filter(|(_, target)| !is_healthy(target));
     let health = match failing().next() {
-        Some(_) if failing().count() > 1 => judged(true, say!(lang, "{} fail", "{} 台未通过", failing().count())),
-        Some((id, _)) => judged(true, say!(lang, "{} fails", "{} 未通过", name(id))),
+        Some(_) if failing().count() > 1 => red_if(true, say!(lang, "{} fail", "{} 台未通过", failing().count())),
+        Some((id, _)) => red_if(true, say!(lang, "{} fails", "{} 未通过", name(id))),
         None if servers().any(|(_, target)| target.samples.is_empty()) => {
             vec![Piece::Words(say!(lang, "asking", "询问中"))]
         }
-        None => judged(false, say!(lang, "all pass", "全部通过")),
+        None => red_if(false, say!(lang, "all pass", "全部通过")),
     };
     if monitoring.disks.is_some() {
         return vec![Fact::new("health", lang.pick("checks", "检查"), health)];
@@ -227,15 +236,15 @@ fn alerts(world: &World<Monitoring>, operator: &Operator, lang: Lang) -> Vec<Fac
         };
         let cause = lang.pick("cause only", "只是原因");
         match world.protocol().is_urgent(alert) {
-            true if alert == Alert::Errors => urgent.push(Fact::new("alert", symptom, judged(true, words))),
-            true => urgent.push(Fact::new("alert", label, judged(true, words))),
+            true if alert == Alert::Errors => urgent.push(Fact::new("alert", symptom, red_if(true, words))),
+            true => urgent.push(Fact::new("alert", label, red_if(true, words))),
             false => others.push(Fact::words("notice", cause, words)),
         }
     }
     urgent.dedup();
     urgent.append(&mut others);
     if urgent.is_empty() {
-        let none = judged(false, say!(lang, "none", "无"));
+        let none = red_if(false, say!(lang, "none", "无"));
         urgent.push(Fact::new("alert", label, none));
     }
     urgent

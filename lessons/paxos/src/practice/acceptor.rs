@@ -1,7 +1,7 @@
 //! `paxos/acceptor`: an acceptor answers a prepare request or an accept request.
 
 use super::{GivenVote, NUMBER_MAX, as_pair, ballot_chip, ballot_order, value_chip, vote_field};
-use crate::protocol::{Ballot, Decree, Message, Paxos, Value};
+use crate::protocol::{Ballot, Decree, FIRST_INSTANCE, Message, Paxos, Value};
 use engine::i18n::{Lang, say};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
 use serde::Serialize;
@@ -51,7 +51,7 @@ impl Kind for Acceptor {
 
     fn given(view: &View<'_, Paxos>) -> Option<Self> {
         let (from, message) = view.message()?;
-        let (promised, vote) = (view.disk.promised, view.disk.votes.get(&1).and_then(GivenVote::of));
+        let (promised, vote) = (view.disk.promised, view.disk.votes.get(&FIRST_INSTANCE).and_then(GivenVote::of));
         // Repeated requests are left out, because textbooks differ on whether to answer them.
         let (ballot, value) = match *message {
             Message::Prepare { ballot, .. } if ballot != promised => (ballot, None),

@@ -1,7 +1,7 @@
 //! `paxos/chosen`: what an acceptor or a learner can conclude from the votes that it knows.
 
 use super::{GivenVote, NUMBER_MAX, VALUES, ballot_chip, report_field, vote_field};
-use crate::protocol::{Decree, Message, Note, Paxos, Value, Vote};
+use crate::protocol::{Decree, FIRST_INSTANCE, Message, Note, Paxos, Value, Vote};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, What};
 use practice::{Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, View, YES};
@@ -49,11 +49,13 @@ impl Kind for Chosen {
     fn given(view: &View<'_, Paxos>) -> Option<Self> {
         let ((from, message), machine) = (view.message()?, view.node?.machine()?);
         let (voter, vote, known) = match *message {
-            Message::Accept { ballot, decree, .. } if ballot == machine.promised => {
-                (view.me, Vote { ballot, decree }, Vec::from_iter(view.disk.votes.get(&1).map(|it| (view.me, *it))))
-            }
+            Message::Accept { ballot, decree, .. } if ballot == machine.promised => (
+                view.me,
+                Vote { ballot, decree },
+                Vec::from_iter(view.disk.votes.get(&FIRST_INSTANCE).map(|it| (view.me, *it))),
+            ),
             Message::Accepted { vote, .. } if machine.roles.learner && view.disk.ledger.is_empty() => {
-                (from, vote, machine.tally.get(&1).cloned().unwrap_or_default())
+                (from, vote, machine.tally.get(&FIRST_INSTANCE).cloned().unwrap_or_default())
             }
             _ => return None,
         };

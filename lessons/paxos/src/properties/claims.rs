@@ -1,9 +1,9 @@
-//! The monitors. They see only the nodes' notes and the users' requests and replies, and keep their own record of
-//! these.
+//! The checks of Paxos's four safety properties. They read only the nodes' notes and the users' requests and
+//! replies, and keep their own record of these.
 
 use crate::protocol::{Answer, Command, Decree, Instance, Mode, Note, Paxos, Register, Reply, Request, Value, Vote};
 use crate::view::name;
-use crate::words::decree as words;
+use crate::words::decree as label;
 use core::hash::Hash;
 use engine::checks::{Monitor, Signal};
 use engine::i18n::{Lang, Text, say, text};
@@ -12,8 +12,8 @@ use kit::both;
 use kit::register;
 use litemap::LiteMap;
 
-/// Something that must always hold. Each function returns how it broke.
-pub(super) trait Claim: Clone + Hash + 'static {
+/// A safety property that is fed a run's events. A method that returns a text reports a violation.
+pub(super) trait Invariant: Clone + Hash + 'static {
     /// A node noted something.
     fn noted(&mut self, paxos: &Paxos, id: NodeId, note: &Note) -> Option<Text>;
     /// A disk has lost data, in this step or before.
@@ -23,34 +23,35 @@ pub(super) trait Claim: Clone + Hash + 'static {
         let _ = (id, op, request);
     }
     /// This machine replied to a user.
-    fn replied(&mut self, paxos: &Paxos, told: Told, op: u64, answer: Answer) -> Option<Text> {
-        let _ = (paxos, told, op, answer);
+    fn replied(&mut self, paxos: &Paxos, route: ReplyRoute, op: u64, answer: Answer) -> Option<Text> {
+        let _ = (paxos, route, op, answer);
         None
     }
 }
 
 /// The recipient of a reply, and the machine that sent it.
 #[derive(Copy, Clone)]
-pub(super) struct Told {
+pub(super) struct ReplyRoute {
     pub id: NodeId,
     pub by: NodeId,
 }
 
-/// Users talk to proposers themselves, clients to machines.
-fn heard_by(paxos: &Paxos, records: &[Record<Paxos>], id: NodeId) -> Told {
-    let mut heard = records.iter().filter_map(|record| match record.what {
+/// Finds who answered node `id` in this step: for a client the sender of the delivered message, for a proposer
+/// itself.
+fn reply_route(paxos: &Paxos, records: &[Record<Paxos>], id: NodeId) -> ReplyRoute {
+    let mut senders = records.iter().filter_map(|record| match record.what {
         What::Delivered { from, to, .. } if to == id && !paxos.is_machine(id) => Some(from),
         _ => None,
     });
-    let by = heard.next().unwrap_or(id);
-    Told { id, by }
+    let by = senders.next().unwrap_or(id);
+    ReplyRoute { id, by }
 }
 
-/// Watches a claim over the records of a run.
+/// Checks an invariant over the records of a run.
 #[derive(Clone, Hash)]
 pub(super) struct Always<C>(pub(super) C);
 
-impl<C: Claim> Monitor<Paxos> for Always<C> {
+impl<C: Invariant> Monitor<Paxos> for Always<C> {
     fn observe(&mut self, world: &World<Paxos>, records: &[Record<Paxos>]) -> Signal {
         let paxos = world.protocol();
         if world.last_data_loss().is_some() {
@@ -63,8 +64,8 @@ impl<C: Claim> Monitor<Paxos> for Always<C> {
         });
         let answered = records.iter().find_map(|record| match record.what {
             What::Replied { node, op, reply: Some(answer) } => {
-                let told = heard_by(paxos, records, node);
-                self.0.replied(paxos, told, op, answer)
+                let route = reply_route(paxos, records, node);
+                self.0.replied(paxos, route, op, answer)
             }
             _ => None,
         });
@@ -78,8 +79,8 @@ impl<C: Claim> Monitor<Paxos> for Always<C> {
     }
 }
 
-/// Where a ledger has many places, the one that is spoken of.
-fn place(paxos: &Paxos, instance: Instance, lang: Lang) -> String {
+/// The start of a sentence that names the instance. It is empty if there is only one.
+fn instance_prefix(paxos: &Paxos, instance: Instance, lang: Lang) -> String {
     match paxos.mode {
         Mode::Single => String::new(),
         Mode::Multi => say!(lang, "In instance {instance}, ", "在实例 {instance} 中，"),
@@ -98,19 +99,19 @@ fn voters(paxos: &Paxos, votes: &[(Vote, NodeId)], of: Vote, lang: Lang) -> Stri
     say!(lang, "{others} and {last}", "{others}、{last}")
 }
 
-/// The words for two decrees. If it `tells_apart`, two requests with the same command get their clients and numbers.
-fn pair(paxos: &Paxos, decrees: [Decree; 2], tells_apart: bool, lang: Lang) -> [String; 2] {
-    let is_alike = tells_apart && words(decrees[0]) == words(decrees[1]);
+/// The labels of two decrees. With `tells_apart`, equal labels are extended by the client and the request number.
+fn labels(paxos: &Paxos, decrees: [Decree; 2], tells_apart: bool, lang: Lang) -> [String; 2] {
+    let is_alike = tells_apart && label(decrees[0]) == label(decrees[1]);
     decrees.map(|decree| match decree {
         Decree::Command { client, sequence, .. } if is_alike => {
-            let (what, who) = (words(decree), name(paxos, client));
+            let (what, who) = (label(decree), name(paxos, client));
             say!(lang, "{what} (request {sequence} of {who})", "{what}（{who} 的请求 {sequence}）")
         }
-        _ => words(decree),
+        _ => label(decree),
     })
 }
 
-/// Counts every vote, which no node in the system can do.
+/// At most one value is chosen per instance. This counts every vote, which no node can do.
 #[derive(Clone, Hash, Default)]
 pub(super) struct OneChosen {
     votes: LiteMap<Instance, Vec<(Vote, NodeId)>>,
@@ -118,7 +119,7 @@ pub(super) struct OneChosen {
     has_lost_data: bool,
 }
 
-impl Claim for OneChosen {
+impl Invariant for OneChosen {
     fn lost_data(&mut self) {
         self.has_lost_data = true;
     }
@@ -139,26 +140,26 @@ impl Claim for OneChosen {
         (first.decree != vote.decree).then(|| {
             both(|lang| {
                 let [a, b] = [first, vote].map(|vote| voters(paxos, votes, vote, lang));
-                let [one, other] = pair(paxos, [first.decree, vote.decree], self.has_lost_data, lang);
-                let place = place(paxos, instance, lang);
+                let [one, other] = labels(paxos, [first.decree, vote.decree], self.has_lost_data, lang);
+                let prefix = instance_prefix(paxos, instance, lang);
                 say!(
                     lang,
-                    "{place}{a} chose {one}, but then {b} chose {other}.",
-                    "{place}{a} 选定了 {one}，之后 {b} 却选定了 {other}。"
+                    "{prefix}{a} chose {one}, but then {b} chose {other}.",
+                    "{prefix}{a} 选定了 {one}，之后 {b} 却选定了 {other}。"
                 )
             })
         })
     }
 }
 
-/// Remembers each value learned and the first node to learn it.
+/// All nodes learn the same value. This remembers the first node to learn each instance, and its value.
 #[derive(Clone, Hash, Default)]
 pub(super) struct Agreement {
     learned: LiteMap<Instance, (NodeId, Decree)>,
     has_lost_data: bool,
 }
 
-impl Claim for Agreement {
+impl Invariant for Agreement {
     fn lost_data(&mut self) {
         self.has_lost_data = true;
     }
@@ -171,33 +172,33 @@ impl Claim for Agreement {
         (first != decree).then(|| {
             let (a, b) = (name(paxos, who), name(paxos, id));
             both(|lang| {
-                let [first, second] = pair(paxos, [first, decree], self.has_lost_data, lang);
-                let place = place(paxos, instance, lang);
+                let [first, second] = labels(paxos, [first, decree], self.has_lost_data, lang);
+                let prefix = instance_prefix(paxos, instance, lang);
                 // The first machine may have forgotten its value, and may even be the second.
                 if self.has_lost_data {
                     return say!(
                         lang,
-                        "{place}{a} learned that {first} was chosen, but later {b} learned that it was {second}.",
-                        "{place}{a} 曾得知选定的是 {first}，之后 {b} 却得知是 {second}。"
+                        "{prefix}{a} learned that {first} was chosen, but later {b} learned that it was {second}.",
+                        "{prefix}{a} 曾得知选定的是 {first}，之后 {b} 却得知是 {second}。"
                     );
                 }
                 say!(
                     lang,
-                    "{place}{a} believes that {first} was chosen, but {b} believes that it was {second}.",
-                    "{place}{a} 认为选定的是 {first}，{b} 却认为是 {second}。"
+                    "{prefix}{a} believes that {first} was chosen, but {b} believes that it was {second}.",
+                    "{prefix}{a} 认为选定的是 {first}，{b} 却认为是 {second}。"
                 )
             })
         })
     }
 }
 
-/// Remembers everything that was asked.
+/// Only requested values and no-ops are accepted or learned.
 #[derive(Clone, Hash, Default)]
 pub(super) struct Validity {
     asked: Vec<Decree>,
 }
 
-impl Claim for Validity {
+impl Invariant for Validity {
     fn noted(&mut self, paxos: &Paxos, id: NodeId, note: &Note) -> Option<Text> {
         let decree = match *note {
             Note::Accepted { vote, .. } => vote.decree,
@@ -207,7 +208,7 @@ impl Claim for Validity {
         if decree == Decree::NoOp || self.asked.iter().rev().any(|asked| *asked == decree) {
             return None;
         }
-        let (who, what) = (name(paxos, id), words(decree));
+        let (who, what) = (name(paxos, id), label(decree));
         Some(text!("{who} has {what}, which nobody ever proposed.", "{who} 得到了 {what}，但没有谁提出过它。"))
     }
 
@@ -219,7 +220,8 @@ impl Claim for Validity {
     }
 }
 
-/// Applies the first value learned in each instance, in order, and compares the results.
+/// Every answer is right and not stale. This applies the first decree learned in each instance to a register of its
+/// own, in order, and compares the clients' replies with that register's.
 #[derive(Clone, Hash, Default)]
 pub(super) struct Answers {
     /// The decrees learned but not yet applied.
@@ -228,9 +230,9 @@ pub(super) struct Answers {
     register: Register,
     /// A single value, once learned.
     value: Option<Decree>,
-    /// For each client, its last request that was applied, and where.
-    places: LiteMap<NodeId, (u64, Instance)>,
-    /// The last place of any request that was answered.
+    /// For each client, the number of its last applied request, and the instance that holds it.
+    last_applied: LiteMap<NodeId, (u64, Instance)>,
+    /// The highest instance of any request that was answered.
     answered: Instance,
     /// The value of `answered` when each client sent its pending request.
     asked_after: LiteMap<NodeId, Instance>,
@@ -245,7 +247,8 @@ impl Answers {
         self.register.values.get(&command.key()).copied()
     }
 
-    /// Whether the reply to an earlier request is also right for the command that has its number, and is not applied.
+    /// A command that reuses a request number is not applied, and gets the earlier request's reply. Returns whether
+    /// that reply happens to be right for it, by the key's value when it was sent or now.
     fn still_fits(&self, id: NodeId, reply: Reply) -> bool {
         let Some(&(command, then)) = self.reused.get(&id) else {
             return false;
@@ -262,16 +265,16 @@ impl Answers {
             self.applied += 1;
             if let Decree::Command { client, sequence, command } = decree {
                 self.register.apply(client, sequence, command);
-                let (last, place) = self.places.entry(client).or_default();
+                let (last, instance) = self.last_applied.entry(client).or_default();
                 if sequence > *last {
-                    (*last, *place) = (sequence, self.applied);
+                    (*last, *instance) = (sequence, self.applied);
                 }
             }
         }
     }
 }
 
-impl Claim for Answers {
+impl Invariant for Answers {
     fn lost_data(&mut self) {
         self.has_lost_data = true;
     }
@@ -299,8 +302,8 @@ impl Claim for Answers {
         }
     }
 
-    fn replied(&mut self, paxos: &Paxos, told: Told, op: u64, answer: Answer) -> Option<Text> {
-        let id = told.id;
+    fn replied(&mut self, paxos: &Paxos, route: ReplyRoute, op: u64, answer: Answer) -> Option<Text> {
+        let id = route.id;
         let reply = match answer {
             Answer::Chosen(value) if self.value == Some(Decree::Value(value)) => return None,
             Answer::Chosen(value) => {
@@ -314,17 +317,17 @@ impl Claim for Answers {
         };
         let session = self.register.sessions.get(&id);
         let follows = session.is_some_and(|session| (session.sequence, session.reply) == (op, reply));
-        let place = self.places.get(&id).map_or(0, |(_, place)| *place);
+        let instance = self.last_applied.get(&id).map_or(0, |(_, instance)| *instance);
         let before = self.asked_after.get(&id).copied().unwrap_or(0);
-        self.answered = self.answered.max(place);
-        let is_old = place <= before && !self.still_fits(id, reply);
-        (!follows || is_old).then(|| wrong(paxos, told, reply, follows, self.has_lost_data))
+        self.answered = self.answered.max(instance);
+        let is_old = instance <= before && !self.still_fits(id, reply);
+        (!follows || is_old).then(|| describe_wrong_answer(paxos, route, reply, follows, self.has_lost_data))
     }
 }
 
 /// An answer that does not follow from the commands, or is older than the question.
-fn wrong(paxos: &Paxos, told: Told, reply: Reply, is_old: bool, has_lost_data: bool) -> Text {
-    let (who, by) = (name(paxos, told.id), name(paxos, told.by));
+fn describe_wrong_answer(paxos: &Paxos, route: ReplyRoute, reply: Reply, is_old: bool, has_lost_data: bool) -> Text {
+    let (who, by) = (name(paxos, route.id), name(paxos, route.by));
     both(|lang| {
         let reply = register::reply(reply, lang);
         let why = match is_old {

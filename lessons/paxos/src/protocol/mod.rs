@@ -79,6 +79,11 @@ use engine::sim::{Cx, Micros, NodeId, Protocol};
 use litemap::LiteMap;
 use serde::{Deserialize, Serialize};
 
+/// The only instance when a single value is chosen, and the first of a sequence.
+pub(crate) const FIRST_INSTANCE: Instance = 1;
+/// The role by which scripts and `World::player` find the leading proposer.
+pub(crate) const LEADER_ROLE: u8 = 0;
+
 /// A Paxos rule removed or added, to show why the rules are needed.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum Variant {
@@ -407,9 +412,9 @@ impl Protocol for Paxos {
         }
     }
 
-    /// Role 0 is the leader: of the proposers that try or lead, the one of the highest ballot.
+    /// The leader is the proposer with the highest ballot in phase 2 or, if there is none, in phase 1.
     fn select(&self, role: u8, nodes: &[Option<&Node>]) -> Option<NodeId> {
-        if role != 0 {
+        if role != LEADER_ROLE {
             return None;
         }
         let tries = nodes.iter().enumerate().filter_map(|(index, node)| {

@@ -1,7 +1,8 @@
 //! Proposers: phases 1a and 2a (PMS section 2.2), and what they do when a ballot fails (2.4).
 
 use super::{
-    Ballot, Decree, Disk, Instance, Machine, Message, Mode, Note, Open, Paxos, Phase, Proposer, Timer, Variant, Vote,
+    Ballot, Decree, Disk, FIRST_INSTANCE, Instance, Machine, Message, Mode, Note, Open, Paxos, Phase, Proposer, Timer,
+    Variant, Vote,
 };
 use engine::protocols::register::Value;
 use engine::sim::{Cx, Micros, NodeId};
@@ -25,7 +26,7 @@ impl Paxos {
         cx.invoke(disk.sequence, super::Request::Propose(value));
         proposer.asked.push(disk.sequence);
         proposer.value.get_or_insert(value);
-        if disk.ledger.get(&1).is_some() {
+        if disk.ledger.get(&FIRST_INSTANCE).is_some() {
             self.answer_users(machine, disk, cx);
         } else if proposer.phase == Phase::Idle {
             self.prepare(machine, disk, cx);
@@ -125,10 +126,10 @@ impl Paxos {
         }
         match self.mode {
             Mode::Single => {
-                let reported = machine.proposer.reported.get(&1).map(|vote| vote.decree);
+                let reported = machine.proposer.reported.get(&FIRST_INSTANCE).map(|vote| vote.decree);
                 let own = machine.proposer.value.map(Decree::Value);
                 if let Some(decree) = reported.or(own) {
-                    self.propose(machine, (1, decree, reported.is_some()), cx);
+                    self.propose(machine, (FIRST_INSTANCE, decree, reported.is_some()), cx);
                 }
                 cx.arm(Timer::Ballot, self.ballot_timeout);
             }
@@ -206,7 +207,7 @@ impl Paxos {
 
     /// The single decree is known: all waiting users get a reply, and there is nothing left to do.
     pub(super) fn answer_users(&self, machine: &mut Machine, disk: &Disk, cx: &mut Cx<Self>) {
-        let Some(Decree::Value(value)) = disk.ledger.get(&1).copied() else {
+        let Some(Decree::Value(value)) = disk.ledger.get(&FIRST_INSTANCE).copied() else {
             return;
         };
         let proposer = &mut machine.proposer;

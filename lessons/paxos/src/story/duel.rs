@@ -123,6 +123,10 @@ fn proposes_alone(world: &World<Paxos>, records: Step) -> bool {
     proposed(records).is_some() && waiting(world).is_some()
 }
 
+// The options of both questions.
+const ACCEPTED: usize = 0;
+const GIVEN_UP: usize = 1;
+
 fn questions(_: &Params) -> Vec<Prediction<Paxos>> {
     vec![first_try::<1>("first-try"), first_try::<2>("rivals-try")]
 }
@@ -149,13 +153,13 @@ fn first_try<const PROPOSER: u16>(id: &'static str) -> Prediction<Paxos> {
         .answer(|world, records| {
             let own = first_ballot(PROPOSER);
             told(records, |_, note| match note {
-                Note::Accepted { .. } => (chosen(world)?.ballot == own).then_some(0),
-                Note::Preempted { ballot, .. } => (*ballot == own).then_some(1),
+                Note::Accepted { .. } => (chosen(world)?.ballot == own).then_some(ACCEPTED),
+                Note::Preempted { ballot, .. } => (*ballot == own).then_some(GIVEN_UP),
                 _ => None,
             })
         })
         .within(Micros::from_s(1))
-        .otherwise(1)
+        .otherwise(GIVEN_UP)
 }
 
 fn playground() -> Playground<Paxos> {
@@ -183,7 +187,7 @@ fn playground() -> Playground<Paxos> {
 }
 
 fn outcome(played: &Played<Paxos>, lang: Lang) -> Outcome {
-    let failures = played.notes().filter(|it| matches!(it.2, Note::Preempted { .. } | Note::TimedOut { .. }));
+    let failures = played.notes().filter(|(.., note)| matches!(note, Note::Preempted { .. } | Note::TimedOut { .. }));
     let (failed, chosen) = (failures.count(), choices(played));
     let Some((.., first)) = chosen.first() else {
         return match failed {
@@ -195,7 +199,7 @@ fn outcome(played: &Played<Paxos>, lang: Lang) -> Outcome {
         };
     };
     // A lost disk can undo a choice.
-    let is_one = chosen.iter().all(|it| it.2.decree == first.decree);
+    let is_one = chosen.iter().all(|(.., vote)| vote.decree == first.decree);
     let words = match is_one {
         true => say!(lang, "{} is chosen", "选定了{}", value_words(first.decree, lang)),
         false => say!(lang, "different values are chosen", "选定了不同的值"),
@@ -255,7 +259,7 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
                 "P1's crash changes nothing: the votes for {value} are on the acceptors' disks.",
                 "P1 崩溃不影响结果：对{value} 的投票已经存在接受者的磁盘上。"
             );
-            // Of four sentences, the first matters least by now.
+            // Keep three sentences at most, dropping the oldest.
             sentences.drain(..sentences.len().saturating_sub(2));
             sentences.push(Sentence::new(crash, P1, words));
         }

@@ -1,11 +1,13 @@
 //! A stable leader chooses one command after another, and a successor takes over when it crashes.
 
 use super::{
-    Card, Script, Step, all_accepts, all_prepares, choices, fact, learner, preparer, prepares, promise, proposer,
-    quorum,
+    Card, NOBODY, Script, Step, all_accepts, all_prepares, choices, fact, learner, preparer, prepares, promise,
+    proposer, quorum,
 };
 use crate::PaxosLesson as This;
-use crate::protocol::{Command, Decree, Instance, Key, Message, Mode, Note, Paxos, Request, Timer, Value, Variant};
+use crate::protocol::{
+    Command, Decree, Instance, Key, LEADER_ROLE, Message, Mode, Note, Paxos, Request, Timer, Value, Variant,
+};
 use crate::setup::mode;
 use crate::view::{name, value_words};
 use engine::i18n::{Lang, Text, say};
@@ -76,7 +78,11 @@ fn return_pins(seen: &Seen<'_, Paxos>) -> Pins {
         What::Booted { node } => Some(node),
         _ => None,
     });
-    vec![fact(booted, "promised"), fact(seen.world.player(0).or(booted), "promised"), booted.map(Subject::node)]
+    vec![
+        fact(booted, "promised"),
+        fact(seen.world.player(LEADER_ROLE).or(booted), "promised"),
+        booted.map(Subject::node),
+    ]
 }
 
 fn new_leader(seen: &Seen<'_, Paxos>) -> Option<NodeId> {
@@ -98,7 +104,7 @@ fn first_write(world: &World<Paxos>) -> Option<Input> {
 }
 
 fn leader_crashed(world: &World<Paxos>, records: Step) -> bool {
-    crashed(records) && world.player(0).is_none()
+    crashed(records) && world.player(LEADER_ROLE).is_none()
 }
 
 fn proposes_command(_: &World<Paxos>, records: Step) -> bool {
@@ -106,10 +112,14 @@ fn proposes_command(_: &World<Paxos>, records: Step) -> bool {
     noted(records, |_, note| is_command(note))
 }
 
+// The options of "cut-off-command".
+const NOT_CHOSEN: usize = 0;
+const CHOSEN: usize = 1;
+
 fn questions(_: &Params) -> Vec<Prediction<Paxos>> {
     vec![
-        leader_asked("first-leader", prepares),
-        leader_asked("successor", leader_crashed),
+        next_leader_question("first-leader", prepares),
+        next_leader_question("successor", leader_crashed),
         Question::<Paxos>::new("cut-off-command")
             .asked_when(|world, records| {
                 noted(records, |id, note| matches!(note, Note::Proposed { .. }) && !reaches_quorum(world, id))
@@ -122,15 +132,15 @@ fn questions(_: &Params) -> Vec<Prediction<Paxos>> {
             })
             .answer(|world, records| {
                 let learns = |id, note: &Note| matches!(note, Note::Learned { .. }) && !reaches_quorum(world, id);
-                noted(records, learns).then_some(1)
+                noted(records, learns).then_some(CHOSEN)
             })
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(NOT_CHOSEN),
     ]
 }
 
 /// Asks which node will lead next.
-fn leader_asked(id: &'static str, when: fn(&World<Paxos>, Step) -> bool) -> Prediction<Paxos> {
+fn next_leader_question(id: &'static str, when: fn(&World<Paxos>, Step) -> bool) -> Prediction<Paxos> {
     Question::<Paxos>::new(id)
         .asked_when(when)
         .options(|world| {
@@ -142,7 +152,7 @@ fn leader_asked(id: &'static str, when: fn(&World<Paxos>, Step) -> bool) -> Pred
             option_of(world, world.protocol().proposers(), told(records, wins)?)
         })
         .within(Micros::from_s(5))
-        .otherwise(0)
+        .otherwise(NOBODY)
 }
 
 /// Whether a machine can talk, both ways, with enough acceptors to choose anything.
@@ -180,7 +190,7 @@ fn playground() -> Playground<Paxos> {
         WaitMs(215),
     ];
     let comeback = [
-        // The press is offered only while its writes can follow.
+        // The button is offered only while both clients run, since they write next.
         Do(|world| {
             let can_write = [C1, C2].iter().all(|client| is_awake(world, *client));
             can_write.then(|| Input::node(S3, NodeFault::Crash))
@@ -220,7 +230,7 @@ fn disagreement(played: &Played<Paxos>) -> Option<(Instance, Decree, Decree)> {
 }
 
 fn outcome(played: &Played<Paxos>, lang: Lang) -> Outcome {
-    let mut chosen = choices(played).into_iter().map(|it| it.2.decree);
+    let mut chosen = choices(played).into_iter().map(|(.., vote)| vote.decree);
     let first = chosen.next();
     let conflict = first.and_then(|one| Some((1, one, chosen.find(|other| *other != one)?)));
     if let Some((instance, one, other)) = conflict.or_else(|| disagreement(played)) {
@@ -244,11 +254,11 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
     let forgets = played.world.protocol().variants.has(Variant::PromiseForgotten);
     let chosen = choices(played);
     let first = chosen.first();
-    let second = chosen.iter().find(|it| first.is_some_and(|first| first.2.decree != it.2.decree));
-    let refusal = played.notes().find(|it| !forgets && matches!(it.2, Note::Refused { .. }));
+    let second = chosen.iter().find(|(.., vote)| first.is_some_and(|(.., first)| first.decree != vote.decree));
+    let refusal = played.notes().find(|(.., note)| !forgets && matches!(note, Note::Refused { .. }));
     let mut sentences = Vec::new();
     for &record in &played.records {
-        let choice = first.into_iter().chain(second).find(|it| it.0.id == record.id);
+        let choice = first.into_iter().chain(second).find(|(event, ..)| event.id == record.id);
         let (id, words) = if matches!(record.what, What::Booted { .. }) {
             let words = match forgets {
                 true => say!(
@@ -263,7 +273,7 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
                 ),
             };
             (S3, words)
-        } else if refusal.is_some_and(|it| it.0.id == record.id) {
+        } else if refusal.is_some_and(|(event, ..)| event.id == record.id) {
             (
                 S3,
                 say!(
@@ -275,7 +285,7 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
         } else if let Some((.., vote)) = choice {
             let leader = NodeId(vote.ballot.proposer - 1);
             let value = value_words(vote.decree, lang);
-            let words = match second.is_some_and(|it| it.0.id == record.id) {
+            let words = match second.is_some_and(|(event, ..)| event.id == record.id) {
                 true => say!(
                     lang,
                     "S{leader} knows nothing of that choice. With S3's vote, {value} becomes command 1 as well.",

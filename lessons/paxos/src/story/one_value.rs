@@ -1,11 +1,11 @@
 //! A value is chosen in two phases, and a later proposer has to adopt it.
 
 use super::{
-    Card, Script, Step, accept, all_accepts, all_prepares, choices, chosen, chosen_values, fact, learned, learner,
-    prepare, preparer, prepares, promise, proposed, proposer, quorum,
+    Card, NOBODY, Script, Step, accept, all_accepts, all_prepares, choices, chosen, chosen_values, fact, learned,
+    learner, prepare, preparer, prepares, promise, proposed, proposer, quorum,
 };
 use crate::PaxosLesson as This;
-use crate::protocol::{Decree, Message, Note, Paxos, Request, Value};
+use crate::protocol::{Decree, LEADER_ROLE, Message, Note, Paxos, Request, Value};
 use crate::view::value_words;
 use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, Micros, NodeFault, NodeId, What, World};
@@ -38,7 +38,7 @@ const CARDS: &[Card] = &[
         vec![promiser.map(Subject::node), fact(promiser, "promised"), seen.message(|it| Some(it.from) == promiser)]
     }),
     Card::new("accept", on_note!(Note::Proposed { .. }))
-        // At the card, a promise would lie across the request.
+        // Once the card is reached, the quorum is pinned: a promise's arrow would cover the accept request.
         .pins(|seen| vec![quorum(seen).or(promise(seen)), fact(proposer(seen), "step"), last_first(all_accepts(seen))]),
     Card::new("chosen", |world, _| chosen(world).is_some()).pins(|seen| {
         let voter = seen.noted(|note| matches!(note, Note::Accepted { .. }));
@@ -77,6 +77,7 @@ fn counted_vote(seen: &Seen<'_, Paxos>, voter: NodeId) -> Option<Subject> {
     })
 }
 
+/// Pins a delivered promise that reports a vote.
 pub(super) fn report(seen: &Seen<'_, Paxos>) -> Option<Subject> {
     seen.message(|it| it.arrived && matches!(it.payload, Message::Promise { votes, .. } if !votes.is_empty()))
 }
@@ -103,6 +104,11 @@ fn rival_prepares(world: &World<Paxos>, records: Step) -> bool {
     chosen(world).is_some() && prepares(world, records)
 }
 
+// The options of "rival-value", as `values` lists them.
+const OWN_VALUE: usize = 0;
+const CHOSEN_VALUE: usize = 1;
+const NO_VALUE: usize = 2;
+
 fn questions(_: &Params) -> Vec<Prediction<Paxos>> {
     let within = Micros::from_s(2);
     vec![
@@ -114,13 +120,13 @@ fn questions(_: &Params) -> Vec<Prediction<Paxos>> {
             })
             .answer(completes_quorum)
             .within(within)
-            .otherwise(0),
+            .otherwise(NOBODY),
         Question::<Paxos>::new("rival-value")
             .asked_when(rival_has_another)
             .options(values)
-            .answer(|_, records| proposed(records).map(usize::from))
+            .answer(|_, records| proposed(records).map(|adopts| if adopts { CHOSEN_VALUE } else { OWN_VALUE }))
             .within(within)
-            .otherwise(2),
+            .otherwise(NO_VALUE),
         Question::<Paxos>::new("duel")
             .asked_when(|world, records| {
                 let preempted = |_, note: &Note| matches!(note, Note::Preempted { .. });
@@ -132,7 +138,7 @@ fn questions(_: &Params) -> Vec<Prediction<Paxos>> {
             })
             .answer(ballot_wins)
             .within(within)
-            .otherwise(0),
+            .otherwise(NOBODY),
     ]
 }
 
@@ -149,7 +155,7 @@ fn completes_quorum(world: &World<Paxos>, records: Step) -> Option<usize> {
 /// The value that the proposer of the highest ballot was asked to propose, and the one that is
 /// chosen.
 fn own_and_chosen(world: &World<Paxos>) -> (Option<Value>, Option<Value>) {
-    let leader = world.player(0).and_then(|id| world.node(id)?.machine());
+    let leader = world.player(LEADER_ROLE).and_then(|id| world.node(id)?.machine());
     let chosen = chosen(world).and_then(|vote| match vote.decree {
         Decree::Value(value) => Some(value),
         _ => None,
@@ -183,6 +189,12 @@ fn ballot_wins(world: &World<Paxos>, records: Step) -> Option<usize> {
     option_of(world, world.protocol().proposers(), winner)
 }
 
+const P1: NodeId = NodeId(0);
+const P2: NodeId = NodeId(1);
+const A3: NodeId = NodeId(4);
+const A4: NodeId = NodeId(5);
+const A5: NodeId = NodeId(6);
+
 /// The time that both buyers take to learn the result, if they begin together.
 const RACE_MS: u64 = 100;
 
@@ -196,12 +208,12 @@ fn playground() -> Playground<Paxos> {
         "Value 1 gives P1 the seat; value 2 gives it to P2. Five acceptors vote. Before proposing, a buyer asks them about earlier votes.",
         "值 1 表示座位归 P1，值 2 表示归 P2，由五个接受者投票。买家提议前，先询问它们接受过什么值。",
     );
-    let first = || Do(|_| Some(ask(NodeId(0), &Request::Propose(1))));
-    let second = || Do(|_| Some(ask(NodeId(1), &Request::Propose(2))));
+    let first = || Do(|_| Some(ask(P1, &Request::Propose(1))));
+    let second = || Do(|_| Some(ask(P2, &Request::Propose(2))));
     let crashes = [
-        Do(|_| Some(Input::node(NodeId(4), NodeFault::Crash))),
-        Do(|_| Some(Input::node(NodeId(5), NodeFault::Crash))),
-        Do(|_| Some(Input::node(NodeId(6), NodeFault::Crash))),
+        Do(|_| Some(Input::node(A3, NodeFault::Crash))),
+        Do(|_| Some(Input::node(A4, NodeFault::Crash))),
+        Do(|_| Some(Input::node(A5, NodeFault::Crash))),
         WaitMs(10),
     ];
     Playground::new(adoption, Micros::from_ms(80), outcome, explain)
@@ -233,7 +245,8 @@ fn outcome(played: &Played<Paxos>, lang: Lang) -> Outcome {
 fn stranded(played: &Played<Paxos>, lang: Lang) -> Option<Sentence> {
     let paxos = played.world.protocol();
     let crash = played.records.iter().find(|it| it.crashed().is_some())?;
-    let (record, id, _) = played.notes().find(|it| it.0.at > crash.at && matches!(it.2, Note::Prepared { .. }))?;
+    let (record, id, _) =
+        played.notes().find(|(record, _, note)| record.at > crash.at && matches!(note, Note::Prepared { .. }))?;
     let (left, all) = (running(played.world, paxos.acceptors()).count(), paxos.acceptors().count());
     let words = say!(
         lang,
@@ -325,7 +338,7 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
         );
         sentences.extend(crash.crashed().map(|id| Sentence::new(crash, id, words)));
     }
-    // Of four sentences, the first matters least by now.
+    // Keep three sentences at most, dropping the oldest.
     sentences.drain(..sentences.len().saturating_sub(3));
     sentences
 }

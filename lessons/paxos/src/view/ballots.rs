@@ -1,4 +1,4 @@
-//! The ballots of a duel, one after another.
+//! The history strip of the duel, which shows each proposer's ballots over time, and the layout around it.
 
 use super::tint;
 use crate::protocol::{Note, Paxos};
@@ -14,17 +14,14 @@ pub fn zones(paxos: &Paxos) -> Vec<Zone> {
     {
         return Vec::new();
     }
-    let (wide, tall) = (
-        Spot::on_stage().x(0.0..=0.34).y(0.0).box_width_px(200.0).box_rows(3),
-        Spot::on_stage().x(0.0..=0.5).y(0.0).box_width_px(117.0).box_rows(2),
-    );
-    let learner = (
-        Spot::on_stage().x(1.0).y(0.5).box_width_px(200.0),
-        Spot::on_stage().x(1.0).y(0.0).box_width_px(117.0).box_rows(1),
-    );
     vec![
-        Zone::of(Form::Line, paxos.proposers()).on_laptop(wide).on_phone(tall),
-        Zone::of(Form::Line, paxos.learners()).on_laptop(learner.0).on_phone(learner.1).aside(),
+        Zone::of(Form::Line, paxos.proposers())
+            .on_laptop(Spot::on_stage().x(0.0..=0.34).y(0.0).box_width_px(200.0).box_rows(3))
+            .on_phone(Spot::on_stage().x(0.0..=0.5).y(0.0).box_width_px(117.0).box_rows(2)),
+        Zone::of(Form::Line, paxos.learners())
+            .on_laptop(Spot::on_stage().x(1.0).y(0.5).box_width_px(200.0))
+            .on_phone(Spot::on_stage().x(1.0).y(0.0).box_width_px(117.0).box_rows(1))
+            .aside(),
         Zone::of(Form::History, [])
             .on_laptop(Spot::on_stage().x(0.54..=0.99).y(0.02..=0.38))
             .on_phone(Spot::on_stage().x(0.0).y(0.0)),

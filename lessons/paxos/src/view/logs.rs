@@ -16,7 +16,7 @@ pub fn logs() -> Logs<Paxos> {
         Text::new("ballot", "提案编号"),
         Text::new("known here to be chosen", "本机已知已选定"),
     );
-    // No note says whether the machine had voted otherwise before.
+    // Any vote or learned value may overwrite a cell: the notes do not say whether it held another before.
     Logs::new(words, rows, |record| match &record.what {
         What::Noted { note, .. } => matches!(note, Note::Accepted { .. } | Note::Learned { .. }),
         _ => false,

@@ -1,7 +1,10 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! Where the Paxos nodes stand, the facts on their plates, and the outlined sets of acceptors.
 
 use super::{ballot, dots, names, strip, tint};
-use crate::protocol::{Ballot, Client, Command, Decree, Disk, Machine, Mode, Paxos, Phase, Roles, Timer, Variant};
+use crate::protocol::{
+    Ballot, Client, Command, Decree, Disk, FIRST_INSTANCE, LEADER_ROLE, Machine, Mode, Paxos, Phase, Roles, Timer,
+    Variant,
+};
 use crate::story::chosen;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot, World};
@@ -10,24 +13,9 @@ use kit::{arc, joined, register};
 
 /// Machines that play every role form a ring. Otherwise the acceptors stand below, and face all the others.
 pub fn zones(paxos: &Paxos) -> Vec<Zone> {
-    let line =
-        |nodes: &[NodeId], wide, tall| Zone::of(Form::Line, nodes.iter().copied()).on_laptop(wide).on_phone(tall);
-    let at = Spot::new;
     let clients: Vec<NodeId> = paxos.client_ids().collect();
     if paxos.roles(NodeId(0)) == Roles::ALL {
-        let left = if clients.is_empty() { 0.0 } else { 0.2 };
-        let (bottom, tall) = match (clients.len(), paxos.machine_count()) {
-            (0, _) | (1, ..=5) => (1.0, at([0.0; 4], 110.0, 1)),
-            _ => (0.78, at([0.0, 1.0, 1.0, 1.0], 110.0, 0)),
-        };
-        return vec![
-            Zone::of(Form::Ring, paxos.machine_ids()).on_laptop(at([left, 0.0, 1.0, 1.0], 204.0, 3)).on_phone(at(
-                [0.0, 0.0, 1.0, bottom],
-                128.0,
-                1,
-            )),
-            line(&clients, at([0.0, if clients.len() > 1 { 0.0 } else { 1.0 }, 0.0, 1.0], 150.0, 1), tall).aside(),
-        ];
+        return ring_zones(paxos, &clients);
     }
     let (mut proposers, acceptors): (Vec<_>, Vec<_>) = (paxos.proposers().collect(), paxos.acceptors().collect());
     // Only from the middle can P1's arrows reach a long row of acceptors without passing behind a plate.
@@ -37,26 +25,72 @@ pub fn zones(paxos: &Paxos) -> Vec<Zone> {
     let learners: Vec<NodeId> = paxos.learners().collect();
     let mut zones = match proposers.len() {
         ..=2 => vec![
-            line(&proposers, at([0.06, 0.0, 0.53, 0.0], 220.0, 3), at([0.0, 0.0, 0.5, 0.0], 117.0, 2)),
-            line(&learners, at([0.97, 0.0, 0.97, 0.0], 200.0, 1), at([1.0, 0.0, 1.0, 0.0], 117.0, 1)),
+            line_of(&proposers)
+                .on_laptop(Spot::on_stage().x(0.06..=0.53).y(0.0).box_width_px(220.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0..=0.5).y(0.0).box_width_px(117.0).box_rows(2)),
+            line_of(&learners)
+                .on_laptop(Spot::on_stage().x(0.97).y(0.0).box_width_px(200.0).box_rows(1))
+                .on_phone(Spot::on_stage().x(1.0).y(0.0).box_width_px(117.0).box_rows(1)),
         ],
         _ => vec![
-            line(&proposers, at([0.0, 0.0, 1.0, 0.0], 188.0, 3), at([0.0, 0.0, 1.0, 0.0], 116.0, 2)),
-            line(&learners, at([1.0, 0.46, 1.0, 0.46], 188.0, 1), at([1.0, 0.4, 1.0, 0.4], 116.0, 0)),
+            line_of(&proposers)
+                .on_laptop(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(188.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(116.0).box_rows(2)),
+            line_of(&learners)
+                .on_laptop(Spot::on_stage().x(1.0).y(0.46).box_width_px(188.0).box_rows(1))
+                .on_phone(Spot::on_stage().x(1.0).y(0.4).box_width_px(116.0)),
         ],
     };
-    zones.push(line(&clients, at([0.0, 0.46, 0.4, 0.46], 150.0, 1), at([0.0, 0.4, 0.5, 0.4], 70.0, 0)));
-    let (wide, tall) = ([0.0, 0.92, 1.0, 0.92], [0.0, 1.0, 1.0, 1.0]);
+    zones.push(
+        line_of(&clients)
+            .on_laptop(Spot::on_stage().x(0.0..=0.4).y(0.46).box_width_px(150.0).box_rows(1))
+            .on_phone(Spot::on_stage().x(0.0..=0.5).y(0.4).box_width_px(70.0)),
+    );
     match acceptors.len() {
-        ..=3 => zones.push(line(&acceptors, at(wide, 220.0, 3), at([0.0, 0.9, 1.0, 0.9], 117.0, 2))),
-        4..=5 => zones.push(line(&acceptors, at(wide, 180.0, 3), at(tall, 68.0, 2).stacked())),
+        ..=3 => zones.push(
+            line_of(&acceptors)
+                .on_laptop(Spot::on_stage().x(0.0..=1.0).y(0.92).box_width_px(220.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.9).box_width_px(117.0).box_rows(2)),
+        ),
+        4..=5 => zones.push(
+            line_of(&acceptors)
+                .on_laptop(Spot::on_stage().x(0.0..=1.0).y(0.92).box_width_px(180.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(68.0).box_rows(2).stacked()),
+        ),
         // On a phone they stand in two rows.
         _ => zones.extend([
-            line(&acceptors[..4], at([0.0, 0.92, 0.5, 0.92], 132.0, 3), at([0.0, 0.66, 1.0, 0.66], 86.0, 1)),
-            line(&acceptors[4..], at([0.667, 0.92, 1.0, 0.92], 132.0, 3), at([0.17, 1.0, 0.83, 1.0], 86.0, 1)),
+            line_of(&acceptors[..4])
+                .on_laptop(Spot::on_stage().x(0.0..=0.5).y(0.92).box_width_px(132.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.66).box_width_px(86.0).box_rows(1)),
+            line_of(&acceptors[4..])
+                .on_laptop(Spot::on_stage().x(0.667..=1.0).y(0.92).box_width_px(132.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.17..=0.83).y(1.0).box_width_px(86.0).box_rows(1)),
         ]),
     }
     zones
+}
+
+fn line_of(nodes: &[NodeId]) -> Zone {
+    Zone::of(Form::Line, nodes.iter().copied())
+}
+
+/// A ring of machines, with the clients to its left. On a phone, the clients stand in a corner or below the ring.
+fn ring_zones(paxos: &Paxos, clients: &[NodeId]) -> Vec<Zone> {
+    let ring_left = if clients.is_empty() { 0.0 } else { 0.2 };
+    let (ring_bottom, clients_on_phone) = match (clients.len(), paxos.machine_count()) {
+        (0, _) | (1, ..=5) => (1.0, Spot::on_stage().x(0.0).y(0.0).box_width_px(110.0).box_rows(1)),
+        _ => (0.78, Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(110.0)),
+    };
+    let clients_top = if clients.len() > 1 { 0.0 } else { 1.0 };
+    vec![
+        Zone::of(Form::Ring, paxos.machine_ids())
+            .on_laptop(Spot::on_stage().x(ring_left..=1.0).y(0.0..=1.0).box_width_px(204.0).box_rows(3))
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=ring_bottom).box_width_px(128.0).box_rows(1)),
+        line_of(clients)
+            .on_laptop(Spot::on_stage().x(0.0).y(clients_top..=1.0).box_width_px(150.0).box_rows(1))
+            .on_phone(clients_on_phone)
+            .aside(),
+    ]
 }
 
 pub fn kind(roles: Roles, lang: Lang) -> NodeKind {
@@ -89,13 +123,13 @@ pub fn value_words(decree: Decree, lang: Lang) -> String {
     }
 }
 
-/// A command that has no instance yet looks as it will in one.
+/// Wraps a command as a decree, only for display. The client and the sequence number are dummies.
 pub fn asked(command: Command) -> Decree {
     Decree::Command { client: NodeId(0), sequence: 0, command }
 }
 
 /// A fact that is a value, or the lack of one.
-fn holding(id: &'static str, label: &'static str, decree: Option<Decree>, lang: Lang) -> Fact {
+fn value_fact(id: &'static str, label: &'static str, decree: Option<Decree>, lang: Lang) -> Fact {
     let piece = match decree {
         Some(decree) => Piece::Chip(value_words(decree, lang), value_tint(decree)),
         None => Piece::Words(say!(lang, "nothing", "无")),
@@ -106,7 +140,7 @@ fn holding(id: &'static str, label: &'static str, decree: Option<Decree>, lang: 
 /// The command that a client is waiting on.
 pub fn wish(client: Option<&Client>, lang: Lang) -> Fact {
     let wish = client.and_then(|client| Some(asked(client.waiting?.command)));
-    holding("wish", lang.pick("asks", "请求"), wish, lang)
+    value_fact("wish", lang.pick("asks", "请求"), wish, lang)
 }
 
 /// The plate of a machine, which has only its disk while it is down.
@@ -120,18 +154,18 @@ pub fn facts(paxos: &Paxos, roles: Roles, slot: &Slot<Paxos>, machine: Option<&M
         facts.extend(roles.acceptor.then(|| promise(paxos, disk, machine, lang)));
         return facts;
     }
-    let known = disk.ledger.get(&1).copied();
+    let known = disk.ledger.get(&FIRST_INSTANCE).copied();
     if let Some(machine) = machine.filter(|_| roles.proposer) {
         facts = proposing(paxos, machine, lang);
     }
     if known.is_some() {
-        facts.push(holding("learned", lang.pick("final", "已选定"), known, lang).on_disk());
+        facts.push(value_fact("learned", lang.pick("final", "已选定"), known, lang).on_disk());
     } else if roles.learner && !roles.proposer {
-        facts.push(holding("learned", lang.pick("knows", "已得知"), None, lang));
+        facts.push(value_fact("learned", lang.pick("knows", "已得知"), None, lang));
     }
-    let vote = disk.votes.get(&1);
+    let vote = disk.votes.get(&FIRST_INSTANCE);
     let value = vote.map(|vote| vote.decree);
-    let voted = holding("vote", lang.pick("vote", "已接受"), value, lang).on_disk();
+    let voted = value_fact("vote", lang.pick("vote", "已接受"), value, lang).on_disk();
     let promised = promise(paxos, disk, machine, lang);
     if let Some(vote) = vote {
         let label = lang.pick("in ballot", "接受时的编号");
@@ -161,9 +195,9 @@ fn proposing(paxos: &Paxos, machine: &Machine, lang: Lang) -> Vec<Fact> {
     let wish = proposer.value.map(Decree::Value);
     let mut facts = Vec::new();
     if wish.is_some() || !machine.roles.acceptor {
-        facts.push(holding("wish", lang.pick("wants", "想提出"), wish, lang));
+        facts.push(value_fact("wish", lang.pick("wants", "想提出"), wish, lang));
     }
-    let (step, answers) = match (proposer.phase, proposer.open.get(&1)) {
+    let (step, answers) = match (proposer.phase, proposer.open.get(&FIRST_INSTANCE)) {
         (Phase::One, _) => {
             let label = lang.pick("ballot", "提案编号");
             let step = Fact::words("step", label, proposer.ballot.to_string());
@@ -174,7 +208,7 @@ fn proposing(paxos: &Paxos, machine: &Machine, lang: Lang) -> Vec<Fact> {
                 true => lang.pick("sends", "提出"),
                 false => lang.pick("adopts", "改为提出"),
             };
-            let step = holding("step", label, Some(open.decree), lang);
+            let step = value_fact("step", label, Some(open.decree), lang);
             (step, lang.pick("votes", "收到投票"))
         }
         (Phase::Backoff, _) => {
@@ -220,7 +254,7 @@ fn leading(slot: &Slot<Paxos>, machine: &Machine, lang: Lang) -> Option<Fact> {
     Some(Fact::words("lead", label, words))
 }
 
-/// What the acceptors are there for, until the first ballot.
+/// The set of all acceptors, labelled with their goal. It is shown until the first ballot.
 pub fn goal(world: &World<Paxos>, lang: Lang) -> Option<SceneSet> {
     let paxos = world.protocol();
     let label = match paxos.mode {
@@ -244,7 +278,7 @@ pub fn fruitless(world: &World<Paxos>) -> Option<Ballot> {
     (world.protocol().mode == Mode::Single && is_open && highest.number >= 3).then_some(highest)
 }
 
-/// The acceptors, while ballots rise in vain.
+/// The set of all acceptors, shown while ballots keep rising without any vote.
 pub fn stalled(world: &World<Paxos>, lang: Lang) -> Option<SceneSet> {
     let ballot = fruitless(world)?;
     Some(SceneSet {
@@ -259,7 +293,7 @@ pub fn stalled(world: &World<Paxos>, lang: Lang) -> Option<SceneSet> {
 pub fn quorum(world: &World<Paxos>, lang: Lang) -> Option<SceneSet> {
     let paxos = world.protocol();
     let vote = chosen(world).filter(|_| paxos.mode == Mode::Single);
-    let promised = world.player(0).and_then(|id| {
+    let promised = world.player(LEADER_ROLE).and_then(|id| {
         let proposer = &world.node(id)?.machine()?.proposer;
         let is_fresh = world.slot(id)?.disk.first_unknown() == proposer.from
             && vote.is_none_or(|vote| vote.ballot < proposer.ballot);
@@ -283,7 +317,7 @@ pub fn quorum(world: &World<Paxos>, lang: Lang) -> Option<SceneSet> {
         return Some(SceneSet { nodes, tint, label });
     }
     let vote = vote?;
-    let voted = |id: &NodeId| world.slot(*id).and_then(|slot| slot.disk.votes.get(&1)) == Some(&vote);
+    let voted = |id: &NodeId| world.slot(*id).and_then(|slot| slot.disk.votes.get(&FIRST_INSTANCE)) == Some(&vote);
     let nodes: Vec<NodeId> = paxos.acceptors().filter(voted).collect();
     let (count, all) = (nodes.len(), paxos.acceptors().count());
     let value = value_words(vote.decree, lang);

@@ -15,7 +15,7 @@ fn open(settings: &[(&'static str, i64)], seed: u64) -> Box<dyn Session> {
     run
 }
 
-fn words(decree: Decree) -> String {
+fn label(decree: Decree) -> String {
     match decree {
         Decree::Command { command, .. } => register::short(command),
         _ => NOBODY.to_owned(),
@@ -30,14 +30,14 @@ fn assert_shows(table: &LogTable, world: &World<Paxos>) {
             real.insert(*instance, (*decree, String::new(), true));
         }
         for (instance, vote) in disk.votes.iter() {
-            let entry = real.entry(*instance).or_insert((vote.decree, String::new(), false));
-            if entry.0 == vote.decree {
-                entry.1 = vote.ballot.to_string();
+            let (decree, ballot, _) = real.entry(*instance).or_insert((vote.decree, String::new(), false));
+            if *decree == vote.decree {
+                *ballot = vote.ballot.to_string();
             }
         }
         assert_eq!(row.last_index, real.last_key_value().map_or(0, |it| *it.0));
         let real = real.range(table.columns.clone());
-        let real = real.map(|(instance, it)| (*instance, words(it.0), &it.1, it.2));
+        let real = real.map(|(instance, (decree, ballot, is_chosen))| (*instance, label(*decree), ballot, *is_chosen));
         let shown = row.cells.iter().map(|it| (it.index, it.value.clone(), &it.term, it.is_committed));
         assert_eq!(shown.collect::<Vec<_>>(), real.collect::<Vec<_>>());
     }
@@ -70,12 +70,12 @@ fn random_run(seed: u64) -> Box<dyn Session> {
 
 #[test]
 fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
-    let (mut struck, mut gaps) = (0, 0);
+    let (mut overwritten, mut gaps) = (0, 0);
     for seed in 0..6 {
         let mut run = random_run(seed);
         let (script, mut reader) = (run.script(), LogReader::default());
         let mut world = World::new(PaxosLesson::protocol(run.params()), PaxosLesson::config(run.params(), seed));
-        let mut cast = BTreeSet::new();
+        let mut votes_cast = BTreeSet::new();
         for step in 0..run.status().step {
             match script.at_step(step) {
                 Some(entry) => world.apply(&entry.input, entry.at, &mut Vec::new()),
@@ -85,19 +85,19 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
             let table = reader.read(&*run, None, 8, Lang::En).expect("it has logs");
             assert_shows(&table, &world);
             for (id, slot) in world.ids().zip(world.slots()) {
-                cast.extend(slot.disk.votes.iter().map(|(instance, it)| (id, *instance, it.ballot)));
+                votes_cast.extend(slot.disk.votes.iter().map(|(instance, it)| (id, *instance, it.ballot)));
             }
             for (id, old) in &table.overwritten {
-                let mut own = cast.iter().filter(|it| (it.0, it.1) == (*id, old.index));
-                assert!(own.any(|it| it.2.to_string() == old.term), "seed {seed}: it never had {old:?}");
+                let mut own = votes_cast.iter().filter(|(voter, instance, _)| (*voter, *instance) == (*id, old.index));
+                assert!(own.any(|(.., ballot)| ballot.to_string() == old.term), "seed {seed}: it never had {old:?}");
                 assert_ne!(table.rows[id.index()].cell(old.index), Some(old));
             }
-            struck += table.overwritten.len();
+            overwritten += table.overwritten.len();
             let pairs = table.rows.iter().flat_map(|row| row.cells.windows(2));
             gaps += pairs.filter(|it| it[0].index + 1 < it[1].index).count();
         }
     }
-    assert!(struck > 0 && gaps > 0, "{struck}, {gaps}");
+    assert!(overwritten > 0 && gaps > 0, "{overwritten}, {gaps}");
 }
 
 #[test]

@@ -8,9 +8,11 @@ use lesson_paxos::protocol::{
 
 const ALPHA: Value = 1;
 const BETA: Value = 2;
+/// A value that is not in the paper.
+const OTHER: Value = 9;
+const HONEST: Lie = Lie(0);
 
-/// One ballot of the example: its number, the decree that the paper's has, its quorum, and who of
-/// the quorum voted. Priests are numbered A, B, Γ, Δ, E.
+/// One ballot of the paper's example. The priests (acceptors) A, B, Γ, Δ and E are numbered 0 to 4.
 struct Row {
     number: u64,
     decree: Value,
@@ -27,7 +29,7 @@ const ROWS: [Row; 5] = [
 ];
 
 /// A machine that is handed one message at a time.
-struct One {
+struct TestNode {
     paxos: Paxos,
     me: NodeId,
     node: Node,
@@ -35,18 +37,18 @@ struct One {
     random: Random,
 }
 
-impl One {
+impl TestNode {
     fn start(paxos: &Paxos, me: NodeId, mut disk: Disk) -> Self {
         let mut random = Random::stream(1, 1);
         let mut effects = Effects::new();
-        let mut cx = Cx::new(me, 0, Lie(0), &mut random, &mut effects);
+        let mut cx = Cx::new(me, 0, HONEST, &mut random, &mut effects);
         let node = paxos.boot(&mut disk, &mut cx);
         Self { paxos: paxos.clone(), me, node, disk, random }
     }
 
     fn runs(&mut self, handler: impl FnOnce(&Paxos, &mut Node, &mut Disk, &mut Cx<Paxos>)) -> Effects<Paxos> {
         let mut effects = Effects::new();
-        let mut cx = Cx::new(self.me, 0, Lie(0), &mut self.random, &mut effects);
+        let mut cx = Cx::new(self.me, 0, HONEST, &mut self.random, &mut effects);
         handler(&self.paxos, &mut self.node, &mut self.disk, &mut cx);
         effects
     }
@@ -73,15 +75,15 @@ const PROPOSER: NodeId = NodeId(5);
 const LEARNER: NodeId = NodeId(6);
 
 /// Conducts one ballot. Returns the decree that it was about, and the votes.
-fn ballot(priests: &mut [One], row: &Row) -> (Decree, Vec<(NodeId, Message)>) {
+fn ballot(priests: &mut [TestNode], row: &Row) -> (Decree, Vec<(NodeId, Message)>) {
     let paxos = chamber(row.quorum.len());
     let tried = row.number - 1;
     let disk = Disk { tried, ..Disk::default() };
-    let mut proposer = One::start(&paxos, PROPOSER, disk);
-    // The proposer wants the paper's decree; whether it is free to is what the example is about.
-    let other = if row.number < 14 { row.decree } else { 9 };
+    let mut proposer = TestNode::start(&paxos, PROPOSER, disk);
+    // The first two ballots are free to choose. Later ones want another value, and must adopt the paper's.
+    let wanted = if row.number < 14 { row.decree } else { OTHER };
     let asked = proposer.runs(|paxos, node, disk, cx| {
-        paxos.on_request(node, disk, Request::Propose(other), cx);
+        paxos.on_request(node, disk, Request::Propose(wanted), cx);
     });
     let (_, prepare) = &asked.sends[0];
     let mut proposed = Effects::new();
@@ -105,16 +107,16 @@ fn ballot(priests: &mut [One], row: &Row) -> (Decree, Vec<(NodeId, Message)>) {
 #[test]
 fn the_five_ballots_of_the_parliament_are_about_the_papers_decrees() {
     let paxos = chamber(3);
-    let priest = |id| One::start(&paxos, NodeId(id), Disk::default());
-    let mut priests: Vec<One> = (0..5).map(priest).collect();
-    let mut learner = One::start(&paxos, LEARNER, Disk::default());
+    let priest = |id| TestNode::start(&paxos, NodeId(id), Disk::default());
+    let mut priests: Vec<TestNode> = (0..5).map(priest).collect();
+    let mut learner = TestNode::start(&paxos, LEARNER, Disk::default());
     for row in &ROWS {
         let (decree, votes) = ballot(&mut priests, row);
         assert_eq!(decree, Decree::Value(row.decree), "ballot {}", row.number);
         for (from, vote) in votes {
-            let did = learner.hears(from, &vote);
-            let learned = did.notes.contains(&Note::Learned { instance: 1, decree: Decree::Value(BETA) });
-            // Only ballot 27 is voted for by all of its quorum, and by the last of it.
+            let effects = learner.hears(from, &vote);
+            let learned = effects.notes.contains(&Note::Learned { instance: 1, decree: Decree::Value(BETA) });
+            // Only ballot 27 gets the votes of its whole quorum. The last of them comes from priest Δ.
             assert_eq!(learned, row.number == 27 && from == NodeId(3));
         }
     }
@@ -125,9 +127,9 @@ fn the_five_ballots_of_the_parliament_are_about_the_papers_decrees() {
 fn who_asks_after_the_decree_has_passed_is_told_it() {
     let paxos = chamber(3);
     let disk = Disk { ledger: [(1, Decree::Value(BETA))].into_iter().collect(), ..Disk::default() };
-    let mut proposer = One::start(&paxos, PROPOSER, disk);
-    let did = proposer.runs(|paxos, node, disk, cx| {
+    let mut proposer = TestNode::start(&paxos, PROPOSER, disk);
+    let effects = proposer.runs(|paxos, node, disk, cx| {
         paxos.on_request(node, disk, Request::Propose(ALPHA), cx);
     });
-    assert_eq!(did.replies, [(1, Some(Answer::Chosen(BETA)))]);
+    assert_eq!(effects.replies, [(1, Some(Answer::Chosen(BETA)))]);
 }

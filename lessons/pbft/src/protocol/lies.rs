@@ -3,13 +3,15 @@
 use super::{CLIENT, Message, Note, Pbft, Replica, Value};
 use engine::sim::{Cx, Lie, NodeId};
 
+/// The replica follows the protocol.
+pub(crate) const HONEST: Lie = Lie(0);
 /// It sends nothing.
 pub const SILENT: Lie = Lie(1);
 /// As primary it proposes the other request to the first backups. It sends nothing else.
 pub const TWO_PROPOSALS: Lie = Lie(2);
 /// As primary it proposes the other request to the last backups. It votes for both, and tells the client both.
 pub const VOTES_FOR_BOTH: Lie = Lie(3);
-/// The same, but it sends each vote as often as a quorum has members.
+/// Like [`VOTES_FOR_BOTH`], but it sends each vote as often as a quorum has members.
 pub const REPEATS_VOTES: Lie = Lie(4);
 /// Its view change says that it was never prepared.
 pub const HIDES_PROOF: Lie = Lie(5);
@@ -28,7 +30,7 @@ impl Pbft {
     pub(super) fn send(&self, to: NodeId, message: Message, cx: &mut Cx<Self>) {
         match (cx.lie(), &message) {
             (lie, _) if is_mute(lie) => {}
-            // It has sent these already.
+            // Such a liar sends its votes and replies as soon as it has a proposal.
             (
                 VOTES_FOR_BOTH | REPEATS_VOTES,
                 Message::Prepare { .. } | Message::Commit { .. } | Message::Reply { .. },
@@ -63,8 +65,8 @@ impl Pbft {
         };
         if cx.lie() != SILENT {
             cx.note(if misled.is_empty() { Note::Proposed(replica.view, value) } else { Note::ProposedBoth });
-            for (place, id) in self.others(cx.me()).enumerate() {
-                let value = if misled.contains(&place) { value.other() } else { value };
+            for (index, id) in self.others(cx.me()).enumerate() {
+                let value = if misled.contains(&index) { value.other() } else { value };
                 cx.send(id, proposal(value));
                 self.vote_falsely(id, replica.view, value, cx);
             }

@@ -70,7 +70,7 @@ pub enum Request {
     Send,
 }
 
-/// What is worth telling.
+/// The events that handlers report.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[non_exhaustive]
 pub enum Note {

@@ -45,7 +45,7 @@ pub struct Client {
 /// The votes for each of the two requests.
 #[derive(Copy, Clone, Default, PartialEq, Eq, Hash, Debug)]
 pub struct Votes {
-    /// As bits.
+    /// For A and for B: the replicas that have voted for it, as a bit set.
     voters: [u32; 2],
     /// Further votes of the same voters. Only a broken variant counts any.
     repeats: [u8; 2],
@@ -75,7 +75,7 @@ pub struct Proof {
     pub value: Value,
 }
 
-/// A replica's signed wish for a new view.
+/// A replica's signed request for a new view.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Change {

@@ -44,7 +44,8 @@ impl Pbft {
         self.begin_view(replica, cx);
     }
 
-    /// Joins f + 1 others, one of which is honest (section 4.5.2).
+    /// Records a view change. Once f + 1 others want a later view, one of them is honest, so this replica joins them
+    /// (section 4.5.2).
     pub(super) fn on_view_change(&self, replica: &mut Replica, change: Change, cx: &mut Cx<Self>) {
         if let Some(proof) = replica.executed {
             return self.send(change.from, Message::Decided { proof }, cx);
@@ -122,9 +123,9 @@ fn enter(replica: &mut Replica, view: u32) {
 
 fn remember(replica: &mut Replica, change: Change) {
     match replica.changes.binary_search_by_key(&change.from, |it| it.from) {
-        Ok(place) if replica.changes[place].view < change.view => replica.changes[place] = change,
+        Ok(index) if replica.changes[index].view < change.view => replica.changes[index] = change,
         Ok(_) => {}
-        Err(place) => replica.changes.insert(place, change),
+        Err(index) => replica.changes.insert(index, change),
     }
 }
 

@@ -1,11 +1,17 @@
-//! The monitors. Each keeps the state it needs from earlier steps.
+//! The checks behind the properties, and behind their assumptions. Each runs after every step, and returns a text
+//! when it finds what it looks for. A first `&mut` argument is its memory between steps. A `Record` here is an
+//! entry of a server's log.
 
 use crate::protocol::{Disk, Index, Note, Record, Store, ViewNumber};
-use crate::store::{book, disk, replica, said, serving};
+use crate::store::{book, disk, replica, server_notes, serving};
 use engine::i18n::{Text, text};
 use engine::protocols::register::Command;
-use engine::sim::{NodeId, Record as Happened, World};
+use engine::sim::{NodeId, Record as TraceRecord, World};
 use litemap::LiteMap;
+
+// The values of `KEEPS_ALL`: every answered record must survive, or only those that all backups have confirmed.
+pub const ALL_ANSWERED: bool = true;
+pub const ONLY_REPLICATED: bool = false;
 
 /// The records that must not be lost, indexed by log position, each with the first view in which it was relied on.
 #[derive(Clone, Hash, Default)]
@@ -23,11 +29,11 @@ impl Kept {
         }
     }
 
-    /// The first record that a server which serves first in this view lacks.
+    /// The index of the first record that the primary of `view` must have, but `log` lacks.
     fn lacking(&self, view: ViewNumber, log: &[Record]) -> Option<Index> {
         let kept = (1..).zip(&self.0).enumerate();
         let mut lacking =
-            kept.filter(|(place, (_, (since, record)))| *since <= view && log.get(*place) != Some(record));
+            kept.filter(|(position, (_, (since, record)))| *since <= view && log.get(*position) != Some(record));
         lacking.next().map(|(_, (index, _))| index)
     }
 
@@ -37,7 +43,7 @@ impl Kept {
         disks.any(|disk| self.lacking(ViewNumber::MAX, &disk.log).is_some())
     }
 
-    /// How a server that serves first breaks the promise.
+    /// Reports a primary that lacks one of the records.
     fn broken(&self, world: &World<Store>) -> Option<Text> {
         serving(world).into_iter().find_map(|id| {
             let view = replica(world, id)?.serves?;
@@ -55,15 +61,15 @@ fn matters(note: &Note) -> bool {
     matches!(note, Note::Serves(_) | Note::Answered { .. })
 }
 
-/// Records acknowledged to a client are kept.
-pub fn lost(kept: &mut Kept, world: &World<Store>, records: &[Happened<Store>]) -> Option<Text> {
-    for (id, note) in said(records) {
+/// Reports a primary that lacks a record that was acknowledged to a client.
+pub fn lost(kept: &mut Kept, world: &World<Store>, records: &[TraceRecord<Store>]) -> Option<Text> {
+    for (id, note) in server_notes(records) {
         if let (Note::Answered { index, .. }, Some(disk)) = (note, disk(world, id)) {
             kept.keep(disk.seen.number, &disk.log, *index);
         }
     }
-    let looks = said(records).any(|(_, note)| matters(note));
-    looks.then(|| kept.broken(world)).flatten()
+    let needs_check = server_notes(records).any(|(_, note)| matters(note));
+    needs_check.then(|| kept.broken(world)).flatten()
 }
 
 /// A record that is to be kept, and whose last copy a disk loses in this step. `KEEPS_ALL` keeps every answered record,
@@ -71,31 +77,32 @@ pub fn lost(kept: &mut Kept, world: &World<Store>, records: &[Happened<Store>]) 
 pub fn on_no_disk<const KEEPS_ALL: bool>(
     kept: &mut Kept,
     world: &World<Store>,
-    records: &[Happened<Store>],
+    records: &[TraceRecord<Store>],
 ) -> Option<Text> {
     let _ = if KEEPS_ALL { lost(kept, world, records) } else { confirmed_lost(kept, world, records) };
     kit::data_loss(world, records)?;
     let logs = || world.slots().iter().map(|slot| &slot.disk.server.log);
     let mut all = kept.0.iter().enumerate();
-    let index = 1 + all.position(|(place, (_, record))| logs().all(|log| log.get(place) != Some(record)))?;
+    let index = 1 + all.position(|(position, (_, record))| logs().all(|log| log.get(position) != Some(record)))?;
     Some(text!(
         "Record {index} had been answered, and is on no disk.",
         "第 {index} 条记录已经答复过，却不在任何磁盘上。"
     ))
 }
 
-/// [`on_no_disk`], or an answer from a log that lacks an answered record. [`lost`] misses that when views begin again.
+/// Reports a lost record even after an assumption has failed: it is [`on_no_disk`], or a server answers without it.
+/// [`lost`] misses the latter once the view service has lost its data and numbers its views anew.
 pub fn lost_regardless(
-    (kept, began_again): &mut (Kept, bool),
+    (kept, views_restarted): &mut (Kept, bool),
     world: &World<Store>,
-    records: &[Happened<Store>],
+    records: &[TraceRecord<Store>],
 ) -> Option<Text> {
-    *began_again |= views_lost(world, records).is_some();
-    let gone = on_no_disk::<true>(kept, world, records);
-    if gone.is_some() || !*began_again {
+    *views_restarted |= views_lost(world, records).is_some();
+    let gone = on_no_disk::<ALL_ANSWERED>(kept, world, records);
+    if gone.is_some() || !*views_restarted {
         return gone;
     }
-    said(records).find_map(|(id, note)| {
+    server_notes(records).find_map(|(id, note)| {
         let Note::Answered { index, .. } = note else { return None };
         let first = kept.lacking(ViewNumber::MAX, &disk(world, id)?.log).filter(|first| first <= index)?;
         Some(text!(
@@ -109,7 +116,7 @@ pub fn lost_regardless(
 pub fn too_much_lost<const KEEPS_ALL: bool>(
     kept: &mut Kept,
     world: &World<Store>,
-    records: &[Happened<Store>],
+    records: &[TraceRecord<Store>],
 ) -> Option<Text> {
     if on_no_disk::<KEEPS_ALL>(kept, world, records).is_some() {
         return Some(match kit::data_loss(world, records)?.is_wipe {
@@ -121,7 +128,7 @@ pub fn too_much_lost<const KEEPS_ALL: bool>(
 }
 
 /// The view service has lost its decisions.
-pub fn views_lost(world: &World<Store>, records: &[Happened<Store>]) -> Option<Text> {
+pub fn views_lost(world: &World<Store>, records: &[TraceRecord<Store>]) -> Option<Text> {
     let loss = kit::data_loss(world, records).filter(|loss| loss.node == world.protocol().server.keeper())?;
     Some(match loss.is_wipe {
         true => Text::new("the view service lost its disk.", "视图服务丢失了磁盘。"),
@@ -129,8 +136,8 @@ pub fn views_lost(world: &World<Store>, records: &[Happened<Store>]) -> Option<T
     })
 }
 
-/// A lease is not safe with this clock.
-pub fn drifts_too_far(world: &World<Store>, _: &[Happened<Store>]) -> Option<Text> {
+/// Reports a clock below half or above double speed, which makes leases unsafe.
+pub fn drifts_too_far(world: &World<Store>, _: &[TraceRecord<Store>]) -> Option<Text> {
     let is_off = world.slots().iter().any(|slot| !(-500_000..=1_000_000).contains(&slot.clock.drift_ppm()));
     is_off.then(|| {
         Text::new(
@@ -141,8 +148,8 @@ pub fn drifts_too_far(world: &World<Store>, _: &[Happened<Store>]) -> Option<Tex
 }
 
 /// A read under a lease must include all acknowledged writes.
-pub fn stale_read(kept: &mut Kept, world: &World<Store>, records: &[Happened<Store>]) -> Option<Text> {
-    said(records).find_map(|(id, note)| match note {
+pub fn stale_read(kept: &mut Kept, world: &World<Store>, records: &[TraceRecord<Store>]) -> Option<Text> {
+    server_notes(records).find_map(|(id, note)| match note {
         Note::Answered { index, .. } => {
             let disk = disk(world, id)?;
             kept.keep(disk.seen.number, &disk.log, *index);
@@ -156,8 +163,8 @@ pub fn stale_read(kept: &mut Kept, world: &World<Store>, records: &[Happened<Sto
     })
 }
 
-/// Records confirmed by every backup of a view are kept.
-pub fn confirmed_lost(kept: &mut Kept, world: &World<Store>, _: &[Happened<Store>]) -> Option<Text> {
+/// Reports a primary that lacks a record that every backup of a view had confirmed.
+pub fn confirmed_lost(kept: &mut Kept, world: &World<Store>, _: &[TraceRecord<Store>]) -> Option<Text> {
     let server = &world.protocol().server;
     for id in serving(world) {
         let (Some(node), Some(disk)) = (replica(world, id), disk(world, id)) else {
@@ -171,13 +178,13 @@ pub fn confirmed_lost(kept: &mut Kept, world: &World<Store>, _: &[Happened<Store
     kept.broken(world)
 }
 
-/// Remembers the record that was answered at each index.
+/// Reports two different records that were answered at the same index of the log.
 pub fn two_histories(
     answered: &mut LiteMap<Index, Record>,
     world: &World<Store>,
-    records: &[Happened<Store>],
+    records: &[TraceRecord<Store>],
 ) -> Option<Text> {
-    said(records).find_map(|(id, note)| {
+    server_notes(records).find_map(|(id, note)| {
         let Note::Answered { client, sequence, index } = note else {
             return None;
         };
@@ -201,10 +208,10 @@ fn in_sync(disk: &Disk) -> bool {
     disk.sync > 0 && disk.sync == disk.seen.number
 }
 
-/// Looks at the logs of two servers when one of them changes.
-pub fn prefix((): &mut (), world: &World<Store>, records: &[Happened<Store>]) -> Option<Text> {
+/// Reports a backup whose log is not a prefix of its upstream server's log in the same view.
+pub fn prefix((): &mut (), world: &World<Store>, records: &[TraceRecord<Store>]) -> Option<Text> {
     let changes = |note: &Note| matches!(note, Note::Appended(_) | Note::Copied(_) | Note::Serves(_));
-    if !said(records).any(|(_, note)| changes(note)) {
+    if !server_notes(records).any(|(_, note)| changes(note)) {
         return None;
     }
     let server = &world.protocol().server;
@@ -222,9 +229,10 @@ pub fn prefix((): &mut (), world: &World<Store>, records: &[Happened<Store>]) ->
     })
 }
 
-/// Remembers the members of the last view that was confirmed. After a view without members, only restored servers count.
-pub fn succession(members: &mut Vec<NodeId>, world: &World<Store>, records: &[Happened<Store>]) -> Option<Text> {
-    said(records).find_map(|(id, note)| match note {
+/// Reports a new primary that is not among the `members` of the last confirmed view. After a view without members,
+/// only restored servers count.
+pub fn succession(members: &mut Vec<NodeId>, world: &World<Store>, records: &[TraceRecord<Store>]) -> Option<Text> {
+    server_notes(records).find_map(|(id, note)| match note {
         Note::Decided(view) if view.members.is_empty() => {
             members.clear();
             None
@@ -253,7 +261,7 @@ pub fn succession(members: &mut Vec<NodeId>, world: &World<Store>, records: &[Ha
 }
 
 /// The view service can never change its view again, because each server that could go on has lost its disk.
-pub fn log_is_gone(world: &World<Store>, _: &[Happened<Store>]) -> Option<Text> {
+pub fn log_is_gone(world: &World<Store>, _: &[TraceRecord<Store>]) -> Option<Text> {
     let book = book(world)?;
     let (view, first) = (&book.view, book.view.first()?);
     let is_empty = |id: &NodeId| {
@@ -276,13 +284,13 @@ pub fn log_is_gone(world: &World<Store>, _: &[Happened<Store>]) -> Option<Text> 
     })
 }
 
-/// Remembers which node last began to serve, and whether it took over from another.
+/// Reports a fail-over: a client is answered after one server has taken over from another.
 pub fn failed_over(
     (last, took_over): &mut (Option<NodeId>, bool),
     _: &World<Store>,
-    records: &[Happened<Store>],
+    records: &[TraceRecord<Store>],
 ) -> Option<Text> {
-    said(records).find_map(|(id, note)| match note {
+    server_notes(records).find_map(|(id, note)| match note {
         Note::Serves(_) => {
             *took_over |= last.replace(id).is_some_and(|last| last != id);
             None

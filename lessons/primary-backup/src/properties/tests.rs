@@ -1,4 +1,4 @@
-//! Each property is broken on purpose, and holds where nothing is.
+//! Each property catches its broken variant, and holds for the correct protocol under the same faults.
 
 use super::super::PrimaryBackupLesson as This;
 use super::super::store::{disk, replica};
@@ -6,7 +6,7 @@ use super::claims::succession;
 use crate::protocol::{Note, Store, Variant, View};
 use engine::checks::Verdict;
 use engine::protocols::register::{Command, Key};
-use engine::protocols::served::Note as Said;
+use engine::protocols::served::Note as AnyNote;
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, NodeId, Record, RecordId, What, World};
 use kit::session::{Claims, Lesson, Params};
 use kit::{ask, given};
@@ -23,7 +23,8 @@ fn put(client: NodeId, value: u32) -> Input {
     ask(client, &Command::Put { key, value })
 }
 
-/// What is violated, and what is seen, in five seconds of a run with these settings and acts.
+/// Runs for five seconds, with each input at its time in milliseconds. Asserts which safety properties are
+/// `violated`, and which awaited events, such as a fail-over, are `seen`.
 #[track_caller]
 fn check(settings: &[(&'static str, i64)], acts: &[(u64, Input)], violated: &[&str], seen: &[&str]) {
     let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, settings);
@@ -87,7 +88,7 @@ fn a_stranger_that_leads_breaks_succession() {
     let world: World<Store> = World::new(This::protocol(&params), This::config(&params, 1));
     let decides = |number, first| {
         let view = View { number, members: vec![first] };
-        let what = What::Noted { node: L, note: Said::Server(Note::Decided(view)) };
+        let what = What::Noted { node: L, note: AnyNote::Server(Note::Decided(view)) };
         [Record { id: RecordId(0), step: 0, at: Micros::ZERO, cause: None, blame: None, what }]
     };
     let mut members = vec![S1];

@@ -114,8 +114,8 @@ impl PrimaryBackup {
             book.confirmed = true;
             cx.note(Note::Confirmed(sync));
         }
-        let was_told = self.decide(keeper, book, cx);
-        if seen < book.view.number && !was_told {
+        let was_announced = self.decide(keeper, book, cx);
+        if seen < book.view.number && !was_announced {
             cx.send(from, Message::View(book.view.clone()));
         }
     }

@@ -1,4 +1,4 @@
-//! Views, records and messages.
+//! Views, log records, messages, timers and notes. The log node is the view service, which chooses the primary.
 
 use engine::protocols::served::Asked;
 use engine::sim::NodeId;
@@ -50,7 +50,7 @@ pub enum Message {
         /// The view whose log it holds; zero for an empty disk.
         sync: ViewNumber,
     },
-    /// From the log node: this view counts now.
+    /// From the log node: this is the current view.
     View(View),
     /// A whole log, to begin a view with.
     Install { view: View, log: Vec<Record> },
@@ -128,9 +128,9 @@ pub enum Note {
     Emptied(NodeId),
     /// A server took over the log of a view.
     Copied(ViewNumber),
-    /// A server serves first in a view.
+    /// A server begins to act as the primary of a view, or as the head of its chain.
     Serves(ViewNumber),
-    /// A server that served first hears of a view in which it does not.
+    /// A primary hears of a newer view in which it is not the primary.
     SteppedDown(ViewNumber),
     /// A server that worked in an older view was refused.
     Fenced(ViewNumber),

@@ -1,4 +1,5 @@
-//! The state of the nodes, in memory and on disk.
+//! The state of the servers and of the log node (the view service, which chooses the primary), in memory and on
+//! disk.
 
 use super::message::{Index, Record, View, ViewNumber};
 use core::hash::{Hash, Hasher};
@@ -47,7 +48,7 @@ impl Disk {
 /// The log node's decisions, and the reasons for them.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Book {
-    /// The view that counts.
+    /// The current view.
     pub view: View,
     /// Whether all members of the view hold its log.
     pub confirmed: bool,
@@ -119,7 +120,7 @@ impl Node {
 /// The memory of a server that keeps files.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Replica {
-    /// The view in which it serves first, when it does.
+    /// The view in which it acts as the primary or the head of the chain, if it does.
     pub serves: Option<ViewNumber>,
     /// The index up to which each downstream server holds the log, according to its
     /// acknowledgements in this view.
@@ -128,7 +129,7 @@ pub struct Replica {
     pub told: Index,
     /// Up to here clients are answered although backups may lack records.
     pub waived: Index,
-    /// How far the log counts: it is carried out, and clients are answered.
+    /// The commit index: records up to here are applied, and their clients answered.
     pub committed: Index,
     /// The files, as of that index.
     pub register: Register,

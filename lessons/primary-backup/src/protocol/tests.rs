@@ -1,23 +1,27 @@
-//! Answers that are known from elsewhere, and the rules that are easy to get wrong.
+//! Tests the view service against the cases of MIT lab 2, and replication, fencing, leases and witnesses in small
+//! runs.
 
 use super::*;
 use engine::protocols::register::{Command, Key, Reply};
-use engine::protocols::served::{Disk as Saved, Message as Sent, Node as Either, Timer as Of};
+use engine::protocols::served::{Disk as ServedDisk, Message as Sent, Node as ServedNode, Timer as AnyTimer};
 use engine::sim::{
-    Cx, Effects, Input, Latency, Lie, LinkSettings, NodeFault, Payload, Protocol, Random, Record as Happens, What,
+    Cx, Effects, Input, Latency, Lie, LinkSettings, NodeFault, Payload, Protocol, Random, Record as TraceRecord, What,
     World, WorldConfig,
 };
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
+/// The log node of a `Service`.
+const LOG_NODE: NodeId = NodeId(3);
+const HONEST: Lie = Lie(0);
 
 /// The log node alone, with pings as the tests of MIT lab 2 send them: `ping(A, n)` says that A has the log of view n,
 /// and zero that it has nothing.
 struct Service {
     store: Store,
-    node: Either<Node>,
-    disk: Saved<Disk>,
+    node: ServedNode<Node>,
+    disk: ServedDisk<Disk>,
     random: Random,
 }
 
@@ -25,16 +29,16 @@ impl Service {
     /// Views of two members, among three servers.
     fn new() -> Self {
         let server = PrimaryBackup { members: 2, ..PrimaryBackup::new(Mode::Pair, 3) };
-        let (store, mut disk) = (Served::new(server, 0), Saved::default());
+        let (store, mut disk) = (Served::new(server, 0), ServedDisk::default());
         let mut random = Random::stream(1, 1);
         let mut effects = Effects::new();
-        let mut cx = Cx::new(NodeId(3), 0, Lie(0), &mut random, &mut effects);
+        let mut cx = Cx::new(LOG_NODE, 0, HONEST, &mut random, &mut effects);
         Self { node: store.boot(&mut disk, &mut cx), store, disk, random }
     }
 
-    fn run(&mut self, run: impl FnOnce(&Store, &mut Either<Node>, &mut Saved<Disk>, &mut Cx<Store>)) {
+    fn run(&mut self, run: impl FnOnce(&Store, &mut ServedNode<Node>, &mut ServedDisk<Disk>, &mut Cx<Store>)) {
         let mut effects = Effects::new();
-        let mut cx = Cx::new(NodeId(3), 0, Lie(0), &mut self.random, &mut effects);
+        let mut cx = Cx::new(LOG_NODE, 0, HONEST, &mut self.random, &mut effects);
         run(&self.store, &mut self.node, &mut self.disk, &mut cx);
     }
 
@@ -49,7 +53,7 @@ impl Service {
     }
 
     fn dies(&mut self, id: NodeId) {
-        let timer = Of::Server(Timer::Dead(id));
+        let timer = AnyTimer::Server(Timer::Dead(id));
         self.run(|store, node, disk, cx| store.on_timer(node, disk, timer, cx));
     }
 
@@ -134,7 +138,7 @@ fn world(server: PrimaryBackup) -> World<Store> {
 }
 
 /// Does these things at these times in milliseconds, and runs on until `until_ms`.
-fn play(world: &mut World<Store>, acts: &[(u64, Input)], until_ms: u64) -> Vec<Happens<Store>> {
+fn play(world: &mut World<Store>, acts: &[(u64, Input)], until_ms: u64) -> Vec<TraceRecord<Store>> {
     let mut records = Vec::new();
     let mut run = |world: &mut World<Store>, until: Micros| {
         world.run_until(until, &mut records);
@@ -153,13 +157,13 @@ fn put(world: &World<Store>, client: u16, value: u32) -> Input {
     Input::Request(client, Payload::of(&Command::Put { key, value }))
 }
 
-fn written(records: &[Happens<Store>]) -> usize {
+fn confirmed_writes(records: &[TraceRecord<Store>]) -> usize {
     let is_written =
-        |record: &&Happens<Store>| matches!(record.what, What::Replied { reply: Some(Reply::Written), .. });
+        |record: &&TraceRecord<Store>| matches!(record.what, What::Replied { reply: Some(Reply::Written), .. });
     records.iter().filter(is_written).count()
 }
 
-fn logs(world: &World<Store>) -> Vec<usize> {
+fn log_lengths(world: &World<Store>) -> Vec<usize> {
     let ids = world.protocol().server.replica_ids();
     ids.map(|id| world.slot(id).map_or(0, |slot| slot.disk.server.log.len())).collect()
 }
@@ -170,10 +174,10 @@ fn a_write_reaches_every_server_before_its_client_is_answered() {
         let mut world = world(PrimaryBackup::new(mode, replicas));
         let ask = put(&world, 0, 1);
         let records = play(&mut world, &[(900, ask)], 900 + answered_ms - 1);
-        assert_eq!(written(&records), 0, "{mode:?}, {replicas}");
-        assert_eq!(logs(&world), vec![1; replicas.into()], "{mode:?}, {replicas}");
+        assert_eq!(confirmed_writes(&records), 0, "{mode:?}, {replicas}");
+        assert_eq!(log_lengths(&world), vec![1; replicas.into()], "{mode:?}, {replicas}");
         let records = play(&mut world, &[], 900 + answered_ms);
-        assert_eq!(written(&records), 1, "{mode:?}, {replicas}");
+        assert_eq!(confirmed_writes(&records), 1, "{mode:?}, {replicas}");
     }
 }
 
@@ -184,8 +188,8 @@ fn an_old_primary_is_refused_and_gives_its_records_up() {
     let [first, second] = [put(&world, 0, 1), put(&world, 1, 2)];
     let acts = [(500, Input::Cut(A, keeper)), (500, Input::Cut(keeper, A)), (1_500, second), (1_600, first)];
     let records = play(&mut world, &acts, 1_640);
-    assert_eq!(written(&records), 1, "S2 alone answers");
-    let fenced = |record: &Happens<Store>| {
+    assert_eq!(confirmed_writes(&records), 1, "S2 alone answers");
+    let fenced = |record: &TraceRecord<Store>| {
         let note = match &record.what {
             What::Noted { node, note } => (node, note),
             _ => return false,
@@ -194,7 +198,7 @@ fn an_old_primary_is_refused_and_gives_its_records_up() {
     };
     assert!(records.iter().any(fenced));
     play(&mut world, &[(2_000, Input::HealAll)], 3_000);
-    assert_eq!(logs(&world), [2, 2], "both have what S2 has");
+    assert_eq!(log_lengths(&world), [2, 2], "both have what S2 has");
 }
 
 #[test]
@@ -212,7 +216,7 @@ fn a_wiped_server_is_never_first_and_the_only_one_serves_nothing() {
     assert_eq!(world.player(0), None);
 }
 
-fn has_sent(records: &[Happens<Store>], is: impl Fn(&Message) -> bool) -> bool {
+fn has_sent(records: &[TraceRecord<Store>], is: impl Fn(&Message) -> bool) -> bool {
     records.iter().any(|record| match &record.what {
         What::Sent { payload, .. } => matches!(&**payload, Sent::Server(message) if is(message)),
         _ => false,
@@ -227,7 +231,7 @@ fn a_chain_closes_a_gap_with_only_the_missing_record() {
     let records = play(&mut world, &[], 1_190);
     assert!(has_sent(&records, |it| matches!(it, Message::Fix(_, 1, rest) if rest.len() == 1)));
     assert!(!has_sent(&records, |it| matches!(it, Message::Install { .. })));
-    assert_eq!((written(&records), logs(&world)), (1, vec![2, 1, 2]));
+    assert_eq!((confirmed_writes(&records), log_lengths(&world)), (1, vec![2, 1, 2]));
 }
 
 #[test]
@@ -236,9 +240,9 @@ fn a_read_passes_through_the_log_only_after_the_lease_has_ended() {
     let (keeper, client) = (NodeId(3), NodeId(4));
     let get = || Input::Request(client, Payload::of(&Command::Get { key: Key(0) }));
     play(&mut world, &[(500, get())], 600);
-    assert_eq!(logs(&world), [0, 0, 0]);
+    assert_eq!(log_lengths(&world), [0, 0, 0]);
     play(&mut world, &[(600, Input::Cut(keeper, C)), (800, get())], 900);
-    assert_eq!(logs(&world), [1, 1, 1]);
+    assert_eq!(log_lengths(&world), [1, 1, 1]);
 }
 
 #[test]
@@ -247,7 +251,7 @@ fn a_witness_keeps_the_second_copy_of_a_lone_primary() {
     let keeper = world.protocol().server.keeper();
     let crash = |id| Input::node(id, NodeFault::Crash);
     let acts = [(500, crash(B)), (1_500, put(&world, 0, 1)), (1_600, crash(keeper)), (1_700, put(&world, 0, 2))];
-    assert_eq!(written(&play(&mut world, &acts, 3_000)), 1);
+    assert_eq!(confirmed_writes(&play(&mut world, &acts, 3_000)), 1);
     assert_eq!(world.slot(keeper).unwrap().disk.server.log.len(), 1);
 }
 
@@ -257,8 +261,8 @@ fn a_new_primary_refuses_the_old_one_while_it_still_copies_its_log() {
     let keeper = world.protocol().server.keeper();
     let acts =
         [(500, Input::Partition(vec![vec![A], vec![keeper]])), (500, Input::Cut(B, C)), (1_500, put(&world, 0, 1))];
-    assert_eq!(written(&play(&mut world, &acts, 1_900)), 0);
-    assert_eq!(logs(&world), [1, 0, 0]);
+    assert_eq!(confirmed_writes(&play(&mut world, &acts, 1_900)), 0);
+    assert_eq!(log_lengths(&world), [1, 0, 0]);
 }
 
 #[test]
@@ -274,7 +278,7 @@ fn the_wait_for_a_discarded_record_commits_nothing() {
         (2_500, Input::node(B, NodeFault::Crash)),
         (6_000, put(&world, 1, 2)),
     ];
-    assert_eq!(written(&play(&mut world, &acts, 6_900)), 1);
+    assert_eq!(confirmed_writes(&play(&mut world, &acts, 6_900)), 1);
 }
 
 #[test]
@@ -290,7 +294,7 @@ fn a_witness_restores_a_stale_or_empty_server() {
             ];
             play(&mut world, &acts, 3_000);
             assert_eq!(world.player(0), restores.then_some(id));
-            assert_eq!(logs(&world)[usize::from(id.0)], usize::from(restores));
+            assert_eq!(log_lengths(&world)[usize::from(id.0)], usize::from(restores));
         }
     }
 }
@@ -307,6 +311,6 @@ fn a_restoring_witness_confirms_no_record_of_the_old_primary() {
         (2_710, Input::Heal(A, keeper)),
         (2_710, put(&world, 0, 1)),
     ];
-    assert_eq!(written(&play(&mut world, &acts, 2_790)), 0);
-    assert_eq!(logs(&world), [1, 0]);
+    assert_eq!(confirmed_writes(&play(&mut world, &acts, 2_790)), 0);
+    assert_eq!(log_lengths(&world), [1, 0]);
 }

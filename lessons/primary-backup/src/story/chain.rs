@@ -6,7 +6,7 @@ use super::{
 };
 use crate::PrimaryBackupLesson as This;
 use crate::protocol::{Mode, Note, Store};
-use crate::store::{book, on_said, said};
+use crate::store::{book, on_server_note, server_notes};
 use engine::sim::{Input, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::{Lesson, Seen};
@@ -28,18 +28,18 @@ const CARDS: &[Card] = &[
     Card::new("line", full_view).pins(|seen| {
         vec![seen.fact(keeper(seen), "view"), seen.node(first_member(seen)), seen.node(last_member(seen))]
     }),
-    Card::new("head", on_said!(Note::Appended(_)))
+    Card::new("head", on_server_note!(Note::Appended(_)))
         .act(first_write)
         .pins(|seen| vec![request(seen), forward(seen), seen.fact(last_member(seen), "log")]),
-    Card::new("down", on_said!(Note::Answered { .. }))
+    Card::new("down", on_server_note!(Note::Answered { .. }))
         .pins(|seen| vec![forward(seen), seen.fact(last_member(seen), "state"), answer(seen)]),
     Card::new("ack", first_commits).pins(|seen| vec![acks(seen), seen.fact(first_member(seen), "state")]),
-    Card::new("tail-read", on_said!(Note::Answered { .. }))
+    Card::new("tail-read", on_server_note!(Note::Answered { .. }))
         .act(read)
         .only_if(|params| This::protocol(params).server.leases)
         .pins(|seen| vec![open_read(seen), seen.fact(last_member(seen), "lease"), answer(seen)]),
     Card::new("middle", middle_crashed).act(crash_middle).pins(crash_pins),
-    Card::new("mend", on_said!(Note::Confirmed(_))).pins(|seen| vec![view(seen), copy(seen)]),
+    Card::new("mend", on_server_note!(Note::Confirmed(_))).pins(|seen| vec![view(seen), copy(seen)]),
     Card::new("tail", full_view).act(restart_somebody::<This>).pins(return_pins),
 ];
 
@@ -53,7 +53,7 @@ fn open_read(seen: &Seen<'_, Store>) -> Option<Subject> {
 /// Whether the first member has just learned that all members hold a record.
 fn first_commits(world: &World<Store>, records: &[Record<Store>]) -> bool {
     let first = book(world).and_then(|book| book.view.first());
-    said(records).any(|(id, note)| matches!(note, Note::Committed(_)) && Some(id) == first)
+    server_notes(records).any(|(id, note)| matches!(note, Note::Committed(_)) && Some(id) == first)
 }
 
 fn crash_middle(world: &World<Store>) -> Option<Input> {

@@ -6,10 +6,11 @@ use super::{
 };
 use crate::PrimaryBackupLesson as This;
 use crate::protocol::{Note, Record, Store};
-use crate::store::{book, disk, on_said};
+use crate::setup::PRIMARY_ROLE;
+use crate::store::{book, disk, on_server_note};
 use engine::i18n::{Lang, Text, say};
 use engine::protocols::register::{Command, Key, Reply, Value};
-use engine::protocols::served::Note as Said;
+use engine::protocols::served::Note as AnyNote;
 use engine::sim::{Micros, NodeId, What, World};
 use kit::register::FIRST_WRITE;
 use kit::scene::Subject;
@@ -27,17 +28,17 @@ pub const SCRIPT: Script = Script::new(
 .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("boot", on_said!(Note::Serves(_)))
+    Card::new("boot", on_server_note!(Note::Serves(_)))
         .pins(|seen| vec![Some(Subject::node(keeper(seen))), view(seen), seen.node(first_member(seen))]),
     Card::new("copy", full_view).pins(|seen| vec![view(seen), copy(seen), seen.fact(last_member(seen), "state")]),
-    Card::new("write", on_said!(Note::Appended(_)))
+    Card::new("write", on_server_note!(Note::Appended(_)))
         .act(first_write)
         .pins(|seen| vec![request(seen), forward(seen), seen.fact(first_member(seen), "state")]),
-    Card::new("answer", on_said!(Note::Answered { .. }))
+    Card::new("answer", on_server_note!(Note::Answered { .. }))
         .pins(|seen| vec![acks(seen).map(|_| Subject::fact(last_member(seen), "log")), acks(seen), answer(seen)]),
     Card::new("crash", first_crashed).act(crash_role).pins(crash_pins),
-    Card::new("promote", on_said!(Note::Serves(_))).pins(|seen| vec![view(seen), seen.node(first_member(seen))]),
-    Card::new("serve", on_said!(Note::Answered { .. }))
+    Card::new("promote", on_server_note!(Note::Serves(_))).pins(|seen| vec![view(seen), seen.node(first_member(seen))]),
+    Card::new("serve", on_server_note!(Note::Answered { .. }))
         .act(read)
         .pins(|seen| vec![seen.fact(first_member(seen), "log"), answer(seen)])
         // The first shipment is due only after the story's crash.
@@ -74,7 +75,7 @@ fn playground() -> Playground<Store> {
     );
     let first = Do(|_| Some(ask(WRITER, &FIRST_WRITE)));
     let write = Do(|_| Some(ask(WRITER, &Command::Put { key: X, value: NEW })));
-    let fail = Do(|world: &World<Store>| crash(world, world.player(0)?));
+    let fail = Do(|world: &World<Store>| crash(world, world.player(PRIMARY_ROLE)?));
     let read = Do(|_| Some(ask(READER, &Command::Get { key: X })));
     // The start ends just after a round of copying, so that the next write misses it.
     Playground::new(waiting, Micros::from_ms(350), outcome, explain)
@@ -91,14 +92,15 @@ fn log(world: &World<Store>, id: NodeId) -> &[Record] {
 /// Looks for every confirmed write in the log of the primary.
 fn outcome(played: &Played<Store>, lang: Lang) -> Outcome {
     let appointed = book(played.world).and_then(|book| book.view.first());
-    let Some(primary) = played.world.player(0).filter(|id| Some(*id) == appointed) else {
+    let Some(primary) = played.world.player(PRIMARY_ROLE).filter(|id| Some(*id) == appointed) else {
         return Outcome::neutral(say!(lang, "no server has taken over", "没有服务器接管"));
     };
+    // Each write from the start or confirmed since counts as lost, until it is found in the primary's log.
     let (mut asked, mut is_lost) = (LiteMap::new_vec(), LiteMap::new_vec());
-    let name = |it: &Record| (it.asked.sequence, it.asked.client);
+    let request_id = |it: &Record| (it.asked.sequence, it.asked.client);
     for record in log(played.start, BACKUP) {
-        asked.insert(name(record), record.asked.command);
-        is_lost.insert(name(record), true);
+        asked.insert(request_id(record), record.asked.command);
+        is_lost.insert(request_id(record), true);
     }
     for record in &played.records {
         match record.what {
@@ -110,11 +112,11 @@ fn outcome(played: &Played<Store>, lang: Lang) -> Outcome {
         }
     }
     for record in log(played.world, primary) {
-        is_lost.insert(name(record), false);
+        is_lost.insert(request_id(record), false);
     }
-    let lost = || is_lost.iter().filter(|it| *it.1);
+    let lost = || is_lost.iter().filter(|(_, is_lost)| **is_lost);
     let count = lost().count();
-    let words = match (count, lost().find_map(|it| asked.get(it.0))) {
+    let words = match (count, lost().find_map(|(id, _)| asked.get(id))) {
         (0, _) => say!(lang, "no confirmed write is lost", "已确认的写入都在"),
         (1, Some(Command::Put { key, value } | Command::Cas { key, value, .. })) => {
             say!(lang, "the confirmed write {key}={value} is lost", "已确认的 {key}={value} 丢失")
@@ -130,7 +132,7 @@ fn explain(played: &Played<Store>, lang: Lang) -> Vec<Sentence> {
     let mut has_survived = None;
     for record in &played.records {
         let (node, words) = match &record.what {
-            What::Noted { node, note: Said::Server(note) } => match *note {
+            What::Noted { node, note: AnyNote::Server(note) } => match *note {
                 Note::Appended(index) if *node == BACKUP => {
                     copied_upto = index;
                     continue;
@@ -156,7 +158,7 @@ fn explain(played: &Played<Store>, lang: Lang) -> Vec<Sentence> {
     sentences
 }
 
-/// A write after the crash would otherwise look like a lost one.
+/// Explains a write that was sent to the crashed server, so that it is not mistaken for a confirmed and lost one.
 fn unanswered(played: &Played<Store>, lang: Lang) -> Option<Sentence> {
     let mut records = played.records.iter().copied();
     let record = records.find(|it| matches!(it.what, What::Lost { from, .. } if from == WRITER))?;

@@ -6,7 +6,7 @@ use crate::store::{disk, replica};
 use core::ops::Range;
 use engine::i18n::{Lang, Text};
 use engine::protocols::register::Command;
-use engine::protocols::served::Note as Said;
+use engine::protocols::served::Note as AnyNote;
 use engine::sim::{NodeId, What, World};
 use kit::register;
 use kit::scene::{LogCell, LogRow};
@@ -20,7 +20,7 @@ pub fn logs() -> Logs<Store> {
         Text::new("carried out here", "本机已执行"),
     );
     Logs::new(words, rows, |record| match &record.what {
-        What::Noted { note, .. } => matches!(note, Said::Server(Note::Copied(_))),
+        What::Noted { note, .. } => matches!(note, AnyNote::Server(Note::Copied(_))),
         _ => false,
     })
 }

@@ -1,4 +1,4 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! Where the servers, the view service and the clients stand, and the facts on their plates.
 
 use super::{badge, colour, keeper_rows, listed, replica_rows, role};
 use crate::PrimaryBackupLesson;
@@ -7,7 +7,7 @@ use crate::store::replica;
 use engine::i18n::{Lang, say};
 use engine::protocols::client::Client;
 use engine::protocols::register::Command;
-use engine::protocols::served::Timer as Of;
+use engine::protocols::served::Timer as AnyTimer;
 use engine::sim::{NodeId, Slot, World};
 use kit::register::{self, fitted, short};
 use kit::scene::{Cell, Fact, Form, Piece, Spot, Tint, Zone};
@@ -75,10 +75,10 @@ pub fn facts(world: &World<Store>, id: NodeId, lang: Lang, node: &mut NodeFacts)
     if !world.protocol().is_server(id) {
         let client = slot.node.as_ref().and_then(|node| node.client());
         if let Some(client) = client {
-            node.show(errand(client, lang));
+            node.show(client_fact(client, lang));
         }
         let name = |id| PrimaryBackupLesson::name(world, id);
-        node.timer(arc(slot, &Of::Retry));
+        node.timer(arc(slot, &AnyTimer::Retry));
         node.inspect(|| register::client_rows(slot.disk.sequence, client, name, lang));
         return;
     }
@@ -126,7 +126,7 @@ fn log(disk: &Disk, lang: Lang) -> Fact {
 
 /// What a server knows of the other copies of its log.
 fn state(server: &PrimaryBackup, node: &Replica, disk: &Disk, lang: Lang) -> Piece {
-    let is_hasty = server.wait == Wait::None || server.variants.has(Variant::AckEarly);
+    let answers_early = server.wait == Wait::None || server.variants.has(Variant::AckEarly);
     let (en, zh) = if disk.seen.members.is_empty() || disk.sync != disk.seen.number {
         ("not ready", "尚未就绪")
     } else if node.committed < disk.last() {
@@ -135,7 +135,7 @@ fn state(server: &PrimaryBackup, node: &Replica, disk: &Disk, lang: Lang) -> Pie
         ("no backup", "没有备份")
     } else if disk.log.is_empty() {
         ("ready", "已就绪")
-    } else if node.serves.is_some() && (is_hasty || node.waived == disk.last()) {
+    } else if node.serves.is_some() && (answers_early || node.waived == disk.last()) {
         ("did not wait", "没有等备份")
     } else {
         return Piece::Good(say!(lang, "all have it", "大家都有了"));
@@ -152,9 +152,9 @@ fn keeper_facts(world: &World<Store>, slot: &Slot<Store>, lang: Lang, node: &mut
     node.show(Fact::new("view", "", value).on_disk());
     node.tint(colour(view.number));
     if let Some(keeper) = slot.node.as_ref().and_then(|node| node.server()?.keeper()) {
-        // A countdown that the next heartbeat will reset is no news.
+        // A server's timeout is shown only if it is down or two heartbeats late.
         let overdue = keeper.heard.iter().find_map(|id| {
-            let timer = arc(slot, &Of::Server(Timer::Dead(*id)))?;
+            let timer = arc(slot, &AnyTimer::Server(Timer::Dead(*id)))?;
             let is_late = world.now() > timer.armed_at + server.ping_interval + server.ping_interval;
             (is_late || is_down(world, *id)).then_some((*id, timer))
         });
@@ -174,7 +174,7 @@ fn keeper_facts(world: &World<Store>, slot: &Slot<Store>, lang: Lang, node: &mut
     }
 }
 
-fn errand(client: &Client, lang: Lang) -> Fact {
+fn client_fact(client: &Client, lang: Lang) -> Fact {
     let (label, value) = match (client.waiting.map(|it| it.command), client.seen) {
         (Some(Command::Get { key }), _) => (lang.pick("is reading", "正在读取"), Piece::Words(key.to_string())),
         (Some(command), _) => (lang.pick("is writing", "正在写入"), Piece::Chip(short(command), WRITE)),

@@ -73,7 +73,7 @@ fn assert_shows(table: &LogTable, world: &World<Store>) {
 
 #[test]
 fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
-    let mut struck = 0;
+    let mut overwritten = 0;
     for seed in 0..8 {
         let mut run = random_run(seed);
         assert!(LogReader::about(&*run).is_some_and(|(_, is_open)| !is_open));
@@ -88,8 +88,9 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
                 None => assert!(world.step(&mut Vec::new())),
             }
             for (id, old) in before {
-                let gone = old.into_iter().enumerate().filter(|(place, it)| log(&world, id).get(*place) != Some(it));
-                lost.extend(gone.map(|(place, it)| ((id, place as u64 + 1), it)));
+                let gone =
+                    old.into_iter().enumerate().filter(|(position, it)| log(&world, id).get(*position) != Some(it));
+                lost.extend(gone.map(|(position, it)| ((id, position as u64 + 1), it)));
             }
             run.seek(step + 1);
             let table = reader.read(&*run, None, 8, Lang::En).expect("it has logs");
@@ -98,8 +99,8 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
                 let was_lost = lost.iter().any(|(at, it)| *at == (*id, old.index) && shows(old, it));
                 assert!(was_lost, "seed {seed}: it never lost {old:?}");
             }
-            struck += table.overwritten.len();
+            overwritten += table.overwritten.len();
         }
     }
-    assert!(struck > 0);
+    assert!(overwritten > 0);
 }

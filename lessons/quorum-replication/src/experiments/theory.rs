@@ -1,6 +1,8 @@
-//! The formulas, and the common wrong ones.
+//! The formulas that the experiments are compared with, and curves for common misconceptions. A *home* is one of the N
+//! servers that keep a copy.
 
 use super::trials::DELAY;
+use super::{HOMES_ONLY, MEASURED, ONE_VECTOR, READS_ONE, READS_TWO, WITH_DOTS, WITH_STAND_INS};
 use engine::i18n::Text;
 use kit::session::experiment::Theory;
 use kit::session::{Param, Params};
@@ -16,18 +18,20 @@ fn missed(params: &Params, specs: &[Param], r: u32) -> f64 {
 /// The probability that a read is stale if it starts `after_ms` milliseconds after the write has its W copies. The
 /// coordinator checks its own copy first, and the others one delay later. A confirmation also takes one delay.
 fn stale(params: &Params, r: u32, after_ms: f64) -> f64 {
-    let confirms = u32::from(params.get(&super::STALE, "w") > 1);
-    let looks_ms = f64::from(r) * after_ms + f64::from(r * confirms + r - 1) * DELAY.0 as f64 / 1_000.0;
-    missed(params, &super::STALE, r) * libm::exp(-looks_ms / params.get(&super::STALE, "mean_ms") as f64)
+    let confirmation_delays = u32::from(params.get(&super::STALE, "w") > 1);
+    // The time that the write has had to arrive, summed over the R copies that are read.
+    let total_wait_ms = f64::from(r) * after_ms + f64::from(r * confirmation_delays + r - 1) * DELAY.0 as f64 / 1_000.0;
+    missed(params, &super::STALE, r) * libm::exp(-total_wait_ms / params.get(&super::STALE, "mean_ms") as f64)
 }
 
 fn version_missed(params: &Params) -> f64 {
     missed(params, &super::VERSIONS, params.count(&super::VERSIONS, "r").into())
 }
 
-/// The probability that two homes miss an acknowledged write, summed over how many of the three homes are up, given
-/// enough servers in total.
-fn price(p: f64) -> f64 {
+/// The probability that a read of two homes misses an acknowledged write, if each of three homes and two stand-ins was
+/// up with probability `p`. That needs a write which reached at most one home. The divisor is the probability that the
+/// write was acknowledged at all.
+fn sloppy_miss_probability(p: f64) -> f64 {
     let missed = |homes: u32| {
         let spares = at_least(2, 2 - homes, p);
         exactly(3, homes, p) * spares * choose(3 - homes, 2) / 3.0
@@ -37,10 +41,10 @@ fn price(p: f64) -> f64 {
 
 /// The probability that another client writes within `ahead_s` seconds.
 fn overtaken(params: &Params, ahead_s: f64) -> f64 {
-    1.0 - libm::exp(-expected(params, ahead_s))
+    1.0 - libm::exp(-expected_writes(params, ahead_s))
 }
 
-fn expected(params: &Params, ahead_s: f64) -> f64 {
+fn expected_writes(params: &Params, ahead_s: f64) -> f64 {
     ahead_s * params.get(&super::SKEW, "writes_per_s") as f64
 }
 
@@ -50,10 +54,10 @@ const fn curve(label: Text, series: usize, value: Formula) -> Theory {
 }
 
 pub static STALE: [Theory; 3] = [
-    curve(Text::new("theory, one copy read", "理论值：读一个副本"), 0, |params, after| {
+    curve(Text::new("theory, one copy read", "理论值：读一个副本"), READS_ONE, |params, after| {
         Some(stale(params, 1, after))
     }),
-    curve(Text::new("theory, two copies read", "理论值：读两个副本"), 1, |params, after| {
+    curve(Text::new("theory, two copies read", "理论值：读两个副本"), READS_TWO, |params, after| {
         Some(stale(params, 2, after))
     }),
     wrong(Text::new("“The share never falls”", "“比例不会下降”"), |params, _| {
@@ -62,7 +66,7 @@ pub static STALE: [Theory; 3] = [
 ];
 
 pub static VERSIONS: [Theory; 2] = [
-    curve(Text::new("theory", "理论值"), 0, |params, versions| {
+    curve(Text::new("theory", "理论值"), MEASURED, |params, versions| {
         Some(1.0 - libm::pow(version_missed(params), versions))
     }),
     wrong(
@@ -72,23 +76,29 @@ pub static VERSIONS: [Theory; 2] = [
 ];
 
 pub static SKEW: [Theory; 2] = [
-    curve(Text::new("theory", "理论值"), 0, |params, ahead| Some(overtaken(params, ahead))),
+    curve(Text::new("theory", "理论值"), MEASURED, |params, ahead| Some(overtaken(params, ahead))),
     wrong(Text::new("“It grows in proportion”", "“按比例增长”"), |params, ahead| {
-        Some(expected(params, ahead))
+        Some(expected_writes(params, ahead))
     }),
 ];
 
 pub static SLOPPY: [Theory; 2] = [
-    curve(Text::new("2 of 3 homes are up", "3 台原有服务器中 2 台正常"), 0, |_, p| Some(at_least(3, 2, p))),
-    curve(Text::new("2 of all 5 are up", "全部 5 台中 2 台正常"), 1, |_, p| Some(at_least(5, 2, p))),
+    curve(Text::new("2 of 3 homes are up", "3 台原有服务器中 2 台正常"), HOMES_ONLY, |_, p| {
+        Some(at_least(3, 2, p))
+    }),
+    curve(Text::new("2 of all 5 are up", "全部 5 台中 2 台正常"), WITH_STAND_INS, |_, p| {
+        Some(at_least(5, 2, p))
+    }),
 ];
 
 pub static PRICE: [Theory; 2] = [
-    curve(Text::new("both homes were down", "两台当时都宕机"), 0, |_, p| Some(price(p))),
+    curve(Text::new("both homes were down", "两台当时都宕机"), MEASURED, |_, p| {
+        Some(sloppy_miss_probability(p))
+    }),
     wrong(Text::new("“Quorums always overlap”", "“法定人数必然相交”"), |_, _| Some(0.0)),
 ];
 
 pub static SIBLINGS: [Theory; 2] = [
-    curve(Text::new("always two", "总是两个"), 0, |_, _| Some(2.0)),
-    curve(Text::new("one for each write", "每次写入一个"), 1, |_, writes| Some(writes)),
+    curve(Text::new("always two", "总是两个"), WITH_DOTS, |_, _| Some(2.0)),
+    curve(Text::new("one for each write", "每次写入一个"), ONE_VECTOR, |_, writes| Some(writes)),
 ];

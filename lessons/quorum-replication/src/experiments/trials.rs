@@ -1,4 +1,7 @@
 //! One trial of each experiment: a small world, some requests, and a check of the outcome.
+//!
+//! A *home* is one of the N servers that keep a copy. `asks_few` is `[for reads, for writes]`: whether a coordinator
+//! asks only R or W homes, chosen at random, instead of all.
 
 use super::{SKEW, STALE, VERSIONS};
 use crate::protocol::{Command, Note, Quorums, Register, Repair, Request, Variant};
@@ -16,12 +19,16 @@ const STREAM: u64 = 1 << 33;
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 
-pub fn yes(is_so: bool) -> f64 {
-    f64::from(u8::from(is_so))
+// Indexes among the clients.
+const C1: usize = 0;
+const C2: usize = 1;
+
+pub fn one_if(condition: bool) -> f64 {
+    f64::from(u8::from(condition))
 }
 
 /// Three homes that neither repair nor compare, with this many copies for reads and writes.
-fn three(r: u16, w: u16) -> Quorums {
+fn three_homes(r: u16, w: u16) -> Quorums {
     Quorums { r, w, repair: Repair::Off, ..Quorums::new(3) }
 }
 
@@ -32,19 +39,19 @@ fn world(quorums: Quorums, seed: u64) -> World<Quorums> {
     world
 }
 
-/// Everything that is due by then.
+/// Runs every event that is due up to `until`.
 fn run(world: &mut World<Quorums>, until: Micros) {
     world.run_until(until, &mut ());
 }
 
-/// One of the first `count` nodes.
-fn any(random: &mut Random, count: u16) -> NodeId {
+/// A random one of the first `count` nodes.
+fn random_node(random: &mut Random, count: u16) -> NodeId {
     let drawn = random.below(u64::from(count));
     NodeId(u16::try_from(drawn).unwrap_or(0))
 }
 
-/// Has a client ask a server at that time.
-fn asks(world: &mut World<Quorums>, client: usize, command: Command, server: NodeId, at: Micros) {
+/// Runs the world up to `at`, and then makes a client send a command to a server.
+fn send_at(world: &mut World<Quorums>, client: usize, command: Command, server: NodeId, at: Micros) {
     if let Some(id) = world.protocol().client_ids().nth(client) {
         run(world, at);
         let request = Request::Ask(command, Some(server));
@@ -58,8 +65,8 @@ fn seen(world: &World<Quorums>, client: usize) -> Option<&Register> {
     Some(&world.node(id)?.client()?.seen[0])
 }
 
-/// Whether a client's first request has been acknowledged.
-fn is_told(world: &World<Quorums>, client: usize) -> bool {
+/// Whether the last answer to a client included any write. It is false without an answer, or after an empty read.
+fn has_seen_a_write(world: &World<Quorums>, client: usize) -> bool {
     seen(world, client).is_some_and(|seen| *seen != Register::default())
 }
 
@@ -67,45 +74,47 @@ fn is_told(world: &World<Quorums>, client: usize) -> bool {
 /// misses it.
 pub fn is_stale(params: &Params, r: u16, after_ms: f64, seed: u64) -> bool {
     let chosen = params.of(&STALE);
-    let mut world =
-        world(Quorums { asks_few: [true, false], homes: chosen.count("nodes"), ..three(r, chosen.count("w")) }, seed);
+    let mut world = world(
+        Quorums { asks_few: [true, false], homes: chosen.count("nodes"), ..three_homes(r, chosen.count("w")) },
+        seed,
+    );
     let slow = LinkChange::Latency(Latency::Exponential(Micros::ZERO, chosen.ms("mean_ms")));
     for other in world.protocol().home_ids().skip(1) {
         let link = Input::Link(LinkTo::OneWay(S1, other), slow);
         world.apply(&link, Micros::ZERO, &mut ());
     }
     let mut random = Random::stream(seed, STREAM);
-    let server = any(&mut random, world.protocol().homes);
+    let server = random_node(&mut random, world.protocol().homes);
     // The wait ends at the coordinator of the read, so the request must take almost no time to get there.
     let reader = NodeId(world.protocol().servers() + 1);
     let instant = LinkChange::Latency(Latency::Fixed(Micros(1)));
     world.apply(&Input::Link(LinkTo::OneWay(reader, server), instant), Micros::ZERO, &mut ());
-    asks(&mut world, 0, Command::Put(1), S1, Micros::ZERO);
+    send_at(&mut world, C1, Command::Put(1), S1, Micros::ZERO);
     let mut records = Vec::new();
     while world.step(&mut records) && !noted(&records, |_, note| *note == Note::PutDone) {
         records.clear();
     }
     let after = world.now() + Micros((after_ms * 1_000.0) as u64);
-    asks(&mut world, 1, Command::Get, server, after);
+    send_at(&mut world, C2, Command::Get, server, after);
     run(&mut world, after + Micros::from_ms(400));
-    !is_told(&world, 1)
+    !has_seen_a_write(&world, C2)
 }
 
 /// The given number of writes each go to W random copies. Returns whether a read of R copies finds any of them.
 pub fn is_within(params: &Params, versions: u32, seed: u64) -> bool {
     let [homes, r, w] = ["nodes", "r", "w"].map(|key| params.count(&VERSIONS, key));
-    let mut world = world(Quorums { asks_few: [true, true], homes, ..three(r, w) }, seed);
+    let mut world = world(Quorums { asks_few: [true, true], homes, ..three_homes(r, w) }, seed);
     let mut random = Random::stream(seed, STREAM);
     let mut at = Micros::ZERO;
     for version in 1..=versions {
-        let server = any(&mut random, homes);
-        asks(&mut world, 0, Command::Put(version), server, at);
+        let server = random_node(&mut random, homes);
+        send_at(&mut world, C1, Command::Put(version), server, at);
         at += Micros::from_ms(10);
     }
-    let server = any(&mut random, homes);
-    asks(&mut world, 1, Command::Get, server, at);
+    let server = random_node(&mut random, homes);
+    send_at(&mut world, C2, Command::Get, server, at);
     run(&mut world, at + Micros::from_ms(10));
-    is_told(&world, 1)
+    has_seen_a_write(&world, C2)
 }
 
 /// How long S1 writes before the write under test.
@@ -114,7 +123,7 @@ const WRITES_FOR: Micros = Micros::from_s(5);
 /// S1's clock is `ahead_s` seconds ahead, and it accepts writes at random times. Returns whether a write accepted by
 /// S2 is lost immediately.
 pub fn is_lost(params: &Params, ahead_s: f64, seed: u64) -> bool {
-    let quorums = Quorums { variants: Variant::LatestWins.into(), ..three(2, 2) };
+    let quorums = Quorums { variants: Variant::LatestWins.into(), ..three_homes(2, 2) };
     let mut world = world(quorums, seed);
     let skew = NodeFault::Skew((ahead_s * 1e6) as i64);
     world.apply(&Input::node(S1, skew), Micros::ZERO, &mut ());
@@ -122,10 +131,10 @@ pub fn is_lost(params: &Params, ahead_s: f64, seed: u64) -> bool {
     let pause = Latency::Exponential(Micros::ZERO, Micros(1_000_000 / params.number(&SKEW, "writes_per_s")));
     let mut at = pause.draw(&mut random);
     while at < WRITES_FOR {
-        asks(&mut world, 0, Command::Put(1), S1, at);
+        send_at(&mut world, C1, Command::Put(1), S1, at);
         at += pause.draw(&mut random);
     }
-    asks(&mut world, 1, Command::Put(2), S2, WRITES_FOR);
+    send_at(&mut world, C2, Command::Put(2), S2, WRITES_FOR);
     run(&mut world, WRITES_FOR + Micros::from_ms(20));
     let slot = world.slot(S2);
     slot.is_some_and(|slot| slot.disk.register.values().all(|value| value != 2))
@@ -134,10 +143,10 @@ pub fn is_lost(params: &Params, ahead_s: f64, seed: u64) -> bool {
 /// When the servers that were down are back.
 const BACK_AT: Micros = Micros::from_ms(600);
 
-/// Each of five servers is up with this probability; three of them have copies. A client asks one that is up to write. The
-/// world afterwards if it was answered.
-pub fn written(is_sloppy: bool, up: f64, seed: u64) -> Option<World<Quorums>> {
-    let quorums = Quorums { spares: 2, sloppy: is_sloppy, asks_few: [true, false], ..three(2, 2) };
+/// A client tries to write while each of three homes and two spare servers is up with probability `up`. Returns the
+/// resulting world if the write is acknowledged.
+pub fn try_write(is_sloppy: bool, up: f64, seed: u64) -> Option<World<Quorums>> {
+    let quorums = Quorums { spares: 2, sloppy: is_sloppy, asks_few: [true, false], ..three_homes(2, 2) };
     let mut world = world(quorums, seed);
     let mut random = Random::stream(seed, STREAM);
     let is_up: Vec<bool> = (0..5).map(|_| random.unit() < up).collect();
@@ -148,9 +157,9 @@ pub fn written(is_sloppy: bool, up: f64, seed: u64) -> Option<World<Quorums>> {
     }
     let coordinators = (0..world.protocol().coordinators()).map(NodeId);
     let server = coordinators.zip(is_up).find(|(_, is_up)| *is_up)?.0;
-    asks(&mut world, 0, Command::Put(1), server, Micros::ZERO);
+    send_at(&mut world, C1, Command::Put(1), server, Micros::ZERO);
     run(&mut world, BACK_AT);
-    is_told(&world, 0).then_some(world)
+    has_seen_a_write(&world, C1).then_some(world)
 }
 
 /// All servers are back, and no stand-in has handed anything over yet. Whether a read of two copies misses the write.
@@ -159,16 +168,16 @@ pub fn misses(mut world: World<Quorums>, seed: u64) -> bool {
         world.apply(&Input::node(id, NodeFault::Restart), BACK_AT, &mut ());
     }
     let mut random = Random::stream(seed, STREAM + 1);
-    let server = any(&mut random, 3);
+    let server = random_node(&mut random, 3);
     let at = BACK_AT + Micros::from_ms(10);
-    asks(&mut world, 1, Command::Get, server, at);
+    send_at(&mut world, C2, Command::Get, server, at);
     run(&mut world, at + Micros::from_ms(20));
-    !is_told(&world, 1)
+    !has_seen_a_write(&world, C2)
 }
 
 /// Two clients write in turn, each with the context of its own last answer. How many values a server holds in the end.
 pub fn values_left(has_one_vector: bool, writes: u32, seed: u64) -> f64 {
-    let mut quorums = three(2, 2);
+    let mut quorums = three_homes(2, 2);
     if has_one_vector {
         quorums.variants = Variant::NoDots.into();
     }
@@ -176,7 +185,7 @@ pub fn values_left(has_one_vector: bool, writes: u32, seed: u64) -> f64 {
     let mut at = Micros::ZERO;
     for write in 0..writes {
         let client = usize::from(write % 2 == 1);
-        asks(&mut world, client, Command::Put(write), S1, at);
+        send_at(&mut world, client, Command::Put(write), S1, at);
         at += Micros::from_ms(10);
     }
     run(&mut world, at);

@@ -1,4 +1,8 @@
 //! The guarantees given to clients: the safety monitors. They remember every write with its causal context.
+//!
+//! A *dot* is the unique id of a write. A write's *context* is the set of writes that its client had seen, which it
+//! replaces. A *home* is one of the N servers that keep a copy. Each monitor returns a description of the violation, if
+//! it finds one.
 
 use crate::protocol::{Command, Disk, Dot, KEYS_MAX, Note, Quorums, Register, Reply, Sibling, VersionVector};
 use crate::words::{dot, value};
@@ -49,7 +53,7 @@ impl Losses {
     }
 }
 
-/// Hits when the monitors stop answering for the earlier writes.
+/// Hits when so many disks are lost that the earlier writes are no longer guaranteed.
 pub fn too_many_lost(losses: &mut Losses, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
     let w = world.protocol().w;
     losses.are_too_many(world, records).then(|| match world.protocol().sloppy || losses.0.len() < usize::from(w) {
@@ -69,29 +73,29 @@ pub fn too_many_lost(losses: &mut Losses, world: &World<Quorums>, records: &[Rec
     })
 }
 
-/// All writes, as far as they matter.
+/// The writes of a run. Old ones that are on no disk are eventually dropped.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct Writes {
     all: Vec<Write>,
     losses: Losses,
-    /// Whether they are all kept in mind, however many disks are lost.
+    /// Whether acknowledged writes must survive however many disks are lost.
     excuses_nothing: bool,
 }
 
 impl Writes {
-    /// Looks at a step. True when nothing is promised any more of the writes before.
+    /// Records a step. Returns true if too many disks were lost, in which case the earlier writes are forgotten.
     fn observe(&mut self, world: &World<Quorums>, records: &[Record<Quorums>]) -> bool {
-        let is_void = !self.excuses_nothing && self.losses.are_too_many(world, records);
-        if is_void {
+        let is_guarantee_lost = !self.excuses_nothing && self.losses.are_too_many(world, records);
+        if is_guarantee_lost {
             self.all.clear();
         }
         self.record(world, records);
-        is_void
+        is_guarantee_lost
     }
 
     /// Whether an answered value is lost although its writer had seen an older one.
     pub(crate) fn is_successor_lost(&self, world: &World<Quorums>) -> bool {
-        self.last(|_| true).any(|write| {
+        self.unreplaced(|_| true).any(|write| {
             !write.is_deletion
                 && !VersionVector::default().descends_from(&write.context)
                 && !parts(world).any(|part| part.register.holds(write.dot))
@@ -134,21 +138,21 @@ impl Writes {
         }
         let old = self.all.len() - LATEST;
         let is_held = |write: &Write| parts(world).any(|part| part.register.holds(write.dot));
-        let mut place = 0;
+        let mut index = 0;
         self.all.retain(|write| {
-            place += 1;
-            place > old || is_held(write)
+            index += 1;
+            index > old || is_held(write)
         });
     }
 
-    /// The writes with a name, the last one first. A server that forgets may give one twice.
-    fn named(&self, dot: Dot) -> impl Iterator<Item = &Write> {
+    /// The writes with this dot, newest first. A server that forgets its counter may use a dot twice.
+    fn with_dot(&self, dot: Dot) -> impl Iterator<Item = &Write> {
         self.all.iter().rev().filter(move |write| write.dot == dot)
     }
 
-    /// The answered writes that no later one of these includes.
-    fn last(&self, is_later: fn(&Write) -> bool) -> impl Iterator<Item = &Write> {
-        let includes = move |later: &Write, write: &Write| is_later(later) && later.context.covers(write.dot);
+    /// The acknowledged writes that no later write has replaced. Only later writes that pass `can_replace` count.
+    fn unreplaced(&self, can_replace: fn(&Write) -> bool) -> impl Iterator<Item = &Write> {
+        let includes = move |later: &Write, write: &Write| can_replace(later) && later.context.covers(write.dot);
         let all = self.all.iter().zip(1..);
         let last = all.filter(move |(write, next)| {
             let mut later = self.all[*next..].iter();
@@ -195,7 +199,7 @@ pub fn fresh_read(reads: &mut Reads, world: &World<Quorums>, records: &[Record<Q
                         number: *op,
                         due: reads
                             .writes
-                            .last(|later| later.is_answered)
+                            .unreplaced(|later| later.is_answered)
                             .filter(|write| write.key == key)
                             .cloned()
                             .collect(),
@@ -203,9 +207,9 @@ pub fn fresh_read(reads: &mut Reads, world: &World<Quorums>, records: &[Record<Q
                 }
             }
             What::Replied { node, op, reply } => {
-                let is_it = |one: &Reading| (one.client, one.number) == (*node, *op);
-                let place = reads.reading.iter().position(is_it);
-                let reading = place.map(|place| reads.reading.remove(place));
+                let is_same_request = |one: &Reading| (one.client, one.number) == (*node, *op);
+                let index = reads.reading.iter().position(is_same_request);
+                let reading = index.map(|index| reads.reading.remove(index));
                 if let (Some(reading), Some(Reply::Found(register))) = (reading, reply) {
                     let mut due = reading.due.into_iter();
                     let write = due.find(|write| lacks(register, write));
@@ -224,25 +228,26 @@ pub fn fresh_read(reads: &mut Reads, world: &World<Quorums>, records: &[Record<Q
     None
 }
 
-/// Forgets a request that was cut off by a crash, if its client has lost data and given its number to the last one.
-fn forget_namesake<T>(open: &mut Vec<T>, name: fn(&T) -> (NodeId, u64)) {
+/// Drops an open request that has the same client and number as the newest one. That happens when a client crashes
+/// during a request, loses its data and uses the number again.
+fn drop_reused_number<T>(open: &mut Vec<T>, name: fn(&T) -> (NodeId, u64)) {
     let Some((last, earlier)) = open.split_last() else {
         return;
     };
-    if let Some(place) = earlier.iter().position(|one| name(one) == name(last)) {
-        open.remove(place);
+    if let Some(index) = earlier.iter().position(|one| name(one) == name(last)) {
+        open.remove(index);
     }
 }
 
 /// [`fresh_read`], where a client may use a number again.
 pub fn stale_read(reads: &mut Reads, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
-    forget_namesake(&mut reads.reading, |one| (one.client, one.number));
+    drop_reused_number(&mut reads.reading, |one| (one.client, one.number));
     fresh_read(reads, world, records)
 }
 
 /// [`new_then_old`], where a client may use a number again.
 pub fn reversal(memory: &mut Reversals, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
-    forget_namesake(&mut memory.reading, |one| (one.0, one.1));
+    drop_reused_number(&mut memory.reading, |(client, number, ..)| (*client, *number));
     new_then_old(memory, world, records)
 }
 
@@ -262,7 +267,7 @@ pub fn lost_regardless(writes: &mut Writes, world: &World<Quorums>, records: &[R
 pub fn no_lost_write(writes: &mut Writes, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
     writes.observe(world, records);
     let is_held = |write: &&Write| parts(world).any(|part| part.register.holds(write.dot));
-    let mut values = writes.last(|_| true).filter(|write| !write.is_deletion);
+    let mut values = writes.unreplaced(|_| true).filter(|write| !write.is_deletion);
     let lost = values.find(|write| !is_held(write))?;
     let name = dot(lost.dot);
     Some(text!(
@@ -280,10 +285,10 @@ pub fn true_siblings(writes: &mut Writes, world: &World<Quorums>, records: &[Rec
     parts(world).find_map(|part| {
         let siblings = &part.register.siblings;
         siblings.iter().find_map(|newer| {
-            let write = writes.named(newer.dot).next()?;
+            let write = writes.with_dot(newer.dot).next()?;
             // After a loss of data, the value may be that of any write with its name.
             let is_sure = |older: Dot| {
-                world.last_data_loss().is_none() || writes.named(newer.dot).all(|it| it.context.covers(older))
+                world.last_data_loss().is_none() || writes.with_dot(newer.dot).all(|it| it.context.covers(older))
             };
             let had_seen =
                 |older: &&Sibling| older.dot != newer.dot && write.context.covers(older.dot) && is_sure(older.dot);
@@ -297,11 +302,13 @@ pub fn true_siblings(writes: &mut Writes, world: &World<Quorums>, records: &[Rec
     })
 }
 
-/// Reads in progress: the client, the request number, the key, and the writes that earlier reads had seen.
+/// The state of [`new_then_old`].
 #[derive(Clone, Hash, Default)]
 pub struct Reversals {
     losses: Losses,
+    /// For each key, the writes that completed reads have returned.
     known: [VersionVector; KEYS_MAX],
+    /// Requests in progress, as (client, request number, key, `known` when the request began).
     reading: Vec<(NodeId, u64, usize, VersionVector)>,
 }
 
@@ -319,8 +326,8 @@ pub fn new_then_old(memory: &mut Reversals, world: &World<Quorums>, records: &[R
             }
             What::Replied { node, op, reply } => {
                 let mut reading = memory.reading.iter();
-                let place = reading.position(|(by, number, ..)| (by, number) == (node, op))?;
-                let (.., key, before) = memory.reading.remove(place);
+                let index = reading.position(|(by, number, ..)| (by, number) == (node, op))?;
+                let (.., key, before) = memory.reading.remove(index);
                 if let Some(Reply::Found(register)) = reply {
                     if !register.vector.descends_from(&before) {
                         return Some(Text::new(

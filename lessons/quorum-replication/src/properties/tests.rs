@@ -1,4 +1,5 @@
-//! Each property is broken by its variant, and holds with the same acts where no rule is left out.
+//! Each broken variant violates its property under inputs that the correct protocol survives. Inputs are pairs of a
+//! time in milliseconds and an action.
 
 use super::{new_then_old, properties};
 use crate::QuorumReplicationLesson;
@@ -15,31 +16,33 @@ const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 const S3: NodeId = NodeId(2);
 
-/// What three homes with these spares come to within seven seconds: what is violated, and what is seen.
-fn found(variant: Variant, spares: u16, acts: &[(u64, Input)]) -> [Vec<&'static str>; 2] {
+/// Runs three replicas and `spares` stand-ins for seven seconds. Returns the ids of the violated properties, and of the
+/// *sometimes* and *eventually* properties that came true.
+fn violated_and_reached(variant: Variant, spares: u16, acts: &[(u64, Input)]) -> [Vec<&'static str>; 2] {
     let quorums = Quorums { spares, compare_every: Micros::from_s(1), variants: variant.into(), ..Quorums::new(3) };
     let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(10)));
     let config = WorldConfig { seed: 1, link };
     let watches = watched(quorums.clone(), config, properties(&quorums), acts, 7);
     let violated = ids(&watches, |verdict| matches!(verdict, Verdict::Violated(..)));
-    let witnessed = ids(&watches, |verdict| matches!(verdict, Verdict::Witnessed(..)));
-    [violated, witnessed]
+    let reached = ids(&watches, |verdict| matches!(verdict, Verdict::Witnessed(..)));
+    [violated, reached]
 }
 
 /// The correct protocol holds with these acts, and the variant breaks this property.
-fn breaks(variant: Variant, spares: u16, property: &str, acts: &[(u64, Input)]) {
-    let [violated, _] = found(Variant::None, spares, acts);
+fn assert_breaks(variant: Variant, spares: u16, property: &str, acts: &[(u64, Input)]) {
+    let [violated, _] = violated_and_reached(Variant::None, spares, acts);
     assert_eq!(violated, [""; 0], "without {variant:?}");
-    let [violated, _] = found(variant, spares, acts);
+    let [violated, _] = violated_and_reached(variant, spares, acts);
     assert!(violated.contains(&property), "{variant:?}: {violated:?}");
 }
 
-/// A client asks: the first or the second of those that follow so many servers.
+/// A request to `server` from the client with the node number `client`.
 fn asks(at_ms: u64, client: u16, command: Command, server: NodeId) -> (u64, Input) {
     let request = Request::Ask(command, Some(server));
     (at_ms, ask(NodeId(client), &request))
 }
 
+// The node numbers of the clients. Each spare server raises them by one.
 const C1: u16 = 3;
 const C2: u16 = 4;
 
@@ -51,7 +54,7 @@ fn the_later_time_wins_over_a_newer_value() {
         asks(200, C2, Command::Get, S2),
         asks(300, C2, Command::Put(2), S2),
     ];
-    breaks(Variant::LatestWins, 0, "no-lost-write", &acts);
+    assert_breaks(Variant::LatestWins, 0, "no-lost-write", &acts);
 }
 
 #[test]
@@ -65,14 +68,14 @@ fn a_stand_in_that_no_read_asks_hides_a_write() {
         (310, Input::node(S3, NodeFault::Restart)),
         asks(400, C2 + 2, Command::Get, S2),
     ];
-    breaks(Variant::HintsCount, 2, "fresh-read", &acts);
+    assert_breaks(Variant::HintsCount, 2, "fresh-read", &acts);
 }
 
 #[test]
 fn one_vector_for_all_values_keeps_what_was_replaced() {
     let acts =
         [asks(100, C1, Command::Put(1), S1), asks(200, C2, Command::Put(2), S2), asks(300, C1, Command::Put(3), S1)];
-    breaks(Variant::NoDots, 0, "true-siblings", &acts);
+    assert_breaks(Variant::NoDots, 0, "true-siblings", &acts);
 }
 
 #[test]
@@ -84,7 +87,7 @@ fn what_was_deleted_comes_back_once_that_is_forgotten() {
         (2_500, Input::node(S3, NodeFault::Restart)),
         asks(2_600, C1, Command::Get, S3),
     ];
-    breaks(Variant::TombstoneDropped, 0, "fresh-read", &acts);
+    assert_breaks(Variant::TombstoneDropped, 0, "fresh-read", &acts);
 }
 
 #[test]
@@ -96,7 +99,7 @@ fn a_number_that_is_given_twice_loses_a_write() {
         asks(300, C1, Command::Put(2), S1),
         asks(400, C2, Command::Put(3), S2),
     ];
-    breaks(Variant::CountForgotten, 0, "no-lost-write", &acts);
+    assert_breaks(Variant::CountForgotten, 0, "no-lost-write", &acts);
 }
 
 #[test]
@@ -107,7 +110,7 @@ fn an_empty_disk_that_answers_hides_a_write() {
         (200, ask(S2, &Request::Replace)),
         asks(201, C2, Command::Get, S3),
     ];
-    breaks(Variant::JoinsEmpty, 0, "fresh-read", &acts);
+    assert_breaks(Variant::JoinsEmpty, 0, "fresh-read", &acts);
 }
 
 #[test]
@@ -120,25 +123,25 @@ fn each_wrong_way_to_merge_is_caught() {
         asks(400, C2, Command::Get, S2),
     ];
     for variant in [Variant::None, Variant::EqualSkipped] {
-        assert_eq!(found(variant, 0, &acts)[0], [""; 0], "{variant:?}");
+        assert_eq!(violated_and_reached(variant, 0, &acts)[0], [""; 0], "{variant:?}");
     }
     for variant in [Variant::ReplacedKept, Variant::NewIgnored, Variant::VectorKept] {
-        assert_ne!(found(variant, 0, &acts)[0], [""; 0], "{variant:?}");
+        assert_ne!(violated_and_reached(variant, 0, &acts)[0], [""; 0], "{variant:?}");
     }
 }
 
 #[test]
 fn what_can_be_seen_is_seen_when_it_happens() {
     let blind = [asks(100, C1, Command::Put(1), S1), asks(200, C2, Command::Put(2), S2)];
-    let [_, seen] = found(Variant::None, 0, &blind);
-    assert_eq!(seen, ["converge", "progress"]);
+    let [_, reached] = violated_and_reached(Variant::None, 0, &blind);
+    assert_eq!(reached, ["converge", "progress"]);
     let read = [&blind[..], &[asks(300, C1, Command::Get, S1)]].concat();
-    let [_, seen] = found(Variant::None, 0, &read);
-    assert_eq!(seen, ["conflict", "converge", "progress"]);
+    let [_, reached] = violated_and_reached(Variant::None, 0, &read);
+    assert_eq!(reached, ["conflict", "converge", "progress"]);
     let missed = [(50, Input::Cut(S1, S3)), blind[0].clone()];
     let read = [&missed[..], &[asks(300, C2, Command::Get, S2)]].concat();
-    let [_, seen] = found(Variant::None, 0, &read);
-    assert_eq!(seen, ["repaired", "converge", "progress"]);
+    let [_, reached] = violated_and_reached(Variant::None, 0, &read);
+    assert_eq!(reached, ["repaired", "converge", "progress"]);
 }
 
 #[test]

@@ -34,8 +34,8 @@ pub struct Waiting {
 }
 
 impl Quorums {
-    /// A client starts. Each begins with a home of its own. One that forgot its last number takes the time instead: servers take
-    /// no request with a number that they have seen.
+    /// Starts a client. The clients are spread over the replicas. A client without a stored request number starts from
+    /// the time in milliseconds, because servers ignore numbers that they have already seen.
     pub(super) fn boot_client(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Client {
         if self.period > Micros::ZERO {
             cx.arm(Timer::Next, self.period);
@@ -43,16 +43,16 @@ impl Quorums {
         if disk.number == 0 {
             disk.number = cx.monotonic().0 / 1_000;
         }
-        let place = cx.me().0 - self.servers();
+        let client_index = cx.me().0 - self.servers();
         Client {
-            server: NodeId(place % self.homes.max(1)),
+            server: NodeId(client_index % self.homes.max(1)),
             seen: Default::default(),
             waiting: None,
             queue: Backlog::default(),
         }
     }
 
-    /// A user has a request: it is asked now, or after those that wait.
+    /// Queues a user's request, and sends it at once if the client is idle.
     pub(super) fn ask(&self, client: &mut Client, disk: &mut Disk, request: Asked, cx: &mut Cx<Self>) {
         if !client.queue.offer(request) {
             cx.note(Note::Busy);
@@ -77,14 +77,14 @@ impl Quorums {
         }
     }
 
-    /// Asks the next thing, unless the client still waits.
+    /// Sends the next queued request, unless one is still in progress.
     fn ask_next(&self, client: &mut Client, disk: &mut Disk, cx: &mut Cx<Self>) {
-        let Some((key, command, named)) = client.queue.release(&client.waiting) else {
+        let Some((key, command, chosen_server)) = client.queue.release(&client.waiting) else {
             return;
         };
-        let named = named.filter(|server| server.0 < self.coordinators());
+        let chosen_server = chosen_server.filter(|server| server.0 < self.coordinators());
         disk.number += 1;
-        let waiting = Waiting { number: disk.number, key, command, server: named.unwrap_or(client.server) };
+        let waiting = Waiting { number: disk.number, key, command, server: chosen_server.unwrap_or(client.server) };
         client.waiting = Some(waiting);
         cx.invoke(waiting.number, Request::of((key, command, Some(waiting.server))));
         cx.send(

@@ -1,5 +1,8 @@
 //! The coordinator of a request: it asks the homes, counts their answers, and answers the client (DeCandia et al. 2007,
 //! section 4.5).
+//!
+//! A *home* is one of the N servers that keep a copy. A *dot* is the unique id of a write. `numbered` counts a server's
+//! writes in memory, and only a broken variant uses it.
 
 use super::{
     Actor, Command, Disk, Dot, Epoch, Message, Note, Op, Quorums, Register, Repair, Sibling, Timer, Variant,
@@ -20,7 +23,7 @@ pub enum Phase {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[allow(missing_docs)]
 pub struct Running {
-    /// Which.
+    /// The client, and its number for the request.
     pub op: Op,
     pub key: u8,
     /// The write, if it is one.
@@ -38,6 +41,7 @@ pub struct Running {
 }
 
 impl Running {
+    /// Counts a server towards the quorum. Returns false if it was counted already.
     fn hears(&mut self, from: NodeId, vector: VersionVector) -> bool {
         let is_new = self.heard.iter().all(|(id, _)| *id != from);
         if is_new {
@@ -60,7 +64,7 @@ impl Quorums {
         match message {
             Message::Ask { number, command, context } => {
                 let op = Op { client: from, number: *number };
-                // A copy of a message that came before is no new request.
+                // Ignore a duplicated or outdated request.
                 if disk.asked.get(&from).is_some_and(|last| last >= number) {
                     return;
                 }
@@ -78,25 +82,25 @@ impl Quorums {
                 self.count(running, op, disk, cx);
             }
             Message::Written { op } => {
-                if let Some(one) = find(running, *op) {
-                    let vector = one.register.vector.clone();
-                    if one.phase == Phase::Writes && one.hears(from, vector) {
+                if let Some(request) = find(running, *op) {
+                    let vector = request.register.vector.clone();
+                    if request.phase == Phase::Writes && request.hears(from, vector) {
                         self.count(running, *op, disk, cx);
                     }
                 }
             }
             Message::WrittenIn(op, epoch) => {
-                if let Some(one) = find(running, *op)
-                    && one.phase == Phase::Writes
-                    && self.check_epoch(one, disk, (from, epoch), cx)
-                    && one.hears(from, one.register.vector.clone())
+                if let Some(request) = find(running, *op)
+                    && request.phase == Phase::Writes
+                    && self.check_epoch(request, disk, (from, epoch), cx)
+                    && request.hears(from, request.register.vector.clone())
                 {
                     self.count(running, *op, disk, cx);
                 }
             }
             Message::Have { op, register } => {
-                if let Some(one) = find(running, *op) {
-                    self.on_have(one, from, register, cx);
+                if let Some(request) = find(running, *op) {
+                    self.on_have(request, from, register, cx);
                     self.count(running, *op, disk, cx);
                 }
             }
@@ -104,7 +108,7 @@ impl Quorums {
         }
     }
 
-    /// Takes a write: names it, and puts it on disk before anybody else hears of it.
+    /// Accepts a write: gives it a dot, and stores it on disk before sending it to the other homes.
     fn put(
         &self,
         (op, value, context): (Op, Option<u32>, &VersionVector),
@@ -131,7 +135,8 @@ impl Quorums {
         self.forget_later(disk, cx);
         cx.note(Note::Took { dot, value, context: context.clone() });
         let message = Message::Write { op, register: register.clone() };
-        self.send_to_homes(self.w, self.asks_few[1], &message, cx);
+        let [_, writes_to_few] = self.asks_few;
+        self.send_to_homes(self.w, writes_to_few, &message, cx);
         Running {
             op,
             key: disk.key,
@@ -150,7 +155,8 @@ impl Quorums {
         let has_copy = self.is_home(cx.me()) || !disk.kept_for.is_empty();
         let counts = disk.missing.is_empty() && has_copy;
         let own = (cx.me(), disk.register.vector.clone());
-        self.send_to_homes(self.r, self.asks_few[0], &Message::Read { op }, cx);
+        let [reads_from_few, _] = self.asks_few;
+        self.send_to_homes(self.r, reads_from_few, &Message::Read { op }, cx);
         Running {
             op,
             key: disk.key,
@@ -177,105 +183,106 @@ impl Quorums {
     }
 
     /// A copy arrives. Even a late one shows whether its home is stale.
-    fn on_have(&self, one: &mut Running, from: NodeId, register: &Register, cx: &mut Cx<Self>) {
-        if one.phase != Phase::Reads || !one.hears(from, register.vector.clone()) {
+    fn on_have(&self, request: &mut Running, from: NodeId, register: &Register, cx: &mut Cx<Self>) {
+        if request.phase != Phase::Reads || !request.hears(from, register.vector.clone()) {
             return;
         }
-        if !one.is_answered {
-            one.register = self.merged(&one.register, register);
-        } else if !register.vector.descends_from(&one.register.vector) {
-            self.repair(one, from, cx);
+        if !request.is_answered {
+            request.register = self.merged(&request.register, register);
+        } else if !register.vector.descends_from(&request.register.vector) {
+            self.repair(request, from, cx);
         }
     }
 
-    fn repair(&self, one: &Running, to: NodeId, cx: &mut Cx<Self>) {
+    fn repair(&self, request: &Running, to: NodeId, cx: &mut Cx<Self>) {
         if self.repair == Repair::Off || !self.is_home(to) {
             return;
         }
         cx.note(Note::Repairs(to));
-        let (op, register) = (one.op, one.register.clone());
+        let (op, register) = (request.op, request.register.clone());
         cx.send(to, Message::Write { op, register });
     }
 
     /// Answers the client once enough servers count.
     fn count(&self, running: &mut [Running], op: Op, disk: &mut Disk, cx: &mut Cx<Self>) {
-        let Some(one) = find(running, op).filter(|one| !one.is_answered) else {
+        let Some(request) = find(running, op).filter(|request| !request.is_answered) else {
             return;
         };
-        let needed = match one.phase {
+        let needed = match request.phase {
             Phase::Reads => self.r,
             Phase::Writes if self.variants.has(Variant::AnswersAtOnce) => 1,
             Phase::Writes => self.w,
         };
-        if one.heard.len() < usize::from(needed) {
+        if request.heard.len() < usize::from(needed) {
             return;
         }
-        if one.phase == Phase::Reads && self.repair == Repair::Before {
-            self.write_back(one, disk, cx);
-            if one.heard.len() < usize::from(self.w) {
+        if request.phase == Phase::Reads && self.repair == Repair::Before {
+            self.write_back(request, disk, cx);
+            if request.heard.len() < usize::from(self.w) {
                 return;
             }
         }
-        self.answer(one, disk, cx);
+        self.answer(request, disk, cx);
     }
 
     /// The result of a read must be on W homes before it is returned.
-    fn write_back(&self, one: &mut Running, disk: &mut Disk, cx: &mut Cx<Self>) {
-        self.take(disk, &one.register, cx);
+    fn write_back(&self, request: &mut Running, disk: &mut Disk, cx: &mut Cx<Self>) {
+        self.take(disk, &request.register, cx);
         let me = cx.me();
-        let vector = one.register.vector.clone();
-        one.heard.retain(|(id, known)| *id != me && known.descends_from(&vector));
+        let vector = request.register.vector.clone();
+        request.heard.retain(|(id, known)| *id != me && known.descends_from(&vector));
         if self.is_home(me) {
-            one.heard.push((me, vector));
+            request.heard.push((me, vector));
         }
-        one.phase = Phase::Writes;
+        request.phase = Phase::Writes;
         for id in self.home_ids() {
-            if one.heard.iter().all(|(heard, _)| *heard != id) {
-                self.repair(one, id, cx);
+            if request.heard.iter().all(|(heard, _)| *heard != id) {
+                self.repair(request, id, cx);
             }
         }
         // The answers to a read name no epoch, so they cannot serve as confirmations.
         if self.epochs {
-            self.recount(one, disk, cx);
+            self.recount(request, disk, cx);
         }
     }
 
-    fn answer(&self, one: &mut Running, disk: &mut Disk, cx: &mut Cx<Self>) {
-        one.is_answered = true;
-        cx.disarm(Timer::StandIns(one.op));
-        cx.note(match one.wrote {
+    fn answer(&self, request: &mut Running, disk: &mut Disk, cx: &mut Cx<Self>) {
+        request.is_answered = true;
+        cx.disarm(Timer::StandIns(request.op));
+        cx.note(match request.wrote {
             Some(_) => Note::PutDone,
             None => Note::GetDone,
         });
-        let answer = Message::Answer { number: one.op.number, wrote: one.wrote, register: one.register.clone() };
-        cx.send(one.op.client, answer);
-        if one.phase == Phase::Writes || self.repair == Repair::Off {
+        let answer =
+            Message::Answer { number: request.op.number, wrote: request.wrote, register: request.register.clone() };
+        cx.send(request.op.client, answer);
+        if request.phase == Phase::Writes || self.repair == Repair::Off {
             return;
         }
         let me = cx.me();
-        let vector = &one.register.vector;
-        let behind = one.heard.iter().filter(|(_, known)| known != vector);
+        let vector = &request.register.vector;
+        let behind = request.heard.iter().filter(|(_, known)| known != vector);
         let behind: Vec<NodeId> = behind.map(|(id, _)| *id).collect();
         for id in behind {
             if id == me {
-                self.take(disk, &one.register, cx);
+                self.take(disk, &request.register, cx);
             } else {
-                self.repair(one, id, cx);
+                self.repair(request, id, cx);
             }
         }
     }
 
     /// The deadline has passed. Writes already made are not undone.
     pub(super) fn on_deadline(&self, running: &mut Vec<Running>, op: Op, cx: &mut Cx<Self>) {
-        if find(running, op).is_some_and(|one| !one.is_answered) {
+        if find(running, op).is_some_and(|request| !request.is_answered) {
             cx.note(Note::TimedOut);
             cx.send(op.client, Message::Unknown { number: op.number });
         }
-        running.retain(|one| one.op != op);
+        running.retain(|request| request.op != op);
     }
 }
 
 /// A request among those that a server coordinates.
 pub(super) fn find(running: &mut [Running], op: Op) -> Option<&mut Running> {
-    running.iter_mut().find(|one| one.op == op)
+    running.iter_mut().find(|request| request.op == op)
 }

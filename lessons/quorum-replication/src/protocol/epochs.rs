@@ -32,35 +32,35 @@ impl Quorums {
     /// Whether a confirmation belongs to the current epoch. The senders of outdated confirmations are asked again.
     pub(super) fn check_epoch(
         &self,
-        one: &mut Running,
+        request: &mut Running,
         disk: &mut Disk,
         (from, epoch): (NodeId, &Epoch),
         cx: &mut Cx<Self>,
     ) -> bool {
         disk.epoch.join(epoch);
-        if one.is_answered {
+        if request.is_answered {
             return true;
         }
-        if one.epoch != disk.epoch {
-            self.recount(one, disk, cx);
+        if request.epoch != disk.epoch {
+            self.recount(request, disk, cx);
         }
-        if *epoch != one.epoch {
-            cx.send(from, rewrite(one));
+        if *epoch != request.epoch {
+            cx.send(from, rewrite(request));
         }
-        *epoch == one.epoch
+        *epoch == request.epoch
     }
 
     /// Discards the confirmations of all other servers, and asks for new ones in the current epoch.
-    pub(super) fn recount(&self, one: &mut Running, disk: &Disk, cx: &mut Cx<Self>) {
+    pub(super) fn recount(&self, request: &mut Running, disk: &Disk, cx: &mut Cx<Self>) {
         let me = cx.me();
-        one.epoch.clone_from(&disk.epoch);
-        for (id, _) in one.heard.iter().filter(|(id, _)| *id != me) {
-            cx.send(*id, rewrite(one));
+        request.epoch.clone_from(&disk.epoch);
+        for (id, _) in request.heard.iter().filter(|(id, _)| *id != me) {
+            cx.send(*id, rewrite(request));
         }
-        one.heard.retain(|(id, _)| *id == me);
+        request.heard.retain(|(id, _)| *id == me);
     }
 }
 
-fn rewrite(one: &Running) -> Message {
-    Message::Rewrite(one.op, one.epoch.clone(), one.register.clone())
+fn rewrite(request: &Running) -> Message {
+    Message::Rewrite(request.op, request.epoch.clone(), request.register.clone())
 }

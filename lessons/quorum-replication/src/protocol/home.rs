@@ -1,5 +1,8 @@
-//! The copy of a server: it shows it, merges others into it, compares it with theirs (DeCandia et al. 2007, section 4.7), and
-//! looks for a new one when its disk is empty.
+//! How a *home*, one of the N replicas, maintains its copy. It serves reads, merges in writes, compares its copy with
+//! the others (DeCandia et al. 2007, section 4.7), and fetches theirs when its disk is empty.
+//!
+//! A *life* is a random incarnation number. A server draws a new one whenever it loses its write counter, so that the
+//! ids of its writes stay unique.
 
 use super::{Disk, FETCH_EVERY, HANDOFF_EVERY, Message, Note, Quorums, Register, Timer, Variant};
 use engine::sim::{Cx, Micros, NodeId};
@@ -10,12 +13,12 @@ impl Quorums {
         if disk.life.is_none() {
             let life = self.new_life(cx);
             disk.life = Some(life);
-            let is_founder = cx.monotonic() == Micros::ZERO;
-            if !is_founder {
+            let is_start_of_run = cx.monotonic() == Micros::ZERO;
+            if !is_start_of_run {
                 cx.note(Note::Empty);
                 self.begin_epoch(disk, cx.me(), life);
             }
-            if !is_founder && self.is_home(cx.me()) && !self.variants.has(Variant::JoinsEmpty) {
+            if !is_start_of_run && self.is_home(cx.me()) && !self.variants.has(Variant::JoinsEmpty) {
                 let me = cx.me();
                 disk.missing = self.home_ids().filter(|id| *id != me).collect();
             }
@@ -110,13 +113,13 @@ impl Quorums {
         cx.arm(Timer::Compare, self.compare_every);
         let me = cx.me();
         let others: Vec<NodeId> = self.home_ids().filter(|id| *id != me).collect();
-        let place = usize::try_from(cx.random().below(others.len() as u64)).unwrap_or(0);
-        if let Some(other) = others.get(place) {
+        let index = usize::try_from(cx.random().below(others.len() as u64)).unwrap_or(0);
+        if let Some(other) = others.get(index) {
             cx.send(*other, Message::Compare(disk.register.vector.clone()));
         }
     }
 
-    /// Asks those that have not given their copies yet, again and again.
+    /// Asks the homes that have not sent their copies yet, and arms a timer to ask again.
     pub(super) fn fetch(&self, disk: &Disk, cx: &mut Cx<Self>) {
         let life = disk.life.unwrap_or_default();
         for id in &disk.missing {
@@ -127,13 +130,13 @@ impl Quorums {
         }
     }
 
-    /// A copy comes that this server asked for in this life. With the last of them it has all that was answered.
-    /// With epochs, N − W + 1 complete copies are also enough.
+    /// Merges a fetched copy. Once all other homes have sent theirs, this server has every acknowledged write. With
+    /// epochs, N − W + 1 complete copies are also enough.
     fn on_fetched(
         &self,
         disk: &mut Disk,
         from: NodeId,
-        (life, register, counts): (u32, &Register, bool),
+        (life, register, is_complete): (u32, &Register, bool),
         cx: &mut Cx<Self>,
     ) {
         if disk.life != Some(life) || !disk.missing.contains(&from) {
@@ -141,7 +144,7 @@ impl Quorums {
         }
         self.take(disk, register, cx);
         disk.missing.retain(|id| *id != from);
-        disk.fetched += u16::from(counts);
+        disk.fetched += u16::from(is_complete);
         if disk.fetched + self.w > self.homes {
             disk.missing.clear();
         }

@@ -50,24 +50,24 @@ pub enum Message {
         /// The client's number.
         number: u64,
     },
-    /// A server is to take this into its copy.
+    /// Asks a server to merge a register into its copy.
     Write {
         /// The request that it is for.
         op: Op,
         /// The copy of the sender.
         register: Register,
     },
-    /// It has.
+    /// Confirms a write.
     Written {
         /// The request.
         op: Op,
     },
-    /// A server is to show its copy.
+    /// Asks a server for its copy.
     Read {
         /// The request that it is for.
         op: Op,
     },
-    /// Its copy.
+    /// Answers a `Read`.
     Have {
         /// The request.
         op: Op,
@@ -85,11 +85,11 @@ pub enum Message {
     },
     /// A stand-in hands off the data it held.
     Handoff(Register),
-    /// It was taken over: all that this vector knows.
+    /// Confirms a `Handoff` of the writes that this vector covers.
     TakenOver(VersionVector),
-    /// Do you know the same writes as I?
+    /// Starts anti-entropy with the sender's version vector.
     Compare(VersionVector),
-    /// No: these are the writes I know.
+    /// Carries a whole copy, after a `Compare` has shown that the vectors differ.
     Sync {
         /// The copy of the sender.
         register: Register,
@@ -101,7 +101,7 @@ pub enum Message {
         /// The server's incarnation, which distinguishes replies to it from older ones.
         life: u32,
     },
-    /// The copy.
+    /// Answers a `Fetch`.
     Copy {
         /// The life of the server that asked.
         life: u32,
@@ -142,7 +142,7 @@ pub enum Timer {
 /// The requests that a node accepts.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Request {
-    /// A client is to ask this, of that server if one is named.
+    /// Makes a client send a command, to the given server or else to its usual one.
     Ask(Command, Option<NodeId>),
     /// A server gets an empty disk.
     Replace,
@@ -192,7 +192,7 @@ pub enum Note {
     HandedOver(NodeId),
     /// A server begins with an empty disk.
     Empty,
-    /// It has fetched enough copies, and answers reads again.
+    /// A server with a new disk has fetched enough copies, and answers reads again.
     Joined,
     /// A client got no reply, or an inconclusive one.
     GaveUp,

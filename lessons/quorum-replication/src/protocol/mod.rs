@@ -245,7 +245,7 @@ impl Quorums {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 #[allow(missing_docs)]
 pub struct Disk {
-    /// Of a server: drawn when the disk was empty; `None` before its first start.
+    /// A server's random incarnation number, drawn when its disk is empty; `None` before its first start.
     pub life: Option<u32>,
     /// Its copy or, for a spare, the data it holds for others.
     pub register: Register,
@@ -324,8 +324,8 @@ impl Protocol for Quorums {
         match node {
             Node::Client(client) => self.on_answer(client, disk, message, cx),
             Node::Server { running, numbered } => self.for_key(key, disk, cx, &mut |disk, cx| {
-                let is_told = self.on_copy_message(disk, from, message, cx);
-                if !is_told {
+                let is_handled = self.on_copy_message(disk, from, message, cx);
+                if !is_handled {
                     self.on_request_message((running, numbered), disk, from, message, cx);
                 }
             }),
@@ -371,7 +371,7 @@ impl Protocol for Quorums {
             let running = node.map_or(&[][..], Node::running);
             running.iter().any(|running| !running.is_answered)
         };
-        let place = nodes.iter().rposition(coordinates).filter(|_| role == 0)?;
-        u16::try_from(place).ok().map(NodeId)
+        let index = nodes.iter().rposition(coordinates).filter(|_| role == 0)?;
+        u16::try_from(index).ok().map(NodeId)
     }
 }

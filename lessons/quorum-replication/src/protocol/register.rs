@@ -13,7 +13,7 @@ pub type Value = u32;
 #[allow(missing_docs)]
 pub struct Actor {
     pub server: NodeId,
-    /// Drawn when its disk was empty.
+    /// A random number, drawn when the server found its disk empty.
     pub life: u32,
 }
 
@@ -56,7 +56,7 @@ impl VersionVector {
         entries.all(|(actor, number)| self.last_of(*actor) >= *number)
     }
 
-    /// Takes a write in, with all that its actor numbered before.
+    /// Marks a write as known, together with all earlier writes of its actor.
     pub fn add(&mut self, dot: Dot) {
         if self.covers(dot) {
             return;
@@ -77,7 +77,7 @@ impl VersionVector {
 /// A value that no later write has replaced, as far as is known. If there are several, they are siblings.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct Sibling {
-    /// The write that it is of.
+    /// The write that stored it.
     pub dot: Dot,
     /// The value; `None` for a deletion, whose trace has to stay (a *tombstone*).
     pub value: Option<Value>,
@@ -116,7 +116,7 @@ impl Quorums {
     /// The register after a write by a client that had seen `context`: the write replaces exactly
     /// the values that the client had seen.
     pub fn written(&self, register: &Register, write: Sibling, context: &VersionVector) -> Register {
-        let is_left = |sibling: &Sibling| {
+        let survives = |sibling: &Sibling| {
             if self.variants.has(Variant::ReplacesAll) {
                 return false;
             }
@@ -126,7 +126,7 @@ impl Quorums {
             self.variants.has(Variant::LatestWins) || !context.covers(sibling.dot)
         };
         let left = register.siblings.iter().copied();
-        let mut siblings: Vec<Sibling> = left.filter(is_left).collect();
+        let mut siblings: Vec<Sibling> = left.filter(survives).collect();
         siblings.push(write);
         let mut vector = register.vector.clone();
         vector.join(context);
@@ -151,15 +151,15 @@ impl Quorums {
         let keeps_all = self.variants.has(Variant::ReplacedKept)
             || self.variants.has(Variant::NoDots)
             || self.variants.has(Variant::LatestWins);
-        let is_left = |sibling: &&Sibling, there: &Register| {
-            keeps_all || !there.vector.covers(sibling.dot) || there.siblings.contains(sibling)
+        let survives = |sibling: &&Sibling, opposite: &Register| {
+            keeps_all || !opposite.vector.covers(sibling.dot) || opposite.siblings.contains(sibling)
         };
-        let of_own = own.siblings.iter().filter(|one| is_left(one, other));
-        let of_other = other.siblings.iter().filter(|one| {
+        let own_survivors = own.siblings.iter().filter(|one| survives(one, other));
+        let new_survivors = other.siblings.iter().filter(|one| {
             let is_new = !own.siblings.contains(one) && !self.variants.has(Variant::NewIgnored);
-            is_new && is_left(one, own)
+            is_new && survives(one, own)
         });
-        let siblings = of_own.chain(of_other).copied().collect();
+        let siblings = own_survivors.chain(new_survivors).copied().collect();
         let mut vector = own.vector.clone();
         if !self.variants.has(Variant::VectorKept) {
             vector.join(&other.vector);

@@ -8,25 +8,25 @@ use engine::sim::{Cx, NodeId};
 impl Quorums {
     /// A coordinator has waited for a while: for each home that is silent, it asks a spare.
     pub(super) fn turn_to_spares(&self, running: &mut [Running], op: Op, cx: &mut Cx<Self>) {
-        let Some(one) = find(running, op).filter(|one| !one.is_answered) else {
+        let Some(request) = find(running, op).filter(|request| !request.is_answered) else {
             return;
         };
         // In the variant that counts hints, reads ask homes only.
-        if one.phase == Phase::Reads && !self.sloppy {
+        if request.phase == Phase::Reads && !self.sloppy {
             return;
         }
-        let is_silent = |id: &NodeId| one.heard.iter().all(|(heard, _)| heard != id);
+        let is_silent = |id: &NodeId| request.heard.iter().all(|(heard, _)| heard != id);
         let me = cx.me();
         let silent = self.home_ids().filter(is_silent);
         let spares = self.spare_ids().filter(|id| *id != me);
         for (home, spare) in silent.zip(spares) {
             cx.note(Note::StandsIn { spare, home });
-            let register = one.register.clone();
-            let message = match one.phase {
+            let register = request.register.clone();
+            let message = match request.phase {
                 Phase::Reads => Message::Read { op },
                 Phase::Writes => Message::Hint { op, home, register },
             };
-            cx.send(spare, message.about(one.key));
+            cx.send(spare, message.about(request.key));
         }
     }
 

@@ -1,4 +1,4 @@
-//! The known answers of dotted version vector sets, and what homes, coordinators and stand-ins do, as examples.
+//! Known answers for dotted version vector sets, and example runs of replicas (*homes*), coordinators and stand-ins.
 
 use super::{
     Actor, Command, Dot, Note, Quorums, Register, Repair, Reply, Request, Sibling, Value, Variant, VersionVector,
@@ -100,7 +100,7 @@ const S2: NodeId = NodeId(1);
 const S3: NodeId = NodeId(2);
 
 /// Three homes that do not compare their copies.
-fn three() -> Quorums {
+fn three_homes() -> Quorums {
     Quorums::new(3)
 }
 
@@ -131,7 +131,7 @@ fn ask_at(client: NodeId, command: Command, server: NodeId) -> Input {
 }
 
 /// What clients were told, in order: the values of reads, nothing for writes, `None` where they gave up.
-fn told(records: &[Record<Quorums>]) -> Vec<Option<Vec<Value>>> {
+fn replies(records: &[Record<Quorums>]) -> Vec<Option<Vec<Value>>> {
     let reply = |record: &Record<Quorums>| match &record.what {
         What::Replied { reply, .. } => Some(reply.as_ref().map(|reply| match reply {
             Reply::Written(_) => Vec::new(),
@@ -142,9 +142,9 @@ fn told(records: &[Record<Quorums>]) -> Vec<Option<Vec<Value>>> {
     records.iter().filter_map(reply).collect()
 }
 
-fn has(records: &[Record<Quorums>], wanted: &Note) -> bool {
-    let is_it = |record: &Record<Quorums>| matches!(&record.what, What::Noted { note, .. } if note == wanted);
-    records.iter().any(is_it)
+fn has_note(records: &[Record<Quorums>], wanted: &Note) -> bool {
+    let is_wanted = |record: &Record<Quorums>| matches!(&record.what, What::Noted { note, .. } if note == wanted);
+    records.iter().any(is_wanted)
 }
 
 /// The values of a server's copy.
@@ -158,7 +158,7 @@ fn a_write_is_answered_by_two_of_three_and_not_by_one() {
         let crash = |id: &NodeId| (50, Input::node(*id, NodeFault::Crash));
         let crashes = ids.iter().map(crash);
         let acts: Vec<_> = crashes.chain([(100, ask(C1, Command::Put(1)))]).collect();
-        told(&run(three(), &acts, 2_000).1)
+        replies(&run(three_homes(), &acts, 2_000).1)
     };
     assert_eq!(down(&[]), [Some(vec![])]);
     assert_eq!(down(&[S3]), [Some(vec![])]);
@@ -168,21 +168,21 @@ fn a_write_is_answered_by_two_of_three_and_not_by_one() {
 #[test]
 fn the_newer_copy_wins_and_the_older_is_repaired() {
     let acts = [(50, Input::Cut(S1, S3)), (100, ask(C1, Command::Put(1))), (200, ask(C2, Command::Get))];
-    let (world, records) = run(three(), &acts, 400);
-    assert_eq!(told(&records), [Some(vec![]), Some(vec![1])]);
-    assert!(has(&records, &Note::Repairs(S3)));
+    let (world, records) = run(three_homes(), &acts, 400);
+    assert_eq!(replies(&records), [Some(vec![]), Some(vec![1])]);
+    assert!(has_note(&records, &Note::Repairs(S3)));
     assert_eq!(values(&world, S3), [1]);
-    let off = Quorums { repair: Repair::Off, ..three() };
+    let off = Quorums { repair: Repair::Off, ..three_homes() };
     let (world, records) = run(off, &acts, 400);
-    assert_eq!(told(&records), [Some(vec![]), Some(vec![1])]);
+    assert_eq!(replies(&records), [Some(vec![]), Some(vec![1])]);
     assert_eq!(values(&world, S3), [0; 0]);
 }
 
 #[test]
 fn two_writers_who_had_not_seen_each_other_leave_two_values() {
     let acts = [(100, ask(C1, Command::Put(1))), (200, ask(C2, Command::Put(2))), (300, ask(C2, Command::Put(3)))];
-    assert_eq!(values(&run(three(), &acts, 290).0, S3), [1, 2]);
-    assert_eq!(values(&run(three(), &acts, 400).0, S3), [3]);
+    assert_eq!(values(&run(three_homes(), &acts, 290).0, S3), [1, 2]);
+    assert_eq!(values(&run(three_homes(), &acts, 400).0, S3), [3]);
 }
 
 #[test]
@@ -194,9 +194,9 @@ fn the_outcome_of_a_write_without_enough_copies_is_open() {
         (900, Input::HealAll),
         (1_000, ask_at(C2, Command::Get, S1)),
     ];
-    let (_, records) = run(three(), &acts, 1_500);
-    assert!(has(&records, &Note::TimedOut));
-    assert_eq!(told(&records), [None, Some(vec![1])]);
+    let (_, records) = run(three_homes(), &acts, 1_500);
+    assert!(has_note(&records, &Note::TimedOut));
+    assert_eq!(replies(&records), [None, Some(vec![1])]);
 }
 
 #[test]
@@ -212,9 +212,9 @@ fn who_writes_back_before_the_answer_never_reads_old_after_new() {
         (300, ask_at(C2, Command::Get, S2)),
     ];
     let reads = |repair| {
-        let quorums = Quorums { repair, ..three() };
+        let quorums = Quorums { repair, ..three_homes() };
         let (_, records) = run(quorums, &acts, 400);
-        told(&records)
+        replies(&records)
     };
     assert_eq!(reads(Repair::Before), [Some(vec![1]), Some(vec![1])]);
     // S2 hears from S1 first, so only one that hears from S3 first reads the old value: see the lesson's stored run.
@@ -223,7 +223,7 @@ fn who_writes_back_before_the_answer_never_reads_old_after_new() {
 
 #[test]
 fn stand_ins_count_and_hand_over() {
-    let sloppy = Quorums { spares: 2, sloppy: true, ..three() };
+    let sloppy = Quorums { spares: 2, sloppy: true, ..three_homes() };
     let (c1, s4) = (NodeId(5), NodeId(3));
     let acts = [
         (50, Input::node(S2, NodeFault::Crash)),
@@ -233,7 +233,7 @@ fn stand_ins_count_and_hand_over() {
         (900, Input::node(S3, NodeFault::Restart)),
     ];
     let (world, records) = run(sloppy.clone(), &acts, 800);
-    assert_eq!(told(&records), [Some(vec![])]);
+    assert_eq!(replies(&records), [Some(vec![])]);
     assert_eq!(values(&world, s4), [1]);
     let (world, _) = run(sloppy, &acts, 1_500);
     assert_eq!([S2, S3].map(|id| values(&world, id)), [[1], [1]]);
@@ -248,20 +248,20 @@ fn an_empty_disk_is_filled_before_it_is_read() {
         (200, replace(S2)),
         (201, ask_at(C2, Command::Get, S3)),
     ];
-    let (world, records) = run(three(), &acts, 800);
-    assert!(has(&records, &Note::Joined));
-    assert_eq!(told(&records), [Some(vec![]), Some(vec![1])]);
+    let (world, records) = run(three_homes(), &acts, 800);
+    assert!(has_note(&records, &Note::Joined));
+    assert_eq!(replies(&records), [Some(vec![]), Some(vec![1])]);
     assert_eq!(values(&world, S2), [1]);
-    let wrong = Quorums { variants: Variant::JoinsEmpty.into(), ..three() };
+    let wrong = Quorums { variants: Variant::JoinsEmpty.into(), ..three_homes() };
     let (_, records) = run(wrong, &acts, 800);
-    assert_eq!(told(&records)[1], Some(vec![]), "S2 and S3 have nothing");
+    assert_eq!(replies(&records)[1], Some(vec![]), "S2 and S3 have nothing");
 }
 
 #[test]
 fn a_request_that_arrives_twice_is_taken_once() {
     let twice = Input::Link(LinkTo::All, LinkChange::Duplication(1_000_000));
     let acts = [(50, twice), (100, ask(C1, Command::Put(1)))];
-    let (world, records) = run(three(), &acts, 400);
+    let (world, records) = run(three_homes(), &acts, 400);
     let takes = |record: &&Record<Quorums>| matches!(&record.what, What::Noted { note: Note::Took { .. }, .. });
     assert_eq!(records.iter().filter(takes).count(), 1);
     assert_eq!(values(&world, S2), [1]);
@@ -272,7 +272,7 @@ fn anti_entropy_repairs_a_copy_without_any_read() {
     let acts = [(50, Input::Cut(S1, S3)), (100, ask(C1, Command::Put(1))), (200, Input::HealAll)];
     let copy = |every_ms| {
         let compare_every = Micros::from_ms(every_ms);
-        values(&run(Quorums { compare_every, ..three() }, &acts, 600).0, S3)
+        values(&run(Quorums { compare_every, ..three_homes() }, &acts, 600).0, S3)
     };
     assert_eq!(copy(0), [0; 0]);
     assert_eq!(copy(500), [1]);
@@ -287,7 +287,7 @@ fn a_single_home_answers_alone() {
         (300, Input::node(S1, NodeFault::Crash)),
         (400, ask(NodeId(2), Command::Get)),
     ];
-    assert_eq!(told(&run(quorums, &acts, 2_000).1), [Some(vec![]), Some(vec![1]), None]);
+    assert_eq!(replies(&run(quorums, &acts, 2_000).1), [Some(vec![]), Some(vec![1]), None]);
 }
 
 fn replace(id: NodeId) -> Input {
@@ -299,7 +299,7 @@ fn with_epochs_three_complete_copies_of_five_fill_an_empty_disk() {
     let crash = |id| (50, Input::node(id, NodeFault::Crash));
     let joins = |epochs, faults: &[(u64, Input)]| {
         let acts = [faults, &[(100, replace(S2))]].concat();
-        has(&run(Quorums { epochs, ..Quorums::new(5) }, &acts, 900).1, &Note::Joined)
+        has_note(&run(Quorums { epochs, ..Quorums::new(5) }, &acts, 900).1, &Note::Joined)
     };
     assert!(joins(true, &[crash(S1)]));
     assert!(!joins(false, &[crash(S1)]));
@@ -318,12 +318,12 @@ fn a_confirmation_from_a_lost_disk_is_requested_again() {
         (150, replace(S2)),
         (200, Input::Heal(S2, S1)),
     ];
-    let until = |ms| run(Quorums { epochs: true, w: 3, ..three() }, &acts, ms);
+    let until = |ms| run(Quorums { epochs: true, w: 3, ..three_homes() }, &acts, ms);
     let (world, records) = until(250);
-    assert!(has(&records, &Note::Joined) && values(&world, S2).is_empty());
-    assert!(!has(&until(285).1, &Note::PutDone));
+    assert!(has_note(&records, &Note::Joined) && values(&world, S2).is_empty());
+    assert!(!has_note(&until(285).1, &Note::PutDone));
     let (world, records) = until(400);
-    assert_eq!((told(&records), values(&world, S2)), (vec![Some(vec![])], vec![1]));
+    assert_eq!((replies(&records), values(&world, S2)), (vec![Some(vec![])], vec![1]));
 }
 
 #[test]
@@ -337,7 +337,7 @@ fn keys_have_separate_values_and_contexts_and_all_are_fetched() {
         (300, ask(C2, 9, Command::Put(5))),
         (400, replace(S3)),
     ];
-    let (world, _) = run(Quorums { keys: 3, ..three() }, &acts, 500);
+    let (world, _) = run(Quorums { keys: 3, ..three_homes() }, &acts, 500);
     let parts = world.slot(S3).unwrap().disk.parts();
     let values: Vec<Vec<Value>> = parts.map(|part| part.register.values().collect()).collect();
     assert_eq!(values, [vec![2, 4], vec![3], vec![]]);

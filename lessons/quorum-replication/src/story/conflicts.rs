@@ -1,7 +1,8 @@
 //! Two writes know nothing of each other, and both values stay until a client resolves them.
 
 use super::{
-    Card, S1, S2, S3, Script, answer, asked, asks, client, homes, is_settled, listed, one_message, request, siblings,
+    Card, FIRST_CLIENT, S1, S2, S3, SECOND_CLIENT, Script, answer, asked, asks, client, homes, is_settled, listed,
+    one_message, request, siblings,
 };
 use crate::QuorumReplicationLesson as This;
 use crate::properties::found;
@@ -31,10 +32,10 @@ const CARDS: &[Card] = &[
         },
     ),
     Card::new("vector", |world, _| siblings(world) > 0 && is_settled(world))
-        .act(|world| asks(world, 0, Command::Put(1), None))
+        .act(|world| asks(world, FIRST_CLIENT, Command::Put(1), None))
         .pins(|seen| vec![request(seen), seen.facts(&[S3, S1], "vector"), seen.fact(S2, "vector")]),
     Card::new("concurrent", on_note!(Note::Took { .. }))
-        .act(|world| asks(world, 1, Command::Put(2), None))
+        .act(|world| asks(world, SECOND_CLIENT, Command::Put(2), None))
         .pins(|seen| vec![request(seen), seen.fact(S2, "vector"), seen.fact(S1, "vector")]),
     Card::new("conflict", |world, _| is_settled(world))
         .pins(|seen| {
@@ -46,10 +47,10 @@ const CARDS: &[Card] = &[
         })
         .offer_replay(given!["variant" = "latest-wins"], values_kept),
     Card::new("both", |_, records| found(records).next().is_some())
-        .act(|world| asks(world, 1, Command::Get, None))
-        .pins(|seen| vec![answer(seen), seen.fact(client(seen, 1), "vector")]),
+        .act(|world| asks(world, SECOND_CLIENT, Command::Get, None))
+        .pins(|seen| vec![answer(seen), seen.fact(client(seen, SECOND_CLIENT), "vector")]),
     Card::new("resolve", |world, _| latest(world).values().eq([3]) && is_settled(world))
-        .act(|world| asks(world, 1, Command::Put(3), None))
+        .act(|world| asks(world, SECOND_CLIENT, Command::Put(3), None))
         .pins(|seen| vec![request(seen), seen.facts(&homes(seen), "copy"), seen.fact(S2, "vector")]),
 ];
 
@@ -63,22 +64,26 @@ fn is_apart(world: &World<Quorums>) -> bool {
     world.network().cut(S1, S2).is_some()
 }
 
+// The options of "how-many" and "how-many-left". Each index is the number of values minus one.
+const ONE_VALUE: usize = 0;
+const TWO_VALUES: usize = 1;
+
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
     let counts = |_: &World<Quorums>| ["1", "2", "3"].map(|count| Text::new(count, count)).into();
     vec![
         Question::<Quorums>::new("how-many")
             .asked_when(|world, records| siblings(world) > 0 && values_seen(world, records) == Some(0))
             .options(counts)
-            .answer(left)
+            .answer(values_left_option)
             .within(Micros::from_s(2))
-            .otherwise(0),
+            .otherwise(ONE_VALUE),
         Question::<Quorums>::new("how-many-left")
             .asked_when(|world, records| siblings(world) > 1 && values_seen(world, records) == Some(siblings(world)))
             .options(counts)
-            .answer(left)
+            .answer(values_left_option)
             .within(Micros::from_s(2))
-            .otherwise(1),
-        unknown(),
+            .otherwise(TWO_VALUES),
+        unknown_outcome_question(),
     ]
 }
 
@@ -92,13 +97,17 @@ fn values_seen(world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<us
 }
 
 /// The option for the number of values that are left when a write is answered.
-fn left(world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<usize> {
+fn values_left_option(world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<usize> {
     let is_done = noted(records, |_, note| *note == Note::PutDone);
     is_done.then(|| siblings(world).clamp(1, 3) - 1)
 }
 
+// The options of "unknown". The first, that the write is undone, is never right.
+const STAYS_ON_ONE: usize = 1;
+const SPREADS: usize = 2;
+
 /// Whether the value of a write without an answer still spreads.
-fn unknown() -> Prediction<Quorums> {
+fn unknown_outcome_question() -> Prediction<Quorums> {
     Question::<Quorums>::new("unknown")
         .asked_when(|world, records| {
             noted(records, |id, note| {
@@ -113,9 +122,9 @@ fn unknown() -> Prediction<Quorums> {
                 Text::new("it spreads", "传到别的服务器"),
             ]
         })
-        .answer(|world, _| (holders(world) > 1).then_some(2))
+        .answer(|world, _| (holders(world) > 1).then_some(SPREADS))
         .within(Micros::from_s(2))
-        .otherwise(1)
+        .otherwise(STAYS_ON_ONE)
 }
 
 /// The number of servers that know of every write.

@@ -1,6 +1,9 @@
 //! A server's disk is replaced while another is down, and it answers no read until it has its copy again.
 
-use super::{Card, S1, S2, S3, Script, answer, asked, asks, client, homes, is_settled, read_quorum, siblings};
+use super::{
+    Card, FIRST_CLIENT, S1, S2, S3, SECOND_CLIENT, Script, answer, asked, asks, client, homes, is_settled, read_quorum,
+    siblings,
+};
 use crate::QuorumReplicationLesson as This;
 use crate::properties::{are_equal, found};
 use crate::protocol::{Command, Message, Note, Quorums, Request};
@@ -14,8 +17,8 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("stored", |world, _| are_equal(world) && siblings(world) > 0 && is_settled(world))
-        .act(|world| asks(world, 0, Command::Put(1), None))
-        .pins(|seen| vec![seen.fact(client(seen, 0), "errand"), seen.facts(&homes(seen), "copy")]),
+        .act(|world| asks(world, FIRST_CLIENT, Command::Put(1), None))
+        .pins(|seen| vec![seen.fact(client(seen, FIRST_CLIENT), "errand"), seen.facts(&homes(seen), "copy")]),
     Card::new("one-down", |world, _| is_down(world, S1))
         .act(crash)
         .pins(|seen| vec![seen.node(S1), seen.facts(&[S2, S3], "state")]),
@@ -23,8 +26,8 @@ const CARDS: &[Card] = &[
         .act(replace)
         .pins(|seen| vec![seen.fact(S2, "copy"), seen.all_carrying(|it| matches!(it, Message::Fetch { .. }))]),
     Card::new("no-answer", on_note!(Note::TimedOut))
-        .act(|world| asks(world, 1, Command::Get, Some(S3)))
-        .pins(|seen| vec![seen.fact(client(seen, 1), "errand"), seen.fact(S2, "state"), answer(seen)]),
+        .act(|world| asks(world, SECOND_CLIENT, Command::Get, Some(S3)))
+        .pins(|seen| vec![seen.fact(client(seen, SECOND_CLIENT), "errand"), seen.fact(S2, "state"), answer(seen)]),
     Card::new("joined", on_note!(Note::Joined)).act(restart).pins(|seen| {
         vec![
             seen.message(|it| it.from == S1 && matches!(it.payload, Message::Copy { .. } | Message::CompleteCopy(..))),
@@ -32,7 +35,7 @@ const CARDS: &[Card] = &[
         ]
     }),
     Card::new("full", |_, records| found(records).next().is_some())
-        .act(|world| asks(world, 1, Command::Get, Some(S2)))
+        .act(|world| asks(world, SECOND_CLIENT, Command::Get, Some(S2)))
         .pins(|seen| vec![read_quorum(seen), answer(seen)]),
 ];
 
@@ -49,6 +52,14 @@ fn restart(world: &World<Quorums>) -> Option<Input> {
     is_down(world, S1).then(|| Input::node(S1, NodeFault::Restart))
 }
 
+// The options of "when-ready".
+const AFTER_S3: usize = 0;
+const AFTER_S1_TOO: usize = 1;
+// The options of "empty-answers".
+const THE_VALUE: usize = 0;
+const NO_VALUE: usize = 1;
+const NO_ANSWER: usize = 2;
+
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
     vec![
         Question::<Quorums>::new("when-ready")
@@ -59,9 +70,9 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
                     Text::new("only when S1 is back as well", "S1 也恢复之后才行"),
                 ]
             })
-            .answer(|_, records| noted(records, |_, note| *note == Note::Joined).then_some(0))
+            .answer(|_, records| noted(records, |_, note| *note == Note::Joined).then_some(AFTER_S3))
             .within(Micros::from_s(2))
-            .otherwise(1),
+            .otherwise(AFTER_S1_TOO),
         Question::<Quorums>::new("empty-answers")
             .asked_when(|world, records| {
                 let asked = asked(records);
@@ -76,10 +87,10 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
             })
             .answer(|_, records| {
                 let register = found(records).next()?;
-                Some(usize::from(register.values().next().is_none()))
+                Some(if register.values().next().is_none() { NO_VALUE } else { THE_VALUE })
             })
             .within(Micros::from_s(2))
-            .otherwise(2),
+            .otherwise(NO_ANSWER),
     ]
 }
 

@@ -1,12 +1,13 @@
 //! A server misses a write, and a read there still finds it, because the two quorums overlap.
 
 use super::{
-    Card, S1, S2, S3, Script, answer, asked, asks, homes, listed, read_quorum, request, write_quorum, yes_or_no,
+    Card, FIRST_CLIENT, S1, S2, S3, Script, WILL, WILL_NOT, answer, asked, asks, homes, listed, read_quorum, request,
+    write_quorum, yes_or_no,
 };
 use crate::QuorumReplicationLesson as This;
 use crate::properties::found;
 use crate::protocol::{Command, Message, Note, Quorums, Register, Reply, Request};
-use crate::view::{latest, newest};
+use crate::view::{Access, latest, newest};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, Record, What, World};
 use kit::scene::Subject;
@@ -34,12 +35,12 @@ const CARDS: &[Card] = &[
         .act(|world| (!is_cut(world)).then_some(Input::Cut(S1, S3)))
         .pins(|seen| vec![seen.fact(S1, "state"), seen.node(S3)]),
     Card::new("write", |_, records| writes(records))
-        .act(|world| asks(world, 0, Command::Put(1), None))
+        .act(|world| asks(world, FIRST_CLIENT, Command::Put(1), None))
         .pins(|seen| vec![request(seen), to_s2(seen, |it| matches!(it, Message::Write { .. })), write_quorum(seen)]),
     Card::new("answered", on_note!(Note::PutDone))
         .pins(|seen| vec![write_quorum(seen), answer(seen), seen.fact(S3, "copy")]),
     Card::new("asked", |_, records| sent(records).any(|(_, message)| matches!(message, Message::Read { .. })))
-        .act(|world| asks(world, 0, Command::Get, Some(S3)))
+        .act(|world| asks(world, FIRST_CLIENT, Command::Get, Some(S3)))
         .pins(|seen| vec![request(seen), to_s2(seen, |it| matches!(it, Message::Read { .. })), seen.fact(S3, "state")]),
     Card::new("overlap", on_note!(Note::GetDone))
         .pins(|seen| vec![read_quorum(seen), seen.fact(S2, "state"), seen.fact(S3, "copy")]),
@@ -48,13 +49,13 @@ const CARDS: &[Card] = &[
         .offer_replay(given!["r" = 1], values_read),
 ];
 
-/// A message on the half-cut link would hide the cut, and seem to cross it.
-fn to_s2(seen: &Seen<'_, Quorums>, is: fn(&Message) -> bool) -> Option<Subject> {
-    seen.message(|it| it.to == S2 && is(it.payload))
+/// A matching message to S2. Pins avoid the link between S1 and S3, where a message would hide the one-way cut.
+fn to_s2(seen: &Seen<'_, Quorums>, is_wanted: fn(&Message) -> bool) -> Option<Subject> {
+    seen.message(|it| it.to == S2 && is_wanted(it.payload))
 }
 
 fn values_read(world: &World<Quorums>, lang: Lang) -> String {
-    let values = listed(&newest(world, false).map(|one| one.register.clone()).unwrap_or_default());
+    let values = listed(&newest(world, Access::Read).map(|one| one.register.clone()).unwrap_or_default());
     match values.is_empty() {
         true => say!(lang, "the read finds nothing", "什么也没有读到"),
         false => say!(lang, "the read finds {values}", "读到 {values}"),
@@ -71,6 +72,10 @@ fn is_cut(world: &World<Quorums>) -> bool {
     world.network().cut(S1, S3).is_some()
 }
 
+// The options of "stale-copy".
+const NEWEST_VALUE: usize = 0;
+const OWN_COPY: usize = 1;
+
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
     vec![
         Question::<Quorums>::new("one-missing")
@@ -78,10 +83,10 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
             .options(yes_or_no)
             .answer(|_, records| {
                 let ends = |wanted: Note| noted(records, |_, note| *note == wanted);
-                ends(Note::PutDone).then_some(0).or(ends(Note::TimedOut).then_some(1))
+                ends(Note::PutDone).then_some(WILL).or(ends(Note::TimedOut).then_some(WILL_NOT))
             })
             .within(Micros::from_s(2))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
         Question::<Quorums>::new("stale-copy")
             .asked_when(is_asked_behind)
             .options(|_| {
@@ -89,14 +94,14 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
             })
             .answer(|world, records| {
                 let register = found(records).next()?;
-                Some(usize::from(register.vector != latest(world).vector))
+                Some(if register.vector != latest(world).vector { OWN_COPY } else { NEWEST_VALUE })
             })
             .within(Micros::from_s(2))
-            .otherwise(1),
+            .otherwise(OWN_COPY),
     ]
 }
 
-/// Whether a client wants to read from a server whose copy is behind, while all is quiet.
+/// Whether a client sends a read in this step to a server whose copy is behind.
 fn is_asked_behind(world: &World<Quorums>, records: &[Record<Quorums>]) -> bool {
     let Some((to, Command::Get, _)) = asked(records) else {
         return false;
@@ -134,7 +139,7 @@ fn content(register: &Register) -> String {
     format!("x={}", if values.is_empty() { "∅" } else { &values })
 }
 
-/// Tells the first read that missed a confirmed write, or else the last read.
+/// Reports the first read that missed a confirmed write, or else the last read.
 fn outcome(played: &Played<Quorums>, lang: Lang) -> Outcome {
     let (mut confirmed, mut last) = (latest(played.start).vector, None);
     // For each client, the writes that were confirmed when its request began.
@@ -213,7 +218,7 @@ fn explain(played: &Played<Quorums>, lang: Lang) -> Vec<Sentence> {
                 (*from, words)
             }
             What::Replied { node, reply: Some(Reply::Found(found)), .. } => {
-                (*node, reads(quorums, found, is_written, lang))
+                (*node, read_sentence(quorums, found, is_written, lang))
             }
             _ => continue,
         };
@@ -222,7 +227,7 @@ fn explain(played: &Played<Quorums>, lang: Lang) -> Vec<Sentence> {
     sentences
 }
 
-fn reads(quorums: &Quorums, found: &Register, is_written: bool, lang: Lang) -> String {
+fn read_sentence(quorums: &Quorums, found: &Register, is_written: bool, lang: Lang) -> String {
     let (x, n, r, w) = (content(found), quorums.homes, quorums.r, quorums.w);
     match (is_written, r + w > n) {
         (false, _) => say!(lang, "C2 reads {x}, the only value so far.", "C2 读到 {x}，这是迄今唯一的值。"),

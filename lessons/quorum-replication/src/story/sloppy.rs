@@ -1,9 +1,12 @@
 //! A spare stands in for servers that are cut off, and hands the write over when they are back.
 
-use super::{Card, S1, S2, S3, Script, asks, homes, is_settled, one_message, write_quorum, yes_or_no};
+use super::{
+    Card, FIRST_CLIENT, S1, S2, S3, Script, WILL, WILL_NOT, asks, homes, is_settled, one_message, write_quorum,
+    yes_or_no,
+};
 use crate::QuorumReplicationLesson as This;
 use crate::protocol::{Command, Message, Note, Quorums};
-use crate::view::unaware;
+use crate::view::replicas_lacking_write;
 use engine::i18n::Text;
 use engine::sim::{Input, Micros, NodeId, Slot, World};
 use kit::scene::Subject;
@@ -13,23 +16,27 @@ use kit::{Question, everybody_runs, inputs, noted, on_note, track};
 pub const SCRIPT: Script =
     Script::new("sloppy", track!("Sloppy quorums", "宽松的法定人数", ["mode" = "sloppy"]), CARDS, questions);
 
+/// The index, among the sets on the stage, of the replicas that lack the write.
+const LACKING_SET: usize = 1;
+
 const CARDS: &[Card] = &[
     Card::new("spares", everybody_runs).pins(|seen| vec![seen.nodes(&homes(seen)), seen.nodes(&spares(seen))]),
     Card::new("cut-off", |world, _| is_cut_off(world))
         .act(cut_off)
         .pins(|seen| vec![seen.nodes(&[S2, S3]), seen.node(S1)]),
-    Card::new("stand-in", on_note!(Note::StandsIn { .. })).act(|world| asks(world, 0, Command::Put(1), None)).pins(
-        |seen| {
+    Card::new("stand-in", on_note!(Note::StandsIn { .. }))
+        .act(|world| asks(world, FIRST_CLIENT, Command::Put(1), None))
+        .pins(|seen| {
             vec![
                 seen.fact(S1, "copy"),
                 one_message(seen, spares(seen).first().copied(), |it| matches!(it, Message::Hint { .. })),
             ]
-        },
-    ),
+        }),
     Card::new("kept", on_note!(Note::PutDone)).pins(|seen| vec![write_quorum(seen), seen.facts(&[S2, S3], "copy")]),
     Card::new("healed", |world, _| !is_cut_off(world)).act(heal).pins(|seen| {
         vec![
-            unaware(seen.world).map_or(seen.facts(&[S2, S3], "state"), |_| seen.once_card_reached(Subject::Set(1))),
+            replicas_lacking_write(seen.world)
+                .map_or(seen.facts(&[S2, S3], "state"), |_| seen.once_card_reached(Subject::Set(LACKING_SET))),
             seen.fact(S1, "state"),
         ]
     }),
@@ -77,6 +84,10 @@ fn has_handed_over(world: &World<Quorums>) -> bool {
     keepers(world).next().is_none() && homes.all(|slot| !slot.disk.register.siblings.is_empty())
 }
 
+// The options of "who-tells-them".
+const AFTER_A_WHILE: usize = 0;
+const WITH_NEXT_WRITE: usize = 1;
+
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
     vec![
         Question::<Quorums>::new("only-one-home")
@@ -85,9 +96,9 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
                 takes && is_cut_off(world)
             })
             .options(yes_or_no)
-            .answer(|_, records| noted(records, |_, note| *note == Note::PutDone).then_some(0))
+            .answer(|_, records| noted(records, |_, note| *note == Note::PutDone).then_some(WILL))
             .within(Micros::from_s(2))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
         Question::<Quorums>::new("who-tells-them")
             .asked_when(|world, records| {
                 let heals = |input: &Input| *input == Input::HealAll;
@@ -99,8 +110,8 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
                     Text::new("no, only with the next write", "不会，要等下一次写入"),
                 ]
             })
-            .answer(|world, _| has_handed_over(world).then_some(0))
+            .answer(|world, _| has_handed_over(world).then_some(AFTER_A_WHILE))
             .within(Micros::from_s(3))
-            .otherwise(1),
+            .otherwise(WITH_NEXT_WRITE),
     ]
 }

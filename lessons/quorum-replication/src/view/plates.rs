@@ -1,7 +1,8 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! The layout of the stage, and the facts on the plates of servers and clients. A *home* is one of the N servers that
+//! keep a copy, and a *spare* can stand in for one.
 
 use super::{client_rows, latest_of, names, role, server_rows};
-use crate::outlook::can;
+use crate::outlook::has_quorums;
 use crate::protocol::{Client, Command, Disk, Node, Phase, Quorums, Register, Repair, Running, Timer, Value, Variant};
 use crate::words::{value, vector};
 use engine::i18n::{Lang, say};
@@ -17,29 +18,34 @@ pub const VALUES_MAX: usize = 3;
 /// A version vector is the third fact of a plate, so only the story on conflicts has a row for it.
 pub fn zones(quorums: &Quorums, has_vectors: bool) -> Vec<Zone> {
     let rows = 2 + u8::from(has_vectors);
-    let clients = |tall| {
+    let clients = |phone_spot| {
         Zone::of(Form::Line, quorums.client_ids())
             .on_laptop(Spot::on_stage().x(0.0).y(0.15..=0.85).box_width_px(176.0).box_rows(rows - 1))
-            .on_phone(tall)
+            .on_phone(phone_spot)
     };
     let above = clients(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(156.0).box_rows(1));
-    let one = |id, [x, y]: [f64; 2], width, [tall_x, tall_y]: [f64; 2], tall_width| {
-        Zone::of(Form::Line, [NodeId(id)])
-            .on_laptop(Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows))
-            .on_phone(Spot::on_stage().x(tall_x).y(tall_y).box_width_px(tall_width).box_rows(2))
-    };
+    let server = |id| Zone::of(Form::Line, [NodeId(id)]);
+    let (laptop, phone) = (Spot::on_stage().box_rows(rows), Spot::on_stage().box_rows(2));
     match (quorums.homes, quorums.spares) {
         // The story's two quorums meet in S2.
         (3, 0) => vec![
             above,
-            one(0, [0.49, 0.0], 220.0, [0.0, 0.46], 146.0),
-            one(1, [1.0, 0.5], 220.0, [0.5, 1.0], 220.0),
-            one(2, [0.49, 1.0], 220.0, [1.0, 0.46], 146.0),
+            server(0)
+                .on_laptop(laptop.x(0.49).y(0.0).box_width_px(220.0))
+                .on_phone(phone.x(0.0).y(0.46).box_width_px(146.0)),
+            server(1)
+                .on_laptop(laptop.x(1.0).y(0.5).box_width_px(220.0))
+                .on_phone(phone.x(0.5).y(1.0).box_width_px(220.0)),
+            server(2)
+                .on_laptop(laptop.x(0.49).y(1.0).box_width_px(220.0))
+                .on_phone(phone.x(1.0).y(0.46).box_width_px(146.0)),
         ],
         // The story's partition has S2 and S3 on one side, and all others on the other.
         (3, 1..) if quorums.clients < 3 => vec![
             clients(Spot::on_stage().x(0.0..=1.0).y(0.5).box_width_px(96.0)).aside(),
-            one(0, [0.55, 0.5], 190.0, [0.5, 0.5], 140.0),
+            server(0)
+                .on_laptop(laptop.x(0.55).y(0.5).box_width_px(190.0))
+                .on_phone(phone.x(0.5).y(0.5).box_width_px(140.0)),
             Zone::of(Form::Line, [NodeId(1), NodeId(2)])
                 .on_laptop(Spot::on_stage().x(1.0).y(0.14..=0.86).box_width_px(190.0).box_rows(2))
                 .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(146.0).box_rows(2)),
@@ -56,7 +62,7 @@ pub fn zones(quorums: &Quorums, has_vectors: bool) -> Vec<Zone> {
     }
 }
 
-/// One value has one colour, which is not that of a quorum.
+/// The colour of a value. It differs from the colours of the read and write quorums.
 pub fn tint(value: Option<Value>) -> Tint {
     match value.map(|value| value % 3) {
         Some(1) => Tint(4),
@@ -90,7 +96,7 @@ pub fn facts(world: &World<Quorums>, id: NodeId, lang: Lang, node: &mut NodeFact
     let (quorums, disk) = (world.protocol(), &slot.disk);
     let known = |label, of: &Register| Fact::words("vector", label, vector(&of.vector, quorums));
     let known = if let Some(client) = slot.node.as_ref().and_then(Node::client) {
-        node.show(errand(client, lang));
+        node.show(client_fact(client, lang));
         node.inspect(|| client_rows(quorums, client, lang));
         known(lang.pick("saw vector", "见过的版本"), &client.seen[0])
     } else if quorums.is_server(id) {
@@ -102,7 +108,7 @@ pub fn facts(world: &World<Quorums>, id: NodeId, lang: Lang, node: &mut NodeFact
         node.show(copy(world, disk, lang).on_disk());
         let Some(server) = &slot.node else { return };
         node.show(state(world, id, server, disk, lang));
-        known(age(world, disk, lang), &disk.register).on_disk()
+        known(vector_label(world, disk, lang), &disk.register).on_disk()
     } else {
         return;
     };
@@ -117,8 +123,8 @@ pub fn facts(world: &World<Quorums>, id: NodeId, lang: Lang, node: &mut NodeFact
     }
 }
 
-/// What its version vector says about a copy.
-fn age(world: &World<Quorums>, disk: &Disk, lang: Lang) -> &'static str {
+/// The label of a copy's version vector, which says whether the copy is concurrent with another, or older.
+fn vector_label(world: &World<Quorums>, disk: &Disk, lang: Lang) -> &'static str {
     if concurrent(world, disk).is_some() {
         lang.pick("concurrent", "并发的版本")
     } else if disk.register.vector == latest_of(world, 0).vector {
@@ -158,7 +164,7 @@ fn copy(world: &World<Quorums>, disk: &Disk, lang: Lang) -> Fact {
 }
 
 /// What a client waits for, or else what it was told last.
-fn errand(client: &Client, lang: Lang) -> Fact {
+fn client_fact(client: &Client, lang: Lang) -> Fact {
     let (label, value) = match client.waiting.map(|it| (it.key, it.command)) {
         None => (lang.pick("has seen", "见过"), values(&mut client.seen.iter(), lang)),
         Some((key, Command::Put(value))) => (lang.pick("is writing", "正在写入"), vec![chip(key, Some(value))]),
@@ -173,11 +179,18 @@ fn errand(client: &Client, lang: Lang) -> Fact {
     Fact::new("errand", label, value)
 }
 
+/// The two kinds of request.
+#[derive(Copy, Clone, PartialEq)]
+pub enum Access {
+    Read,
+    Write,
+}
+
 /// The newest write or read that a coordinator still remembers.
-pub fn newest(world: &World<Quorums>, is_write: bool) -> Option<&Running> {
+pub fn newest(world: &World<Quorums>, access: Access) -> Option<&Running> {
     let nodes = world.ids().filter_map(|id| world.node(id));
     let running = nodes.flat_map(Node::running);
-    let wanted = running.filter(|one| one.wrote.is_some() == is_write);
+    let wanted = running.filter(|one| one.wrote.is_some() == (access == Access::Write));
     wanted.max_by_key(|one| one.op.number)
 }
 
@@ -194,7 +207,7 @@ pub fn members(quorums: &Quorums, one: &Running) -> Vec<NodeId> {
     heard.take(needed(quorums, one).into()).collect()
 }
 
-/// The one thing to know about a running server.
+/// The status line of a running server: the first of these cases that applies.
 fn state(world: &World<Quorums>, id: NodeId, node: &Node, disk: &Disk, lang: Lang) -> Fact {
     let quorums = world.protocol();
     let fact = |label, piece| Fact::new("state", label, vec![piece]);
@@ -229,7 +242,7 @@ fn state(world: &World<Quorums>, id: NodeId, node: &Node, disk: &Disk, lang: Lan
         return fact("R + W > N", Piece::Good(words));
     } else if is_repaired(world, id, disk) {
         say!(lang, "repaired by a read", "读取时已修复")
-    } else if unaware(world).is_some() {
+    } else if replicas_lacking_write(world).is_some() {
         say!(lang, "chose availability", "选可用性，舍一致性")
     } else if outlasts_crash(world, id) {
         say!(lang, "still has a quorum", "仍能凑齐法定人数")
@@ -242,7 +255,7 @@ fn state(world: &World<Quorums>, id: NodeId, node: &Node, disk: &Disk, lang: Lan
 /// Whether a replica is down, and this server still reaches enough others to read and to write.
 fn outlasts_crash(world: &World<Quorums>, id: NodeId) -> bool {
     let is_down = |id| world.node(id).is_none();
-    let quorum = can(world, id, &|other| kit::talks(world, id, other));
+    let quorum = has_quorums(world, id, &|other| kit::talks(world, id, other));
     world.protocol().home_ids().any(is_down) && quorum == [true; 2]
 }
 
@@ -256,9 +269,9 @@ fn concurrent(world: &World<Quorums>, disk: &Disk) -> Option<NodeId> {
 }
 
 /// The replicas that lack a write which stand-ins helped to acknowledge, if they are enough for a read.
-pub fn unaware(world: &World<Quorums>) -> Option<Vec<NodeId>> {
+pub fn replicas_lacking_write(world: &World<Quorums>) -> Option<Vec<NodeId>> {
     let quorums = world.protocol();
-    let write = newest(world, true).filter(|one| one.is_answered && is_sloppy(quorums, one))?;
+    let write = newest(world, Access::Write).filter(|one| one.is_answered && is_sloppy(quorums, one))?;
     let dot = write.wrote?;
     let copy = |id| world.slot(id)?.disk.parts().nth(write.key.into());
     let lacks = |id: &NodeId| copy(*id).is_some_and(|part| !part.register.vector.covers(dot));
@@ -274,18 +287,18 @@ pub fn is_sloppy(quorums: &Quorums, one: &Running) -> bool {
 /// Whether the newest read met the newest write at this server, in quorums that must overlap.
 fn is_overlap(world: &World<Quorums>, id: NodeId) -> bool {
     let quorums = world.protocol();
-    let (Some(write), Some(read)) = (newest(world, true), newest(world, false)) else {
+    let (Some(write), Some(read)) = (newest(world, Access::Write), newest(world, Access::Read)) else {
         return false;
     };
     let counts = |one: &Running| one.is_answered && members(quorums, one).contains(&id);
     let has_met = write.wrote.is_some_and(|dot| read.register.holds(dot));
-    let must = quorums.r + quorums.w > quorums.homes && quorums.spares == 0;
-    must && has_met && counts(write) && counts(read)
+    let must_overlap = quorums.r + quorums.w > quorums.homes && quorums.spares == 0;
+    must_overlap && has_met && counts(write) && counts(read)
 }
 
 /// Whether a server showed the newest read an older copy, and now has the result of that read.
 fn is_repaired(world: &World<Quorums>, id: NodeId, disk: &Disk) -> bool {
-    let read = newest(world, false).filter(|_| world.protocol().repair == Repair::After);
+    let read = newest(world, Access::Read).filter(|_| world.protocol().repair == Repair::After);
     read.is_some_and(|read| {
         let now = &disk.register.vector;
         let mut shown = read.heard.iter();

@@ -9,6 +9,7 @@ use kit::joined;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
 use serde::{Serialize, Serializer};
 
+const SERVERS: usize = 5;
 const MAJORITY: usize = 3;
 /// The highest option of `kept`.
 const KEPT_MAX: usize = 4;
@@ -35,6 +36,8 @@ fn real_logs(world: &World<Raft>) -> Vec<&Log> {
 }
 
 impl Logs {
+    /// The logs of a world, if it makes a good question: all five servers run and are connected, and have at least
+    /// three different logs.
     fn of(view: &View<'_, Raft>) -> Option<Self> {
         let (world, _) = view.everything()?;
         if world.network().cuts().next().is_some() || world.ids().any(|id| world.node(id).is_none()) {
@@ -43,7 +46,7 @@ impl Logs {
         let real = real_logs(world);
         let logs: Vec<_> = real.iter().map(|log| terms(log)).collect::<Option<_>>()?;
         let different = (0..logs.len()).filter(|it| !logs[..*it].contains(&logs[*it])).count();
-        (logs.len() == 5 && different >= 3).then(|| Self { logs, winners: winners(&real) })
+        (logs.len() == SERVERS && different >= 3).then(|| Self { logs, winners: winners(&real) })
     }
 
     fn prompt(&self, question: &str, lang: Lang) -> Prompt {
@@ -75,8 +78,8 @@ impl Logs {
     /// The servers from the most up-to-date log down: "S1 > S2 = S5 > S3 > S4".
     fn ranking(&self) -> String {
         let end = |server: usize| (self.logs[server].last(), self.logs[server].len());
-        let ahead_of = |server| (0..5).filter(|other| end(*other) > end(server)).count();
-        let ranks = (0..5).map(|rank| Vec::from_iter((0..5).filter(|it| ahead_of(*it) == rank).map(name)));
+        let ahead_of = |server| (0..SERVERS).filter(|other| end(*other) > end(server)).count();
+        let ranks = (0..SERVERS).map(|rank| Vec::from_iter((0..SERVERS).filter(|it| ahead_of(*it) == rank).map(name)));
         joined(ranks.filter(|names| !names.is_empty()).map(|names| joined(names, " = ")), " > ")
     }
 }
@@ -109,7 +112,7 @@ impl Kind for Electable {
     fn prompt(&self, lang: Lang) -> Prompt {
         self.0
             .prompt(lang.pick("Which servers could win it?", "哪些服务器可能当选？"), lang)
-            .listed((0..5).map(name))
+            .listed((0..SERVERS).map(name))
             .choose_all()
     }
 
@@ -120,23 +123,24 @@ impl Kind for Electable {
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         let Logs { logs, winners } = &self.0;
         let is_longer_than_a_winner = |server: usize| winners.iter().any(|it| logs[*it].len() < logs[server].len());
-        let (case, remark) = match (0..5).find(|it| !winners.contains(it) && is_longer_than_a_winner(*it)).map(name) {
-            Some(loser) => (
-                "longer-loses",
-                say!(
-                    lang,
-                    "Length does not help {loser}, because its last term is too old.",
-                    "{loser} 的末条任期太旧，日志长也没有用。"
+        let (case, remark) =
+            match (0..SERVERS).find(|it| !winners.contains(it) && is_longer_than_a_winner(*it)).map(name) {
+                Some(loser) => (
+                    "longer-loses",
+                    say!(
+                        lang,
+                        "Length does not help {loser}, because its last term is too old.",
+                        "{loser} 的末条任期太旧，日志长也没有用。"
+                    ),
                 ),
-            ),
-            None if winners.len() > MAJORITY => {
-                ("equal-logs", say!(lang, "An equal log is enough for a vote.", "日志一样新就足以得票。"))
-            }
-            None => (
-                "three-newest",
-                say!(lang, "Each of the other two is refused by these three.", "另外两台都会被这三台拒绝。"),
-            ),
-        };
+                None if winners.len() > MAJORITY => {
+                    ("equal-logs", say!(lang, "An equal log is enough for a vote.", "日志一样新就足以得票。"))
+                }
+                None => (
+                    "three-newest",
+                    say!(lang, "Each of the other two is refused by these three.", "另外两台都会被这三台拒绝。"),
+                ),
+            };
         let reason = say!(
             lang,
             "By last term and then by length, the logs rank {}. A candidate needs three votes: its own, and two from servers that are not ahead of it. That is possible for {}. {remark}",

@@ -31,6 +31,7 @@ enum Rpc {
     AppendEntriesReply,
 }
 
+/// The statement that the learner judges as true, false or impossible to tell.
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
 enum Claim {

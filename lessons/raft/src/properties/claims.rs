@@ -1,4 +1,5 @@
-//! The monitors. Each inspects the node that just ran and the notes it emitted.
+//! The monitors of the five safety properties in the Raft paper's figure 3. Each inspects the node that just ran and
+//! the notes it emitted.
 
 use crate::protocol::{Entry, Index, Log, Note, Raft, Role, Term};
 use core::hash::Hash;
@@ -7,7 +8,7 @@ use engine::i18n::{Text, text};
 use engine::sim::{NodeId, Record, What, World};
 use litemap::LiteMap;
 
-/// As much of a world as safety is about.
+/// The part of a world that the invariants read. Tests implement it with made-up logs.
 pub(super) trait Servers {
     /// Every server.
     fn ids(&self) -> impl Iterator<Item = NodeId>;
@@ -40,46 +41,46 @@ impl Servers for World<Raft> {
     }
 }
 
-/// Something that must always hold. Both functions return how it broke.
-pub(super) trait Claim: Clone + Hash + 'static {
-    /// False for a claim that does nothing in [`Claim::ran`].
+/// A condition that must always hold. Both methods return a description of the violation, if there is one.
+pub(super) trait Invariant: Clone + Hash + 'static {
+    /// Whether the invariant implements [`Self::after_handler`], and so must also see steps without notes.
     const LOOKS_AT_SERVERS: bool = false;
 
-    /// A server noted something while it ran.
-    fn noted(&mut self, servers: &impl Servers, id: NodeId, note: &Note) -> Option<Text>;
-    /// A server ran, and has noted everything.
-    fn ran(&mut self, servers: &impl Servers, id: NodeId) -> Option<Text> {
+    /// Called for each note that a node's handler emits.
+    fn on_note(&mut self, servers: &impl Servers, id: NodeId, note: &Note) -> Option<Text>;
+    /// Called after a server's handler has run, and after its notes.
+    fn after_handler(&mut self, servers: &impl Servers, id: NodeId) -> Option<Text> {
         let _ = (servers, id);
         None
     }
 }
 
-/// Watches a claim over the records of a run.
+/// Makes a monitor of an invariant.
 #[derive(Clone, Hash)]
 pub(super) struct Always<C>(pub(super) C);
 
-impl<C: Claim> Always<C> {
+impl<C: Invariant> Always<C> {
     fn broken(&mut self, world: &World<Raft>, records: &[Record<Raft>]) -> Option<Text> {
         // A step runs one handler at most.
-        let mut ran = None;
+        let mut handler_node = None;
         for record in records {
             match &record.what {
                 What::Noted { node, note } => {
-                    if let Some(broken) = self.0.noted(world, *node, note) {
+                    if let Some(broken) = self.0.on_note(world, *node, note) {
                         return Some(broken);
                     }
                 }
                 What::Booted { node } | What::Fired { node, .. } | What::Delivered { to: node, .. } => {
-                    ran = Some(*node)
+                    handler_node = Some(*node)
                 }
                 _ => {}
             }
         }
-        self.0.ran(world, ran.filter(|id| world.protocol().is_server(*id))?)
+        self.0.after_handler(world, handler_node.filter(|id| world.protocol().is_server(*id))?)
     }
 }
 
-impl<C: Claim> Monitor<Raft> for Always<C> {
+impl<C: Invariant> Monitor<Raft> for Always<C> {
     const NEEDS_NOTES: bool = !C::LOOKS_AT_SERVERS;
 
     fn observe(&mut self, world: &World<Raft>, records: &[Record<Raft>]) -> Signal {
@@ -87,8 +88,8 @@ impl<C: Claim> Monitor<Raft> for Always<C> {
     }
 }
 
-/// The entry of a server in a list by server. It is looked up after every step.
-fn of_server<T: Default>(list: &mut Vec<T>, id: NodeId) -> &mut T {
+/// A server's element in a list indexed by node, which grows as needed.
+fn element_for<T: Default>(list: &mut Vec<T>, id: NodeId) -> &mut T {
     while list.len() <= id.index() {
         list.push(T::default());
     }
@@ -101,8 +102,8 @@ pub(super) struct ElectionSafety {
     leaders: LiteMap<Term, NodeId>,
 }
 
-impl Claim for ElectionSafety {
-    fn noted(&mut self, _: &impl Servers, id: NodeId, note: &Note) -> Option<Text> {
+impl Invariant for ElectionSafety {
+    fn on_note(&mut self, _: &impl Servers, id: NodeId, note: &Note) -> Option<Text> {
         let Note::BecameLeader { term } = note else {
             return None;
         };
@@ -119,29 +120,29 @@ pub(super) struct LeaderAppendOnly {
     ends: Vec<Option<(Term, Index, Term)>>,
 }
 
-impl Claim for LeaderAppendOnly {
+impl Invariant for LeaderAppendOnly {
     const LOOKS_AT_SERVERS: bool = true;
 
-    fn noted(&mut self, servers: &impl Servers, id: NodeId, note: &Note) -> Option<Text> {
+    fn on_note(&mut self, servers: &impl Servers, id: NodeId, note: &Note) -> Option<Text> {
         let Note::Truncated { from } = note else {
             return None;
         };
-        let led = of_server(&mut self.ends, id).map(|(term, ..)| term);
-        (led.is_some() && led == servers.leads(id)).then(|| removed(id, *from))
+        let led_term = element_for(&mut self.ends, id).map(|(term, ..)| term);
+        (led_term.is_some() && led_term == servers.leads(id)).then(|| changed_own_log(id, *from))
     }
 
-    fn ran(&mut self, servers: &impl Servers, id: NodeId) -> Option<Text> {
+    fn after_handler(&mut self, servers: &impl Servers, id: NodeId) -> Option<Text> {
         let (Some(term), Some(log)) = (servers.leads(id), servers.log(id)) else {
-            *of_server(&mut self.ends, id) = None;
+            *element_for(&mut self.ends, id) = None;
             return None;
         };
         let now = (term, log.last_index(), log.last_term());
-        let (led, index, was) = of_server(&mut self.ends, id).replace(now)?;
-        (led == term && log.term_at(index) != Some(was)).then(|| removed(id, index))
+        let (led_term, index, entry_term) = element_for(&mut self.ends, id).replace(now)?;
+        (led_term == term && log.term_at(index) != Some(entry_term)).then(|| changed_own_log(id, index))
     }
 }
 
-fn removed(id: NodeId, index: Index) -> Text {
+fn changed_own_log(id: NodeId, index: Index) -> Text {
     text!(
         "S{id} is the leader, yet it changed its own log at index {index}.",
         "S{id} 身为领导者，却改动了自己日志中索引 {index} 处的条目。"
@@ -160,13 +161,14 @@ pub(super) struct LogMatching {
 }
 
 impl LogMatching {
-    /// The goal of a task compares with every entry that there ever was.
+    /// The stricter form that tasks use: it also compares with entries that no disk has any more.
     pub(super) fn for_tasks() -> Self {
         Self { counts_lost: true, ..Self::default() }
     }
 }
 
-/// Whether some log has another link of this index and term, or may have one in its snapshot.
+/// Whether some log has a different `link` (preceding term, entry) with the same index and term, or may hide one in its
+/// snapshot.
 fn has_rival(servers: &impl Servers, index: Index, link: (Term, Entry)) -> bool {
     servers.ids().filter_map(|id| servers.log(id)).any(|log| {
         let other = log.term_at(index - 1).zip(log.get(index).copied());
@@ -174,11 +176,11 @@ fn has_rival(servers: &impl Servers, index: Index, link: (Term, Entry)) -> bool 
     })
 }
 
-impl Claim for LogMatching {
+impl Invariant for LogMatching {
     const LOOKS_AT_SERVERS: bool = true;
 
-    fn noted(&mut self, _: &impl Servers, id: NodeId, note: &Note) -> Option<Text> {
-        let known = of_server(&mut self.known, id);
+    fn on_note(&mut self, _: &impl Servers, id: NodeId, note: &Note) -> Option<Text> {
+        let known = element_for(&mut self.known, id);
         if let Note::Truncated { from: changed } | Note::Appended { first: changed, .. } = note {
             *known = (*known).min(changed.saturating_sub(1));
         }
@@ -188,10 +190,10 @@ impl Claim for LogMatching {
         None
     }
 
-    fn ran(&mut self, servers: &impl Servers, id: NodeId) -> Option<Text> {
+    fn after_handler(&mut self, servers: &impl Servers, id: NodeId) -> Option<Text> {
         let log = servers.log(id)?;
         let last = log.last_index();
-        let known = core::mem::replace(of_server(&mut self.known, id), last);
+        let known = core::mem::replace(element_for(&mut self.known, id), last);
         for index in known + 1..last + 1 {
             let (Some(before), Some(&entry)) = (log.term_at(index - 1), log.get(index)) else {
                 continue;
@@ -241,7 +243,7 @@ impl LeaderCompleteness {
 /// A committed entry whose last copy a disk loses in this step. Terms may then begin again, and hide that loss.
 fn on_no_disk(known: &mut LeaderCompleteness, world: &World<Raft>, records: &[Record<Raft>]) -> Option<Text> {
     for (id, note) in kit::notes(records).filter(|(_, note)| matches!(note, Note::Committed { .. })) {
-        known.noted(world, id, note);
+        known.on_note(world, id, note);
     }
     kit::data_loss(world, records)?;
     let logs = || Servers::ids(world).filter_map(|id| world.log(id));
@@ -279,8 +281,8 @@ fn leads_without(id: NodeId, term: Term, index: Index) -> Text {
     )
 }
 
-impl Claim for LeaderCompleteness {
-    fn noted(&mut self, servers: &impl Servers, id: NodeId, note: &Note) -> Option<Text> {
+impl Invariant for LeaderCompleteness {
+    fn on_note(&mut self, servers: &impl Servers, id: NodeId, note: &Note) -> Option<Text> {
         match note {
             Note::BecameLeader { term } => self.check(servers, id, *term, 0),
             Note::Committed { index } => {
@@ -291,8 +293,8 @@ impl Claim for LeaderCompleteness {
                 self.committed.extend(entries.iter().take(count).map(|&entry| (term, entry)));
                 // An old leader may commit after a newer one was elected.
                 servers.ids().find_map(|other| {
-                    let led = servers.leads(other).filter(|led| *led > term)?;
-                    self.check(servers, other, led, before)
+                    let led_term = servers.leads(other).filter(|led_term| *led_term > term)?;
+                    self.check(servers, other, led_term, before)
                 })
             }
             _ => None,
@@ -306,8 +308,8 @@ pub(super) struct StateMachineSafety {
     applied: Vec<Entry>,
 }
 
-impl Claim for StateMachineSafety {
-    fn noted(&mut self, servers: &impl Servers, id: NodeId, note: &Note) -> Option<Text> {
+impl Invariant for StateMachineSafety {
+    fn on_note(&mut self, servers: &impl Servers, id: NodeId, note: &Note) -> Option<Text> {
         let Note::Applied { first, last } = note else {
             return None;
         };

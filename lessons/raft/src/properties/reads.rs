@@ -1,4 +1,8 @@
 //! Checks that reads are fresh: the monitor keeps its own record of the writes, and of which ones clients know about.
+//!
+//! Writes are ordered by log index. When a read begins, the monitor notes the last write to its key that any client
+//! knows of. The read must return that write or a later one. After a disk has lost data, indexes may be used twice, so
+//! the monitor also accepts writes that it did not see in the log.
 
 use crate::protocol::{Command, Entry, Index, Key, Note, Raft, Register, Reply, Value};
 use engine::checks::{Monitor, Signal};
@@ -15,17 +19,17 @@ pub(super) struct FreshReads {
     /// The writes to each key: their log indices and values.
     written: LiteMap<Key, Vec<(Index, Value)>>,
     /// The log index of each client's last applied request.
-    places: LiteMap<NodeId, Index>,
+    last_indexes: LiteMap<NodeId, Index>,
     /// The last write to each key that some client knows about.
     known: LiteMap<Key, Index>,
     /// Each client's pending command, and the last known write to its key when it was issued.
-    asked: LiteMap<NodeId, (Command, Index)>,
+    pending: LiteMap<NodeId, (Command, Index)>,
     /// Whether the log is taken to explain every reply, even after a loss of data.
     trusts_log: bool,
 }
 
 impl FreshReads {
-    /// The goal of a task goes by the log alone.
+    /// The form that tasks use: it makes no allowance for lost data.
     pub(super) fn for_tasks() -> Self {
         Self { trusts_log: true, ..Self::default() }
     }
@@ -40,7 +44,7 @@ impl FreshReads {
         let Applied::Now(reply) = applied else {
             return;
         };
-        self.places.insert(client, index);
+        self.last_indexes.insert(client, index);
         if let (Command::Put { key, value }, _) | (Command::Cas { key, value, .. }, Reply::Swapped(true)) =
             (command, reply)
         {
@@ -48,51 +52,51 @@ impl FreshReads {
         }
     }
 
-    /// The place of a confirmed write after a loss of data. Its index or its number may have been used before, so that
+    /// The index of a confirmed write after a loss of data. Its index or its number may have been used before, so that
     /// it was not recorded. It then comes right after the write that was `known` when it was issued.
     fn confirm(&mut self, client: NodeId, (key, value): (Key, Value), known: Index) -> Index {
         let writes = self.written.entry(key).or_default();
-        let logged = self.places.get(&client).copied();
-        if let Some(place) = logged.filter(|place| *place > known && writes.contains(&(*place, value))) {
-            return place;
+        let logged = self.last_indexes.get(&client).copied();
+        if let Some(position) = logged.filter(|position| *position > known && writes.contains(&(*position, value))) {
+            return position;
         }
         let known_now = self.known.get(&key).copied().unwrap_or(0);
-        let place = (known.min(self.applied) + 1).max(known_now);
-        writes.push((place, value));
-        place
+        let position = (known.min(self.applied) + 1).max(known_now);
+        writes.push((position, value));
+        position
     }
 
     /// Whether a value may come from a write that was not recorded.
     fn may_be_new(&self, key: Key, value: Value) -> bool {
         let is_old = self.written.get(&key).is_some_and(|writes| writes.iter().any(|(_, old)| *old == value));
-        !is_old || self.asked.iter().any(|(_, (command, _))| write_of(*command) == Some((key, value)))
+        !is_old || self.pending.iter().any(|(_, (command, _))| write_of(*command) == Some((key, value)))
     }
 
-    /// Checks a reply to a client; returns `None` if it is valid.
-    fn tell(&mut self, client: NodeId, reply: Reply, doubts_log: bool) -> Option<Key> {
-        let (command, known) = self.asked.remove(&client)?;
+    /// Checks a reply to a client. Returns the key if the reply is a stale read.
+    fn check_reply(&mut self, client: NodeId, reply: Reply, doubts_log: bool) -> Option<Key> {
+        let (command, known) = self.pending.remove(&client)?;
         let key = command.key();
-        let place = match reply {
+        let position = match reply {
             // A client that uses a number again can get the reply to another command.
             Reply::Value(_) if doubts_log && write_of(command).is_some() => return None,
             Reply::Written | Reply::Swapped(true) if doubts_log => self.confirm(client, write_of(command)?, known),
-            // The first write from then on that explains it, or none at all.
+            // A read must return the value of the `known` write, or of a later one.
             Reply::Value(value) => {
                 let writes = self.written.get(&key).map_or(&[][..], Vec::as_slice);
                 let mut writes = writes.iter().filter(|(index, _)| *index >= known);
-                let explains = writes.find(|(_, written)| Some(*written) == value);
-                match explains {
+                let source = writes.find(|(_, written)| Some(*written) == value);
+                match source {
                     Some((index, _)) => *index,
                     None if value.is_none() && known == 0 => 0,
                     None if doubts_log && value.is_some_and(|value| self.may_be_new(key, value)) => return None,
                     None => return Some(key),
                 }
             }
-            Reply::Written | Reply::Swapped(true) => self.places.get(&client).copied()?,
+            Reply::Written | Reply::Swapped(true) => self.last_indexes.get(&client).copied()?,
             Reply::Swapped(false) => return None,
         };
         let known = self.known.entry(key).or_default();
-        *known = place.max(*known);
+        *known = position.max(*known);
         None
     }
 }
@@ -121,22 +125,22 @@ impl Monitor<Raft> for FreshReads {
         }
         let doubts_log = !self.trusts_log && world.last_data_loss().is_some();
         let stale = records.iter().find_map(|record| match record.what {
-            What::Replied { node, reply: Some(reply), .. } => Some((node, self.tell(node, reply, doubts_log)?)),
+            What::Replied { node, reply: Some(reply), .. } => Some((node, self.check_reply(node, reply, doubts_log)?)),
             _ => None,
         });
         for record in records {
             if let What::Invoked { node, request, .. } = record.what {
                 let known = self.known.get(&request.key()).copied().unwrap_or(0);
-                self.asked.insert(node, (request, known));
+                self.pending.insert(node, (request, known));
             }
         }
-        stale.map_or(Signal::Quiet, |(client, key)| Signal::Hit(words(world, client, key)))
+        stale.map_or(Signal::Quiet, |(client, key)| Signal::Hit(describe_stale_read(world, client, key)))
     }
 }
 
-fn words(world: &World<Raft>, client: NodeId, key: Key) -> Text {
+fn describe_stale_read(world: &World<Raft>, client: NodeId, key: Key) -> Text {
     let client = client.0 + 1 - world.protocol().servers;
-    // A confirmed write may then never have been applied.
+    // After a loss of data, a confirmed write may never have been applied.
     if world.last_data_loss().is_some() {
         return text!(
             "C{client} read an old value of {key}, although a client knew of a newer one before the read began.",

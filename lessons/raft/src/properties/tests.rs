@@ -1,8 +1,7 @@
-//! Each property is broken on purpose: by a script where a broken variant can, else by telling the
-//! monitor of servers that never were.
+//! Each property is broken on purpose: by a scripted run of a broken variant, or by showing its monitor made-up logs.
 
 use super::claims::{
-    Claim, ElectionSafety, LeaderAppendOnly, LeaderCompleteness, LogMatching, Servers, StateMachineSafety,
+    ElectionSafety, Invariant, LeaderAppendOnly, LeaderCompleteness, LogMatching, Servers, StateMachineSafety,
 };
 use super::properties;
 use crate::protocol::figures::{figure_8, log_of_terms};
@@ -14,14 +13,14 @@ use engine::sim::{
 };
 
 /// Servers as their log (in terms) and the term that they lead.
-struct Told(Vec<(Log, Option<Term>)>);
+struct FakeServers(Vec<(Log, Option<Term>)>);
 
-fn told(servers: &[(&[Term], Option<Term>)]) -> Told {
+fn fake_servers(servers: &[(&[Term], Option<Term>)]) -> FakeServers {
     let log = |(terms, leads): &(&[Term], Option<Term>)| (log_of_terms(terms, NodeId(9)), *leads);
-    Told(servers.iter().map(log).collect())
+    FakeServers(servers.iter().map(log).collect())
 }
 
-impl Servers for Told {
+impl Servers for FakeServers {
     fn ids(&self) -> impl Iterator<Item = NodeId> {
         (0..).map(NodeId).take(self.0.len())
     }
@@ -40,9 +39,9 @@ const S2: NodeId = NodeId(1);
 
 #[test]
 fn two_leaders_of_a_term_break_election_safety() {
-    let servers = told(&[(&[], None), (&[], None)]);
-    let mut claim = ElectionSafety::default();
-    let mut elect = |id, term| claim.noted(&servers, id, &Note::BecameLeader { term });
+    let servers = fake_servers(&[(&[], None), (&[], None)]);
+    let mut invariant = ElectionSafety::default();
+    let mut elect = |id, term| invariant.on_note(&servers, id, &Note::BecameLeader { term });
     assert_eq!(elect(S1, 1), None);
     assert_eq!(elect(S2, 2), None);
     let broken = elect(S2, 1).expect("S1 led term 1 already");
@@ -51,71 +50,71 @@ fn two_leaders_of_a_term_break_election_safety() {
 
 #[test]
 fn a_leader_that_changes_its_log_breaks_leader_append_only() {
-    let mut claim = LeaderAppendOnly::default();
-    let mut runs = |terms: &[Term], leads| claim.ran(&told(&[(terms, leads)]), S1).is_some();
+    let mut invariant = LeaderAppendOnly::default();
+    let mut runs = |terms: &[Term], leads| invariant.after_handler(&fake_servers(&[(terms, leads)]), S1).is_some();
     assert!(!runs(&[1, 1], Some(2)));
     assert!(!runs(&[1, 1, 2], Some(2)), "it appended");
     assert!(!runs(&[1], None), "a follower may remove");
     assert!(!runs(&[1], Some(3)));
     assert!(runs(&[], Some(3)), "it removed");
-    let mut claim = LeaderAppendOnly::default();
-    let leader = told(&[(&[1, 2], Some(2))]);
-    assert_eq!(claim.ran(&leader, S1), None);
+    let mut invariant = LeaderAppendOnly::default();
+    let leader = fake_servers(&[(&[1, 2], Some(2))]);
+    assert_eq!(invariant.after_handler(&leader, S1), None);
     let truncated = Note::Truncated { from: 1 };
-    assert!(claim.noted(&leader, S1, &truncated).is_some(), "it removed, then appended as many");
+    assert!(invariant.on_note(&leader, S1, &truncated).is_some(), "it removed, then appended as many");
 }
 
 #[test]
 fn logs_that_differ_before_a_common_entry_break_log_matching() {
-    let mut claim = LogMatching::default();
-    let logs = told(&[(&[1, 1, 3], None), (&[1, 1, 3], None), (&[1, 2, 3], None)]);
-    assert_eq!(claim.ran(&logs, S1), None);
-    assert_eq!(claim.ran(&logs, S2), None);
-    assert!(claim.ran(&logs, NodeId(2)).is_some());
+    let mut invariant = LogMatching::default();
+    let logs = fake_servers(&[(&[1, 1, 3], None), (&[1, 1, 3], None), (&[1, 2, 3], None)]);
+    assert_eq!(invariant.after_handler(&logs, S1), None);
+    assert_eq!(invariant.after_handler(&logs, S2), None);
+    assert!(invariant.after_handler(&logs, NodeId(2)).is_some());
 }
 
 #[test]
 fn another_entry_of_the_same_index_and_term_breaks_log_matching() {
-    let mut claim = LogMatching::default();
-    let logs = Told(vec![(log_of_terms(&[1], NodeId(8)), None), (log_of_terms(&[1], NodeId(9)), None)]);
-    assert_eq!(claim.ran(&logs, S1), None);
-    assert!(claim.ran(&logs, S2).is_some());
+    let mut invariant = LogMatching::default();
+    let logs = FakeServers(vec![(log_of_terms(&[1], NodeId(8)), None), (log_of_terms(&[1], NodeId(9)), None)]);
+    assert_eq!(invariant.after_handler(&logs, S1), None);
+    assert!(invariant.after_handler(&logs, S2).is_some());
 }
 
 #[test]
 fn a_log_that_was_cut_and_grew_again_is_looked_at_again() {
-    let mut claim = LogMatching::default();
-    assert_eq!(claim.ran(&told(&[(&[1, 1, 1], None), (&[1, 2, 2], None)]), S1), None);
-    assert_eq!(claim.ran(&told(&[(&[1, 1, 1], None), (&[1, 2, 2], None)]), S2), None);
-    let after = told(&[(&[1, 1, 2], None)]);
-    assert_eq!(claim.noted(&after, S1, &Note::Appended { first: 3, last: 3 }), None);
-    assert!(claim.ran(&after, S1).is_some(), "index 3, term 2 follows term 1 here, term 2 there");
+    let mut invariant = LogMatching::default();
+    assert_eq!(invariant.after_handler(&fake_servers(&[(&[1, 1, 1], None), (&[1, 2, 2], None)]), S1), None);
+    assert_eq!(invariant.after_handler(&fake_servers(&[(&[1, 1, 1], None), (&[1, 2, 2], None)]), S2), None);
+    let after = fake_servers(&[(&[1, 1, 2], None)]);
+    assert_eq!(invariant.on_note(&after, S1, &Note::Appended { first: 3, last: 3 }), None);
+    assert!(invariant.after_handler(&after, S1).is_some(), "index 3, term 2 follows term 1 here, term 2 there");
 }
 
 #[test]
 fn a_leader_without_a_committed_entry_breaks_leader_completeness() {
     let committed = Note::Committed { index: 2 };
     let elected = |term| Note::BecameLeader { term };
-    let servers = told(&[(&[1, 2], Some(2)), (&[1], None)]);
-    let mut claim = LeaderCompleteness::default();
-    assert_eq!(claim.noted(&servers, S1, &committed), None);
-    assert_eq!(claim.noted(&servers, S2, &elected(2)), None, "not a later term");
-    assert!(claim.noted(&servers, S2, &elected(3)).is_some());
-    // The same, but the new leader was there before the old one committed.
-    let servers = told(&[(&[1, 2], Some(2)), (&[1], Some(3))]);
-    let mut claim = LeaderCompleteness::default();
-    assert_eq!(claim.noted(&servers, S2, &elected(3)), None);
-    assert!(claim.noted(&servers, S1, &committed).is_some());
+    let servers = fake_servers(&[(&[1, 2], Some(2)), (&[1], None)]);
+    let mut invariant = LeaderCompleteness::default();
+    assert_eq!(invariant.on_note(&servers, S1, &committed), None);
+    assert_eq!(invariant.on_note(&servers, S2, &elected(2)), None, "not a later term");
+    assert!(invariant.on_note(&servers, S2, &elected(3)).is_some());
+    // The new leader may also be elected before the old one commits.
+    let servers = fake_servers(&[(&[1, 2], Some(2)), (&[1], Some(3))]);
+    let mut invariant = LeaderCompleteness::default();
+    assert_eq!(invariant.on_note(&servers, S2, &elected(3)), None);
+    assert!(invariant.on_note(&servers, S1, &committed).is_some());
 }
 
 #[test]
 fn different_entries_applied_at_an_index_break_state_machine_safety() {
-    let mut claim = StateMachineSafety::default();
-    let logs = told(&[(&[1, 1], None), (&[1, 2], None)]);
+    let mut invariant = StateMachineSafety::default();
+    let logs = fake_servers(&[(&[1, 1], None), (&[1, 2], None)]);
     let applied = |first, last| Note::Applied { first, last };
-    assert_eq!(claim.noted(&logs, S1, &applied(1, 2)), None);
-    assert_eq!(claim.noted(&logs, S2, &applied(1, 1)), None);
-    assert!(claim.noted(&logs, S2, &applied(2, 2)).is_some());
+    assert_eq!(invariant.on_note(&logs, S1, &applied(1, 2)), None);
+    assert_eq!(invariant.on_note(&logs, S2, &applied(1, 1)), None);
+    assert!(invariant.on_note(&logs, S2, &applied(2, 2)).is_some());
 }
 
 fn world(variant: Variant) -> World<Raft> {
@@ -160,7 +159,7 @@ fn a_vote_that_is_refused_when_asked_for_again_does_not_stand() {
 
 #[test]
 fn leader_commit_and_progress_are_seen_and_faults_start_progress_over() {
-    let stands = |watches: &[Watch<Raft>], id| {
+    let came_true = |watches: &[Watch<Raft>], id| {
         let watch = watches.iter().find(|watch| watch.id == id).expect("a property of that name");
         matches!(watch.verdict, Verdict::Witnessed(..))
     };
@@ -170,7 +169,7 @@ fn leader_commit_and_progress_are_seen_and_faults_start_progress_over() {
     let at = |ms, input| (Micros::from_ms(ms), input);
     let check = |acts: &[(Micros, Input)], expect: [bool; 3]| {
         let watches = verdicts(&mut world(Variant::None), acts, 4_000);
-        assert_eq!(["leader", "commit", "progress"].map(|id| stands(&watches, id)), expect);
+        assert_eq!(["leader", "commit", "progress"].map(|id| came_true(&watches, id)), expect);
     };
     check(&[], [true, false, false]);
     check(&[at(1_000, ask.clone())], [true, true, true]);

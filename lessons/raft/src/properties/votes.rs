@@ -12,40 +12,40 @@ use litemap::LiteMap;
 struct Answer<'a, T> {
     voter: NodeId,
     to: NodeId,
-    ask: &'a T,
+    request: &'a T,
     message: &'a Message,
 }
 
-/// Remembers the questions of one kind that are on their way, and judges the answers.
+/// A monitor that remembers the requests of type `T` in flight, and checks the reply to each.
 #[derive(Clone)]
-pub(super) struct Asked<T> {
-    asked: LiteMap<MessageId, T>,
-    read: fn(&Message) -> Option<&T>,
-    /// How an answer is wrong.
-    judge: fn(&World<Raft>, Answer<'_, T>) -> Option<Text>,
+pub(super) struct ReplyMonitor<T> {
+    in_flight: LiteMap<MessageId, T>,
+    as_request: fn(&Message) -> Option<&T>,
+    /// Describes what is wrong with a reply, if anything is.
+    check_reply: fn(&World<Raft>, Answer<'_, T>) -> Option<Text>,
 }
 
-/// The world already hashes the messages in flight, and does so without their numbers.
-impl<T> Hash for Asked<T> {
+/// Hashes nothing: the world already hashes the messages in flight, and deliberately leaves out their ids.
+impl<T> Hash for ReplyMonitor<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
-impl<T: Clone + 'static> Monitor<Raft> for Asked<T> {
+impl<T: Clone + 'static> Monitor<Raft> for ReplyMonitor<T> {
     fn observe(&mut self, world: &World<Raft>, records: &[Record<Raft>]) -> Signal {
         let mut answered = None;
         for record in records {
             match &record.what {
-                What::Delivered { .. } | What::Lost { .. } if self.asked.is_empty() => {}
-                What::Delivered { message, .. } => answered = self.asked.remove(message),
+                What::Delivered { .. } | What::Lost { .. } if self.in_flight.is_empty() => {}
+                What::Delivered { message, .. } => answered = self.in_flight.remove(message),
                 What::Lost { message, .. } => {
-                    self.asked.remove(message);
+                    self.in_flight.remove(message);
                 }
                 What::Sent { message, from, to, payload, .. } => {
-                    if let Some(ask) = (self.read)(payload) {
-                        self.asked.insert(*message, ask.clone());
-                    } else if let Some(ask) = &answered {
-                        let answer = Answer { voter: *from, to: *to, ask, message: payload };
-                        if let Some(wrong) = (self.judge)(world, answer) {
+                    if let Some(request) = (self.as_request)(payload) {
+                        self.in_flight.insert(*message, request.clone());
+                    } else if let Some(request) = &answered {
+                        let answer = Answer { voter: *from, to: *to, request, message: payload };
+                        if let Some(wrong) = (self.check_reply)(world, answer) {
                             return Signal::Hit(wrong);
                         }
                     }
@@ -58,24 +58,24 @@ impl<T: Clone + 'static> Monitor<Raft> for Asked<T> {
 }
 
 /// A vote that was given is given again, unless the voter's log has grown (figure 2, receiver of RequestVote).
-pub(super) fn vote_stands() -> Asked<RequestVote> {
-    Asked {
-        asked: LiteMap::new(),
-        read: |message| match message {
-            Message::RequestVote(ask) => Some(ask),
+pub(super) fn vote_stands() -> ReplyMonitor<RequestVote> {
+    ReplyMonitor {
+        in_flight: LiteMap::new(),
+        as_request: |message| match message {
+            Message::RequestVote(request) => Some(request),
             _ => None,
         },
-        judge: |world, answer| {
+        check_reply: |world, answer| {
             let Message::RequestVoteReply(reply) = answer.message else {
                 return None;
             };
-            let (voter, to, ask) = (answer.voter, answer.to, answer.ask);
+            let (voter, to, request) = (answer.voter, answer.to, answer.request);
             let server = world.node(voter).and_then(|node| node.server())?;
-            let voted = (server.current_term, server.voted_for) == (ask.term, Some(to));
+            let voted = (server.current_term, server.voted_for) == (request.term, Some(to));
             let log = world.log(voter)?;
-            let stands = voted && log.no_newer_than(ask.last_log_index, ask.last_log_term);
-            let term = ask.term;
-            (stands && !reply.vote_granted).then(|| {
+            let must_grant = voted && log.no_newer_than(request.last_log_index, request.last_log_term);
+            let term = request.term;
+            (must_grant && !reply.vote_granted).then(|| {
                 text!(
                     "S{voter} voted for S{to} in term {term}, but refused when asked again.",
                     "S{voter} 在任期 {term} 已投票给 S{to}，再次被请求时却拒绝了它。"
@@ -87,26 +87,26 @@ pub(super) fn vote_stands() -> Asked<RequestVote> {
 
 /// A reply to a pre-vote states how the server would vote (thesis section 9.6). A vote already cast in that same term
 /// is not considered.
-pub(super) fn pre_vote_holds() -> Asked<PreVote> {
-    Asked {
-        asked: LiteMap::new(),
-        read: |message| match message {
-            Message::PreVote(ask) => Some(ask),
+pub(super) fn pre_vote_holds() -> ReplyMonitor<PreVote> {
+    ReplyMonitor {
+        in_flight: LiteMap::new(),
+        as_request: |message| match message {
+            Message::PreVote(request) => Some(request),
             _ => None,
         },
-        judge: |world, answer| {
+        check_reply: |world, answer| {
             let Message::PreVoteReply(reply) = answer.message else {
                 return None;
             };
-            let (voter, to, ask) = (answer.voter, answer.to, answer.ask);
+            let (voter, to, request) = (answer.voter, answer.to, answer.request);
             let server = world.node(voter).and_then(|node| node.server())?;
             let log = world.log(voter)?;
-            let hears = server.role == Role::Leader || server.heard_from_leader;
-            let would = !hears && log.no_newer_than(ask.last_log_index, ask.last_log_term);
-            if ask.next_term <= server.current_term || would == reply.vote_granted {
+            let hears_leader = server.role == Role::Leader || server.heard_from_leader;
+            let should_grant = !hears_leader && log.no_newer_than(request.last_log_index, request.last_log_term);
+            if request.next_term <= server.current_term || should_grant == reply.vote_granted {
                 return None;
             }
-            Some(match would {
+            Some(match should_grant {
                 true => text!(
                     "S{voter} refused a pre-vote to S{to}, although it hears no leader and the log of S{to} is as up to date as its own.",
                     "S{voter} 听不到领导者，S{to} 的日志也不比它的旧，它却拒绝了 S{to} 的预投票。"

@@ -1,10 +1,11 @@
 //! A leader is elected, commits a write, crashes and is replaced, and its successor is cut off.
 
-use super::parts::{C1, Pin, READ, S1, answer, client, heal, led_by, server, time_out};
+use super::parts::{C1, Pin, READ, S1, answer, client, heal, numbered_on, server, time_out};
 use super::{Card, Script, leaders, leads, several_lead};
 use crate::RaftLesson as This;
 use crate::outlook::Reach;
 use crate::protocol::{AppendResult, Message, Note, Raft, Reply};
+use crate::setup::LEADER_ROLE;
 use crate::view::{has_just_led, soonest, term_of};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId, Record, What, World};
@@ -27,19 +28,19 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("boot", everybody_runs).pins(|seen| {
-        // Each number is on a server of its own.
+        // A pin is drawn on its first node, so the servers that have other pins go last.
         let first = soonest(seen.world);
         let (numbered, mut up): (Vec<_>, Vec<_>) =
             running(seen).into_iter().partition(|id| *id == S1 || Some(*id) == first);
         up.extend(numbered);
         vec![Some(Subject::fact(S1, "log")), seen.nodes(&up), fact_of(seen, first, "timer")]
     }),
-    Card::new("timeout", somebody_stands).pins(|seen| {
+    Card::new("timeout", election_begins).pins(|seen| {
         let candidate = candidate(seen);
         vec![
             candidate.map(Subject::node),
             fact_of(seen, candidate, "term"),
-            every(seen, candidate, 2, &|it| {
+            all_messages(seen, candidate, 2, &|it| {
                 Some(it.from) == candidate && matches!(it.payload, Message::RequestVote(_))
             }),
         ]
@@ -49,7 +50,7 @@ const CARDS: &[Card] = &[
         .offer_replay(given!["election_spread_ms" = 0], leader_and_term)
         .compare_outcomes_after(Micros::from_ms(300)),
     Card::new("write", |world, records| leader_appends(world, records, usize::MAX)).act(first_write).pins(|seen| {
-        let leader = seen.world.player(0);
+        let leader = seen.world.player(LEADER_ROLE);
         vec![
             seen.world
                 .protocol()
@@ -57,11 +58,11 @@ const CARDS: &[Card] = &[
                 .find(|id| client(seen.world, *id).is_some_and(|it| it.waiting.is_some()))
                 .map(|id| Subject::fact(id, "wish")),
             fact_of(seen, leader, "log"),
-            every(seen, leader, 2, &|it| is_append(it, leader)),
+            all_messages(seen, leader, 2, &|it| is_append(it, leader)),
         ]
     }),
-    Card::new("commit", all_know).pins(|seen| {
-        let leader = seen.world.player(0);
+    Card::new("commit", all_know_commit).pins(|seen| {
+        let leader = seen.world.player(LEADER_ROLE);
         let followers = running(seen).into_iter().filter(|id| Some(*id) != leader).collect();
         vec![
             seen.message(is_stored).map(|_| Subject::Facts(followers, "log")),
@@ -76,7 +77,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("reelect", somebody_wins).pins(|seen| {
         let winner = winner_or_candidate(seen);
-        vec![seen.messages(|it| is_vote(it, winner)), fact_of(seen, seen.world.player(0), "log")]
+        vec![seen.messages(|it| is_vote(it, winner)), fact_of(seen, seen.world.player(LEADER_ROLE), "log")]
     }),
     Card::new("rivals", rivals).act(leader_alone).pins(rivals_pins),
     Card::new("heal", |world, _| leaders(world).len() == 1).act(heal).pins(|seen| {
@@ -84,25 +85,25 @@ const CARDS: &[Card] = &[
         let others: Vec<_> = running(seen).into_iter().filter(|id| Some(*id) != old).collect();
         vec![
             old.and_then(|id| seen.links(&[id], &others)),
-            fact_of(seen, seen.world.player(0), "term"),
+            fact_of(seen, seen.world.player(LEADER_ROLE), "term"),
             fact_of(seen, old.filter(|id| has_just_led(seen.world, *id)), "deposed"),
         ]
     }),
 ];
 
 fn leader_pins(seen: &Seen<'_, Raft>) -> Vec<Pin> {
-    let (leader, winner) = (seen.world.player(0), winner_or_candidate(seen));
+    let (leader, winner) = (seen.world.player(LEADER_ROLE), winner_or_candidate(seen));
     let has_voted = |id| leader.and_then(|leader| server(seen.world, leader)).is_some_and(|it| it.votes.contains(&id));
     vec![
-        every(seen, winner, 1, &|it| is_vote(it, winner)),
+        all_messages(seen, winner, 1, &|it| is_vote(it, winner)),
         leader.and_then(|id| seen.node(id)),
         // A heartbeat to a voter would cover its vote.
-        one(seen, leader, 2, &|it| is_append(it, leader) && !has_voted(it.to)),
+        one_message(seen, leader, 2, &|it| is_append(it, leader) && !has_voted(it.to)),
     ]
 }
 
 fn rivals_pins(seen: &Seen<'_, Raft>) -> Vec<Pin> {
-    let (leader, old) = (seen.world.player(0), old_leader(seen));
+    let (leader, old) = (seen.world.player(LEADER_ROLE), old_leader(seen));
     let voters = running(seen).into_iter().filter(|id| ![leader, old].contains(&Some(*id)));
     vec![
         seen.message(|it| it.lost && Some(it.from) == old.or(leader)).and(old.or(leader)).map(Subject::node),
@@ -111,7 +112,7 @@ fn rivals_pins(seen: &Seen<'_, Raft>) -> Vec<Pin> {
     ]
 }
 
-/// The reader's own faults can bring a card about in another way.
+/// The fallback pin, for a card that the learner's own faults have triggered in an unplanned way.
 fn old_leader_or_all(seen: &Seen<'_, Raft>) -> Pin {
     seen.nodes(&old_leader(seen).map_or_else(|| running(seen), |id| vec![id]))
 }
@@ -125,7 +126,7 @@ fn fact_of(seen: &Seen<'_, Raft>, id: Option<NodeId>, name: &'static str) -> Pin
 }
 
 fn old_leader(seen: &Seen<'_, Raft>) -> Option<NodeId> {
-    let (world, leader) = (seen.world, seen.world.player(0));
+    let (world, leader) = (seen.world, seen.world.player(LEADER_ROLE));
     let old = leaders(world).into_iter().filter(|id| Some(*id) != leader).min_by_key(|id| term_of(world, *id));
     // With CheckQuorum, it may have stepped down by itself.
     old.or(seen.noted(|note| matches!(note, Note::SteppedDown { .. })))
@@ -139,15 +140,25 @@ fn winner_or_candidate(seen: &Seen<'_, Raft>) -> Option<NodeId> {
     seen.noted(|note| matches!(note, Note::BecameLeader { .. })).or(candidate(seen))
 }
 
-/// One message stands for all of its kind: if possible, that of the server so many places further round the ring.
-fn one(seen: &Seen<'_, Raft>, from: Option<NodeId>, places: u16, is: &dyn Fn(&Sent<'_>) -> bool) -> Pin {
-    let peer = NodeId((from?.0 + places) % seen.world.protocol().servers);
-    seen.message(|it| is(it) && [it.from, it.to].contains(&peer)).or_else(|| seen.message(is))
+/// One matching message: if possible, one to or from the server that is `ring_offset` positions after `from`.
+fn one_message(
+    seen: &Seen<'_, Raft>,
+    from: Option<NodeId>,
+    ring_offset: u16,
+    is_wanted: &dyn Fn(&Sent<'_>) -> bool,
+) -> Pin {
+    let peer = NodeId((from?.0 + ring_offset) % seen.world.protocol().servers);
+    seen.message(|it| is_wanted(it) && [it.from, it.to].contains(&peer)).or_else(|| seen.message(is_wanted))
 }
 
-/// All messages of a kind. The number is on the one that [`one`] chooses.
-fn every(seen: &Seen<'_, Raft>, from: Option<NodeId>, places: u16, is: &dyn Fn(&Sent<'_>) -> bool) -> Pin {
-    led_by(one(seen, from, places, is), seen.messages(is))
+/// All matching messages. The pin's number is drawn on the message that [`one_message`] chooses.
+fn all_messages(
+    seen: &Seen<'_, Raft>,
+    from: Option<NodeId>,
+    ring_offset: u16,
+    is_wanted: &dyn Fn(&Sent<'_>) -> bool,
+) -> Pin {
+    numbered_on(one_message(seen, from, ring_offset, is_wanted), seen.messages(is_wanted))
 }
 
 fn is_vote(it: &Sent<'_>, winner: Option<NodeId>) -> bool {
@@ -170,18 +181,18 @@ fn is_stored(it: &Sent<'_>) -> bool {
 fn leader_and_term(world: &World<Raft>, lang: Lang) -> String {
     let terms = world.protocol().server_ids().map(|id| term_of(world, id));
     let term = terms.max().unwrap_or(0);
-    match world.player(0).map(|id| This::name(world, id)) {
+    match world.player(LEADER_ROLE).map(|id| This::name(world, id)) {
         Some(name) => say!(lang, "{name} leads in term {term}", "{name} 在任期 {term} 当选"),
         None => say!(lang, "term {term}, and still no leader", "已到任期 {term}，仍无领导者"),
     }
 }
 
-/// Whether a server can talk, both ways, with fewer servers than these.
+/// Whether a server can exchange messages with fewer than `than` servers.
 fn reaches_fewer(world: &World<Raft>, id: NodeId, than: usize) -> bool {
     reach(world, id, world.protocol().server_ids()) < than
 }
 
-fn somebody_stands(_: &World<Raft>, records: &[Record<Raft>]) -> bool {
+fn election_begins(_: &World<Raft>, records: &[Record<Raft>]) -> bool {
     noted(records, |_, note| matches!(note, Note::BecameCandidate { .. }))
 }
 
@@ -190,11 +201,11 @@ fn somebody_wins(_: &World<Raft>, records: &[Record<Raft>]) -> bool {
 }
 
 fn leader_crashed(world: &World<Raft>, records: &[Record<Raft>]) -> bool {
-    crashed(records) && world.player(0).is_none()
+    crashed(records) && world.player(LEADER_ROLE).is_none()
 }
 
 /// The index of the first entry that a client asked for.
-fn first_asked(world: &World<Raft>, id: NodeId) -> Option<u64> {
+fn first_client_entry(world: &World<Raft>, id: NodeId) -> Option<u64> {
     let mut entries = world.slot(id)?.disk.log.numbered();
     let asked = entries.find(|(_, entry)| !entry.is_no_op());
     asked.map(|(index, _)| index)
@@ -205,17 +216,17 @@ fn leader_appends(world: &World<Raft>, records: &[Record<Raft>], reach_below: us
     noted(records, |id, note| {
         matches!(note, Note::Appended { .. })
             && leads(world, id)
-            && first_asked(world, id).is_some()
+            && first_client_entry(world, id).is_some()
             && reaches_fewer(world, id, reach_below)
     })
 }
 
 /// Whether there is a leader, and every server it can reach knows that a client's entry is committed.
-fn all_know(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
-    let Some(leader) = world.player(0) else {
+fn all_know_commit(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
+    let Some(leader) = world.player(LEADER_ROLE) else {
         return false;
     };
-    let Some(asked) = first_asked(world, leader) else {
+    let Some(asked) = first_client_entry(world, leader) else {
         return false;
     };
     let reached = |id: &NodeId| reach(world, leader, [*id].into_iter()) == 1;
@@ -234,7 +245,7 @@ fn leader_alone(world: &World<Raft>) -> Option<Input> {
     if let Some(restart) = restart_somebody::<This>(world) {
         return Some(restart);
     }
-    isolate(world, world.player(0)?)
+    isolate(world, world.player(LEADER_ROLE)?)
 }
 
 fn isolate(world: &World<Raft>, leader: NodeId) -> Option<Input> {
@@ -247,24 +258,30 @@ fn first_write(world: &World<Raft>) -> Option<Input> {
     Some(ask(client, &FIRST_WRITE))
 }
 
+/// The first option of `server_options`. The running servers follow.
+const NOBODY_WINS: usize = 0;
+// The options of "minority-write".
+const DOES_NOT_COMMIT: usize = 0;
+const COMMITS: usize = 1;
+
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     let within = Micros::from_s(5);
     vec![
         Question::<Raft>::new("first-leader")
-            .asked_when(somebody_stands)
-            .options(|world| servers(world, Text::new("nobody in this term", "这一任期无人当选")))
+            .asked_when(election_begins)
+            .options(|world| server_options(world, Text::new("nobody in this term", "这一任期无人当选")))
             .answer(|world, records| {
                 let next_term = |_, note: &Note| matches!(note, Note::BecameCandidate { term } if *term > 1);
-                winner(world, records).or_else(|| noted(records, next_term).then_some(0))
+                winner(world, records).or_else(|| noted(records, next_term).then_some(NOBODY_WINS))
             })
             .within(within)
-            .otherwise(0),
+            .otherwise(NOBODY_WINS),
         Question::<Raft>::new("successor")
             .asked_when(leader_crashed)
-            .options(|world| servers(world, Text::new("nobody within five seconds", "五秒内无人当选")))
+            .options(|world| server_options(world, Text::new("nobody within five seconds", "五秒内无人当选")))
             .answer(winner)
             .within(within)
-            .otherwise(0),
+            .otherwise(NOBODY_WINS),
         Question::<Raft>::new("minority-write")
             .asked_when(|world, records| leader_appends(world, records, world.protocol().majority()))
             .options(|_| {
@@ -277,10 +294,10 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
                 let cut_off = |id, note: &Note| {
                     matches!(note, Note::Committed { .. }) && reaches_fewer(world, id, world.protocol().majority())
                 };
-                noted(records, cut_off).then_some(1)
+                noted(records, cut_off).then_some(COMMITS)
             })
             .within(within)
-            .otherwise(0),
+            .otherwise(DOES_NOT_COMMIT),
     ]
 }
 
@@ -291,7 +308,7 @@ fn winner(world: &World<Raft>, records: &[Record<Raft>]) -> Option<usize> {
 }
 
 /// The options of [`winner`].
-fn servers(world: &World<Raft>, nobody: Text) -> Vec<Text> {
+fn server_options(world: &World<Raft>, nobody: Text) -> Vec<Text> {
     named::<This>(world, nobody, world.protocol().server_ids())
 }
 
@@ -316,7 +333,7 @@ fn playground() -> Playground<Raft> {
         Do(|_| Some(ask(C1, &FIRST_WRITE))),
         WaitMs(89),
     ];
-    let crash_leader = Do(|world: &World<Raft>| crash(world, world.player(0)?));
+    let crash_leader = Do(|world: &World<Raft>| crash(world, world.player(LEADER_ROLE)?));
     let read = Do(|_| Some(ask(C1, &READ)));
     // The client waits 500 ms for the old leader before it asks another server.
     Playground::new(timeouts, Micros::from_ms(600), outcome, explain)
@@ -329,7 +346,7 @@ fn playground() -> Playground<Raft> {
 /// The leader, if it can commit.
 fn able_leader(world: &World<Raft>) -> Option<NodeId> {
     let is_able = |id: &NodeId| is_awake(world, *id) && Reach::of(world, *id).is_majority();
-    world.player(0).filter(is_able)
+    world.player(LEADER_ROLE).filter(is_able)
 }
 
 fn cut_off(world: &World<Raft>) -> Option<Input> {
@@ -372,8 +389,8 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
     let (mut all, raft) = (played.records.iter(), played.world.protocol());
     let fault = all.rposition(|record| record.crashed().is_some() || isolated(record).is_some());
     let records = &played.records[fault.unwrap_or(0)..];
-    let mut sentences = election(raft, records, lang);
-    sentences.extend(reading(played.world, records, fault.is_some(), lang));
+    let mut sentences = explain_election(raft, records, lang);
+    sentences.extend(explain_read(played.world, records, fault.is_some(), lang));
     if let Some(&record) = records.first().filter(|_| sentences.len() < 3)
         && let Some(id) = isolated(record)
     {
@@ -387,7 +404,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
     sentences
 }
 
-/// The server that [`cut_off`] struck.
+/// The server that this record isolates, if it is a partition made by [`cut_off`].
 fn isolated(record: &Record<Raft>) -> Option<NodeId> {
     let What::Input { input, .. } = &record.what else {
         return None;
@@ -398,8 +415,8 @@ fn isolated(record: &Record<Raft>) -> Option<NodeId> {
     }
 }
 
-/// How the deciding term began and ended. While none has decided, it is the first.
-fn election(raft: &Raft, records: &[&Record<Raft>], lang: Lang) -> Vec<Sentence> {
+/// Sentences on how an election began and ended: the last one that was won, or else the first one.
+fn explain_election(raft: &Raft, records: &[&Record<Raft>], lang: Lang) -> Vec<Sentence> {
     let (mut candidates, mut won) = (Vec::new(), None);
     for &record in records {
         if let What::Noted { node, note } = &record.what {
@@ -428,12 +445,12 @@ fn election(raft: &Raft, records: &[&Record<Raft>], lang: Lang) -> Vec<Sentence>
         ),
     };
     let mut sentences = vec![Sentence::new(first, id, words)];
-    let (need, all) = (raft.majority(), raft.servers);
+    let (majority, all) = (raft.majority(), raft.servers);
     if let Some((record, id, _)) = won {
         let words = say!(
             lang,
-            "S{id} becomes leader as soon as it has a majority: {need} of {all} votes.",
-            "S{id} 得到 {all} 票中的 {need} 票，已过半数，成为领导者。"
+            "S{id} becomes leader as soon as it has a majority: {majority} of {all} votes.",
+            "S{id} 得到 {all} 票中的 {majority} 票，已过半数，成为领导者。"
         );
         sentences.push(Sentence::new(record, id, words));
     } else if let Some(&(record, id, _)) = candidates.iter().find(|(.., of)| *of > term) {
@@ -441,8 +458,8 @@ fn election(raft: &Raft, records: &[&Record<Raft>], lang: Lang) -> Vec<Sentence>
             1 => say!(lang, "Nobody gets a majority, so S{id} tries again.", "无人得票过半，S{id} 重新发起选举。"),
             _ => say!(
                 lang,
-                "Nobody gets the {need} of {all} votes needed. They time out together again, and the tie repeats.",
-                "当选需要 {all} 票中的 {need} 票，无人达到。它们又同时超时，选票再次被瓜分。"
+                "Nobody gets the {majority} of {all} votes needed. They time out together again, and the tie repeats.",
+                "当选需要 {all} 票中的 {majority} 票，无人达到。它们又同时超时，选票再次被瓜分。"
             ),
         };
         sentences.push(Sentence::new(record, id, words));
@@ -450,8 +467,8 @@ fn election(raft: &Raft, records: &[&Record<Raft>], lang: Lang) -> Vec<Sentence>
     sentences
 }
 
-/// How far the read has come.
-fn reading(world: &World<Raft>, records: &[&Record<Raft>], is_after_fault: bool, lang: Lang) -> Option<Sentence> {
+/// A sentence on how far C1's read has come.
+fn explain_read(world: &World<Raft>, records: &[&Record<Raft>], is_after_fault: bool, lang: Lang) -> Option<Sentence> {
     let leader = able_leader(world);
     records.iter().rev().find_map(|&record| {
         let words = match (&record.what, leader) {

@@ -1,14 +1,24 @@
 //! Figure 8 of the paper: an entry that a majority stores is overwritten (section 5.4.2).
+//!
+//! The numbers in the cards are arguments of these helpers:
+//! - `campaign(world, server, term)`
+//! - `request(world, (client, nth request), leader, command)`
+//! - `is_served(world, client, requests so far)`
+//! - `have_entry(world, servers, index, term)`
+//! - `has_acked(world, follower of S1, index)`
+//! - `is_settled(world, commit index)`
+//! - `log_cells(seen, servers, indexes)`
+//! - `vote(seen, voter, term, granted)`
 
 use super::parts::{
-    C1, C2, C3, READ, S1, S2, S3, S4, S5, X, Y, all_servers, ask_put, asked, border, cells, client, down, elected,
-    ensure_healed, ensure_running, ensure_split, first_note, fix_delays, follows, has_acked, has_role, heal, is_cast,
-    is_served, is_settled, log, put, request, restart, split, stand, store, time_out, vote,
+    C1, C2, C3, READ, S1, S2, S3, S4, S5, X, Y, all_servers, ask_put, asked, campaign, client, cut_link, down, elected,
+    ensure_healed, ensure_running, ensure_split, first_note, fits_story, fix_delays, follows, has_acked, has_role,
+    have_entry, heal, is_served, is_settled, log, log_cells, put, request, restart, split, time_out, vote,
 };
 use super::{Card, Script, leads};
 use crate::RaftLesson as This;
 use crate::protocol::{Command, Note, Raft, Role, Timer, Variant};
-use crate::setup::Story;
+use crate::setup::{LEADER_ROLE, Story};
 use crate::view::term_of;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, Record, What, World};
@@ -28,19 +38,19 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| is_cast(params, Story::Figure8, 3))
+.chosen_if(|params| fits_story(params, Story::Figure8, 3))
 .demonstration(&["two-terms", "break-commit"], &["build-commit"])
 .fallback_pin(all_servers)
 .playground(playground);
 
 const CARDS: &[Card] = &[
     Card::new("eight-start", everybody_runs)
-        .pins(|seen| vec![cells(seen, &[S3], &[1, 2, 3, 4]), cells(seen, &[S1, S5], &[2])]),
+        .pins(|seen| vec![log_cells(seen, &[S3], &[1, 2, 3, 4]), log_cells(seen, &[S1, S5], &[2])]),
     Card::new("eight-leader", |world, _| leads(world, S1) && is_settled(world, 1))
         .act(|world| {
-            stand(world, S2, 1)
+            campaign(world, S2, 1)
                 .or_else(|| request(world, (C2, 1), S2, put(1)))
-                .or_else(|| is_settled(world, 1).then(|| stand(world, S1, 2))?)
+                .or_else(|| is_settled(world, 1).then(|| campaign(world, S1, 2))?)
         })
         .pins(|seen| {
             vec![
@@ -50,35 +60,35 @@ const CARDS: &[Card] = &[
         }),
     Card::new("eight-two", |world, _| has_acked(world, S2, 2))
         .act(|world| ensure_split(world, &[&[S1, S2], &[S3, S4, S5]]).or_else(|| request(world, (C1, 1), S1, put(2))))
-        .pins(|seen| vec![border(seen, S2, S5), cells(seen, &[S1, S2], &[2]), seen.fact(S1, "commit")]),
-    Card::new("eight-rival", |world, _| store(world, &[S5], 2, 3) && asked(world, C3) > 0)
-        .act(|world| crash(world, S1).or_else(|| stand(world, S5, 3)).or_else(|| write_alone(world)))
-        .pins(|seen| vec![down(seen, S1), elected(seen, S5), cells(seen, &[S5], &[2])]),
-    Card::new("eight-back", |world, _| leads(world, S1) && is_prompt(world))
+        .pins(|seen| vec![cut_link(seen, S2, S5), log_cells(seen, &[S1, S2], &[2]), seen.fact(S1, "commit")]),
+    Card::new("eight-rival", |world, _| have_entry(world, &[S5], 2, 3) && asked(world, C3) > 0)
+        .act(|world| crash(world, S1).or_else(|| campaign(world, S5, 3)).or_else(|| write_alone(world)))
+        .pins(|seen| vec![down(seen, S1), elected(seen, S5), log_cells(seen, &[S5], &[2])]),
+    Card::new("eight-back", |world, _| leads(world, S1) && ends_before_retry(world))
         .act(|world| {
             crash(world, S5)
                 .or_else(|| ensure_running(world, S1))
-                .or_else(|| stand(world, S1, 3))
+                .or_else(|| campaign(world, S1, 3))
                 .or_else(|| ensure_split(world, &[&[S1, S2, S3], &[S4, S5]]))
-                .or_else(|| stand(world, S1, 4))
+                .or_else(|| campaign(world, S1, 4))
         })
-        .pins(|seen| vec![down(seen, S5), elected(seen, S1), cells(seen, &[S1, S2], &[2])]),
+        .pins(|seen| vec![down(seen, S5), elected(seen, S1), log_cells(seen, &[S1, S2], &[2])]),
     Card::new("eight-three", |world, _| has_acked(world, S3, 2))
-        .pins(|seen| vec![cells(seen, &[S3, S2, S1], &[2]), seen.fact(S1, "term"), cells(seen, &[S5], &[2])]),
-    Card::new("eight-wins", |world, _| leads(world, S5) && is_prompt(world))
+        .pins(|seen| vec![log_cells(seen, &[S3, S2, S1], &[2]), seen.fact(S1, "term"), log_cells(seen, &[S5], &[2])]),
+    Card::new("eight-wins", |world, _| leads(world, S5) && ends_before_retry(world))
         .act(|world| {
             crash(world, S1)
                 .or_else(|| ensure_running(world, S5))
-                .or_else(|| stand(world, S5, 4))
+                .or_else(|| campaign(world, S5, 4))
                 .or_else(|| ensure_healed(world))
-                .or_else(|| stand(world, S5, 5))
+                .or_else(|| campaign(world, S5, 5))
         })
-        .pins(|seen| vec![down(seen, S1), cells(seen, &[S5, S2, S3], &[2]), vote(seen, S3, 5, true)]),
-    Card::new("eight-lost", |world, _| store(world, &[S2, S3, S4], 2, 3))
-        .pins(|seen| vec![cells(seen, &[S4, S3, S2], &[2]), cells(seen, &[S1], &[2]), seen.fact(C1, "wish")]),
+        .pins(|seen| vec![down(seen, S1), log_cells(seen, &[S5, S2, S3], &[2]), vote(seen, S3, 5, true)]),
+    Card::new("eight-lost", |world, _| have_entry(world, &[S2, S3, S4], 2, 3))
+        .pins(|seen| vec![log_cells(seen, &[S4, S3, S2], &[2]), log_cells(seen, &[S1], &[2]), seen.fact(C1, "wish")]),
     Card::new("eight-rule", |world, _| is_served(world, C2, 2))
         .act(|world| request(world, (C2, 2), S5, READ))
-        .pins(|seen| vec![cells(seen, &[S5], &[3]), cells(seen, &[S5], &[2]), seen.fact(C2, "wish")])
+        .pins(|seen| vec![log_cells(seen, &[S5], &[3]), log_cells(seen, &[S5], &[2]), seen.fact(C2, "wish")])
         .offer_replay(given!["variant" = "commit-by-counting"], confirmed_and_read)
         .compare_outcomes_after(Micros::from_ms(10)),
 ];
@@ -93,7 +103,7 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
             .otherwise(NO),
         Question::<Raft>::new("rival-wins")
             .asked_when(|world, _| {
-                term_of(world, S5) == 5 && has_role(world, S5, Role::Candidate) && store(world, &[S3], 2, 2)
+                term_of(world, S5) == 5 && has_role(world, S5, Role::Candidate) && have_entry(world, &[S3], 2, 2)
             })
             .options(no_or_yes)
             .answer(|world, _| leads(world, S5).then_some(YES))
@@ -102,7 +112,7 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     ]
 }
 
-/// C3 asks S3 first, which must know where to send it.
+/// Isolates S5 and lets C3 write to it. C3 asks S3 first, so this waits until S3 can redirect it to S5.
 fn write_alone(world: &World<Raft>) -> Option<Input> {
     if !follows(world, S3, S5) {
         return None;
@@ -112,7 +122,7 @@ fn write_alone(world: &World<Raft>) -> Option<Input> {
 }
 
 /// Whether the story can still end before C1 sends x=2 again. An election by random timers comes too late for that.
-fn is_prompt(world: &World<Raft>) -> bool {
+fn ends_before_retry(world: &World<Raft>) -> bool {
     let retry = world.slot(C1).and_then(|slot| arc(slot, &Timer::ClientRetry));
     let is_first = client(world, C1).and_then(|it| it.waiting).is_none_or(|it| it.attempts == 1);
     is_first
@@ -182,7 +192,7 @@ fn playground() -> Playground<Raft> {
         "At index 2, S1 and S2 store x = 2; S5 has another write. Raft commits older terms' entries only with a current one.",
         "在索引 2 处，S1 和 S2 存有 x = 2，S5 存的是另一次写入。Raft 规定，旧任期的条目只能随当前任期的条目一并提交。",
     );
-    let write = Do(|world: &World<Raft>| ask_put(C2, Y, 4).filter(|_| world.player(0) == Some(S1)));
+    let write = Do(|world: &World<Raft>| ask_put(C2, Y, 4).filter(|_| world.player(LEADER_ROLE) == Some(S1)));
     Playground::new(rule, Micros::from_ms(37), outcome, explain)
         .asks(Text::new("Is an entry safe once a majority stores it?", "条目存到多数派上就安全了吗？"))
         .start(scene, START)
@@ -197,7 +207,7 @@ fn confirmation<'a>(played: &Played<'a, Raft>) -> Option<&'a Record<Raft>> {
     all.find(|it| matches!(it.what, What::Replied { node: C1, op: 1, reply: Some(_) }))
 }
 
-/// Both sides end with the same logs. They differ in what C1 was told.
+/// The correct and the broken run end with the same logs. They differ in whether C1 got a confirmation.
 fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     let (world, write) = (played.world, Command::Put { key: X, value: 2 });
     let deleted = first_note(played, |id, note| matches!((id, note), (S1 | S2, Note::Truncated { from: 2 })));
@@ -218,15 +228,20 @@ fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     }
 }
 
+// The positions of the sentences of `explain`.
+const COPIED: usize = 0;
+const DECIDED: usize = 1;
+const CONSEQUENCE: usize = 2;
+
 fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
     let confirmed = confirmation(played);
-    let counts = played.world.protocol().variants.has(Variant::CommitByCounting);
+    let commits_by_counting = played.world.protocol().variants.has(Variant::CommitByCounting);
     let first = first_note(played, |_, note| matches!(note, Note::BecameLeader { .. }));
     let is_s1_elected = matches!(first, Some((_, S1)));
     let mut sentences: [Option<Sentence>; 3] = [None, None, None];
     for (record, id, note) in played.notes() {
         let words = match (id, note) {
-            (S3, Note::Appended { first: 2, .. }) if !counts && is_s1_elected => say!(
+            (S3, Note::Appended { first: 2, .. }) if !commits_by_counting && is_s1_elected => say!(
                 lang,
                 "S1 copies x = 2 to a majority, but cannot commit an older term's entry by counting.",
                 "S1 把 x = 2 复制到多数派，但它属于旧任期，不能只凭副本数提交。"
@@ -265,12 +280,13 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
             ),
             _ => continue,
         };
-        let place = match note {
-            Note::Appended { .. } | Note::Committed { index: 2 } => 0,
-            Note::Committed { .. } | Note::BecameLeader { .. } => 1,
-            _ => 2,
+        // The first sentence of each kind is kept.
+        let position = match note {
+            Note::Appended { .. } | Note::Committed { index: 2 } => COPIED,
+            Note::Committed { .. } | Note::BecameLeader { .. } => DECIDED,
+            _ => CONSEQUENCE,
         };
-        sentences[place].get_or_insert(Sentence::new(record, id, words));
+        sentences[position].get_or_insert(Sentence::new(record, id, words));
     }
     sentences.into_iter().flatten().collect()
 }

@@ -1,14 +1,21 @@
 //! A spare catches up from a snapshot, and replaces a server that failed (thesis chapters 4 and 5).
+//!
+//! The numbers in the cards are arguments of these helpers:
+//! - `campaign(world, server, term)`
+//! - `request(world, (client, nth request), leader, command)`
+//! - `is_served(world, client, requests so far)`
+//! - `has_acked(world, follower of S1, index)`
+//! - `log_cells(seen, servers, indexes)`
 
 use super::parts::{
-    C1, S1, S2, S3, S4, S5, X, all_servers, ask_put, asked, cells, down, elected, ensure_running, fix_delays,
-    has_acked, heartbeat, is_cast, is_served, log, put, request, requests, restart, stand, time_out,
+    C1, S1, S2, S3, S4, S5, X, all_servers, ask_put, asked, campaign, down, elected, ensure_running, fits_story,
+    fix_delays, has_acked, heartbeat, is_served, log, log_cells, put, request, requests, restart, time_out,
 };
 use super::{Card, Script};
 use crate::RaftLesson as This;
 use crate::outlook::Reach;
 use crate::protocol::{Change, Command, Index, Note, Raft};
-use crate::setup::Story;
+use crate::setup::{LEADER_ROLE, Story};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
@@ -27,46 +34,66 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| is_cast(params, Story::Members, 1))
+.chosen_if(|params| fits_story(params, Story::Members, 1))
 .demonstration(&["replace-server", "needs-snapshot"], &["break-members", "break-snapshot", "break-roster"])
 .fallback_pin(all_servers)
 .playground(playground);
+
+// The direction of a membership change.
+const JOINS: bool = true;
+const LEAVES: bool = false;
+
+/// The index, among the sets on the stage, of a majority of the old members.
+const OLD_MAJORITY_SET: usize = 0;
 
 const CARDS: &[Card] = &[
     Card::new("members-start", everybody_runs).pins(|seen| vec![seen.nodes(&[S1, S2, S3, S4]), seen.node(S5)]),
     Card::new("members-log", |world, _| is_served(world, C1, 2))
         .act(|world| {
             crash(world, S5)
-                .or_else(|| stand(world, S1, 1))
+                .or_else(|| campaign(world, S1, 1))
                 .or_else(|| request(world, (C1, 1), S1, put(1)))
                 .or_else(|| request(world, (C1, 2), S1, put(2)))
         })
         .pins(|seen| {
-            vec![down(seen, S5), elected(seen, S1).map(|_| Subject::Cells(vec![(S1, 1)])), cells(seen, &[S1], &[2, 3])]
+            vec![
+                down(seen, S5),
+                elected(seen, S1).map(|_| Subject::Cells(vec![(S1, 1)])),
+                log_cells(seen, &[S1], &[2, 3]),
+            ]
         }),
     Card::new("members-snapshot", |world, _| is_served(world, C1, 4))
         .act(|world| request(world, (C1, 3), S1, put(3)).or_else(|| request(world, (C1, 4), S1, put(4))))
-        .pins(|seen| vec![cells(seen, &[S3], &[4, 5]), cells(seen, &[S1], &[4])]),
+        .pins(|seen| vec![log_cells(seen, &[S3], &[4, 5]), log_cells(seen, &[S1], &[4])]),
     Card::new("members-fails", |world, _| world.node(S2).is_none() && world.node(S5).is_some())
         .act(|world| crash(world, S2).or_else(|| ensure_running(world, S5)))
-        .pins(|seen| vec![down(seen, S2), cells(seen, &[S5], &[1])]),
+        .pins(|seen| vec![down(seen, S2), log_cells(seen, &[S5], &[1])]),
     Card::new("members-caught-up", |world, _| has_acked(world, S5, 5))
-        .pins(|seen| vec![cells(seen, &[S5, S1], &[4]), cells(seen, &[S5], &[5]), seen.node(S5)]),
+        .pins(|seen| vec![log_cells(seen, &[S5, S1], &[4]), log_cells(seen, &[S5], &[5]), seen.node(S5)]),
     Card::new("members-join", |world, _| is_served(world, C1, 5))
-        .act(|world| request(world, (C1, 5), S1, change(S5, true)))
-        .pins(|seen| vec![cells(seen, &[S1], &[5]), cells(seen, &[S5, S1, S3, S4], &[6]), seen.fact(S1, "members")]),
+        .act(|world| request(world, (C1, 5), S1, change(S5, JOINS)))
+        .pins(|seen| {
+            vec![log_cells(seen, &[S1], &[5]), log_cells(seen, &[S5, S1, S3, S4], &[6]), seen.fact(S1, "members")]
+        }),
     Card::new("members-leave", |world, _| is_served(world, C1, 6))
-        .act(|world| request(world, (C1, 6), S1, change(S2, false)))
-        .pins(|seen| vec![cells(seen, &[S1], &[6, 7]), seen.once_card_reached(Subject::Set(0)), seen.node(S3)]),
+        .act(|world| request(world, (C1, 6), S1, change(S2, LEAVES)))
+        .pins(|seen| {
+            vec![log_cells(seen, &[S1], &[6, 7]), seen.once_card_reached(Subject::Set(OLD_MAJORITY_SET)), seen.node(S3)]
+        }),
     Card::new("members-kept", |world, _| is_served(world, C1, 8))
         .act(|world| request(world, (C1, 7), S1, put(5)).or_else(|| request(world, (C1, 8), S1, put(6))))
-        .pins(|seen| vec![cells(seen, &[S1], &[8]), seen.fact(S1, "members")]),
+        .pins(|seen| vec![log_cells(seen, &[S1], &[8]), seen.fact(S1, "members")]),
     Card::new("members-survive", |world, _| is_served(world, C1, 9))
         .act(|world| crash(world, S3).or_else(|| request(world, (C1, 9), S1, put(7))))
-        .pins(|seen| vec![down(seen, S3), seen.fact(S1, "members"), cells(seen, &[S5, S1, S4], &[10])])
+        .pins(|seen| vec![down(seen, S3), seen.fact(S1, "members"), log_cells(seen, &[S5, S1, S4], &[10])])
         .offer_replay(given!["variant" = "members-forgotten"], spare_and_write)
         .compare_outcomes_after(Micros::from_ms(200)),
 ];
+
+// The options of "catch-up".
+const SENDS_NOTHING: usize = 0;
+const SENDS_ENTRIES: usize = 1;
+const SENDS_SNAPSHOT: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
@@ -79,9 +106,12 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
                     Text::new("the snapshot and one entry", "快照和一个条目"),
                 ]
             })
-            .answer(|world, _| (log(world, S5).last_index() > 0).then(|| 1 + usize::from(log(world, S5).covered() > 0)))
+            .answer(|world, _| {
+                (log(world, S5).last_index() > 0)
+                    .then(|| if log(world, S5).covered() > 0 { SENDS_SNAPSHOT } else { SENDS_ENTRIES })
+            })
             .within(Micros::from_ms(200))
-            .otherwise(0),
+            .otherwise(SENDS_NOTHING),
         Question::<Raft>::new("second-failure")
             .asked_when(|world, _| asked(world, C1) == 9 && world.node(S3).is_none())
             .options(no_or_yes)
@@ -128,9 +158,9 @@ const REPLACE: &[Move<Raft>] = &[
     Do(|_| restart(S5)),
     Do(|_| heartbeat(S1)),
     WaitMs(21),
-    Do(|_| ask_change(S5, true)),
+    Do(|_| ask_change(S5, JOINS)),
     WaitMs(21),
-    Do(|_| ask_change(S2, false)),
+    Do(|_| ask_change(S2, LEAVES)),
     WaitMs(22),
 ];
 const WRITE_ON: &[Move<Raft>] = &[
@@ -168,7 +198,7 @@ fn playground() -> Playground<Raft> {
 
 fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     let world = played.world;
-    let Some(leader) = world.player(0) else {
+    let Some(leader) = world.player(LEADER_ROLE) else {
         return Outcome::neutral(say!(lang, "nobody leads yet", "暂时没有领导者"));
     };
     let who = match world.protocol().members(log(world, leader)).contains(&S5) {
@@ -186,7 +216,7 @@ fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
 
 fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
     let world = played.world;
-    let Reach { near, all } = Reach::of(world, S1);
+    let Reach { reached, all } = Reach::of(world, S1);
     let remembers = world.protocol().members(log(world, S1)).contains(&S5);
     let sentences = played.notes().filter_map(|(record, id, note)| {
         let words = match (id, note) {
@@ -202,13 +232,13 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
             ),
             (S1, Note::Compacted { .. }) if remembers => say!(
                 lang,
-                "A snapshot replaces the entries of both changes, but lists S5. S1 reaches {near} of {all} members: a majority.",
-                "快照代替了这两次变更的条目，但记下了 S5。S1 能联系到 {all} 个成员中的 {near} 个，已过半数。"
+                "A snapshot replaces the entries of both changes, but lists S5. S1 reaches {reached} of {all} members: a majority.",
+                "快照代替了这两次变更的条目，但记下了 S5。S1 能联系到 {all} 个成员中的 {reached} 个，已过半数。"
             ),
             (S1, Note::Compacted { .. }) => say!(
                 lang,
-                "A snapshot replaces the entries of both changes, and forgets them. S1 reaches {near} of {all} original members: no majority.",
-                "快照代替了这两次变更的条目，变更随之丢失。S1 只能联系到最初 {all} 个成员中的 {near} 个，未过半数。"
+                "A snapshot replaces the entries of both changes, and forgets them. S1 reaches {reached} of {all} original members: no majority.",
+                "快照代替了这两次变更的条目，变更随之丢失。S1 只能联系到最初 {all} 个成员中的 {reached} 个，未过半数。"
             ),
             _ => return None,
         };

@@ -1,8 +1,9 @@
-//! What the stories and their playgrounds share. Each scripted story gives its five servers fixed parts.
+//! Helpers of the Raft stories and their playgrounds: conditions on the world, inputs, and targets for pins. The
+//! scripted stories use five servers with fixed roles.
 //!
-//! A playground's move is made once, whatever the world is like. A card's act is offered until the world shows its
-//! effect, so it needs the forms that look first, such as [`ensure_split`]. The drive stops acting once a card would
-//! come by itself, so a card's event has to need the last of its acts.
+//! A playground applies each input once. A card's `act` is called again and again, so it needs helpers such as
+//! [`ensure_split`], which return `None` once their effect is there. A story stops applying inputs as soon as the
+//! card's condition would come true without them, so that condition must depend on the card's last input.
 
 use super::leads;
 use crate::protocol::{Client, Command, Index, Key, Log, Message, Note, Raft, Reply, Role, Server, Term, Timer, Value};
@@ -34,7 +35,7 @@ pub type Pin = Option<Subject>;
 
 /// Whether a run asks for this story, and has the nodes for its parts. One that lacks them gets the first story, which
 /// fits any cluster.
-pub fn is_cast(params: &Params, story: Story, clients: u16) -> bool {
+pub fn fits_story(params: &Params, story: Story, clients: u16) -> bool {
     let chosen = params.of(&PARAMS);
     Story::of(params) == story && chosen.count("nodes") == 5 && chosen.count("clients") >= clients
 }
@@ -60,7 +61,7 @@ pub fn follows(world: &World<Raft>, id: NodeId, leader: NodeId) -> bool {
 }
 
 /// Whether all these servers have an entry of this term at this index.
-pub fn store(world: &World<Raft>, ids: &[NodeId], index: Index, term: Term) -> bool {
+pub fn have_entry(world: &World<Raft>, ids: &[NodeId], index: Index, term: Term) -> bool {
     ids.iter().all(|id| log(world, *id).term_at(index) == Some(term))
 }
 
@@ -140,7 +141,7 @@ pub fn time_out_if_armed(world: &World<Raft>, id: NodeId) -> Option<Input> {
 }
 
 /// Makes a server stand for election, unless it has reached this term. The first election also sets the delays.
-pub fn stand(world: &World<Raft>, id: NodeId, term: Term) -> Option<Input> {
+pub fn campaign(world: &World<Raft>, id: NodeId, term: Term) -> Option<Input> {
     if term_of(world, id) >= term || has_role(world, id, Role::PreCandidate) {
         None
     } else if world.network().default_settings().latency != DELAY {
@@ -167,17 +168,18 @@ pub fn ensure_healed(world: &World<Raft>) -> Option<Input> {
     heal(world).filter(|_| has_cuts(world))
 }
 
-/// What a sentence points at if the reader's own faults bring its card about in another way.
+/// The fallback pin, for a card that the learner's own faults have triggered in an unplanned way.
 pub fn all_servers(seen: &Seen<'_, Raft>) -> Pin {
     seen.nodes(&SERVERS)
 }
 
-pub fn cells(seen: &Seen<'_, Raft>, ids: &[NodeId], indexes: &[Index]) -> Pin {
-    let mut cells = Vec::new();
+/// The entries at these indexes in the logs of these servers.
+pub fn log_cells(seen: &Seen<'_, Raft>, ids: &[NodeId], indexes: &[Index]) -> Pin {
+    let mut log_cells = Vec::new();
     for id in ids {
-        cells.extend(indexes.iter().map(|index| (*id, *index)));
+        log_cells.extend(indexes.iter().map(|index| (*id, *index)));
     }
-    seen.once_card_reached(Subject::Cells(cells))
+    seen.once_card_reached(Subject::Cells(log_cells))
 }
 
 /// A server, as soon as it is down.
@@ -191,16 +193,16 @@ pub fn elected(seen: &Seen<'_, Raft>, id: NodeId) -> Pin {
 }
 
 /// The link between two servers, as soon as it is cut.
-pub fn border(seen: &Seen<'_, Raft>, a: NodeId, b: NodeId) -> Pin {
+pub fn cut_link(seen: &Seen<'_, Raft>, a: NodeId, b: NodeId) -> Pin {
     seen.world.network().cut(a, b).map(|_| Subject::Link(a, b))
 }
 
-/// All these messages, with the sentence's number on the one that has most room for it.
-pub fn led_by(first: Pin, mut all: Pin) -> Pin {
+/// The messages `all`, with `first` moved to the front, where the pin's number is drawn.
+pub fn numbered_on(first: Pin, mut all: Pin) -> Pin {
     if let (Some(Subject::Messages(first)), Some(Subject::Messages(all))) = (first, &mut all)
-        && let Some(place) = all.iter().position(|sent| first.contains(sent))
+        && let Some(index) = all.iter().position(|sent| first.contains(sent))
     {
-        all.swap(0, place);
+        all.swap(0, index);
     }
     all
 }
@@ -209,7 +211,7 @@ pub fn answer(seen: &Seen<'_, Raft>) -> Pin {
     seen.message(|it| matches!(it.payload, Message::ClientReply { .. }))
 }
 
-/// A server's vote in a term, if it was granted or refused as said.
+/// A server's reply to a candidate in this term, if its `vote_granted` equals `granted`.
 pub fn vote(seen: &Seen<'_, Raft>, from: NodeId, term: Term, granted: bool) -> Pin {
     seen.message(|it| match it.payload {
         Message::RequestVoteReply(reply) => (it.from, reply.term, reply.vote_granted) == (from, term, granted),
@@ -220,13 +222,13 @@ pub fn vote(seen: &Seen<'_, Raft>, from: NodeId, term: Term, granted: bool) -> P
 /// The first such note, and who made it.
 pub fn first_note<'a>(
     played: &Played<'a, Raft>,
-    is_such: fn(NodeId, &Note) -> bool,
+    is_wanted: fn(NodeId, &Note) -> bool,
 ) -> Option<(&'a Record<Raft>, NodeId)> {
-    let found = played.notes().find(|(_, id, note)| is_such(*id, note));
+    let found = played.notes().find(|(_, id, note)| is_wanted(*id, note));
     found.map(|(record, id, _)| (record, id))
 }
 
-/// A request that began after the start.
+/// A client's request in a playground, made after the starting scene.
 pub struct Request<'a> {
     pub asked: &'a Record<Raft>,
     pub client: NodeId,

@@ -1,14 +1,19 @@
 //! With pre-vote, a server that was cut off returns without deposing the leader (thesis section 9.6).
+//!
+//! The numbers in the cards are arguments of these helpers:
+//! - `campaign(world, server, term)`
+//! - `request(world, (client, nth request), leader, command)`
+//! - `is_served(world, client, requests so far)`
 
 use super::parts::{
-    C1, S1, S2, S3, S4, S5, X, all_servers, answer, ask_put, border, down, elected, ensure_healed, ensure_split,
-    first_note, fix_delays, follows, has_cuts, has_role, heal, is_cast, is_cut, is_served, led_by, put, request,
-    requests, server, split, stand, time_out, time_out_if_armed,
+    C1, S1, S2, S3, S4, S5, X, all_servers, answer, ask_put, campaign, cut_link, down, elected, ensure_healed,
+    ensure_split, first_note, fits_story, fix_delays, follows, has_cuts, has_role, heal, is_cut, is_served,
+    numbered_on, put, request, requests, server, split, time_out, time_out_if_armed,
 };
 use super::{Card, Script, leads};
 use crate::RaftLesson as This;
 use crate::protocol::{Message, Note, Raft, Role};
-use crate::setup::Story;
+use crate::setup::{LEADER_ROLE, Story};
 use crate::view::term_of;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, Record, What, World};
@@ -24,7 +29,7 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| is_cast(params, Story::PreVote, 1))
+.chosen_if(|params| fits_story(params, Story::PreVote, 1))
 .demonstration(&["two-terms"], &["half-cut", "break-pre-vote", "break-count", "break-silent"])
 .fallback_pin(all_servers)
 .playground(playground);
@@ -32,10 +37,10 @@ pub const SCRIPT: Script = Script::new(
 const CARDS: &[Card] = &[
     Card::new("pre-start", everybody_runs)
         .pins(|seen| vec![seen.node(S5), seen.facts(&[S1, S2, S3, S4, S5], "pre-vote")]),
-    Card::new("pre-asks", stands_alone).act(|world| stand(world, S1, 1)).pins(|seen| {
+    Card::new("pre-asks", is_s1_sole_candidate).act(|world| campaign(world, S1, 1)).pins(|seen| {
         vec![
             seen.message(|it| it.to == S4 && matches!(it.payload, Message::PreVote(_))),
-            led_by(
+            numbered_on(
                 pre_vote(seen, S1),
                 seen.messages(|it| it.arrived && matches!(it.payload, Message::PreVoteReply(_))),
             ),
@@ -44,17 +49,17 @@ const CARDS: &[Card] = &[
     }),
     Card::new("pre-cut", |world, _| is_served(world, C1, 1))
         .act(cut_off)
-        .pins(|seen| vec![elected(seen, S1), border(seen, S5, S1), answer(seen)]),
+        .pins(|seen| vec![elected(seen, S1), cut_link(seen, S5, S1), answer(seen)]),
     // This card waits for timers, through many rounds of heartbeats.
     Card::new("pre-alone", |world, records| world.now() >= LONG_ALONE && asks_again(records))
         .fast_forward()
-        .pins(|seen| vec![border(seen, S5, S1), seen.facts(&[S5, S1], "term")]),
+        .pins(|seen| vec![cut_link(seen, S5, S1), seen.facts(&[S5, S1], "term")]),
     Card::new("pre-refused", is_refused)
         .act(|world| ensure_healed(world).or_else(|| time_out_if_armed(world, S5).filter(|_| !is_polling(world))))
         .pins(|seen| {
             vec![
                 seen.node(S5),
-                led_by(pre_vote(seen, S5), seen.all_carrying(|it| matches!(it, Message::PreVoteReply(_)))),
+                numbered_on(pre_vote(seen, S5), seen.all_carrying(|it| matches!(it, Message::PreVoteReply(_)))),
                 seen.fact(S1, "term"),
             ]
         }),
@@ -63,16 +68,20 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![answer(seen), seen.fact(S5, "log")])
         .offer_replay(given!["pre_vote" = "off"], leader_and_write)
         .compare_outcomes_after(Micros::from_ms(20)),
-    Card::new("pre-crash", |world, _| world.player(0).is_some_and(|id| id != S1)).act(|world| crash(world, S1)).pins(
-        |seen| {
+    Card::new("pre-crash", |world, _| world.player(LEADER_ROLE).is_some_and(|id| id != S1))
+        .act(|world| crash(world, S1))
+        .pins(|seen| {
             vec![
                 down(seen, S1),
-                seen.world.player(0).and_then(|id| pre_vote(seen, id)),
-                seen.world.player(0).and_then(|id| seen.fact(id, "votes")),
+                seen.world.player(LEADER_ROLE).and_then(|id| pre_vote(seen, id)),
+                seen.world.player(LEADER_ROLE).and_then(|id| seen.fact(id, "votes")),
             ]
-        },
-    ),
+        }),
 ];
+
+// The options of "lonely-term".
+const TERM_STAYS: usize = 0;
+const TERM_RISES: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
@@ -84,9 +93,9 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
                     Text::new("it rises with each timeout", "每超时一次就加一"),
                 ]
             })
-            .answer(|world, _| has_role(world, S5, Role::Candidate).then_some(1))
+            .answer(|world, _| has_role(world, S5, Role::Candidate).then_some(TERM_RISES))
             .within(Micros::from_ms(1_000))
-            .otherwise(0),
+            .otherwise(TERM_STAYS),
         Question::<Raft>::new("comes-back")
             .asked_when(|world, records| {
                 asks_again(records) && is_served(world, C1, 1) && leads(world, S1) && !has_cuts(world)
@@ -101,7 +110,7 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
 /// By then S5 has timed out at least once, so its next timeout is a repetition.
 const LONG_ALONE: Micros = Micros::from_ms(650);
 
-fn stands_alone(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
+fn is_s1_sole_candidate(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
     let waits = |id| term_of(world, id) == 0 && has_role(world, id, Role::Follower);
     has_role(world, S1, Role::Candidate) && [S2, S3, S4, S5].into_iter().all(waits)
 }
@@ -129,14 +138,14 @@ fn is_refused(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
     replies.count() >= 4
 }
 
-/// One of the answers. That of S3 has the longest free way.
+/// One reply to a pre-vote. S3's is preferred, because its path on the stage has most room for a pin.
 fn pre_vote(seen: &Seen<'_, Raft>, to: NodeId) -> Option<Subject> {
     let from = |id| seen.message(|it| (it.from, it.to) == (id, to) && matches!(it.payload, Message::PreVoteReply(_)));
     [S3, S2, S4, S5].into_iter().find_map(from)
 }
 
 fn leader_and_write(world: &World<Raft>, lang: Lang) -> String {
-    let who = match world.player(0) {
+    let who = match world.player(LEADER_ROLE) {
         Some(id) => say!(lang, "S{id} leads", "S{id} 是领导者"),
         None => say!(lang, "nobody leads", "没有领导者"),
     };
@@ -192,13 +201,18 @@ fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     }
 }
 
+// The positions of the sentences of `explain`. The first sentence for each is kept.
+const WHILE_CUT_OFF: usize = 0;
+const ON_RETURN: usize = 1;
+const NEXT_WRITE: usize = 2;
+
 fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
     let mut sentences: [Option<Sentence>; 3] = [None, None, None];
     for &record in &played.records {
-        let (place, words) = match &record.what {
+        let (position, words) = match &record.what {
             What::Noted { node, note } => match (*node, note) {
                 (S5, Note::AskedForPreVotes { .. }) => (
-                    0,
+                    WHILE_CUT_OFF,
                     say!(
                         lang,
                         "S5 times out and asks whether it could win. Nobody answers, so its term stays the same.",
@@ -206,7 +220,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
                     ),
                 ),
                 (S5, Note::BecameCandidate { .. }) => (
-                    0,
+                    WHILE_CUT_OFF,
                     say!(
                         lang,
                         "S5 hears no leader, and starts a higher term at every timeout.",
@@ -214,7 +228,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
                     ),
                 ),
                 (S1, Note::SteppedDown { term }) => (
-                    1,
+                    ON_RETURN,
                     say!(
                         lang,
                         "S1 sees S5's higher term, {term}, and must step down. Yet S5's outdated log cannot win.",
@@ -225,7 +239,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
             },
             What::Sent { from: S1, payload, .. } => match **payload {
                 Message::PreVoteReply(ref reply) if !reply.vote_granted && all_refuse(played) => (
-                    1,
+                    ON_RETURN,
                     say!(
                         lang,
                         "S5 returns and asks again. The others still have a leader, so they say no.",
@@ -233,7 +247,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
                     ),
                 ),
                 Message::ClientReply { sequence: 2, .. } if played.world.protocol().pre_vote => (
-                    2,
+                    NEXT_WRITE,
                     say!(
                         lang,
                         "No new term has begun, so S1 confirms the write without delay.",
@@ -241,7 +255,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
                     ),
                 ),
                 Message::Redirect { leader: None, .. } => (
-                    2,
+                    NEXT_WRITE,
                     say!(
                         lang,
                         "Nobody leads, so C1's write must wait for another election.",
@@ -252,7 +266,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
             },
             _ => continue,
         };
-        sentences[place].get_or_insert(Sentence::new(record, record.node().unwrap_or(S1), words));
+        sentences[position].get_or_insert(Sentence::new(record, record.node().unwrap_or(S1), words));
     }
     sentences.into_iter().flatten().collect()
 }
@@ -263,5 +277,5 @@ fn all_refuse(played: &Played<Raft>) -> bool {
         matches!(&record.what, What::Sent { to: S5, payload, .. }
             if matches!(&**payload, Message::PreVoteReply(reply) if reply.vote_granted))
     };
-    played.world.player(0) == Some(S1) && !played.records.iter().any(grants)
+    played.world.player(LEADER_ROLE) == Some(S1) && !played.records.iter().any(grants)
 }

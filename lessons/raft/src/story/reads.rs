@@ -1,14 +1,22 @@
 //! A leader that was replaced must not answer a read (thesis section 6.4).
+//!
+//! The numbers in the cards are arguments of these helpers:
+//! - `campaign(world, server, term)`
+//! - `request(world, (client, nth request), leader, command)`
+//! - `is_served(world, client, requests so far)`
+//! - `have_entry(world, servers, index, term)`
+//! - `is_settled(world, commit index)`
+//! - `log_cells(seen, servers, indexes)`
 
 use super::parts::{
-    C1, C2, READ, Request, S1, S2, S3, S4, S5, SERVERS, X, all_servers, answer, ask_put, asked, border, cells, client,
-    elected, ensure_healed, ensure_split, fix_delays, heal, is_cast, is_cut, is_served, is_settled, put, request,
-    requests, server, split, stand, store, time_out,
+    C1, C2, READ, Request, S1, S2, S3, S4, S5, SERVERS, X, all_servers, answer, ask_put, asked, campaign, client,
+    cut_link, elected, ensure_healed, ensure_split, fits_story, fix_delays, have_entry, heal, is_cut, is_served,
+    is_settled, log_cells, put, request, requests, server, split, time_out,
 };
 use super::{Card, Script, leads};
 use crate::RaftLesson as This;
 use crate::protocol::{Command, Message, Note, Raft, Reply, Value};
-use crate::setup::Story;
+use crate::setup::{LEADER_ROLE, Story};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, Record, What, World};
 use kit::scene::Subject;
@@ -23,44 +31,52 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| is_cast(params, Story::Reads, 2))
+.chosen_if(|params| fits_story(params, Story::Reads, 2))
 .demonstration(&["two-terms", "two-leaders", "break-reads"], &["stale-read", "deaf-leader"])
 .fallback_pin(all_servers)
 .playground(playground);
 
 const CARDS: &[Card] = &[
     Card::new("reads-start", everybody_runs)
-        .pins(|seen| vec![seen.facts(&[C2, C1], "wish"), cells(seen, &[S1], &[1, 2, 3, 4])]),
+        .pins(|seen| vec![seen.facts(&[C2, C1], "wish"), log_cells(seen, &[S1], &[1, 2, 3, 4])]),
     Card::new("reads-written", |world, _| is_settled(world, 2))
-        .act(|world| stand(world, S1, 1).or_else(|| request(world, (C1, 1), S1, put(1))))
-        .pins(|seen| vec![elected(seen, S1), cells(seen, &[S1], &[1]), cells(seen, &SERVERS, &[2])]),
+        .act(|world| campaign(world, S1, 1).or_else(|| request(world, (C1, 1), S1, put(1))))
+        .pins(|seen| vec![elected(seen, S1), log_cells(seen, &[S1], &[1]), log_cells(seen, &SERVERS, &[2])]),
     Card::new("reads-checked", |world, _| is_served(world, C1, 2)).act(|world| request(world, (C1, 2), S1, READ)).pins(
-        |seen| vec![question(seen).map(|_| Subject::Cells(vec![(S1, 3)])), seen.fact(S1, "replies"), answer(seen)],
+        |seen| vec![request_of_c1(seen).map(|_| Subject::Cells(vec![(S1, 3)])), seen.fact(S1, "replies"), answer(seen)],
     ),
     Card::new("reads-replaced", |world, _| is_served(world, C2, 1))
         .act(|world| {
             ensure_split(world, &[&[S1], &[S2, S3, S4, S5]])
-                .or_else(|| stand(world, S2, 2))
+                .or_else(|| campaign(world, S2, 2))
                 .or_else(|| request(world, (C2, 1), S2, put(2)))
         })
-        .pins(|seen| vec![border(seen, S1, S2), cells(seen, &[S2, S3, S4, S5], &[4]), cells(seen, &[S1], &[2])]),
+        .pins(|seen| {
+            vec![cut_link(seen, S1, S2), log_cells(seen, &[S2, S3, S4, S5], &[4]), log_cells(seen, &[S1], &[2])]
+        }),
     Card::new("reads-silent", |world, _| rounds_waited(world) > Some(0))
         .act(|world| request(world, (C1, 3), S1, READ))
         .pins(|seen| {
             vec![
                 seen.fact(S1, "read"),
-                border(seen, S1, S5),
+                cut_link(seen, S1, S5),
                 seen.once_card_reached(Subject::Cells(vec![(S1, 2), (S2, 4)])),
             ]
         }),
-    Card::new("reads-deposed", |world, _| store(world, &[S1], 4, 2))
+    Card::new("reads-deposed", |world, _| have_entry(world, &[S1], 4, 2))
         .act(ensure_healed)
-        .pins(|seen| vec![seen.facts(&[S1, S2], "term"), cells(seen, &[S1], &[3, 4]), seen.fact(C1, "wish")]),
+        .pins(|seen| vec![seen.facts(&[S1, S2], "term"), log_cells(seen, &[S1], &[3, 4]), seen.fact(C1, "wish")]),
     Card::new("reads-fresh", |world, _| is_served(world, C1, 3))
-        .pins(|seen| vec![question(seen).map(|_| Subject::Cells(vec![(S2, 4)])), seen.fact(C1, "wish")])
+        .pins(|seen| vec![request_of_c1(seen).map(|_| Subject::Cells(vec![(S2, 4)])), seen.fact(C1, "wish")])
         .offer_replay(given!["variant" = "reads-unconfirmed"], read_result)
         .compare_outcomes_after(Micros::from_ms(10)),
 ];
+
+// The options of "first-read".
+const ANSWERS_AT_ONCE: usize = 0;
+const ASKS_OTHERS: usize = 1;
+/// The first option of "lonely-read". The index of each other option is the value that is read.
+const NO_ANSWER: usize = 0;
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
@@ -72,19 +88,19 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
                     Text::new("it first asks the other servers", "先询问其他服务器"),
                 ]
             })
-            .answer(|world, _| rounds_waited(world).map(|_| 1))
+            .answer(|world, _| rounds_waited(world).map(|_| ASKS_OTHERS))
             .within(Micros::from_ms(50))
-            .otherwise(0),
+            .otherwise(ANSWERS_AT_ONCE),
         Question::<Raft>::new("lonely-read")
             .asked_when(|world, _| asked(world, C1) == 3 && leads(world, S1) && leads(world, S2))
             .options(|_| vec![Text::new("nothing", "不答复"), Text::new("x = 1", "x = 1"), Text::new("x = 2", "x = 2")])
             .answer(|world, _| value_read(world).filter(|value| *value <= 2))
             .within(Micros::from_ms(300))
-            .otherwise(0),
+            .otherwise(NO_ANSWER),
     ]
 }
 
-fn question(seen: &Seen<'_, Raft>) -> Option<Subject> {
+fn request_of_c1(seen: &Seen<'_, Raft>) -> Option<Subject> {
     seen.message(|it| it.from == C1)
 }
 
@@ -115,7 +131,7 @@ const WRITE: Command = Command::Put { key: X, value: 2 };
 const START: &[Move<Raft>] =
     &[WaitMs(1), Do(fix_delays), Do(|_| time_out(S1)), WaitMs(21), Do(|_| ask_put(C1, X, OLD)), WaitMs(76)];
 const REPLACE_AND_READ: &[Move<Raft>] = &[
-    Do(|world| split(&[&[S1, C1], &[S2, S3, S4, S5, C2]]).filter(|_| world.player(0) == Some(S1))),
+    Do(|world| split(&[&[S1, C1], &[S2, S3, S4, S5, C2]]).filter(|_| world.player(LEADER_ROLE) == Some(S1))),
     Do(|_| time_out(S2)),
     WaitMs(21),
     Do(|_| Some(ask(C2, &WRITE))),
@@ -217,14 +233,14 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
             false => say!(lang, "C1 reads x = {value} from the current leader.", "C1 从现任领导者读到 x = {value}。"),
         };
         sentences.push(Sentence::new(record, C1, words));
-        let mut later = played.notes().filter(|it| it.0.id > record.id && is_replaced && value == OLD);
-        if let Some((record, ..)) = later.find(|it| it.1 == S1 && matches!(it.2, Note::SteppedDown { .. })) {
+        let mut later = played.notes().filter(|(noted, ..)| noted.id > record.id && is_replaced && value == OLD);
+        if let Some((record, ..)) = later.find(|(_, id, note)| *id == S1 && matches!(note, Note::SteppedDown { .. })) {
             let words = say!(
                 lang,
                 "S1 learns of S2 and steps down. But C1 has already been given the outdated value.",
                 "S1 得知 S2 已当选，随即退位。但 C1 已经拿到了过时的值。"
             );
-            // Of four sentences, the first matters least by now.
+            // Keep at most three sentences, by dropping the oldest.
             sentences.drain(..sentences.len().saturating_sub(2));
             sentences.push(Sentence::new(record, S1, words));
         }

@@ -1,9 +1,19 @@
 //! The longer log loses the election, and is repaired (sections 5.3 and 5.4.1).
+//!
+//! The numbers in the cards are arguments of these helpers:
+//! - `campaign(world, server, term)`
+//! - `request(world, (client, nth request), leader, command)`
+//! - `is_served(world, client, requests so far)`
+//! - `have_entry(world, servers, index, term)`
+//! - `has_acked(world, follower of S1, index)`
+//! - `is_settled(world, commit index)`
+//! - `log_cells(seen, servers, indexes)`
+//! - `vote(seen, voter, term, granted)`
 
 use super::parts::{
-    C1, C2, C3, S1, S2, S3, S4, S5, SERVERS, X, all_servers, answer, ask_put, border, cells, down, elected,
-    ensure_healed, ensure_split, first_note, fix_delays, follows, has_acked, has_role, heal, heartbeat, is_cast,
-    is_quiet, is_served, is_settled, log, put, request, server, split, stand, store, time_out, vote,
+    C1, C2, C3, S1, S2, S3, S4, S5, SERVERS, X, all_servers, answer, ask_put, campaign, cut_link, down, elected,
+    ensure_healed, ensure_split, first_note, fits_story, fix_delays, follows, has_acked, has_role, have_entry, heal,
+    heartbeat, is_quiet, is_served, is_settled, log, log_cells, put, request, server, split, time_out, vote,
 };
 use super::{Card, Script, leads};
 use crate::RaftLesson as This;
@@ -28,61 +38,67 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| is_cast(params, Story::Repair, 3))
+.chosen_if(|params| fits_story(params, Story::Repair, 3))
 .demonstration(&["two-terms", "two-leaders", "lost-entry", "break-log"], &["break-apply", "build-accept", "build-vote"])
 .fallback_pin(all_servers)
 .playground(playground);
 
 const CARDS: &[Card] = &[
-    Card::new("repair-start", everybody_runs).pins(|seen| vec![cells(seen, &SERVERS, &[1]), seen.nodes(&[C1, C2, C3])]),
+    Card::new("repair-start", everybody_runs)
+        .pins(|seen| vec![log_cells(seen, &SERVERS, &[1]), seen.nodes(&[C1, C2, C3])]),
     Card::new("repair-equal", |world, _| is_settled(world, 1))
-        .act(|world| stand(world, S1, 1).or_else(|| request(world, (C1, 1), S1, put(1))))
-        .pins(|seen| vec![elected(seen, S1), answer(seen), cells(seen, &SERVERS, &[1])]),
+        .act(|world| campaign(world, S1, 1).or_else(|| request(world, (C1, 1), S1, put(1))))
+        .pins(|seen| vec![elected(seen, S1), answer(seen), log_cells(seen, &SERVERS, &[1])]),
     Card::new("repair-minority", |world, _| has_acked(world, S2, 3))
         .act(|world| {
             ensure_split(world, &[&[S1, S2], &[S3, S4, S5]])
                 .or_else(|| request(world, (C1, 2), S1, put(2)))
                 .or_else(|| request(world, (C2, 1), S1, put(3)))
         })
-        .pins(|seen| vec![border(seen, S2, S5), cells(seen, &[S2, S1], &[2, 3]), seen.fact(S1, "commit")]),
+        .pins(|seen| vec![cut_link(seen, S2, S5), log_cells(seen, &[S2, S1], &[2, 3]), seen.fact(S1, "commit")]),
     Card::new("repair-majority", |world, _| is_served(world, C3, 1))
-        .act(|world| stand(world, S3, 2).or_else(|| request(world, (C3, 1), S3, put(9))))
-        .pins(|seen| vec![elected(seen, S3), cells(seen, &[S3, S4, S5], &[2]), cells(seen, &[S1, S2], &[2])]),
+        .act(|world| campaign(world, S3, 2).or_else(|| request(world, (C3, 1), S3, put(9))))
+        .pins(|seen| vec![elected(seen, S3), log_cells(seen, &[S3, S4, S5], &[2]), log_cells(seen, &[S1, S2], &[2])]),
     Card::new("repair-healed", |world, _| term_of(world, S1) == 2 && is_quiet(world))
         .act(|world| crash(world, S3).or_else(|| ensure_healed(world)))
-        .pins(|seen| vec![down(seen, S3), refusals(seen, &[S4]), cells(seen, &[S4, S5], &[2])]),
+        .pins(|seen| vec![down(seen, S3), refusals(seen, &[S4]), log_cells(seen, &[S4, S5], &[2])]),
     Card::new("repair-refused", |world, _| term_of(world, S1) == 3 && is_quiet(world))
-        .act(|world| stand(world, S1, 3))
-        .pins(|seen| vec![cells(seen, &[S1], &[3]), cells(seen, &[S5, S4], &[2]), vote(seen, S4, 3, false)])
+        .act(|world| campaign(world, S1, 3))
+        .pins(|seen| vec![log_cells(seen, &[S1], &[3]), log_cells(seen, &[S5, S4], &[2]), vote(seen, S4, 3, false)])
         .offer_replay(given!["variant" = "no-up-to-date-check"], fate_of_write)
         .compare_outcomes_after(Micros::from_ms(30)),
     Card::new("repair-winner", |world, _| leads(world, S4))
-        .act(|world| stand(world, S4, 4))
-        .pins(|seen| vec![elected(seen, S4).map(|_| Subject::Cells(vec![(S4, 2)])), cells(seen, &[S5], &[3])]),
+        .act(|world| campaign(world, S4, 4))
+        .pins(|seen| vec![elected(seen, S4).map(|_| Subject::Cells(vec![(S4, 2)])), log_cells(seen, &[S5], &[3])]),
     Card::new("repair-back", |world, _| server(world, S4).is_some_and(|it| it.next_index.starts_with(&[2, 2])))
-        .pins(|seen| vec![cells(seen, &[S4], &[2]), refusals(seen, &[S1]), cells(seen, &[S1, S2], &[2])]),
-    Card::new("repair-done", |world, _| store(world, &SERVERS, 2, 2))
-        .pins(|seen| vec![cells(seen, &[S1, S2], &[2]), cells(seen, &[S2, S1], &[3]), seen.facts(&[C1, C2], "wish")]),
+        .pins(|seen| vec![log_cells(seen, &[S4], &[2]), refusals(seen, &[S1]), log_cells(seen, &[S1, S2], &[2])]),
+    Card::new("repair-done", |world, _| have_entry(world, &SERVERS, 2, 2)).pins(|seen| {
+        vec![log_cells(seen, &[S1, S2], &[2]), log_cells(seen, &[S2, S1], &[3]), seen.facts(&[C1, C2], "wish")]
+    }),
 ];
+
+// The options of "extra-entry".
+const ENTRY_STAYS: usize = 0;
+const ENTRY_IS_DELETED: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
         Question::<Raft>::new("longer-log")
             .asked_when(|world, _| {
-                term_of(world, S1) == 3 && has_role(world, S1, Role::Candidate) && store(world, &[S1], 3, 1)
+                term_of(world, S1) == 3 && has_role(world, S1, Role::Candidate) && have_entry(world, &[S1], 3, 1)
             })
             .options(no_or_yes)
             .answer(|world, _| leads(world, S1).then_some(YES))
             .within(Micros::from_ms(50))
             .otherwise(NO),
         Question::<Raft>::new("extra-entry")
-            .asked_when(|world, _| follows(world, S1, S4) && store(world, &[S1], 3, 1))
+            .asked_when(|world, _| follows(world, S1, S4) && have_entry(world, &[S1], 3, 1))
             .options(|_| {
                 vec![Text::new("it stays in their logs", "留在它们的日志中"), Text::new("it is deleted", "被删除")]
             })
-            .answer(|world, _| (!store(world, &[S1], 3, 1)).then_some(1))
+            .answer(|world, _| (!have_entry(world, &[S1], 3, 1)).then_some(ENTRY_IS_DELETED))
             .within(Micros::from_ms(100))
-            .otherwise(0),
+            .otherwise(ENTRY_STAYS),
     ]
 }
 
@@ -96,7 +112,7 @@ fn refusals(seen: &Seen<'_, Raft>, from: &[NodeId]) -> Option<Subject> {
 }
 
 fn fate_of_write(world: &World<Raft>, lang: Lang) -> String {
-    let keeps = |id| world.node(id).is_some() && store(world, &[id], 2, 2);
+    let keeps = |id| world.node(id).is_some() && have_entry(world, &[id], 2, 2);
     if !is_served(world, C3, 1) {
         say!(lang, "x=9 is not confirmed", "x=9 未获确认")
     } else if SERVERS.into_iter().any(keeps) {

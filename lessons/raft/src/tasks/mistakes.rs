@@ -1,4 +1,5 @@
-//! Stored runs that refute the common mistakes; their words are in the prose under `mistake.<id>`.
+//! Stored runs that refute common mistakes about Raft, such as "the longest log wins", each with the condition that it
+//! must reach. Their texts are in the prose under `mistake.<id>`.
 
 use super::{Elections, LEADERS_MANY, Step, client_waits, no_server_is_down};
 use crate::RaftLesson as This;
@@ -21,7 +22,8 @@ pub fn refutations() -> Vec<Refutation<Raft>> {
         mistake!("timestamp", script: "timestamp", settings: [], when_remembered(first_to_ask_loses)),
         mistake!("heartbeat", script: "heartbeat", settings: [], when(suspects_a_running_leader)),
         mistake!("half-cut", script: "half-cut", settings: ["nodes" = 3], leaders_come_and_go()),
-        mistake!("four-members", script: "four-members", settings: ["membership" = "on"], when_lasting(Micros::from_s(5), half_of_the_members)),
+        mistake!("four-members", script: "four-members", settings: ["membership" = "on"],
+            when_lasting(Micros::from_s(5), half_of_the_members)),
     ]
 }
 
@@ -33,6 +35,7 @@ struct Held {
     before: Vec<Vec<Term>>,
 }
 
+/// Whether a server deletes an entry that a majority once stored.
 fn majority_overwritten(held: &mut Held, world: &World<Raft>, step: Step) -> bool {
     let overwritten = noted(step, |id, note| match (note, held.before.get(id.index())) {
         (Note::Truncated { from }, Some(before)) => {
@@ -43,9 +46,9 @@ fn majority_overwritten(held: &mut Held, world: &World<Raft>, step: Step) -> boo
     let terms = |id| log(world, id).entries().iter().map(|entry| entry.term);
     let servers = world.protocol().server_ids();
     held.before = servers.map(|id| terms(id).collect()).collect();
-    for (place, term) in held.before.iter().flat_map(|log| log.iter().enumerate()) {
-        let index = place as Index + 1;
-        let holders = held.before.iter().filter(|log| log.get(place) == Some(term));
+    for (offset, term) in held.before.iter().flat_map(|log| log.iter().enumerate()) {
+        let index = offset as Index + 1;
+        let holders = held.before.iter().filter(|log| log.get(offset) == Some(term));
         let is_known = held.by_majority.contains(&(index, *term));
         if holders.count() >= world.protocol().majority() && !is_known {
             held.by_majority.push((index, *term));
@@ -63,20 +66,20 @@ fn shorter_log_wins(world: &World<Raft>, step: Step) -> bool {
     })
 }
 
-/// Remembers whether all servers were down; a client then reads a value.
+/// Whether a client reads a value after all servers were down at once.
 fn read_after_all_crashed(all_were_down: &mut bool, world: &World<Raft>, step: Step) -> bool {
     *all_were_down |= world.now().0 > 0 && world.protocol().server_ids().all(|id| world.node(id).is_none());
     *all_were_down && answers(step).any(|(.., reply)| matches!(reply, Some(Reply::Value(Some(_)))))
 }
 
-/// Remembers the servers that led after the step before.
+/// Whether a leader steps down. `led` holds the leaders after the previous step.
 pub fn healthy_leader_deposed(led: &mut Vec<NodeId>, world: &World<Raft>, step: Step) -> bool {
     let deposed = noted(step, |id, note| matches!(note, Note::SteppedDown { .. }) && led.contains(&id));
     *led = leaders(world);
     deposed
 }
 
-/// Remembers the first server to request votes since there was last a leader.
+/// Whether an election is won by a server other than `first`, the first candidate since the last win.
 fn first_to_ask_loses(first: &mut Option<NodeId>, _: &World<Raft>, step: Step) -> bool {
     let mut lost = false;
     for (id, note) in notes(step) {

@@ -2,6 +2,7 @@
 
 use crate::asked;
 use crate::protocol::{Entry, Index, Note, Raft, Term};
+use crate::setup::LEADER_ROLE;
 use crate::story::leads;
 use crate::words::term_tint;
 use core::ops::Range;
@@ -32,7 +33,7 @@ pub fn value(entry: &Entry) -> String {
     }
 }
 
-/// The marks are those of the leader with the highest term.
+/// A row for each server. The `next_index` and `match_index` are those of the leader with the highest term.
 fn rows(world: &World<Raft>, indexes: Range<Index>, lang: Lang) -> Vec<LogRow> {
     let server = |id| world.node(id)?.server();
     let term = |term: Term| (term.to_string(), term_tint(term));
@@ -51,7 +52,7 @@ fn rows(world: &World<Raft>, indexes: Range<Index>, lang: Lang) -> Vec<LogRow> {
             let members = world.protocol().members(&world.slots()[leader.index()].disk.log);
             *leader != id && members.contains(&id)
         };
-        if let Some(leader) = world.player(0).filter(sends_to).and_then(server) {
+        if let Some(leader) = world.player(LEADER_ROLE).filter(sends_to).and_then(server) {
             row.next_index = leader.next_index.get(id.index()).copied();
             row.match_index = leader.match_index.get(id.index()).copied();
         }

@@ -1,8 +1,10 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! The layout of the stage, and the facts on the plates of Raft's servers and clients. A plate has room for only its
+//! first two or three facts, so their order depends on what matters in the server's situation.
 
 use super::{server_rows, strip};
 use crate::outlook::Reach;
 use crate::protocol::{Change, Message, Raft, Role, Server, Term, Timer};
+use crate::setup::LEADER_ROLE;
 use crate::story::{leaders, leads, several_lead};
 use crate::words::{term_chip, term_tint};
 use crate::{RaftLesson, asked};
@@ -25,23 +27,32 @@ pub fn zones(servers: u16, clients: u16) -> Vec<Zone> {
                 .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(110.0)),
         ];
     }
-    let ring = |form, nodes, wide, tall| {
-        Zone::of(form, nodes).on_laptop(Spot::new(wide, 200.0, 3)).on_phone(Spot::new(tall, 122.0, 2))
-    };
+    let laptop = Spot::on_stage().box_width_px(200.0).box_rows(3);
+    let phone = Spot::on_stage().box_width_px(122.0).box_rows(2);
     // Below the clients in the corners, a projector must leave room for the logs.
-    let side = if clients > 1 { 0.41 } else { 0.33 };
+    let side_y = if clients > 1 { 0.41 } else { 0.33 };
     let mut zones = match servers {
         5 => vec![
-            ring(Form::Line, ids(0, 1), [0.5, 0.0, 0.5, 0.0], [0.5, 0.0, 0.5, 0.0]),
-            ring(Form::Line, ids(1, 3), [1.0, side, 0.83, 1.0], [1.0, 0.46, 1.0, 1.0]),
-            ring(Form::Line, ids(3, 5), [0.17, 1.0, 0.0, side], [0.0, 1.0, 0.0, 0.46]),
+            Zone::of(Form::Line, ids(0, 1)).on_laptop(laptop.x(0.5).y(0.0)).on_phone(phone.x(0.5).y(0.0)),
+            Zone::of(Form::Line, ids(1, 3))
+                .on_laptop(laptop.x(1.0..=0.83).y(side_y..=1.0))
+                .on_phone(phone.x(1.0).y(0.46..=1.0)),
+            Zone::of(Form::Line, ids(3, 5))
+                .on_laptop(laptop.x(0.17..=0.0).y(1.0..=side_y))
+                .on_phone(phone.x(0.0).y(1.0..=0.46)),
         ],
-        _ => vec![ring(Form::Ring, ids(0, servers), [0.05, 0.0, 0.95, 1.0], [0.0, 0.0, 1.0, 1.0])],
+        _ => vec![
+            Zone::of(Form::Ring, ids(0, servers))
+                .on_laptop(laptop.x(0.05..=0.95).y(0.0..=1.0))
+                .on_phone(phone.x(0.0..=1.0).y(0.0..=1.0)),
+        ],
     };
-    let spot = |[x, y]: [f64; 2], width| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(1);
-    let places = [([0.5, 1.0], [0.5, 1.0]), ([0.0, 0.0], [0.0, 0.0]), ([1.0, 0.0], [1.0, 0.0])];
-    for (id, (wide, tall)) in ids(servers, servers + clients).zip(places) {
-        zones.push(Zone::of(Form::Line, [id]).on_laptop(spot(wide, 130.0)).on_phone(spot(tall, 84.0)).aside());
+    let client = Spot::on_stage().box_rows(1);
+    let client_spots = [client.x(0.5).y(1.0), client.x(0.0).y(0.0), client.x(1.0).y(0.0)];
+    for (id, spot) in ids(servers, servers + clients).zip(client_spots) {
+        zones.push(
+            Zone::of(Form::Line, [id]).on_laptop(spot.box_width_px(130.0)).on_phone(spot.box_width_px(84.0)).aside(),
+        );
     }
     zones
 }
@@ -80,7 +91,7 @@ fn server_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), lang: La
     facts[0].durable = term == slot.disk.current_term;
     let mut roles = Vec::new();
     if let Some(server) = server {
-        facts.extend(running(world, (id, slot), server, lang));
+        facts.extend(running_facts(world, (id, slot), server, lang));
         let (role, timer) = match server.role {
             Role::Follower => (lang.pick("follower", "跟随者"), Timer::Election),
             Role::PreCandidate => (lang.pick("pre-candidate", "预候选人"), Timer::Election),
@@ -91,41 +102,41 @@ fn server_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), lang: La
         node.tint(tint).timer(arc(slot, &timer));
     }
     if !world.protocol().members(&slot.disk.log).contains(&id) {
-        // A phone has no room for both.
+        // A phone has no room for both "follower" and "not a member".
         roles.retain(|_| server.is_some_and(|it| it.role != Role::Follower));
         roles.push(lang.pick("not a member", "非成员"));
     }
     let (cells, before) = strip(&slot.disk, server.map_or(0, |server| server.commit_index));
-    // An empty log gives way to the election.
-    let (place, log) = match cells.is_empty() {
+    // The log comes first, unless it is empty.
+    let (position, log) = match cells.is_empty() {
         true => (facts.len(), Piece::Words(say!(lang, "empty", "空"))),
         false => (0, Piece::Cells(cells, before)),
     };
     let log = Fact::new("log", lang.pick("log", "日志"), vec![log]);
-    facts.insert(place, log.on_disk());
+    facts.insert(position, log.on_disk());
     if leads(world, id) {
         let reach = Reach::of(world, id);
-        let Reach { near, all } = reach;
-        let words = say!(lang, "{near} of {all}", "{near}/{all} 台");
+        let Reach { reached, all } = reach;
+        let words = say!(lang, "{reached} of {all}", "{reached}/{all} 台");
         let count = if reach.is_majority() { Piece::Words(words) } else { Piece::Bad(words) };
         // A phone has room for two facts. Only a lost majority or a rival matters more than the log.
-        let place = match reach.is_majority() && !several_lead(world) {
-            _ if near == all => facts.len(),
+        let position = match reach.is_majority() && !several_lead(world) {
+            _ if reached == all => facts.len(),
             false => 0,
             true => 2,
         };
         let raft = world.protocol();
         // If another fact takes a row, the term keeps the second.
-        if (place == 0 || raft.membership) && facts[0].id == "log" {
+        if (position == 0 || raft.membership) && facts[0].id == "log" {
             facts.swap(0, 1);
         }
-        facts.insert(place, Fact::new("reach", lang.pick("reaches", "可联系"), vec![count]));
-        facts.extend(raft.membership.then(|| roster(raft, slot, lang)));
+        facts.insert(position, Fact::new("reach", lang.pick("reaches", "可联系"), vec![count]));
+        facts.extend(raft.membership.then(|| members_fact(raft, slot, lang)));
         node.crowned(true);
     }
     // These come last, so that only a card shows them.
     if let Some(leader) = server.filter(|it| it.role == Role::Leader) {
-        facts.extend(leading(world.protocol(), (id, slot), leader, lang));
+        facts.extend(leader_facts(world.protocol(), (id, slot), leader, lang));
     } else if server.is_some() && world.protocol().pre_vote && term == 0 {
         facts.push(Fact::words("pre-vote", lang.pick("pre-vote", "预投票"), lang.pick("on", "开启")));
     }
@@ -137,7 +148,7 @@ fn server_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), lang: La
 }
 
 /// What a leader keeps track of: copies of its last entry, replies to its last round, and reads.
-fn leading(raft: &Raft, (id, slot): (NodeId, &Slot<Raft>), leader: &Server, lang: Lang) -> Vec<Fact> {
+fn leader_facts(raft: &Raft, (id, slot): (NodeId, &Slot<Raft>), leader: &Server, lang: Lang) -> Vec<Fact> {
     let (log, rounds) = (&slot.disk.log, &leader.rounds);
     let members = raft.members(log);
     let own = usize::from(members.contains(&id));
@@ -161,7 +172,7 @@ fn leading(raft: &Raft, (id, slot): (NodeId, &Slot<Raft>), leader: &Server, lang
 }
 
 /// The members that a leader counts.
-fn roster(raft: &Raft, slot: &Slot<Raft>, lang: Lang) -> Fact {
+fn members_fact(raft: &Raft, slot: &Slot<Raft>, lang: Lang) -> Fact {
     let members = raft.members(&slot.disk.log);
     let numbers = match members.len() == usize::from(raft.servers) {
         true => format!("1–{}", raft.servers),
@@ -173,7 +184,7 @@ fn roster(raft: &Raft, slot: &Slot<Raft>, lang: Lang) -> Fact {
 /// While the removal of a member is the leader's last entry: a majority from before it and one from after, which have as few
 /// servers in common as can be.
 pub fn majorities(world: &World<Raft>, lang: Lang) -> Option<Vec<SceneSet>> {
-    let (raft, log) = (world.protocol(), &world.slot(world.player(0)?)?.disk.log);
+    let (raft, log) = (world.protocol(), &world.slot(world.player(LEADER_ROLE)?)?.disk.log);
     Change::of(log.get(log.last_index())?.command).filter(|it| raft.membership && !it.joins)?;
     let (mut old, mut new) = (raft.members_at(log, log.last_index() - 1), raft.members(log));
     old.truncate(old.len() / 2 + 1);
@@ -183,22 +194,22 @@ pub fn majorities(world: &World<Raft>, lang: Lang) -> Option<Vec<SceneSet>> {
     new.retain(|id| apart.contains(id));
     let set = |nodes: Vec<NodeId>, tint, which| {
         let names = joined(nodes.iter().map(|id| RaftLesson::name(world, *id)), " ");
-        SceneSet { label: format!("{which}{names}"), nodes, tint: Tint(tint) }
+        SceneSet { label: format!("{which}{names}"), nodes, tint }
     };
     Some(vec![
-        set(old, 2, lang.pick("old majority: ", "旧的多数派：")),
-        set(new, 7, lang.pick("new majority: ", "新的多数派：")),
+        set(old, Tint(2), lang.pick("old majority: ", "旧的多数派：")),
+        set(new, Tint(7), lang.pick("new majority: ", "新的多数派：")),
     ])
 }
 
 /// What a running server has to say besides its term and its log.
-fn running(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), server: &Server, lang: Lang) -> Vec<Fact> {
+fn running_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), server: &Server, lang: Lang) -> Vec<Fact> {
     let (raft, log) = (world.protocol(), &slot.disk.log);
     let (is_leader, is_follower) = (server.role == Role::Leader, server.role == Role::Follower);
     let mut facts = Vec::new();
-    // Under a leader the timer is a ring. Without one, it matters which runs out first.
-    let is_near = |leader: &NodeId| reach(world, id, [*leader].into_iter()) == 1;
-    if is_follower && !leaders(world).iter().any(is_near) {
+    // The election timer gets a row only without a reachable leader, when it matters whose runs out first.
+    let is_reachable = |leader: &NodeId| reach(world, id, [*leader].into_iter()) == 1;
+    if is_follower && !leaders(world).iter().any(is_reachable) {
         let timer = arc(slot, &Timer::Election).map(Piece::Timer);
         let label = lang.pick("timer", "计时");
         facts.extend(timer.map(|timer| Fact::new("timer", label, vec![timer])));
@@ -246,7 +257,7 @@ pub fn term_of(world: &World<Raft>, id: NodeId) -> Term {
     world.slot(id).map_or(0, |slot| slot.disk.current_term)
 }
 
-/// A server does not remember that it led, but the messages of its reign are still on their way.
+/// Whether a server led a moment ago, judging by its AppendEntries, or replies to them, that are still in flight.
 pub fn has_just_led(world: &World<Raft>, id: NodeId) -> bool {
     let mut flights = world.in_flight().values();
     flights.any(|flight| match *flight.payload {

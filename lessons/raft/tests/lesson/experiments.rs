@@ -10,14 +10,15 @@ fn split_votes_are_as_frequent_as_the_formula_says() {
     for latency_ms in [4, 10, 33] {
         let run = measured("raft-split-vote", &[("latency_ms", latency_ms)], 1_000);
         for series in 0..3 {
-            // Of ten intervals of 95 %, two or more miss in 9 % of all cases, four in 0.1 %.
-            let (held, of) = within(&run, series, series);
-            assert!(held + 3 >= of, "{latency_ms} ms, line {series}: {held} of {of}");
+            // Three of the ten 95 % intervals may miss the formula. By chance, four miss in only 0.1 % of runs.
+            let (matching, points) = within(&run, series, series);
+            assert!(matching + 3 >= points, "{latency_ms} ms, line {series}: {matching} of {points}");
         }
         // The common mistake fits no line, not even that of five servers, which it is about.
-        for (series, theory) in [(0, 3), (1, 3), (2, 3)] {
-            let (held, of) = within(&run, series, theory);
-            assert!(held + 3 < of, "{latency_ms} ms, line {series}: the mistake passes");
+        let mistaken_theory = 3;
+        for series in 0..3 {
+            let (matching, points) = within(&run, series, mistaken_theory);
+            assert!(matching + 3 < points, "{latency_ms} ms, line {series}: the mistake passes");
         }
     }
 }
@@ -50,30 +51,29 @@ fn nobody_notices_before_the_timeout_and_votes_take_a_round_trip() {
 
 #[test]
 fn servers_that_cannot_win_make_it_longer() {
-    let of = |ineligible| election_time(150, 300, &[("ineligible", ineligible)], 1_000).mean;
-    assert!(of(0) < of(1) && of(1) < of(2), "{} {} {}", of(0), of(1), of(2));
+    let measure = |ineligible| election_time(150, 300, &[("ineligible", ineligible)], 1_000).mean;
+    assert!(measure(0) < measure(1) && measure(1) < measure(2), "{} {} {}", measure(0), measure(1), measure(2));
 }
 
 #[test]
 fn the_numbers_in_the_prose_are_those_that_come_out() {
     let rounded = |value: f64| value.round() as i64;
-    let of = |low_ms, high_ms| election_time(low_ms, high_ms, &[], 1_000);
-    assert_eq!(rounded(of(150, 155).p50), 262);
-    assert_eq!(rounded(of(150, 200).max), 489);
-    let short = of(12, 24);
+    let measure = |low_ms, high_ms| election_time(low_ms, high_ms, &[], 1_000);
+    assert_eq!(rounded(measure(150, 155).p50), 262);
+    assert_eq!(rounded(measure(150, 200).max), 489);
+    let short = measure(12, 24);
     assert_eq!((rounded(short.mean), rounded(short.max)), (31, 99));
     let travelling = [("disk_ms", 0), ("broadcast_ms", 15)];
     let travelling = election_time(150, 155, &travelling, 1_000);
     assert_eq!(rounded(travelling.p50), 876);
 }
 
-/// The paper's own numbers (section 9.3), within a tenth for the middle of the distribution; its longest trials are
-/// single ones of a thousand.
+/// Compares a median, a maximum and a mean with section 9.3 of the paper, within 10 to 15 %.
 #[test]
 fn the_papers_conditions_give_the_papers_numbers() {
-    let of = |low_ms, high_ms| election_time(low_ms, high_ms, &[], 1_000);
+    let measure = |low_ms, high_ms| election_time(low_ms, high_ms, &[], 1_000);
     let near = |value: f64, paper: f64, share: f64| (value / paper - 1.0).abs() < share;
-    let (five, fifty, short) = (of(150, 155), of(150, 200), of(12, 24));
+    let (five, fifty, short) = (measure(150, 155), measure(150, 200), measure(12, 24));
     assert!(near(five.p50, 287.0, 0.1), "{five:?}");
     assert!(near(fifty.max, 513.0, 0.1), "{fifty:?}");
     assert!(near(short.mean, 35.0, 0.15), "{short:?}");

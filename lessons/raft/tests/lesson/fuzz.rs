@@ -13,7 +13,7 @@ const LINK: LinkSettings = LinkSettings::with_latency(Latency::Uniform(Micros::f
 const SEEDS: u64 = 250;
 /// A broken variant must be caught within so many runs.
 const RUNS_MAX: u64 = 2_000;
-/// Enough that a mean over them is within a few per cent.
+/// How many elections are timed. Their mean is then accurate to a few per cent.
 const ELECTIONS: u64 = 2_000;
 
 fn raft(servers: u16, variant: Variant, pre_vote: bool) -> Raft {
@@ -39,8 +39,8 @@ fn check(raft: &Raft) -> Check<Raft> {
     check
 }
 
-fn holds(servers: u16, pre_vote: bool, full: u64) {
-    check(&raft(servers, Variant::None, pre_vote)).fuzz(0..runs(full)).assert_holds();
+fn holds(servers: u16, pre_vote: bool, seeds: u64) {
+    check(&raft(servers, Variant::None, pre_vote)).fuzz(0..runs(seeds)).assert_holds();
 }
 
 #[test]
@@ -75,20 +75,21 @@ fn raft_holds_with_fewer_and_with_more_servers() {
     holds(9, false, 25);
 }
 
-/// Within the lesson, whose random faults keep clocks within the bound that a lease needs.
+/// Uses the lesson's own random faults, which keep clock drift within the bound that a lease needs.
 #[test]
 fn raft_holds_however_it_answers_reads() {
+    let (through_log, read_index, lease) = (0, 1, 2);
     for settings in [
-        [("reads", 1), ("pre_vote", 0), ("no_op", 0)],
-        [("reads", 2), ("pre_vote", 0), ("no_op", 0)],
-        [("reads", 2), ("pre_vote", 1), ("no_op", 0)],
-        [("reads", 0), ("pre_vote", 0), ("no_op", 1)],
+        [("reads", read_index), ("pre_vote", 0), ("no_op", 0)],
+        [("reads", lease), ("pre_vote", 0), ("no_op", 0)],
+        [("reads", lease), ("pre_vote", 1), ("no_op", 0)],
+        [("reads", through_log), ("pre_vote", 0), ("no_op", 1)],
     ] {
         holds_in(&ENTRY, &settings, 100);
     }
 }
 
-/// The check above can fail. Every other variant is caught by the tests that all lessons pass.
+/// Shows that `check` can fail. Every other variant is caught by the tests that all lessons pass.
 #[test]
 fn votes_for_old_logs_are_caught() {
     let report = check(&raft(5, Variant::UpToDateSkipped, false)).fuzz(0..RUNS_MAX);
@@ -119,8 +120,8 @@ fn mean_election_ms(variant: Variant) -> u64 {
     total / ELECTIONS
 }
 
-/// Safety does not need the second answer; elections do. With it a vote comes home in 1/2 (1 - 1/4)
-/// of the tries, without it in 1/2 1/2: it takes three elections where two did.
+/// Repeating a vote is not needed for safety, but it speeds up elections. With the repetition, a vote reaches the
+/// candidate in ½ · (1 − ¼) of the tries, and without it in ½ · ½. So it takes three elections instead of two.
 #[test]
 fn a_vote_that_is_not_repeated_costs_time() {
     let (correct, broken) = (mean_election_ms(Variant::None), mean_election_ms(Variant::RevoteRefused));

@@ -12,12 +12,13 @@ use lesson_raft::protocol::{Change, Command, Key, Raft, Variant};
 const LINK: LinkSettings = LinkSettings::with_latency(Latency::Uniform(Micros::from_ms(5), Micros::from_ms(15)));
 const LIMIT: u64 = 100_000;
 
-/// The trace of a run of five servers and two clients, who write what nobody else does and read
-/// it, under the faults of a seed.
+/// Five servers and two clients.
 fn raft(variant: Variant) -> Raft {
     Raft { variants: variant.into(), ..Raft::new(5, 2) }
 }
 
+/// The records of a run under the random faults of a seed. The clients take turns: both write a unique value, then both
+/// read. If membership can change, every fifth request adds or removes S4 or S5 instead.
 fn trace(seed: u64, raft: Raft) -> Vec<Record<Raft>> {
     let setting = Setting {
         servers: raft.server_ids().collect(),

@@ -18,7 +18,7 @@ fn assert_shows(table: &LogTable, world: &World<Raft>) {
     assert_eq!(table.rows.len(), world.protocol().server_ids().count());
     let server = |id| world.node(id)?.server();
     for row in &table.rows {
-        let (log, place) = (&world.slots()[row.node.index()].disk.log, row.node.index());
+        let (log, node_index) = (&world.slots()[row.node.index()].disk.log, row.node.index());
         let committed = server(row.node).map_or(0, |it| it.commit_index);
         let real = log.numbered().filter(|(index, _)| table.columns.contains(index));
         let real = real.map(|(index, it)| {
@@ -33,13 +33,16 @@ fn assert_shows(table: &LogTable, world: &World<Raft>) {
         }
         assert_eq!((row.last_index, row.snapshot.as_ref().map_or(0, |it| it.index)), (log.last_index(), log.covered()));
         let leader = world.player(0).filter(|id| *id != row.node).and_then(server);
-        assert_eq!(row.next_index.zip(row.match_index), leader.map(|it| (it.next_index[place], it.match_index[place])));
+        assert_eq!(
+            row.next_index.zip(row.match_index),
+            leader.map(|it| (it.next_index[node_index], it.match_index[node_index]))
+        );
     }
 }
 
 #[test]
 fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
-    let (mut struck, mut snapshots) = (0, 0);
+    let (mut overwritten_count, mut snapshots) = (0, 0);
     for seed in 0..6 {
         let settings = [
             ("nodes", [3, 5, 9][seed as usize % 3]),
@@ -77,11 +80,11 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
                 assert!(held.contains(&(*id, old.index, term)), "seed {seed}: it never had {old:?}");
                 assert_ne!(world.slots()[id.index()].disk.log.term_at(old.index), Some(term));
             }
-            struck += table.overwritten.len();
+            overwritten_count += table.overwritten.len();
             snapshots += table.rows.iter().flat_map(|row| &row.snapshot).count();
         }
     }
-    assert!(struck > 0 && snapshots > 0, "{struck}, {snapshots}");
+    assert!(overwritten_count > 0 && snapshots > 0, "{overwritten_count}, {snapshots}");
 }
 
 #[test]

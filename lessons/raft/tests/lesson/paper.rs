@@ -8,6 +8,8 @@ use lesson_raft::protocol::figures::{FIGURE_7, figure_8, log_of_terms};
 use lesson_raft::protocol::{Command, Disk, Key, Log, Message, Node, Note, Raft, Reply, Role, Term, Timer, Variant};
 use std::collections::VecDeque;
 
+const HONEST: Lie = Lie(0);
+
 /// Servers that hand each other messages in order, without time or faults.
 struct Bench {
     raft: Raft,
@@ -29,16 +31,16 @@ impl Bench {
         };
         for (id, mut disk) in (0..).map(NodeId).zip(disks) {
             let mut effects = Effects::new();
-            let mut cx = Cx::new(id, 0, Lie(0), &mut bench.random, &mut effects);
+            let mut cx = Cx::new(id, 0, HONEST, &mut bench.random, &mut effects);
             let node = bench.raft.boot(&mut disk, &mut cx);
             bench.nodes.push((node, disk));
         }
         bench
     }
 
-    fn at(&mut self, id: NodeId, run: impl FnOnce(&Raft, &mut Node, &mut Disk, &mut Cx<Raft>)) {
+    fn run_handler(&mut self, id: NodeId, run: impl FnOnce(&Raft, &mut Node, &mut Disk, &mut Cx<Raft>)) {
         let mut effects = Effects::new();
-        let mut cx = Cx::new(id, 0, Lie(0), &mut self.random, &mut effects);
+        let mut cx = Cx::new(id, 0, HONEST, &mut self.random, &mut effects);
         let (node, disk) = &mut self.nodes[id.index()];
         run(&self.raft, node, disk, &mut cx);
         self.notes.extend(effects.notes.into_iter().map(|note| (id, note)));
@@ -48,7 +50,7 @@ impl Bench {
 
     fn deliver_all(&mut self) {
         while let Some((from, to, message)) = self.mail.pop_front() {
-            self.at(to, |raft, node, disk, cx| {
+            self.run_handler(to, |raft, node, disk, cx| {
                 raft.on_message(node, disk, from, &message, cx);
             });
         }
@@ -70,13 +72,13 @@ fn the_followers_of_figure_7_come_to_hold_the_leaders_log() {
     disks.extend(followers.iter().map(|(_, terms)| disk(terms, 7)));
     let mut bench = Bench::new(disks);
     let first = NodeId(0);
-    bench.at(first, |raft, node, disk, cx| raft.on_timer(node, disk, Timer::Election, cx));
+    bench.run_handler(first, |raft, node, disk, cx| raft.on_timer(node, disk, Timer::Election, cx));
     bench.deliver_all();
     let leads = bench.nodes[0].0.server().map(|server| (server.role, server.current_term));
     assert_eq!(leads, Some((Role::Leader, 8)));
     // Entries beyond the leader's log conflict with nothing until there is a new entry.
-    let ask = Message::ClientRequest { sequence: 99, command: Command::Get { key: Key(0) } };
-    bench.at(first, |raft, node, disk, cx| raft.on_message(node, disk, client, &ask, cx));
+    let request = Message::ClientRequest { sequence: 99, command: Command::Get { key: Key(0) } };
+    bench.run_handler(first, |raft, node, disk, cx| raft.on_message(node, disk, client, &request, cx));
     bench.deliver_all();
     assert_eq!(bench.log(0).last_index(), 11);
     for (id, (name, _)) in (1..).zip(followers) {
@@ -101,14 +103,14 @@ fn replay_figure_8(variant: Variant) -> (World<Raft>, Vec<Record<Raft>>) {
 /// and the term of the entry that S2 to S5 hold there in the end.
 fn index_2(variant: Variant) -> (Option<Term>, Option<Term>) {
     let (world, trace) = replay_figure_8(variant);
-    let mut led = Vec::new();
+    let mut elected = Vec::new();
     let mut committed_in = None;
     for record in &trace {
         match &record.what {
             What::Noted { node, note } => match note {
-                Note::BecameLeader { term } => led.push((node.0, *term)),
+                Note::BecameLeader { term } => elected.push((node.0, *term)),
                 Note::Committed { index: 2 } if committed_in.is_none() => {
-                    committed_in = led.last().map(|(_, term)| *term);
+                    committed_in = elected.last().map(|(_, term)| *term);
                 }
                 _ => {}
             },
@@ -116,7 +118,7 @@ fn index_2(variant: Variant) -> (Option<Term>, Option<Term>) {
             _ => {}
         }
     }
-    assert_eq!(led, [(0, 1), (0, 2), (4, 3), (0, 4), (4, 5)], "S1, S1, S5, S1, S5");
+    assert_eq!(elected, [(0, 1), (0, 2), (4, 3), (0, 4), (4, 5)], "S1, S1, S5, S1, S5");
     let held = world.slots()[1..5].iter().map(|slot| slot.disk.log.term_at(2));
     let held: Vec<Option<Term>> = held.collect();
     assert!(held.iter().all(|term| *term == held[0]), "{held:?}");

@@ -7,6 +7,15 @@ use testkit::seeds::seeds;
 use testkit::suites::drive::{FRAME_US, open};
 use testkit::suites::story::tracks;
 
+// The indexes of the stories.
+const REPAIR: usize = 1;
+const FIGURE_8: usize = 2;
+const READS: usize = 3;
+const PRE_VOTE: usize = 4;
+const MEMBERS: usize = 5;
+
+/// Plays a story under many seeds. `answers` has the index of the right option of each question, and `outcomes` the
+/// ending with and without the safeguard.
 fn assert_story(track: usize, answers: [usize; 2], outcomes: [&str; 2]) {
     for seed in 1..=seeds(29) {
         let frame_us = if seed % 4 == 1 { FRAME_US } else { 50_000 };
@@ -36,27 +45,27 @@ fn assert_story(track: usize, answers: [usize; 2], outcomes: [&str; 2]) {
 
 #[test]
 fn comparing_logs_saves_a_confirmed_write() {
-    assert_story(1, [0, 1], ["the confirmed x=9 survives", "the confirmed x=9 is lost"]);
+    assert_story(REPAIR, [0, 1], ["the confirmed x=9 survives", "the confirmed x=9 is lost"]);
 }
 
 #[test]
 fn the_entry_that_figure_8_loses_was_never_confirmed() {
-    assert_story(2, [0, 1], ["x=2 was never confirmed; C2 reads 1", "x=2 was confirmed; C2 reads 1"]);
+    assert_story(FIGURE_8, [0, 1], ["x=2 was never confirmed; C2 reads 1", "x=2 was confirmed; C2 reads 1"]);
 }
 
 #[test]
 fn asking_a_majority_prevents_a_stale_read() {
-    assert_story(3, [1, 0], ["C1 reads x = 2", "C1 reads the outdated x = 1"]);
+    assert_story(READS, [1, 0], ["C1 reads x = 2", "C1 reads the outdated x = 1"]);
 }
 
 #[test]
 fn pre_vote_keeps_the_leader_when_a_server_returns() {
-    assert_story(4, [0, 0], ["S1 leads; x=2 is confirmed", "nobody leads; x=2 still waits"]);
+    assert_story(PRE_VOTE, [0, 0], ["S1 leads; x=2 is confirmed", "nobody leads; x=2 still waits"]);
 }
 
 #[test]
 fn a_snapshot_has_to_keep_the_new_member() {
-    assert_story(5, [2, 1], ["S5 counts; x=7 is confirmed", "S5 does not count; x=7 still waits"]);
+    assert_story(MEMBERS, [2, 1], ["S5 counts; x=7 is confirmed", "S5 does not count; x=7 still waits"]);
 }
 
 #[test]

@@ -1,11 +1,12 @@
-//! *Why?* tells what a timeout waited for, and leaves out the heartbeats that nobody waited for.
+//! The page's *Why?* lists the causes of an event. For a timeout it names the fault behind it, and it leaves out lost
+//! heartbeats that nobody waited for.
 
 use engine::i18n::Lang;
 use engine::sim::{Input, Micros, NodeFault, NodeId, Target};
 use kit::session::{EventKind, Session};
 
 /// A cluster that has a leader.
-fn led() -> Box<dyn Session> {
+fn run_with_leader() -> Box<dyn Session> {
     kit::entry::first_run(&lesson_raft::OPENING).unwrap()
 }
 
@@ -22,17 +23,17 @@ fn why_the_last_timer(run: &dyn Session) -> String {
 
 #[test]
 fn an_election_has_the_crash_of_the_leader() {
-    let mut run = led();
+    let mut run = run_with_leader();
     wait(&mut *run, 200);
     run.inject(Input::Node(Target::Role(0), NodeFault::Crash)).unwrap();
     wait(&mut *run, 400);
-    let told = why_the_last_timer(&*run);
-    assert!(told.contains("crash S"), "{told}");
+    let causes = why_the_last_timer(&*run);
+    assert!(causes.contains("crash S"), "{causes}");
 }
 
 #[test]
 fn a_heartbeat_does_not_have_those_that_were_lost_before() {
-    let mut run = led();
+    let mut run = run_with_leader();
     wait(&mut *run, 200);
     let leader = run.events(None, 1, None, &[EventKind::Timer], Lang::En)[0].node;
     let follower = (0..).map(NodeId).find(|id| Some(*id) != leader).unwrap();
@@ -40,7 +41,7 @@ fn a_heartbeat_does_not_have_those_that_were_lost_before() {
     // Soon after the crash, and long after it.
     for ms in [300, 5_000] {
         wait(&mut *run, ms);
-        let told = why_the_last_timer(&*run);
-        assert!(!told.contains("lost"), "{told}");
+        let causes = why_the_last_timer(&*run);
+        assert!(!causes.contains("lost"), "{causes}");
     }
 }

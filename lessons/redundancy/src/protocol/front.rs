@@ -2,12 +2,13 @@
 //!
 //! [Gray 1985]: https://jimgray.azurewebsites.net/papers/TandemTR85.7_WhyDoComputersStop.pdf
 
+use super::standby::RESIGNS;
 use super::{Cause, Disk, Job, MODULES_MAX, Message, Note, Redundancy, Timer, Variant};
 use engine::sim::{Cx, Micros, NodeId};
 
 /// The time that the modules get for a job.
 pub const DEADLINE: Micros = Micros::from_s(1);
-/// Further requests fail at once.
+/// The largest number of unanswered requests. Further ones fail at once.
 const OPEN_MAX: usize = 64;
 /// The active module is taken out of service after this many unanswered jobs in a row.
 const MISSES_MAX: u8 = 3;
@@ -48,7 +49,8 @@ pub struct Front {
     kept: Option<Job>,
 }
 
-/// Issues a job number. A late result cannot pass for recent work, because the number tells its age.
+/// Issues a job number, which is the current time in microseconds, raised if necessary to be unique. So a late result
+/// cannot pass for recent work.
 pub(super) fn next_job(disk: &mut Disk, cx: &Cx<Redundancy>) -> u64 {
     disk.last_job = cx.monotonic_us().max(disk.last_job + 1);
     disk.last_job
@@ -135,7 +137,7 @@ impl Redundancy {
 impl Front {
     /// The front end follows the latest advertisement.
     pub(super) fn follow(&mut self, from: NodeId, priority: u8, cx: &mut Cx<Redundancy>) {
-        if priority == 0 {
+        if priority == RESIGNS {
             self.active.take_if(|active| *active == from);
             return;
         }

@@ -6,6 +6,9 @@
 use super::{Cause, Disk, Message, Module, Note, OFF, Redundancy, STUCK, State, Timer, Variant};
 use engine::sim::{Cx, Micros, NodeId};
 
+/// The priority that a module advertises when it resigns.
+pub(super) const RESIGNS: u8 = 0;
+
 /// The priority of a module. No two modules have the same.
 pub fn priority(id: NodeId) -> u8 {
     [200, 150, 100, 90, 80, 70, 60].get(id.index()).copied().unwrap_or(1)
@@ -46,9 +49,9 @@ impl Redundancy {
         }
         let is_higher = theirs > priority(me);
         match module.state {
-            State::Backup if theirs == 0 => cx.arm(Timer::MasterDown, self.skew(me)),
+            State::Backup if theirs == RESIGNS => cx.arm(Timer::MasterDown, self.skew(me)),
             State::Backup if is_higher || !self.preempts => cx.arm(Timer::MasterDown, self.master_down(me)),
-            State::Starting | State::Active if theirs == 0 => self.advertise(module, cx),
+            State::Starting | State::Active if theirs == RESIGNS => self.advertise(module, cx),
             State::Starting if is_higher || !(is_starting || self.preempts) => self.step_down(module, cx),
             // The active module keeps serving until its successor can work.
             State::Active if is_starting || self.variants.has(Variant::NeverYields) => {}
@@ -119,7 +122,7 @@ impl Redundancy {
 
     /// Priority zero tells the spares to wait only for their skew.
     pub(super) fn resign(&self, cx: &mut Cx<Self>) {
-        self.announce(0, false, None, cx);
+        self.announce(RESIGNS, false, None, cx);
     }
 
     fn announce(&self, priority: u8, is_starting: bool, except: Option<NodeId>, cx: &mut Cx<Self>) {

@@ -1,7 +1,8 @@
 //! Modules wear out and are repaired, and the service stops when the workshop falls behind.
 
 use super::{
-    Card, Script, fire, first, front_fact, halted, late, modules, outage, running, serves_again, victim, yes_or_no,
+    Card, NO_MODULE, Script, WILL, WILL_NOT, fire, front_fact, halted, module_option, modules, once_reached, outage,
+    running, serves_again, victim, yes_or_no,
 };
 use crate::RedundancyLesson as This;
 use crate::parts::{Plant, Step, stopped};
@@ -15,9 +16,9 @@ pub const SCRIPT: Script =
     Script::new("repair", track!("Failure and repair", "失效与维修", ["mode" = "repair"]), CARDS, questions);
 
 const CARDS: &[Card] = &[
-    Card::new("fresh", on_note!(Note::Served(_)))
-        .fast_forward()
-        .pins(|seen| vec![Some(Subject::fact(seen.world.protocol().front(), "rule")), Some(of_modules(seen, "life"))]),
+    Card::new("fresh", on_note!(Note::Served(_))).fast_forward().pins(|seen| {
+        vec![Some(Subject::fact(seen.world.protocol().front(), "rule")), Some(module_facts(seen, "life"))]
+    }),
     Card::new("wear", |world, _| queued(world) > 0)
         .act(|world| wear_out(world).filter(|_| stopped(world) == 0))
         .fast_forward()
@@ -26,19 +27,19 @@ const CARDS: &[Card] = &[
         vec![
             seen.carrying(|it| matches!(it, Message::Restore(_))),
             shop_fact(seen, "time"),
-            seen.once_card_reached(of_modules(seen, "share")),
+            seen.once_card_reached(module_facts(seen, "share")),
         ]
     }),
     Card::new("queue", |world, _| is_backlog(world))
         .act(wear_out)
         .fast_forward()
-        .pins(|seen| vec![late(seen, outage(seen)), shop_fact(seen, "crew"), shop_fact(seen, "queue")]),
+        .pins(|seen| vec![once_reached(seen, outage(seen)), shop_fact(seen, "crew"), shop_fact(seen, "queue")]),
     Card::new("long-run", serves_again)
         .fast_forward()
         .pins(|seen| vec![running(seen), front_fact(seen, "figure"), seen.node(seen.world.protocol().front())]),
 ];
 
-fn of_modules(seen: &Seen<'_, Redundancy>, name: &'static str) -> Subject {
+fn module_facts(seen: &Seen<'_, Redundancy>, name: &'static str) -> Subject {
     Subject::Facts(seen.world.protocol().module_ids().collect(), name)
 }
 
@@ -67,22 +68,22 @@ fn questions(_: &Params) -> Vec<Prediction<Redundancy>> {
         Question::<Redundancy>::new("race")
             .asked_when(on_note!(Note::Halted(Cause::Worn)))
             .options(yes_or_no)
-            .answer(race)
+            .answer(repaired_before_next_failure)
             .within(Micros::from_s(300))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
         Question::<Redundancy>::new("first-back")
             .asked_when(|world, _| is_backlog(world))
             .options(modules)
-            .answer(|world, step| first(world, step, Note::Back))
+            .answer(|world, step| module_option(world, step, Note::Back))
             .within(Micros::from_s(300))
-            .otherwise(0),
+            .otherwise(NO_MODULE),
     ]
 }
 
-fn race(_: &Plant, step: &Step) -> Option<usize> {
+fn repaired_before_next_failure(_: &Plant, step: &Step) -> Option<usize> {
     told(step, |_, note| match note {
-        Note::Back => Some(0),
-        Note::Halted(_) => Some(1),
+        Note::Back => Some(WILL),
+        Note::Halted(_) => Some(WILL_NOT),
         _ => None,
     })
 }

@@ -1,8 +1,8 @@
 //! Extra modules hide a failure of one, but not a cause that they all share.
 
 use super::{
-    Card, SPREAD, Script, availability, failure, front_fact, halted, has_failed, is_masked, is_served, is_stopped,
-    late, results, running, serves_again, those, victim, yes_or_no,
+    Card, PROPAGATION_TIME, Script, WILL, WILL_NOT, availability, failure, front_fact, halted, has_failed, is_masked,
+    is_served, is_stopped, modules_where, once_reached, results, running, serves_again, victim, yes_or_no,
 };
 use crate::RedundancyLesson as This;
 use crate::chart::OUTAGE;
@@ -20,6 +20,10 @@ pub const SCRIPT: Script =
     Script::new("two-of-three", track!("Two of three", "三中取二", ["mode" = "together"]), CARDS, questions)
         .playground(playground);
 
+// The room and the program version of M1.
+const ROOM_1: u16 = 0;
+const VERSION_A: u16 = 0;
+
 const CARDS: &[Card] = &[
     Card::new("spread", |_, step| sent(step).any(|(_, message)| matches!(message, Message::Work(_)))).pins(|seen| {
         vec![
@@ -29,37 +33,36 @@ const CARDS: &[Card] = &[
         ]
     }),
     Card::new("enough", on_note!(Note::Served(_)))
-        .pins(|seen| vec![late(seen, results(seen)), success(seen), front_fact(seen, "rule")]),
+        .pins(|seen| vec![once_reached(seen, results(seen)), success(seen), front_fact(seen, "rule")]),
     Card::new("one", is_masked)
         .act(|world| crash_last(world).filter(|_| stopped(world) == 0))
         .fast_forward()
-        .pins(|seen| vec![down(seen), late(seen, results(seen)), late(seen, success(seen))]),
-    Card::new("two", |world, _| !can_serve(world) && has_failed(world))
-        .act(crash_last)
-        .fast_forward()
-        .pins(|seen| vec![down(seen).filter(|_| !can_serve(seen.world)), late(seen, results(seen)), failure(seen)]),
+        .pins(|seen| vec![down(seen), once_reached(seen, results(seen)), once_reached(seen, success(seen))]),
+    Card::new("two", |world, _| !can_serve(world) && has_failed(world)).act(crash_last).fast_forward().pins(|seen| {
+        vec![down(seen).filter(|_| !can_serve(seen.world)), once_reached(seen, results(seen)), failure(seen)]
+    }),
     Card::new("again", |world, step| stopped(world) == 0 && is_served(step))
         .act(restart_somebody::<This>)
         .fast_forward()
         .pins(|seen| vec![all_back(seen), front_fact(seen, "service"), seen.chart(OUTAGE)]),
     Card::new("room", on_note!(Note::Halted(Cause::Room(_))))
-        .act(trip)
+        .act(cut_power)
         .fast_forward()
         .pins(|seen| vec![halted(seen), running(seen), front_fact(seen, "service")])
         .offer_replay(given!["variant" = "same-room"], availability)
-        .compare_outcomes_after(SPREAD),
+        .compare_outcomes_after(PROPAGATION_TIME),
     Card::new("poison", on_note!(Note::Halted(Cause::Poison(_))))
         .act(poison)
         .fast_forward()
         .pins(|seen| {
             vec![
                 seen.messages(|it| it.to < seen.world.protocol().front() && is_poison(it.payload)),
-                late(seen, halted(seen)),
-                those(seen, runs).and_then(|ids| seen.facts(&ids, "version")),
+                once_reached(seen, halted(seen)),
+                modules_where(seen, runs).and_then(|ids| seen.facts(&ids, "version")),
             ]
         })
         .offer_replay(given!["variant" = "same-mistake"], availability)
-        .compare_outcomes_after(SPREAD),
+        .compare_outcomes_after(PROPAGATION_TIME),
 ];
 
 fn success(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
@@ -67,7 +70,7 @@ fn success(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
 }
 
 fn down(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
-    those(seen, is_stopped).map(Subject::Nodes)
+    modules_where(seen, is_stopped).map(Subject::Nodes)
 }
 
 fn all_back(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
@@ -78,14 +81,14 @@ fn is_poison(message: &Message) -> bool {
     matches!(message, Message::Request(Some(_)) | Message::Work(Job { poison: Some(_), .. }))
 }
 
-fn flies(world: &Plant, is: fn(&Message) -> bool) -> bool {
-    world.in_flight().values().any(|flight| is(&flight.payload))
+fn is_in_flight(world: &Plant, is_wanted: fn(&Message) -> bool) -> bool {
+    world.in_flight().values().any(|flight| is_wanted(&flight.payload))
 }
 
 fn has_poison(world: &Plant) -> bool {
     let holds =
         |world: &Plant, id| module(world, id).is_some_and(|module| module.queue.iter().any(|job| job.poison.is_some()));
-    flies(world, is_poison) || count(world, holds) > 0
+    is_in_flight(world, is_poison) || count(world, holds) > 0
 }
 
 fn crash_last(world: &Plant) -> Option<Input> {
@@ -94,37 +97,40 @@ fn crash_last(world: &Plant) -> Option<Input> {
 
 fn switch_power(world: &Plant, request: Ask) -> Option<Input> {
     let front = world.protocol().front();
-    let is_pending = flies(world, |message| matches!(message, Message::Stop(_) | Message::Restore(_)));
+    let is_pending = is_in_flight(world, |message| matches!(message, Message::Stop(_) | Message::Restore(_)));
     (is_up(world, front) && !is_pending).then(|| ask(front, &request))
 }
 
-fn trip(world: &Plant) -> Option<Input> {
-    switch_power(world, Ask::Trip(0))
+fn cut_power(world: &Plant) -> Option<Input> {
+    switch_power(world, Ask::Trip(ROOM_1))
 }
 
-/// Restores the power, and then sends the poison.
+/// Restores the power, and then sends a *poison* request, which triggers the bug of version A.
 fn poison(world: &Plant) -> Option<Input> {
-    if module(world, M1)?.state == State::Halted(Cause::Room(0)) {
-        return switch_power(world, Ask::Restore(0));
+    if module(world, M1)?.state == State::Halted(Cause::Room(ROOM_1)) {
+        return switch_power(world, Ask::Restore(ROOM_1));
     }
     let client = world.protocol().clients()[0];
-    (is_up(world, client) && !has_poison(world)).then(|| ask(client, &Ask::Poison(0)))
+    (is_up(world, client) && !has_poison(world)).then(|| ask(client, &Ask::Poison(VERSION_A)))
 }
+
+/// The first option of "survivors". Each index is a number of modules.
+const NO_SURVIVOR: usize = 0;
 
 fn questions(_: &Params) -> Vec<Prediction<Redundancy>> {
     vec![
         Question::<Redundancy>::new("masked")
             .asked_when(|_, step| crashed(step))
             .options(yes_or_no)
-            .answer(|world, step| serves_again(world, step).then_some(0))
+            .answer(|world, step| serves_again(world, step).then_some(WILL))
             .within(Micros::from_s(3))
-            .otherwise(1),
+            .otherwise(WILL_NOT),
         Question::<Redundancy>::new("survivors")
             .asked_when(|_, step| sent(step).any(|(_, message)| is_poison(message)))
             .options(|world| (0..=world.protocol().modules).map(|k| Text::same(k.to_string())).collect())
             .answer(|world, _| (!has_poison(world)).then(|| count(world, runs).into()))
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(NO_SURVIVOR),
     ]
 }
 
@@ -145,7 +151,7 @@ fn playground() -> Playground<Redundancy> {
         .suggest(Text::new("Crash M1 for a second", "让 M1 宕机一秒"), &[crash, WaitMs(1_000), restart, WaitMs(20)])
         .suggest(
             Text::new("Cut room 1's power", "让机房 1 断电"),
-            &[Do(|world| Some(ask(world.protocol().front(), &Ask::Trip(0)))), WaitMs(1_950)],
+            &[Do(|world| Some(ask(world.protocol().front(), &Ask::Trip(ROOM_1)))), WaitMs(1_950)],
         )
 }
 
@@ -193,7 +199,7 @@ fn explain(played: &Played<Redundancy>, lang: Lang) -> Vec<Sentence> {
     let Some((halt, module, _)) = notes.find(|(_, _, note)| matches!(note, Note::Halted(_))) else {
         return sentences;
     };
-    let (cause, end, effect) = match plant.module_ids().all(|id| plant.room(id) == 0) {
+    let (cause, end, effect) = match plant.module_ids().all(|id| plant.room(id) == ROOM_1) {
         true => (
             say!(
                 lang,

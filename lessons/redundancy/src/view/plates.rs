@@ -1,4 +1,5 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! The layout of the stage, and the facts on the plates of the modules, the front end and the workshop. `Plant` is this
+//! lesson's `World`, and `plant` its configuration. A module is *sound* if it runs and can deliver results.
 
 use super::{BAD, VERSIONS};
 use crate::chart::served_percent;
@@ -15,48 +16,52 @@ const ROW_MAX: u16 = 3;
 
 /// The front end stands above the modules, with its clients and the workshop beside it.
 pub fn zones(plant: &Redundancy, lang: Lang) -> Vec<Zone> {
-    let line = |ids: &[NodeId], wide, tall| Zone::of(Form::Line, ids.iter().copied()).on_laptop(wide).on_phone(tall);
-    let spot = |x, y, width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
+    let line = |ids: &[NodeId]| Zone::of(Form::Line, ids.iter().copied());
     let mut zones = match plant.wear {
         None => vec![
-            line(&[plant.front()], spot(0.5, 0.0, 250.0, 3), spot(0.5, 0.0, 176.0, 3)),
-            line(
-                &plant.clients(),
-                Spot::on_stage().x(0.0..=1.0).y(0.1).box_width_px(140.0),
-                Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(74.0),
-            )
-            .aside(),
+            line(&[plant.front()])
+                .on_laptop(Spot::on_stage().x(0.5).y(0.0).box_width_px(250.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.5).y(0.0).box_width_px(176.0).box_rows(3)),
+            line(&plant.clients())
+                .on_laptop(Spot::on_stage().x(0.0..=1.0).y(0.1).box_width_px(140.0))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(74.0))
+                .aside(),
         ],
         Some(_) => vec![
-            line(&[plant.front()], spot(0.45, 0.0, 230.0, 3), spot(0.0, 0.22, 172.0, 3)),
-            line(
-                &plant.clients(),
-                Spot::on_stage().x(0.0).y(0.0..=0.23).box_width_px(140.0),
-                Spot::on_stage().x(0.0..=0.5).y(0.0).box_width_px(115.0),
-            ),
-            line(&[plant.workshop()], spot(1.0, 0.0, 230.0, 3), spot(1.0, 0.22, 172.0, 3)),
+            line(&[plant.front()])
+                .on_laptop(Spot::on_stage().x(0.45).y(0.0).box_width_px(230.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0).y(0.22).box_width_px(172.0).box_rows(3)),
+            line(&plant.clients())
+                .on_laptop(Spot::on_stage().x(0.0).y(0.0..=0.23).box_width_px(140.0))
+                .on_phone(Spot::on_stage().x(0.0..=0.5).y(0.0).box_width_px(115.0)),
+            line(&[plant.workshop()])
+                .on_laptop(Spot::on_stage().x(1.0).y(0.0).box_width_px(230.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(1.0).y(0.22).box_width_px(172.0).box_rows(3)),
         ],
     };
     let all: Vec<NodeId> = plant.module_ids().collect();
-    let x = |place: u16| if plant.modules > 1 { f64::from(place) / f64::from(plant.modules - 1) } else { 0.5 };
-    let row =
-        |first, last, width, rows| Spot::on_stage().x(x(first)..=x(last)).y(1.0).box_width_px(width).box_rows(rows);
+    let x = |index: u16| if plant.modules > 1 { f64::from(index) / f64::from(plant.modules - 1) } else { 0.5 };
+    let bottom_row = |first, last| Spot::on_stage().x(x(first)..=x(last)).y(1.0);
     if plant.modules > ROW_MAX {
         let half = plant.modules / 2;
         let (upper, lower) = all.split_at(half.into());
-        zones.push(line(
-            upper,
-            row(0, half - 1, 130.0, 3),
-            Spot::on_stage().x(0.0..=1.0).y(0.68).box_width_px(110.0).box_rows(1),
-        ));
-        zones.push(line(
-            lower,
-            row(half, plant.modules - 1, 130.0, 3),
-            Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(110.0).box_rows(1),
-        ));
+        zones.push(
+            line(upper)
+                .on_laptop(bottom_row(0, half - 1).box_width_px(130.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.68).box_width_px(110.0).box_rows(1)),
+        );
+        zones.push(
+            line(lower)
+                .on_laptop(bottom_row(half, plant.modules - 1).box_width_px(130.0).box_rows(3))
+                .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(110.0).box_rows(1)),
+        );
     } else if plant.is_standby || plant.wear.is_some() {
         let last = plant.modules - 1;
-        zones.push(line(&all, row(0, last, 200.0, 3), row(0, last, 115.0, 3)));
+        zones.push(
+            line(&all)
+                .on_laptop(bottom_row(0, last).box_width_px(200.0).box_rows(3))
+                .on_phone(bottom_row(0, last).box_width_px(115.0).box_rows(3)),
+        );
     } else {
         let mut next = 0;
         for (room, (en, zh)) in (0..).zip([("Room 1", "机房 1"), ("Room 2", "机房 2"), ("Room 3", "机房 3")]) {
@@ -67,7 +72,9 @@ pub fn zones(plant: &Redundancy, lang: Lang) -> Vec<Zone> {
             }
             if next > first {
                 zones.push(
-                    line(&inside, row(first, next - 1, 200.0, 2), row(first, next - 1, 106.0, 2))
+                    line(&inside)
+                        .on_laptop(bottom_row(first, next - 1).box_width_px(200.0).box_rows(2))
+                        .on_phone(bottom_row(first, next - 1).box_width_px(106.0).box_rows(2))
                         .captioned(lang.pick(en, zh)),
                 );
             }
@@ -88,7 +95,7 @@ pub fn warning(plant: &Redundancy, lang: Lang) -> Option<SceneSet> {
 pub fn role(world: &Plant, id: NodeId, lang: Lang) -> &'static str {
     let drilled = front(world).and_then(|front| front.drill);
     let (en, zh) = match world.node(id) {
-        Some(Node::Client(last)) => return news(world, *last, lang),
+        Some(Node::Client(last)) => return client_status(world, *last, lang),
         Some(Node::Module(module)) => match module.state {
             State::Halted(_) => ("halted", "停机"),
             _ if !world.protocol().is_standby => ("", ""),
@@ -104,7 +111,7 @@ pub fn role(world: &Plant, id: NodeId, lang: Lang) -> &'static str {
 }
 
 /// A client's last answer, unless the service has stopped or come back since.
-fn news(world: &Plant, last: Option<bool>, lang: Lang) -> &'static str {
+fn client_status(world: &Plant, last: Option<bool>, lang: Lang) -> &'static str {
     let mut flights = world.in_flight().values();
     let is_back = flights.any(|flight| *flight.payload == Message::Answer(true));
     match last {
@@ -118,14 +125,14 @@ fn news(world: &Plant, last: Option<bool>, lang: Lang) -> &'static str {
 
 pub fn facts(world: &Plant, id: NodeId, lang: Lang) -> Vec<Fact> {
     match world.node(id) {
-        Some(Node::Module(module)) => of_module(world, id, module, lang),
-        Some(Node::Front(front)) => of_front(world, front, lang),
-        Some(Node::Workshop(queue)) => of_workshop(world.protocol(), queue, lang),
+        Some(Node::Module(module)) => module_facts(world, id, module, lang),
+        Some(Node::Front(front)) => front_facts(world, front, lang),
+        Some(Node::Workshop(queue)) => workshop_facts(world.protocol(), queue, lang),
         _ => Vec::new(),
     }
 }
 
-fn of_module(world: &Plant, id: NodeId, module: &Module, lang: Lang) -> Vec<Fact> {
+fn module_facts(world: &Plant, id: NodeId, module: &Module, lang: Lang) -> Vec<Fact> {
     let plant = world.protocol();
     let state = match module.state {
         State::Halted(why) => Piece::Bad(cause(why, lang).to_owned()),
@@ -172,7 +179,7 @@ pub fn version(version: u16) -> (String, Tint) {
     (letter(version).to_owned(), VERSIONS[usize::from(version) % VERSIONS.len()])
 }
 
-fn of_front(world: &Plant, front: &Front, lang: Lang) -> Vec<Fact> {
+fn front_facts(world: &Plant, front: &Front, lang: Lang) -> Vec<Fact> {
     let plant = world.protocol();
     let of_all = |some: u16| say!(lang, "{some} of {}", "{some} / {}", plant.modules);
     let name = |id: NodeId| format!("M{id}");
@@ -196,7 +203,7 @@ fn of_front(world: &Plant, front: &Front, lang: Lang) -> Vec<Fact> {
     vec![rule, figure, Fact::new("service", lang.pick("service", "服务"), vec![service])]
 }
 
-fn of_workshop(plant: &Redundancy, queue: &[NodeId], lang: Lang) -> Vec<Fact> {
+fn workshop_facts(plant: &Redundancy, queue: &[NodeId], lang: Lang) -> Vec<Fact> {
     let Some(wear) = plant.wear else {
         return Vec::new();
     };

@@ -52,7 +52,7 @@ static PARAMS: [Param; 5] = [
     },
 ];
 
-/// How clients wait after a conflict, in the order of the series.
+/// How clients wait after a conflict, in the order of the series: (label, tint, growth, jitter).
 const POLICIES: [(Text, u8, Growth, Jitter); 5] = [
     (Text::new("no backoff", "无退避"), 0, Growth::None, Jitter::None),
     (Text::new("exponential", "指数退避"), 6, Growth::Exponential, Jitter::None),
@@ -62,8 +62,8 @@ const POLICIES: [(Text, u8, Growth, Jitter); 5] = [
 ];
 
 fn series(_: &Params) -> Vec<Series> {
-    let of = |(label, tint, ..): (Text, u8, Growth, Jitter)| Series { label, tint: Tint(tint) };
-    POLICIES.into_iter().map(of).collect()
+    let to_series = |(label, tint, ..): (Text, u8, Growth, Jitter)| Series { label, tint: Tint(tint) };
+    POLICIES.into_iter().map(to_series).collect()
 }
 
 fn ms(params: &Params, key: &str) -> Micros {
@@ -110,7 +110,7 @@ pub(super) const CALLS: Experiment = Experiment {
     params: &PARAMS,
     points,
     series,
-    trial: |params, policy, clients, seed| Some(run(params, policy, clients, seed)?.0 as f64),
+    trial: |params, policy, clients, seed| run(params, policy, clients, seed).map(|(writes, _)| writes as f64),
     summary: Summary::Mean,
     theory: &[],
     trials: 20,
@@ -124,7 +124,9 @@ pub(super) const TIME: Experiment = Experiment {
     params: &PARAMS,
     points,
     series,
-    trial: |params, policy, clients, seed| Some(run(params, policy, clients, seed)?.1.0 as f64 / 1_000.0),
+    trial: |params, policy, clients, seed| {
+        run(params, policy, clients, seed).map(|(_, Micros(took_us))| took_us as f64 / 1_000.0)
+    },
     summary: Summary::Mean,
     theory: &[],
     trials: 20,

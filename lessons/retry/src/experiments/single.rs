@@ -1,7 +1,7 @@
 //! One request whose attempts fail independently: how likely it succeeds, and how many attempts it
 //! takes.
 
-use super::one_series;
+use super::{MEASURED, one_series};
 use crate::protocol::policy::backoff::Growth;
 use crate::protocol::{BudgetRule, FIRST_CLIENT, Node, Request, Retry, SERVICE};
 use engine::i18n::Text;
@@ -34,8 +34,13 @@ fn attempts(params: &Params) -> f64 {
     params.get(&ATTEMPTS_MAX, "attempts") as f64
 }
 
-/// The outcome of one request: whether it succeeded, and how many attempts were made.
-fn one_request(attempts_max: u32, loss: f64, seed: u64) -> Option<(bool, u64)> {
+struct Outcome {
+    succeeded: bool,
+    attempts: u64,
+}
+
+/// Runs one request to its end. Each attempt is lost with probability `loss`.
+fn one_request(attempts_max: u32, loss: f64, seed: u64) -> Option<Outcome> {
     let mut retry = Retry {
         attempts_max,
         timeout: Micros::from_ms(50),
@@ -51,25 +56,25 @@ fn one_request(attempts_max: u32, loss: f64, seed: u64) -> Option<(bool, u64)> {
     let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(10)));
     let mut world = World::new(retry, WorldConfig { seed, link });
     world.run_until(Micros::ZERO, &mut ());
-    let ppm = LinkChange::Loss(libm::round(loss * 1e6) as u32);
-    let way = LinkTo::OneWay(FIRST_CLIENT, SERVICE);
-    world.apply(&Input::Link(way, ppm), Micros::ZERO, &mut ());
-    let ask = Payload::of(&Request::Pay { amount: 5 });
-    world.apply(&Input::Request(FIRST_CLIENT, ask), Micros::ZERO, &mut ());
-    let is_open = |world: &World<Retry>| {
+    let lossy = LinkChange::Loss(libm::round(loss * 1e6) as u32);
+    let to_service = LinkTo::OneWay(FIRST_CLIENT, SERVICE);
+    world.apply(&Input::Link(to_service, lossy), Micros::ZERO, &mut ());
+    let payment = Payload::of(&Request::Pay { amount: 5 });
+    world.apply(&Input::Request(FIRST_CLIENT, payment), Micros::ZERO, &mut ());
+    let is_pending = |world: &World<Retry>| {
         let client = world.node(FIRST_CLIENT).and_then(Node::client);
         client.is_some_and(|client| !client.ops.is_empty())
     };
-    while is_open(&world) && world.step(&mut ()) {}
+    while is_pending(&world) && world.step(&mut ()) {}
     let stats = &world.node(FIRST_CLIENT)?.client()?.stats;
-    Some((stats.answered == 1, stats.attempts))
+    Some(Outcome { succeeded: stats.answered == 1, attempts: stats.attempts })
 }
 
 fn share(succeeded: bool) -> f64 {
     if succeeded { 1.0 } else { 0.0 }
 }
 
-const fn probability(label: Text) -> Axis {
+const fn linear_axis(label: Text) -> Axis {
     Axis { label, unit: "", log: false }
 }
 
@@ -77,7 +82,7 @@ static SUCCESS_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("one success is enough", "成功一次即可"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(MEASURED),
         value: |params, n| Some(1.0 - libm::pow(loss(params), n)),
     },
     Theory {
@@ -94,12 +99,12 @@ pub(super) const SUCCESS: Experiment = Experiment {
         "Success with n attempts that each fail with probability p",
         "每次失败概率为 p 时，n 次尝试的成功率",
     ),
-    x: probability(Text::new("Attempts n", "尝试次数 n")),
-    y: probability(Text::new("Requests that succeed", "请求的成功率")),
+    x: linear_axis(Text::new("Attempts n", "尝试次数 n")),
+    y: linear_axis(Text::new("Requests that succeed", "请求的成功率")),
     params: &LOSS,
     points: |_| (1..=8).map(f64::from).collect(),
     series: |_| one_series(),
-    trial: |params, _, n, seed| Some(share(one_request(n as u32, loss(params), seed)?.0)),
+    trial: |params, _, n, seed| Some(share(one_request(n as u32, loss(params), seed)?.succeeded)),
     summary: Summary::Share,
     theory: &SUCCESS_THEORY,
     trials: 400,
@@ -109,7 +114,7 @@ static BY_LOSS_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("one success is enough", "成功一次即可"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(MEASURED),
         value: |params, p| Some(1.0 - libm::pow(p, attempts(params))),
     },
     Theory {
@@ -126,12 +131,12 @@ pub(super) const SUCCESS_BY_LOSS: Experiment = Experiment {
         "Success with n attempts, by the probability that one fails",
         "n 次尝试的成功率随单次失败概率的变化",
     ),
-    x: probability(Text::new("Probability p that an attempt fails", "单次失败的概率 p")),
-    y: probability(Text::new("Requests that succeed", "请求的成功率")),
+    x: linear_axis(Text::new("Probability p that an attempt fails", "单次失败的概率 p")),
+    y: linear_axis(Text::new("Requests that succeed", "请求的成功率")),
     params: &ATTEMPTS_MAX,
     points: |_| (0..=9).map(|tenths| f64::from(tenths) / 10.0).collect(),
     series: |_| one_series(),
-    trial: |params, _, p, seed| Some(share(one_request(attempts(params) as u32, p, seed)?.0)),
+    trial: |params, _, p, seed| Some(share(one_request(attempts(params) as u32, p, seed)?.succeeded)),
     summary: Summary::Share,
     theory: &BY_LOSS_THEORY,
     trials: 400,
@@ -140,7 +145,7 @@ pub(super) const SUCCESS_BY_LOSS: Experiment = Experiment {
 static ATTEMPTS_THEORY: [Theory; 1] = [Theory {
     label: Text::new("expected attempts", "尝试次数的期望"),
     tint: Tint(5),
-    about: Some(0),
+    about: Some(MEASURED),
     value: |params, n| {
         let p = loss(params);
         Some((1.0 - libm::pow(p, n)) / (1.0 - p))
@@ -150,12 +155,12 @@ static ATTEMPTS_THEORY: [Theory; 1] = [Theory {
 pub(super) const ATTEMPTS: Experiment = Experiment {
     id: "retry-attempts",
     title: Text::new("Attempts per request when n are allowed", "最多 n 次时，一个请求平均要尝试几次"),
-    x: probability(Text::new("Attempts allowed, n", "允许的次数 n")),
-    y: probability(Text::new("Attempts made", "实际次数")),
+    x: linear_axis(Text::new("Attempts allowed, n", "允许的次数 n")),
+    y: linear_axis(Text::new("Attempts made", "实际次数")),
     params: &LOSS,
     points: |_| (1..=8).map(f64::from).collect(),
     series: |_| one_series(),
-    trial: |params, _, n, seed| Some(one_request(n as u32, loss(params), seed)?.1 as f64),
+    trial: |params, _, n, seed| Some(one_request(n as u32, loss(params), seed)?.attempts as f64),
     summary: Summary::Mean,
     theory: &ATTEMPTS_THEORY,
     trials: 400,

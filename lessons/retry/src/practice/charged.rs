@@ -19,6 +19,7 @@ pub struct Charged {
     attempt: usize,
 }
 
+/// The statement about the payment that the learner must judge: true, false, or unknown to the client.
 #[derive(Copy, Clone, Serialize)]
 #[serde(rename_all = "kebab-case")]
 enum Claim {
@@ -75,6 +76,7 @@ impl Kind for Charged {
                 replies[*attempt as usize - 1] = if is_paid { Heard::Paid } else { Heard::Busy };
             }
         }
+        // One step yields up to three questions. The last two are asked only if several attempts are involved.
         let claim = match view.variation {
             0 => Claim::Charged,
             1 if replies.iter().filter(|it| **it != Heard::Busy).count() > 1 => Claim::ChargedTwice,
@@ -142,10 +144,11 @@ impl Kind for Charged {
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         let Self { key, attempt, .. } = *self;
-        let first_with = |heard: Heard| self.replies.iter().position(|it| *it == heard).map(|index| index + 1);
+        let first_attempt_with = |heard: Heard| self.replies.iter().position(|it| *it == heard).map(|index| index + 1);
+        // An explanation that outlines the reply to the attempt with this number.
         let because =
             |case, number: usize, reason| Explanation::new(case, reason).outline_value(&number.to_string(), 0);
-        match (self.claim, first_with(Heard::Nothing), first_with(Heard::Busy)) {
+        match (self.claim, first_attempt_with(Heard::Nothing), first_attempt_with(Heard::Busy)) {
             (Claim::ChargedTwice, ..) => {
                 let reason = say!(
                     lang,
@@ -245,6 +248,8 @@ fn charges(trace: &[Record<Retry>], payment: Key) -> usize {
 fn has_first_arrived(trace: &[Record<Retry>], payment: Key) -> bool {
     let is_first =
         |message: &Message| matches!(message, Message::Call(call) if call.id == payment && call.attempt == 1);
-    let mut sends = trace.iter().filter(|it| matches!(it.what, What::Delivered { .. })).filter_map(|it| it.cause);
-    sends.any(|send| matches!(&trace[send.0 as usize].what, What::Sent { payload, .. } if is_first(payload)))
+    // The cause of a delivery is the record of its sending.
+    let mut delivered_sends =
+        trace.iter().filter(|it| matches!(it.what, What::Delivered { .. })).filter_map(|it| it.cause);
+    delivered_sends.any(|send| matches!(&trace[send.0 as usize].what, What::Sent { payload, .. } if is_first(payload)))
 }

@@ -8,12 +8,16 @@ use serde::Serialize;
 const STOP: &str = "stop";
 /// One token of the budget, in thousandths.
 const TOKEN: u32 = 1_000;
+/// A retry needs more than this to remain in the budget.
+const HALF_BUDGET: u32 = 5 * TOKEN;
+/// A retry that starts within this time of the deadline is a borderline case.
+const MARGIN_MS: u64 = 100;
 
 #[derive(Serialize)]
 pub struct Client {
     attempt: u32,
     attempts_max: u32,
-    /// Before this failure is counted.
+    /// The retry budget in thousandths of a token, before this failure is counted.
     tokens_milli: u32,
     first_wait_ms: u64,
     deadline_in_ms: u64,
@@ -56,16 +60,16 @@ impl Kind for Client {
             deadline_in_ms: (op.deadline - view.now).as_ms(),
             is_refused,
         };
-        // Some clients would skip a retry that starts just before the deadline.
-        let is_close = (given.wait_ms()..given.wait_ms() + 100).contains(&given.deadline_in_ms);
+        // No question is asked if the retry would start just before the deadline: real clients differ there.
+        let is_borderline = (given.wait_ms()..given.wait_ms() + MARGIN_MS).contains(&given.deadline_in_ms);
         // A question tests one limit at a time.
-        let reached = [
+        let limits_reached = [
             given.attempt == given.attempts_max,
             given.wait_ms() > given.deadline_in_ms,
-            given.tokens_milli <= 6 * TOKEN,
+            given.tokens_milli <= HALF_BUDGET + TOKEN,
         ];
-        let is_mixed = reached.iter().filter(|it| **it).count() > 1;
-        (!is_close && !is_mixed && given.tokens_milli >= 5 * TOKEN).then_some(given)
+        let is_mixed = limits_reached.iter().filter(|it| **it).count() > 1;
+        (!is_borderline && !is_mixed && given.tokens_milli >= HALF_BUDGET).then_some(given)
     }
 
     fn prompt(&self, lang: Lang) -> Prompt {
@@ -155,7 +159,7 @@ impl Kind for Client {
 }
 
 impl Client {
-    /// The wait before a retry. A client that stops notes none, but the reason names it.
+    /// The wait before a retry. It is computed here, because the explanation needs it even if the client stops.
     fn wait_ms(&self) -> u64 {
         self.first_wait_ms << (self.attempt - 1)
     }

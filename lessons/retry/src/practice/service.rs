@@ -88,8 +88,8 @@ impl Kind for Service {
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         let Self { key, attempt, .. } = *self;
-        let place = self.stored.iter().position(|it| it.key == key);
-        let (case, context) = match (attempt, place) {
+        let index = self.stored.iter().position(|it| it.key == key);
+        let (case, context) = match (attempt, index) {
             _ if self.is_from_backup => (
                 "from-backup",
                 say!(
@@ -131,15 +131,15 @@ impl Kind for Service {
                 ),
             ),
         };
-        let explanation = match place {
-            Some(place) => {
+        let explanation = match index {
+            Some(index) => {
                 let reason = say!(
                     lang,
                     "{context} Key {key} is stored, so you have charged for this payment already. You only repeat receipt {}.",
                     "{context}键 {key} 已存在，说明这笔付款已经扣过款，只需重发收据 {}。",
-                    self.stored[place].receipt
+                    self.stored[index].receipt
                 );
-                Explanation::new(case, reason).outline_value("stored", place)
+                Explanation::new(case, reason).outline_value("stored", index)
             }
             None => {
                 let reason = say!(

@@ -1,4 +1,5 @@
-//! The monitors behind the properties.
+//! The monitors behind the properties: double charges, late replies, too many retries, simultaneous retries, recovery,
+//! and payments that the backup still holds.
 
 use super::payments::Payments;
 use crate::protocol::policy::idempotency::Key;
@@ -12,41 +13,46 @@ use kit::{answers, both, is_well, notes, strung, told};
 use litemap::LiteMap;
 use std::collections::VecDeque;
 
-/// The request numbers that were charged: of each client those in order, as ranges would be, but plainly.
-type Numbers = LiteMap<NodeId, Vec<u64>>;
+/// For each client, the request numbers that were charged, sorted.
+type ChargedNumbers = LiteMap<NodeId, Vec<u64>>;
 
-/// Hits when one payment is charged twice. Two payments may have one number.
+/// Hits when one payment is charged twice. Request numbers identify payments, except at a client that has lost data and
+/// reuses its numbers: [`Payments`] tracks those payments.
 pub(super) fn charged_twice(
-    (charged, payments): &mut (Numbers, Payments),
+    (charged, payments): &mut (ChargedNumbers, Payments),
     world: &World<Retry>,
     records: &[Record<Retry>],
 ) -> Option<Text> {
     match payments.follow(world, records) {
-        Some(was_charged) => charge(records).filter(|_| was_charged).map(twice),
+        Some(was_charged) => charged_request(records).filter(|_| was_charged).map(double_charge_text),
         None => number_charged_twice(charged, world, records),
     }
 }
 
 /// Hits when one request number is charged twice.
-pub(super) fn number_charged_twice(charged: &mut Numbers, _: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
-    let id = charge(records)?;
+pub(super) fn number_charged_twice(
+    charged: &mut ChargedNumbers,
+    _: &World<Retry>,
+    records: &[Record<Retry>],
+) -> Option<Text> {
+    let id = charged_request(records)?;
     let charged = charged.entry(id.client).or_default();
-    let Err(place) = charged.binary_search(&id.sequence) else {
-        return Some(twice(id));
+    let Err(index) = charged.binary_search(&id.sequence) else {
+        return Some(double_charge_text(id));
     };
-    charged.insert(place, id.sequence);
+    charged.insert(index, id.sequence);
     None
 }
 
 /// The request that is charged in a step.
-fn charge(records: &[Record<Retry>]) -> Option<Key> {
+fn charged_request(records: &[Record<Retry>]) -> Option<Key> {
     told(records, |_, note| match *note {
         Note::Charged { id, .. } => Some(id),
         _ => None,
     })
 }
 
-fn twice(id: Key) -> Text {
+fn double_charge_text(id: Key) -> Text {
     let (whose, sequence) = (name(id.client), id.sequence);
     text!(
         "S charged the customer of {whose} twice for one payment, request {sequence}.",
@@ -55,27 +61,27 @@ fn twice(id: Key) -> Text {
 }
 
 /// Whether a node runs at full speed, with a clock of the right rate.
-fn is_fit(world: &World<Retry>, id: NodeId) -> bool {
+fn is_healthy(world: &World<Retry>, id: NodeId) -> bool {
     let slot = world.slot(id);
     is_well(world, id) && slot.is_some_and(|slot| slot.clock.drift_ppm() == 0)
 }
 
-/// Hits when a fault makes [`told_late`] pass over a client.
-pub(super) fn unfit(world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
-    let mut struck = records.iter().filter_map(|record| match record.what {
+/// Hits when a fault impairs a client, so that [`missed_deadline`] no longer holds it to its deadlines.
+pub(super) fn client_impaired(world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
+    let mut faulted = records.iter().filter_map(|record| match record.what {
         What::Input { node, .. } => node,
         What::Spoiled { node, .. } => Some(node),
         _ => None,
     });
-    let who = name(struck.find(|id| world.protocol().is_client(*id) && !is_fit(world, *id))?);
+    let who = name(faulted.find(|id| world.protocol().is_client(*id) && !is_healthy(world, *id))?);
     Some(text!(
         "{who} was down, paused or slow, or its clock ran at the wrong rate.",
         "{who} 曾宕机、停顿或变慢，或者它的时钟快慢不准。"
     ))
 }
 
-/// Hits when a restart makes [`overloaded`] count anew.
-pub(super) fn refilled(world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
+/// Hits when a client restarts with a full budget, so that [`overloaded`] resets its count of retries.
+pub(super) fn budget_refilled(world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
     let who = records.iter().find_map(|record| match record.what {
         What::Booted { node } if record.at > Micros::ZERO && world.protocol().is_client(node) => Some(name(node)),
         _ => None,
@@ -83,16 +89,25 @@ pub(super) fn refilled(world: &World<Retry>, records: &[Record<Retry>]) -> Optio
     Some(text!("{who} restarted with a full budget.", "{who} 重启后预算又满了。"))
 }
 
-/// Remembers the requests under way, in the order of their deadlines: (client, number, deadline in
-/// true time, whether a later request got the same number).
-pub(super) fn told_late(
-    open: &mut VecDeque<(NodeId, u64, Micros, bool)>,
+/// A request that has no outcome yet.
+#[derive(Clone, Hash)]
+pub(super) struct OpenRequest {
+    client: NodeId,
+    sequence: u64,
+    /// The deadline in true time, not by the client's clock.
+    due: Micros,
+    /// Whether a later request got the same number.
+    is_reused: bool,
+}
+
+/// Hits when a request has no outcome by its deadline. `open` has the requests under way, earliest deadline first.
+pub(super) fn missed_deadline(
+    open: &mut VecDeque<OpenRequest>,
     world: &World<Retry>,
     records: &[Record<Retry>],
 ) -> Option<Text> {
-    // A client that was paused, slowed, driven by a wrong clock or restarted meanwhile could not do
-    // better.
-    let is_fit = |id| is_fit(world, id);
+    // Deadlines are not enforced for a client that was paused, slowed or restarted, or whose clock drifts.
+    let is_healthy = |id| is_healthy(world, id);
     let restarted = records.iter().find_map(|record| match record.what {
         What::Booted { node } => Some(node),
         _ => None,
@@ -102,28 +117,29 @@ pub(super) fn told_late(
         match record.what {
             What::Invoked { node, op, .. } => {
                 if world.last_data_loss().is_some() {
-                    for (id, n, _, is_reused) in open.iter_mut() {
-                        *is_reused |= (*id, *n) == (node, op);
+                    for earlier in open.iter_mut() {
+                        earlier.is_reused |= (earlier.client, earlier.sequence) == (node, op);
                     }
                 }
-                open.push_back((node, op, record.at + world.protocol().deadline, false));
+                let due = record.at + world.protocol().deadline;
+                open.push_back(OpenRequest { client: node, sequence: op, due, is_reused: false });
             }
             What::Replied { node, op, .. } => {
                 // Of two open requests with one number, a client ends the later one first.
-                let place = open.iter().rposition(|(id, n, ..)| (*id, *n) == (node, op));
-                place.and_then(|place| open.remove(place));
+                let index = open.iter().rposition(|request| (request.client, request.sequence) == (node, op));
+                index.and_then(|index| open.remove(index));
             }
             What::Input { .. } | What::Spoiled { .. } => is_disturbed = true,
             _ => {}
         }
     }
-    // A client that is fit now has either just become fit, or stays fit until the next disturbance.
-    if is_disturbed || open.back().is_some_and(|(id, ..)| !is_fit(*id)) {
-        open.retain(|(id, ..)| is_fit(*id) && restarted != Some(*id));
+    // Only a fault or a restart changes a client's health, so in other steps only the newest request needs a check.
+    if is_disturbed || open.back().is_some_and(|newest| !is_healthy(newest.client)) {
+        open.retain(|request| is_healthy(request.client) && restarted != Some(request.client));
     }
-    let (id, sequence, due, is_reused) = open.front()?;
+    let OpenRequest { client, sequence, due, is_reused } = open.front()?;
     (*due < world.now()).then(|| {
-        let who = name(*id);
+        let who = name(*client);
         let most = decimal(world.protocol().deadline.0 as f64 / 1e6, 1);
         if *is_reused {
             return text!(
@@ -138,14 +154,14 @@ pub(super) fn told_late(
     })
 }
 
-/// Requests and retries of the last while.
+/// The times of recent requests and retries, of all clients.
 #[derive(Clone, Hash, Default)]
 pub(super) struct Load {
     requests: VecDeque<Micros>,
     retries: VecDeque<Micros>,
 }
 
-/// Over how long the load is looked at.
+/// Retries are counted over this time, and requests over twice this time.
 const LOAD_WINDOW: Micros = Micros::from_s(10);
 
 /// Drops the items older than `oldest`.
@@ -155,18 +171,20 @@ fn forget<T>(times: &mut VecDeque<T>, oldest: Micros, at: impl Fn(&T) -> Micros)
     }
 }
 
-/// Remembers the load.
+/// Hits when there are more retries than the budgets allow. A client's restart resets the count.
 pub(super) fn overloaded(load: &mut Load, world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
-    let (who, retries, most) = excess(load, true, world, records)?;
+    let resets_at_restart = true;
+    let (who, retries, most) = excess(load, resets_at_restart, world, records)?;
     Some(text!(
         "{who} retries although the budget is spent: {retries} retries in ten seconds, where {most} are allowed.",
         "预算已经用完，{who} 仍要重试：十秒内共有 {retries} 次重试，而只允许 {most} 次。"
     ))
 }
 
-/// [`overloaded`], however often clients restart.
+/// Like [`overloaded`], but restarts do not reset the count.
 pub(super) fn overloaded_regardless(load: &mut Load, world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
-    let (_, retries, most) = excess(load, false, world, records)?;
+    let resets_at_restart = false;
+    let (_, retries, most) = excess(load, resets_at_restart, world, records)?;
     Some(text!(
         "There were {retries} retries in ten seconds, where {most} are allowed.",
         "十秒内共有 {retries} 次重试，而只允许 {most} 次。"
@@ -176,7 +194,7 @@ pub(super) fn overloaded_regardless(load: &mut Load, world: &World<Retry>, recor
 /// The client whose retry is one too many, the number of retries, and their limit.
 fn excess(
     load: &mut Load,
-    excuses_restarts: bool,
+    resets_at_restart: bool,
     world: &World<Retry>,
     records: &[Record<Retry>],
 ) -> Option<(String, u64, u64)> {
@@ -185,13 +203,13 @@ fn excess(
     for record in records {
         match record.what {
             What::Invoked { .. } => load.requests.push_back(record.at),
-            // Decided here, sent a moment later.
+            // A retry counts when the client decides on it, before its backoff.
             What::Noted { node, note: Note::WillRetry { .. } | Note::Hedged { .. } } => {
                 load.retries.push_back(record.at);
                 last = Some(node);
             }
             // A client restarts with a full bucket.
-            What::Booted { node } if excuses_restarts && world.protocol().is_client(node) => load.retries.clear(),
+            What::Booted { node } if resets_at_restart && world.protocol().is_client(node) => load.retries.clear(),
             _ => {}
         }
     }
@@ -211,9 +229,9 @@ fn excess(
 const NAMED_MAX: usize = 12;
 
 /// The window within which events count as simultaneous.
-const MOMENT: Micros = Micros::from_ms(10);
+const SIMULTANEOUS: Micros = Micros::from_ms(10);
 
-/// Remembers the retries of the last moment: when and whose.
+/// Hits when six in ten clients retry simultaneously. `sent` has the time and the client of the latest retries.
 pub(super) fn stampede(
     sent: &mut VecDeque<(Micros, NodeId)>,
     world: &World<Retry>,
@@ -226,7 +244,7 @@ pub(super) fn stampede(
             sent.push_back((record.at, node));
         }
     }
-    forget(sent, world.now() - MOMENT, |(at, _)| *at);
+    forget(sent, world.now() - SIMULTANEOUS, |(at, _)| *at);
     let (together, clients) = (sent.len(), usize::from(world.protocol().clients));
     (together * 10 >= clients * 6).then(|| {
         both(|lang| {
@@ -249,8 +267,7 @@ pub(super) struct Recovers {
     in_row: u64,
 }
 
-/// How many in a row show that all is well: twice as many as there are clients that ask by
-/// themselves.
+/// How many answers in a row count as recovery: two for each client that sends automatic requests, and at least four.
 fn in_row_min(retry: &Retry) -> u64 {
     match retry.client_period {
         Micros::ZERO => 4,
@@ -281,7 +298,7 @@ impl Monitor<Retry> for Recovers {
 }
 
 /// Remembers the payments that the backup has stored, until they are charged.
-fn owe(owed: &mut Vec<Key>, records: &[Record<Retry>]) {
+fn track_owed(owed: &mut Vec<Key>, records: &[Record<Retry>]) {
     for (_, note) in notes(records) {
         match note {
             Note::Kept { id } => owed.push(*id),
@@ -304,9 +321,9 @@ pub(super) struct Settles {
 
 impl Monitor<Retry> for Settles {
     fn observe(&mut self, world: &World<Retry>, records: &[Record<Retry>]) -> Signal {
-        owe(&mut self.owed, records);
-        let spoils = |record: &Record<Retry>| matches!(record.what, What::Spoiled { .. });
-        if world.last_fault() != self.last_fault || records.iter().any(spoils) {
+        track_owed(&mut self.owed, records);
+        let is_disk_fault = |record: &Record<Retry>| matches!(record.what, What::Spoiled { .. });
+        if world.last_fault() != self.last_fault || records.iter().any(is_disk_fault) {
             self.last_fault = world.last_fault();
             return Signal::Reset;
         }
@@ -319,7 +336,7 @@ impl Monitor<Retry> for Settles {
 
 /// Hits while the backup owes more payments than its disk has.
 pub(super) fn lost_payment(owed: &mut Vec<Key>, world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
-    owe(owed, records);
+    track_owed(owed, records);
     (owed.len() > kept(world).len())
         .then(|| Text::new("the backup's disk lost a payment.", "备用节点的磁盘丢了一笔付款。"))
 }

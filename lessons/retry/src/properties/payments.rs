@@ -1,4 +1,7 @@
 //! Tells payments apart after a client has lost data, and so uses its request numbers again.
+//!
+//! Each such payment gets an index of its own, which is tracked beside its calls: from the client over the network,
+//! perhaps through the backup, to the service.
 
 use crate::protocol::policy::idempotency::Key;
 use crate::protocol::{BACKUP, Call, Message, Note, Request, Retry, SERVICE};
@@ -7,7 +10,7 @@ use engine::sim::{MessageId, NodeId, Record, What, World};
 use kit::add_once;
 use litemap::LiteMap;
 
-/// A place in [`Payments::charged`].
+/// An index into [`Payments::charged`].
 type Payment = usize;
 
 /// Follows each payment that a client begins after it has lost data. All others have unique numbers.
@@ -17,7 +20,7 @@ pub(super) struct Payments {
     forgetful: Vec<NodeId>,
     /// Whether each payment was charged.
     charged: Vec<bool>,
-    /// What its client now means by a number.
+    /// The latest payment with each request number.
     latest: LiteMap<Key, Payment>,
     /// The calls in flight.
     flights: LiteMap<MessageId, (Key, Payment)>,
@@ -27,7 +30,7 @@ pub(super) struct Payments {
     stored: Vec<(Key, Option<Payment>)>,
 }
 
-/// The numbers of messages would make equal states differ.
+/// Leaves out `flights`, whose message ids would make equal states hash differently.
 impl Hash for Payments {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         (&self.forgetful, &self.charged, &self.latest, &self.jobs, &self.stored).hash(hasher);
@@ -35,11 +38,12 @@ impl Hash for Payments {
 }
 
 impl Payments {
-    /// Looks at a step. If the service finishes a call of a followed payment: whether that was charged before.
+    /// Observes a step. If the service finishes a call of a tracked payment in it, returns whether that payment had
+    /// been charged before.
     pub(super) fn follow(&mut self, world: &World<Retry>, records: &[Record<Retry>]) -> Option<bool> {
-        let loser = world.last_data_loss()?.node;
-        if world.protocol().is_client(loser) {
-            add_once(&mut self.forgetful, loser);
+        let damaged = world.last_data_loss()?.node;
+        if world.protocol().is_client(damaged) {
+            add_once(&mut self.forgetful, damaged);
         }
         let (mut arrived, mut was_charged) = (None, None);
         for record in records {
@@ -50,7 +54,7 @@ impl Payments {
                 }
                 What::Sent { message, from, payload, .. } => {
                     if let Message::Call(call) = &**payload
-                        && let Some(payment) = self.meant(world, *from, call)
+                        && let Some(payment) = self.payment_behind(world, *from, call)
                     {
                         self.flights.insert(*message, (call.id, payment));
                     }
@@ -77,22 +81,22 @@ impl Payments {
     }
 
     /// The payment behind a call that is being sent.
-    fn meant(&self, world: &World<Retry>, from: NodeId, call: &Call) -> Option<Payment> {
+    fn payment_behind(&self, world: &World<Retry>, from: NodeId, call: &Call) -> Option<Payment> {
         if call.request == Request::Quote || !self.forgetful.contains(&call.id.client) {
             return None;
         }
         if from != BACKUP {
             return self.latest.get(&call.id).copied();
         }
-        // The backup passes on the oldest of those that it still has.
+        // The backup still has the last `kept` payments that it stored under this number, and sends the oldest of them.
         let kept = world.slot(BACKUP)?.disk.kept.iter().filter(|kept| kept.id == call.id).count();
         self.stored.iter().filter(|(id, _)| *id == call.id).nth_back(kept.checked_sub(1)?)?.1
     }
 
     /// Ends a job, and tells whether its payment was charged before.
     fn finish(&mut self, id: Key, charges: bool) -> Option<bool> {
-        let place = self.jobs.iter().position(|job| job.0 == id)?;
-        let (_, payment) = self.jobs.remove(place);
+        let index = self.jobs.iter().position(|job| job.0 == id)?;
+        let (_, payment) = self.jobs.remove(index);
         let was_charged = self.charged[payment];
         self.charged[payment] |= charges;
         Some(was_charged)

@@ -1,5 +1,5 @@
-//! Properties that no variant breaks are broken here: by records of what never was, and by a fault
-//! that is never cured. The others are broken in `tests/lesson/fuzz.rs`.
+//! Breaks the properties that no variant breaks, with forged records or a fault that is never repaired, and checks
+//! which faults suspend a property. `tests/lesson/fuzz.rs` tests the properties under random faults.
 
 use super::properties;
 use crate::RetryLesson;
@@ -42,12 +42,12 @@ fn verdict<'a>(watches: &'a [Watch<Retry>], id: &str) -> &'a Verdict {
     &found.expect("the lesson has that property").verdict
 }
 
-fn asks() -> Retry {
+fn periodic_client() -> Retry {
     Retry { client_period: Micros::from_ms(500), ..Retry::new(1) }
 }
 
-/// A request that nobody knows of any more is one that nobody is told of.
-fn forgotten(at: Micros) -> Record<Retry> {
+/// A forged record of a request. The client does not know of it, and so never reports its outcome.
+fn forged_request(at: Micros) -> Record<Retry> {
     Record {
         id: RecordId(0),
         step: 0,
@@ -60,10 +60,10 @@ fn forgotten(at: Micros) -> Record<Retry> {
 
 #[test]
 fn a_request_that_is_forgotten_breaks_told_in_time() {
-    let (mut world, mut watches) = world(asks());
+    let (mut world, mut watches) = world(periodic_client());
     run(&mut world, &mut watches, Micros::from_s(1));
     for watch in &mut watches {
-        watch.observe(&world, &[forgotten(world.now())]);
+        watch.observe(&world, &[forged_request(world.now())]);
     }
     run(&mut world, &mut watches, Micros::from_ms(3_700));
     assert_eq!(*verdict(&watches, "told-in-time"), Verdict::Holding);
@@ -72,10 +72,10 @@ fn a_request_that_is_forgotten_breaks_told_in_time() {
     assert!(matches!(broken, Verdict::Violated(..)), "{broken:?}");
 }
 
-/// What a client that crashes forgets is nobody's promise.
+/// The deadline does not apply to requests that a client loses in a crash.
 #[test]
 fn a_client_that_crashes_is_excused() {
-    let (mut world, mut watches) = world(asks());
+    let (mut world, mut watches) = world(periodic_client());
     let client = |fault| Input::node(FIRST_CLIENT, fault);
     act(&mut world, &mut watches, 510, &Input::node(SERVICE, NodeFault::Crash));
     let pay = Payload::of(&Request::Pay { amount: 1 });
@@ -86,6 +86,7 @@ fn a_client_that_crashes_is_excused() {
     assert_eq!(unclaimed(&watches), ["told-in-time", "load-bounded"]);
 }
 
+/// The properties that no longer apply, because a fault has broken their assumption.
 fn unclaimed(watches: &[Watch<Retry>]) -> Vec<&'static str> {
     testkit::ids(watches, |verdict| matches!(verdict, Verdict::Unclaimed(..)))
 }
@@ -95,7 +96,7 @@ fn only_a_fault_of_a_client_excuses_a_late_outcome() {
     let slow = NodeFault::Slow(Micros::from_s(1));
     for fault in [NodeFault::Pause, slow, NodeFault::Drift(-500_000)] {
         for (node, expect) in [(SERVICE, &[][..]), (FIRST_CLIENT, &["told-in-time"])] {
-            let (mut world, mut watches) = world(asks());
+            let (mut world, mut watches) = world(periodic_client());
             act(&mut world, &mut watches, 500, &Input::node(node, fault));
             run(&mut world, &mut watches, Micros::from_s(5));
             assert_eq!(unclaimed(&watches), expect, "{fault:?}");
@@ -105,12 +106,12 @@ fn only_a_fault_of_a_client_excuses_a_late_outcome() {
 
 #[test]
 fn payments_that_the_backup_has_lost_are_not_settled() {
-    for (back, expect) in [(NodeFault::Restart, &[][..]), (NodeFault::RestartWiped, &["settles"])] {
-        let (mut world, mut watches) = world(asks());
+    for (restart, expect) in [(NodeFault::Restart, &[][..]), (NodeFault::RestartWiped, &["settles"])] {
+        let (mut world, mut watches) = world(periodic_client());
         for (at_ms, node, fault) in [
             (100, SERVICE, NodeFault::Crash),
             (5_000, BACKUP, NodeFault::Crash),
-            (5_100, BACKUP, back),
+            (5_100, BACKUP, restart),
             (6_000, SERVICE, NodeFault::Restart),
         ] {
             act(&mut world, &mut watches, at_ms, &Input::node(node, fault));
@@ -143,7 +144,7 @@ fn random_plans_crash_a_client() {
 
 #[test]
 fn a_service_that_stays_down_leaves_things_unsettled_and_unwell() {
-    let (mut world, mut watches) = world(asks());
+    let (mut world, mut watches) = world(periodic_client());
     run(&mut world, &mut watches, Micros::from_s(10));
     for id in ["settles", "recovers"] {
         assert!(matches!(verdict(&watches, id), Verdict::Witnessed(..)));

@@ -20,6 +20,7 @@ impl Retry {
         backup
     }
 
+    /// Arms the timer that forwards stored payments, unless it is armed or there are none.
     fn set_to_work(&self, backup: &mut Backup, disk: &Disk, cx: &mut Cx<Self>) {
         if !backup.at_work && !disk.kept.is_empty() {
             backup.at_work = true;
@@ -63,8 +64,8 @@ impl Retry {
         }
     }
 
-    /// The service has charged, now or before: on to the next at the pace of one worker. When it
-    /// is too busy, the timer that is armed already tries again.
+    /// Once the service confirms a charge, the backup drops that payment, and sends the next after one service time.
+    /// After "too busy", the timer that is already armed sends the payment again.
     pub(super) fn on_answer_for_backup(
         &self,
         backup: &mut Backup,
@@ -73,11 +74,11 @@ impl Retry {
         answer: &Answer,
         cx: &mut Cx<Self>,
     ) {
-        let place = disk.kept.iter().position(|kept| kept.id == id);
-        let (Some(place), Answer::Paid { .. }) = (place, answer) else {
+        let index = disk.kept.iter().position(|kept| kept.id == id);
+        let (Some(index), Answer::Paid { .. }) = (index, answer) else {
             return;
         };
-        disk.kept.remove(place);
+        disk.kept.remove(index);
         cx.note(Note::Settled { id });
         if disk.kept.is_empty() {
             backup.at_work = false;

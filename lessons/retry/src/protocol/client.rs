@@ -1,4 +1,6 @@
 //! The client: attempts, waits, fallbacks and reports, one request or many at once (gRPC A6).
+//!
+//! An `Op` is a request under way. The functions that take one and return a `bool` return whether it is still open.
 
 use super::policy::breaker::{Breaker, BreakerState, Outcome as CallOutcome};
 use super::policy::idempotency::Key;
@@ -69,7 +71,7 @@ impl Retry {
         }
     }
 
-    /// Calls the service, if the breaker gives leave. False when the request has ended.
+    /// Calls the service, if the breaker permits it. False when the request has ended.
     fn attempt(&self, client: &mut Client, op: &mut Op, cx: &mut Cx<Self>) -> bool {
         let now = self.elapsed(cx);
         op.permit = None;
@@ -95,7 +97,7 @@ impl Retry {
         true
     }
 
-    /// Sends one more copy.
+    /// Sends an attempt or a hedge to the service.
     fn call(&self, client: &mut Client, op: &mut Op, cx: &mut Cx<Self>) {
         op.attempts += 1;
         op.unknown = true;
@@ -114,10 +116,10 @@ impl Retry {
         if self.variants.has(Variant::NoKey) {
             return None;
         }
-        // Far from the numbers of requests.
-        let own = (op.sequence << 32) | u64::from(op.attempts);
+        // A key for this attempt alone. The shift keeps it from equalling any request's number.
+        let per_attempt = (op.sequence << 32) | u64::from(op.attempts);
         let sequence = match self.variants.has(Variant::KeyForEachAttempt) {
-            true => own,
+            true => per_attempt,
             false => id.sequence,
         };
         Some(Key { sequence, ..id })
@@ -151,7 +153,7 @@ impl Retry {
         });
     }
 
-    /// Takes a request out, does something for it, and puts it back if it goes on.
+    /// Runs `act` on an open request, and removes the request if `act` returns false.
     fn with_op(
         &self,
         client: &mut Client,
@@ -159,11 +161,11 @@ impl Retry {
         cx: &mut Cx<Self>,
         act: impl FnOnce(&mut Client, &mut Op, &mut Cx<Self>) -> bool,
     ) {
-        let place = client.ops.binary_search_by_key(&sequence, |op| op.sequence);
-        if let Ok(place) = place {
-            let mut op = client.ops.remove(place);
+        let index = client.ops.binary_search_by_key(&sequence, |op| op.sequence);
+        if let Ok(index) = index {
+            let mut op = client.ops.remove(index);
             if act(client, &mut op, cx) {
-                client.ops.insert(place, op);
+                client.ops.insert(index, op);
             }
         }
     }
@@ -178,11 +180,11 @@ impl Retry {
         self.begin(client, disk, request, cx);
     }
 
-    /// No answer so far: a second copy, if attempts and budget have room and the breaker is closed.
+    /// Sends a second copy of an unanswered call, if an attempt and budget are left and the breaker is closed.
     fn hedge(&self, client: &mut Client, op: &mut Op, cx: &mut Cx<Self>) -> bool {
         let is_closed = client.breaker.as_ref().is_none_or(|breaker| breaker.state() == BreakerState::Closed);
-        let may = op.stage == Stage::Calling && is_closed && op.attempts < self.attempts_max;
-        if may && client.budget.take_hedge(self.elapsed(cx)) {
+        let may_hedge = op.stage == Stage::Calling && is_closed && op.attempts < self.attempts_max;
+        if may_hedge && client.budget.take_hedge(self.elapsed(cx)) {
             let sequence = op.sequence;
             cx.note(Note::Hedged { sequence });
             self.call(client, op, cx);
@@ -219,15 +221,15 @@ impl Retry {
         }
         let now = self.elapsed(cx);
         let backoff = self.effective_backoff();
-        let drawn = backoff.wait(op.retries, op.wait, cx.random());
-        let wait = at_least + drawn;
+        let backoff_wait = backoff.wait(op.retries, op.wait, cx.random());
+        let wait = at_least + backoff_wait;
         if now + wait >= op.deadline {
             return self.fall_back(client, op, Why::Deadline, cx);
         }
         if !client.budget.take_retry(now) {
             return self.fall_back(client, op, Why::Budget, cx);
         }
-        op.wait = drawn;
+        op.wait = backoff_wait;
         op.retries += 1;
         op.stage = Stage::Waiting;
         let (sequence, attempt) = (op.sequence, op.attempts + 1);
@@ -236,7 +238,7 @@ impl Retry {
         true
     }
 
-    /// The service will not do. False when the request has ended with that.
+    /// Gives up on the service: a payment goes to the backup, a price comes from the cache, or the request fails.
     fn fall_back(&self, client: &mut Client, op: &mut Op, why: Why, cx: &mut Cx<Self>) -> bool {
         let sequence = op.sequence;
         cx.note(Note::StoppedTrying { sequence, why });
@@ -283,6 +285,7 @@ impl Retry {
         self.end(client, op, cx)
     }
 
+    /// Ends a request that the backup or the cache has answered.
     fn end_by_other_means(
         &self,
         client: &mut Client,
@@ -298,7 +301,7 @@ impl Retry {
         self.end(client, op, cx)
     }
 
-    /// The request is over: nothing of it is left armed.
+    /// Ends a request: returns the breaker's unused permit, and disarms the request's timers.
     fn end(&self, client: &mut Client, op: &mut Op, cx: &mut Cx<Self>) -> bool {
         if let (Some(breaker), Some(permit)) = (&mut client.breaker, op.permit.take()) {
             breaker.give_back(permit);
@@ -313,8 +316,8 @@ impl Retry {
         match message {
             Message::Answer { id, attempt, answer } => self
                 .with_op(client, id.sequence, cx, |client, op, cx| self.on_answer(client, op, (*attempt, answer), cx)),
-            // A second copy of it must not bring about a second copy of the next report: where
-            // messages are doubled, reports would breed.
+            // A duplicate acknowledgement must not send the next report again, or reports would multiply on a network
+            // that duplicates messages.
             Message::Recorded { id } => {
                 let before = client.unreported.len();
                 client.unreported.retain(|(reported, _)| reported != id);
@@ -328,7 +331,7 @@ impl Retry {
         }
     }
 
-    /// An answer, perhaps to an attempt that was given up: it is as good as any.
+    /// Handles an answer. A success counts even if its attempt has already timed out.
     fn on_answer(
         &self,
         client: &mut Client,
@@ -363,6 +366,7 @@ impl Retry {
         self.end(client, op, cx)
     }
 
+    /// Handles "too busy". An attempt and its hedge have failed only when both are refused.
     fn on_busy(
         &self,
         client: &mut Client,

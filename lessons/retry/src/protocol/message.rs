@@ -121,7 +121,7 @@ pub enum Message {
         id: Key,
         outcome: Outcome,
     },
-    /// The operator's log has it.
+    /// The operator's log acknowledges a report.
     Recorded {
         /// The request.
         id: Key,
@@ -147,11 +147,11 @@ pub enum Timer {
     Work(u16),
     /// The backup forwards its stored payments.
     Forward,
-    /// Nothing was reported for a while.
+    /// The operator's log has had no report for a while, so its alert ends.
     Calm,
 }
 
-/// Something worth telling.
+/// An event that a handler reports.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[allow(missing_docs)]
 pub enum Note {
@@ -192,7 +192,7 @@ pub enum Note {
         /// The client's number for the request.
         sequence: u64,
     },
-    /// The last price known has to do.
+    /// The client answers with the last price that it knows.
     UsedCache {
         /// The client's number for the request.
         sequence: u64,
@@ -206,7 +206,7 @@ pub enum Note {
     },
     /// A client's breaker opened.
     BreakerOpened,
-    /// A client's breaker lets some calls through, to see.
+    /// A client's breaker lets some calls through, to test the service.
     BreakerHalfOpened,
     /// A client's breaker closed.
     BreakerClosed,
@@ -242,9 +242,9 @@ pub enum Note {
         /// The request.
         id: Key,
     },
-    /// The operator is called.
+    /// The operator is paged.
     Alerted,
-    /// Nothing was reported for a while.
+    /// The alert has ended.
     AllClear,
     /// Only clients take requests.
     NotAClient,

@@ -18,13 +18,13 @@
 //! 2. After a failed attempt comes another, unless it would be one too many, or come after the
 //!    deadline, or have no room in the [retry budget](policy::budget). The wait before it is that
 //!    of the [backoff](policy::backoff), on top of what the service asked for by
-//!    [`Retry-After`](policy::retry_after): else all whom it turned away would return together.
-//! 3. Every attempt needs leave of the [circuit breaker](policy::breaker). A *hedge* is a second
+//!    [`Retry-After`](policy::retry_after): otherwise all refused clients would return together.
+//! 3. Every attempt needs a permit from the [circuit breaker](policy::breaker). A *hedge* is a second
 //!    copy that goes out while the first may still be answered.
-//! 4. When the service will not do: a payment goes to the backup, which writes it down and has the
+//! 4. When the client stops trying, a payment goes to the backup, which writes it down and has the
 //!    service charge it later under the same key; a price comes from the cache. Either way, and
 //!    also when the request fails, the operator's log gets an entry, and the operator an alert.
-//! 5. At the deadline the user is told, whatever it came to.
+//! 5. At the deadline the user learns the outcome, whatever it is.
 //!
 //! # Why it is safe
 //! *Charged at most once*: the service charges and writes the key down in one transaction (one
@@ -42,7 +42,7 @@
 //! open breaker stops it; jitter keeps clients that failed together from returning together.
 //!
 //! # What is decided here
-//! - A worker is as long at a duplicate as at a first copy: what a service saves by knowing the key
+//! - A duplicate takes a worker as long as a first copy: what a service saves by knowing the key
 //!   is the charge, not the work of reading, checking and answering the request.
 //! - The service does not know deadlines, so it works on what nobody waits for any more.
 //! - gRPC A6 uses either retries or hedging for a method; here both can be on.
@@ -93,13 +93,13 @@ pub enum Variant {
     None,
     /// Requests carry no idempotency key.
     NoKey,
-    /// All wait equally long.
+    /// Waits are not randomised.
     NoJitter,
     /// Retries are not budgeted.
     NoBudget,
     /// An open breaker stays open.
     NeverHalfOpens,
-    /// Every attempt carries a key of its own, so that no copy is known as one.
+    /// Every attempt carries a key of its own, so the service recognises no retry.
     KeyForEachAttempt,
     /// A client tries again without a wait.
     NoWait,
@@ -110,13 +110,17 @@ pub enum Variant {
 
 together!(Variant);
 
-/// Clients measure time by their wall clocks. It has no name in [`Variant`], which released programs match in full.
+/// In edition 1, clients measure time by their wall clocks. This is a spare bit and not a [`Variant`], because released
+/// programs match that enum exhaustively.
 pub(crate) const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
 
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
     pub const ALL: [Self; 5] = [Self::None, Self::NoKey, Self::NoJitter, Self::NoBudget, Self::NeverHalfOpens];
 }
+
+/// A [`BreakerRule::slow_percent`] that cannot be reached.
+pub(crate) const NEVER_TOO_SLOW: u32 = 101;
 
 /// The kind of a client's retry budget.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -188,7 +192,7 @@ pub struct Retry {
     pub keep_keys_for: Micros,
     /// The interval between each client's automatic requests; zero for on demand only.
     pub client_period: Micros,
-    /// Whether all clients ask at the same moments; else each at its own.
+    /// Whether all clients send their automatic requests at the same time.
     pub in_step: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
@@ -212,7 +216,7 @@ impl Retry {
             breaker: Some(BreakerRule {
                 window: Window::Count(10),
                 failure_permille: 500,
-                slow_percent: 101,
+                slow_percent: NEVER_TOO_SLOW,
                 slow_after: Micros::from_ms(200),
                 minimum_calls: 5,
                 open_for: Some(Micros::from_s(2)),
@@ -256,10 +260,11 @@ impl Retry {
                 let successes = requests + clients * OPS_MAX as u64;
                 Some((spent_milli + successes * u64::from(ratio_milli)) / 1_000)
             }
-            // The windows of the budget that this window touches.
-            BudgetRule::Percent { permille, floor_per_s, window: own } => {
-                let windows = window.0.div_ceil((own.0 / 10 * 9).max(1));
-                let floor = clients * u64::from(floor_per_s) * own.0 / 1_000_000;
+            // Each of the budget's windows that overlaps `window` grants its full allowance. It slides by a tenth, so
+            // it spans at least nine tenths of its length.
+            BudgetRule::Percent { permille, floor_per_s, window: budget_window } => {
+                let windows = window.0.div_ceil((budget_window.0 / 10 * 9).max(1));
+                let floor = clients * u64::from(floor_per_s) * budget_window.0 / 1_000_000;
                 Some(windows * (floor + requests * u64::from(permille) / 1_000))
             }
         }

@@ -51,16 +51,16 @@ impl Retry {
     }
 
     fn start(&self, service: &mut Service, worker: usize, job: Job, cx: &mut Cx<Self>) {
-        if let (Some(place), Ok(number)) = (service.workers.get_mut(worker), u16::try_from(worker)) {
-            *place = Some(job);
+        if let (Some(slot), Ok(number)) = (service.workers.get_mut(worker), u16::try_from(worker)) {
+            *slot = Some(job);
             cx.arm(Timer::Work(number), self.service_time);
         }
     }
 
     /// A worker is done: now its call takes effect, and is answered.
     pub(super) fn on_work_done(&self, service: &mut Service, disk: &mut Disk, worker: u16, cx: &mut Cx<Self>) {
-        let place = service.workers.get_mut(usize::from(worker));
-        let Some(job) = place.and_then(Option::take) else {
+        let slot = service.workers.get_mut(usize::from(worker));
+        let Some(job) = slot.and_then(Option::take) else {
             return;
         };
         service.finished += 1;

@@ -40,7 +40,7 @@ pub enum Node {
 }
 
 impl Node {
-    /// The service, if it is this.
+    /// The service's state, if this node is the service.
     pub fn service(&self) -> Option<&Service> {
         match self {
             Self::Service(service) => Some(service),
@@ -56,7 +56,7 @@ impl Node {
         }
     }
 
-    /// The operator's log, if it is this.
+    /// The operator's log, if this node is the operator.
     pub fn operator(&self) -> Option<&Operator> {
         match self {
             Self::Operator(operator) => Some(operator),
@@ -92,7 +92,7 @@ pub struct Service {
 /// The backup: it keeps payments and passes them on, one at a time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Backup {
-    /// True while it means to pass on.
+    /// Whether the timer that forwards payments is armed.
     pub at_work: bool,
 }
 
@@ -176,17 +176,17 @@ pub struct Op {
     pub sequence: u64,
     /// The user's request.
     pub request: Request,
-    /// When, by the client's clock.
+    /// When the request began, by the client's clock.
     pub began: Micros,
     /// When its time is over, by the client's clock.
     pub deadline: Micros,
     /// How many attempts were made, hedges included.
     pub attempts: u32,
-    /// The first attempt of those that are out together: more than one when hedged.
+    /// The number of the current round's first attempt. A round is an attempt and its hedge, if any.
     pub round_from: u32,
-    /// How many of those were turned away.
+    /// How many attempts of the current round the service refused.
     pub turned_away: u32,
-    /// When the first of those was sent.
+    /// When the current round began.
     pub sent: Micros,
     /// The wait before the last retry; at first the base.
     pub wait: Micros,

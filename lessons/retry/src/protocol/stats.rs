@@ -5,7 +5,9 @@ use engine::sim::Micros;
 /// The seconds of goodput that are kept.
 pub const GOODPUT_S: u64 = 10;
 /// Buckets for each doubling of latency: a percentile is exact to an eighth.
-const PER_DOUBLING: u64 = 8;
+const PER_DOUBLING: u64 = 1 << PART_BITS;
+/// The bits of a latency, after its highest, that choose the bucket within a doubling.
+const PART_BITS: u64 = 3;
 
 /// Counts of one client, or of several together.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -97,8 +99,8 @@ impl Stats {
     /// The number of requests the service answered in each of the last whole seconds before `now`,
     /// oldest first.
     pub fn goodput(&self, now: Micros) -> Vec<u32> {
-        let this = now.0 / 1_000_000;
-        let seconds = this.saturating_sub(GOODPUT_S)..this;
+        let current_second = now.0 / 1_000_000;
+        let seconds = current_second.saturating_sub(GOODPUT_S)..current_second;
         seconds.map(|second| self.goodput_in(second)).collect()
     }
 
@@ -109,12 +111,13 @@ impl Stats {
     }
 }
 
-/// Buckets are as wide as an eighth of the power of two that they lie above.
+/// The index of a latency in a logarithmic histogram. Each power of two is split into eight equal buckets: from 8 µs
+/// they are 1 µs wide, from 16 µs they are 2 µs wide, and so on.
 fn bucket(span: Micros) -> u64 {
     let us = span.0.max(PER_DOUBLING);
     let doublings = u64::from(us.ilog2());
-    let part = (us >> (doublings - 3)) - PER_DOUBLING;
-    (doublings - 3) * PER_DOUBLING + part
+    let part = (us >> (doublings - PART_BITS)) - PER_DOUBLING;
+    (doublings - PART_BITS) * PER_DOUBLING + part
 }
 
 /// The largest span in a bucket, in microseconds.

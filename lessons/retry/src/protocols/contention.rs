@@ -66,9 +66,9 @@ pub enum Node {
 /// The messages between nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum Message {
-    /// Which version have you?
+    /// Asks for the row's version.
     Read,
-    /// This one.
+    /// The row's version.
     Version(u64),
     /// Write, if you still have this version.
     Write {
@@ -77,7 +77,7 @@ pub enum Message {
         /// The same for all tries of one client.
         key: Key,
     },
-    /// Whether it was taken.
+    /// Whether the row accepted the write.
     Written(bool),
 }
 
@@ -90,7 +90,7 @@ pub enum Timer {
     Timeout,
 }
 
-/// Something worth telling.
+/// An event that a handler reports.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum Note {
     /// The row was written, and has this version now.
@@ -194,7 +194,7 @@ impl Protocol for Contention {
         self.read(cx);
     }
 
-    /// Clients ask by themselves.
+    /// There are no requests: each client begins its write when it boots.
     fn on_request(&self, _: &mut Node, _: &mut Disk, (): (), _: &mut Cx<Self>) {}
 }
 
@@ -252,12 +252,12 @@ mod tests {
     #[test]
     fn jitter_saves_calls() {
         let total = |jitter| -> u64 {
-            let of = |seed| {
+            let calls_with_seed = |seed| {
                 let mut world = world(contention(50, Growth::Exponential, jitter), seed);
                 while world.step(&mut ()) {}
                 calls(&world)
             };
-            (1..=5).map(of).sum()
+            (1..=5).map(calls_with_seed).sum()
         };
         assert!(total(Jitter::Full) * 3 < total(Jitter::None) * 2);
     }

@@ -4,7 +4,7 @@
 //! # How it works
 //! A user asks layer 1, which calls layer 2, and so on; the last is the backend. A layer that gets
 //! an error, or no answer in time, calls again, up to `attempts_max` times for each call that it
-//! was made itself; then it answers with an error. When the backend fails, each of d calling
+//! received; then it answers with an error. When the backend fails, each of d calling
 //! layers makes k calls for each that it gets: kᵈ calls at the backend for one at the top (Google,
 //! "Site Reliability Engineering", 2016, chapter 22). When only the topmost layer retries, it is k.
 //!
@@ -59,9 +59,9 @@ pub struct Disk {
 /// The messages between layers.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum Message {
-    /// Do this.
+    /// A call to the layer below, with the caller's number for it.
     Call(u64),
-    /// Done, or not.
+    /// The result of a call.
     Answer {
         /// The caller's number.
         id: u64,
@@ -87,7 +87,8 @@ impl Layers {
         }
     }
 
-    /// How long a layer waits: one more than as many times the wait below it as there are attempts.
+    /// A layer's timeout: that of the layer below, times one more than that layer's attempts, so that it outlasts them
+    /// all.
     fn wait_of(&self, layer: NodeId) -> Micros {
         let below = (layer.0 + 1..self.calling).map(NodeId);
         below.fold(self.timeout, |wait, layer| {
@@ -108,21 +109,21 @@ impl Layers {
         cx.arm(Timeout(id), self.wait_of(cx.me()));
     }
 
-    /// An attempt ended: again, or an answer upward.
+    /// Handles the end of an attempt: retries a failure if attempts are left, and otherwise answers the caller.
     fn ended(&self, layer: &mut Layer, id: u64, done: bool, cx: &mut Cx<Self>) {
-        let place = layer.pending.iter().position(|pending| pending.id == id);
-        let Some(place) = place else {
+        let index = layer.pending.iter().position(|pending| pending.id == id);
+        let Some(index) = index else {
             return;
         };
         let attempts_max = self.attempts_of(cx.me());
-        let pending = &mut layer.pending[place];
+        let pending = &mut layer.pending[index];
         if !done && pending.attempts < attempts_max {
             pending.attempts += 1;
             self.call(id, cx);
             return;
         }
         cx.disarm(Timeout(id));
-        match layer.pending.remove(place).asked_by {
+        match layer.pending.remove(index).asked_by {
             Some((from, id)) => cx.send(from, Message::Answer { id, done }),
             None => cx.reply(id, done),
         }
@@ -194,15 +195,15 @@ mod tests {
             let crash = Input::node(backend, NodeFault::Crash);
             world.apply(&crash, Micros::ZERO, &mut trace);
         }
-        let ask = Input::Request(NodeId(0), Payload::of(&()));
-        world.apply(&ask, Micros::ZERO, &mut trace);
+        let request = Input::Request(NodeId(0), Payload::of(&()));
+        world.apply(&request, Micros::ZERO, &mut trace);
         while world.step(&mut trace) {}
         let sent = trace.iter().filter(|record| matches!(record.what, What::Sent { to, .. } if to == backend));
-        let told = trace.iter().find_map(|record| match record.what {
+        let succeeded = trace.iter().find_map(|record| match record.what {
             What::Replied { reply, .. } => reply,
             _ => None,
         });
-        (sent.count() as u64, told.expect("the user is told"))
+        (sent.count() as u64, succeeded.expect("the user is told"))
     }
 
     #[test]

@@ -38,7 +38,7 @@ const JITTER: &[Setting] = given![
 ];
 
 const CARDS: &[Card] = &[
-    Card::new("burst", all_ask)
+    Card::new("burst", all_requesting)
         .act(fix_latency)
         .pins(|seen| vec![seen.once_card_reached(all_clients(seen)), seen.fact(SERVICE, "room")]),
     Card::new("no-room", all_arrived).pins(|seen| vec![seen.fact(SERVICE, "room"), seen.carrying(is_refusal)]),
@@ -59,6 +59,7 @@ pub fn is_named(params: &Params) -> bool {
     params.place(&PARAMS, "story", &[false, true])
 }
 
+/// Pins two clients with a request that satisfies `is`: the one with the shortest backoff, and one with a long backoff.
 fn short_and_long_wait(seen: &Seen<'_, Retry>, is: fn(&Op) -> bool) -> Pins {
     let client = |id| seen.fact(id, "errand");
     let waits = || {
@@ -68,8 +69,9 @@ fn short_and_long_wait(seen: &Seen<'_, Retry>, is: fn(&Op) -> bool) -> Pins {
         })
     };
     let first = waits().min().map(|(_, id)| id);
-    // Two rows of dots apart, so that their labels do not cross.
-    let far = waits().filter(|(_, id)| first.is_some_and(|first| first.0.abs_diff(id.0) >= 8));
+    // Clients whose ids differ by this much are two rows of dots apart, so their labels do not overlap.
+    const IDS_APART: u16 = 8;
+    let far = waits().filter(|(_, id)| first.is_some_and(|first| first.0.abs_diff(id.0) >= IDS_APART));
     let later = far.max().or_else(|| waits().max());
     vec![first.and_then(client), later.and_then(|(_, id)| client(id))]
 }
@@ -80,7 +82,7 @@ fn totals(world: &World<Retry>, lang: Lang) -> String {
     say!(lang, "{good} succeeded, {failed} failed, {calls} calls", "{good} 个成功，{failed} 个失败，调用 {calls} 次")
 }
 
-/// Otherwise the network would add jitter of its own.
+/// Makes all messages equally slow, since random delays would add jitter of their own.
 fn fix_latency(world: &World<Retry>) -> Option<Input> {
     let fixed = Latency::Fixed(Micros::from_ms(50));
     (world.network().default_settings().latency != fixed)
@@ -93,7 +95,7 @@ fn clients(world: &World<Retry>) -> impl Iterator<Item = (NodeId, &Client)> {
     ids.filter_map(|id| Some((id, world.node(id)?.client()?)))
 }
 
-fn is_flying(world: &World<Retry>, is: fn(&Message) -> bool) -> bool {
+fn is_in_flight(world: &World<Retry>, is: fn(&Message) -> bool) -> bool {
     world.in_flight().values().any(|it| is(&it.payload))
 }
 
@@ -104,17 +106,17 @@ fn is_refusal(message: &Message) -> bool {
     }
 }
 
-fn all_ask(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
+fn all_requesting(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
     somebody_asks(world, records) && clients(world).all(|(_, it)| !it.ops.is_empty())
 }
 
 fn all_arrived(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
     noted(records, |_, note| matches!(note, Note::Shed { .. }))
-        && !is_flying(world, |it| matches!(it, Message::Call(_)))
+        && !is_in_flight(world, |it| matches!(it, Message::Call(_)))
 }
 
 fn all_refusals_heard(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
-    noted(records, |_, note| matches!(note, Note::WillRetry { .. })) && !is_flying(world, is_refusal)
+    noted(records, |_, note| matches!(note, Note::WillRetry { .. })) && !is_in_flight(world, is_refusal)
 }
 
 fn half_charged(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
@@ -127,41 +129,49 @@ fn all_done(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
     is_answer(records) && clients(world).all(|(_, it)| it.ops.is_empty())
 }
 
-/// A question on how many of the clients succeed.
-fn how_many(
-    id: &'static str,
-    when: fn(&World<Retry>, &[Record<Retry>]) -> bool,
-    decided: fn(&World<Retry>, &[Record<Retry>]) -> Option<usize>,
-) -> Prediction<Retry> {
-    Question::<Retry>::new(id)
-        .asked_when(when)
-        .options(|_| {
-            vec![
-                Text::new("only a few", "只有少数"),
-                Text::new("most, but not all", "大多数，但不是全部"),
-                Text::new("all of them", "全部"),
-            ]
-        })
-        .answer(decided)
-        .within(Micros::from_s(4))
-        .otherwise(0)
+const ONLY_A_FEW: usize = 0;
+const MOST: usize = 1;
+const ALL: usize = 2;
+
+/// The options of a question on how many of the clients succeed.
+fn how_many(_: &World<Retry>) -> Vec<Text> {
+    vec![
+        Text::new("only a few", "只有少数"),
+        Text::new("most, but not all", "大多数，但不是全部"),
+        Text::new("all of them", "全部"),
+    ]
 }
 
+/// The option that is right if `failed` of `all` have failed.
 fn option(failed: u64, all: u64) -> usize {
-    usize::from(failed * 2 < all) + usize::from(failed == 0)
+    match (failed * 2 < all, failed == 0) {
+        (true, true) => ALL,
+        (false, false) => ONLY_A_FEW,
+        _ => MOST,
+    }
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Retry>> {
     vec![
-        how_many("first-attempts", all_ask, |world, _| {
-            let service = world.node(SERVICE).and_then(Node::service)?;
-            (!is_flying(world, |it| matches!(it, Message::Call(_))))
-                .then(|| option(service.shed, measured::total(world).attempts))
-        }),
-        how_many("in-the-end", all_refusals_heard, |world, records| {
-            let total = all_done(world, records).then(|| measured::total(world))?;
-            Some(option(total.failed, total.requests))
-        }),
+        Question::<Retry>::new("first-attempts")
+            .asked_when(all_requesting)
+            .options(how_many)
+            .answer(|world, _| {
+                let service = world.node(SERVICE).and_then(Node::service)?;
+                (!is_in_flight(world, |it| matches!(it, Message::Call(_))))
+                    .then(|| option(service.shed, measured::total(world).attempts))
+            })
+            .within(Micros::from_s(4))
+            .otherwise(ONLY_A_FEW),
+        Question::<Retry>::new("in-the-end")
+            .asked_when(all_refusals_heard)
+            .options(how_many)
+            .answer(|world, records| {
+                let total = all_done(world, records).then(|| measured::total(world))?;
+                Some(option(total.failed, total.requests))
+            })
+            .within(Micros::from_s(4))
+            .otherwise(ONLY_A_FEW),
     ]
 }
 
@@ -208,12 +218,12 @@ fn outcome(played: &Played<Retry>, lang: Lang) -> Outcome {
 
 fn explain(played: &Played<Retry>, lang: Lang) -> Vec<Sentence> {
     let mut sentences = Vec::new();
-    tell(played, lang, &mut sentences);
+    explain_first_burst(played, lang, &mut sentences);
     sentences
 }
 
-/// Tells of the first burst, as far as it has come.
-fn tell(played: &Played<Retry>, lang: Lang, sentences: &mut Vec<Sentence>) -> Option<()> {
+/// Adds sentences on the first burst: the refusals, the waits and the result. Stops at the first that is yet to happen.
+fn explain_first_burst(played: &Played<Retry>, lang: Lang, sentences: &mut Vec<Sentence>) -> Option<()> {
     let retry = played.world.protocol();
     let (all, room) = (usize::from(retry.clients), room(retry) as usize);
     let refused = all.checked_sub(room)?;
@@ -234,7 +244,7 @@ fn tell(played: &Played<Retry>, lang: Lang, sentences: &mut Vec<Sentence>) -> Op
         all.take(refused)
     };
     let (record, node, _) = waits().nth(refused - 1)?;
-    let (least, most) = (waits().map(|it| it.2).min()?, waits().map(|it| it.2).max()?);
+    let (least, most) = (waits().map(|(.., wait_ms)| wait_ms).min()?, waits().map(|(.., wait_ms)| wait_ms).max()?);
     let words = match least == most {
         true => say!(
             lang,

@@ -76,7 +76,7 @@ fn service_crashed(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
     done_to_service(world, records, |power| matches!(power, Power::Down(_)))
 }
 
-/// Whether a message between such nodes was lost.
+/// Whether this step loses a message whose sender and receiver satisfy `is`.
 fn lost(records: &[Record<Retry>], is: impl Fn(NodeId, NodeId) -> bool) -> bool {
     records.iter().any(|record| match record.what {
         What::Lost { from, to, .. } => is(from, to),
@@ -100,7 +100,7 @@ fn pay(world: &World<Retry>) -> Option<Input> {
     is_idle(world).then(|| ask(FIRST_CLIENT, &Request::Pay { amount: 5 }))
 }
 
-/// Drops such a message; when there is none on its way, asks for one.
+/// Drops a message that satisfies `is`. If none is in flight, starts a payment, which will send one.
 fn drop_or_pay(world: &World<Retry>, is: impl Fn(&Message) -> bool) -> Option<Input> {
     let mut flying = world.in_flight().iter();
     match flying.find(|(_, flight)| is(&flight.payload)) {
@@ -124,18 +124,19 @@ fn crash(world: &World<Retry>) -> Option<Input> {
     kit::crash(world, SERVICE).filter(|_| is_idle(world))
 }
 
-/// Restarts the service; then asks, or has it asked as soon as the breaker would let a call through.
+/// Restarts the service, and then pays. While the breaker is open, schedules the payment for when it half-opens.
 fn recover(world: &World<Retry>) -> Option<Input> {
+    const OPEN_FOR: Micros = Micros::from_s(2);
     if world.node(SERVICE).is_none() {
         return Some(Input::node(SERVICE, NodeFault::Restart));
     }
     let breaker = first_client(world)?.breaker.as_ref()?;
     match breaker.state() {
-        BreakerState::Open(since) if world.now() < since + Micros::from_s(2) => {
+        BreakerState::Open(since) if world.now() < since + OPEN_FOR => {
             let input = pay(world)?;
-            let every = since + Micros::from_s(2) - world.now();
-            let is_asked = world.schedules_running() > 0;
-            (!is_asked).then(|| Input::Every(Box::new(Schedule { every, times: 1, input, undo_after: None })))
+            let every = since + OPEN_FOR - world.now();
+            let is_scheduled = world.schedules_running() > 0;
+            (!is_scheduled).then(|| Input::Every(Box::new(Schedule { every, times: 1, input, undo_after: None })))
         }
         _ => pay(world),
     }
@@ -151,11 +152,15 @@ fn replied(records: &[Record<Retry>]) -> Option<Option<&Reply>> {
     Some(reply)
 }
 
-/// The first option when the customer is charged, the second when the client has its answer.
+// The options of both questions on a lost message.
+const CHARGED: usize = 0;
+const NOT_CHARGED: usize = 1;
+
+/// Decides by what comes first: a charge, or the end of the request.
 fn charged_or_over(_: &World<Retry>, records: &[Record<Retry>]) -> Option<usize> {
     let charged = noted(records, |_, note| matches!(note, Note::Charged { .. }));
-    let over = replied(records).map(|_| 1);
-    charged.then_some(0).or(over)
+    let over = replied(records).map(|_| NOT_CHARGED);
+    charged.then_some(CHARGED).or(over)
 }
 
 fn after_lost_request() -> Prediction<Retry> {
@@ -169,27 +174,28 @@ fn after_lost_request() -> Prediction<Retry> {
         })
         .answer(charged_or_over)
         .within(Micros::from_s(10))
-        .otherwise(1)
+        .otherwise(NOT_CHARGED)
 }
 
 fn after_lost_reply() -> Prediction<Retry> {
-    Prediction {
-        id: "after-lost-reply",
-        // Only a reply to a client that has just been charged.
-        when: |_, records| lost(records, |from, to| from == SERVICE && to >= FIRST_CLIENT),
-        options: |_| {
+    Question::<Retry>::new("after-lost-reply")
+        // A lost reply to the backup does not count.
+        .asked_when(|_, records| lost(records, |from, to| from == SERVICE && to >= FIRST_CLIENT))
+        .options(|_| {
             vec![
                 Text::new("the customer is charged again", "客户会被再次扣款"),
                 Text::new("no second charge", "不会再次扣款"),
             ]
-        },
-        decided: charged_or_over,
-        horizon: Micros::from_s(10),
-        otherwise: 1,
-    }
+        })
+        .answer(charged_or_over)
+        .within(Micros::from_s(10))
+        .otherwise(NOT_CHARGED)
 }
 
 fn while_down() -> Prediction<Retry> {
+    const PAID: usize = 0;
+    const ACCEPTED: usize = 1;
+    const FAILED: usize = 2;
     Question::<Retry>::new("while-down")
         .asked_when(|world, records| {
             let timed_out = noted(records, |_, note| matches!(note, Note::TimedOut { .. }));
@@ -204,13 +210,13 @@ fn while_down() -> Prediction<Retry> {
         })
         .answer(|_, records| {
             Some(match replied(records)? {
-                Some(Reply::Paid { .. } | Reply::Price { .. }) => 0,
-                Some(Reply::Accepted) => 1,
-                Some(Reply::Failed { .. }) | None => 2,
+                Some(Reply::Paid { .. } | Reply::Price { .. }) => PAID,
+                Some(Reply::Accepted) => ACCEPTED,
+                Some(Reply::Failed { .. }) | None => FAILED,
             })
         })
         .within(Micros::from_s(10))
-        .otherwise(2)
+        .otherwise(FAILED)
 }
 
 /// A reply is lost, and the client asks again, with a key or without one.

@@ -38,13 +38,13 @@ const CARDS: &[Card] = &[
     Card::new("resume", service_runs_again)
         .act(|_| Some(Input::node(SERVICE, NodeFault::Resume)))
         .pins(|seen| vec![seen.fact(SERVICE, "goodput"), seen.fact(SERVICE, "stale")]),
-    Card::new("well-again", is_well)
+    Card::new("well-again", has_recovered)
         .fast_forward()
         .pins(|seen| vec![seen.chart(OFFERED), seen.chart(QUEUE), seen.fact(SERVICE, "goodput")])
         .offer_replay(given!["variant" = "no-budget"], answers_and_queue),
 ];
 
-/// Unless a story is named, many clients that ask by themselves make it the storm.
+/// This story is shown for ten or more clients with automatic requests, unless the settings name the jitter story.
 fn is_storm(params: &Params) -> bool {
     let chosen = params.of(&PARAMS);
     !is_named(params) && chosen.get("clients") >= 10 && chosen.get("ask_every_ms") > 0
@@ -68,13 +68,13 @@ fn answers_and_queue(world: &World<Retry>, lang: Lang) -> String {
 }
 
 /// This many replies show that the service is working.
-const WARM: u64 = 60;
+const WARM_UP_REPLIES: u64 = 60;
 
 fn is_warm(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
-    is_answer(records) && measured::each(world).map(|stats| stats.answered).sum::<u64>() >= WARM
+    is_answer(records) && measured::each(world).map(|stats| stats.answered).sum::<u64>() >= WARM_UP_REPLIES
 }
 
-fn is_well(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
+fn has_recovered(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
     is_answer(records) && goodput_percent(world) >= 90
 }
 
@@ -91,6 +91,10 @@ fn questions(_: &Params) -> Vec<Prediction<Retry>> {
 }
 
 fn who_stops_first() -> Prediction<Retry> {
+    const ATTEMPTS_RUN_OUT: usize = 0;
+    const BUDGET_SPENT: usize = 1;
+    const DEADLINE_NEAR: usize = 2;
+    const BREAKER_OPENS: usize = 3;
     Question::<Retry>::new("who-stops-first")
         .asked_when(|world, records| {
             let retries = noted(records, |_, note| matches!(note, Note::WillRetry { .. }));
@@ -108,36 +112,36 @@ fn who_stops_first() -> Prediction<Retry> {
         .answer(|_, records| {
             told(records, |_, note| match note {
                 Note::StoppedTrying { why, .. } => Some(match why {
-                    Why::Attempts => 0,
-                    Why::Budget => 1,
-                    Why::Deadline => 2,
-                    Why::Breaker => 3,
+                    Why::Attempts => ATTEMPTS_RUN_OUT,
+                    Why::Budget => BUDGET_SPENT,
+                    Why::Deadline => DEADLINE_NEAR,
+                    Why::Breaker => BREAKER_OPENS,
                 }),
                 _ => None,
             })
         })
         .within(Micros::from_s(10))
-        .otherwise(0)
+        .otherwise(ATTEMPTS_RUN_OUT)
 }
 
 fn does_it_recover() -> Prediction<Retry> {
-    Prediction {
-        id: "does-it-recover",
-        when: service_runs_again,
-        options: |_| {
+    const RECOVERS: usize = 0;
+    const STAYS_OVERLOADED: usize = 1;
+    Question::<Retry>::new("does-it-recover")
+        .asked_when(service_runs_again)
+        .options(|_| {
             vec![
                 Text::new("yes", "会"),
                 Text::new("no, it stays overloaded although the fault is over", "不会，故障虽已消除，它仍然过载"),
             ]
-        },
-        decided: |world, records| is_well(world, records).then_some(0),
+        })
+        .answer(|world, records| has_recovered(world, records).then_some(RECOVERS))
         // A full queue of 300 shrinks by ten calls a second.
-        horizon: Micros::from_s(40),
-        otherwise: 1,
-    }
+        .within(Micros::from_s(40))
+        .otherwise(STAYS_OVERLOADED)
 }
 
-/// With a budget, the queue of a freeze of two seconds has drained by then.
+/// With a budget, this is long enough to drain the queue that builds up in a freeze of two seconds.
 const SETTLES: Micros = Micros::from_s(18);
 /// The load is measured over so many seconds.
 const MEASURED_S: u64 = 4;
@@ -185,12 +189,12 @@ fn outcome(played: &Played<Retry>, lang: Lang) -> Outcome {
 }
 
 fn explain(played: &Played<Retry>, lang: Lang) -> Vec<Sentence> {
-    let mut sentences = Vec::from_iter(piles_up(played, lang));
-    afterwards(played, lang, &mut sentences);
+    let mut sentences = Vec::from_iter(explain_backlog(played, lang));
+    explain_after_resume(played, lang, &mut sentences);
     sentences
 }
 
-fn piles_up(played: &Played<Retry>, lang: Lang) -> Option<Sentence> {
+fn explain_backlog(played: &Played<Retry>, lang: Lang) -> Option<Sentence> {
     let has_budget = !played.world.protocol().variants.has(Variant::NoBudget);
     played.notes().find_map(|(record, node, note)| {
         let words = match note {
@@ -210,8 +214,8 @@ fn piles_up(played: &Played<Retry>, lang: Lang) -> Option<Sentence> {
     })
 }
 
-/// Tells of the load on the service that runs again, and what comes of it.
-fn afterwards(played: &Played<Retry>, lang: Lang, sentences: &mut Vec<Sentence>) -> Option<()> {
+/// Adds two sentences on the time after the service resumes: its load against its capacity, and whether it recovers.
+fn explain_after_resume(played: &Played<Retry>, lang: Lang, sentences: &mut Vec<Sentence>) -> Option<()> {
     let since = |at: Micros| played.records.iter().copied().skip_while(move |it| it.at < at);
     let resumed = played.records.iter().find(|it| match &it.what {
         What::Input { input, .. } => matches!(**input, Input::Node(_, NodeFault::Resume)),

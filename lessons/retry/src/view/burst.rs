@@ -1,4 +1,5 @@
-//! The stage of a crowd that asks all at once. Rates per second would hide what happens within a burst.
+//! The plates and the chart for many clients that all send at once. They show totals, since rates per second would hide
+//! what happens within a burst.
 
 use super::{DETAILED_MAX, measured, tints};
 use crate::protocol::{Client, Node, Retry, Stage};
@@ -16,6 +17,7 @@ pub fn is_burst(retry: &Retry) -> bool {
     retry.in_step && retry.clients > DETAILED_MAX && u32::from(retry.clients) > room(retry)
 }
 
+/// The facts on the service's plate.
 pub fn service(retry: &Retry, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
     let charges = format!("{}×", slot.disk.charges);
     let charges = Fact::words("charges", lang.pick("charged", "已扣款"), charges).on_disk();
@@ -32,6 +34,7 @@ pub fn service(retry: &Retry, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
     ]
 }
 
+/// The fact that is shown beside a client's dot.
 pub fn client(client: &Client, lang: Lang) -> Fact {
     let (label, value) = match client.ops.first() {
         Some(op) if op.stage == Stage::Waiting => {

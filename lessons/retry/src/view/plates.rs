@@ -1,4 +1,5 @@
-//! The stage in words: where the nodes stand, what their plates say, and what messages carry.
+//! The layout of the stage, the facts on each plate, and the labels of calls. A crowd is more clients than are drawn in
+//! detail.
 
 use super::{DETAILED_MAX, burst, is_open, measured, tints};
 use crate::protocol::policy::breaker::{Breaker, BreakerState};
@@ -14,7 +15,7 @@ use kit::{NOBODY, arc};
 
 /// The clients face the service. The log and the backup stand beside the way between them.
 pub fn zones(retry: &Retry, lang: Lang) -> Vec<Zone> {
-    let (clients, rows) = (retry.clients, 2 + u8::from(retry.clients > DETAILED_MAX));
+    let (clients, service_rows) = (retry.clients, 2 + u8::from(retry.clients > DETAILED_MAX));
     let all = (0..clients).map(|k| NodeId(FIRST_CLIENT.0 + k));
     let is_crowd = clients > DETAILED_MAX;
     let clients = match clients {
@@ -33,18 +34,15 @@ pub fn zones(retry: &Retry, lang: Lang) -> Vec<Zone> {
             .captioned(lang.pick("Clients", "客户端")),
     };
     let x = if is_crowd { 1.0 } else { 0.5 };
-    let beside = |id, y, tall_x| {
-        Zone::of(Form::Line, [id])
-            .on_laptop(Spot::on_stage().x(x).y(y).box_width_px(190.0).box_rows(1))
-            .on_phone(Spot::on_stage().x(tall_x).y(0.48).box_width_px(128.0).box_rows(1))
-    };
+    let laptop = Spot::on_stage().x(x).box_width_px(190.0).box_rows(1);
+    let phone = Spot::on_stage().y(0.48).box_width_px(128.0).box_rows(1);
     vec![
         clients,
-        beside(OPERATOR, 0.0, 0.0).introduced_later(),
-        beside(BACKUP, 1.0, 1.0).introduced_later(),
+        Zone::of(Form::Line, [OPERATOR]).on_laptop(laptop.y(0.0)).on_phone(phone.x(0.0)).introduced_later(),
+        Zone::of(Form::Line, [BACKUP]).on_laptop(laptop.y(1.0)).on_phone(phone.x(1.0)).introduced_later(),
         Zone::of(Form::Line, [SERVICE])
-            .on_laptop(Spot::on_stage().x(1.0).y(0.5).box_width_px(260.0).box_rows(rows).large())
-            .on_phone(Spot::on_stage().x(0.5).y(1.0).box_width_px(360.0).box_rows(rows)),
+            .on_laptop(Spot::on_stage().x(1.0).y(0.5).box_width_px(260.0).box_rows(service_rows).large())
+            .on_phone(Spot::on_stage().x(0.5).y(1.0).box_width_px(360.0).box_rows(service_rows)),
     ]
 }
 
@@ -58,7 +56,7 @@ pub fn kind(id: NodeId, lang: Lang) -> NodeKind {
     NodeKind::new(pictogram, lang.pick(en, zh))
 }
 
-fn key_words(key: Key, lang: Lang) -> String {
+fn key_label(key: Key, lang: Lang) -> String {
     // A key that is made for one attempt has the request's number in its upper half.
     let number = match key.sequence >> 32 {
         0 => key.sequence.to_string(),
@@ -71,10 +69,10 @@ fn key_words(key: Key, lang: Lang) -> String {
 }
 
 fn key_chip(key: Key, lang: Lang) -> Piece {
-    Piece::Chip(key_words(key, lang), tints::KEY)
+    Piece::Chip(key_label(key, lang), tints::KEY)
 }
 
-fn wish(request: &Request, lang: Lang) -> String {
+fn request_label(request: &Request, lang: Lang) -> String {
     match request {
         Request::Pay { amount } => say!(lang, "pay {amount}", "支付 {amount}"),
         Request::Quote => say!(lang, "price?", "询价"),
@@ -86,8 +84,8 @@ pub fn facts(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), lang: Lan
     let is_burst = burst::is_burst(world.protocol());
     match id {
         SERVICE if is_burst => burst::service(world.protocol(), slot, lang),
-        SERVICE if is_crowd => load(world, slot, lang),
-        SERVICE => books(world, slot, lang),
+        SERVICE if is_crowd => load_facts(world, slot, lang),
+        SERVICE => ledger_facts(world, slot, lang),
         BACKUP => {
             let kept = slot.disk.kept.iter().take(1).map(|call| key_chip(call.id, lang));
             let value = match slot.disk.kept.len() {
@@ -103,14 +101,14 @@ pub fn facts(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), lang: Lan
         _ => match slot.node.as_ref().and_then(Node::client) {
             Some(client) if is_burst => vec![burst::client(client, lang)],
             Some(client) if is_crowd => vec![budget(world.protocol(), client, lang)],
-            Some(client) => errand(world, (id, slot), client, lang),
+            Some(client) => request_facts(world, (id, slot), client, lang),
             None => Vec::new(),
         },
     }
 }
 
 /// What the service has stored. Of the keys, it shows the first client's latest.
-fn books(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
+fn ledger_facts(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
     let last = world.slot(FIRST_CLIENT).map_or(0, |client| client.disk.sequence);
     let keys = (0..=last).rev().map(|sequence| Key { client: FIRST_CLIENT, sequence });
     let keys = keys.filter(|key| slot.disk.receipts.receipt(*key).is_some());
@@ -124,10 +122,10 @@ fn books(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
     }
     let mut charges = vec![Piece::Words(format!("{}×", slot.disk.charges))];
     let service = slot.node.as_ref().and_then(Node::service);
-    let asked: u64 = world.protocol().client_ids().filter_map(|id| Some(world.slot(id)?.disk.sequence)).sum();
+    let requests: u64 = world.protocol().client_ids().filter_map(|id| Some(world.slot(id)?.disk.sequence)).sum();
     // Keys count payments only if all attempts of a payment share one.
     let paid = if world.protocol().variants.has(Variant::KeyForEachAttempt) { 0 } else { slot.disk.receipts.len() };
-    if slot.disk.charges > asked {
+    if slot.disk.charges > requests {
         charges.push(Piece::Bad(say!(lang, "a double charge", "重复扣款")));
     } else if service.is_some_and(|service| service.duplicates > 0) {
         charges.push(Piece::Good(say!(lang, "no duplicate", "没有重复扣款")));
@@ -147,8 +145,8 @@ fn is_awaited(world: &World<Retry>, call: &Call) -> bool {
     op.is_some_and(|op| op.stage == Stage::Calling && op.round_from <= call.attempt)
 }
 
-/// Calls that came during a pause wait before the door, and are not in the service's queue yet.
-pub fn at_door(world: &World<Retry>) -> impl Iterator<Item = &Call> {
+/// The calls that have reached a paused service. They count as in flight until it resumes and queues them.
+pub fn held_by_pause(world: &World<Retry>) -> impl Iterator<Item = &Call> {
     let has_come = move |flight: &&InFlight<Retry>| flight.to == SERVICE && flight.at_ppm(world.now()) == 1_000_000;
     world.in_flight().values().filter(has_come).filter_map(|flight| match &*flight.payload {
         Message::Call(call) => Some(call),
@@ -157,19 +155,19 @@ pub fn at_door(world: &World<Retry>) -> impl Iterator<Item = &Call> {
 }
 
 /// How the service copes with a crowd.
-fn load(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
+fn load_facts(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
     let Some(service) = slot.node.as_ref().and_then(Node::service) else {
         return Vec::new();
     };
     let (mut waiting, mut stale) = (0, 0);
-    for call in service.queue.iter().map(|job| &job.call).chain(at_door(world)) {
+    for call in service.queue.iter().map(|job| &job.call).chain(held_by_pause(world)) {
         waiting += 1;
         stale += usize::from(!is_awaited(world, call));
     }
     let given_up = if stale == 0 { Piece::Words } else { Piece::Bad };
     let is_behind = slot.power == Power::Up && stale * 2 > waiting;
     let label = if is_behind { lang.pick("is running", "正在运行") } else { lang.pick("answers", "答复") };
-    // Only the chart has a figure for the goodput: one for another stretch of time would seem to contradict it.
+    // The plate describes the goodput without a number, which would cover another second than the chart's, and differ.
     let second = world.now().0 / 1_000_000;
     let is_silent = goodput(world) == 0 && measured::each(world).all(|stats| stats.goodput_in(second) == 0);
     let answers = match slot.power {
@@ -208,8 +206,9 @@ pub fn goodput(world: &World<Retry>) -> u32 {
 }
 
 fn breaker(client: &Client, lang: Lang) -> Fact {
-    // Only a change of state empties a window that has held calls.
-    let is_empty = |breaker: &Breaker| breaker.failure_rate().0 == 0;
+    // A breaker clears its window when it changes state. So a closed one with an empty window, after earlier successes,
+    // has just passed its test calls.
+    let is_empty = |breaker: &Breaker| matches!(breaker.failure_rate(), (0, _percent));
     let is_tested = client.stats.answered > 0 && client.breaker.as_ref().is_some_and(is_empty);
     Fact::new(
         "breaker",
@@ -230,13 +229,13 @@ fn breaker(client: &Client, lang: Lang) -> Fact {
 fn handed_over(world: &World<Retry>, id: NodeId, lang: Lang) -> Option<Fact> {
     let kept = &world.slot(BACKUP)?.disk.kept;
     let call = kept.iter().find(|call| call.id.client == id)?;
-    let value = vec![Piece::Words(wish(&call.request, lang)), key_chip(call.id, lang)];
+    let value = vec![Piece::Words(request_label(&call.request, lang)), key_chip(call.id, lang)];
     let label = lang.pick("left for later", "留待以后");
     Some(Fact::new("wish", label, value))
 }
 
 /// What a client wants, how often it has tried, and what it waits for.
-fn errand(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), client: &Client, lang: Lang) -> Vec<Fact> {
+fn request_facts(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), client: &Client, lang: Lang) -> Vec<Fact> {
     let retry = world.protocol();
     let breaker = breaker(client, lang);
     let wants = lang.pick("wants to", "要办的事");
@@ -249,7 +248,7 @@ fn errand(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), client: &Cli
         }
         return facts;
     };
-    let mut value = vec![Piece::Words(wish(&op.request, lang))];
+    let mut value = vec![Piece::Words(request_label(&op.request, lang))];
     let key = Key { client: id, sequence: op.sequence };
     let has_one_key = !retry.variants.has(Variant::NoKey) && !retry.variants.has(Variant::KeyForEachAttempt);
     value.extend(has_one_key.then(|| key_chip(key, lang)));
@@ -290,11 +289,11 @@ pub fn timer(slot: &Slot<Retry>, op: &Op) -> Option<TimerArc> {
 /// What a call says on the stage.
 pub fn call_label(call: &Call, lang: Lang) -> Capsule {
     let capsule = Capsule::new(match call.attempt {
-        0 | 1 => wish(&call.request, lang),
-        _ => say!(lang, "again: {}", "重试：{}", wish(&call.request, lang)),
+        0 | 1 => request_label(&call.request, lang),
+        _ => say!(lang, "again: {}", "重试：{}", request_label(&call.request, lang)),
     });
     match call.key {
-        Some(key) => capsule.carrying(key_words(key, lang), tints::KEY),
+        Some(key) => capsule.carrying(key_label(key, lang), tints::KEY),
         None => capsule,
     }
 }

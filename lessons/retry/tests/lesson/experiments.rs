@@ -9,6 +9,12 @@ use lesson_retry::RetryLesson;
 use lesson_retry::protocol::BudgetRule;
 use lesson_retry::protocol::policy::budget::PercentBudget;
 
+/// The only series of the experiments on a single request.
+const MEASURED: usize = 0;
+// The curves of those experiments.
+const FORMULA: usize = 0;
+const MISTAKE: usize = 1;
+
 #[test]
 fn requests_succeed_as_often_as_the_formula_says() {
     for (id, params) in [
@@ -17,32 +23,34 @@ fn requests_succeed_as_often_as_the_formula_says() {
         ("retry-success-by-loss", ("attempts", 3)),
     ] {
         let run = measured(id, &[params], 1_000);
-        // Of ten intervals of 95 %, three or more miss in 1 % of all cases.
-        let (held, of) = within(&run, 0, 0);
-        assert!(held + 2 >= of, "{id}, {params:?}: {held} of {of}");
+        // `held` counts the points whose 95 % confidence interval contains the formula's value. Two misses are allowed:
+        // of ten intervals, three or more miss in only 1 % of all cases.
+        let (held, points) = within(&run, MEASURED, FORMULA);
+        assert!(held + 2 >= points, "{id}, {params:?}: {held} of {points}");
         // With one attempt, or none that fails, both formulas say the same.
-        let (held, of) = within(&run, 0, 1);
-        assert!(held + 5 < of, "{id}, {params:?}: the mistake passes");
+        let (held, points) = within(&run, MEASURED, MISTAKE);
+        assert!(held + 5 < points, "{id}, {params:?}: the mistake passes");
     }
 }
 
-/// The numbers of the text.
+/// Checks the numbers that the lesson's prose quotes.
 #[test]
 fn three_attempts_at_thirty_percent() {
     let run = measured("retry-success", &[], 20_000);
-    let sample = run.sample(0, 2).expect("three attempts are a point");
+    let three_attempts = 2;
+    let sample = run.sample(MEASURED, three_attempts).expect("three attempts are a point");
     assert!(sample.low <= 0.973 && 0.973 <= sample.high, "{sample:?}");
-    let said = run.theory(0, 2);
-    assert!((said[0].unwrap() - 0.973).abs() < 1e-9);
-    assert!((said[1].unwrap() - 0.343).abs() < 1e-9);
+    let predicted = run.theory(MEASURED, three_attempts);
+    assert!((predicted[FORMULA].unwrap() - 0.973).abs() < 1e-9);
+    assert!((predicted[MISTAKE].unwrap() - 0.343).abs() < 1e-9);
 }
 
 #[test]
 fn attempts_are_as_many_as_the_formula_says() {
     for percent in [10, 30, 60] {
         let run = measured("retry-attempts", &[("loss_percent", percent)], 1_000);
-        let (held, of) = within(&run, 0, 0);
-        assert!(held + 2 >= of, "{percent} %: {held} of {of}");
+        let (held, points) = within(&run, MEASURED, FORMULA);
+        assert!(held + 2 >= points, "{percent} %: {held} of {points}");
     }
 }
 
@@ -98,7 +106,8 @@ fn thousandths_override_the_percentages() {
         let retries = PercentBudget::new(permille, 0, window).retries_max(3_000);
         (retries, retry.breaker.map(|rule| rule.failure_permille))
     };
-    let fine = [("budget", 2), ("budget_permille", 1), ("breaker_permille", 505)];
+    let percent_budget = 2;
+    let fine = [("budget", percent_budget), ("budget_permille", 1), ("breaker_permille", 505)];
     assert_eq!(with(&fine[..1]), (300, Some(500)));
     assert_eq!(with(&fine), (3, Some(505)));
 }

@@ -1,4 +1,4 @@
-//! Retries hold what they promise in settings that the lesson does not name, and a storm without a budget is caught.
+//! Under random faults, the properties hold with further settings, and a storm without a retry budget is caught.
 
 use engine::Check;
 use engine::sim::Micros;
@@ -9,7 +9,8 @@ use testkit::seeds::runs;
 /// A storm must be caught within so many runs.
 const RUNS_MAX: u64 = 500;
 
-/// Twenty clients take a while to work off a long queue, at a fifth of what the service can do.
+/// The time allowed for recovery. Twenty clients leave only a fifth of the capacity free, so a long queue drains
+/// slowly.
 fn quiet_for(retry: &Retry) -> Micros {
     Micros::from_s(if retry.clients < 20 { 20 } else { 60 })
 }
@@ -20,12 +21,12 @@ fn check(retry: &Retry) -> Check<Retry> {
         .clients(retry.client_ids())
         .pace(Micros::from_ms(700))
         .phases(Micros::from_s(10), quiet_for(retry));
-    let ask = |check: Check<Retry>, client| check.request(client, Request::Pay { amount: 7 });
-    retry.client_ids().fold(check, ask)
+    let add_payment = |check: Check<Retry>, client| check.request(client, Request::Pay { amount: 7 });
+    retry.client_ids().fold(check, add_payment)
 }
 
-fn holds(retry: &Retry, full: u64) {
-    check(retry).fuzz(0..runs(full)).assert_holds();
+fn holds(retry: &Retry, full_runs: u64) {
+    check(retry).fuzz(0..runs(full_runs)).assert_holds();
 }
 
 /// A few clients that ask now and then.

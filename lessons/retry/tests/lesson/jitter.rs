@@ -6,7 +6,10 @@ use lesson_retry::ENTRY;
 use testkit::suites::drive::{open, press};
 
 fn params() -> Params {
-    Params::defaults(ENTRY.params).with_each(ENTRY.params, (ENTRY.tracks)()[2].params).expect("they are allowed")
+    const JITTER_TRACK: usize = 2;
+    Params::defaults(ENTRY.params)
+        .with_each(ENTRY.params, (ENTRY.tracks)()[JITTER_TRACK].params)
+        .expect("they are allowed")
 }
 
 #[test]
@@ -28,8 +31,8 @@ fn all_twenty_pay_with_jitter_and_eight_fail_without() {
             }
             outcome
         });
-        let is_told = |calls| with == format!("20 succeeded, 0 failed, {calls} calls");
-        assert!((37..=42).any(is_told), "seed {seed}: {with}");
+        let all_succeed_with = |calls| with == format!("20 succeeded, 0 failed, {calls} calls");
+        assert!((37..=42).any(all_succeed_with), "seed {seed}: {with}");
         assert_eq!(without, "12 succeeded, 8 failed, 62 calls", "seed {seed}");
     }
 }

@@ -1,4 +1,4 @@
-//! *Why?* tells what a timeout waited for.
+//! The *Why?* explanation of a double charge names what happened to the reply that the client waited for.
 
 use engine::checks::Verdict;
 use engine::i18n::Lang;
@@ -25,14 +25,15 @@ fn why(faults: &str, lang: Lang) -> String {
     rows.iter().map(|row| row.words.clone() + "\n").collect()
 }
 
+/// Asserts that the explanation contains these phrases, in order.
 #[track_caller]
 fn check(faults: &str, lang: Lang, in_order: &[&str]) {
-    let told = why(faults, lang);
-    println!("{told}");
-    let mut rest = told.as_str();
+    let explanation = why(faults, lang);
+    println!("{explanation}");
+    let mut rest = explanation.as_str();
     for words in in_order {
         let found = rest.split_once(words);
-        rest = found.unwrap_or_else(|| panic!("no `{words}` in its place:\n{told}")).1;
+        rest = found.unwrap_or_else(|| panic!("no `{words}` in its place:\n{explanation}")).1;
     }
 }
 
@@ -46,8 +47,8 @@ fn a_double_charge_has_the_first_charge_and_the_lost_reply() {
 
 #[test]
 fn a_dropped_reply_is_not_blamed_on_the_reader() {
-    let told = ["charges 5", "drop message 1", "(dropped)", "timeout of request 1"];
-    check("85ms drop 1", Lang::En, &told);
+    let phrases = ["charges 5", "drop message 1", "(dropped)", "timeout of request 1"];
+    check("85ms drop 1", Lang::En, &phrases);
 }
 
 #[test]

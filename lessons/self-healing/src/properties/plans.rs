@@ -1,4 +1,4 @@
-//! The properties of reconciliation.
+//! The properties of reconciliation: no replica runs twice, no plan goes back, and the desired state is reached.
 
 use super::super::parts::{REPLICAS, Records, System, hosts, is_reconciled, once, store};
 use crate::protocol::{HOSTS, Healing, Message, Note};
@@ -32,7 +32,7 @@ pub fn properties(force: bool) -> Vec<Watch<Healing>> {
                 remember(runs_twice),
             )
             .unless(remember(runs_though_lost))
-            .regardless(sometimes(|world, _| on_two_hosts(world, &[0; HOSTS])))
+            .regardless(sometimes(|world, _| on_two_hosts(world, &[NOT_EXEMPT; HOSTS])))
         },
         Watch::always(
             "no-older-version",
@@ -67,43 +67,47 @@ pub fn properties(force: bool) -> Vec<Watch<Healing>> {
     ]
 }
 
-/// Excuses a host that the operator has declared lost, until it obeys the last plan that may rest on that declaration.
-/// Remembers the version of that plan, or zero for a host that is not excused.
-fn excuse(excused: &mut [u32; HOSTS], world: &System, records: &Records) {
+const NOT_EXEMPT: u32 = 0;
+
+/// Tracks the hosts whose replicas do not count as duplicates. A host that the operator declares lost is exempt until
+/// it obeys the last plan that may rely on that declaration. `exempt_until` has the version of that plan, or
+/// [`NOT_EXEMPT`].
+fn update_exemptions(exempt_until: &mut [u32; HOSTS], world: &System, records: &Records) {
     let store = store(world);
     let next = store.plan.version + 1;
     for (_, note) in notes(records) {
         if let Note::Forgotten(id) = note {
-            excused[id.index()] = next;
+            exempt_until[id.index()] = next;
         }
     }
-    for (until, is_lost) in excused.iter_mut().zip(store.lost) {
-        if is_lost && *until > 0 {
+    for (until, is_lost) in exempt_until.iter_mut().zip(store.lost) {
+        if is_lost && *until != NOT_EXEMPT {
             *until = next;
         }
     }
     for (id, host) in hosts(world) {
-        if host.obeyed >= Some(excused[id.index()]) {
-            excused[id.index()] = 0;
+        if host.obeyed >= Some(exempt_until[id.index()]) {
+            exempt_until[id.index()] = NOT_EXEMPT;
         }
     }
 }
 
-fn runs_though_lost(excused: &mut [u32; HOSTS], world: &System, records: &Records) -> Option<Text> {
-    excuse(excused, world, records);
-    let (id, _) =
-        hosts(world).find(|(id, host)| excused[id.index()] > 0 && host.running.iter().any(Option::is_some))?;
+fn runs_though_lost(exempt_until: &mut [u32; HOSTS], world: &System, records: &Records) -> Option<Text> {
+    update_exemptions(exempt_until, world, records);
+    let (id, _) = hosts(world)
+        .find(|(id, host)| exempt_until[id.index()] != NOT_EXEMPT && host.running.iter().any(Option::is_some))?;
     Some(text!("H{id} was declared lost, but runs a replica.", "H{id} 已被宣告报废，却仍在运行副本。"))
 }
 
-fn runs_twice(excused: &mut [u32; HOSTS], world: &System, records: &Records) -> Option<Text> {
-    excuse(excused, world, records);
-    on_two_hosts(world, excused)
+fn runs_twice(exempt_until: &mut [u32; HOSTS], world: &System, records: &Records) -> Option<Text> {
+    update_exemptions(exempt_until, world, records);
+    on_two_hosts(world, exempt_until)
 }
 
-fn on_two_hosts(world: &System, excused: &[u32; HOSTS]) -> Option<Text> {
+fn on_two_hosts(world: &System, exempt_until: &[u32; HOSTS]) -> Option<Text> {
     REPLICAS.iter().enumerate().find_map(|(index, name)| {
-        let mut running = hosts(world).filter(|(id, host)| host.running[index].is_some() && excused[id.index()] == 0);
+        let mut running =
+            hosts(world).filter(|(id, host)| host.running[index].is_some() && exempt_until[id.index()] == NOT_EXEMPT);
         let (one, other) = (running.next()?.0, running.next()?.0);
         Some(text!(
             "Replica {name} runs on both H{one} and H{other}.",
@@ -112,7 +116,7 @@ fn on_two_hosts(world: &System, excused: &[u32; HOSTS]) -> Option<Text> {
     })
 }
 
-/// Remembers the plan's generation, and the version that each host obeyed last.
+/// Hits when the store's plan returns to an older generation of the desired state, or a host to an older plan version.
 fn goes_back((generation, versions): &mut (u32, [u32; HOSTS]), world: &System, records: &Records) -> Option<Text> {
     let current = store(world).plan.generation;
     if current < core::mem::replace(generation, current) {
@@ -136,8 +140,8 @@ fn goes_back((generation, versions): &mut (u32, [u32; HOSTS]), world: &System, r
     })
 }
 
-/// Remembers the number of replicas in each generation. A store that has lost data uses generations again, and then the
-/// largest number counts.
+/// Hits when the plan runs more replicas than its generation of the desired state asks for. `replicas` has that number
+/// for each generation. A store that has lost data reuses generations, and then the largest number counts.
 fn surplus(replicas: &mut Vec<u8>, world: &System, records: &Records) -> Option<Text> {
     let store = store(world);
     // An edit is published even if its write is lost.

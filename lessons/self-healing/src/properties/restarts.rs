@@ -1,4 +1,5 @@
-//! The properties of probes and restarts. Times are measured on the kubelet's clock.
+//! The properties of probes and restarts: which workers the kubelet may kill, and how soon and how many it may start.
+//! Times are measured on the kubelet's clock. A `u32` set of workers has one bit for each.
 
 use super::super::parts::{Records, System, all_run, clock, disk, is_in, kubelet, looping, name, once, record};
 use crate::protocol::{Cause, Healing, Message, Note, Outcome, Phase, Status, Timer};
@@ -8,6 +9,7 @@ use engine::sim::{MessageId, Micros, NodeId, What};
 use kit::session::short;
 use kit::{is_well, noted, notes, progress, remember};
 
+/// `with_goal` gives tasks the monitor as it was released, before it allowed for data loss, so that no mark changes.
 pub fn properties(healing: &Healing) -> Vec<Watch<Healing>> {
     const LOOP: Text = Text::new("A worker fails five times in a row.", "一个工作进程连续失败五次。");
     const SLOW: Text =
@@ -77,7 +79,7 @@ pub fn properties(healing: &Healing) -> Vec<Watch<Healing>> {
     all
 }
 
-/// A worker that runs but cannot serve has not recovered.
+/// Hits while a worker runs but cannot serve, which does not count as recovery.
 fn unready(world: &System, _: &Records) -> Option<Text> {
     let is_unready = kubelet(world)?.probes.iter().any(|probes| probes.history.last() == Some(&Outcome::Unready));
     is_unready.then(|| Text::new("", ""))
@@ -87,8 +89,11 @@ fn unready(world: &System, _: &Records) -> Option<Text> {
 fn can_drain(healing: &Healing) -> bool {
     let probing = &healing.probing;
     let work = |starts: u64| starts * probing.work.0 / u64::from(probing.lanes);
-    let round = probing.startup.0 + probing.backoff.pause(u32::MAX).0 / 2;
-    work(healing.workers.into()) < round || (1..probing.startup.0).contains(&work(probing.max_starting.into()))
+    // One failed start and the longest pause, which jitter may halve.
+    let restart_cycle_us = probing.startup.0 + probing.backoff.pause(u32::MAX).0 / 2;
+    // A limit of zero means no limit.
+    let limit_suffices = || (1..probing.startup.0).contains(&work(probing.max_starting.into()));
+    work(healing.workers.into()) < restart_cycle_us || limit_suffices()
 }
 
 fn is_unlimited(world: &System, _: &Records) -> bool {
@@ -113,32 +118,33 @@ struct Worker {
     ended: Micros,
 }
 
-fn of(workers: &mut Vec<Worker>, id: NodeId) -> &mut Worker {
+fn entry(workers: &mut Vec<Worker>, id: NodeId) -> &mut Worker {
     workers.resize(workers.len().max(id.index() + 1), Worker::default());
     &mut workers[id.index()]
 }
 
-/// Follows probes and answers on the links, regardless of the answers' contents and of the kubelet's own count.
+/// Hits when a worker is killed with fewer unanswered probes in a row than the threshold. It counts the messages
+/// itself, ignoring the answers' contents and the kubelet's own count.
 fn kills_only_hung(workers: &mut Vec<Worker>, world: &System, records: &Records) -> Option<Text> {
     let (current, slot) = (kubelet(world)?.round, world.slot(world.protocol().kubelet())?);
     for record in records {
         match &record.what {
             What::Sent { message, from, to, payload, .. } => match **payload {
                 Message::Probe(_) => {
-                    of(workers, *to).count += 1;
-                    of(workers, *to).answer = None;
+                    entry(workers, *to).count += 1;
+                    entry(workers, *to).answer = None;
                 }
-                Message::Health { round, .. } if round == current => of(workers, *from).answer = Some(*message),
+                Message::Health { round, .. } if round == current => entry(workers, *from).answer = Some(*message),
                 _ => {}
             },
             What::Delivered { message, from, .. } => {
-                let answer = of(workers, *from).answer.take_if(|answer| answer == message);
+                let answer = entry(workers, *from).answer.take_if(|answer| answer == message);
                 if answer.is_some() && slot.timers.contains_key(&Timer::Timeout) {
-                    of(workers, *from).count = 0;
+                    entry(workers, *from).count = 0;
                 }
             }
             What::Noted { note: Note::Kills(id, Cause::Liveness), .. }
-                if of(workers, *id).count < world.protocol().probing.threshold(&slot.disk).into() =>
+                if entry(workers, *id).count < world.protocol().probing.threshold(&slot.disk).into() =>
             {
                 let name = name(world, *id);
                 return Some(text!(
@@ -152,8 +158,9 @@ fn kills_only_hung(workers: &mut Vec<Worker>, world: &System, records: &Records)
     None
 }
 
-/// Whether a start is over. Only after a loss of data may that have happened without a note of the kubelet.
-fn is_over_unheard(world: &System, id: NodeId) -> bool {
+/// Whether data was lost, and the worker is neither starting nor about to start. After a loss, a start can end without
+/// a note from the kubelet, so the monitors must look at the worker itself.
+fn start_ended_unnoted(world: &System, id: NodeId) -> bool {
     let last = disk(world, id).incarnation;
     let is_new = |message: &Message| matches!(*message, Message::Start { incarnation, .. } if incarnation > last);
     world.last_data_loss().is_some()
@@ -165,21 +172,22 @@ fn is_over_unheard(world: &System, id: NodeId) -> bool {
 fn spares_truly_starting(workers: &mut Vec<Worker>, world: &System, records: &Records) -> Option<Text> {
     for (_, note) in notes(records) {
         if let Note::Kills(id, _) = *note
-            && is_over_unheard(world, id)
+            && start_ended_unnoted(world, id)
         {
-            of(workers, id).began = None;
+            entry(workers, id).began = None;
         }
     }
     spares_starting(workers, world, records)
 }
 
+/// Hits when a starting worker is killed before its startup deadline.
 fn spares_starting(workers: &mut Vec<Worker>, world: &System, records: &Records) -> Option<Text> {
     for (node, note) in notes(records) {
         match *note {
-            Note::Starts(id) => of(workers, id).began = Some(clock(world, node)),
-            Note::Up(id) => of(workers, id).began = None,
+            Note::Starts(id) => entry(workers, id).began = Some(clock(world, node)),
+            Note::Up(id) => entry(workers, id).began = None,
             Note::Kills(id, _) => {
-                let took = of(workers, id).began.map(|at| clock(world, node) - at);
+                let took = entry(workers, id).began.map(|at| clock(world, node) - at);
                 if let Some(took) = took.filter(|took| *took < world.protocol().probing.startup) {
                     let (name, took) = (name(world, id), short(took));
                     return Some(text!(
@@ -194,8 +202,8 @@ fn spares_starting(workers: &mut Vec<Worker>, world: &System, records: &Records)
     None
 }
 
-/// A kubelet that has lost data may note one failure twice, or miss that a worker is up. The bits are for the workers
-/// that have ended since their last start. Without a loss, the kubelet's disk says the same.
+/// [`restart_rate`], allowing for a kubelet that has lost data, and so may note one failure twice or miss that a worker
+/// is up. `ended` is the set of workers that have ended since their last start.
 fn restart_rate_despite_losses(
     (workers, ended): &mut (Vec<Worker>, u32),
     world: &System,
@@ -220,23 +228,24 @@ fn restart_rate_despite_losses(
     found
 }
 
-/// `counted` has a bit for each worker whose end is already counted.
+/// Hits when a worker is restarted before half of its backoff has passed. `counted` is the set of workers whose latest
+/// failure is already counted.
 fn restart_rate(workers: &mut Vec<Worker>, counted: u32, world: &System, records: &Records) -> Option<Text> {
     let backoff = world.protocol().probing.backoff;
     for (node, note) in notes(records) {
         let now = clock(world, node);
         match *note {
-            Note::Up(id) => of(workers, id).began = Some(now),
-            Note::Gone(id) => of(workers, id).ended = now,
-            Note::Kills(id, Cause::Planned) => *of(workers, id) = Worker::default(),
+            Note::Up(id) => entry(workers, id).began = Some(now),
+            Note::Gone(id) => entry(workers, id).ended = now,
+            Note::Kills(id, Cause::Planned) => *entry(workers, id) = Worker::default(),
             Note::Kills(id, _) | Note::Exited(id) if counted >> id.0 & 1 == 0 => {
-                let worker = of(workers, id);
+                let worker = entry(workers, id);
                 let has_lasted = worker.began.take().is_some_and(|at| now - at >= backoff.reset);
                 worker.count = if has_lasted { 1 } else { worker.count + 1 };
                 worker.ended = now;
             }
             Note::Starts(id) => {
-                let Worker { count, ended, .. } = *of(workers, id);
+                let Worker { count, ended, .. } = *entry(workers, id);
                 if (now - ended).0 < backoff.pause(count).0 / 2 {
                     let name = name(world, id);
                     return Some(text!(
@@ -251,6 +260,7 @@ fn restart_rate(workers: &mut Vec<Worker>, counted: u32, world: &System, records
     None
 }
 
+/// Hits when the set `starting` grows beyond the limit on concurrent starts.
 fn admission(starting: &mut u32, world: &System, records: &Records) -> Option<Text> {
     for (node, note) in notes(records) {
         match *note {
@@ -258,7 +268,7 @@ fn admission(starting: &mut u32, world: &System, records: &Records) -> Option<Te
             Note::Starts(id) => {
                 for other in (0..world.protocol().workers).map(NodeId) {
                     let is_awaited = record(world, other).is_some_and(|child| child.status == Status::Starting);
-                    if !is_awaited && is_over_unheard(world, other) {
+                    if !is_awaited && start_ended_unnoted(world, other) {
                         *starting &= !(1 << other.0);
                     }
                 }

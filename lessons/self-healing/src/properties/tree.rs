@@ -1,4 +1,5 @@
-//! The properties of a supervision tree.
+//! The properties of a supervision tree: when a supervisor gives up, which children it stops, and in which order. A
+//! `u32` set of nodes has one bit for each, so siblings to the left have lower bits.
 
 use super::super::parts::{ROOT, Records, System, all_run, clock, disk, is_dangling, is_in, is_root_down, name};
 use crate::protocol::{Healing, Note, Phase, Strategy};
@@ -9,8 +10,10 @@ use kit::{lasting, notes, progress, remember};
 
 #[rustfmt::skip]
 pub fn properties() -> Vec<Watch<Healing>> {
-    const DANGLING: Text = Text::new("All processes run, but W2's calls are refused for two seconds.", "所有进程都在运行，但 W2 的调用持续两秒被拒绝。");
-    const UP: Text = Text::new("After the last fault, all processes run, or the root has given up.", "最后一次故障之后，所有进程都在运行，或者根监督者已放弃。");
+    const DANGLING: Text = Text::new("All processes run, but W2's calls are refused for two seconds.",
+        "所有进程都在运行，但 W2 的调用持续两秒被拒绝。");
+    const UP: Text = Text::new("After the last fault, all processes run, or the root has given up.",
+        "最后一次故障之后，所有进程都在运行，或者根监督者已放弃。");
     vec![
         Watch::always("escalates", Text::new("Repeated failures escalate", "反复失败必上报"), Text::new(
             "A supervisor starts no child after too many exits within its window.",
@@ -27,8 +30,12 @@ pub fn properties() -> Vec<Watch<Healing>> {
         Watch::sometimes("dangling", Text::new("A stale reference", "失效的引用"), DANGLING,
             lasting(Micros::from_s(2), DANGLING, is_dangling)),
         Watch::eventually("up-again", Text::new("The tree settles", "监督树最终稳定"), UP,
-            progress(|world, _| ((all_run(world) && is_in(world, ROOT, Phase::Running)) || is_root_down(world)).then_some(UP))),
+            progress(|world, _| is_settled(world).then_some(UP))),
     ]
+}
+
+fn is_settled(world: &System) -> bool {
+    (all_run(world) && is_in(world, ROOT, Phase::Running)) || is_root_down(world)
 }
 
 /// A bit for each child of a supervisor.
@@ -37,7 +44,8 @@ fn children(world: &System, parent: NodeId) -> u32 {
     own.fold(0, |bits, id| bits | 1 << id.0)
 }
 
-/// Remembers the recent exits that each supervisor has learned of.
+/// Hits when a supervisor starts a child after too many exits. `exits` has the supervisor and the time of each recent
+/// exit.
 fn escalates(exits: &mut Vec<(NodeId, Micros)>, world: &System, records: &Records) -> Option<Text> {
     let tree = &world.protocol().tree;
     for (node, note) in notes(records) {
@@ -59,7 +67,7 @@ fn escalates(exits: &mut Vec<(NodeId, Micros)>, world: &System, records: &Record
     None
 }
 
-/// Remembers the children that may be stopped.
+/// Hits when a supervisor stops a child against its strategy. `allowed` is the set of children that may be stopped.
 fn scope(allowed: &mut u32, world: &System, records: &Records) -> Option<Text> {
     for (node, note) in notes(records) {
         match *note {
@@ -83,16 +91,21 @@ fn scope(allowed: &mut u32, world: &System, records: &Records) -> Option<Text> {
     None
 }
 
-/// Remembers the children that were started and have not ended, and those among them that are up.
+/// Hits when a child starts before a sibling to its left is up, or is stopped while one to its right is live. `live` is
+/// the set of children that were started and have not ended; `up` has those that finished starting.
 fn order((live, up): &mut (u32, u32), world: &System, records: &Records) -> Option<Text> {
     for (node, note) in notes(records) {
-        let passed_over = match *note {
+        let skipped = match *note {
             Note::Starts(id) => {
                 *live |= 1 << id.0;
                 *up &= !(1 << id.0);
-                !(*live & *up) & ((1 << id.0) - 1)
+                let to_the_left: u32 = (1 << id.0) - 1;
+                !(*live & *up) & to_the_left
             }
-            Note::Kills(id, _) => *live & (u32::MAX << (id.0 + 1)),
+            Note::Kills(id, _) => {
+                let to_the_right = u32::MAX << (id.0 + 1);
+                *live & to_the_right
+            }
             Note::Up(id) => {
                 *up |= 1 << id.0;
                 continue;
@@ -103,7 +116,7 @@ fn order((live, up): &mut (u32, u32), world: &System, records: &Records) -> Opti
             }
             _ => continue,
         };
-        if passed_over & children(world, node) != 0 {
+        if skipped & children(world, node) != 0 {
             let name = name(world, node);
             return Some(text!("{name} started or stopped a child out of order.", "{name} 没有按顺序启停子进程。"));
         }

@@ -1,5 +1,6 @@
 //! The kubelet: probes, restarts with backoff, and a limit on concurrent starts.
 
+use super::process::NO_PEER;
 use super::{Cause, Child, Disk, Healing, Message, Note, Status, Timer, Variant};
 use engine::sim::{Cx, Micros, NodeId};
 
@@ -137,7 +138,7 @@ impl Healing {
     pub(super) fn probe(&self, kubelet: &mut Kubelet, disk: &Disk, cx: &mut Cx<Self>) {
         kubelet.round = cx.monotonic();
         for (id, child) in (0..).map(NodeId).zip(&disk.children) {
-            child.command(id, 0, cx);
+            child.command(id, NO_PEER, cx);
             if self.is_probed(child) {
                 kubelet.probes[id.index()].pending = Some(Outcome::Missed);
                 cx.send(id, Message::Probe(kubelet.round));
@@ -237,7 +238,7 @@ impl Healing {
                 starting += 1;
                 kubelet.probes[id.index()] = Probes::default();
                 child.since = now;
-                child.start(id, 0, cx);
+                child.start(id, NO_PEER, cx);
             }
         }
         let deadlines = disk.children.iter().filter_map(|child| self.deadline(child));

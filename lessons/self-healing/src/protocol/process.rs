@@ -1,4 +1,7 @@
 //! A runtime with its application process, and a parent's record of that process.
+//!
+//! The runtime is the part of a node that starts and kills the process on its parent's command. Each start is a new
+//! incarnation, with a higher number. A bug in the process is injected as a `Lie`.
 
 use super::{Cause, Disk, Healing, Message, Mode, Note, Timer, Variant};
 use engine::sim::{Cx, Lie, Micros, NodeId};
@@ -13,6 +16,9 @@ pub const STARTS_SLOWLY: Lie = Lie(3);
 const SLOW_START: Micros = Micros::from_ms(3_500);
 /// The interval of a supervised worker's calls, and of repeated commands and reports.
 pub(super) const TICK: Micros = Micros::from_s(1);
+/// The `peer` in the start command of a process that calls no other.
+pub(super) const NO_PEER: u32 = 0;
+// In a supervision tree, the second worker keeps calling the first.
 const CALLEE: NodeId = NodeId(0);
 const CALLER: NodeId = NodeId(1);
 
@@ -106,7 +112,8 @@ impl Child {
         }
     }
 
-    /// Takes a runtime's report and returns the news in it. Duplicates and reports on older incarnations have none.
+    /// Applies a runtime's report, and returns the note of what has changed: none for a duplicate or an older
+    /// incarnation.
     pub(super) fn learn(&mut self, id: NodeId, report: &Message, cx: &mut Cx<Healing>) -> Option<Note> {
         let (incarnation, runs) = match *report {
             Message::Started(incarnation) => (incarnation, true),
@@ -174,7 +181,8 @@ impl Healing {
         cx.note(Note::Launched(incarnation));
         cx.disarm(Timer::Repeat);
         cx.disarm(Timer::Loaded);
-        if cx.me().0 >= self.workers {
+        let is_supervisor = cx.me().0 >= self.workers;
+        if is_supervisor {
             disk.doom_from(0);
             self.advance(process, disk, cx);
         } else if cx.lie() == CRASHES {

@@ -1,6 +1,6 @@
 //! Supervision trees: restart strategies and the restart intensity.
 
-use super::process::TICK;
+use super::process::{NO_PEER, TICK};
 use super::{Cause, Disk, Healing, Message, Note, Phase, Process, Status, Timer, Variant};
 use engine::sim::{Cx, Micros, NodeId};
 use serde::{Deserialize, Serialize};
@@ -64,7 +64,7 @@ impl Tree {
 }
 
 impl Disk {
-    /// Marks the live children from this node on to be killed.
+    /// Marks each live child whose index is at least `first` to be killed.
     pub(super) fn doom_from(&mut self, first: usize) {
         for child in self.children.iter_mut().skip(first) {
             if matches!(child.status, Status::Starting | Status::Running) {
@@ -112,7 +112,7 @@ impl Healing {
     /// The root has no parent, so only a boot or a person starts it.
     pub(super) fn start_root(&self, process: &mut Process, disk: &mut Disk, cx: &mut Cx<Self>) {
         if self.parent(cx.me()).is_none() && process.phase == Phase::Stopped {
-            self.on_start(process, disk, disk.incarnation + 1, 0, cx);
+            self.on_start(process, disk, disk.incarnation + 1, NO_PEER, cx);
         }
     }
 

@@ -44,7 +44,7 @@ fn the_intensity_counts_both_ends_of_its_window() {
     assert_eq!(gives_up_at(5, 10, &[1, 2, 3, 4, 5, 6, 7]), Some(6));
 }
 
-/// Applies the next plan, and returns the host of each name with its order to run.
+/// Applies the next plan. Returns, for each replica, the index of its host and whether it should run.
 fn replan(store: &mut Snapshot) -> Option<[Option<(u8, bool)>; NAMES]> {
     store.plan = store.next_plan(Variants::NONE)?;
     Some(store.plan.instances.map(|it| it.map(|it| (it.host, it.run))))

@@ -2,10 +2,10 @@
 
 use super::{Card, Script, fault, is_exit, is_kill, is_start, redeploy, request, sent_by};
 use crate::SelfHealingLesson as This;
-use crate::parts::{FIRST, System, all_run, disk, in_service, looping, record};
+use crate::parts::{CRASH_LOOP_FAILURES, FIRST, NO_BUG, System, all_run, disk, in_service, looping, record};
 use crate::protocol::{CRASHES, Cause, Healing, Message, Node, Note};
 use engine::i18n::{Lang, Text, say};
-use engine::sim::{Lie, Micros, NodeFault, NodeId};
+use engine::sim::{Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
 use kit::{Question, given, is_down, noted, on_note, told, track};
@@ -17,7 +17,7 @@ const CARDS: &[Card] = &[
     Card::new("probed", |world, _| all_serve(world)).pins(|seen| {
         vec![
             sent_by(seen, kubelet(seen), |it| matches!(it, Message::Probe(_))),
-            answers(seen, true).and(workers(seen)),
+            replies_with_readiness(seen, true).and(workers(seen)),
             seen.fact(balancer(seen), "ready"),
         ]
     }),
@@ -47,7 +47,7 @@ const CARDS: &[Card] = &[
         .offer_replay(given!["variant" = "no-backoff"], count_of_starts)
         .compare_outcomes_after(Micros::from_s(3)),
     Card::new("fixed", |world, _| all_serve(world))
-        .act(|world| fault(world, FIRST, NodeFault::Lie(Lie(0))))
+        .act(|world| fault(world, FIRST, NodeFault::Lie(NO_BUG)))
         .fast_forward()
         .pins(|seen| {
             vec![Some(Subject::fact(FIRST, "pauses")), sent_by(seen, FIRST, |it| matches!(it, Message::Started(_)))]
@@ -59,7 +59,7 @@ const CARDS: &[Card] = &[
             let out_of_service = (0..seen.world.protocol().workers).map(NodeId).chain([balancer(seen)]);
             vec![
                 Some(Subject::node(database(seen))),
-                answers(seen, false).map(|_| Subject::Nodes(out_of_service.collect())),
+                replies_with_readiness(seen, false).map(|_| Subject::Nodes(out_of_service.collect())),
                 seen.fact(kubelet(seen), "kills"),
             ]
         }),
@@ -69,7 +69,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| {
             vec![
                 Some(Subject::node(database(seen))),
-                answers(seen, true).and(workers(seen)),
+                replies_with_readiness(seen, true).and(workers(seen)),
                 seen.fact(database(seen), "jobs"),
             ]
         }),
@@ -104,7 +104,7 @@ fn starts(seen: &Seen<'_, Healing>) -> Option<Subject> {
     sent_by(seen, kubelet(seen), is_start)
 }
 
-fn answers(seen: &Seen<'_, Healing>, is_ready: bool) -> Option<Subject> {
+fn replies_with_readiness(seen: &Seen<'_, Healing>, is_ready: bool) -> Option<Subject> {
     seen.messages(|it| matches!(*it.payload, Message::Health { ready, .. } if ready == is_ready))
 }
 
@@ -132,6 +132,18 @@ fn is_herd(world: &System) -> bool {
     matches!(world.node(healing.database()), Some(Node::Database(database)) if database.jobs().count() >= admitted.into())
 }
 
+// The options of "first-sign".
+const OUT_OF_SERVICE: usize = 0;
+const KILLED: usize = 1;
+const NOTHING: usize = 2;
+// The options of "when-next".
+const AT_ONCE: usize = 0;
+const WITHIN_8_S: usize = 1;
+const LATER: usize = 2;
+// The options of "how-many".
+const NONE_KILLED: usize = 0;
+const SOME_KILLED: usize = 1;
+
 fn questions(_: &Params) -> Vec<Prediction<Healing>> {
     vec![
         Question::<Healing>::new("first-sign")
@@ -144,13 +156,13 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
                 ]
             })
             .answer(|world, records| {
-                told(records, |_, note| matches!(note, Note::Kills(FIRST, _)).then_some(1))
-                    .or((!first_serves(world)).then_some(0))
+                told(records, |_, note| matches!(note, Note::Kills(FIRST, _)).then_some(KILLED))
+                    .or((!first_serves(world)).then_some(OUT_OF_SERVICE))
             })
             .within(Micros::from_s(30))
-            .otherwise(2),
+            .otherwise(NOTHING),
         Question::<Healing>::new("when-next")
-            .asked_when(|world, _| record(world, FIRST).is_some_and(|child| child.failures == 5))
+            .asked_when(|world, _| record(world, FIRST).is_some_and(|child| child.failures == CRASH_LOOP_FAILURES))
             .options(|_| {
                 vec![
                     Text::new("at once", "立即"),
@@ -160,16 +172,20 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
             })
             .answer(|world, records| {
                 let pause = record(world, FIRST)?.pause;
-                noted(records, |_, note| *note == Note::Starts(FIRST))
-                    .then_some(usize::from(pause > Micros::ZERO) + usize::from(pause > Micros::from_s(8)))
+                let option = match pause {
+                    Micros::ZERO => AT_ONCE,
+                    _ if pause <= Micros::from_s(8) => WITHIN_8_S,
+                    _ => LATER,
+                };
+                noted(records, |_, note| *note == Note::Starts(FIRST)).then_some(option)
             })
             .within(Micros::from_s(30))
-            .otherwise(2),
+            .otherwise(LATER),
         Question::<Healing>::new("how-many")
             .asked_when(|world, _| is_down(world, world.protocol().database()))
             .options(|_| vec![Text::new("none", "一个也没有"), Text::new("some or all", "部分或全部")])
-            .answer(|_, records| told(records, |_, note| matches!(note, Note::Kills(..)).then_some(1)))
+            .answer(|_, records| told(records, |_, note| matches!(note, Note::Kills(..)).then_some(SOME_KILLED)))
             .within(Micros::from_s(10))
-            .otherwise(0),
+            .otherwise(NONE_KILLED),
     ]
 }

@@ -2,7 +2,7 @@
 
 use super::{Card, Script, fault, request, sent_by};
 use crate::SelfHealingLesson as This;
-use crate::parts::{FIRST, SECOND, System, hosts, images, is_reconciled, store};
+use crate::parts::{FIRST, REPLICA_X, SECOND, System, hosts, images, is_reconciled, store};
 use crate::protocol::{CACHES, CONTROLLERS, Healing, Message, Note, Request, STORE};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
@@ -35,7 +35,7 @@ const CARDS: &[Card] = &[
             seen.fact(CACHES[1], "plan"),
         ]
     }),
-    Card::new("stopping", |world, _| images(world, 0).next().is_none())
+    Card::new("stopping", |world, _| images(world, REPLICA_X).next().is_none())
         .act(|world| request(world, store(world).wanted.image != 2, STORE, Request::Image(2)))
         .pins(|seen| vec![wanted(), seen.fact(STORE, "plan"), stops(seen, FIRST)]),
     Card::new("moved", |world, _| is_reconciled(world))
@@ -49,6 +49,7 @@ const CARDS: &[Card] = &[
         .offer_replay(given!["variant" = "older-version"], copies_of_x),
 ];
 
+/// The second controller, which the story pauses so that its plan becomes outdated.
 const R2: NodeId = CONTROLLERS[1];
 
 fn wanted() -> Option<Subject> {
@@ -64,7 +65,7 @@ fn planned(seen: &Seen<'_, Healing>) -> Option<Subject> {
 }
 
 fn x_runs(seen: &Seen<'_, Healing>) -> Option<Subject> {
-    hosts(seen.world).find(|(_, host)| host.running[0].is_some()).and_then(|(id, _)| seen.fact(id, "runs"))
+    hosts(seen.world).find(|(_, host)| host.running[REPLICA_X].is_some()).and_then(|(id, _)| seen.fact(id, "runs"))
 }
 
 fn stops(seen: &Seen<'_, Healing>, host: NodeId) -> Option<Subject> {
@@ -77,13 +78,22 @@ fn stale_proposal(seen: &Seen<'_, Healing>) -> Option<Subject> {
 }
 
 fn copies_of_x(world: &System, lang: Lang) -> String {
-    let copies = images(world, 0).count();
+    let copies = images(world, REPLICA_X).count();
     say!(lang, "running copies of x: {copies}", "x 运行着 {copies} 份")
 }
 
+/// Cuts the second cache off from the store, so that it keeps serving an old plan. `None` once that is done.
 fn freeze(world: &System) -> Option<Input> {
     world.network().cut(STORE, CACHES[1]).is_none().then_some(Input::Cut(STORE, CACHES[1]))
 }
+
+// The options of "whose-plan".
+const ACCEPTED: usize = 0;
+const REJECTED: usize = 1;
+const NO_PROPOSAL: usize = 2;
+// The options of "old-plan".
+const OBEYS: usize = 0;
+const WAITS: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Healing>> {
     vec![
@@ -98,13 +108,13 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
             })
             .answer(|_, records| {
                 told(records, |_, note| match *note {
-                    Note::Accepted(R2) => Some(0),
-                    Note::Rejected(R2) => Some(1),
+                    Note::Accepted(R2) => Some(ACCEPTED),
+                    Note::Rejected(R2) => Some(REJECTED),
                     _ => None,
                 })
             })
             .within(Micros::from_s(30))
-            .otherwise(2),
+            .otherwise(NO_PROPOSAL),
         Question::<Healing>::new("old-plan")
             .asked_when(|world, records| restarted(world, records) && records[0].node() == Some(FIRST))
             .options(|_| {
@@ -113,8 +123,11 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
                     Text::new("it waits for a newer plan", "等待更新的计划"),
                 ]
             })
-            .answer(|world, _| hosts(world).next()?.1.obeyed.map(|_| 0))
+            .answer(|world, _| {
+                let (_, first_host) = hosts(world).next()?;
+                first_host.obeyed.map(|_| OBEYS)
+            })
             .within(Micros::from_s(5))
-            .otherwise(1),
+            .otherwise(WAITS),
     ]
 }

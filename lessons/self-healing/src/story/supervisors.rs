@@ -3,8 +3,8 @@
 use super::{Card, Script, fault, is_exit, is_kill, is_start, request, sent_by};
 use crate::SelfHealingLesson as This;
 use crate::parts::{
-    FIRST, ROOT, Records, S1, SECOND, System, all_run, clock, disk, in_service, is_dangling, is_in, is_root_down,
-    process,
+    FIRST, ROOT, Records, S1, SECOND, System, THIRD, all_run, clock, disk, in_service, is_dangling, is_in,
+    is_root_down, process,
 };
 use crate::protocol::{CRASHES, Cause, Healing, Message, Note, Phase, Request, Strategy};
 use engine::i18n::{Lang, Text, say};
@@ -56,7 +56,7 @@ const CARDS: &[Card] = &[
     Card::new("strategy", |world, _| strategy(world) == Strategy::RestForOne)
         .act(|world| request(world, true, S1, Request::Strategy(Strategy::RestForOne)))
         .pins(|seen| vec![seen.fact(SECOND, "calls"), seen.fact(S1, "strategy"), seen.fact(S1, "covers")]),
-    Card::new("rest", on_note!(Note::Up(NodeId(2)))).act(exit).pins(|seen| {
+    Card::new("rest", on_note!(Note::Up(THIRD))).act(exit).pins(|seen| {
         vec![
             sent_by(seen, S1, is_kill).or(sent_by(seen, FIRST, is_exit)),
             seen.nodes(&BRANCH),
@@ -75,8 +75,10 @@ const CARDS: &[Card] = &[
         }),
 ];
 
+/// The empty set of ready workers in [`Message::Endpoints`].
+const NONE_READY: u32 = 0;
 /// The workers of S1.
-const BRANCH: [NodeId; 3] = [FIRST, SECOND, NodeId(2)];
+const BRANCH: [NodeId; 3] = [FIRST, SECOND, THIRD];
 
 /// A supervisor's count of restarts, once any supervisor has given up.
 fn used_up(seen: &Seen<'_, Healing>, id: NodeId) -> Option<Subject> {
@@ -105,6 +107,14 @@ fn exit(world: &System) -> Option<Input> {
     request(world, all_run(world), FIRST, Request::Exit)
 }
 
+// The options of "gives-up".
+const RESTARTS_W1: usize = 0;
+const GIVES_UP: usize = 1;
+// The options of "who-restarts".
+const ONLY_W1: usize = 0;
+const WORKERS_OF_S1: usize = 1;
+const ALL_WORKERS: usize = 2;
+
 fn questions(_: &Params) -> Vec<Prediction<Healing>> {
     vec![
         Question::<Healing>::new("gives-up")
@@ -112,13 +122,13 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
             .options(|_| vec![Text::new("S1 restarts W1", "S1 重启 W1"), Text::new("S1 gives up", "S1 放弃")])
             .answer(|_, records| {
                 told(records, |_, note| match note {
-                    Note::Starts(FIRST) => Some(0),
-                    Note::GivesUp => Some(1),
+                    Note::Starts(FIRST) => Some(RESTARTS_W1),
+                    Note::GivesUp => Some(GIVES_UP),
                     _ => None,
                 })
             })
             .within(Micros::from_s(30))
-            .otherwise(0),
+            .otherwise(RESTARTS_W1),
         Question::<Healing>::new("who-restarts")
             .asked_when(|world, records| {
                 has_restarted(world, records) == Some(false) && strategy(world) == Strategy::RestForOne
@@ -132,13 +142,13 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
             })
             .answer(|_, records| {
                 told(records, |node, note| match note {
-                    Note::Starts(FIRST) => Some(0),
-                    Note::Kills(..) => Some(if node == S1 { 1 } else { 2 }),
+                    Note::Starts(FIRST) => Some(ONLY_W1),
+                    Note::Kills(..) => Some(if node == S1 { WORKERS_OF_S1 } else { ALL_WORKERS }),
                     _ => None,
                 })
             })
             .within(Micros::from_s(30))
-            .otherwise(0),
+            .otherwise(ONLY_W1),
     ]
 }
 
@@ -149,6 +159,8 @@ fn has_restarted(world: &System, records: &Records) -> Option<bool> {
     Some(!supervisor.restarts.is_empty())
 }
 
+/// The lesson's playground uses probes, not supervisors: the database goes down, and the kubelet (K) kills healthy
+/// workers only if their liveness check includes the database.
 fn playground() -> Playground<Healing> {
     let check = Safeguard::new(
         (Text::new("Only worker checked", "检查仅含进程自身"), given!["mode" = "probes"]),
@@ -160,7 +172,7 @@ fn playground() -> Playground<Healing> {
     );
     let crash = Do(|world| Some(at_database(world, NodeFault::Crash)));
     let restart = Do(|world| Some(at_database(world, NodeFault::Restart)));
-    // The outage outlasts three failed probes. Each rest lies between two rounds, when no message travels.
+    // The outage outlasts three failed probes. Each wait ends between two rounds, when no message travels.
     Playground::new(check, Micros::from_s(4), outcome, explain)
         .start(scene, &[WaitMs(800)])
         .suggest(Text::new("Crash the database", "让数据库崩溃"), &[crash, WaitMs(4_100)])
@@ -211,11 +223,11 @@ fn outcome(played: &Played<Healing>, lang: Lang) -> Outcome {
 }
 
 fn explain(played: &Played<Healing>, lang: Lang) -> Vec<Sentence> {
-    let sentences = [checked(played, lang), judged(played, lang), restored(played, lang)];
+    let sentences = [explain_checks(played, lang), explain_kills(played, lang), explain_recovery(played, lang)];
     sentences.into_iter().flatten().collect()
 }
 
-fn checked(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
+fn explain_checks(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
     let (record, live) = sent(played).find_map(|(record, message)| match message {
         Message::Health { live, ready, .. } if !ready => Some((record, live)),
         _ => None,
@@ -235,10 +247,10 @@ fn checked(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
     Some(Sentence::new(record, record.node()?, words))
 }
 
-/// The round of probes in which failed checks reach the threshold.
-fn judged(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
+/// Says whether K kills, at the round of probes in which failed checks reach the threshold.
+fn explain_kills(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
     let healing = played.world.protocol();
-    let mut rounds = sent(played).filter(|(_, it)| matches!(it, Message::Endpoints(_, 0)));
+    let mut rounds = sent(played).filter(|(_, it)| matches!(it, Message::Endpoints(_, NONE_READY)));
     let round = rounds.nth(usize::from(healing.probing.threshold) - 1);
     let record = first_kill(played).or(round.map(|(record, _)| record))?;
     let words = match killed(played) {
@@ -256,8 +268,8 @@ fn judged(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
     Some(Sentence::new(record, healing.kubelet(), words))
 }
 
-/// With the tools, a learner can end the outage before K kills, or before anybody notices it.
-fn restored(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
+/// Says what happens once the database is back. A learner may bring it back before K kills, or before a probe fails.
+fn explain_recovery(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
     let healing = played.world.protocol();
     let mut records = played.records.iter().copied();
     let back = records.find(|it| matches!(it.what, What::Booted { .. }))?;
@@ -283,7 +295,7 @@ fn restored(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
         return Some(Sentence::new(later, healing.database(), words));
     }
     let (record, _) = sent(played)
-        .skip_while(|(_, it)| !matches!(it, Message::Endpoints(_, 0)))
+        .skip_while(|(_, it)| !matches!(it, Message::Endpoints(_, NONE_READY)))
         .find(|(_, it)| matches!(it, Message::Endpoints(_, 1..)))?;
     let took = short(record.at - back.at);
     let words = say!(

@@ -1,4 +1,4 @@
-//! The stage in words: what the plates say.
+//! The facts on each node's plate, in all three designs.
 
 use super::{WAITING, countdown};
 use crate::parts::{REPLICAS, SECOND, System, clock, disk, is_in, kubelet, name, process, record};
@@ -13,26 +13,27 @@ use kit::session::short;
 /// The most workers or jobs that a plate lists.
 const LISTED_MAX: usize = 4;
 
-/// An incarnation or a version. Successive numbers differ in colour, so an outdated one stands out.
-pub fn numbered(sign: char, number: u32) -> (String, Tint) {
+/// The text and colour of an incarnation (`#3`) or a plan version (`v3`). Successive numbers differ in colour, so an
+/// outdated one stands out.
+pub fn numbered(prefix: char, number: u32) -> (String, Tint) {
     let tint = match number % 4 {
         0 => 4,
         1 => 5,
         2 => 7,
         _ => 3,
     };
-    (format!("{sign}{number}"), Tint(tint))
+    (format!("{prefix}{number}"), Tint(tint))
 }
 
-fn chip(sign: char, number: u32) -> Piece {
-    let (words, tint) = numbered(sign, number);
+fn chip(prefix: char, number: u32) -> Piece {
+    let (words, tint) = numbered(prefix, number);
     Piece::Chip(words, tint)
 }
 
 pub fn facts(world: &System, id: NodeId, lang: Lang) -> Vec<Fact> {
     let (healing, disk) = (world.protocol(), disk(world, id));
     let plan = |label, plan: &Plan| {
-        let value = vec![chip('v', plan.version), Piece::Words(places(plan, lang))];
+        let value = vec![chip('v', plan.version), Piece::Words(placements(plan, lang))];
         Fact::new("plan", label, value)
     };
     match (healing.mode, world.node(id)) {
@@ -55,7 +56,7 @@ pub fn facts(world: &System, id: NodeId, lang: Lang) -> Vec<Fact> {
             ]
         }
         (_, Some(Node::Cache(cache))) => vec![plan("", &cache.snapshot.unwrap_or_default().plan)],
-        (_, Some(Node::Kubelet(_))) => rules(world, id, lang),
+        (_, Some(Node::Kubelet(_))) => kubelet_facts(world, id, lang),
         (_, Some(Node::Database(database))) => {
             let jobs = database.jobs().take(LISTED_MAX).map(|it| job(world, *it));
             let count = database.jobs().count().to_string();
@@ -141,13 +142,13 @@ fn health(world: &System, id: NodeId, child: &Child, lang: Lang) -> Option<Fact>
     Some(Fact::new("probes", lang.pick("probes", "探测"), vec![value]))
 }
 
-/// The last pauses that are over. The present one is left out, because a question asks for it.
+/// A worker's last four completed backoff pauses. The current pause is left out, because a question asks for it.
 fn pauses(world: &System, child: &Child, lang: Lang) -> Fact {
     let (healing, backoff) = (world.protocol(), world.protocol().probing.backoff);
     let waits = matches!(child.status, Status::Stopping | Status::Stopped);
-    let over = child.failures.saturating_sub(waits.into());
-    let pauses = (over.saturating_sub(4)..over).map(|k| decimal(seconds(backoff.pause(k + 1)), 1));
-    let value = match over > 0 && !healing.variants.has(Variant::NoBackoff) {
+    let completed = child.failures.saturating_sub(waits.into());
+    let pauses = (completed.saturating_sub(4)..completed).map(|k| decimal(seconds(backoff.pause(k + 1)), 1));
+    let value = match completed > 0 && !healing.variants.has(Variant::NoBackoff) {
         true if backoff.jitter => format!("≤ {} s", joined(pauses, ", ")),
         true => format!("{} s", joined(pauses, ", ")),
         false => say!(lang, "none", "无"),
@@ -155,7 +156,7 @@ fn pauses(world: &System, child: &Child, lang: Lang) -> Fact {
     Fact::words("pauses", lang.pick("pauses", "退避"), value)
 }
 
-/// The names of such workers, or their number if they are many.
+/// The names of the workers that satisfy `is`, or their number if they are many.
 fn workers(world: &System, is: &dyn Fn(NodeId) -> bool, lang: Lang) -> String {
     let all = (0..world.protocol().workers).map(NodeId).filter(|id| is(*id));
     match all.clone().count() {
@@ -166,12 +167,12 @@ fn workers(world: &System, is: &dyn Fn(NodeId) -> bool, lang: Lang) -> String {
 }
 
 /// What the kubelet does, and within which limits.
-fn rules(world: &System, id: NodeId, lang: Lang) -> Vec<Fact> {
+fn kubelet_facts(world: &System, id: NodeId, lang: Lang) -> Vec<Fact> {
     let (healing, disk) = (world.protocol(), disk(world, id));
     let (probing, children) = (&healing.probing, &disk.children);
     let is_killed = |id: NodeId| children.get(id.index()).is_some_and(|it| it.status == Status::Stopping);
     let starting = children.iter().filter(|it| it.status == Status::Starting).count();
-    let is_calm = starting == 0;
+    let none_starting = starting == 0;
     let starting = match probing.limit(disk) {
         limit if limit < u8::MAX && !healing.variants.has(Variant::NoBackoff) => {
             say!(lang, "{starting}, at most {limit}", "{starting}，至多 {limit}")
@@ -185,8 +186,8 @@ fn rules(world: &System, id: NodeId, lang: Lang) -> Vec<Fact> {
         Fact::words("kills", lang.pick("is killing", "正在终止"), workers(world, &is_killed, lang)),
         Fact::words("startup", lang.pick("start deadline", "启动期限"), short(probing.startup)),
     ];
-    // The plate has two rows, and the limit on starts matters only during one.
-    if is_calm {
+    // The plate shows only two facts. While no worker is starting, "kills" takes the row of "starting".
+    if none_starting {
         facts.swap(1, 2);
     }
     facts
@@ -213,12 +214,12 @@ fn runs(host: &Host, lang: Lang) -> Fact {
 }
 
 /// Where a plan puts the replicas.
-pub fn places(plan: &Plan, lang: Lang) -> String {
-    let places = REPLICAS.iter().zip(plan.instances).filter_map(|(name, it)| {
+pub fn placements(plan: &Plan, lang: Lang) -> String {
+    let placements = REPLICAS.iter().zip(plan.instances).filter_map(|(name, it)| {
         Some(match it? {
             it if it.run => format!("{name}→H{}", it.host + 1),
             _ => say!(lang, "stop {name}", "停止 {name}"),
         })
     });
-    joined(places, ", ")
+    joined(placements, ", ")
 }

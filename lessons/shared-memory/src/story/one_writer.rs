@@ -1,8 +1,8 @@
 //! A majority holds each write, and a reader writes back what it found, so that no later read goes back in time.
 
 use super::{
-    Card, S1, SECOND_WRITE, Script, answers, asks, asks_alone, copies_of_second_write, has_read, is_quiet, last_client,
-    last_reads, of_servers, second_client, writer,
+    Card, S1, SECOND_WRITE, Script, answers, copies_of_second_write, has_read, is_quiet, last_client,
+    last_client_reads, request_by_client, request_when_quiet, second_client, server_facts, writer,
 };
 use crate::SharedMemoryLesson as This;
 use crate::memory::{READ, X, begun, behind, client, is_majority, newest, operation, read, servers_down, version};
@@ -17,30 +17,34 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{NO, Question, ask, everybody_runs, given, is_down, joined, no_or_yes, on_note, running, track};
+use kit::{NO, Question, YES, ask, everybody_runs, given, is_down, joined, no_or_yes, on_note, running, track};
 
 pub const SCRIPT: Script =
     Script::new("one-writer", track!("One writer", "单写者", ["mode" = "one"]), CARDS, questions)
         .playground(playground);
 
+// Indexes among the sets on the stage.
+const WRITER_QUORUM: usize = 0;
+const READER_QUORUM: usize = 1;
+
 const CARDS: &[Card] = &[
     Card::new("empty", everybody_runs).pins(|seen| {
         let clients = Subject::Nodes(seen.world.protocol().client_ids().collect());
-        vec![Some(clients), of_servers(seen, "value"), of_servers(seen, "stamp")]
+        vec![Some(clients), server_facts(seen, "value"), server_facts(seen, "stamp")]
     }),
-    Card::new("store", on_note!(Note::Stamped(..))).act(write_past_one).pins(|seen| {
+    Card::new("store", on_note!(Note::Stamped(..))).act(write_without_last_server).pins(|seen| {
         let (c1, last) = (writer(seen.world), last_server(seen.world));
-        vec![seen.fact(c1, "stamp"), stores_past(seen, c1, last), seen.once_card_reached(Subject::Link(c1, last))]
+        vec![seen.fact(c1, "stamp"), stores_except(seen, c1, last), seen.once_card_reached(Subject::Link(c1, last))]
     }),
     Card::new("majority", on_note!(Note::Returned(Command::Put { .. }, _))).pins(|seen| {
         let (c1, last) = (writer(seen.world), last_server(seen.world));
         vec![
             seen.messages(|it| it.to == c1 && it.arrived),
-            seen.once_card_reached(Subject::Set(0)),
+            seen.once_card_reached(Subject::Set(WRITER_QUORUM)),
             seen.fact(last, "value"),
         ]
     }),
-    Card::new("query", |_, records| matches!(begun(records), Some((_, READ)))).act(read_past_one).pins(|seen| {
+    Card::new("query", |_, records| matches!(begun(records), Some((_, READ)))).act(read_without_s1).pins(|seen| {
         let c2 = second_client(seen.world);
         vec![
             seen.messages(|it| it.from == c2 && it.to != S1),
@@ -50,13 +54,17 @@ const CARDS: &[Card] = &[
     }),
     Card::new("newest", on_note!(Note::Found(..))).pins(|seen| {
         let c2 = second_client(seen.world);
-        vec![seen.once_card_reached(Subject::Set(1)), seen.fact(c2, "stamp"), seen.once_card_reached(Subject::Set(0))]
+        vec![
+            seen.once_card_reached(Subject::Set(READER_QUORUM)),
+            seen.fact(c2, "stamp"),
+            seen.once_card_reached(Subject::Set(WRITER_QUORUM)),
+        ]
     }),
     Card::new("write-back", |world, records| wrote_back(world, records).is_some() || has_read(world, records))
-        .act(last_reads)
+        .act(last_client_reads)
         .pins(|seen| {
             let c2 = second_client(seen.world);
-            vec![stores_past(seen, c2, S1), seen.fact(last_server(seen.world), "value"), seen.node(c2)]
+            vec![stores_except(seen, c2, S1), seen.fact(last_server(seen.world), "value"), seen.node(c2)]
         }),
     Card::new("down", |world, records| servers_down(world) > 0 && has_read(world, records)).act(crash_and_read).pins(
         |seen| {
@@ -70,7 +78,7 @@ const CARDS: &[Card] = &[
         vec![store(seen, c1, S1), seen.node(c1), seen.fact(S1, "value")]
     }),
     Card::new("settled", has_read)
-        .act(|world| asks_alone(world, 2, READ))
+        .act(|world| request_when_quiet(world, 2, READ))
         .pins(|seen| {
             let c2 = second_client(seen.world);
             let have = seen.message(|it| (it.from, it.to) == (S1, c2) && matches!(it.payload, Message::Have { .. }));
@@ -84,8 +92,8 @@ fn store(seen: &Seen<'_, Abd>, from: NodeId, to: NodeId) -> Option<Subject> {
     seen.message(|it| (it.from, it.to) == (from, to) && matches!(it.payload, Message::Store { .. }))
 }
 
-/// A message on a cut link is left out, because its trail would reach the server.
-fn stores_past(seen: &Seen<'_, Abd>, from: NodeId, cut_off: NodeId) -> Option<Subject> {
+/// A client's `Store` messages, except the one to `cut_off`, which would look as if it had arrived.
+fn stores_except(seen: &Seen<'_, Abd>, from: NodeId, cut_off: NodeId) -> Option<Subject> {
     seen.messages(|it| it.from == from && it.to != cut_off && matches!(it.payload, Message::Store { .. }))
 }
 
@@ -97,12 +105,12 @@ fn cut(world: &World<Abd>, from: NodeId, to: NodeId) -> Option<Input> {
     world.network().cut(from, to).is_none().then_some(Input::Cut(from, to))
 }
 
-fn write_past_one(world: &World<Abd>) -> Option<Input> {
-    cut(world, writer(world), last_server(world)).or_else(|| asks(world, 1, FIRST_WRITE))
+fn write_without_last_server(world: &World<Abd>) -> Option<Input> {
+    cut(world, writer(world), last_server(world)).or_else(|| request_by_client(world, 1, FIRST_WRITE))
 }
 
-fn read_past_one(world: &World<Abd>) -> Option<Input> {
-    cut(world, second_client(world), S1).or_else(|| asks(world, 2, READ))
+fn read_without_s1(world: &World<Abd>) -> Option<Input> {
+    cut(world, second_client(world), S1).or_else(|| request_by_client(world, 2, READ))
 }
 
 fn crash_and_read(world: &World<Abd>) -> Option<Input> {
@@ -113,7 +121,7 @@ fn crash_and_read(world: &World<Abd>) -> Option<Input> {
     } else if servers_down(world) == 0 {
         Some(Input::node(last_server(world), NodeFault::Crash))
     } else {
-        last_reads(world)
+        last_client_reads(world)
     }
 }
 
@@ -123,7 +131,7 @@ fn write_half(world: &World<Abd>) -> Option<Input> {
     let mut servers = running(world, world.protocol().server_ids());
     let reached = servers.next()?;
     if operation(world, writer).is_none() {
-        return servers.find_map(|id| cut(world, writer, id)).or_else(|| asks(world, 1, SECOND_WRITE));
+        return servers.find_map(|id| cut(world, writer, id)).or_else(|| request_by_client(world, 1, SECOND_WRITE));
     }
     let has_arrived = version(world, reached, X) == version(world, writer, X);
     has_arrived.then(|| Input::node(writer, NodeFault::Crash))
@@ -133,26 +141,26 @@ fn questions(_: &Params) -> Vec<Prediction<Abd>> {
     vec![
         Question::<Abd>::new("which")
             .asked_when(|world, records| situation(world, records) == Some(Situation::Mixed))
-            .options(ages)
-            .answer(age)
+            .options(read_options)
+            .answer(read_answer)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(NO_RESULT),
         Question::<Abd>::new("half-written")
             .asked_when(|world, records| situation(world, records) == Some(Situation::HalfWritten))
-            .options(ages)
-            .answer(age)
+            .options(read_options)
+            .answer(read_answer)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(NO_RESULT),
         Question::<Abd>::new("second-read")
             .asked_when(|world, records| situation(world, records) == Some(Situation::ReadBefore))
-            .options(ages)
-            .answer(age)
+            .options(read_options)
+            .answer(read_answer)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(NO_RESULT),
         Question::<Abd>::new("majority-down")
             .asked_when(|world, records| situation(world, records) == Some(Situation::MajorityDown))
             .options(no_or_yes)
-            .answer(|_, records| read(records).map(|_| 1))
+            .answer(|_, records| read(records).map(|_| YES))
             .within(Micros::from_s(5))
             .otherwise(NO),
     ]
@@ -188,7 +196,12 @@ fn situation(world: &World<Abd>, records: &[Record<Abd>]) -> Option<Situation> {
     }
 }
 
-fn ages(_: &World<Abd>) -> Vec<Text> {
+// The options of `read_options`.
+const OLD_CONTENT: usize = 0;
+const NEW_VALUE: usize = 1;
+const NO_RESULT: usize = 2;
+
+fn read_options(_: &World<Abd>) -> Vec<Text> {
     vec![
         Text::new("the old content", "旧的内容"),
         Text::new("the new value", "新的值"),
@@ -196,8 +209,8 @@ fn ages(_: &World<Abd>) -> Vec<Text> {
     ]
 }
 
-fn age(world: &World<Abd>, records: &[Record<Abd>]) -> Option<usize> {
-    read(records).map(|(key, version)| usize::from(version.stamp == newest(world, key)))
+fn read_answer(world: &World<Abd>, records: &[Record<Abd>]) -> Option<usize> {
+    read(records).map(|(key, version)| if version.stamp == newest(world, key) { NEW_VALUE } else { OLD_CONTENT })
 }
 
 const S2: NodeId = NodeId(1);
@@ -238,7 +251,7 @@ fn playground() -> Playground<Abd> {
         .suggest(Text::new("Let C3 read", "让 C3 读取"), &[second, WaitMs(75)])
 }
 
-/// Tells the first read that went back in time, or else the last one that followed another.
+/// Reports the first read that went back in time, or else the last one that followed another.
 fn outcome(played: &Played<Abd>, lang: Lang) -> Outcome {
     let (mut freshest, mut pair) = (None::<Version>, None);
     // For each node, the newest version that had been read when its operation began.
@@ -281,7 +294,7 @@ fn explain(played: &Played<Abd>, lang: Lang) -> Vec<Sentence> {
         let (node, words) = match *note {
             Note::Found(_, found) => {
                 let is_new = found.stamp == new;
-                let words = finds(played.world, id, found, (was_read, is_new), lang);
+                let words = read_sentence(played.world, id, found, (was_read, is_new), lang);
                 was_read |= is_new;
                 (id, words)
             }
@@ -315,7 +328,13 @@ fn explain(played: &Played<Abd>, lang: Lang) -> Vec<Sentence> {
     sentences
 }
 
-fn finds(world: &World<Abd>, id: NodeId, found: Version, (was_read, is_new): (bool, bool), lang: Lang) -> String {
+fn read_sentence(
+    world: &World<Abd>,
+    id: NodeId,
+    found: Version,
+    (was_read, is_new): (bool, bool),
+    lang: Lang,
+) -> String {
     let (number, x) = (world.protocol().number(id), content(X, found));
     let quorum = client(world, id).into_iter().flat_map(|it| &it.quorum);
     let servers = joined(quorum.map(|id| format!("S{id}")), lang.pick(" and ", " 和 "));

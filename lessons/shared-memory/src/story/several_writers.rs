@@ -1,8 +1,8 @@
 //! A slow write is overtaken by another, and the stamps put the two in one order.
 
 use super::{
-    Card, S1, SECOND_WRITE, Script, answers, asks, copies_of_second_write, has_read, last_client, last_reads,
-    of_servers, second_client, writer,
+    Card, S1, SECOND_WRITE, Script, answers, copies_of_second_write, has_read, last_client, last_client_reads,
+    request_by_client, second_client, server_facts, writer,
 };
 use crate::SharedMemoryLesson as This;
 use crate::memory::{begun, behind, newest, operation, read, returned, stamped};
@@ -20,7 +20,7 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("writers", everybody_runs).pins(|seen| {
-        vec![Some(Subject::Facts(seen.world.protocol().client_ids().collect(), "value")), of_servers(seen, "stamp")]
+        vec![Some(Subject::Facts(seen.world.protocol().client_ids().collect(), "value")), server_facts(seen, "stamp")]
     }),
     Card::new("ask-first", |_, records| matches!(begun(records), Some((_, Command::Put { .. }))))
         .act(write_slowly)
@@ -29,7 +29,7 @@ const CARDS: &[Card] = &[
             vec![seen.fact(c1, "value"), seen.messages(|it| it.from == c1), seen.node(c1)]
         }),
     Card::new("overtake", on_note!(Note::Returned(Command::Put { .. }, _)))
-        .act(|world| asks(world, 2, SECOND_WRITE))
+        .act(|world| request_by_client(world, 2, SECOND_WRITE))
         .pins(|seen| {
             let c2 = second_client(seen.world);
             let stores = seen.messages(|it| it.from == c2 && matches!(it.payload, Message::Store { .. }));
@@ -53,9 +53,9 @@ const CARDS: &[Card] = &[
         })
         .offer_replay(given!["variant" = "no-compare"], copies_of_second_write)
         .compare_outcomes_after(Micros::from_ms(50)),
-    Card::new("agreed", has_read).act(last_reads).pins(|seen| {
+    Card::new("agreed", has_read).act(last_client_reads).pins(|seen| {
         let writers = [writer(seen.world), second_client(seen.world)];
-        vec![seen.fact(last_client(seen.world), "value"), seen.facts(&writers, "overlap"), of_servers(seen, "stamp")]
+        vec![seen.fact(last_client(seen.world), "value"), seen.facts(&writers, "overlap"), server_facts(seen, "stamp")]
     }),
 ];
 
@@ -65,13 +65,21 @@ const DELAY: Micros = Micros::from_ms(100);
 fn write_slowly(world: &World<Abd>) -> Option<Input> {
     match world.slot(writer(world))?.slow {
         Micros::ZERO => Some(Input::node(writer(world), NodeFault::Slow(DELAY))),
-        _ => asks(world, 1, FIRST_WRITE),
+        _ => request_by_client(world, 1, FIRST_WRITE),
     }
 }
 
 fn late_write_arrives(_: &World<Abd>, records: &[Record<Abd>]) -> bool {
     noted(records, |_, note| matches!(note, Note::Overtaken(_))) || returned(records).is_some()
 }
+
+// The options of "counter".
+const LARGER: usize = 0;
+const NOT_LARGER: usize = 1;
+// The options of "late-store".
+const REPLACE: usize = 0;
+const KEEP_AND_CONFIRM: usize = 1;
+const NO_CONFIRMATION: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Abd>> {
     vec![
@@ -85,10 +93,10 @@ fn questions(_: &Params) -> Vec<Prediction<Abd>> {
             })
             .answer(|world, records| {
                 let (_, key, version) = stamped(records)?;
-                Some(usize::from(version.stamp.counter <= newest(world, key).counter))
+                Some(if version.stamp.counter <= newest(world, key).counter { NOT_LARGER } else { LARGER })
             })
             .within(Micros::from_s(5))
-            .otherwise(1),
+            .otherwise(NOT_LARGER),
         Question::<Abd>::new("late-store")
             .asked_when(|world, records| {
                 stamped(records).is_some_and(|(_, key, version)| {
@@ -105,13 +113,13 @@ fn questions(_: &Params) -> Vec<Prediction<Abd>> {
             })
             .answer(|_, records| {
                 told(records, |_, note| match note {
-                    Note::Replaced(..) => Some(0),
-                    Note::Overtaken(_) => Some(1),
+                    Note::Replaced(..) => Some(REPLACE),
+                    Note::Overtaken(_) => Some(KEEP_AND_CONFIRM),
                     _ => None,
                 })
             })
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(NO_CONFIRMATION),
     ]
 }
 

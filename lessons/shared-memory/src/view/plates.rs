@@ -1,4 +1,4 @@
-//! The stage in words: where the nodes stand, what their plates say, and what messages carry.
+//! The layout of the stage, and the facts on the plates of servers and clients.
 
 use super::{colour, quorums};
 use crate::memory::{X, behind, client, is_majority, newest, operation, version};
@@ -12,29 +12,35 @@ use kit::scene::{Fact, Form, Piece, Spot, Tint, Zone};
 
 /// The servers stand in a row, so that majorities are bands that overlap. The clients face them.
 pub fn zones(abd: &Abd) -> Vec<Zone> {
-    let row = |count: u16, y| {
+    let laptop_row = |count: u16| {
         let edge = if count > 3 { 0.0 } else { 0.04 };
-        (
-            Spot::on_stage().x(edge..=1.0 - edge).y(y).box_width_px(190.0).box_rows(2),
-            Spot::on_stage().x(0.0..=1.0).y(y).box_width_px(115.0).box_rows(2),
-        )
+        Spot::on_stage().x(edge..=1.0 - edge).box_width_px(190.0).box_rows(2)
     };
-    let ((wide, tall), (low_wide, low_tall)) = (row(abd.servers, 0.05), row(abd.clients, 1.0));
-    let clients = Zone::of(Form::Line, abd.client_ids()).on_laptop(low_wide).on_phone(low_tall);
+    let phone_row = Spot::on_stage().x(0.0..=1.0).box_width_px(115.0).box_rows(2);
+    let clients =
+        Zone::of(Form::Line, abd.client_ids()).on_laptop(laptop_row(abd.clients).y(1.0)).on_phone(phone_row.y(1.0));
     if abd.servers <= 5 {
-        return vec![Zone::of(Form::Line, abd.server_ids()).on_laptop(wide).on_phone(tall), clients];
+        return vec![
+            Zone::of(Form::Line, abd.server_ids())
+                .on_laptop(laptop_row(abd.servers).y(0.05))
+                .on_phone(phone_row.y(0.05)),
+            clients,
+        ];
     }
     // Seven do not fit into one row of a phone, so every second one steps down.
-    let every_second = |first, edge, y| {
-        Zone::of(Form::Line, abd.server_ids().skip(first).step_by(2))
-            .on_laptop(Spot::on_stage().x(edge..=1.0 - edge).y(0.05).box_width_px(124.0).box_rows(2))
-            .on_phone(Spot::on_stage().x(edge..=1.0 - edge).y(y).box_width_px(64.0).box_rows(1))
-    };
-    vec![every_second(0, 0.0, 0.0), every_second(1, 1.0 / 6.0, 0.36), clients]
+    let every_second_from = |first| Zone::of(Form::Line, abd.server_ids().skip(first).step_by(2));
+    let laptop = Spot::on_stage().y(0.05).box_width_px(124.0).box_rows(2);
+    let phone = Spot::on_stage().box_width_px(64.0).box_rows(1);
+    let inset: f64 = 1.0 / 6.0;
+    vec![
+        every_second_from(0).on_laptop(laptop.x(0.0..=1.0)).on_phone(phone.x(0.0..=1.0).y(0.0)),
+        every_second_from(1).on_laptop(laptop.x(inset..=1.0 - inset)).on_phone(phone.x(inset..=1.0 - inset).y(0.36)),
+        clients,
+    ]
 }
 
 /// A fact without a label, which fits the plate of a phone.
-fn bare(id: &'static str, piece: Piece) -> Fact {
+fn unlabelled(id: &'static str, piece: Piece) -> Fact {
     Fact::new(id, "", vec![piece])
 }
 
@@ -51,12 +57,15 @@ fn value_chip(key: Key, version: Version, lang: Lang) -> Piece {
 }
 
 /// A value and its stamp. The word "stamp" is left out of the chip only where a plate is too narrow for it.
-fn copy(abd: &Abd, key: Key, version: Version, lang: Lang) -> Vec<Fact> {
+fn version_facts(abd: &Abd, key: Key, version: Version, lang: Lang) -> Vec<Fact> {
     let words = match abd.servers.max(abd.clients) {
         ..=3 => stamp_chip(version.stamp, lang).0,
         _ => stamp(version.stamp),
     };
-    vec![bare("value", value_chip(key, version, lang)), bare("stamp", Piece::Chip(words, colour(version.stamp)))]
+    vec![
+        unlabelled("value", value_chip(key, version, lang)),
+        unlabelled("stamp", Piece::Chip(words, colour(version.stamp))),
+    ]
 }
 
 pub fn facts(world: &World<Abd>, id: NodeId, lang: Lang) -> Vec<Fact> {
@@ -68,16 +77,16 @@ pub fn facts(world: &World<Abd>, id: NodeId, lang: Lang) -> Vec<Fact> {
             Fact::new("value", "", value)
         };
         let facts = match abd.keys {
-            1 => copy(abd, X, own, lang),
+            1 => version_facts(abd, X, own, lang),
             _ => abd.registers().map(register).collect(),
         };
         return facts.into_iter().map(Fact::on_disk).collect();
     }
-    let says = |words| vec![bare("value", Piece::Words(words))];
+    let says = |words| vec![unlabelled("value", Piece::Words(words))];
     match client(world, id).map(|client| (&client.running, client.result)) {
-        Some((Some(running), _)) => errand(world, running, lang),
+        Some((Some(running), _)) => operation_facts(world, running, lang),
         Some((None, Some((key, version)))) => {
-            let mut facts = copy(abd, key, version, lang);
+            let mut facts = version_facts(abd, key, version, lang);
             facts.extend(overlap(world, id, key, lang));
             facts
         }
@@ -94,25 +103,25 @@ fn overlap(world: &World<Abd>, id: NodeId, key: Key, lang: Lang) -> Option<Fact>
     let mut others = abd.client_ids().filter(|other| *other != id);
     let other = abd.number(others.find(|other| counter(*other) == counter(id))?);
     let words = say!(lang, "overlaps C{other}", "与 C{other} 重叠");
-    (counter(id) > 0).then(|| bare("overlap", Piece::Words(words)))
+    (counter(id) > 0).then(|| unlabelled("overlap", Piece::Words(words)))
 }
 
 /// What a client is asking for or storing.
-fn errand(world: &World<Abd>, running: &Operation, lang: Lang) -> Vec<Fact> {
+fn operation_facts(world: &World<Abd>, running: &Operation, lang: Lang) -> Vec<Fact> {
     let (abd, key) = (world.protocol(), running.command.key());
     let Phase::Store(version) = running.phase else {
-        let wish = match running.is_read() {
+        let request = match running.is_read() {
             true => format!("{key} = ?"),
             false => say!(lang, "wants {}", "要写 {}", command(running.command)),
         };
         let (heard, needed) = (running.heard.len(), abd.quorum);
         let answers = say!(lang, "heard {heard} of {needed}", "应答 {heard}/{needed}");
-        return vec![bare("value", Piece::Words(wish)), bare("answers", Piece::Words(answers))];
+        return vec![unlabelled("value", Piece::Words(request)), unlabelled("answers", Piece::Words(answers))];
     };
-    let (mut facts, largest) = (copy(abd, key, version, lang), newest(world, key));
+    let (mut facts, largest) = (version_facts(abd, key, version, lang), newest(world, key));
     if version.stamp < largest {
         let order = format!("{} < {}", stamp(version.stamp), stamp(largest));
-        facts.push(bare("order", Piece::Words(order)));
+        facts.push(unlabelled("order", Piece::Words(order)));
     }
     facts
 }

@@ -17,6 +17,9 @@ static PARAMS: [Param; 1] = [
         help: ("The true number of requests.", "实际的请求数。")),
 ];
 
+/// The only series of [`COUNT`].
+pub const MEASURED: usize = 0;
+
 /// The relative error of a request count that is estimated from sampled traces.
 fn count_error(params: &Params, _: usize, percent: f64, seed: u64) -> Option<f64> {
     let (requests, percent) = (params.count(&PARAMS, "requests"), percent as u8);
@@ -33,7 +36,7 @@ static COUNT_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(MEASURED),
         value: |params, percent| Some(libm::sqrt((100.0 / percent - 1.0) / requests(params))),
     },
     Theory {
@@ -59,30 +62,44 @@ pub const COUNT: Experiment = Experiment {
     trials: 1_000,
 };
 
+// The series of `OFFSET`.
+pub const RANDOM_DELAYS: usize = 0;
+pub const UNEVEN_DELAYS: usize = 1;
+
+/// The range of a message's delay.
+const FASTEST_US: u64 = 5_000;
+const SLOWEST_US: u64 = 15_000;
+/// The error that uneven delays cause: half of their difference.
+const ASYMMETRY_MS: f64 = 5.0;
+
 /// The error of the clock offset estimated from the fastest of several calls, in milliseconds. Both clocks are right.
 fn offset_error(_: &Params, series: usize, calls: f64, seed: u64) -> Option<f64> {
     let mut random = Random::stream(seed, 0);
     let delays = (0..calls as u32).map(|_| match series {
-        0 => (random.between(5_000, 15_000), random.between(5_000, 15_000)),
-        _ => (5_000, 15_000),
+        RANDOM_DELAYS => (random.between(FASTEST_US, SLOWEST_US), random.between(FASTEST_US, SLOWEST_US)),
+        _ => (FASTEST_US, SLOWEST_US),
     });
     let (there, back) = delays.min_by_key(|(there, back)| there + back)?;
-    let mut call = span(ORDERS, Kind::Client, 0, 30);
-    let mut work = span(STOCK, Kind::Server, 0, 30);
+    let (began_ms, work_ms) = (0, 30);
+    let mut call = span(ORDERS, Kind::Client, began_ms, work_ms);
+    let mut work = span(STOCK, Kind::Server, began_ms, work_ms);
     call.took += Micros(there + back);
     work.began_us = there as i64;
     Some(centring_us(&call, &work) as f64 / 1e3)
 }
 
-/// Integrates over the fastest round trip. If it lies `m` from the nearer end of its range, the variance is `m² / 12`.
+/// The standard deviation of [`offset_error`] with random delays, by integration over the fastest round trip.
+///
+/// A round trip is the sum of two uniform delays, so it has a triangular distribution that is 20 ms wide. At `m` from
+/// the nearer end of that range, its density is `m / 100`, and the variance of the estimate is `m² / 12`.
 fn offset_deviation(calls: f64) -> f64 {
     const STEP_MS: f64 = 0.05;
     let variance = (0..400).map(|k| {
-        let above = (f64::from(k) + 0.5) * STEP_MS;
-        let m = above.min(20.0 - above);
-        let slower = if above < 10.0 { 1.0 - m * m / 200.0 } else { m * m / 200.0 };
-        let density = calls * libm::pow(slower, calls - 1.0) * m / 100.0;
-        density * m * m / 12.0 * STEP_MS
+        let above_least_ms = (f64::from(k) + 0.5) * STEP_MS;
+        let m = above_least_ms.min(20.0 - above_least_ms);
+        let chance_of_slower = if above_least_ms < 10.0 { 1.0 - m * m / 200.0 } else { m * m / 200.0 };
+        let density_of_fastest = calls * libm::pow(chance_of_slower, calls - 1.0) * m / 100.0;
+        density_of_fastest * m * m / 12.0 * STEP_MS
     });
     libm::sqrt(variance.sum())
 }
@@ -91,20 +108,20 @@ static OFFSET_THEORY: [Theory; 3] = [
     Theory {
         label: Text::new("theory: random delays", "理论值：随机延迟"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(RANDOM_DELAYS),
         value: |_, calls| Some(offset_deviation(calls)),
     },
     Theory {
         label: Text::new("theory: unequal ways", "理论值：往返不对称"),
         tint: Tint(3),
-        about: Some(1),
-        value: |_, _| Some(5.0),
+        about: Some(UNEVEN_DELAYS),
+        value: |_, _| Some(ASYMMETRY_MS),
     },
     Theory {
         label: Text::new("“Repetition removes asymmetry”", "“多测几次就能消除不对称”"),
         tint: Tint(6),
         about: None,
-        value: |_, calls| Some(5.0 / libm::sqrt(calls)),
+        value: |_, calls| Some(ASYMMETRY_MS / libm::sqrt(calls)),
     },
 ];
 

@@ -9,9 +9,15 @@ use kit::session::{Param, Params};
 use kit::sweep::{self};
 use kit::{ask, notes, param};
 
-/// The shares of the two lines, in percent.
+// The series of `RARE`.
+pub const ONE_PERCENT: usize = 0;
+pub const TEN_PERCENT: usize = 1;
+
+/// The sampling rate of each series of [`RARE`], in percent.
 const SHARES: [u8; 2] = [1, 10];
-/// The random stream of the numbers of traces.
+/// Makes a service fail 100 % of its requests.
+const ALWAYS_FAILS: Lie = Lie(100);
+/// The random stream from which trace ids are drawn.
 const TRACES_STREAM: u64 = 1 << 33;
 
 #[rustfmt::skip]
@@ -26,7 +32,7 @@ static RARE_PARAMS: [Param; 2] = [
 ];
 
 /// Returns 1 if the collector keeps at least one of the failed requests when it decides at the end.
-fn is_kept(series: usize, failures: f64, seed: u64) -> Option<f64> {
+fn tail_sampling_trial(series: usize, failures: f64, seed: u64) -> Option<f64> {
     let tracing = Tracing { percent: Some(SHARES[series]), ..Tracing::new() };
     let mut world = World::new(tracing, kit::world(seed, Micros::from_ms(1)));
     while world.step(&mut ()) {}
@@ -35,26 +41,26 @@ fn is_kept(series: usize, failures: f64, seed: u64) -> Option<f64> {
         while world.step(&mut ()) {}
         world.slots()[COLLECTOR.index()].disk.kept.failed > 0
     };
-    is_kept_after(Input::node(FRONT, NodeFault::Lie(Lie(100))));
+    is_kept_after(Input::node(FRONT, NodeFault::Lie(ALWAYS_FAILS)));
     is_kept_after(ask(FRONT, &Request::RecordAll(true)));
     let is_kept = (0..failures as u32).any(|_| is_kept_after(ask(USER, &Request::Ask(Ask::Order))));
     Some(f64::from(u8::from(is_kept)))
 }
 
 /// Returns 1 if at least one of the given number of failed requests is recorded.
-fn is_seen(series: usize, failures: f64, seed: u64) -> Option<f64> {
+fn head_sampling_trial(series: usize, failures: f64, seed: u64) -> Option<f64> {
     let mut random = Random::stream(seed, TRACES_STREAM);
     let mut traces = (0..failures as u32).map(|_| u128::from(random.between(0, u64::MAX)));
-    let is_seen = traces.any(|trace| is_in_share(trace, SHARES[series]));
-    Some(f64::from(u8::from(is_seen)))
+    let is_recorded = traces.any(|trace| is_in_share(trace, SHARES[series]));
+    Some(f64::from(u8::from(is_recorded)))
 }
 
 /// The probability that at least one of the failures is recorded.
-fn one_of(series: usize, failures: f64) -> f64 {
+fn chance_of_recording(series: usize, failures: f64) -> f64 {
     1.0 - libm::pow(1.0 - f64::from(SHARES[series]) / 100.0, failures)
 }
 
-fn is_head(params: &Params) -> bool {
+fn is_head_sampling(params: &Params) -> bool {
     !params.is_on(&RARE_PARAMS, "tail")
 }
 
@@ -62,14 +68,14 @@ static RARE_THEORY: [Theory; 3] = [
     Theory {
         label: Text::new("theory: 1 % recorded", "理论值：记录 1%"),
         tint: Tint(2),
-        about: Some(0),
-        value: |params, failures| is_head(params).then(|| one_of(0, failures)),
+        about: Some(ONE_PERCENT),
+        value: |params, failures| is_head_sampling(params).then(|| chance_of_recording(ONE_PERCENT, failures)),
     },
     Theory {
         label: Text::new("theory: 10 % recorded", "理论值：记录 10%"),
         tint: Tint(5),
-        about: Some(1),
-        value: |params, failures| is_head(params).then(|| one_of(1, failures)),
+        about: Some(TEN_PERCENT),
+        value: |params, failures| is_head_sampling(params).then(|| chance_of_recording(TEN_PERCENT, failures)),
     },
     Theory {
         label: Text::new("“One of ten is always seen”", "“十个里必有一个”"),
@@ -93,9 +99,9 @@ pub const RARE: Experiment = Experiment {
             Series { label: Text::new("10 % recorded", "记录 10%"), tint: Tint(5) },
         ]
     },
-    trial: |params, series, failures, seed| match is_head(params) {
-        true => is_seen(series, failures, seed),
-        false => is_kept(series, failures, seed),
+    trial: |params, series, failures, seed| match is_head_sampling(params) {
+        true => head_sampling_trial(series, failures, seed),
+        false => tail_sampling_trial(series, failures, seed),
     },
     summary: Summary::Share,
     theory: &RARE_THEORY,
@@ -115,12 +121,19 @@ static BROKEN_PARAMS: [Param; 2] = [
         )),
 ];
 
+// The series of `BROKEN`, by who decides whether a span is recorded.
+const FIRST_DECIDES: usize = 0;
+/// Every service decides independently, at random.
+pub const EACH_DECIDES: usize = 1;
+/// Every service decides by the trace id, at a rate of its own.
+pub const OWN_RATES: usize = 2;
+
 /// Runs one order at the given sampling percentage. Returns 1 if part of its trace is missing, and `None` if all of
-/// it is. In series 1, every service decides independently. In series 2, they decide consistently at separate rates.
+/// it is.
 fn is_broken(params: &Params, series: usize, percent: f64, seed: u64) -> Option<f64> {
     let tracing = Tracing {
         percent: Some(percent as u8),
-        own_rates: series == 2,
+        own_rates: series == OWN_RATES,
         variants: [Variant::None, Variant::DecidesAgain, Variant::None][series].into(),
         ..Tracing::new()
     };
@@ -130,7 +143,7 @@ fn is_broken(params: &Params, series: usize, percent: f64, seed: u64) -> Option<
     world.run_until(Micros::ZERO, &mut ());
     world.apply(&order, Micros::from_ms(1), &mut ());
     let mut records = Vec::new();
-    // The collector has all that there is, and has not decided yet.
+    // By 250 ms the collector has every recorded span, and has not yet decided whether to keep the trace.
     while world.next_at().is_some_and(|next| next < Micros::from_ms(250)) {
         world.step(&mut records);
     }
@@ -148,18 +161,18 @@ static BROKEN_THEORY: [Theory; 3] = [
     Theory {
         label: Text::new("theory: the first decides", "理论值：由第一个服务决定"),
         tint: Tint(5),
-        about: Some(0),
+        about: Some(FIRST_DECIDES),
         value: |_, _| Some(0.0),
     },
     Theory {
         label: Text::new("theory: each decides", "理论值：各自决定"),
         tint: Tint(6),
-        about: Some(1),
+        about: Some(EACH_DECIDES),
         value: |params, percent| {
             let parts = f64::from(params.count(&BROKEN_PARAMS, "parts"));
             let p = percent / 100.0;
-            let some = 1.0 - libm::pow(1.0 - p, parts);
-            Some(1.0 - libm::pow(p, parts) / some)
+            let chance_of_any_part = 1.0 - libm::pow(1.0 - p, parts);
+            Some(1.0 - libm::pow(p, parts) / chance_of_any_part)
         },
     },
     Theory {
@@ -196,30 +209,30 @@ pub const BROKEN: Experiment = Experiment {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{EXPERIMENTS, errors, measured};
+    use super::super::{EXPERIMENTS, MISTAKE, errors, measured};
     use super::*;
 
     #[test]
     fn few_errors_are_seen_when_few_traces_are_recorded() {
         let run = measured(&EXPERIMENTS[1], 1_000);
-        for series in [0, 1] {
+        for series in [ONE_PERCENT, TEN_PERCENT] {
             let errors = errors(&run, series, series);
             assert!(errors.iter().all(|error| *error < 0.05), "{errors:?}");
         }
-        assert!(errors(&run, 1, 2).iter().any(|error| *error > 0.3));
-        let known = [(0, 10.0, 0.0956), (0, 50.0, 0.395), (1, 10.0, 0.651)];
+        assert!(errors(&run, TEN_PERCENT, MISTAKE).iter().any(|error| *error > 0.3));
+        let known = [(ONE_PERCENT, 10.0, 0.0956), (ONE_PERCENT, 50.0, 0.395), (TEN_PERCENT, 10.0, 0.651)];
         for (series, failures, expect) in known {
-            assert!((one_of(series, failures) - expect).abs() < 0.001);
+            assert!((chance_of_recording(series, failures) - expect).abs() < 0.001);
         }
     }
 
     #[test]
     fn traces_are_whole_only_if_one_decides_for_all() {
         let run = measured(&EXPERIMENTS[2], 400);
-        for series in [0, 1] {
+        for series in [FIRST_DECIDES, EACH_DECIDES] {
             let errors = errors(&run, series, series);
             assert!(errors.iter().all(|error| *error < 0.08), "{errors:?}");
         }
-        assert!(errors(&run, 1, 2).iter().any(|error| *error > 0.3));
+        assert!(errors(&run, EACH_DECIDES, MISTAKE).iter().any(|error| *error > 0.3));
     }
 }

@@ -13,16 +13,16 @@ const CALLS_MAX: usize = 64;
 type Calls = Vec<(Context, NodeId)>;
 
 /// A span at a callee, and the call that has caused it.
-struct Caused {
+struct CausedSpan {
     caller: &'static str,
     callee: &'static str,
-    by: Context,
+    cause: Context,
     span: Context,
     parent: Option<u64>,
 }
 
 /// Remembers the calls that begin in a step, and returns the span that a remembered call causes.
-fn caused(calls: &mut Calls, records: &[Record<Tracing>]) -> Option<Caused> {
+fn track_calls(calls: &mut Calls, records: &[Record<Tracing>]) -> Option<CausedSpan> {
     let mut found = None;
     for (node, note) in notes(records) {
         let Note::Began { context, parent, call, .. } = note else {
@@ -36,11 +36,11 @@ fn caused(calls: &mut Calls, records: &[Record<Tracing>]) -> Option<Caused> {
             continue;
         };
         // A user's request is caused by no span.
-        let by = calls.iter().find(|(known, _)| known.span == *id);
-        found = found.or(by.map(|(by, caller)| Caused {
+        let cause = calls.iter().find(|(known, _)| known.span == *id);
+        found = found.or(cause.map(|(cause, caller)| CausedSpan {
             caller: name(*caller),
             callee: name(node),
-            by: *by,
+            cause: *cause,
             span: *context,
             parent: *parent,
         }));
@@ -48,31 +48,31 @@ fn caused(calls: &mut Calls, records: &[Record<Tracing>]) -> Option<Caused> {
     found
 }
 
-/// Hits when a span begins whose call is forgotten. Only the first service is called by no span.
+/// Hits when a span begins whose call is no longer in `calls`. `FRONT` is exempt, since users make no spans.
 pub fn forgotten_call(calls: &mut Calls, _: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
-    let is_known = caused(calls, records).is_some();
+    let is_known = track_calls(calls, records).is_some();
     let is_called = |node, note: &Note| node != FRONT && matches!(note, Note::Began { call: Some(_), .. });
     (!is_known && noted(records, is_called))
         .then(|| Text::new("a call arrived too late to be checked.", "有一次调用到得太晚，无法检查。"))
 }
 
-/// A span is of another trace than its cause.
+/// Hits when a span has a different trace id from the call that caused it.
 pub fn one_trace(calls: &mut Calls, _: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
-    let Caused { callee, by, span, .. } = caused(calls, records)?;
-    let (ours, theirs) = (short(span.trace), short(by.trace));
-    (span.trace != by.trace).then(|| {
+    let CausedSpan { callee, cause, span, .. } = track_calls(calls, records)?;
+    let (own_trace, callers_trace) = (short(span.trace), short(cause.trace));
+    (span.trace != cause.trace).then(|| {
         text!(
-            "{callee} works for a request of trace {theirs}, but has begun another trace for it, {ours}.",
-            "{callee} 处理的请求属于调用链 {theirs}，它却另起了一条调用链 {ours}。"
+            "{callee} works for a request of trace {callers_trace}, but has begun another trace for it, {own_trace}.",
+            "{callee} 处理的请求属于调用链 {callers_trace}，它却另起了一条调用链 {own_trace}。"
         )
     })
 }
 
-/// A span names another parent than its cause.
+/// Hits when a span's parent is not the call that caused it.
 pub fn parent_known(calls: &mut Calls, _: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
-    let Caused { caller, callee, by, span, parent } = caused(calls, records)?;
+    let CausedSpan { caller, callee, cause, span, parent } = track_calls(calls, records)?;
     // A span that starts its own trace is already reported.
-    let is_wrong = span.trace == by.trace && parent != Some(by.span);
+    let is_wrong = span.trace == cause.trace && parent != Some(cause.span);
     is_wrong.then(|| {
         text!(
             "{caller} called {callee}, but the span of {callee} names another call as its parent.",
@@ -81,11 +81,11 @@ pub fn parent_known(calls: &mut Calls, _: &World<Tracing>, records: &[Record<Tra
     })
 }
 
-/// A service records a span of a trace that is not recorded, or the other way round.
+/// Hits when a service records a span of a trace that is not recorded, or the other way round.
 pub fn sampled(calls: &mut Calls, _: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
-    let Caused { caller, callee, by, span, .. } = caused(calls, records)?;
+    let CausedSpan { caller, callee, cause, span, .. } = track_calls(calls, records)?;
     let is_recorded = |context: Context| context.flags & SAMPLED != 0;
-    let (does, does_not) = match (is_recorded(by), is_recorded(span)) {
+    let (does, does_not) = match (is_recorded(cause), is_recorded(span)) {
         (true, false) => (caller, callee),
         (false, true) => (callee, caller),
         _ => return None,
@@ -96,7 +96,7 @@ pub fn sampled(calls: &mut Calls, _: &World<Tracing>, records: &[Record<Tracing>
     ))
 }
 
-/// A service records a span although its caller does not record the call.
+/// Hits when a service records a span although its caller does not record the call.
 pub fn nested(calls: &mut Calls, world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
     let is_recorded = |note: &Note| matches!(note, Note::Began { context, .. } if context.flags & SAMPLED != 0);
     sampled(calls, world, records).filter(|_| notes(records).any(|(_, note)| is_recorded(note)))
@@ -105,7 +105,7 @@ pub fn nested(calls: &mut Calls, world: &World<Tracing>, records: &[Record<Traci
 /// The number of decisions remembered.
 const DECISIONS_MAX: usize = 64;
 
-/// Remembers decisions. The collector decides about a trace again, and otherwise.
+/// Hits when the collector contradicts its earlier decision on whether to keep a trace.
 pub fn one_decision(
     decisions: &mut Vec<(u128, bool)>,
     _: &World<Tracing>,
@@ -135,7 +135,7 @@ pub fn one_decision(
     ))
 }
 
-/// A span that a request has caused begins without one arriving.
+/// Hits when a request's span begins in a step in which no message arrives, so the request has been waiting.
 pub fn late_beginning(_: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
     let arrives = |record: &Record<Tracing>| matches!(record.what, What::Delivered { .. });
     let mut begins = notes(records).filter(|(_, note)| matches!(note, Note::Began { call: Some(_), .. }));
@@ -150,13 +150,13 @@ pub fn late_beginning(_: &World<Tracing>, records: &[Record<Tracing>]) -> Option
 /// The number of open spans remembered.
 const OPEN_MAX: usize = 256;
 
-/// Remembers when spans began. Gives the first finding about a span that ends, from its node, the duration that it
-/// reports, and the time that has passed by that node's clock, unless its beginning is forgotten.
-fn timed(
+/// Keeps the start of each open span in `open`, and returns the first hit of `check` on a span that ends. `check` gets
+/// the node, the reported duration, and the duration by the node's monotonic clock (`None` if the start is forgotten).
+fn check_ended_spans(
     open: &mut Vec<(u64, Micros)>,
     world: &World<Tracing>,
     records: &[Record<Tracing>],
-    finding: &dyn Fn(NodeId, Micros, Option<Micros>) -> Option<Text>,
+    check: &dyn Fn(NodeId, Micros, Option<Micros>) -> Option<Text>,
 ) -> Option<Text> {
     let mut found = None;
     for (node, note) in notes(records) {
@@ -171,39 +171,39 @@ fn timed(
             }
             Note::Decided { .. } => {}
             Note::Ended { span } => {
-                let place = open.iter().position(|(id, _)| *id == span.id);
-                let took = place.map(|place| now - open.remove(place).1);
-                found = found.or_else(|| finding(node, span.took, took));
+                let index = open.iter().position(|(id, _)| *id == span.id);
+                let took = index.map(|index| now - open.remove(index).1);
+                found = found.or_else(|| check(node, span.took, took));
             }
         }
     }
     found
 }
 
-/// A span ends and has another duration than the time that has passed.
+/// Hits when a span ends with a duration that differs from the time that has passed.
 pub fn true_durations(
     open: &mut Vec<(u64, Micros)>,
     world: &World<Tracing>,
     records: &[Record<Tracing>],
 ) -> Option<Text> {
-    timed(open, world, records, &|node, told, took| {
-        let took = time(took.filter(|took| *took != told)?);
-        // Less than nothing has wrapped round.
-        let (who, told) = (name(node), told.0.cast_signed() / 1_000);
+    check_ended_spans(open, world, records, &|node, reported, took| {
+        let took = time(took.filter(|took| *took != reported)?);
+        // A negative duration has wrapped around, so it is read as signed.
+        let (who, reported) = (name(node), reported.0.cast_signed() / 1_000);
         Some(text!(
-            "{who} says that its span took {told} ms. In truth it took {took}.",
-            "{who} 说自己的跨度用了 {told} ms，实际上用了 {took}。"
+            "{who} says that its span took {reported} ms. In truth it took {took}.",
+            "{who} 说自己的跨度用了 {reported} ms，实际上用了 {took}。"
         ))
     })
 }
 
-/// Hits when [`true_durations`] cannot hold a span against the true time.
+/// Hits when [`true_durations`] cannot compare a span with the true time.
 pub fn untimed(open: &mut Vec<(u64, Micros)>, world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
     let drifts = |id: &NodeId| world.slot(*id).is_some_and(|slot| slot.clock.drift_ppm() != 0);
     if let Some(who) = world.protocol().service_ids().find(drifts).map(name) {
         return Some(text!("the clock of {who} ran at the wrong rate.", "{who} 的时钟快慢不准。"));
     }
-    timed(open, world, records, &|_, _, took| {
+    check_ended_spans(open, world, records, &|_, _, took| {
         took.is_none()
             .then(|| Text::new("too many spans were open to check them all.", "未结束的跨度太多，无法全部检查。"))
     })

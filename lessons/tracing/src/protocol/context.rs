@@ -30,19 +30,22 @@ impl Context {
 
 /// Parses a header; `None` if it must be ignored, which restarts the trace. A header of a later
 /// version must begin with the fields that this version knows.
+///
+/// The fields are the version (2 hex digits), the trace id (32), the span id (16) and the flags (2),
+/// with dashes between them: 55 characters in all.
 pub fn parse(header: &str) -> Option<Context> {
     let header = header.trim_matches([' ', '\t']);
     let (version, rest) = (header.get(..2)?, header.get(55..)?);
-    let is_whole = rest.is_empty() || (version != "00" && rest.starts_with('-'));
+    let ends_properly = rest.is_empty() || (version != "00" && rest.starts_with('-'));
     let mut dashes = [2, 35, 52].into_iter();
-    let is_parted = dashes.all(|at| header.as_bytes()[at] == b'-');
+    let has_dashes = dashes.all(|at| header.as_bytes()[at] == b'-');
     let context = Context {
         trace: hex(header.get(3..35)?)?,
         span: u64::try_from(hex(header.get(36..52)?)?).ok()?,
         flags: u8::try_from(hex(header.get(53..55)?)?).ok()?,
     };
     let is_valid = hex(version)? != 0xff && context.trace != 0 && context.span != 0;
-    (is_whole && is_parted && is_valid).then_some(context)
+    (ends_properly && has_dashes && is_valid).then_some(context)
 }
 
 /// Parses hexadecimal digits; only lower case is allowed.

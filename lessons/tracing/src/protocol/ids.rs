@@ -1,4 +1,4 @@
-//! Exports write a span's id as its header does. As a number, JavaScript would round it.
+//! Serialises span ids as hex strings in readable formats such as JSON, because JavaScript would round such numbers.
 
 use serde::{Serialize, Serializer};
 

@@ -197,17 +197,17 @@ impl Default for Tracing {
     }
 }
 
-/// How many there were.
+/// A count of requests or traces.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Count {
-    /// In all.
+    /// The total.
     pub all: u32,
-    /// Of these, in how many something has failed.
+    /// How many of them had a failure.
     pub failed: u32,
 }
 
 impl Count {
-    /// One more.
+    /// Counts one more.
     fn add(&mut self, failed: bool) {
         self.all += 1;
         self.failed += u32::from(failed);
@@ -245,7 +245,7 @@ pub enum Node {
 }
 
 impl Node {
-    /// The service, when it is one.
+    /// This node's state, if it is a service.
     pub fn service(&self) -> Option<&Service> {
         match self {
             Self::Service(service) => Some(service),
@@ -253,7 +253,7 @@ impl Node {
         }
     }
 
-    /// The user, when it is that.
+    /// This node's state, if it is the user.
     pub fn user(&self) -> Option<&User> {
         match self {
             Self::User(user) => Some(user),

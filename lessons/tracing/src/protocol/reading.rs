@@ -23,30 +23,31 @@ pub struct Row<'a> {
 /// parent appear at the top level.
 pub fn rows<'a>(spans: &[&'a Span]) -> Vec<Row<'a>> {
     let is_known = |id: u64| spans.iter().any(|span| span.id == id);
-    let below = |id: u64| {
+    let children_of = |id: u64| {
         let mut found = spans.to_vec();
         found.retain(|span| span.parent == Some(id));
-        // The last is taken first.
+        // Latest first, so that the stack pops the earliest child first.
         found.sort_by_key(|span| core::cmp::Reverse(span.began_us));
         found
     };
     let is_top = |span: &&&Span| span.parent.is_none_or(|id| !is_known(id));
     let tops = spans.iter().rev().filter(is_top);
-    let mut next: Vec<(&'a Span, u8)> = tops.map(|span| (*span, 0)).collect();
-    next.sort_by_key(|(span, _)| span.parent.is_none());
+    let mut stack: Vec<(&'a Span, u8)> = tops.map(|span| (*span, 0)).collect();
+    // The root is popped before the spans whose parent is missing.
+    stack.sort_by_key(|(span, _)| span.parent.is_none());
     let mut rows = Vec::new();
-    while let Some((span, depth)) = next.pop() {
-        let mut children = below(span.id);
+    while let Some((span, depth)) = stack.pop() {
+        let mut children = children_of(span.id);
         let is_call = matches!(span.kind, Kind::Client | Kind::Producer);
         let work = match is_call {
             true => children.pop(),
             false => Some(span),
         };
         if let Some(work) = work.filter(|_| is_call) {
-            children.extend(below(work.id));
+            children.extend(children_of(work.id));
         }
         rows.push(Row { call: is_call.then_some(span), work, depth });
-        next.extend(children.into_iter().map(|child| (child, depth + 1)));
+        stack.extend(children.into_iter().map(|child| (child, depth + 1)));
     }
     rows
 }
@@ -80,8 +81,8 @@ pub fn slowest(spans: &[&Span]) -> Option<(Part, Micros)> {
         if let (Some(call), Some(work)) = (row.call, row.work)
             && call.kind == Kind::Client
         {
-            let way = Part::Network(call.service, work.service);
-            parts.push((way, call.took - work.took));
+            let network = Part::Network(call.service, work.service);
+            parts.push((network, call.took - work.took));
         }
     }
     parts.into_iter().max_by_key(|(_, took)| *took)
@@ -91,7 +92,7 @@ pub fn slowest(spans: &[&Span]) -> Option<(Part, Micros)> {
 /// each service makes.
 pub fn is_whole(spans: &[&Span]) -> bool {
     let rows = rows(spans);
-    let is_there = |row: &Row| {
+    let is_complete = |row: &Row| {
         let Some(work) = row.work else {
             return false;
         };
@@ -99,6 +100,6 @@ pub fn is_whole(spans: &[&Span]) -> bool {
         let is_called = row.call.is_some() || work.parent.is_none();
         is_called && calls.count() == callees(work.service, work.ask).len()
     };
-    let is_one = rows.iter().filter(|row| row.depth == 0).count() == 1;
-    is_one && rows.iter().all(is_there)
+    let has_one_root = rows.iter().filter(|row| row.depth == 0).count() == 1;
+    has_one_root && rows.iter().all(is_complete)
 }

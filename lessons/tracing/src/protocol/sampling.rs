@@ -82,7 +82,7 @@ impl Tracing {
         }
     }
 
-    /// Lets the first span of a trace begin the time until the decision. Without sampling, there is none to be made.
+    /// Starts the timer for the decision when a trace's first span arrives. Without sampling, nothing is decided.
     fn wait_for(&self, disk: &Disk, trace: u128, cx: &mut Cx<Self>) {
         let is_first = disk.spans.iter().all(|known| known.trace != trace);
         if is_first && self.percent.is_some() {
@@ -100,7 +100,7 @@ impl Tracing {
         (keep, failed)
     }
 
-    /// The time for a trace is over.
+    /// Keeps or deletes a trace, when the wait for its spans is over.
     pub(super) fn decide(&self, disk: &mut Disk, trace: u128, cx: &mut Cx<Self>) {
         let (keep, failed) = self.judge(trace, &spans_of(&disk.spans, trace), cx);
         if disk.decisions.len() == DECISIONS_MAX {

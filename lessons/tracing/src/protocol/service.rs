@@ -39,7 +39,7 @@ pub struct Task {
     pub from: NodeId,
     /// The number of the sender's call.
     pub call: u64,
-    /// The span that it is.
+    /// The span that measures it.
     pub span: Open,
     /// How far it has come.
     pub stage: Stage,
@@ -54,7 +54,7 @@ pub struct Task {
 pub struct Service {
     /// Its pending tasks, in order of arrival.
     pub tasks: Vec<Task>,
-    /// The last calls that came.
+    /// The ids of the latest calls, to detect duplicates.
     pub seen: Vec<u64>,
     /// Spans that have ended and were not sent yet.
     pub ended: Vec<Span>,
@@ -172,19 +172,19 @@ impl Tracing {
         cx.arm(timer, self.work_on(cx.me(), task.span.ask));
     }
 
-    /// The work on a request is done. The rest of it are calls, which leave time for the next request.
+    /// The work on a request is done. Only its calls remain, so the thread is free for the next request.
     pub(super) fn work_done(&self, service: &mut Service, timer: Timer, cx: &mut Cx<Self>) {
         let mut tasks = service.tasks.iter();
-        if let Some(place) = tasks.position(|task| task.stage == Stage::InWork(timer)) {
-            self.go_on(service, place, cx);
+        if let Some(index) = tasks.position(|task| task.stage == Stage::InWork(timer)) {
+            self.go_on(service, index, cx);
         }
         self.begin_work(service, cx);
     }
 
     /// Makes the next call that a request needs; after the last one, answers it.
-    fn go_on(&self, service: &mut Service, place: usize, cx: &mut Cx<Self>) {
+    fn go_on(&self, service: &mut Service, index: usize, cx: &mut Cx<Self>) {
         let Service { tasks, ended, .. } = service;
-        let task = &mut tasks[place];
+        let task = &mut tasks[index];
         let callees = callees(cx.me(), task.span.ask);
         while let Some(to) = callees.get(usize::from(task.calls)) {
             task.calls += 1;
@@ -196,7 +196,7 @@ impl Tracing {
             }
             self.end(ended, &call, true, cx);
         }
-        self.answer(service, place, true, cx);
+        self.answer(service, index, true, cx);
     }
 
     /// The context in a call's header, which identifies the call itself (Trace Context 2024).
@@ -227,29 +227,29 @@ impl Tracing {
     /// A call was answered, or there has been no answer for too long. Without one, the whole request fails.
     pub(super) fn call_ended(&self, service: &mut Service, call: u64, ok: bool, cx: &mut Cx<Self>) {
         let Service { tasks, ended, .. } = service;
-        let is_it = |task: &Task| match &task.stage {
+        let made_call = |task: &Task| match &task.stage {
             Stage::Calling(open) => open.context.span == call,
             _ => false,
         };
-        let Some(place) = tasks.iter().position(is_it) else {
+        let Some(index) = tasks.iter().position(made_call) else {
             return;
         };
-        if let Stage::Calling(open) = &tasks[place].stage {
+        if let Stage::Calling(open) = &tasks[index].stage {
             self.end(ended, open, ok, cx);
         }
         cx.disarm(Timer::GiveUp(call));
         match ok {
-            true => self.go_on(service, place, cx),
-            false => self.answer(service, place, false, cx),
+            true => self.go_on(service, index, cx),
+            false => self.answer(service, index, false, cx),
         }
     }
 
     /// Finishes a request and ends its span. A job needs no answer. If the service lies, the value
     /// of its lie is the percentage of requests that fail.
-    fn answer(&self, service: &mut Service, place: usize, ok: bool, cx: &mut Cx<Self>) {
-        let task = service.tasks.remove(place);
-        let fails = u32::from(cx.lie().0.min(100)) * 10_000;
-        let ok = ok && !cx.random().chance_ppm(fails);
+    fn answer(&self, service: &mut Service, index: usize, ok: bool, cx: &mut Cx<Self>) {
+        let task = service.tasks.remove(index);
+        let failure_ppm = u32::from(cx.lie().0.min(100)) * 10_000;
+        let ok = ok && !cx.random().chance_ppm(failure_ppm);
         self.end(&mut service.ended, &task.span, ok, cx);
         if task.span.kind == Kind::Server {
             let call = task.call;

@@ -88,7 +88,7 @@ impl Open {
         }
     }
 
-    /// It begins now.
+    /// Starts the span now. `call` is the id of the incoming call that it handles, if any.
     pub(super) fn begin(&mut self, call: Option<u64>, cx: &mut Cx<Tracing>) {
         (self.began_us, self.since) = (cx.now_us(), cx.monotonic());
         cx.note(Note::Began { context: self.context, parent: self.parent, kind: self.kind, call });
@@ -102,7 +102,7 @@ impl Tracing {
             return;
         }
         let took = if self.variants.has(Variant::WallDurations) {
-            // After the clock was set back this is less than nothing, which wraps round to an absurdly long time.
+            // After the clock was set back this is negative, which wraps around to an absurdly long time.
             Micros(cx.now_us().wrapping_sub(open.began_us) as u64)
         } else {
             cx.monotonic() - open.since

@@ -1,4 +1,4 @@
-//! Headers that others have published, and what a small world makes of an order.
+//! Tests of the protocol: published test cases for headers, sampling and skew, and the traces that orders leave.
 
 use super::*;
 use engine::sim::{Input, Latency, LinkChange, LinkSettings, LinkTo, Payload, Record, What, World, WorldConfig};
@@ -9,19 +9,19 @@ const PARENT: &str = "1234567890123456";
 /// The headers are those of the tests of the W3C, which say whether a trace goes on or begins anew.
 #[test]
 fn a_header_is_read_or_ignored() {
-    let goes_on = |header: &str| parse(header).is_some();
-    let of = |version: &str, rest: &str| format!("{version}-{TRACE}-{PARENT}-01{rest}");
+    let continues_trace = |header: &str| parse(header).is_some();
+    let versioned = |version: &str, rest: &str| format!("{version}-{TRACE}-{PARENT}-01{rest}");
     for (header, expect) in [
-        (of("00", ""), true),
-        (of("00", "."), false),
-        (of("00", "-what-the-future-will-be-like"), false),
-        (of("cc", ""), true),
-        (of("cc", "-what-the-future-will-be-like"), true),
-        (of("cc", ".what-the-future-will-be-like"), false),
-        (of("ff", ""), false),
-        (of(".0", ""), false),
-        (of("0", ""), false),
-        (format!(" {} \t", of("00", "")), true),
+        (versioned("00", ""), true),
+        (versioned("00", "."), false),
+        (versioned("00", "-what-the-future-will-be-like"), false),
+        (versioned("cc", ""), true),
+        (versioned("cc", "-what-the-future-will-be-like"), true),
+        (versioned("cc", ".what-the-future-will-be-like"), false),
+        (versioned("ff", ""), false),
+        (versioned(".0", ""), false),
+        (versioned("0", ""), false),
+        (format!(" {} \t", versioned("00", "")), true),
         (format!("00-{}-{PARENT}-01", "0".repeat(32)), false),
         (format!("00-{TRACE}-{}-01", "0".repeat(16)), false),
         (format!("00-{}-{PARENT}-01", &TRACE[..31]), false),
@@ -33,36 +33,36 @@ fn a_header_is_read_or_ignored() {
         (format!("00-{}-{PARENT}-01", "+".repeat(32)), false),
         (String::new(), false),
         // HTTP joins repeated headers with a comma.
-        (format!("{0},{0}", of("00", "")), false),
-        (format!("{0},{0}", of("cc", "")), false),
+        (format!("{0},{0}", versioned("00", "")), false),
+        (format!("{0},{0}", versioned("cc", "")), false),
         ("é".repeat(40), false),
     ] {
-        assert_eq!(goes_on(&header), expect, "{header:?}");
+        assert_eq!(continues_trace(&header), expect, "{header:?}");
     }
 }
 
 #[test]
 fn a_header_names_the_span_that_sends_it() {
-    let came = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-03";
-    let caller = parse(came).expect("it is valid");
-    assert_eq!(caller.header(), came);
+    let received = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-03";
+    let caller = parse(received).expect("it is valid");
+    assert_eq!(caller.header(), received);
     let own = Context { span: 0x5399_5c3f_42cd_8ad8, ..caller };
     let sent = "00-4bf92f3577b34da6a3ce929d0e0e4736-53995c3f42cd8ad8-03";
     assert_eq!(own.header(), sent);
-    let unknown = parse(&came.replace("-03", "-ff")).expect("it is valid");
-    assert_eq!(unknown.header(), came, "flags that nobody knows end here");
+    let unknown = parse(&received.replace("-03", "-ff")).expect("it is valid");
+    assert_eq!(unknown.header(), received, "flags that nobody knows end here");
 }
 
 fn ms(ms: u64) -> Micros {
     Micros::from_ms(ms)
 }
 
-fn asks(ask: Ask) -> Input {
+fn request(ask: Ask) -> Input {
     Input::Request(USER, Payload::of(&Request::Ask(ask)))
 }
 
-/// Runs a world with these acts, in milliseconds, for three seconds. Every message takes 5 ms.
-fn ran(tracing: Tracing, acts: &[(u64, Input)]) -> (World<Tracing>, Vec<Record<Tracing>>) {
+/// Runs a world for three seconds. Each act comes with its time in milliseconds. Every message takes 5 ms.
+fn run(tracing: Tracing, acts: &[(u64, Input)]) -> (World<Tracing>, Vec<Record<Tracing>>) {
     let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(5)));
     let mut world = World::new(tracing, WorldConfig { seed: 3, link });
     let mut records = Vec::new();
@@ -77,7 +77,7 @@ fn ran(tracing: Tracing, acts: &[(u64, Input)]) -> (World<Tracing>, Vec<Record<T
 
 /// What the collector has at the end.
 fn collected(acts: &[(u64, Input)]) -> Vec<Span> {
-    let (world, _) = ran(Tracing::new(), acts);
+    let (world, _) = run(Tracing::new(), acts);
     world.slots()[COLLECTOR.index()].disk.spans.clone()
 }
 
@@ -91,7 +91,7 @@ fn replies(records: &[Record<Tracing>]) -> Vec<Option<Reply>> {
 
 #[test]
 fn an_order_leaves_one_tree() {
-    let spans = collected(&[(10, asks(Ask::Order))]);
+    let spans = collected(&[(10, request(Ask::Order))]);
     let spans: Vec<&Span> = spans.iter().collect();
     assert!(spans.iter().all(|span| span.trace == spans[0].trace));
     let tree: Vec<_> = rows(&spans)
@@ -110,17 +110,17 @@ fn an_order_leaves_one_tree() {
 
 #[test]
 fn the_user_waits_for_all_but_the_job() {
-    let (_, records) = ran(Tracing::new(), &[(10, asks(Ask::Order))]);
+    let (_, records) = run(Tracing::new(), &[(10, request(Ask::Order))]);
     let took = ms(106);
     assert_eq!(replies(&records), [Some(Reply { ok: true, took })]);
 }
 
 #[test]
 fn the_longest_part_is_told_by_durations_alone() {
-    let far = LinkChange::Latency(Latency::Fixed(Micros::from_ms(60)));
-    let far = Input::Link(LinkTo::OneWay(ORDERS, DATABASE), far);
+    let slow_link = LinkChange::Latency(Latency::Fixed(Micros::from_ms(60)));
+    let slow_link = Input::Link(LinkTo::OneWay(ORDERS, DATABASE), slow_link);
     let skew = Input::node(STOCK, engine::sim::NodeFault::Skew(-5_000_000));
-    let order = || (20, asks(Ask::Order));
+    let order = || (20, request(Ask::Order));
     let found = |acts: &[(u64, Input)]| {
         let spans = collected(acts);
         let order = spans.iter().find(|span| span.ask == Ask::Order);
@@ -128,16 +128,16 @@ fn the_longest_part_is_told_by_durations_alone() {
         slowest(&spans)
     };
     let network = Part::Network(ORDERS, DATABASE);
-    assert_eq!(found(&[(10, far.clone()), order()]), Some((network, ms(65))));
-    assert_eq!(found(&[(10, far), (10, skew), order()]), Some((network, ms(65))));
-    let (part, took) = found(&[(10, asks(Ask::Report)), order()]).expect("it is known");
+    assert_eq!(found(&[(10, slow_link.clone()), order()]), Some((network, ms(65))));
+    assert_eq!(found(&[(10, slow_link), (10, skew), order()]), Some((network, ms(65))));
+    let (part, took) = found(&[(10, request(Ask::Report)), order()]).expect("it is known");
     assert_eq!(part, Part::Queue(DATABASE));
     assert!(took > ms(50), "{took}");
 }
 
 #[test]
 fn what_is_lost_leaves_a_hole() {
-    let spans = collected(&[(5, Input::Cut(STOCK, COLLECTOR)), (10, asks(Ask::Order))]);
+    let spans = collected(&[(5, Input::Cut(STOCK, COLLECTOR)), (10, request(Ask::Order))]);
     let spans: Vec<&Span> = spans.iter().collect();
     assert!(!is_whole(&spans));
     let missing = rows(&spans).iter().filter(|row| row.work.is_none()).count();
@@ -148,15 +148,15 @@ fn what_is_lost_leaves_a_hole() {
 #[test]
 fn a_second_copy_makes_no_second_span() {
     let twice = Input::Link(LinkTo::All, LinkChange::Duplication(1_000_000));
-    let once = collected(&[(10, asks(Ask::Order))]).len();
-    assert_eq!(collected(&[(5, twice), (10, asks(Ask::Order))]).len(), once);
+    let once = collected(&[(10, request(Ask::Order))]).len();
+    assert_eq!(collected(&[(5, twice), (10, request(Ask::Order))]).len(), once);
     assert_eq!(once, 11);
 }
 
 #[test]
 fn a_call_without_an_answer_ends_as_an_error() {
-    let acts = [(5, Input::Cut(ORDERS, STOCK)), (10, asks(Ask::Order))];
-    let (world, records) = ran(Tracing::new(), &acts);
+    let acts = [(5, Input::Cut(ORDERS, STOCK)), (10, request(Ask::Order))];
+    let (world, records) = run(Tracing::new(), &acts);
     let replies = replies(&records);
     assert!(matches!(replies[..], [Some(Reply { ok: false, .. })]));
     let spans = &world.slots()[COLLECTOR.index()].disk.spans;
@@ -187,8 +187,8 @@ fn a_collector_forgets_whole_traces() {
             disk.store(&span(trace, 100 * trace + id));
         }
     }
-    let of = |trace: u64| spans_of(&disk.spans, trace.into()).len();
-    assert_eq!([of(0), of(16), of(17), of(29)], [0, 0, 11, 11]);
+    let span_count = |trace: u64| spans_of(&disk.spans, trace.into()).len();
+    assert_eq!([span_count(0), span_count(16), span_count(17), span_count(29)], [0, 0, 11, 11]);
 }
 
 /// The thresholds are those of OpenTelemetry's specification, which writes them without the digits that follow.
@@ -215,8 +215,8 @@ fn a_span_that_sticks_out_is_moved() {
         ((10, 100), (60, 50), 60),
         ((10, 100), (20, 150), 20),
     ] {
-        let of = |(began_us, took): (i64, u64)| Span { began_us, took: Micros(took), ..span(1, 1) };
-        let moved = child.0 + skew_us(&of(parent), &of(child));
+        let timed = |(began_us, took): (i64, u64)| Span { began_us, took: Micros(took), ..span(1, 1) };
+        let moved = child.0 + skew_us(&timed(parent), &timed(child));
         assert_eq!(moved, expect, "{parent:?} {child:?}");
     }
 }
@@ -224,8 +224,8 @@ fn a_span_that_sticks_out_is_moved() {
 #[test]
 fn what_one_service_does_moves_together() {
     let skew = Input::node(STOCK, engine::sim::NodeFault::Skew(-5_000_000));
-    let right = collected(&[(10, asks(Ask::Order))]);
-    let wrong = collected(&[(5, skew), (10, asks(Ask::Order))]);
+    let right = collected(&[(10, request(Ask::Order))]);
+    let wrong = collected(&[(5, skew), (10, request(Ask::Order))]);
     let moved = adjusted(&wrong.iter().collect::<Vec<_>>());
     assert_eq!(moved.len(), right.len());
     for span in &right {
@@ -237,18 +237,18 @@ fn what_one_service_does_moves_together() {
 #[test]
 fn errors_are_kept_by_who_decides_at_the_end() {
     let tracing = Tracing { percent: Some(10), ..Tracing::new() };
-    let lie = Input::node(DATABASE, engine::sim::NodeFault::Lie(engine::sim::Lie(50)));
+    let half_fail = Input::node(DATABASE, engine::sim::NodeFault::Lie(engine::sim::Lie(50)));
     let all = Input::Request(FRONT, Payload::of(&Request::RecordAll(true)));
-    let orders = (1..20).map(|k| (k * 120, asks(Ask::Order)));
+    let orders = (1..20).map(|k| (k * 120, request(Ask::Order)));
     let counted = |first: &[(u64, Input)]| {
         let acts: Vec<_> = first.iter().cloned().chain(orders.clone()).collect();
-        let (world, _) = ran(tracing.clone(), &acts);
+        let (world, _) = run(tracing.clone(), &acts);
         let disk = |id: NodeId| &world.slots()[id.index()].disk;
         (disk(USER).answered, disk(COLLECTOR).kept)
     };
-    let (answered, kept) = counted(&[(5, lie.clone())]);
+    let (answered, kept) = counted(&[(5, half_fail.clone())]);
     assert!(answered.failed > 8 && kept.failed < answered.failed / 2);
-    let (answered, kept) = counted(&[(5, lie), (5, all)]);
+    let (answered, kept) = counted(&[(5, half_fail), (5, all)]);
     assert!(kept.failed == answered.failed && kept.all < answered.all);
 }
 
@@ -270,9 +270,9 @@ fn a_child_on_the_same_host_is_not_moved() {
 
 #[test]
 fn two_collectors_have_whole_traces_only_if_the_trace_id_chooses() {
-    let orders: Vec<_> = (1..9).map(|k| (k * 300, asks(Ask::Order))).collect();
+    let orders: Vec<_> = (1..9).map(|k| (k * 300, request(Ask::Order))).collect();
     for (route, expect) in [(Route::ByTrace, true), (Route::InTurn, false)] {
-        let (world, _) = ran(Tracing { route, ..Tracing::new() }, &orders);
+        let (world, _) = run(Tracing { route, ..Tracing::new() }, &orders);
         for id in [COLLECTOR, SECOND] {
             let spans = &world.slots()[id.index()].disk.spans;
             assert!(!spans.is_empty());
@@ -286,7 +286,7 @@ fn the_collector_keeps_slow_traces() {
     let all = Input::Request(FRONT, Payload::of(&Request::RecordAll(true)));
     let kept = |limit_ms| {
         let tracing = Tracing { percent: Some(1), slow: Some(ms(limit_ms)), ..Tracing::new() };
-        let (world, _) = ran(tracing, &[(5, all.clone()), (10, asks(Ask::Order))]);
+        let (world, _) = run(tracing, &[(5, all.clone()), (10, request(Ask::Order))]);
         world.slots()[COLLECTOR.index()].disk.kept.all
     };
     assert_eq!([95, 96].map(kept), [1, 0]);
@@ -295,8 +295,8 @@ fn the_collector_keeps_slow_traces() {
 #[test]
 fn a_report_queues_only_when_all_threads_are_busy() {
     let queued = |threads| {
-        let reports = [10, 30, 50].map(|at| (at, asks(Ask::Report)));
-        let (world, _) = ran(Tracing { threads, ..Tracing::new() }, &reports);
+        let reports = [10, 30, 50].map(|at| (at, request(Ask::Report)));
+        let (world, _) = run(Tracing { threads, ..Tracing::new() }, &reports);
         let spans = world.slots()[COLLECTOR.index()].disk.spans.iter();
         spans.filter(|span| span.service == DATABASE).map(|span| span.queued.as_ms()).collect::<Vec<_>>()
     };
@@ -305,7 +305,7 @@ fn a_report_queues_only_when_all_threads_are_busy() {
 
 #[test]
 fn automatic_orders_arrive_at_the_given_rate() {
-    let (_, records) = ran(Tracing { order_every: ms(100), ..Tracing::new() }, &[]);
+    let (_, records) = run(Tracing { order_every: ms(100), ..Tracing::new() }, &[]);
     assert!((22..38).contains(&replies(&records).len()));
-    assert_eq!(replies(&ran(Tracing::new(), &[]).1), []);
+    assert_eq!(replies(&run(Tracing::new(), &[]).1), []);
 }

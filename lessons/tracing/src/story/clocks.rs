@@ -1,8 +1,10 @@
 //! Clocks that disagree put the bars of a trace in the wrong places, and leave their lengths right.
+//!
+//! Nodes are called by their letters on the stage: F(ront), O(rders), S(tock), D(atabase), W(orker) and C(ollector).
 
-use super::{Card, Script, ended, move_away, order, span_bar, wait_bar};
+use super::{Card, Script, delay_then_order, ended_span, order, span_bar, wait_bar};
 use crate::TracingLesson as This;
-use crate::parts::{adjusts, call_of, end_us, known_slowest, offset_us, placed, service, shown, wishes};
+use crate::parts::{adjusts, call_of, end_us, known_slowest, offset_us, placed_spans, service, shown, wishes};
 use crate::protocol::{COLLECTOR, FRONT, Kind, Note, ORDERS, Request, STOCK, Span, Stage, Tracing};
 use crate::view::tree::{HEADLINE, REMARK, at_duration, at_true_start};
 use crate::words::time;
@@ -19,7 +21,7 @@ const CARDS: &[Card] = &[
         .act(order)
         .fast_forward()
         .pins(|seen| vec![seen.fact(COLLECTOR, "clocks"), wait_bar(seen, ORDERS, STOCK)]),
-    Card::new("early", |world, _| begins_early(world)).act(set_back).fast_forward().pins(|seen| {
+    Card::new("early", |world, _| begins_early(world)).act(set_back_stock_clock).fast_forward().pins(|seen| {
         vec![
             seen.node(STOCK),
             span_bar(seen, ORDERS, STOCK),
@@ -30,7 +32,7 @@ const CARDS: &[Card] = &[
         .act(adjust)
         .pins(|seen| vec![seen.node(COLLECTOR), span_bar(seen, ORDERS, STOCK)]),
     Card::new("uneven", |world, _| adjusts(world) && is_off(world))
-        .act(|world| move_away(world, STOCK))
+        .act(|world| delay_then_order(world, STOCK))
         .fast_forward()
         .pins(|seen| {
             vec![
@@ -40,7 +42,7 @@ const CARDS: &[Card] = &[
             ]
         }),
     Card::new("jump", |world, _| has_jumped(world))
-        .act(jump)
+        .act(set_back_front_clock)
         .fast_forward()
         .pins(|seen| vec![seen.node(FRONT), seen.once_card_reached(REMARK)])
         .offer_replay(given!["variant" = "wall-durations"], length_of_root),
@@ -49,7 +51,7 @@ const CARDS: &[Card] = &[
 /// How far the story sets back S's clock, and then F's, in microseconds.
 const BEHIND_US: i64 = 100_000;
 const JUMP_US: i64 = 1_000_000;
-/// A bar that is so far off is in the wrong place, in microseconds.
+/// A bar counts as misplaced from this distance to its true position on.
 pub const OFF_US: u64 = 20_000;
 
 fn length_of_root(world: &World<Tracing>, lang: Lang) -> String {
@@ -68,17 +70,17 @@ pub fn begins_early(world: &World<Tracing>) -> bool {
 
 /// Whether the bar of S is far from where it would be if all clocks were right.
 pub fn is_off(world: &World<Tracing>) -> bool {
-    let (placed, shown) = (placed(world), shown(world));
+    let (placed, shown) = (placed_spans(world), shown(world));
     let work = call_of(&placed, STOCK).map(|(_, work)| work);
     let reported = work.and_then(|work| shown.iter().find(|span| span.id == work.id));
     let off_us = work.zip(reported).map(|(work, reported)| {
-        let really_us = reported.began_us - offset_us(world, STOCK);
-        work.began_us.abs_diff(really_us)
+        let true_start_us = reported.began_us - offset_us(world, STOCK);
+        work.began_us.abs_diff(true_start_us)
     });
     off_us.is_some_and(|off| off >= OFF_US) && known_slowest(world).is_some()
 }
 
-fn set_back(world: &World<Tracing>) -> Option<Input> {
+fn set_back_stock_clock(world: &World<Tracing>) -> Option<Input> {
     match offset_us(world, STOCK) {
         0 => Some(Input::node(STOCK, NodeFault::Skew(-BEHIND_US))),
         _ => order(world),
@@ -90,7 +92,7 @@ fn adjust(world: &World<Tracing>) -> Option<Input> {
 }
 
 /// Sets the clock of F back while F is at work.
-fn jump(world: &World<Tracing>) -> Option<Input> {
+fn set_back_front_clock(world: &World<Tracing>) -> Option<Input> {
     let is_busy = service(world, FRONT).is_some_and(|front| {
         let mut tasks = front.tasks.iter();
         tasks.any(|task| matches!(task.stage, Stage::Calling(_)))
@@ -104,18 +106,26 @@ fn jump(world: &World<Tracing>) -> Option<Input> {
 
 /// Whether the collector has the trace during which the clock of F was set back: by that clock, its end is still to come.
 fn has_jumped(world: &World<Tracing>) -> bool {
-    let is_told = service(world, FRONT).is_some_and(|front| front.ended.is_empty());
+    let has_exported = service(world, FRONT).is_some_and(|front| front.ended.is_empty());
     let spans = shown(world);
     let front = spans.iter().find(|span| span.service == FRONT && span.kind == Kind::Server);
     let clock = world.slot(FRONT).map(|slot| slot.clock.read(world.now()));
     let is_ahead = front.zip(clock).is_some_and(|(span, now)| end_us(span) > now);
-    is_ahead && is_told && wishes(world).is_empty() && known_slowest(world).is_some()
+    is_ahead && has_exported && wishes(world).is_empty() && known_slowest(world).is_some()
 }
+
+// The options of "where-is-s".
+const IN_PLACE: usize = 0;
+const BEFORE_CALL: usize = 1;
+
+// The options of "how-long-f".
+const TRUE_LENGTH: usize = 0;
+const TOO_SHORT: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
     vec![
         Question::<Tracing>::new("where-is-s")
-            .asked_when(|_, records| is_set(records, STOCK))
+            .asked_when(|_, records| is_clock_set(records, STOCK))
             .options(|_| {
                 vec![
                     Text::new("where it belongs", "在应有的位置"),
@@ -124,25 +134,25 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
             })
             .answer(where_is_s)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(IN_PLACE),
         Question::<Tracing>::new("how-long-f")
-            .asked_when(|_, records| is_set(records, FRONT))
+            .asked_when(|_, records| is_clock_set(records, FRONT))
             .options(|_| {
                 vec![Text::new("as long as it really was", "与实际一样长"), Text::new("a second too short", "少一秒")]
             })
             .answer(how_long_f)
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(TRUE_LENGTH),
     ]
 }
 
 /// Whether an input sets this node's clock.
-fn is_set(records: &[Record<Tracing>], id: NodeId) -> bool {
-    let is_it = |input: &Input| match input {
+fn is_clock_set(records: &[Record<Tracing>], id: NodeId) -> bool {
+    let skews_node = |input: &Input| match input {
         Input::Node(Target::Node(node), NodeFault::Skew(_)) => *node == id,
         _ => false,
     };
-    inputs(records).any(is_it)
+    inputs(records).any(skews_node)
 }
 
 /// Whether the span that S begins seems to be earlier than the call of O.
@@ -156,11 +166,11 @@ fn where_is_s(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usi
         Stage::Calling(call) if call.context.span == work.call => Some(call),
         _ => None,
     })?;
-    Some(usize::from(work.span.began_us < call.began_us))
+    Some(if work.span.began_us < call.began_us { BEFORE_CALL } else { IN_PLACE })
 }
 
-/// Whether the next span of F has a duration that can be true.
+/// Whether the next span of F has a plausible duration. A negative one wraps around to a huge value.
 fn how_long_f(_: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usize> {
     let is_front = |span: &Span| span.service == FRONT && span.kind == Kind::Server;
-    ended(records, is_front).map(|span| usize::from(span.took > Micros::from_s(60)))
+    ended_span(records, is_front).map(|span| if span.took > Micros::from_s(60) { TOO_SHORT } else { TRUE_LENGTH })
 }

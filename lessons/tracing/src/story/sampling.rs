@@ -19,13 +19,13 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("share", |world, _| known_slowest(world).is_some())
-        .act(traffic)
+        .act(start_orders)
         .fast_forward()
         .pins(|seen| vec![seen.node(USER), seen.fact(FRONT, "share"), seen.node(COLLECTOR)]),
     Card::new("unrecorded", |_, records| goes_unrecorded(records))
         .fast_forward()
         .pins(|seen| vec![seen.fact(FRONT, "trace"), seen.once_card_reached(REMARK), seen.once_card_reached(HEADLINE)]),
-    Card::new("error", |_, records| fails_unrecorded(records)).act(fail).fast_forward().pins(|seen| {
+    Card::new("error", |_, records| fails_unrecorded(records)).act(make_database_fail).fast_forward().pins(|seen| {
         let error = seen.message(|it| it.to == USER && matches!(it.payload, Message::Answer { ok: false, .. }));
         vec![
             seen.node(DATABASE),
@@ -33,7 +33,7 @@ const CARDS: &[Card] = &[
             seen.once_card_reached(HEADLINE),
         ]
     }),
-    Card::new("all", catches)
+    Card::new("all", keeps_for_error)
         .act(record_all)
         .fast_forward()
         .pins(|seen| vec![seen.fact(FRONT, "share"), seen.node(COLLECTOR), seen.once_card_reached(REMARK)]),
@@ -46,9 +46,10 @@ const CARDS: &[Card] = &[
 const EVERY: Micros = Micros::from_ms(150);
 /// How many requests in a hundred the database fails.
 const FAILS: Lie = Lie(30);
+const NEVER_FAILS: Lie = Lie(0);
 
 /// Lets the user order something again and again.
-fn traffic(world: &World<Tracing>) -> Option<Input> {
+fn start_orders(world: &World<Tracing>) -> Option<Input> {
     let orders = Schedule { every: EVERY, times: 0, input: ask(USER, &Request::Ask(Ask::Order)), undo_after: None };
     (world.schedules_running() == 0).then(|| Input::Every(Box::new(orders)))
 }
@@ -61,8 +62,8 @@ fn goes_unrecorded(records: &[Record<Tracing>]) -> bool {
     })
 }
 
-fn fail(world: &World<Tracing>) -> Option<Input> {
-    let is_honest = world.slot(DATABASE).is_some_and(|slot| slot.lie == Lie(0));
+fn make_database_fail(world: &World<Tracing>) -> Option<Input> {
+    let is_honest = world.slot(DATABASE).is_some_and(|slot| slot.lie == NEVER_FAILS);
     is_honest.then(|| Input::node(DATABASE, NodeFault::Lie(FAILS)))
 }
 
@@ -72,13 +73,21 @@ fn record_all(world: &World<Tracing>) -> Option<Input> {
 }
 
 /// Whether the collector keeps a trace in this step only because something in it has failed.
-fn catches(world: &World<Tracing>, records: &[Record<Tracing>]) -> bool {
+fn keeps_for_error(world: &World<Tracing>, records: &[Record<Tracing>]) -> bool {
     let percent = world.protocol().percent.unwrap_or(100);
     noted(records, |_, note| match note {
         Note::Decided { trace, failed: true, .. } => !is_in_share(*trace, percent),
         _ => false,
     })
 }
+
+// The options of "who-else".
+const RECORD_NOTHING: usize = 0;
+const RECORD_OWN_PARTS: usize = 1;
+
+// The options of "next-error".
+const RECORDED: usize = 0;
+const UNRECORDED: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
     vec![
@@ -92,23 +101,25 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
             })
             .answer(who_else)
             .within(Micros::from_s(2))
-            .otherwise(0),
+            .otherwise(RECORD_NOTHING),
         Question::<Tracing>::new("next-error")
             .asked_when(|_, records| {
-                let lies = |fault: &NodeFault| matches!(fault, NodeFault::Lie(lie) if *lie != Lie(0));
+                let lies = |fault: &NodeFault| matches!(fault, NodeFault::Lie(lie) if *lie != NEVER_FAILS);
                 inputs(records).any(|input| matches!(input, Input::Node(_, fault) if lies(fault)))
             })
             .options(|_| vec![Text::new("yes", "会"), Text::new("no", "不会")])
             .answer(next_error)
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(UNRECORDED),
     ]
 }
 
-/// Whether O records its part of the next request.
+/// Whether the order service records its part of the next request.
 fn who_else(_: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usize> {
     told(records, |node, note| match note {
-        Note::Began { context, call: Some(_), .. } if node == ORDERS => Some(usize::from(context.flags & SAMPLED != 0)),
+        Note::Began { context, call: Some(_), .. } if node == ORDERS => {
+            Some(if context.flags & SAMPLED != 0 { RECORD_OWN_PARTS } else { RECORD_NOTHING })
+        }
         _ => None,
     })
 }
@@ -116,6 +127,6 @@ fn who_else(_: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usize> {
 /// Whether the next request that fails was recorded.
 fn next_error(_: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usize> {
     let fails = |message: &Message| matches!(message, Message::Answer { ok: false, .. });
-    let is_told = sent(records).any(|(to, message)| to == USER && fails(message));
-    is_told.then(|| usize::from(fails_unrecorded(records)))
+    let is_reported = sent(records).any(|(to, message)| to == USER && fails(message));
+    is_reported.then(|| if fails_unrecorded(records) { UNRECORDED } else { RECORDED })
 }

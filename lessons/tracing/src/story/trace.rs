@@ -1,6 +1,8 @@
 //! One order is followed through five services, and its trace shows where the time went.
+//!
+//! Nodes are called by their letters on the stage: F(ront), O(rders), S(tock), D(atabase), W(orker) and C(ollector).
 
-use super::{Card, FAR, Script, ended, move_away, order, span_bar, wait_bar};
+use super::{Card, LONG_DELAY, Script, delay_then_order, ended_span, order, span_bar, wait_bar};
 use crate::TracingLesson as This;
 use crate::parts::{headers, known_slowest, shown, waits_at_database, wishes};
 use crate::protocol::{
@@ -21,12 +23,19 @@ pub const SCRIPT: Script =
     Script::new("trace", track!("Where did the time go?", "时间花在了哪里？", ["mode" = "follow"]), CARDS, questions)
         .playground(playground);
 
+/// The index of O's call to S in the table of headers, which begins with F's call to O.
+const HEADER_TO_STOCK: u8 = 1;
+
 const CARDS: &[Card] = &[
     Card::new("ask", |_, records| is_called(records, ORDERS))
         .act(order)
         .pins(|seen| vec![seen.fact(FRONT, "trace"), message_or_receiver(seen, FRONT, ORDERS)]),
     Card::new("child", |_, records| is_called(records, STOCK)).pins(|seen| {
-        vec![seen.node(ORDERS), message_or_receiver(seen, ORDERS, STOCK), seen.once_card_reached(header(1))]
+        vec![
+            seen.node(ORDERS),
+            message_or_receiver(seen, ORDERS, STOCK),
+            seen.once_card_reached(header(HEADER_TO_STOCK)),
+        ]
     }),
     Card::new("answered", |_, records| answers(records).next().is_some()).pins(|seen| {
         vec![message_or_receiver(seen, ORDERS, WORKER), seen.fact(USER, "answer"), seen.fact(WORKER, "trace")]
@@ -34,13 +43,13 @@ const CARDS: &[Card] = &[
     Card::new("whole", |world, _| known_slowest(world).is_some())
         .pins(|seen| vec![seen.fact(COLLECTOR, "spans"), span_bar(seen, FRONT, ORDERS), wait_bar(seen, ORDERS, STOCK)]),
     Card::new("busy", |world, _| waits_at_database(world))
-        .act(rush)
+        .act(order_during_report)
         .pins(|seen| vec![seen.node(DATABASE), seen.fact(DATABASE, "queue"), seen.once_card_reached(HEADLINE)]),
     Card::new("queue", |world, _| is_slowest(world, Part::Queue(DATABASE)))
         .pins(|seen| vec![span_bar(seen, STOCK, DATABASE), wait_bar(seen, STOCK, DATABASE)])
         .offer_replay(given!["variant" = "queue-untraced"], longest_part),
     Card::new("far", |world, _| is_slowest(world, Part::Network(ORDERS, DATABASE)))
-        .act(|world| move_away(world, DATABASE))
+        .act(|world| delay_then_order(world, DATABASE))
         .pins(|seen| {
             vec![seen.once_card_reached(HEADLINE), span_bar(seen, ORDERS, DATABASE), wait_bar(seen, ORDERS, DATABASE)]
         }),
@@ -73,15 +82,28 @@ fn is_slowest(world: &World<Tracing>, part: Part) -> bool {
     known_slowest(world).is_some_and(|(slowest, _)| slowest == part)
 }
 
-/// Asks for a report, and orders something while the database is at it.
-fn rush(world: &World<Tracing>) -> Option<Input> {
-    let wish = match wishes(world)[..] {
+/// Asks for a report, and orders something while the database works on the report.
+fn order_during_report(world: &World<Tracing>) -> Option<Input> {
+    let request = match wishes(world)[..] {
         [] => Ask::Report,
         [Ask::Report] => Ask::Order,
         _ => return None,
     };
-    world.node(USER).map(|_| ask(USER, &Request::Ask(wish)))
+    world.node(USER).map(|_| ask(USER, &Request::Ask(request)))
 }
+
+// The options of "next-header".
+const SAME_SPAN: usize = 0;
+const NEW_SPAN: usize = 1;
+const NEW_TRACE: usize = 2;
+
+// The options of "how-long".
+const AS_LONG_AS_WORK: usize = 0;
+const MUCH_LONGER: usize = 1;
+
+// The options of "whose-span".
+const IN_DATABASE_SPAN: usize = 0;
+const ONLY_IN_CALL: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
     vec![
@@ -96,7 +118,7 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
             })
             .answer(next_header)
             .within(Micros::from_s(5))
-            .otherwise(1),
+            .otherwise(NEW_SPAN),
         Question::<Tracing>::new("how-long")
             .asked_when(|world, _| waits_at_database(world))
             .options(|world| {
@@ -108,11 +130,11 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
             })
             .answer(how_long)
             .within(Micros::from_s(5))
-            .otherwise(1),
+            .otherwise(MUCH_LONGER),
         Question::<Tracing>::new("whose-span")
             .asked_when(|_, records| {
-                let is_it = |input: &Input| matches!(input, Input::Link(_, LinkChange::Latency(_)));
-                inputs(records).any(is_it)
+                let sets_delay = |input: &Input| matches!(input, Input::Link(_, LinkChange::Latency(_)));
+                inputs(records).any(sets_delay)
             })
             .options(|_| {
                 vec![
@@ -122,7 +144,7 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
             })
             .answer(whose_span)
             .within(Micros::from_s(5))
-            .otherwise(1),
+            .otherwise(ONLY_IN_CALL),
     ]
 }
 
@@ -132,32 +154,34 @@ fn next_header(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<us
     let mut calls = headers(world).into_iter();
     let (.., first) = calls.find(|(from, ..)| *from == FRONT)?;
     Some(match (next.trace == first.trace, next.span == first.span) {
-        (true, true) => 0,
-        (true, false) => 1,
-        _ => 2,
+        (true, true) => SAME_SPAN,
+        (true, false) => NEW_SPAN,
+        _ => NEW_TRACE,
     })
 }
 
 /// Whether the span of the order at D is longer than the work on it, once it ends.
 fn how_long(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usize> {
-    let is_it = |span: &Span| span.service == DATABASE && span.ask == Ask::Order && span.kind == Kind::Server;
+    let is_order_at_database =
+        |span: &Span| span.service == DATABASE && span.ask == Ask::Order && span.kind == Kind::Server;
     let work = world.protocol().work[DATABASE.index()];
-    ended(records, is_it).map(|span| usize::from(span.took > work + work))
+    ended_span(records, is_order_at_database)
+        .map(|span| if span.took > work + work { MUCH_LONGER } else { AS_LONG_AS_WORK })
 }
 
 /// Which span the higher latency has lengthened: the first to end that took longer than that latency.
 fn whose_span(_: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usize> {
-    let Latency::Fixed(way) = FAR else {
+    let Latency::Fixed(delay) = LONG_DELAY else {
         return None;
     };
-    let is_it = |span: &Span| {
+    let is_lengthened = |span: &Span| {
         let is_call = span.service == ORDERS && span.kind == Kind::Client;
-        span.took > way && (is_call || span.service == DATABASE)
+        span.took > delay && (is_call || span.service == DATABASE)
     };
-    ended(records, is_it).map(|span| usize::from(span.service == ORDERS))
+    ended_span(records, is_lengthened).map(|span| if span.service == ORDERS { ONLY_IN_CALL } else { IN_DATABASE_SPAN })
 }
 
-/// By then the collector has the whole trace of an order.
+/// The time after an order by which the collector has its whole trace.
 const TRACED_MS: u64 = 330;
 
 fn playground() -> Playground<Tracing> {
@@ -171,7 +195,7 @@ fn playground() -> Playground<Tracing> {
     );
     let order = || Do(|_| Some(ask(USER, &Request::Ask(Ask::Order))));
     let report = Do(|_| Some(ask(USER, &Request::Ask(Ask::Report))));
-    // Both requests are one press, because the report could be over before a second.
+    // Both requests are one press, because the report could be over before a second press.
     Playground::new(timing, Micros::from_ms(TRACED_MS), outcome, explain)
         .start(scene, &[WaitMs(10), order(), WaitMs(TRACED_MS)])
         .suggest(
@@ -181,7 +205,7 @@ fn playground() -> Playground<Tracing> {
 }
 
 /// The longest part of the trace on the stage, if that trace is new and whole.
-fn blamed(played: &Played<Tracing>) -> Option<(Part, Micros)> {
+fn blamed_part(played: &Played<Tracing>) -> Option<(Part, Micros)> {
     let [old, new] = [played.start, played.world].map(|world| shown(world).first().map(|span| span.trace));
     known_slowest(played.world).filter(|_| old != new)
 }
@@ -199,30 +223,30 @@ fn arrival<'a>(played: &Played<'a, Tracing>, call: u64) -> Option<&'a Record<Tra
 }
 
 /// How long a call was at its callee before the span began.
-fn untimed(played: &Played<Tracing>, call: u64) -> Option<Micros> {
+fn untimed_wait(played: &Played<Tracing>, call: u64) -> Option<Micros> {
     let begins = |note: &Note| matches!(note, Note::Began { call: Some(id), .. } if *id == call);
     let (began, ..) = played.notes().find(|(_, _, note)| begins(note))?;
     Some(began.at - arrival(played, call)?.at)
 }
 
 /// The caller's and the callee's span, if most of the time that the trace blames on the network was spent in a queue.
-fn misread<'a>(played: &Played<'a, Tracing>) -> Option<(&'a Span, &'a Span)> {
-    let longest = blamed(played)?;
+fn misread_call<'a>(played: &Played<'a, Tracing>) -> Option<(&'a Span, &'a Span)> {
+    let longest = blamed_part(played)?;
     rows(&shown(played.world)).into_iter().find_map(|row| {
         let (call, work) = (row.call?, row.work?);
-        let (way, gap) = (Part::Network(call.service, work.service), call.took - work.took);
-        ((way, gap) == longest && untimed(played, call.id)?.0 > gap.0 / 2).then_some((call, work))
+        let (network, gap) = (Part::Network(call.service, work.service), call.took - work.took);
+        ((network, gap) == longest && untimed_wait(played, call.id)?.0 > gap.0 / 2).then_some((call, work))
     })
 }
 
 fn outcome(played: &Played<Tracing>, lang: Lang) -> Outcome {
-    let Some((part, _)) = blamed(played) else {
+    let Some((part, _)) = blamed_part(played) else {
         return Outcome::neutral(say!(lang, "no new order fully traced yet", "新订单尚无完整的调用链"));
     };
     match part {
         Part::Queue(at) => Outcome::new(true, say!(lang, "trace blames {}'s queue", "查出慢在 {} 的队列", name(at))),
         Part::Work(at) => Outcome::neutral(say!(lang, "trace blames {}'s work", "归因于 {} 的处理", name(at))),
-        Part::Network(..) if misread(played).is_some() => {
+        Part::Network(..) if misread_call(played).is_some() => {
             Outcome::new(false, say!(lang, "trace wrongly blames the network", "错怪了网络"))
         }
         Part::Network(..) => Outcome::neutral(say!(lang, "trace blames the network", "归因于网络")),
@@ -230,12 +254,13 @@ fn outcome(played: &Played<Tracing>, lang: Lang) -> Outcome {
 }
 
 fn explain(played: &Played<Tracing>, lang: Lang) -> Vec<Sentence> {
-    let sentences = [waits(played, lang), measured(played, lang), concluded(played, lang)];
+    let sentences =
+        [queueing_sentence(played, lang), measurement_sentence(played, lang), conclusion_sentence(played, lang)];
     sentences.into_iter().flatten().collect()
 }
 
 /// Whatever the delays, the order's first call reaches the database during the report.
-fn waits(played: &Played<Tracing>, lang: Lang) -> Option<Sentence> {
+fn queueing_sentence(played: &Played<Tracing>, lang: Lang) -> Option<Sentence> {
     let call = played.records.iter().find_map(|record| match &record.what {
         What::Sent { to: DATABASE, payload, .. } => match &**payload {
             Message::Request(call) if call.ask == Ask::Order => Some(call.id),
@@ -251,13 +276,13 @@ fn waits(played: &Played<Tracing>, lang: Lang) -> Option<Sentence> {
     Some(Sentence::new(arrival(played, call)?, DATABASE, words))
 }
 
-fn measured(played: &Played<Tracing>, lang: Lang) -> Option<Sentence> {
+fn measurement_sentence(played: &Played<Tracing>, lang: Lang) -> Option<Sentence> {
     let (record, span) = played.notes().find_map(|(record, node, note)| match note {
         Note::Ended { span } if node == DATABASE && span.ask == Ask::Order => Some((record, span)),
         _ => None,
     })?;
     let work = time(span.took - span.queued);
-    let queued = time(span.queued + untimed(played, span.parent?)?);
+    let queued = time(span.queued + untimed_wait(played, span.parent?)?);
     let words = match span.queued > Micros::ZERO {
         true => say!(
             lang,
@@ -273,15 +298,15 @@ fn measured(played: &Played<Tracing>, lang: Lang) -> Option<Sentence> {
     Some(Sentence::new(record, DATABASE, words))
 }
 
-fn concluded(played: &Played<Tracing>, lang: Lang) -> Option<Sentence> {
-    let words = if blamed(played)?.0 == Part::Queue(DATABASE) {
+fn conclusion_sentence(played: &Played<Tracing>, lang: Lang) -> Option<Sentence> {
+    let words = if blamed_part(played)?.0 == Part::Queue(DATABASE) {
         say!(
             lang,
             "That queue is the trace's longest part. The callers are slow because they wait for D.",
             "这段排队是调用链中最长的部分。上游服务慢，是因为在等 D。"
         )
     } else {
-        let (call, work) = misread(played)?;
+        let (call, work) = misread_call(played)?;
         let (caller, waited, took) = (name(call.service), time(call.took), time(work.took));
         say!(
             lang,

@@ -8,12 +8,12 @@ use kit::arc;
 use kit::scene::{Chart, ChartBar, ChartPlot};
 use kit::session::Sampling;
 
-/// The counts are on disks, so nothing is kept of the past.
+/// The chart reads its counts from the nodes' disks, so its samples of the past are empty.
 pub const SAMPLING: Sampling<Tracing> = Sampling { every: Micros::from_s(1), read: |_| [0; 3] };
 
 /// The chart.
 pub fn chart(world: &World<Tracing>, lang: Lang) -> Chart {
-    let count = |id, of: fn(&Disk) -> Count| disk(world, id).map_or(Count::default(), of);
+    let count = |id, field: fn(&Disk) -> Count| disk(world, id).map_or(Count::default(), field);
     let mut answered = count(USER, |disk| disk.answered);
     let mut kept = count(COLLECTOR, |disk| disk.kept);
     // The stage already shows an answer that is on its way, and a trace that the collector is sure to keep.
@@ -25,15 +25,16 @@ pub fn chart(world: &World<Tracing>, lang: Lang) -> Chart {
     }
     let percent = world.protocol().percent.unwrap_or(100);
     for root in stored(world).iter().filter(|span| span.parent.is_none() && is_in_share(span.trace, percent)) {
-        if world.slot(COLLECTOR).is_some_and(|slot| arc(slot, &Timer::Decide(root.trace)).is_some()) {
+        let is_undecided = world.slot(COLLECTOR).is_some_and(|slot| arc(slot, &Timer::Decide(root.trace)).is_some());
+        if is_undecided {
             kept.all += 1;
             kept.failed += u32::from(root.failed);
         }
     }
-    let bar = |label: &str, kept: u32, of: u32| ChartBar {
+    let bar = |label: &str, kept: u32, total: u32| ChartBar {
         label: label.to_owned(),
-        value: format!("{kept}/{of}"),
-        share: f64::from(kept.min(of)) / f64::from(of.max(1)),
+        value: format!("{kept}/{total}"),
+        share: f64::from(kept.min(total)) / f64::from(total.max(1)),
         own: false,
     };
     let bars = vec![

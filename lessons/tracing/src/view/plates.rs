@@ -1,4 +1,4 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! The layout of the stage, and the facts on the plates of the user, the services and the collectors.
 
 use super::{COLLECTED, tint, tree};
 use crate::parts::{offset_us, service, wishes};
@@ -14,34 +14,43 @@ use kit::{arc, disk_row, memory_row};
 
 /// The services stand left of the collector and its tree, or above the tree. A phone shows only those that a card
 /// concerns, which leaves room for the messages.
-pub fn zones(has_second: bool, has_clocks: bool) -> Vec<Zone> {
-    let at = |x, y, width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
-    let one = |id, x, y, tall| Zone::of(Form::Line, [id]).on_laptop(at(x, y, 150.0, 1)).on_phone(tall);
-    let (step, width) = if has_second { (0.333, 87.0) } else { (0.5, 114.0) };
-    let upper = |x| at(x, 0.0, width, 1);
-    // The sign of a wrong clock needs a wider plate for S.
-    let [worker, database, orders, stock] = match has_clocks {
-        true => [(0.0, 70.0), (0.279, 84.0), (0.592, 76.0), (1.0, 106.0)].map(|(x, width)| at(x, 0.4, width, 0)),
-        false => [0.0, 0.333, 0.667, 1.0].map(|x| at(x, 0.42, 87.0, 1)),
+pub fn zones(has_second_collector: bool, has_clocks: bool) -> Vec<Zone> {
+    let zone = |id: NodeId| Zone::of(Form::Line, [id]);
+    let laptop = Spot::on_stage().box_width_px(150.0).box_rows(1);
+    let (left, right) = (laptop.x(0.0), laptop.x(0.38));
+    // A phone has two rows of plates. The upper one has the user, the front and the collectors.
+    let (step, width) = if has_second_collector { (0.333, 87.0) } else { (0.5, 114.0) };
+    let upper = Spot::on_stage().y(0.0).box_width_px(width).box_rows(1);
+    let [worker, database, orders, stock] = if has_clocks {
+        // The stock's plate is wider, to hold the symbol of its wrong clock.
+        let lower = Spot::on_stage().y(0.4).box_rows(0);
+        [
+            lower.x(0.0).box_width_px(70.0),
+            lower.x(0.279).box_width_px(84.0),
+            lower.x(0.592).box_width_px(76.0),
+            lower.x(1.0).box_width_px(106.0),
+        ]
+    } else {
+        [0.0, 0.333, 0.667, 1.0].map(|x: f64| Spot::on_stage().x(x).y(0.42).box_width_px(87.0).box_rows(1))
     };
-    let collectors = [COLLECTOR].into_iter().chain(has_second.then_some(SECOND));
+    let collectors = [COLLECTOR].into_iter().chain(has_second_collector.then_some(SECOND));
     vec![
         Zone::of(Form::Backdrop(tree::AREA), [])
             .on_laptop(Spot::on_stage().x(0.5..=0.995).y(0.25..=0.95))
             .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.575..=1.0)),
-        one(USER, 0.0, 0.0, upper(0.0)).aside(),
-        one(FRONT, 0.38, 0.0, upper(step)),
-        one(WORKER, 0.0, 0.5, worker).aside(),
-        one(ORDERS, 0.38, 0.5, orders),
-        one(DATABASE, 0.0, 1.0, database).aside(),
-        one(STOCK, 0.38, 1.0, stock).aside(),
+        zone(USER).on_laptop(left.y(0.0)).on_phone(upper.x(0.0)).aside(),
+        zone(FRONT).on_laptop(right.y(0.0)).on_phone(upper.x(step)),
+        zone(WORKER).on_laptop(left.y(0.5)).on_phone(worker).aside(),
+        zone(ORDERS).on_laptop(right.y(0.5)).on_phone(orders),
+        zone(DATABASE).on_laptop(left.y(1.0)).on_phone(database).aside(),
+        zone(STOCK).on_laptop(right.y(1.0)).on_phone(stock).aside(),
         Zone::of(Form::Line, collectors)
             .on_laptop(Spot::on_stage().x(0.7..=1.0).y(0.0).box_width_px(170.0).box_rows(1))
-            .on_phone(Spot::on_stage().x(2.0 * step..=1.0).y(0.0).box_width_px(width).box_rows(1)),
+            .on_phone(upper.x(2.0 * step..=1.0)),
     ]
 }
 
-/// The tab on a service's plate.
+/// What a service is doing, for the tab on its plate.
 fn activity(world: &World<Tracing>, id: NodeId, lang: Lang) -> &'static str {
     let tasks = service(world, id).map_or(&[][..], |service| &service.tasks);
     let in_work = tasks.iter().find(|task| matches!(task.stage, Stage::InWork(_)));
@@ -53,7 +62,7 @@ fn activity(world: &World<Tracing>, id: NodeId, lang: Lang) -> &'static str {
     }
 }
 
-/// A trace looks the same on a plate and on a message.
+/// The text and colour of a trace id, which are the same on plates and on messages.
 pub fn trace_chip(trace: u128, lang: Lang) -> (String, Tint) {
     (say!(lang, "trace {}", "编号 {}", short(trace)), COLLECTED)
 }

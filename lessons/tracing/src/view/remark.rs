@@ -1,6 +1,7 @@
-//! The line under the tree: what sampling or the clocks have done to it.
+//! The caption under the drawn trace, which says how sampling or wrong clocks have affected it. As on the stage, F is
+//! the front service, S the stock service and C the collector.
 
-use crate::parts::{adjusts, call_of, disk, end_us, offset_us, placed, service, shown, stored};
+use crate::parts::{adjusts, call_of, disk, end_us, offset_us, placed_spans, service, shown, stored};
 use crate::protocol::{COLLECTOR, FRONT, Message, SAMPLED, STOCK, Span, Tracing, USER, Variant, is_in_share, spans_of};
 use crate::story::clocks::OFF_US;
 use crate::words::{short, time};
@@ -17,35 +18,35 @@ pub fn is_undecided(world: &World<Tracing>, trace: u128) -> bool {
     let decisions = disk(world, COLLECTOR).map_or(&[][..], |disk| &disk.decisions);
     disk(world, FRONT).is_some_and(|disk| disk.records_all)
         && world.protocol().percent.is_some()
-        && decisions.iter().all(|it| it.0 != trace)
+        && decisions.iter().all(|(decided, _)| *decided != trace)
 }
 
 /// The spans of the tree. A trace that was just kept for its error comes before newer ones.
-pub fn drawn(world: &World<Tracing>) -> Vec<Span> {
+pub fn drawn_spans(world: &World<Tracing>) -> Vec<Span> {
     let kept = decision(world).filter(|(_, keep)| *keep && !adjusts(world));
     let kept = kept.map_or_else(Vec::new, |(trace, _)| spans_of(stored(world), trace));
     match kept.iter().any(|span| span.failed) {
         true => kept.into_iter().cloned().collect(),
-        false => placed(world),
+        false => placed_spans(world),
     }
 }
 
 /// When S really began, if the collector has moved its span far from there.
-/// Once the clock of F is set too, the story has left that subject.
+/// `None` once F's clock is set too, because the story is then about F.
 pub fn true_start_us(world: &World<Tracing>, spans: &[Span]) -> Option<i64> {
     let (call, work) = call_of(spans, STOCK).filter(|_| adjusts(world) && offset_us(world, FRONT) == 0)?;
-    let told = stored(world).iter().rfind(|span| span.id == work.id)?;
-    let really_us = told.began_us - offset_us(world, STOCK);
+    let reported = stored(world).iter().rfind(|span| span.id == work.id)?;
+    let really_us = reported.began_us - offset_us(world, STOCK);
     // A start outside the call means that the clock has been set since.
     let is_possible = (call.began_us..end_us(call)).contains(&really_us);
     (is_possible && really_us.abs_diff(work.began_us) >= OFF_US).then_some(really_us)
 }
 
 pub fn remark(world: &World<Tracing>, spans: &[Span], lang: Lang) -> Option<String> {
-    of_clocks(world, spans, lang).or_else(|| of_sampling(world, lang))
+    clock_remark(world, spans, lang).or_else(|| sampling_remark(world, lang))
 }
 
-fn of_clocks(world: &World<Tracing>, spans: &[Span], lang: Lang) -> Option<String> {
+fn clock_remark(world: &World<Tracing>, spans: &[Span], lang: Lang) -> Option<String> {
     if let Some(root) = spans.iter().find(|span| span.parent.is_none() && offset_us(world, FRONT) < 0) {
         let took = time(root.took);
         return Some(match world.protocol().variants.has(Variant::WallDurations) {
@@ -74,21 +75,21 @@ fn of_clocks(world: &World<Tracing>, spans: &[Span], lang: Lang) -> Option<Strin
         .then(|| say!(lang, "C has moved S's span to the middle of its call", "C 把 S 的跨度移到了调用的正中"))
 }
 
-/// Whether an error is on its way to the user, of which no span tells.
+/// Whether an error is on its way to the user, and F has recorded no span of it.
 fn is_error_unseen(world: &World<Tracing>) -> bool {
-    let tells = |spans: &[Span]| spans.iter().any(|span| span.failed && span.service == FRONT);
+    let shows_error = |spans: &[Span]| spans.iter().any(|span| span.failed && span.service == FRONT);
     let mut is_sent = false;
     for flight in world.in_flight().values() {
         match &*flight.payload {
             Message::Answer { ok: false, .. } => is_sent |= flight.to == USER,
-            Message::Spans(spans) if tells(spans) => return false,
+            Message::Spans(spans) if shows_error(spans) => return false,
             _ => {}
         }
     }
-    is_sent && service(world, FRONT).is_some_and(|front| !tells(&front.ended))
+    is_sent && service(world, FRONT).is_some_and(|front| !shows_error(&front.ended))
 }
 
-fn of_sampling(world: &World<Tracing>, lang: Lang) -> Option<String> {
+fn sampling_remark(world: &World<Tracing>, lang: Lang) -> Option<String> {
     let percent = world.protocol().percent?;
     if disk(world, FRONT)?.records_all {
         let (trace, keep) = decision(world)?;

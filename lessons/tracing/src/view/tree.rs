@@ -1,6 +1,6 @@
 //! The backdrop: the headers of pending calls, and later the tree of their trace, with a bar for each call.
 
-use super::remark::{drawn, is_undecided, remark, true_start_us};
+use super::remark::{drawn_spans, is_undecided, remark, true_start_us};
 use super::{COLLECTED, FAILED, kind, tint};
 use crate::parts::{Header, end_us, headers};
 use crate::protocol::{Part, Row, SAMPLED, STOCK, Span, Tracing, is_whole, rows, slowest};
@@ -20,64 +20,69 @@ pub const HEADLINE: Subject = Subject::Circle(ABOVE, 0.0);
 pub const REMARK: Subject = Subject::Circle(UNDER, 0.0);
 /// The middle of the first row, and how far rows are apart.
 const FIRST_Y: f64 = 33.0;
-const LINE: f64 = 21.0;
+const ROW_HEIGHT: f64 = 21.0;
 /// The maximum number of rows that fit.
 const ROWS_MAX: u8 = 6;
-/// Where time begins and ends.
+/// The ends of the time axis.
 const LEFT: f64 = 90.0;
 const RIGHT: f64 = 344.0;
-/// How far a call is set in below the one that has caused it.
+/// How far a call is indented below the one that has caused it.
 const INDENT: f64 = 8.0;
-/// How high the bar of a call is, of the work on it, and of the time in the queue.
-const CALL: f64 = 16.0;
-const WORK: f64 = 10.0;
-const QUEUE: f64 = 3.0;
+/// The heights of the bars for a call, the work on it, and its time in the queue.
+const CALL_HEIGHT: f64 = 16.0;
+const WORK_HEIGHT: f64 = 10.0;
+const QUEUE_HEIGHT: f64 = 3.0;
 /// The room that a word beside a bar needs.
-const WORD: f64 = 50.0;
+const WORD_WIDTH: f64 = 50.0;
 /// The room that a pin beside a bar needs.
-const PIN: f64 = 30.0;
+const PIN_WIDTH: f64 = 30.0;
 /// The positions of the columns of headers.
-const HEADER: [f64; 4] = [54.0, 130.0, 215.0, 320.0];
+const COLUMNS_X: [f64; 4] = [54.0, 130.0, SPAN_ID_X, 320.0];
+const SPAN_ID_X: f64 = 215.0;
+/// The right edge of the column of durations.
+const DURATION_X: f64 = 395.0;
+/// How far the baseline of a text lies below its middle.
+const BASELINE: f64 = 5.6;
 
 fn label(x: f64, y: f64, align: Align, text: &str, tint: Tint) -> Mark {
-    Mark::label((x, y + 5.6), align, text.to_owned(), tint)
+    Mark::label((x, y + BASELINE), align, text.to_owned(), tint)
 }
 
-fn line(at: Point, text: &str, tint: Tint) -> [Mark; 2] {
+fn bulleted_line(at: Point, text: &str, tint: Tint) -> [Mark; 2] {
     let words = label(at.x + 12.0, at.y, Align::Start, text, tint);
     [Mark::Dot { at, radius: 4.0, tint }, words]
 }
 
 fn row_y(row: u8) -> f64 {
-    FIRST_Y + LINE * f64::from(row)
+    FIRST_Y + ROW_HEIGHT * f64::from(row)
 }
 
 pub fn backdrop(world: &World<Tracing>, lang: Lang) -> Backdrop {
-    let spans = drawn(world);
+    let spans = drawn_spans(world);
     let (mut marks, views) = match spans.is_empty() {
-        true => (of_headers(&headers(world), lang), Vec::new()),
-        false => of_spans(world, &spans, lang),
+        true => (header_table(&headers(world), lang), Vec::new()),
+        false => span_tree(world, &spans, lang),
     };
     if let Some(remark) = remark(world, &spans, lang) {
-        marks.extend(line(UNDER, &remark, COLLECTED));
+        marks.extend(bulleted_line(UNDER, &remark, COLLECTED));
     } else if !spans.is_empty() {
-        let key = lang
+        let legend = lang
             .pick("outline: the caller waits · bar: the callee's span", "方框：调用方在等待 · 横条：被调用方的跨度");
-        marks.push(label(UNDER.x + 12.0, UNDER.y, Align::Start, key, Tint::NEUTRAL));
+        marks.push(label(UNDER.x + 12.0, UNDER.y, Align::Start, legend, Tint::NEUTRAL));
     }
     Backdrop { marks: marks.into(), views }
 }
 
 /// The headers, stacked to show which parts stay the same.
-fn of_headers(headers: &[Header], lang: Lang) -> Vec<Mark> {
+fn header_table(headers: &[Header], lang: Lang) -> Vec<Mark> {
     if headers.is_empty() {
         let head = lang.pick("C has no spans yet", "C 还没有任何跨度");
-        return line(ABOVE, head, Tint::NEUTRAL).into();
+        return bulleted_line(ABOVE, head, Tint::NEUTRAL).into();
     }
     let head = lang.pick("The headers of the open calls", "尚未结束的调用的请求头");
-    let mut marks = Vec::from(line(ABOVE, head, Tint::NEUTRAL));
+    let mut marks = Vec::from(bulleted_line(ABOVE, head, Tint::NEUTRAL));
     let titles = [("call", "调用"), ("trace ID", "调用链编号"), ("span ID", "跨度编号"), ("recorded", "是否记录")];
-    for (x, (en, zh)) in HEADER.into_iter().zip(titles) {
+    for (x, (en, zh)) in COLUMNS_X.into_iter().zip(titles) {
         marks.push(label(x, FIRST_Y, Align::Start, lang.pick(en, zh), Tint::NEUTRAL));
     }
     for (row, (from, to, context)) in (1..ROWS_MAX).zip(headers) {
@@ -88,64 +93,65 @@ fn of_headers(headers: &[Header], lang: Lang) -> Vec<Mark> {
             (short_span(context.span), tint(*from)),
             (lang.pick(en, zh).to_owned(), Tint::NEUTRAL),
         ];
-        for (x, (text, tint)) in HEADER.into_iter().zip(texts) {
+        for (x, (text, tint)) in COLUMNS_X.into_iter().zip(texts) {
             marks.push(label(x, row_y(row), Align::Start, &text, tint));
         }
     }
     marks
 }
 
-/// The span ID of a header, counted from zero.
-pub fn header(place: u8) -> Subject {
-    let (x, y) = (HEADER[2] + 14.0, row_y(place + 1) + 2.0);
+/// The target of a pin on the span ID of a header in the table, counted from zero.
+pub fn header(index: u8) -> Subject {
+    let (x, y) = (SPAN_ID_X + 14.0, row_y(index + 1) + 2.0);
     Subject::Circle(Point { x, y }, 16.0)
 }
 
-/// A place after the work on a call, or at the wait before that work. It has no ring, which would cross other rows.
+/// The target of a pin in a call's row: at the wait before the work if `is_wait`, and otherwise after the work. Its
+/// radius is zero, because a ring would cross other rows.
 pub fn in_row(world: &World<Tracing>, from: NodeId, to: NodeId, is_wait: bool) -> Option<Subject> {
-    let spans = drawn(world);
+    let spans = drawn_spans(world);
     let spans: Vec<&Span> = spans.iter().collect();
     let axis = Axis::over(&spans);
-    (0..ROWS_MAX).zip(rows(&spans)).find_map(|(place, row)| {
+    (0..ROWS_MAX).zip(rows(&spans)).find_map(|(index, row)| {
         let call = row.call.filter(|call| call.service == from)?;
         let work = row.work.filter(|work| work.service == to)?;
-        let (called, begun) = (axis.x(call.began_us), axis.x(begun_us(work)));
+        let (called, dequeued) = (axis.x(call.began_us), axis.x(dequeued_us(work)));
         let x = match is_wait {
-            true if begun - called > 2.0 * PIN => called.midpoint(begun),
-            true => called - PIN / 2.0,
-            false if end_us(work) < call.began_us => axis.x(end_us(work)) + PIN / 2.0,
-            false => axis.x(end_us(call).max(end_us(work))) + PIN / 2.0,
+            true if dequeued - called > 2.0 * PIN_WIDTH => called.midpoint(dequeued),
+            true => called - PIN_WIDTH / 2.0,
+            false if end_us(work) < call.began_us => axis.x(end_us(work)) + PIN_WIDTH / 2.0,
+            false => axis.x(end_us(call).max(end_us(work))) + PIN_WIDTH / 2.0,
         };
         // The stage sets a pin two pixels above and left of its subject.
-        let (x, y) = (x.min(RIGHT - 8.0) + 2.0, row_y(place) + 2.0);
+        let (x, y) = (x.min(RIGHT - 8.0) + 2.0, row_y(index) + 2.0);
         Some(Subject::Circle(Point { x, y }, 0.0))
     })
 }
 
-/// A place before the duration of a service's first span.
-pub fn at_duration(world: &World<Tracing>, of: NodeId) -> Option<Subject> {
-    let spans = drawn(world);
+/// The target of a pin before the duration of a service's first span.
+pub fn at_duration(world: &World<Tracing>, service: NodeId) -> Option<Subject> {
+    let spans = drawn_spans(world);
     let spans: Vec<&Span> = spans.iter().collect();
-    Some(Subject::Circle(Point { x: RIGHT - 6.0, y: y_of(&spans, of)? + 2.0 }, 0.0))
+    Some(Subject::Circle(Point { x: RIGHT - 6.0, y: y_of(&spans, service)? + 2.0 }, 0.0))
 }
 
-/// A place at the foot of the line that marks when S really began.
+/// The target of a pin at the foot of the line that marks when the stock service really began.
 pub fn at_true_start(world: &World<Tracing>) -> Option<Subject> {
-    let spans = drawn(world);
+    let spans = drawn_spans(world);
     let at_us = true_start_us(world, &spans)?;
     let spans: Vec<&Span> = spans.iter().collect();
-    let (x, y) = (Axis::over(&spans).x(at_us) + 21.0, y_of(&spans, STOCK)? + 2.0 * LINE + 2.0);
+    let (x, y) = (Axis::over(&spans).x(at_us) + 21.0, y_of(&spans, STOCK)? + 2.0 * ROW_HEIGHT + 2.0);
     Some(Subject::Circle(Point { x, y }, 0.0))
 }
 
 /// The middle of the row of a service's first span.
-fn y_of(spans: &[&Span], of: NodeId) -> Option<f64> {
-    let found = (0..ROWS_MAX).zip(rows(spans)).find(|(_, row)| row.work.is_some_and(|work| work.service == of));
-    found.map(|(place, _)| row_y(place))
+fn y_of(spans: &[&Span], service: NodeId) -> Option<f64> {
+    let found = (0..ROWS_MAX).zip(rows(spans)).find(|(_, row)| row.work.is_some_and(|work| work.service == service));
+    found.map(|(index, _)| row_y(index))
 }
 
 /// When a request left the queue.
-fn begun_us(work: &Span) -> i64 {
+fn dequeued_us(work: &Span) -> i64 {
     let queued = i64::try_from(work.queued.0).unwrap_or(0);
     work.began_us.saturating_add(queued)
 }
@@ -157,13 +163,13 @@ struct Axis {
 }
 
 /// Longer spans do not stretch the axis, since that would make all others invisible.
-const SANE: Micros = Micros::from_s(60);
+const PLAUSIBLE_MAX: Micros = Micros::from_s(60);
 
 impl Axis {
     fn over(spans: &[&Span]) -> Self {
-        let sane = spans.iter().filter(|span| span.took < SANE);
-        let began = sane.clone().map(|span| span.began_us);
-        let (from_us, until_us) = (began.min(), sane.map(|span| end_us(span)).max());
+        let plausible = spans.iter().filter(|span| span.took < PLAUSIBLE_MAX);
+        let began = plausible.clone().map(|span| span.began_us);
+        let (from_us, until_us) = (began.min(), plausible.map(|span| end_us(span)).max());
         Self { from_us: from_us.unwrap_or(0), until_us: until_us.unwrap_or(0) }
     }
 
@@ -173,10 +179,10 @@ impl Axis {
         LEFT + (RIGHT - LEFT) * part.clamp(0.0, 1.0)
     }
 
-    fn bar(&self, (from_us, until_us): (i64, i64), y: f64, high: f64, tint: Tint) -> Mark {
+    fn bar(&self, (from_us, until_us): (i64, i64), y: f64, height: f64, tint: Tint) -> Mark {
         let x = self.x(from_us);
-        let size = Point { x: self.x(until_us) - x, y: high };
-        Mark::Bar(Bar { at: Point { x, y }, size, tint, filled: high < CALL })
+        let size = Point { x: self.x(until_us) - x, y: height };
+        Mark::Bar(Bar { at: Point { x, y }, size, tint, filled: height < CALL_HEIGHT })
     }
 }
 
@@ -185,21 +191,21 @@ fn bars(axis: &Axis, row: &Row, y: f64) -> Vec<Mark> {
     let mut marks = Vec::new();
     if let Some(call) = row.call {
         let tint = if call.failed { FAILED } else { tint(call.service) };
-        marks.push(axis.bar((call.began_us, end_us(call)), y, CALL, tint));
+        marks.push(axis.bar((call.began_us, end_us(call)), y, CALL_HEIGHT, tint));
     }
     if let Some(work) = row.work {
         let tint = if work.failed { FAILED } else { tint(work.service) };
-        let begun_us = begun_us(work);
-        if begun_us > work.began_us {
-            marks.push(axis.bar((work.began_us, begun_us), y, QUEUE, tint));
+        let dequeued_us = dequeued_us(work);
+        if dequeued_us > work.began_us {
+            marks.push(axis.bar((work.began_us, dequeued_us), y, QUEUE_HEIGHT, tint));
         }
-        marks.push(axis.bar((begun_us, end_us(work)), y, WORK, tint));
+        marks.push(axis.bar((dequeued_us, end_us(work)), y, WORK_HEIGHT, tint));
     }
     marks
 }
 
 /// A word beside a row that has failed, or that holds the longest wait.
-fn word(axis: &Axis, row: &Row, longest: Option<(Part, Micros)>, y: f64, lang: Lang) -> Option<Mark> {
+fn row_annotation(axis: &Axis, row: &Row, longest: Option<(Part, Micros)>, y: f64, lang: Lang) -> Option<Mark> {
     let (call, work) = (row.call?, row.work?);
     let (en, zh, tint) = match longest? {
         _ if work.failed => ("error", "出错", FAILED),
@@ -208,14 +214,14 @@ fn word(axis: &Axis, row: &Row, longest: Option<(Part, Micros)>, y: f64, lang: L
         _ => return None,
     };
     let left = axis.x(call.began_us.min(work.began_us));
-    let right = axis.x(end_us(call).max(end_us(work))) + PIN;
-    let before = (left - LEFT >= WORD).then_some((left - 6.0, Align::End));
-    let (x, align) = before.or((RIGHT - right >= WORD).then_some((right, Align::Start)))?;
+    let right = axis.x(end_us(call).max(end_us(work))) + PIN_WIDTH;
+    let before = (left - LEFT >= WORD_WIDTH).then_some((left - 6.0, Align::End));
+    let (x, align) = before.or((RIGHT - right >= WORD_WIDTH).then_some((right, Align::Start)))?;
     Some(label(x, y, align, lang.pick(en, zh), tint))
 }
 
 /// The tree of a trace, as far as the collector has it; and the same in words for the State tab.
-fn of_spans(world: &World<Tracing>, spans: &[Span], lang: Lang) -> (Vec<Mark>, Vec<NodeView>) {
+fn span_tree(world: &World<Tracing>, spans: &[Span], lang: Lang) -> (Vec<Mark>, Vec<NodeView>) {
     let true_start_us = true_start_us(world, spans);
     let spans = &spans.iter().collect::<Vec<_>>();
     let (rows, axis, longest) = (rows(spans), Axis::over(spans), slowest(spans));
@@ -231,32 +237,32 @@ fn of_spans(world: &World<Tracing>, spans: &[Span], lang: Lang) -> (Vec<Mark>, V
         _ => say!(lang, "spans are missing", "还缺少跨度"),
     };
     let head = say!(lang, "Trace {} · {about}", "调用链 {} · {about}", short(trace));
-    let mut marks = Vec::from(line(ABOVE, &head, COLLECTED));
-    for (place, row) in (0..ROWS_MAX).zip(&rows) {
+    let mut marks = Vec::from(bulleted_line(ABOVE, &head, COLLECTED));
+    for (index, row) in (0..ROWS_MAX).zip(&rows) {
         // The callee is unknown until its span has arrived.
         let who = row.work.map(|work| work.service);
         let (noun, colour) = who.map_or(("?", Tint::NEUTRAL), |id| (kind(id, lang).noun, tint(id)));
         let noun = noun.to_lowercase();
-        let (x, y) = (6.0 + INDENT * f64::from(row.depth), row_y(place));
+        let (x, y) = (6.0 + INDENT * f64::from(row.depth), row_y(index));
         marks.push(label(x, y, Align::Start, &noun, colour));
         marks.extend(bars(&axis, row, y));
         if let Some(at_us) = true_start_us.filter(|_| who == Some(STOCK)) {
             let words = lang.pick("S's true start", "S 的实际起点");
-            marks.push(label(axis.x(at_us) + 4.0, y + 2.0 * LINE, Align::End, words, Tint::NEUTRAL));
-            marks.push(axis.bar((at_us, at_us), y + 0.55 * LINE, 2.0 * LINE, Tint::NEUTRAL));
+            marks.push(label(axis.x(at_us) + 4.0, y + 2.0 * ROW_HEIGHT, Align::End, words, Tint::NEUTRAL));
+            marks.push(axis.bar((at_us, at_us), y + 0.55 * ROW_HEIGHT, 2.0 * ROW_HEIGHT, Tint::NEUTRAL));
         } else if true_start_us.is_none() {
-            marks.extend(word(&axis, row, longest, y, lang));
+            marks.extend(row_annotation(&axis, row, longest, y, lang));
         }
         let took = row.work.or(row.call).map(|span| time(span.took));
-        marks.push(label(395.0, y, Align::End, &took.unwrap_or_default(), Tint::NEUTRAL));
+        marks.push(label(DURATION_X, y, Align::End, &took.unwrap_or_default(), Tint::NEUTRAL));
     }
-    (marks, vec![view(&rows, spans, lang)])
+    (marks, vec![state_view(&rows, spans, lang)])
 }
 
 /// The names of the rows in the State tab.
-const ROWS: [&str; 8] = ["1", "2", "3", "4", "5", "6", "7", "8"];
+const ROW_NAMES: [&str; 8] = ["1", "2", "3", "4", "5", "6", "7", "8"];
 
-fn view(rows: &[Row], spans: &[&Span], lang: Lang) -> NodeView {
+fn state_view(rows: &[Row], spans: &[&Span], lang: Lang) -> NodeView {
     let in_words = |row: &Row| {
         let caller = row.call.map(|call| {
             let (from, took) = (name(call.service), time(call.took));
@@ -273,7 +279,7 @@ fn view(rows: &[Row], spans: &[&Span], lang: Lang) -> NodeView {
         });
         strung([caller, work].into_iter().flatten(), " · ")
     };
-    let named = ROWS.into_iter().zip(rows);
+    let named = ROW_NAMES.into_iter().zip(rows);
     let trace = spans.first().map_or(0, |span| span.trace);
     NodeView {
         name: say!(lang, "trace {}", "调用链 {}", short(trace)),

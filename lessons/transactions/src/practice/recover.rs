@@ -100,8 +100,8 @@ impl Kind for Recover {
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         let tx = self.transaction;
-        let place = self.log.iter().position(|(it, _)| *it == tx);
-        let (case, reason) = match place.map(|it| self.log[it].1) {
+        let index = self.log.iter().position(|(it, _)| *it == tx);
+        let (case, reason) = match index.map(|it| self.log[it].1) {
             Some(State::Prepared) => (
                 "promise",
                 say!(
@@ -144,8 +144,8 @@ impl Kind for Recover {
             ),
         };
         let explanation = Explanation::new(case, reason);
-        match place {
-            Some(place) => explanation.outline_value("log", place),
+        match index {
+            Some(index) => explanation.outline_value("log", index),
             None if self.log.is_empty() => explanation.outline(&["log", "transaction"]),
             None => explanation.outline(&["transaction"]),
         }

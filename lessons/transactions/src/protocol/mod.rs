@@ -156,8 +156,8 @@ impl Transactions {
     }
 
     /// A client, counted from zero.
-    pub fn client(&self, place: u16) -> NodeId {
-        NodeId(self.banks + 1 + place)
+    pub fn client(&self, index: u16) -> NodeId {
+        NodeId(self.banks + 1 + index)
     }
 
     /// The time between two copies of an unanswered message.

@@ -1,15 +1,15 @@
 //! A saga books step by step without locks, shows a half-done transfer, and compensates when a bank refuses.
 
 use super::{
-    Card, MONEY, MOVE, Script, bank_facts, last_bank, last_client, latest, money_lost, of_banks, of_banks_in, progress,
-    share, when_idle,
+    B1, B2, Card, MONEY, MOVE, Script, fact_of_banks, fact_of_banks_at_card, fact_of_banks_in, last_bank, last_client,
+    latest_message, money_lost, progress, start_transfer, when_idle,
 };
 use crate::TransactionsLesson as This;
-use crate::books::{Record, World, bank_wrote, banks, disk, holder, pending};
-use crate::properties::half_seen;
+use crate::properties::wrong_audit;
 use crate::protocol::{Body, Note, Reply, Request, State, Transactions};
+use crate::queries::{Record, World, bank_in_state, bank_wrote, banks, disk, pending};
 use engine::i18n::Text;
-use engine::sim::{Input, Latency, LinkChange, LinkTo, MessageFault, Micros, NodeId, What};
+use engine::sim::{Input, Latency, LinkChange, LinkTo, MessageFault, Micros, What};
 use kit::scene::Subject;
 use kit::session::{Lesson, Params, Prediction, Seen};
 use kit::{Question, ask, everybody_runs, given, named, on_note, option_of, sent, told, track};
@@ -18,28 +18,31 @@ pub const SCRIPT: Script = Script::new("saga", track!("Saga", "Saga", ["mode" = 
 
 const CARDS: &[Card] = &[
     Card::new("saga", everybody_runs)
-        .pins(|seen| vec![Some(progress(seen)), Some(of_banks(seen, "lock")), Some(MONEY)]),
-    Card::new("debit", on_note!(Note::Booked(..)))
-        .act(first_saga)
-        .pins(|seen| vec![latest(seen, |body| matches!(body, Body::Ask(_))), step(seen), seen.fact(NodeId(1), "log")]),
-    Card::new("lost", lost).act(drop_credit).catching().pins(|seen| {
-        vec![seen.message(|it| it.lost), seen.once_card_reached(progress(seen)), bank_facts(seen, "lock")]
+        .pins(|seen| vec![Some(progress(seen)), Some(fact_of_banks(seen, "lock")), Some(MONEY)]),
+    Card::new("debit", on_note!(Note::Booked(..))).act(first_saga).pins(|seen| {
+        vec![latest_message(seen, |body| matches!(body, Body::Ask(_))), step_message(seen), seen.fact(B2, "log")]
     }),
-    Card::new("half", |world, records| half_seen(world, records).is_some())
+    Card::new("lost", lost).act(drop_credit).catching().pins(|seen| {
+        vec![seen.message(|it| it.lost), seen.once_card_reached(progress(seen)), fact_of_banks_at_card(seen, "lock")]
+    }),
+    Card::new("half", |world, records| wrong_audit(world, records).is_some())
         .act(audit)
         // The audit needs an idle client.
         .only_if(|params| This::protocol(params).clients > 1)
         .pins(|seen| {
-            vec![latest(seen, |body| matches!(body, Body::Answer(Reply::Sum(_)))), seen.once_card_reached(MONEY)]
+            vec![
+                latest_message(seen, |body| matches!(body, Body::Answer(Reply::Sum(_)))),
+                seen.once_card_reached(MONEY),
+            ]
         }),
     Card::new("complete", on_note!(Note::Wrote(_, State::Committed)))
         .act(|world| when_idle(world, MOVE))
-        .pins(|seen| vec![step(seen), finally(seen, State::Done, "log"), seen.once_card_reached(MONEY)]),
+        .pins(|seen| vec![step_message(seen), fact_at_card(seen, State::Done, "log"), seen.once_card_reached(MONEY)]),
     Card::new("refused", on_note!(Note::Wrote(_, State::Tombstone))).act(share_with_frozen).pins(|seen| {
         vec![
-            finally(seen, State::Done, "balance"),
-            latest(seen, |body| matches!(body, Body::No(_))),
-            of_banks_in(seen, State::Tombstone, "log"),
+            fact_at_card(seen, State::Done, "balance"),
+            latest_message(seen, |body| matches!(body, Body::No(_))),
+            fact_of_banks_in(seen, State::Tombstone, "log"),
         ]
     }),
     Card::new("again", on_note!(Note::Repeated(_)))
@@ -50,16 +53,16 @@ const CARDS: &[Card] = &[
             vec![
                 seen.message(|it| it.lost),
                 seen.once_card_reached(progress(seen)),
-                finally(seen, State::Undone, "log"),
+                fact_at_card(seen, State::Undone, "log"),
             ]
         })
         .offer_replay(given!["variant" = "undo-twice"], money_lost),
     Card::new("settled", on_note!(Note::Wrote(_, State::Aborted))).pins(|seen| {
-        let answer = latest(seen, |body| matches!(body, Body::Answer(_)));
-        let confirmed = seen.message(|it| it.from == NodeId(1) && !it.lost && it.payload.body == Body::Undone);
-        let last = seen.message(|it| it.to == NodeId(0) && matches!(it.payload.body, Body::Undo(_)));
+        let answer = latest_message(seen, |body| matches!(body, Body::Answer(_)));
+        let confirmed = seen.message(|it| it.from == B2 && !it.lost && it.payload.body == Body::Undone);
+        let last = seen.message(|it| it.to == B1 && matches!(it.payload.body, Body::Undo(_)));
         // With other settings, these banks may have nothing to undo.
-        let logs = || finally(seen, State::Undone, "log");
+        let logs = || fact_at_card(seen, State::Undone, "log");
         vec![confirmed.or_else(logs), last.or_else(logs), answer]
     }),
 ];
@@ -70,13 +73,13 @@ fn has_compensation(params: &Params) -> bool {
     protocol.banks > 2 || !protocol.credits_first
 }
 
-fn step(seen: &Seen<'_, Transactions>) -> Option<Subject> {
-    latest(seen, |body| matches!(body, Body::Step(_)))
+fn step_message(seen: &Seen<'_, Transactions>) -> Option<Subject> {
+    latest_message(seen, |body| matches!(body, Body::Step(_)))
 }
 
-/// At the card: a fact of the banks in this state, or else of all.
-fn finally(seen: &Seen<'_, Transactions>, state: State, name: &'static str) -> Option<Subject> {
-    seen.once_card_reached(of_banks_in(seen, state, name).unwrap_or_else(|| of_banks(seen, name)))
+/// Once the card is reached, points at a fact of the banks in this state, or of all banks if none is in it.
+fn fact_at_card(seen: &Seen<'_, Transactions>, state: State, name: &'static str) -> Option<Subject> {
+    seen.once_card_reached(fact_of_banks_in(seen, state, name).unwrap_or_else(|| fact_of_banks(seen, name)))
 }
 
 /// Starts a transfer. Replies and the audit must arrive before a step times out, so a short timeout first gets faster links.
@@ -102,7 +105,7 @@ fn drop_credit(world: &World) -> Option<Input> {
 }
 
 fn drop_confirmation(world: &World) -> Option<Input> {
-    drop_first(world, Body::Undone).or_else(|| share(world))
+    drop_first(world, Body::Undone).or_else(|| start_transfer(world))
 }
 
 fn lost(_: &World, records: &[Record]) -> bool {
@@ -116,9 +119,15 @@ fn audit(world: &World) -> Option<Input> {
 
 /// Freezes the last account, and then starts a transfer that needs it.
 fn share_with_frozen(world: &World) -> Option<Input> {
-    let (transfer, last) = (share(world)?, last_bank(world));
+    let (transfer, last) = (start_transfer(world)?, last_bank(world));
     Some(if disk(world, last).frozen { transfer } else { ask(last, &Request::Freeze(true)) })
 }
+
+/// The first option of `undo-first`. The others are the banks.
+const NO_BANK: usize = 0;
+// The options of `undo-again`.
+const BALANCE_CHANGES: usize = 0;
+const BALANCE_STAYS: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Transactions>> {
     vec![
@@ -130,24 +139,25 @@ fn questions(_: &Params) -> Vec<Prediction<Transactions>> {
                 _ => None,
             })
             .within(Micros::from_s(5))
-            .otherwise(0),
+            .otherwise(NO_BANK),
         Question::<Transactions>::new("undo-again")
             .asked_when(undo_repeated)
             .options(|_| vec![Text::new("it changes again", "再变一次"), Text::new("it stays the same", "保持不变")])
             .answer(|_, records| {
                 told(records, |_, note| match note {
-                    Note::Wrote(_, State::Undone) => Some(0),
-                    Note::Repeated(_) => Some(1),
+                    Note::Wrote(_, State::Undone) => Some(BALANCE_CHANGES),
+                    Note::Repeated(_) => Some(BALANCE_STAYS),
                     _ => None,
                 })
             })
             .within(Micros::from_s(5))
-            .otherwise(1),
+            .otherwise(BALANCE_STAYS),
     ]
 }
 
 fn refused_midway(world: &World, records: &[Record]) -> bool {
-    matches!(bank_wrote(world, records), Some((_, tx, State::Tombstone)) if holder(world, tx, State::Done).is_some())
+    let Some((_, tx, State::Tombstone)) = bank_wrote(world, records) else { return false };
+    bank_in_state(world, tx, State::Done).is_some()
 }
 
 fn undo_repeated(world: &World, records: &[Record]) -> bool {

@@ -1,15 +1,17 @@
-//! The banks promise and the coordinator decides, so its crash leaves them all waiting.
+//! The story of two-phase commit: the banks promise and the coordinator decides, so its crash leaves them all waiting.
+//! The playground shows why a waiting bank must not give up.
 
 use super::{
-    Card, MONEY, Script, bank_facts, crash_in, ending, final_outcome, from_coordinator, last_bank, latest, log,
-    of_banks, of_banks_in, orphaned, outcomes, progress, share,
+    B1, B2, Card, MONEY, STAYS_IN_DOUBT, Script, coordinator_crashed_midway, crash_in, fact_of_banks,
+    fact_of_banks_at_card, fact_of_banks_in, final_outcome, from_coordinator, last_bank, latest_message, log,
+    outcome_option, outcomes, progress, start_transfer,
 };
 use crate::TransactionsLesson as This;
-use crate::books::{
-    Record, World, all_locked, balances, bank_wrote, banks, capital, coordinator, coordinator_is_down, disk, locks,
-    pending, rounds,
-};
 use crate::protocol::{Body, Note, Phase, Request, State, Transactions};
+use crate::queries::{
+    Record, World, all_locked, balances, bank_wrote, banks, coordinator, coordinator_is_down, disk, locks,
+    opening_total, pending, rounds,
+};
 use engine::explore::drive;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId, What};
@@ -25,44 +27,44 @@ pub const SCRIPT: Script =
 
 const CARDS: &[Card] = &[
     Card::new("accounts", everybody_runs)
-        .pins(|seen| vec![Some(of_banks(seen, "balance")), Some(MONEY), Some(progress(seen))]),
-    Card::new("prepare", on_note!(Note::Began(..))).act(share).pins(|seen| {
+        .pins(|seen| vec![Some(fact_of_banks(seen, "balance")), Some(MONEY), Some(progress(seen))]),
+    Card::new("prepare", on_note!(Note::Began(..))).act(start_transfer).pins(|seen| {
         vec![
-            latest(seen, |body| matches!(body, Body::Ask(_))),
+            latest_message(seen, |body| matches!(body, Body::Ask(_))),
             from_coordinator(seen, |body| matches!(body, Body::Prepare(..))),
             seen.once_card_reached(progress(seen)),
         ]
     }),
     Card::new("promise", on_note!(Note::Wrote(_, State::Prepared))).pins(|seen| {
-        vec![of_banks_in(seen, State::Prepared, "log"), latest(seen, |body| matches!(body, Body::Yes(_)))]
+        vec![fact_of_banks_in(seen, State::Prepared, "log"), latest_message(seen, |body| matches!(body, Body::Yes(_)))]
     }),
     Card::new("decide", on_note!(Note::Wrote(_, State::Committed)))
-        .act(share)
+        .act(start_transfer)
         .pins(|seen| vec![seen.once_card_reached(log(seen)), from_coordinator(seen, |body| body == Body::Commit)]),
     Card::new("book", on_note!(Note::Booked(..))).pins(|seen| {
         vec![
-            of_banks_in(seen, State::Committed, "balance"),
-            latest(seen, |body| body == Body::Ack),
+            fact_of_banks_in(seen, State::Committed, "balance"),
+            latest_message(seen, |body| body == Body::Ack),
             seen.once_card_reached(MONEY),
         ]
     }),
-    Card::new("crash", orphaned).act(|world| crash_in(world, Phase::Voting)).pins(|seen| {
-        let promises = all_locked(seen.world).then(|| of_banks(seen, "log"));
+    Card::new("crash", coordinator_crashed_midway).act(|world| crash_in(world, Phase::Voting)).pins(|seen| {
+        let promises = all_locked(seen.world).then(|| fact_of_banks(seen, "log"));
         vec![promises, seen.node(coordinator(seen.world)), seen.once_card_reached(log(seen))]
     }),
     Card::new("blocked", asked_in_vain).pins(|seen| {
         let help = seen.message(|it| it.arrived && it.payload.body == Body::Help);
-        // From the right, since the first two banks have that message between them.
+        // The last bank comes first, since the message `help` is drawn between the first two.
         let locked = Subject::Facts((0..=last_bank(seen.world).0).rev().map(NodeId).collect(), "lock");
         vec![
-            latest(seen, |body| body == Body::Inquire),
-            help.or(bank_facts(seen, "log")),
+            latest_message(seen, |body| body == Body::Inquire),
+            help.or(fact_of_banks_at_card(seen, "log")),
             seen.once_card_reached(locked),
         ]
     }),
     Card::new("presume", |world, _| locks(world) == 0).act(restart_after_asking).pins(|seen| {
         let restarted = seen.world.node(coordinator(seen.world)).map(|_| log(seen));
-        vec![restarted, from_coordinator(seen, |body| body == Body::Abort), bank_facts(seen, "lock")]
+        vec![restarted, from_coordinator(seen, |body| body == Body::Abort), fact_of_banks_at_card(seen, "lock")]
     }),
 ];
 
@@ -78,7 +80,7 @@ fn banks_ask_each_other(world: &World) -> bool {
     flights.any(|flight| flight.payload.body == Body::Help)
 }
 
-/// Leaves time for the question of [`nobody_knew`].
+/// Restarts the coordinator only after the banks have asked each other, so that the question `recovery` comes first.
 fn restart_after_asking(world: &World) -> Option<Input> {
     restart_somebody::<This>(world).filter(|_| !banks_ask_each_other(world))
 }
@@ -86,23 +88,23 @@ fn restart_after_asking(world: &World) -> Option<Input> {
 fn questions(_: &Params) -> Vec<Prediction<Transactions>> {
     vec![
         Question::<Transactions>::new("who-decides")
-            .asked_when(orphaned)
+            .asked_when(coordinator_crashed_midway)
             .options(outcomes)
             .answer(final_outcome)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(STAYS_IN_DOUBT),
         Question::<Transactions>::new("recovery")
             .asked_when(nobody_knew)
             .options(outcomes)
             .answer(after_restart)
             .within(Micros::from_s(60))
-            .otherwise(2),
+            .otherwise(STAYS_IN_DOUBT),
         Question::<Transactions>::new("late-prepare")
             .asked_when(prepared_late)
             .options(outcomes)
             .answer(final_outcome)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(STAYS_IN_DOUBT),
     ]
 }
 
@@ -120,8 +122,8 @@ fn after_restart(world: &World, _: &[Record]) -> Option<usize> {
     let until = world.now() + Micros::from_s(60);
     drive(&mut copy, &mut [], &[], until, &mut records);
     Some(match locks(&copy) {
-        0 => ending(&copy, tx),
-        _ => 2,
+        0 => outcome_option(&copy, tx),
+        _ => STAYS_IN_DOUBT,
     })
 }
 
@@ -131,9 +133,6 @@ fn prepared_late(world: &World, records: &[Record]) -> bool {
         && world.node(coordinator(world)).is_some()
         && rounds(world).is_empty()
 }
-
-const B1: NodeId = NodeId(0);
-const B2: NodeId = NodeId(1);
 
 fn playground() -> Playground<Transactions> {
     let patience = Safeguard::new(
@@ -169,7 +168,7 @@ fn reconnect(world: &World) -> Option<Input> {
 fn outcome(played: &Played<Transactions>, lang: Lang) -> Outcome {
     let world = played.world;
     let (sum, pending) = (balances(world), pending(world));
-    let lost = capital(world) - sum - pending;
+    let lost = opening_total(world) - sum - pending;
     let words = match (lost, pending) {
         (0, 0) => say!(lang, "nothing lost: banks hold {sum}", "分文不少，总额 {sum}"),
         (0, _) => {
@@ -186,12 +185,15 @@ fn outcome(played: &Played<Transactions>, lang: Lang) -> Outcome {
 /// One sentence each for the debit, for B2's doubt, and for the arrival of the decision at B2. The first
 /// message that either bank receives after the start is the commit.
 fn explain(played: &Played<Transactions>, lang: Lang) -> Vec<Sentence> {
+    const DEBIT: usize = 0;
+    const DOUBT: usize = 1;
+    const DECISION: usize = 2;
     let amount = disk(played.start, B2).promise.map_or(0, |it| it.delta);
     let (mut sentences, mut has_given_up) = ([None, None, None], false);
     for record in &played.records {
-        let (place, node, words) = match record.what {
+        let (index, node, words) = match record.what {
             What::Delivered { to: B1, .. } => (
-                0,
+                DEBIT,
                 B1,
                 say!(
                     lang,
@@ -202,7 +204,7 @@ fn explain(played: &Played<Transactions>, lang: Lang) -> Vec<Sentence> {
             What::Noted { node: B2, note: Note::Wrote(_, State::Aborted) } => {
                 has_given_up = true;
                 (
-                    1,
+                    DOUBT,
                     B2,
                     say!(
                         lang,
@@ -213,7 +215,7 @@ fn explain(played: &Played<Transactions>, lang: Lang) -> Vec<Sentence> {
             }
             // A bank writes to another only to ask for the decision.
             What::Sent { from: B2, to: B1, .. } => (
-                1,
+                DOUBT,
                 B2,
                 say!(
                     lang,
@@ -222,7 +224,7 @@ fn explain(played: &Played<Transactions>, lang: Lang) -> Vec<Sentence> {
                 ),
             ),
             What::Delivered { to: B2, .. } if has_given_up => (
-                2,
+                DECISION,
                 B2,
                 say!(
                     lang,
@@ -231,7 +233,7 @@ fn explain(played: &Played<Transactions>, lang: Lang) -> Vec<Sentence> {
                 ),
             ),
             What::Delivered { to: B2, .. } => (
-                2,
+                DECISION,
                 B2,
                 say!(
                     lang,
@@ -241,7 +243,7 @@ fn explain(played: &Played<Transactions>, lang: Lang) -> Vec<Sentence> {
             ),
             _ => continue,
         };
-        sentences[place].get_or_insert(Sentence::new(record, node, words));
+        sentences[index].get_or_insert(Sentence::new(record, node, words));
     }
     sentences.into_iter().flatten().collect()
 }

@@ -1,8 +1,8 @@
 //! The stage in words: where the nodes stand, and what their plates and the State tab say.
 
 use super::{BOOKED, CANCELLED, COMPENSATED, LOSS, PRE_COMMITTED, PROMISED};
-use crate::books::{World, all_locked, balances, banks, capital, coordinator, disk, pending, rounds};
 use crate::protocol::{ClientMemory, Mode, Node, Phase, Reply, State, Timer, Transactions, Tx, Variant};
+use crate::queries::{World, all_locked, balances, banks, coordinator, disk, opening_total, pending, rounds};
 use crate::{TransactionsLesson as This, words::record};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Power};
@@ -15,32 +15,40 @@ const RECORDS_MAX: usize = 4;
 
 /// The coordinator stands between its clients, above the banks. On a phone, more than three banks take two rows.
 pub fn zones(protocol: &Transactions) -> Vec<Zone> {
-    let spot = |x, y, width, rows| Spot::on_stage().x(x).y(y).box_width_px(width).box_rows(rows);
-    let one = |id, wide, tall| Zone::of(Form::Line, [id]).on_laptop(wide).on_phone(tall);
-    let mut zones = vec![one(protocol.coordinator(), spot(0.5, 0.0, 250.0, 2), spot(0.5, 0.0, 176.0, 2))];
-    for place in 0..protocol.clients {
-        let x = f64::from(place);
-        zones.push(one(protocol.client(place), spot(x, 0.06, 140.0, 0), spot(x, 0.0, 74.0, 0)).aside());
+    let top_centre = Spot::on_stage().x(0.5).y(0.0).box_rows(2);
+    let mut zones = vec![
+        Zone::of(Form::Line, [protocol.coordinator()])
+            .on_laptop(top_centre.box_width_px(250.0))
+            .on_phone(top_centre.box_width_px(176.0)),
+    ];
+    for index in 0..protocol.clients {
+        let edge = Spot::on_stage().x(f64::from(index));
+        zones.push(
+            Zone::of(Form::Line, [protocol.client(index)])
+                .on_laptop(edge.y(0.06).box_width_px(140.0))
+                .on_phone(edge.y(0.0).box_width_px(74.0))
+                .aside(),
+        );
     }
-    for place in 0..protocol.banks {
-        let x = f64::from(place) / f64::from(protocol.banks - 1);
-        let (width, y, rows) = match protocol.banks {
-            ..=3 => (190.0, 0.92, 3),
-            _ => (160.0, 0.94 - 0.45 * f64::from(place % 2), 2),
+    for index in 0..protocol.banks {
+        let bank = Spot::on_stage().x(f64::from(index) / f64::from(protocol.banks - 1)).box_rows(3);
+        let (laptop, phone) = match protocol.banks {
+            ..=3 => (bank.box_width_px(190.0), bank.y(0.92)),
+            _ => (bank.box_width_px(160.0), bank.y(0.94 - 0.45 * f64::from(index % 2)).box_rows(2)),
         };
-        zones.push(one(NodeId(place), spot(x, 0.94, width, 3), spot(x, y, 115.0, rows)));
+        zones.push(Zone::of(Form::Line, [NodeId(index)]).on_laptop(laptop.y(0.94)).on_phone(phone.box_width_px(115.0)));
     }
     zones
 }
 
 /// The transaction that the plates are about. Earlier records would be mistaken for its outcome.
 pub fn current(world: &World) -> Tx {
-    let book = disk(world, coordinator(world));
-    match (book.open.first(), world.protocol().mode) {
+    let coordinator_disk = disk(world, coordinator(world));
+    match (coordinator_disk.open.first(), world.protocol().mode) {
         // An audit takes a number too, but in a saga it leaves no record.
         (Some(job), Mode::Saga) => job.tx,
-        (None, Mode::Saga) => book.log.last().map_or(0, |(tx, _)| *tx),
-        _ => book.last,
+        (None, Mode::Saga) => coordinator_disk.log.last().map_or(0, |(tx, _)| *tx),
+        _ => coordinator_disk.last,
     }
 }
 
@@ -110,32 +118,34 @@ pub fn facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
 }
 
 fn variables(world: &World, id: NodeId, lang: Lang) -> Vec<ViewRow> {
+    const ON_DISK: bool = true;
+    const IN_MEMORY: bool = false;
     let (disk, mut rows) = (disk(world, id), Vec::new());
     let mut add =
         |en, zh, values: Vec<String>, durable| rows.push(row(lang.pick(en, zh), joined(values, "; "), durable));
     if id < coordinator(world) {
-        add("balance", "余额", vec![disk.balance().to_string()], true);
+        add("balance", "余额", vec![disk.balance().to_string()], ON_DISK);
         add(
             "locked by",
             "持锁事务",
             disk.promise.iter().map(|it| format!("#{}: {:+}", it.tx, it.delta)).collect(),
-            true,
+            ON_DISK,
         );
     } else {
-        add("last number", "最新编号", vec![disk.last.to_string()], true);
+        add("last number", "最新编号", vec![disk.last.to_string()], ON_DISK);
     }
     if id <= coordinator(world) {
         let newest = disk.log.iter().rev().take(RECORDS_MAX);
-        add("log", "日志", newest.map(|(tx, state)| format!("#{tx} {}", record(*state, lang))).collect(), true);
+        add("log", "日志", newest.map(|(tx, state)| format!("#{tx} {}", record(*state, lang))).collect(), ON_DISK);
     }
     match world.node(id) {
         Some(Node::Coordinator(rounds)) => {
             let missing =
                 rounds.iter().flat_map(|round| round.missing.ids().map(|id| format!("#{} B{id}", round.job.tx)));
-            add("waits for", "等待答复", missing.collect(), false);
+            add("waits for", "等待答复", missing.collect(), IN_MEMORY);
         }
         Some(Node::Client(client)) => {
-            add("requests", "请求", client.queue.iter().map(|it| This::request(it, lang)).collect(), false)
+            add("requests", "请求", client.queue.iter().map(|it| This::request(it, lang)).collect(), IN_MEMORY)
         }
         _ => {}
     }
@@ -196,7 +206,7 @@ fn client_role(client: &ClientMemory, lang: Lang) -> String {
     }
 }
 
-/// What the banks go by.
+/// The protocol's main rule, in a few words.
 fn rule(mode: Mode, lang: Lang) -> &'static str {
     match mode {
         Mode::TwoPhase => lang.pick("all book a transfer, or none", "要么都记账，要么都不记"),
@@ -209,7 +219,7 @@ fn rule(mode: Mode, lang: Lang) -> &'static str {
 pub fn money(world: &World, lang: Lang) -> SceneSet {
     let (sum, pending) = (balances(world), pending(world));
     let total = sum + pending;
-    let lost = capital(world) - total;
+    let lost = opening_total(world) - total;
     let label = match (lost, pending) {
         (0, 0) if disk(world, coordinator(world)).last == 0 => {
             let rule = rule(world.protocol().mode, lang);

@@ -1,4 +1,5 @@
-//! The short lesson on the Byzantine generals.
+//! The mode of the Byzantine generals, and queries on its battles. A *battle* is one run of the algorithm, from an
+//! order to the decisions. It is identified by its commander and its number.
 
 mod plates;
 pub mod properties;
@@ -20,14 +21,15 @@ pub fn shown(world: &World) -> Option<(NodeId, u64)> {
         Some((battle.decided.is_none(), (commander, battle.number)))
     });
     let last: Vec<(bool, (NodeId, u64))> = last.collect();
-    let count = |battle| last.iter().filter(|(_, other)| *other == battle).count();
-    let key = |(open, battle): &(bool, (NodeId, u64))| (*open, count(*battle), battle.1);
-    let (_, best) = last.iter().max_by_key(|battle| key(battle))?;
+    let generals_in = |battle| last.iter().filter(|(_, other)| *other == battle).count();
+    let (_, best) = last
+        .iter()
+        .max_by_key(|&&(is_open, (commander, number))| (is_open, generals_in((commander, number)), number))?;
     Some(*best)
 }
 
-/// The battle on the stage. It is there from the moment of its order, before any lieutenant knows of it.
-pub fn on_stage(world: &World) -> Option<(NodeId, u64)> {
+/// The battle whose orders are in flight, even if no lieutenant knows of it yet; or else the result of [`shown`].
+pub fn battle_on_stage(world: &World) -> Option<(NodeId, u64)> {
     let mut orders = world.in_flight().values().filter_map(|flight| {
         let message = Byzantine::message_of(&flight.payload)?;
         let (latest, _) = Byzantine::node(world, flight.from)?.commanded?;
@@ -36,7 +38,7 @@ pub fn on_stage(world: &World) -> Option<(NodeId, u64)> {
     orders.next().or_else(|| shown(world))
 }
 
-/// A lieutenant's part in the battle that is shown.
+/// The commander of the battle that is shown, and this lieutenant's state in that battle.
 pub fn part(world: &World, id: NodeId) -> Option<(NodeId, &Battle)> {
     part_in(world, id, shown(world))
 }

@@ -1,8 +1,8 @@
-//! The stage in words: where the generals stand, and what their plates say.
+//! The layout of the generals, and the facts on their plates: their roles, and the orders that they have heard.
 
-use super::super::{Mode, Staged, World, lies};
+use super::super::{Mode, ModePlates, World, lies};
 use super::view::{tint, votes};
-use super::{on_stage, part_in, words};
+use super::{battle_on_stage, part_in, words};
 use crate::protocol;
 use crate::protocol::byzantine::{Battle, Byzantine, Order, Timer};
 use engine::i18n::{Lang, say};
@@ -11,7 +11,7 @@ use kit::arc;
 use kit::scene::{Fact, Form, NodeKind, Pictogram, Piece, Spot, Zone};
 use kit::session::NodeFacts;
 
-impl Staged for Byzantine {
+impl ModePlates for Byzantine {
     /// Four stand in a square, which leaves a phone more room for their messages than a ring does.
     fn zones(&self) -> Vec<Zone> {
         let (form, rows) = match self.generals {
@@ -29,11 +29,11 @@ impl Staged for Byzantine {
         NodeKind::new(Pictogram::Flag, lang.pick("General", "将军"))
     }
     fn facts(&self, world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
-        let shown = on_stage(world);
+        let shown = battle_on_stage(world);
         let commands = shown.is_some_and(|(commander, _)| commander == id);
-        // Any general can command. Until one has, it is the first, as in all stories.
-        let is_unbegun = world.slots().iter().all(|slot| slot.disk.byzantine.commanded == 0);
-        if shown.is_some() || is_unbegun {
+        // Any general can command. Until one has, G1 is shown as the commander, as in all stories.
+        let is_before_first_battle = world.slots().iter().all(|slot| slot.disk.byzantine.commanded == 0);
+        if shown.is_some() || is_before_first_battle {
             let is_commander = if shown.is_some() { commands } else { id == NodeId(0) };
             facts.crowned(is_commander).role(if is_commander {
                 lang.pick("commander", "司令官")
@@ -48,7 +48,7 @@ impl Staged for Byzantine {
             let order = node.commanded.map(|(_, order)| order);
             facts.tint(order.map(tint).unwrap_or_default()).show(match lies(world, id) {
                 true => Fact::new("order", "", vec![Piece::Bad(say!(lang, "traitor", "叛徒"))]),
-                false => line("order", say!(lang, "orders", "下令"), order, lang),
+                false => order_fact("order", say!(lang, "orders", "下令"), order, lang),
             });
         } else if let Some((commander, battle)) = part_in(world, id, shown) {
             let timer = world.slot(id).and_then(|slot| arc(slot, &protocol::Timer::Byzantine(Timer::Round(commander))));
@@ -56,8 +56,8 @@ impl Staged for Byzantine {
             if let Some(order) = battle.decided.filter(|_| !lies(world, id)) {
                 facts.role(say!(lang, "decides: {}", "决定：{}", words::order(order, lang)));
             }
-            reports(self, battle, commander, id, lang, facts);
-        } else if is_unbegun && !lies(world, id) {
+            show_reports(self, battle, commander, id, lang, facts);
+        } else if is_before_first_battle && !lies(world, id) {
             if id == NodeId(0) {
                 facts.show(Fact::words("order", "", lang.pick("no order yet", "尚无命令")));
             } else {
@@ -66,7 +66,7 @@ impl Staged for Byzantine {
             }
             facts.show(Fact::words("doubt", "", lang.pick("may be a traitor", "可能是叛徒")));
         } else {
-            facts.show(line("order", say!(lang, "no order yet", "尚无命令"), None, lang));
+            facts.show(order_fact("order", say!(lang, "no order yet", "尚无命令"), None, lang));
             if !lies(world, id) && shown.is_some_and(|(commander, _)| lies(world, commander)) {
                 facts.show(Fact::words("goal", "", lang.pick("IC1: act alike", "IC1：行动一致")));
             }
@@ -74,30 +74,38 @@ impl Staged for Byzantine {
     }
 }
 
-fn line(id: &'static str, words: String, order: Option<Order>, lang: Lang) -> Fact {
+fn order_fact(id: &'static str, words: String, order: Option<Order>, lang: Lang) -> Fact {
     let mut pieces = vec![Piece::Words(words)];
     pieces.extend(order.map(|order| Piece::Chip(words::order(order, lang), tint(order))));
     Fact::new(id, "", pieces)
 }
 
-/// What a lieutenant has heard from the commander, and from the others.
-fn reports(byzantine: &Byzantine, battle: &Battle, commander: NodeId, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
+/// Shows what a lieutenant has heard, in up to three lines: the commander's order, and a report from each other
+/// lieutenant. If there are more than two reports, the last two lines count those for attack and for retreat.
+fn show_reports(
+    byzantine: &Byzantine,
+    battle: &Battle,
+    commander: NodeId,
+    id: NodeId,
+    lang: Lang,
+    facts: &mut NodeFacts,
+) {
     let heard = votes(byzantine, &battle.heard, commander, id);
     let mut others = byzantine.general_ids().filter(|it| *it != id && *it != commander);
+    // Each line's fact id, and the order that it counts if there are too many reports.
     let lines = [("order", None), ("report", Some(Order::Attack)), ("last", Some(Order::Retreat))];
-    for (&(name, counted), &(mut order, missing)) in lines.iter().zip(&heard) {
-        let from = counted.and_then(|_| others.next()).unwrap_or(commander);
+    for (&(name, tallied_order), &(mut order, missing)) in lines.iter().zip(&heard) {
+        let from = tallied_order.and_then(|_| others.next()).unwrap_or(commander);
         let words = match order {
-            // More reports than a plate has lines are counted.
-            _ if counted.is_some() && heard.len() > lines.len() => {
-                order = counted;
-                say!(lang, "{} report", "{} 人说", heard[1..].iter().filter(|it| it.0 == counted).count())
+            _ if tallied_order.is_some() && heard.len() > lines.len() => {
+                order = tallied_order;
+                say!(lang, "{} report", "{} 人说", heard[1..].iter().filter(|it| it.0 == tallied_order).count())
             }
             None => say!(lang, "waits for G{from}", "等待 G{from}"),
             _ if missing => say!(lang, "G{from} silent", "G{from} 无声"),
             _ if from == commander => say!(lang, "G{from} says", "G{from} 说"),
             _ => say!(lang, "via G{from}", "G{from} 转告"),
         };
-        facts.show(line(name, words, order, lang));
+        facts.show(order_fact(name, words, order, lang));
     }
 }

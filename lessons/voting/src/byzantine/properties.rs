@@ -1,21 +1,25 @@
-//! The property claimed for OM(m): interactive consistency.
+//! The properties of the Byzantine generals: with at most m faulty generals, the loyal lieutenants agree (IC1) and obey
+//! a loyal commander (IC2).
 
-use super::super::{Mode, Record, World, lies};
+use super::super::{HONEST, Mode, Record, World, lies};
 use super::{all_decided, decided, words};
 use crate::protocol::Voting;
 use crate::protocol::byzantine::{Byzantine, Note, Order};
 use engine::checks::Watch;
 use engine::i18n::{Lang, Text, say};
-use engine::sim::{Input, Lie, Micros, NodeFault, NodeId, Power, Slot, Target, What};
+use engine::sim::{Input, Micros, NodeFault, NodeId, Power, Slot, Target, What};
 use kit::session::Traffic;
 use kit::{add_once, both, progress, remember, strung};
 
 /// How many battles are watched at once.
 const BATTLES_MAX: usize = 8;
 
-/// Every property of this mode, with nothing seen of it yet.
+/// The properties of this mode, in their initial state.
+///
+/// `unless` hits when too many nodes are faulty for a guarantee to apply, and `regardless` when the promise is broken,
+/// whatever the reason. `with_goal` keeps the monitor of an earlier release for tasks, so that no mark changes.
 pub fn properties() -> Vec<Watch<Voting>> {
-    let too_many = || remember(|battles: &mut Battles, world, records| battles.observe(None, world, records));
+    let too_many_faulty = || remember(|battles: &mut Battles, world, records| battles.observe(None, world, records));
     vec![
         Watch::always(
             "ic1",
@@ -25,8 +29,11 @@ pub fn properties() -> Vec<Watch<Voting>> {
                 "出错的将军不超过 m 个时，所有忠诚的副官服从同一个命令。",
             ),
             remember(|battles: &mut Battles, world, records| battles.observe(Some(Battle::divided), world, records)),
-        ).regardless(remember(|battles: &mut Battles, world, records| battles.regardless(Battle::divided, world, records)))
-        .unless(too_many()),
+        )
+        .regardless(remember(|battles: &mut Battles, world, records| {
+            battles.violation_despite_faults(Battle::divided, world, records)
+        }))
+        .unless(too_many_faulty()),
         Watch::always(
             "ic2",
             Text::new("IC2: the commander's order", "IC2：服从司令官"),
@@ -38,9 +45,14 @@ pub fn properties() -> Vec<Watch<Voting>> {
                 battles.blame_reuse(records);
                 battles.observe(Some(Battle::disobeyed), world, records)
             }),
-        ).with_goal(remember(|battles: &mut Battles, world, records| battles.observe(Some(Battle::disobeyed), world, records)))
-        .regardless(remember(|battles: &mut Battles, world, records| battles.regardless(Battle::disobeyed, world, records)))
-        .unless(too_many()),
+        )
+        .with_goal(remember(|battles: &mut Battles, world, records| {
+            battles.observe(Some(Battle::disobeyed), world, records)
+        }))
+        .regardless(remember(|battles: &mut Battles, world, records| {
+            battles.violation_despite_faults(Battle::disobeyed, world, records)
+        }))
+        .unless(too_many_faulty()),
         Watch::sometimes(
             "despite-traitor",
             Text::new("Agreement despite a traitor", "有叛徒仍一致"),
@@ -48,7 +60,7 @@ pub fn properties() -> Vec<Watch<Voting>> {
                 "A general lies, yet the loyal lieutenants all decide the same.",
                 "有人说谎，忠诚的副官仍作出相同的决定。",
             ),
-            remember(despite),
+            remember(agreement_despite_lie),
         ),
         Watch::eventually(
             "decide-again",
@@ -65,7 +77,7 @@ pub fn properties() -> Vec<Watch<Voting>> {
     ]
 }
 
-/// A command waits until all loyal lieutenants have decided.
+/// Reports a step in which an order is given or served. It counts as served when all loyal lieutenants have decided.
 pub fn commands(world: &World, records: &[Record]) -> Option<Traffic> {
     match all_decided(world, records) {
         true => Some(Traffic::Served),
@@ -73,8 +85,8 @@ pub fn commands(world: &World, records: &[Record]) -> Option<Traffic> {
     }
 }
 
-/// Agreement despite a lie.
-fn despite(lied: &mut bool, world: &World, records: &[Record]) -> Option<Text> {
+/// Hits when the loyal lieutenants agree after some general has lied.
+fn agreement_despite_lie(lied: &mut bool, world: &World, records: &[Record]) -> Option<Text> {
     *lied |= Byzantine::noted(records, |note| matches!(note, Note::Lied { .. }));
     let same = |orders: &[Order]| orders.windows(2).all(|pair| pair[0] == pair[1]);
     let agreed = *lied && all_decided(world, records) && same(&decided(world)?);
@@ -98,19 +110,19 @@ struct Battle {
 #[derive(Clone, Hash, Default)]
 struct Battles {
     watched: Vec<Battle>,
-    /// Whose disk was wiped: it may give the number of an old battle to a new one.
+    /// The generals whose disks were wiped. They may reuse an old battle's number.
     wiped: Vec<NodeId>,
 }
 
 /// True for a general that does not keep to the algorithm just now.
 fn is_disturbed(slot: &Slot<Voting>) -> bool {
-    slot.lie != Lie(0) || !matches!(slot.power, Power::Up) || slot.slow > Micros::ZERO || slot.clock.drift_ppm() != 0
+    slot.lie != HONEST || !matches!(slot.power, Power::Up) || slot.slow > Micros::ZERO || slot.clock.drift_ppm() != 0
 }
 
 impl Battles {
     fn find(&mut self, (commander, number): (NodeId, u64)) -> Option<&mut Battle> {
-        let is_it = |battle: &&mut Battle| battle.commander == commander && battle.number == number;
-        self.watched.iter_mut().find(is_it)
+        let is_wanted = |battle: &&mut Battle| battle.commander == commander && battle.number == number;
+        self.watched.iter_mut().find(is_wanted)
     }
 
     /// A commander whose disk has lost a write can give two orders under one number. It is then faulty in that battle.
@@ -125,7 +137,7 @@ impl Battles {
         }
     }
 
-    /// Begins the battles of a step.
+    /// Starts to watch the battles that are ordered in this step.
     fn begin(&mut self, records: &[Record]) {
         for (commander, note) in Byzantine::notes(records) {
             let Note::Commanded { battle, order } = note else {
@@ -146,7 +158,7 @@ impl Battles {
     }
 
     /// Marks the currently faulty generals in every monitored battle.
-    fn look(&mut self, world: &World, records: &[Record]) {
+    fn mark_faulty(&mut self, world: &World, records: &[Record]) {
         for record in records {
             if let What::Input { input, node } = &record.what
                 && let Input::Node(target, NodeFault::RestartWiped) = &**input
@@ -170,9 +182,14 @@ impl Battles {
         }
     }
 
-    /// What `broken` finds after a decision if every general but the traitors is loyal, however many are faulty.
-    fn regardless(&mut self, broken: fn(&Battle) -> Option<Text>, world: &World, records: &[Record]) -> Option<Text> {
-        let is_unclaimed = self.observe(None, world, records).is_some();
+    /// What `check` finds after a decision if every general but the traitors is loyal, however many are faulty.
+    fn violation_despite_faults(
+        &mut self,
+        check: fn(&Battle) -> Option<Text>,
+        world: &World,
+        records: &[Record],
+    ) -> Option<Text> {
+        let are_too_many_faulty = self.observe(None, world, records).is_some();
         let decided = Byzantine::notes(records).find_map(|(_, note)| match note {
             Note::Decided { battle, .. } => Some(*battle),
             _ => None,
@@ -180,33 +197,33 @@ impl Battles {
         // If a wiped commander has used a number twice, a decision may belong to either battle.
         let mut battles = self.watched.iter().filter(|it| (it.commander, it.number) == decided);
         let battle = battles.next().filter(|first| battles.all(|it| it.order == first.order))?;
-        let how = broken(&Battle { faulty: battle.traitors.clone(), ..battle.clone() })?;
-        if is_unclaimed {
-            return Some(how);
+        let violation = check(&Battle { faulty: battle.traitors.clone(), ..battle.clone() })?;
+        if are_too_many_faulty {
+            return Some(violation);
         }
         Some(both(|lang| {
             say!(
                 lang,
                 "{} The algorithm counts as faulty: {}.",
                 "{}算法视为出错的将军：{}。",
-                how.get(lang),
+                violation.get(lang),
                 battle.faults(lang)
             )
         }))
     }
 
-    /// The violation that `broken` finds in a battle after a lieutenant decides in this step. Without
-    /// `broken`, it reports a decision that more than m faulty generals put outside the claims.
+    /// The violation that `check` finds in a battle after a lieutenant decides in this step. Without
+    /// `check`, it reports a decision for which nothing is guaranteed, since more than m generals are faulty.
     fn observe(
         &mut self,
-        broken: Option<fn(&Battle) -> Option<Text>>,
+        check: Option<fn(&Battle) -> Option<Text>>,
         world: &World,
         records: &[Record],
     ) -> Option<Text> {
         let m = usize::from(Byzantine::of(world)?.m);
         // Faults count from the step in which a battle begins.
         self.begin(records);
-        self.look(world, records);
+        self.mark_faulty(world, records);
         Byzantine::notes(records).find_map(|(id, note)| match note {
             Note::Missed { battle, from } => {
                 let battle = self.find(*battle)?;
@@ -217,9 +234,9 @@ impl Battles {
                 let battle = self.find(*battle)?;
                 battle.decided.push((id, *order));
                 if battle.faulty.len() <= m {
-                    return broken?(battle);
+                    return check?(battle);
                 }
-                broken.is_none().then(|| {
+                check.is_none().then(|| {
                     both(|lang| {
                         let faults = battle.faults(lang);
                         say!(
@@ -261,7 +278,7 @@ impl Battle {
         decided.filter(|(id, _)| self.is_loyal(*id))
     }
 
-    /// How loyal lieutenants decide differently.
+    /// Describes two loyal lieutenants who decide differently, if there are any.
     fn divided(&self) -> Option<Text> {
         let (first, other) = self.loyal().next()?;
         let (id, order) = self.loyal().find(|(id, order)| *order != other && *id != first)?;

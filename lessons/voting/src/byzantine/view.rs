@@ -1,6 +1,6 @@
 //! Where a general stands, and his rows in the State tab.
 
-use super::super::{Drawn, World, circle, lies};
+use super::super::{ModePicture, World, circle, lies};
 use super::{part, words};
 use crate::protocol::byzantine::{Byzantine, Order, Path, Tree};
 use engine::i18n::Lang;
@@ -12,10 +12,11 @@ use kit::{disk_row, memory_row, row_if, strung};
 /// How many paths of received orders the State tab shows.
 const PATHS_MAX: usize = 32;
 
-impl Drawn for Byzantine {
+impl ModePicture for Byzantine {
     fn places(&self) -> Vec<Place> {
         let radius = if self.generals > 5 { 40.0 } else { 46.0 };
-        circle(self.generals, radius, 488.0).collect()
+        let bottom_y = 488.0;
+        circle(self.generals, radius, bottom_y).collect()
     }
     fn name(&self, id: NodeId) -> String {
         format!("G{id}")
@@ -60,7 +61,7 @@ pub fn tint(order: Order) -> Tint {
     }
 }
 
-/// An order where there is no room for its word, in every language.
+/// An order's abbreviation, which is the same in every language.
 pub fn letter(order: Order) -> &'static str {
     match order {
         Order::Attack => "A",

@@ -1,6 +1,6 @@
-//! Messages, notes and lies in words.
+//! The texts of the generals' messages, notes and lies.
 
-use super::super::{Lies, Worded, World};
+use super::super::{HONEST, Lies, ModeWording, World};
 use super::view::{letter, tint};
 use crate::protocol::byzantine::lies::{OPPOSITE, RANDOM, SILENT, SPLIT, Tell, lie_to, tells};
 use crate::protocol::byzantine::{Byzantine, Command, Message, Note, Order, Timer};
@@ -9,7 +9,7 @@ use engine::sim::{Lie, NodeId};
 use kit::session::{LieChoice, MessageKind, MessageRow, NoteRow, Wanted};
 use kit::strung;
 
-/// An order.
+/// The name of an order.
 pub fn order(order: Order, lang: Lang) -> String {
     match order {
         Order::Attack => say!(lang, "attack", "进攻"),
@@ -21,7 +21,7 @@ pub fn order(order: Order, lang: Lang) -> String {
 static TELLS: [(&str, Tell); 4] =
     [("truth", Tell::Truth), ("attack", Tell::Attack), ("retreat", Tell::Retreat), ("nothing", Tell::Nothing)];
 
-fn tell_words(id: NodeId, tell: Tell) -> Text {
+fn tell_label(id: NodeId, tell: Tell) -> Text {
     match tell {
         Tell::Truth => text!("tell G{id} the truth", "对 G{id} 说实话"),
         Tell::Attack => text!("tell G{id}: attack", "对 G{id} 说：进攻"),
@@ -31,13 +31,13 @@ fn tell_words(id: NodeId, tell: Tell) -> Text {
 }
 
 /// The generals who do not get the truth under a lie, and what each gets instead.
-fn lied(byzantine: &Byzantine, lie: Lie) -> impl Iterator<Item = (NodeId, Tell)> {
+fn deceived(byzantine: &Byzantine, lie: Lie) -> impl Iterator<Item = (NodeId, Tell)> {
     let ids = byzantine.general_ids();
     let told = ids.filter_map(move |id| Some((id, tells(lie, id)?)));
     told.filter(|(_, tell)| *tell != Tell::Truth)
 }
 
-impl Worded for Byzantine {
+impl ModeWording for Byzantine {
     #[rustfmt::skip]
     const LIES: Lies = Lies(&[
         ("silent", SILENT, Text::new("say nothing", "不作声")),
@@ -57,8 +57,10 @@ impl Worded for Byzantine {
                     [first, _] => say!(lang, "G{first} said", "G{first} 说"),
                     _ => say!(lang, "order", "命令"),
                 }},
-                badge: (said(), tint(message.order)),
-                description: {path.iter().rev().skip(1).fold(said(), |words, id| say!(lang, "G{id} says: {words}", "G{id} 说：{words}"))},
+                chip: (said(), tint(message.order)),
+                description: {path.iter().rev().skip(1).fold(said(), |words, id| {
+                    say!(lang, "G{id} says: {words}", "G{id} 说：{words}")
+                })},
             }
         }};
         row.letters = letter(message.order);
@@ -110,22 +112,22 @@ impl Worded for Byzantine {
     fn reply((): &(), _: Lang) -> String {
         String::new()
     }
-    /// In one of the ways that have names, or to each other general as chosen.
-    fn lie_choices(&self, node: NodeId, now: Lie) -> Vec<LieChoice> {
+    /// The named lies, and then every way to change what one other general is told.
+    fn lie_choices(&self, node: NodeId, current: Lie) -> Vec<LieChoice> {
         let others = self.general_ids().filter(|id| *id != node);
         let each = others.flat_map(|id| {
-            let told = tells(now, id).unwrap_or(Tell::Truth);
+            let told = tells(current, id).unwrap_or(Tell::Truth);
             let other = Tell::ALL.into_iter().filter(move |tell| *tell != told);
-            other.map(move |tell| LieChoice { label: tell_words(id, tell), lie: lie_to(now, id, tell) })
+            other.map(move |tell| LieChoice { label: tell_label(id, tell), lie: lie_to(current, id, tell) })
         });
         Self::LIES.choices().chain(each).collect()
     }
     fn lie(&self, lie: Lie, lang: Lang) -> Option<String> {
-        if let Some((_, does)) = Self::LIES.of(lie) {
-            return Some(does.get(lang).to_owned());
+        if let Some((_, description)) = Self::LIES.describe(lie) {
+            return Some(description.get(lang).to_owned());
         }
-        let words = |(id, tell)| tell_words(id, tell).get(lang).to_owned();
-        Some(strung(lied(self, lie).map(words), ", ")).filter(|words| !words.is_empty())
+        let words = |(id, tell)| tell_label(id, tell).get(lang).to_owned();
+        Some(strung(deceived(self, lie).map(words), ", ")).filter(|words| !words.is_empty())
     }
     /// `split`, or `2=attack,3=retreat,4=nothing` to choose for each general.
     fn parse_lie(words: &str) -> Option<Lie> {
@@ -135,17 +137,17 @@ impl Worded for Byzantine {
             let (_, tell) = TELLS.iter().find(|(name, _)| *name == tell)?;
             Some(lie_to(lie, NodeId(number.checked_sub(1)?), *tell))
         };
-        let chosen = || words.split(',').try_fold(Lie(0), each);
+        let chosen = || words.split(',').try_fold(HONEST, each);
         Self::LIES.named(words).or_else(chosen)
     }
     fn print_lie(&self, lie: Lie) -> Option<String> {
-        if let Some((name, _)) = Self::LIES.of(lie) {
+        if let Some((name, _)) = Self::LIES.describe(lie) {
             return Some(name.to_owned());
         }
         let part = |(id, told)| {
             let (name, _) = TELLS.iter().find(|(_, tell)| *tell == told)?;
             Some(format!("{id}={name}"))
         };
-        Some(strung(lied(self, lie).filter_map(part), ",")).filter(|words| !words.is_empty())
+        Some(strung(deceived(self, lie).filter_map(part), ",")).filter(|words| !words.is_empty())
     }
 }

@@ -1,6 +1,6 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! The layout of the modules, voters and client, and the facts on their plates.
 
-use super::super::{Mode, OPEN, RIGHT, Staged, WRONG, Worded, World, lies};
+use super::super::{Mode, ModePlates, ModeWording, PENDING, RIGHT, WRONG, World, lies};
 use super::view::{computed, is_right};
 use crate::protocol;
 use crate::protocol::majority::{Client, Input, Majority, Message, Node, Output, Timer, Voter};
@@ -10,8 +10,8 @@ use kit::scene::{Cell, Fact, Form, NodeKind, Pictogram, Piece, Spot, Tint, Zone}
 use kit::session::NodeFacts;
 use kit::{NOBODY, arc};
 
-impl Staged for Majority {
-    /// Inputs go up, answers down and outputs to the left, each on ways of their own.
+impl ModePlates for Majority {
+    /// Inputs go up, answers down and outputs to the left, so their arrows stay apart.
     fn zones(&self) -> Vec<Zone> {
         let (form, inset, bottom) = match self.modules {
             ..=3 => (Form::Line, 0.1, 0.0),
@@ -47,20 +47,20 @@ impl Staged for Majority {
         NodeKind::new(pictogram, lang.pick(en, zh))
     }
     fn facts(&self, world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
-        // What is left of an earlier input would pass for the result of this one.
+        // Inputs are numbered by `round`. State from an earlier round is hidden, or it would look like the new result.
         let round = world.slot(self.client_id());
         let round = round.map_or(0, |slot| slot.disk.majority.rounds);
         let timer = |timer| arc(world.slot(id)?, &protocol::Timer::Majority(timer));
         match Self::node(world, id) {
-            Some(Node::Module { .. }) => module(world, id, round, lang, facts),
-            Some(Node::Voter(seen)) => {
+            Some(Node::Module { .. }) => module_facts(world, id, round, lang, facts),
+            Some(Node::Voter(state)) => {
                 let idle = Voter::default();
-                let seen = if seen.round >= round { seen } else { &idle };
+                let state = if state.round >= round { state } else { &idle };
                 facts.timer(timer(Timer::Deadline));
-                voter(self, world, id, seen, lang, facts);
+                voter_facts(self, world, id, state, lang, facts);
             }
-            Some(Node::Client(seen)) => {
-                client(world, seen, round, lang, facts.timer(timer(Timer::GiveUp)));
+            Some(Node::Client(state)) => {
+                client_facts(world, state, round, lang, facts.timer(timer(Timer::GiveUp)));
             }
             None => {}
         }
@@ -78,7 +78,7 @@ pub fn tint(value: u32) -> Tint {
     if root * root == value { [Tint(1), Tint(2), Tint(4)][root as usize % 3] } else { WRONG }
 }
 
-fn verdict(right: bool) -> Tint {
+fn verdict_tint(right: bool) -> Tint {
     if right { RIGHT } else { WRONG }
 }
 
@@ -90,7 +90,7 @@ fn nothing() -> Vec<Piece> {
     vec![Piece::Words(NOBODY.to_owned())]
 }
 
-fn judged(output: Output, right: bool, lang: Lang) -> Vec<Piece> {
+fn marked_output(output: Output, right: bool, lang: Lang) -> Vec<Piece> {
     match output {
         Output::Value(value) if right => {
             vec![chip(value), Piece::Good(say!(lang, "right", "正确"))]
@@ -100,14 +100,14 @@ fn judged(output: Output, right: bool, lang: Lang) -> Vec<Piece> {
     }
 }
 
-fn module(world: &World, id: NodeId, round: u64, lang: Lang, facts: &mut NodeFacts) {
+fn module_facts(world: &World, id: NodeId, round: u64, lang: Lang, facts: &mut NodeFacts) {
     let last = computed(world, id).filter(|last| last.round >= round);
     let input = last.map_or("x²".to_owned(), |last| format!("{}²", last.input.0));
     let answer = last.map(|last| {
         let right = last.answer.is_some_and(|value| is_right(last.input, value));
-        facts.tint(verdict(right));
+        facts.tint(verdict_tint(right));
         match last.answer {
-            Some(value) => judged(Output::Value(value), right, lang),
+            Some(value) => marked_output(Output::Value(value), right, lang),
             None => vec![Piece::Bad(say!(lang, "silent", "无声"))],
         }
     });
@@ -115,42 +115,43 @@ fn module(world: &World, id: NodeId, round: u64, lang: Lang, facts: &mut NodeFac
     facts.show(Fact::new("answer", "", answer.unwrap_or_default()));
 }
 
-/// The input of this number, as the modules have it.
+/// The input of a round, as the modules remember it.
 fn input_of(world: &World, round: u64) -> Option<Input> {
     let last = |id| computed(world, id).filter(|last| last.round == round);
     Some(world.ids().find_map(last)?.input)
 }
 
-/// What a voter has said to the client about its input, which it does not keep itself.
-fn said(majority: &Majority, world: &World, id: NodeId, round: u64) -> Option<Output> {
+/// The output that a voter sent in a round. A faulty voter does not store that, so it is read from the message in
+/// flight, or from the client.
+fn sent_output(majority: &Majority, world: &World, id: NodeId, round: u64) -> Option<Output> {
     let flights = world.in_flight().values().filter(|it| it.from == id);
     let mut outputs = flights.filter_map(|it| match Majority::message_of(&it.payload)? {
-        Message::Output { round: of, output } if *of == round => Some(*output),
+        Message::Output { round: output_round, output } if *output_round == round => Some(*output),
         _ => None,
     });
     outputs.next().or_else(|| {
         let Node::Client(client) = Majority::node(world, majority.client_id())? else {
             return None;
         };
-        let is_its = majority.voters == 1 && client.waiting.is_none();
-        Some(client.last.filter(|_| is_its)?.0)
+        let is_from_this_voter = majority.voters == 1 && client.waiting.is_none();
+        Some(client.last.filter(|_| is_from_this_voter)?.0)
     })
 }
 
-fn voter(majority: &Majority, world: &World, id: NodeId, seen: &Voter, lang: Lang, facts: &mut NodeFacts) {
-    if let (Some(output), Some(input)) = (seen.output, input_of(world, seen.round)) {
-        facts.tint(verdict(matches!(output, Output::Value(value) if is_right(input, value))));
+fn voter_facts(majority: &Majority, world: &World, id: NodeId, state: &Voter, lang: Lang, facts: &mut NodeFacts) {
+    if let (Some(output), Some(input)) = (state.output, input_of(world, state.round)) {
+        facts.tint(verdict_tint(matches!(output, Output::Value(value) if is_right(input, value))));
     }
     let cells =
-        seen.answers.iter().map(|(_, value)| Cell { label: value.to_string(), tint: tint(*value), solid: false });
-    let answers = match seen.answers.is_empty() {
+        state.answers.iter().map(|(_, value)| Cell { label: value.to_string(), tint: tint(*value), solid: false });
+    let answers = match state.answers.is_empty() {
         true => nothing(),
         false => vec![Piece::Cells(cells.collect(), 0)],
     };
     let of_all = |count| say!(lang, "{count} of {}", "{count}/{}", majority.modules);
-    let (label, votes) = match seen.output {
+    let (label, votes) = match state.output {
         Some(Output::Value(value)) => {
-            let same = seen.answers.iter().filter(|(_, other)| *other == value).count();
+            let same = state.answers.iter().filter(|(_, other)| *other == value).count();
             // A broken voter settles for less than a majority.
             let piece = if same * 2 > usize::from(majority.modules) { Piece::Good } else { Piece::Bad };
             let votes = vec![chip(value), piece(of_all(same))];
@@ -163,12 +164,13 @@ fn voter(majority: &Majority, world: &World, id: NodeId, seen: &Voter, lang: Lan
     };
     // A lost output leaves no trace, but a sound voter has sent what it decided.
     let is_sound = majority.voter_fault_ppm == 0 && !lies(world, id);
-    let output = said(majority, world, id, seen.round).or(seen.output.filter(|_| is_sound)).map(|said| match said {
-        Output::Value(value) if seen.output == Some(said) => vec![chip(value)],
-        _ => judged(said, false, lang),
-    });
+    let output =
+        sent_output(majority, world, id, state.round).or(state.output.filter(|_| is_sound)).map(|sent| match sent {
+            Output::Value(value) if state.output == Some(sent) => vec![chip(value)],
+            _ => marked_output(sent, false, lang),
+        });
     let is_silent = world.slot(id).is_some_and(|slot| slot.lie == protocol::majority::lies::SILENT);
-    let output = output.unwrap_or_else(|| match seen.output {
+    let output = output.unwrap_or_else(|| match state.output {
         Some(_) if !is_silent => vec![Piece::Words(say!(lang, "unknown", "未知"))],
         _ => nothing(),
     });
@@ -177,10 +179,12 @@ fn voter(majority: &Majority, world: &World, id: NodeId, seen: &Voter, lang: Lan
     facts.show(Fact::new("output", lang.pick("output", "输出"), output));
 }
 
-fn client(world: &World, client: &Client, round: u64, lang: Lang, facts: &mut NodeFacts) {
+fn client_facts(world: &World, client: &Client, round: u64, lang: Lang, facts: &mut NodeFacts) {
     let (input, result, tint) = match (&client.waiting, client.last) {
-        (Some(waiting), _) => (Some(waiting.input), vec![Piece::Words(say!(lang, "waiting", "等待中"))], OPEN),
-        (None, Some((output, right))) => (input_of(world, round), judged(output, right, lang), verdict(right)),
+        (Some(waiting), _) => (Some(waiting.input), vec![Piece::Words(say!(lang, "waiting", "等待中"))], PENDING),
+        (None, Some((output, right))) => {
+            (input_of(world, round), marked_output(output, right, lang), verdict_tint(right))
+        }
         (None, None) => (None, nothing(), Tint::NEUTRAL),
     };
     let input = input.map_or(NOBODY.to_owned(), |input| format!("{}²", input.0));

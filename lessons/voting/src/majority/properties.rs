@@ -1,7 +1,8 @@
-//! The properties claimed for N-modular redundancy.
+//! The properties of N-modular redundancy: no wrong value is used while most modules and most voters are right.
 
 use super::super::{Mode, Record, VotingLesson, World};
 use super::used;
+use crate::properties::Reuse;
 use crate::protocol::Voting;
 use crate::protocol::majority::{Input, Majority, Message, Note, Output, square};
 use engine::checks::Watch;
@@ -10,18 +11,24 @@ use engine::sim::{NodeId, What};
 use kit::session::Picture;
 use kit::{add_once, both, progress, remember, seen, strung};
 
-/// Every property of this mode, with nothing seen of it yet.
+/// The properties of this mode, in their initial state.
+///
+/// `unless` hits when too many nodes are faulty for a guarantee to apply, and `regardless` when the promise is broken,
+/// whatever the reason. `with_goal` keeps the monitor of an earlier release for tasks, so that no mark changes.
 #[rustfmt::skip]
 pub fn properties() -> Vec<Watch<Voting>> {
     vec![
         Watch::always("right-output", Text::new("Right output", "输出正确"), Text::new(
             "While fewer than half of the modules and of the voters are wrong, no wrong value is used.",
             "只要出错的模块和表决器都不到半数，就不会采用错误的值。",
-        ), remember(|round, world, records| wrong_output(round, world, records, true, true)))
-        .with_goal(remember(|round, world, records| wrong_output(round, world, records, true, false)))
-        .unless(remember(|round, world, records| wrong_output(round, world, records, false, true)))
+        ), remember(|round, world, records| wrong_output(round, world, records, Faulty::Minority, Reuse::Noticed)))
+        .with_goal(remember(|round, world, records| {
+            wrong_output(round, world, records, Faulty::Minority, Reuse::Ignored)
+        }))
+        .unless(remember(|round, world, records| wrong_output(round, world, records, Faulty::Majority, Reuse::Noticed)))
         .regardless(remember(|round, world, records| {
-            wrong_output(round, world, records, false, true).map(|_| Text::new("A wrong value was used.", "使用了错误的值。"))
+            wrong_output(round, world, records, Faulty::Majority, Reuse::Noticed)
+                .map(|_| Text::new("A wrong value was used.", "使用了错误的值。"))
         })),
         Watch::sometimes("outvoted", Text::new("A wrong module is outvoted", "错误模块被多数压过"), Text::new(
             "A module is wrong on an input, yet the output is right.",
@@ -45,7 +52,9 @@ pub fn properties() -> Vec<Watch<Voting>> {
 struct Round {
     number: u64,
     input: u16,
+    /// The modules that were wrong.
     modules: Vec<NodeId>,
+    /// The voters that were wrong.
     voters: Vec<NodeId>,
     /// Each voter's output.
     outputs: Vec<(NodeId, Output)>,
@@ -54,11 +63,11 @@ struct Round {
 impl Round {
     /// Records which nodes are wrong, and returns the output used and whether it is correct. The next input may be
     /// given in the same step in which an output is used; the use is reported first. A late answer to an earlier
-    /// input does not count. A client that has lost data uses numbers again, which only `sees_reuse` notices.
-    fn observe(&mut self, record: &Record, sees_reuse: bool) -> Option<(Output, bool)> {
+    /// input does not count.
+    fn observe(&mut self, record: &Record, reuse: Reuse) -> Option<(Output, bool)> {
         match &record.what {
             What::Sent { from, payload, .. } => match *Majority::message_of(payload)? {
-                Message::Input { round, input } if round > self.number || sees_reuse => {
+                Message::Input { round, input } if round > self.number || reuse == Reuse::Noticed => {
                     // An output for the earlier input with this number may still reach the client.
                     let outputs = if round == self.number { core::mem::take(&mut self.outputs) } else { Vec::new() };
                     *self = Self { number: round, input: input.0, outputs, ..Self::default() };
@@ -84,23 +93,26 @@ impl Round {
     }
 }
 
-/// A wrong value is used: a violation if `is_claimed`, because only a minority was wrong, and else the end of the claim.
-fn wrong_output(
-    round: &mut Round,
-    world: &World,
-    records: &[Record],
-    is_claimed: bool,
-    sees_reuse: bool,
-) -> Option<Text> {
+/// How many nodes were wrong on an input.
+#[derive(Copy, Clone, PartialEq)]
+enum Faulty {
+    /// Fewer than half of the modules and of the voters, so a wrong output is a violation.
+    Minority,
+    /// Most modules or most voters, so nothing is guaranteed.
+    Majority,
+}
+
+/// Hits when the client uses a wrong value, and as many nodes were wrong as `faulty` says.
+fn wrong_output(round: &mut Round, world: &World, records: &[Record], faulty: Faulty, reuse: Reuse) -> Option<Text> {
     let majority = Majority::of(world)?;
     records.iter().find_map(|record| {
-        let (Output::Value(value), false) = round.observe(record, sees_reuse)? else {
+        let (Output::Value(value), false) = round.observe(record, reuse)? else {
             return None;
         };
         let (modules, voters) = (round.modules.len(), round.voters.len());
         let minority = modules * 2 < usize::from(majority.modules) && voters * 2 < usize::from(majority.voters);
-        (minority == is_claimed).then(|| match minority {
-            true => wrongly(round, value, world, majority.modules),
+        (minority == (faulty == Faulty::Minority)).then(|| match minority {
+            true => describe_violation(round, value, world, majority.modules),
             false => both(|lang| {
                 let names = round.modules.iter().chain(&round.voters).map(|id| VotingLesson::name(world, *id));
                 let who = strung(names, lang.pick(", ", "、"));
@@ -111,7 +123,7 @@ fn wrong_output(
 }
 
 /// Whose output was used, and how few modules were wrong.
-fn wrongly(round: &Round, value: u32, world: &World, modules: u16) -> Text {
+fn describe_violation(round: &Round, value: u32, world: &World, modules: u16) -> Text {
     let used = round.outputs.iter();
     let used = used.filter(|(_, output)| *output == Output::Value(value));
     let (input, wrong) = (round.input, round.modules.len());
@@ -132,7 +144,7 @@ fn wrongly(round: &Round, value: u32, world: &World, modules: u16) -> Text {
 
 fn outvoted(round: &mut Round, _: &World, records: &[Record]) -> Option<Text> {
     records.iter().find_map(|record| {
-        let (_, right) = round.observe(record, true)?;
+        let (_, right) = round.observe(record, Reuse::Noticed)?;
         (right && !round.modules.is_empty())
             .then(|| Text::new("a module is wrong, yet the output is right", "有模块出错，而输出正确"))
     })

@@ -1,6 +1,6 @@
 //! Where a node stands, its name, and its rows in the State tab.
 
-use super::super::{Drawn, Mode, Worded, World};
+use super::super::{Mode, ModePicture, ModeWording, World};
 use crate::protocol::majority::{Computed, Input, Majority, Node, square};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
@@ -8,11 +8,13 @@ use kit::session::{Place, ViewRow};
 use kit::{disk_row, memory_row, scene};
 use kit::{row_if, spot, strung};
 
-impl Drawn for Majority {
+impl ModePicture for Majority {
     /// Modules above, the client to the left below, voters to the right, so that inputs go up,
-    /// answers down and outputs to the left, each on ways of their own.
+    /// answers down and outputs to the left, and their arrows stay apart.
     fn places(&self) -> Vec<Place> {
-        let modules = scene::row(self.modules, 126.0).into_iter();
+        let modules_y = 126.0;
+        let (voter_radius, client_radius) = (40.0, 38.0);
+        let modules = scene::row(self.modules, modules_y).into_iter();
         let radius = if self.modules > 5 { 32.0 } else { 42.0 };
         let voters = match self.voters {
             1 => vec![(620.0, 440.0)],
@@ -20,8 +22,8 @@ impl Drawn for Majority {
         };
         modules
             .map(|at| Place { at, radius })
-            .chain(voters.into_iter().map(|(x, y)| spot(x, y, 40.0)))
-            .chain([spot(130.0, 440.0, 38.0)])
+            .chain(voters.into_iter().map(|(x, y)| spot(x, y, voter_radius)))
+            .chain([spot(130.0, 440.0, client_radius)])
             .collect()
     }
     fn name(&self, id: NodeId) -> String {

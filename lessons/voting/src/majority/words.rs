@@ -1,13 +1,13 @@
 //! Messages, notes and lies in words.
 
-use super::super::{Lies, Mode, Worded, World};
+use super::super::{Lies, Mode, ModeWording, World};
 use super::plates::tint;
 use crate::protocol::majority::{Input, Majority, Message, Note, Output, Timer, lies};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Lie, NodeId};
 use kit::session::{LieChoice, MessageRow, NoteRow, Wanted};
 
-impl Worded for Majority {
+impl ModeWording for Majority {
     #[rustfmt::skip]
     const LIES: Lies = Lies(&[
         ("wrong", lies::WRONG, Text::new("give a wrong answer", "给出错误答案")),
@@ -25,12 +25,12 @@ impl Worded for Majority {
             }
             Message::Answer { round, value } => {
                 kind: Vote, exchange: Answers, letters: "y", handler: "majority/voter::on_answer",
-                label: ("answer", "答案"), badge: chip(value),
+                label: ("answer", "答案"), chip: chip(value),
                 description: ("answer {value}, for input {round}", "答案 {value}，针对输入 {round}"),
             }
             Message::Output { output: Output::Value(value), .. } => {
                 kind: Client, exchange: Answers, letters: "O", handler: "majority/client::on_output",
-                label: ("output", "输出"), badge: chip(value),
+                label: ("output", "输出"), chip: chip(value),
                 description: ("output: {value}", "输出：{value}"),
             }
             Message::Output { .. } => {
@@ -98,7 +98,7 @@ impl Worded for Majority {
             Output::NoMajority => say!(lang, "no majority", "没有多数"),
         }
     }
-    /// A voter has only one receiver, so it cannot equivocate.
+    /// The last of the four lies, "split", needs several receivers, so only a module with several voters offers it.
     fn lie_choices(&self, node: NodeId, _: Lie) -> Vec<LieChoice> {
         let count = match self.is_module(node) {
             true if self.voters > 1 => 4,

@@ -90,8 +90,7 @@ pub enum Variant {
     ReportsIgnored,
     /// A lieutenant attacks only if all reports say so.
     AttackNeedsAll,
-    /// A lieutenant counts reports in the order of the orders. This changes nothing: a majority has no
-    /// order.
+    /// A lieutenant sorts the reports before it counts them. This changes nothing.
     ReportsSorted,
 }
 
@@ -133,11 +132,11 @@ pub enum Timer {
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct Command(pub Order);
 
-/// Worth telling.
+/// A noteworthy event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[allow(missing_docs)]
 pub enum Note {
-    /// A commander gives its order, to obey itself.
+    /// A commander gives its order.
     Commanded { battle: u64, order: Order },
     /// A traitor deviates from the message it should send.
     Lied { battle: u64 },
@@ -184,7 +183,7 @@ pub struct Node {
     pub battles: LiteMap<NodeId, Battle>,
     /// The commander of the battle that began last.
     pub last: Option<NodeId>,
-    /// The order of the last battle that it commanded, and the battle.
+    /// The number and the order of the last battle that it commanded.
     pub commanded: Option<(u64, Order)>,
 }
 
@@ -211,10 +210,10 @@ impl Byzantine {
 
     /// How many messages one battle takes: (n - 1) + (n - 1)(n - 2) + ... for each round.
     pub fn messages(&self) -> u64 {
-        let mut of_round = 1;
+        let mut in_round = 1;
         let round = |k: u16| {
-            of_round *= u64::from(self.generals.saturating_sub(k));
-            of_round
+            in_round *= u64::from(self.generals.saturating_sub(k));
+            in_round
         };
         (1..=self.rounds()).map(round).sum()
     }
@@ -228,10 +227,10 @@ impl Byzantine {
     fn pass_on(&self, battle: u64, path: Path, order: Order, cx: &mut Cx<Self>) {
         let to: Vec<NodeId> = self.general_ids().filter(|id| !path.holds(*id)).collect();
         let mut lied = false;
-        for (place, &id) in to.iter().enumerate() {
-            let told = lies::order_sent(order, id, place, cx);
-            lied |= told != Some(order);
-            if let Some(order) = told {
+        for (index, &id) in to.iter().enumerate() {
+            let sent = lies::order_sent(order, id, index, cx);
+            lied |= sent != Some(order);
+            if let Some(order) = sent {
                 cx.send(id, Message { battle, path, order });
             }
         }
@@ -255,13 +254,13 @@ impl Byzantine {
         }
     }
 
-    /// Decides when nothing more can come: everything was heard, or `over`.
-    fn decide(&self, battle: &mut Battle, commander: NodeId, over: bool, cx: &mut Cx<Self>) {
+    /// Decides when nothing more can come: everything was heard, or `is_time_up`.
+    fn decide(&self, battle: &mut Battle, commander: NodeId, is_time_up: bool, cx: &mut Cx<Self>) {
         let complete = || {
             let rounds = 1..=self.rounds();
             rounds.flat_map(|round| self.paths(commander, round, cx.me())).all(|path| battle.heard.get(path).is_some())
         };
-        if battle.decided.is_some() || !(over || complete()) {
+        if battle.decided.is_some() || !(is_time_up || complete()) {
             return;
         }
         let order = self.value(&battle.heard, Path::of(commander), cx.me());
@@ -291,8 +290,8 @@ impl Byzantine {
         if self.variants.has(Variant::ReportsSorted) {
             sort_few(&mut orders);
         }
-        let of = |order: Order| orders.iter().filter(|other| **other == order).count();
-        let (attack, retreat) = (of(Order::Attack), of(Order::Retreat));
+        let votes_for = |order: Order| orders.iter().filter(|other| **other == order).count();
+        let (attack, retreat) = (votes_for(Order::Attack), votes_for(Order::Retreat));
         if self.variants.has(Variant::TieKeepsOwn) && attack == retreat {
             own
         } else if self.variants.has(Variant::AttackNeedsAll) && retreat > 0 {
@@ -389,12 +388,12 @@ impl Protocol for Byzantine {
             let heard = Heard { order: Order::Retreat, missing: true };
             self.hear(battle, path, heard, cx);
         }
-        let over = battle.round >= self.rounds();
+        let is_time_up = battle.round >= self.rounds();
         battle.round += 1;
-        if !over {
+        if !is_time_up {
             cx.arm(Timer::Round(commander), self.delay_max + self.delay_max);
         }
-        self.decide(battle, commander, over, cx);
+        self.decide(battle, commander, is_time_up, cx);
     }
 
     fn on_request(&self, node: &mut Node, disk: &mut Disk, Command(order): Command, cx: &mut Cx<Self>) {

@@ -64,7 +64,7 @@ together!(Variant);
 /// N-modular redundancy with its configuration.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Majority {
-    /// How many modules: N, odd up to 9. An even one more tolerates no fault more.
+    /// How many modules: N, odd up to 9. An even N tolerates no more faults than N - 1.
     pub modules: u16,
     /// How many voters: one, or three.
     pub voters: u16,
@@ -131,7 +131,7 @@ pub enum Timer {
     Next,
 }
 
-/// Worth telling.
+/// A noteworthy event.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[allow(missing_docs)]
 pub enum Note {

@@ -66,7 +66,7 @@ one_of! {
     Reply: Serialize
 }
 one_of! {
-    /// Worth telling.
+    /// A noteworthy event.
     Note: Serialize
 }
 
@@ -186,7 +186,7 @@ impl Protocol for Voting {
                     protocol.on_message(node, &mut disk.byzantine, from, message, cx);
                 });
             }
-            // A run is of one of the three from its start.
+            // A run never mixes protocols.
             _ => {}
         }
     }
@@ -208,7 +208,7 @@ impl Protocol for Voting {
                     protocol.on_timer(node, &mut disk.byzantine, timer, cx);
                 });
             }
-            // A run is of one of the three from its start.
+            // A run never mixes protocols.
             _ => {}
         }
     }

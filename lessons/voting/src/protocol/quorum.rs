@@ -129,7 +129,7 @@ pub enum Message {
         /// The client's number for its request.
         op: u64,
     },
-    /// Representative to client: this.
+    /// Representative to client: my version and its value.
     Have {
         /// The request.
         op: u64,
@@ -181,13 +181,13 @@ pub enum Message {
 /// Timers.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Timer {
-    /// A client asks those again that have not answered.
+    /// A client repeats its message to the representatives that have not answered.
     Retry,
     /// A representative has held its intention for long.
     Doubt,
 }
 
-/// Worth telling.
+/// A noteworthy event.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 #[allow(missing_docs)]
 pub enum Note {
@@ -267,7 +267,7 @@ pub struct Disk {
     /// A representative's version of the register.
     pub version: Version,
     pub value: u64,
-    /// The update that a representative agreed to and does not know the end of.
+    /// The update that a representative agreed to and does not know the outcome of.
     pub intention: Option<Intention>,
     /// How many requests a client has begun.
     pub ops: u64,

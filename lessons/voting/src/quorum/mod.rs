@@ -10,7 +10,7 @@ use crate::protocol::quorum::{Client, Node, Quorum, Reply, Waiting};
 use engine::sim::NodeId;
 use kit::is_down;
 
-/// A client that runs.
+/// A client's state, unless it is down.
 fn client(world: &World, id: NodeId) -> Option<&Client> {
     match Quorum::node(world, id)? {
         Node::Client(client) => Some(client),
@@ -23,17 +23,27 @@ pub fn waiting(world: &World, id: NodeId) -> Option<&Waiting> {
     client(world, id)?.waiting.as_ref()
 }
 
+/// The first reply that a client gets in this step.
 pub fn replied(records: &[Record]) -> Option<Reply> {
     Quorum::replies(records).next().copied()
 }
 
-/// The representatives that are down, or those that are not.
-pub fn representatives(world: &World, down: bool) -> impl Iterator<Item = NodeId> {
+/// The representatives (replicas) that have crashed.
+pub fn copies_down(world: &World) -> impl Iterator<Item = NodeId> {
+    representatives(world, true)
+}
+
+/// The representatives that have not crashed.
+pub fn copies_up(world: &World) -> impl Iterator<Item = NodeId> {
+    representatives(world, false)
+}
+
+fn representatives(world: &World, down: bool) -> impl Iterator<Item = NodeId> {
     let all = Quorum::of(world).map(Quorum::representative_ids);
     let is_down = move |id: &NodeId| is_down(world, *id) == down;
     all.into_iter().flatten().filter(is_down)
 }
 
 pub fn somebody_is_down(world: &World) -> bool {
-    representatives(world, true).next().is_some()
+    copies_down(world).next().is_some()
 }

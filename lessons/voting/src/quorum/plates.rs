@@ -1,8 +1,8 @@
-//! The stage in words: where the nodes stand, and what their plates say.
+//! The layout of the copies (representatives) and clients, and the facts on their plates.
 
-use super::super::{Drawn, Mode, OPEN, Staged, Worded, World};
+use super::super::{Mode, ModePicture, ModePlates, ModeWording, PENDING, World};
 use super::client;
-use super::view::{counted, is_just_read, is_past_reading};
+use super::view::{is_just_read, is_past_reading, vote_count_label};
 use crate::protocol;
 use crate::protocol::quorum::{Client, Disk, Message, Phase, Quorum, Tally, Timer, Version};
 use engine::i18n::{Lang, say};
@@ -11,33 +11,33 @@ use kit::scene::{Fact, Form, NodeKind, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::NodeFacts;
 use kit::{arc, strung};
 
-impl Staged for Quorum {
-    /// A horseshoe round the first client, so that the band of a quorum takes in few who are not its members.
+impl ModePlates for Quorum {
+    /// The copies form a horseshoe around the first client, so that a quorum's outline encloses few non-members.
     fn zones(&self) -> Vec<Zone> {
         let count = self.representatives();
-        let (side, low, high) = if count > 5 { (2, 0.64, 0.32) } else { (1, 0.5, 0.5) };
-        let flank = |x, from, to, first| {
-            let corners = [x, from, x, to];
-            Zone::of(Form::Line, (first..first + side).map(NodeId))
-                .on_laptop(Spot::new(corners, 190.0, 1))
-                .on_phone(Spot::new(corners, 116.0, 1))
+        let (per_flank, bottom, top) = if count > 5 { (2, 0.64, 0.32) } else { (1, 0.5, 0.5) };
+        let flank = |first: u16, column: Spot| {
+            Zone::of(Form::Line, (first..first + per_flank).map(NodeId))
+                .on_laptop(column.box_width_px(190.0).box_rows(1))
+                .on_phone(column.box_width_px(116.0).box_rows(1))
         };
         let mut zones = vec![
-            flank(0.0, low, high, 0),
-            Zone::of(Form::Line, (side..count - side).map(NodeId))
+            flank(0, Spot::on_stage().x(0.0).y(bottom..=top)),
+            Zone::of(Form::Line, (per_flank..count - per_flank).map(NodeId))
                 .on_laptop(Spot::on_stage().x(0.14..=0.86).y(0.02).box_width_px(190.0).box_rows(1))
                 .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(116.0).box_rows(1)),
-            flank(1.0, high, low, count - side),
+            flank(count - per_flank, Spot::on_stage().x(1.0).y(top..=bottom)),
         ];
         for (id, x) in self.client_ids().zip([0.5, 1.0, 0.0]) {
-            let corners = [x, 1.0, x, 1.0];
-            zones.push(match id.0 == count {
+            let spot = Spot::on_stage().x(x).y(1.0);
+            let is_first_client = id.0 == count;
+            zones.push(match is_first_client {
                 true => Zone::of(Form::Line, [id])
-                    .on_laptop(Spot::new(corners, 260.0, 3))
-                    .on_phone(Spot::new(corners, 170.0, 2)),
+                    .on_laptop(spot.box_width_px(260.0).box_rows(3))
+                    .on_phone(spot.box_width_px(170.0).box_rows(2)),
                 false => Zone::of(Form::Line, [id])
-                    .on_laptop(Spot::new(corners, 190.0, 2))
-                    .on_phone(Spot::new(corners, 88.0, 1))
+                    .on_laptop(spot.box_width_px(190.0).box_rows(2))
+                    .on_phone(spot.box_width_px(88.0).box_rows(1))
                     .aside(),
             });
         }
@@ -53,8 +53,8 @@ impl Staged for Quorum {
         let Some(slot) = world.slot(id) else { return };
         let (own, timer) = (&slot.disk.quorum, |timer| arc(slot, &protocol::Timer::Quorum(timer)));
         if let Some(client) = client(world, id) {
-            facts.timer(timer(Timer::Retry)).tint(if client.waiting.is_some() { OPEN } else { Tint::NEUTRAL });
-            for fact in errand(self, world, own, client, lang) {
+            facts.timer(timer(Timer::Retry)).tint(if client.waiting.is_some() { PENDING } else { Tint::NEUTRAL });
+            for fact in client_facts(self, world, own, client, lang) {
                 facts.show(fact);
             }
         }
@@ -74,7 +74,7 @@ impl Staged for Quorum {
             }
             facts.show(Fact::words("agreed", "", say!(lang, "agrees to v{}", "同意版本 {}", held.version)).on_disk());
         }
-        facts.show(Fact::new("copy", "", copy(own.version, own.value, lang)).on_disk());
+        facts.show(Fact::new("copy", "", value_and_version(own.version, own.value, lang)).on_disk());
         let mut readers = self.client_ids().filter_map(|id| client(world, id)).filter(|it| has_read_own_update(it));
         if readers.any(|it| it.learned.from.contains(&id) && it.passed.from.contains(&id)) {
             let version = Piece::Chip(say!(lang, "v{}", "版本 {}", own.version), Tint::cycle(own.version));
@@ -108,17 +108,17 @@ fn value_of(world: &World, version: Version) -> u64 {
     found.map_or(0, |it| it.value)
 }
 
-pub fn named(version: Version, lang: Lang) -> String {
+pub fn version_label(version: Version, lang: Lang) -> String {
     say!(lang, "version {version}", "版本 {version}")
 }
 
-fn copy(version: Version, value: u64, lang: Lang) -> Vec<Piece> {
-    let version = Piece::Chip(named(version, lang), Tint::cycle(version));
+fn value_and_version(version: Version, value: u64, lang: Lang) -> Vec<Piece> {
+    let version = Piece::Chip(version_label(version, lang), Tint::cycle(version));
     vec![Piece::Words(say!(lang, "x={value}", "值 {value}")), version]
 }
 
-/// What a client is at, or else how its last request ended.
-fn errand(quorum: &Quorum, world: &World, disk: &Disk, client: &Client, lang: Lang) -> Vec<Fact> {
+/// The facts on a client's request in progress, or else on how its last request ended.
+fn client_facts(quorum: &Quorum, world: &World, disk: &Disk, client: &Client, lang: Lang) -> Vec<Fact> {
     let (answered, agreed) = (lang.pick("answered", "已答复"), lang.pick("votes in", "已收到"));
     let enough = |label, tally: &Tally| {
         let (votes, all) = (quorum.votes_of(tally.from.iter().copied()), quorum.votes_all());
@@ -129,24 +129,29 @@ fn errand(quorum: &Quorum, world: &World, disk: &Disk, client: &Client, lang: La
         Fact::words(name, label, strung(ids.map(|id| quorum.name(id)), " "))
     };
     let version = client.learned.version;
-    let found = Fact::new("found", lang.pick("read", "读到"), copy(version, value_of(world, version), lang));
+    let found =
+        Fact::new("found", lang.pick("read", "读到"), value_and_version(version, value_of(world, version), lang));
     let passed = disk.passed.last().filter(|last| last.op == disk.ops);
     match (&client.waiting, passed) {
         (Some(waiting), _) => {
-            let wish = Fact::words("wish", lang.pick("wants to", "要求"), Quorum::request(waiting.request, lang));
-            let votes = |label| Fact::words("votes", label, counted(quorum, waiting, lang));
+            let request = Fact::words("wish", lang.pick("wants to", "要求"), Quorum::request(waiting.request, lang));
+            let votes = |label| Fact::words("votes", label, vote_count_label(quorum, waiting, lang));
             match &waiting.phase {
-                Phase::Inquiring(_) => vec![votes(lang.pick("answers", "答复")), wish],
+                Phase::Inquiring(_) => vec![votes(lang.pick("answers", "答复")), request],
                 Phase::Asking { agreed, .. } if agreed.is_empty() && !is_past_reading(quorum, world) => {
-                    vec![enough(answered, &client.learned), wish, found]
+                    vec![enough(answered, &client.learned), request, found]
                 }
-                Phase::Asking { .. } => vec![votes(lang.pick("votes in", "收到")), wish, found],
+                Phase::Asking { .. } => vec![votes(lang.pick("votes in", "收到")), request, found],
             }
         }
         (None, Some(last)) if !client.passed.from.is_empty() => vec![
             enough(agreed, &client.passed),
-            Fact::new("passed", lang.pick("passed", "通过"), copy(last.version, last.value, lang).split_off(1))
-                .on_disk(),
+            Fact::new(
+                "passed",
+                lang.pick("passed", "通过"),
+                value_and_version(last.version, last.value, lang).split_off(1),
+            )
+            .on_disk(),
         ],
         _ if client.learned.from.is_empty() => vec![Fact::words("wish", "", lang.pick("idle", "空闲"))],
         _ if has_read_own_update(client) => vec![

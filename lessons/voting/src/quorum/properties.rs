@@ -1,6 +1,7 @@
-//! The properties claimed for weighted voting.
+//! The properties of weighted voting: each version has one update, no update is lost, and no read is stale.
 
 use super::super::{Mode, Record, VotingLesson, World};
+use crate::properties::Reuse;
 use crate::protocol::quorum::{Note, Quorum, Reply, Request, Version};
 use crate::protocol::{self, Voting};
 use engine::checks::linearizable::Told;
@@ -11,7 +12,7 @@ use engine::sim::{NodeId, What};
 use kit::session::Picture;
 use kit::{progress, remember, seen};
 
-/// Every property of this mode, with nothing seen of it yet.
+/// The properties of this mode, in their initial state. `with_goal` gives the monitor that tasks use.
 #[rustfmt::skip]
 pub fn properties() -> Vec<Watch<Voting>> {
     vec![
@@ -22,13 +23,13 @@ pub fn properties() -> Vec<Watch<Voting>> {
         Watch::always("no-lost-update", Text::new("No lost update", "更新不丢失"), Text::new(
             "The result of an update contains every update that passed before it.",
             "每次更新的结果都包含此前通过的全部更新。",
-        ), remember(|seen, world, records| lost_update(seen, world, records, true)))
-        .with_goal(remember(|seen, world, records| lost_update(seen, world, records, false))),
+        ), remember(|state, world, records| lost_update(state, world, records, Reuse::Noticed)))
+        .with_goal(remember(|state, world, records| lost_update(state, world, records, Reuse::Ignored))),
         Watch::always("fresh-read", Text::new("Fresh read", "读到最新值"), Text::new(
             "A read returns the latest version that had passed when it began, or a newer one.",
             "读取返回它开始时已通过的最新版本，或者比它还新的版本。",
-        ), remember(|seen, world, records| stale_read(seen, world, records, true)))
-        .with_goal(remember(|seen, world, records| stale_read(seen, world, records, false))),
+        ), remember(|state, world, records| stale_read(state, world, records, Reuse::Noticed)))
+        .with_goal(remember(|state, world, records| stale_read(state, world, records, Reuse::Ignored))),
         Watch::sometimes("update-passes", Text::new("An update passes", "更新通过"), Text::new(
             "An update gets enough votes.",
             "有更新获得足够的票。",
@@ -59,7 +60,7 @@ fn passed(_: &World, records: &[Record]) -> Option<Text> {
     Some(text!("version {version} passes", "版本 {version} 通过"))
 }
 
-/// Remembers the versions that passed, in the order in which they did, and whose they are.
+/// Hits when a version passes twice. `all` has the versions that have passed, each with its client.
 fn two_updates(all: &mut Vec<(Version, NodeId)>, world: &World, records: &[Record]) -> Option<Text> {
     versions(records).find_map(|(version, id)| {
         let Some((_, first)) = all.iter().find(|(known, _)| *known == version) else {
@@ -83,13 +84,13 @@ fn two_updates(all: &mut Vec<(Version, NodeId)>, world: &World, records: &[Recor
 
 /// Data about requests that may still be reported, by client and number.
 #[derive(Clone, Hash, Default)]
-struct Open<T>(Vec<(NodeId, u64, T)>);
+struct OpenRequests<T>(Vec<(NodeId, u64, T)>);
 
-impl<T: Copy> Open<T> {
+impl<T: Copy> OpenRequests<T> {
     /// A client that ends one request and begins the next in the same step reports the beginning first, so the
     /// previous request stays open.
     fn begin(&mut self, node: NodeId, op: u64, known: T) {
-        self.0.retain(|(client, of, _)| *client != node || of + 1 >= op);
+        self.0.retain(|(client, number, _)| *client != node || number + 1 >= op);
         self.0.push((node, op, known));
     }
 
@@ -98,28 +99,28 @@ impl<T: Copy> Open<T> {
     fn forget_reused(&mut self, records: &[Record]) {
         for record in records {
             let What::Invoked { node, op, .. } = record.what else { continue };
-            let is_it = |(client, of, _): &(NodeId, u64, T)| *client == node && *of == op;
-            if let Some(first) = self.0.iter().position(is_it)
-                && self.0.iter().rposition(is_it) != Some(first)
+            let is_same_request = |(client, number, _): &(NodeId, u64, T)| *client == node && *number == op;
+            if let Some(first) = self.0.iter().position(is_same_request)
+                && self.0.iter().rposition(is_same_request) != Some(first)
             {
                 self.0.remove(first);
             }
         }
     }
 
-    fn of(&self, node: NodeId, op: u64) -> Option<T> {
+    fn get(&self, node: NodeId, op: u64) -> Option<T> {
         let mut open = self.0.iter();
-        open.find_map(|(id, of, known)| (*id == node && *of == op).then_some(*known))
+        open.find_map(|(id, number, known)| (*id == node && *number == op).then_some(*known))
     }
 }
 
-/// Remembers the sum of the updates that passed, and the amounts that clients are asking to add. The goal of a task
-/// does without `sees_reuse`: see [`Open::forget_reused`].
+/// Hits when an update's result differs from `sum`, the total of all updates that have passed. `asked` has the amount
+/// that each open request adds.
 fn lost_update(
-    (sum, asked): &mut (u64, Open<u32>),
+    (sum, asked): &mut (u64, OpenRequests<u32>),
     world: &World,
     records: &[Record],
-    sees_reuse: bool,
+    reuse: Reuse,
 ) -> Option<Text> {
     let lost = records.iter().find_map(|record| match &record.what {
         What::Invoked { node, op, request } => {
@@ -132,7 +133,7 @@ fn lost_update(
             let Note::Passed { op, value, .. } = Quorum::note_of(note)? else {
                 return None;
             };
-            *sum += u64::from(asked.of(*node, *op).unwrap_or(0));
+            *sum += u64::from(asked.get(*node, *op).unwrap_or(0));
             (value != sum).then(|| {
                 let who = VotingLesson::name(world, *node);
                 text!(
@@ -143,18 +144,19 @@ fn lost_update(
         }
         _ => None,
     });
-    if sees_reuse {
+    if reuse == Reuse::Noticed {
         asked.forget_reused(records);
     }
     lost
 }
 
-/// Remembers the last version that passed, both now and at the start of each open request.
+/// Hits when a read misses a version that passed before it began. `last` is the newest version that has passed, and
+/// `began` has what `last` was at the start of each open request.
 fn stale_read(
-    (last, began): &mut (Version, Open<Version>),
+    (last, began): &mut (Version, OpenRequests<Version>),
     world: &World,
     records: &[Record],
-    sees_reuse: bool,
+    reuse: Reuse,
 ) -> Option<Text> {
     let stale = records.iter().find_map(|record| match &record.what {
         What::Invoked { node, op, .. } => {
@@ -171,7 +173,7 @@ fn stale_read(
             let Reply::Value(version, value) = Quorum::reply_of(reply.as_ref()?)? else {
                 return None;
             };
-            let known = began.of(*node, *op).filter(|known| version < known)?;
+            let known = began.get(*node, *op).filter(|known| version < known)?;
             let who = VotingLesson::name(world, *node);
             Some(text!(
                 "{who} read {value}, which is version {version}. But version {known} had passed before {who} asked.",
@@ -180,13 +182,13 @@ fn stale_read(
         }
         _ => None,
     });
-    if sees_reuse {
+    if reuse == Reuse::Noticed {
         began.forget_reused(records);
     }
     stale
 }
 
-/// The operation that a request is. There is one register, so it has no key.
+/// A request as an operation for the linearizability checker. There is one register, so it has no key.
 pub fn asked(request: &protocol::Request) -> Option<((), Input)> {
     Some(match Quorum::request_of(request)? {
         Request::Add(amount) => ((), Input::Add((*amount).into())),
@@ -194,7 +196,7 @@ pub fn asked(request: &protocol::Request) -> Option<((), Input)> {
     })
 }
 
-/// The outcome reported to a client.
+/// A reply as an outcome for the linearizability checker.
 pub fn answered(reply: &protocol::Reply) -> Told<Option<i128>> {
     match Quorum::reply_of(reply) {
         Some(Reply::Passed(..)) => Told::Answer(None),

@@ -1,8 +1,8 @@
 //! Where a node stands, its rows in the State tab, and the quorums.
 
-use super::super::{Drawn, Worded, World, circle};
+use super::super::{ModePicture, ModeWording, World, circle};
 use super::plates::disk;
-use super::{client, representatives, waiting};
+use super::{client, copies_up, waiting};
 use crate::protocol::quorum::{Answer, Phase, Quorum, Waiting};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
@@ -14,14 +14,15 @@ use kit::{disk_row, joined, memory_row, row_if, spot, strung};
 const READ: Tint = Tint(5);
 pub const WRITE: Tint = Tint(7);
 
-impl Drawn for Quorum {
+impl ModePicture for Quorum {
     fn places(&self) -> Vec<Place> {
         let count = self.representatives();
         let radius = if count > 5 { 36.0 } else { 44.0 };
-        // Close together, so that their links clear the text below the lowest node.
+        // The clients stand close together, so that their links clear the text below the lowest node.
         let first = 400.0 - 60.0 * f64::from(self.clients.saturating_sub(1));
         let clients = (0..self.clients).map(|k| spot(first + 120.0 * f64::from(k), 507.0, 30.0));
-        circle(count, radius, 400.0).chain(clients).collect()
+        let bottom_y = 400.0;
+        circle(count, radius, bottom_y).chain(clients).collect()
     }
     fn name(&self, id: NodeId) -> String {
         if self.is_representative(id) { format!("S{id}") } else { format!("C{}", id.0 - self.representatives() + 1) }
@@ -57,7 +58,7 @@ impl Drawn for Quorum {
         if let Some(waiting) = waiting(world, id) {
             let what = Self::request(waiting.request, lang);
             rows.push(memory_row(lang.pick("waiting", "等待中"), format!("#{} {what}", waiting.op)));
-            rows.extend(phase(self, waiting, lang));
+            rows.extend(phase_rows(self, waiting, lang));
         }
         rows
     }
@@ -65,18 +66,18 @@ impl Drawn for Quorum {
     /// update that passed, and their intersection. While representatives are down, the votes that are left take its place.
     fn sets(&self, world: &World, lang: Lang) -> Vec<SceneSet> {
         let clients = || self.client_ids().filter_map(|id| client(world, id));
-        let counting = clients().find_map(|client| match &client.waiting.as_ref()?.phase {
-            Phase::Inquiring(answers) => Some(from(answers).collect()),
+        let current_read = clients().find_map(|client| match &client.waiting.as_ref()?.phase {
+            Phase::Inquiring(answers) => Some(senders(answers).collect()),
             Phase::Asking { .. } => Some(client.learned.from.clone()),
         });
         let learned = clients().max_by_key(|client| client.learned.version);
         let passed = clients().max_by_key(|client| client.passed.version);
-        let read: Vec<NodeId> = counting
+        let read: Vec<NodeId> = current_read
             .or_else(|| Some(learned?.learned.from.clone()))
             .filter(|_| !is_past_reading(self, world))
             .unwrap_or_default();
         let write = passed.map_or_else(Vec::new, |client| client.passed.from.clone());
-        let meet = !read.is_empty() && !write.is_empty();
+        let has_both = !read.is_empty() && !write.is_empty();
         let both: Vec<_> = read.iter().filter(|id| write.contains(id)).copied().collect();
         let names = |ids: &[NodeId]| {
             let members = self.representative_ids().filter(|id| ids.contains(id));
@@ -86,7 +87,7 @@ impl Drawn for Quorum {
             }
         };
         let (of_read, of_write, of_both) = (names(&read), names(&write), names(&both));
-        let (left, all) = (self.votes_of(representatives(world, false)), self.votes_all());
+        let (left, all) = (self.votes_of(copies_up(world)), self.votes_all());
         let remark = match left < all {
             true => say!(lang, "{left} of {all} votes left, {} needed", "还剩 {left}/{all} 票，需 {} 票", self.w()),
             false => say!(lang, "in both quorums: {of_both}", "两者之交：{of_both}"),
@@ -96,7 +97,7 @@ impl Drawn for Quorum {
         let sets = [
             (!read.is_empty(), read, READ, say!(lang, "read quorum: {of_read}", "读法定人数：{of_read}")),
             (!write.is_empty(), write, WRITE, say!(lang, "write quorum: {of_write}", "写法定人数：{of_write}")),
-            (meet || left < all, Vec::new(), Tint::NEUTRAL, remark),
+            (has_both || left < all, Vec::new(), Tint::NEUTRAL, remark),
         ];
         let shown = sets.into_iter().filter(|(is_shown, ..)| *is_shown);
         let set = |(_, nodes, tint, label)| SceneSet { nodes, tint, label };
@@ -117,8 +118,8 @@ pub fn is_past_reading(quorum: &Quorum, world: &World) -> bool {
     let is_locked = |id| disk(world, id).is_some_and(|disk| disk.intention.is_some());
     let clients = || quorum.client_ids().filter_map(|id| client(world, id));
     match clients().find_map(|client| client.waiting.as_ref()) {
-        Some(waiting) => matches!(waiting.phase, Phase::Asking { .. }) && representatives(world, false).any(is_locked),
-        // A read by another client may have missed the update, and that must be seen.
+        Some(waiting) => matches!(waiting.phase, Phase::Asking { .. }) && copies_up(world).any(is_locked),
+        // A read by another client may have missed the update, so its quorum stays on the stage.
         None => {
             let reader = clients().max_by_key(|client| client.learned.version);
             reader.is_some_and(|client| client.passed.version > client.learned.version)
@@ -126,25 +127,25 @@ pub fn is_past_reading(quorum: &Quorum, world: &World) -> bool {
     }
 }
 
-fn from(answers: &[Answer]) -> impl Iterator<Item = NodeId> {
+fn senders(answers: &[Answer]) -> impl Iterator<Item = NodeId> {
     answers.iter().map(|answer| answer.from)
 }
 
-/// How many of the votes that a client needs it has.
-pub fn counted(quorum: &Quorum, waiting: &Waiting, lang: Lang) -> String {
+/// How many votes a client has, and how many it needs.
+pub fn vote_count_label(quorum: &Quorum, waiting: &Waiting, lang: Lang) -> String {
     let (have, need) = match &waiting.phase {
-        Phase::Inquiring(answers) => (quorum.votes_of(from(answers)), quorum.r()),
+        Phase::Inquiring(answers) => (quorum.votes_of(senders(answers)), quorum.r()),
         Phase::Asking { agreed, .. } => (quorum.votes_of(agreed.iter().copied()), quorum.w()),
     };
     say!(lang, "{have}, needs {need}", "{have} 票，需 {need} 票")
 }
 
-fn phase(quorum: &Quorum, waiting: &Waiting, lang: Lang) -> Vec<ViewRow> {
+fn phase_rows(quorum: &Quorum, waiting: &Waiting, lang: Lang) -> Vec<ViewRow> {
     let names = |ids: &[NodeId]| joined(ids.iter().map(|id| quorum.name(*id)), " ");
     match &waiting.phase {
         Phase::Inquiring(answers) => {
             let answers = answers.iter();
-            let answers = answers.map(|of| format!("{}: v{}", quorum.name(of.from), of.version));
+            let answers = answers.map(|answer| format!("{}: v{}", quorum.name(answer.from), answer.version));
             vec![memory_row(lang.pick("answers", "答复"), strung(answers, ", "))]
         }
         Phase::Asking { version, value, agreed, refused } => vec![

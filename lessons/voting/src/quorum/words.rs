@@ -1,7 +1,7 @@
 //! Messages and notes in words.
 
-use super::super::{Mode, VotingLesson, Worded, World};
-use super::plates::named;
+use super::super::{Mode, ModeWording, VotingLesson, World};
+use super::plates::version_label;
 use super::view::WRITE;
 use crate::protocol::quorum::{Message, Note, Quorum, Reply, Request, Timer};
 use engine::i18n::{Lang, say};
@@ -12,10 +12,10 @@ fn version(version: u64, value: u64, lang: Lang) -> String {
     say!(lang, "version {version} = {value}", "版本 {version} = {value}")
 }
 
-impl Worded for Quorum {
+impl ModeWording for Quorum {
     fn message(message: &Message, wanted: Wanted) -> MessageRow {
         let copy = |number: &u64, value: &u64| version(*number, *value, wanted.lang());
-        let chip = |version: &u64| (named(*version, wanted.lang()), Tint::cycle(*version));
+        let chip = |version: &u64| (version_label(*version, wanted.lang()), Tint::cycle(*version));
         kit::messages! { wanted, match message {
             Message::Inquire { .. } => {
                 kind: Data, exchange: Asks, letters: "?", handler: "quorum/representative::on_client_message",
@@ -24,7 +24,7 @@ impl Worded for Quorum {
             }
             Message::Have { version, value, .. } => {
                 kind: Data, exchange: Answers, letters: "v", handler: "quorum/client::on_have",
-                label: ("I have", "我有"), badge: chip(version),
+                label: ("I have", "我有"), chip: chip(version),
                 description: ("I have {}", "我有{}", copy(version, value)),
             }
             Message::Locked { .. } => {
@@ -33,7 +33,7 @@ impl Worded for Quorum {
             }
             Message::Ask { version, value, .. } => {
                 kind: Vote, exchange: Asks, letters: "+", handler: "quorum/representative::on_ask",
-                label: ("vote on", "请表决"), badge: chip(version),
+                label: ("vote on", "请表决"), chip: chip(version),
                 description: ("do you agree to {}?", "同意{}吗？", copy(version, value)),
             }
             Message::Agree { .. } => {
@@ -46,7 +46,7 @@ impl Worded for Quorum {
             }
             Message::Execute { version, value, .. } => {
                 kind: Control, exchange: Asks, letters: "E", handler: "quorum/representative::on_client_message",
-                label: ("store", "写入"), badge: chip(version),
+                label: ("store", "写入"), chip: chip(version),
                 description: ("it passed, execute {}", "已通过，执行{}", copy(version, value)),
             }
             Message::Abandon { .. } => {

@@ -22,7 +22,11 @@ pub fn command(world: &World, order: Order) -> Option<Input> {
     (idle && world.in_flight().is_empty()).then(|| ask(G1, &request))
 }
 
-/// True when the commander lies or, if `COMMANDS` is false, when a general relaying orders does.
+// The liars that `lied` can look for.
+pub const COMMANDER: bool = true;
+pub const LIEUTENANT: bool = false;
+
+/// Whether the [`COMMANDER`], or a [`LIEUTENANT`], lies in this step.
 pub fn lied<const COMMANDS: bool>(world: &World, records: &[Record]) -> bool {
     let notes = || Byzantine::notes(records);
     let commands = |id| {
@@ -38,14 +42,19 @@ pub fn order_attack(_: &World) -> Option<Input> {
     Some(ask(G1, &Request::Byzantine(Command(Order::Attack))))
 }
 
-/// A battle, as far as it came before the next began. Whoever told no lie in it counts as loyal.
+struct SentOrder {
+    from: NodeId,
+    to: NodeId,
+    order: Order,
+}
+
+/// The events from one order of a commander until the next. Whoever told no lie in it counts as loyal.
 pub struct Battle<'a> {
     began: &'a Record,
     commander: NodeId,
     number: u64,
     order: Order,
-    /// The sender, the receiver and the order of each message.
-    sent: Vec<(NodeId, NodeId, Order)>,
+    sent: Vec<SentOrder>,
     liars: Vec<NodeId>,
     first_lie: Option<&'a Record>,
     /// Each lieutenant who has told no lie, with his decision.
@@ -87,7 +96,7 @@ impl<'a> Battle<'a> {
             What::Sent { from, to, payload, .. } => {
                 let message = Byzantine::message_of(payload);
                 let message = message.filter(|it| (it.path.first(), it.battle) == own);
-                self.sent.extend(message.map(|it| (*from, *to, it.order)));
+                self.sent.extend(message.map(|it| SentOrder { from: *from, to: *to, order: it.order }));
             }
             What::Noted { node, note } => match Byzantine::note_of(note) {
                 Some(&Note::Lied { battle }) if battle == self.number => {
@@ -96,7 +105,7 @@ impl<'a> Battle<'a> {
                     self.loyal.retain(|(id, _)| id != node);
                 }
                 Some(&Note::Decided { battle, order }) if battle == own => {
-                    if let Some((_, decision)) = self.loyal.iter_mut().find(|it| it.0 == *node) {
+                    if let Some((_, decision)) = self.loyal.iter_mut().find(|(id, _)| id == node) {
                         *decision = Some((record, order));
                     }
                 }
@@ -112,12 +121,13 @@ impl<'a> Battle<'a> {
 
     /// A loyal lieutenant's decision.
     pub fn decision(&self, id: NodeId) -> Option<(&'a Record, Order)> {
-        self.loyal.iter().find(|it| it.0 == id)?.1
+        self.loyal.iter().find(|(lieutenant, _)| *lieutenant == id)?.1
     }
 
     /// What a lieutenant was told, by sender.
     pub fn heard(&self, id: NodeId) -> Vec<(NodeId, Order)> {
-        let mut all: Vec<_> = self.sent.iter().filter(|it| it.1 == id).map(|it| (it.0, it.2)).collect();
+        let mut all: Vec<_> =
+            self.sent.iter().filter(|sent| sent.to == id).map(|sent| (sent.from, sent.order)).collect();
         engine::sim::sort_few(&mut all);
         all
     }
@@ -128,16 +138,16 @@ impl<'a> Battle<'a> {
 
     /// How often this order was sent to a lieutenant.
     pub fn votes(&self, id: NodeId, order: Order) -> usize {
-        self.sent.iter().filter(|it| (it.1, it.2) == (id, order)).count()
+        self.sent.iter().filter(|sent| (sent.to, sent.order) == (id, order)).count()
     }
 
     /// The last decision, once all loyal lieutenants have decided.
     pub fn end(&self) -> Option<(&'a Record, Order)> {
-        let decisions: Option<Vec<_>> = self.loyal.iter().map(|it| it.1).collect();
+        let decisions: Option<Vec<_>> = self.loyal.iter().map(|(_, decision)| *decision).collect();
         decisions?.into_iter().max_by_key(|(record, _)| record.step)
     }
 
-    /// How IC1 or IC2 was broken.
+    /// Describes how loyal lieutenants disobeyed a loyal commander, or disagreed, if they did.
     pub fn failure(&self, lang: Lang) -> Option<String> {
         let who = |order: Order| {
             let mut loyal = self.loyal.iter();
@@ -151,13 +161,13 @@ impl<'a> Battle<'a> {
         Some(say!(lang, "G{one} attacked, but G{other} retreated", "G{one} 进攻，G{other} 却撤退"))
     }
 
-    /// Tells the orders, and who lied.
+    /// The first sentence of the explanation: what was ordered, and who lied.
     pub fn opening(&self, lang: Lang) -> Sentence {
         let commander = self.commander;
         let [order, opposite] = [self.order, self.order.opposite()].map(|it| words::order(it, lang));
         let [attack, retreat] = [Order::Attack, Order::Retreat].map(|order| {
-            let orders = self.sent.iter().filter(|it| (it.0, it.2) == (commander, order));
-            strung(orders.map(|it| format!("G{}", it.1)), lang.pick(" and ", " 和 "))
+            let orders = self.sent.iter().filter(|sent| (sent.from, sent.order) == (commander, order));
+            strung(orders.map(|sent| format!("G{}", sent.to)), lang.pick(" and ", " 和 "))
         });
         let liar = self.liars.first().copied();
         let words = match liar {
@@ -195,7 +205,7 @@ pub fn outcome(played: &Played<Voting>, lang: Lang) -> Outcome {
     let Some((_, order)) = battle.end() else {
         return Outcome::neutral(say!(lang, "not everyone has decided so far", "还有人没有作出决定"));
     };
-    let (all, order) = (names(battle.loyal.iter().map(|it| it.0), lang), words::order(order, lang));
+    let (all, order) = (names(battle.loyal.iter().map(|(id, _)| *id), lang), words::order(order, lang));
     let words = match battle.loyal.len() {
         1 => say!(lang, "{all} chose to {order}", "{all} 决定{order}"),
         _ => say!(lang, "{all} agreed to {order}", "{all} 一致{order}"),

@@ -1,14 +1,14 @@
 //! Four generals agree, whether a lieutenant lies or the commander.
 
-use super::battles::{G1, G2, G3, battles, command, lied, order_attack, outcome};
+use super::battles::{COMMANDER, G1, G2, G3, LIEUTENANT, battles, command, lied, order_attack, outcome};
 use super::{Card, Script, decisions, delay};
-use crate::byzantine::{all_decided, decided, on_stage, words};
+use crate::byzantine::{all_decided, battle_on_stage, decided, words};
 use crate::protocol::Voting;
 use crate::protocol::byzantine::lies::{OPPOSITE, SPLIT};
 use crate::protocol::byzantine::{Byzantine, Note, Order};
-use crate::{Mode, Record, VotingLesson as This, World, lie_then, lies};
+use crate::{HONEST, Mode, Record, VotingLesson as This, World, lie_then, lies};
 use engine::i18n::{Lang, Text, say};
-use engine::sim::{Input, Lie, LinkTo, Micros, NodeFault, NodeId, What};
+use engine::sim::{Input, LinkTo, Micros, NodeFault, NodeId, What};
 use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Played, Playground, Safeguard, Sentence};
@@ -35,17 +35,17 @@ const CARDS: &[Card] = &[
     }),
     Card::new("agreed", all_decided)
         .pins(|seen| vec![Some(Subject::Nodes(loyal(seen))), lieutenants(seen), given_order(seen)]),
-    Card::new("lieutenant", lied::<false>).act(lieutenant_lies).pins(|seen| {
+    Card::new("lieutenant", lied::<LIEUTENANT>).act(lieutenant_lies).pins(|seen| {
         let latest = seen.noted(|_| true).unwrap_or(commander(seen));
         vec![seen.fact(latest, "order"), false_reports(seen), lieutenants(seen)]
     }),
     Card::new("outvoted-lie", all_decided).pins(|seen| vec![false_reports(seen), lieutenants(seen), given_order(seen)]),
-    Card::new("commander", lied::<true>)
+    Card::new("commander", lied::<COMMANDER>)
         .act(commander_lies)
         .pins(|seen| vec![given_order(seen), orders(seen), seen.facts(&loyal(seen), "goal")]),
     Card::new("same", all_decided)
         .pins(|seen| {
-            // The first lieutenant's plate has two numbers already.
+            // The first lieutenant's plate has two pins already.
             let last_first = loyal(seen).into_iter().rev().collect();
             vec![
                 seen.facts(&loyal(seen), "order"),
@@ -61,7 +61,7 @@ fn generals(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
 }
 
 fn commander(seen: &Seen<'_, Voting>) -> NodeId {
-    on_stage(seen.world).map_or(G1, |(id, _)| id)
+    battle_on_stage(seen.world).map_or(G1, |(id, _)| id)
 }
 
 fn loyal(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
@@ -77,10 +77,12 @@ fn given_order(seen: &Seen<'_, Voting>) -> Option<Subject> {
     seen.fact(commander(seen), "order")
 }
 
-/// The messages of such senders in the battle on the stage.
-fn sent(seen: &Seen<'_, Voting>, is: &dyn Fn(NodeId) -> bool) -> Option<Subject> {
-    let battle = on_stage(seen.world).map_or(0, |(_, number)| number);
-    seen.messages(|sent| is(sent.from) && Byzantine::message_of(sent.payload).is_some_and(|it| it.battle == battle))
+/// The messages of the battle on the stage whose sender passes the test.
+fn sent(seen: &Seen<'_, Voting>, is_sender: &dyn Fn(NodeId) -> bool) -> Option<Subject> {
+    let battle = battle_on_stage(seen.world).map_or(0, |(_, number)| number);
+    seen.messages(|sent| {
+        is_sender(sent.from) && Byzantine::message_of(sent.payload).is_some_and(|it| it.battle == battle)
+    })
 }
 
 fn orders(seen: &Seen<'_, Voting>) -> Option<Subject> {
@@ -112,15 +114,15 @@ fn relayed(_: &World, records: &[Record]) -> bool {
     })
 }
 
-/// Lets the last lieutenant lie, or when it does already, the commander command.
+/// Makes the last lieutenant a traitor. Once he is one, the commander orders an attack.
 fn lieutenant_lies(world: &World) -> Option<Input> {
     lie_then(world, traitor(world)?, OPPOSITE, attack)
 }
 
-/// Lets the commander alone lie, and then command.
+/// Makes the commander the only traitor. Once he is, he gives his orders.
 fn commander_lies(world: &World) -> Option<Input> {
     match traitor(world)? {
-        id if lies(world, id) => Some(Input::node(id, NodeFault::Lie(Lie(0)))),
+        id if lies(world, id) => Some(Input::node(id, NodeFault::Lie(HONEST))),
         _ => lie_then(world, G1, SPLIT, attack),
     }
 }
@@ -128,19 +130,24 @@ fn commander_lies(world: &World) -> Option<Input> {
 fn questions(_: &Params) -> Vec<Prediction<Voting>> {
     vec![
         Question::<Voting>::new("lying-lieutenant")
-            .asked_when(lied::<false>)
+            .asked_when(lied::<LIEUTENANT>)
             .options(outcomes)
-            .answer(came_out)
+            .answer(actual_outcome)
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(ALL_RETREAT),
         Question::<Voting>::new("lying-commander")
-            .asked_when(lied::<true>)
+            .asked_when(lied::<COMMANDER>)
             .options(outcomes)
-            .answer(came_out)
+            .answer(actual_outcome)
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(ALL_RETREAT),
     ]
 }
+
+// The indexes of `outcomes`.
+const ALL_ATTACK: usize = 0;
+const ALL_RETREAT: usize = 1;
+const DIVIDED: usize = 2;
 
 /// The possible outcomes for the loyal lieutenants.
 fn outcomes(_: &World) -> Vec<Text> {
@@ -152,16 +159,16 @@ fn outcomes(_: &World) -> Vec<Text> {
 }
 
 /// The option in [`outcomes`] that matches their decisions.
-fn came_out(world: &World, records: &[Record]) -> Option<usize> {
+fn actual_outcome(world: &World, records: &[Record]) -> Option<usize> {
     if !all_decided(world, records) {
         return None;
     }
     let orders = decided(world)?;
     let attack = orders.iter().filter(|order| **order == Order::Attack);
     Some(match attack.count() {
-        0 => 1,
-        some if some == orders.len() => 0,
-        _ => 2,
+        0 => ALL_RETREAT,
+        some if some == orders.len() => ALL_ATTACK,
+        _ => DIVIDED,
     })
 }
 
@@ -184,7 +191,7 @@ fn playground() -> Playground<Voting> {
         .suggest(Text::new("Let G1 give orders", "让 G1 下令"), &[Do(order_attack), WaitMs(45)])
 }
 
-/// Tells the battle as G3 sees it, whose order differs, or the lie that waits for a battle.
+/// Explains the latest battle from the view of G3, who gets the odd order. Before any battle, announces the traitor.
 fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
     let Some(battle) = battles(played).pop() else {
         let lie = played.records.iter().find(|it| matches!(it.what, What::Input { .. }));

@@ -42,9 +42,13 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![tally(seen), voter_output(seen), late_answer(seen)]),
     Card::new("wrong", module_fails)
         .act(module_lies)
-        .pins(|seen| vec![seen.fact(faulty(seen), "answer"), answers(seen, true), seen.node(first_voter(seen))]),
+        .pins(|seen| vec![seen.fact(faulty_module(seen), "answer"), faulty_answer(seen), seen.node(first_voter(seen))]),
     Card::new("outvoted", |_, records| matches!(used(records), Some((_, true)))).pins(|seen| {
-        vec![Some(Subject::fact(faulty(seen), "answer")), answers(seen, false), seen.fact(the_client(seen), "result")]
+        vec![
+            Some(Subject::fact(faulty_module(seen), "answer")),
+            honest_answers(seen),
+            seen.fact(the_client(seen), "result"),
+        ]
     }),
     Card::new("voter", |_, records| Majority::noted(records, |note| matches!(note, Note::VoterFailed { .. })))
         .act(voter_lies)
@@ -55,7 +59,7 @@ fn modules(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
     Majority::of(seen.world).map_or_else(Vec::new, |it| it.module_ids().collect())
 }
 
-fn faulty(seen: &Seen<'_, Voting>) -> NodeId {
+fn faulty_module(seen: &Seen<'_, Voting>) -> NodeId {
     modules(seen).into_iter().find(|id| lies(seen.world, *id)).unwrap_or(M1)
 }
 
@@ -81,9 +85,17 @@ fn late_answer(seen: &Seen<'_, Voting>) -> Option<Subject> {
     seen.once_card_reached(seen.message(|it| it.to == voter && !it.arrived).unwrap_or(Subject::fact(voter, "answers")))
 }
 
+fn faulty_answer(seen: &Seen<'_, Voting>) -> Option<Subject> {
+    answers(seen, true)
+}
+
+fn honest_answers(seen: &Seen<'_, Voting>) -> Option<Subject> {
+    answers(seen, false)
+}
+
 /// The answers to the latest input: that of the faulty module, or those of the others.
 fn answers(seen: &Seen<'_, Voting>, is_faulty: bool) -> Option<Subject> {
-    let (voter, liar) = (first_voter(seen), faulty(seen));
+    let (voter, liar) = (first_voter(seen), faulty_module(seen));
     let latest = seen.world.slot(the_client(seen)).map_or(0, |slot| slot.disk.majority.rounds);
     seen.messages(|it| {
         let is_new =
@@ -139,17 +151,22 @@ fn questions(_: &Params) -> Vec<Prediction<Voting>> {
         Question::<Voting>::new("wrong-module")
             .asked_when(module_fails)
             .options(outputs)
-            .answer(came_out)
+            .answer(actual_output)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(NO_VALUE),
         Question::<Voting>::new("wrong-voter")
             .asked_when(voter_lies)
             .options(outputs)
-            .answer(came_out)
+            .answer(actual_output)
             .within(Micros::from_s(5))
-            .otherwise(2),
+            .otherwise(NO_VALUE),
     ]
 }
+
+// The indexes of `outputs`.
+const RIGHT_VALUE: usize = 0;
+const WRONG_VALUE: usize = 1;
+const NO_VALUE: usize = 2;
 
 /// The possible results for the input being computed.
 fn outputs(world: &World) -> Vec<Text> {
@@ -162,11 +179,11 @@ fn outputs(world: &World) -> Vec<Text> {
 }
 
 /// The option in [`outputs`] that matches the result.
-fn came_out(_: &World, records: &[Record]) -> Option<usize> {
+fn actual_output(_: &World, records: &[Record]) -> Option<usize> {
     used(records).map(|used| match used {
-        (_, true) => 0,
-        (Output::Value(_), false) => 1,
-        (Output::NoMajority, false) => 2,
+        (_, true) => RIGHT_VALUE,
+        (Output::Value(_), false) => WRONG_VALUE,
+        (Output::NoMajority, false) => NO_VALUE,
     })
 }
 
@@ -201,7 +218,7 @@ fn playground() -> Playground<Voting> {
         .offer(Text::new("Try with two liars", "让两个模块说谎"), &[lie_too, lie(), compute(), WaitMs(70)])
 }
 
-/// The place of the record with which the latest computation began.
+/// The index of the record with which the latest computation began.
 fn last_request(played: &Played<Voting>) -> Option<usize> {
     let mut records = played.records.iter();
     records.rposition(|record| matches!(record.what, What::Invoked { .. }))
@@ -231,21 +248,27 @@ fn outcome(played: &Played<Voting>, lang: Lang) -> Outcome {
     Outcome::neutral(say!(lang, "no result so far", "尚未得到结果"))
 }
 
-/// Tells the latest computation, or the lie that waits for one.
+const SENTENCES_MAX: usize = 3;
+
+/// Explains the latest computation: who lied, how the voter chose, and the result. Before any, announces the liar.
 fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
     let (mut sentences, mut liars, truth) = (Vec::new(), Vec::new(), square(SEVEN));
     // A broken guarantee stays marked during later computations, so their sentences must account for it.
     let mut is_broken = false;
     for &record in &played.records {
         let (node, words) = match &record.what {
-            What::Input { input, node: Some(id) } if matches!(**input, Input::Node(..)) && sentences.len() < 3 => (
-                *id,
-                say!(
-                    lang,
-                    "From now on M{id} gives wrong answers. The voter does not know that.",
-                    "从现在起 M{id} 会给出错误答案，而表决器并不知情。"
-                ),
-            ),
+            What::Input { input, node: Some(id) }
+                if matches!(**input, Input::Node(..)) && sentences.len() < SENTENCES_MAX =>
+            {
+                (
+                    *id,
+                    say!(
+                        lang,
+                        "From now on M{id} gives wrong answers. The voter does not know that.",
+                        "从现在起 M{id} 会给出错误答案，而表决器并不知情。"
+                    ),
+                )
+            }
             What::Invoked { .. } => {
                 sentences.clear();
                 liars.clear();
@@ -256,12 +279,12 @@ fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
                     // One sentence names all liars.
                     sentences.clear();
                     liars.push(*from);
-                    (*from, lied(&liars, value, lang))
+                    (*from, describe_lie(&liars, value, lang))
                 }
                 _ => continue,
             },
-            What::Noted { node, note } if sentences.len() < 3 => match Majority::note_of(note) {
-                Some(&Note::Voted { value, votes, .. }) => (*node, voted(value, votes, lang)),
+            What::Noted { node, note } if sentences.len() < SENTENCES_MAX => match Majority::note_of(note) {
+                Some(&Note::Voted { value, votes, .. }) => (*node, describe_vote(value, votes, lang)),
                 Some(&Note::Used { right, .. }) => {
                     is_broken |= !right && liars.len() == 1;
                     (*node, describe_result(right, liars.len(), is_broken, lang))
@@ -275,7 +298,7 @@ fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
     sentences
 }
 
-fn lied(liars: &[NodeId], value: u32, lang: Lang) -> String {
+fn describe_lie(liars: &[NodeId], value: u32, lang: Lang) -> String {
     let (first, truth) = (liars[0], square(SEVEN));
     match liars.get(1) {
         None => say!(
@@ -291,7 +314,7 @@ fn lied(liars: &[NodeId], value: u32, lang: Lang) -> String {
     }
 }
 
-fn voted(value: u32, votes: u16, lang: Lang) -> String {
+fn describe_vote(value: u32, votes: u16, lang: Lang) -> String {
     match votes {
         1 => say!(
             lang,

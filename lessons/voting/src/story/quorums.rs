@@ -1,11 +1,11 @@
 //! Read and write quorums overlap, so a read finds an update that some copies have missed.
 
 use super::{Card, Script, delay};
-use crate::protocol::quorum::{Message, Note, Quorum, Reply, Request as Wish, Version};
+use crate::protocol::quorum::{Message, Note, Quorum, Reply, Request as Operation, Version};
 use crate::protocol::{Request, Voting};
 use crate::quorum::plates::disk;
-use crate::quorum::{replied, representatives, somebody_is_down, waiting};
-use crate::{Drawn, Mode, Record, VotingLesson as This, World};
+use crate::quorum::{copies_down, copies_up, replied, somebody_is_down, waiting};
+use crate::{Mode, ModePicture, Record, VotingLesson as This, World};
 use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, LinkTo, Micros, NodeFault, NodeId, What, sort_few};
 use kit::scene::{SceneSet, Subject};
@@ -64,10 +64,14 @@ const CARDS: &[Card] = &[
         .offer_replay(given!["w" = 5], updates_passed)
         .compare_outcomes_after(Micros::from_ms(500)),
     Card::new("stale", |world, records| copies_differ(world) && matches!(replied(records), Some(Reply::Value(..))))
-        .act(back_then_read)
+        .act(restart_then_read)
         .pins(stale_pins),
 ];
 
+/// The index of the read quorum in [`sets`].
+const READ_QUORUM: usize = 0;
+
+/// Pins on the outdated copies, on the copies that are in both quorums, and on the read quorum.
 fn stale_pins(seen: &Seen<'_, Voting>) -> Pins {
     let (all, drawn) = (copies(seen), sets(seen));
     let version = |id: &NodeId| disk(seen.world, *id).map(|disk| disk.version);
@@ -75,8 +79,8 @@ fn stale_pins(seen: &Seen<'_, Voting>) -> Pins {
     let old: Vec<NodeId> = all.iter().copied().filter(|id| version(id) < newest).collect();
     let is_shared = |id: &NodeId| drawn.iter().all(|set| set.nodes.is_empty() || set.nodes.contains(id));
     let shared: Vec<NodeId> = all.into_iter().filter(is_shared).collect();
-    let newer = if shared.is_empty() { Subject::Set(0) } else { Subject::Facts(shared, "shared") };
-    vec![seen.facts(&old, "copy"), seen.once_card_reached(newer), seen.once_card_reached(Subject::Set(0))]
+    let newer = if shared.is_empty() { Subject::Set(READ_QUORUM) } else { Subject::Facts(shared, "shared") };
+    vec![seen.facts(&old, "copy"), seen.once_card_reached(newer), seen.once_card_reached(Subject::Set(READ_QUORUM))]
 }
 
 fn copies(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
@@ -84,11 +88,11 @@ fn copies(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
 }
 
 fn down(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
-    representatives(seen.world, true).collect()
+    copies_down(seen.world).collect()
 }
 
 fn up(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
-    representatives(seen.world, false).collect()
+    copies_up(seen.world).collect()
 }
 
 /// The read quorum, the write quorum and a remark, as far as there are any.
@@ -113,46 +117,46 @@ fn updates_passed(world: &World, lang: Lang) -> String {
 }
 
 fn update_asked(_: &World, records: &[Record]) -> bool {
-    Quorum::requests(records).any(|request| *request != Wish::Read)
+    Quorum::requests(records).any(|request| *request != Operation::Read)
 }
 
 fn read_asked(records: &[Record]) -> bool {
-    Quorum::requests(records).any(|request| *request == Wish::Read)
+    Quorum::requests(records).any(|request| *request == Operation::Read)
 }
 
 fn passed(records: &[Record]) -> bool {
     Quorum::noted(records, |note| matches!(note, Note::Passed { .. }))
 }
 
-/// Lets a client that is free ask this.
-fn request(world: &World, request: Wish) -> Option<Input> {
+/// Gives the first client this request, unless it is busy.
+fn request(world: &World, request: Operation) -> Option<Input> {
     let mut clients = Quorum::of(world)?.client_ids();
     let free = clients.next().filter(|id| waiting(world, *id).is_none())?;
     Some(ask(free, &Request::Quorum(request)))
 }
 
 fn add(world: &World) -> Option<Input> {
-    request(world, Wish::Add(ADDED))
+    request(world, Operation::Add(ADDED))
 }
 
 /// True once enough representatives are down that the rest have only just enough votes.
 fn crashed(world: &World, _: &[Record]) -> bool {
     let all = Quorum::of(world).map_or(1, Quorum::representatives);
-    representatives(world, true).count() >= (usize::from(all) - 1) / 2
+    copies_down(world).count() >= (usize::from(all) - 1) / 2
 }
 
 /// Crashes the next representative once no client has a request in progress.
 fn crash(world: &World) -> Option<Input> {
     let mut clients = Quorum::of(world)?.client_ids();
     let busy = clients.any(|id| waiting(world, id).is_some());
-    let next = representatives(world, false).next()?;
+    let next = copies_up(world).next()?;
     (!busy).then(|| Input::node(next, NodeFault::Crash))
 }
 
-/// The versions that representatives have which run, each once, the oldest first.
+/// The distinct versions of the running copies, with their values, oldest first.
 fn versions(world: &World) -> Vec<(Version, u64)> {
     let mut all = Vec::new();
-    for slot in representatives(world, false).filter_map(|id| world.slot(id)) {
+    for slot in copies_up(world).filter_map(|id| world.slot(id)) {
         add_once(&mut all, (slot.disk.quorum.version, slot.disk.quorum.value));
     }
     sort_few(&mut all);
@@ -165,13 +169,13 @@ fn copies_differ(world: &World) -> bool {
 
 /// Restarts a crashed representative, or else reads. Waits until no messages are in flight, so that the restarted
 /// node does not learn what it missed.
-fn back_then_read(world: &World) -> Option<Input> {
+fn restart_then_read(world: &World) -> Option<Input> {
     if !world.in_flight().is_empty() {
         return None;
     }
-    match representatives(world, true).next() {
+    match copies_down(world).next() {
         Some(id) => Some(Input::node(id, NodeFault::Restart)),
-        None => request(world, Wish::Read),
+        None => request(world, Operation::Read),
     }
 }
 
@@ -180,7 +184,7 @@ fn questions(_: &Params) -> Vec<Prediction<Voting>> {
     let read = |world: &_, records: &_| read_asked(records) && copies_differ(world);
     let passes = |_: &_, records: &_| {
         let passes = |reply| matches!(reply, Reply::Passed(..));
-        replied(records).map(|reply| usize::from(!passes(reply)))
+        replied(records).map(|reply| if passes(reply) { PASSES } else { DOES_NOT_PASS })
     };
     let returned = |world: &_, records: &_| match replied(records)? {
         Reply::Value(version, _) => versions(world).iter().position(|(known, _)| *known == version),
@@ -192,15 +196,19 @@ fn questions(_: &Params) -> Vec<Prediction<Voting>> {
             .options(whether_it_passes)
             .answer(passes)
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(DOES_NOT_PASS),
         Question::<Voting>::new("stale-copy")
             .asked_when(read)
             .options(which_version)
             .answer(returned)
             .within(Micros::from_s(10))
-            .otherwise(0),
+            .otherwise(OLDEST_VERSION),
     ]
 }
+
+// The indexes of `whether_it_passes`.
+const PASSES: usize = 0;
+const DOES_NOT_PASS: usize = 1;
 
 fn whether_it_passes(_: &World) -> Vec<Text> {
     vec![
@@ -208,6 +216,9 @@ fn whether_it_passes(_: &World) -> Vec<Text> {
         Text::new("no, it waits or is refused", "不会，它会等待或被拒绝"),
     ]
 }
+
+/// The first option of [`which_version`].
+const OLDEST_VERSION: usize = 0;
 
 fn which_version(world: &World) -> Vec<Text> {
     let all = versions(world).into_iter();
@@ -238,13 +249,13 @@ fn playground() -> Playground<Voting> {
         Do(|_| Some(Input::node(S5, NodeFault::Crash))),
         WaitMs(9),
     ];
-    let add = Do(|_| Some(ask(CLIENT, &Request::Quorum(Wish::Add(10)))));
+    let add = Do(|_| Some(ask(CLIENT, &Request::Quorum(Operation::Add(10)))));
     let restart = [
         Do(|_| Some(Input::node(S4, NodeFault::Restart))),
         Do(|_| Some(Input::node(S5, NodeFault::Restart))),
         WaitMs(5),
     ];
-    let read = Do(|_| Some(ask(CLIENT, &Request::Quorum(Wish::Read))));
+    let read = Do(|_| Some(ask(CLIENT, &Request::Quorum(Operation::Read))));
     Playground::new(overlap, Micros::from_ms(45), outcome, explain)
         .asks(Text::new("How many copies must a read hear from?", "读取需要几个副本答复？"))
         .start(scene, &start)
@@ -256,13 +267,13 @@ fn playground() -> Playground<Voting> {
 /// Judges the latest read by the updates that had passed when it began.
 fn outcome(played: &Played<Voting>, lang: Lang) -> Outcome {
     let (mut newest, mut read) = (0, None);
-    let mut due = vec![0; played.world.slots().len()];
+    let mut newest_at_start = vec![0; played.world.slots().len()];
     for record in &played.records {
         match &record.what {
-            What::Invoked { node, .. } => due[node.index()] = newest,
+            What::Invoked { node, .. } => newest_at_start[node.index()] = newest,
             What::Replied { node, reply: Some(reply), .. } => match Quorum::reply_of(reply) {
                 Some(&Reply::Passed(version, _)) => newest = version.max(newest),
-                Some(&Reply::Value(version, value)) => read = Some((version >= due[node.index()], value)),
+                Some(&Reply::Value(version, value)) => read = Some((version >= newest_at_start[node.index()], value)),
                 _ => {}
             },
             _ => {}
@@ -279,7 +290,7 @@ fn outcome(played: &Played<Voting>, lang: Lang) -> Outcome {
     }
 }
 
-/// A sentence for each press.
+/// A sentence for each suggested act: the update, the restart and the read.
 fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
     let (mut sentences, mut newest) = (Vec::new(), 0);
     for &record in &played.records {
@@ -312,7 +323,7 @@ fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
             ),
             What::Replied { reply: Some(reply), .. } => match (Quorum::of(played.world), Quorum::reply_of(reply)) {
                 (Some(quorum), Some(&Reply::Value(version, value))) => {
-                    (CLIENT, found(quorum, (version, value), newest, lang))
+                    (CLIENT, describe_read(quorum, (version, value), newest, lang))
                 }
                 _ => continue,
             },
@@ -323,7 +334,7 @@ fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
     sentences
 }
 
-fn found(quorum: &Quorum, (version, value): (u64, u64), newest: u64, lang: Lang) -> String {
+fn describe_read(quorum: &Quorum, (version, value): (u64, u64), newest: u64, lang: Lang) -> String {
     let (r, w) = (quorum.r(), quorum.w());
     if newest == 0 {
         say!(lang, "Nothing has been updated yet, so the read finds x={value}.", "还没有任何更新，所以读到 {value}。")

@@ -3,15 +3,15 @@
 //! Without the fourth general's report, G2 cannot tell the first battle from the second, nor G3 the first from the
 //! third. No act names G4, because the replays do every act without him.
 
-use super::battles::{self, Battle, G1, G2, G3, battles, command, lied, order_attack};
+use super::battles::{self, Battle, COMMANDER, G1, G2, G3, LIEUTENANT, battles, command, lied, order_attack};
 use super::{Card, Script, decisions, delay};
-use crate::byzantine::{all_decided, decided, on_stage, part, view, words};
+use crate::byzantine::{all_decided, battle_on_stage, decided, part, view, words};
 use crate::protocol::byzantine::lies::{OPPOSITE, SPLIT, Tell, lie_to};
 use crate::protocol::byzantine::{Byzantine, Command, Order};
 use crate::protocol::{Request, Voting};
-use crate::{Mode, Record, VotingLesson as This, World, lie_then, lies};
+use crate::{HONEST, Mode, Record, VotingLesson as This, World, lie_then, lies};
 use engine::i18n::{Lang, Text, say};
-use engine::sim::{Input, Latency, Lie, LinkChange, LinkTo, Micros, NodeFault, NodeId};
+use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
@@ -31,21 +31,21 @@ pub const SCRIPT: Script = Script::new(
 const CARDS: &[Card] = &[
     Card::new("viewpoint", everybody_runs)
         .pins(|seen| vec![seen.facts(&[G3, G2, fourth(seen)], "goal"), seen.fact(G1, "doubt"), seen.node(G2)]),
-    Card::new("two-orders", lied::<true>)
+    Card::new("two-orders", lied::<COMMANDER>)
         .act(first_battle)
         .pins(|seen| vec![seen.fact(G1, "order"), to_g2(seen, G1), sent(seen, G1, |to| to != G2)]),
-    Card::new("one-against-one", is_tied::<true>).pins(tie_pins),
+    Card::new("one-against-one", is_tied::<COMMANDER>).pins(tie_pins),
     Card::new("fourth-report", all_decided)
         .pins(|seen| vec![to_g2(seen, fourth(seen)), seen.node(G2), seen.nodes(&[G3, fourth(seen)])])
         .offer_replay(given!["generals" = 3, "variant" = "tie-keeps-own"], agreement),
-    Card::new("other-traitor", lied::<false>)
+    Card::new("other-traitor", lied::<LIEUTENANT>)
         .act(second_battle)
         .pins(|seen| vec![seen.fact(G1, "order"), seen.node(G3), to_g2(seen, G3)]),
-    Card::new("same-view", is_tied::<false>).pins(tie_pins),
+    Card::new("same-view", is_tied::<LIEUTENANT>).pins(tie_pins),
     Card::new("must-attack", all_decided)
         .pins(|seen| vec![to_g2(seen, fourth(seen)), seen.node(G2), seen.fact(G2, "last")])
         .offer_replay(given!["generals" = 3], obedience),
-    Card::new("third-traitor", |world, records| lies(world, G2) && lied::<false>(world, records))
+    Card::new("third-traitor", |world, records| lies(world, G2) && lied::<LIEUTENANT>(world, records))
         .act(third_battle)
         .pins(|seen| vec![seen.fact(G1, "order"), seen.node(G2), sent(seen, G2, |to| to == G3)]),
     Card::new("must-retreat", all_decided)
@@ -62,10 +62,10 @@ fn fourth(seen: &Seen<'_, Voting>) -> NodeId {
 
 /// A general's messages in the battle on the stage.
 fn sent(seen: &Seen<'_, Voting>, from: NodeId, is_receiver: fn(NodeId) -> bool) -> Option<Subject> {
-    let battle = on_stage(seen.world).map(|(_, number)| number);
+    let battle = battle_on_stage(seen.world).map(|(_, number)| number);
     seen.messages(|sent| {
-        let of = Byzantine::message_of(sent.payload).map(|it| it.battle);
-        of == battle && sent.from == from && is_receiver(sent.to)
+        let number = Byzantine::message_of(sent.payload).map(|it| it.battle);
+        number == battle && sent.from == from && is_receiver(sent.to)
     })
 }
 
@@ -77,9 +77,9 @@ fn agreement(world: &World, lang: Lang) -> String {
     let (Some(own), Some(orders)) = (decision(world, G2), decided(world)) else {
         return decisions(world, lang);
     };
-    let does = words::order(own, lang);
+    let action = words::order(own, lang);
     match orders.iter().all(|order| *order == own) {
-        true => say!(lang, "the loyal all {does}", "忠诚的副官都{does}"),
+        true => say!(lang, "the loyal all {action}", "忠诚的副官都{action}"),
         false => say!(lang, "the loyal disagree", "忠诚的副官行动不一"),
     }
 }
@@ -89,10 +89,10 @@ fn obedience(world: &World, lang: Lang) -> String {
     let (Some(own), Some((_, order))) = (decision(world, G2), commanded) else {
         return decisions(world, lang);
     };
-    let does = words::order(own, lang);
+    let action = words::order(own, lang);
     match order == own {
-        true => say!(lang, "G2 obeys: {does}", "G2 服从命令：{does}"),
-        false => say!(lang, "G2 disobeys: {does}", "G2 违抗命令：{does}"),
+        true => say!(lang, "G2 obeys: {action}", "G2 服从命令：{action}"),
+        false => say!(lang, "G2 disobeys: {action}", "G2 违抗命令：{action}"),
     }
 }
 
@@ -109,25 +109,26 @@ fn fix_delays(world: &World) -> Option<Input> {
 }
 
 fn first_battle(world: &World) -> Option<Input> {
-    let lie = lie_to(Lie(0), G2, Tell::Attack);
+    let lie = lie_to(HONEST, G2, Tell::Attack);
     fix_delays(world).or_else(|| lie_then(world, G1, lie, |it| command(it, Order::Retreat)))
 }
 
 fn second_battle(world: &World) -> Option<Input> {
     if lies(world, G1) {
-        return Some(Input::node(G1, NodeFault::Lie(Lie(0))));
+        return Some(Input::node(G1, NodeFault::Lie(HONEST)));
     }
     fix_delays(world).or_else(|| lie_then(world, G3, OPPOSITE, |it| command(it, Order::Attack)))
 }
 
 fn third_battle(world: &World) -> Option<Input> {
     if lies(world, G3) {
-        return Some(Input::node(G3, NodeFault::Lie(Lie(0))));
+        return Some(Input::node(G3, NodeFault::Lie(HONEST)));
     }
     fix_delays(world).or_else(|| lie_then(world, G2, OPPOSITE, |it| command(it, Order::Retreat)))
 }
 
-/// Whether G2 has heard attack from G1 and retreat from G3, and still waits for G4.
+/// Whether G2 has heard attack from G1 and retreat from G3, and still waits for G4. The traitor must be the
+/// [`COMMANDER`] G1 or the [`LIEUTENANT`] G3, as the parameter says.
 fn is_tied<const G1_LIES: bool>(world: &World, _: &[Record]) -> bool {
     let (Some(byzantine), Some((G1, battle))) = (Byzantine::of(world), part(world, G2)) else {
         return false;
@@ -141,22 +142,28 @@ fn decision(world: &World, id: NodeId) -> Option<Order> {
     part(world, id)?.1.decided
 }
 
+// The options of both questions.
+const ATTACKS: usize = 0;
+const RETREATS: usize = 1;
+
 fn questions(_: &Params) -> Vec<Prediction<Voting>> {
     let options = |_: &World| vec![Text::new("G2 attacks", "G2 进攻"), Text::new("G2 retreats", "G2 撤退")];
-    let answer = |world: &World, _: &[Record]| decision(world, G2).map(|order| usize::from(order == Order::Retreat));
+    let answer = |world: &World, _: &[Record]| {
+        decision(world, G2).map(|order| if order == Order::Retreat { RETREATS } else { ATTACKS })
+    };
     vec![
         Question::<Voting>::new("first-tie")
-            .asked_when(is_tied::<true>)
+            .asked_when(is_tied::<COMMANDER>)
             .options(options)
             .answer(answer)
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(RETREATS),
         Question::<Voting>::new("second-tie")
-            .asked_when(is_tied::<false>)
+            .asked_when(is_tied::<LIEUTENANT>)
             .options(options)
             .answer(answer)
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(RETREATS),
     ]
 }
 
@@ -176,19 +183,19 @@ fn playground() -> Playground<Voting> {
     let start = [WaitMs(1), Do(|_| Some(delay(LinkTo::All, 20))), WaitMs(9)];
     let commander = [
         Do(|_| Some(Input::node(G1, NodeFault::Lie(SPLIT)))),
-        Do(|world| reform(world, G3, G2)),
+        Do(|world| make_loyal(world, G3, G2)),
         Do(order_attack),
         WaitMs(45),
     ];
     let lieutenant = [
         Do(|_| Some(Input::node(G3, NodeFault::Lie(OPPOSITE)))),
-        Do(|world| reform(world, G1, G2)),
+        Do(|world| make_loyal(world, G1, G2)),
         Do(order_attack),
         WaitMs(45),
     ];
     let other_lieutenant = [
         Do(|_| Some(Input::node(G2, NodeFault::Lie(OPPOSITE)))),
-        Do(|world| reform(world, G1, G3)),
+        Do(|world| make_loyal(world, G1, G3)),
         Do(|_| Some(ask(G1, &Request::Byzantine(Command(Order::Retreat))))),
         WaitMs(45),
     ];
@@ -202,11 +209,11 @@ fn playground() -> Playground<Voting> {
 }
 
 /// Makes the last battle's traitor loyal: `other` if he lies, and otherwise `one`.
-fn reform(world: &World, one: NodeId, other: NodeId) -> Option<Input> {
-    Some(Input::node(if lies(world, other) { other } else { one }, NodeFault::Lie(Lie(0))))
+fn make_loyal(world: &World, one: NodeId, other: NodeId) -> Option<Input> {
+    Some(Input::node(if lies(world, other) { other } else { one }, NodeFault::Lie(HONEST)))
 }
 
-/// A rule that has failed once has failed, however later battles go.
+/// The outcome of the latest battle, unless the rule for ties failed only in an earlier one.
 fn outcome(played: &Played<Voting>, lang: Lang) -> Outcome {
     let latest = battles::outcome(played, lang);
     match battles(played).iter().find_map(|it| it.failure(lang)) {
@@ -217,7 +224,7 @@ fn outcome(played: &Played<Voting>, lang: Lang) -> Outcome {
     }
 }
 
-/// Tells the latest battle as G2 sees it, or G3 if G2 is the traitor.
+/// Explains the latest battle as G2 sees it, or G3 if G2 is the traitor.
 fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
     let mut earlier = battles(played);
     let Some(battle) = earlier.pop() else {

@@ -1,4 +1,4 @@
-//! Claims end where their assumptions do, and random plans go as far as the claims.
+//! A guarantee is suspended when too many nodes are faulty, and random runs also crash clients, which quorums tolerate.
 
 use engine::checks::Verdict;
 use engine::explore::random;
@@ -13,6 +13,7 @@ fn params(settings: &[Setting]) -> Params {
     defaults.with_each(This::PARAMS, settings).unwrap()
 }
 
+/// The properties that are no longer guaranteed after this script, because one of their assumptions has failed.
 fn unclaimed(settings: &[Setting], script: &str) -> Vec<&'static str> {
     let mut run = Run::<This>::new(params(settings), 1).unwrap().started();
     run.set_questions(false);

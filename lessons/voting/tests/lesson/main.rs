@@ -12,7 +12,12 @@ mod tracks;
 
 testkit::lesson_tests!(lesson_voting::ENTRY, lacks {});
 
-/// So many trials of an experiment, by its name, with some parameters changed.
+// The values of the parameter `mode`.
+const MAJORITY: i64 = 0;
+const QUORUM: i64 = 1;
+const BYZANTINE: i64 = 2;
+
+/// Runs the experiment with this id, with some parameters changed.
 fn measured(id: &str, settings: &[(&str, i64)], trials: u32) -> kit::session::measurement::Measurement {
     testkit::Trials::named((lesson_voting::ENTRY.experiments)(), id, settings).measured(trials)
 }

@@ -1,4 +1,6 @@
 //! The three voting protocols against their papers: the figures, the formulas, every single lie.
+//!
+//! Nodes are given by their index. General 0 commands. Modules come before voters, and clients come last.
 
 use engine::explore::drive;
 use engine::sim::{
@@ -32,7 +34,7 @@ fn at(ms: u64, input: Input) -> (Micros, Input) {
     (Micros::from_ms(ms), input)
 }
 
-/// What each lieutenant decides when general 1 commands `order` and these lie.
+/// What each lieutenant decides in OM(`m`) with `n` generals, when the commander gives `order`.
 fn battle(n: u16, m: u16, order: Order, traitors: &[(u16, Lie)], seed: u64) -> Vec<Option<Order>> {
     let mut acts: Vec<_> = traitors.iter().map(|(id, lie)| lies(*id, *lie)).collect();
     acts.push(at(2, ask(0, &Command(order))));
@@ -45,7 +47,7 @@ fn battle(n: u16, m: u16, order: Order, traitors: &[(u16, Lie)], seed: u64) -> V
     (1..n).map(decided).collect()
 }
 
-/// Whether IC1 and IC2 hold for the loyal.
+/// Whether the loyal lieutenants agree (IC1), and obey the commander if he is loyal (IC2).
 fn interactive_consistency(order: Order, traitors: &[(u16, Lie)], decided: &[Option<Order>]) -> bool {
     let loyal = |id: u16| !traitors.iter().any(|(traitor, _)| *traitor == id);
     let obey: Vec<Option<Order>> = (1..).zip(decided).filter(|(id, _)| loyal(*id)).map(|(_, order)| *order).collect();
@@ -71,7 +73,7 @@ fn three_generals_do_not_obey_a_loyal_commander_when_one_lies() {
     assert_eq!(decided[0], Some(Order::Retreat));
 }
 
-/// A lie that is numbered from zero: what is told each other general, two bits for each.
+/// The traitor's lie with this number, whose digits in base four say what each other general is told.
 fn lie_numbered(mut number: u32, traitor: u16, n: u16) -> Lie {
     let mut lie = Lie(0);
     for to in (0..n).filter(|to| *to != traitor) {
@@ -103,10 +105,10 @@ fn whatever_two_of_seven_say_the_rest_agree() {
     for number in 0..300_u32 {
         let first = u16::try_from(number % 7).expect("small");
         let second = (first + 1 + u16::try_from(number / 7 % 6).expect("small")) % 7;
-        let lie = |of, salt: u32| {
+        let lie = |traitor, salt: u32| {
             // Multiplicative hashing spreads the numbers over all 4096 lies.
             let mixed = (number ^ salt).wrapping_mul(0x9e37_79b1) >> 20;
-            lie_numbered(mixed, of, 7)
+            lie_numbered(mixed, traitor, 7)
         };
         let traitors = [(first, lie(first, 1)), (second, lie(second, 77))];
         let decided = battle(7, 2, Order::Attack, &traitors, number.into());
@@ -163,6 +165,7 @@ fn a_general_decides_retreat_when_nothing_has_a_majority() {
     assert_eq!(value(byzantine::Variant::TieKeepsOwn), Order::Attack);
 }
 
+/// The outputs that the client uses, each with whether it is right.
 fn outputs(protocol: Majority, acts: &[(Micros, Input)], until: Micros) -> Vec<(Output, bool)> {
     let (_, trace) = played(protocol, 1, acts, until);
     let used = |record: &Record<Majority>| match record.what {
@@ -208,11 +211,11 @@ fn one_voter_is_a_single_point_of_failure_and_one_of_three_is_not() {
 
 fn replies(protocol: Quorum, acts: &[(Micros, Input)], until: Micros) -> Vec<quorum::Reply> {
     let (_, trace) = played(protocol, 3, acts, until);
-    let told = |record: &Record<Quorum>| match record.what {
+    let reply_of = |record: &Record<Quorum>| match record.what {
         What::Replied { reply, .. } => reply,
         _ => None,
     };
-    trace.iter().filter_map(told).collect()
+    trace.iter().filter_map(reply_of).collect()
 }
 
 fn crash(node: u16) -> Input {
@@ -226,11 +229,11 @@ fn an_update_passes_and_is_read_while_the_votes_suffice() {
     let add = ask(5, &Request::Add(10));
     let read = ask(5, &Request::Read);
     let acts = [at(1, crash(0)), at(1, crash(1)), at(2, add.clone()), at(200, read.clone())];
-    let told = replies(five(), &acts, Micros::from_s(2));
-    assert_eq!(told, [Passed(1, 10), Value(1, 10)]);
+    let received = replies(five(), &acts, Micros::from_s(2));
+    assert_eq!(received, [Passed(1, 10), Value(1, 10)]);
     let acts = [at(1, crash(0)), at(1, crash(1)), at(1, crash(2)), at(2, add), at(1_500, read)];
-    let told = replies(five(), &acts, Micros::from_s(4));
-    assert_eq!(told, [TooFew, TooFew]);
+    let received = replies(five(), &acts, Micros::from_s(4));
+    assert_eq!(received, [TooFew, TooFew]);
 }
 
 /// The second example of the paper: votes 2, 1, 1 with r = 2 and w = 3.
@@ -245,8 +248,8 @@ fn a_strong_representative_can_be_read_alone() {
         at(301, ask(3, &Request::Read)),
         at(400, ask(3, &Request::Add(1))),
     ];
-    let told = replies(gifford, &acts, Micros::from_s(3));
-    assert_eq!(told, [Passed(1, 5), Value(1, 5), TooFew]);
+    let received = replies(gifford, &acts, Micros::from_s(3));
+    assert_eq!(received, [Passed(1, 5), Value(1, 5), TooFew]);
 }
 
 #[test]

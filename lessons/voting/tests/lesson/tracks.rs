@@ -1,33 +1,38 @@
 //! What the voting lesson shows: quorums that meet, lies to choose from, a script that names them.
 
+use crate::{BYZANTINE, MAJORITY, QUORUM};
 use engine::i18n::Lang;
 use engine::sim::{Input, Lie, Micros, NodeFault, NodeId};
 use kit::entry::Entry;
 use kit::session::words::{NamesOf, describe, parse, play};
 use kit::session::{Built, Params, Session, rules};
 
+const HONEST: Lie = Lie(0);
+/// The number of broken variants. Variant 0 is the correct protocol.
+const BROKEN_VARIANTS: i64 = 11;
+
 fn voting() -> &'static Entry {
     &lesson_voting::ENTRY
 }
 
-fn open(chosen: &[(&str, i64)], seed: u64) -> Box<dyn Session> {
+fn open(settings: &[(&str, i64)], seed: u64) -> Box<dyn Session> {
     let specs = voting().params;
-    let params = Params::defaults(specs).with_each(specs, chosen);
+    let params = Params::defaults(specs).with_each(specs, settings);
     let params = params.expect("the lesson has these parameters");
     let mut run = (voting().open)(params, seed).expect("these parameters are allowed");
     run.set_questions(false);
     run
 }
 
-fn played(chosen: &[(&str, i64)], seed: u64, script: &str) -> Box<dyn Session> {
-    let mut run = open(chosen, seed);
+fn played(settings: &[(&str, i64)], seed: u64, script: &str) -> Box<dyn Session> {
+    let mut run = open(settings, seed);
     let script = parse(script, &NamesOf(&*run)).expect("the script is sound");
     play(&mut *run, &script).expect("the script can be played");
     run
 }
 
-/// The key of the stage.
-fn key(run: &dyn Session) -> Vec<String> {
+/// The labels of the sets of nodes on the stage.
+fn legend(run: &dyn Session) -> Vec<String> {
     let sets = run.scene(Micros::ZERO, Lang::En).sets;
     sets.into_iter().map(|set| set.label).collect()
 }
@@ -36,7 +41,7 @@ fn key(run: &dyn Session) -> Vec<String> {
 fn the_stage_shows_where_quorums_meet() {
     for seed in 1..40 {
         let script = "10ms request C1 add 10\n500ms request C2 read\n1s end";
-        let run = played(&[("mode", 1)], seed, script);
+        let run = played(&[("mode", QUORUM)], seed, script);
         let sets = run.scene(Micros::ZERO, Lang::En).sets;
         let (read, write) = (&sets[0].nodes, &sets[1].nodes);
         assert_eq!((read.len(), write.len()), (3, 3));
@@ -47,40 +52,40 @@ fn the_stage_shows_where_quorums_meet() {
     }
     let apart = "6ms cut C1>S4\n6ms cut C1>S5\n10ms request C1 add 10\n\
         300ms cut C2>S1\n300ms cut C2>S2\n300ms cut C2>S3\n310ms request C2 read\n1s end";
-    let run = played(&[("mode", 1), ("r", 2), ("w", 3)], 1, apart);
+    let run = played(&[("mode", QUORUM), ("r", 2), ("w", 3)], 1, apart);
     let expect = ["read quorum: S4 S5", "write quorum: S1 S2 S3", "in both quorums: nobody"];
-    assert_eq!(key(&*run), expect);
+    assert_eq!(legend(&*run), expect);
 }
 
 #[test]
 fn the_generals_begin_with_their_goal_on_their_plates_and_no_mode_with_a_key() {
-    let run = played(&[("mode", 2)], 1, "1s end");
+    let run = played(&[("mode", BYZANTINE)], 1, "1s end");
     let plates = run.staging(engine::sim::Micros::ZERO, None, Lang::En).plates;
     assert_eq!(Vec::from_iter(plates[1].facts.iter().map(|fact| fact.id)), ["goal", "duty", "doubt"]);
-    assert!(key(&*run).is_empty());
-    let run = played(&[("mode", 0)], 1, "1s end");
-    assert!(key(&*run).is_empty());
-    let run = played(&[("mode", 1)], 1, "1s end");
-    assert!(key(&*run).is_empty(), "nobody has voted yet");
+    assert!(legend(&*run).is_empty());
+    let run = played(&[("mode", MAJORITY)], 1, "1s end");
+    assert!(legend(&*run).is_empty());
+    let run = played(&[("mode", QUORUM)], 1, "1s end");
+    assert!(legend(&*run).is_empty(), "nobody has voted yet");
 }
 
-/// How often each node can be made to lie, by mode.
+/// How many lies each kind of node offers.
 #[test]
 fn nodes_offer_the_lies_of_their_mode() {
-    let count = |chosen: &[(&str, i64)], node: u16| open(chosen, 1).lies(NodeId(node)).len();
-    assert_eq!(count(&[("mode", 0)], 0), 3, "a module");
-    assert_eq!(count(&[("mode", 0)], 3), 3, "the voter");
-    assert_eq!(count(&[("mode", 0)], 4), 0, "the client");
-    let three_voters = &[("mode", 0), ("voters", 3)];
+    let count = |settings: &[(&str, i64)], node: u16| open(settings, 1).lies(NodeId(node)).len();
+    assert_eq!(count(&[("mode", MAJORITY)], 0), 3, "a module");
+    assert_eq!(count(&[("mode", MAJORITY)], 3), 3, "the voter");
+    assert_eq!(count(&[("mode", MAJORITY)], 4), 0, "the client");
+    let three_voters = &[("mode", MAJORITY), ("voters", 3)];
     assert_eq!(count(three_voters, 0), 4, "there is somebody to be split");
-    assert_eq!(count(&[("mode", 1)], 0), 0, "a representative");
+    assert_eq!(count(&[("mode", QUORUM)], 0), 0, "a representative");
     // Four lies for all, and three for each of the three others.
-    assert_eq!(count(&[("mode", 2)], 0), 4 + 3 * 3);
+    assert_eq!(count(&[("mode", BYZANTINE)], 0), 4 + 3 * 3);
 }
 
 #[test]
 fn every_lie_that_is_offered_is_told_and_read_back() {
-    for mode in [0, 2] {
+    for mode in [MAJORITY, BYZANTINE] {
         let mut run = open(&[("mode", mode)], 1);
         let node = NodeId(0);
         for choice in run.lies(node) {
@@ -91,24 +96,24 @@ fn every_lie_that_is_offered_is_told_and_read_back() {
             assert_eq!(*act, kit::session::words::Act::Input(input.clone()));
             run.inject(input).expect("any node can lie");
             for lang in Lang::ALL {
-                let told = run.events(None, 1, None, &[], lang).remove(0).words;
-                let says = choice.label.get(lang);
-                assert!(told.contains(says), "{told}, not {says}");
+                let event = run.events(None, 1, None, &[], lang).remove(0).words;
+                let label = choice.label.get(lang);
+                assert!(event.contains(label), "{event}, not {label}");
             }
             let honest = run.lies(node).remove(0);
-            assert_eq!(honest.lie, Lie(0), "a liar can be made honest again");
-            run.inject(Input::node(node, NodeFault::Lie(Lie(0)))).expect("any node can be honest");
+            assert_eq!(honest.lie, HONEST, "a liar can be made honest again");
+            run.inject(Input::node(node, NodeFault::Lie(HONEST))).expect("any node can be honest");
         }
     }
 }
 
 #[test]
 fn lies_to_each_general_add_up() {
-    let mut run = open(&[("mode", 2)], 1);
+    let mut run = open(&[("mode", BYZANTINE)], 1);
     let node = NodeId(0);
-    for says in ["tell G2: attack", "tell G3 nothing"] {
+    for label in ["tell G2: attack", "tell G3 nothing"] {
         let mut lies = run.lies(node).into_iter();
-        let choice = lies.find(|choice| choice.label.get(Lang::En) == says);
+        let choice = lies.find(|choice| choice.label.get(Lang::En) == label);
         let lie = choice.expect("it is offered").lie;
         run.inject(Input::node(node, NodeFault::Lie(lie))).expect("any node can lie");
     }
@@ -120,7 +125,7 @@ fn lies_to_each_general_add_up() {
 
 #[test]
 fn a_lie_of_another_lesson_is_not_read() {
-    let quorum = open(&[("mode", 1)], 1);
+    let quorum = open(&[("mode", QUORUM)], 1);
     let error = parse("1s lie S1 silent", &NamesOf(&*quorum)).expect_err("nobody lies here");
     assert!(error.wrong.en.contains("silent"), "{error}");
     let numbered = parse("1s lie S1 3", &NamesOf(&*quorum));
@@ -136,37 +141,37 @@ fn what_means_nothing_in_a_mode_is_not_offered() {
             params.expect("there are three modes")
         })
         .collect();
-    let offered = |key: &str, value: i64| {
+    let modes_offering = |key: &str, value: i64| {
         let offers = |params: &&Params| (voting().offers)(params, key, value);
         modes.iter().filter(offers).count()
     };
-    for variant in 1..=11 {
-        assert_eq!(offered("variant", variant), 1, "variant {variant}");
+    for variant in 1..=BROKEN_VARIANTS {
+        assert_eq!(modes_offering("variant", variant), 1, "variant {variant}");
     }
-    assert_eq!(offered("variant", 0), 3, "the correct one is in every mode");
+    assert_eq!(modes_offering("variant", 0), 3, "the correct one is in every mode");
     for rule in ["update", "order"] {
         let built = Built::parse(rules(specs), rule).expect("it can be built");
-        assert_eq!(offered("rule", built.value(rules(specs))), 1, "{rule}");
+        assert_eq!(modes_offering("rule", built.value(rules(specs))), 1, "{rule}");
     }
     for spec in specs.iter().filter(|spec| spec.key != "variant") {
         let common = ["mode", "latency_ms", "rule"].contains(&spec.key);
         let expect = if common { 3 } else { 1 };
-        assert_eq!(offered(spec.key, spec.default), expect, "{}", spec.key);
+        assert_eq!(modes_offering(spec.key, spec.default), expect, "{}", spec.key);
     }
 }
 
 /// A variant does what it says in the mode in which it is offered, and nothing in the others.
 #[test]
 fn a_variant_changes_its_own_mode_only() {
-    let orders = [
+    let scripts = [
         "10ms lie M1 wrong\n20ms request C compute 7\n40ms request C compute 9\n1s end",
         "10ms request C1 add 10\n10ms request C2 add 5\n1s end",
         "10ms lie G4 opposite\n20ms request G1 attack\n1s end",
     ];
-    for (mode, script) in (0..).zip(orders) {
+    for (mode, script) in (0..).zip(scripts) {
         let digest = |variant| played(&[("mode", mode), ("variant", variant)], 1, script).digest();
         let correct = digest(0);
-        for variant in 1..=11 {
+        for variant in 1..=BROKEN_VARIANTS {
             let specs = voting().params;
             let params = Params::defaults(specs).with(specs, "mode", mode);
             let params = params.expect("there are three modes");

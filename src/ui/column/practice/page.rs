@@ -1,4 +1,7 @@
-//! Connects a [`Round`] to the page: its address, its storage, the keys and the focus.
+//! Connects a [`Round`] of practice questions to the page: the URL, storage, the keys and the focus.
+//!
+//! A round has one turn per question. A turn's `moment` is the stored question: a step of a recorded run. In the URL
+//! (`site_url::asked`), the key `PRACTICE` names the current question, or is `1` for no particular one.
 
 use super::question::QuestionView;
 use super::{keys, quiz, summary};
@@ -26,6 +29,7 @@ impl PartialEq for Props {
     }
 }
 
+/// A seed for choosing a round's questions.
 pub fn random_seed() -> u64 {
     (js_sys::Math::random() * 1e15) as u64
 }
@@ -113,7 +117,7 @@ fn move_focus(is_answered: bool) {
         come_to(".practice__feedback");
     } else {
         web_sys::window().inspect(|window| window.scroll_to_with_x_and_y(0.0, 0.0));
-        // Someone who passes through the tabs with the arrow keys stays there.
+        // Do not take the focus from someone who is moving through the tabs with the arrow keys.
         if !is_on_page("[role=tab]:focus-visible") {
             focus_on(".practice__title");
         }

@@ -15,7 +15,7 @@ use practice::Choice;
 use yew::prelude::*;
 
 /// Options with no more letters than this stand side by side.
-const SHORT_OPTION: usize = 3;
+const SHORT_OPTION_LEN: usize = 3;
 
 pub struct QuestionView<'a> {
     pub question: &'a Question,
@@ -45,9 +45,9 @@ impl QuestionView<'_> {
         let Picture { main, history, twins } = Picture::of_question(question, is_answered);
         let count =
             fill(strings.question_of, &[&(self.round.shown() + 1).to_string(), &self.round.turns().len().to_string()]);
-        let are_short = options.iter().all(|it| it.text.len() <= SHORT_OPTION);
+        let are_short = options.iter().all(|it| it.text.len() <= SHORT_OPTION_LEN);
         let id = format!("{}/{}/{}", self.tab.lesson, question.kind().id, question.moment.number);
-        // The key closes the rule, and resets all scrolling, for the next question.
+        // A new Yew key replaces the element, so the next question starts unscrolled and with its rule collapsed.
         Html::from_iter([html! {
             <div key={id.clone()} class="practice" data-question={id.clone()}>
                 <div class="practice__head">
@@ -76,21 +76,21 @@ impl QuestionView<'_> {
     }
 
     fn option(&self, index: usize, option: &Choice) -> Html {
-        let (is_open, is_chosen) = (self.turn.is_right.is_none(), self.turn.has_chosen(index));
-        let (is_right, has_ticks) =
-            (!is_open && self.question.answer.has(&option.id), self.question.prompt.is_choose_all);
+        let (is_unanswered, is_chosen) = (self.turn.is_right.is_none(), self.turn.has_chosen(index));
+        let (is_right, is_multi_select) =
+            (!is_unanswered && self.question.answer.has(&option.id), self.question.prompt.is_choose_all);
         let key = char::from(b'A' + index as u8);
-        let (class, sign, verdict) = match is_right {
+        let (class, symbol, verdict) = match is_right {
             true => (Some("is-right"), '✓', self.strings.right_option),
-            false if is_chosen && !is_open => (Some("is-wrong"), '✕', self.strings.wrong_option),
+            false if is_chosen && !is_unanswered => (Some("is-wrong"), '✕', self.strings.wrong_option),
             false => (None, key, ""),
         };
         html! {
             <button type="button" {class} data-option={option.id.clone()} aria-keyshortcuts={key.to_string()}
-                aria-pressed={has_ticks.then(|| is_chosen.to_string())} aria-disabled={(!is_open).then_some("true")}
+                aria-pressed={is_multi_select.then(|| is_chosen.to_string())} aria-disabled={(!is_unanswered).then_some("true")}
                 onclick={self.on_press.reform(move |_| Press::Option(index))}>
-                <i aria-hidden="true">{ sign }</i><span class="unseen">{ verdict }</span><span>{ &option.text }</span>
-                if has_ticks && is_right && !is_chosen && !self.turn.is_blank() { <small>{ self.strings.missed_option }</small> }
+                <i aria-hidden="true">{ symbol }</i><span class="unseen">{ verdict }</span><span>{ &option.text }</span>
+                if is_multi_select && is_right && !is_chosen && !self.turn.is_blank() { <small>{ self.strings.missed_option }</small> }
             </button>
         }
     }
@@ -116,13 +116,14 @@ impl QuestionView<'_> {
                         <a href={LessonRoute { run: Some(link.to_owned()), ..tab.route() }.hash()}>{ strings.open_run }</a>
                     }
                 </p>
-                { self.broken_variant() }
+                { self.broken_variant_link() }
             </div>
         }
     }
 
-    /// The stored failure of a variant that does what the learner chose. It may solve a task, so a course can hide it.
-    fn broken_variant(&self) -> Option<Html> {
+    /// After a wrong answer, a link to the failing run of a broken variant that makes the same choice. That run may be
+    /// a task's solution, so a course can hide the link.
+    fn broken_variant_link(&self) -> Option<Html> {
         let Self { question, tab, turn, .. } = self;
         let is_wanted = turn.is_right == Some(false) && !tab.course.as_ref().is_some_and(|it| it.hides_solutions());
         let (_, chosen) =

@@ -18,31 +18,31 @@ use yew::prelude::*;
 
 #[derive(Copy, Clone, PartialEq)]
 enum Problem {
-    NotSet,
-    Damaged,
-    Lacking,
-    MovedOn,
-    Unkept,
+    NotInCourse,
+    DamagedLink,
+    QuestionsMissing,
+    ChangedInOtherTab,
+    NotSaved,
 }
 
 impl Problem {
     fn notice(self, lang: Lang) -> Html {
         let strings = QuizStrings::of(lang);
-        let words = match self {
-            Self::NotSet => strings.not_set,
-            Self::Damaged => strings.damaged,
-            Self::Lacking => strings.lacking,
-            Self::MovedOn => strings.moved_on,
-            Self::Unkept => strings.unkept,
+        let text = match self {
+            Self::NotInCourse => strings.not_set,
+            Self::DamagedLink => strings.damaged,
+            Self::QuestionsMissing => strings.lacking,
+            Self::ChangedInOtherTab => strings.moved_on,
+            Self::NotSaved => strings.unkept,
         };
-        html! { <div class="notice notice--bad" role="alert">{ words }</div> }
+        html! { <div class="notice notice--bad" role="alert">{ text }</div> }
     }
 }
 
 #[derive(Clone, PartialEq)]
 struct State {
     attempt: Attempt,
-    /// Whether the answers are those of a link. They are only read, and earn the reader nothing.
+    /// Whether the answers come from a handed-in link. They are then read-only, and earn no credit.
     is_review: bool,
     warning: Option<Problem>,
 }
@@ -52,24 +52,25 @@ impl State {
         if let Some(link) = &route.run {
             let sheet = AnswerSheet::of_link(link).filter(|it| it.is_complete() && it.quiz.lesson == route.id);
             let Attempt { sheet, round } =
-                Attempt::of(practice, sheet.ok_or(Problem::Damaged)?).ok_or(Problem::Lacking)?;
+                Attempt::of(practice, sheet.ok_or(Problem::DamagedLink)?).ok_or(Problem::QuestionsMissing)?;
             return Ok(Self { attempt: Attempt { sheet, round: round.rewound() }, is_review: true, warning: None });
         }
         let quiz = route.course.as_ref().and_then(|query| Quiz::in_course(query, &route.id));
-        Self::resume(practice, &quiz.filter(|quiz| route.task == Some(quiz.task())).ok_or(Problem::NotSet)?)
+        Self::resume(practice, &quiz.filter(|quiz| route.task == Some(quiz.task())).ok_or(Problem::NotInCourse)?)
     }
 
-    /// The seed is any of the student's, or a private window would reveal the questions that this one is going to ask.
+    /// Continues the saved attempt, or starts one. The seed is a random one of the student's seeds: with a fixed seed,
+    /// a private browser window would preview the questions.
     fn resume(practice: &'static Practice, quiz: &Quiz) -> Result<Self, Problem> {
         Attempt::resume(practice, quiz, saved(quiz), enrolment::seed(random_seed()))
             .map(Self::saving)
-            .ok_or(Problem::Lacking)
+            .ok_or(Problem::QuestionsMissing)
     }
 
-    /// An answer is saved before its feedback is drawn.
+    /// Saves the attempt and wraps it in a state. So an answer is always saved before its feedback is drawn.
     fn saving(attempt: Attempt) -> Self {
-        let is_kept = save(&attempt);
-        Self { attempt, is_review: false, warning: (!is_kept).then_some(Problem::Unkept) }
+        let is_saved = save(&attempt);
+        Self { attempt, is_review: false, warning: (!is_saved).then_some(Problem::NotSaved) }
     }
 
     fn after(
@@ -84,16 +85,16 @@ impl State {
         }
         let quiz = &self.attempt.sheet.quiz;
         if self.attempt.is_outdated(&saved(quiz)) {
-            return Ok(Self { warning: Some(Problem::MovedOn), ..Self::resume(practice, quiz)? });
+            return Ok(Self { warning: Some(Problem::ChangedInOtherTab), ..Self::resume(practice, quiz)? });
         }
-        self.attempt.after(practice, press, question).map(Self::saving).ok_or(Problem::Lacking)
+        self.attempt.after(practice, press, question).map(Self::saving).ok_or(Problem::QuestionsMissing)
     }
 }
 
 #[component]
 pub fn QuizPage(&Props { practice, ref tab }: &Props) -> Html {
     let lang = use_prefs().lang();
-    let state = use_state_eq(|| State::open(practice, tab.quiz.as_ref().ok_or(Problem::NotSet)?));
+    let state = use_state_eq(|| State::open(practice, tab.quiz.as_ref().ok_or(Problem::NotInCourse)?));
     let content = match (*state).clone() {
         Ok(shown) => {
             html! { <AttemptView page={Props { practice, tab: tab.clone() }} state={shown} set={state.setter()} /> }
@@ -123,7 +124,7 @@ fn AttemptView(AttemptProps { page, state, set }: &AttemptProps) -> Html {
     };
     use_keys_and_focus(round, &on_press, tab);
     let Some((question, turn)) = (*question).as_ref().zip(round.turn()) else {
-        return result(page, state, &on_press, lang);
+        return result_page(page, state, &on_press, lang);
     };
     let wrong = round.turns().iter().filter(|it| it.is_right == Some(false)).count();
     let cannot_pass = !state.is_review && wrong > QUESTIONS - PASS_MARK;
@@ -144,27 +145,27 @@ fn course_link(tab: &super::Props, class: &'static str, lang: Lang) -> Option<Ht
 fn banner(page: &Props, state: &State, lang: Lang) -> Html {
     let strings = QuizStrings::of(lang);
     let number = state.attempt.sheet.attempt().to_string();
-    let words = match state.attempt.round.score().filter(|_| state.is_review) {
+    let text = match state.attempt.round.score().filter(|_| state.is_review) {
         Some(score) => fill(strings.review, &[page.practice.lesson.about.title.get(lang), &number, &score.to_string()]),
         None => fill(strings.attempt, &[&number]),
     };
     html! {
         <>
-            <div class="practice__banner"><span>{ words }</span>{ course_link(&page.tab, "", lang) }</div>
+            <div class="practice__banner"><span>{ text }</span>{ course_link(&page.tab, "", lang) }</div>
             { state.warning.map(|it| it.notice(lang)) }
         </>
     }
 }
 
-fn result(page: &Props, state: &State, on_press: &Callback<Press>, lang: Lang) -> Html {
-    let (strings, of_practice) = (QuizStrings::of(lang), PracticeStrings::of(lang));
+fn result_page(page: &Props, state: &State, on_press: &Callback<Press>, lang: Lang) -> Html {
+    let (strings, practice_strings) = (QuizStrings::of(lang), PracticeStrings::of(lang));
     let round = &state.attempt.round;
     let verdict = match site_url::packed_course() {
         _ if !state.attempt.is_passed() => strings.failed,
         Some(_) => strings.passed_in_lms,
         None => strings.passed,
     };
-    let score = round.score().map(|it| fill(of_practice.score, &[&it.to_string(), &QUESTIONS.to_string()]));
+    let score = round.score().map(|it| fill(practice_strings.score, &[&it.to_string(), &QUESTIONS.to_string()]));
     html! {
         <div class="page practice-summary">
             { banner(page, state, lang) }
@@ -173,7 +174,7 @@ fn result(page: &Props, state: &State, on_press: &Callback<Press>, lang: Lang) -
             if !state.is_review { <strong data-role="verdict">{ verdict }</strong> }
             { missed_cases(page.practice, round, &page.tab, lang) }
             <div class="practice__buttons">
-                { back_button(on_press, of_practice) }
+                { back_button(on_press, practice_strings) }
                 if state.is_review || state.attempt.is_passed() {
                     { course_link(&page.tab, "btn btn--primary practice__next", lang) }
                 } else {

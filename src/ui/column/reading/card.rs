@@ -1,4 +1,4 @@
-//! A card of a story: its sentences beside its figure.
+//! A story's card in the tab *Reading*: its text beside its figure.
 
 use super::figure::Drawing;
 use super::question::Disclosure;
@@ -12,43 +12,46 @@ use crate::ui::widgets::icons::{Sign, icon};
 use std::rc::Rc;
 use yew::prelude::*;
 
+const STORY_LAYER: usize = 0;
+const REPLAY_LAYER: usize = 1;
+
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub card: Rc<Card>,
-    /// Its name in the page's address, and that of its story.
+    /// The card's name in the page's URL.
     pub anchor: String,
     pub story: &'static str,
     pub source: Source,
 }
 
-/// A card that offers a replay has two layers of words and of pictures. They lie upon each other, so that nothing moves when
-/// the reader changes between them.
+/// A card that offers *Replay without …* has two layers of text and figure: the story's and the replay's. The layers
+/// are stacked, so that the layout does not shift when the reader switches between them.
 #[component]
 pub(super) fn CardView(Props { card, anchor, story, source }: &Props) -> Html {
     let (strings, route) = (ReadingStrings::of(use_prefs().lang()), source.route());
-    let shown = use_state(|| 0);
+    let shown = use_state(|| STORY_LAYER);
     let section = |kind: &str| source.prose.get(&format!("{kind}.{}", card.id));
     let ((title, html), (replay_title, replay_html)) =
         (section("story").unwrap_or_default(), section("without").unwrap_or_default());
-    let layer = |place: usize| classes!("reader__layer", (place != *shown).then_some("reader__layer--under"));
-    let outcome = |place: usize| {
-        let words = &card.replay.as_ref()?.outcomes[place];
-        Some(html! { <><small>{ [strings.in_story, replay_title][place] }</small>{ " " }<b>{ words }</b></> })
+    let layer_class = |layer: usize| classes!("reader__layer", (layer != *shown).then_some("reader__layer--under"));
+    let outcome = |layer: usize| {
+        let text = &card.replay.as_ref()?.outcomes[layer];
+        Some(html! { <><small>{ [strings.in_story, replay_title][layer] }</small>{ " " }<b>{ text }</b></> })
     };
-    let switch = |place: usize| {
+    let layer_button = |layer: usize| {
         let set = shown.setter();
         html! {
-            <button type="button" class="btn" aria-pressed={(place == *shown).to_string()} onclick={move |_| set.set(place)}>
-                { outcome(place) }
+            <button type="button" class="btn" aria-pressed={(layer == *shown).to_string()} onclick={move |_| set.set(layer)}>
+                { outcome(layer) }
             </button>
         }
     };
     let figures = [&card.figure].into_iter().chain(card.replay.iter().map(|replay| &replay.figure));
-    let figures = figures.enumerate().map(|(place, figure)| {
+    let figures = figures.enumerate().map(|(layer, figure)| {
         html! {
-            <div class={layer(place)}>
+            <div class={layer_class(layer)}>
                 <Drawing figure={figure.clone()} />
-                { outcome(place).map(|words| html! { <p class="reader__outcome">{ words }</p> }) }
+                { outcome(layer).map(|text| html! { <p class="reader__outcome">{ text }</p> }) }
             </div>
         }
     });
@@ -58,10 +61,10 @@ pub(super) fn CardView(Props { card, anchor, story, source }: &Props) -> Html {
                 <div class="reader__words">
                     <h3><a href={place::address(&route, anchor)} onclick={place::go(anchor)}>{ title }</a></h3>
                     <div class="reader__layers">
-                        <div class={layer(0)}>{ sentences(html, None) }</div>
-                        if card.replay.is_some() { <div class={layer(1)}><h4>{ replay_title }</h4>{ prose_text(replay_html) }</div> }
+                        <div class={layer_class(STORY_LAYER)}>{ sentences(html, None) }</div>
+                        if card.replay.is_some() { <div class={layer_class(REPLAY_LAYER)}><h4>{ replay_title }</h4>{ prose_text(replay_html) }</div> }
                     </div>
-                    if card.replay.is_some() { <p class="reader__switch">{ for [0, 1].map(switch) }</p> }
+                    if card.replay.is_some() { <p class="reader__switch">{ for [STORY_LAYER, REPLAY_LAYER].map(layer_button) }</p> }
                 </div>
                 <figure class="reader__figure reader__layers" data-role="figure">{ for figures }</figure>
                 <a class="btn reader__play" href={route.card_hash(story, card.id)}>

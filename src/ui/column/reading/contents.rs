@@ -8,7 +8,7 @@ use crate::ui::model::route::LessonRoute;
 use gloo_events::EventListener;
 use yew::prelude::*;
 
-/// A part whose top is above this line of the window is being read, in CSS pixels.
+/// The current section is the last one whose top is less than this many CSS pixels below the top of the window.
 const READING_LINE: f64 = 160.0;
 
 /// A part of the page, and the parts within it.
@@ -36,29 +36,31 @@ pub struct Props {
 #[component]
 pub fn Contents(props: &Props) -> Html {
     let strings = ReadingStrings::of(use_prefs().lang());
-    let here = use_state_eq(|| (None, None));
-    let set = here.setter();
+    // The indexes of the current section and of its current subsection.
+    let current = use_state_eq(|| (None, None));
+    let set = current.setter();
     use_effect_with(props.entries.clone(), move |entries| {
         let (entries, window) = (entries.clone(), web_sys::window().expect("a page has a window"));
         let listener = EventListener::new(&window, "scroll", move |_| {
-            let part = last_passed(&entries);
-            set.set((part, part.and_then(|part| last_passed(&entries[part].within))));
+            let section = last_scrolled_past(&entries);
+            set.set((section, section.and_then(|section| last_scrolled_past(&entries[section].within))));
         });
         move || drop(listener)
     });
-    let link = |entry: &Entry, is_here: bool| {
+    let link = |entry: &Entry, is_current: bool| {
         html! {
             <a href={place::address(&props.route, &entry.anchor)} onclick={place::go(&entry.anchor)}
-                aria-current={is_here.then_some("location")}>{ &entry.title }</a>
+                aria-current={is_current.then_some("location")}>{ &entry.title }</a>
         }
     };
-    let (part, within) = (here.0.unwrap_or(0), here.1);
-    let entries = props.entries.iter().enumerate().map(|(place, entry)| {
-        let inner = entry.within.iter().enumerate().map(|(k, it)| html! { <li>{ link(it, within == Some(k)) }</li> });
+    let (section, subsection) = (current.0.unwrap_or(0), current.1);
+    let entries = props.entries.iter().enumerate().map(|(index, entry)| {
+        let inner =
+            entry.within.iter().enumerate().map(|(k, it)| html! { <li>{ link(it, subsection == Some(k)) }</li> });
         html! {
             <li>
-                { link(entry, place == part && within.is_none()) }
-                if place == part && !entry.within.is_empty() { <ol>{ for inner }</ol> }
+                { link(entry, index == section && subsection.is_none()) }
+                if index == section && !entry.within.is_empty() { <ol>{ for inner }</ol> }
             </li>
         }
     });
@@ -70,8 +72,8 @@ pub fn Contents(props: &Props) -> Html {
     }
 }
 
-fn last_passed(entries: &[Entry]) -> Option<usize> {
-    let is_passed = |part: web_sys::Element| part.get_bounding_client_rect().top() < READING_LINE;
+fn last_scrolled_past(entries: &[Entry]) -> Option<usize> {
+    let is_passed = |section: web_sys::Element| section.get_bounding_client_rect().top() < READING_LINE;
     entries.iter().rposition(|entry| place::element(&entry.anchor).is_some_and(is_passed))
 }
 

@@ -1,4 +1,4 @@
-//! A figure on the page. It has its room from the start, and its stage is drawn when it comes near.
+//! A figure in the tab *Reading*. Its space is reserved at once, but its SVG is inserted only near the viewport.
 
 use super::printing;
 use crate::ui::inspector::chart::ChartView;
@@ -12,7 +12,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// How far above or below the window a stage is drawn, in CSS pixels.
-const NEAR: f64 = 900.0;
+const PRELOAD_DISTANCE: f64 = 900.0;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -45,7 +45,8 @@ pub fn Drawing(Props { figure }: &Props) -> Html {
     }
 }
 
-/// Fills the element when it is near the window, or the page is printed. Yew might render it only after the print.
+/// Inserts `svg` once the element is near the viewport, or printing begins. This bypasses Yew, whose render might come
+/// too late for the print.
 fn draw_when_needed(stage: Element, svg: Rc<str>) -> Vec<EventListener> {
     let window = web_sys::window().expect("a page has a window");
     let is_drawn = Cell::new(false);
@@ -56,15 +57,15 @@ fn draw_when_needed(stage: Element, svg: Rc<str>) -> Vec<EventListener> {
         }
     });
     draw(false);
-    let moves = ["scroll", "resize"].map(|name| {
+    let viewport_listeners = ["scroll", "resize"].map(|name| {
         let draw = draw.clone();
         EventListener::new(&window, name, move |_| draw(false))
     });
-    moves.into_iter().chain(printing::listen(draw)).collect()
+    viewport_listeners.into_iter().chain(printing::listen(draw)).collect()
 }
 
 fn is_near(element: &Element) -> bool {
     let height = web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64()).unwrap_or_default();
     let area = element.get_bounding_client_rect();
-    area.bottom() > -NEAR && area.top() < height + NEAR
+    area.bottom() > -PRELOAD_DISTANCE && area.top() < height + PRELOAD_DISTANCE
 }

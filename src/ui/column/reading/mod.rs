@@ -1,4 +1,4 @@
-//! The tab *Reading*: the lesson as one illustrated page. It is a chunk of its own, so that no task waits for it.
+//! The tab *Reading*: the lesson as one illustrated page. It is a separate chunk, so that other tabs load sooner.
 
 mod answers;
 mod card;
@@ -32,7 +32,7 @@ pub fn more_panel(_: &Strings, lesson: &'static str, prose: Prose, course: Optio
     at_story(lesson, prose, course, None)
 }
 
-/// The same for a reader who comes from one of the stories.
+/// The page, scrolled to `story` if one is given.
 pub(super) fn at_story(lesson: &'static str, prose: Prose, course: Option<&Part>, story: Option<&'static str>) -> Html {
     html! { <Loader source={Source { lesson, prose, course: course.cloned(), story }} /> }
 }

@@ -1,4 +1,4 @@
-//! The frame of the page: its contents, its title, and the order of its parts.
+//! Lays out the tab *Reading*: the table of contents, the title, and the sections in order.
 
 use super::contents::{Contents, Entry};
 use super::place::use_place;
@@ -15,9 +15,11 @@ use yew::prelude::*;
 
 const STYLE: &str = include_str!("../../../../static/reading.css");
 
-/// The width of a card's sentences with the gap beside them, and the range of a figure's width there, in CSS pixels.
-const SENTENCES: f64 = 360.0;
-const FIGURE: core::ops::RangeInclusive<f64> = 560.0..=800.0;
+/// The width of a card's text, including the gap to its figure. All widths are in CSS pixels.
+const TEXT_WIDTH: f64 = 360.0;
+const FIGURE_WIDTHS: core::ops::RangeInclusive<f64> = 560.0..=800.0;
+/// The available width is rounded down to a multiple of this, so that a slight resize does not redraw every figure.
+const WIDTH_STEP: f64 = 30.0;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -32,15 +34,14 @@ pub(super) fn Reading(Props { source }: &Props) -> Html {
         let listeners = text.cast().map(printing::unfold_answers);
         move || drop(listeners)
     });
-    // In steps, so that a scroll bar or a slight resize lays nothing out again.
-    let room = libm::floor(use_size(&text).x / 30.0) * 30.0;
-    let is_beside = room - SENTENCES >= *FIGURE.start();
-    let width = if is_beside { room - SENTENCES } else { room }.min(*FIGURE.end());
+    let available_width = libm::floor(use_size(&text).x / WIDTH_STEP) * WIDTH_STEP;
+    let is_side_by_side = available_width - TEXT_WIDTH >= *FIGURE_WIDTHS.start();
+    let width = if is_side_by_side { available_width - TEXT_WIDTH } else { available_width }.min(*FIGURE_WIDTHS.end());
     let stories = use_stories(source, width, lang);
-    let is_whole = stories.is_some() && source.prose.is_whole();
-    use_place(is_whole, source.story);
-    let (title, hook) = source.prose.get("hook").unwrap_or_default();
-    let lesson = position(source.lesson).map_or("", |place| abouts()[place].title.get(lang));
+    let is_loaded = stories.is_some() && source.prose.is_whole();
+    use_place(is_loaded, source.story);
+    let (title, introduction) = source.prose.get("hook").unwrap_or_default();
+    let lesson = position(source.lesson).map_or("", |index| abouts()[index].title.get(lang));
     let mut parts: Vec<(Entry, Html)> = Vec::new();
     if let Some(stories) = &stories {
         parts.extend(rules::part(source));
@@ -53,18 +54,18 @@ pub(super) fn Reading(Props { source }: &Props) -> Html {
         <>
             <Sheet css={logs::STYLE} />
             <Sheet css={STYLE} />
-            <div class={classes!("reader", is_beside.then_some("reader--beside"))} data-role="reading"
-                ~style={format!("--figure:{width}px")} aria-busy={(!is_whole).to_string()}>
-                <Contents {entries} route={source.route()} can_print={is_whole} />
+            <div class={classes!("reader", is_side_by_side.then_some("reader--beside"))} data-role="reading"
+                ~style={format!("--figure:{width}px")} aria-busy={(!is_loaded).to_string()}>
+                <Contents {entries} route={source.route()} can_print={is_loaded} />
                 <div ref={text} class="reader__text">
                     <header>
                         <p class="reader__kicker">{ lesson }</p>
                         <h2>{ title }</h2>
-                        { prose_text(hook) }
+                        { prose_text(introduction) }
                     </header>
                     <>{ for parts }</>
                     if stories.is_none() { <p class="quiet" role="status">{ strings.playing }</p> }
-                    if let Some(stories) = stories.filter(|_| is_whole) {
+                    if let Some(stories) = stories.filter(|_| is_loaded) {
                         { answers::answer_key(stories.iter().flat_map(|it| &it.passages), source.prose, lang) }
                         { sections::pages(source, lang) }
                     }

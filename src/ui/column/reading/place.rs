@@ -1,4 +1,4 @@
-//! The reader's place on the page: the addresses of its parts, and coming back to where it was left.
+//! Navigation within the tab *Reading*: links to its sections (anchors), and saving and restoring the scroll position.
 
 use crate::ui::browser::{resume, site_url};
 use crate::ui::column::tab_address::{set_in_address, use_tab_address};
@@ -22,44 +22,46 @@ pub fn address(route: &LessonRoute, anchor: &str) -> String {
     route.hash_with(&format!("{READ}={anchor}"))
 }
 
-fn show(anchor: &str) {
+fn scroll_to(anchor: &str) {
     if let Some(part) = element(anchor) {
         focus(&part);
         part.scroll_into_view();
     }
 }
 
-/// Scrolls to a part. Following its address would open the lesson anew.
+/// A click handler that scrolls to a section. Following the link normally would reload the lesson.
 pub fn go(anchor: &str) -> Callback<MouseEvent> {
     let anchor = anchor.to_owned();
     Callback::from(move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
             event.prevent_default();
             set_in_address(READ, Some(&anchor));
-            show(&anchor);
+            scroll_to(&anchor);
         }
     })
 }
 
-/// Once the page is whole, scrolls to where it was left or to the part that the address names. Keeps the place from then on.
+/// Once the page has loaded, scrolls to the saved position, or else to the section that the URL names. From then on it
+/// saves the position under the current entry of the browser's history (`resume::set_read_at`).
 #[hook]
-pub fn use_place(is_whole: bool, story: Option<&'static str>) {
+pub fn use_place(is_loaded: bool, story: Option<&'static str>) {
     let entry = use_memo((), |()| resume::entry().unwrap_or_default());
-    let left_at = *use_memo((), |()| resume::read_at(&entry));
+    let saved_scroll_top = *use_memo((), |()| resume::read_at(&entry));
     use_effect_with(entry.clone(), move |entry| {
         let entry = entry.clone();
-        resume::set_read_at(&entry, left_at.or(Some(0)));
-        // In the same entry of the history, the reader has chosen another tab.
+        // Any saved position, even 0, makes a reload return to this tab.
+        resume::set_read_at(&entry, saved_scroll_top.or(Some(0)));
+        // If the history entry is unchanged on unmount, the reader switched tabs, so the position is forgotten.
         move || _ = (resume::entry().as_ref() == Some(&entry)).then(|| resume::set_read_at(&entry, None))
     });
     use_tab_address(READ, story.map_or_else(|| "1".to_owned(), |name| format!("story.{name}")));
-    use_effect_with(is_whole, move |is_whole| {
-        let window = web_sys::window().filter(|_| *is_whole);
+    use_effect_with(is_loaded, move |is_loaded| {
+        let window = web_sys::window().filter(|_| *is_loaded);
         let listener = window.and_then(|window| {
             let page = window.document()?.document_element()?;
-            match left_at {
+            match saved_scroll_top {
                 Some(top) => page.set_scroll_top(top),
-                None => asked(&site_url::asked(), READ).map_or((), show),
+                None => asked(&site_url::asked(), READ).map_or((), scroll_to),
             }
             Some(EventListener::new(&window, "scroll", move |_| resume::set_read_at(&entry, Some(page.scroll_top()))))
         });

@@ -13,22 +13,23 @@ pub fn listen(on: Rc<dyn Fn(bool)>) -> Vec<EventListener> {
         let on = on.clone();
         EventListener::new(&window, name, move |_| on(is_printing))
     });
-    // Some browsers tell of a print only in this way.
-    let medium = window.match_media("print").ok().flatten();
-    let change = medium.map(|medium| EventListener::new(&medium.clone(), "change", move |_| on(medium.matches())));
+    // Some browsers signal printing only through this media query.
+    let media_query = window.match_media("print").ok().flatten();
+    let change = media_query
+        .map(|media_query| EventListener::new(&media_query.clone(), "change", move |_| on(media_query.matches())));
     events.into_iter().chain(change).collect()
 }
 
 /// Unfolds every answer within an element while it is printed.
-pub fn unfold_answers(within: Element) -> Vec<EventListener> {
+pub fn unfold_answers(container: Element) -> Vec<EventListener> {
     let unfolded = RefCell::new(Vec::<Element>::new());
     listen(Rc::new(move |is_printing| {
         let mut unfolded = unfolded.borrow_mut();
-        if let Some(folded) = within.query_selector_all("details:not([open])").ok().filter(|_| is_printing) {
+        if let Some(folded) = container.query_selector_all("details:not([open])").ok().filter(|_| is_printing) {
             unfolded.extend((0..folded.length()).filter_map(|k| folded.item(k)?.dyn_into().ok()));
         }
         for answer in &*unfolded {
-            // Neither fails for this name.
+            // These calls fail only for an invalid attribute name.
             let _ = if is_printing { answer.set_attribute("open", "") } else { answer.remove_attribute("open") };
         }
         unfolded.retain(|_| is_printing);

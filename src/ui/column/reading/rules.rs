@@ -31,17 +31,19 @@ fn Diagram(super::page::Props { source }: &super::page::Props) -> Html {
         (ReadingStrings::of(use_prefs().lang()), source.prose.get(SECTION).unwrap_or_default());
     let run = use_memo(source.lesson, |lesson| NormalRun::play(chunks::opening(lesson)?, html));
     let Some(run) = &*run else { return Html::default() };
-    let x = |place: usize| px((place as f64 + 0.5) * 100.0 / run.names.len() as f64) + "%";
+    // Each node has a column of equal width, with its line in the middle.
+    let x = |node: usize| px((node as f64 + 0.5) * 100.0 / run.names.len() as f64) + "%";
     let line = |class: &'static str, (from, to)| html! { <line {class} x1={x(from)} y1="0" x2={x(to)} y2="100%" /> };
+    // The prose has a list with one item per round of messages.
     let labels = html.split("<li>").skip(1).filter_map(|item| item.split("</li>").next());
     let rounds = run.rounds.iter().zip(labels).map(|(messages, label)| {
-        let spoken =
+        let descriptions =
             Vec::from_iter(messages.iter().map(|(from, to)| format!("{} → {}", run.names[*from], run.names[*to])));
         html! {
             <li>
                 { fragment(label.into()) }
-                <svg role="img" aria-label={spoken.join(", ")}>
-                    { for (0..run.names.len()).map(|place| line("rounds__node", (place, place))) }
+                <svg role="img" aria-label={descriptions.join(", ")}>
+                    { for (0..run.names.len()).map(|node| line("rounds__node", (node, node))) }
                     { for messages.iter().map(|ends| line("rounds__message", *ends)) }
                 </svg>
             </li>

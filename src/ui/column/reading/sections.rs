@@ -12,7 +12,7 @@ use crate::ui::site::map::{page_link, page_links};
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
-/// Each with its entry in the contents; none until their prose has come.
+/// The non-empty sections, each with its entry in the table of contents. Empty until all the prose has loaded.
 pub(super) fn all(source: &Source, lang: Lang) -> Vec<(Entry, Html)> {
     let (prose, more, strings) = (source.prose, Strings::of(lang).more(), ReadingStrings::of(lang));
     let Some((sources_title, sources)) = prose.get("sources") else {
@@ -25,7 +25,7 @@ pub(super) fn all(source: &Source, lang: Lang) -> Vec<(Entry, Html)> {
     let incident = prose.get("incident").map(|(title, html)| row(title.into(), prose_text(html)));
     let mistakes = prose.under("mistake.").map(|(id, title, html)| {
         let run = html! {
-            <a class="btn reader__play" href={stored(source, id)}>
+            <a class="btn reader__play" href={stored_run_url(source, id)}>
                 { icon(Sign::Play) }{ more.show_run }<span class="unseen">{ ": " }{ *title }</span>
             </a>
         };
@@ -50,10 +50,10 @@ pub(super) fn all(source: &Source, lang: Lang) -> Vec<(Entry, Html)> {
         let html = html! { <section id={place::id(anchor)} tabindex="-1"><h2>{ title }</h2>{ for content }</section> };
         (Entry::new(anchor.to_owned(), title.into()), html)
     };
-    sections.into_iter().filter(|it| !it.2.is_empty()).map(section).collect()
+    sections.into_iter().filter(|(_, _, content)| !content.is_empty()).map(section).collect()
 }
 
-fn stored(source: &Source, name: &str) -> String {
+fn stored_run_url(source: &Source, name: &str) -> String {
     LessonRoute { show: Some(name.to_owned()), ..source.route() }.hash()
 }
 
@@ -63,14 +63,15 @@ fn hides_solutions(source: &Source) -> bool {
 
 /// The solutions of the tasks that the course has, unless it hides them.
 fn solutions(source: &Source) -> Option<Html> {
-    let is_set = |id: &str| source.course.as_ref().is_none_or(|it| it.has_task(id.trim_start_matches("task.")));
-    let mut tasks = source.prose.under("task.").filter(|(id, ..)| is_set(id) && !hides_solutions(source)).peekable();
+    let is_in_course = |id: &str| source.course.as_ref().is_none_or(|it| it.has_task(id.trim_start_matches("task.")));
+    let mut tasks =
+        source.prose.under("task.").filter(|(id, ..)| is_in_course(id) && !hides_solutions(source)).peekable();
     tasks.peek()?;
-    let links = tasks.map(|(id, title, _)| html! { <li><a href={stored(source, id)}>{ *title }</a></li> });
+    let links = tasks.map(|(id, title, _)| html! { <li><a href={stored_run_url(source, id)}>{ *title }</a></li> });
     Some(html! { <ul class="solutions">{ for links }</ul> })
 }
 
-/// The notes for teachers, and the ways to the pages beside the lessons; in a course, to those that are of it.
+/// The notes for teachers, and links to the site's other pages. In a course, only the course's pages are linked.
 pub(super) fn pages(source: &Source, lang: Lang) -> Html {
     let strings = Strings::of(lang);
     let links = match &source.course {

@@ -1,4 +1,4 @@
-//! The stories of the page: playing them, and each as a section.
+//! Simulates a lesson's stories for the tab *Reading*, and renders each as a section.
 
 use super::card::CardView;
 use super::contents::Entry;
@@ -27,8 +27,8 @@ pub struct Story {
 
 type Stories = Option<Rc<[Story]>>;
 
-/// The stories that the course offers, with figures of this width. They are played first, since that gives the places of
-/// their questions and the sizes of their figures. Meanwhile those of the last width or language stay.
+/// The stories that the course offers, with figures of this width. `None` until they have been simulated, which
+/// determines their questions and figures. After a change of width or language, the old result stays meanwhile.
 #[hook]
 pub(super) fn use_stories(source: &Source, width: f64, lang: Lang) -> Stories {
     let stories = use_state(Stories::default);
@@ -44,7 +44,7 @@ pub(super) fn use_stories(source: &Source, width: f64, lang: Lang) -> Stories {
     (*stories).clone()
 }
 
-/// Plays the stories in slices, for as long as the page wants them.
+/// Simulates the stories, yielding to the browser regularly. Stops early if the setter `page` is dropped.
 async fn play(source: Source, (width, lang): (f64, Lang), page: Weak<UseStateSetter<Stories>>) -> Option<()> {
     let name_of = |glyph: &Glyph| Some(legend(source.prose).find(|kind| kind.is_of(glyph))?.name);
     let text_of = |section: &str| source.prose.get(section).unwrap_or_default().1;
@@ -53,7 +53,8 @@ async fn play(source: Source, (width, lang): (f64, Lang), page: Weak<UseStateSet
     let is_offered = |id: &StoryId| source.course.as_ref().is_none_or(|it| is_offered_in(it, id.lesson, id.name()));
     let (mut stories, mut slice) = (Vec::new(), Slice::begin());
     for id in StoryId::of(source.lesson).filter(is_offered) {
-        // *Play from here* has the student's own seed. If the story stops short with that, the usual one shows all of it.
+        // Prefer the student's own seed, which *Play from here* uses. If the story does not reach its end with that
+        // seed, fall back to the default one.
         for seed in [enrolment::seed(SEED), SEED] {
             let (mut reader, mut passages) = (StoryReader::new(lesson, id.place, seed)?, Vec::new());
             while let Some(passage) = reader.next(column) {
@@ -75,18 +76,18 @@ async fn play(source: Source, (width, lang): (f64, Lang), page: Weak<UseStateSet
 }
 
 impl Story {
-    /// Its entry in the contents, and its section. It has this number among so many.
+    /// The story's entry in the table of contents, and its section. It is story `number` of `count`.
     pub(super) fn part(&self, source: &Source, (number, count): (usize, usize), lang: Lang) -> (Entry, Html) {
         let (name, prose) = (self.id.name(), source.prose);
         let title = self.id.title(lang);
         let mut entry = Entry::new(format!("story.{name}"), title.into());
-        let mut last = "";
+        let mut last_card_id = "";
         let passages = self.passages.iter().map(|passage| match passage {
             Passage::Card(card) => {
-                last = card.id;
-                let own = Entry::new(format!("{name}.{}", card.id), prose.title(&format!("story.{}", card.id)));
-                let view = html! { <CardView card={card.clone()} anchor={own.anchor.clone()} story={name} source={source.clone()} /> };
-                entry.within.push(own);
+                last_card_id = card.id;
+                let card_entry = Entry::new(format!("{name}.{}", card.id), prose.title(&format!("story.{}", card.id)));
+                let view = html! { <CardView card={card.clone()} anchor={card_entry.anchor.clone()} story={name} source={source.clone()} /> };
+                entry.within.push(card_entry);
                 view
             }
             Passage::Question(question) => html! { <Prediction question={question.clone()} {prose} /> },
@@ -99,7 +100,7 @@ impl Story {
                     if count > 1 { <small>{ fill(ReadingStrings::of(lang).story_of, &[&number.to_string(), &count.to_string()]) }</small> }
                 </h2>
                 { for passages }
-                if let Some((title, html)) = prose.get(&format!("end.{last}")) {
+                if let Some((title, html)) = prose.get(&format!("end.{last_card_id}")) {
                     <div class="reader__row reader__summary"><h3>{ title }</h3>{ prose_text(html) }</div>
                 }
             </section>

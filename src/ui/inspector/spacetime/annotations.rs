@@ -14,15 +14,16 @@ use std::cell::RefCell;
 use yew::prelude::*;
 
 /// The minimum spacing of the time labels on a horizontal and on a vertical axis.
-const MARKS_APART: (f64, f64) = (84.0, 48.0);
-const LETTERS: f64 = 11.0;
+const HORIZONTAL_SPACING: f64 = 84.0;
+const VERTICAL_SPACING: f64 = 48.0;
+const FONT_SIZE: f64 = 11.0;
 
-/// Keeps the sorts that a diagram has.
+/// Adds the diagram's kinds of messages and events to the sorted list `known`.
 pub fn keep_sorts(known: &RefCell<Vec<Sort>>, diagram: &SpaceTime) {
     let mut known = known.borrow_mut();
     for (sort, _) in diagram.sorts() {
-        if let Err(place) = known.binary_search(&sort) {
-            known.insert(place, sort);
+        if let Err(index) = known.binary_search(&sort) {
+            known.insert(index, sort);
         }
     }
 }
@@ -32,9 +33,9 @@ pub fn clip(fields: &[Field]) -> Html {
     let (Some(first), Some(last)) = (fields.first(), fields.last()) else {
         return Html::default();
     };
-    let (x, y) = first.place(first.lanes.0, first.time.0 - 5.0);
+    let (x, y) = first.xy(first.lanes.0, first.time.0 - 5.0);
     let lanes = last.lanes.1 - first.lanes.0;
-    let (width, height) = first.place(lanes, first.time.1 - first.time.0 + 9.0);
+    let (width, height) = first.xy(lanes, first.time.1 - first.time.0 + 9.0);
     html! {
         <clipPath id="space-time-clip">
             <rect x={px(x)} y={px(y)} width={px(width)} height={px(height)} />
@@ -42,15 +43,15 @@ pub fn clip(fields: &[Field]) -> Html {
     }
 }
 
-/// The round moments, with their times.
+/// The grid lines at round times, with their labels.
 pub fn marks(fields: &[Field], width: f64) -> Html {
     let (Some(first), Some(last)) = (fields.first(), fields.last()) else {
         return Html::default();
     };
     let (start, end) = first.time;
-    let apart = if first.across { MARKS_APART.0 } else { MARKS_APART.1 };
-    let marks = first.axis.marks(((end - start) / apart).max(2.0) as u64);
-    let mark = |(at, words): (Micros, String)| {
+    let spacing = if first.across { HORIZONTAL_SPACING } else { VERTICAL_SPACING };
+    let marks = first.axis.marks(((end - start) / spacing).max(2.0) as u64);
+    let mark = |(at, label): (Micros, String)| {
         let along = first.along(at);
         let (x, y) = match first.across {
             true => (along.clamp(start, width - 24.0), last.lanes.1 + 16.0),
@@ -60,7 +61,7 @@ pub fn marks(fields: &[Field], width: f64) -> Html {
         html! {
             <g key={at.0}>
                 { for fields.iter().map(|field| html! { <path class="axis__mark" d={field.line(at)} /> }) }
-                <text {class} x={px(x)} y={px(y)}>{ words }</text>
+                <text {class} x={px(x)} y={px(y)}>{ label }</text>
             </g>
         }
     };
@@ -75,11 +76,11 @@ pub fn now(lang: Lang, fields: &[Field], now: Micros) -> Html {
     if now < first.axis.from || now > first.axis.until {
         return Html::default();
     }
-    let words = format!("{} {now}", MoreStrings::of(lang).now);
-    let (along, room) = (first.along(now), width(&words, LETTERS));
+    let label = format!("{} {now}", MoreStrings::of(lang).now);
+    let (along, text_width) = (first.along(now), width(&label, FONT_SIZE));
     let (x, y) = match first.across {
         true => (
-            (along + room / 2.0).clamp(first.time.0 + room, first.time.1.max(first.time.0 + room)),
+            (along + text_width / 2.0).clamp(first.time.0 + text_width, first.time.1.max(first.time.0 + text_width)),
             first.lanes.0 + 9.0,
         ),
         false => (first.lanes.1 - 2.0, along + 13.0),
@@ -87,7 +88,7 @@ pub fn now(lang: Lang, fields: &[Field], now: Micros) -> Html {
     html! {
         <g class="space-time__now">
             { for fields.iter().map(|field| html! { <path d={field.line(now)} /> }) }
-            <text x={px(x)} y={px(y)}>{ words }</text>
+            <text x={px(x)} y={px(y)}>{ label }</text>
         </g>
     }
 }
@@ -97,23 +98,23 @@ pub fn branch_name(lang: Lang, all: &[BranchInfo], id: usize) -> String {
     branches::branch_name(Strings::of(lang), all.get(id))
 }
 
-/// The names of branches, each above its field, and the moment where they part.
-pub fn parted(lang: Lang, fields: &[Field], names: &[String], at: Micros) -> Html {
+/// The name of each compared branch above its field, and a line at the time `at`, when they diverge.
+pub fn divergence(lang: Lang, fields: &[Field], names: &[String], at: Micros) -> Html {
     let named = fields.iter().zip(names).map(|(field, name)| {
         html! { <text class="branch-name" x="2" y={px(field.lanes.0 - 7.0)}>{ name }</text> }
     });
     let Some(first) = fields.first() else {
         return Html::default();
     };
-    // Beside the name of the first branch.
-    let room = names.first().map_or(0.0, |name| width(name, LETTERS));
+    // The line's label must start to the right of the first branch's name.
+    let text_width = names.first().map_or(0.0, |name| width(name, FONT_SIZE));
     let is_shown = (first.axis.from..=first.axis.until).contains(&at);
     html! {
         <g class="parted">
             { for named }
             if is_shown {
                 { for fields.iter().map(|field| html! { <path d={field.line(at)} /> }) }
-                <text x={px(f64::max(first.along(at) + 4.0, room + 12.0))} y={px(first.lanes.0 - 7.0)}>
+                <text x={px(f64::max(first.along(at) + 4.0, text_width + 12.0))} y={px(first.lanes.0 - 7.0)}>
                     { fill(DiagramStrings::of(lang).parted, &[&at.to_string()]) }
                 </text>
             }
@@ -124,28 +125,28 @@ pub fn parted(lang: Lang, fields: &[Field], names: &[String], at: Micros) -> Htm
 /// The note below the diagram, which reports omissions, differences or an empty diagram.
 pub fn caption(lang: Lang, shown: &[Shown]) -> Html {
     let strings = DiagramStrings::of(lang);
-    let mut said: Vec<String> = Vec::new();
+    let mut sentences: Vec<String> = Vec::new();
     let is_empty = |one: &Shown| one.diagram.arrows.is_empty() && one.diagram.points.is_empty();
     if shown.iter().all(is_empty) {
-        said.push(MoreStrings::of(lang).space_time_empty.to_owned());
+        sentences.push(MoreStrings::of(lang).space_time_empty.to_owned());
     }
     let left_out: usize = shown.iter().map(|one| one.left_out).sum();
     if left_out > 0 {
         let drawn = shown.iter().map(|one| one.diagram.arrows.len() + one.diagram.points.len());
         let drawn: usize = drawn.sum();
-        said.push(fill(strings.left_out, &[&drawn.to_string(), &(drawn + left_out).to_string()]));
+        sentences.push(fill(strings.left_out, &[&drawn.to_string(), &(drawn + left_out).to_string()]));
     }
     if let [one, other] = shown
         && let (Some(one), Some(other)) = (&one.news, &other.news)
     {
-        said.push(match (one.count(), other.count()) {
+        sentences.push(match (one.count(), other.count()) {
             (0, 0) => strings.compare_same.to_owned(),
             (one, other) => fill(strings.compare_news, &[&one.to_string(), &other.to_string()]),
         });
     }
     html! {
         <p class="quiet space-time__told" data-role="space-time-told">
-            { if said.is_empty() { strings.handling.to_owned() } else { said.join(" ") } }
+            { if sentences.is_empty() { strings.handling.to_owned() } else { sentences.join(" ") } }
         </p>
     }
 }

@@ -20,9 +20,9 @@ const NAMED_MAX: usize = 3;
 const LISTED_MAX: usize = 12;
 /// The sizes of a handle and of its touch target: across the node's line, then along it.
 const GRIP: (f64, f64) = (26.0, 11.0);
-const TAKEN: (f64, f64) = (44.0, 28.0);
+const TOUCH_TARGET: (f64, f64) = (44.0, 28.0);
 
-/// A cut as the panel holds it.
+/// The data and callbacks for drawing a cut.
 pub struct CutView<'a> {
     pub lang: Lang,
     pub diagram: &'a Rc<SpaceTime>,
@@ -59,17 +59,17 @@ impl CutView<'_> {
     }
 
     /// The frontier with its handles, as a part of the diagram.
-    pub fn drawn(&self) -> Html {
+    pub fn draw(&self) -> Html {
         let field = &self.field;
         let along = |id| field.along(self.cut.at(id));
-        let places: Vec<(f64, f64)> = self.nodes().map(|(id, _)| (field.lane(id), along(id))).collect();
-        let start = places.first().map(|place| (field.lanes.0, place.1));
-        let end = places.last().map(|place| (field.lanes.1, place.1));
+        let handles: Vec<(f64, f64)> = self.nodes().map(|(id, _)| (field.lane(id), along(id))).collect();
+        let start = handles.first().map(|&(_, along)| (field.lanes.0, along));
+        let end = handles.last().map(|&(_, along)| (field.lanes.1, along));
         let line: Vec<String> = start
             .into_iter()
-            .chain(places.iter().copied())
+            .chain(handles.iter().copied())
             .chain(end)
-            .map(|(lane, along)| field.place(lane, along))
+            .map(|(lane, along)| field.xy(lane, along))
             .map(|(x, y)| format!("{} {}", px(x), px(y)))
             .collect();
         let class = classes!(
@@ -77,8 +77,8 @@ impl CutView<'_> {
             (!self.crossing.is_consistent()).then_some("cut--broken"),
             field.across.then_some("cut--across"),
         );
-        let (x, y) = field.place(field.lanes.0, field.time.0);
-        let (width, height) = field.place(field.lanes.1 - field.lanes.0, field.time.1 - field.time.0);
+        let (x, y) = field.xy(field.lanes.0, field.time.0);
+        let (width, height) = field.xy(field.lanes.1 - field.lanes.0, field.time.1 - field.time.0);
         html! {
             <g {class}>
                 <rect ref={self.area.clone()} class="cut__area" x={px(x)} y={px(y)} width={px(width)}
@@ -94,7 +94,7 @@ impl CutView<'_> {
         let (x, y) = field.at(node, self.cut.at(node));
         let (count, passed) = self.cut.passed(self.diagram, node, self.past().0);
         let bar = |class: &'static str, (wide, long): (f64, f64)| {
-            let (width, height) = field.place(f64::min(wide, field.gap()), long);
+            let (width, height) = field.xy(f64::min(wide, field.gap()), long);
             html! {
                 <rect {class} x={px(x - width / 2.0)} y={px(y - height / 2.0)} width={px(width)}
                     height={px(height)} rx={px(f64::min(width, height) / 2.0)} />
@@ -102,7 +102,7 @@ impl CutView<'_> {
         };
         let strings = self.strings();
         let at = self.cut.at(node).to_string();
-        let text = match self.last_words(node) {
+        let text = match self.describe_last_event(node) {
             Some((_, words)) => fill(strings.cut_after, &[&at, &words]),
             None => fill(strings.cut_before_all, &[&at]),
         };
@@ -115,7 +115,7 @@ impl CutView<'_> {
                 onkeydown={self.on_key(node)} onpointerdown={self.on_down(node)}
                 onpointermove={self.on_move(node)} onpointerup={self.on_up()}
                 onpointercancel={self.on_up()}>
-                { bar("cut__taken", TAKEN) }
+                { bar("cut__taken", TOUCH_TARGET) }
                 { bar("cut__grip", GRIP) }
             </g>
         }
@@ -125,7 +125,7 @@ impl CutView<'_> {
         let (diagram, cut, set) = (self.diagram.clone(), self.cut.clone(), self.set.clone());
         let ends = self.past();
         Callback::from(move |event: KeyboardEvent| {
-            let Some(by) = meaning(&event.key()) else {
+            let Some(by) = move_for_key(&event.key()) else {
                 return;
             };
             event.prevent_default();
@@ -137,7 +137,7 @@ impl CutView<'_> {
     fn on_down(&self, node: NodeId) -> Callback<PointerEvent> {
         let dragged = self.dragged.clone();
         Callback::from(move |event: PointerEvent| {
-            // The diagram stays while a handle is moved.
+            // Dragging a handle must not pan the diagram.
             event.stop_propagation();
             *dragged.borrow_mut() = Some(node);
             if let Some(target) = event.target_dyn_into::<Element>() {
@@ -171,11 +171,11 @@ impl CutView<'_> {
     pub fn verdict(&self) -> Html {
         let (strings, crossing) = (self.strings(), self.crossing);
         let words = if !crossing.is_consistent() {
-            fill(strings.cut_broken, &[&self.named(&crossing.broken)])
+            fill(strings.cut_broken, &[&self.name_list(&crossing.broken)])
         } else {
             let channels = match crossing.in_flight[..] {
                 [] => strings.cut_channels_empty.to_owned(),
-                _ => fill(strings.cut_in_flight, &[&self.named(&crossing.in_flight)]),
+                _ => fill(strings.cut_in_flight, &[&self.name_list(&crossing.in_flight)]),
             };
             format!("{} {channels}", strings.cut_consistent)
         };
@@ -186,8 +186,8 @@ impl CutView<'_> {
         html! { <p {class} role="status">{ words }</p> }
     }
 
-    /// The names of messages, the first few of them.
-    fn named(&self, arrows: &[&SpaceTimeArrow]) -> String {
+    /// Lists the first few messages by name, and counts the rest.
+    fn name_list(&self, arrows: &[&SpaceTimeArrow]) -> String {
         let strings = self.strings();
         let names: Vec<String> = arrows.iter().take(NAMED_MAX).map(|arrow| self.name(arrow)).collect();
         let names = names.join(strings.comma);
@@ -199,19 +199,19 @@ impl CutView<'_> {
 
     fn name(&self, arrow: &SpaceTimeArrow) -> String {
         let strings = self.strings();
-        let of = |id: NodeId| self.diagram.names.get(id.index()).map_or("?", String::as_str);
+        let node_name = |id: NodeId| self.diagram.names.get(id.index()).map_or("?", String::as_str);
         let words = match arrow.lost {
             true => strings.cut_message_lost,
             false => strings.cut_message,
         };
-        fill(words, &[arrow.letters, of(arrow.from), of(arrow.to)])
+        fill(words, &[arrow.letters, node_name(arrow.from), node_name(arrow.to)])
     }
 
     /// The cut as a table, and the messages that it divides.
     pub fn table(&self, on: &Callback<Command>) -> Html {
         let strings = self.strings();
         let row = |(id, name): (NodeId, &String)| {
-            let last = self.last_words(id);
+            let last = self.describe_last_event(id);
             let (at, words) = match last {
                 Some((at, words)) => (at.to_string(), words),
                 None => (String::new(), strings.cut_none.to_owned()),
@@ -265,8 +265,8 @@ impl CutView<'_> {
         html! { <ul class="cut-messages" aria-label={strings.cut_messages}>{ for items }</ul> }
     }
 
-    /// When the last event of a node before the cut was, and in words.
-    fn last_words(&self, node: NodeId) -> Option<(Micros, String)> {
+    /// The time and the description of the node's last event before the cut.
+    fn describe_last_event(&self, node: NodeId) -> Option<(Micros, String)> {
         let (id, at) = self.cut.last_event(self.diagram, node)?;
         let rows = self.events.emit(EventQuery {
             before: Some(RecordId(id.0.saturating_add(1))),
@@ -279,7 +279,7 @@ impl CutView<'_> {
 }
 
 /// The move for a key pressed on a handle. The keys follow the direction of time: down or to the right.
-fn meaning(key: &str) -> Option<CutMove> {
+fn move_for_key(key: &str) -> Option<CutMove> {
     Some(match key {
         "ArrowDown" | "ArrowRight" => CutMove::Later,
         "ArrowUp" | "ArrowLeft" => CutMove::Earlier,
@@ -292,9 +292,9 @@ fn meaning(key: &str) -> Option<CutMove> {
 /// Where a pointer is in time, on an area that spans a field.
 fn time_at(area: &Element, event: &PointerEvent, field: &Field) -> Micros {
     let area = area.get_bounding_client_rect();
-    let part = match field.across {
+    let fraction = match field.across {
         true => (f64::from(event.client_x()) - area.left()) / area.width().max(1.0),
         false => (f64::from(event.client_y()) - area.top()) / area.height().max(1.0),
     };
-    field.moment(field.time.0 + part * (field.time.1 - field.time.0))
+    field.time_at(field.time.0 + fraction * (field.time.1 - field.time.0))
 }

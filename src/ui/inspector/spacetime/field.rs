@@ -13,13 +13,15 @@ use yew::prelude::*;
 
 /// The position of a label along its arrow: near the middle, where the labels of arrows that fan out or in are well
 /// separated, and clear of any node's line.
-const LETTERS_AT: f64 = 0.43;
-/// The room of a name, below another and beside another.
-const NAME: (f64, f64) = (14.0, 22.0);
-/// Among more messages than these, letters would cover each other.
-const LETTERS_MAX: usize = 150;
+const LABEL_POSITION: f64 = 0.43;
+/// The space that a node's name needs.
+const NAME_HEIGHT: f64 = 14.0;
+const NAME_WIDTH: f64 = 22.0;
+/// With more messages than this, the labels would overlap and are left out.
+const LABELS_MAX: usize = 150;
 
-/// Where times and nodes lie.
+/// The area in which one branch is drawn. A position in it has two coordinates: `along` the time axis, and `lane`,
+/// perpendicular to that axis. Each node's line has a constant `lane`.
 #[derive(Copy, Clone, PartialEq, Debug)]
 pub struct Field {
     /// The time that is shown.
@@ -28,15 +30,15 @@ pub struct Field {
     pub across: bool,
     /// Where the axis of time begins and ends.
     pub time: (f64, f64),
-    /// Between which places the lines of the nodes lie, across the axis of time.
+    /// The range of `lane` that the nodes' lines share.
     pub lanes: (f64, f64),
     /// How many nodes there are.
     pub nodes: usize,
 }
 
 impl Field {
-    /// A place by where it is across the axis of time, and along it.
-    pub const fn place(&self, lane: f64, along: f64) -> (f64, f64) {
+    /// Converts to SVG coordinates (x, y).
+    pub const fn xy(&self, lane: f64, along: f64) -> (f64, f64) {
         match self.across {
             true => (along, lane),
             false => (lane, along),
@@ -62,42 +64,41 @@ impl Field {
         self.time.0 + (at.0 as f64 - self.axis.from.0 as f64) * self.scale()
     }
 
-    /// The moment at a place along the axis; the nearer end for one beyond it.
-    pub fn moment(&self, along: f64) -> Micros {
-        let part = (along - self.time.0) / (self.time.1 - self.time.0).max(1.0);
+    /// The time at a position along the axis, clamped to the visible range.
+    pub fn time_at(&self, along: f64) -> Micros {
+        let fraction = (along - self.time.0) / (self.time.1 - self.time.0).max(1.0);
         let span = (self.axis.until - self.axis.from).0 as f64;
-        self.axis.from + Micros((part.clamp(0.0, 1.0) * span) as u64)
+        self.axis.from + Micros((fraction.clamp(0.0, 1.0) * span) as u64)
     }
 
-    /// The place of a moment at a node.
+    /// The SVG coordinates of a time on a node's line.
     pub fn at(&self, node: NodeId, at: Micros) -> (f64, f64) {
-        self.place(self.lane(node), self.along(at))
+        self.xy(self.lane(node), self.along(at))
     }
 
-    /// The same for a layer that is moved by so much along the axis: it begins at a moment that stays the same until
-    /// the window has moved by its own length.
-    fn resting(&self) -> (Self, f64) {
+    /// The field in which the moving layer is drawn, and that layer's offset along the axis. The field starts at a
+    /// multiple of the visible span, so it stays the same until the window has moved by its own length.
+    fn anchored(&self) -> (Self, f64) {
         let span = (self.axis.until - self.axis.from).0.max(1);
         let from = Micros(self.axis.from.0 / span * span);
         let until = from + Micros(span);
-        let resting = Self { axis: Axis { from, until }, ..*self };
-        (resting, self.along(from) - self.time.0)
+        let anchored = Self { axis: Axis { from, until }, ..*self };
+        (anchored, self.along(from) - self.time.0)
     }
 
     /// A line across all lanes, at a moment.
     pub fn line(&self, at: Micros) -> String {
         let along = self.along(at);
-        segment(self.place(self.lanes.0, along), self.place(self.lanes.1, along))
+        segment(self.xy(self.lanes.0, along), self.xy(self.lanes.1, along))
     }
 }
 
 /// The parts of a diagram to draw in a field, and how to draw them.
 pub struct Drawing<'a> {
-    /// Where.
     pub field: Field,
     /// The diagram to draw.
     pub diagram: &'a SpaceTime,
-    /// Up to when it is known.
+    /// The time up to which the branch has been simulated.
     pub known: Micros,
     /// The causes that are lit.
     pub why: &'a [EventRow],
@@ -112,11 +113,11 @@ pub struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    fn is_lit(&self, id: RecordId) -> bool {
+    fn is_cause(&self, id: RecordId) -> bool {
         self.why.iter().any(|row| row.id == id)
     }
 
-    fn ask(&self, id: RecordId) -> Option<Callback<MouseEvent>> {
+    fn show_causes(&self, id: RecordId) -> Option<Callback<MouseEvent>> {
         Some(self.on?.reform(move |_| Command::ShowCauses(id)))
     }
 
@@ -129,14 +130,14 @@ impl Drawing<'_> {
     }
 
     /// The messages and events, as a part of the diagram.
-    pub fn drawn(&self) -> Html {
-        let (field, shift) = self.field.resting();
-        let (x, y) = field.place(0.0, shift);
+    pub fn draw(&self) -> Html {
+        let (field, shift) = self.field.anchored();
+        let (x, y) = field.xy(0.0, shift);
         let diagram = self.diagram;
-        let is_lettered = diagram.arrows.len() <= LETTERS_MAX;
+        let has_labels = diagram.arrows.len() <= LABELS_MAX;
         html! {
             <g transform={format!("translate({} {})", px(x), px(y))}>
-                { for diagram.arrows.iter().map(|arrow| self.arrow(&field, arrow, is_lettered)) }
+                { for diagram.arrows.iter().map(|arrow| self.arrow(&field, arrow, has_labels)) }
                 { for diagram.points.iter().map(|point| self.point(&field, *point)) }
             </g>
         }
@@ -145,12 +146,12 @@ impl Drawing<'_> {
     /// The lines of the nodes, broken where a node was down.
     pub fn lanes(&self) -> Html {
         let field = &self.field;
-        let room = if field.across { NAME.0 } else { NAME.1 };
+        let room = if field.across { NAME_HEIGHT } else { NAME_WIDTH };
         // If there is no room for every name, show every second or third one.
-        let every = libm::ceil(room / field.gap().max(0.1)) as u16;
+        let name_stride = libm::ceil(room / field.gap().max(0.1)) as u16;
         let lanes = self.diagram.names.iter().zip(0..).map(|(name, index)| {
             let lane = field.lane(NodeId(index));
-            let (from, until) = (field.place(lane, field.time.0), field.place(lane, field.time.1));
+            let (from, until) = (field.xy(lane, field.time.0), field.xy(lane, field.time.1));
             // Beside its line where time runs to the right, and above it where it runs down.
             let (x, y) = match field.across {
                 true => (field.time.0 - 6.0, lane + 4.0),
@@ -160,7 +161,7 @@ impl Drawing<'_> {
             html! {
                 <g key={index}>
                     <path class="lane" d={segment(from, until)} />
-                    if index % every.max(1) == 0 {
+                    if index % name_stride.max(1) == 0 {
                         <text {class} x={px(x)} y={px(y)}>{ name }</text>
                     }
                 </g>
@@ -171,24 +172,24 @@ impl Drawing<'_> {
             let lane = field.lane(*node);
             // A node that is down at the end is assumed to stay down.
             let until = if *until >= self.known { &field.axis.until } else { until };
-            let (from, until) = (field.place(lane, within(*from)), field.place(lane, within(*until)));
+            let (from, until) = (field.xy(lane, within(*from)), field.xy(lane, within(*until)));
             html! { <path class="lane__down" d={segment(from, until)} /> }
         });
         html! { <>{ for lanes }{ for down }</> }
     }
 
-    fn arrow(&self, field: &Field, arrow: &SpaceTimeArrow, is_lettered: bool) -> Html {
+    fn arrow(&self, field: &Field, arrow: &SpaceTimeArrow, has_labels: bool) -> Html {
         let (from, to) = (field.lane(arrow.from), field.lane(arrow.to));
         let reached = from + (to - from) * f64::from(arrow.end_ppm) / 1e6;
         let line = ((from, field.along(arrow.sent_at)), (reached, field.along(arrow.end_at)));
-        // A message may take a thousand times as long as is shown, and a dashed line of that length stops the page.
+        // Clip the arrow: it may be a thousand windows long, and a dashed line of that length freezes the browser.
         let length = field.time.1 - field.time.0;
         let Some((a, b)) = clipped(line, (field.time.0 - length, field.time.1 + 2.0 * length)) else {
             return Html::default();
         };
-        let (start, end) = (field.place(a.0, a.1), field.place(b.0, b.1));
+        let (start, end) = (field.xy(a.0, a.1), field.xy(b.0, b.1));
         let id = arrow.ended.unwrap_or(arrow.sent);
-        let is_lit = self.is_lit(arrow.sent) || arrow.ended.is_some_and(|id| self.is_lit(id));
+        let is_cause = self.is_cause(arrow.sent) || arrow.ended.is_some_and(|id| self.is_cause(id));
         let is_among = |arrows: &[&SpaceTimeArrow]| arrows.iter().any(|a| a.message == arrow.message);
         let is_found = self.found.is_some_and(|id| id == arrow.sent || Some(id) == arrow.ended);
         let class = classes!(
@@ -198,21 +199,21 @@ impl Drawing<'_> {
             format!("tint-{}", arrow.tint.0),
             arrow.lost.then_some("arrow--lost"),
             arrow.ended.is_none().then_some("arrow--bound"),
-            is_lit.then_some("arrow--lit"),
+            is_cause.then_some("arrow--lit"),
             is_found.then_some("arrow--found"),
             self.news_class(arrow.sent),
         );
         let line = segment(start, end);
-        let letters = field.place(a.0 + (b.0 - a.0) * LETTERS_AT, a.1 + (b.1 - a.1) * LETTERS_AT);
+        let letters = field.xy(a.0 + (b.0 - a.0) * LABEL_POSITION, a.1 + (b.1 - a.1) * LABEL_POSITION);
         html! {
-            <g key={arrow.message.0} {class} onclick={self.ask(id)}>
-                if is_lettered {
+            <g key={arrow.message.0} {class} onclick={self.show_causes(id)}>
+                if has_labels {
                     <title>{ self.describe(arrow) }</title>
                 }
                 <path class="arrow__hit" d={line.clone()} />
                 <path class="arrow__line" d={line} />
                 <path class="arrow__head" d={head(start, end, arrow.lost)} />
-                if is_lettered {
+                if has_labels {
                     <text x={px(letters.0)} y={px(letters.1 - 3.0)}>{ arrow.letters }</text>
                 }
             </g>
@@ -236,21 +237,21 @@ impl Drawing<'_> {
         };
         let class = classes!(
             kind,
-            self.is_lit(id).then_some("point--lit"),
+            self.is_cause(id).then_some("point--lit"),
             (self.found == Some(id)).then_some("point--lit"),
             self.news_class(id),
         );
         let (x, y) = field.at(node, at);
         html! {
-            <circle key={format!("p{}", id.0)} {class} r="4.5" cx={px(x)} cy={px(y)} onclick={self.ask(id)} />
+            <circle key={format!("p{}", id.0)} {class} r="4.5" cx={px(x)} cy={px(y)} onclick={self.show_causes(id)} />
         }
     }
 }
 
-type Spot = (f64, f64);
+type Position = (f64, f64);
 
 /// The part of a line that lies between two places along the axis; its ends are given as (across, along).
-fn clipped((a, b): (Spot, Spot), (low, high): (f64, f64)) -> Option<(Spot, Spot)> {
+fn clipped((a, b): (Position, Position), (low, high): (f64, f64)) -> Option<(Position, Position)> {
     let length = b.1 - a.1;
     let at = |along: f64| match length.abs() < 1e-9 {
         true => a,
@@ -261,12 +262,12 @@ fn clipped((a, b): (Spot, Spot), (low, high): (f64, f64)) -> Option<(Spot, Spot)
 }
 
 /// A line as the data of a path.
-pub fn segment((x1, y1): Spot, (x2, y2): Spot) -> String {
+pub fn segment((x1, y1): Position, (x2, y2): Position) -> String {
     format!("M{} {}L{} {}", px(x1), px(y1), px(x2), px(y2))
 }
 
 /// The head of an arrow; a cross where a message was lost.
-fn head((x1, y1): Spot, (x2, y2): Spot, lost: bool) -> String {
+fn head((x1, y1): Position, (x2, y2): Position, lost: bool) -> String {
     if lost {
         let [left, right, up, down] = [x2 - 4.0, x2 + 4.0, y2 - 4.0, y2 + 4.0].map(px);
         return format!("M{left} {up}L{right} {down}M{right} {up}L{left} {down}");

@@ -11,7 +11,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The number of events to search before yielding to the page.
-const PART: usize = 1_500;
+const BATCH_SIZE: usize = 1_500;
 /// The most hits that are kept: the latest.
 const HITS_MAX: usize = 999;
 
@@ -30,26 +30,26 @@ pub struct Props {
 
 /// The finder's messages.
 pub enum Msg {
-    /// Other words are looked for.
-    Words(String),
-    /// The next part is to be looked through.
-    More,
+    /// The search text has changed.
+    Query(String),
+    /// Search the next batch of events.
+    NextBatch,
     /// The next hit is wanted: a later one, or an earlier one.
     Go { later: bool },
 }
 
-/// A field for words, and the way from hit to hit.
+/// The search field, with buttons for the previous and the next hit.
 #[derive(Default)]
 pub struct Finder {
-    words: String,
+    query: String,
     /// The hits, latest first.
     hits: Vec<EventRow>,
-    /// The hit that is looked at.
+    /// The selected hit.
     at: Option<EventRow>,
-    /// Where to go once all is looked through.
-    wanted: Option<bool>,
-    /// Before which event the search goes on, and the timer that it goes on with.
-    rest: Option<(Option<RecordId>, Timeout)>,
+    /// The move to make when the search is complete: `true` for a later hit, `false` for an earlier one.
+    pending_move: Option<bool>,
+    /// During a search: the event before which the next batch lies, and the timer that will search it.
+    next_batch: Option<(Option<RecordId>, Timeout)>,
     /// The run's revision when the search started.
     revision: u32,
 }
@@ -64,19 +64,19 @@ impl Component for Finder {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Words(words) => {
-                self.words = words.trim().to_lowercase();
+            Msg::Query(query) => {
+                self.query = query.trim().to_lowercase();
                 self.at = None;
-                self.begin(ctx, Some(false));
+                self.restart(ctx, Some(false));
             }
-            Msg::More => self.look(ctx),
+            Msg::NextBatch => self.search_batch(ctx),
             Msg::Go { later } if self.revision != ctx.props().revision => {
                 // The run has changed since the search, so the hits may no longer exist.
-                self.begin(ctx, Some(later));
+                self.restart(ctx, Some(later));
             }
             Msg::Go { later } => {
-                self.wanted = Some(later);
-                self.go(ctx);
+                self.pending_move = Some(later);
+                self.select_hit(ctx);
             }
         }
         true
@@ -86,13 +86,13 @@ impl Component for Finder {
         let strings = DiagramStrings::of(ctx.props().lang);
         let typed = ctx.link().callback(|event: InputEvent| {
             let field = event.target_dyn_into::<HtmlInputElement>();
-            Msg::Words(field.map_or_else(String::new, |field| field.value()))
+            Msg::Query(field.map_or_else(String::new, |field| field.value()))
         });
         let submit = ctx.link().callback(|event: SubmitEvent| {
             event.prevent_default();
             Msg::Go { later: false }
         });
-        let go = |name: &'static str, sign, later| {
+        let button = |name: &'static str, sign, later| {
             let press = ctx.link().callback(move |_: MouseEvent| Msg::Go { later });
             html! {
                 <button type="button" class="btn btn--icon" aria-label={name} title={name}
@@ -102,8 +102,8 @@ impl Component for Finder {
         html! {
             <form class="finder" role="search" onsubmit={submit}>
                 <input type="search" aria-label={strings.find} placeholder={strings.find} oninput={typed} />
-                { go(strings.find_earlier, Sign::Backward, false) }
-                { go(strings.find_later, Sign::Onward, true) }
+                { button(strings.find_earlier, Sign::Backward, false) }
+                { button(strings.find_later, Sign::Onward, true) }
                 <p class="quiet" role="status">{ self.summary(ctx.props().lang) }</p>
             </form>
         }
@@ -112,42 +112,41 @@ impl Component for Finder {
 
 impl Finder {
     /// Restarts the search from scratch.
-    fn begin(&mut self, ctx: &Context<Self>, wanted: Option<bool>) {
+    fn restart(&mut self, ctx: &Context<Self>, pending_move: Option<bool>) {
         self.hits.clear();
-        self.rest = None;
+        self.next_batch = None;
         self.revision = ctx.props().revision;
-        self.wanted = wanted;
-        match self.words.is_empty() {
+        self.pending_move = pending_move;
+        match self.query.is_empty() {
             true => ctx.props().on.emit(None),
-            false => self.go_on(ctx, None),
+            false => self.schedule_batch(ctx, None),
         }
     }
 
-    fn go_on(&mut self, ctx: &Context<Self>, before: Option<RecordId>) {
+    fn schedule_batch(&mut self, ctx: &Context<Self>, before: Option<RecordId>) {
         let link = ctx.link().clone();
-        let timer = Timeout::new(0, move || link.send_message(Msg::More));
-        self.rest = Some((before, timer));
+        let timer = Timeout::new(0, move || link.send_message(Msg::NextBatch));
+        self.next_batch = Some((before, timer));
     }
 
-    /// Looks through the next part.
-    fn look(&mut self, ctx: &Context<Self>) {
-        let Some((before, _)) = self.rest.take() else {
+    fn search_batch(&mut self, ctx: &Context<Self>) {
+        let Some((before, _)) = self.next_batch.take() else {
             return;
         };
-        let rows = ctx.props().events.emit(EventQuery { before, count: PART, node: None, kinds: Vec::new() });
-        let last = rows.last().map(|row| row.id).filter(|_| rows.len() == PART);
-        let is_hit = |row: &EventRow| row.words.to_lowercase().contains(&self.words);
+        let rows = ctx.props().events.emit(EventQuery { before, count: BATCH_SIZE, node: None, kinds: Vec::new() });
+        let last = rows.last().map(|row| row.id).filter(|_| rows.len() == BATCH_SIZE);
+        let is_hit = |row: &EventRow| row.words.to_lowercase().contains(&self.query);
         self.hits.extend(rows.into_iter().filter(is_hit));
         self.hits.truncate(HITS_MAX);
         match last {
-            Some(last) if self.hits.len() < HITS_MAX => self.go_on(ctx, Some(last)),
-            _ => self.go(ctx),
+            Some(last) if self.hits.len() < HITS_MAX => self.schedule_batch(ctx, Some(last)),
+            _ => self.select_hit(ctx),
         }
     }
 
-    /// Goes to the hit that is wanted, round the ends.
-    fn go(&mut self, ctx: &Context<Self>) {
-        let Some(later) = self.wanted.take() else {
+    /// Makes the pending move, wrapping around at either end.
+    fn select_hit(&mut self, ctx: &Context<Self>) {
+        let Some(later) = self.pending_move.take() else {
             return;
         };
         let here = self.at.as_ref().map(|row| row.id);
@@ -156,26 +155,26 @@ impl Finder {
             (Some(here), true) => self.hits.iter().rev().find(|row| row.id > here),
             (Some(here), false) => self.hits.iter().find(|row| row.id < here),
         };
-        let round = if later { self.hits.last() } else { self.hits.first() };
-        self.at = next.or(round).cloned();
+        let wrapped = if later { self.hits.last() } else { self.hits.first() };
+        self.at = next.or(wrapped).cloned();
         ctx.props().on.emit(self.at.as_ref().map(|row| (row.id, row.at)));
     }
 
     /// A summary of the search results.
     fn summary(&self, lang: Lang) -> String {
         let strings = DiagramStrings::of(lang);
-        if self.words.is_empty() {
+        if self.query.is_empty() {
             return String::new();
         }
-        if self.rest.is_some() {
+        if self.next_batch.is_some() {
             return strings.find_on.to_owned();
         }
         let Some(at) = &self.at else {
             return strings.find_none.to_owned();
         };
-        let place = self.hits.iter().rev().position(|row| row.id == at.id);
-        let (place, count) = (place.map_or(0, |place| place + 1), self.hits.len());
+        let position = self.hits.iter().rev().position(|row| row.id == at.id);
+        let (position, count) = (position.map_or(0, |position| position + 1), self.hits.len());
         let when = at.at.to_string();
-        fill(strings.find_at, &[&place.to_string(), &count.to_string(), &when, &at.words])
+        fill(strings.find_at, &[&position.to_string(), &count.to_string(), &when, &at.words])
     }
 }

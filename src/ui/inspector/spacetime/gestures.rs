@@ -1,4 +1,4 @@
-//! How a reader handles the space-time diagram: wheel, pointer and keys; and how wide it is.
+//! Turns wheel, pointer, key and resize events on the space-time diagram into its messages.
 
 use super::{Msg, SpaceTimePanel};
 use crate::sim::Micros;
@@ -20,6 +20,8 @@ const CLICK_PX: f64 = 4.0;
 const DOUBLING_PX: f64 = 240.0;
 /// Pixels per wheel line, for browsers that report lines.
 const LINE_PX: f64 = 33.0;
+/// How far an arrow key pans, in thousandths of the visible span.
+const KEY_PAN: i64 = 200;
 
 /// Listens for as long as it is kept.
 pub struct Listeners {
@@ -50,8 +52,8 @@ pub fn listen(link: &Link<SpaceTimePanel>, pane: &NodeRef) -> Option<Listeners> 
     let options = EventListenerOptions::enable_prevent_default();
     let (link, pane) = (link.clone(), element.clone());
     let wheel = EventListener::new_with_options(&element, "wheel", options, move |event| {
-        let turned = event.dyn_ref().and_then(|event| turned(&pane, event));
-        if let Some(msg) = turned {
+        let wheel_message = event.dyn_ref().and_then(|event| wheel_message(&pane, event));
+        if let Some(msg) = wheel_message {
             event.prevent_default();
             link.send_message(msg);
         }
@@ -61,7 +63,7 @@ pub fn listen(link: &Link<SpaceTimePanel>, pane: &NodeRef) -> Option<Listeners> 
 
 /// The message for a wheel event. In the narrow column the wheel scrolls, unless Ctrl is held, as it is during a
 /// pinch.
-fn turned(pane: &Element, event: &WheelEvent) -> Option<Msg> {
+fn wheel_message(pane: &Element, event: &WheelEvent) -> Option<Msg> {
     let across = pane.class_list().contains(ACROSS);
     if !across && !event.ctrl_key() {
         return None;
@@ -86,8 +88,8 @@ fn turned(pane: &Element, event: &WheelEvent) -> Option<Msg> {
 /// The message for a key pressed while the diagram has focus.
 pub fn key(event: &KeyboardEvent) -> Option<Msg> {
     let msg = match event.key().as_str() {
-        "ArrowLeft" | "ArrowUp" => Msg::Pan(-200),
-        "ArrowRight" | "ArrowDown" => Msg::Pan(200),
+        "ArrowLeft" | "ArrowUp" => Msg::Pan(-KEY_PAN),
+        "ArrowRight" | "ArrowDown" => Msg::Pan(KEY_PAN),
         "+" | "=" => Msg::Zoom { wider: false },
         "-" => Msg::Zoom { wider: true },
         "Home" => Msg::First,
@@ -106,7 +108,7 @@ fn along(event: &PointerEvent, across: bool) -> f64 {
     f64::from(if across { event.client_x() } else { event.client_y() })
 }
 
-/// A pointer takes hold.
+/// The `pointerdown` handler, which starts a drag. `from` is the start of the visible time range.
 pub fn down(grab: &Grab, across: bool, from: Micros) -> Callback<PointerEvent> {
     let grab = grab.clone();
     Callback::from(move |event: PointerEvent| {
@@ -116,7 +118,7 @@ pub fn down(grab: &Grab, across: bool, from: Micros) -> Callback<PointerEvent> {
     })
 }
 
-/// It moves, and the diagram with it.
+/// The `pointermove` handler, which pans the diagram during a drag.
 pub fn drag(link: &Link<SpaceTimePanel>, grab: &Grab, pane: &NodeRef, across: bool) -> Callback<PointerEvent> {
     let (link, grab, pane) = (link.clone(), grab.clone(), pane.clone());
     Callback::from(move |event: PointerEvent| {
@@ -136,7 +138,7 @@ pub fn drag(link: &Link<SpaceTimePanel>, grab: &Grab, pane: &NodeRef, across: bo
     })
 }
 
-/// It lets go.
+/// The handler that ends a drag.
 pub fn drop(grab: &Grab) -> Callback<PointerEvent> {
     let grab = grab.clone();
     Callback::from(move |_: PointerEvent| grab.set(None))

@@ -1,4 +1,4 @@
-//! How the room of the Space-time tab is shared out: the axis of time, and a field for each branch that is drawn.
+//! Divides the space-time diagram's area between the time axis and one [`Field`] per branch. Lengths are in pixels.
 
 use super::field::Field;
 use crate::scene::Axis;
@@ -6,24 +6,28 @@ use crate::scene::Axis;
 /// The width of the diagram before it was measured.
 pub const WIDTH: f64 = 340.0;
 /// From this width on, time runs to the right.
-const ACROSS_FROM: f64 = 600.0;
-/// The room of the times where it runs down, and of the names of nodes where it runs to the right.
-const SIDE: f64 = 46.0;
-/// The room of the names of nodes above their lines, and of the times below them.
+const HORIZONTAL_WIDTH_MIN: f64 = 600.0;
+/// The left margin. It holds the time labels if time runs down, and the nodes' names if it runs to the right.
+const LEFT: f64 = 46.0;
+/// The top margin, for the nodes' names, if time runs down.
 const TOP: f64 = 28.0;
-const FOOT: f64 = 24.0;
+/// The bottom margin, for the time labels, if time runs to the right.
+const BOTTOM: f64 = 24.0;
 /// The room above each of two branches for its name.
 const TITLE: f64 = 22.0;
-/// How far the lines of two nodes are apart where they lie below each other, at the least and at the most.
-const GAPS: (f64, f64) = (20.0, 56.0);
-/// Among more nodes than this, lines may be nearer, and not each has its name.
-const CROWD: (f64, f64) = (24.0, 5.0);
-/// How much of the window's height is taken by all else, where time runs to the right and where it runs down.
-const TAKEN: (f64, f64) = (450.0, 300.0);
-/// How high the diagram is at the least and at the most.
-const HEIGHTS: (f64, f64) = (240.0, 640.0);
+/// The distance between the horizontal lines of two nodes.
+const GAP_MIN: f64 = 20.0;
+const GAP_MAX: f64 = 56.0;
+/// With more lines than this, they may be closer together.
+const CROWDED_LINES: f64 = 24.0;
+const CROWDED_GAP_MIN: f64 = 5.0;
+/// The window height that the rest of the page needs, for each direction of time.
+const RESERVED_IF_HORIZONTAL: f64 = 450.0;
+const RESERVED_IF_VERTICAL: f64 = 300.0;
+const HEIGHT_MIN: f64 = 240.0;
+const HEIGHT_MAX: f64 = 640.0;
 
-/// The room that there is.
+/// The space available to the diagram.
 #[derive(Copy, Clone, PartialEq, Debug)]
 pub struct Room {
     width: f64,
@@ -33,18 +37,18 @@ pub struct Room {
 }
 
 impl Room {
-    /// The room of a width, in the window that there is. Two branches lie below each other on one axis.
+    /// Takes the height from the browser's window. Compared branches are stacked, so time then runs to the right.
     pub fn of(width: f64, is_compared: bool) -> Self {
         let window = web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64());
-        let across = is_compared || width >= ACROSS_FROM;
-        let taken = if across { TAKEN.0 } else { TAKEN.1 };
-        Self { width, height: (window.unwrap_or(800.0) - taken).clamp(HEIGHTS.0, HEIGHTS.1), across }
+        let across = is_compared || width >= HORIZONTAL_WIDTH_MIN;
+        let reserved = if across { RESERVED_IF_HORIZONTAL } else { RESERVED_IF_VERTICAL };
+        Self { width, height: (window.unwrap_or(800.0) - reserved).clamp(HEIGHT_MIN, HEIGHT_MAX), across }
     }
 
     /// Where the axis of time begins and ends.
     pub fn time(&self) -> (f64, f64) {
         match self.across {
-            true => (SIDE, self.width - 8.0),
+            true => (LEFT, self.width - 8.0),
             false => (TOP, self.height - 4.0),
         }
     }
@@ -54,14 +58,14 @@ impl Room {
         let time = self.time();
         let field = |lanes, nodes| Field { axis, across: self.across, time, lanes, nodes };
         if !self.across {
-            let fields = nodes.iter().map(|nodes| field((SIDE, self.width), *nodes));
+            let fields = nodes.iter().map(|nodes| field((LEFT, self.width), *nodes));
             return (fields.collect(), self.height);
         }
         let title = if nodes.len() > 1 { TITLE } else { 4.0 };
-        let all = nodes.iter().sum::<usize>().max(1) as f64;
-        let free = self.height - FOOT - title * nodes.len() as f64;
-        let least = if all > CROWD.0 { CROWD.1 } else { GAPS.0 };
-        let gap = (free / all).clamp(least, GAPS.1);
+        let line_count = nodes.iter().sum::<usize>().max(1) as f64;
+        let free = self.height - BOTTOM - title * nodes.len() as f64;
+        let gap_min = if line_count > CROWDED_LINES { CROWDED_GAP_MIN } else { GAP_MIN };
+        let gap = (free / line_count).clamp(gap_min, GAP_MAX);
         let mut top = 0.0;
         let mut fields = Vec::new();
         for count in nodes {
@@ -69,6 +73,6 @@ impl Room {
             fields.push(field(lanes, *count));
             top = lanes.1;
         }
-        (fields, top + FOOT)
+        (fields, top + BOTTOM)
     }
 }

@@ -31,9 +31,9 @@ use yew::prelude::*;
 /// The approximate maximum number of messages and events drawn: more would be indistinguishable.
 const DRAWN_MAX: usize = 450;
 /// The maximum number of messages requested from the run: twice as many as in a busy minute.
-const ASKED_MAX: usize = 40_000;
+const REQUESTED_MAX: usize = 40_000;
 /// How much time is shown at first.
-const SPAN: Micros = Micros::from_ms(200);
+const INITIAL_SPAN: Micros = Micros::from_ms(200);
 
 /// The properties of [`SpaceTimePanel`].
 #[derive(Properties, PartialEq)]
@@ -63,36 +63,36 @@ pub struct Props {
 
 /// The diagram's messages.
 pub enum Msg {
-    /// It has this width now.
+    /// The pane was resized to this width.
     Width(f64),
-    /// The next round span is wanted.
+    /// Zoom to the next round span: 1, 2 or 5 times a power of ten.
     Zoom {
         /// The next wider one, or the next closer one.
         wider: bool,
     },
-    /// Another span is wanted, around the moment at a place of the axis.
+    /// Zoom continuously, around the pointer.
     Magnify {
         /// The factor by which to scale the span.
         factor: f64,
-        /// The place.
+        /// The pointer's position along the time axis.
         along: f64,
     },
     /// Pan forwards by this many thousandths of the span, or backwards if negative.
     Pan(i64),
     /// To the beginning of the run.
     First,
-    /// To the present, and along with it.
+    /// Jump to the present, and follow it.
     Present,
-    /// A pointer moves it.
+    /// The diagram is being dragged.
     Drag {
-        /// Where it began when the pointer took hold of it.
+        /// The start of the visible time range when the drag began.
         from: Micros,
         /// How far the pointer has moved along the axis since.
         by: f64,
     },
     /// Show only the events that involve this node.
     Node(Option<NodeId>),
-    /// A sort is shown or hidden.
+    /// Show or hide one kind of message or event.
     Toggle(Sort),
     /// Another branch is to be drawn below, or none.
     Compare(Option<usize>),
@@ -104,12 +104,13 @@ pub enum Msg {
 
 /// The space-time diagram.
 pub struct SpaceTimePanel {
+    /// The visible time range. `Scope::along` makes one that follows the present.
     scope: Scope,
     /// The end of the known time range at the last render.
     end: Micros,
     width: f64,
-    pub(super) sieve: Sieve,
-    /// The sorts that were seen, so that their buttons stay.
+    pub(super) filter: Sieve,
+    /// Every kind of message and event seen so far, so that their filter buttons stay when the window moves.
     pub(super) sorts: RefCell<Vec<Sort>>,
     /// The branch that is drawn below.
     pub(super) other: Option<usize>,
@@ -125,7 +126,7 @@ pub struct SpaceTimePanel {
 /// One branch as it is drawn.
 pub(super) struct Shown {
     pub diagram: SpaceTime,
-    /// Up to when it is known.
+    /// The time up to which the branch has been simulated.
     pub known: Micros,
     /// How many of the messages and events in the window are left out.
     pub left_out: usize,
@@ -139,10 +140,10 @@ impl Component for SpaceTimePanel {
 
     fn create(ctx: &Context<Self>) -> Self {
         Self {
-            scope: Scope::along(SPAN),
+            scope: Scope::along(INITIAL_SPAN),
             end: ctx.props().now,
             width: layout::WIDTH,
-            sieve: Sieve::default(),
+            filter: Sieve::default(),
             sorts: RefCell::default(),
             other: None,
             found: None,
@@ -158,8 +159,8 @@ impl Component for SpaceTimePanel {
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         let branches = &ctx.props().branches;
         // A restarted run has different branches, and the current branch need not be shown twice.
-        let is_there = |id: &usize| branches.get(*id).is_some_and(|branch| !branch.current);
-        self.other = self.other.filter(is_there);
+        let is_comparable = |id: &usize| branches.get(*id).is_some_and(|branch| !branch.current);
+        self.other = self.other.filter(is_comparable);
         let end = self.end_of(ctx.props());
         self.scope = self.scope.gone_on(self.end, end);
         self.end = end;
@@ -169,15 +170,15 @@ impl Component for SpaceTimePanel {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let (end, (first, last)) = (self.end, self.room().time());
         match msg {
-            // Without a width it is about to go.
+            // A pane without width is being removed.
             Msg::Width(width) if width < 1.0 || (width - self.width).abs() < 1.0 => return false,
             Msg::Width(width) => self.width = width,
             Msg::Zoom { wider } => {
                 self.scope = self.scope.zoomed(end, self.scope.round(wider), None);
             }
             Msg::Magnify { factor, along } => {
-                let part = ((along - first) / (last - first)).clamp(0.0, 1.0);
-                let around = Micros((self.scope.span.0 as f64 * part) as u64);
+                let fraction = ((along - first) / (last - first)).clamp(0.0, 1.0);
+                let around = Micros((self.scope.span.0 as f64 * fraction) as u64);
                 let around = self.scope.axis(end).from + around;
                 let span = Micros((self.scope.span.0 as f64 * factor) as u64);
                 self.scope = self.scope.zoomed(end, span, Some(around));
@@ -191,8 +192,8 @@ impl Component for SpaceTimePanel {
                 let from = if by > 0.0 { from - moved } else { from + moved };
                 self.scope = self.scope.moved(end, from);
             }
-            Msg::Node(node) => self.sieve.node = node,
-            Msg::Toggle(sort) => self.sieve.toggle(sort),
+            Msg::Node(node) => self.filter.node = node,
+            Msg::Toggle(sort) => self.filter.toggle(sort),
             Msg::Compare(other) => self.compare(ctx.props(), other),
             Msg::Found(found) => {
                 self.found = found.map(|found| found.0);
@@ -215,15 +216,15 @@ impl Component for SpaceTimePanel {
         let (props, lang) = (ctx.props(), lang(ctx));
         let axis = self.scope.axis(self.end);
         let branch = self.other.and_then(|_| current(&props.branches));
-        let whole = ask(props, axis, branch);
+        let unfiltered = read_window(props, axis, branch);
         // Any omitted message could make a cut inconsistent or be in flight across it.
-        let is_judged = self.other.is_none() && whole.arrows.len() <= DRAWN_MAX;
+        let can_check_cut = self.other.is_none() && unfiltered.arrows.len() <= DRAWN_MAX;
         let cut = self.cut.as_ref();
-        let cut = cut.filter(|cut| is_judged && cut.nodes() == whole.names.len());
-        let cut = cut.map(|cut| (Rc::new(whole.clone()), cut.within(axis.from, props.now)));
+        let cut = cut.filter(|cut| can_check_cut && cut.nodes() == unfiltered.names.len());
+        let cut = cut.map(|cut| (Rc::new(unfiltered.clone()), cut.within(axis.from, props.now)));
         let crossing = cut.as_ref().map(|(diagram, cut)| cut.crossing(diagram));
         let crossing = crossing.unwrap_or_default();
-        let shown = self.sifted(props, axis, whole);
+        let shown = self.filtered_branches(props, axis, unfiltered);
         let nodes: Vec<usize> = shown.iter().map(|one| one.diagram.names.len()).collect();
         let (fields, height) = self.room().fields(axis, &nodes);
         let cut_view = cut.as_ref().zip(fields.first());
@@ -241,11 +242,11 @@ impl Component for SpaceTimePanel {
         });
         let middle = Micros((axis.from.0 + props.now.0.max(axis.from.0)) / 2);
         let names = shown.first().map_or(&[][..], |one| &one.diagram.names);
-        // As many children at all times: so the pane, to which listeners are tied, stays the same element.
+        // The number of children is constant, so that Yew keeps the pane's element, and with it the listeners.
         html! {
             <div class="space-time">
                 { self.tools(ctx, lang, names, Cut::level(names.len(), middle)) }
-                if self.cut.is_some() && !is_judged {
+                if self.cut.is_some() && !can_check_cut {
                     <p class="cut-verdict" role="status">{ DiagramStrings::of(lang).cut_crowded }</p>
                 }
                 { cut_view.as_ref().map(CutView::verdict).unwrap_or_default() }
@@ -268,18 +269,18 @@ fn current(branches: &[BranchInfo]) -> Option<usize> {
     branches.iter().position(|branch| branch.current)
 }
 
-/// When two branches part. The one with the larger number is never the other's ancestor.
-fn parting(branches: &[BranchInfo], a: usize, b: usize) -> Micros {
+/// The time at which two branches diverge. The one with the larger id is never the other's ancestor.
+fn divergence_time(branches: &[BranchInfo], a: usize, b: usize) -> Micros {
     let (young, old) = (a.max(b), a.min(b));
     match branches.get(young).and_then(|branch| branch.parent) {
         Some((parent, _, at)) if parent == old => at,
-        Some((parent, _, at)) => at.min(parting(branches, parent, old)),
+        Some((parent, _, at)) => at.min(divergence_time(branches, parent, old)),
         None => Micros::ZERO,
     }
 }
 
-fn ask(props: &Props, axis: Axis, branch: Option<usize>) -> SpaceTime {
-    props.query.emit(Window { from: axis.from, until: axis.until, count_max: ASKED_MAX, branch })
+fn read_window(props: &Props, axis: Axis, branch: Option<usize>) -> SpaceTime {
+    props.query.emit(Window { from: axis.from, until: axis.until, count_max: REQUESTED_MAX, branch })
 }
 
 impl SpaceTimePanel {
@@ -287,7 +288,7 @@ impl SpaceTimePanel {
         Room::of(self.width, self.other.is_some())
     }
 
-    /// The present; the end of the longer one while two branches are compared, which are drawn as far as they were run.
+    /// The latest time to draw: the present, or the end of the longer branch while two are compared.
     fn end_of(&self, props: &Props) -> Micros {
         let ends = [self.other, self.other.and_then(|_| current(&props.branches))];
         let ends = ends.into_iter().flatten().filter_map(|id| props.branches.get(id));
@@ -298,35 +299,35 @@ impl SpaceTimePanel {
     fn compare(&mut self, props: &Props, other: Option<usize>) {
         self.other = other;
         self.end = self.end_of(props);
-        self.scope = match self.parting(props) {
+        self.scope = match self.divergence_time(props) {
             Some(at) => Scope { from: Some(at - Micros(self.scope.span.0 / 4)), ..self.scope },
             None => Scope::along(self.scope.span),
         };
     }
 
-    fn parting(&self, props: &Props) -> Option<Micros> {
+    fn divergence_time(&self, props: &Props) -> Option<Micros> {
         let current = current(&props.branches)?;
-        Some(parting(&props.branches, current, self.other?))
+        Some(divergence_time(&props.branches, current, self.other?))
     }
 
-    /// The parts of the branches to draw.
-    fn sifted(&self, props: &Props, axis: Axis, whole: SpaceTime) -> Vec<Shown> {
-        let other = self.other.map(|id| ask(props, axis, Some(id)));
-        let news = other.as_ref().map(|other| (whole.news(other), other.news(&whole)));
+    /// The current branch and the compared one, if any, after the reader's filter and thinned to about `DRAWN_MAX`.
+    fn filtered_branches(&self, props: &Props, axis: Axis, unfiltered: SpaceTime) -> Vec<Shown> {
+        let other = self.other.map(|id| read_window(props, axis, Some(id)));
+        let news = other.as_ref().map(|other| (unfiltered.news(other), other.news(&unfiltered)));
         let (own_news, other_news) = news.unzip();
-        let all = [(Some(whole), own_news), (other, other_news)];
+        let all = [(Some(unfiltered), own_news), (other, other_news)];
         let mut shown = Vec::new();
         for (diagram, news) in all {
             let Some(mut diagram) = diagram else { continue };
-            let is_own = shown.is_empty();
+            let is_current = shown.is_empty();
             annotations::keep_sorts(&self.sorts, &diagram);
-            diagram.sift(&self.sieve);
+            diagram.sift(&self.filter);
             let is_wanted = |id| {
-                let is_why = |row: &EventRow| row.id == id;
-                is_own && (self.found == Some(id) || props.why.iter().any(is_why))
+                let is_cause = |row: &EventRow| row.id == id;
+                is_current && (self.found == Some(id) || props.why.iter().any(is_cause))
             };
             let left_out = diagram.thin(DRAWN_MAX, is_wanted);
-            let branch = if is_own { current(&props.branches) } else { self.other };
+            let branch = if is_current { current(&props.branches) } else { self.other };
             let branch = branch.filter(|_| self.other.is_some());
             let branch = branch.and_then(|id| props.branches.get(id));
             shown.push(Shown { diagram, known: branch.map_or(props.now, |branch| branch.known_until), left_out, news });
@@ -350,15 +351,15 @@ impl SpaceTimePanel {
         let nothing = Crossing::default();
         let drawings = shown.iter().zip(fields).enumerate();
         let drawings: Vec<Drawing> = drawings
-            .map(|(place, (one, field))| Drawing {
+            .map(|(index, (one, field))| Drawing {
                 field: *field,
                 diagram: &one.diagram,
                 known: one.known,
-                why: if place == 0 { &props.why } else { &[] },
-                found: self.found.filter(|_| place == 0),
-                crossing: if place == 0 { crossing } else { &nothing },
+                why: if index == 0 { &props.why } else { &[] },
+                found: self.found.filter(|_| index == 0),
+                crossing: if index == 0 { crossing } else { &nothing },
                 news: one.news.as_ref(),
-                on: (place == 0).then_some(&props.on),
+                on: (index == 0).then_some(&props.on),
             })
             .collect();
         let name = MoreStrings::of(lang).space_time_name;
@@ -377,21 +378,21 @@ impl SpaceTimePanel {
                     { annotations::marks(fields, self.width) }
                     { for drawings.iter().map(Drawing::lanes) }
                     { annotations::now(lang, fields, props.now) }
-                    <g clip-path="url(#space-time-clip)">{ for drawings.iter().map(Drawing::drawn) }</g>
-                    { self.compared(lang, props, fields) }
-                    { for cut.map(CutView::drawn) }
+                    <g clip-path="url(#space-time-clip)">{ for drawings.iter().map(Drawing::draw) }</g>
+                    { self.comparison_labels(lang, props, fields) }
+                    { for cut.map(CutView::draw) }
                 </svg>
             </div>
         }
     }
 
     /// The names of two branches, and where they part.
-    fn compared(&self, lang: Lang, props: &Props, fields: &[Field]) -> Html {
-        let (Some(other), Some(at)) = (self.other, self.parting(props)) else {
+    fn comparison_labels(&self, lang: Lang, props: &Props, fields: &[Field]) -> Html {
+        let (Some(other), Some(at)) = (self.other, self.divergence_time(props)) else {
             return Html::default();
         };
         let current = current(&props.branches).unwrap_or(0);
         let names = [current, other].map(|id| annotations::branch_name(lang, &props.branches, id));
-        annotations::parted(lang, fields, &names, at)
+        annotations::divergence(lang, fields, &names, at)
     }
 }

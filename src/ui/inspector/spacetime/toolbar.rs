@@ -16,15 +16,18 @@ use crate::ui::widgets::icons::{Sign, icon};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
+/// How far a button pans, in thousandths of the visible span.
+const BUTTON_PAN: i64 = 500;
+
 /// The number of the chosen option of a select whose first one means none.
-fn chosen(event: &Event) -> Option<usize> {
+fn selected_option(event: &Event) -> Option<usize> {
     let select = event.target_dyn_into::<HtmlSelectElement>()?;
     usize::try_from(select.selected_index()).ok()?.checked_sub(1)
 }
 
 impl SpaceTimePanel {
-    /// All of them, for nodes of these names; a new cut is `begin`.
-    pub(super) fn tools(&self, ctx: &Context<Self>, lang: Lang, names: &[String], begin: Cut) -> Html {
+    /// The whole toolbar. `names` are the nodes' names, and `initial_cut` is the cut that the cut button creates.
+    pub(super) fn tools(&self, ctx: &Context<Self>, lang: Lang, names: &[String], initial_cut: Cut) -> Html {
         let (props, link) = (ctx.props(), ctx.link());
         let strings = DiagramStrings::of(lang);
         let button = |name: &'static str, sign, make: fn() -> Msg| {
@@ -33,25 +36,25 @@ impl SpaceTimePanel {
                     onclick={link.callback(move |_: MouseEvent| make())}>{ icon(sign) }</button>
             }
         };
-        let is_cut = self.cut.is_some();
-        let cut = link.callback(move |_: MouseEvent| Msg::Cut((!is_cut).then(|| begin.clone())));
+        let has_cut = self.cut.is_some();
+        let cut = link.callback(move |_: MouseEvent| Msg::Cut((!has_cut).then(|| initial_cut.clone())));
         html! {
             <>
                 <div class="space-time__tools">
                     { button(Strings::of(lang).actions().zoom_in, Sign::Plus, || Msg::Zoom { wider: false }) }
                     { button(Strings::of(lang).actions().zoom_out, Sign::Minus, || Msg::Zoom { wider: true }) }
-                    { button(strings.earlier, Sign::Backward, || Msg::Pan(-500)) }
-                    { button(strings.later, Sign::Onward, || Msg::Pan(500)) }
+                    { button(strings.earlier, Sign::Backward, || Msg::Pan(-BUTTON_PAN)) }
+                    { button(strings.later, Sign::Onward, || Msg::Pan(BUTTON_PAN)) }
                     <button type="button" class="btn" onclick={link.callback(|_: MouseEvent| Msg::Present)}>
                         { strings.present }
                     </button>
-                    { self.by_node(ctx, lang, names) }
+                    { self.node_filter(ctx, lang, names) }
                     <Finder {lang} revision={props.revision} events={&props.events} on={link.callback(Msg::Found)} />
                 </div>
                 <div class="space-time__tools">
                     { self.branches(ctx, lang) }
                     <button type="button" class="btn" data-role="cut" onclick={cut}>
-                        { if is_cut { strings.cut_off } else { strings.cut_on } }
+                        { if has_cut { strings.cut_off } else { strings.cut_on } }
                     </button>
                     if let Some(tell) = &props.tell {
                         <span class="pictures">
@@ -59,25 +62,25 @@ impl SpaceTimePanel {
                         </span>
                     }
                 </div>
-                { self.by_sort(ctx, lang) }
-                if is_cut {
+                { self.kind_filters(ctx, lang) }
+                if has_cut {
                     <p class="quiet">{ strings.cut_hint }</p>
                 }
             </>
         }
     }
 
-    fn by_node(&self, ctx: &Context<Self>, lang: Lang, names: &[String]) -> Html {
+    fn node_filter(&self, ctx: &Context<Self>, lang: Lang, names: &[String]) -> Html {
         let more = MoreStrings::of(lang);
         let choose = ctx.link().callback(|event: Event| {
-            let node = chosen(&event).and_then(|index| u16::try_from(index).ok());
+            let node = selected_option(&event).and_then(|index| u16::try_from(index).ok());
             Msg::Node(node.map(NodeId))
         });
         html! {
             <select aria-label={more.filter_node} onchange={choose}>
-                <option selected={self.sieve.node.is_none()}>{ more.all_nodes }</option>
+                <option selected={self.filter.node.is_none()}>{ more.all_nodes }</option>
                 { for names.iter().zip(0..).map(|(name, index)| html! {
-                    <option selected={self.sieve.node == Some(NodeId(index))}>{ name }</option>
+                    <option selected={self.filter.node == Some(NodeId(index))}>{ name }</option>
                 }) }
             </select>
         }
@@ -99,9 +102,9 @@ impl SpaceTimePanel {
             }
         });
         let options: Vec<Html> = options.collect();
-        let choose = ctx
-            .link()
-            .callback(move |event: Event| Msg::Compare(chosen(&event).and_then(|index| others.get(index).copied())));
+        let choose = ctx.link().callback(move |event: Event| {
+            Msg::Compare(selected_option(&event).and_then(|index| others.get(index).copied()))
+        });
         html! {
             <select aria-label={strings.compare} onchange={choose} data-role="compare">
                 <option selected={self.other.is_none()}>{ strings.compare_none }</option>
@@ -111,7 +114,7 @@ impl SpaceTimePanel {
     }
 
     /// A button for each sort of message and event: pressed while that is shown.
-    fn by_sort(&self, ctx: &Context<Self>, lang: Lang) -> Html {
+    fn kind_filters(&self, ctx: &Context<Self>, lang: Lang) -> Html {
         let prose = texts::known(ctx.props().lesson, lang);
         let name = |letters: &str| {
             let kinds = prose.into_iter().flat_map(legend);
@@ -126,7 +129,7 @@ impl SpaceTimePanel {
                 },
                 Sort::Event(kind) => event_kind(MoreStrings::of(lang), kind).into(),
             };
-            let is_shown = !self.sieve.hidden.contains(&sort);
+            let is_shown = !self.filter.hidden.contains(&sort);
             html! {
                 <button type="button" class="btn btn--small" aria-pressed={is_shown.to_string()}
                     onclick={ctx.link().callback(move |_: MouseEvent| Msg::Toggle(sort))}>{ words }</button>

@@ -4,44 +4,45 @@ use crate::scene::{Point, Shape, Tint, width as width_of};
 use crate::ui::stage::shapes::{outline, px};
 use yew::prelude::*;
 
-/// The size of the letters, the distance of two lines, and that of two labels.
-const LETTERS: f64 = 11.0;
-const LINE: f64 = 12.5;
-const GAP: f64 = 4.0;
-/// The room for the way from a line's end to its label, and for the mark before the words.
-const LEADER: f64 = 20.0;
+const FONT_SIZE: f64 = 11.0;
+const LINE_HEIGHT: f64 = 12.5;
+const LABEL_GAP: f64 = 4.0;
+/// The width for the leader line from a curve's end to its label, including the marker before the text.
+const LEADER_WIDTH: f64 = 20.0;
 
-/// Where a line ends, and what it is.
+/// The end point of a line, and its label.
 pub struct End {
     pub at: Point,
     pub words: String,
     pub tint: Tint,
-    /// The mark of its points; a mistake has none.
+    /// The marker of the line's data points. The curve of a mistaken formula has none.
     pub shape: Option<Shape>,
 }
 
-/// The labels in a column from `left` to `right`, each as near to its line as the others allow. They keep
-/// above `bottom` if they can; the second value is where they end.
+/// Stacks the labels between `left` and `right`, from the top down. Each is level with its line's end, unless it must
+/// move up to leave room above `bottom` for the rest, or down to clear the previous one. Also returns the y coordinate
+/// at which the last label ends.
 pub fn labelled(mut ends: Vec<End>, (left, right): (f64, f64), bottom: f64) -> (Html, f64) {
     ends.sort_by(|one, other| one.at.y.total_cmp(&other.at.y));
-    let texts: Vec<Vec<&str>> = (ends.iter()).map(|end| wrapped(&end.words, right - left - LEADER)).collect();
-    let heights: Vec<f64> = (texts.iter()).map(|lines| lines.iter().map(|_| LINE).sum::<f64>() + GAP).collect();
-    let (mut rest, mut free) = (heights.iter().sum::<f64>(), 0.0_f64);
+    let texts: Vec<Vec<&str>> = (ends.iter()).map(|end| wrapped(&end.words, right - left - LEADER_WIDTH)).collect();
+    let heights: Vec<f64> =
+        (texts.iter()).map(|lines| lines.iter().map(|_| LINE_HEIGHT).sum::<f64>() + LABEL_GAP).collect();
+    let (mut remaining_height, mut next_free_y) = (heights.iter().sum::<f64>(), 0.0_f64);
     let mut labels = Vec::new();
     for ((end, lines), height) in ends.iter().zip(&texts).zip(heights) {
-        let top = (end.at.y - LINE / 2.0).min(bottom - rest).max(free);
-        labels.push(label(end, lines, left, top + LINE / 2.0));
-        (rest, free) = (rest - height, top + height);
+        let top = (end.at.y - LINE_HEIGHT / 2.0).min(bottom - remaining_height).max(next_free_y);
+        labels.push(label(end, lines, left, top + LINE_HEIGHT / 2.0));
+        (remaining_height, next_free_y) = (remaining_height - height, top + height);
     }
-    (html! { <g aria-hidden="true">{ for labels }</g> }, free)
+    (html! { <g aria-hidden="true">{ for labels }</g> }, next_free_y)
 }
 
 fn label(end: &End, lines: &[&str], left: f64, y: f64) -> Html {
-    let (mark, x) = (left + LEADER - 8.0, px(left + LEADER));
+    let (mark, x) = (left + LEADER_WIDTH - 8.0, px(left + LEADER_WIDTH));
     let (from, to) = (px(end.at.x), px(mark));
     let leader = format!("M{from} {}L{to} {}", px(end.at.y), px(y));
     let lines = (0..).zip(lines).map(|(nth, line)| {
-        let y = px(y + 4.0 + LINE * f64::from(nth));
+        let y = px(y + 4.0 + LINE_HEIGHT * f64::from(nth));
         html! { <tspan x={x.clone()} {y}>{ (*line).to_owned() }</tspan> }
     });
     html! {
@@ -64,7 +65,7 @@ fn wrapped(words: &str, width: f64) -> Vec<&str> {
             last_break = at;
         }
         let line = words[begin..at + letter.len_utf8()].trim();
-        if last_break > begin && width_of(line, LETTERS) > width {
+        if last_break > begin && width_of(line, FONT_SIZE) > width {
             lines.push(words[begin..last_break].trim());
             begin = last_break;
         }

@@ -1,4 +1,7 @@
-//! A plot: curves of formulas, points of trials with their spread, and their numbers as a table.
+//! Plots an experiment: measured points with error bars, the curves of formulas, and a table of the numbers.
+//!
+//! A [`Theory`] is a formula. Its `about` is the index of the series that it predicts. If that is `None`, the formula
+//! is a common *mistake*, which is drawn dashed for comparison.
 
 mod ends;
 
@@ -11,12 +14,12 @@ use crate::ui::stage::shapes::{outline, px};
 use ends::{End, labelled};
 use yew::prelude::*;
 
-/// The drawing, in units of about a pixel: its size, and the places of the axes' ends.
+/// The plot's width and height, and the coordinates at which each axis starts and ends. A unit is about a pixel.
 const SIZE: (f64, f64) = (380.0, 250.0);
-const ACROSS: (f64, f64) = (46.0, 250.0);
-const UP: (f64, f64) = (208.0, 26.0);
+const X_AXIS: (f64, f64) = (46.0, 250.0);
+const Y_AXIS: (f64, f64) = (208.0, 26.0);
 /// A mistaken formula is clipped if it exceeds the rest of the plot by more than this factor.
-const FAR: f64 = 3.0;
+const MISTAKE_FACTOR_MAX: f64 = 3.0;
 /// Shares that all stay below this value would look flat on an axis that ends at 1.
 const SMALL_SHARE: f64 = 0.25;
 
@@ -32,25 +35,26 @@ fn shape(series: usize) -> Shape {
 
 /// The dashes of the mistakes, in order.
 const DASHES: [&str; 3] = ["5 4", "1.5 3", "8 3 1.5 3"];
-/// Two blues that are hard to tell apart, and the colours that the darker can give way to.
-const BLUES: (Tint, Tint) = (Tint(2), Tint(5));
+/// These blues are hard to tell apart. If a plot has both, the dark one is replaced by an unused colour from `SPARE`.
+const LIGHT_BLUE: Tint = Tint(2);
+const DARK_BLUE: Tint = Tint(5);
 const SPARE: [Tint; 5] = [Tint(7), Tint(3), Tint(1), Tint(4), Tint(6)];
 
 /// The colour in which this plot draws a line of that tint.
-fn ink(run: &Measurement, of: Tint) -> Tint {
+fn display_tint(run: &Measurement, wanted: Tint) -> Tint {
     let experiment = run.experiment();
     let series = (experiment.series)(run.params());
     let is_used =
         |tint: Tint| series.iter().any(|it| it.tint == tint) || experiment.theory.iter().any(|it| it.tint == tint);
     let spare = SPARE.into_iter().find(|spare| !is_used(*spare));
-    spare.filter(|_| of == BLUES.1 && is_used(BLUES.0)).unwrap_or(of)
+    spare.filter(|_| wanted == DARK_BLUE && is_used(LIGHT_BLUE)).unwrap_or(wanted)
 }
 
 /// The series, in the colours of this plot.
-fn inked_series(run: &Measurement) -> Vec<Series> {
+fn recoloured_series(run: &Measurement) -> Vec<Series> {
     let mut all = (run.experiment().series)(run.params());
     for series in &mut all {
-        series.tint = ink(run, series.tint);
+        series.tint = display_tint(run, series.tint);
     }
     all
 }
@@ -59,7 +63,7 @@ fn tint(tint: Tint) -> String {
     format!("tint-{}", tint.0)
 }
 
-/// Every point that trials gave something for: its series, `x`, and sample.
+/// Every point that has results, as (series index, x, sample).
 fn samples(run: &Measurement) -> Vec<(usize, f64, Sample)> {
     let places = (0..run.series_count()).flat_map(|series| (0..run.xs().len()).map(move |point| (series, point)));
     let sample = |(series, point)| Some((series, run.xs()[point], run.sample(series, point)?));
@@ -68,12 +72,12 @@ fn samples(run: &Measurement) -> Vec<(usize, f64, Sample)> {
 
 /// The scale of the measured quantity. It covers all spreads and formulas, and any mistaken formulas that are not far
 /// off.
-fn upright(run: &Measurement, samples: &[(usize, f64, Sample)]) -> Scale {
+fn y_scale(run: &Measurement, samples: &[(usize, f64, Sample)]) -> Scale {
     let experiment = run.experiment();
-    let said = |theory: &Theory| {
+    let predicted = |theory: &Theory| {
         let xs = run.xs().iter();
-        let said = xs.filter_map(|x| (theory.value)(run.params(), *x));
-        said.collect::<Vec<f64>>()
+        let predicted = xs.filter_map(|x| (theory.value)(run.params(), *x));
+        predicted.collect::<Vec<f64>>()
     };
     let (own, mistakes): (Vec<&Theory>, Vec<&Theory>) =
         experiment.theory.iter().partition(|theory| theory.about.is_some());
@@ -83,40 +87,40 @@ fn upright(run: &Measurement, samples: &[(usize, f64, Sample)]) -> Scale {
         [low, sample.value, sample.high]
     });
     let mut numbers: Vec<f64> = spreads.collect();
-    numbers.extend(own.into_iter().flat_map(said));
+    numbers.extend(own.into_iter().flat_map(predicted));
     if experiment.summary == Summary::Share && !experiment.y.log {
         let is_small = (f64::MIN_POSITIVE..SMALL_SHARE).contains(&numbers.iter().copied().fold(0.0, f64::max));
         numbers.push(0.0);
         numbers.extend((!is_small).then_some(1.0));
     }
     let top = numbers.iter().copied().fold(f64::NEG_INFINITY, f64::max);
-    let is_near = |value: &f64| top <= 0.0 || *value <= FAR * top;
-    numbers.extend(mistakes.into_iter().flat_map(said).filter(is_near));
-    Scale::new(experiment.y.log, numbers, UP)
+    let is_near = |value: &f64| top <= 0.0 || *value <= MISTAKE_FACTOR_MAX * top;
+    numbers.extend(mistakes.into_iter().flat_map(predicted).filter(is_near));
+    Scale::new(experiment.y.log, numbers, Y_AXIS)
 }
 
 /// The plot.
 pub fn figure(run: &Measurement, lang: Lang) -> Html {
     let experiment = run.experiment();
     let samples = samples(run);
-    let x = Scale::new(experiment.x.log, run.xs().iter().copied(), ACROSS);
-    let y = upright(run, &samples);
+    let x = Scale::new(experiment.x.log, run.xs().iter().copied(), X_AXIS);
+    let y = y_scale(run, &samples);
     let name = fill(
         LabStrings::of(lang).plot_name,
-        &[experiment.title.get(lang), &axis_words(&experiment.y, lang), &axis_words(&experiment.x, lang)],
+        &[experiment.title.get(lang), &axis_label(&experiment.y, lang), &axis_label(&experiment.x, lang)],
     );
-    let series = inked_series(run);
+    let series = recoloured_series(run);
     let ends = line_ends(run, &samples, (&x, &y), lang);
-    let (ends, bottom) = labelled(ends, (ACROSS.1, SIZE.0), SIZE.1 - 20.0);
+    let (ends, bottom) = labelled(ends, (X_AXIS.1, SIZE.0), SIZE.1 - 20.0);
     let has_theory = |index| experiment.theory.iter().any(|theory| theory.about == Some(index));
     let paths = series.iter().enumerate().filter(|(index, _)| !has_theory(*index));
-    let paths = paths.map(|(index, series)| joined(index, series, &samples, (&x, &y)));
+    let paths = paths.map(|(index, series)| connecting_line(index, series, &samples, (&x, &y)));
     let points = samples.iter().map(|(index, at, sample)| point(*index, &series[*index], (x.at(*at), sample), &y));
     html! {
         <svg class="plot" viewBox={format!("0 0 {} {}", px(SIZE.0), px(SIZE.1.max(bottom)))} role="img"
             aria-label={name}>
-            { across(&x, &experiment.x, lang) }
-            { up(&y, &experiment.y, lang) }
+            { x_axis(&x, &experiment.x, lang) }
+            { y_axis(&y, &experiment.y, lang) }
             { for experiment.theory.iter().map(|theory| curve(theory, run, &x, &y)) }
             { ends }
             { for paths }
@@ -129,9 +133,9 @@ pub fn figure(run: &Measurement, lang: Lang) -> Html {
 fn line_ends(run: &Measurement, samples: &[(usize, f64, Sample)], (x, y): (&Scale, &Scale), lang: Lang) -> Vec<End> {
     let theories = run.experiment().theory;
     let end_of = |theory: &Theory| x.curve_end(y, |x| (theory.value)(run.params(), x));
-    let series = inked_series(run).into_iter().enumerate();
+    let series = recoloured_series(run).into_iter().enumerate();
     let series = series.filter_map(|(index, series)| {
-        let last = samples.iter().rfind(|(of, ..)| *of == index);
+        let last = samples.iter().rfind(|(series, ..)| *series == index);
         let measured = last.map(|(_, at, sample)| Point { x: x.at(*at), y: y.at(sample.value) });
         let mut own = theories.iter().filter(|it| it.about == Some(index));
         Some(End {
@@ -147,14 +151,14 @@ fn line_ends(run: &Measurement, samples: &[(usize, f64, Sample)], (x, y): (&Scal
         Some(End {
             at: end_of(theory)?,
             words: format!("{kind}{space}{}", theory.label.get(lang)),
-            tint: ink(run, theory.tint),
+            tint: display_tint(run, theory.tint),
             shape: None,
         })
     });
     series.chain(mistakes).collect()
 }
 
-fn axis_words(axis: &Axis, lang: Lang) -> String {
+fn axis_label(axis: &Axis, lang: Lang) -> String {
     let label = axis.label.get(lang);
     match axis.unit {
         "" => label.to_owned(),
@@ -162,41 +166,41 @@ fn axis_words(axis: &Axis, lang: Lang) -> String {
     }
 }
 
-fn across(x: &Scale, axis: &Axis, lang: Lang) -> Html {
+fn x_axis(x: &Scale, axis: &Axis, lang: Lang) -> Html {
     let tick = |tick: f64| {
         let at = px(x.at(tick));
         html! {
             <>
-                <line class="plot__grid" x1={at.clone()} x2={at.clone()} y1={px(UP.0)} y2={px(UP.1)} />
-                <text class="plot__across" x={at} y={px(UP.0 + 15.0)}>{ tick_words(tick) }</text>
+                <line class="plot__grid" x1={at.clone()} x2={at.clone()} y1={px(Y_AXIS.0)} y2={px(Y_AXIS.1)} />
+                <text class="plot__across" x={at} y={px(Y_AXIS.0 + 15.0)}>{ tick_words(tick) }</text>
             </>
         }
     };
-    let middle = px((ACROSS.0 + ACROSS.1) / 2.0);
+    let middle = px((X_AXIS.0 + X_AXIS.1) / 2.0);
     html! {
         <g aria-hidden="true">
             { for x.ticks().into_iter().map(tick) }
-            <line class="plot__axis" x1={px(ACROSS.0)} x2={px(ACROSS.1)} y1={px(UP.0)} y2={px(UP.0)} />
-            <text class="plot__across" x={middle} y={px(SIZE.1 - 8.0)}>{ axis_words(axis, lang) }</text>
+            <line class="plot__axis" x1={px(X_AXIS.0)} x2={px(X_AXIS.1)} y1={px(Y_AXIS.0)} y2={px(Y_AXIS.0)} />
+            <text class="plot__across" x={middle} y={px(SIZE.1 - 8.0)}>{ axis_label(axis, lang) }</text>
         </g>
     }
 }
 
-fn up(y: &Scale, axis: &Axis, lang: Lang) -> Html {
+fn y_axis(y: &Scale, axis: &Axis, lang: Lang) -> Html {
     let tick = |tick: f64| {
         let at = y.at(tick);
         html! {
             <>
-                <line class="plot__grid" x1={px(ACROSS.0)} x2={px(ACROSS.1)} y1={px(at)} y2={px(at)} />
-                <text class="plot__up" x={px(ACROSS.0 - 6.0)} y={px(at + 4.0)}>{ tick_words(tick) }</text>
+                <line class="plot__grid" x1={px(X_AXIS.0)} x2={px(X_AXIS.1)} y1={px(at)} y2={px(at)} />
+                <text class="plot__up" x={px(X_AXIS.0 - 6.0)} y={px(at + 4.0)}>{ tick_words(tick) }</text>
             </>
         }
     };
     html! {
         <g aria-hidden="true">
             { for y.ticks().into_iter().map(tick) }
-            <line class="plot__axis" x1={px(ACROSS.0)} x2={px(ACROSS.0)} y1={px(UP.0)} y2={px(UP.1)} />
-            <text x="4" y="13">{ axis_words(axis, lang) }</text>
+            <line class="plot__axis" x1={px(X_AXIS.0)} x2={px(X_AXIS.0)} y1={px(Y_AXIS.0)} y2={px(Y_AXIS.1)} />
+            <text x="4" y="13">{ axis_label(axis, lang) }</text>
         </g>
     }
 }
@@ -210,13 +214,13 @@ fn curve(theory: &Theory, run: &Measurement, x: &Scale, y: &Scale) -> Html {
 fn line(theory: &Theory, run: &Measurement, path: String) -> Html {
     let mut mistakes = (run.experiment().theory.iter()).filter(|other| other.about.is_none());
     let nth = mistakes.position(|other| std::ptr::eq(other, theory));
-    let class = classes!("plot__curve", nth.map(|_| "plot__curve--mistake"), tint(ink(run, theory.tint)));
+    let class = classes!("plot__curve", nth.map(|_| "plot__curve--mistake"), tint(display_tint(run, theory.tint)));
     html! { <path {class} d={path} stroke-dasharray={nth.map(|nth| DASHES[nth % DASHES.len()])} /> }
 }
 
 /// A thin line from point to point, for a series that no formula is about.
-fn joined(index: usize, series: &Series, samples: &[(usize, f64, Sample)], (x, y): (&Scale, &Scale)) -> Html {
-    let own = samples.iter().filter(|(of, ..)| *of == index);
+fn connecting_line(index: usize, series: &Series, samples: &[(usize, f64, Sample)], (x, y): (&Scale, &Scale)) -> Html {
+    let own = samples.iter().filter(|(series, ..)| *series == index);
     let places = own.map(|(_, at, sample)| format!("{},{}", px(x.at(*at)), px(y.at(sample.value))));
     let places = places.collect::<Vec<_>>().join(" ");
     html! { <polyline class={classes!("plot__join", tint(series.tint))} points={places} /> }
@@ -238,7 +242,7 @@ fn point(index: usize, series: &Series, (at, sample): (f64, &Sample), y: &Scale)
 /// The legend for the marks and lines.
 fn legend(run: &Measurement, lang: Lang) -> Html {
     let (experiment, strings) = (run.experiment(), LabStrings::of(lang));
-    let series = inked_series(run);
+    let series = recoloured_series(run);
     let marks = series.iter().enumerate().map(|(index, series)| {
         html! {
             <li>
@@ -266,11 +270,11 @@ fn legend(run: &Measurement, lang: Lang) -> Html {
 pub fn key(run: &Measurement, lang: Lang) -> Html {
     let (experiment, strings) = (run.experiment(), LabStrings::of(lang));
     let has_theory = experiment.theory.iter().any(|it| it.about.is_some());
-    let spread = fill(strings.plot_spread, &[spread_words(strings, experiment.summary)]);
+    let spread = fill(strings.plot_spread, &[spread_label(strings, experiment.summary)]);
     html! { <p class="quiet plot-key">{ has_theory.then(|| POINTS_AND_LINES.get(lang)) }{ spread }</p> }
 }
 
-fn spread_words(strings: &LabStrings, summary: Summary) -> &'static str {
+fn spread_label(strings: &LabStrings, summary: Summary) -> &'static str {
     match summary {
         Summary::Mean | Summary::RootMeanSquare | Summary::Share => strings.plot_interval,
         Summary::Median => strings.plot_tenths,
@@ -302,7 +306,7 @@ pub fn numbers(run: &Measurement, lang: Lang) -> Html {
             <div class="scroll" tabindex="0" role="group" aria-label={strings.plot_numbers}>
                 <table>
                     <caption>
-                        { axis_words(&experiment.y, lang) }{ " · " }{ spread_words(strings, experiment.summary) }
+                        { axis_label(&experiment.y, lang) }{ " · " }{ spread_label(strings, experiment.summary) }
                     </caption>
                     <thead>
                         <tr>
@@ -324,7 +328,7 @@ pub fn numbers(run: &Measurement, lang: Lang) -> Html {
     }
 }
 
-fn row(run: &Measurement, (series, point): (usize, usize), of: &Series, lang: Lang) -> Html {
+fn row(run: &Measurement, (series, point): (usize, usize), spec: &Series, lang: Lang) -> Html {
     let sample = run.sample(series, point);
     let cell = |get: fn(&Sample) -> f64| {
         html! { <td>{ sample.as_ref().map_or_else(|| "–".to_owned(), |sample| number(get(sample))) }</td> }
@@ -332,15 +336,15 @@ fn row(run: &Measurement, (series, point): (usize, usize), of: &Series, lang: La
     let formulas = run.experiment().theory.iter();
     let own =
         formulas.zip(run.theory(series, point)).find(|(theory, _)| theory.about.is_some_and(|about| about == series));
-    let said = own.and_then(|(_, value)| value);
+    let predicted = own.and_then(|(_, value)| value);
     html! {
         <tr>
             <th scope="row">{ number(run.xs()[point]) }</th>
-            <td>{ of.label.get(lang) }</td>
+            <td>{ spec.label.get(lang) }</td>
             { cell(|sample| sample.value) }
             { cell(|sample| sample.low) }
             { cell(|sample| sample.high) }
-            <td>{ said.map_or_else(|| "–".to_owned(), number) }</td>
+            <td>{ predicted.map_or_else(|| "–".to_owned(), number) }</td>
             { cell(|sample| sample.p99) }
             { cell(|sample| sample.max) }
             <td>{ sample.map_or(0, |sample| sample.trials) }</td>
@@ -348,7 +352,7 @@ fn row(run: &Measurement, (series, point): (usize, usize), of: &Series, lang: La
     }
 }
 
-/// A number with about four digits that count.
+/// Formats a number with about four significant digits.
 fn number(value: f64) -> String {
     let places = match value.abs() {
         size if size >= 1_000.0 => 0,

@@ -1,6 +1,9 @@
-//! The reader's choices, the running job and its result.
+//! The state of the search panel: the form's values, the running job and its result. A *hunt* is a failure search.
+//!
+//! A hunt normally continues the run that is shown. For a broken variant it can instead start *afresh*: from a new run,
+//! with parameters under which that variant is known to fail.
 
-use super::filled;
+use super::fill_numbers;
 use super::form::Choice;
 use crate::explore::Budgets;
 use crate::i18n::{Lang, fill};
@@ -13,16 +16,15 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Callback;
 
-/// How many configurations a check of a history explores of each key: some seconds, and some tens of
-/// megabytes.
-const LIMIT: u64 = 300_000;
+/// The most configurations per key that a linearizability check explores. That takes seconds, and tens of megabytes.
+const CONFIGURATIONS_MAX: u64 = 300_000;
 
 /// The jobs that can be requested.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Job {
     /// A search for a failure or, if exhaustive, for the outcomes that can occur.
     Hunt,
-    /// The verdict on the history.
+    /// A linearizability check of the clients' history.
     History,
 }
 
@@ -37,7 +39,7 @@ pub enum Trouble {
     Unread,
 }
 
-/// How long a hunt goes on.
+/// The limits of a hunt.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub struct Effort {
     pub runs: u32,
@@ -45,7 +47,7 @@ pub struct Effort {
     pub seconds: u32,
 }
 
-/// How long hunts can go on.
+/// The limits that the form offers.
 pub const EFFORTS: [Effort; 3] = [
     Effort { runs: 200, states: 30_000, seconds: 30 },
     Effort { runs: 2_000, states: 300_000, seconds: 180 },
@@ -55,7 +57,9 @@ pub const EFFORTS: [Effort; 3] = [
 /// The controller of the search in one lesson.
 pub struct Controller {
     pub property: Option<String>,
+    /// An index into [`EFFORTS`].
     pub effort: usize,
+    /// Whether to skip the random runs, and only search every schedule.
     pub is_every: bool,
     /// Whether a broken variant, too, is searched from the moment shown.
     pub is_from_here: bool,
@@ -114,7 +118,7 @@ impl Controller {
             Choice::Every(is_every) => self.is_every = is_every,
             Choice::FromHere(is_from_here) => self.is_from_here = is_from_here,
             Choice::Disks(faults) => self.disk_faults = faults,
-            Choice::Budget(of, count) => *of(&mut self.budgets) = count,
+            Choice::Budget(field, count) => *field(&mut self.budgets) = count,
         }
     }
 
@@ -132,7 +136,7 @@ impl Controller {
         self.work.as_ref().map(|(job, _)| *job)
     }
 
-    /// For tests, which wait for it.
+    /// The value of `data-state`, which browser tests wait on.
     pub fn state(&self) -> &'static str {
         match (self.job(), &self.report, &self.explored) {
             (Some(_), ..) => "working",
@@ -176,42 +180,43 @@ impl Controller {
         if self.job() != Some(Job::Hunt) {
             return self.stopped.map(|stopped| self.stopped_words(stopped, lang));
         }
-        let words = LabStrings::of(lang);
+        let strings = LabStrings::of(lang);
         let seconds = ((Date::now() - self.began_ms) / 1_000.0).max(0.001);
-        // A rate is no more than a hint.
         let rate = |count: u64| (count as f64 / seconds).round() as u64;
         Some(match self.progress {
-            None => words.search_begins.to_owned(),
+            None => strings.search_begins.to_owned(),
             Some(HuntProgress::Random(runs, steps)) => {
                 let runs_max = self.effort().runs.into();
                 let runs = runs.into();
-                filled(words.search_random, &[runs, runs_max, steps, rate(runs)])
+                fill_numbers(strings.search_random, &[runs, runs_max, steps, rate(runs)])
             }
             Some(HuntProgress::Every(states, depth)) => {
-                let known = [states, self.effort().states, depth.into(), rate(states)];
-                filled(words.search_every, &known)
+                let values = [states, self.effort().states, depth.into(), rate(states)];
+                fill_numbers(strings.search_every, &values)
             }
-            Some(HuntProgress::Shrinking(runs, acts)) => filled(words.search_shrinking, &[acts.into(), runs.into()]),
+            Some(HuntProgress::Shrinking(runs, acts)) => {
+                fill_numbers(strings.search_shrinking, &[acts.into(), runs.into()])
+            }
         })
     }
 
     fn stopped_words(&self, stopped: HuntProgress, lang: Lang) -> String {
-        let words = LabStrings::of(lang);
+        let strings = LabStrings::of(lang);
         let tried = match stopped {
-            HuntProgress::Shrinking(..) => return words.search_stopped_late.to_owned(),
+            HuntProgress::Shrinking(..) => return strings.search_stopped_late.to_owned(),
             HuntProgress::Random(runs, steps) => {
                 let runs_max = self.effort().runs.into();
-                filled(words.stopped_random, &[runs.into(), runs_max, steps])
+                fill_numbers(strings.stopped_random, &[runs.into(), runs_max, steps])
             }
             HuntProgress::Every(states, depth) => {
-                let known = [states, self.effort().states, depth.into()];
-                filled(words.stopped_every, &known)
+                let values = [states, self.effort().states, depth.into()];
+                fill_numbers(strings.stopped_every, &values)
             }
         };
-        fill(words.search_stopped, &[&tried])
+        fill(strings.search_stopped, &[&tried])
     }
 
-    /// Forgets the last hunt, and gives the one that the reader has chosen.
+    /// Clears the last hunt's results, and builds the request for a new one from the form's values.
     fn begin_hunt(&mut self, lesson: &str, link: String) -> Hunt {
         self.origin = Origin::of(&link).ok();
         self.stopped = None;
@@ -238,8 +243,8 @@ impl Controller {
         }
     }
 
-    fn take(&mut self, said: Said) {
-        match said {
+    fn receive(&mut self, reply: Said) {
+        match reply {
             Said::Values(_) | Said::Graded(_) | Said::History(_) => {}
             Said::Hunting(progress) => self.progress = Some(progress),
             Said::Hunted(report) => {
@@ -262,24 +267,24 @@ impl Controller {
 
 /// Begins a job from the run of a link.
 pub fn start(controller: &Rc<RefCell<Controller>>, job: Job, lesson: &str, link: Option<String>, lang: Lang) {
-    let mut own = controller.borrow_mut();
-    own.stop();
-    own.trouble = None;
+    let mut state = controller.borrow_mut();
+    state.stop();
+    state.trouble = None;
     let Some(link) = link else {
-        own.trouble = Some(Trouble::TooLong);
+        state.trouble = Some(Trouble::TooLong);
         return;
     };
     let task = match job {
-        Job::Hunt => Task::Hunt(own.begin_hunt(lesson, link)),
+        Job::Hunt => Task::Hunt(state.begin_hunt(lesson, link)),
         Job::History => {
-            own.linear = None;
-            Task::linear(lesson, link, LIMIT, lang)
+            state.linear = None;
+            Task::linear(lesson, link, CONFIGURATIONS_MAX, lang)
         }
     };
-    own.began_ms = Date::now();
-    own.jobs += 1;
-    let jobs = own.jobs;
-    let tell = move |controller: &Rc<RefCell<Controller>>, change: &mut dyn FnMut(&mut Controller)| {
+    state.began_ms = Date::now();
+    state.jobs += 1;
+    let jobs = state.jobs;
+    let update_if_current = move |controller: &Rc<RefCell<Controller>>, change: &mut dyn FnMut(&mut Controller)| {
         let redraw = {
             let mut controller = controller.borrow_mut();
             if controller.jobs != jobs {
@@ -292,22 +297,24 @@ pub fn start(controller: &Rc<RefCell<Controller>>, job: Job, lesson: &str, link:
             redraw.emit(());
         }
     };
-    let (of_said, of_error) = (controller.clone(), controller.clone());
+    let (for_replies, for_errors) = (controller.clone(), controller.clone());
     let background = Background::start(
         &task,
-        move |said| {
-            let mut said = Some(said);
-            tell(&of_said, &mut |controller| said.take().into_iter().for_each(|said| controller.take(said)));
+        move |reply| {
+            let mut reply = Some(reply);
+            update_if_current(&for_replies, &mut |controller| {
+                reply.take().into_iter().for_each(|reply| controller.receive(reply))
+            });
         },
         move || {
-            tell(&of_error, &mut |controller| {
+            update_if_current(&for_errors, &mut |controller| {
                 controller.stop();
                 controller.trouble = Some(Trouble::NoThread);
             });
         },
     );
     match background {
-        Some(background) => own.work = Some((job, background)),
-        None => own.trouble = Some(Trouble::NoThread),
+        Some(background) => state.work = Some((job, background)),
+        None => state.trouble = Some(Trouble::NoThread),
     }
 }

@@ -1,7 +1,7 @@
 //! The search form: what to look for, and for how long.
 
 use super::controller::{Controller, EFFORTS, Job};
-use super::{Msg, Search, filled};
+use super::{Msg, Search, fill_numbers};
 use crate::explore::Budgets;
 use crate::i18n::Lang;
 use crate::session::PropertyView;
@@ -11,54 +11,54 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::html::Scope;
 use yew::prelude::*;
 
-/// Something that was chosen.
+/// A change to one field of the form.
 pub enum Choice {
     /// The property, or any.
     Property(Option<String>),
-    /// How long.
+    /// The search's limits, as an index into [`EFFORTS`].
     Effort(usize),
-    /// Whether random faults are left out.
+    /// Whether to skip the random runs, and only search every schedule.
     Every(bool),
     /// Whether a broken variant is searched from the moment shown.
     FromHere(bool),
     /// The ways in which disks fail under random faults.
     Disks(&'static [DiskFault]),
-    /// How often something may happen.
+    /// One field of [`Budgets`], and its new value.
     Budget(fn(&mut Budgets) -> &mut u16, u16),
 }
 
-/// The most of anything that a search of every schedule may have happen.
+/// The largest value of any budget.
 const BUDGET_MAX: u16 = 20;
 
-fn index(event: &Event) -> usize {
+fn selected_index(event: &Event) -> usize {
     let select = event.target_dyn_into::<HtmlSelectElement>();
-    let index = select.map_or(0, |select| select.selected_index());
-    usize::try_from(index).unwrap_or(0)
+    let selected_index = select.map_or(0, |select| select.selected_index());
+    usize::try_from(selected_index).unwrap_or(0)
 }
 
 /// The form.
 pub fn form(
     controller: &Controller,
-    claims: &[PropertyView],
+    properties: &[PropertyView],
     has_disks: bool,
     is_variant: bool,
     lang: Lang,
     link: &Scope<Search>,
 ) -> Html {
-    let words = LabStrings::of(lang);
+    let strings = LabStrings::of(lang);
     let is_working = controller.job() == Some(Job::Hunt);
     let submit = link.callback(move |event: SubmitEvent| {
         event.prevent_default();
         if is_working { Msg::Stop } else { Msg::Start(Job::Hunt) }
     });
-    let name = if is_working { words.search_stop } else { words.search_start };
+    let name = if is_working { strings.search_stop } else { strings.search_start };
     html! {
         <form class="setup" onsubmit={submit}>
             if is_variant && !controller.is_every {
-                { from(controller, lang, link) }
+                { start_field(controller, lang, link) }
             }
-            { property(controller, claims, lang, link) }
-            { how(controller, lang, link) }
+            { property(controller, properties, lang, link) }
+            { method_field(controller, lang, link) }
             if has_disks && !controller.is_every {
                 { disks(controller, lang, link) }
             }
@@ -70,7 +70,7 @@ pub fn form(
     }
 }
 
-fn choice(name: &'static str, key: &'static str, on: Callback<Event>, options: Html) -> Html {
+fn select_field(name: &'static str, key: &'static str, on: Callback<Event>, options: Html) -> Html {
     html! {
         <div class="field">
             <label>
@@ -81,109 +81,109 @@ fn choice(name: &'static str, key: &'static str, on: Callback<Event>, options: H
     }
 }
 
-fn property(controller: &Controller, claims: &[PropertyView], lang: Lang, link: &Scope<Search>) -> Html {
-    let words = LabStrings::of(lang);
-    let ids: Vec<&'static str> = claims.iter().map(|claim| claim.id).collect();
+fn property(controller: &Controller, properties: &[PropertyView], lang: Lang, link: &Scope<Search>) -> Html {
+    let strings = LabStrings::of(lang);
+    let ids: Vec<&'static str> = properties.iter().map(|property| property.id).collect();
     let on = link.callback(move |event: Event| {
-        let chosen = index(&event).checked_sub(1).and_then(|place| ids.get(place));
+        let chosen = selected_index(&event).checked_sub(1).and_then(|index| ids.get(index));
         Msg::Choose(Choice::Property(chosen.map(|id| (*id).to_owned())))
     });
     let chosen = controller.property.as_deref();
     let options = html! {
         <>
-            <option selected={chosen.is_none()}>{ words.search_any }</option>
-            { for claims.iter().map(|claim| html! {
-                <option selected={chosen == Some(claim.id)}>{ claim.name.get(lang) }</option>
+            <option selected={chosen.is_none()}>{ strings.search_any }</option>
+            { for properties.iter().map(|property| html! {
+                <option selected={chosen == Some(property.id)}>{ property.name.get(lang) }</option>
             }) }
         </>
     };
-    choice(words.search_property, "property", on, options)
+    select_field(strings.search_property, "property", on, options)
 }
 
-fn from(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
-    let words = LabStrings::of(lang);
-    let on = link.callback(|event: Event| Msg::Choose(Choice::FromHere(index(&event) == 1)));
+fn start_field(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
+    let strings = LabStrings::of(lang);
+    let on = link.callback(|event: Event| Msg::Choose(Choice::FromHere(selected_index(&event) == 1)));
     let options = html! {
         <>
-            <option selected={!controller.is_from_here}>{ words.search_from_known }</option>
-            <option selected={controller.is_from_here}>{ words.search_from_here }</option>
+            <option selected={!controller.is_from_here}>{ strings.search_from_known }</option>
+            <option selected={controller.is_from_here}>{ strings.search_from_here }</option>
         </>
     };
-    choice(words.search_from, "from", on, options)
+    select_field(strings.search_from, "from", on, options)
 }
 
-fn how(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
-    let words = LabStrings::of(lang);
-    let on = link.callback(|event: Event| Msg::Choose(Choice::Every(index(&event) == 1)));
+fn method_field(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
+    let strings = LabStrings::of(lang);
+    let on = link.callback(|event: Event| Msg::Choose(Choice::Every(selected_index(&event) == 1)));
     let options = html! {
         <>
-            <option selected={!controller.is_every}>{ words.search_random_first }</option>
-            <option selected={controller.is_every}>{ words.search_every_only }</option>
+            <option selected={!controller.is_every}>{ strings.search_random_first }</option>
+            <option selected={controller.is_every}>{ strings.search_every_only }</option>
         </>
     };
-    choice(words.search_how, "how", on, options)
+    select_field(strings.search_how, "how", on, options)
 }
 
 fn disks(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
     use DiskFault::{Lies, Loses, Tears};
-    let words = LabStrings::of(lang);
+    let strings = LabStrings::of(lang);
     let all: [(&'static [DiskFault], &'static str); 5] = [
-        (&[], words.disks_sound),
-        (&[Tears], words.disks_tear),
-        (&[Loses], words.disks_lose),
-        (&[Lies], words.disks_lie),
-        (&[Lies, Loses, Tears], words.disks_all),
+        (&[], strings.disks_sound),
+        (&[Tears], strings.disks_tear),
+        (&[Loses], strings.disks_lose),
+        (&[Lies], strings.disks_lie),
+        (&[Lies, Loses, Tears], strings.disks_all),
     ];
     let on = link.batch_callback(move |event: Event| {
-        let (faults, _) = all.get(index(&event))?;
+        let (faults, _) = all.get(selected_index(&event))?;
         Some(Msg::Choose(Choice::Disks(faults)))
     });
     let option = |(faults, name)| html! { <option selected={controller.disk_faults == faults}>{ name }</option> };
     let options = all.into_iter().map(option).collect();
     html! {
         <>
-            { choice(words.search_disks, "disk-faults", on, options) }
+            { select_field(strings.search_disks, "disk-faults", on, options) }
             if controller.disk_faults.iter().any(|fault| *fault != Tears) {
-                <p class="field__help" role="status" data-role="disks-note">{ words.search_disks_note }</p>
+                <p class="field__help" role="status" data-role="disks-note">{ strings.search_disks_note }</p>
             }
         </>
     }
 }
 
 fn effort(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
-    let words = LabStrings::of(lang);
-    let on = link.callback(|event: Event| Msg::Choose(Choice::Effort(index(&event))));
-    let option = |(place, effort): (usize, &super::controller::Effort)| {
-        let known = [effort.runs.into(), effort.states, effort.seconds.into()];
-        let template = if controller.is_every { words.search_effort_every } else { words.search_effort };
-        html! { <option selected={place == controller.effort}>{ filled(template, &known) }</option> }
+    let strings = LabStrings::of(lang);
+    let on = link.callback(|event: Event| Msg::Choose(Choice::Effort(selected_index(&event))));
+    let option = |(index, effort): (usize, &super::controller::Effort)| {
+        let limits = [effort.runs.into(), effort.states, effort.seconds.into()];
+        let template = if controller.is_every { strings.search_effort_every } else { strings.search_effort };
+        html! { <option selected={index == controller.effort}>{ fill_numbers(template, &limits) }</option> }
     };
     let options = EFFORTS.iter().enumerate().map(option).collect();
-    choice(words.search_long, "effort", on, options)
+    select_field(strings.search_long, "effort", on, options)
 }
 
-/// How often things may happen in every schedule.
+/// The fields that limit how many crashes, drops and so on one schedule of the exhaustive search may have.
 fn budgets(controller: &Controller, has_disks: bool, lang: Lang, link: &Scope<Search>) -> Html {
-    type Of = fn(&mut Budgets) -> &mut u16;
-    let words = LabStrings::of(lang);
-    let all: [(&'static str, &'static str, Of); 7] = [
-        ("timers", words.budget_timers, |b| &mut b.timers),
-        ("requests", words.budget_requests, |b| &mut b.requests),
-        ("crashes", words.budget_crashes, |b| &mut b.crashes),
-        ("drops", words.budget_drops, |b| &mut b.drops),
-        ("duplicates", words.budget_duplicates, |b| &mut b.duplicates),
-        ("lies", words.budget_lies, |b| &mut b.lies),
-        ("disks", words.budget_disks, |b| &mut b.disks),
+    type BudgetField = fn(&mut Budgets) -> &mut u16;
+    let strings = LabStrings::of(lang);
+    let all: [(&'static str, &'static str, BudgetField); 7] = [
+        ("timers", strings.budget_timers, |b| &mut b.timers),
+        ("requests", strings.budget_requests, |b| &mut b.requests),
+        ("crashes", strings.budget_crashes, |b| &mut b.crashes),
+        ("drops", strings.budget_drops, |b| &mut b.drops),
+        ("duplicates", strings.budget_duplicates, |b| &mut b.duplicates),
+        ("lies", strings.budget_lies, |b| &mut b.lies),
+        ("disks", strings.budget_disks, |b| &mut b.disks),
     ];
     let offered = all.into_iter().filter(|(key, ..)| has_disks || *key != "disks");
-    let field = |(key, name, of): (&'static str, &'static str, Of)| {
-        let value = *of(&mut controller.budgets.clone());
+    let field = |(key, name, budget): (&'static str, &'static str, BudgetField)| {
+        let value = *budget(&mut controller.budgets.clone());
         let on = link.callback(move |event: Event| {
             let input = event.target_dyn_into::<HtmlInputElement>();
             let typed = input.and_then(|input| input.value().trim().parse().ok());
             // Non-numeric input leaves the value unchanged, and the field reverts to it.
             let count = typed.unwrap_or(value).min(BUDGET_MAX);
-            Msg::Choose(Choice::Budget(of, count))
+            Msg::Choose(Choice::Budget(budget, count))
         });
         html! {
             <div class="field" {key}>
@@ -197,8 +197,8 @@ fn budgets(controller: &Controller, has_disks: bool, lang: Lang, link: &Scope<Se
     };
     html! {
         <details class="search__budgets">
-            <summary>{ words.search_budgets }</summary>
-            <p class="quiet">{ words.search_budgets_note }</p>
+            <summary>{ strings.search_budgets }</summary>
+            <p class="quiet">{ strings.search_budgets_note }</p>
             <div>{ for offered.map(field) }</div>
         </details>
     }

@@ -1,7 +1,7 @@
 //! Whether the client history is linearizable, with the evidence.
 
 use super::controller::{Controller, Job};
-use super::{Msg, Search, filled, light};
+use super::{Msg, Search, fill_numbers, status_line};
 use crate::i18n::{Lang, fill};
 use crate::session::{LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged};
 use crate::strings::LabStrings;
@@ -11,18 +11,18 @@ use yew::prelude::*;
 
 /// The section about the history.
 pub fn section(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Html {
-    let words = LabStrings::of(lang);
+    let strings = LabStrings::of(lang);
     let is_working = controller.job() == Some(Job::History);
     let press = link.callback(move |_: MouseEvent| if is_working { Msg::Stop } else { Msg::Start(Job::History) });
-    let name = if is_working { words.search_stop } else { words.linear_check };
+    let name = if is_working { strings.search_stop } else { strings.linear_check };
     html! {
         <section class="search__history">
-            <h2>{ words.linear_title }</h2>
-            <p class="quiet">{ words.linear_note }</p>
+            <h2>{ strings.linear_title }</h2>
+            <p class="quiet">{ strings.linear_note }</p>
             <p><button type="button" class="btn" disabled={controller.job() == Some(Job::Hunt)} onclick={press}
                 data-role="linear-go">{ name }</button></p>
             if is_working {
-                <p role="status">{ words.linear_works }</p>
+                <p role="status">{ strings.linear_works }</p>
             }
             if let Some(linear) = &controller.linear {
                 { verdict(linear.as_ref(), lang) }
@@ -32,45 +32,45 @@ pub fn section(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Htm
 }
 
 fn verdict(linear: Result<&Linearity, &Unjudged>, lang: Lang) -> Html {
-    let words = LabStrings::of(lang);
+    let strings = LabStrings::of(lang);
     let linear = match linear {
         Ok(linear) => linear,
         Err(why) => {
-            let said = match why {
-                Unjudged::NoModel => words.linear_no_model,
-                Unjudged::NoCalls => words.linear_none,
-                Unjudged::Unread => words.search_unread,
+            let content = match why {
+                Unjudged::NoModel => strings.linear_no_model,
+                Unjudged::NoCalls => strings.linear_none,
+                Unjudged::Unread => strings.search_unread,
             };
-            return html! { <p role="status" data-role="linear" data-verdict="none">{ said }</p> };
+            return html! { <p role="status" data-role="linear" data-verdict="none">{ content }</p> };
         }
     };
-    let (name, said) = match &linear.verdict {
+    let (name, content) = match &linear.verdict {
         LinearVerdict::Yes(order) => ("yes", linearizable(order, lang)),
         LinearVerdict::No(failure) => ("no", not_linearizable(failure, lang)),
         LinearVerdict::GaveUp => {
-            let said = filled(words.linear_gave_up, &[linear.explored]);
-            ("gave-up", light(Sign::Pending, "", &said))
+            let content = fill_numbers(strings.linear_gave_up, &[linear.explored]);
+            ("gave-up", status_line(Sign::Pending, "", &content))
         }
     };
     let until = linear.until.to_string();
     let counts = [linear.operations, linear.unknown].map(|count| count.to_string());
     let explored = linear.explored.to_string();
-    let sum = fill(words.linear_sum, &[&until, &counts[0], &counts[1], &explored]);
+    let summary = fill(strings.linear_sum, &[&until, &counts[0], &counts[1], &explored]);
     html! {
         <div data-role="linear" data-verdict={name}>
-            { said }
-            <p class="quiet">{ sum }</p>
+            { content }
+            <p class="quiet">{ summary }</p>
         </div>
     }
 }
 
 fn linearizable(order: &[LinearCall], lang: Lang) -> Html {
-    let words = LabStrings::of(lang);
+    let strings = LabStrings::of(lang);
     html! {
         <>
-            { light(Sign::Holds, "check-row--good", words.linear_yes) }
+            { status_line(Sign::Holds, "check-row--good", strings.linear_yes) }
             <details>
-                <summary>{ words.linear_order }</summary>
+                <summary>{ strings.linear_order }</summary>
                 { calls(order, lang) }
             </details>
         </>
@@ -78,29 +78,29 @@ fn linearizable(order: &[LinearCall], lang: Lang) -> Html {
 }
 
 fn not_linearizable(failure: &LinearFailure, lang: Lang) -> Html {
-    let words = LabStrings::of(lang);
+    let strings = LabStrings::of(lang);
     let stuck = &failure.stuck;
-    let reply = stuck.reply.as_deref().unwrap_or(words.linear_unknown);
+    let reply = stuck.reply.as_deref().unwrap_or(strings.linear_unknown);
     let at = stuck.returned.map_or_else(String::new, |at| at.to_string());
-    let prefix = fill(words.linear_prefix, &[&stuck.client, &stuck.request, reply, &at]);
+    let prefix = fill(strings.linear_prefix, &[&stuck.client, &stuck.request, reply, &at]);
     let core = match failure.core.len() {
-        1 => words.linear_core_one,
-        _ => words.linear_core,
+        1 => strings.linear_core_one,
+        _ => strings.linear_core,
     };
     html! {
         <>
-            { light(Sign::Violated, "check-row--bad", words.linear_no) }
+            { status_line(Sign::Violated, "check-row--bad", strings.linear_no) }
             <p>{ prefix }</p>
             if !failure.is_longest {
-                <p class="quiet">{ words.linear_not_longest }</p>
+                <p class="quiet">{ strings.linear_not_longest }</p>
             }
             <p>{ core }</p>
             { calls(&failure.core, lang) }
             if !failure.is_smallest {
-                <p class="quiet">{ words.linear_not_smallest }</p>
+                <p class="quiet">{ strings.linear_not_smallest }</p>
             }
             <details>
-                <summary>{ words.linear_before }</summary>
+                <summary>{ strings.linear_before }</summary>
                 { calls(&failure.before, lang) }
             </details>
         </>
@@ -109,16 +109,16 @@ fn not_linearizable(failure: &LinearFailure, lang: Lang) -> Html {
 
 /// Operations, in order.
 fn calls(calls: &[LinearCall], lang: Lang) -> Html {
-    let words = LabStrings::of(lang);
+    let strings = LabStrings::of(lang);
     let call = |call: &LinearCall| {
         let span = match call.returned {
             Some(at) => format!("{} – {at}", call.called),
             None => format!("{} –", call.called),
         };
-        let reply = call.reply.as_deref().unwrap_or(words.linear_unknown);
+        let reply = call.reply.as_deref().unwrap_or(strings.linear_unknown);
         html! {
             <li>
-                <strong>{ &call.client }</strong>{ words.colon }{ &call.request }{ " → " }{ reply }
+                <strong>{ &call.client }</strong>{ strings.colon }{ &call.request }{ " → " }{ reply }
                 <small class="quiet">{ " " }{ span }</small>
             </li>
         }

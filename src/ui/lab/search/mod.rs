@@ -29,8 +29,8 @@ thread_local! {
 
 /// The properties of [`Search`].
 #[derive(PartialEq, Properties)]
+#[allow(missing_docs)]
 pub struct Props {
-    /// The lesson.
     pub lesson: &'static str,
     /// The reader's language.
     pub lang: Lang,
@@ -87,33 +87,34 @@ impl Component for Search {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { lesson, lang, ask, .. } = ctx.props();
         let (lang, controller) = (*lang, self.controller.borrow());
-        let words = LabStrings::of(lang);
+        let strings = LabStrings::of(lang);
         let Some(entry) = chunks::entry(lesson) else {
             return Html::default();
         };
         // Which properties there are depends on the run.
         let link = ask.emit(()).unwrap_or_default();
         let variant = variant_of(lesson, &link).map(|(_, variant)| variant);
+        // A search for a broken variant may start from the parameters under which it is known to fail.
         let known = variant.filter(|_| controller.is_afresh());
         let params = match known {
             Some(known) => Params::defaults(entry.params).with_each(entry.params, known.params).ok(),
             None => params_of(lesson, &link),
         };
-        let mut claims = params.map_or_else(Vec::new, |params| (entry.properties)(&params));
+        let mut properties = params.map_or_else(Vec::new, |params| (entry.properties)(&params));
         // A *sometimes* property can only be observed, never violated.
-        claims.retain(|claim| claim.kind != Kind::Sometimes);
-        let keeps = (entry.keeps)();
+        properties.retain(|property| property.kind != Kind::Sometimes);
+        let has_history = (entry.keeps)();
         html! {
             <div class="search" data-role="search" data-state={controller.state()}>
                 <Sheet css={STYLE} />
                 <section>
-                    <h2>{ words.search_title }</h2>
-                    <p class="quiet">{ words.search_note }</p>
-                    { form(&controller, &claims, entry.has_disks, variant.is_some(), lang, ctx.link()) }
+                    <h2>{ strings.search_title }</h2>
+                    <p class="quiet">{ strings.search_note }</p>
+                    { form(&controller, &properties, entry.has_disks, variant.is_some(), lang, ctx.link()) }
                     { progress(&controller, lang) }
-                    { found::result(&controller, &claims, lesson, lang, &ctx.props().say) }
+                    { found::result(&controller, &properties, lesson, lang, &ctx.props().say) }
                 </section>
-                if keeps {
+                if has_history {
                     { history::section(&controller, lang, ctx.link()) }
                 }
             </div>
@@ -134,34 +135,34 @@ fn variant_of(lesson: &str, link: &str) -> Option<(usize, &'static Breakage)> {
     all.find(|(_, known)| known.variant == name)
 }
 
-/// How far it is, or why it could not begin.
+/// The search's progress, or the reason why it could not start.
 fn progress(controller: &Controller, lang: Lang) -> Html {
-    let words = LabStrings::of(lang);
+    let strings = LabStrings::of(lang);
     if let Some(trouble) = controller.trouble {
-        let said = match trouble {
-            controller::Trouble::NoThread => words.search_no_thread,
-            controller::Trouble::TooLong => words.search_too_long,
-            controller::Trouble::Unread => words.search_unread,
+        let text = match trouble {
+            controller::Trouble::NoThread => strings.search_no_thread,
+            controller::Trouble::TooLong => strings.search_too_long,
+            controller::Trouble::Unread => strings.search_unread,
         };
-        return html! { <p class="notice notice--bad" role="alert">{ said }</p> };
+        return html! { <p class="notice notice--bad" role="alert">{ text }</p> };
     }
     match controller.progress_words(lang) {
-        Some(said) => html! { <p role="status" data-role="search-progress">{ said }</p> },
+        Some(text) => html! { <p role="status" data-role="search-progress">{ text }</p> },
         None => Html::default(),
     }
 }
 
-/// A sentence with a light before it.
-fn light(sign: Sign, class: &'static str, said: &str) -> Html {
-    html! { <p class={classes!("check-row__light", class)} role="status">{ icon(sign) }<span>{ said }</span></p> }
+/// A sentence after a status icon.
+fn status_line(sign: Sign, class: &'static str, text: &str) -> Html {
+    html! { <p class={classes!("check-row__light", class)} role="status">{ icon(sign) }<span>{ text }</span></p> }
 }
 
-/// A whole number as people write it.
-fn number(value: u64) -> String {
+/// Formats a number with its digits in groups of three.
+fn group_digits(value: u64) -> String {
     let digits = value.to_string();
     let mut grouped = String::new();
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             // A narrow space, which does not break.
             grouped.push('\u{202f}');
         }
@@ -170,8 +171,8 @@ fn number(value: u64) -> String {
     grouped
 }
 
-fn filled(template: &str, values: &[u64]) -> String {
-    let values: Vec<String> = values.iter().map(|value| number(*value)).collect();
+fn fill_numbers(template: &str, values: &[u64]) -> String {
+    let values: Vec<String> = values.iter().map(|value| group_digits(*value)).collect();
     let values: Vec<&str> = values.iter().map(String::as_str).collect();
     fill(template, &values)
 }

@@ -31,8 +31,9 @@ const CARD_STEPS_MAX: u32 = 60;
 const CARD_SPAN_MIN: Micros = Micros::from_ms(4);
 /// Outside a story, the timeline shows about this many seconds of recent playback, at the lesson's default speed.
 const RECENT_S: u64 = 16;
-/// After an act, it shows the acts of so many seconds before that one, and in any case the last second.
+/// After an act, the timeline reaches back to include earlier acts within this many seconds of playback.
 const EARLIER_ACTS_S: u64 = 64;
+/// The timeline starts at least this many seconds of playback before the last act.
 const LEAD_S: u64 = 1;
 /// The start of the recent window advances in jumps of this many seconds of playback.
 const SHIFT_S: u64 = 4;

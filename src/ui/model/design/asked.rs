@@ -1,4 +1,7 @@
-//! Reads the address of a design.
+//! Parses the URL query of *Design a system*, such as `level=2&servers=2&key=on`.
+//!
+//! A query can name a level, a design (`Choices`) and a scorecard cell. Instead of a level it can define a *brief*: a
+//! teacher's own budget, incidents and targets, with a title and a story (its `Wording`).
 
 use crate::homework::briefs::{STORY_CHARS_MAX, TITLE_CHARS_MAX, Wording};
 use crate::homework::query::{decoded, encoded, plain_or_packed, unstuck, value};
@@ -6,26 +9,28 @@ use crate::i18n::{Text, say, text};
 use crate::lessons::design::scorecard::{Address, Brief, Choices, Incident, Level};
 use crate::session::script_of;
 
-/// No word of an address that is right is longer, and a message quotes no more.
-const WORD_MAX: usize = 48;
+/// Keys and values are cut to this many characters, to keep error messages short. No valid one is longer.
+const WORD_CHARS_MAX: usize = 48;
 
-/// What an address asks for. The reader's drafts fill in the rest.
+/// A parsed query. What it leaves out is taken from the reader's saved designs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Asked {
     pub level: Option<Level>,
     pub choices: Option<Choices>,
+    /// The incident whose scorecard cell is open.
     pub cell: Option<Incident>,
+    /// Whether that incident's run is shown.
     pub is_watched: bool,
     /// Whether the form for a brief of one's own is open.
     pub is_writing: bool,
 }
 
-/// A query without that of its course.
+/// The part of a query before `course=`, with HTML-escaped ampersands restored.
 pub fn own_part(query: &str) -> String {
     query.split_once("course=").map_or(query, |(own, _)| own).replace("&amp;", "&")
 }
 
-/// The teacher's words in a query.
+/// A brief's title and story, from `title=` and `story=`, or from their packed form `words=`.
 pub fn wording(query: &str) -> Result<Wording, Text> {
     let query = own_part(query);
     let [title, story] = ["title", "story"].map(|key| value(&query, key).unwrap_or_default());
@@ -37,7 +42,7 @@ pub fn wording(query: &str) -> Result<Wording, Text> {
     })
 }
 
-/// An address with the teacher's words at the beginning of its query.
+/// Inserts a brief's title and story at the start of a hash's query.
 pub fn with_wording(hash: &str, wording: &Wording) -> String {
     let given = [("title", &wording.title), ("story", &wording.story)].into_iter().filter(|(_, text)| !text.is_empty());
     let pairs = String::from_iter(given.map(|(key, text)| format!("{key}={}&", encoded(text))));
@@ -50,7 +55,7 @@ pub fn brief_query(level: Level, wording: &Wording) -> String {
     with_wording(&format!("#/design?{}", level.query()), wording).replacen("#/design?", "", 1)
 }
 
-/// The first design that a run hands in.
+/// The first design that is submitted in the run with this link.
 pub fn handed_in(link: &str) -> Result<Address, Text> {
     let script = script_of(link).map_err(|_| Text::new("the run is damaged", "这次运行已损坏"))?;
     let first = script.0.iter().find_map(|act| Address::handed_in(&act.input));
@@ -62,21 +67,21 @@ impl Asked {
     pub fn read(query: &str) -> Result<Self, Text> {
         let query = own_part(query);
         let has_wording = wording(&query)? != Wording::default();
-        let mut terms = Vec::new();
-        let (mut asked, mut words) = (Self::default(), String::new());
+        let mut brief_fields = Vec::new();
+        let (mut asked, mut choices_text) = (Self::default(), String::new());
         for pair in query.split('&').filter(|pair| !pair.is_empty()) {
             let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
             if Brief::has_key(key) {
                 let plain = decoded(value).unwrap_or_else(|| value.to_owned());
-                // A chat may have taken the punctuation after a link into it.
-                terms.push((key, plain.trim_end_matches(|it: char| !it.is_ascii_alphanumeric()).to_owned()));
+                // A chat app may have included the punctuation after the link.
+                brief_fields.push((key, plain.trim_end_matches(|it: char| !it.is_ascii_alphanumeric()).to_owned()));
                 continue;
             }
             if key == "run" {
                 let Address { level, choices, .. } = handed_in(unstuck(value))?;
-                return Self { level: Some(level), choices: Some(choices), ..Self::default() }.checked();
+                return Self { level: Some(level), choices: Some(choices), ..Self::default() }.validated();
             }
-            let [key, value] = [key, unstuck(value)].map(|word| String::from_iter(word.chars().take(WORD_MAX)));
+            let [key, value] = [key, unstuck(value)].map(|word| String::from_iter(word.chars().take(WORD_CHARS_MAX)));
             match &*key {
                 "level" => asked.set_level(Level::parse(&value)?)?,
                 "brief" => asked.set_level(Level::parse_brief(&value)?)?,
@@ -92,16 +97,16 @@ impl Asked {
                 "watch" => asked.is_watched = value != "0",
                 "write" => asked.is_writing = value != "0",
                 "lang" | "embed" | "title" | "story" | "words" => {}
-                _ => words += &format!("{key}={value} "),
+                _ => choices_text += &format!("{key}={value} "),
             }
         }
-        if !terms.is_empty() || has_wording && asked.level.is_none() {
-            asked.set_level(Level::own(Brief::read(&terms)?))?;
+        if !brief_fields.is_empty() || has_wording && asked.level.is_none() {
+            asked.set_level(Level::own(Brief::read(&brief_fields)?))?;
         }
-        if !words.is_empty() {
-            asked.choices = Some(Choices::parse(&words)?);
+        if !choices_text.is_empty() {
+            asked.choices = Some(Choices::parse(&choices_text)?);
         }
-        asked.checked()
+        asked.validated()
     }
 
     fn set_level(&mut self, level: Level) -> Result<(), Text> {
@@ -114,19 +119,20 @@ impl Asked {
         }
     }
 
-    /// A design or a cell without a level is in the first level that has all of it.
-    fn checked(self) -> Result<Self, Text> {
+    /// Checks that the level allows the design and has the cell's incident. If either is given without a level, picks
+    /// the first level that does.
+    fn validated(self) -> Result<Self, Text> {
         let problem = |level: Level| {
             let (cell, name) = (self.cell.filter(|cell| !level.incidents().contains(cell)), level.mention());
-            let absent = cell.map(|it| {
+            let incident_error = cell.map(|it| {
                 kit::both(|lang| say!(lang, "{} has no incident `{}`", "{}没有 `{}` 这种事故", name.get(lang), it.id()))
             });
-            self.choices.and_then(|choices| level.refusal(choices)).or(absent)
+            self.choices.and_then(|choices| level.refusal(choices)).or(incident_error)
         };
-        let is_named = self.choices.is_some() || self.cell.is_some();
+        let needs_level = self.choices.is_some() || self.cell.is_some();
         let first =
             || Level::all().chain(Level::briefs()).find(|level| problem(*level).is_none()).unwrap_or(Level::OPEN);
-        let level = self.level.or_else(|| is_named.then(first));
+        let level = self.level.or_else(|| needs_level.then(first));
         level.and_then(problem).map_or(Ok(Self { level, ..self }), Err)
     }
 }

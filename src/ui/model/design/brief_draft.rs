@@ -1,4 +1,7 @@
-//! What is typed into the form for a brief. The browser keeps it as an *unfinished brief* until it is saved as a brief.
+//! The state of the form for a *brief*: a teacher's own level of *Design a system*, with a budget, incidents and
+//! targets.
+//!
+//! Every edit is stored as an *unfinished brief*, valid or not, until the teacher saves the brief.
 
 use super::asked::brief_query;
 use crate::homework::briefs::Wording;
@@ -8,7 +11,7 @@ use crate::lessons::design::scorecard::{Brief, Level};
 use crate::ui::model::documents::{Documents, List, Slot};
 use crate::ui::model::my_courses::links::SavedLinks;
 
-/// The field of each number, by its key in the address.
+/// The form's numeric fields: each one's key in the URL, and its label.
 pub static NUMBERS: [(&str, Text); 6] = [
     ("budget", Text::new("Coins (8 to 60)", "金币（8 到 60）")),
     ("pages", Text::new("Pages served, in %", "页面服务率（%）")),
@@ -18,6 +21,7 @@ pub static NUMBERS: [(&str, Text); 6] = [
     ("ms", Text::new("95 % confirmed within, in ms", "95% 的确认时限（毫秒）")),
 ];
 
+/// Whether a field is an upper limit. Those may be left empty, which a URL writes as `any`.
 pub fn is_limit(key: &str) -> bool {
     matches!(key, "lost" | "unpaid" | "ms")
 }
@@ -25,25 +29,26 @@ pub fn is_limit(key: &str) -> bool {
 #[derive(Clone, PartialEq, Debug)]
 pub struct BriefDraft {
     pub wording: Wording,
+    /// The key and the typed text of each field but the title and the story.
     terms: Vec<(&'static str, String)>,
 }
 
 impl BriefDraft {
-    /// It begins as this brief, or as the game's first if the level is no brief.
+    /// A form that is filled in from this level's brief, or from the first built-in brief if the level has none.
     pub fn of(level: Level, wording: Wording) -> Self {
         let brief = level.brief().or_else(|| Level::briefs().next()?.brief());
         let pairs = brief.into_iter().flat_map(Brief::pairs);
-        Self { wording, terms: pairs.map(|(key, word)| (key, word.replace("any", ""))).collect() }
+        Self { wording, terms: pairs.map(|(key, typed)| (key, typed.replace("any", ""))).collect() }
     }
 
     /// All fields as a query, whether or not they make a brief.
     pub fn write(&self) -> String {
         let texts = [("title", &self.wording.title), ("story", &self.wording.story)];
-        let fields = self.terms.iter().map(|(key, word)| (*key, word)).chain(texts);
+        let fields = self.terms.iter().map(|(key, typed)| (*key, typed)).chain(texts);
         fields.map(|(key, text)| format!("{key}={}&", encoded(text))).collect()
     }
 
-    /// The same fields with the values that [`Self::write`] gave.
+    /// A copy of the form with the values in `query`, which [`Self::write`] produced.
     pub fn read(&self, query: &str) -> Self {
         let field = |key| value(query, key).and_then(decoded).unwrap_or_default();
         Self {
@@ -53,16 +58,17 @@ impl BriefDraft {
     }
 
     pub fn get(&self, key: &str) -> &str {
-        self.terms.iter().find(|(own, _)| *own == key).map_or("", |(_, word)| word)
+        self.terms.iter().find(|(own, _)| *own == key).map_or("", |(_, typed)| typed)
     }
 
-    pub fn with(&self, key: &str, word: &str) -> Self {
+    pub fn with(&self, key: &str, typed: &str) -> Self {
         let mut changed = self.clone();
-        changed.terms.iter_mut().filter(|(own, _)| *own == key).for_each(|(_, own)| word.clone_into(own));
+        changed.terms.iter_mut().filter(|(own, _)| *own == key).for_each(|(_, own)| typed.clone_into(own));
         changed
     }
 
-    /// The unfinished brief that has these fields, as its slot and its text. Release 0.1.6 wrote them in any order.
+    /// The slot and the text of the unfinished brief that equals this form. Texts are parsed before they are compared,
+    /// because release 0.1.6 wrote the fields in any order.
     fn stored(&self, documents: &Documents) -> Option<(Slot, String)> {
         documents.all(List::UnfinishedBriefs).filter(|(_, query)| self.read(query) == *self).last()
     }
@@ -113,18 +119,20 @@ impl BriefDraft {
         Some(brief_query(self.level(Lang::En).ok()?, &self.wording))
     }
 
-    /// A refusal names a field as the form does.
+    /// Validates the form, and returns its level. An error names fields by their labels, not their keys.
     pub fn level(&self, lang: Lang) -> Result<Level, String> {
         if self.get("incidents").is_empty() {
             return Err(say!(lang, "choose at least one incident", "请至少选择一种事故"));
         }
-        let filled = |(key, word): &(&'static str, String)| {
-            (*key, if is_limit(key) && word.trim().is_empty() { "any".to_owned() } else { word.clone() })
+        let with_any_if_empty = |(key, typed): &(&'static str, String)| {
+            (*key, if is_limit(key) && typed.trim().is_empty() { "any".to_owned() } else { typed.clone() })
         };
-        let named = |why: String, (key, label): &(&str, Text)| {
+        let key_to_label = |why: String, (key, label): &(&str, Text)| {
             why.replacen(&format!("`{key}`"), &format!("“{}”", label.get(lang)), 1)
         };
-        let brief = Brief::read(&Vec::from_iter(self.terms.iter().map(filled)));
-        brief.map(Level::own).map_err(|why| NUMBERS.iter().fold(why.get(lang).to_owned(), named).replace('`', ""))
+        let brief = Brief::read(&Vec::from_iter(self.terms.iter().map(with_any_if_empty)));
+        brief
+            .map(Level::own)
+            .map_err(|why| NUMBERS.iter().fold(why.get(lang).to_owned(), key_to_label).replace('`', ""))
     }
 }

@@ -1,10 +1,11 @@
-//! The reader's latest design in each level, as the browser keeps them.
+//! The reader's latest design (`Choices`) in each level of *Design a system*, as the browser stores them.
 
 use super::asked::Asked;
 use crate::lessons::design::scorecard::{Address, Choices, Level};
 use crate::ui::model::documents::{Documents, Id};
 
-/// The queries of their addresses, the latest first, with spaces between them. One that this release cannot read is kept.
+/// Designs as URL queries, separated by spaces, the latest first: `level=1&servers=2 level=3&servers=3`. A query that
+/// this release cannot parse is preserved.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Drafts(pub String);
 
@@ -18,9 +19,10 @@ impl Drafts {
         self.0.split_whitespace().filter_map(read)
     }
 
+    /// Replaces a level's design, and makes it the latest.
     pub fn keep(&mut self, level: Level, choices: Choices) {
         let own = Address::of(level, choices).query();
-        let others = self.0.split_whitespace().filter(|query| read(query).is_none_or(|it| it.0 != level));
+        let others = self.0.split_whitespace().filter(|query| read(query).is_none_or(|(other, _)| other != level));
         self.0 = Vec::from_iter([&*own].into_iter().chain(others)).join(" ");
     }
 
@@ -32,7 +34,7 @@ impl Drafts {
     }
 
     pub fn all_of(&self, level: Level) -> impl Iterator<Item = Choices> {
-        self.all().filter(move |it| it.0 == level).map(|it| it.1)
+        self.all().filter(move |(other, _)| *other == level).map(|(_, choices)| choices)
     }
 
     /// Gives each won level that has no draft the design that won it, or a solution if that design is unknown. A SCORM
@@ -46,23 +48,24 @@ impl Drafts {
         self
     }
 
-    /// The design to go on with in a level: the latest of its own and of the levels before it.
+    /// The design to show on advancing to a level: its own, unless an earlier level's design was changed more recently.
     pub fn onward(&self, level: Level) -> Choices {
-        let is_own_newer = self.all().find(|it| it.0 <= level).is_some_and(|it| it.0 == level);
+        let is_own_newer = self.all().find(|(other, _)| *other <= level).is_some_and(|(other, _)| other == level);
         if is_own_newer || level.brief().is_some() { self.of(level) } else { self.carried_into(level) }
     }
 
     /// The design that a level begins with: that of the nearest level before it. A brief begins with the bare shop.
     pub fn carried_into(&self, level: Level) -> Choices {
         self.all()
-            .filter(|it| it.0 < level && level.brief().is_none())
-            .max_by_key(|it| it.0)
-            .map(|it| it.1)
+            .filter(|(other, _)| *other < level && level.brief().is_none())
+            .max_by_key(|(other, _)| *other)
+            .map(|(_, choices)| choices)
             .unwrap_or_default()
     }
 
+    /// A level's saved design, or else the one that it begins with.
     pub fn of(&self, level: Level) -> Choices {
-        self.all().find(|it| it.0 == level).map_or_else(|| self.carried_into(level), |it| it.1)
+        self.all().find(|(other, _)| *other == level).map_or_else(|| self.carried_into(level), |(_, choices)| choices)
     }
 
     /// The level and the design to show. Without either, the reader goes on where they left off.
@@ -96,8 +99,8 @@ impl<'a> SavedDesigns<'a> {
         all
     }
 
-    /// Saves a design that was made by changing `base`, among `drafts`. If the level's saved design is not that base, as after a
-    /// link or in a second tab, it goes to the bin first.
+    /// Adds `changed`, an edit of `base`, to `drafts`, and saves them. If the level's saved design is neither of the
+    /// two, as after opening a link or in a second tab, that design goes to the bin first.
     pub fn keep(&self, mut drafts: Drafts, level: Level, base: Choices, changed: Choices) {
         if let Some(replaced) = self.drafts().all_of(level).find(|it| ![base, changed].contains(it)) {
             self.documents.put_in_bin(&self.id, &Address::of(level, replaced).query());

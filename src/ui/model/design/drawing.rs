@@ -1,34 +1,38 @@
-//! Where the parts of a design stand, in percent of the drawing, and which are joined.
+//! Lays out the diagram of *Design a system*: each part's position, in percent of the diagram, and the wires between
+//! parts.
 
 use super::part::Part;
 use crate::lessons::design::scorecard::{Choice, Choices, Level};
 
-/// A part, or a ghost: the place of one that can be bought.
+/// The box of one part. A *ghost* is a placeholder for a part that can be bought.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Plate {
     pub part: Part,
     pub is_ghost: bool,
-    /// Its middle.
+    /// The centre of the box, with `y`.
     pub x: f64,
     pub y: f64,
 }
 
 /// A row has room for four plates of this width.
 pub const COLUMN: f64 = 25.0;
+const CENTRE: f64 = 50.0;
 
-/// Whether the level draws the sides, A on the left and B on the right.
+/// Whether the level is drawn in two halves, for zone A on the left and zone B on the right.
 pub fn has_sides(level: Level) -> bool {
     Choice::Zones.level() <= level.number()
 }
 
-/// Whether it has a fourth row, for the backup and the monitor.
+/// Whether the level's diagram has a fourth row, for the backup and the monitor.
 pub fn is_tall(level: Level) -> bool {
     Choice::Standby.level() <= level.number()
 }
 
-/// Row by row. In the levels with sides, each part has its own column. Servers keep that order in every level.
+/// The boxes of the parts that the design has or can buy, row by row. A row's boxes are centred, except in a level with
+/// sides: there a row of four keeps its columns, so that each part stays in its zone.
 pub fn plates(level: Level, choices: Choices) -> Vec<Plate> {
     use Part::*;
+    // Each row's `y`, and its parts from left to right.
     let rows: &[(f64, &[Part])] = match (is_tall(level), has_sides(level)) {
         (false, _) => &[
             (14.0, &[Users, Balancer]),
@@ -43,7 +47,7 @@ pub fn plates(level: Level, choices: Choices) -> Vec<Plate> {
         ],
         (true, true) => &[
             (9.0, &[Users, Balancer, Provider]),
-            // Until it is bought, zone A takes the whole width.
+            // Until zone B is bought, zone A takes the whole width, and B's ghost is in the bottom row.
             (if ZoneB.is_in(choices) { 23.0 } else { 91.0 }, &[ZoneB]),
             (42.0, &[Server(3), Server(2), Server(1), Server(4)]),
             (69.0, &[Cache(1), Database, Standby, Cache(2)]),
@@ -56,16 +60,17 @@ pub fn plates(level: Level, choices: Choices) -> Vec<Plate> {
         let keeps_columns = has_sides(level) && row.len() == 4;
         let slots: Vec<Part> = row.iter().copied().filter(|part| keeps_columns || is_shown(part)).collect();
         // A shorter row has room for gaps.
-        let step = if slots.len() < 4 && row.len() > 2 { 100.0 / 3.0 } else { COLUMN };
-        for (place, part) in (0u8..).zip(&slots).filter(|(_, part)| is_shown(part)) {
+        let spacing = if slots.len() < 4 && row.len() > 2 { 100.0 / 3.0 } else { COLUMN };
+        for (index, part) in (0u8..).zip(&slots).filter(|(_, part)| is_shown(part)) {
+            // Some parts have a fixed position. The others are spread evenly around the centre.
             let x = match part {
                 ZoneB => 100.0 - COLUMN / 2.0,
-                Users if row.len() == 2 => 50.0 - 100.0 / 3.0,
+                Users if row.len() == 2 => CENTRE - 100.0 / 3.0,
                 ZoneC => COLUMN / 2.0,
-                ThirdCopy => 50.0 - COLUMN / 2.0,
-                Backup if choices.has_raft() => 50.0 + COLUMN / 2.0,
-                Balancer => 50.0,
-                _ => 50.0 + step * (f64::from(place) - (slots.len() - 1) as f64 / 2.0),
+                ThirdCopy => CENTRE - COLUMN / 2.0,
+                Backup if choices.has_raft() => CENTRE + COLUMN / 2.0,
+                Balancer => CENTRE,
+                _ => CENTRE + spacing * (f64::from(index) - (slots.len() - 1) as f64 / 2.0),
             };
             plates.push(Plate { part: *part, is_ghost: !part.is_in(choices), x, y: *y });
         }

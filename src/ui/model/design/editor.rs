@@ -1,8 +1,11 @@
 //! A design while it is edited: its changes, its scorecard so far, and what the last change did.
+//!
+//! A design (`Choices`) is tested against each *incident* of its level, such as a crashed server. Each result is a
+//! `Cell` of the scorecard. A cell has failed if it has a `reason`.
 
 use crate::lessons::design::scorecard::{Address, Cell, Choices, Incident, Level};
 
-/// A share that moves by so many points is better or worse.
+/// The smallest change in the share of served requests that counts, in percentage points.
 const NOTICEABLE_POINTS: u32 = 5;
 
 /// What the last change did to a cell.
@@ -10,14 +13,16 @@ const NOTICEABLE_POINTS: u32 = 5;
 pub enum Trend {
     Fixed,
     Better,
-    /// Better in one figure and worse in another, as after a cure that uncovers the next fault.
+    /// Better in one figure and worse in another, as when fixing one problem uncovers the next.
     Mixed,
     Worse,
 }
 
 impl Trend {
     pub fn between(before: &Cell, now: &Cell) -> Option<Self> {
-        let exceeds = |one: &Cell, other: &Cell| {
+        // Worse means: fewer requests served, over 10 % more lost or 20 % slower while missing that target, or over 50
+        // % more duplicates.
+        let is_worse = |one: &Cell, other: &Cell| {
             other.served_percent() >= one.served_percent() + NOTICEABLE_POINTS
                 || one.lost > other.lost + other.lost / 10 && !one.targets.allows_lost(one.lost)
                 || one.slow_ms > other.slow_ms + other.slow_ms / 5 && !one.targets.allows_slow(one.slow_ms)
@@ -27,14 +32,14 @@ impl Trend {
             (Some(_), None) => Some(Self::Fixed),
             (None, Some(_)) => Some(Self::Worse),
             (None, None) => None,
-            _ if exceeds(now, before) && exceeds(before, now) => Some(Self::Mixed),
-            _ if exceeds(now, before) => Some(Self::Worse),
-            _ => exceeds(before, now).then_some(Self::Better),
+            _ if is_worse(now, before) && is_worse(before, now) => Some(Self::Mixed),
+            _ if is_worse(now, before) => Some(Self::Worse),
+            _ => is_worse(before, now).then_some(Self::Better),
         }
     }
 }
 
-/// A cell, and the design that it is of.
+/// A cell, and the design that was tested for it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tested {
     pub choices: Choices,
@@ -112,22 +117,23 @@ impl Editor {
         self.wanted().is_none()
     }
 
-    fn place(&self, incident: Incident) -> Option<usize> {
+    fn cell_index(&self, incident: Incident) -> Option<usize> {
         self.level.incidents().iter().position(|it| *it == incident)
     }
 
-    /// Takes a result, unless a newer change has made it useless.
+    /// Stores a test's result, unless the design has changed since the test began.
     pub fn take(&mut self, incident: Incident, tested: Tested) {
-        if let Some(place) = self.place(incident).filter(|_| tested.choices == self.choices) {
-            self.cells[place] = Some(tested);
+        if let Some(index) = self.cell_index(incident).filter(|_| tested.choices == self.choices) {
+            self.cells[index] = Some(tested);
         }
     }
 
     /// The latest result, which may be of an earlier design.
     pub fn latest(&self, incident: Incident) -> Option<&Tested> {
-        self.cells.get(self.place(incident)?)?.as_ref()
+        self.cells.get(self.cell_index(incident)?)?.as_ref()
     }
 
+    /// An incident's result for the current design, if that has been tested.
     pub fn fresh(&self, incident: Incident) -> Option<&Cell> {
         self.latest(incident).filter(|it| it.choices == self.choices).map(|it| &it.cell)
     }
@@ -138,7 +144,7 @@ impl Editor {
     }
 
     pub fn before(&self, incident: Incident) -> Option<&Cell> {
-        self.earlier().and(self.before.get(self.place(incident)?)).map(|it| &it.cell)
+        self.earlier().and(self.before.get(self.cell_index(incident)?)).map(|it| &it.cell)
     }
 
     pub fn trend(&self, incident: Incident) -> Option<Trend> {
@@ -153,7 +159,8 @@ impl Editor {
         self.cells.iter().flatten().filter(|it| it.cell.reason.is_none()).count()
     }
 
-    /// The one that was pressed, else the first that got worse, else the first that failed, else the newest.
+    /// The incident whose details are shown: the pressed one, else the first that got worse, else the first that
+    /// failed, else the level's newest.
     pub fn open_cell(&self) -> Incident {
         let all = self.level.incidents();
         let has_failed = |incident: &Incident| self.latest(*incident).is_some_and(|it| it.cell.reason.is_some());

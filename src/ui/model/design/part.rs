@@ -1,4 +1,7 @@
-//! The parts of the drawing: what each lets the learner choose, and what buying or removing it does.
+//! The parts of the shop in *Design a system*: each one's settings, and what buying or removing it does.
+//!
+//! A design (`Choices`) has a number for each `Choice`, and its parts follow from those. For example, `Server(3)`
+//! exists if `Choice::Servers` is at least 3.
 
 use crate::lessons::design::scorecard::{Choice, Choices, Cure, Incident, Level, Need, RAFT, ShopPart};
 use serde::{Deserialize, Serialize};
@@ -16,7 +19,7 @@ pub enum Part {
     Monitor,
     Backup,
     ZoneB,
-    /// It comes with the choice of Raft.
+    /// The third database replica, which exists when the design uses Raft.
     ThirdCopy,
     ZoneC,
 }
@@ -30,8 +33,8 @@ impl From<ShopPart> for Part {
             ShopPart::Database(0) => Self::Database,
             ShopPart::Database(1) => Self::Standby,
             ShopPart::Database(_) => Self::ThirdCopy,
-            ShopPart::Server(place) => Self::Server(place as u8 + 1),
-            ShopPart::Cache(place) => Self::Cache(place as u8 + 1),
+            ShopPart::Server(index) => Self::Server(index as u8 + 1),
+            ShopPart::Cache(index) => Self::Cache(index as u8 + 1),
             ShopPart::Monitor => Self::Monitor,
             ShopPart::Backup => Self::Backup,
         }
@@ -39,8 +42,8 @@ impl From<ShopPart> for Part {
 }
 
 impl Part {
-    /// The choice that brings it into the shop, and the least value at which it is there.
-    fn existence(self) -> Option<(Choice, u8)> {
+    /// The choice that adds this part, and the lowest value that does. `None` for a part that every design has.
+    fn enabling_choice(self) -> Option<(Choice, u8)> {
         match self {
             Self::Users | Self::Balancer | Self::Provider | Self::Database => None,
             Self::Server(nth) => Some((Choice::Servers, nth)),
@@ -55,7 +58,7 @@ impl Part {
     }
 
     pub fn is_in(self, choices: Choices) -> bool {
-        self.existence().is_none_or(|(choice, least)| choices.get(choice) >= least)
+        self.enabling_choice().is_none_or(|(choice, least)| choices.get(choice) >= least)
     }
 
     /// Whether it is the next of its kind that this level sells.
@@ -67,13 +70,13 @@ impl Part {
             _ => true,
         };
         fits && self
-            .existence()
+            .enabling_choice()
             .is_some_and(|(choice, least)| choice.level() <= level.number() && choices.get(choice) + 1 == least)
     }
 
     /// Whether this level is the first in which it can be bought.
     pub fn is_new(self, level: Level) -> bool {
-        self.existence().is_some_and(|(choice, _)| choice.level() == level.number() && level != Level::FIRST)
+        self.enabling_choice().is_some_and(|(choice, _)| choice.level() == level.number() && level != Level::FIRST)
     }
 
     /// Its choices in this level.
@@ -94,36 +97,38 @@ impl Part {
 
     /// The values of one of its choices, without the one that would remove it.
     pub fn values(self, level: Level, choice: Choice) -> impl Iterator<Item = u8> {
-        level.values(choice).filter(move |value| self.existence().is_none_or(|it| it.0 != choice || *value >= it.1))
+        level.values(choice).filter(move |value| {
+            self.enabling_choice().is_none_or(|(enabling, least)| enabling != choice || *value >= least)
+        })
     }
 
-    /// The coins that are spent on it. What all servers share has a coin of its own, so that equal servers cost the same.
+    /// The part's cost in coins. Settings that all servers share are billed separately, so each server costs the same.
     pub fn price(self, choices: Choices) -> u8 {
-        let own = |choice| choices.price(choice);
+        let price_of = |choice| choices.price(choice);
         match self {
-            Self::Server(_) => own(Choice::Servers) / choices.get(Choice::Servers),
-            Self::Cache(_) => own(Choice::Caches) / choices.get(Choice::Caches).max(1),
-            Self::Monitor => own(Choice::Failover) + own(Choice::Fencing),
-            Self::ZoneB | Self::ZoneC => own(Choice::Zones) / (choices.get(Choice::Zones) - 1).max(1),
-            Self::Standby | Self::ThirdCopy => own(Choice::Database),
-            _ => self.settings(Level::OPEN).into_iter().map(own).sum(),
+            Self::Server(_) => price_of(Choice::Servers) / choices.get(Choice::Servers),
+            Self::Cache(_) => price_of(Choice::Caches) / choices.get(Choice::Caches).max(1),
+            Self::Monitor => price_of(Choice::Failover) + price_of(Choice::Fencing),
+            Self::ZoneB | Self::ZoneC => price_of(Choice::Zones) / (choices.get(Choice::Zones) - 1).max(1),
+            Self::Standby | Self::ThirdCopy => price_of(Choice::Database),
+            _ => self.settings(Level::OPEN).into_iter().map(price_of).sum(),
         }
     }
 
-    /// The design with it, or what it needs first.
+    /// The design with this part added, or the prerequisite that is missing.
     pub fn bought(self, choices: Choices) -> Result<Choices, Need> {
-        self.existence().map_or(Ok(choices), |(choice, least)| chosen(choices, choice, least))
+        self.enabling_choice().map_or(Ok(choices), |(choice, least)| chosen(choices, choice, least))
     }
 
     /// The design without one of its kind, and without what needed that. `None` if the level cannot remove it.
     pub fn removed(self, level: Level, choices: Choices) -> Option<Choices> {
-        let (choice, least) = self.existence().filter(|it| it.0.level() <= level.number())?;
+        let (choice, least) = self.enabling_choice().filter(|(choice, _)| choice.level() <= level.number())?;
         let is_counted = matches!(self, Self::Server(_) | Self::Cache(_));
         let value = if is_counted { choices.get(choice).checked_sub(1)? } else { least - 1 };
         choice.values().contains(&value).then(|| choices.with(choice, value).pruned())
     }
 
-    /// Its side, 0 for A and 1 for B.
+    /// The part's half of the diagram: 0 for zone A, 1 for zone B.
     pub fn side(self) -> Option<u8> {
         match self {
             Self::Server(2 | 3) | Self::Cache(1) | Self::Database => Some(0),
@@ -132,7 +137,7 @@ impl Part {
         }
     }
 
-    /// Whether an incident begins with it. Those of the zones and the split are drawn as regions.
+    /// Whether an incident hits this part directly. A zone's outage and a network split are drawn as regions instead.
     pub fn is_struck_by(self, incident: Incident) -> bool {
         match incident {
             Incident::Server => self == Self::Server(1),
@@ -146,7 +151,7 @@ impl Part {
         }
     }
 
-    /// The part to press or to buy for a cure.
+    /// The part that a hint points at, given the change of design (`Cure`) that it suggests.
     pub fn hinted(cure: Cure) -> Self {
         match cure.choice {
             Choice::Servers => Self::Server(cure.value),
@@ -165,7 +170,7 @@ impl Part {
     }
 }
 
-/// The design with a value, and without what needed the old one; or what that value needs first.
+/// Sets a choice, and removes whatever depended on its old value. Fails with the new value's missing prerequisite.
 pub fn chosen(choices: Choices, choice: Choice, value: u8) -> Result<Choices, Need> {
     let changed = choices.with(choice, value);
     changed.unmet().find(|need| need.choice == choice).map_or(Ok(changed.pruned()), Err)

@@ -1,3 +1,8 @@
+//! Tests the model of *Design a system*: its URLs, saved designs, diagram and editor.
+//!
+//! A design is tested against *incidents*, and each result is a *cell*. A *cure* is the change that a hint suggests. A
+//! *brief* is a level with its own budget and targets.
+
 use super::asked::{Asked, with_wording, wording};
 use super::drafts::Drafts;
 use super::drawing::{COLUMN, plates, wires};
@@ -19,6 +24,7 @@ fn tested(choices: Choices, incident: Incident) -> Tested {
     Tested { choices, cell: Trial::of(choices, incident, SEED).cell() }
 }
 
+/// Tests the editor's design against every incident that has no current result.
 fn test(editor: &mut Editor) {
     while let Some(incident) = editor.wanted() {
         editor.take(incident, tested(editor.choices, incident));
@@ -129,9 +135,9 @@ fn a_won_level_whose_design_was_not_kept_has_its_winner_or_else_a_solution() {
 #[test]
 fn removing_a_part_takes_along_what_needed_it() {
     let all = level(8).solution();
-    let gone = |part: Part| Vec::from_iter(part.removed(level(8), all).unwrap().differences(all));
-    assert_eq!(gone(Part::Standby), [Choice::Standby, Choice::Failover, Choice::Fencing]);
-    assert_eq!(gone(Part::Server(1)), [Choice::Servers, Choice::Caches]);
+    let changes_on_removing = |part: Part| Vec::from_iter(part.removed(level(8), all).unwrap().differences(all));
+    assert_eq!(changes_on_removing(Part::Standby), [Choice::Standby, Choice::Failover, Choice::Fencing]);
+    assert_eq!(changes_on_removing(Part::Server(1)), [Choice::Servers, Choice::Caches]);
     let start = Choices::default();
     assert_eq!([Part::Server(1), Part::Cache(1), Part::Database].map(|it| it.removed(level(3), start)), [None; 3]);
     assert_eq!(Part::Monitor.bought(start).unwrap_err().other, Choice::Standby);
@@ -143,21 +149,22 @@ fn removing_a_part_takes_along_what_needed_it() {
 #[test]
 fn the_drawing_offers_each_choice_of_its_level_and_adds_up_to_the_bill() {
     for level in Level::all().chain(Level::briefs()) {
-        let dearest = Choice::all().fold(Choices::default(), |all, it| all.with(it, it.values().end - 1));
-        for choices in [Choices::default(), level.solution(), level.restricted(dearest)] {
+        let most_expensive = Choice::all().fold(Choices::default(), |all, it| all.with(it, it.values().end - 1));
+        for choices in [Choices::default(), level.solution(), level.restricted(most_expensive)] {
             let all = plates(level, choices);
             let bought = all.iter().filter(|it| !it.is_ghost);
             let shared = choices.price(Choice::Payment) + choices.price(Choice::Fallback);
             assert_eq!(bought.map(|it| it.part.price(choices)).sum::<u8>() + shared, choices.coins(), "{choices:?}");
-            for (place, one) in all.iter().enumerate() {
-                let meets = |other: &super::drawing::Plate| other.y == one.y && (other.x - one.x).abs() < COLUMN - 0.1;
-                assert!(!all[..place].iter().any(meets) && (COLUMN / 2.0..=100.0 - COLUMN / 2.0).contains(&one.x));
+            for (index, one) in all.iter().enumerate() {
+                let overlaps =
+                    |other: &super::drawing::Plate| other.y == one.y && (other.x - one.x).abs() < COLUMN - 0.1;
+                assert!(!all[..index].iter().any(overlaps) && (COLUMN / 2.0..=100.0 - COLUMN / 2.0).contains(&one.x));
                 let is_joined = wires(&all, choices).iter().any(|(from, to)| from == one || to == one);
                 assert!(is_joined || matches!(one.part, Part::ZoneB | Part::ZoneC), "{one:?}");
                 assert!(!one.part.is_new(level) || level != Level::OPEN);
             }
         }
-        let full = level.restricted(dearest.with(Choice::Standby, 3));
+        let full = level.restricted(most_expensive.with(Choice::Standby, 3));
         let all = plates(level, full);
         for choice in Choice::all() {
             let removes = |part: Part| part.removed(level, full).is_some_and(|it| it.get(choice) != full.get(choice));
@@ -167,7 +174,7 @@ fn the_drawing_offers_each_choice_of_its_level_and_adds_up_to_the_bill() {
     }
 }
 
-/// The tag of an incident is on a part that the level draws.
+/// The diagram labels the parts that an incident hits. The counts are in the order of `Incident::ALL`.
 #[test]
 fn each_incident_strikes_a_drawn_part_or_a_region() {
     let all = plates(Level::OPEN, Level::OPEN.solution());
@@ -206,12 +213,12 @@ fn a_needed_step_that_uncovers_the_next_fault_is_not_called_worse() {
 
 #[test]
 fn a_late_result_or_too_dear_a_design_wins_nothing() {
-    let (winning, dear) = (design("servers=2 checks=deep"), design("servers=3 checks=deep"));
+    let (winning, over_budget) = (design("servers=2 checks=deep"), design("servers=3 checks=deep"));
     let mut editor = Editor::new(Address::of(Level::FIRST, winning), true);
     editor.change(Choices::default());
     editor.take(Incident::Server, tested(winning, Incident::Server));
     assert_eq!((editor.wanted(), editor.is_won()), (Some(Incident::Server), false));
-    for (choices, is_won) in [(dear, false), (winning, true)] {
+    for (choices, is_won) in [(over_budget, false), (winning, true)] {
         editor.change(choices);
         assert!(!editor.is_won(), "it has not been tested");
         test(&mut editor);

@@ -11,7 +11,7 @@ pub struct Binned {
 }
 
 impl Documents {
-    /// The entries of this document's part of the bin, the latest first.
+    /// The raw entries under this document's bin key, including unsaved ones, the latest first.
     pub fn bin_entries(&self, id: &Id) -> Vec<String> {
         let unsaved = self.unsaved.borrow();
         let held =
@@ -28,7 +28,7 @@ impl Documents {
         saved.split(id.bin_separator()).filter(|entry| !entry.is_empty()).map(str::to_owned).collect()
     }
 
-    /// What the bin has of a list, the latest first.
+    /// A list's documents in the bin, the latest first.
     pub fn binned(&self, list: List) -> Vec<Binned> {
         let read = |entry: &String| {
             let (slot, text) = entry.split_once(' ')?;
@@ -42,7 +42,7 @@ impl Documents {
         self.put_in_bin_from(id, text, None);
     }
 
-    /// The same for a text that an earlier release kept under `old_key`.
+    /// Like [`Self::put_in_bin`], and removes an earlier release's `old_key` once the text is saved.
     pub fn put_in_bin_from(&self, id: &Id, text: &str, old_key: Option<String>) {
         self.save_or_hold(Write { id: id.clone(), text: text.to_owned(), target: Target::Bin, old_key });
     }
@@ -67,8 +67,9 @@ impl Documents {
     /// Deletes a text for good.
     pub fn erase(&self, binned: &Binned) {
         let id = binned.list.id(binned.slot);
-        let is_it = |write: &mut Write| write.target == Target::Bin && write.id == id && write.text == binned.text;
-        for old_key in self.unsaved.borrow_mut().extract_if(.., is_it).filter_map(|write| write.old_key) {
+        let is_this_text =
+            |write: &mut Write| write.target == Target::Bin && write.id == id && write.text == binned.text;
+        for old_key in self.unsaved.borrow_mut().extract_if(.., is_this_text).filter_map(|write| write.old_key) {
             self.storage.remove(&old_key);
         }
         let mut entries = self.saved_entries(&id);
@@ -83,14 +84,14 @@ impl Documents {
         let Binned { list, slot, ref text } = *binned;
         let present = self.get(&list.id(slot));
         // Another tab may have restored it already.
-        let is_back = present.as_ref() == Some(text);
-        if !is_back && self.is_full(list) {
+        let is_restored = present.as_ref() == Some(text);
+        if !is_restored && self.is_full(list) {
             return None;
         }
         let dates = self.dates(&list.id(slot));
         self.erase(binned);
         match present {
-            Some(_) if !is_back => return self.add(list, text),
+            Some(_) if !is_restored => return self.add(list, text),
             Some(_) => {}
             None => {
                 self.write(&list.id(slot), None, text);

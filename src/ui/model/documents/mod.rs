@@ -28,6 +28,7 @@ pub trait Storage {
     fn now_ms(&self) -> u64;
 }
 
+/// A text to store, as a document or in the bin.
 struct Write {
     id: Id,
     text: String,
@@ -73,7 +74,7 @@ impl Documents {
         held.map(|write| write.text.clone()).or_else(|| self.saved(id))
     }
 
-    /// Release 0.1.6 left an empty text in the slot of a deleted document.
+    /// A document's text in the storage. An empty text in a list counts as none: release 0.1.6 marked deletions so.
     fn saved(&self, id: &Id) -> Option<String> {
         self.storage.get(&id.key()).filter(|text| !text.is_empty() || !matches!(id, Id::Listed(..)))
     }
@@ -115,7 +116,7 @@ impl Documents {
         self.add_from(list, text, None)
     }
 
-    /// The same for a text that an earlier release kept under `old_key`.
+    /// Like [`Self::add`], and removes an earlier release's `old_key` once the text is saved.
     pub fn add_from(&self, list: List, text: &str, old_key: Option<&str>) -> Option<Slot> {
         let slot = (!self.is_full(list)).then(|| self.next_slot(list))?;
         let (text, old_key) = (text.to_owned(), old_key.map(str::to_owned));
@@ -157,7 +158,7 @@ impl Documents {
     fn take(&self, id: &Id) -> Option<(String, Option<String>)> {
         self.count_change(id);
         let (saved, held) = (self.saved(id), self.take_unsaved(id));
-        // What another tab has saved behind an unsaved text is not what the user deleted.
+        // If another tab has saved a text while ours was unsaved, keep that text: the user has not seen it.
         if held.as_ref().is_none_or(|held| held.target == Target::Document { base: saved.clone() }) {
             self.storage.remove(&id.key());
         }
@@ -185,10 +186,11 @@ impl Documents {
 
     /// False if the browser refuses. The saved text is then unchanged.
     fn save(&self, id: &Id, base: Option<&str>, text: &str) -> bool {
-        // The saved text may be the one that waits for room in the bin.
+        // A refused write may be the saved text's backup in the bin, so do not overwrite that text yet.
         if self.is_unsaved(id) {
             return false;
         }
+        // Look for a conflict: a saved text that is neither the one that the writer saw nor the new one.
         match (self.saved(id).filter(|saved| Some(&**saved) != base && saved != text), id) {
             (None, _) => self.set_dated(id, text),
             // Another tab has given this slot to a new document of its own.
@@ -217,7 +219,7 @@ impl Documents {
         self.unsaved_hints.take();
     }
 
-    /// It grows whenever this page changes the list, so that a view of the list need not read it for every frame.
+    /// A counter of this page's changes to a list, so that a view need not reread the list for every frame.
     pub fn revision(&self, list: List) -> u32 {
         self.revisions[list as usize].get()
     }
@@ -228,7 +230,8 @@ impl Documents {
         }
     }
 
-    /// Takes over what earlier releases stored. It does so once for each page: while the storage is full, the old keys stay.
+    /// Runs a migration of earlier releases' data at most once per page load. While the storage is full the old keys
+    /// stay, so they cannot show whether it has run.
     pub fn migrate_once(&self, migrate: impl FnOnce()) {
         if !self.has_migrated.replace(true) {
             migrate();

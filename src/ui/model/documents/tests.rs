@@ -1,5 +1,7 @@
-//! Two tabs do random work in a browser that fills up now and then. Each text that is typed is a new word, which must
-//! then be found until the user replaces it or deletes it for good.
+//! A randomised test that no text is lost. Two tabs edit documents in a browser whose storage is sometimes full.
+//!
+//! Each typed text is a unique word. Until the user replaces or erases it, the word must either survive a reload, or be
+//! shown in a tab that warns that it is unsaved.
 
 use super::fake::Browser;
 use super::{Documents, List, Slot};
@@ -17,8 +19,8 @@ use crate::ui::model::my_story::library::Library;
 use crate::ui::model::program_draft::ProgramDraft;
 use std::collections::BTreeSet;
 
-const OF_0_1_5: &str = include_str!("../../../../tests/it/released/storage-0.1.5.json");
-const OF_0_1_6: &str = include_str!("../../../../tests/it/released/storage-0.1.6.json");
+const STORAGE_0_1_5: &str = include_str!("../../../../tests/it/released/storage-0.1.5.json");
+const STORAGE_0_1_6: &str = include_str!("../../../../tests/it/released/storage-0.1.6.json");
 
 fn program(page: &Documents) -> ProgramDraft {
     ProgramDraft::load(page, workshop::ASSIGNMENTS.iter().find(|it| it.id == "counter").unwrap())
@@ -51,19 +53,19 @@ fn items(page: &Documents) -> Vec<Item> {
 }
 
 /// The words that a user can find, grouped by the page that has them, each with whether that page shows its warning.
-fn pages(page: &Documents) -> [(Vec<String>, bool); 4] {
-    let (mine, program, list) = (MyCourses::new(page, En), program(page), List::UnfinishedBriefs);
-    let names = items(page).into_iter().map(|item| item.name(En)).chain(mine.binned().into_iter().map(|it| it.0));
+fn words_by_page(page: &Documents) -> [(Vec<String>, bool); 4] {
+    let (my_courses, program, list) = (MyCourses::new(page, En), program(page), List::UnfinishedBriefs);
+    let names = items(page).into_iter().map(|item| item.name(En)).chain(my_courses.binned().into_iter().map(|it| it.0));
     let forms = page.all(list).map(|it| it.1).chain(page.binned(list).into_iter().map(|it| it.text));
     [
-        (names.collect(), mine.has_unsaved()),
+        (names.collect(), my_courses.has_unsaved()),
         (forms.map(|query| blank_form().read(&query).wording.title).collect(), page.has_unsaved(list)),
         ([program.earlier(page), vec![program.source.clone()]].concat(), program.is_unsaved(page)),
         (designs(page).all_of(Level::OPEN).iter().map(|it| it.words(" ")).collect(), designs(page).is_unsaved()),
     ]
 }
 
-/// A page, and what its editors have. None of them hears of the other tab.
+/// A browser tab: its view of the store, and its editors' state. Editors are not notified of the other tab's changes.
 struct Tab {
     page: Documents,
     course_title: String,
@@ -89,10 +91,11 @@ impl Tab {
     }
 }
 
-/// What the user has written, and not taken away.
+/// The simulated user.
 struct User {
     random: Random,
     count: usize,
+    /// The words that must not be lost.
     kept: BTreeSet<String>,
     /// The titles of courses and briefs that were handed out. An edit leaves those alone.
     handed_out: BTreeSet<String>,
@@ -109,9 +112,9 @@ impl User {
         format!("word{}", self.count)
     }
 
-    fn type_over(&mut self, seen: &str) -> String {
-        if !self.handed_out.contains(seen) {
-            self.kept.remove(seen);
+    fn type_over(&mut self, old_word: &str) -> String {
+        if !self.handed_out.contains(old_word) {
+            self.kept.remove(old_word);
         }
         self.new_word()
     }
@@ -121,6 +124,7 @@ impl User {
         self.handed_out.insert(title.to_owned());
     }
 
+    /// Makes a random edit as a teacher: to a course, a story, or the form for a brief.
     fn edit_for_class(&mut self, tab: &mut Tab) {
         let (page, library) = (&tab.page, Library::open(&tab.page));
         match self.random.below(10) {
@@ -155,6 +159,7 @@ impl User {
         }
     }
 
+    /// Makes a random edit as a student: to a program or a design.
     fn edit_homework(&mut self, tab: &mut Tab) {
         let page = &tab.page;
         match self.random.below(5) {
@@ -173,25 +178,26 @@ impl User {
         }
     }
 
+    /// Does something random in *My courses* (delete, restore, erase, rename or import), or discards the form.
     fn use_list(&mut self, tab: &mut Tab) {
-        let (mine, item) = (MyCourses::new(&tab.page, En), self.pick(&tab.listed));
-        match (self.random.below(8), item, self.pick(&mine.binned())) {
-            (0..=2, Some(item), _) => _ = mine.delete(&item),
-            (3, _, Some((_, binned))) => mine.bring_back(&binned).unwrap(),
+        let (my_courses, item) = (MyCourses::new(&tab.page, En), self.pick(&tab.listed));
+        match (self.random.below(8), item, self.pick(&my_courses.binned())) {
+            (0..=2, Some(item), _) => _ = my_courses.delete(&item),
+            (3, _, Some((_, binned))) => my_courses.bring_back(&binned).unwrap(),
             (4, _, Some((name, binned))) => {
                 tab.page.erase(&binned);
                 self.kept.remove(&name);
             }
             (5, Some(item), _) => {
                 let title = self.new_word();
-                self.kept.remove(&mine.rename(&item, &title).map_or(title, |_| item.name(En)));
+                self.kept.remove(&my_courses.rename(&item, &title).map_or(title, |_| item.name(En)));
             }
             (6, ..) => {
                 let courses = [course(&self.new_word())];
                 let file = serde_json::json!({
                     "format": "netsplit-courses", "version": 1, "courses": courses, "drafts": [], "stories": [], "briefs": []
                 });
-                assert_eq!(mine.restore(&file.to_string()).unwrap().added, 1);
+                assert_eq!(my_courses.restore(&file.to_string()).unwrap().added, 1);
             }
             _ => tab.form.discard(&tab.page),
         }
@@ -201,14 +207,14 @@ impl User {
 
 /// The words that a reload would show, and those that a tab shows beside a warning.
 fn accounted_for(browser: &Browser, tabs: &[Tab]) -> BTreeSet<String> {
-    let warned = tabs.iter().flat_map(|tab| pages(&tab.page)).filter(|(_, has_warning)| *has_warning);
-    pages(&browser.copy().open()).into_iter().chain(warned).flat_map(|(words, _)| words).collect()
+    let warned = tabs.iter().flat_map(|tab| words_by_page(&tab.page)).filter(|(_, has_warning)| *has_warning);
+    words_by_page(&browser.copy().open()).into_iter().chain(warned).flat_map(|(words, _)| words).collect()
 }
 
 #[test]
 fn a_text_goes_only_by_an_explicit_act_or_after_a_warning() {
     for seed in 0..testkit::seeds::seeds(90).max(6) {
-        let browser = Browser::with(["{}", OF_0_1_5, OF_0_1_6][seed as usize % 3]);
+        let browser = Browser::with(["{}", STORAGE_0_1_5, STORAGE_0_1_6][seed as usize % 3]);
         let kept =
             accounted_for(&browser, &[]).into_iter().filter(|word| *word != program(&Browser::default().open()).source);
         let mut user =
@@ -219,19 +225,21 @@ fn a_text_goes_only_by_an_explicit_act_or_after_a_warning() {
         for step in 0..80 {
             let tab = &mut tabs[user.random.below(2) as usize];
             tab.page.retry();
-            let warnings = pages(&tab.page).map(|(_, has_warning)| has_warning);
+            let warnings = words_by_page(&tab.page).map(|(_, has_warning)| has_warning);
             assert!(room.is_some() || warnings == [false; 4], "seed {seed}, step {step}: there is room again");
             match user.random.below(12) {
                 0 => {
+                    // Change the free space, in bytes. `None` is unlimited.
                     room = user.pick(&[None, None, Some(0), Some(30), Some(200)]).unwrap();
                     browser.set_room(room);
                 }
                 1 => {
-                    let warned = pages(&tab.page).into_iter().filter(|(_, has_warning)| *has_warning);
+                    // Reload the tab. Only words that it has warned about may be lost.
+                    let warned = words_by_page(&tab.page).into_iter().filter(|(_, has_warning)| *has_warning);
                     let at_risk = BTreeSet::from_iter(warned.flat_map(|(words, _)| words));
                     let saved = accounted_for(&browser, &[]);
                     user.kept.retain(|word| saved.contains(word) || !at_risk.contains(word));
-                    let [(listed, _), ..] = pages(&browser.copy().open());
+                    let [(listed, _), ..] = words_by_page(&browser.copy().open());
                     user.handed_out.retain(|word| listed.contains(word) || !at_risk.contains(word));
                     *tab = Tab::open(&browser);
                 }
@@ -247,7 +255,7 @@ fn a_text_goes_only_by_an_explicit_act_or_after_a_warning() {
 
 #[test]
 fn the_drafts_of_0_1_6_open_whole() {
-    let page = Browser::with(OF_0_1_6).open();
+    let page = Browser::with(STORAGE_0_1_6).open();
     assert_eq!(
         (&*program(&page).source, program(&page).earlier(&page)),
         ("# third\n", ["# second\n", "# first\n"].map(String::from).into())

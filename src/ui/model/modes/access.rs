@@ -6,14 +6,18 @@ use crate::ui::model::run::RunCell;
 use kit::session::playground::Player;
 
 impl Modes {
-    /// With a moment of a teacher's story. It is drawn as a story is, and is not the reader's.
+    /// Shows a run from a teacher's *My story*. It is drawn like a lesson's story, and none of its acts are the
+    /// reader's.
     pub fn of_sharer(lesson: Option<&'static crate::lessons::Opening>, run: RunCell) -> Self {
         let mut modes = Self::autoplay(lesson, Some(run));
-        (modes.shown.mode, modes.shown.own, modes.shown.authorship) = (Mode::Story, false, Authorship::since(u32::MAX));
+        modes.shown.mode = Mode::Story;
+        modes.shown.own = false;
+        modes.shown.authorship = Authorship::since(u32::MAX);
         modes
     }
 
-    /// With a run of the workshop or the designer, in free play. The faults that it comes with are not the reader's.
+    /// Shows a run of the workshop or of *Design a system* in free play. The faults that it comes with are not the
+    /// reader's.
     pub fn watching(lesson: Option<&'static crate::lessons::Opening>, run: RunCell) -> Self {
         let mut modes = Self { tab: PLAY_TAB, ..Self::autoplay(lesson, Some(run)) };
         modes.shown.mode = Mode::Free;
@@ -54,17 +58,18 @@ impl Modes {
         self.shown.selected_card = card;
     }
 
-    /// From now on the cards turn as the run reaches them, unless an act of the reader has taken the card's place.
+    /// Handles *Run* in a story: cards now advance as the run reaches them, unless the reader's act has interrupted the
+    /// story.
     pub fn play_by_hand(&mut self) {
         self.shown.is_started_by_run_button = self.shown.interrupted.is_none();
     }
 
-    /// The run is the reader's, and so are its acts from this step on.
+    /// Makes the shown run the reader's own, and attributes the acts from this step on to them.
     pub fn own_from(&mut self, step: u32) {
         (self.shown.own, self.shown.authorship) = (true, Authorship::since(step));
     }
 
-    /// The run that plays by itself has come to its end, and this one follows it.
+    /// Replaces autoplay's finished run with a new one.
     pub fn restart_autoplay(&mut self, run: RunCell) {
         self.shown.run = Some(run);
     }

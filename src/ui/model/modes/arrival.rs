@@ -1,4 +1,4 @@
-//! Whose the first run of a page is, and under which tab it opens.
+//! Builds the initial [`Modes`] of a lesson's page: who owns its first run, and which tab is open.
 
 use super::given::Given;
 use super::owned::{Authorship, OwnedRun, Owner};
@@ -9,19 +9,19 @@ use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::RunCell;
 use kit::session::playground::Player;
 
-/// How the reader comes to a run that does not play by itself.
+/// How a page was opened, if it does not autoplay.
 pub struct Arrival<'a> {
     pub route: &'a LessonRoute,
     /// Whether the address asks for the playground.
     pub asks_playground: bool,
-    /// If they had left this run here: its [`Modes::saved_owner`].
+    /// After a reload or Back, what [`Modes::saved_owner`] returned when the page was left.
     pub saved_owner: Option<(bool, Option<u32>)>,
-    /// The seed with which their runs begin.
+    /// The seed for the reader's new runs.
     pub seed: u64,
 }
 
 impl Modes {
-    /// With a run that plays by itself.
+    /// Starts in autoplay.
     pub fn autoplay(lesson: Option<&'static Opening>, run: Option<RunCell>) -> Self {
         let mut modes = Self { lesson, tab: STORY_TAB, ..Self::default() };
         (modes.shown.run, modes.shown.mode, modes.shown.own) = (run, Mode::Alive, true);
@@ -29,7 +29,7 @@ impl Modes {
         modes
     }
 
-    /// With any other run.
+    /// Starts with a run that the URL names, or that was restored after a reload.
     pub fn arrive(lesson: Option<&'static Opening>, run: RunCell, arrival: &Arrival) -> Self {
         let (route, (was_own, played_from)) = (arrival.route, arrival.saved_owner.unwrap_or_default());
         let mut modes = Self::autoplay(lesson, Some(run.clone()));
@@ -52,14 +52,16 @@ impl Modes {
         };
         if let Some(player) = &shown.player {
             shown.authorship.first_step = player.first_step();
-        } else if let Some(first) = played_from {
+        } else if let Some(first_own_step) = played_from {
+            // Free play was restored: recover the reader's acts, and whether the story had done some of the work.
             shown.acts = run.script().0;
-            shown.acts.retain(|act| act.step >= first);
-            shown.was_helped = first < u32::MAX && shown.has_foreign_work_by(first);
+            shown.acts.retain(|act| act.step >= first_own_step);
+            shown.was_helped = first_own_step < u32::MAX && shown.has_foreign_work_by(first_own_step);
             if shown.was_helped {
                 modes.tab = PLAY_TAB;
             }
         } else if !shown.own && shown.stored.is_none() && shown.is_at_card() {
+            // The run was shared at a card, so the story can continue from there.
             modes.parked[Owner::Story as usize] = shown.copy_for_story();
         }
         modes.plays_own |= modes.tab == PLAY_TAB && shown.owner() == Owner::Learner;
@@ -69,7 +71,8 @@ impl Modes {
         modes
     }
 
-    /// Whether the run is the reader's own, and if they play it freely, from which step on. A replay is not saved.
+    /// What to save for a reload: whether the run is the reader's own and, in free play, the step at which their acts
+    /// begin. During *Replay without …* it describes the story's run.
     pub fn saved_owner(&self) -> (bool, Option<u32>) {
         let run = self.story_behind_replay.as_ref().unwrap_or(&self.shown);
         let is_free = run.is_own() && run.mode == Mode::Free;
@@ -77,18 +80,18 @@ impl Modes {
     }
 }
 
-/// The tab of a reader who came for a task, whose run has a built rule, or who was playing when they left. A stored run
-/// has words of its own under the story's tab, and so has one that was shared at a card.
+/// The tab to open; `None` means the story's. A task, a rule that the learner builds, and free play each have their
+/// tab. A stored run, or one that was shared at a card, has its text in the story's tab.
 fn first_tab(shown: &OwnedRun, arrival: &Arrival) -> Option<&'static str> {
     let (run, route) = (shown.session()?, arrival.route);
     let (was_own, played_from) = arrival.saved_owner.unwrap_or_default();
-    let is_played = route.run.is_some() && !run.script().0.is_empty() && !shown.is_at_card();
+    let is_shared_free_play = route.run.is_some() && !run.script().0.is_empty() && !shown.is_at_card();
     match route.task.as_deref() {
         _ if shown.player.is_some() => Some(PLAY_TAB),
         _ if was_own && played_from.is_none() => None,
         None if route.show.is_some() && played_from.is_none() => None,
         None if run.params().built(run.param_specs()).is_some() => Some(BUILD_TAB),
-        None => (played_from.is_some() || is_played).then_some(PLAY_TAB),
+        None => (played_from.is_some() || is_shared_free_play).then_some(PLAY_TAB),
         Some(task) if asked_rule(task).is_some() => Some(BUILD_TAB),
         Some(_) => Some(TASKS_TAB),
     }

@@ -1,41 +1,41 @@
-//! What a run that somebody else played solves already. Going on with it does not make that the reader's.
+//! Tracks the tasks that a shared or stored run had already solved, so that continuing it earns no credit for them.
 
 use crate::session::Session;
 use crate::sim::Micros;
 use crate::ui::model::run::RunCell;
 
-/// The tasks that such a run solves, and how many acts it has.
+/// The tasks that somebody else's run solves, and the length of its script.
 #[derive(Clone, Default)]
 pub struct Given {
     tasks: Vec<&'static str>,
-    acts: usize,
+    act_count: usize,
 }
 
 impl Given {
-    /// What a run that was brought solves at its moment. A stored one stands at its start, and is asked at its end.
+    /// Records what a run solves at its current step. A stored run opens at its start, so it is checked at its end.
     pub fn of(run: Option<&RunCell>, is_stored: bool) -> Self {
         let mut given = Self::default();
         if let Some(mut run) = run.map(|run| run.borrow_mut()) {
             let status = run.status();
-            let is_ahead = is_stored && status.now == Micros::ZERO;
-            if is_ahead {
+            let must_seek = is_stored && status.now == Micros::ZERO;
+            if must_seek {
                 run.seek(status.steps_known);
             }
-            given.note(&**run);
-            if is_ahead {
+            given.record_solved(&**run);
+            if must_seek {
                 run.seek_time(Micros::ZERO);
             }
         }
         given
     }
 
-    /// The reader is about to act. An act that takes the place of given ones makes another run of it.
+    /// Called before the reader acts. If some of the run's original acts are gone, its solved tasks are forgotten.
     pub fn before_act(&mut self, run: &dyn Session, is_own: bool) {
-        if run.script().0.len() < self.acts {
+        if run.script().0.len() < self.act_count {
             *self = Self::default();
         }
         if !is_own {
-            self.note(run);
+            self.record_solved(run);
         }
     }
 
@@ -43,9 +43,9 @@ impl Given {
         self.tasks.contains(&task)
     }
 
-    fn note(&mut self, run: &dyn Session) {
+    fn record_solved(&mut self, run: &dyn Session) {
         let solved = run.tasks().into_iter().filter(|task| task.solved.is_some());
         self.tasks.extend(solved.map(|task| task.id));
-        self.acts = run.script().0.len();
+        self.act_count = run.script().0.len();
     }
 }

@@ -1,5 +1,8 @@
 //! Whose run the lesson page shows. The story, the learner and the playground each have one, and the tabs switch between
 //! them. This state machine makes those decisions, without a browser, and the page carries out its [`Effects`].
+//!
+//! One run is *shown*, and the other owners' runs are *parked*. A run that a new one of the same owner replaces is kept
+//! as `left` if it has progress, so that the reader can return to it.
 
 mod access;
 mod arrival;
@@ -42,15 +45,15 @@ pub fn is_learners_tab(tab: &str) -> bool {
     tab != STORY_TAB && !hides_stage(tab)
 }
 
-/// Who moves a run.
+/// Who controls a run.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Default)]
 pub enum Mode {
-    /// It plays by itself, until the story starts or the reader acts on it.
+    /// Autoplay, until the story starts or the reader acts.
     Alive,
     /// The reader follows the story.
     #[default]
     Story,
-    /// It is the learner's: the story does nothing in it.
+    /// Free play: the learner controls the run, and the story injects nothing.
     Free,
 }
 
@@ -59,7 +62,7 @@ pub enum Event {
     Tab(&'static str),
     /// Takes a tool, or otherwise takes the run over.
     TakeOver,
-    /// Is about to inject inputs. Where the story's card can tell them, the story keeps its run.
+    /// Is about to inject inputs. If the page `has_card` in which to explain them, they may go into the story's run.
     Act {
         has_card: bool,
     },
@@ -71,7 +74,8 @@ pub enum Event {
     Return,
     /// Opens the playground at its start.
     Playground,
-    /// Has taken up a search's run as a branch. If the run was the story's, this is a copy from before that.
+    /// Has added a run that the failure search found as a branch. If the shown run was the story's, this holds a copy
+    /// of it from before.
     Adopt(Option<Box<OwnedRun>>),
     /// Watches this replay in the place of the story's run. Any other event ends it.
     ReplayWithout(Box<dyn Session>),
@@ -81,11 +85,11 @@ pub enum Event {
 /// What the page has to do, besides showing [`Modes::shown`].
 #[derive(Default)]
 pub struct Effects {
-    /// A run has lost its place: offer [`Event::Return`].
+    /// A run with progress was replaced: offer [`Event::Return`].
     pub offers_return: bool,
     /// The run that is shown has just begun.
     pub is_new: bool,
-    /// It is a copy of the story's.
+    /// The shown run is a new copy of the story's.
     pub is_copy: bool,
     /// The lesson does not allow the settings.
     pub is_refused: bool,
@@ -99,9 +103,9 @@ pub struct Modes {
     lesson: Option<&'static Opening>,
     /// The other owners' runs, by [`Owner`].
     parked: [Option<OwnedRun>; 3],
-    /// The last run that lost its place.
+    /// The last replaced run that had progress. [`Event::Return`] shows it again.
     left: Option<OwnedRun>,
-    /// The run in whose place a replay is shown.
+    /// The story's run, while *Replay without …* is shown instead.
     story_behind_replay: Option<OwnedRun>,
     /// The parameters and the seed of the story and the tasks. A playground's never get here.
     settings: Option<(Params, u64)>,
@@ -151,30 +155,30 @@ impl Modes {
         }
     }
 
-    /// Keeps a run that has lost its place, if the reader would miss it.
-    fn leave(&mut self, run: Option<OwnedRun>) {
+    /// Keeps a replaced run for [`Event::Return`], if it has progress.
+    fn keep_for_return(&mut self, run: Option<OwnedRun>) {
         if let Some(run) = run.filter(OwnedRun::has_progress) {
             (self.left, self.effects.offers_return) = (Some(run), true);
         }
     }
 
-    /// Shows a run. It takes the place of its owner's last one.
+    /// Shows `next`, which replaces its owner's previous run. The run shown so far is parked, unless it is autoplay's.
     fn show(&mut self, next: OwnedRun) {
         let owner = next.owner();
         let last = core::mem::replace(&mut self.shown, next);
         if last.mode != Mode::Alive {
-            let place = last.owner() as usize;
-            self.parked[place] = Some(last);
+            let owner_index = last.owner() as usize;
+            self.parked[owner_index] = Some(last);
         }
         let replaced = self.parked[owner as usize].take();
-        self.leave(replaced);
+        self.keep_for_return(replaced);
     }
 
-    /// A new run with these settings. In one that `lives`, a client keeps asking.
-    fn begin(&mut self, (params, seed): (Params, u64), mode: Mode, lives: bool) -> Option<OwnedRun> {
+    /// Opens a run with these settings. With `has_traffic`, a client sends requests repeatedly, as in autoplay.
+    fn begin(&mut self, (params, seed): (Params, u64), mode: Mode, has_traffic: bool) -> Option<OwnedRun> {
         let lesson = self.lesson?;
         let is_set_up = is_set_up(lesson, &params);
-        let run = match lives {
+        let run = match has_traffic {
             true => living_run_with(lesson, params, seed, true)?,
             false => (lesson.open)(params, seed).ok()?,
         };
@@ -185,19 +189,21 @@ impl Modes {
     fn show_tab(&mut self, tab: &'static str) {
         self.tab = tab;
         let shown = &self.shown;
-        let is_brought = shown.interrupted.is_some() && tab == PLAY_TAB || !shown.own;
-        let has_words =
+        // Somebody else's run follows the reader to any of the learner's tabs, and an interrupted story to *Play*.
+        let takes_run_along = shown.interrupted.is_some() && tab == PLAY_TAB || !shown.own;
+        // A stored run, or one that was shared at a card, has its own text in the story's tab.
+        let has_own_text =
             shown.watched().is_some() || shown.owner() == Owner::Learner && !shown.is_own() && shown.is_at_card();
         match (tab, shown.mode) {
             (READING_TAB | PRACTICE_TAB, _) => {}
-            (STORY_TAB, _) if has_words => {}
+            (STORY_TAB, _) if has_own_text => {}
             (STORY_TAB, _) => _ = self.switch_to(Owner::Story),
-            (_, Mode::Story) if is_brought => self.take_over(),
+            (_, Mode::Story) if takes_run_along => self.take_over(),
             _ if tab == PLAY_TAB && self.show_playground().is_some() => {}
             (_, Mode::Alive) => self.take_over(),
             _ => _ = self.switch_to(Owner::Learner),
         }
-        // A task is the learner's work alone.
+        // A run in which the story did some of the work cannot earn a task, so start a new one.
         let is_helped = tab == TASKS_TAB && self.shown.was_helped;
         if let Some((params, seed)) = self.settings.clone().filter(|_| is_helped) {
             self.restart(params, seed);
@@ -207,11 +213,11 @@ impl Modes {
     /// Shows the story's or the learner's run, or else a new one with the present settings.
     fn switch_to(&mut self, owner: Owner) -> Option<()> {
         let settings = self.settings.clone().filter(|_| self.shown.owner() != owner)?;
-        let is_alike = |parked: &mut OwnedRun| {
+        let has_same_settings = |parked: &mut OwnedRun| {
             let run = parked.session();
             run.is_some_and(|run| (run.params(), run.seed()) == (&settings.0, settings.1))
         };
-        let next = match self.parked[owner as usize].take_if(is_alike) {
+        let next = match self.parked[owner as usize].take_if(has_same_settings) {
             Some(parked) => parked,
             None if owner == Owner::Story => self.begin(settings, Mode::Story, false)?,
             None => self.begin(settings, Mode::Free, self.tab == PLAY_TAB)?,
@@ -230,8 +236,8 @@ impl Modes {
             return Some(());
         }
         let last = self.parked[Owner::Learner as usize].as_ref().unwrap_or(&self.shown);
-        let is_alike = last.session()?.params() == &self.settings.as_ref()?.0;
-        self.plays_own |= is_alike && last.owner() == Owner::Learner && last.has_progress();
+        let has_same_settings = last.session()?.params() == &self.settings.as_ref()?.0;
+        self.plays_own |= has_same_settings && last.owner() == Owner::Learner && last.has_progress();
         (!self.plays_own).then(|| self.open_playground())?
     }
 
@@ -281,7 +287,7 @@ impl Modes {
         (self.shown.mode, self.shown.selected_card) = (Mode::Free, None);
         self.shown.resume_story();
         let replaced = self.parked[self.shown.owner() as usize].take();
-        self.leave(replaced);
+        self.keep_for_return(replaced);
         self.go_to_learners_tab();
     }
 
@@ -334,6 +340,7 @@ impl Modes {
         }
     }
 
+    /// Replaces the shown run with a new one. `None` if the lesson refuses the settings.
     fn restart(&mut self, params: Params, seed: u64) -> Option<()> {
         let run = self.shown.session()?;
         let is_same = (run.params(), run.seed()) == (&params, seed);
@@ -358,7 +365,7 @@ impl Modes {
         self.show(next);
         if is_other_story {
             let last = self.parked[Owner::Playground as usize].take();
-            self.leave(last);
+            self.keep_for_return(last);
             self.note_settings();
             if self.tab == PLAY_TAB {
                 self.show_playground();
@@ -367,7 +374,8 @@ impl Modes {
         Some(())
     }
 
-    /// Of settings that were derived from a playground's, only the choice of a story or of a seed is the reader's.
+    /// The settings for a restart that leaves the playground. Only a newly chosen seed or story is taken from the
+    /// arguments, since the rest are the playground's own.
     fn outside_playground(&self, params: &Params, seed: u64) -> Option<(Params, u64)> {
         let (lesson, (usual, usual_seed)) = (self.lesson?, self.settings.clone()?);
         if seed != PLAYGROUND_SEED {
@@ -396,7 +404,7 @@ fn is_set_up(lesson: &Opening, params: &Params) -> bool {
     *params != defaults && usual.all(|usual| usual != *params)
 }
 
-/// The parameters with which the story of a run with these begins.
+/// The initial parameters of the story that `params` belong to.
 fn story_of(lesson: &Opening, params: &Params) -> Option<Params> {
     let story = super::stories::running(lesson, params)?;
     Params::defaults(lesson.params).with_each(lesson.params, story.params).ok()

@@ -1,4 +1,4 @@
-//! A run with all that is known of whose it is. The two are only ever moved together.
+//! A run together with who acted in it, which decides whether solving a task in it earns credit.
 
 use super::Mode;
 use super::given::Given;
@@ -10,17 +10,17 @@ use kit::session::Playable;
 use kit::session::playground::{PLAYGROUND_SEED, Player};
 use std::cell::Ref;
 
-/// Whose the acts of a run are.
+/// Divides a run's acts by author. `u32::MAX` stands for a step that is never reached.
 #[derive(Copy, Clone, Default)]
 pub struct Authorship {
-    /// The acts before this step were the page's or the story's, and are not told.
+    /// The acts before this step were autoplay's or the story's, and the explanation leaves them out.
     pub first_step: u32,
     /// The acts from this step on are the reader's.
     pub own_from: u32,
 }
 
 impl Authorship {
-    /// Of a run that somebody else played.
+    /// For a run that somebody else played: all acts are explained, and none is the reader's.
     pub const SHARED: Self = Self { first_step: 0, own_from: u32::MAX };
 
     pub fn since(step: u32) -> Self {
@@ -28,7 +28,7 @@ impl Authorship {
     }
 }
 
-/// Each has at most one run.
+/// Who a run belongs to. Each owner has at most one run.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Owner {
     Story,
@@ -44,21 +44,23 @@ pub struct OwnedRun {
     /// False for a run that someone else played, unless the reader had already made it their own before leaving it.
     pub own: bool,
     pub authorship: Authorship,
-    /// The name of the stored run that it is.
+    /// The run's name, if it is one of the lesson's stored runs.
     pub stored: Option<String>,
     /// The index of the card that the learner selected; the index after the last is the story's summary.
     pub selected_card: Option<usize>,
-    /// The step of the reader's first act since the story last moved. What followed it takes the card's place.
+    /// The step of the reader's first act since the story last moved. While set, the explanation replaces the card.
     pub interrupted: Option<u32>,
     /// True from a press on *Run* until the story moves again. The cards then turn as the run reaches them.
     pub is_started_by_run_button: bool,
+    /// The playground's state, if this is a playground's run.
     pub player: Option<Box<Player>>,
     /// The reader's inputs.
     pub(super) acts: Vec<Entry>,
     /// Whether it is the reader's work even without an act: they chose its settings, or their search found it.
     pub(super) is_set_up: bool,
-    /// Whether the story had helped when the reader got it.
+    /// Whether the story had already injected a fault or solved a task when the reader took the run over.
     pub(super) was_helped: bool,
+    /// The tasks that were already solved when the run came from somebody else.
     pub(super) given: Given,
 }
 
@@ -97,19 +99,19 @@ impl OwnedRun {
         self.resume_story();
     }
 
-    fn has_reserved_seed(&self) -> bool {
+    fn has_playground_seed(&self) -> bool {
         self.session().is_some_and(|run| run.seed() == PLAYGROUND_SEED)
     }
 
     pub(super) fn owner(&self) -> Owner {
         match self.mode {
             Mode::Alive | Mode::Story => Owner::Story,
-            Mode::Free if self.has_reserved_seed() => Owner::Playground,
+            Mode::Free if self.has_playground_seed() => Owner::Playground,
             Mode::Free => Owner::Learner,
         }
     }
 
-    /// Whether it is the reader's own. Acting in the past of a link's run continues it in a new branch, which is.
+    /// Whether the run is the reader's own. A shared run becomes so once they act in its past, which adds a branch.
     pub fn is_own(&self) -> bool {
         self.own || self.session().is_some_and(|run| run.branches().len() > 1)
     }
@@ -127,7 +129,7 @@ impl OwnedRun {
         })
     }
 
-    /// Whether the reader would miss it.
+    /// Whether the run is worth returning to: it was worked on or shared, or its story is unfinished.
     pub(super) fn has_progress(&self) -> bool {
         let Some(run) = self.session() else {
             return false;
@@ -146,7 +148,7 @@ impl OwnedRun {
         self.has_foreign_work_by(first.unwrap_or(u32::MAX))
     }
 
-    /// The same in a run that became the reader's at the step `first`.
+    /// Whether a fault is not the reader's, or a task was solved before the step `first`.
     pub(super) fn has_foreign_work_by(&self, first: u32) -> bool {
         let Some(run) = self.session() else {
             return false;
@@ -160,7 +162,7 @@ impl OwnedRun {
     pub fn earns(&self, task: &str) -> bool {
         let is_helped = self.was_helped || self.mode == Mode::Story && self.has_foreign_work();
         let is_given = self.is_own() && self.given.has(task);
-        (self.is_set_up || !self.acts.is_empty()) && !(is_helped || is_given || self.has_reserved_seed())
+        (self.is_set_up || !self.acts.is_empty()) && !(is_helped || is_given || self.has_playground_seed())
     }
 
     /// Injects the reader's inputs, and gives the reasons of those that were refused.
@@ -188,14 +190,14 @@ impl OwnedRun {
         if let Some(run) = &self.run {
             let mut run = run.borrow_mut();
             // Other branches keep their acts.
-            let (lost, is_alone) = (run.script().0, run.branches().len() == 1);
-            self.acts.retain(|act| act.step < step || !is_alone && !lost.contains(act));
+            let (branch_acts, is_only_branch) = (run.script().0, run.branches().len() == 1);
+            self.acts.retain(|act| act.step < step || !is_only_branch && !branch_acts.contains(act));
             run.take_back(step, at);
         }
         self.interrupted.take_if(|first| *first >= step);
     }
 
-    /// The story's card has the column again.
+    /// Ends an interruption or manual playback, so that the story's card is shown again.
     pub fn resume_story(&mut self) {
         (self.interrupted, self.is_started_by_run_button) = (None, false);
     }

@@ -1,4 +1,5 @@
-//! Presses on real runs of Raft, as the page passes them on.
+//! Tests `Modes` on real runs of Raft. `Page` stands in for the lesson page: it turns each press into an `Event`, and
+//! then changes the shown run as the page would.
 
 use super::*;
 use crate::session::{Drive, Driven};
@@ -21,7 +22,9 @@ enum Press {
     Return,
     Playground,
     Suggestion,
+    /// Switches the playground's side.
     Switch,
+    /// *Replay without …*.
     Without,
     Reload,
 }
@@ -36,7 +39,7 @@ fn raft() -> &'static Opening {
     &lesson_raft::OPENING
 }
 
-fn fresh() -> Box<dyn Session> {
+fn new_run() -> Box<dyn Session> {
     (raft().open)(raft().first_params(), 1).expect("Raft opens")
 }
 
@@ -48,7 +51,7 @@ impl Page {
     }
 
     fn at_card(card: usize) -> Self {
-        let mut page = Self::open(LessonRoute::start("raft"), fresh(), None);
+        let mut page = Self::open(LessonRoute::start("raft"), new_run(), None);
         while page.card() < card {
             page.press(Continue);
         }
@@ -69,6 +72,7 @@ impl Page {
         self.run().borrow().story().iter().filter(|it| it.reached.is_some()).count()
     }
 
+    /// The shown run's digest, its owner, and the step at which the reader interrupted the story.
     fn state(&self) -> (u64, Owner, Option<u32>) {
         (self.run().borrow().digest(), self.modes.shown.owner(), self.modes.shown.interrupted)
     }
@@ -86,7 +90,7 @@ impl Page {
     fn press(&mut self, press: Press) -> Effects {
         if let Without = press {
             let is_offered = self.modes.tab == STORY_TAB;
-            return self.modes.step(if is_offered { Event::ReplayWithout(fresh()) } else { Event::EndReplayWithout });
+            return self.modes.step(if is_offered { Event::ReplayWithout(new_run()) } else { Event::EndReplayWithout });
         }
         let story = self.modes.story_behind_replay.as_ref().unwrap_or(&self.modes.shown);
         let (params, seed) = story.session().map(|run| (run.params().clone(), run.seed())).expect("there is a run");
@@ -131,7 +135,8 @@ impl Page {
         }
     }
 
-    fn held(&self) -> impl Iterator<Item = &OwnedRun> {
+    /// The parked runs, followed by the shown one.
+    fn owned_runs(&self) -> impl Iterator<Item = &OwnedRun> {
         let shown = self.modes.story_behind_replay.as_ref().unwrap_or(&self.modes.shown);
         self.modes.parked.iter().flatten().chain([shown])
     }
@@ -178,16 +183,16 @@ fn a_shared_card_outlasts_a_fault_and_a_search() {
 fn a_task_is_earned_by_hand_and_not_by_the_story_or_the_playground() {
     let for_task = || {
         let route = LessonRoute { task: Some("two-terms".into()), ..LessonRoute::start("raft") };
-        Page::open(route, fresh(), None)
+        Page::open(route, new_run(), None)
     };
     assert_eq!(for_task().after(&[Wait, Crash(4), Wait]).earned(), ["two-terms"]);
     assert_eq!(for_task().after(&[Wait, Crash(4), Reload, Wait]).earned(), ["two-terms"]);
-    let told = |first| for_task().after(&[Tab(STORY_TAB)]).after(first).after(&[Continue; 12]);
+    let after_story = |first| for_task().after(&[Tab(STORY_TAB)]).after(first).after(&[Continue; 12]);
     for page in [
-        told(&[Crash(1), Undo]),
-        told(&[]).after(&[Reload, Request]),
-        told(&[]).after(&[Tool, Request]),
-        told(&[]).after(&[Tool, Reload, Request]),
+        after_story(&[Crash(1), Undo]),
+        after_story(&[]).after(&[Reload, Request]),
+        after_story(&[]).after(&[Tool, Request]),
+        after_story(&[]).after(&[Tool, Reload, Request]),
         for_task().after(&[Playground, Suggestion, Wait, Request]),
     ] {
         assert!(page.run().borrow().tasks().iter().any(|it| it.solved.is_some()));
@@ -197,7 +202,7 @@ fn a_task_is_earned_by_hand_and_not_by_the_story_or_the_playground() {
 
 #[test]
 fn a_stored_runs_name_goes_with_that_run() {
-    let page = Page::open(LessonRoute::stored("raft", "mistake.one-leader"), fresh(), None);
+    let page = Page::open(LessonRoute::stored("raft", "mistake.one-leader"), new_run(), None);
     assert!(page.modes.shown.watched().is_some());
     let page = page.after(&[Restart, Continue, Without]);
     assert_eq!(page.modes.shown.watched(), None);
@@ -206,11 +211,11 @@ fn a_stored_runs_name_goes_with_that_run() {
 
 #[test]
 fn play_opens_the_playground_unless_the_learner_brings_a_run() {
-    let alive =
-        || Page { modes: Modes::autoplay(Some(raft()), Some(cell(fresh()))), route: LessonRoute::start("raft") };
-    let mut page = alive();
+    let autoplaying =
+        || Page { modes: Modes::autoplay(Some(raft()), Some(cell(new_run()))), route: LessonRoute::start("raft") };
+    let mut page = autoplaying();
     assert!(page.press(Tab(PLAY_TAB)).is_new && page.modes.shown.player.is_some());
-    let page = alive().after(&[Crash(1), Tab(STORY_TAB), Tab(PLAY_TAB)]);
+    let page = autoplaying().after(&[Crash(1), Tab(STORY_TAB), Tab(PLAY_TAB)]);
     assert_eq!(page.modes.shown.owner(), Owner::Learner);
 }
 
@@ -220,9 +225,9 @@ const PRESSES: &[Press] = &[
     Undo, Wait, Restart, Return, Playground, Suggestion, Switch, Without, Reload,
 ];
 
-fn assert_sound(page: &Page) {
-    let (modes, owners): (_, Vec<_>) = (&page.modes, page.held().map(OwnedRun::owner).collect());
-    for run in page.held() {
+fn assert_invariants(page: &Page) {
+    let (modes, owners): (_, Vec<_>) = (&page.modes, page.owned_runs().map(OwnedRun::owner).collect());
+    for run in page.owned_runs() {
         assert_eq!(owners.iter().filter(|it| **it == run.owner()).count(), 1);
         let session = run.session().expect("there is a run");
         let is_usual = (session.params(), session.seed()) == (&raft().first_params(), 1);
@@ -246,21 +251,22 @@ proptest! {
     fn random_presses_lose_no_run_and_confuse_no_owners(card in 1..8_usize, presses in prop::collection::vec(prop::sample::select(PRESSES), 1..14)) {
         let mut page = Page::at_card(card);
         for press in presses {
-            let dear: Vec<RunCell> = page.held().filter(|it| it.has_progress()).filter_map(|it| it.run.clone()).collect();
-            let owner = page.held().last().map(OwnedRun::owner);
+            let with_progress: Vec<RunCell> =
+                page.owned_runs().filter(|it| it.has_progress()).filter_map(|it| it.run.clone()).collect();
+            let owner = page.owned_runs().last().map(OwnedRun::owner);
             let effects = page.press(press);
-            assert_sound(&page);
+            assert_invariants(&page);
             if matches!(press, Reload | Tab(READING_TAB) | Restart) {
                 assert_eq!(Some(page.modes.shown.owner()), owner);
             }
             let offered = || page.modes.left.iter().filter(|_| effects.offers_return);
-            let is_kept = |run| page.held().chain(offered()).flat_map(|it| &it.run).any(|it| Rc::ptr_eq(it, run));
-            assert!(matches!(press, Reload) || dear.iter().all(is_kept));
+            let is_kept = |run| page.owned_runs().chain(offered()).flat_map(|it| &it.run).any(|it| Rc::ptr_eq(it, run));
+            assert!(matches!(press, Reload) || with_progress.iter().all(is_kept));
         }
         page.modes.step(Event::EndReplayWithout);
         let (tab, state, earned) = (page.modes.tab, page.state(), page.earned());
         // An interrupted story brings its acts along to the tab Play.
-        let brings_acts = page.held().any(|it| it.interrupted.is_some());
+        let brings_acts = page.owned_runs().any(|it| it.interrupted.is_some());
         let other = match tab { STORY_TAB => TASKS_TAB, READING_TAB => tab, PLAY_TAB if brings_acts => READING_TAB, _ => STORY_TAB };
         let page = page.after(&[Tab(other), Tab(tab)]);
         assert_eq!(page.state(), state, "a tab and back");

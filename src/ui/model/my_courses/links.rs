@@ -63,7 +63,8 @@ impl<'a> SavedLinks<'a> {
         self.finalize_draft(query).or_else(|| self.documents.add(self.list, query))
     }
 
-    /// The same for a link that others may get now. An entry that was final before keeps its date.
+    /// Like [`Self::save_final`], and records now as the date of handing out. An entry that was already final keeps its
+    /// date.
     pub fn hand_out(&self, query: &str) {
         if self.finalize_draft(query).is_none()
             && let Some(slot) = self.documents.add(self.list, query)

@@ -72,15 +72,18 @@ pub fn distinct_names(items: &[Item], lang: Lang) -> Vec<String> {
     all.iter().enumerate().map(distinct).collect()
 }
 
+/// The error message for a list that is full.
 pub fn full(lang: Lang) -> String {
     fill(CourseStrings::of(lang).full, &[&List::Courses.capacity().to_string()])
 }
 
-/// An empty course with the newest one's instructions, language and settings against copying. If that has own seeds, this
-/// one makes its own from `key`, so that a run for one week does not count for the next.
+/// An empty course that inherits the newest course's instructions, language and settings against copying. If that
+/// course has per-student seeds, the new one derives its own from `key`, so that one week's runs do not count for the
+/// next.
 pub fn next_course(documents: &Documents, key: String) -> Syllabus {
     let mut next = Syllabus::default();
-    // A course that was only pasted in to be graded may be a colleague's.
+    // Prefer the teacher's own courses: one that was only pasted in for grading may be a colleague's. Among equals,
+    // `max_by_key` returns the last, which is the newest.
     let courses = documents.all(List::Courses).filter_map(|(slot, text)| {
         let link = SavedLink::read(&text);
         let is_own = link.is_draft || documents.dates(&List::Courses.id(slot)).handed_out_ms.is_some();
@@ -95,7 +98,7 @@ pub fn next_course(documents: &Documents, key: String) -> Syllabus {
     next
 }
 
-/// Its errors are sentences in `lang`.
+/// The operations of the page *My courses*. Errors are messages for the user, in `lang`.
 #[derive(Copy, Clone)]
 pub struct MyCourses<'a> {
     documents: &'a Documents,
@@ -113,7 +116,7 @@ impl<'a> MyCourses<'a> {
         written.map(move |(slot, text)| Item::read(kind, slot, &text))
     }
 
-    /// A story in which nothing is written is left out.
+    /// The stored items of one kind, without blank stories.
     pub fn items(self, kind: Kind) -> Vec<Item> {
         self.each(kind).collect()
     }
@@ -131,13 +134,13 @@ impl<'a> MyCourses<'a> {
         Kind::ALL.into_iter().any(|kind| self.documents.has_unsaved(kind.list()))
     }
 
-    fn no_room(self, list: List) -> String {
+    fn full_error(self, list: List) -> String {
         if list == List::Stories { library::full(self.lang) } else { full(self.lang) }
     }
 
     fn add(self, kind: Kind, text: &str, is_draft: bool) -> Result<(), String> {
         let slot = self.documents.add(kind.list(), &stored(text, is_draft));
-        slot.map(drop).ok_or_else(|| self.no_room(kind.list()))
+        slot.map(drop).ok_or_else(|| self.full_error(kind.list()))
     }
 
     /// Returns the copy's name.
@@ -188,6 +191,6 @@ impl<'a> MyCourses<'a> {
     }
 
     pub fn bring_back(self, binned: &Binned) -> Result<(), String> {
-        self.documents.restore(binned).map(drop).ok_or_else(|| self.no_room(binned.list))
+        self.documents.restore(binned).map(drop).ok_or_else(|| self.full_error(binned.list))
     }
 }

@@ -1,4 +1,7 @@
 //! A story as plain text: lines of `Name: value`. Files, links and the browser's storage all hold this.
+//!
+//! A header (`Format`, `Story`) is followed by a block for each slide, which begins with `Moment`. People edit these
+//! files by hand, so the parser tolerates comments, other capitalisation, and values that wrap onto further lines.
 
 use super::{Moment, Story, TITLE_CHARS_MAX, pointers, within};
 use crate::i18n::{Lang, fill};
@@ -10,7 +13,7 @@ use kit::session::split_link;
 
 /// The longest story takes half of this, even in UTF-16.
 const FILE_BYTES_MAX: usize = 2 << 20;
-/// A story without pointers is written in the first, so that earlier releases open it.
+/// The format of a story without pointers, which earlier releases can open.
 const VERSION: &str = "1";
 const VERSION_WITH_POINTERS: &str = "2";
 
@@ -50,7 +53,7 @@ struct Entry {
 }
 
 /// The number of a line, and what is wrong there.
-type Fault = (usize, String);
+type LineError = (usize, String);
 
 pub fn check_size(bytes: usize, lang: Lang) -> Result<(), String> {
     (bytes <= FILE_BYTES_MAX).then_some(()).ok_or_else(|| StoryStrings::of(lang).file_large.to_owned())
@@ -64,43 +67,51 @@ enum Indented {
     IsField,
 }
 
-fn entries(text: &str, indented: Indented, lang: Lang) -> Result<Vec<Entry>, Fault> {
+/// Splits a file into fields. A line that starts with a known name and a colon begins a field. Any other line continues
+/// the previous field, unless a blank line or a comment came between, or it looks like a mistyped field.
+fn entries(text: &str, indented: Indented, lang: Lang) -> Result<Vec<Entry>, LineError> {
     let (mut all, mut can_continue) = (Vec::<Entry>::new(), false);
     let mut has_pointers = false;
     for (line, raw) in (1..).zip(text.replace("\r\n", "\n").split(['\n', '\r'])) {
-        let words = plain_line(raw);
+        let content = plain_line(raw);
         let indent = raw.chars().take_while(|it| it.is_whitespace()).count();
         let is_sentence =
             |it: &&Entry| matches!(it.field, Field::Text | Field::Question | Field::Answer | Field::Reason);
         let is_in_sentence = can_continue
             && indented == Indented::Continues
             && all.last().filter(is_sentence).is_some_and(|last| indent > last.indent);
-        if words.is_empty() || !is_in_sentence && words.split_whitespace().next() == Some("#") {
+        if content.is_empty() || !is_in_sentence && content.split_whitespace().next() == Some("#") {
             can_continue = false;
             continue;
         }
-        let (name, value) = words.split_once([':', '：']).map_or(("", ""), |(name, value)| (name.trim(), value.trim()));
+        let (name, value) =
+            content.split_once([':', '：']).map_or(("", ""), |(name, value)| (name.trim(), value.trim()));
         // In format 1, “Pointer” is an ordinary word.
         has_pointers |= all.last().is_some_and(|it| it.field == Field::Format && it.value == VERSION_WITH_POINTERS);
         let names = if has_pointers { &NAMES[..] } else { &NAMES[..Field::Pointer as usize] };
-        let field = names.iter().find(|it| it.1 == name || !is_in_sentence && it.1.eq_ignore_ascii_case(name));
+        let field =
+            names.iter().find(|(_, known)| *known == name || !is_in_sentence && known.eq_ignore_ascii_case(name));
         // A misspelt name, or one without its colon, must not become a part of the line before.
-        let looks_named = !name.is_empty() && !name.contains(' ') && !value.starts_with("//")
-            || names.iter().any(|it| words.split(' ').next() == Some(it.1));
-        let continues = can_continue && (!looks_named || indent > 0);
+        let looks_like_field = !name.is_empty() && !name.contains(' ') && !value.starts_with("//")
+            || names.iter().any(|(_, known)| content.split(' ').next() == Some(*known));
+        let continues = can_continue && (!looks_like_field || indent > 0);
         match (field, all.last_mut()) {
             (Some(&(field, _)), _) => all.push(Entry { line, indent, field, value: value.to_owned() }),
             (None, Some(last))
-                if continues && (last.field != Field::Run || words.bytes().all(|it| it.is_ascii_graphic())) =>
+                if continues && (last.field != Field::Run || content.bytes().all(|it| it.is_ascii_graphic())) =>
             {
+                // Wrapped lines are joined with a space, except in a run's link and after Chinese.
                 let is_chinese = |letter: char| letter >= '\u{2e80}';
-                let is_joined = last.field == Field::Run || last.value.is_empty() || last.value.ends_with(is_chinese);
-                last.value.extend([if is_joined { "" } else { " " }, &words]);
+                let omits_space = last.field == Field::Run || last.value.is_empty() || last.value.ends_with(is_chinese);
+                last.value.extend([if omits_space { "" } else { " " }, &content]);
             }
             _ => {
                 return Err((
                     line,
-                    fill(StoryStrings::of(lang).no_field, &[&Vec::from_iter(names.iter().map(|it| it.1)).join(", ")]),
+                    fill(
+                        StoryStrings::of(lang).no_field,
+                        &[&Vec::from_iter(names.iter().map(|(_, known)| *known)).join(", ")],
+                    ),
                 ));
             }
         }
@@ -121,7 +132,7 @@ fn run_link(value: &str, lang: Lang) -> Result<String, String> {
     }
 }
 
-fn set(moment: &mut Moment, Entry { field, value, .. }: &Entry, lang: Lang) -> Result<(), String> {
+fn set_field(moment: &mut Moment, Entry { field, value, .. }: &Entry, lang: Lang) -> Result<(), String> {
     match field {
         Field::Format | Field::Story => return Err(StoryStrings::of(lang).misplaced.to_owned()),
         Field::Moment => moment.title.clone_from(value),
@@ -162,24 +173,27 @@ impl Story {
                 ("Answer", &moment.answer),
                 ("Reason", &moment.reason),
                 ("Numbers", if moment.has_numbers { "yes" } else { "" }),
-                // It comes last, so that a moment which was cut off is noticed.
+                // The required `Run` comes last, so that a truncated moment is detected.
                 ("Run", &moment.run),
             ];
-            text.extend(others.iter().filter(|it| !it.1.is_empty()).map(|(name, value)| format!("{name}: {value}\n")));
+            text.extend(
+                others.iter().filter(|(_, value)| !value.is_empty()).map(|(name, value)| format!("{name}: {value}\n")),
+            );
         }
         text
     }
 
-    /// The error names its line.
+    /// Parses a story's file. An error includes the line number.
     pub fn read(text: &str, lang: Lang) -> Result<Self, String> {
         check_size(text.len(), lang)?;
-        // A moment that is incomplete without its indented lines shows that they are fields.
+        // An indented `reason: …` is ambiguous. Read it as a continuation first, and as a field if the story is then
+        // invalid.
         let story = Self::parse(text, Indented::Continues, lang);
-        let story = story.or_else(|fault| Self::parse(text, Indented::IsField, lang).map_err(|_| fault));
+        let story = story.or_else(|error| Self::parse(text, Indented::IsField, lang).map_err(|_| error));
         story.map_err(|(line, why)| fill(StoryStrings::of(lang).at_line, &[&line.to_string(), &why]))
     }
 
-    fn parse(text: &str, indented: Indented, lang: Lang) -> Result<Self, Fault> {
+    fn parse(text: &str, indented: Indented, lang: Lang) -> Result<Self, LineError> {
         let (mut story, strings) = (Self::default(), StoryStrings::of(lang));
         for block in entries(text, indented, lang)?.chunk_by(|_, next| next.field != Field::Moment) {
             let (first, mut moment, mut seen) = (&block[0], Moment::default(), [false; NAMES.len()]);
@@ -189,7 +203,7 @@ impl Story {
                     _ if is_repeated && !matches!(entry.field, Field::Text | Field::Pointer) => {
                         Err(strings.twice.to_owned())
                     }
-                    Field::Moment => set(&mut moment, entry, lang),
+                    Field::Moment => set_field(&mut moment, entry, lang),
                     _ => story.set_heading(entry, lang),
                 };
                 result.map_err(|why| (entry.line, why))?;

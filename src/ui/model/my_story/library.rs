@@ -1,4 +1,7 @@
 //! The stories that a browser keeps, each with its last change for *Undo*.
+//!
+//! Stories are documents in the store. The previous version of each, and the last used slot, are the store's *hints*:
+//! values that may be lost without a warning.
 
 use super::Story;
 use crate::i18n::{Lang, fill};
@@ -60,7 +63,7 @@ impl<'a> Library<'a> {
         library
     }
 
-    /// From release 0.1.6.
+    /// Moves deleted stories, which release 0.1.6 left under their undo keys, to the bin.
     fn migrate_deleted(self) {
         for slot in self.0.slots(STORIES).into_iter().filter(|slot| self.text(*slot).is_none()) {
             if let Some(text) = self.0.hint(&undo_key(slot)) {
@@ -69,23 +72,24 @@ impl<'a> Library<'a> {
         }
     }
 
-    /// From release 0.1.5.
+    /// Moves the stories under the three keys of release 0.1.5 into the list.
     fn migrate_single_story(self) {
         let [story, undo, spare] = [OLD_STORY, OLD_UNDO, OLD_SPARE].map(|key| self.0.hint(key).unwrap_or_default());
-        if let Some(slot) = self.move_in(OLD_STORY) {
+        if let Some(slot) = self.migrate_key(OLD_STORY) {
             self.set_last_used(slot);
-            // If they share no run, *Undo* led to another story, which gets a slot of its own below.
+            // The undo text is an earlier version of this story only if they share a run. Otherwise it gets its own
+            // slot below.
             if values(&undo, "Run").any(|run| story.contains(run)) && undo != spare {
                 self.0.remove_hint(OLD_UNDO);
                 self.0.set_hint(&undo_key(slot), &undo);
             }
         }
-        self.move_in(OLD_SPARE);
-        self.move_in(OLD_UNDO);
+        self.migrate_key(OLD_SPARE);
+        self.migrate_key(OLD_UNDO);
     }
 
-    /// Returns the slot if the story is new to the list.
-    fn move_in(self, old_key: &str) -> Option<Slot> {
+    /// Moves the story under an old key into the list. Returns its slot, unless the list had it already.
+    fn migrate_key(self, old_key: &str) -> Option<Slot> {
         let text = self.0.hint(old_key).filter(|text| *text != Story::default().write())?;
         let Some(known) = self.0.find(STORIES, &text) else { return self.0.add_from(STORIES, &text, Some(old_key)) };
         if !self.is_unsaved(known) {
@@ -104,7 +108,7 @@ impl<'a> Library<'a> {
         self.0.all(STORIES).map(summary).collect()
     }
 
-    /// That story, or the first if it is gone. `None` if there is no story.
+    /// The slot of the story that was last opened, or of the first story if that one is gone.
     pub fn last_used(self) -> Option<Slot> {
         let noted = self.0.hint(LAST_USED).and_then(|slot| slot.parse().ok());
         noted.into_iter().chain(self.0.slots(STORIES)).find(|slot| self.text(*slot).is_some())
@@ -147,7 +151,8 @@ impl<'a> Library<'a> {
         self.0.write(&STORIES.id(slot), self.text(slot).as_deref(), &story.write());
     }
 
-    /// Where room is short, the story gets it before its earlier version does.
+    /// Saves a text, and keeps the previous one for *Undo*. The old undo text is removed first, to free space for the
+    /// story.
     fn replace(self, slot: Slot, text: &str) {
         if let Some(before) = self.text(slot).filter(|before| before != text) {
             self.0.remove_hint(&undo_key(slot));

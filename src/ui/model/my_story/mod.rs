@@ -1,4 +1,5 @@
-//! *My story*: moments of runs, each with a teacher's words.
+//! *My story*: a presentation that a teacher makes. Each slide is a *moment*: a run at one point in time, with a title,
+//! a few sentences and perhaps a question.
 
 mod file;
 pub mod library;
@@ -62,6 +63,7 @@ pub fn presenting_address(slot: Slot, moment: usize) -> String {
     format!("{MY_STORY}?at={moment}&{SLOT}={slot}")
 }
 
+/// Checks the length of a field's text. The error calls the field `name`.
 fn within(text: &str, name: &str, chars_max: usize, lang: Lang) -> Result<(), String> {
     let count = text.chars().count();
     match count <= chars_max {
@@ -71,12 +73,12 @@ fn within(text: &str, name: &str, chars_max: usize, lang: Lang) -> Result<(), St
 }
 
 impl Moment {
-    /// The lesson of its run, if this version has that.
+    /// The id of the run's lesson. `None` if the link is damaged, or this release lacks the lesson.
     pub fn lesson(&self) -> Option<&'static str> {
         Some(crate::lessons::abouts()[crate::lessons::position(&lesson_of(&self.run).ok()?)?].id)
     }
 
-    /// The same without invisible characters and empty lines, or what is wrong with its words.
+    /// Removes invisible characters and empty lines, and validates the fields.
     pub fn checked(mut self, lang: Lang) -> Result<Self, String> {
         let strings = StoryStrings::of(lang);
         for line in [&mut self.title, &mut self.question, &mut self.answer, &mut self.reason] {
@@ -158,7 +160,7 @@ impl Story {
     }
 }
 
-/// Whether the later run came to its present moment by way of the earlier one's.
+/// Whether `later` continues `earlier`: the settings and the acts so far are the same, and more time has passed.
 pub fn leads_to(earlier: &dyn Session, later: &dyn Session) -> bool {
     let (from, to) = (earlier.status(), later.status());
     let script = later.script();

@@ -1,4 +1,5 @@
-//! Where the presentation of a story is, and where a clicker takes it.
+//! The position in the presentation of a teacher's story, and how it moves forward and back. A *moment* is one of its
+//! slides.
 
 use super::Story;
 
@@ -18,7 +19,7 @@ pub enum Position {
 }
 
 impl Position {
-    /// The moment with this number, counted from 1. The slides lie before and after those.
+    /// The position with this number: 0 is the opening slide, moments count from 1, and the closing slide follows them.
     pub fn numbered(number: usize, story: &Story) -> Self {
         match number {
             0 => Self::Opening,
@@ -30,17 +31,17 @@ impl Position {
     pub fn number(self, story: &Story) -> usize {
         match self {
             Self::Opening => 0,
-            Self::Moment(place, _) => place + 1,
+            Self::Moment(index, _) => index + 1,
             Self::Closing => story.moments.len() + 1,
         }
     }
 
     pub fn next(self, story: &Story) -> Self {
         match self {
-            Self::Moment(place, Phase::Text) if !story.moments[place].question.is_empty() => {
-                Self::Moment(place, Phase::Question)
+            Self::Moment(index, Phase::Text) if !story.moments[index].question.is_empty() => {
+                Self::Moment(index, Phase::Question)
             }
-            Self::Moment(place, Phase::Question) => Self::Moment(place, Phase::Answer),
+            Self::Moment(index, Phase::Question) => Self::Moment(index, Phase::Answer),
             _ => Self::numbered(self.number(story) + 1, story),
         }
     }
@@ -48,7 +49,7 @@ impl Position {
     /// Going back skips questions, as it does in a lesson's story.
     pub fn previous(self, story: &Story) -> Self {
         match self {
-            Self::Moment(place, Phase::Question | Phase::Answer) => Self::Moment(place, Phase::Text),
+            Self::Moment(index, Phase::Question | Phase::Answer) => Self::Moment(index, Phase::Text),
             _ => Self::numbered(self.number(story).saturating_sub(1), story),
         }
     }

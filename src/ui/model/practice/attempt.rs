@@ -21,7 +21,8 @@ pub struct Saved {
 }
 
 impl Attempt {
-    /// `None`, here and below, if this version lacks some of the quiz's questions.
+    /// Rebuilds an attempt from its sheet. Like the other functions that return an attempt, it gives `None` if this
+    /// release lacks some of the quiz's questions.
     pub fn of(practice: &'static Practice, sheet: AnswerSheet) -> Option<Self> {
         Some(Self { round: Round::answered(practice, &moments(practice, &sheet)?, &sheet.answers), sheet })
     }
@@ -32,7 +33,8 @@ impl Attempt {
             return Self::of(practice, passed);
         }
         let latest = Self::of(practice, saved.latest.unwrap_or_else(|| AnswerSheet::first(quiz.clone(), seed)))?;
-        // Its point is gone, as after a teacher's reset in an LMS, and must be earned again.
+        // A pass that is missing from `saved.passed` was revoked, as by a teacher's reset in an LMS, so start a new
+        // attempt.
         if latest.is_passed() { Self::of(practice, latest.sheet.next_attempt()) } else { Some(latest) }
     }
 
@@ -45,7 +47,8 @@ impl Attempt {
         saved.passed.as_ref().or(saved.latest.as_ref()) != Some(&self.sheet)
     }
 
-    /// `question` is the one that is shown. Going on from the result of a failed attempt begins the next.
+    /// Applies a press, and records any new answer on the sheet. `question` is the one shown, or `None` at the result,
+    /// where going forward after a failure begins the next attempt.
     pub fn after(mut self, practice: &'static Practice, press: Press, question: Option<&Question>) -> Option<Self> {
         if press == Press::Forward && question.is_none() && !self.is_passed() {
             return Self::of(practice, self.sheet.next_attempt());

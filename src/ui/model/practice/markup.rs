@@ -7,7 +7,8 @@ use crate::sim::{NodeId, Power};
 use kit::board::strokes;
 use practice::{Field, Value};
 
-/// The values to outline: see [`practice::Explanation::deciding`].
+/// The values that decide the answer, which are outlined. Each is a field's id and the index of one of its values, or
+/// `None` for all of them. See [`practice::Explanation::deciding`].
 pub type Deciding<'a> = &'a [(String, Option<usize>)];
 
 /// How many facts another node shows once it is revealed.
@@ -77,14 +78,15 @@ pub fn outage(power: Power, lang: Lang) -> Option<&'static str> {
     }
 }
 
-/// The node in whose place the learner is. Without a role it is called by its noun.
+/// The box of the node that the learner plays. If it has no role, it is labelled with its kind, such as "server".
 pub fn own_node(reader: RunReader, me: NodeId, role: &str, content: &str, lang: Lang) -> String {
     let role = if role.is_empty() { reader.plate(me, lang).1.kind.noun } else { role };
     let badge = text("i", "party__you", lang.pick("you", "你"));
     element("div", "party party--own", &(badge + &node_heading(reader, me, role) + content))
 }
 
-/// Another node with this field, or else as the stage shows it.
+/// The box of another node, whose state is revealed after the answer. It shows `field`, or else the first facts of the
+/// node's plate.
 pub fn revealed_node(reader: RunReader, node: NodeId, field: Option<Field>, lang: Lang) -> String {
     let ((role, plate), power) = (reader.plate(node, lang), reader.power(node));
     let is_down = matches!(power, Power::Down(_));

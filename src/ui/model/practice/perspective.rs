@@ -7,7 +7,7 @@ use crate::session::{RecordHead, RunReader, Session};
 use crate::sim::{Micros, NodeId, RecordId};
 use kit::{add_once, joined};
 
-/// How far back it is read.
+/// The most events that are read from the trace.
 const EVENTS_MAX: usize = 120;
 /// A longer list of names ends in an ellipsis.
 const NAMES_MAX: usize = 4;
@@ -17,9 +17,9 @@ const NAMES_MAX: usize = 4;
 pub struct Event {
     pub id: RecordId,
     pub at: Micros,
-    /// What it is: "vote for me".
+    /// The event's short name: "vote for me".
     pub title: String,
-    /// The same with its main value: "vote for me · term 3".
+    /// The title with the message's main value: "vote for me · term 3".
     pub label: String,
     /// A message in full.
     pub description: String,
@@ -39,6 +39,7 @@ pub struct Group<'a> {
     pub senders: Vec<NodeId>,
 }
 
+/// A run as the node `me` knows it.
 pub struct Perspective<'a> {
     pub reader: RunReader<'a>,
     pub me: NodeId,
@@ -54,27 +55,32 @@ pub fn label(Capsule { verb, chip, .. }: Capsule) -> String {
 }
 
 impl<'a> Perspective<'a> {
-    /// `None` if the run has no such node.
+    /// Reads the node's events from the trace, back to its last start. `None` if the run has no such node.
     pub fn of(run: &'a dyn Session, me: NodeId, lang: Lang) -> Option<Self> {
         let reader = RunReader::of(run)?;
         let mut others = Vec::from_iter(run.nodes().into_iter().map(|(id, ..)| id));
         others.remove(others.iter().position(|id| *id == me)?);
-        let mut this = Self { reader, me, others, now: run.status().now, lang, events: Vec::new() };
+        let mut perspective = Self { reader, me, others, now: run.status().now, lang, events: Vec::new() };
+        // The trace is read backwards, so a handler's effects are collected here before the event that caused them is
+        // found.
         let mut later = Vec::new();
         for record in reader.records().rev().filter(|it| it.node == Some(me)) {
             let content = reader.content(record.id, lang)?;
             let is_start = matches!(content, Told::Booted(_));
-            match this.event(record, &content) {
-                Some(event) => this.events.push(this.with_effects(event, core::mem::take(&mut later))),
+            match perspective.event(record, &content) {
+                Some(event) => {
+                    perspective.events.push(perspective.with_sent_messages(event, core::mem::take(&mut later)))
+                }
                 None => later.push((record, content)),
             }
-            if is_start || this.events.len() == EVENTS_MAX {
+            if is_start || perspective.events.len() == EVENTS_MAX {
                 break;
             }
         }
-        Some(this)
+        Some(perspective)
     }
 
+    /// The event for a record, given its decoded `content`. `None` if the record did not start a handler.
     fn event(&self, record: RecordHead, content: &Told<'_>) -> Option<Event> {
         let title = event_title(self.reader, record, content, self.lang)?;
         let local = Event {
@@ -94,8 +100,9 @@ impl<'a> Perspective<'a> {
         Some(Event { label: label(capsule), description, tint, from: Some(*from), is_routine, ..local })
     }
 
-    /// `later` has the node's records after the event, the latest first. Some, such as losses, are not known to it.
-    fn with_effects(&self, mut event: Event, later: Vec<(RecordHead, Told<'_>)>) -> Event {
+    /// Adds the messages that the event's handler sent. `later` has the node's records after the event, the latest
+    /// first. Other records, such as losses, are skipped, since the node cannot know of them.
+    fn with_sent_messages(&self, mut event: Event, later: Vec<(RecordHead, Told<'_>)>) -> Event {
         for (record, content) in later.into_iter().rev().filter(|(it, _)| it.cause == Some(event.id)) {
             let (Told::Sent(_, to, _), Some((capsule, _))) = (content, self.reader.label(record.id, self.lang)) else {
                 continue;
@@ -114,10 +121,12 @@ impl<'a> Perspective<'a> {
     pub fn earlier(&self) -> Vec<Group<'_>> {
         let mut groups: Vec<Group> = Vec::new();
         for event in self.events.iter().skip(1) {
-            let routine = groups.iter().rev().take_while(|it| it.latest.is_routine && event.is_routine).count();
-            let is_alike =
-                |it: &&mut Group| it.latest.label == event.label && (routine > 0 || it.latest.sent == event.sent);
-            match groups.iter_mut().rev().take(routine.max(1)).find(is_alike) {
+            // A routine event may join any of the trailing routine groups. Any other may join only the last group.
+            let routine_groups = groups.iter().rev().take_while(|it| it.latest.is_routine && event.is_routine).count();
+            let is_alike = |it: &&mut Group| {
+                it.latest.label == event.label && (routine_groups > 0 || it.latest.sent == event.sent)
+            };
+            match groups.iter_mut().rev().take(routine_groups.max(1)).find(is_alike) {
                 Some(group) => {
                     group.count += 1;
                     event.from.into_iter().for_each(|from| add_once(&mut group.senders, from));
@@ -137,7 +146,7 @@ impl<'a> Perspective<'a> {
         self.events.iter().find(|it| it.from == Some(node)).map(|it| it.at)
     }
 
-    /// "heard 140 ms ago".
+    /// Says when a message from this node last arrived: "heard 140 ms ago".
     pub fn heard(&self, node: NodeId) -> String {
         let is_whole_run = self.events.last().is_none_or(|it| it.at == Micros::ZERO);
         match self.last_heard(node) {
@@ -156,7 +165,7 @@ impl<'a> Perspective<'a> {
         }
     }
 
-    /// In the order of the nodes.
+    /// The names of these nodes, in the run's order but with `me` last.
     pub fn names(&self, nodes: &[NodeId]) -> String {
         let ordered = self.others.iter().chain([&self.me]).filter(|id| nodes.contains(id));
         let more = if ordered.clone().count() > NAMES_MAX { " …" } else { "" };

@@ -1,4 +1,7 @@
 //! A round of questions: which are asked, which is shown, and how they were answered.
+//!
+//! A lesson has a pool of questions, each identified by a `Moment`: a step of a recorded run. A question has a *kind*,
+//! such as `vote`, and a *case* of that kind, such as `old-term`. `draw` picks from the pool at random.
 
 use crate::homework::query::{unstuck, value};
 use crate::i18n::{Lang, say};
@@ -22,7 +25,7 @@ pub enum Request {
 }
 
 impl Request {
-    /// The error names what is wrong with the address.
+    /// Parses `practice=` in a URL. The error is a message for the reader.
     pub fn of(practice: &Practice, address: &str, lang: Lang) -> Result<Self, String> {
         let asked = address.split_once('?').and_then(|(_, query)| value(query, PRACTICE)).unwrap_or("1");
         // A question's id, `raft/vote/17`, is understood too.
@@ -58,7 +61,7 @@ impl Request {
 pub enum Press {
     /// Answers with the option at this index, or ticks it if several are right.
     Option(usize),
-    /// A digit key. It names an option's value if the options are numbers, and else its place.
+    /// A digit key. It selects by value if the options are numbers, and otherwise by position.
     Digit(u8),
     /// Marks the open question with whatever is ticked, or else goes to the next.
     Forward,
@@ -136,7 +139,7 @@ impl Round {
         Self { turns, shown: answers.len() }
     }
 
-    /// The same at its first question.
+    /// This round, showing its first question.
     pub fn rewound(self) -> Self {
         Self { shown: 0, ..self }
     }
@@ -148,11 +151,12 @@ impl Round {
         Self::of(practice, draw(pool, QUESTIONS, &self.missed(), seed))
     }
 
-    /// The plainer half of each kind's cases comes first. A strict order would hint at the answers.
+    /// A round of these questions. Those from the first, easier half of their kind's cases come first. Sorting fully by
+    /// case would hint at the answers.
     fn of(practice: &Practice, moments: Vec<Moment>) -> Self {
-        let (plain, hard): (Vec<_>, Vec<_>) =
+        let (easy, hard): (Vec<_>, Vec<_>) =
             moments.into_iter().partition(|it| it.case * 2 < practice.kinds[it.kind].cases.len());
-        let turns = plain.into_iter().chain(hard).map(|moment| Turn { moment, chosen: 0, is_right: None });
+        let turns = easy.into_iter().chain(hard).map(|moment| Turn { moment, chosen: 0, is_right: None });
         Self { turns: turns.collect(), shown: 0 }
     }
 
@@ -169,7 +173,7 @@ impl Round {
         self.turns.get(self.shown).copied()
     }
 
-    /// `question` is that of the turn that is shown. An answer cannot be changed.
+    /// Applies a press to the shown turn, whose question is `question`. An answer cannot be changed.
     pub fn press(&mut self, press: Press, question: Option<&Question>) {
         let open = self.turns.get_mut(self.shown).filter(|it| it.is_right.is_none());
         match (press, open.zip(question)) {
@@ -212,7 +216,8 @@ impl Round {
         missed
     }
 
-    /// The round as text: `1 vote.17:2:true kept.3:0: …`.
+    /// Serialises the round as the shown index, then `name:chosen bits:result` for each turn: `1 vote.17:2:true
+    /// kept.3:0: …`.
     pub fn save(&self, practice: &Practice) -> String {
         let turns = self.turns.iter().map(|it| {
             let result = it.is_right.map(|is_right| is_right.to_string()).unwrap_or_default();

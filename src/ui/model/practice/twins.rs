@@ -13,17 +13,18 @@ use practice::Moment;
 const EVENTS_MAX: usize = 5;
 const NODES_MAX: usize = 4;
 
-/// `None` if the question has no twin.
-pub fn both_runs(question: &Question, seen: &Perspective) -> Option<String> {
+/// Draws the question's run and its twin, as HTML. `None` if the question has no twin.
+pub fn both_runs(question: &Question, perspective: &Perspective) -> Option<String> {
     let lang = question.lang;
     let twin = Question::new(question.practice, Moment { link: question.moment.twin?, ..question.moment }, lang);
     let differs = |id: &NodeId| {
         revealed_node(question.reader(), *id, None, lang) != revealed_node(twin.reader(), *id, None, lang)
     };
-    let nodes =
-        Vec::from_iter(seen.others.iter().copied().filter(|id| seen.others.len() == 1 || differs(id)).take(NODES_MAX));
+    let nodes = Vec::from_iter(
+        perspective.others.iter().copied().filter(|id| perspective.others.len() == 1 || differs(id)).take(NODES_MAX),
+    );
     let state = fields(&question.prompt.state, &question.explanation.deciding);
-    let own = own_node(seen.reader, seen.me, &question.prompt.role, &state, lang);
+    let own = own_node(perspective.reader, perspective.me, &question.prompt.role, &state, lang);
     let draw = |run: &Question, title: &str, differences: String| {
         let heading = element("h3", "", &(text("span", "", title) + &text("b", "", &run.marked.truth)));
         let others = String::from_iter(nodes.iter().map(|id| revealed_node(run.reader(), *id, None, lang)));
@@ -34,8 +35,8 @@ pub fn both_runs(question: &Question, seen: &Perspective) -> Option<String> {
         )
     };
     let (first, second) = (events(question), events(&twin));
-    let one = draw(question, lang.pick("One run:", "一次运行："), differences(&first, &second, seen));
-    Some(one + &draw(&twin, lang.pick("Another run:", "另一次运行："), differences(&second, &first, seen)))
+    let one = draw(question, lang.pick("One run:", "一次运行："), differences(&first, &second, perspective));
+    Some(one + &draw(&twin, lang.pick("Another run:", "另一次运行："), differences(&second, &first, perspective)))
 }
 
 #[derive(PartialEq)]
@@ -47,13 +48,15 @@ struct Event {
     markup: String,
 }
 
+/// A run's faults, notes and messages. Faults have the top priority (0). A note has 2 if it is major and else 4, less 1
+/// if it names the learner's node. A message has 2, plus 1 each if it arrived, is between other nodes, or is periodic.
 fn events(run: &Question) -> Vec<Event> {
     let (reader, lang, me) = (run.reader(), run.lang, run.marked.me);
     let faults = run.run.events(None, run.run.record_count() as usize, None, &[EventKind::Fault], lang);
     let event = |record: RecordHead| {
         let content = reader.content(record.id, lang)?;
         let (priority, class, markup) = match content {
-            // The loss itself is drawn.
+            // Skip the fault, since the lost message has a record of its own.
             Told::Input(Input::Message(_, MessageFault::Drop), _) => return None,
             Told::Input(..) => {
                 (0, "twin__fault", text("span", "", &faults.iter().find(|it| it.id == record.id)?.words))
@@ -82,7 +85,7 @@ fn events(run: &Question) -> Vec<Event> {
 }
 
 /// The main events of one run that the other lacks, in order.
-fn differences(own: &[Event], other: &[Event], seen: &Perspective) -> String {
+fn differences(own: &[Event], other: &[Event], perspective: &Perspective) -> String {
     let mut shown: Vec<&Event> = Vec::new();
     for event in own.iter().filter(|it| !other.contains(it)) {
         if shown.iter().all(|it| it.markup != event.markup) {
@@ -96,8 +99,12 @@ fn differences(own: &[Event], other: &[Event], seen: &Perspective) -> String {
         return text(
             "li",
             "quiet",
-            &say!(seen.lang, "The other run's events do not happen here.", "另一次运行所列的事件在这里没有发生。"),
+            &say!(
+                perspective.lang,
+                "The other run's events do not happen here.",
+                "另一次运行所列的事件在这里没有发生。"
+            ),
         );
     }
-    shown.iter().map(|it| element("li", it.class, &(text("small", "", &seen.ago(it.at)) + &it.markup))).collect()
+    shown.iter().map(|it| element("li", it.class, &(text("small", "", &perspective.ago(it.at)) + &it.markup))).collect()
 }

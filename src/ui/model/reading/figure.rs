@@ -11,18 +11,23 @@ use std::rc::Rc;
 
 /// The stage of a phone, on which the tests of every lesson find all its cards readable.
 const PHONE: Point = Point { x: 390.0, y: 412.0 };
-/// A narrower stage has the layout of a phone, and letters of 13 pixels instead of 14.
+/// A stage narrower than this many pixels has a phone's layout, with a smaller font.
 const WIDE_MIN: f64 = 560.0;
+/// Scales a phone's 13-pixel font to the 14 pixels of a wide stage.
+const NARROW_ZOOM: f64 = 14.0 / 13.0;
+/// The heights at which a wide stage is tried.
+const WIDE_HEIGHTS: [f64; 2] = [375.0, 440.0];
+const NARROW_WIDTH_MAX: f64 = 510.0;
 /// Zones and bent arrows reach this far beyond the plates and words.
 const MARGIN: f64 = 14.0;
 
-/// What the figures of a page have in common.
+/// The text column that figures are drawn for.
 #[derive(Copy, Clone)]
 pub struct Column<'a> {
     /// In CSS pixels.
     pub width: f64,
     pub lang: Lang,
-    /// See [`Showing::name_of`].
+    /// Names a kind of message: see [`Showing::name_of`].
     pub name_of: &'a dyn Fn(&Glyph) -> Option<&'static str>,
     /// The HTML of a section of the prose.
     pub text_of: &'a dyn Fn(&str) -> &'static str,
@@ -37,6 +42,7 @@ pub struct Figure {
     pub size: Point,
     /// Its visible facts, for a screen reader.
     pub words: String,
+    /// The lesson's chart, and the span of time that it covers.
     pub chart: Option<(Chart, Stretch)>,
     /// See [`Card::chart_pins`].
     pub chart_pins: Vec<Option<usize>>,
@@ -58,44 +64,45 @@ impl Column<'_> {
         staging.show_named((self.text_of)(section));
         let board = self.board(&staging, now);
         let area = cropped(&board);
-        let zoom = if self.width >= WIDE_MIN && board.size.x < WIDE_MIN { 14.0 / 13.0 } else { 1.0 };
+        let zoom = if self.width >= WIDE_MIN && board.size.x < WIDE_MIN { NARROW_ZOOM } else { 1.0 };
         let view = [area.at.x - area.size.x / 2.0, area.at.y - area.size.y / 2.0, area.size.x, area.size.y];
         let stretch = Stretch::fitted(Micros::ZERO, now, Micros::from_ms(4));
         Figure {
             svg: format!("<svg viewBox=\"{}\">{}</svg>", view.map(|it| decimal(it, 1)).join(" "), board.still(now))
                 .into(),
             size: Point { x: area.size.x * zoom, y: area.size.y * zoom },
-            words: self.spoken(&board),
+            words: self.alt_text(&board),
             chart: run.chart_in(stretch, self.lang).map(|chart| (chart, stretch)),
             chart_pins: staging.card.as_ref().map_or_else(Vec::new, Card::chart_pins),
             logs: self.logs(run, staging),
         }
     }
 
-    /// The lowest layout on which every word and pin has room.
+    /// Lays the stage out at the first size at which all labels and pins fit: wide, then narrow, and else a phone's.
     pub(super) fn board(self, staging: &Staging, now: Micros) -> Board {
         let draw = |size: Point| {
             let mut layout = Layout::compact();
             layout.update(staging, size);
             Board::new(staging.clone(), &layout, Showing { now, resting: true, lang: self.lang, name_of: self.name_of })
         };
-        let tall = Point { x: self.width.min(510.0), ..PHONE };
-        let wide = [375.0, 440.0].map(|y| Point { x: self.width, y });
-        let sizes = wide.into_iter().filter(|_| self.width >= WIDE_MIN).chain([tall]);
+        let narrow = Point { x: self.width.min(NARROW_WIDTH_MAX), ..PHONE };
+        let wide = WIDE_HEIGHTS.map(|y| Point { x: self.width, y });
+        let sizes = wide.into_iter().filter(|_| self.width >= WIDE_MIN).chain([narrow]);
         sizes.map(draw).find(|board| board.flaws().is_empty()).unwrap_or_else(|| draw(PHONE))
     }
 
-    fn spoken(self, board: &Board) -> String {
+    /// Describes the lamp, and the nodes and messages that are drawn in full, for a screen reader.
+    fn alt_text(self, board: &Board) -> String {
         let nodes = board.figures.iter().filter(|it| !it.is_dot && !it.class.contains("--absent")).map(|it| &*it.words);
 
-        let messages = board.scene.messages.iter().zip(&board.couriers);
+        let messages = board.scene.messages.iter().zip(&board.sprites);
         let messages = messages.filter(|(_, it)| !it.look.is_dot()).map(|(it, _)| &*it.words);
         let all = [&*board.lamp_words].into_iter().chain(nodes).chain(messages);
         Vec::from_iter(all.filter(|words| !words.is_empty())).join(self.lang.pick("; ", "；"))
     }
 
     fn logs(self, run: &dyn Session, staging: Staging) -> Option<Logs> {
-        LogReader::about(run).filter(|(_, is_usual)| *is_usual)?;
+        LogReader::about(run).filter(|(_, is_open_by_default)| *is_open_by_default)?;
         Some(Logs { run: OpenedRun(cell(run.fork()?)), staging: Rc::new(staging), width_px: self.width - MARGIN })
     }
 }
@@ -106,10 +113,11 @@ fn cropped(board: &Board) -> Area {
     let Some(drawn) = board.drawing().filter(|_| board.scene.backdrop.is_empty()) else {
         return whole;
     };
-    let span = |middle: f64, side: f64, most: f64| {
-        let (from, to) = ((middle - side / 2.0 - MARGIN).max(0.0), (middle + side / 2.0 + MARGIN).min(most));
+    let padded_span = |middle: f64, length: f64, limit: f64| {
+        let (from, to) = ((middle - length / 2.0 - MARGIN).max(0.0), (middle + length / 2.0 + MARGIN).min(limit));
         ((from + to) / 2.0, to - from)
     };
-    let (x, y) = (span(drawn.at.x, drawn.size.x, board.size.x), span(drawn.at.y, drawn.size.y, board.size.y));
-    Area { at: Point { x: x.0, y: y.0 }, size: Point { x: x.1, y: y.1 } }
+    let ((x, width), (y, height)) =
+        (padded_span(drawn.at.x, drawn.size.x, board.size.x), padded_span(drawn.at.y, drawn.size.y, board.size.y));
+    Area { at: Point { x, y }, size: Point { x: width, y: height } }
 }

@@ -25,7 +25,7 @@ pub enum Passage {
 
 #[derive(Clone, PartialEq)]
 pub struct Question {
-    /// It has its answer.
+    /// The question, with the right answer filled in.
     pub view: PredictionView,
     /// The moment at which it is asked, if the story has acted since the last card's figure.
     pub figure: Option<Figure>,
@@ -51,28 +51,29 @@ pub struct StoryReader {
     lesson: &'static Opening,
     run: Box<dyn Session>,
     walk: Walk,
-    /// How many acts the last figure had behind it.
-    acts: usize,
+    /// The length of the run's script at the previous passage.
+    act_count: usize,
 }
 
 impl StoryReader {
-    /// For the story at this place in a lesson.
-    pub fn new(lesson: &'static Opening, place: usize, seed: u64) -> Option<Self> {
-        let settings = (lesson.tracks)().get(place).map_or(&[][..], |track| track.params);
+    /// Starts reading the lesson's story with this index.
+    pub fn new(lesson: &'static Opening, index: usize, seed: u64) -> Option<Self> {
+        let settings = (lesson.tracks)().get(index).map_or(&[][..], |track| track.params);
         let params = Params::defaults(lesson.params).with_each(lesson.params, settings).ok()?;
-        Some(Self { lesson, run: (lesson.open)(params, seed).ok()?, walk: Walk::default(), acts: 0 })
+        Some(Self { lesson, run: (lesson.open)(params, seed).ok()?, walk: Walk::default(), act_count: 0 })
     }
 
     pub fn next(&mut self, column: Column) -> Option<Passage> {
         let stop = self.walk.next(&mut *self.run)?;
-        let acts = self.run.script().0.len();
-        let has_acted = core::mem::replace(&mut self.acts, acts) != acts;
-        let Stop::Card(place) = stop else {
+        let act_count = self.run.script().0.len();
+        let has_acted = core::mem::replace(&mut self.act_count, act_count) != act_count;
+        let Stop::Card(index) = stop else {
             let figure = has_acted.then(|| column.figure(&*self.run, involved(&*self.run), ""));
+            // Any option will do: answering makes the run compute the right one.
             self.run.answer(0);
             return Some(Passage::Question(Rc::new(Question { view: self.run.prediction()?, figure })));
         };
-        let (id, card) = (self.run.story()[place].id, self.run.card(place, column.lang)?);
+        let (id, card) = (self.run.story()[index].id, self.run.card(index, column.lang)?);
         Some(Passage::Card(Rc::new(Card {
             id,
             figure: column.figure(&*self.run, card, &format!("story.{id}")),
@@ -89,17 +90,18 @@ impl StoryReader {
         let without = self.run.without().iter().find(|it| it.card == card)?;
         let both = without.both(&*self.run, self.lesson.open).ok()?;
         let outcomes = both.each_ref().map(|run| run.outcome(card, column.lang));
-        Some(Replay { figure: column.figure(&*both[1], involved(&*both[1]), ""), outcomes })
+        let [_, replay] = &both;
+        Some(Replay { figure: column.figure(&**replay, involved(&**replay), ""), outcomes })
     }
 }
 
-/// A card that shows every node that was asked, or that has sent or been sent anything so far.
+/// A card that highlights every node that has had a request, or has sent or been sent a message.
 fn involved(run: &dyn Session) -> board::Card {
     let messages = run.space_time(Micros::ZERO, run.status().now, usize::MAX).arrows;
-    let asked = run.script().0.into_iter().filter_map(|act| match act.input {
+    let requested = run.script().0.into_iter().filter_map(|act| match act.input {
         Input::Request(node, _) => Some(node),
         _ => None,
     });
-    let nodes = messages.iter().flat_map(|message| [message.from, message.to]).chain(asked);
+    let nodes = messages.iter().flat_map(|message| [message.from, message.to]).chain(requested);
     unpinned(nodes.collect())
 }

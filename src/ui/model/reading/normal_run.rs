@@ -1,4 +1,5 @@
-//! The run without faults that stands beside a lesson's rules. Its link is in the prose, with a line for each round.
+//! The diagram of a fault-free run, shown beside a lesson's rules. The prose has the run's link, and a line for each
+//! round of messages.
 
 use crate::lessons::Opening;
 use crate::sim::{Micros, NodeId};
@@ -11,7 +12,7 @@ pub const SECTION: &str = "rules.run";
 pub struct NormalRun {
     /// The servers, and the other nodes that take part.
     pub names: Vec<String>,
-    /// For each message of each round, the places of its sender and its receiver among the names.
+    /// For each message of each round, the indexes in `names` of its sender and its receiver.
     pub rounds: Vec<Vec<(usize, usize)>>,
     pub link: String,
 }
@@ -26,10 +27,10 @@ impl NormalRun {
         arrows.retain(|it| it.sent_at >= from);
         let mut nodes = run.nodes();
         nodes.retain(|(id, _, is_server)| *is_server || arrows.iter().any(|it| it.from == *id || it.to == *id));
-        let place = |id: NodeId| nodes.partition_point(|node| node.0 < id);
+        let index_of = |id: NodeId| nodes.partition_point(|(other, ..)| *other < id);
         let rounds = arrows.chunk_by(|one, next| one.sent_at == next.sent_at);
         Some(Self {
-            rounds: rounds.map(|round| round.iter().map(|it| (place(it.from), place(it.to))).collect()).collect(),
+            rounds: rounds.map(|round| round.iter().map(|it| (index_of(it.from), index_of(it.to))).collect()).collect(),
             names: nodes.into_iter().map(|(_, name, _)| name).collect(),
             link: link.to_owned(),
         })

@@ -1,3 +1,5 @@
+//! Tests that the tab *Reading* has the same cards and questions as the played story, and that its figures are legible.
+
 use super::*;
 use crate::i18n::Lang;
 use crate::lessons::{Entry, all, find, prose, stories};
@@ -79,6 +81,7 @@ fn a_figure_is_cropped_to_its_nodes_and_a_replay_ends_otherwise() {
 #[test]
 fn lessons_with_rules_have_a_run_without_faults_and_a_line_for_each_of_its_rounds() {
     use normal_run::{NormalRun, SECTION};
+    // For each lesson, the number of messages in each round.
     let expected: [(&str, &[usize]); _] = [
         ("retry", &[1, 1]),
         ("voting", &[3, 3, 1]),

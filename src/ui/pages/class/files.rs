@@ -1,4 +1,4 @@
-//! Files that the teacher chooses.
+//! Choosing and reading the files to grade, and encoding them for the worker that grades.
 
 use super::work::Order;
 use crate::homework::intake::{Columns, FILE_BYTES_MAX, TaskName, UNPACKED_BYTES_MAX, is_systems_own};
@@ -30,9 +30,9 @@ pub fn chooser(label: &'static str, role: &'static str, on_chosen: &Callback<Vec
     }
 }
 
-/// The files of a list, without those that systems put into folders by themselves.
+/// The files, sorted by path, without the metadata files that operating systems add to folders.
 pub fn listed(files: Option<FileList>) -> Vec<File> {
-    let all = files.iter().flat_map(|files| (0..files.length()).filter_map(|place| files.get(place)));
+    let all = files.iter().flat_map(|files| (0..files.length()).filter_map(|index| files.get(index)));
     let mut all: Vec<File> = all.filter(|file| !path(file).split('/').any(is_systems_own)).collect();
     all.sort_by_cached_key(path);
     all
@@ -45,15 +45,16 @@ pub fn path(file: &File) -> String {
     path.filter(|path| !path.is_empty()).unwrap_or_else(|| file.name())
 }
 
-/// The bytes of a file, unless it cannot be read or is too large, by itself or after `taken` bytes of others.
-pub async fn bytes(file: &File, taken: usize) -> Option<Vec<u8>> {
-    let most = if file.name().to_lowercase().ends_with(".zip") { UNPACKED_BYTES_MAX } else { FILE_BYTES_MAX };
-    (file.size() <= most as f64 && file.size() + taken as f64 <= UNPACKED_BYTES_MAX as f64).then_some(())?;
+/// Reads a file. `None` if that fails, if the file is too large, or if it would exceed the limit for all files
+/// together, of which `used_bytes` are already read.
+pub async fn bytes(file: &File, used_bytes: usize) -> Option<Vec<u8>> {
+    let bytes_max = if file.name().to_lowercase().ends_with(".zip") { UNPACKED_BYTES_MAX } else { FILE_BYTES_MAX };
+    (file.size() <= bytes_max as f64 && file.size() + used_bytes as f64 <= UNPACKED_BYTES_MAX as f64).then_some(())?;
     let buffer = JsFuture::from(file.array_buffer()).await.ok()?;
     Some(Uint8Array::new(&buffer).to_vec())
 }
 
-/// The order to grade these files, in a course with these assignments.
+/// Encodes a grading job: a serialised [`Order`], followed by the contents of all files.
 pub async fn order(
     files: Vec<(String, Vec<u8>)>,
     assignments: Vec<String>,
@@ -75,7 +76,7 @@ pub async fn order(
     all
 }
 
-/// Every task, with the titles that can be had: a student may name it in either language.
+/// Every task with its titles in both languages, as far as they load, since a student may name it in either.
 async fn task_names() -> Vec<TaskName> {
     let mut names = Vec::new();
     for entry in chunks::entries() {

@@ -1,4 +1,4 @@
-//! What the teacher has given for grading. Further files add to it, since late work comes by itself.
+//! The files and the pasted text to grade. New files are added to the earlier ones, since late work arrives separately.
 
 use super::files::{bytes, path};
 use crate::i18n::{Lang, say};
@@ -10,7 +10,7 @@ use yew::prelude::*;
 const ROWS_SHOWN: usize = 6;
 
 #[derive(Clone, Default)]
-pub struct Given {
+pub struct GradingInput {
     /// In the order in which they were chosen.
     pub files: Vec<File>,
     /// What the text field held when *Grade* was last pressed.
@@ -24,13 +24,14 @@ pub enum Removal {
     All,
 }
 
-/// Whether `newer`, which has the same path, is the same file, chosen again. A browser cannot read a file that has changed since it was chosen.
+/// Whether `newer`, which has the same path, is `older` chosen again. That is so if their contents are equal, or if
+/// `older` has become unreadable, as a file does in a browser when it changes on disk.
 async fn is_replaced(older: &File, newer: &File) -> bool {
     let content = bytes(older, 0).await;
     content.is_none() || content == bytes(newer, 0).await
 }
 
-impl Given {
+impl GradingInput {
     pub fn is_empty(&self) -> bool {
         self.files.is_empty() && self.pasted.is_none()
     }
@@ -58,7 +59,7 @@ impl Given {
         self
     }
 
-    /// Each file's path. Two students' files may have the same, so a later one is put into a numbered folder.
+    /// A unique path for each file. If two students both hand in `a.txt`, the second becomes `(2)/a.txt`.
     pub fn paths(&self) -> Vec<String> {
         let mut counts = std::collections::BTreeMap::<String, u32>::new();
         let distinct = |file: &File| {

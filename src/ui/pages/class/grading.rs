@@ -1,7 +1,11 @@
 //! Grading in the browser: hand-ins are pasted, dropped or chosen, and every run is replayed.
+//!
+//! Each change of the input starts a new round. A round reads the files, encodes them as a job (an order), and gives
+//! that to a web worker, which reports its progress as `News`. If the worker fails, the page does the job itself.
+//! Messages carry the number of their round, so that those of an earlier round can be ignored.
 
 use super::files::{self, chooser, listed};
-use super::given::{Given, Removal};
+use super::given::{GradingInput, Removal};
 use super::results::{Graded, Results};
 use super::work::{self, Host, News};
 use crate::homework::check::Checked;
@@ -19,8 +23,9 @@ use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use workshop::RUNS_DEFAULT;
 use yew::prelude::*;
 
-/// More notes than these are folded.
+/// Notes beyond this number are folded away.
 const NOTES_SHOWN: usize = 5;
+const FOLDED_NOTES_MAX: usize = 2_000;
 
 /// The highest first seed, and the most runs of a program.
 const FIRST_SEED_MAX: u64 = 1_000_000_000;
@@ -28,7 +33,7 @@ const RUNS_MAX: u64 = 100_000;
 
 thread_local! {
     /// The last files and their results, for a teacher who looks at another page and comes back.
-    static LAST: RefCell<Option<(Given, Rc<Graded>)>> = const { RefCell::new(None) };
+    static LAST: RefCell<Option<(GradingInput, Rc<Graded>)>> = const { RefCell::new(None) };
 }
 
 #[derive(PartialEq, Properties)]
@@ -41,18 +46,18 @@ pub struct Props {
 
 pub enum Msg {
     Chosen(Vec<File>),
-    /// All that is given, once the chosen files are among it.
-    Added(Given),
+    /// The whole input, after the chosen files were added to it.
+    Added(GradingInput),
     Pasted,
     Remove(Removal),
     /// The last files are read again, with these columns.
     Columns(Columns),
-    /// The order of this round, and the files that could not be read.
-    Ordered(u32, Vec<u8>, Vec<String>),
+    /// The round, its encoded job, and a message for each file that could not be read.
+    OrderReady(u32, Vec<u8>, Vec<String>),
     News(u32, News),
     /// The thread of this round failed: the page does the work itself.
-    Alone(u32),
-    /// The page failed too.
+    WorkerFailed(u32),
+    /// Grading in the page failed too.
     Failed(u32),
 }
 
@@ -63,21 +68,23 @@ pub struct Grading {
     /// The fields for the first seed and the number of runs, and what they said when this round began.
     seed_fields: [NodeRef; 2],
     seeds: Range<u64>,
-    given: Given,
-    /// How often all was cleared. Other work has another roster and other choices.
+    given: GradingInput,
+    /// How often the input was emptied. It is the key of `Results`, so emptying resets the roster and the other
+    /// choices.
     clearings: u32,
-    /// Counts the lists, so that news of an earlier one can be told.
+    /// The number of the current round. Grading in the page stops when it changes.
     round: Rc<Cell<u32>>,
     order: Vec<u8>,
     thread: Option<Thread>,
     unread: Vec<String>,
-    /// The work that is under way: the pile, how many of how many hand-ins are replayed, and their results.
+    /// What was read from the files, while its hand-ins are being replayed.
     pile: Option<Pile>,
+    /// How many hand-ins are replayed, and their total. `None` unless grading is under way.
     counts: Option<(usize, usize)>,
     checked: Vec<Checked>,
     /// How many runs the program that is being checked has passed.
     runs: Option<u64>,
-    /// Each with whether somebody's work may be missing.
+    /// Notes for the teacher. The flag is set if the note means that somebody's work may be missing.
     notes: Vec<(bool, String)>,
     graded: Option<Rc<Graded>>,
 }
@@ -103,21 +110,21 @@ impl Component for Grading {
                 let added = self.given.clone().with_files(files);
                 ctx.link().send_future(async move { Msg::Added(added.await) });
             }
-            Msg::Added(given) => self.begin(ctx, given, Columns::default()),
-            Msg::Columns(columns) => self.begin(ctx, self.given.clone(), columns),
+            Msg::Added(given) => self.begin_round(ctx, given, Columns::default()),
+            Msg::Columns(columns) => self.begin_round(ctx, self.given.clone(), columns),
             Msg::Pasted => {
                 let text = self.pasted.cast::<HtmlTextAreaElement>().map(|field| field.value());
                 // With nothing else to grade, an empty text gets the note that nothing is handed in.
                 let pasted = text.filter(|text| !text.trim().is_empty() || self.given.files.is_empty());
-                self.begin(ctx, Given { pasted, ..self.given.clone() }, Columns::default());
+                self.begin_round(ctx, GradingInput { pasted, ..self.given.clone() }, Columns::default());
             }
             Msg::Remove(removal) => self.remove(ctx, removal),
-            Msg::Ordered(round, order, unread) if round == self.round.get() => {
+            Msg::OrderReady(round, order, unread) if round == self.round.get() => {
                 (self.order, self.unread) = (order, unread);
                 self.start(ctx);
             }
-            Msg::News(round, news) if round == self.round.get() => self.hear(news),
-            Msg::Alone(round) if round == self.round.get() => self.work_alone(ctx),
+            Msg::News(round, news) if round == self.round.get() => self.handle_news(news),
+            Msg::WorkerFailed(round) if round == self.round.get() => self.grade_in_page(ctx),
             Msg::Failed(round) if round == self.round.get() => {
                 let words = ctx.props().lang.pick(
                     "A lesson could not be loaded, so nothing was graded. Reload the page, and try again.",
@@ -182,7 +189,7 @@ impl Grading {
     }
 
     fn remove(&mut self, ctx: &Context<Self>, removal: Removal) {
-        self.begin(ctx, self.given.clone().without(removal), Columns::default());
+        self.begin_round(ctx, self.given.clone().without(removal), Columns::default());
         if !matches!(removal, Removal::File(_)) {
             self.show_pasted();
         }
@@ -191,8 +198,8 @@ impl Grading {
         focus_on("[data-role=files]");
     }
 
-    /// Grades all of this anew.
-    fn begin(&mut self, ctx: &Context<Self>, given: Given, columns: Columns) {
+    /// Starts a new round, which grades `given` from the beginning.
+    fn begin_round(&mut self, ctx: &Context<Self>, given: GradingInput, columns: Columns) {
         let [Some(first), Some(runs)] = self.seed_fields.each_ref().map(number) else {
             return;
         };
@@ -210,46 +217,46 @@ impl Grading {
         let lab = LabStrings::of(lang);
         spawn_local(async move {
             let pasted = given.pasted.clone().map(|text| (lab.grade_pasted.to_owned(), text.into_bytes()));
-            let (mut read, mut unread, mut taken) = (Vec::from_iter(pasted), Vec::new(), 0);
+            let (mut read, mut unread, mut used_bytes) = (Vec::from_iter(pasted), Vec::new(), 0);
             for (file, path) in given.files.iter().zip(given.paths()) {
-                match files::bytes(file, taken).await {
+                match files::bytes(file, used_bytes).await {
                     Some(bytes) => {
-                        taken += bytes.len();
+                        used_bytes += bytes.len();
                         read.push((path, bytes));
                     }
                     None => unread.push(format!("{path}{}{}", lab.colon, lab.grade_unread)),
                 }
             }
             let order = files::order(read, assignments, columns, seeds, lang).await;
-            link.send_message(Msg::Ordered(round, order, unread));
+            link.send_message(Msg::OrderReady(round, order, unread));
         });
     }
 
     fn start(&mut self, ctx: &Context<Self>) {
         let (round, link, failed) = (self.round.get(), ctx.link().clone(), ctx.link().clone());
-        let on_word = move |word| {
-            if let Word::Bytes(news) = word
+        let on_message = move |message| {
+            if let Word::Bytes(news) = message
                 && let Ok(news) = postcard::from_bytes(&news)
             {
                 link.send_message(Msg::News(round, news));
             }
         };
-        let on_error = Rc::new(move || failed.send_message(Msg::Alone(round)));
+        let on_error = Rc::new(move || failed.send_message(Msg::WorkerFailed(round)));
         let order = [&[OF_CLASS], &self.order[..]].concat();
-        self.thread = Thread::start(&order, Box::new(on_word), on_error);
+        self.thread = Thread::start(&order, Box::new(on_message), on_error);
         if self.thread.is_none() {
-            self.work_alone(ctx);
+            self.grade_in_page(ctx);
         }
     }
 
-    fn work_alone(&mut self, ctx: &Context<Self>) {
+    fn grade_in_page(&mut self, ctx: &Context<Self>) {
         self.thread = None;
         let (order, link) = (std::mem::take(&mut self.order), ctx.link().clone());
-        let (round, present) = (self.round.get(), self.round.clone());
+        let (round, current_round) = (self.round.get(), self.round.clone());
         spawn_local(async move {
             let post = |news| {
                 link.send_message(Msg::News(round, news));
-                present.get() == round
+                current_round.get() == round
             };
             if !work::grade(&order, Host::Page, &post).await {
                 link.send_message(Msg::Failed(round));
@@ -257,7 +264,7 @@ impl Grading {
         });
     }
 
-    fn hear(&mut self, news: News) {
+    fn handle_news(&mut self, news: News) {
         match news {
             News::Read(pile, count, refused) => {
                 let lost = self.unread.iter().cloned().chain(refused).map(|words| (true, words));
@@ -282,13 +289,13 @@ impl Grading {
     }
 
     fn seeds_choice(&self, lang: Lang) -> Html {
-        let field = |at: usize, role: &'static str, words: &'static str, [least, usual, most]: [u64; 3]| {
-            // Yew would put a value back at every render, so the usual one stands for an empty field.
+        let field = |at: usize, role: &'static str, words: &'static str, [lowest, default_value, highest]: [u64; 3]| {
+            // Yew would reset a `value` at every render, so the default is a placeholder, which `number` reads.
             html! {
                 <label class="field">
                     <span>{ words }</span>
-                    <input ref={&self.seed_fields[at]} type="number" min={least.to_string()} max={most.to_string()}
-                        placeholder={usual.to_string()} data-role={role} />
+                    <input ref={&self.seed_fields[at]} type="number" min={lowest.to_string()} max={highest.to_string()}
+                        placeholder={default_value.to_string()} data-role={role} />
                 </label>
             }
         };
@@ -315,7 +322,7 @@ impl Grading {
                 if count > 0 {
                     <details>
                         <summary>{ say!(lang, "More notes: {count}", "另有 {count} 条提示") }</summary>
-                        <textarea readonly=true rows="8" value={lines.take(2_000).collect::<Vec<_>>().join("\n")}
+                        <textarea readonly=true rows="8" value={lines.take(FOLDED_NOTES_MAX).collect::<Vec<_>>().join("\n")}
                             aria-label={lang.pick("More notes", "更多提示")} />
                     </details>
                 }
@@ -329,14 +336,14 @@ impl Grading {
         };
         let solved = self.checked.iter().filter(|one| one.grade.solved).count();
         let counts = [done, all, solved].map(|count| count.to_string());
-        let said = match all {
+        let progress = match all {
             0 => say!(lang, "Reading the files…", "正在读取文件……"),
             _ => fill(LabStrings::of(lang).grade_done, &counts.each_ref().map(|count| &**count)),
         };
         let count = self.seeds.end - self.seeds.start;
         html! {
             <>
-                <p role="status" aria-busy="true">{ said }</p>
+                <p role="status" aria-busy="true">{ progress }</p>
                 if let Some(runs) = self.runs {
                     <p class="quiet">{ say!(lang, "Checking a program: {runs} of {count} runs", "正在检查程序：{runs} / {count} 次运行") }</p>
                 }

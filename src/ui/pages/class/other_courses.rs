@@ -1,4 +1,4 @@
-//! The stored course that hand-ins belong to, if they do not fit the one that is graded.
+//! Suggests another of the teacher's saved courses when hand-ins fit it, and not the course that is being graded.
 
 use super::results::Graded;
 use crate::homework::gradebook::Gradebook;
@@ -18,13 +18,14 @@ pub struct FittingCourse {
 }
 
 impl FittingCourse {
-    /// The one that the most such hand-ins fit. Of two such, a final course goes before a draft, and then the later one.
-    pub fn find(graded: &Graded, marks: &Marks, list: Option<&Gradebook>, lang: Lang) -> Option<Self> {
+    /// The saved course that fits the most of those hand-ins that earn nothing in `marks`. In a tie, a final course
+    /// beats a draft, and then the later course wins.
+    pub fn find(graded: &Graded, marks: &Marks, class_list: Option<&Gradebook>, lang: Lang) -> Option<Self> {
         let courses = MyCourses::new(documents(), lang).items(Kind::Course);
         let counted = courses.iter().enumerate().filter_map(|(index, course)| {
             let rules = Syllabus::read(&course.text).ok()?.rules(chunks::entry, &[]);
-            let judge = || Marks::of(&graded.pile.students, &graded.checked, &rules, list, lang);
-            Some((marks.count_fitting(&graded.checked, &rules, judge), !course.is_draft, index))
+            let marks_in_course = || Marks::of(&graded.pile.students, &graded.checked, &rules, class_list, lang);
+            Some((marks.count_fitting(&graded.checked, &rules, marks_in_course), !course.is_draft, index))
         });
         let (hand_ins, _, index) = counted.max().filter(|(hand_ins, ..)| *hand_ins > 0)?;
         Some(Self {

@@ -1,4 +1,4 @@
-//! Makes a course's SCORM package from the site's own files.
+//! Makes a course's SCORM package, a ZIP file that a learning platform (LMS) can host, from the site's own files.
 
 use crate::homework::scorm::{LAUNCH, Package, refusal};
 use crate::homework::syllabus::Syllabus;
@@ -30,7 +30,7 @@ pub struct Props {
     pub lang: Lang,
 }
 
-/// The button, and what became of it.
+/// The download button, with notes on the package and any error.
 #[component]
 pub fn SavePackage(props: &Props) -> Html {
     let lang = props.lang;
@@ -82,10 +82,10 @@ pub fn SavePackage(props: &Props) -> Html {
     }
 }
 
-async fn fetched(file: &str) -> Option<Vec<u8>> {
-    let answer = web_sys::window()?.fetch_with_str(&(site_url::root()? + file));
-    let answer: web_sys::Response = JsFuture::from(answer).await.ok()?.dyn_into().ok()?;
-    let buffer = JsFuture::from(answer.ok().then(|| answer.array_buffer())?.ok()?);
+async fn fetch_file(file: &str) -> Option<Vec<u8>> {
+    let response = web_sys::window()?.fetch_with_str(&(site_url::root()? + file));
+    let response: web_sys::Response = JsFuture::from(response).await.ok()?.dyn_into().ok()?;
+    let buffer = JsFuture::from(response.ok().then(|| response.array_buffer())?.ok()?);
     Some(Uint8Array::new(&buffer.await.ok()?).to_vec())
 }
 
@@ -102,22 +102,22 @@ async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
     if let Some(why) = refusal(&tasks, lang) {
         return Err(why);
     }
-    let lost = |file: &str| {
+    let load_error = |file: &str| {
         say!(lang, "{file} could not be loaded. Reload the page, and try again.", "未能加载 {file}。请刷新页面后重试。")
     };
     // The service worker begins with a list of the site's files, one to a line.
-    let list = fetched("offline.js").await.ok_or_else(|| lost("offline.js"))?;
+    let list = fetch_file("offline.js").await.ok_or_else(|| load_error("offline.js"))?;
     let list = String::from_utf8_lossy(&list);
     let files = list.lines().filter_map(|line| line.strip_prefix("  \"")?.strip_suffix("\","));
     let mut package = Package::default();
     let stories = syllabus.own_stories.iter().flat_map(|packed| Story::unpack(packed, lang));
-    let told = Vec::from_iter(stories.flat_map(|story| story.lessons()));
-    for file in files.filter(|file| is_needed(file, syllabus, &told)) {
-        let mut bytes = fetched(file).await.ok_or_else(|| lost(file))?;
+    let story_lessons = Vec::from_iter(stories.flat_map(|story| story.lessons()));
+    for file in files.filter(|file| is_needed(file, syllabus, &story_lessons)) {
+        let mut bytes = fetch_file(file).await.ok_or_else(|| load_error(file))?;
         if file == "index.html" {
-            bytes = marked(&String::from_utf8_lossy(&bytes), syllabus).into();
+            bytes = with_package_attributes(&String::from_utf8_lossy(&bytes), syllabus).into();
         }
-        package.add(file, &bytes).ok_or_else(|| lost(file))?;
+        package.add(file, &bytes).ok_or_else(|| load_error(file))?;
     }
     let title = match &*syllabus.course.title {
         "" => Strings::of(lang).site_name,
@@ -132,13 +132,16 @@ async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
     });
     let course = course.to_string();
     for (file, text) in LAUNCHER.into_iter().chain([("course.json", &*course)]) {
-        package.add(file, text.as_bytes()).ok_or_else(|| lost(file))?;
+        package.add(file, text.as_bytes()).ok_or_else(|| load_error(file))?;
     }
-    package.finish(title).ok_or_else(|| lost("imsmanifest.xml"))
+    package.finish(title).ok_or_else(|| load_error("imsmanifest.xml"))
 }
 
-/// Whether a course needs a file of the site. Its own stories are `told` in these lessons.
-fn is_needed(file: &str, syllabus: &Syllabus, told: &[&str]) -> bool {
+/// Whether a course needs a file of the site. `story_lessons` are the lessons that the teacher's own stories use.
+///
+/// A file's name begins with its lesson or chunk: `raft-lab-HASH.wasm` has the stem `raft`. A lesson's files are needed
+/// only if the course uses that lesson.
+fn is_needed(file: &str, syllabus: &Syllabus, story_lessons: &[&str]) -> bool {
     let (folder, name) = file.rsplit_once('/').unwrap_or(("", file));
     let stem = match name.strip_suffix(".wasm").and_then(|name| name.rsplit_once('-')) {
         Some((chunk, _)) => chunk.strip_suffix("-lab").or(chunk.strip_suffix("-practice")).unwrap_or(chunk),
@@ -146,14 +149,15 @@ fn is_needed(file: &str, syllabus: &Syllabus, told: &[&str]) -> bool {
     };
     match chunks::known_id(if stem == "designer" { DESIGN } else { stem }) {
         _ if !["", "text", "code", "inline"].contains(&folder) => false,
-        Some(lesson) => told.contains(&lesson) || syllabus.course.lessons.iter().any(|it| it.lesson == lesson),
-        None if stem == "story" => !told.is_empty(),
+        Some(lesson) => story_lessons.contains(&lesson) || syllabus.course.lessons.iter().any(|it| it.lesson == lesson),
+        None if stem == "story" => !story_lessons.is_empty(),
         None => !["class", "home", "workshop"].contains(&stem),
     }
 }
 
-/// The site's page, told which course it holds and where links lead: the LMS's own addresses open for nobody else.
-fn marked(page: &str, syllabus: &Syllabus) -> String {
+/// Adds the course and the site's public address to `index.html`. Shared links use that address, since nobody else can
+/// open the LMS's own.
+fn with_package_attributes(page: &str, syllabus: &Syllabus) -> String {
     let (course, site) = (syllabus.query(), classroom_url::for_others(&site_url::site()));
     let (course, site) = (escaped(&course), escaped(&site));
     page.replacen("<html ", &format!("<html data-package=\"{course}\" data-public=\"{site}\" "), 1)

@@ -1,4 +1,4 @@
-//! Checks the programs of a class, run by run, so that there is news between the runs.
+//! Checks the Python programs that a class handed in, one run at a time, so that progress is reported between runs.
 
 use crate::homework::check::Checked;
 use crate::homework::code::{Code, Judge};
@@ -10,13 +10,13 @@ use workshop::{Checker, Report};
 
 /// Why a hand-in has no result.
 pub enum Halt {
-    /// The interpreter did not come. This is its row, if there is nowhere else to try.
+    /// The interpreter could not be loaded. The value is the result to show if the caller does not try again.
     NoPython(Box<Checked>),
-    /// Nobody waits for it any more.
-    Unwanted,
+    /// `on_run` asked to stop.
+    Cancelled,
 }
 
-/// The interpreter is fetched for the first program that has to be run.
+/// Checks programs. It fetches the interpreter when the first program has to be run.
 pub struct Programs {
     seeds: Range<u64>,
     python: Option<Python>,
@@ -55,19 +55,19 @@ impl Programs {
             return Ok(self.judge.unchecked(hand_in, code));
         };
         let checker = Checker::new(code.assignment, program.clone());
-        let Ok(calm) = checker.calm() else {
+        let Ok(fault_free) = checker.calm() else {
             return Ok(self.judge.unchecked(hand_in, code));
         };
-        let mut report = Report::new(0, calm.costs, calm.failure);
+        let mut report = Report::new(0, fault_free.costs, fault_free.failure);
         for seed in self.seeds.clone() {
             if report.failure.is_some() {
                 break;
             }
             if !on_run(report.runs).await {
-                return Err(Halt::Unwanted);
+                return Err(Halt::Cancelled);
             }
             report.runs += 1;
-            // A run that passes is not shrunk, so it costs no more this way.
+            // `failure` shrinks only a run that fails, so calling it for every seed costs nothing extra.
             let Ok(failure) = checker.failure(seed) else {
                 return Ok(self.judge.unchecked(hand_in, code));
             };

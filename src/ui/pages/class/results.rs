@@ -4,7 +4,7 @@ use super::files::{self, chooser};
 use super::filling::Filling;
 use super::other_courses::FittingCourse;
 use super::settling::{Settling, select};
-use super::tables::{HandIns, MarksTable, Shown, task_title};
+use super::tables::{HandIns, MarkedClass, MarksTable, task_title};
 use crate::homework::check::Checked;
 use crate::homework::code::{conditions, losses};
 use crate::homework::gradebook::Gradebook;
@@ -22,15 +22,15 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;
 
-/// What was handed in, replayed.
+/// A class's hand-ins (`pile`), and the results of replaying them (`checked`).
 pub struct Graded {
     pub pile: Pile,
     pub checked: Vec<Checked>,
-    /// Those on which its programs were checked.
+    /// The seeds on which programs were checked.
     pub seeds: Range<u64>,
 }
 
-/// It never changes, so the same place is the same class.
+/// Compares by address, which is enough because a `Graded` never changes.
 impl PartialEq for Graded {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
@@ -49,15 +49,17 @@ pub struct Props {
     pub lang: Lang,
 }
 
-/// A gradebook or a roster that was chosen, with its name, or why it is none.
-type Book = Option<Result<Rc<(String, Gradebook)>, String>>;
+/// A gradebook or roster with its file name, or why the file could not be read. `None` until a file is chosen.
+type ClassListFile = Option<Result<Rc<(String, Gradebook)>, String>>;
 
 /// What the teacher has chosen beside the results.
 struct Choices {
+    /// Whether copies of the site's own solutions and examples earn points.
     counts_sites: UseStateHandle<bool>,
+    /// Whether runs that may have been part of the question earn points. `None` until the teacher decides.
     counts_shared: UseStateHandle<Option<bool>>,
-    book: UseStateHandle<Book>,
-    roster: UseStateHandle<Book>,
+    book: UseStateHandle<ClassListFile>,
+    roster: UseStateHandle<ClassListFile>,
 }
 
 #[component]
@@ -72,32 +74,32 @@ pub fn Results(props: &Props) -> Html {
     rules.counts_sites = *choices.counts_sites;
     rules.counts_shared = *choices.counts_shared;
     let lists = [&choices.book, &choices.roster].map(chosen_list);
-    let given = (props.graded.clone(), rules, lists, props.syllabus.briefs.clone(), props.lang);
-    let judged = use_memo(given, |(graded, rules, lists, briefs, lang)| {
+    let dependencies = (props.graded.clone(), rules, lists, props.syllabus.briefs.clone(), props.lang);
+    let marking = use_memo(dependencies, |(graded, rules, lists, briefs, lang)| {
         let graded = graded.clone()?;
         let list = lists.iter().flatten().map(|list| list.1.clone()).reduce(|book, roster| book.with_roster(&roster));
         let marks = Marks::of(&graded.pile.students, &graded.checked, rules, list.as_ref(), *lang);
         let fitting = FittingCourse::find(&graded, &marks, list.as_ref(), *lang);
-        Some((Rc::new(Shown { graded, marks, briefs: briefs.clone(), lang: *lang }), fitting))
+        Some((Rc::new(MarkedClass { graded, marks, briefs: briefs.clone(), lang: *lang }), fitting))
     });
-    Option::as_ref(&judged)
+    Option::as_ref(&marking)
         .map_or_else(Html::default, |(shown, fitting)| view(props, shown, fitting.as_ref(), &choices))
 }
 
-fn chosen_list(book: &UseStateHandle<Book>) -> Option<Rc<(String, Gradebook)>> {
+fn chosen_list(book: &UseStateHandle<ClassListFile>) -> Option<Rc<(String, Gradebook)>> {
     book.as_ref()?.clone().ok()
 }
 
-fn view(props: &Props, shown: &Rc<Shown>, fitting: Option<&FittingCourse>, choices: &Choices) -> Html {
+fn view(props: &Props, shown: &Rc<MarkedClass>, fitting: Option<&FittingCourse>, choices: &Choices) -> Html {
     let (lang, lab, graded) = (props.lang, LabStrings::of(props.lang), &shown.graded);
     let Choices { counts_sites, counts_shared, book, roster } = choices;
-    let filled = chosen_list(book);
-    let has_list = filled.is_some() || chosen_list(roster).is_some();
+    let gradebook = chosen_list(book);
+    let has_list = gradebook.is_some() || chosen_list(roster).is_some();
     let marks = &shown.marks;
     let solved = marks.findings.iter().filter(|it| it.is_solved).count();
     let counts = [marks.findings.len(), marks.findings.len(), solved].map(|count| count.to_string());
     let doubts = marks.doubts(&graded.pile);
-    let is_clear = doubts.is_empty();
+    let has_no_doubts = doubts.is_empty();
     let asks_shared = counts_shared.is_some() || doubts.iter().any(|doubt| doubt.remedy == Remedy::SharedRuns);
     let unfilled = has_list.then(|| marks.unfilled(lang)).into_iter().flatten();
     html! {
@@ -112,9 +114,9 @@ fn view(props: &Props, shown: &Rc<Shown>, fitting: Option<&FittingCourse>, choic
                 ) }</p>
             }
             { fitting.map(|course| course.view(&props.on_course, lang)) }
-            if is_clear {
+            if has_no_doubts {
                 { marks.copies(lang).map(|words| copies(words, counts_sites, lang)) }
-                { bars(shown, lang) }
+                { task_bars(shown, lang) }
                 <MarksTable shown={shown.clone()} />
                 <div class="beside__list" data-role="cautions">
                     { for marks.cautions(lang).into_iter().chain(unfilled).map(|words| html! { <p class="notice">{ words }</p> }) }
@@ -125,14 +127,14 @@ fn view(props: &Props, shown: &Rc<Shown>, fitting: Option<&FittingCourse>, choic
             if asks_shared {
                 { shared_runs(counts_shared, lang) }
             }
-            { lists_row(is_clear.then_some(shown), book, roster, lang) }
-            if let Some(book) = filled.filter(|_| is_clear) {
+            { lists_row(has_no_doubts.then_some(shown), book, roster, lang) }
+            if let Some(book) = gradebook.filter(|_| has_no_doubts) {
                 <Filling key={&*book.0} book={book.clone()} shown={shown.clone()} />
             }
             <details>
                 <summary>{ lang.pick("Every hand-in", "每一份提交") }</summary>
                 <HandIns shown={shown.clone()} />
-                <button type="button" class="btn" data-role="save-grades" onclick={saving(shown, "grades.csv", grades)}>
+                <button type="button" class="btn" data-role="save-grades" onclick={save_on_click(shown, "grades.csv", grades_csv)}>
                     { lang.pick("Download as CSV", "下载为 CSV") }
                 </button>
             </details>
@@ -140,19 +142,23 @@ fn view(props: &Props, shown: &Rc<Shown>, fitting: Option<&FittingCourse>, choic
     }
 }
 
-fn saving(shown: &Rc<Shown>, file: &'static str, text: fn(&Shown) -> String) -> Callback<MouseEvent> {
+fn save_on_click(
+    shown: &Rc<MarkedClass>,
+    file: &'static str,
+    text: fn(&MarkedClass) -> String,
+) -> Callback<MouseEvent> {
     let shown = shown.clone();
     Callback::from(move |_| save(file, &text(&shown)).unwrap_or_default())
 }
 
 /// The buttons that save the marks, if there are any, and that choose a list of the class.
 fn lists_row(
-    shown: Option<&Rc<Shown>>,
-    book: &UseStateHandle<Book>,
-    roster: &UseStateHandle<Book>,
+    shown: Option<&Rc<MarkedClass>>,
+    book: &UseStateHandle<ClassListFile>,
+    roster: &UseStateHandle<ClassListFile>,
     lang: Lang,
 ) -> Html {
-    let chosen = |list: &UseStateHandle<Book>| {
+    let chosen = |list: &UseStateHandle<ClassListFile>| {
         let setter = list.setter();
         match &**list {
             None => Html::default(),
@@ -172,10 +178,10 @@ fn lists_row(
             <div class="beside__row">
                 if let Some(shown) = shown {
                     <button type="button" class="btn btn--primary" data-role="save-marks"
-                        onclick={saving(shown, "marks.csv", |shown| shown.marks.csv())}>{ lang.pick("Download the marks", "下载成绩") }</button>
+                        onclick={save_on_click(shown, "marks.csv", |shown| shown.marks.csv())}>{ lang.pick("Download the marks", "下载成绩") }</button>
                 }
-                { chooser(lang.pick("Fill a gradebook…", "填入成绩册……"), "gradebook", &choosing(book.setter(), Gradebook::read, lang)) }
-                { chooser(lang.pick("Choose a roster…", "选择名单……"), "roster", &choosing(roster.setter(), Gradebook::read_roster, lang)) }
+                { chooser(lang.pick("Fill a gradebook…", "填入成绩册……"), "gradebook", &class_list_reader(book.setter(), Gradebook::read, lang)) }
+                { chooser(lang.pick("Choose a roster…", "选择名单……"), "roster", &class_list_reader(roster.setter(), Gradebook::read_roster, lang)) }
                 { chosen(book) }
                 { chosen(roster) }
             </div>
@@ -203,16 +209,16 @@ fn programs(graded: &Graded, lang: Lang) -> Html {
     }
 }
 
-/// What `netsplit grade` prints, with the mark by which Excel knows UTF-8.
-fn grades(shown: &Shown) -> String {
+/// The CSV that `netsplit grade` prints, after a byte order mark so that Excel reads it as UTF-8.
+fn grades_csv(shown: &MarkedClass) -> String {
     let all = shown.graded.checked.iter().zip(&shown.marks.findings);
     let all = all.map(|(one, finding)| finding.cells(one, shown.lang));
     let lines = all.map(|cells| csv(cells.each_ref().map(|cell| &**cell)) + "\n");
     format!("\u{feff}{}\n{}", csv(COLUMNS), lines.collect::<String>())
 }
 
-fn choosing(
-    book: UseStateSetter<Book>,
+fn class_list_reader(
+    book: UseStateSetter<ClassListFile>,
     read: fn(&[u8], Lang) -> Result<Gradebook, String>,
     lang: Lang,
 ) -> Callback<Vec<File>> {
@@ -231,7 +237,7 @@ fn choosing(
 }
 
 /// For each task, how many of the students have its point.
-fn bars(Shown { marks, briefs, .. }: &Shown, lang: Lang) -> Html {
+fn task_bars(MarkedClass { marks, briefs, .. }: &MarkedClass, lang: Lang) -> Html {
     let all = marks.marks.len();
     let bar = |(column, task): (usize, &String)| {
         let best = marks.marks.iter().filter_map(|mark| mark.hand_ins[column]);
@@ -266,7 +272,7 @@ fn copies(words: String, counts_sites: &UseStateHandle<bool>, lang: Lang) -> Htm
     }
 }
 
-/// The choice whose the runs are that may be part of the question.
+/// Asks whether runs that may have been part of the question count as the students' own work.
 fn shared_runs(counts: &UseStateHandle<Option<bool>>, lang: Lang) -> Html {
     let label = say!(lang, "Runs that may be part of the question", "可能是题目自带的运行");
     let choices = [

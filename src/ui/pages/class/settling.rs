@@ -1,11 +1,12 @@
-//! What stands in the place of the marks while it is unclear whose some work is.
+//! Shown instead of the marks while some work cannot be matched to a student. It lists each problem (a `Doubt`) with
+//! its remedy, and lets the teacher say which columns hold names and IDs.
 
 use crate::homework::intake::{Columns, Doubt, Remedy};
 use crate::i18n::{Lang, say};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// More doubts than these mostly have one cause.
+/// Further doubts are left out, since a long list usually has a single cause.
 const DOUBTS_SHOWN: usize = 8;
 
 #[derive(PartialEq, Properties)]
@@ -19,7 +20,7 @@ pub struct Props {
 #[component]
 pub fn Settling(props: &Props) -> Html {
     let (lang, count) = (props.lang, props.doubts.len());
-    let told = |doubt: &Doubt| {
+    let notice = |doubt: &Doubt| {
         let words = &doubt.words;
         let words = match doubt.remedy {
             Remedy::Columns(_) => {
@@ -43,33 +44,34 @@ pub fn Settling(props: &Props) -> Html {
         <div class="beside__list" data-role="doubts">
             <div class="beside__list" role="alert">
                 <p><strong>{ say!(lang, "There are no marks yet. Points to settle first: {count}.", "暂时还没有成绩：有 {count} 处需要先弄清楚。") }</strong></p>
-                { for props.doubts.iter().take(DOUBTS_SHOWN).map(told) }
+                { for props.doubts.iter().take(DOUBTS_SHOWN).map(notice) }
             </div>
             if let Some(titles) = titles {
-                <Choice {titles} on_columns={&props.on_columns} {lang} />
+                <ColumnChooser {titles} on_columns={&props.on_columns} {lang} />
             }
         </div>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct ChoiceProps {
+struct ColumnChooserProps {
     titles: Vec<String>,
     on_columns: Callback<Columns>,
     lang: Lang,
 }
 
+/// Chooses three columns: the name, the rest of the name, and the ID.
 #[component]
-fn Choice(props: &ChoiceProps) -> Html {
+fn ColumnChooser(props: &ColumnChooserProps) -> Html {
     let (lang, chosen) = (props.lang, use_state(|| [None::<usize>; 3]));
-    let field = |at: usize, role, words: &str| {
+    let field = |index: usize, role, words: &str| {
         let state = chosen.clone();
         let choose = Callback::from(move |column| {
-            state.set(std::array::from_fn(|own| if own == at { column } else { state[own] }))
+            state.set(std::array::from_fn(|other| if other == index { column } else { state[other] }))
         });
-        select(words.to_owned(), role, &props.titles, chosen[at], choose)
+        select(words.to_owned(), role, &props.titles, chosen[index], choose)
     };
-    let [first, last, id] = chosen.map(|column| column.map(|at| (at + 1).to_string()));
+    let [first, last, id] = chosen.map(|column| column.map(|index| (index + 1).to_string()));
     let mut columns = Columns::default();
     (columns.names, columns.id) = (first.into_iter().chain(last).collect(), id);
     let disabled = columns == Columns::default();
@@ -84,7 +86,7 @@ fn Choice(props: &ChoiceProps) -> Html {
     }
 }
 
-/// A list of a table's columns to choose from.
+/// A drop-down list of `titles`, after a blank option that stands for `None`.
 pub fn select(
     label: String,
     role: &'static str,
@@ -95,8 +97,8 @@ pub fn select(
     let onchange = on_chosen.reform(|event: Event| {
         usize::try_from(event.target_unchecked_into::<HtmlSelectElement>().selected_index() - 1).ok()
     });
-    let option = |(at, title): (usize, &String)| {
-        html! { <option selected={chosen == Some(at)}>{ if title.is_empty() { (at + 1).to_string() } else { title.clone() } }</option> }
+    let option = |(index, title): (usize, &String)| {
+        html! { <option selected={chosen == Some(index)}>{ if title.is_empty() { (index + 1).to_string() } else { title.clone() } }</option> }
     };
     html! {
         <label class="field">

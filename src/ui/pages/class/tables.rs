@@ -22,17 +22,19 @@ use yew::prelude::*;
 /// The most rows on a page, and the most cells.
 const ROWS_MAX: usize = 50;
 const CELLS_MAX: usize = 1_000;
+/// The columns besides the tasks: name, total and notes.
+const FIXED_COLUMNS: usize = 3;
 
 /// A class with its marks.
-pub struct Shown {
+pub struct MarkedClass {
     pub graded: Rc<Graded>,
     pub marks: Marks,
     pub briefs: Vec<SetBrief>,
     pub lang: Lang,
 }
 
-/// It never changes, so the same place is the same marks.
-impl PartialEq for Shown {
+/// Compares by address, which is enough because the value never changes.
+impl PartialEq for MarkedClass {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
@@ -40,7 +42,7 @@ impl PartialEq for Shown {
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    pub shown: Rc<Shown>,
+    pub shown: Rc<MarkedClass>,
 }
 
 /// The title of `lesson/task`.
@@ -62,7 +64,7 @@ pub fn task_title(task: &str, set: &[SetBrief], lang: Lang) -> AttrValue {
 
 /// What the rows are sorted by.
 #[derive(Copy, Clone, PartialEq)]
-enum By {
+enum SortBy {
     Name,
     Task(usize),
     Total,
@@ -72,45 +74,51 @@ enum By {
 #[component]
 pub fn MarksTable(props: &Props) -> Html {
     let (shown, lang) = (&*props.shown, props.shown.lang);
-    let (marks, order) = (&shown.marks, use_state(|| (By::Name, false)));
-    let (by, is_turned) = *order;
+    let (marks, order) = (&shown.marks, use_state(|| (SortBy::Name, false)));
+    let (sort_by, is_reversed) = *order;
     let mut rows: Vec<&Mark> = marks.marks.iter().collect();
     rows.sort_by_key(|mark| {
-        Reverse(match by {
-            By::Name => 0,
-            By::Task(at) => {
-                mark.hand_ins.get(at).copied().flatten().map_or(0, |at| 1 + usize::from(marks.findings[at].counts))
-            }
-            By::Total => mark.total as usize,
-            By::Notes => mark.notes.len(),
+        Reverse(match sort_by {
+            SortBy::Name => 0,
+            // Hand-ins that earn the point come first, then other hand-ins, then students without one.
+            SortBy::Task(index) => mark
+                .hand_ins
+                .get(index)
+                .copied()
+                .flatten()
+                .map_or(0, |index| 1 + usize::from(marks.findings[index].counts)),
+            SortBy::Total => mark.total as usize,
+            SortBy::Notes => mark.notes.len(),
         })
     });
-    if is_turned {
+    if is_reversed {
         rows.reverse();
     }
-    let (page, pager) = use_pages(rows.len(), (CELLS_MAX / (marks.tasks.len() + 3)).clamp(1, ROWS_MAX), lang);
-    let head = |of: By, words: AttrValue, title: Option<AttrValue>| {
+    let (page, pager) =
+        use_pages(rows.len(), (CELLS_MAX / (marks.tasks.len() + FIXED_COLUMNS)).clamp(1, ROWS_MAX), lang);
+    let head = |column: SortBy, words: AttrValue, title: Option<AttrValue>| {
         let order = order.setter();
-        let way = ["descending", "ascending"][usize::from((of == By::Name) != is_turned)];
+        let direction = ["descending", "ascending"][usize::from((column == SortBy::Name) != is_reversed)];
         html! {
-            <th scope="col" aria-sort={(of == by).then_some(way)}>
+            <th scope="col" aria-sort={(column == sort_by).then_some(direction)}>
                 <button type="button" class="btn btn--quiet" aria-label={title.clone().map(|title| format!("{words}. {title}"))} {title}
-                    onclick={move |_| order.set((of, of == by && !is_turned))}>{ words }</button>
+                    onclick={move |_| order.set((column, column == sort_by && !is_reversed))}>{ words }</button>
             </th>
         }
     };
     let tasks = marks.tasks.iter().enumerate();
-    let tasks = tasks
-        .map(|(at, task)| head(By::Task(at), (at + 1).to_string().into(), Some(task_title(task, &shown.briefs, lang))));
+    let tasks = tasks.map(|(index, task)| {
+        head(SortBy::Task(index), (index + 1).to_string().into(), Some(task_title(task, &shown.briefs, lang)))
+    });
     html! {
         <>
             <div class="marks" tabindex="0" role="group" aria-label={lang.pick("Marks", "成绩")} data-role="marks">
                 <table>
                     <thead><tr>
-                        { head(By::Name, LabStrings::of(lang).grade_name.into(), None) }
-                        { head(By::Total, lang.pick("Total", "总分").into(), None) }
+                        { head(SortBy::Name, LabStrings::of(lang).grade_name.into(), None) }
+                        { head(SortBy::Total, lang.pick("Total", "总分").into(), None) }
                         { for tasks }
-                        { head(By::Notes, lang.pick("Notes", "备注").into(), None) }
+                        { head(SortBy::Notes, lang.pick("Notes", "备注").into(), None) }
                     </tr></thead>
                     <tbody>{ for rows[page].iter().map(|mark| mark_row(shown, mark)) }</tbody>
                 </table>
@@ -121,7 +129,7 @@ pub fn MarksTable(props: &Props) -> Html {
 }
 
 /// A note on a task begins with the task's id, which heads its column in a file. The page shows the title instead.
-fn with_title(note: &str, shown: &Shown) -> String {
+fn with_title(note: &str, shown: &MarkedClass) -> String {
     let (task, rest) = note.split_at(note.find([':', '：']).unwrap_or(0));
     if shown.marks.tasks.iter().any(|it| it == task) {
         format!("{}{rest}", task_title(task, &shown.briefs, shown.lang))
@@ -130,14 +138,14 @@ fn with_title(note: &str, shown: &Shown) -> String {
     }
 }
 
-fn mark_row(shown: &Shown, mark: &Mark) -> Html {
-    let cell = |at: &Option<usize>| {
-        let Some(at) = *at else {
+fn mark_row(shown: &MarkedClass, mark: &Mark) -> Html {
+    let cell = |index: &Option<usize>| {
+        let Some(index) = *index else {
             return html! { <td /> };
         };
-        let counts = shown.marks.findings[at].counts;
+        let counts = shown.marks.findings[index].counts;
         let point = html! { if counts { { "1" } } else { { "0" } } };
-        html! { <td class={counts.then_some("marks__point")}>{ to_run(&shown.graded.checked[at], point, shown.lang) }</td> }
+        html! { <td class={counts.then_some("marks__point")}>{ run_link(&shown.graded.checked[index], point, shown.lang) }</td> }
     };
     html! {
         <tr>
@@ -150,14 +158,14 @@ fn mark_row(shown: &Shown, mark: &Mark) -> Html {
 }
 
 /// A link to the run of a hand-in, if it has one. It opens beside the results.
-fn to_run(one: &Checked, words: Html, lang: Lang) -> Html {
-    let (lesson, task) = one.task.as_ref().and_then(|task| task.split_once('/')).unwrap_or_default();
-    let address = |link: &String| match one.is_program() {
+fn run_link(hand_in: &Checked, words: Html, lang: Lang) -> Html {
+    let (lesson, task) = hand_in.task.as_ref().and_then(|task| task.split_once('/')).unwrap_or_default();
+    let address = |link: &String| match hand_in.is_program() {
         true => Some(run_address(workshop::ID, link)),
         false if is_quiz(task) => Some(site_url::site() + &solution_hash(LessonRoute::start(lesson), task, link)),
         false => Some(as_scorecard(run_address(&lesson_of(link).ok()?, link), link, task)),
     };
-    match one.link.as_ref().and_then(address) {
+    match hand_in.link.as_ref().and_then(address) {
         Some(href) => {
             html! { <a {href} target="_blank" rel="noopener" title={LabStrings::of(lang).open_run}>{ words }</a> }
         }
@@ -170,9 +178,9 @@ pub fn HandIns(props: &Props) -> Html {
     let (shown, lang) = (&*props.shown, props.shown.lang);
     let lab = LabStrings::of(lang);
     let (page, pager) = use_pages(shown.graded.checked.len(), ROWS_MAX, lang);
-    let row = |at: usize| {
-        let one = &shown.graded.checked[at];
-        let grade = shown.marks.findings[at].grade(one, lang);
+    let row = |index: usize| {
+        let hand_in = &shown.graded.checked[index];
+        let grade = shown.marks.findings[index].grade(hand_in, lang);
         let [name, task, _, why, steps, faults, _] = grade.cells();
         let (class, sign, word) = match grade.solved {
             true => ("grade grade--good", Sign::Holds, lab.grade_yes),
@@ -181,7 +189,7 @@ pub fn HandIns(props: &Props) -> Html {
         html! {
             <tr {class} data-solved={grade.solved.to_string()}>
                 <th scope="row">{ name }</th>
-                <td class="marks__task">{ to_run(one, html! { <span title={task.clone()}>{ task_title(&task, &shown.briefs, lang) }</span> }, lang) }</td>
+                <td class="marks__task">{ run_link(hand_in, html! { <span title={task.clone()}>{ task_title(&task, &shown.briefs, lang) }</span> }, lang) }</td>
                 <td class="grade__light">{ icon(sign) }{ word }</td>
                 <td class="marks__notes">{ why }</td>
                 <td>{ steps }</td>

@@ -1,4 +1,4 @@
-//! Reads what was handed in and replays it: in a thread, or where there is none between the page's frames.
+//! Reads the hand-ins and replays them. This runs in a web worker or, if there is none, between the page's frames.
 
 use super::programs::{Halt, Programs};
 use crate::homework::check::{Checked, Checker};
@@ -16,26 +16,28 @@ use serde::{Deserialize, Serialize};
 use std::mem::take;
 use std::ops::Range;
 
-/// What is to be graded.
+/// A grading job. In its encoded form, the contents of the files follow it.
 #[derive(Serialize, Deserialize)]
 pub struct Order {
-    /// Each file's name, and how many of the bytes that follow the order are its own.
+    /// Each file's name and length in bytes.
     pub files: Vec<(String, usize)>,
     pub tasks: Vec<TaskName>,
     /// The assignments that the course sets.
     pub assignments: Vec<String>,
     pub columns: Columns,
-    /// Those on which programs are checked.
+    /// The seeds on which programs are checked.
     pub seeds: Range<u64>,
     pub lang: String,
 }
 
-/// How far the work has come.
+/// A progress report.
 #[derive(Serialize, Deserialize)]
 pub enum News {
-    /// All files are read: the pile without its hand-ins, how many those are, and the files that were refused.
+    /// All files are read. It has what they held apart from the hand-ins, the number of hand-ins, and a message for
+    /// each refused file.
     Read(Pile, usize, Vec<String>),
-    /// So many more hand-ins are replayed. If the next is a program, how many runs it has passed.
+    /// The number of hand-ins replayed since the last report, and their results. While a program is being checked, the
+    /// last value is how many runs it has passed.
     Checked(usize, Vec<Checked>, Option<u64>),
 }
 
@@ -62,7 +64,8 @@ pub async fn in_thread(order: Vec<u8>, post: crate::ui::lab::worker::Post) -> bo
     grade(&order, Host::Thread, &post).await
 }
 
-/// Carries out an order, for as long as `post` wants news. False if it cannot.
+/// Grades an encoded [`Order`], and stops early once `post` returns false. Returns false if the order cannot be
+/// decoded, or something that it needs fails to load.
 pub async fn grade(order: &[u8], host: Host, post: &dyn Fn(News) -> bool) -> bool {
     let Ok((order, mut bytes)) = postcard::take_from_bytes::<Order>(order) else {
         return false;
@@ -71,8 +74,8 @@ pub async fn grade(order: &[u8], host: Host, post: &dyn Fn(News) -> bool) -> boo
     let mut intake = Intake::new(&order.tasks, lang).with_assignments(&order.assignments).with_columns(order.columns);
     let mut refused = Vec::new();
     for (name, length) in &order.files {
-        let own = bytes.split_off(..*length).unwrap_or_default();
-        refused.extend(intake.add(name, own).err());
+        let contents = bytes.split_off(..*length).unwrap_or_default();
+        refused.extend(intake.add(name, contents).err());
     }
     let mut pile = intake.finish();
     let hand_ins = take(&mut pile.hand_ins);
@@ -80,39 +83,40 @@ pub async fn grade(order: &[u8], host: Host, post: &dyn Fn(News) -> bool) -> boo
     let checker = Checker::new(chunks::entry, &lessons::stored_links(), lang);
     let mut programs = Programs::new(order.seeds, lang);
     let every_ms = host.slice_ms();
-    let mut pace = Pace { post, every_ms, due_ms: Date::now() + every_ms, count: 0, checked: Vec::new() };
+    let mut reporter = Reporter { post, every_ms, due_ms: Date::now() + every_ms, count: 0, checked: Vec::new() };
     for hand_in in &hand_ins {
-        let lesson = lesson_of(&hand_in.row.cells[2]).ok();
+        let link = &hand_in.row.cells[2];
+        let lesson = lesson_of(link).ok();
         if let Some(lesson) = lesson.and_then(|lesson| chunks::known_id(&lesson))
             && Chunk::Whole(lesson).fetch().await.is_err()
         {
             return false;
         }
         if let Some(code) = Code::of(hand_in, lang) {
-            let on_run = async |runs| pace.goes_on(Some(runs)).await;
+            let on_run = async |runs| reporter.report_if_due(Some(runs)).await;
             match programs.check(hand_in, &code, on_run).await {
-                Ok(checked) => pace.checked.push(checked),
-                Err(Halt::Unwanted) => return true,
+                Ok(checked) => reporter.checked.push(checked),
+                Err(Halt::Cancelled) => return true,
                 Err(Halt::NoPython(_)) if host == Host::Thread => return false,
-                Err(Halt::NoPython(row)) => pace.checked.push(*row),
+                Err(Halt::NoPython(row)) => reporter.checked.push(*row),
             }
         } else if let Some(sheet) = AnswerSheet::handed_in(hand_in) {
             let Ok(score) = fetch_score(&sheet).await else { return false };
-            pace.checked.push(sheet.checked(hand_in, score, lang));
+            reporter.checked.push(sheet.checked(hand_in, score, lang));
         } else {
-            pace.checked.extend(checker.check(hand_in));
+            reporter.checked.extend(checker.check(hand_in));
         }
-        pace.count += 1;
-        if !pace.goes_on(None).await {
+        reporter.count += 1;
+        if !reporter.report_if_due(None).await {
             return true;
         }
     }
-    pace.tell(None);
+    reporter.report(None);
     true
 }
 
-/// The results since the last news, and when the next is due.
-struct Pace<'a> {
+/// Collects results, and posts them at intervals.
+struct Reporter<'a> {
     post: &'a dyn Fn(News) -> bool,
     every_ms: f64,
     due_ms: f64,
@@ -120,17 +124,17 @@ struct Pace<'a> {
     checked: Vec<Checked>,
 }
 
-impl Pace<'_> {
-    fn tell(&mut self, runs: Option<u64>) -> bool {
+impl Reporter<'_> {
+    fn report(&mut self, runs: Option<u64>) -> bool {
         (self.post)(News::Checked(take(&mut self.count), take(&mut self.checked), runs))
     }
 
     /// Posts news and lets a frame pass, if that is due. False once no more news is wanted.
-    async fn goes_on(&mut self, runs: Option<u64>) -> bool {
+    async fn report_if_due(&mut self, runs: Option<u64>) -> bool {
         if Date::now() < self.due_ms {
             return true;
         }
-        let is_wanted = self.tell(runs);
+        let is_wanted = self.report(runs);
         next_task().await;
         self.due_ms = Date::now() + self.every_ms;
         is_wanted

@@ -16,8 +16,8 @@ use crate::ui::stage::pick::toggled;
 use crate::ui::stage::{Painter, Pick, Stage};
 use crate::ui::widgets::icons::{Sign, icon};
 use kit::board::Staging;
-use pasted_links::Own;
-pub use runs::Shown;
+use pasted_links::PastedLinks;
+pub use runs::ShownComparison;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -26,7 +26,7 @@ const LINGER_MS: u64 = 600;
 /// The speeds to choose from, in thousandths of real time.
 const SPEEDS: [u32; 3] = [50, 250, 1_000];
 /// How much time is skipped at once.
-const AHEAD: Micros = Micros::from_s(10);
+const SKIP: Micros = Micros::from_s(10);
 
 /// The properties of the page.
 #[derive(PartialEq, Properties)]
@@ -48,7 +48,7 @@ pub fn ComparePage(props: &PageProps) -> Html {
     };
     let lessons = runs::lessons(detail);
     let chunks: Vec<Chunk> = lessons.into_iter().map(Chunk::Lesson).collect();
-    let coming = use_chunks(&chunks);
+    let placeholder = use_chunks(&chunks);
     let link = |comparison: &'static Comparison| {
         let here = detail == comparison.id;
         html! {
@@ -57,9 +57,9 @@ pub fn ComparePage(props: &PageProps) -> Html {
             </a>
         }
     };
-    let shown = match coming {
-        Some(coming) => coming,
-        None => match Shown::of(detail, lang) {
+    let shown = match placeholder {
+        Some(placeholder) => placeholder,
+        None => match ShownComparison::of(detail, lang) {
             Ok(shown) => html! { <Compare key={detail} {lang} shown={Rc::new(shown)} /> },
             Err(problem) => problem,
         },
@@ -69,7 +69,7 @@ pub fn ComparePage(props: &PageProps) -> Html {
             <h1>{ Strings::of(lang).compare }</h1>
             <nav class="beside__row beside__choices" aria-label={Strings::of(lang).compare}>{ for COMPARISONS.iter().map(link) }</nav>
             { shown }
-            <Own {lang} />
+            <PastedLinks {lang} />
         </>
     }
 }
@@ -92,10 +92,10 @@ pub struct Props {
     /// The reader's language.
     pub lang: Lang,
     /// The comparison to show.
-    pub shown: Rc<Shown>,
+    pub shown: Rc<ShownComparison>,
 }
 
-/// The component is keyed by the page location that it represents.
+/// Ignores `shown`: another comparison has another key, and so gets a new component.
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         self.lang == other.lang
@@ -109,9 +109,9 @@ pub enum Msg {
     /// Play, or pause.
     Toggle,
     /// Ten seconds later.
-    Ahead,
+    SkipAhead,
     /// From the beginning, with this seed.
-    Begin(u64),
+    RestartWithSeed(u64),
     /// How fast, in thousandths of real time.
     Speed(u32),
     /// Something was clicked on the stage of this run.
@@ -130,7 +130,7 @@ pub struct Compare {
     playing: bool,
     speed_milli: u32,
     /// The time that is being skipped to.
-    ahead: Option<Micros>,
+    skip_to: Option<Micros>,
 }
 
 /// How a run is drawn.
@@ -155,7 +155,7 @@ impl Component for Compare {
             pace: Pace::default(),
             playing: false,
             speed_milli: SPEEDS[1],
-            ahead: None,
+            skip_to: None,
         };
         compare.draw(ctx);
         // Do not autoplay if the reader prefers reduced motion.
@@ -174,18 +174,18 @@ impl Component for Compare {
         match msg {
             Msg::Frame(frame_ms) => self.frame(frame_ms),
             Msg::Toggle => self.play(!self.playing),
-            Msg::Ahead => {
-                self.ahead = Some(self.runs.now() + AHEAD);
+            Msg::SkipAhead => {
+                self.skip_to = Some(self.runs.now() + SKIP);
                 self.frames.start();
             }
-            Msg::Begin(seed) => {
+            Msg::RestartWithSeed(seed) => {
                 self.runs = ctx.props().shown.runs.begin(seed);
-                (self.seed, self.ahead) = (seed, None);
+                (self.seed, self.skip_to) = (seed, None);
                 self.views.clear();
             }
             Msg::Speed(speed_milli) => self.speed_milli = speed_milli,
-            Msg::Pick(place, pick) => self.pick(place, pick),
-            Msg::Open(place) => self.open(place),
+            Msg::Pick(index, pick) => self.pick(index, pick),
+            Msg::Open(index) => self.open(index),
         }
         self.draw(ctx);
         true
@@ -194,7 +194,7 @@ impl Component for Compare {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { lang, shown } = ctx.props();
         let sides = self.runs.sides().zip(&self.views).zip(&shown.names);
-        let stages = sides.enumerate().map(|(place, ((_, view), name))| self.stage(ctx, place, view, name));
+        let stages = sides.enumerate().map(|(index, ((_, view), name))| self.stage(ctx, index, view, name));
         html! {
             <section data-seed={self.seed.to_string()} data-playing={self.playing.to_string()}>
                 <h2 class="unseen">{ shown.title.clone() }</h2>
@@ -203,7 +203,7 @@ impl Component for Compare {
                 <div class="compare">{ for stages }</div>
                 <p>{ LabStrings::of(*lang).compare_intro }</p>
                 if self.runs.is_over() { <p class="notice" role="status">{ LabStrings::of(*lang).compare_over }</p> }
-                { numbers(*lang, &self.runs, shown, &ctx.link().callback(Msg::Open)) }
+                { costs_table(*lang, &self.runs, shown, &ctx.link().callback(Msg::Open)) }
                 <p>{ shown.words }</p>
             </section>
         }
@@ -222,9 +222,9 @@ impl Compare {
 
     fn frame(&mut self, frame_ms: f64) {
         let now = self.runs.now();
-        if let Some(until) = self.ahead {
+        if let Some(until) = self.skip_to {
             if self.runs.advance(until, STEPS_PER_FRAME) || self.runs.now() == now {
-                self.ahead = None;
+                self.skip_to = None;
                 // The clock goes on from here.
                 self.play(self.playing);
             }
@@ -253,9 +253,9 @@ impl Compare {
         }
     }
 
-    fn open(&self, place: usize) {
-        let (run, _) = self.runs.sides().nth(place).expect("a button for each run");
-        // A run of so few acts fits into a link.
+    fn open(&self, index: usize) {
+        let (run, _) = self.runs.sides().nth(index).expect("a button for each run");
+        // A comparison's run has few inputs, so it is not too long for a link.
         if let Ok(link) = run.link() {
             let route = LessonRoute { run: Some(link), ..LessonRoute::start(run.about().id) };
             go_to(&route.hash());
@@ -263,11 +263,11 @@ impl Compare {
     }
 
     /// Breaks or repairs the clicked item in every run.
-    fn pick(&mut self, place: usize, pick: Pick) {
-        let Some(View { staging, .. }) = self.views.get(place) else {
+    fn pick(&mut self, index: usize, pick: Pick) {
+        let Some(View { staging, .. }) = self.views.get(index) else {
             return;
         };
-        // A message is another one in each run.
+        // A message exists in only one of the runs, so it cannot be dropped in all.
         if matches!(pick, Pick::Message(_)) {
             return;
         }
@@ -276,13 +276,13 @@ impl Compare {
         }
     }
 
-    fn stage(&self, ctx: &Context<Self>, place: usize, view: &View, name: &str) -> Html {
+    fn stage(&self, ctx: &Context<Self>, index: usize, view: &View, name: &str) -> Html {
         html! {
-            <figure key={place} class="glimpse">
+            <figure key={index} class="glimpse">
                 <figcaption><strong>{ name.to_owned() }</strong></figcaption>
                 <div class="stage">
                     <Deferred><Stage staging={view.staging.clone()} lang={ctx.props().lang} painter={view.painter.clone()}
-                        on_pick={ctx.link().callback(move |pick| Msg::Pick(place, pick))} /></Deferred>
+                        on_pick={ctx.link().callback(move |pick| Msg::Pick(index, pick))} /></Deferred>
                 </div>
             </figure>
         }
@@ -308,13 +308,13 @@ impl Compare {
                 <button type="button" class="btn btn--primary" onclick={link.callback(|_: MouseEvent| Msg::Toggle)}>
                     { icon(sign) }{ name }
                 </button>
-                <button type="button" class="btn" onclick={link.callback(|_: MouseEvent| Msg::Ahead)}>
+                <button type="button" class="btn" onclick={link.callback(|_: MouseEvent| Msg::SkipAhead)}>
                     { lab.compare_ahead }
                 </button>
-                <button type="button" class="btn" onclick={link.callback(move |_: MouseEvent| Msg::Begin(seed))}>
+                <button type="button" class="btn" onclick={link.callback(move |_: MouseEvent| Msg::RestartWithSeed(seed))}>
                     { icon(Sign::Restart) }{ strings.actions().restart }
                 </button>
-                <button type="button" class="btn" onclick={link.callback(move |_: MouseEvent| Msg::Begin(seed + 1))}>
+                <button type="button" class="btn" onclick={link.callback(move |_: MouseEvent| Msg::RestartWithSeed(seed + 1))}>
                     { icon(Sign::Seed) }{ strings.actions().new_seed }
                 </button>
                 <span class="beside__row" role="group" aria-label={strings.actions().speed}>{ for SPEEDS.map(speed) }</span>
@@ -325,21 +325,21 @@ impl Compare {
 }
 
 /// The costs and results of each run.
-fn numbers(lang: Lang, runs: &SideBySide, shown: &Shown, on_open: &Callback<usize>) -> Html {
+fn costs_table(lang: Lang, runs: &SideBySide, shown: &ShownComparison, on_open: &Callback<usize>) -> Html {
     let lab = LabStrings::of(lang);
-    let row = |(place, ((run, tally), name)): (usize, ((&dyn Session, &Tally), &String))| {
+    let row = |(index, ((run, tally), name)): (usize, ((&dyn Session, &Tally), &String))| {
         let now = run.status().now;
-        let each = tally.bytes.checked_div(tally.answers.into());
+        let bytes_per_answer = tally.bytes.checked_div(tally.answers.into());
         html! {
             <tr>
                 <th scope="row">{ name.clone() }</th>
                 <td>{ tally.messages }</td>
                 <td>{ tally.bytes }</td>
                 <td>{ tally.answers }</td>
-                <td>{ each.map_or_else(|| "–".to_owned(), |each| each.to_string()) }</td>
+                <td>{ bytes_per_answer.map_or_else(|| "–".to_owned(), |bytes| bytes.to_string()) }</td>
                 <td>{ tally.silence(now).to_string() }</td>
                 <td><button type="button" class="btn" aria-label={format!("{}: {name}", lab.compare_open)}
-                    onclick={on_open.reform(move |_: MouseEvent| place)}>{ lab.compare_open }</button></td>
+                    onclick={on_open.reform(move |_: MouseEvent| index)}>{ lab.compare_open }</button></td>
             </tr>
         }
     };

@@ -8,7 +8,7 @@ use crate::strings::LabStrings;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The properties of [`Own`].
+/// The properties of [`PastedLinks`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The reader's language.
@@ -17,7 +17,7 @@ pub struct Props {
 
 /// Two fields for the links of runs.
 #[component]
-pub fn Own(props: &Props) -> Html {
+pub fn PastedLinks(props: &Props) -> Html {
     let (lang, lab) = (props.lang, LabStrings::of(props.lang));
     let fields = [use_node_ref(), use_node_ref()];
     let problem = use_state(String::new);
@@ -37,16 +37,16 @@ pub fn Own(props: &Props) -> Html {
             match links.collect::<Result<Vec<_>, _>>() {
                 Ok(links) => {
                     problem.set(String::new());
-                    go_to(&address(&runs::own(&links)));
+                    go_to(&address(&runs::query_of_links(&links)));
                 }
                 Err(error) => problem.set(link_words(&error, None, lang)),
             }
         }
     };
-    let field = |(place, field): (usize, &NodeRef)| {
+    let field = |(index, field): (usize, &NodeRef)| {
         html! {
-            <label class="field" key={place}>
-                <span>{ [lab.compare_first, lab.compare_second][place] }</span>
+            <label class="field" key={index}>
+                <span>{ [lab.compare_first, lab.compare_second][index] }</span>
                 <input ref={field.clone()} type="text" required=true autocomplete="off" spellcheck="false" />
             </label>
         }

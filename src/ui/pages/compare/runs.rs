@@ -9,11 +9,11 @@ use crate::ui::browser::chunks;
 use yew::prelude::*;
 
 /// The maximum number of reader-supplied runs shown side by side.
-const OWN_MAX: usize = 5;
+const PASTED_MAX: usize = 5;
 
-/// Runs to be begun side by side, in words.
-pub struct Shown {
-    /// Its title.
+/// The runs of a comparison, with its texts in the reader's language.
+#[allow(missing_docs)]
+pub struct ShownComparison {
     pub title: String,
     /// The scenario that all the runs go through.
     pub happens: &'static str,
@@ -21,7 +21,6 @@ pub struct Shown {
     pub words: &'static str,
     /// The name of each run.
     pub names: Vec<String>,
-    /// The runs.
     pub runs: Compared,
 }
 
@@ -43,21 +42,21 @@ fn known(detail: &str) -> Option<&'static Comparison> {
 fn runs(detail: &str) -> impl Iterator<Item = (&'static str, &str)> {
     let pairs = detail.split('&').filter_map(|pair| pair.split_once('='));
     let runs = pairs.filter_map(|(lesson, link)| Some((chunks::known_id(lesson)?, link)));
-    runs.take(OWN_MAX)
+    runs.take(PASTED_MAX)
 }
 
 /// The URL for comparing runs: the part after the page name.
-pub fn own(links: &[(String, &str)]) -> String {
+pub fn query_of_links(links: &[(String, &str)]) -> String {
     let pairs = links.iter().map(|(lesson, link)| format!("{lesson}={link}"));
     format!("?{}", pairs.collect::<Vec<_>>().join("&"))
 }
 
-impl Shown {
+impl ShownComparison {
     /// The comparison that a URL specifies; the error explains why the URL is invalid.
     pub fn of(detail: &str, lang: Lang) -> Result<Self, Html> {
         match known(detail) {
             Some(comparison) => Self::known(comparison, lang).ok_or_else(|| nothing_here(lang)),
-            None => Self::own(detail, lang),
+            None => Self::of_pasted_links(detail, lang),
         }
     }
 
@@ -72,7 +71,7 @@ impl Shown {
         })
     }
 
-    fn own(detail: &str, lang: Lang) -> Result<Self, Html> {
+    fn of_pasted_links(detail: &str, lang: Lang) -> Result<Self, Html> {
         let lab = LabStrings::of(lang);
         let links = runs(detail).filter_map(|(lesson, link)| Some((chunks::opening(lesson)?, link)));
         let runs = Compared::of_links(links).map_err(|error| {
@@ -83,7 +82,7 @@ impl Shown {
             return Err(nothing_here(lang));
         }
         let titles = runs.sides.iter().map(|(opening, _)| opening.about.title.get(lang));
-        let name = |(place, title): (usize, &str)| fill(lab.compare_run, &[&place.to_string(), title]);
+        let name = |(number, title): (usize, &str)| fill(lab.compare_run, &[&number.to_string(), title]);
         Ok(Self {
             title: lab.compare_own.to_owned(),
             happens: lab.compare_own_happens,

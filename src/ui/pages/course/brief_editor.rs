@@ -1,4 +1,5 @@
-//! The briefs that a course sets: the game's own, and the teacher's from *My courses* or by their links.
+//! The part of the course editor that chooses briefs. A brief is a task of *Design a system*: a client's budget,
+//! incidents and targets. It is built in, saved under *My courses*, or pasted as a link.
 
 use super::fields::{TOO_LONG, link_field, tick};
 use super::workload::DESIGN_MINUTES;
@@ -18,12 +19,12 @@ fn of_link(link: &str) -> Result<SetBrief, Text> {
     let task = Asked::read(query)?.level.filter(|level| level.brief().is_some()).and_then(Level::task);
     let task = task.ok_or(Text::new("This is not the link of a brief.", "这不是委托的链接。"))?;
     let wording = wording(query)?;
-    // Within a course, the words are in the course's part of the link.
-    let of_course = Syllabus::of_link(link).unwrap_or_default().briefs.into_iter().find(|it| it.task == task);
-    Ok(of_course.filter(|_| wording == Wording::default()).unwrap_or(SetBrief { task, wording }))
+    // A link that was copied within a course has the brief's title and story in the course's query.
+    let in_course = Syllabus::of_link(link).unwrap_or_default().briefs.into_iter().find(|it| it.task == task);
+    Ok(in_course.filter(|_| wording == Wording::default()).unwrap_or(SetBrief { task, wording }))
 }
 
-fn added(syllabus: &Syllabus, brief: SetBrief) -> Result<Syllabus, Text> {
+fn try_add(syllabus: &Syllabus, brief: SetBrief) -> Result<Syllabus, Text> {
     if syllabus.briefs.iter().any(|it| it.task == brief.task && *it != brief && it.wording != Wording::default()) {
         return Err(Text::new(
             "The course has a brief with the same budget, incidents and targets, but other words. To replace it, untick it first.",
@@ -37,7 +38,7 @@ fn choice(brief: SetBrief, syllabus: &Syllabus, set: &Callback<Syllabus>, lang: 
     let mut without = syllabus.clone();
     without.briefs.retain(|it| *it != brief);
     let is_set = without != *syllabus;
-    let changed = if is_set { Ok(without) } else { added(syllabus, brief.clone()) };
+    let changed = if is_set { Ok(without) } else { try_add(syllabus, brief.clone()) };
     let toggle = tick(changed, set, lang);
     html! {
         <div class="beside__choice">
@@ -51,16 +52,16 @@ fn choice(brief: SetBrief, syllabus: &Syllabus, set: &Callback<Syllabus>, lang: 
 }
 
 pub fn chooser(syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Html {
-    let stock = Level::briefs().filter_map(Level::task).map(|task| SetBrief { task, wording: Wording::default() });
+    let built_in = Level::briefs().filter_map(Level::task).map(|task| SetBrief { task, wording: Wording::default() });
     let links = SavedLinks::briefs(documents());
     let saved = links.all().filter_map(|link| of_link(&format!("?{}", link.query)).ok());
-    let mut all = Vec::from_iter(stock);
+    let mut all = Vec::from_iter(built_in);
     for brief in saved.chain(syllabus.briefs.iter().cloned()) {
         if !all.contains(&brief) {
             all.push(brief);
         }
     }
-    let pasted = link_field(syllabus, set, lang, |syllabus, link| added(syllabus, of_link(link)?));
+    let pasted = link_field(syllabus, set, lang, |syllabus, link| try_add(syllabus, of_link(link)?));
     html! {
         <fieldset data-role="briefs">
             <legend>{ lang.pick("Briefs, each worth one task", "委托，每份算一个任务") }</legend>

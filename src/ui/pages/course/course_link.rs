@@ -35,7 +35,7 @@ pub fn panel(Editing { course, hand_out, .. }: &Editing, workload: &Workload, pa
                 if has_link {
                     <p class="teach__contents">{ course_details(syllabus, lang) }</p>
                     { workload.summary(syllabus, lang) }
-                    // The course's own page counts too, since its address is the link.
+                    // Opening the course counts as handing it out, since that page's address is the link.
                     <HandOut class="beside__row" on_taken={hand_out}>{ copy }<a class="btn" href={hash.clone()}>{ lab.teach_open }</a></HandOut>
                 } else if syllabus.is_empty() {
                     <p class="quiet">{ lab.teach_none }</p>

@@ -20,7 +20,7 @@ use yew::prelude::*;
 #[derive(Clone, Default)]
 pub struct EditedCourse {
     pub syllabus: Syllabus,
-    /// What its link named and this version lacks.
+    /// The lessons, tasks and other parts that the course's link names, but this version of the site lacks.
     left_out: Vec<String>,
     /// Why its link could not be read.
     trouble: Option<Trouble>,
@@ -47,7 +47,7 @@ impl EditedCourse {
         Some(html! { <p class="notice notice--bad" role="alert" data-role="left-out">{ text }</p> })
     }
 
-    /// Says whether and how it is saved.
+    /// Says whether the course is saved as a draft or as final, or why it could not be saved.
     pub fn saved_note(&self, lang: Lang) -> Option<Html> {
         let strings = CourseStrings::of(lang);
         let saved = SavedLinks::courses(documents());
@@ -63,23 +63,23 @@ impl EditedCourse {
     }
 }
 
-/// Removes what this version lacks, and returns its names.
+/// Removes the parts of a course that this version of the site lacks, and returns their names.
 fn remove_unknown(syllabus: &mut Syllabus) -> Vec<String> {
     let lacking = quizzes::lacking(syllabus, chunks::entry);
     syllabus.quizzes.retain(quizzes::is_available);
-    let keep = |lesson: &str, names: &mut Vec<String>| {
+    let retain_known = |lesson: &str, names: &mut Vec<String>| {
         names.retain(|name| !lacking.contains(&format!("{lesson}/{name}")));
     };
     syllabus.course.lessons.retain_mut(|chosen| {
         let lists = chosen.tasks.iter_mut().chain(&mut chosen.variants);
-        lists.for_each(|names| keep(&chosen.lesson, names));
+        lists.for_each(|names| retain_known(&chosen.lesson, names));
         !lacking.contains(&chosen.lesson)
     });
     syllabus.stories.retain_mut(|(lesson, names)| {
-        keep(lesson, names);
+        retain_known(lesson, names);
         !names.is_empty() || syllabus.quizzes.iter().any(|quiz| quiz.lesson == *lesson)
     });
-    keep(workshop::ID, &mut syllabus.assignments);
+    retain_known(workshop::ID, &mut syllabus.assignments);
     let unknown_briefs = syllabus.briefs.extract_if(.., |brief| Level::of_task(&brief.task).is_err());
     lacking
         .into_iter()
@@ -87,7 +87,7 @@ fn remove_unknown(syllabus: &mut Syllabus) -> Vec<String> {
         .collect()
 }
 
-/// It need not be secret, only unlike that of other courses.
+/// A random key, from which the students' own seeds are derived. It need not be secret, only differ between courses.
 pub fn new_key() -> String {
     format!("{:012x}", (js_sys::Math::random() * 2e14) as u64)
 }

@@ -2,7 +2,7 @@
 
 use super::course_link::panel;
 use super::edited_course::{new_key, use_editing};
-use super::lesson_editor::Choosing;
+use super::lesson_editor::LessonEditor;
 use super::teach::{Props, head};
 use super::workload::use_workload;
 use crate::homework::course::{Course, TITLE_CHARS_MAX};
@@ -43,7 +43,7 @@ pub fn Editor(props: &Props) -> Html {
     };
     let lesson = |entry: &'static lessons::Entry| {
         let prose = tasks.of(entry.about.id);
-        Choosing { entry, syllabus, set, prose, workload: &workload, lang }.view()
+        LessonEditor { entry, syllabus, set, prose, workload: &workload, lang }.view()
     };
     html! {
         <div class="teach__editor">

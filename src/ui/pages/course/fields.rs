@@ -10,7 +10,8 @@ pub static TOO_LONG: Text = Text::new(
     "课程的链接会超过 8,000 个字符的上限。请缩短你自己写的文字，或另建一门课程。",
 );
 
-/// A teacher's own words can leave too little room for lessons or a title that are added after them.
+/// Whether the course no longer fits into a link. Even ticking a lesson can cause that, if the teacher's texts are
+/// long.
 pub fn is_too_long(syllabus: &Syllabus) -> bool {
     !syllabus.is_empty() && Syllabus::read(&syllabus.query()).is_err()
 }

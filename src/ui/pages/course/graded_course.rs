@@ -22,8 +22,8 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 thread_local! {
-    /// The query of the course that was graded last. The hand-ins outlast a look at another view, so their course must too.
-    /// It is empty if the teacher chose to grade without a course.
+    /// The query of the course that was graded last, or empty if the teacher chose to grade without one. The hand-ins
+    /// are kept while the teacher visits another view, so their course must be kept too.
     static LAST_GRADED: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
@@ -34,8 +34,8 @@ fn initial_query(lang: Lang) -> String {
         courses.retain(|course| !course.is_draft);
         courses.pop().filter(|_| courses.is_empty()).map(|course| course.text)
     };
-    let asked = Some(asked_query()).filter(|it| names_course(it));
-    asked.or_else(|| LAST_GRADED.with_borrow(Option::clone)).or_else(only_handed_out).unwrap_or_default()
+    let in_address = Some(asked_query()).filter(|it| names_course(it));
+    in_address.or_else(|| LAST_GRADED.with_borrow(Option::clone)).or_else(only_handed_out).unwrap_or_default()
 }
 
 #[component]
@@ -54,13 +54,13 @@ pub fn Grade(props: &teach::Props) -> Html {
         LAST_GRADED.set(Some(chosen.clone()));
         query.set(chosen);
     });
-    let coming = use_chunks(&[chunks::CLASS_CHUNK]);
+    let placeholder = use_chunks(&[chunks::CLASS_CHUNK]);
     html! {
         <>
             { head(lab.grade_title, manual_link("grading.html#grade-the-hand-ins", lab.manual_grading, lang)) }
             <div class="beside__result">
                 { chooser(&course, &open, lang) }
-                { coming.or_else(|| Some((CLASS_SLOT.get()?.grading)(&course.syllabus, &open, lang))) }
+                { placeholder.or_else(|| Some((CLASS_SLOT.get()?.grading)(&course.syllabus, &open, lang))) }
             </div>
         </>
     }

@@ -15,7 +15,7 @@ use crate::ui::pages::guides::worksheet::asked;
 use crate::ui::site::map::minutes;
 use yew::prelude::*;
 
-/// A lesson that is ticked brings so many of its tasks, warm-ups aside, which is about a week's homework.
+/// How many tasks are selected when a lesson is ticked, skipping warm-ups. They are about a week's homework.
 const FIRST_TASKS: usize = 3;
 
 /// What a course chooses of a lesson.
@@ -26,8 +26,8 @@ enum Kind {
     Variants,
 }
 
-/// A lesson of the editor.
-pub struct Choosing<'a> {
+/// What is needed to draw one lesson's part of the editor.
+pub struct LessonEditor<'a> {
     pub entry: &'static Entry,
     pub syllabus: &'a Syllabus,
     pub set: &'a Callback<Syllabus>,
@@ -36,46 +36,46 @@ pub struct Choosing<'a> {
     pub lang: Lang,
 }
 
-impl Choosing<'_> {
+impl LessonEditor<'_> {
     pub fn view(&self) -> Html {
         let (lab, id) = (LabStrings::of(self.lang), self.entry.about.id);
         let title = self.entry.about.title.get(self.lang);
         let mut lessons = self.syllabus.course.lessons.iter();
-        let place = lessons.position(|chosen| chosen.lesson == id);
+        let index = lessons.position(|chosen| chosen.lesson == id);
         let entry = self.entry;
-        let toggle = self.changing(move |syllabus| {
+        let toggle = self.edit_callback(move |syllabus| {
             syllabus.course.lessons.retain(|chosen| chosen.lesson != id);
             syllabus.stories.retain(|(lesson, _)| lesson != id);
             syllabus.quizzes.retain(|quiz| quiz.lesson != id);
-            if place.is_none() {
+            if index.is_none() {
                 syllabus.course.lessons.push(Chosen::all(id));
                 let tasks = (entry.tasks)().into_iter().filter(|task| !is_warm_up(id, task));
-                take(syllabus, entry, Kind::Tasks, &Vec::from_iter(tasks.take(FIRST_TASKS)));
+                select(syllabus, entry, Kind::Tasks, &Vec::from_iter(tasks.take(FIRST_TASKS)));
             }
         });
         html! {
             <li key={id} class="beside__lesson" data-lesson={id}>
                 <div class="beside__row">
                     <label class="check">
-                        <input type="checkbox" checked={place.is_some()} onchange={toggle} data-choice={id} />
-                        <strong>{ place.map(|place| format!("{}. ", place + 1)) }{ title }</strong>
+                        <input type="checkbox" checked={index.is_some()} onchange={toggle} data-choice={id} />
+                        <strong>{ index.map(|index| format!("{}. ", index + 1)) }{ title }</strong>
                     </label>
                     <a class="btn btn--link" href={format!("#/{}/{id}", Page::Guide.name())}
                         aria-label={format!("{}: {title}", lab.guide)}>{ lab.guide }</a>
                 </div>
-                if place.is_some() {
+                if index.is_some() {
                     { self.list(Kind::Stories) }
                     { super::quiz_editor::chooser(self) }
                     { self.list(Kind::Tasks) }
                     <details><summary>{ lab.teach_variants_note }</summary>{ self.list(Kind::Variants) }</details>
                 }
-                if place.is_some() && id == DESIGN { { super::brief_editor::chooser(self.syllabus, self.set, self.lang) } }
+                if index.is_some() && id == DESIGN { { super::brief_editor::chooser(self.syllabus, self.set, self.lang) } }
             </li>
         }
     }
 
     /// A callback that makes this change.
-    pub fn changing<E: 'static>(&self, change: impl Fn(&mut Syllabus) + 'static) -> Callback<E> {
+    pub fn edit_callback<E: 'static>(&self, change: impl Fn(&mut Syllabus) + 'static) -> Callback<E> {
         let syllabus = self.syllabus.clone();
         self.set.reform(move |_| {
             let mut changed = syllabus.clone();
@@ -91,7 +91,7 @@ impl Choosing<'_> {
 
     fn list(&self, kind: Kind) -> Html {
         let (entry, lang) = (self.entry, self.lang);
-        let (all, taken) = (names(entry, kind), taken(self.syllabus, entry, kind));
+        let (all, selected) = (names(entry, kind), selected(self.syllabus, entry, kind));
         let (role, legend) = match kind {
             Kind::Stories if all.len() < 2 && self.needs_story() => return Html::default(),
             Kind::Stories => ("stories", lang.pick("Stories: {0}", "讲解：{0}")),
@@ -99,10 +99,10 @@ impl Choosing<'_> {
             Kind::Variants => ("variants", LabStrings::of(lang).teach_variants),
         };
         let button = |words: &'static str, role: &'static str, names: Vec<&'static str>| {
-            let press = self.changing(move |syllabus| take(syllabus, entry, kind, &names));
+            let press = self.edit_callback(move |syllabus| select(syllabus, entry, kind, &names));
             html! { <button type="button" class="btn" onclick={press} data-role={role}>{ words }</button> }
         };
-        let boxes = all.iter().enumerate().map(|(place, name)| self.choice(kind, place, name, &taken));
+        let boxes = all.iter().enumerate().map(|(index, name)| self.choice(kind, index, name, &selected));
         html! {
             <fieldset data-role={role}>
                 <legend>{ fill(legend, &[entry.about.title.get(lang)]) }</legend>
@@ -113,28 +113,28 @@ impl Choosing<'_> {
                     </div>
                 }
                 <div class="beside__columns">{ for boxes }</div>
-                if kind == Kind::Stories && taken.len() == 1 && self.needs_story() { <p class="field__help">{ LabStrings::of(lang).teach_last_story }</p> }
+                if kind == Kind::Stories && selected.len() == 1 && self.needs_story() { <p class="field__help">{ LabStrings::of(lang).teach_last_story }</p> }
             </fieldset>
         }
     }
 
-    /// A box to tick.
-    fn choice(&self, kind: Kind, place: usize, name: &'static str, taken: &[&'static str]) -> Html {
-        let (entry, lang, on) = (self.entry, self.lang, taken.contains(&name));
-        let mut then = taken.to_vec();
-        then.retain(|other| *other != name);
-        then.extend((!on).then_some(name));
-        let is_last = kind == Kind::Stories && then.is_empty() && self.needs_story();
-        let toggle = self.changing(move |syllabus| take(syllabus, entry, kind, &then));
+    /// The checkbox of one story, task or variant.
+    fn choice(&self, kind: Kind, index: usize, name: &'static str, selected: &[&'static str]) -> Html {
+        let (entry, lang, is_selected) = (self.entry, self.lang, selected.contains(&name));
+        let mut toggled = selected.to_vec();
+        toggled.retain(|other| *other != name);
+        toggled.extend((!is_selected).then_some(name));
+        let is_last = kind == Kind::Stories && toggled.is_empty() && self.needs_story();
+        let toggle = self.edit_callback(move |syllabus| select(syllabus, entry, kind, &toggled));
         let task = self.prose.get(&format!("task.{name}")).filter(|_| kind == Kind::Tasks);
         let label = match kind {
             Kind::Stories => {
-                let length = minutes(lessons::stories(entry.about.id)[place].minutes.into(), lang);
+                let length = minutes(lessons::stories(entry.about.id)[index].minutes.into(), lang);
                 let warning = match spoils(self.syllabus, entry.about.id, name) {
                     true => lang.pick(" · gives away a task", " · 会透露任务的解法"),
                     false => "",
                 };
-                format!("{} · {length}{warning}", lessons::story_title(entry.about, place, lang))
+                format!("{} · {length}{warning}", lessons::story_title(entry.about, index, lang))
             }
             Kind::Tasks => {
                 let length = self.workload.minutes(&format!("{}/{name}", entry.about.id));
@@ -142,13 +142,13 @@ impl Choosing<'_> {
                     + warm_up_suffix(entry.about.id, name, lang)
                     + &length.map_or_else(String::new, |it| format!(" · {}", minutes(it, lang)))
             }
-            Kind::Variants => entry.variants().nth(place).map_or(name, |it| it.label.get(lang)).to_owned(),
+            Kind::Variants => entry.variants().nth(index).map_or(name, |it| it.label.get(lang)).to_owned(),
         };
         let (choice, story) = if kind == Kind::Stories { (None, Some(name)) } else { (Some(name), None) };
         html! {
             <div class="beside__choice">
                 <label class="check">
-                    <input type="checkbox" checked={on} disabled={is_last} onchange={toggle} data-choice={choice} data-story={story} />
+                    <input type="checkbox" checked={is_selected} disabled={is_last} onchange={toggle} data-choice={choice} data-story={story} />
                     <span>{ label }</span>
                 </label>
                 if let Some((_, html)) = task.filter(|(_, html)| !html.is_empty()) {
@@ -159,7 +159,7 @@ impl Choosing<'_> {
     }
 }
 
-/// All of a kind that a lesson has.
+/// The names of all of a lesson's stories, tasks or variants.
 fn names(entry: &Entry, kind: Kind) -> Vec<&'static str> {
     match kind {
         Kind::Stories => lessons::story_names(entry.about.id),
@@ -168,8 +168,8 @@ fn names(entry: &Entry, kind: Kind) -> Vec<&'static str> {
     }
 }
 
-/// Those that the course has.
-fn taken(syllabus: &Syllabus, entry: &Entry, kind: Kind) -> Vec<&'static str> {
+/// The names of the lesson's stories, tasks or variants that the course includes.
+fn selected(syllabus: &Syllabus, entry: &Entry, kind: Kind) -> Vec<&'static str> {
     let (id, mut names) = (entry.about.id, names(entry, kind));
     let chosen = syllabus.course.lessons.iter().find(|it| it.lesson == id);
     names.retain(|name| match kind {
@@ -197,8 +197,9 @@ pub fn withheld_stories(syllabus: &Syllabus, lang: Lang) -> Option<Html> {
     (!titles.is_empty()).then(|| html! { <p class="notice" role="status" data-role="withheld">{ words }</p> })
 }
 
-/// Makes these the course's. The list keeps the lesson's order, and is left out when that means the same.
-fn take(syllabus: &mut Syllabus, entry: &Entry, kind: Kind, wanted: &[&str]) {
+/// Sets which of a lesson's stories, tasks or variants the course includes, in the lesson's order. No list means all of
+/// them, so a full list is omitted. But a story that gives away a task must always be named.
+fn select(syllabus: &mut Syllabus, entry: &Entry, kind: Kind, wanted: &[&str]) {
     let (id, all) = (entry.about.id, names(entry, kind));
     let list: Vec<String> = all.iter().filter(|it| wanted.contains(it)).map(|it| (*it).to_owned()).collect();
     let must_name = kind == Kind::Stories && all.iter().any(|name| spoils(syllabus, id, name));

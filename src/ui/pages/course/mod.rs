@@ -1,4 +1,5 @@
-//! A course: the lessons that a teacher chose, limited to the parts chosen from each.
+//! The student's page of a course: the lessons that a teacher chose, limited to the parts chosen from each. Most
+//! submodules make up the teacher's page (`teach`), where courses are edited and graded.
 
 mod brief_editor;
 mod course_link;
@@ -20,7 +21,7 @@ mod workload;
 
 use super::homework::assignments;
 use super::homework::quizzes::row as quiz_row;
-use super::homework::task_row::{Of, task_row};
+use super::homework::task_row::{TaskContext, task_row};
 use super::homework::{briefs, storage};
 use super::lesson_prose::{Words, use_words};
 use crate::homework::course::{Chosen, Trouble};
@@ -59,9 +60,9 @@ pub struct Props {
 pub fn CoursePage(props: &Props) -> Html {
     let lang = props.lang;
     let course = Syllabus::read(&props.query);
-    let there = course.iter().flat_map(|it| &it.course.lessons);
-    let there = there.filter_map(|chosen| chunks::entry(&chosen.lesson));
-    let words = use_words(there.map(|entry| entry.about.id).collect(), true, lang);
+    let included = course.iter().flat_map(|it| &it.course.lessons);
+    let included = included.filter_map(|chosen| chunks::entry(&chosen.lesson));
+    let words = use_words(included.map(|entry| entry.about.id).collect(), true, lang);
     use_other_tabs();
     let draw = use_force_update();
     let on_id = Callback::from(move |()| draw.force_update());
@@ -73,28 +74,28 @@ pub fn CoursePage(props: &Props) -> Html {
     use_effect_with((props.query.clone(), course.is_ok()), |(query, is_course)| match is_course {
         true => {
             storage::set_course(query);
-            // This page's address is the link, however the teacher came here.
+            // This page's address is the course's link, so opening it counts as handing the course out.
             SavedLinks::courses(documents()).finalize_draft(query);
         }
-        false if query.is_empty() => to_last(),
+        false if query.is_empty() => open_last_course(),
         false => {}
     });
     match course {
         Ok(course) => html! {
             <>
-                { home(lang, &course, &words, &set.reform(Some), on_id) }
+                { course_page(lang, &course, &words, &set.reform(Some), on_id) }
                 if let Some(runs) = &*handed_in {
                     <HandIn runs={runs.clone()} on_close={set.reform(|()| None)} />
                 }
             </>
         },
-        Err(_) if props.query.is_empty() => none(lang),
-        Err(trouble) => refused(lang, trouble),
+        Err(_) if props.query.is_empty() => no_course_page(lang),
+        Err(trouble) => error_page(lang, trouble),
     }
 }
 
 /// Goes on to the course that was opened last, if there is one.
-fn to_last() {
+fn open_last_course() {
     let query = storage::course();
     if let Some(window) = web_sys::window().filter(|_| !query.is_empty()) {
         let address = course_link::course_hash(&query);
@@ -104,7 +105,7 @@ fn to_last() {
 }
 
 /// The message shown if no course has been opened yet.
-fn none(lang: Lang) -> Html {
+fn no_course_page(lang: Lang) -> Html {
     let strings = Strings::of(lang);
     html! {
         <>
@@ -119,7 +120,7 @@ fn none(lang: Lang) -> Html {
 }
 
 /// The error page for an invalid course link: what is wrong and what to do.
-fn refused(lang: Lang, trouble: Trouble) -> Html {
+fn error_page(lang: Lang, trouble: Trouble) -> Html {
     let (strings, lab) = (Strings::of(lang), LabStrings::of(lang));
     let words = match trouble {
         Trouble::Damaged => lab.course_damaged,
@@ -134,7 +135,13 @@ fn refused(lang: Lang, trouble: Trouble) -> Html {
     }
 }
 
-fn home(lang: Lang, syllabus: &Syllabus, words: &Words, on_hand_in: &Callback<Vec<Run>>, on_id: Callback<()>) -> Html {
+fn course_page(
+    lang: Lang,
+    syllabus: &Syllabus,
+    words: &Words,
+    on_hand_in: &Callback<Vec<Run>>,
+    on_id: Callback<()>,
+) -> Html {
     let (strings, lab) = (Strings::of(lang), LabStrings::of(lang));
     let (query, course) = (syllabus.query(), &syllabus.course);
     let title = match &*course.title {
@@ -144,7 +151,7 @@ fn home(lang: Lang, syllabus: &Syllabus, words: &Words, on_hand_in: &Callback<Ve
     let lacking = crate::quizzes::lacking(syllabus, chunks::entry);
     let is_solved =
         |task: &String| task.split_once('/').is_some_and(|(id, task)| solved_before(id).iter().any(|it| it.id == task));
-    // A package reports to its platform by itself.
+    // A SCORM package reports the score itself, so there is nothing to hand in.
     let has_solved =
         site_url::packed_course().is_none() && syllabus.rules(chunks::entry, &[]).tasks.iter().any(is_solved);
     let entries = course.lessons.iter().filter_map(|chosen| {
@@ -183,33 +190,34 @@ fn home(lang: Lang, syllabus: &Syllabus, words: &Words, on_hand_in: &Callback<Ve
     }
 }
 
-/// The way to present a course's stories, if it has any.
+/// The link that presents a course's stories, if it has any.
 fn present_link(syllabus: &Syllabus, class: &'static str, lang: Lang) -> Option<Html> {
     let address = Lecture::named(COURSE, "", Some(&syllabus.query())).address(0, false)?;
     Some(html! { <a {class} href={address}>{ LabStrings::of(lang).course_present }</a> })
 }
 
-/// The ways into a lesson, one for each of its stories that the course has, and the minutes of those, or else of its quiz.
+/// Links to the lesson's stories that the course includes, and their total minutes. A lesson that has only a quiz gets
+/// no links, and the quiz's minutes.
 fn stories(entry: &Entry, syllabus: &Syllabus, route: &LessonRoute, lang: Lang) -> (Html, u16) {
     let (about, lab) = (entry.about, LabStrings::of(lang));
     let all = lessons::stories(about.id).iter().enumerate();
-    let taken: Vec<_> = all.filter(|(_, story)| is_offered(syllabus, about.id, story.name)).collect();
-    if taken.is_empty() && syllabus.quiz_of(about.id).is_some() {
+    let offered: Vec<_> = all.filter(|(_, story)| is_offered(syllabus, about.id, story.name)).collect();
+    if offered.is_empty() && syllabus.quiz_of(about.id).is_some() {
         return (Html::default(), workload::QUIZ_MINUTES);
     }
-    let further = taken.iter().skip(1).map(|(place, story)| {
-        let words = format!("{}{}{}", FURTHER.get(lang), lab.colon, lessons::story_title(about, *place, lang));
+    let further = offered.iter().skip(1).map(|(index, story)| {
+        let words = format!("{}{}{}", FURTHER.get(lang), lab.colon, lessons::story_title(about, *index, lang));
         html! { <a class="btn" href={route.story_hash(story.name)}>{ words }</a> }
     });
-    let ways = html! {
+    let links = html! {
         <p class="beside__row">
             <a class="btn btn--primary" href={route.hash()}
                 aria-label={format!("{}: {}", lab.course_open, about.title.get(lang))}>{ lab.course_open }</a>
             { for further }
         </p>
     };
-    let sum = taken.iter().map(|(_, story)| u16::from(story.minutes)).sum();
-    (ways, if taken.is_empty() { about.minutes } else { sum })
+    let sum = offered.iter().map(|(_, story)| u16::from(story.minutes)).sum();
+    (links, if offered.is_empty() { about.minutes } else { sum })
 }
 
 fn lesson(
@@ -224,11 +232,12 @@ fn lesson(
     let names = entry.variants().filter(|variant| chosen.has_variant(variant.name));
     let names: Vec<&str> = names.map(|variant| variant.label.get(lang)).collect();
     let solved = solved_before(id);
-    let of = Of { lesson: id, prose: words.of(id), solved: &solved, course: Some(query), on_hand_in, lang };
+    let context =
+        TaskContext { lesson: id, prose: words.of(id), solved: &solved, course: Some(query), on_hand_in, lang };
     let route = LessonRoute { course: Some(query.to_owned()), ..LessonRoute::start(id) };
-    let briefs = syllabus.briefs_of(id).iter().map(|brief| briefs::row(&of, brief));
-    let quiz = syllabus.quiz_of(id).map(|quiz| quiz_row(&of, &quiz.task()));
-    let (ways, length) = stories(entry, syllabus, &route, lang);
+    let briefs = syllabus.briefs_of(id).iter().map(|brief| briefs::row(&context, brief));
+    let quiz = syllabus.quiz_of(id).map(|quiz| quiz_row(&context, &quiz.task()));
+    let (links, length) = stories(entry, syllabus, &route, lang);
     html! {
         <li key={id} class="beside__lesson" data-lesson={id}>
             <div class="beside__cover">
@@ -236,8 +245,8 @@ fn lesson(
                 <p>{ lessons::summary(entry.about, lang) }</p>
                 { tile::picture(lessons::tile_picture(id), lang) }
             </div>
-            { ways }
-            <ol class="beside__list">{ for tasks.map(|task| task_row(&of, task)).chain(briefs).chain(quiz) }</ol>
+            { links }
+            <ol class="beside__list">{ for tasks.map(|task| task_row(&context, task)).chain(briefs).chain(quiz) }</ol>
             if !names.is_empty() {
                 <details>
                     <summary>{ lab.course_optional }</summary>

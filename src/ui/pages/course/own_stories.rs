@@ -1,4 +1,4 @@
-//! The teacher's own stories in a course: choosing them, and the way to each.
+//! The teacher's own stories in a course: the editor's checkboxes, and the links on the student's page.
 
 use super::fields::{TOO_LONG, link_field, tick};
 use crate::homework::syllabus::Syllabus;
@@ -13,15 +13,16 @@ use crate::ui::site::my_story::library;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-fn added(syllabus: &Syllabus, story: &Story) -> Result<Syllabus, Text> {
-    let added = story.packed().and_then(|packed| syllabus.clone().with_story(packed, &story.lessons()));
-    added.ok_or_else(|| TOO_LONG.clone())
+fn try_add(syllabus: &Syllabus, story: &Story) -> Result<Syllabus, Text> {
+    let extended = story.packed().and_then(|packed| syllabus.clone().with_story(packed, &story.lessons()));
+    extended.ok_or_else(|| TOO_LONG.clone())
 }
 
-/// The course with the story of a box that was ticked, or without that of one that was unticked.
+/// The course after `input` was toggled. Only a story that is not in the course has `data-slot`, its number in storage,
+/// so that attribute means "add".
 fn toggled(syllabus: &Syllabus, input: &HtmlInputElement, lang: Lang) -> Result<Syllabus, Text> {
     if let Some(slot) = input.get_attribute("data-slot").and_then(|slot| slot.parse().ok()) {
-        return added(syllabus, &library().story(slot, lang).map_err(|why| Text::made(why.clone(), why))?);
+        return try_add(syllabus, &library().story(slot, lang).map_err(|why| Text::made(why.clone(), why))?);
     }
     let mut without = syllabus.clone();
     without.own_stories.retain(|packed| Some(packed) != input.get_attribute("data-packed").as_ref());
@@ -31,15 +32,16 @@ fn toggled(syllabus: &Syllabus, input: &HtmlInputElement, lang: Lang) -> Result<
 #[derive(PartialEq, Properties)]
 struct BoxesProps {
     /// The course's stories, packed.
-    taken: Vec<String>,
-    /// That of the browser's stories.
+    included: Vec<String>,
+    /// The revision of the saved stories. It is a property only so that a change renders the boxes again.
     revision: u32,
     lang: Lang,
 }
 
-/// A box for each story. It parses and packs them all, so it has no property that changes while the teacher types.
+/// A checkbox for each story. Rendering parses and compresses every saved story, which is slow, so no property may
+/// change while the teacher types.
 #[component]
-fn Boxes(BoxesProps { taken, lang, .. }: &BoxesProps) -> Html {
+fn Boxes(BoxesProps { included, lang, .. }: &BoxesProps) -> Html {
     use_other_tabs();
     let (lang, library) = (*lang, library());
     let choice = |packed: &str, slot: Option<Slot>, title: String| {
@@ -51,8 +53,8 @@ fn Boxes(BoxesProps { taken, lang, .. }: &BoxesProps) -> Html {
         }
     };
     let name = |packed: &str| Story::unpack(packed, lang).map_or_else(|why| why, |it| it.name().to_owned());
-    let mut offered = taken.clone();
-    let kept = library.stories(lang).into_iter().filter(|it| it.moments > 0).filter_map(|summary| {
+    let mut offered = included.clone();
+    let saved_boxes = library.stories(lang).into_iter().filter(|it| it.moments > 0).filter_map(|summary| {
         let story = library.story(summary.slot, lang).ok()?;
         let packed =
             Some(story.packed().unwrap_or_else(|| summary.slot.to_string())).filter(|it| !offered.contains(it))?;
@@ -63,7 +65,7 @@ fn Boxes(BoxesProps { taken, lang, .. }: &BoxesProps) -> Html {
             format!("{} · {}", story.name(), LabStrings::of(lang).teach_story_kept),
         ))
     });
-    taken.iter().map(|packed| choice(packed, None, name(packed))).chain(kept).collect()
+    included.iter().map(|packed| choice(packed, None, name(packed))).chain(saved_boxes).collect()
 }
 
 pub fn chooser(syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Html {
@@ -71,21 +73,21 @@ pub fn chooser(syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Htm
     let onchange =
         move |event: Event| tick(toggled(&before, &event.target_unchecked_into(), lang), &on_change, lang).emit(event);
     let pasted = link_field(syllabus, set, lang, move |syllabus, link| {
-        added(syllabus, &Story::of_link(link, lang).map_err(|why| Text::made(why.clone(), why))?)
+        try_add(syllabus, &Story::of_link(link, lang).map_err(|why| Text::made(why.clone(), why))?)
     });
     html! {
         <fieldset data-role="own-stories">
             <legend>{ lab.teach_stories }</legend>
-            <div {onchange}><Boxes taken={syllabus.own_stories.clone()} revision={documents().revision(List::Stories)} {lang} /></div>
+            <div {onchange}><Boxes included={syllabus.own_stories.clone()} revision={documents().revision(List::Stories)} {lang} /></div>
             <label class="field"><span>{ lab.teach_story_link }</span><input autocomplete="off" spellcheck="false" oninput={pasted} /></label>
         </fieldset>
     }
 }
 
 pub fn in_course(syllabus: &Syllabus, lang: Lang) -> Option<Html> {
-    let way = |(place, packed): (usize, &String)| match Story::unpack(packed, lang) {
+    let story_link = |(index, packed): (usize, &String)| match Story::unpack(packed, lang) {
         Ok(story) => {
-            html! { <a class="btn" href={format!("{MY_STORY}?n={}&course={}", place + 1, syllabus.query())}>{ story.name() }</a> }
+            html! { <a class="btn" href={format!("{MY_STORY}?n={}&course={}", index + 1, syllabus.query())}>{ story.name() }</a> }
         }
         Err(why) => html! { <p class="notice notice--bad" role="alert">{ why }</p> },
     };
@@ -93,7 +95,7 @@ pub fn in_course(syllabus: &Syllabus, lang: Lang) -> Option<Html> {
         html! {
             <section class="beside__lesson" data-role="own-stories">
                 <h2>{ LabStrings::of(lang).course_stories }</h2>
-                <div class="beside__row">{ for syllabus.own_stories.iter().enumerate().map(way) }</div>
+                <div class="beside__row">{ for syllabus.own_stories.iter().enumerate().map(story_link) }</div>
             </section>
         }
     })

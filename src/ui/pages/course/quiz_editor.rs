@@ -1,6 +1,6 @@
 //! A lesson's quiz in the course editor: whether the course sets it, and with which kinds of question.
 
-use super::lesson_editor::Choosing;
+use super::lesson_editor::LessonEditor;
 use super::workload::QUIZ_MINUTES;
 use crate::homework::quiz::Quiz;
 use crate::i18n::fill;
@@ -11,17 +11,18 @@ use crate::ui::pages::homework::quizzes::title;
 use crate::ui::site::map::minutes;
 use yew::prelude::*;
 
-/// `None` for a lesson without practice.
-pub fn chooser(lesson: &Choosing) -> Option<Html> {
-    let &Choosing { entry, syllabus, lang, .. } = lesson;
+/// The quiz's checkboxes, or `None` for a lesson without practice questions.
+pub fn chooser(lesson: &LessonEditor) -> Option<Html> {
+    let &LessonEditor { entry, syllabus, lang, .. } = lesson;
     let (id, strings) = (entry.about.id, QuizStrings::of(lang));
     let pools = pool_sizes(id);
-    let whole = Quiz::new(id, pools)?;
+    let with_all_kinds = Quiz::new(id, pools)?;
     let quiz = syllabus.quiz_of(id);
+    // A lesson without stories must keep its quiz.
     let is_needed = quiz.is_some() && syllabus.stories.iter().any(|(of, names)| of == id && names.is_empty());
     let toggle = match quiz {
-        Some(_) => lesson.changing(move |syllabus| syllabus.quizzes.retain(|it| it.lesson != id)),
-        None => setting(lesson, whole),
+        Some(_) => lesson.edit_callback(move |syllabus| syllabus.quizzes.retain(|it| it.lesson != id)),
+        None => set_quiz_callback(lesson, with_all_kinds),
     };
     Some(html! {
         <fieldset data-role="quiz">
@@ -42,22 +43,24 @@ pub fn chooser(lesson: &Choosing) -> Option<Html> {
     })
 }
 
-fn setting(lesson: &Choosing, quiz: Quiz) -> Callback<Event> {
-    lesson.changing(move |syllabus| syllabus.set_quiz(quiz.clone()))
+fn set_quiz_callback(lesson: &LessonEditor, quiz: Quiz) -> Callback<Event> {
+    lesson.edit_callback(move |syllabus| syllabus.set_quiz(quiz.clone()))
 }
 
-fn kind_box(lesson: &Choosing, quiz: &Quiz, (kind, size): (&'static str, u32)) -> Html {
+/// The checkbox of one kind of question, whose pool has `size` questions. The last kind cannot be unticked.
+fn kind_box(lesson: &LessonEditor, quiz: &Quiz, (kind, size): (&'static str, u32)) -> Html {
     let strings = QuizStrings::of(lesson.lang);
-    let set_size = quiz.pools.iter().find(|(id, _)| id == kind).map(|(_, size)| *size);
+    let size_in_quiz = quiz.pools.iter().find(|(id, _)| id == kind).map(|(_, size)| *size);
     let others = quiz.pools.iter().filter(|(id, _)| id != kind).map(|(id, size)| (id.as_str(), *size));
-    let toggled = Quiz::new(&quiz.lesson, &Vec::from_iter(others.chain(set_size.is_none().then_some((kind, size)))));
+    let toggled =
+        Quiz::new(&quiz.lesson, &Vec::from_iter(others.chain(size_in_quiz.is_none().then_some((kind, size)))));
     let disabled = toggled.is_none();
     let href = LessonRoute::start(&quiz.lesson).hash_with(&format!("{PRACTICE}={kind}"));
     html! {
         <div class="beside__choice">
             <label class="check">
-                <input type="checkbox" checked={set_size.is_some()} {disabled} onchange={toggled.map(|it| setting(lesson, it))} data-kind={kind} />
-                <span><code>{ kind }</code>{ " · " }{ fill(strings.pool_size, &[&set_size.unwrap_or(size).to_string()]) }</span>
+                <input type="checkbox" checked={size_in_quiz.is_some()} {disabled} onchange={toggled.map(|it| set_quiz_callback(lesson, it))} data-kind={kind} />
+                <span><code>{ kind }</code>{ " · " }{ fill(strings.pool_size, &[&size_in_quiz.unwrap_or(size).to_string()]) }</span>
             </label>
             <a class="btn btn--link" {href} target="_blank" rel="noopener" aria-label={format!("{}: {kind}", strings.examples)}>{ strings.examples }</a>
         </div>

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The acts of a design or of a rule say nothing of the thought that it took.
+/// The estimate for designing a system or a rule. It is fixed, since a solution's length says nothing about its effort.
 pub const DESIGN_MINUTES: u16 = 15;
 /// A minute for each question of one attempt.
 pub const QUIZ_MINUTES: u16 = QUESTIONS as u16;
@@ -41,16 +41,16 @@ impl Workload {
     }
 }
 
-/// The workload of these lessons, as far as their solutions have come.
+/// Fetches each lesson's stored solutions once, and returns the workload of those that have loaded so far.
 #[hook]
 pub fn use_workload(lessons: Vec<&'static str>) -> Workload {
     let (known, draw) = (use_mut_ref(Workload::default), use_force_update());
-    let (now, asked) = (known.borrow().clone(), use_mut_ref(Vec::new));
+    let (loaded_so_far, requested) = (known.borrow().clone(), use_mut_ref(Vec::new));
     for lesson in lessons {
-        if asked.borrow().contains(&lesson) {
+        if requested.borrow().contains(&lesson) {
             continue;
         }
-        asked.borrow_mut().push(lesson);
+        requested.borrow_mut().push(lesson);
         let (known, draw) = (known.clone(), draw.clone());
         spawn_local(async move {
             let runs = texts::stored_runs(lesson).await.unwrap_or_default();
@@ -61,5 +61,5 @@ pub fn use_workload(lessons: Vec<&'static str>) -> Workload {
             draw.force_update();
         });
     }
-    now
+    loaded_so_far
 }

@@ -1,4 +1,5 @@
-//! The drawing of the shop, which is its editor.
+//! The drawing of the shop, in which the learner edits the design. Each part is a button. A ghost is a part that is for
+//! sale but not bought yet. Coordinates are percentages of the drawing.
 
 use super::clients::client;
 use super::controller::{Controller, Msg};
@@ -38,11 +39,11 @@ pub fn new_mark(lang: Lang) -> Html {
     html! { <span class="new">{ lang.pick("new", "新") }</span> }
 }
 
-/// It runs from middle to middle behind the plates, and bends in the gap between their rows.
+/// The wire between two plates' centres. It runs behind them, and bends in the gap between their rows.
 fn wire((from, to): &(Plate, Plate)) -> Html {
     let (x1, y1, x2, y2) = (from.x, from.y, to.x, to.y);
     let is_server = |plate: &Plate| matches!(plate.part, Part::Server(_));
-    // Servers are taller than the other parts.
+    // The middle of the bend, as a fraction of the way. It shifts away from a server, which is taller than other parts.
     let middle = if is_server(from) {
         0.58
     } else if is_server(to) {
@@ -50,9 +51,9 @@ fn wire((from, to): &(Plate, Plate)) -> Html {
     } else {
         0.5
     };
-    let [a, m, b] = [middle - 0.2, middle, middle + 0.2].map(|part| (y1 + (y2 - y1) * part) as i32);
+    let [start, mid, end] = [middle - 0.2, middle, middle + 0.2].map(|part| (y1 + (y2 - y1) * part) as i32);
     let (x1, y1, x2, y2) = (x1 as i32, y1 as i32, x2 as i32, y2 as i32);
-    html! { <path class={to.is_ghost.then_some("wire--ghost")} d={format!("M{x1} {y1}V{a}C{x1} {m} {x2} {m} {x2} {b}V{y2}")} /> }
+    html! { <path class={to.is_ghost.then_some("wire--ghost")} d={format!("M{x1} {y1}V{start}C{x1} {mid} {x2} {mid} {x2} {end}V{y2}")} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -70,6 +71,7 @@ fn Drawing(props: &DrawingProps) -> Html {
 }
 
 impl Controller {
+    /// The hint for the open incident if that has failed, or else for the first one that has.
     pub(super) fn hinted(&self) -> Hint {
         let (editor, open) = (&self.editor, self.editor.open_cell());
         let failure =
@@ -92,6 +94,7 @@ impl Controller {
     pub(super) fn board(&self, ctx: &Context<Self>) -> Html {
         let (lang, level, choices) = (self.prefs.lang(), self.editor.level, self.editor.choices);
         let (all, has_zones) = (plates(level, choices), Part::ZoneB.is_in(choices));
+        // Groups the plates for screen readers: 0 is zone A, 1 is zone B, and `None` is neither.
         let zone_of = |plate: &Plate| match plate.part {
             Part::ZoneB => Some(1),
             Part::ThirdCopy if !Part::ZoneC.is_in(choices) => Some(0),
@@ -120,7 +123,7 @@ impl Controller {
     }
 
     /// The zones, and what the open incident does to them.
-    fn regions(&self, first: String) -> Html {
+    fn regions(&self, zone_a_name: String) -> Html {
         let (lang, has_zones) = (self.prefs.lang(), Part::ZoneB.is_in(self.editor.choices));
         let incident = self.editor.open_cell();
         let is_shown = self.search.found().is_none();
@@ -130,7 +133,7 @@ impl Controller {
         };
         html! {
             <div aria-hidden="true">
-                <div class="region"><b>{ first }</b>{ tag(1) }</div>
+                <div class="region"><b>{ zone_a_name }</b>{ tag(1) }</div>
                 if self.editor.choices.has_raft() {
                     <div class={classes!("region", if Part::ZoneC.is_in(self.editor.choices) { "region--c" } else { "region--annex" })} />
                 }
@@ -147,8 +150,9 @@ impl Controller {
             let incident = self.editor.open_cell();
             return part.is_struck_by(incident).then(|| words::fault(incident, 0, lang).to_owned());
         };
-        let own = (1..).zip(&find.faults).filter(|(_, fault)| fault.parts.contains(&part));
-        let numbers = Vec::from_iter(own.map(|(number, _): (u32, _)| number.to_string())).join(lang.pick(", ", "、"));
+        let faults_here = (1..).zip(&find.faults).filter(|(_, fault)| fault.parts.contains(&part));
+        let numbers =
+            Vec::from_iter(faults_here.map(|(number, _): (u32, _)| number.to_string())).join(lang.pick(", ", "、"));
         (!numbers.is_empty()).then(|| say!(lang, "fault {numbers}", "故障 {numbers}"))
     }
 

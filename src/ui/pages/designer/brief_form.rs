@@ -1,4 +1,4 @@
-//! The form in which a teacher writes a brief, and gets its link.
+//! The form in which a teacher writes a brief (a level with its own budget, incidents and targets), and gets its link.
 
 use super::address::wording_of;
 use super::progress::is_won;
@@ -25,7 +25,7 @@ use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// The search for a winner waits so long for further typing.
+/// How long after the last edit the search for a winning design starts.
 const TYPING_MS: u32 = 300;
 
 #[derive(Properties, PartialEq)]
@@ -37,11 +37,11 @@ pub struct Props {
 #[component]
 pub fn BriefForm(&Props { from, lang }: &Props) -> Html {
     use_other_tabs();
-    let start = use_memo((), |()| BriefDraft::of(from, wording_of(from)));
+    let original = use_memo((), |()| BriefDraft::of(from, wording_of(from)));
     let draft =
-        Editing(use_state(|| typed_before_reload().map_or_else(|| (*start).clone(), |query| start.read(&query))));
-    let first = use_memo((), |()| (*draft).clone());
-    let (shown, blank) = (draft.clone(), (*start).clone());
+        Editing(use_state(|| typed_before_reload().map_or_else(|| (*original).clone(), |query| original.read(&query))));
+    let when_opened = use_memo((), |()| (*draft).clone());
+    let (shown, blank) = (draft.clone(), (*original).clone());
     let discard = move |_| {
         shown.discard(documents());
         shown.show(blank.clone());
@@ -51,13 +51,13 @@ pub fn BriefForm(&Props { from, lang }: &Props) -> Html {
     let proof = use_proof(level.clone().ok());
     html! {
         <div class="brief-form">
-            if *draft != *start && !draft.is_saved(documents()) || documents().has_unsaved(List::UnfinishedBriefs) {
+            if *draft != *original && !draft.is_saved(documents()) || documents().has_unsaved(List::UnfinishedBriefs) {
                 <p class="notice notice--bad" role="alert">{ lang.pick(
                     "This browser has no room to keep what you type. Copy the brief’s link before you leave.",
                     "这个浏览器没有空间保存你输入的内容。离开之前，请复制委托的链接。",
                 ) }</p>
             }
-            if *first == *draft && *first != *start {
+            if *when_opened == *draft && *when_opened != *original {
                 <p class="quiet">
                     { lang.pick("This is what you typed here last time. ", "这是你上次在这里输入的内容。") }
                     <button type="button" class="btn btn--link" onclick={discard}>{ lang.pick("Discard it", "丢弃") }</button>
@@ -87,7 +87,7 @@ fn reload_key() -> Option<String> {
     Some(format!("netsplit.brief-form.{}", resume::entry()?))
 }
 
-/// Only a reload, or Back, shows them again. A form that is opened anew shows the brief that it was opened from.
+/// The fields as they were before a reload or *Back*. A newly opened form has another history entry, and gets `None`.
 fn typed_before_reload() -> Option<String> {
     resume::storage()?.get_item(&reload_key()?).ok()?
 }
@@ -111,7 +111,7 @@ impl Editing {
     }
 
     fn show(&self, draft: BriefDraft) {
-        // If the tab refuses, a reload offers the fields as an unfinished brief.
+        // If session storage refuses, the draft is still among the unfinished briefs after a reload.
         let _ = resume::storage().zip(reload_key()).map(|(storage, key)| storage.set_item(&key, &draft.write()));
         self.0.set(draft);
     }
@@ -120,7 +120,7 @@ impl Editing {
 /// Whether a design is known to win a brief.
 #[derive(Clone, Copy, PartialEq)]
 enum Proof {
-    Sought,
+    Searching,
     Known,
     Unknown,
 }
@@ -129,7 +129,7 @@ impl Proof {
     fn words(self, is_won_here: bool, lang: Lang) -> &'static str {
         match self {
             _ if is_won_here => lang.pick("It can be won: you have won it yourself.", "它可以完成：你自己已经完成过。"),
-            Self::Sought => lang.pick("Trying the game’s own solutions…", "正在尝试游戏自带的解答……"),
+            Self::Searching => lang.pick("Trying the game’s own solutions…", "正在尝试游戏自带的解答……"),
             Self::Known => lang.pick(
                 "It can be won: one of the game’s own designs wins it.",
                 "它可以完成：游戏自带的一个设计就能做到。",
@@ -142,23 +142,24 @@ impl Proof {
     }
 }
 
+/// Asks a web worker whether one of the game's own designs wins `level`.
 #[hook]
 fn use_proof(level: Option<Level>) -> Proof {
     let found = use_state(|| None);
     let set = found.setter();
     use_effect_with(level, move |&level| {
         let thread = Rc::new(Cell::new(None));
-        let own = thread.clone();
+        let handle = thread.clone();
         let on_news = Callback::from(move |news| set.set(Some((level, matches!(news, Some(News::Proven(true)))))));
         let wait =
             Timeout::new(TYPING_MS, move || match level.and_then(|it| Order::Prove(it).start(on_news.clone())) {
                 None => on_news.emit(None),
-                started => own.set(started),
+                started => handle.set(started),
             });
         move || drop((wait, thread))
     });
     match found.filter(|(of, _)| *of == level) {
-        None => Proof::Sought,
+        None => Proof::Searching,
         Some((_, true)) => Proof::Known,
         Some((_, false)) => Proof::Unknown,
     }
@@ -220,12 +221,12 @@ fn meanings(lang: Lang) -> Html {
 }
 
 fn number(draft: &Editing, key: &'static str, label: &'static str, lang: Lang) -> Html {
-    let own = draft.clone();
+    let handle = draft.clone();
     html! {
         <label class="field">
             <span>{ label }</span>
             <input name={key} inputmode="numeric" value={draft.get(key).to_owned()} placeholder={is_limit(key).then(|| lang.pick("no limit", "不限"))}
-                oninput={move |event| own.edit(own.with(key, &typed(&event, usize::MAX)))} />
+                oninput={move |event| handle.edit(handle.with(key, &typed(&event, usize::MAX)))} />
         </label>
     }
 }

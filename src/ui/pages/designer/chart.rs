@@ -1,4 +1,5 @@
-//! The curves of a cell: requests a second, or the confirmed orders if some were lost.
+//! The chart of a design's result in one incident (a `Cell` of the scorecard). It plots requests a second, or the
+//! confirmed orders if too many were lost.
 
 use super::words;
 use crate::i18n::{Lang, say};
@@ -7,7 +8,7 @@ use crate::sim::Micros;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// One of the numbers of a sample.
+/// Reads one cumulative counter from a sample.
 type Count = fn(&Sample) -> u32;
 
 const ATTEMPTS: Count = |sample| sample.attempts;
@@ -16,16 +17,20 @@ const CONFIRMED: Count = |sample| sample.confirmed;
 const LOST: Count = |sample| sample.lost;
 /// The side of the drawing, in its own units.
 const SIDE: u64 = 1_000;
+/// The vertical axis reaches at least `AXIS_TOP_MIN`, and ends at a multiple of `AXIS_STEP`.
+const AXIS_TOP_MIN: u32 = 60;
+const AXIS_STEP: u32 = 20;
 
-/// One number of the samples up to a time. After the last step of a run, nothing changes.
-fn totals(cell: &Cell, of: Count, until: Micros) -> Vec<u32> {
-    let at = |nth: u64| cell.samples.get(nth as usize).or(cell.samples.last()).map_or(0, of);
+/// A counter's value at each sampling time up to `until`. After the run's end, its last value repeats.
+fn totals(cell: &Cell, counter: Count, until: Micros) -> Vec<u32> {
+    let at = |nth: u64| cell.samples.get(nth as usize).or(cell.samples.last()).map_or(0, counter);
     (0..=until.0 / SAMPLE_EVERY.0).map(at).collect()
 }
 
-/// How much it grew in the second around each sample.
-fn rates(cell: &Cell, of: Count, until: Micros) -> Vec<u32> {
-    let totals = totals(cell, of, until);
+/// A counter's growth in the second around each sample. That second spans three samples, and shifts inwards at the
+/// ends.
+fn rates(cell: &Cell, counter: Count, until: Micros) -> Vec<u32> {
+    let totals = totals(cell, counter, until);
     let rate = |nth: usize| {
         let first = nth.saturating_sub(1).min(totals.len() - 3);
         totals[first + 2].saturating_sub(totals[first])
@@ -43,7 +48,7 @@ fn curve(class: &'static str, values: &[u32], top: u32) -> Html {
     html! { <path {class} {d} /> }
 }
 
-/// The curves, each with its class and its name.
+/// The curves, each as its CSS class, its label and its values.
 fn series(
     cell: &Cell,
     before: Option<&Cell>,
@@ -89,12 +94,13 @@ fn percent(at: Micros, until: Micros) -> String {
     format!("{}.{}%", permille / 10, permille % 10)
 }
 
-fn figure(incident: Incident, cell: &Cell, before: Option<&Cell>, until: Micros, over: Html, lang: Lang) -> Html {
+fn figure(incident: Incident, cell: &Cell, before: Option<&Cell>, until: Micros, overlay: Html, lang: Lang) -> Html {
     let series = series(cell, before, until, lang);
-    let top = series.iter().flat_map(|it| it.2.iter().copied()).max().unwrap_or(0).max(60).next_multiple_of(20);
+    let highest = series.iter().flat_map(|(_, _, values)| values.iter().copied()).max().unwrap_or(0);
+    let top = highest.max(AXIS_TOP_MIN).next_multiple_of(AXIS_STEP);
     let fault = |(nth, (from, to)): (usize, (Micros, Micros))| {
         let style = format!("left: {}; width: {}", percent(from, until), percent(to.min(until) - from, until));
-        html! { <div class="curves__fault" ~style={style}><span>{ words::fault_of(incident, nth, lang) }</span></div> }
+        html! { <div class="curves__fault" ~style={style}><span>{ words::fault_label(incident, nth, lang) }</span></div> }
     };
     let tick = |second: u64| html! { <span ~style={format!("left: {}", percent(Micros::from_s(second), until))}>{ format!("{second} s") }</span> };
     let name = incident.name(lang);
@@ -110,25 +116,25 @@ fn figure(incident: Incident, cell: &Cell, before: Option<&Cell>, until: Micros,
                 <svg viewBox={format!("0 0 {SIDE} {SIDE}")} preserveAspectRatio="none" role="img" aria-label={summary(cell, lang)}>
                     { for series.iter().map(|(class, _, values)| curve(class, values, top)) }
                 </svg>
-                { over }
+                { overlay }
             </div>
             <div class="curves__times" aria-hidden="true">{ for (0..until.0 / 1_000_000).step_by(5).map(tick) }</div>
         </figure>
     }
 }
 
-/// Until the shop closes, beside what the design before the last change served.
+/// The chart up to the time when users stop sending requests. `before` is the result before the design's last change.
 pub fn of_cell(incident: Incident, cell: &Cell, before: Option<&Cell>, lang: Lang) -> Html {
     figure(incident, cell, before, CLOSES, Html::default(), lang)
 }
 
-/// The whole run, with the present moment. Pressing it seeks.
+/// The chart of the whole run, with a marker at `now`. Pressing it seeks to that time.
 pub fn overview(incident: Incident, cell: &Cell, now: Micros, seek: Callback<Micros>, lang: Lang) -> Html {
     let oninput = move |event: InputEvent| {
         let ms = event.target_dyn_into::<HtmlInputElement>().and_then(|input| input.value().parse().ok());
         ms.into_iter().for_each(|ms| seek.emit(Micros::from_ms(ms)));
     };
-    let over = html! {
+    let overlay = html! {
         <>
             <div class="curves__closed" ~style={format!("left: {}", percent(CLOSES, JUDGED))}>{ lang.pick("no new requests", "不再有新请求") }</div>
             <input type="range" min="0" max={JUDGED.as_ms().to_string()} step="100" value={now.as_ms().to_string()} {oninput}
@@ -136,5 +142,5 @@ pub fn overview(incident: Incident, cell: &Cell, now: Micros, seek: Callback<Mic
             <div class="curves__now" ~style={format!("left: {}", percent(now, JUDGED))} />
         </>
     };
-    figure(incident, cell, None, JUDGED, over, lang)
+    figure(incident, cell, None, JUDGED, overlay, lang)
 }

@@ -1,4 +1,5 @@
-//! The state of the page. It keeps the address, the drafts and the thread in step with the editor.
+//! The root component of *Design a system*. It keeps the URL, the saved drafts and the web worker that tests the design
+//! in step with the editor.
 
 use super::address::{query, replace_address};
 use super::judging::Judging;
@@ -37,13 +38,13 @@ pub enum Overlay {
 
 pub enum Msg {
     /// The address has changed.
-    Arrive,
+    AddressChanged,
     Prefs(Prefs),
     Change(Choices),
     /// Buys a part that is for sale, or opens the choices of one that the shop has.
     Press(Part),
     ClosePart,
-    /// Opens a cell.
+    /// Opens an incident's row of the scorecard.
     Open(Incident),
     /// Folds or unfolds the scorecard on a phone.
     Fold(bool),
@@ -58,8 +59,9 @@ pub enum Msg {
     Escape,
     Search,
     WatchFind,
-    /// From the thread of the scorecard, and from that of the search. `None` if it has failed.
+    /// A report from the worker that fills the scorecard, or `None` if it has failed.
     News(Option<News>),
+    /// A report from the worker that searches for a failure, or `None` if it has failed.
     SearchNews(Option<News>),
     TryAgain,
 }
@@ -82,7 +84,7 @@ pub struct Controller {
     link: html::Scope<Self>,
     /// Whether the page before this one in the history is the design.
     has_come_from_design: bool,
-    /// What gets the focus once it is drawn.
+    /// The selector of the element to focus after the next render.
     focus: Option<String>,
     _listeners: ([EventListener; 2], Option<ContextHandle<Prefs>>),
 }
@@ -121,10 +123,10 @@ impl Component for Controller {
             Some((prefs, handle)) => (prefs, Some(handle)),
             None => (Prefs { settings: Settings::load(), set: Callback::noop() }, None),
         };
-        let (arrivals, keys) = (ctx.link().clone(), ctx.link().clone());
+        let (hash_changes, keys) = (ctx.link().clone(), ctx.link().clone());
         let listeners = [
-            EventListener::new(&window(), "hashchange", move |_| arrivals.send_message(Msg::Arrive)),
-            // Before a menu hears the key, and closes.
+            EventListener::new(&window(), "hashchange", move |_| hash_changes.send_message(Msg::AddressChanged)),
+            // Listens in the capture phase, so that `on_key` still finds a menu that this key will close.
             EventListener::new_with_options(
                 &window(),
                 "keydown",
@@ -151,7 +153,7 @@ impl Component for Controller {
             focus: None,
             _listeners: (listeners, handle),
         };
-        page.arrive();
+        page.follow_address();
         page.focus = None;
         page.work(ctx);
         page
@@ -159,7 +161,7 @@ impl Component for Controller {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Arrive => self.arrive(),
+            Msg::AddressChanged => self.follow_address(),
             Msg::Prefs(prefs) => self.prefs = prefs,
             Msg::Change(choices) => self.edit(|editor| editor.change(choices)),
             Msg::Undo => self.edit(Editor::undo),
@@ -216,8 +218,8 @@ impl Component for Controller {
 }
 
 impl Controller {
-    /// Shows what the address asks for. The editor stays if its design is the same, and so does what can be undone.
-    fn arrive(&mut self) {
+    /// Shows what the URL asks for. If that is the current design, the editor and its undo history stay.
+    fn follow_address(&mut self) {
         let hash = site_url::asked();
         if !asks_designer(&hash) {
             return;
@@ -232,9 +234,9 @@ impl Controller {
         let Ok(address) = asked.map(|asked| drafts.open(asked)) else { return };
         let was_watched = self.watched.take().map(|watched| watched.incident);
         if Address::of(address.level, address.choices) != self.editor.design() {
-            let mut own = saved_designs().all_of(address.level);
-            own.extend([drafts.of(address.level), drafts.carried_into(address.level)]);
-            let is_own = own.contains(&address.choices) || winner(address.level) == Some(address.choices);
+            let mut own_designs = saved_designs().all_of(address.level);
+            own_designs.extend([drafts.of(address.level), drafts.carried_into(address.level)]);
+            let is_own = own_designs.contains(&address.choices) || winner(address.level) == Some(address.choices);
             self.editor = Editor::new(address, is_own);
             (self.part, self.has_hint, self.is_unfolded, self.search) = (None, false, false, Search::Idle);
             self.focus = Some(".designer h1".to_owned());
@@ -300,10 +302,10 @@ impl Controller {
         }
     }
 
-    /// With `is_new`, the browser's Back returns to the design.
-    fn watch(&mut self, incident: Incident, is_new: bool) {
+    /// Shows an incident's run on the stage. With `pushes_history`, the browser's Back returns to the design.
+    fn watch(&mut self, incident: Incident, pushes_history: bool) {
         self.editor.pressed = Some(incident);
-        if is_new {
+        if pushes_history {
             self.leave_design();
         }
         replace_address(Address { is_watched: true, ..self.editor.address() });
@@ -319,7 +321,7 @@ impl Controller {
             kept::keep_find(&self.editor, &find.link);
             self.put_on_stage(Watched::of_link(&find.link, self.link.callback(Msg::Ownership)));
             self.leave_design();
-            // Elsewhere this address shows the design. The run has a link of its own, under *Share*.
+            // Only this tab stores the found run, so in any other this URL shows the design. *Share* links to the run.
             replace_address(Address { cell: None, is_watched: true, ..self.editor.address() });
         }
     }
@@ -334,7 +336,7 @@ impl Controller {
     fn back(&mut self) {
         if !core::mem::take(&mut self.has_come_from_design) || window().history().and_then(|it| it.back()).is_err() {
             replace_address(self.editor.address());
-            self.arrive();
+            self.follow_address();
         }
     }
 

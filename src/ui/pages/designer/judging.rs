@@ -1,4 +1,5 @@
-//! The thread that fills the scorecard, and that puts a win into the reader's homework.
+//! Drives the web worker that tests the design, one incident at a time. When the learner's own design wins, the worker
+//! also makes the link that proves the win, which is saved as homework.
 
 use super::work::{News, Order};
 use crate::lessons::design::scorecard::Address;
@@ -14,12 +15,12 @@ use yew::Callback;
 pub struct Judging {
     pub has_failed: bool,
     /// Whether the browser has refused to keep a win.
-    pub is_unkept: bool,
+    pub is_win_unsaved: bool,
     thread: Option<Thread>,
     is_busy: bool,
     /// The win that was last handed to the thread.
     submitted: Option<Address>,
-    /// That win, if the thread could make no link for it.
+    /// The submitted win, if the worker could make no link for it.
     unrecorded: Option<Address>,
 }
 
@@ -65,19 +66,19 @@ impl Judging {
     pub fn take(&mut self, editor: &mut Editor, news: Option<News>) {
         self.is_busy = false;
         match news {
-            // Another level may have other targets.
+            // A late result for another level is dropped, since that level's targets may differ.
             Some(News::Tested(level, ..)) if level != editor.level => {}
             Some(News::Tested(_, choices, incident, cell)) => editor.take(incident, Tested { choices, cell }),
             Some(News::Submitted(_, None)) => self.unrecorded = self.submitted,
             Some(News::Submitted(level, link)) => {
                 self.unrecorded = None;
-                // A task's id is static, which costs a few bytes for each win.
+                // `TaskView` needs a static id, so each win leaks a few bytes.
                 let solved =
                     level.task().map(|id| TaskView { id: id.leak(), params: &[], fits: true, solved: Some(0) });
                 let (_, is_kept) = keep_solved(DESIGN, solved.as_slice(), &Callback::from(move |()| link.clone()));
-                self.is_unkept |= !is_kept;
+                self.is_win_unsaved |= !is_kept;
             }
-            _ => *self = Self { has_failed: true, is_unkept: self.is_unkept, ..Self::default() },
+            _ => *self = Self { has_failed: true, is_win_unsaved: self.is_win_unsaved, ..Self::default() },
         }
     }
 }

@@ -1,4 +1,7 @@
-//! The page *Design a system*, `#/design`. It is a chunk of its own, and its decisions are in `model::design`.
+//! The page *Design a system*, `#/design`. It is a chunk of its own, and its logic is in `model::design`.
+//!
+//! The learner buys the parts of a web shop with coins. Each level tests the design in several incidents, such as a
+//! crash, and the result of each is a cell of the scorecard. A brief is a level with a client's own budget and targets.
 
 mod address;
 mod board;

@@ -1,4 +1,4 @@
-//! What is said once every incident is passed, and the way on.
+//! The message for a design that has passed every incident, with links to the next level and to handing in.
 
 use super::address::hash_of;
 use super::clients::client;
@@ -108,6 +108,7 @@ impl Controller {
         }
     }
 
+    /// The link to another level or brief.
     pub(super) fn onward(&self, next: Level, role: &'static str) -> Html {
         let lang = self.prefs.lang();
         let choices =

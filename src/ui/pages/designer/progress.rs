@@ -23,11 +23,12 @@ pub fn winner(level: Level) -> Option<Choices> {
     handed_in(&link).ok().filter(|it| it.level == level).map(|it| it.choices)
 }
 
-/// The first that is not won yet, or else the first.
+/// The first brief that is not won yet, or the very first if all are won.
 pub fn next_brief() -> Option<Level> {
     Level::briefs().min_by_key(|brief| is_won(*brief))
 }
 
+/// The saved designs, combined with the winning designs of the levels and briefs that were won.
 pub fn drafts() -> Drafts {
     let solved = solved_before(DESIGN);
     let own_briefs = solved.iter().filter_map(|it| Level::of_task(&it.id).ok()).filter(|it| it.own_brief().is_some());

@@ -1,4 +1,4 @@
-//! A cell's figures, beside their targets.
+//! Shows a design's measurements in one incident (a `Cell` of the scorecard) beside their targets.
 
 use crate::i18n::{Lang, say};
 use crate::lessons::design::scorecard::{Cell, Reason};
@@ -6,7 +6,7 @@ use crate::scene::Lamp;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
-/// The figure of the rule that a cell broke, or else its lower share.
+/// The one figure that sums up a result: that of the broken rule, or else the share of requests served.
 pub fn figure(cell: &Cell, lang: Lang) -> String {
     match cell.reason {
         Some(Reason::NoMajority) => say!(lang, "no majority", "没有多数派"),
@@ -92,9 +92,9 @@ pub fn lamps(cell: &Cell, lang: Lang) -> Vec<Lamp> {
     let lamp = |en, zh, is_met| Lamp::new(lang.pick(en, zh), Some(is_met));
     let mut all = vec![lamp("service", "服务率", cell.serves_enough())];
     all.extend(targets.lost_max.map(|_| lamp("storage", "保存订单", targets.allows_lost(cell.lost))));
-    // A tick on "payments" would deny that failed orders were charged.
-    let is_qualified = cell.charges_rightly() && cell.failed_but_charged > 0;
-    all.push(if is_qualified {
+    // If failed orders were charged, a tick on "payments" would mislead, so the lamp makes a narrower claim.
+    let has_caveat = cell.charges_rightly() && cell.failed_but_charged > 0;
+    all.push(if has_caveat {
         lamp("none charged twice", "没有重复扣款", true)
     } else {
         lamp("payments", "扣款", cell.charges_rightly())

@@ -1,4 +1,4 @@
-//! The scorecard: a row for each incident, why the open one failed, and the way on.
+//! The scorecard: a row (a cell) with the design's result in each incident, and the details of the open row.
 
 use super::controller::{Controller, Msg};
 use super::other_designs::other_designs;
@@ -15,18 +15,18 @@ use crate::ui::model::route::LessonRoute;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
-/// A SCORM package has only the lessons of its course.
+/// Whether a link to this lesson works. A SCORM package has only the lessons of its course.
 pub fn is_reachable(lesson: &str) -> bool {
     site_url::packed_course().is_none_or(|query| Part::of(&query, lesson).is_some())
 }
 
-/// It stays in the course if that has the lesson.
+/// The route to a lesson, within the learner's course if that includes the lesson.
 pub fn route_to(lesson: &str) -> LessonRoute {
     let course = enrolment::course().filter(|query| Part::of(query, lesson).is_some());
     LessonRoute { course, ..LessonRoute::start(lesson) }
 }
 
-/// The link to the story that teaches the cure. A course that lacks that lesson is left for it.
+/// The link to the story that teaches how to fix a failed incident, even if that lesson is outside the course.
 pub fn lesson_link(cell: &Cell, choices: Choices, lang: Lang) -> Html {
     let Some(cure) = cell.cure(choices) else { return Html::default() };
     let (lesson, story) = cure.story(choices);
@@ -34,10 +34,10 @@ pub fn lesson_link(cell: &Cell, choices: Choices, lang: Lang) -> Html {
     if !is_reachable(lesson) {
         return Html::default();
     }
-    let place = lessons::story_names(lesson).iter().position(|name| *name == story).unwrap_or(0);
-    let (title, story_title) = (about.title.get(lang), lessons::story_title(about, place, lang));
+    let story_index = lessons::story_names(lesson).iter().position(|name| *name == story).unwrap_or(0);
+    let (title, story_title) = (about.title.get(lang), lessons::story_title(about, story_index, lang));
     let words = match story_title == title {
-        // The story's title names only its first half.
+        // The story's title does not mention circuit breakers, so the link does.
         _ if matches!(cure.choice, Choice::Payment | Choice::Fallback) && cure.value > 0 => {
             say!(lang, "Lesson: {title}, on circuit breakers", "相关的课：{title}，讲到熔断器")
         }
@@ -64,7 +64,7 @@ impl Controller {
         (names.len() > 1).then(|| say!(lang, "Failed: {}", "未通过：{}", names.join(lang.pick(", ", "、"))))
     }
 
-    /// The chart is shown here on a phone.
+    /// The whole scorecard. Its copy of `chart` is visible only on a phone.
     pub(super) fn scorecard(&self, ctx: &Context<Self>, chart: Option<Html>) -> Html {
         let (lang, editor, is_unfolded) = (self.prefs.lang(), &self.editor, self.is_unfolded);
         let fold = if is_unfolded { lang.pick("My design", "我的设计") } else { lang.pick("Details", "详情") };
@@ -110,7 +110,7 @@ impl Controller {
                         <button type="button" class="btn" onclick={ctx.link().callback(|_| Msg::TryAgain)}>{ strings.try_again }</button>
                     </p>
                 }
-                if saved_designs().is_unsaved() || self.judging.is_unkept {
+                if saved_designs().is_unsaved() || self.judging.is_win_unsaved {
                     <p class="notice" role="alert">{ lang.pick(
                         "This browser keeps nothing. Save the page’s address to keep your design, and hand in before you leave.",
                         "这个浏览器不保存任何内容。请保存页面地址以保留设计，并在离开之前提交。",
@@ -179,7 +179,7 @@ impl Controller {
     fn buttons(&self, ctx: &Context<Self>) -> Html {
         let (lang, editor, link) = (self.prefs.lang(), &self.editor, ctx.link());
         let start = drafts().carried_into(editor.level);
-        // A button that is disabled while it has the focus would drop it.
+        // Uses `aria-disabled`, since a `disabled` button would lose the focus.
         let off = |is_off: bool| is_off.then_some("true");
         html! {
             <div class="scorecard__buttons">

@@ -46,8 +46,9 @@ impl Search {
         }
     }
 
-    /// How it stands, in words that change too seldom to flood a screen reader.
+    /// The status line. It leaves out the running count, which would flood a screen reader.
     pub fn status(&self, lang: Lang) -> String {
+        // The search has two halves: with sound disks, and with faulty ones.
         let all = 2 * SEARCH_RUNS;
         match self {
             Self::Idle => String::new(),

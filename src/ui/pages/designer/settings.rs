@@ -10,9 +10,15 @@ use crate::ui::model::design::part::{Part, chosen};
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
-/// Says what else a change takes away.
-fn going_with(before: Choices, after: Choices, own: impl Fn(Choice) -> bool, lang: Lang) -> Option<String> {
-    let others = Vec::from_iter(after.differences(before).filter(|it| !own(*it)).map(|it| words::dropped(it, lang)));
+/// The sentence "This also removes …", for the choices that change only because they depend on the intended one.
+fn side_effect_note(
+    before: Choices,
+    after: Choices,
+    is_intended: impl Fn(Choice) -> bool,
+    lang: Lang,
+) -> Option<String> {
+    let others =
+        Vec::from_iter(after.differences(before).filter(|it| !is_intended(*it)).map(|it| words::dropped(it, lang)));
     let others = Some(others.join(lang.pick(" and ", "和"))).filter(|others| !others.is_empty())?;
     Some(say!(lang, "This also removes {others}.", "{others}也会一并去掉。"))
 }
@@ -43,12 +49,12 @@ impl Controller {
         let (lang, level, choices) = (self.prefs.lang(), self.editor.level, self.editor.choices);
         let option = |value: u8| {
             let (changed, key) = (chosen(choices, choice, value), choice.param().key);
-            // Its plate shows what any standby costs.
-            let on_plate = if choice == Choice::Standby { part.price(choices) } else { 0 };
-            let price = Some(choices.with(choice, value).price(choice) - on_plate).filter(|price| *price > 0);
+            // The standby's base price is on its plate, so its options show only their extra cost.
+            let base_price = if choice == Choice::Standby { part.price(choices) } else { 0 };
+            let price = Some(choices.with(choice, value).price(choice) - base_price).filter(|price| *price > 0);
             let remark = match changed {
                 Err(need) => Some(need.words().get(lang).to_owned()),
-                Ok(changed) => going_with(choices, changed, |it| it == choice, lang),
+                Ok(changed) => side_effect_note(choices, changed, |it| it == choice, lang),
             };
             html! {
                 <label class="mode">
@@ -77,15 +83,15 @@ impl Controller {
     fn removal(&self, ctx: &Context<Self>, part: Part) -> Option<Html> {
         let (lang, choices) = (self.prefs.lang(), self.editor.choices);
         let removed = part.removed(self.editor.level, choices)?;
-        // The part's own choice comes before those that need it.
-        let own = removed.differences(choices).next();
+        // The first difference is the part itself, since a choice is listed before those that depend on it.
+        let intended = removed.differences(choices).next();
         Some(html! {
             <div class="settings__removal">
                 <button type="button" class="btn" data-role="remove" onclick={ctx.link().callback(move |_| Msg::Change(removed))}>
                     { icon(Sign::Minus) }{ words::removal(part, lang) }
                     <span>{ lang.pick(" get back ", " 退回 ") }</span>{ coin(choices.coins() - removed.coins(), lang) }
                 </button>
-                { going_with(choices, removed, |it| Some(it) == own, lang).map(|words| html! { <p class="quiet">{ words }</p> }) }
+                { side_effect_note(choices, removed, |it| Some(it) == intended, lang).map(|words| html! { <p class="quiet">{ words }</p> }) }
             </div>
         })
     }

@@ -1,4 +1,4 @@
-//! How the page is composed.
+//! The layout of *Design a system*: the list of levels, the editor with its budget, and the dialogs.
 
 use super::address::{hash_of, wording_of};
 use super::brief_form::BriefForm;
@@ -36,7 +36,7 @@ impl Controller {
             </>
         };
         let (class, content) = match (&self.problem, &self.watched) {
-            (Some(problem), _) => ("page", self.refusal(problem)),
+            (Some(problem), _) => ("page", self.address_error(problem)),
             (_, Some(watched)) => ("lesson lesson--free watching", self.watch_view(ctx, watched)),
             _ => ("designer", self.editing(ctx)),
         };
@@ -72,7 +72,7 @@ impl Controller {
         }
     }
 
-    /// No level is locked, so that a lecturer can open the last.
+    /// Links to the levels and briefs. None is locked, so that a lecturer can open the last.
     fn levels(&self, is_in_bar: bool) -> Html {
         let (lang, drafts) = (self.prefs.lang(), drafts());
         let link = |level: Level| {
@@ -88,23 +88,24 @@ impl Controller {
                 </a>
             }
         };
-        // The bar has room for the levels or for the briefs, and for the way to the others.
-        let way_to = |level, words: &'static str| {
+        // The bar fits either the levels or the briefs, plus one link to the other group.
+        let other_group_link = |level, words: &'static str| {
             html! { <a class="level level--others" data-role="others" href={hash_of(Address::of(level, drafts.of(level)))}>{ words }</a> }
         };
         match (is_in_bar, self.editor.level.brief()) {
             (false, _) => Level::all().chain(Level::briefs()).map(link).collect(),
-            (true, None) => {
-                Level::all().map(link).chain(next_brief().map(|it| way_to(it, lang.pick("Clients", "客户")))).collect()
-            }
-            (true, Some(_)) => [way_to(Level::FIRST, lang.pick("Levels", "关卡"))]
+            (true, None) => Level::all()
+                .map(link)
+                .chain(next_brief().map(|it| other_group_link(it, lang.pick("Clients", "客户"))))
+                .collect(),
+            (true, Some(_)) => [other_group_link(Level::FIRST, lang.pick("Levels", "关卡"))]
                 .into_iter()
                 .chain(Level::briefs().map(link))
                 .collect(),
         }
     }
 
-    fn refusal(&self, problem: &Text) -> Html {
+    fn address_error(&self, problem: &Text) -> Html {
         let (lang, drafts) = (self.prefs.lang(), drafts());
         let why = problem.get(lang);
         html! {
@@ -124,7 +125,7 @@ impl Controller {
             <>
                 { super::intro::intro(editor, lang) }
                 <div class="designer__head">
-                    <p data-role="news">{ self.news(lang) }</p>
+                    <p data-role="news">{ self.hint_or_last_change(lang) }</p>
                     { self.purse(ctx) }
                 </div>
                 <div class="designer__board">{ self.board(ctx) }{ self.part.map(|part| self.settings(ctx, part)) }</div>
@@ -136,7 +137,7 @@ impl Controller {
     }
 
     /// The hint, or else what the last change was and did.
-    fn news(&self, lang: Lang) -> Html {
+    fn hint_or_last_change(&self, lang: Lang) -> Html {
         let editor = &self.editor;
         if self.has_hint {
             return html! { <strong>{ words::hint(self.hinted(), lang) }</strong> };
@@ -181,7 +182,7 @@ impl Controller {
         }
     }
 
-    /// What a screen reader is told once a scorecard is whole.
+    /// The announcement for screen readers, once every incident is tested.
     fn announcement(&self, lang: Lang) -> String {
         let editor = &self.editor;
         if !editor.is_tested() || self.judging.is_recording(&self.editor) || self.judging.is_unrecorded(&self.editor) {

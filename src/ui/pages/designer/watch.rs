@@ -1,4 +1,4 @@
-//! *Watch it happen*: the run of a cell, on the lesson's stage.
+//! *Watch it happen*: prepares the run of a design in one incident for the stage. A `Cell` is the result of such a run.
 
 use super::chart::overview;
 use super::watch_stage::{Ownership, Props};
@@ -22,10 +22,11 @@ pub struct Watched {
 
 /// Which verdict is true of the run on the stage.
 pub enum Verdict {
-    /// That of its cell.
+    /// The run is unchanged, so [`Watched::cell`] applies.
     Original,
     /// The reader has acted, and the run has not ended.
     Pending,
+    /// The result of the run with the reader's acts.
     Own(Cell),
 }
 
@@ -41,24 +42,25 @@ impl Watched {
         Self::new(&trial, trial.cell(), None, on_ownership)
     }
 
-    fn new(trial: &Trial, judged: Cell, incident: Option<Incident>, on_ownership: Callback<Ownership>) -> Option<Self> {
-        let run = trial.session(chunks::opening(DESIGN)?, judged.request)?;
-        let (account, judged) = (trial.account(&judged), Rc::new(judged));
+    fn new(trial: &Trial, result: Cell, incident: Option<Incident>, on_ownership: Callback<Ownership>) -> Option<Self> {
+        let run = trial.session(chunks::opening(DESIGN)?, result.request)?;
+        let (account, result) = (trial.account(&result), Rc::new(result));
         let request = account.request.unwrap_or(Text::new("the requests", "请求"));
-        let drawn = judged.clone();
-        // The lesson's own lamps know only the targets of the levels.
-        let of_brief = (judged.targets != Targets::default()).then(|| judged.clone());
+        let chart_result = result.clone();
+        // The lesson's lamps check the default targets, so a brief with other targets supplies its own lamps.
+        let brief_result = (result.targets != Targets::default()).then(|| result.clone());
         let stage = Props {
             run: OpenedRun(cell(run)),
             heading: Text::made(format!("What happens to {}", request.en), format!("{} 的经过", request.zh)),
             on_ownership,
-            lamps: of_brief.map(|cell| Callback::from(move |lang| super::rules::lamps(&cell, lang))),
+            lamps: brief_result.map(|cell| Callback::from(move |lang| super::rules::lamps(&cell, lang))),
             start: account.start,
             sentences: account.sentences.into(),
-            overview: incident
-                .map(|incident| Callback::from(move |(lang, now, seek)| overview(incident, &drawn, now, seek, lang))),
+            overview: incident.map(|incident| {
+                Callback::from(move |(lang, now, seek)| overview(incident, &chart_result, now, seek, lang))
+            }),
         };
-        Some(Self { incident, cell: judged, verdict: Verdict::Original, stage })
+        Some(Self { incident, cell: result, verdict: Verdict::Original, stage })
     }
 
     /// Judges the reader's own run once it has ended.

@@ -20,9 +20,10 @@ use crate::ui::widgets::icons::{Sign, icon};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Further than this from any sentence, a frame without labelled messages also plays `HURRY` of virtual time.
-const NEAR: Micros = Micros::from_ms(250);
-const HURRY: Micros = Micros::from_ms(25);
+/// Playback is not sped up within this time of a sentence of the commentary.
+const SENTENCE_MARGIN: Micros = Micros::from_ms(250);
+/// The most virtual time that a frame skips while no labelled message is in flight.
+const SKIP_PER_FRAME: Micros = Micros::from_ms(25);
 
 static LEGEND: Text = Text::new(
     "Grey dots are other messages, and each brick is a request in a queue. A busy worker has the colour of the part that it waits for. Press a part, a link or a message to add faults of your own.",
@@ -203,14 +204,18 @@ impl WatchStage {
         }
     }
 
-    /// A request can wait for seconds, which at reading speed would take half a minute.
+    /// Skips ahead between sentences. A request can wait for seconds, which at reading speed would take half a minute.
     fn hurry_between(&self, sentences: &[Sentence]) {
         let now = self.now();
-        let is_far = sentences.iter().all(|sentence| sentence.at + NEAR < now || now + NEAR < sentence.at);
-        let mut goes_on = is_far && self.player.clock().is_at_reading_speed() && self.player.clock().is_running();
+        let is_far =
+            sentences.iter().all(|sentence| sentence.at + SENTENCE_MARGIN < now || now + SENTENCE_MARGIN < sentence.at);
+        let mut may_skip = is_far && self.player.clock().is_at_reading_speed() && self.player.clock().is_running();
         let mut run = self.player.run().borrow_mut();
-        while goes_on && run.shortest_way().is_none() && run.status().next_at.is_some_and(|at| at < now + HURRY) {
-            goes_on = run.step();
+        while may_skip
+            && run.shortest_way().is_none()
+            && run.status().next_at.is_some_and(|at| at < now + SKIP_PER_FRAME)
+        {
+            may_skip = run.step();
         }
     }
 

@@ -1,4 +1,4 @@
-//! The page of a watched run: its verdict, above the lesson's stage and the account.
+//! The page that replays a design's run: the verdict and its reasons, above the stage and the commentary.
 
 use super::controller::{Controller, Msg};
 use super::rules::rules;
@@ -10,7 +10,7 @@ use crate::lessons::design::scorecard::{Cell, Choices, Incident};
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
-/// A run that the search found is judged by its lost orders alone.
+/// The heading with the verdict. A run that the search found has no incident, and fails only if it loses an order.
 fn heading(watched: &Watched, lang: Lang) -> Html {
     let cell = match &watched.verdict {
         Verdict::Original => Some(&*watched.cell),
@@ -58,7 +58,8 @@ impl Controller {
             Verdict::Pending => html! {
                 <p>{ lang.pick("Your acts change only this run, and not the scorecard.", "你的操作只改变这次运行，不影响记分卡。") }</p>
             },
-            // The reasons are worded for the incidents' faults, so any others get the figures alone.
+            // The explanations assume the incident's own faults, so a run that the learner changed gets only the
+            // figures.
             Verdict::Own(cell) => rules(cell, None, lang),
         });
         let open = watched.incident.filter(|_| matches!(watched.verdict, Verdict::Original));

@@ -28,7 +28,7 @@ pub fn level_name(level: Level, lang: Lang) -> String {
     }
 }
 
-/// Its question, and a few words below that.
+/// A level's heading, and the introduction below it.
 pub fn level(level: Level, lang: Lang) -> (&'static str, &'static str) {
     #[rustfmt::skip]
     const LEVELS: [[&str; 4]; 9] = [
@@ -63,12 +63,12 @@ pub fn level(level: Level, lang: Lang) -> (&'static str, &'static str) {
     if let Some(client) = client(level) {
         return (client.wish.get(lang), client.story.get(lang));
     }
-    let of_own = ["Design a shop for this client.", "为这位客户设计一家网店。", "", ""];
-    let [title_en, title_zh, en, zh] = LEVELS.get(usize::from(level.number()) - 1).copied().unwrap_or(of_own);
+    let teachers_brief = ["Design a shop for this client.", "为这位客户设计一家网店。", "", ""];
+    let [title_en, title_zh, en, zh] = LEVELS.get(usize::from(level.number()) - 1).copied().unwrap_or(teachers_brief);
     (lang.pick(title_en, title_zh), lang.pick(en, zh))
 }
 
-/// What happens in it.
+/// Describes what happens in an incident.
 pub fn incident(incident: Incident, lang: Lang) -> &'static str {
     let (en, zh) = match incident {
         Incident::Server => ("Server 1 is down for 21 s.", "服务器 1 宕机 21 秒。"),
@@ -117,7 +117,7 @@ pub fn incident(incident: Incident, lang: Lang) -> &'static str {
     lang.pick(en, zh)
 }
 
-/// Its nth fault: as a tag on the part that it strikes, and with the name of that part.
+/// An incident's nth fault in English and Chinese: first as a tag on the affected part, then as a label for the chart.
 #[rustfmt::skip]
 fn faults(incident: Incident, nth: usize) -> [&'static str; 4] {
     match (incident, nth) {
@@ -143,14 +143,14 @@ pub fn fault(incident: Incident, nth: usize, lang: Lang) -> &'static str {
     lang.pick(en, zh)
 }
 
-pub fn fault_of(incident: Incident, nth: usize, lang: Lang) -> &'static str {
+pub fn fault_label(incident: Incident, nth: usize, lang: Lang) -> &'static str {
     let [.., en, zh] = faults(incident, nth);
     lang.pick(en, zh)
 }
 
-/// Its noun, its job in a few words, and a description.
+/// A part's noun, its job in a few words, and its description, each in English and Chinese.
 #[rustfmt::skip]
-fn of_part(part: Part) -> [(&'static str, &'static str); 3] {
+fn part_texts(part: Part) -> [(&'static str, &'static str); 3] {
     match part {
         Part::Users => [("Users", "用户"), ("50 requests a second", "每秒 50 个请求"),
             ("They send 50 requests a second: 40 for pages, and 10 orders. An attempt fails if it has no answer after 1.5 s.",
@@ -190,18 +190,18 @@ fn pick((en, zh): (&'static str, &'static str), lang: Lang) -> &'static str {
 }
 
 pub fn noun(part: Part, lang: Lang) -> &'static str {
-    pick(of_part(part)[0], lang)
+    pick(part_texts(part)[0], lang)
 }
 
 pub fn job(part: Part, lang: Lang) -> &'static str {
-    pick(of_part(part)[1], lang)
+    pick(part_texts(part)[1], lang)
 }
 
 pub fn description(part: Part, lang: Lang) -> &'static str {
-    pick(of_part(part)[2], lang)
+    pick(part_texts(part)[2], lang)
 }
 
-/// What its plate calls it.
+/// A part's name in the drawing.
 pub fn name(part: Part, choices: Choices, lang: Lang) -> String {
     match part {
         Part::Server(nth) => format!("{} {nth}", noun(part, lang)),
@@ -213,7 +213,7 @@ pub fn name(part: Part, choices: Choices, lang: Lang) -> String {
     }
 }
 
-/// The same within a sentence: "server 1", or "the standby".
+/// A part's name within a sentence: "server 1", or "the standby".
 pub fn in_sentence(part: Part, choices: Choices, lang: Lang) -> String {
     let name = name(part, choices, lang).to_lowercase();
     match name.ends_with(|letter: char| letter.is_ascii_digit()) {
@@ -230,7 +230,7 @@ pub fn removal(part: Part, lang: Lang) -> &'static str {
     }
 }
 
-/// A choice that goes because what it needs has gone.
+/// Names a choice that is removed because it depends on another removed choice.
 pub fn dropped(choice: Choice, lang: Lang) -> &'static str {
     match choice {
         Choice::Fallback => lang.pick("the fallback", "降级"),
@@ -241,7 +241,7 @@ pub fn dropped(choice: Choice, lang: Lang) -> &'static str {
     }
 }
 
-/// Why a ghost cannot be bought yet.
+/// Why a part cannot be bought yet.
 pub fn needs(need: Need, lang: Lang) -> &'static str {
     match need.other {
         Choice::Servers => lang.pick("needs a second server", "需要第二台服务器"),
@@ -251,7 +251,7 @@ pub fn needs(need: Need, lang: Lang) -> &'static str {
 
 /// A question that leads to a cure without naming it.
 #[rustfmt::skip]
-fn idea(cure: Cure) -> (&'static str, &'static str) {
+fn leading_question(cure: Cure) -> (&'static str, &'static str) {
     match (cure.choice, cure.value) {
         (Choice::Servers, _) => ("who else could do this server’s work?", "还有谁能分担这台服务器的工作？"),
         (Choice::Checks, _) => ("how would anybody learn whether a server can still serve?", "怎样才能知道一台服务器还能不能服务？"),
@@ -282,7 +282,7 @@ pub fn hint(hint: Hint, lang: Lang) -> String {
                 lang,
                 "Hint: {} Press “{part}” in the drawing.",
                 "提示：{}请按图中的“{part}”。",
-                pick(idea(cure), lang)
+                pick(leading_question(cure), lang)
             )
         }
         Hint::Bill => say!(
@@ -320,7 +320,7 @@ pub fn value(choice: Choice, value: u8, lang: Lang) -> &'static str {
     named.map_or(if value == 0 { lang.pick("off", "关") } else { lang.pick("on", "开") }, |it| it.label.get(lang))
 }
 
-/// "retries, from off to backoff".
+/// Describes a changed choice, such as "retries, from off to backoff".
 pub fn change(choice: Choice, from: u8, to: u8, lang: Lang) -> String {
     // The drawing has a part for this choice, and no setting.
     if choice == Choice::Failover {
@@ -335,9 +335,9 @@ pub fn change(choice: Choice, from: u8, to: u8, lang: Lang) -> String {
     say!(lang, "{name}, from {from} to {to}", "{name}，从“{from}”改为“{to}”")
 }
 
-/// Its name on a plate, the question that it answers, and what each of its values means.
+/// A choice's short name, then the question that it answers, then the meaning of each of its values.
 #[rustfmt::skip]
-fn of_choice(choice: Choice) -> &'static [(&'static str, &'static str)] {
+fn choice_texts(choice: Choice) -> &'static [(&'static str, &'static str)] {
     match choice {
         Choice::Checks => &[("checks", "检查"), ("Does it check that a server is healthy?", "它检查服务器是否健康吗？"),
             ("Every server gets its turn, dead or alive.", "不论死活，每台服务器都会轮到。"),
@@ -380,13 +380,13 @@ fn of_choice(choice: Choice) -> &'static [(&'static str, &'static str)] {
 }
 
 pub fn short_name(choice: Choice, lang: Lang) -> &'static str {
-    pick(of_choice(choice)[0], lang)
+    pick(choice_texts(choice)[0], lang)
 }
 
 pub fn question(choice: Choice, lang: Lang) -> &'static str {
-    pick(of_choice(choice)[1], lang)
+    pick(choice_texts(choice)[1], lang)
 }
 
 pub fn meaning(choice: Choice, value: u8, lang: Lang) -> &'static str {
-    pick(of_choice(choice)[2 + usize::from(value)], lang)
+    pick(choice_texts(choice)[2 + usize::from(value)], lang)
 }

@@ -16,39 +16,40 @@ pub struct Levels<'a> {
 }
 
 impl<'a> Levels<'a> {
-    pub fn of(history: &'a Recording, found: Option<&linearizable::Verdict>, limits: &Limits<'_>) -> Self {
+    pub fn of(history: &'a Recording, linearizability: Option<&linearizable::Verdict>, limits: &Limits<'_>) -> Self {
         let (mut verdicts, mut refusal) = (Vec::new(), None);
-        let is_open = !matches!(found, Some(linearizable::Verdict::Linearizable(_)));
+        let needs_weaker_check = !matches!(linearizability, Some(linearizable::Verdict::Linearizable(_)));
         for level in [Weaker::Sequential, Weaker::Causal] {
             let holds = matches!(verdicts.last(), Some((_, Verdict::Holds(_))));
-            if is_open && history.has_weaker_levels() && refusal.is_none() && !holds {
+            if needs_weaker_check && history.has_weaker_levels() && refusal.is_none() && !holds {
                 match history.check_weaker(level, limits) {
                     Ok(report) => verdicts.push((level, report.verdict)),
-                    Err(wrong) => refusal = Some(wrong),
+                    Err(error) => refusal = Some(error),
                 }
             }
         }
         Self { history, verdicts, refusal }
     }
 
+    /// Adds the strongest level that holds, and the explanation of each verdict, to `finding`.
     pub fn added_to(&self, mut finding: Finding, lang: Lang) -> Finding {
         let strings = HistoryStrings::of(lang);
-        let mut is_sure = finding.verdict.as_deref() == Some(strings.fails);
-        for (place, (level, verdict)) in self.verdicts.iter().enumerate() {
+        let mut stronger_levels_fail = finding.verdict.as_deref() == Some(strings.fails);
+        for (index, (level, verdict)) in self.verdicts.iter().enumerate() {
             let name = match level {
                 Weaker::Sequential => lang.pick("sequential consistency", "顺序一致性"),
                 Weaker::Causal => lang.pick("causal consistency", "因果一致性"),
             };
             finding.level = match verdict {
-                Verdict::Holds(_) if is_sure => fill(strings.strongest, &[name]),
+                Verdict::Holds(_) if stronger_levels_fail => fill(strings.strongest, &[name]),
                 Verdict::Holds(_) => fill(strings.strongest_known, &[name]),
                 Verdict::Violated(..) if *level == Weaker::Causal => strings.no_level.to_owned(),
                 Verdict::Violated(..) => String::new(),
                 Verdict::GaveUp(_) => fill(strings.level_undecided, &[name]),
             };
             // What fails one level fails all stronger ones.
-            is_sure = matches!(verdict, Verdict::Violated(..));
-            let is_repeated = self.verdicts.get(place + 1).is_some_and(|it| it.1 == *verdict);
+            stronger_levels_fail = matches!(verdict, Verdict::Violated(..));
+            let is_repeated = self.verdicts.get(index + 1).is_some_and(|it| it.1 == *verdict);
             if let Some(heading) = level.verdict_name(verdict, lang).filter(|_| !is_repeated) {
                 let advice = |value: &str| fill(strings.set_initial, &[value]);
                 let passages = self.history.explain_weaker((*level, verdict), &advice, lang);
@@ -56,8 +57,8 @@ impl<'a> Levels<'a> {
                 finding.weaker.push((heading.to_owned(), proof));
             }
         }
-        if let Some(wrong) = &self.refusal {
-            let why = problem(&Problem::History(wrong.clone().into()), lang);
+        if let Some(error) = &self.refusal {
+            let why = problem(&Problem::History(error.clone().into()), lang);
             finding.level = fill(strings.level_refused, &[&why]);
         }
         finding

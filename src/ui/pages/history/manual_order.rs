@@ -1,4 +1,4 @@
-//! The reader tries an order by hand.
+//! Lets the reader look for a linearization by hand, by putting a history's operations in order one at a time.
 
 use super::result::drawing;
 use crate::histories::{Marks, Recording};
@@ -15,14 +15,14 @@ pub enum Move {
 }
 
 /// A short history and the order so far.
-pub struct Hand {
+pub struct ManualOrder {
     history: Recording,
     order: Vec<usize>,
     /// The operation that was just refused.
     refused: Option<usize>,
 }
 
-impl Hand {
+impl ManualOrder {
     pub fn new(history: Recording) -> Self {
         Self { history, order: Vec::new(), refused: None }
     }
@@ -57,7 +57,7 @@ impl Hand {
                 <h2 id="hand-title">{ strings.hand_title }</h2>
                 <p>{ strings.hand_help }</p>
                 <div class="beside__row checker__steps">
-                    { for (0..count).map(|place| self.operation(place, on_move, lang)) }
+                    { for (0..count).map(|index| self.operation(index, on_move, lang)) }
                 </div>
                 <p {class} role="status">{ words }</p>
                 <div class="beside__row">
@@ -69,20 +69,20 @@ impl Hand {
         }
     }
 
-    fn operation(&self, place: usize, on_move: &Callback<Move>, lang: Lang) -> Html {
-        let row = self.history.row(place, lang);
-        let nth = self.order.iter().position(|it| *it == place);
+    fn operation(&self, index: usize, on_move: &Callback<Move>, lang: Lang) -> Html {
+        let row = self.history.row(index, lang);
+        let nth = self.order.iter().position(|it| *it == index);
         let number = nth.map_or_else(String::new, |nth| format!("{}. ", nth + 1));
         let origin = format!("{} · {}", row.client(lang), row.span(lang));
         let label = html! { <>{ number + &row.label() }<small class="quiet">{ origin }</small></> };
-        button(on_move, Move::Place(place), nth.is_some(), label)
+        button(on_move, Move::Place(index), nth.is_some(), label)
     }
 }
 
-/// An idle button stays focusable, so the keyboard keeps its position.
-fn button(on_move: &Callback<Move>, step: Move, is_idle: bool, label: Html) -> Html {
+/// A button that stays focusable when it is disabled, so that the keyboard keeps its position.
+fn button(on_move: &Callback<Move>, step: Move, is_disabled: bool, label: Html) -> Html {
     html! {
-        <button type="button" class="btn" aria-disabled={is_idle.to_string()} onclick={on_move.reform(move |_| step)}>
+        <button type="button" class="btn" aria-disabled={is_disabled.to_string()} onclick={on_move.reform(move |_| step)}>
             { label }
         </button>
     }

@@ -1,4 +1,4 @@
-//! The page that checks a recorded history. A thread of the lab reads and searches it.
+//! The page that checks a recorded history for linearizability. A web worker parses and searches it.
 
 mod examples;
 mod levels;
@@ -15,7 +15,7 @@ use crate::ui::browser::focus::come_to;
 use crate::ui::lab::background::{Background, Said, Task};
 use examples::{EXAMPLES, FORMATS};
 use js_sys::Uint8Array;
-use manual_order::{Hand, Move};
+use manual_order::{ManualOrder, Move};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Element, File, HtmlElement, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use worker::{Finding, News};
@@ -23,7 +23,8 @@ use yew::prelude::*;
 
 /// The largest history.
 const MIB_MAX: usize = 8;
-/// The page itself handles a text of this size without a pause: it shows it, and reads it for [`Hand`].
+/// The largest text that the page can handle without stalling. Only up to this size is a file shown in the field, and a
+/// history parsed for [`ManualOrder`].
 const SHORT_KIB: usize = 64;
 
 /// The properties of [`HistoryPage`].
@@ -35,7 +36,7 @@ pub struct Props {
 
 /// An event of the page. A `u32` is the round that the event belongs to.
 pub enum Msg {
-    /// The page is there, and shows what it does on the first example.
+    /// The page was rendered for the first time. It checks the first example as a demonstration.
     Opened,
     Example(usize),
     Chosen(File),
@@ -46,7 +47,7 @@ pub enum Msg {
     Check,
     Stop,
     /// `None` when the thread failed.
-    Heard(u32, Option<News>),
+    FromWorker(u32, Option<News>),
     Moved(Move),
 }
 
@@ -81,10 +82,10 @@ pub struct HistoryPage {
     /// Whether the history is known to fail, even without an explanation.
     fails: bool,
     /// Whether a result has just arrived and must be brought into view.
-    is_fresh: bool,
-    /// Whether the reader has not asked for this check, which then leaves the focus alone.
-    is_unasked: bool,
-    hand: Option<Hand>,
+    must_reveal_result: bool,
+    /// Whether this is the check of the opening example, whose result must not take the focus.
+    is_demo: bool,
+    manual_order: Option<ManualOrder>,
 }
 
 impl Component for HistoryPage {
@@ -97,14 +98,15 @@ impl Component for HistoryPage {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match msg {
-            Msg::Read(round, ..) | Msg::Heard(round, _) if round != self.round => return false,
-            // The example never replaces what the reader was quicker to give.
+            Msg::Read(round, ..) | Msg::FromWorker(round, _) if round != self.round => return false,
+            // The reader has already entered something, which the example must not replace.
             Msg::Opened if self.round > 0 => return false,
             Msg::Opened => {
-                // The model stays the usual one, which fits this text and most that replace it.
-                self.show_text(EXAMPLES[0].2);
+                // The default model stays selected, since it fits this example and most pasted histories.
+                let (_, _, text) = &EXAMPLES[0];
+                self.show_text(text);
                 self.begin(ctx);
-                (self.is_unasked, self.is_fresh) = (true, false);
+                (self.is_demo, self.must_reveal_result) = (true, false);
             }
             Msg::Example(index) => {
                 self.show_example(index);
@@ -125,16 +127,16 @@ impl Component for HistoryPage {
             Msg::SettingEdited => self.reset(),
             Msg::Check => self.begin(ctx),
             Msg::Stop => self.end(Phase::Stopped),
-            Msg::Heard(_, None) => self.end(Phase::NoThread),
-            Msg::Heard(_, Some(News::Alive)) => return false,
-            Msg::Heard(_, Some(News::Fails)) => self.fails = true,
-            Msg::Heard(_, Some(News::Done(findings))) => {
-                self.hand = self.short_history();
+            Msg::FromWorker(_, None) => self.end(Phase::NoThread),
+            Msg::FromWorker(_, Some(News::Alive)) => return false,
+            Msg::FromWorker(_, Some(News::Fails)) => self.fails = true,
+            Msg::FromWorker(_, Some(News::Done(findings))) => {
+                self.manual_order = self.short_history();
                 self.end(Phase::Done(findings));
             }
             Msg::Moved(step) => {
-                if let Some(hand) = &mut self.hand {
-                    hand.make(step, ctx.props().lang);
+                if let Some(manual_order) = &mut self.manual_order {
+                    manual_order.make(step, ctx.props().lang);
                 }
             }
         }
@@ -145,7 +147,7 @@ impl Component for HistoryPage {
         if is_first {
             ctx.link().send_message(Msg::Opened);
         }
-        if core::mem::take(&mut self.is_fresh)
+        if core::mem::take(&mut self.must_reveal_result)
             && let Some(status) = self.status.cast::<HtmlElement>()
             && let Some(result) = self.result.cast::<Element>()
         {
@@ -195,12 +197,12 @@ impl HistoryPage {
     /// Ends the check and removes its result.
     fn reset(&mut self) {
         self.round += 1;
-        self.is_unasked = false;
-        (self.phase, self.fails, self.hand) = (Phase::Idle, false, None);
+        self.is_demo = false;
+        (self.phase, self.fails, self.manual_order) = (Phase::Idle, false, None);
     }
 
     fn end(&mut self, phase: Phase) {
-        (self.phase, self.is_fresh) = (phase, !self.is_unasked);
+        (self.phase, self.must_reveal_result) = (phase, !self.is_demo);
     }
 
     fn show_text(&self, text: &str) {
@@ -256,12 +258,12 @@ impl HistoryPage {
         let (link, failed, round) = (ctx.link().clone(), ctx.link().clone(), self.round);
         let thread = Background::start(
             &Task::History(text, options, initial),
-            move |said| {
-                if let Said::History(bytes) = said {
-                    link.send_message(Msg::Heard(round, postcard::from_bytes(&bytes).ok()));
+            move |message| {
+                if let Said::History(bytes) = message {
+                    link.send_message(Msg::FromWorker(round, postcard::from_bytes(&bytes).ok()));
                 }
             },
-            move || failed.send_message(Msg::Heard(round, None)),
+            move || failed.send_message(Msg::FromWorker(round, None)),
         );
         match thread {
             Some(thread) => self.phase = Phase::Working { _thread: thread },
@@ -270,13 +272,13 @@ impl HistoryPage {
     }
 
     /// The history for ordering by hand, if it is short enough.
-    fn short_history(&self) -> Option<Hand> {
+    fn short_history(&self) -> Option<ManualOrder> {
         let [text, options, initial] = self.input();
         if text.len() + initial.len() > SHORT_KIB << 10 {
             return None;
         }
         let history = worker::read(&text, &options, &initial, &mut drop).ok().filter(|it| !it.is_untimed)?;
-        (history.operations() <= DRAWN_MAX).then(|| Hand::new(history))
+        (history.operations() <= DRAWN_MAX).then(|| ManualOrder::new(history))
     }
 
     fn form(&self, ctx: &Context<Self>) -> Html {
@@ -393,8 +395,8 @@ impl HistoryPage {
         html! {
             <>
                 { result::explanation(finding, lang) }
-                if let Some(hand) = &self.hand {
-                    { hand.view(&ctx.link().callback(Msg::Moved), lang) }
+                if let Some(manual_order) = &self.manual_order {
+                    { manual_order.view(&ctx.link().callback(Msg::Moved), lang) }
                 } else if finding.summary != HistoryStrings::of(lang).untimed {
                     <p class="quiet">{ fill(HistoryStrings::of(lang).hand_too_long, &[&operations, &kib]) }</p>
                 }

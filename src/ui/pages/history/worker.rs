@@ -1,4 +1,4 @@
-//! The thread's part of the check. Its results are bounded in size, however long the history is.
+//! The web worker that checks a history. Its results are bounded in size, however long the history is.
 
 use super::levels::Levels;
 use crate::checks::linearizable::{Bound, LIMIT_DEFAULT, Limits, Report, Verdict};
@@ -14,9 +14,9 @@ use std::cell::Cell;
 /// The most memory for a search, in millions of bytes.
 const MB_MAX: u64 = 200;
 /// The longest paragraph, in characters.
-const LETTERS_MAX: usize = 600;
-/// The time between two signs of life.
-const PULSE_MS: f64 = 200.0;
+const CHARS_MAX: usize = 600;
+/// The interval between two [`News::Alive`] messages.
+const HEARTBEAT_MS: f64 = 200.0;
 
 /// Sends encoded [`News`] to the page.
 pub type Post = fn(Vec<u8>);
@@ -55,7 +55,7 @@ pub type Paragraph = (String, Vec<[String; 3]>);
 /// second line which field is which.
 pub fn read(text: &str, options: &str, initial: &str, warn: &mut dyn FnMut(Wrong)) -> Result<Recording, Problem> {
     let (_, fields) = options.split_once('\n').unwrap_or_default();
-    let model = object(options);
+    let model = named_model(options);
     let how = Reading {
         model,
         initial: Some(initial).filter(|it| !it.trim().is_empty()),
@@ -66,7 +66,7 @@ pub fn read(text: &str, options: &str, initial: &str, warn: &mut dyn FnMut(Wrong
 }
 
 /// The model that the options name.
-fn object(options: &str) -> Object {
+fn named_model(options: &str) -> Object {
     let is_named = |it: &Object| Some(it.name()) == options.lines().next();
     Object::ALL.into_iter().find(is_named).unwrap_or(Object::ALL[0])
 }
@@ -79,16 +79,17 @@ pub enum Problem {
 
 /// Checks a history and posts the news.
 pub fn check(text: &str, options: &str, initial: &str, post: Post) {
-    let tell = |news: News| postcard::to_allocvec(&news).map_or((), post);
+    let send = |news: News| postcard::to_allocvec(&news).map_or((), post);
     let mut problems = Vec::new();
-    let history = read(text, options, initial, &mut |doubt| problems.push(Problem::History(doubt.into())));
+    let history = read(text, options, initial, &mut |warning| problems.push(Problem::History(warning.into())));
     let began_ms = Date::now();
-    let told_ms = Cell::new(began_ms);
-    // The search has no deadline: Stop ends its thread.
+    let last_heartbeat_ms = Cell::new(began_ms);
+    // The search polls this deadline check, so it sends the heartbeats. It never expires: *Stop* ends the worker
+    // instead.
     let is_late = || {
-        if Date::now() - told_ms.get() >= PULSE_MS {
-            told_ms.set(Date::now());
-            tell(News::Alive);
+        if Date::now() - last_heartbeat_ms.get() >= HEARTBEAT_MS {
+            last_heartbeat_ms.set(Date::now());
+            send(News::Alive);
         }
         false
     };
@@ -97,7 +98,7 @@ pub fn check(text: &str, options: &str, initial: &str, post: Post) {
             let limits = Limits {
                 bytes: MB_MAX * 1_000_000,
                 is_late: &is_late,
-                on_failure: &|| tell(News::Fails),
+                on_failure: &|| send(News::Fails),
                 ..Limits::of(LIMIT_DEFAULT)
             };
             let report = (!history.is_untimed).then(|| history.check(&limits));
@@ -114,7 +115,7 @@ pub fn check(text: &str, options: &str, initial: &str, post: Post) {
     for (finding, lang) in findings.iter_mut().zip(Lang::ALL) {
         finding.problems = problems.iter().map(|it| problem(it, lang)).collect();
     }
-    tell(News::Done(Box::new(findings)));
+    send(News::Done(Box::new(findings)));
 }
 
 pub fn problem(problem: &Problem, lang: Lang) -> String {
@@ -127,7 +128,7 @@ pub fn problem(problem: &Problem, lang: Lang) -> String {
         }
         Problem::History(Refusal::Initial(why)) => fill(strings.at_initial, &[why.get(lang)]),
     };
-    legible(&clipped(&words, LETTERS_MAX))
+    legible(&clipped(&words, CHARS_MAX))
 }
 
 /// What can be said of linearizability if only each client's order is known.
@@ -156,14 +157,14 @@ fn finding(history: &Recording, report: &Report, seconds: f64, lang: Lang) -> Fi
 }
 
 pub fn paragraphs(history: &Recording, passages: Vec<Passage<'_>>, lang: Lang) -> Vec<Paragraph> {
-    let cells = |place: &usize| {
-        let row = history.row(*place, lang);
+    let cells = |index: &usize| {
+        let row = history.row(*index, lang);
         [row.label(), row.client(lang), row.span(lang)]
     };
     let mut all = Vec::new();
     for passage in passages {
         let rows = passage.places.iter().take(LISTED_MAX).map(cells).collect();
-        all.push((clipped(&passage.words, LETTERS_MAX), rows));
+        all.push((clipped(&passage.words, CHARS_MAX), rows));
         let more = passage.places.len().saturating_sub(LISTED_MAX);
         if more > 0 {
             let words = fill(HistoryStrings::of(lang).more, &[&more.to_string()]);

@@ -1,7 +1,7 @@
-//! The workshop's assignments on the pages of homework and courses. Only their list is named here: anything more
-//! would bring the interpreter into this chunk.
+//! The workshop's Python assignments on the homework and course pages. This file uses only their list (`LISTED`), since
+//! anything more would bring the interpreter into this chunk.
 
-use super::task_row::{Of, handing_in};
+use super::task_row::{TaskContext, hand_in_buttons};
 use crate::homework::Solved;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
@@ -13,7 +13,7 @@ use crate::ui::site::progress::light;
 use workshop::{ID, LISTED, Listed};
 use yew::prelude::*;
 
-/// Under this and its ID, the workshop keeps a link with the last program that passed an assignment's check.
+/// A prefix of storage keys. With an assignment's id, it holds a link to the last program that passed its check.
 const PASSED: &str = "workshop.passed.";
 
 /// The assignments that were passed, each with its program's link.
@@ -31,8 +31,8 @@ pub fn keep(solved: &Solved) -> bool {
     storage::set(&format!("{PASSED}{}", solved.id), link)
 }
 
-/// Those that a course sets; without one, all.
-pub fn of(course: Option<&Syllabus>) -> Vec<&'static Listed> {
+/// The assignments that a course sets, or all if there is no course.
+pub fn set_by(course: Option<&Syllabus>) -> Vec<&'static Listed> {
     let is_set = |listed: &&Listed| course.is_none_or(|course| course.assignments.iter().any(|id| id == listed.id));
     LISTED.iter().filter(is_set).collect()
 }
@@ -41,29 +41,30 @@ fn heading(lang: Lang) -> &'static str {
     lang.pick("Assignments in Python", "Python 编程作业")
 }
 
-/// Those of a course, or all, each with its state.
+/// Lists the assignments, each with whether it is passed.
 fn list(course: Option<&Syllabus>, on_hand_in: &Callback<Vec<Run>>, lang: Lang) -> Html {
     let (solved, query) = (passed(), course.map(Syllabus::query));
-    let place = Of { lesson: ID, prose: Prose(&[]), solved: &solved, course: query.as_deref(), on_hand_in, lang };
-    let within = query.as_ref().map(|query| format!("&course={query}"));
+    let context =
+        TaskContext { lesson: ID, prose: Prose(&[]), solved: &solved, course: query.as_deref(), on_hand_in, lang };
+    let course_suffix = query.as_ref().map(|query| format!("&course={query}"));
     let row = |listed: &'static Listed| {
         let solved = solved.iter().find(|solved| solved.id == listed.id);
         let title = AttrValue::from(listed.title.get(lang));
-        let href = listed.hash() + within.as_deref().unwrap_or_default();
+        let href = listed.hash() + course_suffix.as_deref().unwrap_or_default();
         html! {
             <li key={listed.id} class={classes!("task", solved.map(|_| "task--solved"))} data-assignment={listed.id}>
                 <h3><a {href}>{ &title }</a>{ light(Strings::of(lang), solved.is_some()) }</h3>
-                { solved.map(|solved| handing_in(&place, solved, &title)) }
+                { solved.map(|solved| hand_in_buttons(&context, solved, &title)) }
             </li>
         }
     };
-    html! { <ol class="beside__list">{ for of(course).into_iter().map(row) }</ol> }
+    html! { <ol class="beside__list">{ for set_by(course).into_iter().map(row) }</ol> }
 }
 
-/// Their part of a course's page.
+/// The section on assignments of a course's page.
 pub fn in_course(course: &Syllabus, on_hand_in: &Callback<Vec<Run>>, lang: Lang) -> Html {
     html! {
-        if !of(Some(course)).is_empty() {
+        if !set_by(Some(course)).is_empty() {
             <div class="beside__lesson" data-role="assignments">
                 <h2>{ heading(lang) }</h2>
                 <p>{ lang.pick(
@@ -76,9 +77,9 @@ pub fn in_course(course: &Syllabus, on_hand_in: &Callback<Vec<Run>>, lang: Lang)
     }
 }
 
-/// Their part of the page of homework.
+/// The collapsible section on assignments of the homework page.
 pub fn fold(course: Option<&Syllabus>, on_hand_in: &Callback<Vec<Run>>, lang: Lang) -> Html {
-    let (shown, solved) = (of(course), passed());
+    let (shown, solved) = (set_by(course), passed());
     let is_shown = |solved: &&Solved| shown.iter().any(|listed| listed.id == solved.id);
     let (count, all) = (solved.iter().filter(is_shown).count(), shown.len());
     let is_open = course.is_some_and(|it| it.course.lessons.is_empty()) || (1..all).contains(&count);
@@ -94,7 +95,7 @@ pub fn fold(course: Option<&Syllabus>, on_hand_in: &Callback<Vec<Run>>, lang: La
     }
 }
 
-/// Their part of the course editor.
+/// The course editor's checkboxes for assignments.
 pub fn chooser(syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Html {
     let choice = |listed: &'static Listed| {
         let is_set = |id: &str| syllabus.assignments.iter().any(|set| set == id);

@@ -1,6 +1,6 @@
-//! The briefs of *Design a system* among a reader's tasks.
+//! Shows briefs in the lists of tasks. A brief is a level of *Design a system* with a client's budget and targets.
 
-use super::task_row::{Of, handing_in};
+use super::task_row::{TaskContext, hand_in_buttons};
 use crate::homework::briefs::{LESSON, SetBrief, Wording, is_brief};
 use crate::i18n::{Lang, say};
 use crate::lessons::design::scorecard::Level;
@@ -11,7 +11,7 @@ use crate::ui::pages::designer::clients::client;
 use crate::ui::site::progress::{light, solved_before};
 use yew::prelude::*;
 
-/// Those that were won in this browser, for a page without a course.
+/// The briefs that were won in this browser, for a page without a course.
 pub fn won(lesson: &str) -> Vec<SetBrief> {
     let won = solved_before(lesson).into_iter().filter(|it| lesson == LESSON && is_brief(&it.id));
     won.map(|it| SetBrief { task: it.id, wording: Wording::default() }).collect()
@@ -53,26 +53,26 @@ pub fn description(brief: &SetBrief, lang: Lang) -> Html {
     }
 }
 
-/// The address of a run, or that of its design's scorecard if the run hands one in for this task.
+/// Redirects a run's `address` to the scorecard, if `link` hands in a design for `task`. Any other stays as it is.
 pub fn as_scorecard(address: String, link: &str, task: &str) -> String {
     let is_design = is_level(task) && handed_in(link).is_ok_and(|it| it.level.task().as_deref() == Some(task));
     if is_design { address.replacen("#/lesson/design?", "#/design?", 1) } else { address }
 }
 
-pub fn row(of: &Of<'_>, brief: &SetBrief) -> Html {
-    let lang = of.lang;
-    let solved = of.solved.iter().find(|solved| solved.id == brief.task);
+pub fn row(context: &TaskContext<'_>, brief: &SetBrief) -> Html {
+    let lang = context.lang;
+    let solved = context.solved.iter().find(|solved| solved.id == brief.task);
     let title = AttrValue::from(title(brief, lang));
     let route = LessonRoute {
         task: Some(brief.task.clone()),
-        course: of.course.map(str::to_owned),
+        course: context.course.map(str::to_owned),
         ..LessonRoute::start(LESSON)
     };
     html! {
         <li key={&*brief.task} class={classes!("task", solved.map(|_| "task--solved"))} data-id={brief.task.clone()}>
             <h3><a href={route.hash()}>{ &title }</a>{ light(Strings::of(lang), solved.is_some()) }</h3>
             { description(brief, lang) }
-            { solved.map(|solved| handing_in(of, solved, &title)) }
+            { solved.map(|solved| hand_in_buttons(context, solved, &title)) }
         </li>
     }
 }

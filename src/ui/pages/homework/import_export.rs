@@ -1,6 +1,6 @@
-//! Homework out of this browser and into it: a file to save, a file to take in, and forgetting it.
+//! The buttons that export the homework as a file, import such a file, and erase all work in this browser.
 
-use super::storage::{self, Taken};
+use super::storage::{self, ImportCounts};
 use crate::homework::file::{self, BYTES_MAX, Refusal};
 use crate::i18n::{Lang, Text, fill};
 use crate::strings::LabStrings;
@@ -27,39 +27,39 @@ static NOT_OWN: Text = Text::new(
 );
 
 /// The latest status message: whether it reports success, and its text.
-type Said = Option<(bool, String)>;
+type Status = Option<(bool, String)>;
 
 /// The buttons and their status message.
 #[component]
 pub fn Transfer(props: &Props) -> Html {
     let (lang, lab) = (props.lang, LabStrings::of(props.lang));
-    let said = use_state(|| Said::None);
-    let sure = use_state(|| false);
+    let status = use_state(|| Status::None);
+    let is_confirming = use_state(|| false);
     let address = use_download(&props.text);
-    let tell = {
-        let (said, on_change) = (said.setter(), props.on_change.clone());
+    let report = {
+        let (status, on_change) = (status.setter(), props.on_change.clone());
         Callback::from(move |words: (bool, String)| {
-            said.set(Some(words));
+            status.set(Some(words));
             on_change.emit(());
         })
     };
     let chosen = {
-        let tell = tell.clone();
+        let report = report.clone();
         move |event: Event| {
             let Some(input) = event.target_dyn_into::<HtmlInputElement>() else {
                 return;
             };
             if let Some(file) = input.files().and_then(|files| files.get(0)) {
-                let tell = tell.clone();
-                spawn_local(async move { tell.emit(taken_in(&file, lang).await) });
+                let report = report.clone();
+                spawn_local(async move { report.emit(import_file(&file, lang).await) });
             }
             // The same file can then be chosen again.
             input.set_value("");
         }
     };
-    let ask = {
-        let sure = sure.setter();
-        Callback::from(move |asked: bool| sure.set(asked))
+    let set_confirming = {
+        let is_confirming = is_confirming.setter();
+        Callback::from(move |is_open: bool| is_confirming.set(is_open))
     };
     html! {
         <>
@@ -72,13 +72,13 @@ pub fn Transfer(props: &Props) -> Html {
                         onchange={chosen} data-role="import" />
                     { lab.import }
                 </label>
-                <button type="button" class="btn btn--danger" aria-expanded={sure.to_string()}
-                    onclick={ask.reform(|_| true)} data-role="forget">{ lab.forget }</button>
+                <button type="button" class="btn btn--danger" aria-expanded={is_confirming.to_string()}
+                    onclick={set_confirming.reform(|_| true)} data-role="forget">{ lab.forget }</button>
             </div>
-            if *sure { { forgetting(lang, &ask, &tell) } }
+            if *is_confirming { { erase_confirmation(lang, &set_confirming, &report) } }
             <div role="status">
-                if let Some((good, words)) = &*said {
-                    <p class={if *good { "notice notice--good" } else { "notice notice--bad" }}
+                if let Some((is_success, words)) = &*status {
+                    <p class={if *is_success { "notice notice--good" } else { "notice notice--bad" }}
                         data-role="said">{ words }</p>
                 }
             </div>
@@ -86,15 +86,15 @@ pub fn Transfer(props: &Props) -> Html {
     }
 }
 
-/// Asks whether all is to be forgotten.
-fn forgetting(lang: Lang, ask: &Callback<bool>, tell: &Callback<(bool, String)>) -> Html {
+/// Asks for confirmation before all work is erased.
+fn erase_confirmation(lang: Lang, set_confirming: &Callback<bool>, report: &Callback<(bool, String)>) -> Html {
     let lab = LabStrings::of(lang);
     let forget = {
-        let (ask, tell) = (ask.clone(), tell.clone());
+        let (set_confirming, report) = (set_confirming.clone(), report.clone());
         move |_: MouseEvent| {
             storage::forget();
-            ask.emit(false);
-            tell.emit((true, lab.forgotten.to_owned()));
+            set_confirming.emit(false);
+            report.emit((true, lab.forgotten.to_owned()));
         }
     };
     html! {
@@ -103,7 +103,7 @@ fn forgetting(lang: Lang, ask: &Callback<bool>, tell: &Callback<(bool, String)>)
             <div class="beside__row">
                 <button type="button" class="btn btn--danger" onclick={forget}
                     data-role="forget-all">{ lab.forget_yes }</button>
-                <button type="button" class="btn" onclick={ask.reform(|_| false)}>
+                <button type="button" class="btn" onclick={set_confirming.reform(|_| false)}>
                     { lab.forget_no }
                 </button>
             </div>
@@ -112,7 +112,7 @@ fn forgetting(lang: Lang, ask: &Callback<bool>, tell: &Callback<(bool, String)>)
 }
 
 /// Imports a file and reports the result.
-async fn taken_in(file: &File, lang: Lang) -> (bool, String) {
+async fn import_file(file: &File, lang: Lang) -> (bool, String) {
     let lab = LabStrings::of(lang);
     // Reject a grossly oversized file without reading it.
     if file.size() > BYTES_MAX as f64 {
@@ -123,7 +123,7 @@ async fn taken_in(file: &File, lang: Lang) -> (bool, String) {
         return (false, lab.import_unread.to_owned());
     };
     match file::read(&text) {
-        Ok(homework) => (true, taken_words(storage::take(&homework).await, lang)),
+        Ok(homework) => (true, import_summary(storage::take(&homework).await, lang)),
         Err(Refusal::Oversized) => (false, lab.import_oversized.to_owned()),
         Err(Refusal::Foreign) => (false, lab.import_foreign.to_owned()),
         Err(Refusal::Newer) => (false, lab.import_newer.to_owned()),
@@ -131,7 +131,7 @@ async fn taken_in(file: &File, lang: Lang) -> (bool, String) {
     }
 }
 
-fn taken_words(taken: Taken, lang: Lang) -> String {
+fn import_summary(taken: ImportCounts, lang: Lang) -> String {
     let lab = LabStrings::of(lang);
     let mut words = fill(lab.imported, &[&taken.added.to_string()]);
     for (count, left_out) in [
@@ -146,19 +146,19 @@ fn taken_words(taken: Taken, lang: Lang) -> String {
     words
 }
 
-/// An address under which the browser finds a text, as a file to save.
+/// An object URL from which `text` can be downloaded. It is revoked when the text changes.
 #[hook]
 fn use_download(text: &AttrValue) -> Option<AttrValue> {
     let address = use_state(|| None);
     {
         let address = address.setter();
         use_effect_with(text.clone(), move |text| {
-            let made = blob_address(text);
-            address.set(made.clone().map(AttrValue::from));
+            let url = blob_address(text);
+            address.set(url.clone().map(AttrValue::from));
             move || {
-                if let Some(made) = made {
-                    // It is an address that was made here.
-                    let _ = Url::revoke_object_url(&made);
+                if let Some(url) = url {
+                    // Revoking a URL that was created above does not fail.
+                    let _ = Url::revoke_object_url(&url);
                 }
             }
         });

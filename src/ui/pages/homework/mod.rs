@@ -25,7 +25,7 @@ use crate::ui::site::hand_in::{HandIn, Run, instructions, kept_runs, name_field,
 use crate::ui::site::map::{has_course, page_link};
 use crate::ui::site::progress::{frame_warning, may_go};
 use import_export::Transfer;
-use task_row::{Of, task_row};
+use task_row::{TaskContext, task_row};
 use yew::prelude::*;
 
 /// The properties of [`Tasks`].
@@ -62,14 +62,14 @@ pub fn Tasks(props: &Props) -> Html {
     };
     let close = {
         let handed_in = handed_in.setter();
-        // The name may be another one now.
+        // Closing renders the page again, which shows a name that was changed in the dialog.
         Callback::from(move |()| handed_in.set(None))
     };
     let homework = storage::homework();
     let signed = Homework { name: signed_name(), ..homework.clone() };
     let runs = runs(&shown, course.as_ref(), &homework);
-    // In an LMS the homework is kept there.
-    let is_here = site_url::packed_course().is_none();
+    // A SCORM package keeps the homework in the learning platform.
+    let is_stored_locally = site_url::packed_course().is_none();
     html! {
         <>
             <h1>{ strings.homework }</h1>
@@ -79,7 +79,7 @@ pub fn Tasks(props: &Props) -> Html {
                 <p>{ page_link(strings, Page::Course, "") }</p>
             }
             { instructions(strings, &props.query) }
-            if is_here { <p>{ lab.tasks_intro }</p> }
+            if is_stored_locally { <p>{ lab.tasks_intro }</p> }
             { frame_warning("notice", lang) }
             { may_go(lang) }
             if !*kept {
@@ -91,7 +91,7 @@ pub fn Tasks(props: &Props) -> Html {
                 <button type="button" class="btn btn--primary" data-role="hand-in-all" disabled={runs.is_empty()}
                     onclick={on_hand_in.reform(move |_: MouseEvent| runs.clone())}>{ lab.hand_in_all }</button>
             </div>
-            if is_here { <Transfer text={file::write(&signed)} {lang} on_change={&changed} /> }
+            if is_stored_locally { <Transfer text={file::write(&signed)} {lang} on_change={&changed} /> }
             <div>
                 <>{ for shown.iter().map(|shown| lesson(lang, shown, &homework, &words, &on_hand_in)) }</>
                 { assignments::fold(course.as_ref(), &on_hand_in, lang) }
@@ -104,9 +104,9 @@ pub fn Tasks(props: &Props) -> Html {
 }
 
 /// The runs that solved the tasks that are shown, and the programs that passed the assignments.
-fn runs(shown: &[Shown], course: Option<&Syllabus>, homework: &Homework) -> Vec<Run> {
+fn runs(shown: &[ShownLesson], course: Option<&Syllabus>, homework: &Homework) -> Vec<Run> {
     let runs = |id, tasks: &[&str]| kept_runs(id, solved_of(id, homework), |it| tasks.contains(&it));
-    let set: Vec<&str> = assignments::of(course).iter().map(|it| it.id).collect();
+    let set: Vec<&str> = assignments::set_by(course).iter().map(|it| it.id).collect();
     let of_lessons = shown.iter().flat_map(|it| runs(it.entry.about.id, &it.ids()));
     of_lessons.chain(runs(workshop::ID, &set)).collect()
 }
@@ -118,7 +118,7 @@ fn solved_of<'a>(id: &str, homework: &'a Homework) -> &'a [Solved] {
 }
 
 /// A lesson, and which of its tasks are shown.
-struct Shown {
+struct ShownLesson {
     entry: &'static Entry,
     tasks: Vec<&'static str>,
     briefs: Vec<SetBrief>,
@@ -130,7 +130,7 @@ struct Shown {
     is_alone: bool,
 }
 
-impl Shown {
+impl ShownLesson {
     fn ids(&self) -> Vec<&str> {
         let briefs = self.briefs.iter().map(|it| &*it.task);
         self.tasks.iter().copied().chain(briefs).chain(self.quizzes.iter().map(String::as_str)).collect()
@@ -138,9 +138,9 @@ impl Shown {
 }
 
 /// The lessons of a course with the tasks that it has of each; without a course, all there are.
-fn shown(course: Option<&Syllabus>) -> Vec<Shown> {
+fn shown(course: Option<&Syllabus>) -> Vec<ShownLesson> {
     let Some(syllabus) = course else {
-        let all = chunks::entries().map(|entry| Shown {
+        let all = chunks::entries().map(|entry| ShownLesson {
             entry,
             tasks: (entry.tasks)(),
             briefs: briefs::won(entry.about.id),
@@ -151,11 +151,11 @@ fn shown(course: Option<&Syllabus>) -> Vec<Shown> {
         return all.collect();
     };
     let (query, course) = (syllabus.query(), &syllabus.course);
-    let of = |chosen: &Chosen| {
+    let shown_lesson = |chosen: &Chosen| {
         let entry = chunks::entry(&chosen.lesson)?;
         let mut tasks = (entry.tasks)();
         tasks.retain(|task| chosen.has_task(task));
-        Some(Shown {
+        Some(ShownLesson {
             entry,
             tasks,
             briefs: syllabus.briefs_of(&chosen.lesson).to_vec(),
@@ -164,11 +164,17 @@ fn shown(course: Option<&Syllabus>) -> Vec<Shown> {
             is_alone: course.lessons.len() == 1,
         })
     };
-    course.lessons.iter().filter_map(of).collect()
+    course.lessons.iter().filter_map(shown_lesson).collect()
 }
 
-fn lesson(lang: Lang, shown: &Shown, homework: &Homework, words: &Words, on_hand_in: &Callback<Vec<Run>>) -> Html {
-    let Shown { entry, course, is_alone, .. } = shown;
+fn lesson(
+    lang: Lang,
+    shown: &ShownLesson,
+    homework: &Homework,
+    words: &Words,
+    on_hand_in: &Callback<Vec<Run>>,
+) -> Html {
+    let ShownLesson { entry, course, is_alone, .. } = shown;
     let tasks = shown.ids();
     let id = entry.about.id;
     let solved = solved_of(id, homework);
@@ -176,11 +182,14 @@ fn lesson(lang: Lang, shown: &Shown, homework: &Homework, words: &Words, on_hand
     let is_under_way = (1..tasks.len()).contains(&count);
     let count = [count, tasks.len()].map(|count| count.to_string());
     let count = fill(MoreStrings::of(lang).tasks_count, &count.each_ref().map(|count| &**count));
-    let of = Of { lesson: id, prose: words.of(id), solved, course: course.as_deref(), on_hand_in, lang };
+    let context = TaskContext { lesson: id, prose: words.of(id), solved, course: course.as_deref(), on_hand_in, lang };
     let route = LessonRoute { course: course.clone(), ..LessonRoute::start(id) };
     let fold = Fold { about: entry.about, route, count, is_open: *is_alone || is_under_way };
-    let rows =
-        shown.tasks.iter().map(|task| task_row(&of, task)).chain(shown.briefs.iter().map(|it| briefs::row(&of, it)));
-    let rows = rows.chain(shown.quizzes.iter().map(|task| quizzes::row(&of, task)));
+    let rows = shown
+        .tasks
+        .iter()
+        .map(|task| task_row(&context, task))
+        .chain(shown.briefs.iter().map(|it| briefs::row(&context, it)));
+    let rows = rows.chain(shown.quizzes.iter().map(|task| quizzes::row(&context, task)));
     fold.around(html! { <ol class="beside__list">{ for rows }</ol> }, lang)
 }

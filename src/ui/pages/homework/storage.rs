@@ -17,13 +17,13 @@ use kit::session::Playable;
 
 /// The keys of the settings, which say nothing of a reader's work.
 const SETTINGS: [&str; 7] = ["coached", "inside", "keys", "lang", "open", "theme", "workshop.plain"];
-/// How the keys of `static/scorm/ledger.js` begin. An LMS on this origin may not have received that work yet, and
-/// shows it only to the student who did it.
-const OF_PACKAGES: &str = "package.";
+/// The prefix of the keys that SCORM packages write (`static/scorm/ledger.js`). They are never erased here: the
+/// learning platform may not have received that work yet, and only the student who did it is shown it.
+const PACKAGE_PREFIX: &str = "package.";
 
 /// The result of importing a file.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-pub struct Taken {
+pub struct ImportCounts {
     /// How many tasks and runs were added.
     pub added: usize,
     /// How many were left out, since this version has no such task.
@@ -32,12 +32,12 @@ pub struct Taken {
     pub unsolved: usize,
 }
 
-/// All that is kept.
+/// The reader's name, solved tasks and passed assignments.
 pub fn homework() -> Homework {
-    let of = |id: &str| (id.to_owned(), solved_before(id));
+    let with_solved = |id: &str| (id.to_owned(), solved_before(id));
     let passed = Some(assignments::passed()).filter(|passed| !passed.is_empty());
     let passed = passed.map(|passed| (workshop::ID.to_owned(), passed));
-    Homework { name: name(), lessons: chunks::ids().map(of).chain(passed).collect() }
+    Homework { name: name(), lessons: chunks::ids().map(with_solved).chain(passed).collect() }
 }
 
 /// Whether the browser persists the homework after the page closes. Retries any writes that failed earlier.
@@ -52,50 +52,50 @@ pub fn is_kept() -> bool {
     set_name(&homework.name) && refused == 0
 }
 
-/// Takes in what a file has and this browser has not.
-pub async fn take(file: &Homework) -> Taken {
-    let mut taken = Taken { added: 0, left_out: 0, unsolved: 0 };
-    for (lesson, theirs) in &file.lessons {
+/// Merges a file's homework into this browser's. Each new run is replayed to check that it solves its task.
+pub async fn take(file: &Homework) -> ImportCounts {
+    let mut counts = ImportCounts { added: 0, left_out: 0, unsolved: 0 };
+    for (lesson, imported) in &file.lessons {
         if lesson == workshop::ID {
-            take_programs(theirs, &mut taken);
+            import_programs(imported, &mut counts);
             continue;
         }
-        if let Some(lesson) = chunks::known_id(lesson).filter(|_| !theirs.is_empty()) {
-            // A course's page has only its own lessons. The tasks of one that does not come are left out.
+        if let Some(lesson) = chunks::known_id(lesson).filter(|_| !imported.is_empty()) {
+            // A course's page has loaded only its own lessons. If this one fails to load, its tasks are left out.
             let _ = Chunk::Whole(lesson).fetch().await;
         }
         let entry = chunks::entry(lesson);
         let has_questions = match crate::lessons::practice::fetch(lesson) {
-            Some(fetch) if entry.is_some() && theirs.iter().any(|it| is_quiz(&it.id)) => fetch.await.is_ok(),
+            Some(fetch) if entry.is_some() && imported.iter().any(|it| is_quiz(&it.id)) => fetch.await.is_ok(),
             _ => false,
         };
         let tasks = entry.map_or_else(Vec::new, |entry| (entry.tasks)());
-        let (known, other): (Vec<_>, Vec<_>) = theirs.iter().cloned().partition(|solved| {
+        let (known, unknown): (Vec<_>, Vec<_>) = imported.iter().cloned().partition(|solved| {
             tasks.contains(&&*solved.id)
                 || has_questions && is_quiz(&solved.id)
                 || lesson == briefs::LESSON && briefs::is_brief(&solved.id)
         });
-        taken.left_out += other.len();
-        let mine = solved_before(lesson);
+        counts.left_out += unknown.len();
+        let stored = solved_before(lesson);
         // A task already stored with its run is left unchanged, so the imported run need not be replayed.
-        let is_here = |theirs: &Solved| {
-            let mut mine = mine.iter().filter(|own| own.id == theirs.id);
-            mine.any(|own| own.link.is_some())
+        let is_stored = |imported: &Solved| {
+            let mut stored = stored.iter().filter(|own| own.id == imported.id);
+            stored.any(|own| own.link.is_some())
         };
         let mut checked = Vec::new();
         for solved in known {
             match entry {
-                Some(entry) if is_here(&solved) || solves(entry, &solved).await => checked.push(solved),
-                _ => taken.unsolved += 1,
+                Some(entry) if is_stored(&solved) || solves(entry, &solved).await => checked.push(solved),
+                _ => counts.unsolved += 1,
             }
         }
         // The reader may have solved more while the runs were replayed.
-        let mut mine = solved_before(lesson);
-        let added = merge(&mut mine, &checked);
+        let mut stored = solved_before(lesson);
+        let added = merge(&mut stored, &checked);
         if added > 0 {
-            keep(lesson, &mine);
+            keep(lesson, &stored);
         }
-        taken.added += added;
+        counts.added += added;
     }
     if name().is_empty() {
         set_name(match enrolment::own() {
@@ -103,26 +103,26 @@ pub async fn take(file: &Homework) -> Taken {
             None => &file.name,
         });
     }
-    taken
+    counts
 }
 
-/// Programs are taken unchecked: a check takes minutes, and the teacher makes one anyway.
-fn take_programs(theirs: &[Solved], taken: &mut Taken) {
-    let mine = assignments::passed();
-    for solved in theirs {
+/// Imports programs without checking them: a check takes minutes, and the teacher makes one anyway.
+fn import_programs(imported: &[Solved], counts: &mut ImportCounts) {
+    let stored = assignments::passed();
+    for solved in imported {
         if workshop::LISTED.iter().all(|it| it.id != solved.id) {
-            taken.left_out += 1;
+            counts.left_out += 1;
         } else if solved.link.is_none() {
-            taken.unsolved += 1;
-        } else if mine.iter().all(|own| own.id != solved.id) {
+            counts.unsolved += 1;
+        } else if stored.iter().all(|own| own.id != solved.id) {
             assignments::keep(solved);
-            taken.added += 1;
+            counts.added += 1;
         }
     }
 }
 
-/// Whether a run does what it is kept for. One that was never kept can not be asked, nor one of another
-/// version of the engine; a course with own seeds takes neither.
+/// Whether an imported run solves its task. A missing run, or one from another version of the engine, cannot be
+/// replayed. It is trusted, unless the course gives each student their own seeds.
 async fn solves(entry: &Entry, solved: &Solved) -> bool {
     if is_quiz(&solved.id) {
         return quizzes::passes(solved).await;
@@ -160,8 +160,8 @@ pub fn set_course(query: &str) {
     storage::set(LAST_COURSE, query);
 }
 
-/// Takes all of the reader's work away. This names what stays, so that work under a new key is forgotten too.
+/// Erases all of the reader's work. It lists the keys that stay, so that keys added in future are erased by default.
 pub fn forget() {
     crate::ui::browser::documents::documents().forget_unsaved();
-    storage::remove_all_but(|key| SETTINGS.contains(&key) || key.starts_with(OF_PACKAGES));
+    storage::remove_all_but(|key| SETTINGS.contains(&key) || key.starts_with(PACKAGE_PREFIX));
 }

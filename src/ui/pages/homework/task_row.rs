@@ -12,11 +12,10 @@ use crate::ui::site::hand_in::{Run, kept_runs, solution_hash};
 use crate::ui::site::progress::light;
 use yew::prelude::*;
 
-/// Where a task is shown.
-pub struct Of<'a> {
-    /// The lesson.
+/// What the rows of one lesson's tasks share.
+#[allow(missing_docs)]
+pub struct TaskContext<'a> {
     pub lesson: &'static str,
-    /// Its prose.
     pub prose: Prose,
     /// Its solved tasks.
     pub solved: &'a [Solved],
@@ -29,43 +28,43 @@ pub struct Of<'a> {
 }
 
 /// A task and its status.
-pub fn task_row(of: &Of<'_>, id: &str) -> Html {
-    let (strings, lab) = (Strings::of(of.lang), LabStrings::of(of.lang));
-    let solved = of.solved.iter().find(|solved| solved.id == id);
+pub fn task_row(context: &TaskContext<'_>, id: &str) -> Html {
+    let (strings, lab) = (Strings::of(context.lang), LabStrings::of(context.lang));
+    let solved = context.solved.iter().find(|solved| solved.id == id);
     let name = format!("task.{id}");
-    let title = of.prose.title(&name);
-    let text = of.prose.get(&name).filter(|(_, html)| !html.is_empty());
+    let title = context.prose.title(&name);
+    let text = context.prose.get(&name).filter(|(_, html)| !html.is_empty());
     let route = LessonRoute {
         task: Some(id.to_owned()),
-        course: of.course.map(str::to_owned),
-        ..LessonRoute::start(of.lesson)
+        course: context.course.map(str::to_owned),
+        ..LessonRoute::start(context.lesson)
     };
     html! {
         <li key={id} class={classes!("task", solved.map(|_| "task--solved"))} data-id={id.to_owned()}>
-            <h3><a href={route.hash()}>{ &title }{ warm_up_suffix(of.lesson, id, of.lang) }</a>{ light(strings, solved.is_some()) }</h3>
+            <h3><a href={route.hash()}>{ &title }{ warm_up_suffix(context.lesson, id, context.lang) }</a>{ light(strings, solved.is_some()) }</h3>
             if let Some((_, html)) = text {
                 <details>
                     <summary>{ lab.task_asks }</summary>
                     { prose_text(html) }
                 </details>
             }
-            { solved.map(|solved| handing_in(of, solved, &title)) }
+            { solved.map(|solved| hand_in_buttons(context, solved, &title)) }
         </li>
     }
 }
 
 /// The buttons for the run of a solved task.
-pub fn handing_in(of: &Of<'_>, solved: &Solved, title: &AttrValue) -> Html {
-    let (lab, more) = (LabStrings::of(of.lang), MoreStrings::of(of.lang));
-    let runs = kept_runs(of.lesson, core::slice::from_ref(solved), |_| true);
+pub fn hand_in_buttons(context: &TaskContext<'_>, solved: &Solved, title: &AttrValue) -> Html {
+    let (lab, more) = (LabStrings::of(context.lang), MoreStrings::of(context.lang));
+    let runs = kept_runs(context.lesson, core::slice::from_ref(solved), |_| true);
     if runs.is_empty() {
         return html! { <p class="quiet">{ more.no_run }</p> };
     }
     let link = solved.link.as_deref().unwrap_or_default();
-    let route = LessonRoute { course: of.course.map(str::to_owned), ..LessonRoute::start(of.lesson) };
+    let route = LessonRoute { course: context.course.map(str::to_owned), ..LessonRoute::start(context.lesson) };
     let href = as_scorecard(solution_hash(route, &solved.id, link), link, &solved.id);
-    let open = if is_quiz(&solved.id) { QuizStrings::of(of.lang).see_answers } else { lab.open_run };
-    let press = of.on_hand_in.reform(move |_: MouseEvent| runs.clone());
+    let open = if is_quiz(&solved.id) { QuizStrings::of(context.lang).see_answers } else { lab.open_run };
+    let press = context.on_hand_in.reform(move |_: MouseEvent| runs.clone());
     html! {
         <div class="beside__row">
             <button type="button" class="btn" data-role="hand-in" onclick={press}

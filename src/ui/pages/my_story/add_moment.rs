@@ -1,4 +1,5 @@
-//! The dialog *Add to my story*.
+//! The dialog *Add to my story*. It saves the run's current state with a caption, as one slide (a `Moment`) of a
+//! teacher's own story.
 
 use super::moment_form::MomentForm;
 use crate::i18n::{Lang, fill};

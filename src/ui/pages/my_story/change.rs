@@ -1,4 +1,5 @@
-//! What a teacher can do in the editor, and what the page then shows.
+//! Applies the edits of *My story* to the saved stories. A story is a list of moments (slides), and a `Slot` is its
+//! number in storage.
 
 use crate::i18n::{Lang, fill};
 use crate::strings::StoryStrings;
@@ -15,7 +16,7 @@ const SELECTED_STORY: &str = ".my-story__list [aria-current]";
 /// A change of the list of stories.
 #[derive(Clone, PartialEq)]
 pub enum ListChange {
-    /// With a remark on its file.
+    /// Adds a story, with a warning if its file's encoding had to be guessed.
     Add(Story, Option<String>),
     /// Why a file was not opened.
     Refuse(String),
@@ -43,10 +44,10 @@ pub struct Outcome {
     /// The story that the editor shows. It is in the page's address, so no other tab changes it.
     pub selected: Option<Slot>,
     pub news: String,
-    /// What the news offers as *Undo*.
+    /// The change that the *Undo* button beside the status message (`news`) makes.
     pub undo: Option<ListChange>,
     pub error: Option<String>,
-    /// The title with the spaces that are being typed.
+    /// The title exactly as typed. The saved title is trimmed, which would swallow a space while the teacher types.
     pub title: Option<String>,
     pub edited: Option<EditedMoment>,
     /// The selector of what gets the focus.
@@ -60,7 +61,7 @@ pub struct EditedMoment {
     pub original: Moment,
 }
 
-/// `selected` is the story that the editor has shown so far. `None` for a change that is not possible.
+/// Makes a change, or returns `None` if it is not possible. `selected` is the story that the editor has shown so far.
 pub fn apply(change: ListChange, selected: Option<Slot>, lang: Lang) -> Option<Outcome> {
     let strings = StoryStrings::of(lang);
     let library = library();
@@ -103,7 +104,7 @@ pub fn apply(change: ListChange, selected: Option<Slot>, lang: Lang) -> Option<O
     Some(outcome)
 }
 
-fn control(index: usize, role: &str) -> Option<String> {
+fn button_selector(index: usize, role: &str) -> Option<String> {
     Some(format!(".my-story__moment:nth-child({}) [data-role={role}]", index + 1))
 }
 
@@ -123,13 +124,13 @@ fn edit(slot: Slot, change: Change, lang: Lang) -> Option<Outcome> {
         }
         Change::Save(index, moment) => {
             *story.moments.get_mut(index)? = moment;
-            outcome.focus = control(index, "edit");
+            outcome.focus = button_selector(index, "edit");
         }
         Change::Move(from, to) => {
             story.moments.get(from.max(to))?;
             story.moments.swap(from, to);
             outcome.news = fill(strings.moved, &[&story.moments[to].title, &(to + 1).to_string()]);
-            outcome.focus = control(to, if to < from { "up" } else { "down" });
+            outcome.focus = button_selector(to, if to < from { "up" } else { "down" });
         }
         Change::Delete(index) => {
             outcome.news = fill(strings.deleted, &[&story.moments.get(index)?.title]);

@@ -1,4 +1,4 @@
-//! The list of a story's moments, and the ways to present, save and share it.
+//! The editor of *My story*: the list of a story's moments (slides), and the buttons to present, save and share it.
 
 use super::change::{Change, EditedMoment, ListChange, Outcome, apply};
 use super::files;
@@ -24,8 +24,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The story of the address, and what came of *Edit a copy* if the teacher arrives from there.
-fn arrival(lang: Lang) -> Outcome {
+/// The editor's first state: the story that the URL names, and the result of *Edit a copy* if that led here.
+fn initial_outcome(lang: Lang) -> Outcome {
     let (hash, strings) = (site_url::asked(), StoryStrings::of(lang));
     let outcome = Outcome { selected: asked_slot(&hash), ..Outcome::default() };
     keep_selection(outcome.selected);
@@ -37,7 +37,7 @@ fn arrival(lang: Lang) -> Outcome {
     }
 }
 
-/// Keeps it for a reload, and for the next moment that is added.
+/// Remembers the selected story: in the URL for a reload, and in storage as the story that the next moment is added to.
 fn keep_selection(selected: Option<Slot>) {
     // The teacher may have left while the editor loaded, and `hashchange` fires only after the address has changed.
     if asks_my_story(&site_url::asked()) {
@@ -50,7 +50,7 @@ fn keep_selection(selected: Option<Slot>) {
 pub fn Editor() -> Html {
     let lang = use_prefs().lang();
     let strings = StoryStrings::of(lang);
-    let outcome = use_state(|| arrival(lang));
+    let outcome = use_state(|| initial_outcome(lang));
     use_other_tabs();
     use_effect_with(outcome.clone(), |outcome| outcome.focus.as_deref().map_or((), come_to));
     let (set, before) = (outcome.setter(), outcome.selected);
@@ -97,7 +97,7 @@ fn selected_story(slot: Slot, typed_title: Option<String>, on_list: &Callback<Li
     let count = story.moments.len();
     let title = typed_title.filter(|typed| plain_line(typed) == story.title).unwrap_or(story.title.clone());
     let typed = on.reform(|event: InputEvent| Change::Title(event.target_unchecked_into::<HtmlInputElement>().value()));
-    let row = |(place, moment): (usize, &Moment)| html! { <MomentRow moment={moment.clone()} {slot} {place} is_last={place + 1 == count} on={&on} /> };
+    let row = |(index, moment): (usize, &Moment)| html! { <MomentRow moment={moment.clone()} {slot} {index} is_last={index + 1 == count} on={&on} /> };
     html! {
         <div class="my-story__selected">
             if let Err(why) = &read {

@@ -1,4 +1,4 @@
-//! The form for the words and pointers of one moment of *My story*.
+//! The form for one moment (slide) of *My story*: its texts, and what its sentences point at in the picture.
 
 use super::pointer_picker::PointerPicker;
 use crate::i18n::fill;
@@ -13,7 +13,8 @@ use yew::prelude::*;
 pub const STYLE: &str = include_str!("../../../../static/my-story.css");
 
 thread_local! {
-    /// Each moment, and what was typed for it but not saved. A slip of the pointer closes a dialog.
+    /// Unsaved edits, as pairs of the original and the edited moment. They outlive the dialog, which a stray click
+    /// closes.
     static UNSAVED: RefCell<Vec<(Moment, Moment)>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -27,9 +28,10 @@ fn set_unsaved(original: &Moment, typed: Option<Moment>) {
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub moment: Moment,
-    /// Whether the story has it already. Then it may be at a card although it has no numbers.
+    /// Whether the moment is already in the story. The checkbox for the numbers of the lesson's card is then always
+    /// offered, since they may have been turned off earlier.
     pub is_kept: bool,
-    /// It may refuse, with the reason.
+    /// Saves the moment, or returns why it cannot.
     pub on_save: Callback<Moment, Result<(), String>>,
 }
 
@@ -47,20 +49,20 @@ pub fn MomentForm(props: &Props) -> Html {
             draft.set(changed);
         })
     };
-    let changing = |change: fn(&mut Moment, String)| {
+    let on_input = |change: fn(&mut Moment, String)| {
         let draft = draft.clone();
         on_change.reform(move |event: InputEvent| {
             let mut changed = (*draft).clone();
-            // A text area has the same property.
+            // The cast also works for a text area, which has the same `value` property.
             change(&mut changed, event.target_unchecked_into::<HtmlInputElement>().value());
             changed
         })
     };
     let line = |label: &'static str, value: &str, change| {
-        html! { <label class="field"><span>{ label }</span><input value={value.to_owned()} oninput={changing(change)} autocomplete="off" /></label> }
+        html! { <label class="field"><span>{ label }</span><input value={value.to_owned()} oninput={on_input(change)} autocomplete="off" /></label> }
     };
     let sentence = |label: &'static str, value: &str, change| {
-        html! { <label class="field"><span>{ label }</span><textarea rows="2" value={value.to_owned()} oninput={changing(change)} /></label> }
+        html! { <label class="field"><span>{ label }</span><textarea rows="2" value={value.to_owned()} oninput={on_input(change)} /></label> }
     };
     let submit = {
         let (draft, error, on_save) = ((*draft).clone(), error.setter(), props.on_save.clone());
@@ -77,13 +79,13 @@ pub fn MomentForm(props: &Props) -> Html {
             { line(strings.title, &draft.title, |it, typed| it.title = typed) }
             <label class="field">
                 <span>{ strings.text }</span>
-                <textarea rows="7" value={draft.text.clone()} oninput={changing(Moment::set_text)} />
+                <textarea rows="7" value={draft.text.clone()} oninput={on_input(Moment::set_text)} />
                 <small class="field__help">{ fill(strings.text_help, &[&LINES_MAX.to_string(), &TEXT_CHARS_MAX.to_string()]) }</small>
             </label>
             <PointerPicker moment={(*draft).clone()} on_change={&on_change} {lang} />
             if (original.has_numbers || props.is_kept) && !draft.has_pointers() {
                 <label class="check">
-                    <input type="checkbox" checked={draft.has_numbers} oninput={changing(|it, _| it.has_numbers ^= true)} />
+                    <input type="checkbox" checked={draft.has_numbers} oninput={on_input(|it, _| it.has_numbers ^= true)} />
                     <span>{ strings.numbers }</span>
                 </label>
             }

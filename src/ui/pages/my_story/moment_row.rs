@@ -1,4 +1,4 @@
-//! One moment in the editor's list: its picture, its words and its buttons.
+//! One moment (slide) in the story editor's list: its thumbnail, its text and its buttons.
 
 use super::change::Change;
 use super::runs::{card, replay};
@@ -24,7 +24,7 @@ const STAGE: Point = Point { x: 720.0, y: 420.0 };
 pub struct Props {
     pub moment: Moment,
     pub slot: Slot,
-    pub place: usize,
+    pub index: usize,
     pub is_last: bool,
     pub on: Callback<Change>,
 }
@@ -37,24 +37,26 @@ fn picture(run: &dyn Session, moment: &Moment, lang: Lang) -> String {
 }
 
 #[component]
-pub fn MomentRow(Props { moment, slot, place, is_last, on }: &Props) -> Html {
-    let (lang, drawn, place) = (use_prefs().lang(), use_state(<(AttrValue, bool)>::default), *place);
-    let (strings, set) = (StoryStrings::of(lang), Rc::new(drawn.setter()));
-    let (svg, has_dangling_pointer) = &*drawn;
+pub fn MomentRow(Props { moment, slot, index, is_last, on }: &Props) -> Html {
+    let (lang, thumbnail, index) = (use_prefs().lang(), use_state(<(AttrValue, bool)>::default), *index);
+    let (strings, set) = (StoryStrings::of(lang), Rc::new(thumbnail.setter()));
+    let (svg, has_dangling_pointer) = &*thumbnail;
     use_effect_with((moment.clone(), lang), move |(moment, _)| {
+        // The effect's cleanup drops the setter, which cancels a replay whose result is no longer needed.
         let (moment, row) = (moment.clone(), Rc::downgrade(&set));
         spawn_local(async move {
             let run = replay(&moment, &row).await;
-            let drawn = run.map(|run| (picture(&*run, &moment, lang).into(), moment.has_dangling_pointer(&*run, lang)));
-            row.upgrade().inspect(|row| row.set(drawn.unwrap_or_default()));
+            let thumbnail =
+                run.map(|run| (picture(&*run, &moment, lang).into(), moment.has_dangling_pointer(&*run, lang)));
+            row.upgrade().inspect(|row| row.set(thumbnail.unwrap_or_default()));
         });
         move || drop(set)
     });
-    let name = |words: &str| format!("{words}: {}", moment.title);
-    let button = |words: &'static str, role: &'static str, change: Change, is_off: bool| {
+    let name = |label: &str| format!("{label}: {}", moment.title);
+    let button = |label: &'static str, role: &'static str, change: Change, is_disabled: bool| {
         html! {
-            <button type="button" class="btn" data-role={role} aria-label={name(words)} aria-disabled={is_off.to_string()}
-                onclick={on.reform(move |_| change.clone())}>{ words }</button>
+            <button type="button" class="btn" data-role={role} aria-label={name(label)} aria-disabled={is_disabled.to_string()}
+                onclick={on.reform(move |_| change.clone())}>{ label }</button>
         }
     };
     let lesson = moment.lesson().and_then(position).map(|it| abouts()[it].title.get(lang));
@@ -62,16 +64,16 @@ pub fn MomentRow(Props { moment, slot, place, is_last, on }: &Props) -> Html {
         <li class="my-story__moment">
             <div class="stage" aria-hidden="true" translate="no">{ Html::from_html_unchecked(svg.clone()) }</div>
             <div>
-                <h2>{ place + 1 }{ ". " }{ &moment.title }{ " " }<small class="quiet">{ lesson }</small></h2>
+                <h2>{ index + 1 }{ ". " }{ &moment.title }{ " " }<small class="quiet">{ lesson }</small></h2>
                 <p>{ &moment.text }</p>
                 if *has_dangling_pointer { <p class="notice notice--bad">{ strings.pointer_dangling }</p> }
                 if !moment.question.is_empty() { <p><strong>{ &moment.question }</strong>{ " " }{ &moment.answer }</p> }
                 <div class="my-story__row">
-                    { button(strings.edit, "edit", Change::Edit(Some(place)), false) }
-                    { button(strings.earlier, "up", Change::Move(place, place.wrapping_sub(1)), place == 0) }
-                    { button(strings.later, "down", Change::Move(place, place + 1), *is_last) }
-                    { button(strings.delete, "delete", Change::Delete(place), false) }
-                    <a class="btn" href={presenting_address(*slot, place + 1)} aria-label={name(strings.present_here)}>{ strings.present_here }</a>
+                    { button(strings.edit, "edit", Change::Edit(Some(index)), false) }
+                    { button(strings.earlier, "up", Change::Move(index, index.wrapping_sub(1)), index == 0) }
+                    { button(strings.later, "down", Change::Move(index, index + 1), *is_last) }
+                    { button(strings.delete, "delete", Change::Delete(index), false) }
+                    <a class="btn" href={presenting_address(*slot, index + 1)} aria-label={name(strings.present_here)}>{ strings.present_here }</a>
                 </div>
             </div>
         </li>

@@ -1,4 +1,5 @@
-//! The picture in a moment's form. A press on it gives a node, a link or a message the number of a sentence.
+//! The picture in the form of a story's moment (slide). The teacher selects a sentence and presses a node, link or
+//! message, which then carries that sentence's number. That is the sentence's pointer.
 
 use super::runs::{card, replay};
 use crate::i18n::{Lang, fill};
@@ -29,6 +30,7 @@ enum Selection {
     Preview,
 }
 
+/// Replays the moment's run in the background. The state is `None` until that has finished.
 #[hook]
 fn use_run(moment: Moment) -> UseStateHandle<Option<Box<dyn Session>>> {
     let run = use_state(|| None);
@@ -45,7 +47,7 @@ fn use_run(moment: Moment) -> UseStateHandle<Option<Box<dyn Session>>> {
     run
 }
 
-/// While a pointer is being chosen nothing fades, so that everything can be seen and pressed.
+/// What the stage draws. While a pointer is being chosen nothing fades, so that everything can be seen and pressed.
 fn staging(run: &dyn Session, moment: &Moment, is_choosing: bool, lang: Lang) -> Staging {
     let mut card = if is_choosing { moment.pointer_card(run, lang) } else { card(run, moment, lang) };
     if let Some(card) = card.as_mut().filter(|_| is_choosing) {
@@ -82,7 +84,7 @@ pub fn PointerPicker(Props { moment, on_change, lang }: &Props) -> Html {
         Selection::Preview => None,
         _ => moment.sentences().position(|(_, pointer)| pointer.is_none() && !moment.has_numbers),
     };
-    let point = {
+    let set_pointer = {
         let (moment, selection) = (moment.clone(), selection.setter());
         on_change.reform(move |(index, pointer): (usize, Option<Thing>)| {
             selection.set(Selection::FirstWithoutPointer);
@@ -103,7 +105,7 @@ pub fn PointerPicker(Props { moment, on_change, lang }: &Props) -> Html {
                 { choice(fill(strings.sentence, &[&number]) + &target.unwrap_or_default(), selected == Some(index), Selection::Sentence(index)) }
                 if pointer.is_some() {
                     <button type="button" class="btn btn--quiet btn--icon" aria-label={fill(strings.pointer_remove, &[&number])}
-                        onclick={point.reform(move |_| (index, None))}>{ icon(Sign::Close) }</button>
+                        onclick={set_pointer.reform(move |_| (index, None))}>{ icon(Sign::Close) }</button>
                 }
             </span>
         }
@@ -113,7 +115,7 @@ pub fn PointerPicker(Props { moment, on_change, lang }: &Props) -> Html {
         None if count == 0 => strings.pointers_no_text.to_owned(),
         None => strings.pointers_preview.to_owned(),
     };
-    let on_pick = selected.map_or_else(Callback::noop, |index| point.reform(move |thing| (index, Some(thing))));
+    let on_pick = selected.map_or_else(Callback::noop, |index| set_pointer.reform(move |thing| (index, Some(thing))));
     let lost = selected.map(|_| lost_messages(run, &on_pick, lang));
     let staging = Rc::new(staging(run, moment, selected.is_some(), lang));
     html! {

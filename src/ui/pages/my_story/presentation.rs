@@ -84,7 +84,7 @@ impl Component for Presentation {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let view = &mut self.driver.view(&self.player);
-        // The stage keeps a sentence's number only if the caption has a line for it. It draws none after an empty pin.
+        // Hides the pins for which the caption has no line, by inserting a `None`: the stage draws no pin after one.
         let has_text = matches!(self.position, Position::Moment(_, Phase::Text)) && self.is_at_moment(props);
         let lines = if has_text { props.story.moments[self.index(props)].text.lines().count() } else { 0 };
         if view.staging.card.as_ref().is_some_and(|card| card.told() > lines) {
@@ -123,12 +123,12 @@ impl Presentation {
         self.position.number(&props.story).clamp(1, props.runs.len()) - 1
     }
 
-    /// Whether the stage has the very moment that the caption is about.
+    /// Whether the run stands exactly at the saved moment, and the presenter has not taken it over.
     fn is_at_moment(&self, props: &Props) -> bool {
         !self.player.is_free() && step_and_time(self.player.run()) == step_and_time(&props.runs[self.index(props)].0)
     }
 
-    /// Goes to a position. If its moment continues the previous one's run, the way there is played.
+    /// Goes to a position. If its moment continues the previous one's run, the steps between them are animated.
     fn show(&mut self, position: Position, props: &Props) {
         let previous_index = self.index(props);
         self.position = position;

@@ -22,7 +22,7 @@ use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// All runs of a story are in memory at once, so that the clicker never waits.
+/// The most steps of all of a story's runs together. They are all kept in memory, so that turning a slide never waits.
 const STORY_STEPS_MAX: u32 = 2 * STEPS_MAX;
 
 enum Source {
@@ -34,8 +34,8 @@ enum Source {
 impl Source {
     fn of(hash: &str) -> Self {
         match (hash.split_once("course="), asked(hash, "s")) {
-            (Some((own, query)), _) => Self::Course {
-                number: asked(own, "n").and_then(|it| it.parse().ok()).unwrap_or(0),
+            (Some((before_course, query)), _) => Self::Course {
+                number: asked(before_course, "n").and_then(|it| it.parse().ok()).unwrap_or(0),
                 query: query.to_owned(),
             },
             (None, Some(packed)) => Self::Link(packed.to_owned()),
@@ -75,10 +75,10 @@ impl Source {
 pub fn Presenting() -> Html {
     let (lang, source) = (use_prefs().lang(), use_memo((), |()| Source::of(&site_url::asked())));
     let story = use_memo((), |()| source.story(lang));
-    let coming = use_chunks(&Vec::from_iter(story.iter().flat_map(Story::lessons).map(Chunk::Lesson)));
+    let placeholder = use_chunks(&Vec::from_iter(story.iter().flat_map(Story::lessons).map(Chunk::Lesson)));
     let prepared = use_state(|| None::<Result<Html, String>>);
     let (set, exit) = (Rc::new(prepared.setter()), source.exit());
-    use_effect_with(coming.is_none(), move |has_lessons| {
+    use_effect_with(placeholder.is_none(), move |has_lessons| {
         let page = Rc::downgrade(&set);
         if *has_lessons {
             spawn_local(async move {
@@ -91,11 +91,12 @@ pub fn Presenting() -> Html {
     let content = match &*prepared {
         Some(Ok(page)) => return html! { <Shell key="story" class="lesson lesson--own">{ page.clone() }</Shell> },
         Some(Err(why)) => html! { <p class="notice notice--bad" role="alert">{ why }</p> },
-        None => coming.unwrap_or_else(|| html! { <p role="status">{ StoryStrings::of(lang).loading }</p> }),
+        None => placeholder.unwrap_or_else(|| html! { <p role="status">{ StoryStrings::of(lang).loading }</p> }),
     };
     html! { <Shell class="page">{ content }<p><a class="btn" href={exit}>{ lang.pick("Leave", "离开") }</a></p></Shell> }
 }
 
+/// Replays every moment's run, and returns the presentation. A long replay is abandoned once `page` is dropped.
 async fn prepare<T>(
     story: Result<Story, String>,
     source: Rc<Source>,

@@ -1,4 +1,4 @@
-//! A moment's run, and what its picture points at.
+//! Replays the run of a moment (a slide of *My story*), and finds the pins of its picture.
 
 use crate::i18n::Lang;
 use crate::session::Session;
@@ -25,13 +25,15 @@ pub async fn replay<T>(moment: &Moment, page: &Weak<T>) -> Option<Box<dyn Sessio
     Some(run)
 }
 
-/// The teacher's pointers, or else the lesson's card with one number for each of the teacher's sentences.
+/// The card whose pins the picture shows. With `has_numbers` it is the lesson's own card at this time, and otherwise
+/// one made from the teacher's pointers.
 pub fn card(run: &dyn Session, moment: &Moment, lang: Lang) -> Option<Card> {
     if !moment.has_numbers {
         return moment.pointer_card(run, lang);
     }
     let index = run.story().iter().rposition(|card| card.reached.is_some_and(|(_, at)| at == run.status().now))?;
     let mut card = run.card(index, lang)?;
+    // No pin after a `None` is drawn, so there is at most one for each of the teacher's sentences.
     card.pins.insert(moment.sentences().count().min(card.pins.len()), None);
     Some(card)
 }

@@ -14,7 +14,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub assignment: &'static Assignment,
-    /// The student's own, once they were measured.
+    /// The costs of the student's program, in the order of `assignment.costs`. Empty until a check has measured them.
     pub costs: Rc<[u32]>,
     pub lang: Lang,
 }
@@ -37,8 +37,8 @@ pub fn Brief(props: &Props) -> Html {
     };
     let on_select = {
         let (selected, is_open) = (selected.setter(), is_open.setter());
-        Callback::from(move |place| {
-            selected.set(place);
+        Callback::from(move |index| {
+            selected.set(index);
             is_open.set(true);
         })
     };
@@ -55,16 +55,17 @@ pub fn Brief(props: &Props) -> Html {
 
 fn task(props: &Props) -> Html {
     let blocks = props.assignment.sheet(props.lang).blocks;
-    let of = |is_item| blocks.iter().filter(move |block| block.is_item == is_item).map(|block| with_code(block.text));
+    let texts =
+        |is_item| blocks.iter().filter(move |block| block.is_item == is_item).map(|block| with_code(block.text));
     let limit = |cost: &Cost| {
         let label = cost.label(props.assignment);
         html! { <li>{ say!(props.lang, "{}: at most {}.", "{}：最多 {}。", label.get(props.lang), cost.limit) }</li> }
     };
     html! {
         <>
-            { for of(false).map(|text| html! { <p>{ text }</p> }) }
+            { for texts(false).map(|text| html! { <p>{ text }</p> }) }
             <ul>
-                { for of(true).map(|text| html! { <li>{ text }</li> }) }
+                { for texts(true).map(|text| html! { <li>{ text }</li> }) }
                 { for props.assignment.costs.iter().map(limit) }
             </ul>
         </>
@@ -90,11 +91,11 @@ fn checks(props: &Props) -> Html {
     let properties = assignment
         .properties()
         .map(|(_, name, claim)| html! { <><dt>{ name.get(lang) }</dt><dd>{ claim.get(lang) }</dd></> });
-    let costs = assignment.costs.iter().enumerate().map(|(place, cost)| {
+    let costs = assignment.costs.iter().enumerate().map(|(index, cost)| {
         html! {
             <tr>
                 <th scope="row">{ cost.label(assignment).get(lang).to_owned() }</th>
-                <td>{ props.costs.get(place).map_or("–".to_owned(), u32::to_string) }</td>
+                <td>{ props.costs.get(index).map_or("–".to_owned(), u32::to_string) }</td>
                 <td>{ cost.reference }</td>
                 <td>{ cost.limit }</td>
             </tr>
@@ -114,15 +115,15 @@ fn checks(props: &Props) -> Html {
 }
 
 fn staged_hints(props: &Props, shown: &UseStateHandle<usize>) -> Html {
-    let (lang, count, more) = (props.lang, **shown, shown.setter());
+    let (lang, count, set_shown) = (props.lang, **shown, shown.setter());
     let hints = props.assignment.sheet(lang).hints;
     let lesson = lessons::abouts().iter().find(|about| about.id == props.assignment.listed().lesson);
-    let is_all = count >= hints.len();
+    let are_all_shown = count >= hints.len();
     html! {
         <>
             <ol aria-live="polite">{ for hints.iter().take(count).map(|hint| html! { <li>{ with_code(hint) }</li> }) }</ol>
             <p class="workshop__buttons">
-                <button type="button" class="btn" data-role="hint" aria-disabled={is_all.then_some("true")} onclick={move |_| more.set(count + 1)}>
+                <button type="button" class="btn" data-role="hint" aria-disabled={are_all_shown.then_some("true")} onclick={move |_| set_shown.set(count + 1)}>
                     { lang.pick("Show a hint", "显示一条提示") }{ format!(" ({} / {})", count.min(hints.len()), hints.len()) }
                 </button>
                 if let Some(lesson) = lesson {

@@ -1,4 +1,6 @@
-//! The page of one assignment: its draft, the run on its stage, and its check.
+//! The page of one Python assignment. *Run* plays the student's draft on the stage. *Check* tests it on many seeds in
+//! web workers, and puts the smallest failure on the stage. That failure is remembered, so that an edited program can
+//! be tried against the same faults.
 
 use super::debugger::{Tracing, View, Visit};
 use super::following::Following;
@@ -25,9 +27,9 @@ use web_sys::{Element, ScrollIntoViewOptions};
 use workshop::{Assignment, CodeLink, Program, Report, Scenario, SourceError};
 use yew::prelude::*;
 
-/// Where it is kept that the reader wants a plain text field.
-const PLAIN: &str = "workshop.plain";
-/// A mended program runs this much longer than the failure did: longer than it may take to make progress.
+/// The storage key of the preference for a plain text field.
+const PLAIN_KEY: &str = "workshop.plain";
+/// How long a retried run continues past the time of the failure. It exceeds the time allowed for making progress.
 const AFTERMATH: Micros = Micros::from_s(7);
 /// *Run* always gives the same run, so that an edit is the only difference.
 const SEED: u64 = 1;
@@ -55,11 +57,13 @@ pub enum Msg {
     Run,
     Check,
     Stop,
-    Worked((usize, Option<Done>)),
+    /// A worker's index and its result, or `None` if it failed.
+    WorkerDone((usize, Option<Done>)),
     /// Plays the last failure with the program as it is now.
     TryAgain,
+    /// The stage reports the run's current state.
     Moment(Moment),
-    /// The trace goes on catching up.
+    /// The debugger's trace is behind the run, and gets another slice of time.
     Follow,
     Visit(Visit),
     /// Shows the failure, at its moment.
@@ -90,7 +94,7 @@ pub enum Status {
 
 /// The run on the stage.
 pub struct Staged {
-    /// It differs for every run.
+    /// The stage's key, which differs for every run.
     pub number: u32,
     pub run: OpenedRun,
     pub start: Start,
@@ -103,7 +107,7 @@ pub struct Staged {
 }
 
 /// The last failure, for trying an edit against it.
-pub struct Remembered {
+pub struct LastFailure {
     scenario: Scenario,
     /// Whether its acts on single messages were left out.
     pub is_partial: bool,
@@ -114,7 +118,7 @@ pub struct Controller {
     pool: WorkerPool,
     pub draft: ProgramDraft,
     /// The program of a link, while it is shown in the draft's place.
-    pub foreign: Option<Rc<CodeLink>>,
+    pub linked_program: Option<Rc<CodeLink>>,
     pub status: Status,
     pub staged: Option<Staged>,
     pub moment: Moment,
@@ -122,7 +126,7 @@ pub struct Controller {
     /// How often the editor's search was asked for.
     pub searches: u32,
     pub is_handing_in: bool,
-    pub failure: Option<Remembered>,
+    pub failure: Option<LastFailure>,
     /// The costs that the last check measured.
     pub costs: Rc<[u32]>,
     pub is_plain: bool,
@@ -160,9 +164,9 @@ impl Component for Controller {
         ctx.link().send_message(Msg::Load);
         Self {
             python: None,
-            pool: WorkerPool::new(ctx.props().assignment, ctx.link().callback(Msg::Worked)),
+            pool: WorkerPool::new(ctx.props().assignment, ctx.link().callback(Msg::WorkerDone)),
             draft: ProgramDraft::load(documents(), ctx.props().assignment),
-            foreign: ctx.props().link.clone(),
+            linked_program: ctx.props().link.clone(),
             status: Status::Loading,
             staged: None,
             moment: Moment::default(),
@@ -171,27 +175,27 @@ impl Component for Controller {
             is_handing_in: false,
             failure: None,
             costs: Rc::default(),
-            is_plain: storage::get(PLAIN).as_deref() == Some("true"),
+            is_plain: storage::get(PLAIN_KEY).as_deref() == Some("true"),
             verdict: NodeRef::default(),
             is_pass_lost: false,
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let is_asked = matches!(msg, Msg::Run | Msg::Check | Msg::TryAgain);
-        // A check that is left must not go on, or end as that of another program.
-        if is_asked || matches!(msg, Msg::Stop | Msg::Replace(_)) {
+        let starts_run = matches!(msg, Msg::Run | Msg::Check | Msg::TryAgain);
+        // Cancels a running check, whose result would otherwise be taken for that of another program.
+        if starts_run || matches!(msg, Msg::Stop | Msg::Replace(_)) {
             self.stop();
         }
         match msg {
             Msg::Load => {
                 self.status = Status::Loading;
-                let link = self.foreign.clone();
+                let link = self.linked_program.clone();
                 ctx.link().send_future(async { Msg::Loaded(load(link).await) });
             }
             Msg::Loaded(None) => self.status = Status::Missing,
             Msg::Loaded(Some((python, run))) => self.begin(ctx, python, run),
-            Msg::Edit(source) if self.foreign.is_none() => {
+            Msg::Edit(source) if self.linked_program.is_none() => {
                 self.draft.edit(documents(), source);
                 self.renumber();
             }
@@ -200,16 +204,16 @@ impl Component for Controller {
             Msg::Save => self.save(ctx.props().assignment),
             Msg::TogglePlain => {
                 self.is_plain = !self.is_plain;
-                storage::set(PLAIN, if self.is_plain { "true" } else { "false" });
+                storage::set(PLAIN_KEY, if self.is_plain { "true" } else { "false" });
             }
             Msg::Run => self.run(ctx, Start::Playing),
             Msg::Check => self.check(),
             Msg::Stop => {}
-            Msg::Worked((thread, done)) => self.worked(ctx, thread, done),
+            Msg::WorkerDone((thread, done)) => self.on_worker_done(ctx, thread, done),
             Msg::TryAgain => self.try_again(ctx),
             Msg::Moment(moment) if moment == self.moment => return false,
             Msg::Moment(moment) => self.observe(ctx, moment),
-            Msg::Follow => self.follow_on(ctx),
+            Msg::Follow => self.continue_tracing(ctx),
             Msg::Visit(visit) => self.visit(visit),
             Msg::Why => self.why(),
             Msg::Tall(is_tall) => self.following.is_tall = is_tall,
@@ -222,7 +226,7 @@ impl Component for Controller {
             Msg::HandingIn(is_open) => self.is_handing_in = is_open,
         }
         // On a phone the stage lies below the editor.
-        if let Some(verdict) = self.verdict.cast::<Element>().filter(|_| is_asked) {
+        if let Some(verdict) = self.verdict.cast::<Element>().filter(|_| starts_run) {
             verdict.scroll_into_view_with_scroll_into_view_options(&ScrollIntoViewOptions::new());
         }
         true
@@ -240,7 +244,7 @@ impl Component for Controller {
 impl Controller {
     /// The program in the editor.
     pub fn source(&self) -> &str {
-        self.foreign.as_ref().map_or(&self.draft.source, |link| &link.source)
+        self.linked_program.as_ref().map_or(&self.draft.source, |link| &link.source)
     }
 
     /// Whether the stage runs another program than the editor shows.
@@ -255,7 +259,7 @@ impl Controller {
             Some((run, program)) => self.stage(ctx, run, &program, Start::Paused),
             None => self.run(ctx, Start::Paused),
         }
-        if self.foreign.is_none() && !ctx.props().route.embed {
+        if self.linked_program.is_none() && !ctx.props().route.embed {
             self.pool.prepare();
         }
     }
@@ -280,11 +284,12 @@ impl Controller {
         (self.moment, self.following.is_tall) = (Moment::default(), false);
         let faults = Lang::ALL.map(|lang| {
             let rows = run.events(None, INPUTS_MAX, None, &[EventKind::Fault], lang);
-            let told = |row: &EventRow| say!(lang, "{} at {}", "{}（{}）", row.words, row.at);
-            rows.iter().rev().map(told).collect()
+            let describe = |row: &EventRow| say!(lang, "{} at {}", "{}（{}）", row.words, row.at);
+            rows.iter().rev().map(describe).collect()
         });
         let mut tracing = Tracing::new(program);
-        // The sides of a failure are shown while the run is played towards it. If they take long, it waits at its end.
+        // The debugger explains a failure while the run plays towards it, so the run is traced first. If that takes too
+        // long, the run stays paused at its end.
         if start == Start::Replaying && !tracing.follow_briefly(&*run) {
             start = Start::Paused;
         }
@@ -308,18 +313,20 @@ impl Controller {
         }
     }
 
+    /// Follows the run's new state. A new violation is remembered, unless the page is checking or reports an error
+    /// already.
     fn observe(&mut self, ctx: &Context<Self>, moment: Moment) {
-        let is_new = moment.broken.is_some() && self.moment.broken.is_none();
-        let is_news = match &self.status {
+        let is_newly_broken = moment.broken.is_some() && self.moment.broken.is_none();
+        let can_report = match &self.status {
             Status::Checked(report) => report.failure.is_none(),
             status => matches!(status, Status::Free | Status::Retried(None)),
         };
-        if let Some(staged) = self.staged.as_ref().filter(|_| is_new && is_news) {
+        if let Some(staged) = self.staged.as_ref().filter(|_| is_newly_broken && can_report) {
             self.status = Status::Free;
             let (scenario, is_partial) = Scenario::of(&**staged.run.0.borrow());
-            // A program that does not even start is no failure to keep in place of another.
+            // A failure at time zero means that the program did not start. It must not replace the remembered one.
             if scenario.until > Micros::ZERO {
-                self.failure = Some(Remembered { scenario, is_partial });
+                self.failure = Some(LastFailure { scenario, is_partial });
             }
         }
         self.follow(ctx, moment);
@@ -327,7 +334,7 @@ impl Controller {
 
     fn replace(&mut self, ctx: &Context<Self>, source: String) {
         self.draft.replace(documents(), source);
-        if self.foreign.take().is_some() {
+        if self.linked_program.take().is_some() {
             // A reload then opens the draft, and not the link again.
             let address = super::address(&ctx.props().route, Some(ctx.props().assignment.id));
             let history = web_sys::window().and_then(|window| window.history().ok());
@@ -361,7 +368,7 @@ impl Controller {
         self.status = Status::Unavailable;
     }
 
-    fn worked(&mut self, ctx: &Context<Self>, thread: usize, done: Option<Done>) {
+    fn on_worker_done(&mut self, ctx: &Context<Self>, thread: usize, done: Option<Done>) {
         let Status::Checking(check) = &mut self.status else {
             // The next check starts other threads in place of one that failed.
             if done.is_none_or(|done| self.pool.take(thread, done, None).is_err()) {
@@ -373,13 +380,13 @@ impl Controller {
             Ok(None) => {}
             Ok(Some(report)) => {
                 let source = core::mem::take(&mut check.source);
-                self.conclude(ctx, report, &source);
+                self.finish_check(ctx, report, &source);
             }
             Err(NoThread) => self.give_up(),
         }
     }
 
-    fn conclude(&mut self, ctx: &Context<Self>, report: Report, source: &str) {
+    fn finish_check(&mut self, ctx: &Context<Self>, report: Report, source: &str) {
         let (assignment, Some(program)) = (ctx.props().assignment, self.compile(source.to_owned())) else {
             return;
         };
@@ -391,11 +398,11 @@ impl Controller {
         if report.failure.is_none() {
             self.failure = None;
             let keep = || passed::keep(assignment.id, run.link().ok().as_deref());
-            self.is_pass_lost = self.foreign.is_none() && !keep();
+            self.is_pass_lost = self.linked_program.is_none() && !keep();
         } else if run.just_broken().is_some() && scenario.until > Micros::ZERO {
-            self.failure = Some(Remembered { scenario, is_partial: false });
+            self.failure = Some(LastFailure { scenario, is_partial: false });
         } else if scenario.until > Micros::ZERO {
-            // No single run shows whether a cost is mended.
+            // The program exceeded a cost limit, and retrying one run cannot show whether that is fixed.
             self.failure = None;
         }
         if report.failure.is_some() {
@@ -414,7 +421,7 @@ impl Controller {
         scenario.until += AFTERMATH;
         let run = scenario.play(ctx.props().assignment, &program);
         self.status = match first_broken(&run.properties()) {
-            // It was cut short, and so shows nothing.
+            // The run hit its limit, so the lack of a violation proves nothing.
             None if run.status().at_limit => Status::Free,
             broken => Status::Retried(broken),
         };

@@ -18,9 +18,10 @@ pub struct Pointer {
     pub main: Option<u32>,
     /// Set if the reader asked for that line.
     pub attention: Option<Attention>,
-    /// The editor scrolls only when one of these changes, and so never for an edit: the count of the reader's
-    /// requests; the run's number, its step and whether it plays.
+    /// Counts the reader's jumps to a line or step. The editor scrolls when this or `moment` changes, and not for an
+    /// edit.
     pub visits: u32,
+    /// The run's number, its step, and whether it is playing.
     pub moment: (u32, u32, bool),
 }
 
@@ -33,7 +34,7 @@ pub struct Props {
     pub searches: u32,
     /// The line of an error, and its words.
     pub mark: Option<(u32, String)>,
-    /// The function to tint.
+    /// The name of the Python function to highlight, or empty.
     pub light: &'static str,
     pub is_locked: bool,
     pub is_plain: bool,
@@ -44,69 +45,73 @@ fn label(lang: Lang) -> &'static str {
     lang.pick("Your program, in Python", "你的 Python 程序")
 }
 
-/// CodeMirror on the page; dropped, it leaves.
+/// A CodeMirror instance on the page. Dropping this destroys it.
 struct Mounted {
     editor: JsValue,
     _on_change: Closure<dyn FnMut(String)>,
 }
 
 impl Mounted {
-    fn tell(&self, method: &str, args: &[JsValue]) {
+    fn invoke(&self, method: &str, args: &[JsValue]) {
         call(&self.editor, method, args);
     }
 
-    /// Tells it of the properties that differ from the old ones, or of all.
+    /// Passes CodeMirror the properties that differ from `old`, or all if there is no `old`.
     fn show(&self, props: &Props, old: Option<&Props>) {
         if old.is_none_or(|old| old.source != props.source) {
-            self.tell("setText", &[(&*props.source).into()]);
+            self.invoke("setText", &[(&*props.source).into()]);
         }
         if old.is_none_or(|old| old.lang != props.lang) {
             let lang = props.lang;
             let api = API.iter().map(|(usage, help)| Array::of2(&(*usage).into(), &help.get(lang).into()));
-            self.tell("setWords", &[label(lang).into(), lang.pick(false, true).into(), api.collect::<Array>().into()]);
+            self.invoke(
+                "setWords",
+                &[label(lang).into(), lang.pick(false, true).into(), api.collect::<Array>().into()],
+            );
         }
         if old.is_none_or(|old| old.is_locked != props.is_locked) {
-            self.tell("setReadOnly", &[props.is_locked.into()]);
+            self.invoke("setReadOnly", &[props.is_locked.into()]);
         }
-        // Another run shows the same error again.
+        // A new run marks its error again, even if it is the same error.
         if old.is_none_or(|old| old.mark != props.mark || old.pointer.moment.0 != props.pointer.moment.0) {
             let (line, words) = props.mark.clone().unwrap_or_default();
-            self.tell("mark", &[line.into(), words.into()]);
+            self.invoke("mark", &[line.into(), words.into()]);
         }
         if old.is_none_or(|old| old.pointer != props.pointer || old.source != props.source) {
             self.point(props, old.map(|old| &old.pointer));
         }
         if old.is_none_or(|old| old.light != props.light) {
-            self.tell("light", &[props.light.into()]);
+            self.invoke("light", &[props.light.into()]);
         }
         if old.is_some_and(|old| old.searches != props.searches) {
-            self.tell("search", &[]);
+            self.invoke("search", &[]);
         }
     }
 
     fn point(&self, props: &Props, old: Option<&Pointer>) {
         let pointer = &props.pointer;
-        let is_asked = old.is_some_and(|old| old.visits != pointer.visits);
+        let is_requested = old.is_some_and(|old| old.visits != pointer.visits);
         let has_moved = old.is_none_or(|old| old.moment != pointer.moment || old.main.is_none());
         // An error stays in view, unless the reader asks for another line.
-        let scrolls = is_asked || has_moved && (props.mark.is_none() || pointer.attention.is_some());
+        let scrolls = is_requested || has_moved && (props.mark.is_none() || pointer.attention.is_some());
         let lines: Array = pointer.lines.iter().map(|line| JsValue::from(*line)).collect();
         let main = JsValue::from(pointer.main.unwrap_or_default());
-        self.tell("point", &[lines.into(), main.clone(), scrolls.into()]);
-        if let Some(attention @ (Attention::Looks | Attention::Moves)) = pointer.attention.filter(|_| is_asked) {
-            self.tell("visit", &[main, (attention == Attention::Moves).into()]);
+        self.invoke("point", &[lines.into(), main.clone(), scrolls.into()]);
+        if let Some(attention @ (Attention::Scroll | Attention::Focus)) = pointer.attention.filter(|_| is_requested) {
+            self.invoke("visit", &[main, (attention == Attention::Focus).into()]);
         }
     }
 }
 
 impl Drop for Mounted {
     fn drop(&mut self) {
-        self.tell("destroy", &[]);
+        self.invoke("destroy", &[]);
     }
 }
 
 #[derive(Default)]
 pub struct Editor {
+    /// The JavaScript function that creates CodeMirror, once it has loaded.
     mount: Option<Function>,
     mounted: Option<Mounted>,
     parent: NodeRef,
@@ -127,7 +132,7 @@ impl Editor {
 
     /// The plain field can show a line only by selecting it.
     fn select_asked_line(&self, props: &Props) -> Option<()> {
-        props.pointer.attention.filter(|it| *it != Attention::Stays)?;
+        props.pointer.attention.filter(|it| *it != Attention::Stay)?;
         let (field, line) = (self.field.cast::<HtmlTextAreaElement>()?, props.pointer.main?);
         let mut lengths = props.source.split('\n').map(|it| it.encode_utf16().count() as u32);
         let start = lengths.by_ref().take(line.checked_sub(1)? as usize).map(|it| it + 1).sum();
@@ -187,10 +192,10 @@ impl Component for Editor {
             return;
         };
         // CodeMirror is still updating when it tells of a change, and must not be called back then.
-        let tell = props.on_change.clone();
+        let callback = props.on_change.clone();
         let on_change = Closure::new(move |source| {
-            let tell = tell.clone();
-            wasm_bindgen_futures::spawn_local(async move { tell.emit(source) });
+            let callback = callback.clone();
+            wasm_bindgen_futures::spawn_local(async move { callback.emit(source) });
         });
         let args: [&JsValue; 3] = [&parent, &(&*props.source).into(), on_change.as_ref()];
         if let Ok(editor) = mount.apply(&JsValue::NULL, &args.into_iter().collect::<Array>()) {

@@ -1,4 +1,5 @@
-//! How the editor and the pane below the stage follow the run, and take it where the reader asks.
+//! Keeps the editor's highlighted lines and the debugger in step with the run, and carries out the reader's jumps
+//! (`Visit`) to a step or a line.
 
 use super::controller::{Controller, Msg};
 use super::debugger::{Attention, DebugContext, View, Visit, last_change};
@@ -22,8 +23,9 @@ pub struct Following {
     pub footnote: Footnote,
     pub on_visit: Callback<Visit>,
     renumbering: Rc<Renumbering>,
-    /// The line that was asked for last, and the step at which it stays shown.
-    asked: Option<(u32, u32, Attention)>,
+    /// The line that the reader last jumped to, the step at which it stays highlighted, and how to reveal it.
+    requested_line: Option<(u32, u32, Attention)>,
+    /// Counts the jumps, so that the editor scrolls again for a second jump to the same line.
     visits: u32,
     is_catching_up: bool,
     /// Whether the pane is to get the focus, once it is drawn.
@@ -39,7 +41,7 @@ impl Following {
             footnote: Footnote(Callback::from(|(node, name)| last_change(node, name))),
             on_visit: ctx.link().callback(Msg::Visit),
             renumbering: Rc::default(),
-            asked: None,
+            requested_line: None,
             visits: 0,
             is_catching_up: false,
             wants_focus: false,
@@ -56,34 +58,35 @@ impl Following {
 }
 
 impl Controller {
-    /// Finds the lines of the staged program in the editor.
+    /// Maps the running program's line numbers to those in the editor, where it may have been edited since.
     pub(super) fn renumber(&mut self) {
         let staged = self.staged.as_ref().map_or("", |it| &it.source);
         self.following.renumbering = Rc::new(Renumbering::new(staged, self.source()));
-        self.following.asked = None;
+        self.following.requested_line = None;
     }
 
-    /// Takes the trace to a new moment.
+    /// Updates the debugger for the run's new state.
     pub(super) fn follow(&mut self, ctx: &Context<Self>, moment: Moment) {
         if let Some(staged) = self.staged.as_mut().filter(|_| moment.run != self.moment.run) {
             staged.tracing.forget();
         }
         if moment.picked.is_some() && moment.picked != self.moment.picked {
-            (self.following.view, self.following.asked) = (Some(View::Step), None);
+            (self.following.view, self.following.requested_line) = (Some(View::Step), None);
             self.following.visits += 1;
         }
         if moment.step != self.moment.step {
-            self.following.asked.take_if(|it| it.1 != moment.step);
+            self.following.requested_line.take_if(|(_, step, _)| *step != moment.step);
         }
         self.moment = moment;
         self.trace(ctx);
     }
 
-    pub(super) fn follow_on(&mut self, ctx: &Context<Self>) {
+    pub(super) fn continue_tracing(&mut self, ctx: &Context<Self>) {
         self.following.is_catching_up = false;
         self.trace(ctx);
     }
 
+    /// Traces the run for one slice of time, and schedules another if the trace is still behind.
     fn trace(&mut self, ctx: &Context<Self>) {
         let Some(staged) = &mut self.staged else {
             return;
@@ -108,7 +111,7 @@ impl Controller {
         following.wants_focus = visit.view.is_some();
         following.visits += 1;
         let step = visit.step.unwrap_or(moment.step);
-        following.asked = visit.line.map(|line| (line, step, visit.attention));
+        following.requested_line = visit.line.map(|line| (line, step, visit.attention));
         if step != moment.step || moment.is_playing {
             moment.on.emit(Command::SeekStep(step));
         }
@@ -117,6 +120,7 @@ impl Controller {
         }
     }
 
+    /// Goes to the failure, and opens the debugger's explanation or, without one, the chain of events.
     pub(super) fn why(&mut self) {
         let Some((step, record)) = self.moment.failure else {
             return;
@@ -147,11 +151,12 @@ impl Controller {
     /// What the editor shows of the present moment.
     pub(super) fn pointer(&self, debugging: Option<&DebugContext>) -> Pointer {
         let (following, (lines, main)) = (&self.following, debugging.map(DebugContext::lines).unwrap_or_default());
-        let asked = following.asked.map(|(line, _, attention)| (following.renumbering.of(line), attention));
+        let requested_line =
+            following.requested_line.map(|(line, _, attention)| (following.renumbering.of(line), attention));
         Pointer {
             lines,
-            main: asked.map(|it| it.0).or(main),
-            attention: asked.map(|it| it.1),
+            main: requested_line.map(|(line, _)| line).or(main),
+            attention: requested_line.map(|(_, attention)| attention),
             visits: following.visits,
             moment: (self.staged.as_ref().map_or(0, |it| it.number), self.moment.step, self.moment.is_playing),
         }

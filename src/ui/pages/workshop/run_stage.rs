@@ -18,10 +18,12 @@ use crate::ui::model::run::OpenedRun;
 use crate::ui::model::thing::Thing;
 use yew::prelude::*;
 
-/// A replay takes about so many seconds, unless the usual speed is quicker.
+/// The intended length of a replay in seconds. It is shorter if the usual speed is quicker.
 const REPLAY_S: u64 = 12;
-/// Silence is skipped, so a step takes about this much of a replay's virtual time, however far apart steps are.
+/// An estimate of the virtual time that a replay spends on each step, given that idle time is skipped.
 const STEP_MS: u64 = 8;
+/// The fastest replay, in thousandths of real time.
+const SPEED_MILLI_MAX: u64 = 1_000;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub enum Start {
@@ -92,7 +94,7 @@ impl Component for RunStage {
         } else if ctx.props().start == Start::Replaying && !reduced_motion() && end.now > Micros::ZERO {
             let busy_ms = end.now.as_ms().min(u64::from(end.step) * STEP_MS);
             driver.command(&mut player, Command::SeekStep(0));
-            player.replay_to(end.step, end.now, Some((busy_ms / REPLAY_S).min(1_000) as u32));
+            player.replay_to(end.step, end.now, Some((busy_ms / REPLAY_S).min(SPEED_MILLI_MAX) as u32));
             driver.command(&mut player, Command::Resume);
         }
         let mut stage = Self { player, driver, failure, picked: None };
@@ -102,7 +104,7 @@ impl Component for RunStage {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         if matches!(msg, Msg::Frame(_)) {
-            skip_silence(&self.player);
+            skip_idle_time(&self.player);
         }
         let revision = self.player.snapshot().revision;
         let must_render = self.driver.update(&mut self.player, msg);
@@ -143,8 +145,8 @@ impl RunStage {
             Some(Overlay::Menu(Thing::Message(message))) => Some((step, *message)),
             _ => self.picked.filter(|(picked_at, _)| *picked_at == step),
         };
-        let here = snapshot.violation.as_ref().map(|violation| (step, violation.record));
-        let ahead = self.failure.as_ref().filter(|_| snapshot.branches.len() == 1);
+        let failure_here = snapshot.violation.as_ref().map(|violation| (step, violation.record));
+        let failure_ahead = self.failure.as_ref().filter(|_| snapshot.branches.len() == 1);
         Moment {
             run: self.player.run_id(),
             step,
@@ -152,7 +154,7 @@ impl RunStage {
             is_playing: self.player.clock().is_running(),
             has_inspector: self.player.panels().has_inspector(),
             picked: self.picked.map(|(_, message)| message),
-            failure: here.or(ahead.map(|(step, violation)| (*step, violation.record))),
+            failure: failure_here.or(failure_ahead.map(|(step, violation)| (*step, violation.record))),
             broken: first_broken(&snapshot.properties),
             on: self.driver.callbacks().command.clone(),
         }
@@ -160,7 +162,7 @@ impl RunStage {
 }
 
 /// At a steady speed and with no message in flight, each frame also skips a sixteenth of the wait for the next event.
-fn skip_silence(player: &RunPlayer) {
+fn skip_idle_time(player: &RunPlayer) {
     let end = match player.clock().target() {
         Some(Target::ReplayEnd(_, at)) => *at,
         None if !player.clock().is_at_reading_speed() => Micros::MAX,

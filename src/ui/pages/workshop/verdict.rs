@@ -15,7 +15,7 @@ use yew::prelude::*;
 const FAULTS_SHOWN: usize = 6;
 
 /// A tone for the style sheet, a headline, and what follows it.
-struct Said(&'static str, String, Html);
+struct Banner(&'static str, String, Html);
 
 fn paragraph(words: &str) -> Html {
     html! { <p>{ words }</p> }
@@ -24,41 +24,41 @@ fn paragraph(words: &str) -> Html {
 impl Controller {
     /// The id of the property and the words of the violation that the page is about.
     pub(super) fn broken(&self) -> Option<(&str, &Text)> {
-        let of_moment = self.moment.broken.as_ref().map(|(id, why)| (*id, why));
+        let on_stage = self.moment.broken.as_ref().map(|(id, why)| (*id, why));
         match &self.status {
             Status::Checked(Report { failure: Some(it), .. }) => Some((&it.property, &it.why)),
             Status::Retried(Some((id, why))) => Some((id, why)),
-            Status::Free => of_moment,
+            Status::Free => on_stage,
             _ => None,
         }
     }
 
     pub(super) fn verdict(&self, ctx: &Context<Self>) -> Html {
-        let Said(tone, headline, more) = self.said(ctx);
+        let Banner(tone, headline, body) = self.banner(ctx);
         html! {
             <div ref={&self.verdict} class="workshop__verdict" data-role="verdict" data-tone={tone} tabindex="0" role="group"
                 aria-label={ctx.props().lang.pick("Result", "结果")}>
-                if !ctx.props().route.embed { { self.acts(ctx) } }
+                if !ctx.props().route.embed { { self.buttons(ctx) } }
                 <div role="status">
                     <h2>{ headline }</h2>
-                    if !matches!(self.status, Status::Checking(_)) { { more.clone() } }
+                    if !matches!(self.status, Status::Checking(_)) { { body.clone() } }
                 </div>
                 // Progress is not read out at every change.
-                if let Status::Checking(_) = self.status { { more } }
+                if let Status::Checking(_) = self.status { { body } }
             </div>
         }
     }
 
     /// The buttons in the band's corner.
-    fn acts(&self, ctx: &Context<Self>) -> Html {
+    fn buttons(&self, ctx: &Context<Self>) -> Html {
         let (lang, strings) = (ctx.props().lang, Strings::of(ctx.props().lang));
         let has_passed = matches!(&self.status, Status::Checked(report) if report.failure.is_none());
         let line = self.broken().and_then(|(_, why)| workshop::line_of(why));
         let to_line =
-            self.following.on_visit.reform(move |_| Visit { line, attention: Attention::Moves, ..Visit::default() });
+            self.following.on_visit.reform(move |_| Visit { line, attention: Attention::Focus, ..Visit::default() });
         html! {
             <div class="workshop__acts">
-                if has_passed && self.foreign.is_none() && !self.is_pass_lost {
+                if has_passed && self.linked_program.is_none() && !self.is_pass_lost {
                     { button(ctx, "btn btn--primary", "hand-in", lang.pick("Hand in", "提交"), || Msg::HandIn) }
                 }
                 if line.is_some() {
@@ -75,9 +75,9 @@ impl Controller {
         }
     }
 
-    fn said(&self, ctx: &Context<Self>) -> Said {
+    fn banner(&self, ctx: &Context<Self>) -> Banner {
         let lang = ctx.props().lang;
-        let said = |tone, en, zh, more| Said(tone, lang.pick::<&str>(en, zh).to_owned(), more);
+        let banner = |tone, en, zh, body| Banner(tone, lang.pick::<&str>(en, zh).to_owned(), body);
         if let Some((id, why)) = self.broken() {
             let what = ctx.props().assignment.headline(id).get(lang);
             let headline = match &self.status {
@@ -87,21 +87,21 @@ impl Controller {
                 Status::Retried(_) => say!(lang, "Tried again: {what}", "再试一次：{what}"),
                 _ => what.to_owned(),
             };
-            return Said(
+            return Banner(
                 "bad",
                 headline,
-                html! { <>{ paragraph(why.get(lang)) }{ self.faults(lang) }{ self.partial(lang) }</> },
+                html! { <>{ paragraph(why.get(lang)) }{ self.faults(lang) }{ self.partial_retry_note(lang) }</> },
             );
         }
         match &self.status {
-            Status::Loading if crate::ui::browser::python::pending_build().is_some() => said(
+            Status::Loading if crate::ui::browser::python::pending_build().is_some() => banner(
                 "busy",
                 "The workshop is still being built. It will start here in about a minute.",
                 "工坊还在构建，大约一分钟后会在这里自动启动。",
                 Html::default(),
             ),
-            Status::Loading => said("busy", "Loading Python…", "正在加载 Python……", Html::default()),
-            Status::Missing => said(
+            Status::Loading => banner("busy", "Loading Python…", "正在加载 Python……", Html::default()),
+            Status::Missing => banner(
                 "bad",
                 "Python could not be loaded",
                 "Python 未能加载",
@@ -114,7 +114,7 @@ impl Controller {
                 },
             ),
             Status::Unavailable => {
-                said(
+                banner(
                     "bad",
                     "The browser could not run Python",
                     "浏览器无法运行 Python",
@@ -124,11 +124,11 @@ impl Controller {
                     )),
                 )
             }
-            Status::Refused(error) => Said("bad", error.words(lang), Html::default()),
+            Status::Refused(error) => Banner("bad", error.words(lang), Html::default()),
             Status::Checking(check) => checking(ctx, check),
             Status::Checked(report) => self.passed(ctx, report),
             Status::Retried(_) => self.survived(lang),
-            Status::Free => Said(
+            Status::Free => Banner(
                 "plain",
                 say!(lang, "Run it, then break it", "先运行，再破坏"),
                 paragraph(&say!(
@@ -145,8 +145,8 @@ impl Controller {
         let [en, zh] = &self.staged.as_ref()?.faults;
         let all = lang.pick(en, zh);
         let first = all.iter().take(FAULTS_SHOWN).map(String::as_str);
-        let told: Vec<_> = first.chain((all.len() > FAULTS_SHOWN).then_some("…")).collect();
-        let words = say!(lang, "Faults and repairs: {}", "故障与修复：{}", told.join(lang.pick("; ", "；")));
+        let listed: Vec<_> = first.chain((all.len() > FAULTS_SHOWN).then_some("…")).collect();
+        let words = say!(lang, "Faults and repairs: {}", "故障与修复：{}", listed.join(lang.pick("; ", "；")));
         (!all.is_empty()).then(|| html! { <small data-role="faults">{ words }</small> })
     }
 
@@ -155,7 +155,7 @@ impl Controller {
         is_retried && self.failure.as_ref().is_some_and(|it| it.is_partial)
     }
 
-    fn partial(&self, lang: Lang) -> Html {
+    fn partial_retry_note(&self, lang: Lang) -> Html {
         let words = lang.pick(
             "What you did to single messages is left out, since this program may send others.",
             "对单条消息的操作已略去，因为这个程序发送的消息可能不同。",
@@ -163,30 +163,34 @@ impl Controller {
         html! { if self.is_partial() { { paragraph(words) } } }
     }
 
-    fn edited(&self, lang: Lang) -> Html {
+    fn edited_note(&self, lang: Lang) -> Html {
         let words = lang.pick("You have edited the program since. ", "之后你又修改过程序。");
         html! { if self.is_edited() { <strong>{ words }</strong> } }
     }
 
-    fn survived(&self, lang: Lang) -> Said {
+    fn survived(&self, lang: Lang) -> Banner {
         let (tone, headline) = match self.is_partial() {
             true => ("plain", lang.pick("No failure under the other faults", "在其余故障下没有失败")),
             false => ("good", lang.pick("Your program survives that failure", "你的程序挺过了那次失败")),
         };
         let onward = lang.pick("Press Check to look for others.", "点“检查”，看看还有没有别的失败。");
-        Said(tone, headline.to_owned(), html! { <>{ self.partial(lang) }<p>{ self.edited(lang) }{ onward }</p></> })
+        Banner(
+            tone,
+            headline.to_owned(),
+            html! { <>{ self.partial_retry_note(lang) }<p>{ self.edited_note(lang) }{ onward }</p></> },
+        )
     }
 
-    fn passed(&self, ctx: &Context<Self>, report: &Report) -> Said {
+    fn passed(&self, ctx: &Context<Self>, report: &Report) -> Banner {
         let (props, lang) = (ctx.props(), ctx.props().lang);
         let costs = props.assignment.costs.iter().zip(&report.costs).map(|(cost, own)| {
             let (label, reference) = (cost.label(props.assignment), cost.reference);
             say!(lang, "{0}: {own} (reference: {reference}). ", "{0}：{own}（参考解：{reference}）。", label.get(lang))
         });
         let next = LISTED.iter().skip_while(|it| it.id != props.assignment.id).nth(1);
-        let more = html! {
+        let body = html! {
             <p>
-                { self.edited(lang) }
+                { self.edited_note(lang) }
                 if self.is_pass_lost {
                     <strong>{ lang.pick("It could not be kept for handing in. Save it as a file. ", "程序未能保存以供提交，请把它保存为文件。") }</strong>
                 }
@@ -196,22 +200,22 @@ impl Controller {
                 }
             </p>
         };
-        Said("good", say!(lang, "No failure in {0} runs", "{0} 次运行中没有发现失败", report.runs), more)
+        Banner("good", say!(lang, "No failure in {0} runs", "{0} 次运行中没有发现失败", report.runs), body)
     }
 }
 
-fn checking(ctx: &Context<Controller>, check: &Check) -> Said {
+fn checking(ctx: &Context<Controller>, check: &Check) -> Banner {
     let lang = ctx.props().lang;
     let headline = match check.seeds.failing.is_some() {
         true => lang.pick("Found a failure. Making it smaller…", "发现了失败，正在缩小……"),
         false => lang.pick("Looking for a failure…", "正在寻找失败……"),
     };
-    let more = html! {
+    let body = html! {
         <p class="workshop__progress">
             <progress max={RUNS_DEFAULT.to_string()} value={check.seeds.passed.to_string()} aria-label={headline} />
             { format!("{} / {RUNS_DEFAULT}", check.seeds.passed) }
             { button(ctx, "btn", "stop", lang.pick("Stop", "停止"), || Msg::Stop) }
         </p>
     };
-    Said("busy", headline.to_owned(), more)
+    Banner("busy", headline.to_owned(), body)
 }

@@ -88,7 +88,7 @@ impl Controller {
                 { frame_warning("banner", lang) }
                 { self.caution(ctx) }
                 <Editor source={self.source().to_owned()} {lang} {mark} pointer={self.pointer(debugging)} searches={self.searches}
-                    light={if is_edited { "" } else { self.moment.handler }} is_locked={self.foreign.is_some()}
+                    light={if is_edited { "" } else { self.moment.handler }} is_locked={self.linked_program.is_some()}
                     is_plain={self.is_plain} on_change={ctx.link().callback(Msg::Edit)} />
                 <div class="workshop__buttons">
                     <button type="submit" class="btn" data-role="run-program" title={(!self.is_plain).then_some("Ctrl+Enter")} disabled={is_off}>
@@ -111,7 +111,7 @@ impl Controller {
     /// Says whose program this is, or that it cannot be kept.
     fn caution(&self, ctx: &Context<Self>) -> Html {
         let (props, lang) = (ctx.props(), ctx.props().lang);
-        if let Some(link) = &self.foreign {
+        if let Some(link) = &self.linked_program {
             let source = link.source.clone();
             return html! {
                 <div class="banner" data-role="foreign">

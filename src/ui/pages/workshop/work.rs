@@ -1,4 +1,4 @@
-//! A thread's share of a check.
+//! The web worker that does one job of a program's check at a time. `worker_pool` hands the jobs out.
 
 use crate::ui::browser::python;
 use crate::ui::lab::worker::Post;
@@ -19,8 +19,11 @@ pub struct Order {
 pub enum Job {
     /// Only starts the interpreter.
     Start,
+    /// Runs the program without faults, and measures its costs.
     Calm,
+    /// Runs it with the faults of each seed, until a run fails.
     Search(Range<u64>),
+    /// Shrinks the failing run of this seed.
     Shrink(u64),
 }
 
@@ -34,8 +37,8 @@ pub enum Done {
 }
 
 thread_local! {
-    /// A thread gets many orders, one after the other.
-    static STARTED: RefCell<Option<Python>> = const { RefCell::new(None) };
+    /// The interpreter, which is started once and reused for later orders.
+    static INTERPRETER: RefCell<Option<Python>> = const { RefCell::new(None) };
     /// The source of the last order, compiled.
     static COMPILED: RefCell<Option<Program>> = const { RefCell::new(None) };
 }
@@ -52,10 +55,10 @@ pub async fn in_thread(order: Vec<u8>, post: Post) -> bool {
     let Some((order, assignment)) = order.zip(assignment) else {
         return false;
     };
-    if STARTED.with_borrow(Option::is_none) {
-        STARTED.set(python::start(instances(assignment)).await);
+    if INTERPRETER.with_borrow(Option::is_none) {
+        INTERPRETER.set(python::start(instances(assignment)).await);
     }
-    let done = STARTED.with_borrow(|python| carry_out(python.as_ref()?, assignment, order));
+    let done = INTERPRETER.with_borrow(|python| carry_out(python.as_ref()?, assignment, order));
     done.and_then(|done| postcard::to_allocvec(&done).ok()).map(post).is_some()
 }
 

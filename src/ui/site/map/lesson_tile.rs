@@ -1,4 +1,4 @@
-//! A lesson's tile: its fault, its question, and a mark for each of its stories.
+//! A lesson's tile on the map: its picture, its question, and the reader's progress in its stories, tasks and practice.
 
 use super::minutes;
 use crate::i18n::{Lang, fill};
@@ -44,21 +44,21 @@ pub fn lesson_tile(about: &'static About, progress: &StoryProgress, lang: Lang) 
     }
 }
 
-/// The marks and their count, which unfold to a link for each story.
+/// A progress mark for each story and a count, which unfold to a link for each story.
 fn stories(about: &'static About, progress: &StoryProgress, lang: Lang) -> Html {
-    let (own, all) = (HomeStrings::of(lang), StoryId::of(about.id).map(|story| progress.of(story)));
+    let (strings, all) = (HomeStrings::of(lang), StoryId::of(about.id).map(|story| progress.of(story)));
     let (finished, count) = (progress.finished(StoryId::of(about.id)), all.clone().count());
     let words = match finished {
-        0 if count == 1 => own.stories_one.to_owned(),
-        0 => fill(own.stories_count, &[&count.to_string()]),
-        _ if finished == count => own.stories_finished.to_owned(),
-        _ => fill(own.stories_of, &[&finished.to_string(), &count.to_string()]),
+        0 if count == 1 => strings.stories_one.to_owned(),
+        0 => fill(strings.stories_count, &[&count.to_string()]),
+        _ if finished == count => strings.stories_finished.to_owned(),
+        _ => fill(strings.stories_of, &[&finished.to_string(), &count.to_string()]),
     };
     let link = |standing: Standing| {
         let place = standing.story.place;
         let state = match (&standing.bookmark, standing.is_finished) {
-            (Some(it), _) => fill(own.story_card, &[&it.number.to_string(), &it.count.to_string()]),
-            (None, true) => own.stories_finished.to_owned(),
+            (Some(it), _) => fill(strings.story_card, &[&it.number.to_string(), &it.count.to_string()]),
+            (None, true) => strings.stories_finished.to_owned(),
             (None, false) => minutes(lessons::stories(about.id)[place].minutes.into(), lang),
         };
         html! {

@@ -1,4 +1,4 @@
-//! The ways through the site: the lesson map, and the links to the pages beside the lessons.
+//! The site's navigation: the map of lessons, and the links to the other pages.
 
 mod lesson_tile;
 mod paths;
@@ -25,14 +25,15 @@ use web_sys::Element;
 use yew::prelude::*;
 
 thread_local! {
-    /// The place of the path that was chosen last, for a reader who comes back from one of its lessons.
+    /// The index in `PATHS` of the learning path that was chosen last, for a reader who returns from one of its
+    /// lessons.
     static CHOSEN_PATH: Cell<Option<usize>> = const { Cell::new(None) };
 }
 
-/// The famous failure that stands among the lessons.
-const FAILURE: &str = "variant.acts-in-doubt";
+/// The stored run of the famous failure that is featured on the map.
+const FEATURED_FAILURE: &str = "variant.acts-in-doubt";
 
-/// What the stories after a lesson's first are.
+/// The label of a lesson's stories after its first.
 pub static FURTHER: Text = Text::new("Going further", "进阶");
 
 /// The address of the famous failures.
@@ -53,10 +54,11 @@ pub struct Props {
     pub(in crate::ui) progress: StoryProgress,
 }
 
-/// The lesson map: the lessons of each stage in the life of a fault.
+/// The lesson map. It groups the lessons by `Stage`, which here is a phase in dealing with a fault, and not the
+/// drawing.
 #[component]
 pub fn LessonMap(props: &Props) -> Html {
-    let (lang, own) = (props.lang, HomeStrings::of(props.lang));
+    let (lang, strings) = (props.lang, HomeStrings::of(props.lang));
     let path = use_state(|| CHOSEN_PATH.get());
     let choose = {
         let path = path.setter();
@@ -83,14 +85,14 @@ pub fn LessonMap(props: &Props) -> Html {
     html! {
         <section ref={section} id={&MAP_ADDRESS[1..]} class="home__map" aria-labelledby="map-title">
             <div class="home__head">
-                <h2 id="map-title">{ own.no_stage_title }</h2>
+                <h2 id="map-title">{ strings.no_stage_title }</h2>
                 { paths::chooser(*path, &choose, lang) }
             </div>
             <search::Search {lang} />
-            if let Some(place) = *path {
-                { paths::lessons(&PATHS[place], &props.progress, lang) }
+            if let Some(index) = *path {
+                { paths::lessons(&PATHS[index], &props.progress, lang) }
             } else {
-                <div class="map">{ for Stage::ALL.map(|stage| one_stage(stage, &props.progress, lang)) }</div>
+                <div class="map">{ for Stage::ALL.map(|stage| stage_row(stage, &props.progress, lang)) }</div>
             }
             if has_solved() { { may_go(lang) } }
         </section>
@@ -120,7 +122,7 @@ pub const fn page_name(strings: &Strings, page: Page) -> &'static str {
     }
 }
 
-/// The way to a page beside the lessons; `rest` follows its name in the address.
+/// A link to a page that is not a lesson; `rest` follows its name in the address.
 pub fn page_link(strings: &Strings, page: Page, rest: &str) -> Html {
     let address = format!("#/{}{rest}", page.name());
     html! { <a class="btn btn--quiet" href={address}>{ page_name(strings, page) }</a> }
@@ -143,15 +145,15 @@ pub fn page_links(strings: &Strings) -> Html {
 }
 
 /// A stage with its lessons. *Design a system* has a place of its own above the map.
-fn one_stage(stage: Stage, progress: &StoryProgress, lang: Lang) -> Html {
+fn stage_row(stage: Stage, progress: &StoryProgress, lang: Lang) -> Html {
     let (name, note) = values::stage(HomeStrings::of(lang), stage);
-    let there = lessons::abouts().iter().filter(|about| about.stage == stage && about.id != DESIGN);
+    let in_stage = lessons::abouts().iter().filter(|about| about.stage == stage && about.id != DESIGN);
     html! {
         <div class="map__stage">
             <div><h3>{ name }</h3>{ " " }<p class="quiet">{ note }</p></div>
             <Deferred><ul>
-                { for there.map(|about| lesson_tile(about, progress, lang)) }
-                // This stage's row has room for it.
+                { for in_stage.map(|about| lesson_tile(about, progress, lang)) }
+                // This row has room for the featured failure.
                 if stage == Stage::Locate { <li class="map__aside">{ failure(lang) }</li> }
             </ul></Deferred>
         </div>
@@ -159,18 +161,18 @@ fn one_stage(stage: Stage, progress: &StoryProgress, lang: Lang) -> Html {
 }
 
 fn failure(lang: Lang) -> Option<Html> {
-    let (famous, own) = (FAMOUS.iter().find(|it| it.show == FAILURE)?, HomeStrings::of(lang));
+    let (famous, strings) = (FAMOUS.iter().find(|it| it.show == FEATURED_FAILURE)?, HomeStrings::of(lang));
     Some(html! {
         <a class="map__failure" href={LessonRoute::stored(famous.lesson, famous.show).hash()}>
-            <small>{ own.failure_real }</small>
+            <small>{ strings.failure_real }</small>
             <strong>{ famous.title.get(lang) }</strong>
             <span>{ famous.words.get(lang) }</span>
-            <b>{ own.failure_play }</b>
+            <b>{ strings.failure_play }</b>
         </a>
     })
 }
 
-/// "11 min".
+/// Formats a duration, such as "11 min".
 pub(in crate::ui) fn minutes(count: u16, lang: Lang) -> String {
     fill(Strings::of(lang).minutes, &[&count.to_string()])
 }

@@ -1,4 +1,4 @@
-//! The paths, which filter the map.
+//! Learning paths: ordered selections of lessons. Choosing one limits the map to its lessons.
 
 use super::lesson_tile;
 use crate::i18n::{Lang, fill};
@@ -8,14 +8,14 @@ use crate::ui::model::paths::{PATHS, Path};
 use crate::ui::model::story_progress::StoryProgress;
 use yew::prelude::*;
 
-/// A button for all lessons, and one for each path. `choose` gets the path's place.
+/// A button for all lessons, and one for each path. `choose` gets the index in `PATHS`, or `None` for all.
 pub fn chooser(chosen: Option<usize>, choose: &Callback<Option<usize>>, lang: Lang) -> Html {
     let strings = HomeStrings::of(lang);
-    let button = |place: Option<usize>| {
+    let button = |index: Option<usize>| {
         html! {
-            <button type="button" class="btn" data-role="path" aria-pressed={(place == chosen).to_string()}
-                onclick={choose.reform(move |_: MouseEvent| place)}>
-                { place.map_or(strings.path_all, |place| PATHS[place].title.get(lang)) }
+            <button type="button" class="btn" data-role="path" aria-pressed={(index == chosen).to_string()}
+                onclick={choose.reform(move |_: MouseEvent| index)}>
+                { index.map_or(strings.path_all, |index| PATHS[index].title.get(lang)) }
             </button>
         }
     };

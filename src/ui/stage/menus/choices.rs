@@ -25,14 +25,14 @@ pub(super) struct ItemBuilder<'a> {
 
 impl ItemBuilder<'_> {
     fn act(&self, label: &Text, inputs: Vec<Input>) -> Item {
-        self.named(label.get(self.lang).to_owned(), inputs)
+        self.labelled_act(label.get(self.lang).to_owned(), inputs)
     }
 
-    pub(super) fn request(&self, ask: RequestChoice) -> Item {
-        self.act(&ask.label, vec![Input::Request(ask.node, ask.request)])
+    pub(super) fn request(&self, choice: RequestChoice) -> Item {
+        self.act(&choice.label, vec![Input::Request(choice.node, choice.request)])
     }
 
-    fn named(&self, label: String, inputs: Vec<Input>) -> Item {
+    fn labelled_act(&self, label: String, inputs: Vec<Input>) -> Item {
         let refused = self.refused(&inputs);
         Item { label, kind: Kind::Act(inputs), refused }
     }
@@ -43,13 +43,14 @@ impl ItemBuilder<'_> {
         Item { label, kind: Kind::Amount(amount), refused }
     }
 
-    /// An act that makes no sense unless `possible`.
-    fn only(&self, item: Item, possible: bool, otherwise: &Text) -> Item {
+    /// Disables `item` with the reason `otherwise`, unless `possible`.
+    fn only_if(&self, item: Item, possible: bool, otherwise: &Text) -> Item {
         let refused = item.refused.clone();
         let reason = || otherwise.get(self.lang).to_owned();
         Item { refused: refused.or_else(|| (!possible).then(reason)), ..item }
     }
 
+    /// The reason for refusing the first input, if the run would refuse every one of them.
     pub(super) fn refused(&self, inputs: &[Input]) -> Option<String> {
         let errors = inputs.iter().map(|input| self.session.check(input).err());
         let errors: Option<Vec<_>> = errors.collect();
@@ -62,39 +63,41 @@ impl ItemBuilder<'_> {
 pub(super) fn own_groups(builder: &ItemBuilder<'_>, id: NodeId) -> Vec<Group> {
     let nodes = builder.session.nodes();
     let name = nodes.get(id.index()).map(|(_, name, _)| name.as_str());
-    let (mut asks, others): (Vec<_>, Vec<_>) = builder.session.requests().into_iter().partition(|ask| ask.node == id);
-    for ask in others {
-        let words = builder.session.request_words(&ask.request).unwrap_or_default();
+    let (mut requests, others): (Vec<_>, Vec<_>) =
+        builder.session.requests().into_iter().partition(|choice| choice.node == id);
+    for choice in others {
+        let words = builder.session.request_words(&choice.request).unwrap_or_default();
         // Several clients may offer the same request.
-        let is_new = asks.iter().all(|known| known.request != ask.request);
+        let is_new = requests.iter().all(|known| known.request != choice.request);
         if is_new && words.split(' ').any(|word| Some(word) == name) {
-            asks.push(ask);
+            requests.push(choice);
         }
     }
-    let here = addressed_to(builder.session, name.unwrap_or_default());
-    let has_one_client = here.iter().all(|ask| ask.node == here[0].node);
-    let here = here.into_iter().map(|ask| {
+    let addressed_here = addressed_to(builder.session, name.unwrap_or_default());
+    let has_one_client = addressed_here.iter().all(|choice| choice.node == addressed_here[0].node);
+    let addressed_here = addressed_here.into_iter().map(|choice| {
         if has_one_client {
-            return builder.request(ask);
+            return builder.request(choice);
         }
         let label =
-            [nodes[ask.node.index()].1.as_str(), builder.lang.pick(": ", "："), ask.label.get(builder.lang)].concat();
-        Item { label, ..builder.request(ask) }
+            [nodes[choice.node.index()].1.as_str(), builder.lang.pick(": ", "："), choice.label.get(builder.lang)]
+                .concat();
+        Item { label, ..builder.request(choice) }
     });
     vec![
-        Group { title: &SEND_HERE, items: here.collect() },
-        Group { title: &words::REQUESTS, items: asks.into_iter().map(|ask| builder.request(ask)).collect() },
+        Group { title: &SEND_HERE, items: addressed_here.collect() },
+        Group { title: &words::REQUESTS, items: requests.into_iter().map(|choice| builder.request(choice)).collect() },
         lie_group(builder, id),
     ]
 }
 
-/// A node's settings with their present values, its disk, and the timers that its usual acts leave out.
+/// A node's settings with their current values, its disk faults, and all timers but the main one (see `quick.rs`).
 pub(super) fn node_groups(builder: &ItemBuilder<'_>, node: &SceneNode) -> Vec<Group> {
     let (id, now) = (node.id, builder.session.status().now);
     let (main, timers) = (main_timer(builder, id), builder.session.timers(id, builder.lang).into_iter());
     let timers =
         timers.filter(|(.., timer)| main.as_ref().is_none_or(|(_, main)| main != timer)).map(|(at, label, timer)| {
-            builder.named(format!("{label} ({})", short(at - now)), vec![Input::FireTimer(id, timer)])
+            builder.labelled_act(format!("{label} ({})", short(at - now)), vec![Input::FireTimer(id, timer)])
         });
     let drift_percent = i64::from(node.drift_ppm / 10_000);
     let settings = vec![
@@ -125,7 +128,7 @@ fn disk_group(builder: &ItemBuilder<'_>, id: NodeId, is_faulty: bool) -> Group {
         act(&words::DISK_LIES, DiskFault::Lies),
         act(&words::DISK_LOSES, DiskFault::Loses),
         act(&words::DISK_TEARS, DiskFault::Tears),
-        builder.only(sound, is_faulty, &words::DISK_IS_SOUND),
+        builder.only_if(sound, is_faulty, &words::DISK_IS_SOUND),
     ];
     Group { title: &words::DISK, items: if has_disk { items } else { Vec::new() } }
 }
@@ -169,14 +172,14 @@ fn whole_ms(span: Micros) -> i64 {
     i64::try_from((span.0 + 500) / 1_000).unwrap_or(i64::MAX)
 }
 
-fn of_node(pick: Pick, fault: NodeFault) -> Vec<Input> {
+fn node_inputs(pick: Pick, fault: NodeFault) -> Vec<Input> {
     match pick {
         Pick::Node(id) => vec![Input::node(id, fault)],
         Pick::Link(..) | Pick::Message(_) => Vec::new(),
     }
 }
 
-fn of_link(pick: Pick, change: LinkChange) -> Vec<Input> {
+fn link_inputs(pick: Pick, change: LinkChange) -> Vec<Input> {
     match pick {
         Pick::Link(a, b) => vec![Input::Link(LinkTo::OneWay(a, b), change), Input::Link(LinkTo::OneWay(b, a), change)],
         Pick::Node(_) | Pick::Message(_) => Vec::new(),
@@ -188,20 +191,20 @@ fn ms(value: i64) -> Micros {
 }
 
 fn slow(pick: Pick, value: i64) -> Vec<Input> {
-    of_node(pick, NodeFault::Slow(ms(value)))
+    node_inputs(pick, NodeFault::Slow(ms(value)))
 }
 
 fn skew(pick: Pick, value: i64) -> Vec<Input> {
-    of_node(pick, NodeFault::Skew(value.saturating_mul(1_000)))
+    node_inputs(pick, NodeFault::Skew(value.saturating_mul(1_000)))
 }
 
 fn drift(pick: Pick, value: i64) -> Vec<Input> {
     let ppm = i32::try_from(value.saturating_mul(10_000)).unwrap_or(i32::MAX);
-    of_node(pick, NodeFault::Drift(ppm))
+    node_inputs(pick, NodeFault::Drift(ppm))
 }
 
 fn latency(pick: Pick, value: i64) -> Vec<Input> {
-    of_link(pick, LinkChange::Latency(Latency::Fixed(ms(value))))
+    link_inputs(pick, LinkChange::Latency(Latency::Fixed(ms(value))))
 }
 
 /// Parts per million of a percentage.
@@ -210,15 +213,15 @@ pub fn ppm(percent: i64) -> u32 {
 }
 
 fn loss(pick: Pick, value: i64) -> Vec<Input> {
-    of_link(pick, LinkChange::Loss(ppm(value)))
+    link_inputs(pick, LinkChange::Loss(ppm(value)))
 }
 
 fn duplication(pick: Pick, value: i64) -> Vec<Input> {
-    of_link(pick, LinkChange::Duplication(ppm(value)))
+    link_inputs(pick, LinkChange::Duplication(ppm(value)))
 }
 
 fn reordering(pick: Pick, value: i64) -> Vec<Input> {
-    of_link(pick, LinkChange::Reordering(ppm(value)))
+    link_inputs(pick, LinkChange::Reordering(ppm(value)))
 }
 
 fn delay(pick: Pick, value: i64) -> Vec<Input> {

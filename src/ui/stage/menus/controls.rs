@@ -17,7 +17,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-/// So many acts that differ only in a number share their words.
+/// At least this many consecutive acts that differ only in a number are drawn as a series: "Write 1 2 3".
 const SERIES_MIN: usize = 3;
 
 /// What every menu needs: the run that it acts on, and the callbacks for the reader's choices.
@@ -113,11 +113,11 @@ impl MenuContext {
         })
     }
 
-    /// A setting with its present value. If a link has an `other` value on the way back, the field shows both.
-    pub(super) fn setting(&self, pick: Pick, label: &str, amount: Amount, other: Option<i64>) -> Html {
+    /// A setting with its present value. If a link has an `reverse_value` value on the way back, the field shows both.
+    pub(super) fn setting(&self, pick: Pick, label: &str, amount: Amount, reverse_value: Option<i64>) -> Html {
         html! {
             <form class="amount" onsubmit={self.submit(pick, amount)}>
-                <label><span class="amount__name">{ label.to_owned() }</span>{ number(amount, other) }</label>
+                <label><span class="amount__name">{ label.to_owned() }</span>{ number(amount, reverse_value) }</label>
                 <button type="submit" class="btn btn--quiet btn--icon" aria-label={format!("{}: {label}", words::APPLY.get(self.lang))}>
                     { icon(Sign::Holds) }
                 </button>
@@ -125,21 +125,23 @@ impl MenuContext {
         }
     }
 
-    /// The controls of these acts.
+    /// A button or a field for each available act. Labels are split into `[before, number, after]` to find series.
     pub(super) fn items(&self, pick: Pick, items: &[Item]) -> Html {
-        let control = |item: &Item, face: &str| match &item.kind {
+        let control = |item: &Item, text: &str| match &item.kind {
             Kind::Amount(amount) => self.setting(pick, &item.label, *amount, None),
             Kind::Act(inputs) => html! {
                 <button type="button" class="btn" data-role={matches!(inputs[..], [Input::Request(..)]).then_some("request")}
-                    aria-label={(face != item.label).then(|| item.label.clone())} onclick={self.press(inputs.clone())}>
-                    { face.to_owned() }
+                    aria-label={(text != item.label).then(|| item.label.clone())} onclick={self.press(inputs.clone())}>
+                    { text.to_owned() }
                 </button>
             },
         };
         let possible = items.iter().filter(|item| item.refused.is_none());
         let split: Vec<_> =
             possible.map(|item| (item, around_number(&item.label).unwrap_or([&item.label, "", ""]))).collect();
-        let series = split.chunk_by(|(_, one), (_, next)| (one[0], one[2]) == (next[0], next[2]) && one[1] != next[1]);
+        let series = split.chunk_by(|&(_, [before, number, after]), &(_, [next_before, next_number, next_after])| {
+            (before, after) == (next_before, next_after) && number != next_number
+        });
         let controls = series.map(|series| match series[0].1 {
             [before, _, after] if series.len() >= SERIES_MIN => html! {
                 <span class="series">
@@ -152,9 +154,11 @@ impl MenuContext {
     }
 }
 
-/// The value is the field's default, so that a render of the page does not undo what is being typed.
-fn number(Amount { unit, value, min, max, .. }: Amount, other: Option<i64>) -> Html {
-    let both = other.filter(|other| *other != value).map(|other| format!("{value} / {other}"));
+/// A number field. It sets `defaultValue` instead of `value`, so that a re-render does not undo what is being typed.
+fn number(Amount { unit, value, min, max, .. }: Amount, reverse_value: Option<i64>) -> Html {
+    let both = reverse_value
+        .filter(|reverse_value| *reverse_value != value)
+        .map(|reverse_value| format!("{value} / {reverse_value}"));
     let value = if both.is_some() { String::new() } else { value.to_string() };
     let select = |event: FocusEvent| event.target_dyn_into::<HtmlInputElement>().map_or((), |field| field.select());
     html! {

@@ -5,12 +5,12 @@ use yew::prelude::*;
 
 /// The field's properties.
 #[derive(Properties, PartialEq)]
+#[allow(missing_docs)]
 pub struct NumberProps {
     /// The field, to read it with [`NumberField::read`].
     pub field: NodeRef,
     /// Its name.
     pub label: &'static str,
-    /// The unit.
     pub unit: &'static str,
     /// The initial value; without one, the field may be left empty.
     #[prop_or_default]
@@ -42,7 +42,7 @@ impl NumberField {
         Self::written(field).unwrap_or_default()
     }
 
-    /// The same; `None` when nothing is written there.
+    /// The number in the field, or `None` if it is empty.
     pub fn written(field: &NodeRef) -> Option<u64> {
         let field = field.cast::<HtmlInputElement>()?;
         let number = field.value_as_number();

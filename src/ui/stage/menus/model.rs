@@ -28,7 +28,7 @@ pub struct Menu {
 }
 
 impl Menu {
-    /// Puts first the further acts that a task's text speaks of.
+    /// Moves to the front those groups of `more` whose keywords occur in the task's text.
     pub(in crate::ui) fn put_forward(mut self, task: &str, lang: Lang) -> Self {
         #[rustfmt::skip]
         let keywords: [(&Text, [&[&str]; 2]); 4] = [
@@ -38,16 +38,16 @@ impl Menu {
             (&words::TIMERS, [&["timer"], &["定时器", "计时器"]]),
         ];
         let task = task.to_ascii_lowercase();
-        let is_named = |group: &Group| {
+        let is_mentioned = |group: &Group| {
             let mut own = keywords
                 .iter()
                 .filter(|(title, _)| *title == group.title)
                 .flat_map(|(_, [en, zh])| lang.pick(*en, *zh));
             own.any(|word| task.contains(word))
         };
-        let (mut named, others): (Vec<_>, _) = self.more.into_iter().partition(is_named);
-        named.append(&mut self.own);
-        Self { own: named, more: others, ..self }
+        let (mut mentioned, others): (Vec<_>, _) = self.more.into_iter().partition(is_mentioned);
+        mentioned.append(&mut self.own);
+        Self { own: mentioned, more: others, ..self }
     }
 }
 
@@ -65,13 +65,13 @@ pub struct Group {
 pub struct Item {
     /// The action's label.
     pub label: String,
-    /// How it is given.
+    /// The control that triggers it.
     pub kind: Kind,
     /// Why the action is currently unavailable.
     pub refused: Option<String>,
 }
 
-/// How an act is given.
+/// The kind of control that triggers an act.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Kind {
     /// By one press.
@@ -82,8 +82,8 @@ pub enum Kind {
 
 /// A number that an act takes.
 #[derive(Clone, Copy, Debug)]
+#[allow(missing_docs)]
 pub struct Amount {
-    /// The unit.
     pub unit: &'static str,
     /// The initial value.
     pub value: i64,
@@ -142,21 +142,21 @@ pub fn menu(session: &dyn Session, scene: &Scene, pick: Pick, lang: Lang) -> Opt
             }
         }
     };
-    let filled = |groups: Vec<Group>| {
+    let non_empty = |groups: Vec<Group>| {
         let groups = groups.into_iter();
         groups.filter(|group| !group.items.is_empty()).collect()
     };
-    Some(Menu { own: filled(menu.own), more: filled(menu.more), ..menu })
+    Some(Menu { own: non_empty(menu.own), more: non_empty(menu.more), ..menu })
 }
 
-/// A node in words. Where the stage gives it no role, they say what the State tab calls it, or else what it is.
+/// A node's description. If it lacks a role, the State tab's role is inserted, or else "server" or "client".
 fn node_detail(session: &dyn Session, node: &SceneNode, lang: Lang) -> String {
     if !node.glance.role.is_empty() || node.vital == Vital::Down {
         return node.words.clone();
     }
     let (views, nodes) = (session.views(lang), session.nodes());
     let role = views.get(node.id.index()).map(|view| &*view.role);
-    let is_server = nodes.get(node.id.index()).is_some_and(|(.., is)| *is);
+    let is_server = nodes.get(node.id.index()).is_some_and(|(.., is_server)| *is_server);
     let kind = match role.filter(|role| !role.is_empty()) {
         Some(role) => role,
         None if is_server => words::SERVER.get(lang),

@@ -11,8 +11,8 @@ use yew::prelude::*;
 
 /// The properties of [`Panel`].
 #[derive(Properties, PartialEq)]
+#[allow(missing_docs)]
 pub struct Props {
-    /// Its title.
     pub title: AttrValue,
     /// The panel's content.
     pub children: Html,

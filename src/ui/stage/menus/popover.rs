@@ -1,4 +1,4 @@
-//! A menu near the thing that it is of; a sheet from below on narrow screens.
+//! The pop-up menu of a node, link or message. On narrow screens it is a bottom sheet.
 
 use super::controls::MenuContext;
 use super::link_menu::LinkControls;
@@ -69,7 +69,7 @@ pub fn Popover(PopoverProps { context, pick }: &PopoverProps) -> Html {
 
 fn row(context: &MenuContext, pick: Pick, group: &Group) -> Option<Html> {
     let first = group.items.iter().find(|item| item.refused.is_none())?;
-    // Fields have names of their own.
+    // Number fields have their own labels, so their group needs no heading.
     let has_heading = matches!(first.kind, Kind::Act(_)) && *group.title != words::FAULTS;
     Some(html! {
         <div class="menu__group">
@@ -83,7 +83,8 @@ fn row(context: &MenuContext, pick: Pick, group: &Group) -> Option<Html> {
 #[hook]
 fn use_opened(node: NodeRef, pick: Pick) {
     use_effect_with(pick, move |pick| {
-        place(&node, *pick);
+        position_menu(&node, *pick);
+        // Control 0 is the close button.
         if let Some(menu) = node.cast::<HtmlElement>()
             && let Some(first) = controls(&menu).get(1)
         {
@@ -99,8 +100,8 @@ fn use_opened(node: NodeRef, pick: Pick) {
     });
 }
 
-/// Places the menu beside its thing, or else below or above it: never upon it. The ends of a link are a part of it.
-fn place(menu: &NodeRef, pick: Pick) {
+/// Places the menu beside its target, or else below or above it, but never over it. A link includes both its nodes.
+fn position_menu(menu: &NodeRef, pick: Pick) {
     const GAP: f64 = 10.0;
     let (Some(window), Some(menu)) = (web_sys::window(), menu.cast::<HtmlElement>()) else {
         return;
@@ -116,20 +117,22 @@ fn place(menu: &NodeRef, pick: Pick) {
     let (left, top) = (least(|area| area.left()), least(|area| area.top()));
     let (right, bottom) = (most(|area| area.right()), most(|area| area.bottom()));
     let number = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|v| v.as_f64());
-    let wide = number(window.inner_width()).unwrap_or(1000.0);
-    let high = number(window.inner_height()).unwrap_or(600.0);
-    let own = menu.get_bounding_client_rect();
-    let within = |at: f64, own: f64, all: f64| at.clamp(GAP, (all - own - GAP).max(GAP));
-    let mut beside = [right + GAP, left - GAP - own.width()].into_iter();
-    let beside = beside.find(|x| within(*x, own.width(), wide) == *x);
+    let window_width = number(window.inner_width()).unwrap_or(1000.0);
+    let window_height = number(window.inner_height()).unwrap_or(600.0);
+    let size = menu.get_bounding_client_rect();
+    let on_screen = |at: f64, length: f64, limit: f64| at.clamp(GAP, (limit - length - GAP).max(GAP));
+    let mut beside = [right + GAP, left - GAP - size.width()].into_iter();
+    let beside = beside.find(|x| on_screen(*x, size.width(), window_width) == *x);
     let below = bottom + GAP;
-    let (room_above, room_below) = (top - 2.0 * GAP, high - below - GAP);
-    let (x, y, room) = match beside {
-        Some(x) => (x, within(top - GAP, own.height(), high), high),
-        None if room_below >= own.height().min(room_above) => (within(left, own.width(), wide), below, room_below),
-        None => (within(left, own.width(), wide), f64::max(top - GAP - own.height(), GAP), room_above),
+    let (room_above, room_below) = (top - 2.0 * GAP, window_height - below - GAP);
+    let (x, y, max_height) = match beside {
+        Some(x) => (x, on_screen(top - GAP, size.height(), window_height), window_height),
+        None if room_below >= size.height().min(room_above) => {
+            (on_screen(left, size.width(), window_width), below, room_below)
+        }
+        None => (on_screen(left, size.width(), window_width), f64::max(top - GAP - size.height(), GAP), room_above),
     };
-    for (name, value) in [("--menu-x", x), ("--menu-y", y), ("--menu-room", room)] {
+    for (name, value) in [("--menu-x", x), ("--menu-y", y), ("--menu-room", max_height)] {
         // A custom property takes any value.
         let _ = menu.style().set_property(name, &format!("{}px", decimal(value, 0)));
     }
@@ -159,14 +162,14 @@ fn controls(menu: &Element) -> Vec<Element> {
     (0..list.length()).filter_map(|k| list.item(k)?.dyn_into().ok()).collect()
 }
 
-/// Escape closes; up and down, and tab at either end, go round.
+/// Escape closes the menu. Tab and the arrow keys cycle through its controls.
 fn on_key(event: &KeyboardEvent, node: &NodeRef, close: &Callback<()>) {
-    // The page's own keys are not for menus.
+    // The page's shortcuts are off inside a menu.
     event.stop_propagation();
     let Some(menu) = node.cast::<Element>() else {
         return;
     };
-    // Up and down are a number's own.
+    // A number field needs the arrow keys itself.
     let in_field = event.target_dyn_into::<HtmlInputElement>().is_some();
     let step = match event.key().as_str() {
         "Escape" => {

@@ -14,7 +14,7 @@ const ELECTION_TIMER: &str = "election timeout";
 /// One usual act.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Quick {
-    /// The strokes of its icon, on a grid of 24.
+    /// The SVG path data of its icon, on a 24 × 24 grid.
     pub path: &'static str,
     /// A label of one or two words.
     pub label: String,
@@ -34,8 +34,8 @@ const FASTER: &str = "M4.5 6.5v11l7-5.5zM12.5 6.5v11l7-5.5z";
 pub(super) const PARTED: &str = "M3 12h5M16 12h5M8 7v10M16 7v10";
 const JOINED: &str = "M3 12h18M8 8v8M16 8v8";
 const CLOCK: &str = "M12 5a8 8 0 1 0 0 16 8 8 0 0 0 0-16M12 9v4l2.5 1.5M10 2.5h4";
-const THERE: &str = "M3 12h10M9 8l4 4-4 4M17 6v12";
-const BACK: &str = "M21 12H11M15 8l-4 4 4 4M7 6v12";
+const CUT_FORWARD: &str = "M3 12h10M9 8l4 4-4 4M17 6v12";
+const CUT_BACKWARD: &str = "M21 12H11M15 8l-4 4 4 4M7 6v12";
 const LOSE: &str = "M6.5 6.5l11 11M17.5 6.5l-11 11";
 const TWICE: &str = "M9 9h10.5v10.5H9zM6 15H4.5V4.5H15V6";
 const PIN: &str = "M12 14v6.5M8 3.5h8M9.5 3.5v6L7 14h10l-2.5-4.5v-6";
@@ -71,15 +71,16 @@ pub(super) fn of_node(builder: &ItemBuilder<'_>, scene: &Scene, id: NodeId) -> V
     [power, pause].into_iter().chain(timer(builder, id)).chain(reconnect).collect()
 }
 
-/// A node, and where several servers each have clients of their own, its clients: they share its side of a cut.
+/// The nodes to cut off together with `id`, including itself. If every client is linked to exactly one node (its home),
+/// and not all of them to `id`, then the clients of `id` stay on its side.
 pub(super) fn with_own_clients(run: &dyn Session, scene: &Scene, id: NodeId) -> Vec<NodeId> {
     let home = |client: NodeId| {
         let mut links = scene.links.iter().filter(|link| link.a == client || link.b == client);
         let only = links.next().filter(|_| links.next().is_none())?;
         Some((client, if only.a == client { only.b } else { only.a }))
     };
-    let clients = run.nodes().into_iter().filter(|node| !node.2);
-    let homes: Vec<_> = clients.map(|node| home(node.0)).collect::<Option<_>>().unwrap_or_default();
+    let clients = run.nodes().into_iter().filter(|(_, _, is_server)| !is_server);
+    let homes: Vec<_> = clients.map(|(client, ..)| home(client)).collect::<Option<_>>().unwrap_or_default();
     let are_spread = homes.iter().any(|(_, home)| *home != id);
     let own = homes.iter().filter(|(_, home)| are_spread && *home == id);
     [id].into_iter().chain(own.map(|(client, _)| *client)).collect()
@@ -98,10 +99,13 @@ fn timer(builder: &ItemBuilder<'_>, id: NodeId) -> Option<Quick> {
     Some(Quick { hint, ..builder.quick(CLOCK, label, &words::NOTHING, vec![Input::FireTimer(id, timer)]) })
 }
 
-/// Cuts the way from one end of a link, or heals it if it is cut. The names are those of `link.a` and `link.b`.
+/// Cuts the direction that leaves `from`, or heals it if it is cut. The names are those of `link.a` and `link.b`.
 fn one_way(link: &SceneLink, from: NodeId, (a, b): (&str, &str), lang: Lang) -> Quick {
-    let (path, to, is_cut, names) =
-        if from == link.a { (THERE, link.b, link.cut_ab, [a, b]) } else { (BACK, link.a, link.cut_ba, [b, a]) };
+    let (path, to, is_cut, names) = if from == link.a {
+        (CUT_FORWARD, link.b, link.cut_ab, [a, b])
+    } else {
+        (CUT_BACKWARD, link.a, link.cut_ba, [b, a])
+    };
     let (path, label, input) = match is_cut {
         true => (JOINED, TrayStrings::of(lang).heal_one_way, Input::Heal(from, to)),
         false => (path, words::CUT_ONE_WAY.get(lang), Input::Cut(from, to)),

@@ -14,8 +14,8 @@ use yew::prelude::*;
 
 /// The dialog's properties.
 #[derive(Properties)]
+#[allow(missing_docs)]
 pub struct ScheduleProps {
-    /// The nodes.
     pub nodes: Rc<Vec<(NodeId, String, bool)>>,
     /// The roles that faults can name.
     pub roles: &'static [Role],

@@ -12,8 +12,8 @@ use yew::prelude::*;
 
 /// The properties of a branch name.
 #[derive(Properties, PartialEq)]
+#[allow(missing_docs)]
 pub struct NameProps {
-    /// The branch.
     pub branch: BranchInfo,
     /// Called with the command to show or rename the branch.
     pub on: Callback<Command>,

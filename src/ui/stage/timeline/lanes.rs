@@ -1,4 +1,4 @@
-//! The lanes of the history strip, under the slider of the timeline.
+//! The history strip's lanes (one row per node), drawn under the timeline's slider.
 
 use crate::scene::{Point, Stretch};
 use crate::sim::{Micros, NodeId};
@@ -11,8 +11,8 @@ use yew::prelude::*;
 /// A lower strip has no room for two lanes.
 const HEIGHT_MIN: f64 = 44.0;
 
-/// Gives the lanes of a stretch of time: those of these actors first, in the room of so many. Actors that end with all
-/// nodes in order ask for lanes that stay as they are, if all have room.
+/// Computes the lanes from (the time range, the nodes to show first, the number of lanes that fit). If the list of
+/// nodes ends with all nodes in order, and all of them fit, the lanes keep their default order.
 pub type LanesQuery = Callback<(Stretch, Rc<Vec<NodeId>>, usize), Lanes>;
 
 /// The properties of [`LanesView`].
@@ -27,7 +27,7 @@ pub struct Props {
     pub now: Micros,
 }
 
-/// The lanes. The events table says the same to a screen reader.
+/// The lanes. They are hidden from screen readers, for which the events table has the same information.
 #[component]
 pub fn LanesView(props: &Props) -> Html {
     let (lang, frame) = (use_prefs().lang(), use_node_ref());

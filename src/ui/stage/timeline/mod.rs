@@ -24,17 +24,17 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How many marks of one kind are drawn at most; of more, some fall together.
-const MARKS_MAX: u64 = 240;
+/// The window is divided into this many buckets. Each shows at most one mark of each kind.
+const MARK_BUCKETS: u64 = 240;
 
 /// The timeline's properties.
 #[derive(Properties)]
+#[allow(missing_docs)]
 pub struct TimelineProps {
     /// The run's status.
     pub status: Status,
     /// The marks of the branch that is shown, in order.
     pub marks: Rc<Vec<TimelineMark>>,
-    /// The branches.
     pub branches: Rc<Vec<BranchInfo>>,
     /// Computes the lanes.
     pub lanes: LanesQuery,
@@ -44,11 +44,11 @@ pub struct TimelineProps {
     pub revision: u32,
     /// The nodes that have lanes first.
     pub actors: Rc<Vec<NodeId>>,
-    /// The time from which on the run is to be shown up to the present, and the least span for that.
+    /// The start of the window, which reaches up to the present, and its minimum span. `None` keeps the last window.
     pub since: Option<(Micros, Micros)>,
     /// The acts and consequences above the lanes.
     pub flags: Rc<Vec<Flag>>,
-    /// Whether it has buttons to look closer, and a legend.
+    /// Whether to show the zoom buttons and the legend.
     pub zooms: bool,
     /// Called with the reader's actions.
     pub on: Callback<Command>,
@@ -69,19 +69,23 @@ impl PartialEq for TimelineProps {
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
     let strings = use_prefs().strings();
-    // Zero is the stretch that was asked for. Below it is the whole run, and above it are closer looks.
+    // Level 0 shows the window that `since` requests, -1 the whole run, and positive levels zoom in.
     let zoom = use_state(|| 0_i32);
     let from = use_mut_ref(|| Micros::ZERO);
     let latest = props.branches.iter().map(|branch| branch.known_until);
     let until = horizon(latest.max().unwrap_or_default().max(props.status.now));
     let level = if props.zooms { *zoom } else { 0 };
     let fitted = use_fitted_window(props);
-    let whole = fitted.filter(|_| level >= 0).unwrap_or(Stretch { from: Micros::ZERO, span: until });
-    let mut window = whole;
+    let unzoomed = fitted.filter(|_| level >= 0).unwrap_or(Stretch { from: Micros::ZERO, span: until });
+    let mut window = unzoomed;
     if level > 0 {
-        window =
-            Stretch::of(whole.span, level.unsigned_abs(), *from.borrow() - whole.from, props.status.now - whole.from);
-        window.from += whole.from;
+        window = Stretch::of(
+            unzoomed.span,
+            level.unsigned_abs(),
+            *from.borrow() - unzoomed.from,
+            props.status.now - unzoomed.from,
+        );
+        window.from += unzoomed.from;
     }
     *from.borrow_mut() = window.from;
     let rows = props.branches.iter();
@@ -119,7 +123,7 @@ pub(crate) static EXTRAS: Extras = Extras {
     branch_name: |branch, on| html! { <BranchName branch={branch.clone()} {on} /> },
 };
 
-/// The stretch that is shown, and whether there is one that is less than the whole run.
+/// The visible time range, and whether zoom level 0 is a fitted window instead of the whole run.
 type Window = (Stretch, bool);
 /// The time at which the window begins.
 type Start = Rc<RefCell<Micros>>;
@@ -139,16 +143,18 @@ fn zoom_buttons(strings: &Strings, (window, is_fitted): Window, zoom: &UseStateH
                 aria-disabled={to.is_none().then_some("true")} onclick={press}>{ icon(sign) }</button>
         }
     };
+    let level_min = -i32::from(is_fitted);
     let closer = window.can_be_closer().then_some(**zoom + 1);
     html! {
         <div class="timeline__zoom">
             { button(strings.actions().zoom_in, Sign::Plus, closer) }
-            { button(strings.actions().zoom_out, Sign::Minus, (**zoom > -i32::from(is_fitted)).then_some(**zoom - 1)) }
+            { button(strings.actions().zoom_out, Sign::Minus, (**zoom > level_min).then_some(**zoom - 1)) }
         </div>
     }
 }
 
-/// The stretch from just before the time that was asked for up to the present. It stays while the reader drags within it.
+/// The window from just before `props.since` to the present. Without `since`, the last window is kept for as long as it
+/// contains the present, so that it does not move while the reader drags the slider.
 #[hook]
 fn use_fitted_window(props: &TimelineProps) -> Option<Stretch> {
     let (kept, now) = (use_mut_ref(|| None::<Stretch>), props.status.now);
@@ -278,8 +284,8 @@ fn Track(props: &TrackProps) -> Html {
 /// Where a pointer is in time.
 fn time_at(track: &Element, event: &PointerEvent, window: Stretch) -> Micros {
     let area = track.get_bounding_client_rect();
-    let part = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
-    window.from + Micros((within(part, 0.0, 1.0) * window.span.0 as f64) as u64)
+    let fraction = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
+    window.from + Micros((within(fraction, 0.0, 1.0) * window.span.0 as f64) as u64)
 }
 
 /// The action for a key pressed on the slider: move by a step, to a mark, or to either end.
@@ -306,14 +312,13 @@ fn command_for_key(key: &str, status: &Status, marks: &[TimelineMark]) -> Option
 
 /// The marks, each kind with its own shape, colour and height.
 fn marks(marks: &[TimelineMark], window: Stretch) -> Html {
-    let mut last = [None; 5];
+    let mut last_bucket_by_kind = [None; 5];
     marks
         .iter()
         .filter(|mark| mark.at >= window.from && mark.at <= window.from + window.span)
         .filter(|mark| {
-            // Of marks of one kind that fall together, the first is drawn.
-            let place = mark.at.0 * MARKS_MAX / window.span.0;
-            last[mark.kind as usize].replace(place) != Some(place)
+            let bucket = mark.at.0 * MARK_BUCKETS / window.span.0;
+            last_bucket_by_kind[mark.kind as usize].replace(bucket) != Some(bucket)
         })
         .map(|mark| {
             html! { <svg class="mark-place" ~style={style(mark.at)}>{ shape(mark.kind) }</svg> }
@@ -336,8 +341,8 @@ fn shape(kind: MarkKind) -> Html {
 fn legend(strings: &Strings, marks: &[TimelineMark]) -> Html {
     const KINDS: [MarkKind; 5] =
         [MarkKind::Fault, MarkKind::Role, MarkKind::Commit, MarkKind::Client, MarkKind::Violation];
-    let there = KINDS.into_iter().filter(|kind| marks.iter().any(|mark| mark.kind == *kind));
-    let items = there.map(|kind| {
+    let present = KINDS.into_iter().filter(|kind| marks.iter().any(|mark| mark.kind == *kind));
+    let items = present.map(|kind| {
         let top = if matches!(kind, MarkKind::Commit | MarkKind::Client) { 12 } else { -1 };
         html! {
             <li>

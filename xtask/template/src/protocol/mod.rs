@@ -50,14 +50,14 @@ pub enum Timer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Next;
 
-/// What is worth telling.
+/// The events that handlers report.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 pub enum Note {
     /// The receiver takes a number.
     Took(u64),
     /// The receiver passes over a number that it took before.
     PassedOver(u64),
-    /// Only the sender is asked.
+    /// The receiver ignores a request, since only the sender takes requests.
     NotTheSender,
 }
 
@@ -120,8 +120,9 @@ mod tests {
         let period = Micros::ZERO;
         let (protocol, mut disk) = (MyProtocol { takes_all, period }, Disk::default());
         let (mut random, mut effects) = (Random::stream(1, 1), Effects::new());
+        let (now_us, honest) = (0, Lie(0));
         for number in numbers {
-            let mut cx = Cx::new(RECEIVER, 0, Lie(0), &mut random, &mut effects);
+            let mut cx = Cx::new(RECEIVER, now_us, honest, &mut random, &mut effects);
             protocol.on_message(&mut (), &mut disk, SENDER, &Tell(*number), &mut cx);
         }
         effects.notes

@@ -25,7 +25,7 @@ const CARDS: &[Card] = &[
     Card::new("told", |world, _| on_its_way(world) >= 1)
         .act(|_| Some(ask(SENDER, &Next)))
         .pins(|seen| vec![seen.fact(SENDER, "number"), seen.message(|_| true)]),
-    // An act that is done to a message has to catch one.
+    // `catching` marks an act that needs a message in flight.
     Card::new("copied", |world, _| on_its_way(world) >= 2)
         .act(copy_or_tell)
         .catching()
@@ -67,23 +67,27 @@ fn messages_taken(world: &World<MyProtocol>, lang: Lang) -> String {
     say!(lang, "messages taken: {taken}", "已接收 {taken} 条消息")
 }
 
-/// Each has an id, its moment, its options, the one that comes true, and the default after so many seconds.
+/// What the learner is asked to predict. The text of each question is in the prose under `predict.<id>`.
 fn questions(_: &Params) -> Vec<Prediction<MyProtocol>> {
     vec![
         Question::<MyProtocol>::new("taken")
             .asked_when(|world, _| on_its_way(world) >= 1)
             .options(yes_or_no)
-            .answer(|world, records| takes(world, records).then_some(0))
+            .answer(|world, records| takes(world, records).then_some(YES))
             .within(Micros::from_s(10))
-            .otherwise(1),
+            .otherwise(NO),
         Question::<MyProtocol>::new("copy")
             .asked_when(|world, _| on_its_way(world) >= 2)
             .options(yes_or_no)
-            .answer(|_, records| passes_over(records).then_some(1))
+            .answer(|_, records| passes_over(records).then_some(NO))
             .within(Micros::from_s(10))
-            .otherwise(0),
+            .otherwise(YES),
     ]
 }
+
+// The indexes of the options.
+const YES: usize = 0;
+const NO: usize = 1;
 
 fn yes_or_no(_: &World<MyProtocol>) -> Vec<Text> {
     vec![Text::new("yes", "会"), Text::new("no", "不会")]

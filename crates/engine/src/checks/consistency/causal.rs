@@ -4,10 +4,10 @@
 //! is transitive. A history is CC unless it has one of the first four kinds of [`Anomaly`]. The stronger definitions,
 //! causal memory and causal convergence, forbid these too.
 //!
-//! The operations are put into an order in which each follows its causes. A read can be wrong only if a write to its key
-//! lies between its source and itself there. Such reads are judged 128 at a time, in one pass over that part of the order.
-//! For n operations, memory grows as n however many clients there are. Time grows as n·log n if reads return recent
-//! values, and at worst as n²/128.
+//! The operations are sorted topologically, so that each follows its causes. A read's *source* is the write whose value
+//! it returned. A read can be stale only if another write to its key lies between its source and itself in that order.
+//! Such reads are checked 128 at a time, in one pass over that part of the order. For n operations, memory grows as n
+//! however many clients there are. Time grows as n·log n if reads return recent values, and at worst as n²/128.
 //!
 //! [paper]: https://arxiv.org/abs/1611.00580
 
@@ -24,8 +24,8 @@ const OPERATION_BYTES: u64 = 80;
 
 /// A read whose value has several sources, so that its causal past is not known.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
+#[allow(missing_docs)]
 pub struct Repeated {
-    /// The read.
     pub read: usize,
     /// A write of its value.
     pub write: usize,
@@ -36,8 +36,8 @@ pub struct Repeated {
 /// Checks a history. Of the limits, only memory and time apply.
 pub fn causal(history: &[Access], limits: &Limits<'_>) -> Result<Report, Repeated> {
     let all = Programs::of(history);
-    let is_unclear = |read: &usize| all.is_read(*read) && all.cell(*read).sources() > 1;
-    if let Some(read) = (0..history.len()).find(is_unclear) {
+    let is_ambiguous = |read: &usize| all.is_read(*read) && all.cell(*read).sources() > 1;
+    if let Some(read) = (0..history.len()).find(is_ambiguous) {
         let writes = &all.cell(read).writes;
         let (write, other) = (writes[0], writes.get(1).copied());
         return Err(Repeated { read, write, other });
@@ -65,7 +65,7 @@ impl<'a> CausalOrder<'a> {
         let mut waiting = vec![Vec::new(); all.history.len()];
         let mut queue: BinaryHeap<_> = all.programs.iter().flatten().copied().map(Reverse).collect();
         while let Some(Reverse(operation)) = queue.pop() {
-            if let Some(cause) = this.awaited(operation) {
+            if let Some(cause) = this.unordered_cause(operation) {
                 waiting[cause].push(Reverse(operation));
             } else {
                 this.ranks[operation] = Some(this.order.len());
@@ -95,22 +95,22 @@ impl<'a> CausalOrder<'a> {
     }
 
     /// A cause of the operation that is not in the order.
-    fn awaited(&self, operation: usize) -> Option<usize> {
+    fn unordered_cause(&self, operation: usize) -> Option<usize> {
         self.causes(operation).find(|cause| self.ranks[*cause].is_none())
     }
 
     fn check(&self, limits: &Limits<'_>) -> Verdict {
         let mut last_write = vec![None; self.all.initial.len()];
-        let mut doubtful = Vec::new();
+        let mut possibly_stale = Vec::new();
         for &operation in &self.order {
             let last = &mut last_write[self.all.places[operation].key];
             if !self.all.is_read(operation) {
                 *last = Some(operation);
             } else if *last != self.source(operation) {
-                doubtful.push(operation);
+                possibly_stale.push(operation);
             }
         }
-        for batch in doubtful.chunks(Reads::BITS as usize) {
+        for batch in possibly_stale.chunks(Reads::BITS as usize) {
             if (limits.is_late)() {
                 return Verdict::GaveUp(Bound::Time);
             }
@@ -124,31 +124,37 @@ impl<'a> CausalOrder<'a> {
         }
     }
 
-    /// The first of these reads, which are in order, with a write to its key that follows its source and precedes it.
+    /// Finds the first stale read among `reads`, which are in order. Returns it with the write that made it stale: a
+    /// write to its key that causally follows its source and precedes the read.
+    ///
+    /// Each read has one bit. The bit starts at the read's source, and spreads along causal edges. A write to the
+    /// read's key copies it into a second set, which spreads likewise. The read is stale if that set reaches it.
     fn first_overwritten(&self, reads: &[usize]) -> Option<(usize, usize)> {
         let source_rank = |read: &usize| self.source(*read).and_then(|it| self.ranks[it]);
         let start = reads.iter().map(source_rank).min()?.unwrap_or(0);
         let window = &self.order[start..=self.ranks[*reads.last()?]?];
-        let place = |operation: usize| self.ranks[operation]?.checked_sub(start);
+        let window_index = |operation: usize| self.ranks[operation]?.checked_sub(start);
         // For each operation, the reads whose source is it or precedes it, and those whose value is overwritten by then.
         let mut marks: Vec<(Reads, Reads)> = vec![(0, 0); window.len()];
-        let (mut of_key, mut of_initial) = (vec![0; self.all.initial.len()], 0);
+        let (mut reads_by_key, mut reads_of_initial) = (vec![0; self.all.initial.len()], 0);
         for (bit, read) in reads.iter().enumerate() {
-            of_key[self.all.places[*read].key] |= 1 << bit;
-            match self.source(*read).and_then(place) {
+            reads_by_key[self.all.places[*read].key] |= 1 << bit;
+            match self.source(*read).and_then(window_index) {
                 Some(source) => marks[source].0 |= 1 << bit,
-                None => of_initial |= 1 << bit,
+                None => reads_of_initial |= 1 << bit,
             }
         }
         for (at, &operation) in window.iter().enumerate() {
-            let causes = self.causes(operation).filter_map(place).map(|cause| marks[cause]);
-            let (after, overwritten) = causes.fold((of_initial, 0), |all, one| (all.0 | one.0, all.1 | one.1));
+            let causes = self.causes(operation).filter_map(window_index).map(|cause| marks[cause]);
+            let (after, overwritten) = causes.fold((reads_of_initial, 0), |all, one| (all.0 | one.0, all.1 | one.1));
             let overwrites: Reads =
-                if self.all.is_read(operation) { 0 } else { of_key[self.all.places[operation].key] };
+                if self.all.is_read(operation) { 0 } else { reads_by_key[self.all.places[operation].key] };
             marks[at] = (marks[at].0 | after, overwritten | after & overwrites);
         }
-        let is_overwritten = |operation, bit: usize| place(operation).is_some_and(|at| marks[at].1 >> bit & 1 == 1);
+        let is_overwritten =
+            |operation, bit: usize| window_index(operation).is_some_and(|at| marks[at].1 >> bit & 1 == 1);
         let (bit, &read) = reads.iter().enumerate().find(|(bit, read)| is_overwritten(**read, *bit))?;
+        // Walk back along the marked causes to the overwriting write.
         let mut back = core::iter::successors(Some(read), |it| self.causes(*it).find(|it| is_overwritten(*it, bit)));
         let key = self.all.places[read].key;
         Some((read, back.find(|it| !self.all.is_read(*it) && self.all.places[*it].key == key)?))
@@ -164,7 +170,8 @@ impl<'a> CausalOrder<'a> {
         Verdict::Violated(Anomaly::Overwritten(newer), chain)
     }
 
-    /// A chain between two operations that changes its client as seldom as possible.
+    /// A causal chain from `from` to `to` that changes client as seldom as possible, found by a backward 0-1
+    /// breadth-first search. Of consecutive operations of one client, only the first and the last are listed.
     fn chain(&self, from: usize, to: usize) -> Vec<usize> {
         let mut successor: Vec<Option<usize>> = vec![None; self.all.history.len()];
         let mut queue = VecDeque::from([(to, to)]);
@@ -180,21 +187,22 @@ impl<'a> CausalOrder<'a> {
         }
         let onward = |operation: &usize| successor[*operation].filter(|_| *operation != to);
         let path: Vec<usize> = core::iter::successors(Some(from), onward).collect();
-        let is_by_client = |pair: &[usize]| self.all.places[pair[1]].previous == Some(pair[0]);
-        let turns = path.windows(3).filter(|it| !it.windows(2).all(is_by_client));
-        let between = turns.map(|it| it[1]);
+        let is_program_order = |pair: &[usize]| self.all.places[pair[1]].previous == Some(pair[0]);
+        let client_changes = path.windows(3).filter(|it| !it.windows(2).all(is_program_order));
+        let between = client_changes.map(|it| it[1]);
         [from].into_iter().chain(between).chain([to]).collect()
     }
 
-    /// Every program that is left waits for an operation of one that is left, so following them leads round.
+    /// Finds a causal cycle. Each unfinished program (a client's list of operations) waits for an operation of an
+    /// unfinished program, so following the waits from `stuck` must repeat.
     fn cycle(&self, mut stuck: usize) -> Vec<usize> {
         let mut backwards = Vec::new();
         while !backwards.contains(&stuck) {
-            let awaited = self.awaited(stuck).expect("its program is stuck");
-            let next = self.next(self.all.places[awaited].program);
+            let unordered_cause = self.unordered_cause(stuck).expect("its program is stuck");
+            let next = self.next(self.all.places[unordered_cause].program);
             backwards.push(stuck);
             stuck = next.expect("the awaited operation is left");
-            backwards.extend((awaited != stuck).then_some(awaited));
+            backwards.extend((unordered_cause != stuck).then_some(unordered_cause));
         }
         let begin = backwards.iter().position(|it| *it == stuck).unwrap_or(0);
         backwards[begin..].iter().rev().copied().collect()

@@ -1,4 +1,5 @@
-//! A history as the programs of its clients, with the writes that each read may have read.
+//! A history, indexed for the consistency checks. A *program* is one client's operations in order. A *cell* is a pair
+//! of a key and a value, and links the reads of that value to the writes that may have supplied it.
 
 use super::{Access, AccessKind, INITIAL};
 use std::collections::BTreeMap;
@@ -18,7 +19,7 @@ impl Cell {
     }
 }
 
-/// Where an operation stands.
+/// An operation's indices into the tables of [`Programs`].
 #[derive(Copy, Clone, Default)]
 pub struct Place {
     pub program: usize,
@@ -36,15 +37,15 @@ pub struct Programs<'a> {
     /// The operations of each program, in order. A write with an unknown outcome is left out if nobody read its value,
     /// and is otherwise a program of its own.
     pub programs: Vec<Vec<usize>>,
-    /// For each operation.
+    /// The indices of each operation, in the order of `history`.
     pub places: Vec<Place>,
     pub cells: Vec<Cell>,
     /// For each key, the cell of its initial value.
     pub initial: Vec<usize>,
 }
 
-/// The number of a name, in the order of first use.
-fn number(numbers: &mut BTreeMap<u64, usize>, name: u64) -> usize {
+/// Maps `name` to a dense index, assigned in order of first use.
+fn intern(numbers: &mut BTreeMap<u64, usize>, name: u64) -> usize {
     let next = numbers.len();
     *numbers.entry(name).or_insert(next)
 }
@@ -66,10 +67,10 @@ impl<'a> Programs<'a> {
     fn find_cells(&mut self) {
         let (mut keys, mut cells) = (BTreeMap::new(), BTreeMap::new());
         for (index, access) in self.history.iter().enumerate() {
-            let mut cell_of = |value: u64| number(&mut cells, u64::from(access.key) << 32 | value);
+            let mut cell_of = |value: u64| intern(&mut cells, u64::from(access.key) << 32 | value);
             let (initial, cell) = (cell_of(INITIAL.into()), cell_of(access.value.into()));
             self.cells.resize_with(cells.len(), Cell::default);
-            let key = number(&mut keys, access.key.into());
+            let key = intern(&mut keys, access.key.into());
             if key == self.initial.len() {
                 self.initial.push(initial);
                 self.cells[initial].is_initial = true;
@@ -86,15 +87,15 @@ impl<'a> Programs<'a> {
         let mut clients = BTreeMap::new();
         for (index, access) in self.history.iter().enumerate() {
             let next = self.programs.len();
-            let own = *clients.entry(access.client).or_insert(next);
-            if own == next {
+            let client_program = *clients.entry(access.client).or_insert(next);
+            if client_program == next {
                 self.programs.push(Vec::new());
             }
             let place = &mut self.places[index];
-            place.previous = self.programs[own].last().copied();
+            place.previous = self.programs[client_program].last().copied();
             if access.kind != AccessKind::UnknownWrite {
-                (place.program, place.position) = (own, self.programs[own].len());
-                self.programs[own].push(index);
+                (place.program, place.position) = (client_program, self.programs[client_program].len());
+                self.programs[client_program].push(index);
             } else if self.cells[place.cell].reads > 0 {
                 place.program = self.programs.len();
                 self.programs.push(vec![index]);
@@ -110,7 +111,7 @@ impl<'a> Programs<'a> {
         &self.cells[self.places[operation].cell]
     }
 
-    /// Whether an operation is among the first of its program, given how many of each program count.
+    /// Whether `operation` is among the first `counts[p]` operations of its program `p`.
     pub fn is_within(&self, operation: usize, counts: &[u32]) -> bool {
         let place = self.places[operation];
         place.position < counts[place.program] as usize

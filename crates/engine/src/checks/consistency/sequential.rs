@@ -1,8 +1,11 @@
 //! Sequential consistency: one order of all operations keeps each client's order, and explains every read.
 //!
-//! Deciding that is NP-complete ([Gibbons and Korach 1997][hardness]), so the search is bounded. It goes depth first, and
-//! enters no configuration twice. It chooses only among writes that somebody reads: a read that fits, or a write that
-//! nobody reads and that replaces nothing needed, can always come next.
+//! Deciding that is NP-complete ([Gibbons and Korach 1997][hardness]), so the search is bounded. It goes depth first,
+//! and enters no configuration twice. It chooses only among writes that somebody reads: a read that fits, or a write
+//! that nobody reads and that replaces nothing needed, can always come next.
+//!
+//! A *program* is one client's operations, and a *cell* is a pair of a key and a value. A *configuration* is how far
+//! each program has got, with the cells that the keys hold.
 //!
 //! [hardness]: https://doi.org/10.1137/S0097539794279614
 
@@ -11,8 +14,12 @@ use super::{Access, AccessKind, Anomaly, Report, Verdict};
 use crate::checks::linearizable::{Bound, Limits};
 use std::collections::BTreeSet;
 
-/// The memory of a configuration besides its numbers.
+/// The memory that a stored configuration takes in addition to its vector's elements.
 const OVERHEAD_BYTES: u64 = 100;
+/// The least effort that shrinking gets for each operation of the history.
+const EFFORT_PER_OPERATION: u64 = 100;
+/// One search during shrinking gets the remaining effort divided by this.
+const EFFORT_DIVISOR: u64 = 16;
 
 /// Checks a history. Unless [`Limits::effort`] is zero, a violation comes with a small set of operations that has no order.
 pub fn sequential(history: &[Access], limits: &Limits<'_>) -> Report {
@@ -26,9 +33,10 @@ pub fn sequential(history: &[Access], limits: &Limits<'_>) -> Report {
     report
 }
 
-/// Leaves out ever smaller runs of operations for as long as the rest has no order. Returns whether it came to an end.
+/// Shrinks `core`, a set of operations without a valid order, by delta debugging: it removes ever shorter ranges while
+/// the rest still fails. Returns whether the result is known to be minimal.
 fn shrink(history: &[Access], core: &mut Vec<usize>, limits: &Limits<'_>) -> bool {
-    let (mut effort, mut is_sure) = (limits.effort.max(100 * history.len() as u64), true);
+    let (mut effort, mut is_minimal) = (limits.effort.max(EFFORT_PER_OPERATION * history.len() as u64), true);
     let mut length = core.len().div_ceil(2);
     loop {
         let (before, mut end) = (core.len(), core.len());
@@ -41,12 +49,12 @@ fn shrink(history: &[Access], core: &mut Vec<usize>, limits: &Limits<'_>) -> boo
             }
             let part: Vec<Access> = rest.iter().map(|index| history[*index]).collect();
             // One hard part must not use up what the others need.
-            let report = search(&part, effort / 16, limits);
+            let report = search(&part, effort / EFFORT_DIVISOR, limits);
             effort = effort.saturating_sub(report.explored + core.len() as u64);
             match report.verdict {
                 Verdict::Violated(..) => *core = rest,
                 Verdict::GaveUp(Bound::Time) => return false,
-                Verdict::GaveUp(_) => is_sure &= length > 1,
+                Verdict::GaveUp(_) => is_minimal &= length > 1,
                 Verdict::Holds(_) => {}
             }
             if effort == 0 {
@@ -54,7 +62,7 @@ fn shrink(history: &[Access], core: &mut Vec<usize>, limits: &Limits<'_>) -> boo
             }
         }
         if length == 1 && core.len() == before {
-            return is_sure;
+            return is_minimal;
         }
         length = length.min(core.len()).div_ceil(2);
     }
@@ -81,12 +89,12 @@ fn search(history: &[Access], configurations: u64, limits: &Limits<'_>) -> Repor
         return report(Verdict::Violated(Anomaly::Unwritten, vec![read]), 0);
     }
     let mut order = Order::new(&all);
-    let mut seen = BTreeSet::new();
+    let mut visited = BTreeSet::new();
     // For each configuration on the way here: the length of its order, and the writes that are yet to be tried.
     let mut choices: Vec<(usize, Vec<usize>)> = Vec::new();
     loop {
         order.add_what_is_safe();
-        let (configuration, explored) = (order.configuration(), seen.len() as u64);
+        let (configuration, explored) = (order.configuration(), visited.len() as u64);
         if order.is_complete() {
             return report(Verdict::Holds(order.operations()), explored);
         }
@@ -97,13 +105,13 @@ fn search(history: &[Access], configurations: u64, limits: &Limits<'_>) -> Repor
         } else if explored % 1_024 == 0 && (limits.is_late)() {
             return report(Verdict::GaveUp(Bound::Time), explored);
         }
-        if seen.insert(configuration) {
+        if visited.insert(configuration) {
             choices.push((order.placed.len(), order.possible_writes()));
         }
         while choices.pop_if(|(_, writes)| writes.is_empty()).is_some() {}
         let Some((length, writes)) = choices.last_mut() else {
             let anomaly = Anomaly::NoOrder { is_smallest: false };
-            return report(Verdict::Violated(anomaly, Vec::new()), seen.len() as u64);
+            return report(Verdict::Violated(anomaly, Vec::new()), visited.len() as u64);
         };
         order.truncate(*length);
         order.add(writes.pop().expect("empty lists are gone"));
@@ -121,17 +129,17 @@ struct Order<'a> {
     held: Vec<usize>,
     /// For each cell, how many of its reads are not placed.
     reads_left: Vec<usize>,
-    /// The same for its writes.
+    /// For each cell, how many of its writes are not placed.
     writes_left: Vec<usize>,
     /// The keys with a value that is read and has several sources. For the others, `counts` tells all that matters.
-    unclear_keys: Vec<usize>,
+    ambiguous_keys: Vec<usize>,
 }
 
 impl<'a> Order<'a> {
     fn new(all: &'a Programs<'a>) -> Self {
-        let mut is_unclear = vec![false; all.initial.len()];
+        let mut is_ambiguous = vec![false; all.initial.len()];
         for (operation, place) in all.places.iter().enumerate() {
-            is_unclear[place.key] |= all.is_read(operation) && all.cell(operation).sources() > 1;
+            is_ambiguous[place.key] |= all.is_read(operation) && all.cell(operation).sources() > 1;
         }
         Self {
             all,
@@ -140,7 +148,7 @@ impl<'a> Order<'a> {
             held: all.initial.clone(),
             reads_left: all.cells.iter().map(|cell| cell.reads).collect(),
             writes_left: all.cells.iter().map(|cell| cell.writes.len()).collect(),
-            unclear_keys: (0..is_unclear.len()).filter(|key| is_unclear[*key]).collect(),
+            ambiguous_keys: (0..is_ambiguous.len()).filter(|key| is_ambiguous[*key]).collect(),
         }
     }
 
@@ -153,7 +161,7 @@ impl<'a> Order<'a> {
             0 => u32::MAX,
             _ => self.held[*key] as u32,
         };
-        let held = self.unclear_keys.iter().map(needed);
+        let held = self.ambiguous_keys.iter().map(needed);
         self.counts.iter().copied().chain(held).collect()
     }
 
@@ -161,8 +169,8 @@ impl<'a> Order<'a> {
     fn next(&self, program: usize) -> Option<usize> {
         let next = *self.all.programs[program].get(self.counts[program] as usize)?;
         let previous = self.all.places[next].previous;
-        let is_due = previous.is_none_or(|it| self.all.is_within(it, &self.counts));
-        is_due.then_some(next)
+        let is_ready = previous.is_none_or(|it| self.all.is_within(it, &self.counts));
+        is_ready.then_some(next)
     }
 
     /// Writes with an unknown outcome need no special case: once all else is placed, they are safe to add.
@@ -208,7 +216,8 @@ impl<'a> Order<'a> {
         writes
     }
 
-    fn left(&mut self, operation: usize) -> &mut usize {
+    /// The count of unplaced reads or writes that `operation` belongs to.
+    fn unplaced_count(&mut self, operation: usize) -> &mut usize {
         let cell = self.all.places[operation].cell;
         match self.all.is_read(operation) {
             true => &mut self.reads_left[cell],
@@ -221,7 +230,7 @@ impl<'a> Order<'a> {
         self.placed.push((operation, self.held[place.key]));
         self.held[place.key] = place.cell;
         self.counts[place.program] += 1;
-        *self.left(operation) -= 1;
+        *self.unplaced_count(operation) -= 1;
     }
 
     fn truncate(&mut self, length: usize) {
@@ -229,7 +238,7 @@ impl<'a> Order<'a> {
             let place = self.all.places[operation];
             self.held[place.key] = held;
             self.counts[place.program] -= 1;
-            *self.left(operation) += 1;
+            *self.unplaced_count(operation) += 1;
         }
     }
 }

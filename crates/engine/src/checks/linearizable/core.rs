@@ -9,96 +9,95 @@ use super::search::{Ending, Found, solve_parts};
 use super::sorting::sorted;
 use super::{Limits, Model, Operation, Part};
 
-/// One try takes at most this part of the effort, so that a hard one leaves some for the others.
-const TRIES: u64 = 8;
+/// One search gets at most the total effort divided by this, so that a hard search leaves some for the others.
+const EFFORT_DIVISOR: u64 = 8;
 /// How many of the latest operations are tried first, and the factor by which that number then grows.
-const NEAR: usize = 8;
+const PREFIX_GROWTH: usize = 8;
 
-/// The smallest set, in order of calls, and whether it is known to be one. The history fails with the
-/// return of `stuck`.
+/// A minimal set in call order, and whether its minimality is proved. `history` fails at the return of `stuck`.
 pub(super) fn smallest<M: Model>(
     model: &M,
     history: &[Option<Operation<M>>],
     stuck: usize,
     limits: &Limits<'_>,
 ) -> (Vec<usize>, bool) {
-    let called = |place: &usize| history[*place].as_ref().map(|one| one.called);
-    let is_answered = |place: &usize| {
-        let one = history[*place].as_ref();
+    let called = |index: &usize| history[*index].as_ref().map(|one| one.called);
+    let is_answered = |index: &usize| {
+        let one = history[*index].as_ref();
         one.is_some_and(|one| one.answer.is_some())
     };
-    let rest: Vec<usize> = (0..history.len()).filter(is_answered).collect();
+    let candidates: Vec<usize> = (0..history.len()).filter(is_answered).collect();
     // Latest first: given a choice, these are kept, because they are close to the failure they explain.
-    let rest = sorted(&rest, |place| (*place != stuck, core::cmp::Reverse((called(place), *place))));
+    let candidates = sorted(&candidates, |index| (*index != stuck, core::cmp::Reverse((called(index), *index))));
     let limits = limits.of_explanation(history.len());
-    let mut blame = Blame {
+    let mut minimiser = Minimiser {
         model,
         history,
         is_kept: vec![false; history.len()],
         effort: limits.effort,
-        try_max: limits.effort.div_ceil(TRIES),
+        search_work_max: limits.effort.div_ceil(EFFORT_DIVISOR),
         limits,
-        is_sure: true,
+        is_minimal: true,
     };
-    let near = blame.near(&rest);
-    let core = blame.needed(&[], false, near);
-    let core = sorted(&core, |place| (called(place), *place));
-    (core, blame.is_sure)
+    let suspects = minimiser.failing_prefix(&candidates);
+    let core = minimiser.needed(&[], false, suspects);
+    let core = sorted(&core, |index| (called(index), *index));
+    (core, minimiser.is_minimal)
 }
 
-struct Blame<'a, M: Model> {
+struct Minimiser<'a, M: Model> {
     model: &'a M,
     history: &'a [Option<Operation<M>>],
     limits: Limits<'a>,
-    /// Which operations have to take effect in the try at hand.
+    /// Which operations must take effect in the current search.
     is_kept: Vec<bool>,
     /// How much work may still be done in all, and at most in one try.
     effort: u64,
-    try_max: u64,
-    /// False once a try gave up.
-    is_sure: bool,
+    search_work_max: u64,
+    /// False once a search has given up, or the effort has run out.
+    is_minimal: bool,
 }
 
-impl<M: Model> Blame<'_, M> {
-    /// As many of the first as fail by themselves, of a list that fails as a whole. In a long history
-    /// that is nearly always a few.
-    fn near<'r>(&mut self, rest: &'r [usize]) -> &'r [usize] {
-        let mut count = NEAR;
-        while count < rest.len() {
-            if self.fails(&rest[..count]) == Some(true) {
-                return &rest[..count];
+impl<M: Model> Minimiser<'_, M> {
+    /// A short prefix of `candidates` that fails by itself, or else all of `candidates`. Even in a long history, a few operations
+    /// nearly always suffice.
+    fn failing_prefix<'r>(&mut self, candidates: &'r [usize]) -> &'r [usize] {
+        let mut count = PREFIX_GROWTH;
+        while count < candidates.len() {
+            if self.fails(&candidates[..count]) == Some(true) {
+                return &candidates[..count];
             }
-            count *= NEAR;
+            count *= PREFIX_GROWTH;
         }
-        rest
+        candidates
     }
 
-    /// The operations of `rest` that are needed, given that `kept` and `rest` together fail. `is_changed` indicates
+    /// The operations of `candidates` that are needed, given that `kept` and `candidates` together fail. `is_changed` indicates
     /// whether `kept` alone might fail.
-    fn needed(&mut self, kept: &[usize], is_changed: bool, rest: &[usize]) -> Vec<usize> {
-        if rest.is_empty() {
+    fn needed(&mut self, kept: &[usize], is_changed: bool, candidates: &[usize]) -> Vec<usize> {
+        if candidates.is_empty() {
             return Vec::new();
         }
         if is_changed {
             let fails = self.fails(kept);
-            self.is_sure &= fails.is_some();
+            self.is_minimal &= fails.is_some();
             if fails == Some(true) {
                 return Vec::new();
             }
         }
-        if let [only] = rest {
+        if let [only] = candidates {
             return vec![*only];
         }
         if self.effort == 0 {
-            self.is_sure = false;
-            return rest.to_vec();
+            self.is_minimal = false;
+            return candidates.to_vec();
         }
-        let (first, second) = rest.split_at(rest.len() / 2);
+        let (first, second) = candidates.split_at(candidates.len() / 2);
         let with_first = [kept, first].concat();
-        let of_second = self.needed(&with_first, true, second);
-        let with_second = [kept, &of_second].concat();
-        let of_first = self.needed(&with_second, !of_second.is_empty(), first);
-        [of_first, of_second].concat()
+        let needed_in_second = self.needed(&with_first, true, second);
+        let with_second = [kept, &needed_in_second].concat();
+        let needed_in_first = self.needed(&with_second, !needed_in_second.is_empty(), first);
+        [needed_in_first, needed_in_second].concat()
     }
 
     /// Whether no order contains these operations; `None` if deciding would take too much work.
@@ -109,16 +108,16 @@ impl<M: Model> Blame<'_, M> {
         if self.effort == 0 {
             return None;
         }
-        for place in kept {
-            self.is_kept[*place] = true;
+        for index in kept {
+            self.is_kept[*index] = true;
         }
         let all = (0..).zip(self.history).zip(&self.is_kept);
         let parts =
-            all.filter_map(|((place, operation), is_kept)| Some(Part::new(operation.as_ref()?, *is_kept, place)));
-        let work_max = self.effort.min(self.try_max);
+            all.filter_map(|((index, operation), is_kept)| Some(Part::new(operation.as_ref()?, *is_kept, index)));
+        let work_max = self.effort.min(self.search_work_max);
         let Found { ending, work, .. } = solve_parts(self.model, parts.collect(), &self.limits, work_max);
-        for place in kept {
-            self.is_kept[*place] = false;
+        for index in kept {
+            self.is_kept[*index] = false;
         }
         self.effort -= work.min(self.effort);
         match ending {

@@ -7,8 +7,8 @@ use super::Model;
 pub struct Operation<M: Model> {
     /// The calling client. For display only; a client can call again before it gets a response.
     pub client: u64,
-    /// When: in any unit, such as the line of a log. An operation comes before another when it
-    /// returned earlier than the other was called; at the same time, they overlap.
+    /// The time of the call, in any unit, such as a log's line number. An operation precedes another if it returned
+    /// strictly before the other was called. Equal times count as overlapping.
     pub called: u64,
     /// The request.
     pub input: M::Input,
@@ -38,9 +38,10 @@ pub struct Answer<O> {
 pub struct Part<'a, M: Model> {
     /// The request and its response.
     pub operation: &'a Operation<M>,
-    /// Whether it has to have taken effect by its return. Otherwise it may have, before its return
-    /// and with its answer, or not at all; one without an answer is of that kind.
+    /// Whether the operation is required to take effect by its return. An optional one either takes effect before its
+    /// return, with its recorded answer, or not at all. Unanswered operations are always optional.
     pub is_needed: bool,
+    /// The operation's index in the history.
     pub(super) place: u32,
 }
 
@@ -74,7 +75,7 @@ pub(super) fn until_return<M: Model>(history: &[Operation<M>], last: usize) -> V
     (0..history.len()).map(cut).collect()
 }
 
-/// One operation of [`until_return`].
+/// The operation at index `place`, as it was known when `last` returned; `None` if it had not been called by then.
 pub(super) fn until<M: Model>(history: &[Operation<M>], place: usize, last: usize) -> Option<Operation<M>> {
     let end = history[last].returned().map(|at| (at, last));
     let operation = &history[place];
@@ -87,8 +88,8 @@ pub(super) fn until<M: Model>(history: &[Operation<M>], place: usize, last: usiz
     })
 }
 
-/// An instant for each operation of an order, at which it can have taken effect: not before its
-/// call, not after its return, and none before the one in front of it.
+/// A linearization point for each operation of `order`. Each lies between its operation's call and return, and the
+/// points never decrease.
 pub fn instants<M: Model>(history: &[Operation<M>], order: &[usize]) -> Vec<u64> {
     let mut latest = 0;
     let instant = |operation: &usize| {

@@ -1,24 +1,23 @@
 //! Resource limits for a check.
 
-/// The default limit on configurations explored.
+/// The default limit on explored configurations, which are the states of the search.
 pub const LIMIT_DEFAULT: u64 = 5_000_000;
 
-/// How much work, in single steps of the search, finding where a history fails takes at most; and
-/// finding why.
+/// The default for [`Limits::effort`], in search steps.
 const EFFORT: u64 = 10_000_000;
-/// In a long history it takes so much for each operation.
-const EFFORT_EACH: u64 = 1_000;
+/// The least effort per operation, which raises the budget of a long history.
+const EFFORT_PER_OPERATION: u64 = 1_000;
 
 /// The resource limits of a check.
 pub struct Limits<'a> {
     /// How many configurations are explored for each key.
     pub configurations: u64,
-    /// How many bytes they may take for each key, about.
+    /// The approximate limit on the memory of one key's search.
     pub bytes: u64,
-    /// Asked now and then: whether it is time to give up.
+    /// Polled during the search. Returns true once time has run out.
     pub is_late: &'a dyn Fn() -> bool,
-    /// How much work it may be to find where a history fails; and to find why. More in a long one; 0 for
-    /// not looking.
+    /// The budget, in search steps, for finding where a history fails, and again for finding why. A long history gets
+    /// more. Zero turns both off.
     pub effort: u64,
     /// Called once, as soon as the history is known to fail. The search for the explanation follows.
     pub on_failure: &'a dyn Fn(),
@@ -29,9 +28,9 @@ pub struct Limits<'a> {
 pub enum Bound {
     /// The configuration limit.
     Configurations,
-    /// So much memory.
+    /// The memory limit.
     Memory,
-    /// So much time.
+    /// The time limit.
     Time,
 }
 
@@ -41,9 +40,13 @@ impl Limits<'_> {
         Self { configurations, bytes: u64::MAX, is_late: &|| false, effort: EFFORT, on_failure: &|| () }
     }
 
-    /// For finding out more of a history that fails: the effort alone counts, and the clock.
+    /// The limits for explaining a failure in a history of this length: effort replaces the limit on configurations.
     pub(super) fn of_explanation(&self, operations: usize) -> Self {
-        let enough = EFFORT_EACH * operations as u64;
-        Self { configurations: u64::MAX, effort: if self.effort == 0 { 0 } else { self.effort.max(enough) }, ..*self }
+        let effort_min = EFFORT_PER_OPERATION * operations as u64;
+        Self {
+            configurations: u64::MAX,
+            effort: if self.effort == 0 { 0 } else { self.effort.max(effort_min) },
+            ..*self
+        }
     }
 }

@@ -5,6 +5,10 @@ use std::fmt::Debug;
 use std::hash::Hash;
 
 /// A sequential object: an operation's response in a given state, and the resulting state.
+///
+/// Only `start` and `apply` are required. The other methods are hints that prune or measure the search, and their
+/// defaults are always correct. An *unanswered* operation, such as one that timed out, may take effect at any time
+/// after its call, or never.
 pub trait Model: Clone + Debug {
     /// A request.
     type Input: Clone + Ord + Debug;
@@ -20,15 +24,15 @@ pub trait Model: Clone + Debug {
     /// acquiring a lock that is already held.
     fn apply(&self, state: &Self::State, input: &Self::Input) -> Option<(Self::State, Self::Output)>;
 
-    /// True only for operations that, with this answer, leave every state as it was. They are
-    /// placed as soon as they fit, since that takes nothing from the others.
+    /// Whether an operation with this input and output is read-only in every state. The search applies such an
+    /// operation as soon as its output matches, since that cannot hinder any other.
     fn observes(&self, input: &Self::Input, output: &Self::Output) -> bool {
         let _ = (input, output);
         false
     }
 
-    /// False only when an operation that need not take effect and leads to this state may as well be
-    /// left out: nothing that was answered can come of it.
+    /// Whether an optional operation that leads to the state `to` is worth trying. May be false only if no recorded
+    /// response can depend on it, as with a write of a value that is never read.
     fn helps(&self, input: &Self::Input, to: &Self::State) -> bool {
         let _ = (input, to);
         true
@@ -55,14 +59,14 @@ pub trait Model: Clone + Debug {
         true
     }
 
-    /// False only if this state can be distinguished from others solely by an operation that
-    /// [observes](Model::observes).
+    /// Whether `state` can matter to a later update, as a register's value does to a compare-and-set. May be false only
+    /// if nothing but [read-only](Model::observes) operations can distinguish it from other states.
     fn feeds(&self, state: &Self::State) -> bool {
         let _ = state;
         true
     }
 
-    /// How many bytes a state takes beside its own size, about.
+    /// The approximate heap memory of a state, in bytes.
     fn weight(&self, state: &Self::State) -> usize {
         let _ = state;
         0

@@ -10,7 +10,8 @@ pub(super) struct Done {
     pub operation: u32,
     pub called: u64,
     pub returned: u64,
-    /// Its bit. Operations that overlap have different ones; later ones use them again.
+    /// Its index in the search's bit set of applied operations. Overlapping operations have different bits, and later
+    /// ones reuse them.
     pub bit: u32,
     pub input: u32,
     pub output: u32,
@@ -34,10 +35,10 @@ pub(super) struct Class {
 pub(super) struct Plan {
     /// Answered operations, in order of their returns.
     pub done: Vec<Done>,
-    /// Those with each bit, as places in `done`, in order.
+    /// For each bit, the operations that use it, as ascending indices into `done`.
     pub by_bit: Vec<Vec<u32>>,
     pub classes: Vec<Class>,
-    /// How many of `done` there are up to the last that has to take effect.
+    /// One past the index in `done` of the last required operation. The search succeeds when it gets there.
     pub end: u32,
 }
 
@@ -65,31 +66,35 @@ impl Plan {
             }
         }
         let useful_until = |input| numbered.model().useful_until(numbered.input_of(input));
-        Self::of(done, unanswered, &useful_until)
+        Self::from_operations(done, unanswered, &useful_until)
     }
 
-    /// Apart from [`Plan::new`], so that it is not compiled for each model.
-    fn of(mut done: Vec<Done>, mut unanswered: Vec<(u32, u64, u32)>, useful_until: &dyn Fn(u32) -> u64) -> Self {
+    /// The non-generic part of [`Plan::new`]. Each of `unanswered` is (input, call time, index in the history).
+    fn from_operations(
+        mut done: Vec<Done>,
+        mut unanswered: Vec<(u32, u64, u32)>,
+        useful_until: &dyn Fn(u32) -> u64,
+    ) -> Self {
         done.sort_by_key(|one| (one.returned, one.operation));
         unanswered.sort_unstable();
-        let class = |same: &[(u32, u64, u32)]| Class {
-            input: same[0].0,
-            useful_until: useful_until(same[0].0),
-            calls: same.iter().map(|one| (one.1, one.2)).collect(),
+        let class = |same_input: &[(u32, u64, u32)]| Class {
+            input: same_input[0].0,
+            useful_until: useful_until(same_input[0].0),
+            calls: same_input.iter().map(|&(_, called, index)| (called, index)).collect(),
         };
         let classes = unanswered.chunk_by(|one, other| one.0 == other.0);
         let last = done.iter().rposition(|one| one.is_needed);
         Self {
-            by_bit: give_bits(&mut done),
+            by_bit: assign_bits(&mut done),
             done,
             classes: classes.map(class).collect(),
             end: last.map_or(0, |last| last as u32 + 1),
         }
     }
 
-    /// The answered operations, in order of their returns, that can take effect when the first
-    /// `next` have and the others had not returned: those called by the return of `next`.
-    /// `cursors` keeps a position in each list of `by_bit` between calls, because the search moves in small steps.
+    /// Fills `open` with the ascending indices of the operations that can take effect next: those from `done[next]` on
+    /// that were called by its return. `cursors` keeps a position in each list of `by_bit` between calls, because the
+    /// search moves in small steps.
     pub fn open(&self, next: u32, cursors: &mut [usize], open: &mut Vec<u32>) {
         open.clear();
         let Some(until) = self.done.get(next as usize).map(|one| one.returned) else {
@@ -123,13 +128,13 @@ impl Plan {
     }
 }
 
-/// Gives each operation a bit that none has that overlaps it, with as few bits as can be.
-fn give_bits(done: &mut [Done]) -> Vec<Vec<u32>> {
+/// Assigns as few bits as possible, so that overlapping operations differ (interval colouring). Returns `by_bit`.
+fn assign_bits(done: &mut [Done]) -> Vec<Vec<u32>> {
     // The last return of each bit, and the bit, in order. Returns come in order too, so new ones go to the end.
     let mut ends: Vec<(u64, u32)> = Vec::new();
     let mut by_bit: Vec<Vec<u32>> = Vec::new();
     for (place, one) in (0..).zip(done) {
-        // Of those that are free, the last to become so: the others serve operations that were called earlier.
+        // Reuse the bit that became free last, which keeps the others for operations with earlier calls.
         let free = ends.partition_point(|end| end.0 < one.called);
         one.bit = match free.checked_sub(1) {
             Some(last) => ends.remove(last).1,

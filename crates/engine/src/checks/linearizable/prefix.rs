@@ -6,7 +6,7 @@ use super::{Limits, Model, Operation, Part};
 
 /// Where a history stops being linearizable.
 pub(super) struct Prefix {
-    /// The operation with whose return it does.
+    /// The operation at whose return the history first fails.
     pub stuck: usize,
     /// An order of the preceding operations. If a shorter prefix may fail, it covers only those that were ordered.
     pub order: Vec<usize>,
@@ -20,14 +20,14 @@ pub(super) struct Prefix {
 /// fails, so binary search finds it.
 pub(super) fn longest<M: Model>(model: &M, history: &[Operation<M>], found: Stuck, limits: &Limits<'_>) -> Prefix {
     let mut returns: Vec<(u64, usize)> =
-        (0..).zip(history).filter_map(|(place, one)| Some((one.returned()?, place))).collect();
+        (0..).zip(history).filter_map(|(index, one)| Some((one.returned()?, index))).collect();
     returns.sort_unstable();
-    let at = |operation| returns.iter().position(|one| one.1 == operation);
-    // Before `low` there is an order; up to `high`, that included, there is none.
-    let mut low = at(found.stuck).unwrap_or(0);
-    let mut high = at(found.last).unwrap_or(returns.len() - 1);
+    let return_rank = |operation| returns.iter().position(|one| one.1 == operation);
+    // Invariant: the history is linearizable before `returns[low]`, and fails by `returns[high]`.
+    let mut low = return_rank(found.stuck).unwrap_or(0);
+    let mut high = return_rank(found.last).unwrap_or(returns.len() - 1);
     let mut order = found.order;
-    // Most often it ends right where the search did, or with the answer that was seen to be wrong.
+    // Probe the likeliest point first: where the search got stuck or, if it ordered nothing, just before `high`.
     let mut middle = match order.is_empty() && high > low {
         true => high - 1,
         false => low,
@@ -35,8 +35,9 @@ pub(super) fn longest<M: Model>(model: &M, history: &[Operation<M>], found: Stuc
     let limits = limits.of_explanation(history.len());
     let mut effort = limits.effort;
     while low < high {
-        let cut = until_return(history, returns[middle].1);
-        let parts = (0..).zip(&cut).filter_map(|(place, operation)| Some(Part::new(operation.as_ref()?, true, place)));
+        let prefix = until_return(history, returns[middle].1);
+        let parts =
+            (0..).zip(&prefix).filter_map(|(index, operation)| Some(Part::new(operation.as_ref()?, true, index)));
         let Found { ending, work, .. } = solve_parts(model, parts.collect(), &limits, effort);
         effort -= work.min(effort);
         match ending {

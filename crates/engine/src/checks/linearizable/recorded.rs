@@ -1,4 +1,4 @@
-//! Histories from the trace of a run.
+//! Extracts the clients' history from a run's trace, and checks it for linearizability.
 
 use super::register::{Input, Output, Register};
 use super::{Answer, Model, Operation, Report, Value, check_by_key};
@@ -7,7 +7,7 @@ use crate::sim::{NodeId, Protocol, Record, What};
 use core::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// An operation with the key that it is about and the record of its call.
+/// A request translated for the checker, as its key and the model's input; `None` leaves it out of the history.
 pub type Asked<K, I> = Option<(K, I)>;
 
 /// The outcome that a reply reports for its operation.
@@ -21,16 +21,16 @@ pub enum Told<O> {
     Failed,
 }
 
-/// The operations that clients asked for in a run, as a history with the key of each. `asked` and
-/// `answered` translate the protocol's requests and replies; a request that gives `None` is left
+/// The operations that clients asked for in a run, as a history with the key of each. `to_input` and
+/// `to_output` translate the protocol's requests and replies; a request that gives `None` is left
 /// out. Times are the numbers of records, so that they name the moments on the page.
 ///
 /// The trace lists a handler's calls before its replies. An answer therefore takes the time of its handler, so that it
 /// precedes the queued request that it releases. An answer to a call of the same handler keeps its own time.
 pub fn recorded<'a, P: Protocol, M: Model, K>(
     records: impl IntoIterator<Item = &'a Record<P>>,
-    asked: impl Fn(&P::Request) -> Asked<K, M::Input>,
-    answered: impl Fn(&P::Reply) -> Told<M::Output>,
+    to_input: impl Fn(&P::Request) -> Asked<K, M::Input>,
+    to_output: impl Fn(&P::Reply) -> Told<M::Output>,
 ) -> (Vec<Operation<M>>, Vec<K>) {
     let mut history: Vec<(Operation<M>, K)> = Vec::new();
     let mut calls = Calls::default();
@@ -40,20 +40,20 @@ pub fn recorded<'a, P: Protocol, M: Model, K>(
             What::Invoked { node, op, request } => {
                 // A client whose disk was wiped restarts its numbering: its earlier request stays unanswered.
                 calls.end(*node, *op);
-                if let Some((key, input)) = asked(request) {
+                if let Some((key, input)) = to_input(request) {
                     calls.begin(*node, *op, history.len());
                     let operation = Operation { client: u64::from(node.0), called: at, input, answer: None };
                     history.push((operation, key));
                 }
             }
             What::Replied { node, op, reply } => {
-                let Some(place) = calls.end(*node, *op) else {
+                let Some(index) = calls.end(*node, *op) else {
                     continue;
                 };
-                let operation = &mut history[place].0;
+                let operation = &mut history[index].0;
                 let handler = record.cause.map(|cause| u64::from(cause.0));
                 let at = handler.filter(|at| *at > operation.called).unwrap_or(at);
-                match reply.as_ref().map_or(Told::Nothing, &answered) {
+                match reply.as_ref().map_or(Told::Nothing, &to_output) {
                     Told::Answer(output) => operation.answer = Some(Answer { at, output }),
                     Told::Nothing => {}
                     Told::Failed => calls.fail(operation.called),
@@ -71,13 +71,13 @@ pub fn recorded<'a, P: Protocol, M: Model, K>(
 struct Calls {
     /// The place in the history of each call that waits, by its client and number.
     waiting: BTreeMap<(NodeId, u64), usize>,
-    /// The times of those that failed.
+    /// The call times of the operations that are known to have had no effect.
     failed: BTreeSet<u64>,
 }
 
 impl Calls {
-    fn begin(&mut self, client: NodeId, op: u64, place: usize) {
-        self.waiting.insert((client, op), place);
+    fn begin(&mut self, client: NodeId, op: u64, index: usize) {
+        self.waiting.insert((client, op), index);
     }
 
     fn end(&mut self, client: NodeId, op: u64) -> Option<usize> {
@@ -120,34 +120,35 @@ pub fn judged_register<P>(records: &mut dyn Iterator<Item = &Record<P>>, limit: 
 where
     P: Protocol<Request = register::Command, Reply = register::Reply>,
 {
-    let asked = |command: &register::Command| Some(register_input(command));
-    judged_by_key(&recorded(records, asked, register_output), limit)
+    let to_input = |command: &register::Command| Some(register_input(command));
+    check_register_history(&recorded(records, to_input, register_output), limit)
 }
 
 /// Not generic, so that the checker is compiled once for all protocols of a register.
 #[inline(never)]
-fn judged_by_key(history: &(Vec<Operation<Register>>, Vec<register::Key>), limit: u64) -> Judged {
+fn check_register_history(history: &(Vec<Operation<Register>>, Vec<register::Key>), limit: u64) -> Judged {
     judged(&Register::default(), history, limit)
 }
 
-/// A history of a run that was checked.
+/// The result of checking a run's history.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Judged {
     /// The result of the check. It identifies operations by their index in `calls`.
     pub report: Report,
     /// The number of the record of each operation's call.
     pub calls: Vec<u64>,
-    /// How many of them have no known end.
+    /// How many operations have an unknown outcome.
     pub unknown: usize,
 }
 
 /// Checks the recorded history, exploring at most `limit` configurations per key.
 pub fn judged<M: Model, K: Ord>(model: &M, (history, keys): &(Vec<Operation<M>>, Vec<K>), limit: u64) -> Judged {
     let ranks = ranks(keys.len(), &|one, other| keys[one].cmp(&keys[other]));
-    judged_by_rank(model, history, &ranks, limit)
+    check_ranked(model, history, &ranks, limit)
 }
 
-/// For each of so many keys a number, in the order of the keys. The checker is then compiled once for each model.
+/// The rank of each of `count` keys; equal keys share a rank. With ranks for keys, the checker is compiled once per
+/// model and not once per key type.
 fn ranks(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let order = super::sorting::order(count, compare);
     let mut ranks = vec![0; count];
@@ -157,7 +158,7 @@ fn ranks(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize>
     ranks
 }
 
-fn judged_by_rank<M: Model>(model: &M, history: &[Operation<M>], ranks: &[usize], limit: u64) -> Judged {
+fn check_ranked<M: Model>(model: &M, history: &[Operation<M>], ranks: &[usize], limit: u64) -> Judged {
     Judged {
         report: check_by_key(model, history, ranks, limit),
         calls: history.iter().map(|operation| operation.called).collect(),

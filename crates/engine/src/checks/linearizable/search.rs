@@ -1,22 +1,21 @@
-//! The search for an order.
+//! The search for a linearization of one object's history.
+//!
+//! A *configuration* is a set of applied operations with the resulting state. An answered operation is *open* if it was
+//! called by the earliest return that the search has yet to pass. An operation is *optional* if it is unanswered, or is
+//! left out on trial while a failure is explained. Unanswered operations with equal inputs form a *class*. States,
+//! inputs and outputs are interned as `u32`.
 //!
 //! The search is depth-first over configurations, with a stack of moves still to be tried. It prunes any move that
 //! cannot be the only way forward from a configuration:
 //!
-//! - An operation that changes nothing and fits the state takes effect at once: taking it out of any
-//!   later place and putting it here leaves the rest as it is.
-//! - Of open operations that ask and answer the same, only the first to return is tried: in any order
-//!   that has another one here, the two can change places. An operation without an answer is the last
-//!   to return.
-//! - An operation that need not take effect has to be of use to what comes right behind it: when that
-//!   would give the same without it, it can be left out. So can one that changes nothing, and one
-//!   that leads to a state of which nothing can come that was answered ([`Model::helps`]).
+//! - A read-only operation whose output matches the state is applied at once, since that affects no other.
+//! - Of open operations with equal input and output, only the first to return is tried, since they can swap positions.
+//!   An unanswered operation counts as returning last.
+//! - An optional operation is skipped if the next operation has the same result without it, if it changes nothing, or
+//!   if no response can depend on the state after it ([`Model::helps`]).
 //! - An operation without an answer that can wait ([`Model::defers`]) is tried only where it serves an open one.
-//! - A configuration is not entered when one was met with the same state and the same answered
-//!   operations that had used fewer of those without an answer: it can do all that this one can.
-//!
-//! Operations that need not take effect are those without an answer and, in the search for why a
-//! history fails, those that are left out to see whether it fails all the same.
+//! - A configuration is skipped if a visited one dominates it: same state and answered operations, and fewer unanswered
+//!   ones used up.
 //!
 //! An order that breaks such a rule can be changed, without getting longer, into one that keeps it;
 //! so when there is an order at all, a shortest one is found.
@@ -74,7 +73,7 @@ pub(super) fn solve_parts<M: Model>(
     work_max: u64,
 ) -> Found {
     let preparation = PART_WORK * parts.len() as u64;
-    if let Some(stuck) = stuck_at_sight(model, &parts) {
+    if let Some(stuck) = obvious_failure(model, &parts) {
         return Found { ending: Ending::Stuck(stuck), explored: 0, work: preparation };
     }
     if let Some(order) = model.evident(&parts) {
@@ -93,8 +92,8 @@ pub(super) fn solve_parts<M: Model>(
     search.run()
 }
 
-/// Where a history with an answer that no order can give ends at the latest.
-fn stuck_at_sight<M: Model>(model: &M, parts: &[Part<'_, M>]) -> Option<Stuck> {
+/// Detects failure without a search, if the model finds a response that is impossible in any order.
+fn obvious_failure<M: Model>(model: &M, parts: &[Part<'_, M>]) -> Option<Stuck> {
     let absurd = model.absurd(parts);
     absurd.first()?;
     let returned = |part: &&Part<'_, M>| (part.operation.returned(), part.place);
@@ -113,8 +112,8 @@ enum Candidate {
     Done(u32),
     /// The next of a class without answers.
     Pending(u32),
-    /// Nothing: the first to return need not take effect, and does not.
-    Pass,
+    /// Skip the next operation to return, which is optional.
+    Skip,
 }
 
 /// A move that is still to be tried.
@@ -124,21 +123,22 @@ struct Move {
     step: u32,
     /// The number of steps that this move and those below it on the stack may need.
     kept: u32,
-    act: Candidate,
+    candidate: Candidate,
 }
 
 /// A configuration whose moves are looked for.
 #[derive(Default)]
-struct Spot {
+struct Expansion {
     from: u32,
     /// The state before the last optional operation on the path from the configuration being expanded.
     before: Option<u32>,
     /// The last step on the way to it.
     step: u32,
     /// The inputs of the answered operations that fit the state, and whether each is required.
-    met: Vec<(u32, bool)>,
-    /// The configurations of this expansion, each as its `from`, `before` and `step`.
-    wave: Vec<(u32, Option<u32>, u32)>,
+    matched: Vec<(u32, bool)>,
+    /// The breadth-first queue of configurations reached by optional operations, each as its `from`, `before` and
+    /// `step`.
+    frontier: Vec<(u32, Option<u32>, u32)>,
 }
 
 /// The operations applied on the path to a configuration, linked from last to first.
@@ -148,18 +148,18 @@ struct Step {
 }
 
 const NO_STEP: u32 = u32::MAX;
-/// A step that was not taken before is so much more work than looking one up.
+/// The work of computing a model's transition, where a cached one costs 1.
 const STEP_WORK: u64 = 20;
-/// So much work it is to make one operation ready for the search.
+/// The work of preparing one operation for the search.
 const PART_WORK: u64 = 4;
 /// Time and memory are checked once per this many checks of the other bounds.
-const LOOKS: u32 = 1 << 10;
+const SLOW_CHECK_INTERVAL: u32 = 1 << 10;
 
 struct Search<'a> {
     plan: &'a Plan,
     space: &'a mut dyn Space,
     limits: &'a Limits<'a>,
-    looks: u32,
+    bound_checks: u32,
     /// The bound that was reached.
     reached: Option<Bound>,
     work_max: u64,
@@ -175,7 +175,7 @@ struct Search<'a> {
     near: Vec<u32>,
     near_range: Range<usize>,
     /// Buffers that every expansion reuses.
-    spot: Spot,
+    expansion: Expansion,
     /// The furthest return that was met, and the last step on the way to it.
     furthest: (u32, u32),
 }
@@ -187,7 +187,7 @@ impl<'a> Search<'a> {
             plan,
             space,
             limits,
-            looks: 0,
+            bound_checks: 0,
             reached: None,
             work_max: u64::MAX,
             work: 0,
@@ -199,14 +199,14 @@ impl<'a> Search<'a> {
             cursors: vec![0; plan.by_bit.len()],
             near: Vec::new(),
             near_range: 0..0,
-            spot: Spot::default(),
+            expansion: Expansion::default(),
             furthest: (0, NO_STEP),
         }
     }
 
     fn run(mut self) -> Found {
         let mut ended = self.arrive(NO_STEP);
-        while ended.is_none() && !self.is_spent() {
+        while ended.is_none() && !self.has_reached_bound() {
             let Some(next) = self.moves.pop() else {
                 break;
             };
@@ -230,14 +230,14 @@ impl<'a> Search<'a> {
     }
 
     /// Whether a bound was reached: the search then ends.
-    fn is_spent(&mut self) -> bool {
-        self.looks = self.looks.wrapping_add(1);
+    fn has_reached_bound(&mut self) -> bool {
+        self.bound_checks = self.bound_checks.wrapping_add(1);
         if self.reached.is_some() {
             return true;
         }
         if self.seen.count() > self.limits.configurations || self.work() > self.work_max {
             self.reached = Some(Bound::Configurations);
-        } else if self.looks.is_multiple_of(LOOKS) {
+        } else if self.bound_checks.is_multiple_of(SLOW_CHECK_INTERVAL) {
             let stacks = size_of_val(&self.steps[..]) + size_of_val(&self.moves[..]);
             let bytes = stacks as u64 + self.seen.bytes() + self.space.bytes();
             if bytes > self.limits.bytes {
@@ -261,7 +261,7 @@ impl<'a> Search<'a> {
         let kept = next.kept.max(self.furthest.1.wrapping_add(1));
         self.steps.truncate(kept as usize);
         self.seen.load(next.from, &mut self.config);
-        let (input, operation) = match next.act {
+        let (input, operation) = match next.candidate {
             Candidate::Done(one) => {
                 let one = &self.plan.done[one as usize];
                 self.config.take(one.bit);
@@ -273,7 +273,7 @@ impl<'a> Search<'a> {
                 let class = &self.plan.classes[class as usize];
                 (class.input, class.calls[uses as usize].1)
             }
-            Candidate::Pass => {
+            Candidate::Skip => {
                 self.config.next += 1;
                 return self.arrive(next.step);
             }
@@ -287,8 +287,8 @@ impl<'a> Search<'a> {
     /// Enters the current configuration, after the step `before` and any operations that can safely
     /// be applied now. Returns the last step if nothing is left to do.
     fn arrive(&mut self, before: u32) -> Option<u32> {
-        let step = self.settle(before);
-        self.forget();
+        let step = self.apply_reads(before);
+        self.forget_expired_classes();
         if self.config.next >= self.plan.end {
             return Some(step);
         }
@@ -303,7 +303,7 @@ impl<'a> Search<'a> {
 
     /// Lets every open operation take effect that fits and changes nothing, and goes on to the first
     /// return whose operation has not taken effect. Returns the last step.
-    fn settle(&mut self, mut step: u32) -> u32 {
+    fn apply_reads(&mut self, mut step: u32) -> u32 {
         loop {
             while let Some(first) = self.plan.done.get(self.config.next as usize) {
                 if !self.config.has(first.bit) {
@@ -316,7 +316,7 @@ impl<'a> Search<'a> {
             let before = step;
             for place in 0..self.open.len() {
                 let one = &self.plan.done[self.open[place] as usize];
-                if self.is_fit(self.config.state, one) {
+                if self.is_matching_read(self.config.state, one) {
                     self.config.take(one.bit);
                     step = self.step_after(step, one.operation);
                 }
@@ -327,8 +327,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Forgets how often those were used that are of no use any more: it makes no difference.
-    fn forget(&mut self) {
+    /// Drops the use counts of classes that can no longer be useful, so that more configurations compare equal.
+    fn forget_expired_classes(&mut self) {
         if let Some(next) = self.plan.done.get(self.config.next as usize) {
             let classes = &self.plan.classes;
             let is_useful = |class: u32| classes[class as usize].useful_until >= next.returned;
@@ -336,8 +336,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Whether it changes nothing and fits this state, and has not taken effect.
-    fn is_fit(&mut self, state: u32, one: &Done) -> bool {
+    /// Whether `one` is read-only, is not yet applied, and gives its recorded output in `state`.
+    fn is_matching_read(&mut self, state: u32, one: &Done) -> bool {
         let is_open = one.observes && !self.config.has(one.bit);
         is_open && self.step(state, one.input).is_some_and(|(_, output)| output == one.output)
     }
@@ -346,62 +346,62 @@ impl<'a> Search<'a> {
     /// with the fewest optional operations come first and are tried first.
     fn expand(&mut self, node: u32, step: u32) {
         let older = self.moves.len();
-        let mut spot = std::mem::take(&mut self.spot);
-        spot.wave.clear();
-        spot.wave.push((node, None, step));
+        let mut expansion = std::mem::take(&mut self.expansion);
+        expansion.frontier.clear();
+        expansion.frontier.push((node, None, step));
         let mut place = 0;
-        while let Some(next) = spot.wave.get(place).copied() {
+        while let Some(next) = expansion.frontier.get(place).copied() {
             place += 1;
-            (spot.from, spot.before, spot.step) = next;
-            spot.met.clear();
-            self.seen.load(spot.from, &mut self.config);
+            (expansion.from, expansion.before, expansion.step) = next;
+            expansion.matched.clear();
+            self.seen.load(expansion.from, &mut self.config);
             let first = self.plan.done.get(self.config.next as usize);
             if first.is_some_and(|first| !first.is_needed) {
-                self.offer(&spot, Candidate::Pass);
+                self.push_move(&expansion, Candidate::Skip);
             }
-            self.answered_moves(&mut spot);
-            if self.is_spent() {
+            self.answered_moves(&mut expansion);
+            if self.has_reached_bound() {
                 return;
             }
-            self.pending_moves(&mut spot);
+            self.pending_moves(&mut expansion);
         }
         self.moves[older..].reverse();
         for added in &mut self.moves[older..] {
             added.kept = self.steps.len() as u32;
         }
-        self.spot = spot;
+        self.expansion = expansion;
     }
 
     /// Adds a move. `expand` sets its `kept` once all steps of the expansion exist.
-    fn offer(&mut self, spot: &Spot, act: Candidate) {
-        self.moves.push(Move { from: spot.from, step: spot.step, kept: 0, act });
+    fn push_move(&mut self, expansion: &Expansion, candidate: Candidate) {
+        self.moves.push(Move { from: expansion.from, step: expansion.step, kept: 0, candidate });
     }
 
     /// The answered operations that can take effect now, in order of their returns.
-    fn answered_moves(&mut self, spot: &mut Spot) {
+    fn answered_moves(&mut self, expansion: &mut Expansion) {
         for place in 0..self.open.len() {
             let at = self.open[place];
             let one = &self.plan.done[at as usize];
             // In a given state, all fitting operations with the same input have the same response.
-            let is_met = |(input, is_needed): &(u32, bool)| *input == one.input && (*is_needed || !one.is_needed);
-            if self.config.has(one.bit) || spot.met.iter().any(is_met) {
+            let is_covered = |(input, is_needed): &(u32, bool)| *input == one.input && (*is_needed || !one.is_needed);
+            if self.config.has(one.bit) || expansion.matched.iter().any(is_covered) {
                 continue;
             }
             let result = self.step(self.config.state, one.input);
             if result.is_none_or(|(_, output)| output != one.output) {
                 continue;
             }
-            spot.met.push((one.input, one.is_needed));
+            expansion.matched.push((one.input, one.is_needed));
             if !one.is_needed {
-                self.try_needless(spot, Candidate::Done(at), (one.input, one.operation), at == self.config.next);
-            } else if spot.before.is_none_or(|at| self.step(at, one.input) != result) {
-                self.offer(spot, Candidate::Done(at));
+                self.try_optional(expansion, Candidate::Done(at), (one.input, one.operation), at == self.config.next);
+            } else if expansion.before.is_none_or(|at| self.step(at, one.input) != result) {
+                self.push_move(expansion, Candidate::Done(at));
             }
         }
     }
 
     /// Operations without an answer that can take effect now.
-    fn pending_moves(&mut self, spot: &mut Spot) {
+    fn pending_moves(&mut self, expansion: &mut Expansion) {
         let next = self.config.next as usize;
         if !self.near_range.contains(&next) {
             self.near_range = self.plan.classes_near(next, &mut self.near);
@@ -415,13 +415,13 @@ impl<'a> Search<'a> {
                 continue;
             }
             let call = one.calls.get(self.config.uses(class) as usize);
-            let is_met = spot.met.iter().any(|(input, _)| *input == one.input);
-            let Some(&(_, operation)) = call.filter(|call| call.0 <= until && !is_met) else {
+            let is_covered = expansion.matched.iter().any(|(input, _)| *input == one.input);
+            let Some(&(_, operation)) = call.filter(|call| call.0 <= until && !is_covered) else {
                 continue;
             };
             let is_deferred = self.space.defers(one.input);
             if !is_deferred || self.serves(one.input) {
-                self.try_needless(spot, Candidate::Pending(class), (one.input, operation), is_deferred);
+                self.try_optional(expansion, Candidate::Pending(class), (one.input, operation), is_deferred);
             }
         }
     }
@@ -435,21 +435,27 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// Lets an operation take effect that need not: as a new configuration, or as a move when
-    /// something can be observed right after, or when it `is_due`. That is the first to return, and a deferred one:
-    /// those lead towards an answer, so following one at a time spares listing all their combinations.
-    fn try_needless(&mut self, spot: &mut Spot, act: Candidate, (input, operation): (u32, u32), is_due: bool) {
+    /// Tries an optional operation. It becomes a move if an open read can observe its result, or if it `is_due`;
+    /// otherwise its configuration joins the current expansion. The next operation to return is due, and so is a
+    /// deferred one: both lead towards a response, so following them singly avoids listing their combinations.
+    fn try_optional(
+        &mut self,
+        expansion: &mut Expansion,
+        candidate: Candidate,
+        (input, operation): (u32, u32),
+        is_due: bool,
+    ) {
         let state = self.config.state;
         let result = self.step(state, input);
         let Some((to, _)) = result.filter(|(to, _)| *to != state) else {
             return;
         };
-        let is_idle = spot.before.is_some_and(|at| self.step(at, input) == result);
-        if is_idle || !self.space.helps(input, to) {
+        let is_redundant = expansion.before.is_some_and(|at| self.step(at, input) == result);
+        if is_redundant || !self.space.helps(input, to) {
             return;
         }
-        if is_due || self.shows(to) {
-            self.offer(spot, act);
+        if is_due || self.is_observable(to) {
+            self.push_move(expansion, candidate);
             return;
         }
         if !self.space.feeds(to) {
@@ -457,22 +463,22 @@ impl<'a> Search<'a> {
         }
         let mut config = self.config.clone();
         config.state = to;
-        match act {
+        match candidate {
             Candidate::Done(one) => config.take(self.plan.done[one as usize].bit),
             Candidate::Pending(class) => config.use_one(class),
-            Candidate::Pass => {}
+            Candidate::Skip => {}
         }
         if let Some(node) = self.seen.enter(&config) {
-            let step = self.step_after(spot.step, operation);
-            spot.wave.push((node, Some(state), step));
+            let step = self.step_after(expansion.step, operation);
+            expansion.frontier.push((node, Some(state), step));
         }
     }
 
     /// Whether an open operation that changes nothing fits this state.
-    fn shows(&mut self, state: u32) -> bool {
+    fn is_observable(&mut self, state: u32) -> bool {
         (0..self.open.len()).any(|place| {
             let one = &self.plan.done[self.open[place] as usize];
-            self.is_fit(state, one)
+            self.is_matching_read(state, one)
         })
     }
 

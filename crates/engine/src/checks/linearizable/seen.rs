@@ -1,4 +1,7 @@
-//! The configurations that the search has met.
+//! The visited set of the linearizability search.
+//!
+//! Unanswered operations with equal inputs form a *class*. A configuration *dominates* another that differs only by
+//! having used up more of them, because it can still do all that the other can.
 
 use super::table::Table;
 
@@ -8,10 +11,9 @@ pub(super) struct Config {
     pub state: u32,
     /// All answered operations before this one, in order of their returns, have taken effect.
     pub next: u32,
-    /// The bits of those from `next` on that have.
+    /// A bit set of the answered operations from `next` on that have taken effect.
     pub taken: Vec<u64>,
-    /// How many of each class without an answer have: (class, count), in order of the classes,
-    /// without zeros.
+    /// How many unanswered operations have taken effect: (class, count), sorted by class, without zero counts.
     pub used: Vec<(u32, u32)>,
 }
 
@@ -31,14 +33,14 @@ impl Config {
     /// How many of a class have taken effect.
     pub fn uses(&self, class: u32) -> u32 {
         let found = self.used.binary_search_by_key(&class, |used| used.0);
-        found.map_or(0, |place| self.used[place].1)
+        found.map_or(0, |index| self.used[index].1)
     }
 
-    /// One more of a class.
+    /// Counts one more operation of `class` as having taken effect.
     pub fn use_one(&mut self, class: u32) {
         match self.used.binary_search_by_key(&class, |used| used.0) {
-            Ok(place) => self.used[place].1 += 1,
-            Err(place) => self.used.insert(place, (class, 1)),
+            Ok(index) => self.used[index].1 += 1,
+            Err(index) => self.used.insert(index, (class, 1)),
         }
     }
 }
@@ -48,13 +50,13 @@ struct Node {
     key: u32,
     /// The end of its entries in `Seen::used`. They follow those of the previous node.
     used_end: u32,
-    /// The one met before with the same key.
-    twin: u32,
+    /// The previous node with the same key, or `NONE`.
+    same_key: u32,
 }
 
 const NONE: u32 = u32::MAX;
 
-/// All that were met, and none that another makes needless.
+/// The visited configurations. Those that differ only in `used` share a key, and form a linked list.
 pub(super) struct Seen {
     /// (state, next, bits), each kept once.
     keys: Table,
@@ -79,7 +81,7 @@ impl Seen {
         }
     }
 
-    /// How many comparisons that took.
+    /// How many dominance checks were made.
     pub fn compared(&self) -> u64 {
         self.compared
     }
@@ -95,8 +97,7 @@ impl Seen {
         (nodes + used) as u64 + self.keys.bytes()
     }
 
-    /// Keeps a configuration, and gives its number; `None` when one was met that can do all that
-    /// this one can: the same, or one that has used fewer of those without an answer.
+    /// Stores a configuration, and returns its number; `None` if a stored one equals or dominates it.
     pub fn enter(&mut self, config: &Config) -> Option<u32> {
         self.record.clear();
         let head = u64::from(config.state) << 32 | u64::from(config.next);
@@ -106,26 +107,26 @@ impl Seen {
         if is_new {
             self.heads.push(NONE);
         }
-        let mut twin = self.heads[key as usize];
-        while twin != NONE {
+        let mut same_key = self.heads[key as usize];
+        while same_key != NONE {
             self.compared += 1;
-            if is_within(self.used_of(twin), &config.used) {
+            if is_within(self.used_of(same_key), &config.used) {
                 return None;
             }
-            twin = self.nodes[twin as usize].twin;
+            same_key = self.nodes[same_key as usize].same_key;
         }
         let number = u32::try_from(self.nodes.len()).expect("memory ends before numbers do");
         self.used.extend_from_slice(&config.used);
         self.nodes.push(Node {
             key,
             used_end: u32::try_from(self.used.len()).expect("memory ends before numbers do"),
-            twin: self.heads[key as usize],
+            same_key: self.heads[key as usize],
         });
         self.heads[key as usize] = number;
         Some(number)
     }
 
-    /// The configuration of a number.
+    /// Copies the configuration with this number into `config`.
     pub fn load(&self, number: u32, config: &mut Config) {
         let node = &self.nodes[number as usize];
         let record = self.keys.record(node.key);

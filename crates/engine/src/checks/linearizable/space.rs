@@ -8,7 +8,7 @@ use std::hash::{BuildHasher, BuildHasherDefault};
 /// The search's view of a model. State 0 is the initial state.
 pub(super) trait Space {
     /// The state and response that an input produces; `None` if it cannot be executed. A response that occurs nowhere
-    /// in the history is [`STRANGE`].
+    /// in the history is [`UNKNOWN_OUTPUT`].
     fn step(&mut self, state: u32, input: u32) -> Option<(u32, u32)>;
     /// See [`Model::helps`].
     fn helps(&self, input: u32, to: u32) -> bool;
@@ -25,7 +25,8 @@ pub(super) trait Space {
 }
 
 /// The number of an answer that is none of the history's.
-pub(super) const STRANGE: u32 = u32::MAX;
+pub(super) const UNKNOWN_OUTPUT: u32 = u32::MAX;
+/// The cached (state, output) of an input that cannot be executed.
 const REFUSED: (u32, u32) = (u32::MAX, u32::MAX);
 
 /// The inputs, answers and states of one history, each kept once and known by its number.
@@ -48,16 +49,16 @@ const CACHED_MAX: usize = 1 << 14;
 const NOT_CACHED: (u64, (u32, u32)) = (u64::MAX, REFUSED);
 
 impl<'a, M: Model> Numbered<'a, M> {
-    /// Also gives the numbers of the operations' inputs, and those of the answers that there are.
+    /// Also returns the input number of every operation, and the output number of every answered operation.
     pub fn new(model: M, history: &[Part<'a, M>]) -> (Self, [Vec<u32>; 2]) {
         let inputs = history.iter().map(|part| &part.operation.input);
-        let (inputs, asked) = distinct(inputs.collect());
+        let (inputs, input_numbers) = distinct(inputs.collect());
         let mut outputs = Vec::with_capacity(history.len());
         outputs.extend(history.iter().filter_map(|part| {
             let answer = part.operation.answer.as_ref();
             answer.map(|answer| &answer.output)
         }));
-        let (outputs, answered) = distinct(outputs);
+        let (outputs, output_numbers) = distinct(outputs);
         let mut numbered = Self {
             model,
             inputs,
@@ -69,7 +70,7 @@ impl<'a, M: Model> Numbered<'a, M> {
             weight: 0,
         };
         numbered.state(numbered.model.start());
-        (numbered, [asked, answered])
+        (numbered, [input_numbers, output_numbers])
     }
 
     /// The input with the given number.
@@ -78,7 +79,7 @@ impl<'a, M: Model> Numbered<'a, M> {
     }
 
     fn output(&self, output: &M::Output) -> u32 {
-        self.outputs.binary_search(&output).map_or(STRANGE, |found| found as u32)
+        self.outputs.binary_search(&output).map_or(UNKNOWN_OUTPUT, |found| found as u32)
     }
 
     pub fn model(&self) -> &M {
@@ -108,15 +109,15 @@ impl<'a, M: Model> Numbered<'a, M> {
 
 impl<M: Model> Space for Numbered<'_, M> {
     fn step(&mut self, state: u32, input: u32) -> Option<(u32, u32)> {
-        let question = u64::from(state) << 32 | u64::from(input);
-        // Most searches are over before a large cache has paid for its making.
+        let cache_key = u64::from(state) << 32 | u64::from(input);
+        // The cache grows on demand, because most searches end before a large one would pay off.
         if self.steps > self.cache.len() as u64 && self.cache.len() < CACHED_MAX {
             self.cache = vec![NOT_CACHED; self.cache.len() * 4];
         }
-        let slot = hash(&[question]) as usize & (self.cache.len() - 1);
-        if self.cache[slot].0 != question {
+        let slot = hash(&[cache_key]) as usize & (self.cache.len() - 1);
+        if self.cache[slot].0 != cache_key {
             self.steps += 1;
-            self.cache[slot] = (question, self.apply(state, input));
+            self.cache[slot] = (cache_key, self.apply(state, input));
         }
         Some(self.cache[slot].1).filter(|result| *result != REFUSED)
     }

@@ -1,4 +1,4 @@
-//! Numbers for things: each distinct record of whole numbers gets one, counted from zero.
+//! Interning: hash tables that give each distinct item a number, counted from zero.
 
 use std::hash::Hasher;
 
@@ -10,13 +10,13 @@ pub(super) struct Index {
     count: u32,
 }
 
-const SLOTS_FEWEST: usize = 64;
+const SLOTS_MIN: usize = 64;
 
 impl Index {
     /// The number of an item, and whether it is new. Both functions take the number of a stored item.
     pub fn number(&mut self, hash: u32, is_same: &dyn Fn(u32) -> bool, hash_of: &dyn Fn(u32) -> u32) -> (u32, bool) {
         if self.count as usize >= self.slots.len() / 4 * 3 {
-            let size = SLOTS_FEWEST.max(self.slots.len() * 2);
+            let size = SLOTS_MIN.max(self.slots.len() * 2);
             self.slots.clear();
             self.slots.resize(size, 0);
             for number in 0..std::mem::take(&mut self.count) {
@@ -32,9 +32,9 @@ impl Index {
 
     fn probe(&mut self, hash: u32, is_same: &dyn Fn(u32) -> bool) -> (u32, bool) {
         let mask = u32::try_from(self.slots.len() - 1).expect("memory ends before numbers do");
-        let mut place = hash;
+        let mut position = hash;
         loop {
-            let slot = &mut self.slots[(place & mask) as usize];
+            let slot = &mut self.slots[(position & mask) as usize];
             if *slot == 0 {
                 self.count += 1;
                 *slot = hash & !mask | self.count;
@@ -44,12 +44,12 @@ impl Index {
             if (*slot ^ hash) & !mask == 0 && is_same(number) {
                 return (number, false);
             }
-            place = place.wrapping_add(1);
+            position = position.wrapping_add(1);
         }
     }
 }
 
-/// A hash table of records of one width. Nothing ever asks for its order.
+/// Interns records, which here are slices of `width` words. It is never iterated, so its order affects no result.
 pub(super) struct Table {
     width: usize,
     words: Vec<u64>,
@@ -91,11 +91,11 @@ pub(super) fn hash(record: &[u64]) -> u32 {
     mixer.finish() as u32
 }
 
-/// Multiplies and folds, word by word.
+/// A fast, unkeyed hasher: one multiplication and one xor-shift per word.
 #[derive(Default)]
 pub(super) struct Mixer(u64);
 
-const GOLDEN: u64 = 0x9e37_79b9_7f4a_7c15;
+const GOLDEN_RATIO: u64 = 0x9e37_79b9_7f4a_7c15;
 
 impl Hasher for Mixer {
     fn write(&mut self, bytes: &[u8]) {
@@ -105,7 +105,7 @@ impl Hasher for Mixer {
     }
 
     fn write_u64(&mut self, word: u64) {
-        let mixed = (self.0 ^ !word).wrapping_mul(GOLDEN);
+        let mixed = (self.0 ^ !word).wrapping_mul(GOLDEN_RATIO);
         self.0 = mixed ^ (mixed >> 32);
     }
 
@@ -114,7 +114,7 @@ impl Hasher for Mixer {
     }
 
     fn finish(&self) -> u64 {
-        self.0.wrapping_mul(GOLDEN) >> 32
+        self.0.wrapping_mul(GOLDEN_RATIO) >> 32
     }
 }
 

@@ -5,12 +5,12 @@
 //! [specification]: https://github.com/tlaplus/Examples/tree/master/specifications/Paxos
 //!
 //! # How a state is packed
-//! The messages say all, and of them little. A ballot has at most one 2a. An acceptor's highest
-//! ballot (`maxBal`) only grows, so it sends at most one 1b and one 2b in a ballot. The value of a
-//! 2b is that of its ballot's 2a. A 1b reports the acceptor's last vote before that ballot: the
-//! highest 2b that it sent in a lower one, since afterwards it sends none there any more.
-//! `maxBal`, `maxVBal` and `maxVal` follow likewise. So a bit for each 1a, 1b and 2b and the value
-//! of each 2a tell all reachable states apart.
+//! The sent messages determine the whole state, and need few bits. A ballot has at most one 2a. An acceptor's highest
+//! ballot (`maxBal`) only grows, so it sends at most one 1b and one 2b per ballot. A 2b carries the value of its
+//! ballot's 2a. A 1b reports the acceptor's highest 2b in a lower ballot, which can no longer change. `maxBal`,
+//! `maxVBal` and `maxVal` follow likewise. So a state is one bit for each 1a, 1b and 2b, and the value of each 2a.
+//!
+//! From the lowest bit up: a *column* of 1b and 2b bits for each acceptor, then the 1a bits, then the 2a values.
 
 use super::{bits, with_bits};
 use crate::explore::fingerprint::mix;
@@ -78,9 +78,9 @@ impl Paxos {
     pub fn new(acceptors: Acceptor, values: Value, ballots: Ballot, variant: Variant) -> Option<Self> {
         let value_bits = u8::BITS - values.leading_zeros();
         let paxos = Self { acceptors, values, ballots, value_bits, variant };
-        let none = acceptors == 0 || values == 0 || ballots == 0;
+        let is_empty = acceptors == 0 || values == 0 || ballots == 0;
         let all_bits = u32::from(acceptors) * paxos.column_bits() + paxos.common_bits();
-        (!none && all_bits <= u64::BITS).then_some(paxos)
+        (!is_empty && all_bits <= u64::BITS).then_some(paxos)
     }
 
     /// A bit for each 1b of an acceptor, then one for each 2b.
@@ -93,20 +93,20 @@ impl Paxos {
         u32::from(self.ballots) * (1 + self.value_bits)
     }
 
-    fn at_1a(&self, ballot: Ballot) -> u32 {
+    fn offset_1a(&self, ballot: Ballot) -> u32 {
         u32::from(self.acceptors) * self.column_bits() + u32::from(ballot)
     }
 
-    fn at_2a(&self, ballot: Ballot) -> u32 {
-        self.at_1a(self.ballots) + u32::from(ballot) * self.value_bits
+    fn offset_2a(&self, ballot: Ballot) -> u32 {
+        self.offset_1a(self.ballots) + u32::from(ballot) * self.value_bits
     }
 
-    fn at_1b(&self, acceptor: Acceptor, ballot: Ballot) -> u32 {
+    fn offset_1b(&self, acceptor: Acceptor, ballot: Ballot) -> u32 {
         u32::from(acceptor) * self.column_bits() + u32::from(ballot)
     }
 
-    fn at_2b(&self, acceptor: Acceptor, ballot: Ballot) -> u32 {
-        self.at_1b(acceptor, self.ballots) + u32::from(ballot)
+    fn offset_2b(&self, acceptor: Acceptor, ballot: Ballot) -> u32 {
+        self.offset_1b(acceptor, self.ballots) + u32::from(ballot)
     }
 
     fn sent(state: u64, at: u32) -> bool {
@@ -115,8 +115,8 @@ impl Paxos {
 
     /// The value of the 2a of a ballot; zero for none.
     fn proposed(&self, state: u64, ballot: Ballot) -> Value {
-        // As wide as a value.
-        bits(state, self.at_2a(ballot), self.value_bits) as Value
+        // The field has at most eight bits, so the cast loses nothing.
+        bits(state, self.offset_2a(ballot), self.value_bits) as Value
     }
 
     fn is_quorum(&self, count: usize) -> bool {
@@ -126,19 +126,19 @@ impl Paxos {
     /// The highest ballot that an acceptor has taken part in.
     fn max_bal(&self, state: u64, acceptor: Acceptor) -> Option<Ballot> {
         (0..self.ballots).rev().find(|&ballot| {
-            Self::sent(state, self.at_1b(acceptor, ballot)) || Self::sent(state, self.at_2b(acceptor, ballot))
+            Self::sent(state, self.offset_1b(acceptor, ballot)) || Self::sent(state, self.offset_2b(acceptor, ballot))
         })
     }
 
     /// The vote that an acceptor reports in a ballot: its last before it.
     fn reported(&self, state: u64, acceptor: Acceptor, ballot: Ballot) -> Option<Ballot> {
-        (0..ballot).rev().find(|&voted| Self::sent(state, self.at_2b(acceptor, voted)))
+        (0..ballot).rev().find(|&voted| Self::sent(state, self.offset_2b(acceptor, voted)))
     }
 
     /// Whether the 1b messages of some quorum allow a value in a ballot: they report no vote, or
     /// the highest vote that they report is for it.
     fn is_shown_safe(&self, state: u64, ballot: Ballot, value: Value) -> bool {
-        let promised = |acceptor: &Acceptor| Self::sent(state, self.at_1b(*acceptor, ballot));
+        let promised = |acceptor: &Acceptor| Self::sent(state, self.offset_1b(*acceptor, ballot));
         let promised = || (0..self.acceptors).filter(promised);
         if self.variant == Variant::VotesIgnored {
             return self.is_quorum(promised().count());
@@ -147,8 +147,8 @@ impl Paxos {
             let reported = promised().map(|acceptor| self.reported(state, acceptor, ballot));
             reported.filter(|reported| *reported <= bound).count()
         };
-        // A quorum whose highest report is `highest` is one of those that report no higher one,
-        // with one acceptor in it that reports just that.
+        // Some quorum has `highest` as its highest reported vote if one acceptor reports exactly that ballot, and a
+        // quorum reports nothing higher.
         let allows = |highest: Ballot| {
             let reports_it = |acceptor| self.reported(state, acceptor, ballot) == Some(highest);
             self.proposed(state, highest) == value
@@ -160,7 +160,7 @@ impl Paxos {
 
     /// The value that was chosen in a ballot: a quorum voted for it.
     fn chosen(&self, state: u64, ballot: Ballot) -> Option<Value> {
-        let voted = |acceptor: &Acceptor| Self::sent(state, self.at_2b(*acceptor, ballot));
+        let voted = |acceptor: &Acceptor| Self::sent(state, self.offset_2b(*acceptor, ballot));
         let votes = (0..self.acceptors).filter(voted).count();
         self.is_quorum(votes).then(|| self.proposed(state, ballot))
     }
@@ -181,8 +181,8 @@ impl Model for Paxos {
             actions.push(Action::Phase1a(ballot));
             actions.extend((1..=self.values).map(|value| Action::Phase2a(ballot, value)));
             for acceptor in 0..self.acceptors {
-                let of = [Action::Phase1b(acceptor, ballot), Action::Phase2b(acceptor, ballot)];
-                actions.extend(of);
+                let replies = [Action::Phase1b(acceptor, ballot), Action::Phase2b(acceptor, ballot)];
+                actions.extend(replies);
             }
         }
     }
@@ -190,21 +190,21 @@ impl Model for Paxos {
     fn next(&self, state: &u64, action: &Action) -> Option<u64> {
         let state = *state;
         match *action {
-            Action::Phase1a(ballot) => Some(state | 1 << self.at_1a(ballot)),
+            Action::Phase1a(ballot) => Some(state | 1 << self.offset_1a(ballot)),
             Action::Phase1b(acceptor, ballot) => {
-                let asked = Self::sent(state, self.at_1a(ballot));
-                let free = asked && self.max_bal(state, acceptor) < Some(ballot);
-                free.then(|| state | 1 << self.at_1b(acceptor, ballot))
+                let is_requested = Self::sent(state, self.offset_1a(ballot));
+                let is_enabled = is_requested && self.max_bal(state, acceptor) < Some(ballot);
+                is_enabled.then(|| state | 1 << self.offset_1b(acceptor, ballot))
             }
             Action::Phase2a(ballot, value) => {
                 let first = self.proposed(state, ballot) == 0;
-                let may = first && self.is_shown_safe(state, ballot, value);
-                may.then(|| with_bits(state, self.at_2a(ballot), self.value_bits, u64::from(value)))
+                let is_enabled = first && self.is_shown_safe(state, ballot, value);
+                is_enabled.then(|| with_bits(state, self.offset_2a(ballot), self.value_bits, u64::from(value)))
             }
             Action::Phase2b(acceptor, ballot) => {
-                let asked = self.proposed(state, ballot) != 0;
-                let free = asked && self.max_bal(state, acceptor) <= Some(ballot);
-                free.then(|| state | 1 << self.at_2b(acceptor, ballot))
+                let is_requested = self.proposed(state, ballot) != 0;
+                let is_enabled = is_requested && self.max_bal(state, acceptor) <= Some(ballot);
+                is_enabled.then(|| state | 1 << self.offset_2b(acceptor, ballot))
             }
         }
     }
@@ -232,7 +232,7 @@ impl Model for Paxos {
         let acceptors = u32::from(self.acceptors);
         let mut columns: Vec<u64> = (0..acceptors).map(|a| bits(*state, a * width, width)).collect();
         columns.sort_unstable();
-        let place = |state, (a, column): (u32, u64)| with_bits(state, a * width, width, column);
-        Some((0..).zip(columns).fold(*state, place))
+        let put_column = |state, (a, column): (u32, u64)| with_bits(state, a * width, width, column);
+        Some((0..).zip(columns).fold(*state, put_column))
     }
 }

@@ -25,7 +25,7 @@ impl<P: Protocol> World<P> {
         // An error is in the trace, where everyone finds it.
         let _ = self.perform(input, None, sink);
         self.steps += 1;
-        debug_assert_eq!(self.looked_at(), Ok(()), "after {input:?}");
+        debug_assert_eq!(self.check_periodically(), Ok(()), "after {input:?}");
     }
 
     /// Checks and records an input, then lets it act. Returns the node that it hit, or why it
@@ -349,7 +349,7 @@ impl<P: Protocol> World<P> {
             End::Lose(LossReason::Cut, Some(blame)) => Fate::Cut(at, blame),
             End::Lose(_, blame) => Fate::Lost(at, blame),
         };
-        self.set_out(from, to, payload, fate, (sent, Some(record)), sink);
+        self.launch(from, to, payload, fate, (sent, Some(record)), sink);
     }
 
     fn start_schedule(&mut self, schedule: &Schedule, record: RecordId) {

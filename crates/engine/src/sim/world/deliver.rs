@@ -1,4 +1,8 @@
-//! Messages: sent, on their way, arrived or lost.
+//! The life of a message: sending, scheduling, and delivery or loss.
+//!
+//! The network decides a message's `Fate` when it is sent. The one event that ends its flight, arrival or loss, is then
+//! queued. A message that the network loses travels half way, so that the page can draw it. `blame` is the record of
+//! the fault responsible.
 
 use super::super::network::Fate;
 use super::{
@@ -37,28 +41,28 @@ impl<P: Protocol> World<P> {
         if from == to {
             // A node reaches itself without the network.
             let fate = Fate::Arrive(self.now, None);
-            self.set_out(from, to, payload, fate, (cause, None), sink);
+            self.launch(from, to, payload, fate, (cause, None), sink);
             return;
         }
         let (first, second) = self.network.fates(from, to, self.now);
         let why = (cause, None);
         match second {
-            None => self.set_out(from, to, payload, first, why, sink),
+            None => self.launch(from, to, payload, first, why, sink),
             Some(second) => {
-                self.set_out(from, to, Rc::clone(&payload), first, why, sink);
-                self.set_out(from, to, payload, second, why, sink);
+                self.launch(from, to, Rc::clone(&payload), first, why, sink);
+                self.launch(from, to, payload, second, why, sink);
             }
         }
     }
 
-    /// One copy of a message sets out; `why` is its cause, and the fault that made the copy.
-    pub(super) fn set_out(
+    /// Puts one copy of a message in flight. `copied_by` is the input that duplicated it, if any.
+    pub(super) fn launch(
         &mut self,
         from: NodeId,
         to: NodeId,
         payload: Rc<P::Message>,
         fate: Fate,
-        why: (RecordId, Option<RecordId>),
+        (cause, copied_by): (RecordId, Option<RecordId>),
         sink: &mut dyn Sink<P>,
     ) {
         let message = MessageId(self.next_message);
@@ -71,11 +75,11 @@ impl<P: Protocol> World<P> {
             Fate::Lost(at, blame) => (at, HALF_WAY_PPM, End::Lose(LossReason::Chance, blame)),
         };
         let made_by = match fate {
-            Fate::Arrive(_, fault) => why.1.or(fault),
-            Fate::Cut(..) | Fate::Lost(..) => why.1,
+            Fate::Arrive(_, fault) => copied_by.or(fault),
+            Fate::Cut(..) | Fate::Lost(..) => copied_by,
         };
         let what = What::Sent { message, from, to, due_at: until_at, payload: Rc::clone(&payload) };
-        let sent = self.record(Some(why.0), made_by, what, sink);
+        let sent = self.record(Some(cause), made_by, what, sink);
         let leg = Leg { from_at: self.now, from_ppm: 0, until_at, until_ppm };
         let flight = InFlight {
             from,
@@ -118,8 +122,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// A message got as far as it gets.
-    pub(super) fn end_of_way(&mut self, message: MessageId, sink: &mut dyn Sink<P>) {
+    /// Handles the event that ends a message's flight: delivers it, or records its loss.
+    pub(super) fn end_flight(&mut self, message: MessageId, sink: &mut dyn Sink<P>) {
         let flight = self.in_flight.remove(&message).expect(IS_IN_FLIGHT);
         match flight.end {
             End::Arrive => self.arrive(message, &flight, None, sink),
@@ -127,7 +131,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Takes a message off its way.
+    /// Removes a message from flight, and cancels its queued event.
     pub(super) fn take(&mut self, message: MessageId) -> InFlight<P> {
         self.unqueue_message(message);
         self.in_flight.remove(&message).expect(IS_IN_FLIGHT)

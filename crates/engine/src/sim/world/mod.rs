@@ -61,6 +61,7 @@ pub struct ArmedTimer {
 
 /// One node and all that belongs to it.
 #[derive(Clone, Debug)]
+#[allow(missing_docs)]
 pub struct Slot<P: Protocol> {
     /// Whether it runs.
     pub power: Power,
@@ -70,7 +71,6 @@ pub struct Slot<P: Protocol> {
     pub disk: P::Disk,
     /// How its disk treats writes.
     pub writes: Writes<P::Disk>,
-    /// Its clock.
     pub clock: Clock,
     /// Its armed timers.
     pub timers: LiteMap<P::Timer, ArmedTimer>,
@@ -82,8 +82,8 @@ pub struct Slot<P: Protocol> {
 }
 
 impl<P: Protocol> Slot<P> {
-    /// The disk's contents, if its next write is to be spoiled.
-    fn at_risk(&self) -> Option<Box<P::Disk>> {
+    /// A copy of the disk to roll back to, if its next write is to be lost or torn.
+    fn disk_before_faulty_write(&self) -> Option<Box<P::Disk>> {
         match self.writes {
             Writes::Durable | Writes::Cached(_) => None,
             Writes::LosesNext(_) | Writes::TearsNext(_) => Some(Box::new(self.disk.clone())),
@@ -123,7 +123,7 @@ enum End {
     Lose(LossReason, Option<RecordId>),
 }
 
-/// Emptied effects, kept so that a handler allocates nothing for its own. A copy of a world has none.
+/// An empty effects buffer, reused so that handlers need not allocate. A cloned world starts without one.
 struct Spare<P: Protocol>(Option<Box<Effects<P>>>);
 
 /// It is no part of the state: a world and its copy print alike.
@@ -266,12 +266,12 @@ impl<P: Protocol> World<P> {
 
     /// The node that plays a role now.
     pub fn player(&self, role: u8) -> Option<NodeId> {
-        // Monitors ask after every step, so a small world allocates nothing for it.
-        let (mut few, mut many) = ([None; 8], Vec::new());
+        // Monitors call this after every step, so a small world uses an array on the stack.
+        let (mut on_stack, mut on_heap) = ([None; 8], Vec::new());
         let slots = &self.slots[..];
-        let nodes = few.get_mut(..slots.len()).unwrap_or_else(|| {
-            many.resize(slots.len(), None);
-            &mut many
+        let nodes = on_stack.get_mut(..slots.len()).unwrap_or_else(|| {
+            on_heap.resize(slots.len(), None);
+            &mut on_heap
         });
         for place in 0..slots.len() {
             nodes[place] = slots[place].node.as_ref();
@@ -340,16 +340,16 @@ impl<P: Protocol> World<P> {
         self.now = at;
         match event {
             Event::Boot(id) => self.boot(id, None, None, sink),
-            Event::Message(message) => self.end_of_way(message, sink),
+            Event::Message(message) => self.end_flight(message, sink),
             Event::Timer(id, timer) => self.fire(id, timer, None, sink),
             Event::Schedule(index) => self.run_schedule(index, sink),
             Event::Undo(input, cause) => {
-                // An error is in the trace, where everyone finds it.
+                // `perform` has already recorded any error in the trace.
                 let _ = self.perform(&input, Some(cause), sink);
             }
         }
         self.steps += 1;
-        debug_assert_eq!(self.looked_at(), Ok(()), "after step {}", self.steps);
+        debug_assert_eq!(self.check_periodically(), Ok(()), "after step {}", self.steps);
         true
     }
 
@@ -380,7 +380,7 @@ impl<P: Protocol> World<P> {
         let mut effects = self.spare.0.take().unwrap_or_default();
         let now = self.now;
         let slot = &mut self.slots[id.index()];
-        let before = slot.at_risk();
+        let before = slot.disk_before_faulty_write();
         let (clock, random) = (&slot.clock, &mut slot.random);
         let mut cx = context(id, clock, now, slot.lie, random, &mut effects);
         slot.node = Some(self.protocol.boot(&mut slot.disk, &mut cx));
@@ -410,7 +410,7 @@ impl<P: Protocol> World<P> {
         let now = self.now;
         let slot = &mut self.slots[id.index()];
         debug_assert_eq!(slot.power, Power::Up, "a handler of {id:?} runs");
-        let before = slot.at_risk();
+        let before = slot.disk_before_faulty_write();
         let node = slot.node.as_mut().expect("a node that is up has a state");
         let mut effects = self.spare.0.take().unwrap_or_default();
         let (clock, random) = (&slot.clock, &mut slot.random);

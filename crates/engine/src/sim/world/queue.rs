@@ -44,19 +44,22 @@ impl<E> Queue<E> {
         near.map(|(_, event)| event).or_else(|| self.far.get(key))
     }
 
-    /// Takes in an event. Its number is higher than any before, so it goes after all events of its time.
+    /// Inserts an event. Its sequence number must be the highest so far, so it follows all events of the same time.
     #[inline]
     pub fn push(&mut self, key: EventKey, event: E) {
-        let (near, at) = (&self.near[..], key.0.0);
-        let mut place = near.len();
-        while place > 0 && near[place - 1].0.0.0 <= at {
-            place -= 1;
+        let (near, (Micros(at), _)) = (&self.near[..], key);
+        let mut index = near.len();
+        while index > 0
+            && let ((Micros(queued_at), _), _) = near[index - 1]
+            && queued_at <= at
+        {
+            index -= 1;
         }
-        if place == 0 && (near.len() == NEAR_MAX || !self.far.is_empty()) {
+        if index == 0 && (near.len() == NEAR_MAX || !self.far.is_empty()) {
             self.far.insert(key, event);
             return;
         }
-        self.near.insert(place, (key, event));
+        self.near.insert(index, (key, event));
         if self.near.len() > NEAR_MAX {
             let (key, latest) = self.near.remove(0);
             self.far.insert(key, latest);
@@ -75,15 +78,16 @@ impl<E> Queue<E> {
     #[inline]
     pub fn remove(&mut self, key: &EventKey) {
         let near = &self.near[..];
-        let mut place = 0;
-        while place < near.len() && near[place].0.1 != key.1 {
-            place += 1;
+        let mut index = 0;
+        // Sequence numbers are unique, so the times need not be compared.
+        while index < near.len() && near[index].0.1 != key.1 {
+            index += 1;
         }
-        if place == near.len() {
+        if index == near.len() {
             self.far.remove(key);
             return;
         }
-        self.near.remove(place);
+        self.near.remove(index);
         if self.near.is_empty() {
             self.refill();
         }

@@ -1,6 +1,6 @@
-//! The monotonic clock: what moves it, and what does not.
+//! A node's monotonic clock: drift changes its rate, but skew, crashes and pauses do not affect it.
 
-use super::{A, B, act, fired_ms, hit, ms, quiet};
+use super::{A, B, act, fired_ms, idle_nodes, ms, node_fault};
 use crate::gossip::{Ask, Bench, ask};
 use netsplit_engine::sim::{NodeFault, NodeId, What};
 
@@ -15,9 +15,9 @@ fn elapsed_ms(bench: &mut Bench, at_ms: u64, node: NodeId) -> i64 {
 
 #[test]
 fn skew_does_not_move_it() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     for (at_ms, jump_us) in [(10, 3_000_000), (20, -9_000_000)] {
-        hit(&mut bench, at_ms, A, NodeFault::Skew(jump_us));
+        node_fault(&mut bench, at_ms, A, NodeFault::Skew(jump_us));
         assert_eq!(elapsed_ms(&mut bench, at_ms, A), at_ms.cast_signed());
     }
     assert_eq!(elapsed_ms(&mut bench, 100, A), 100);
@@ -25,11 +25,11 @@ fn skew_does_not_move_it() {
 
 #[test]
 fn drift_changes_its_rate_from_then_on() {
-    let mut bench = quiet(2);
-    hit(&mut bench, 100, A, NodeFault::Drift(1_000_000));
+    let mut bench = idle_nodes(2);
+    node_fault(&mut bench, 100, A, NodeFault::Drift(1_000_000));
     assert_eq!(elapsed_ms(&mut bench, 100, A), 100);
     assert_eq!(elapsed_ms(&mut bench, 200, A), 300);
-    hit(&mut bench, 200, A, NodeFault::Drift(-500_000));
+    node_fault(&mut bench, 200, A, NodeFault::Drift(-500_000));
     assert_eq!(elapsed_ms(&mut bench, 200, A), 300);
     assert_eq!(elapsed_ms(&mut bench, 400, A), 400);
     assert_eq!(elapsed_ms(&mut bench, 400, B), 400, "others count as before");
@@ -43,9 +43,9 @@ fn no_crash_resets_it_and_no_pause_stops_it() {
         (NodeFault::Pause, NodeFault::Resume),
     ];
     for (down, up) in ways {
-        let mut bench = quiet(2);
-        hit(&mut bench, 50, A, down);
-        hit(&mut bench, 350, A, up);
+        let mut bench = idle_nodes(2);
+        node_fault(&mut bench, 50, A, down);
+        node_fault(&mut bench, 350, A, up);
         assert_eq!(elapsed_ms(&mut bench, 400, A), 400, "{down:?}, {up:?}");
     }
 }
@@ -54,8 +54,8 @@ fn no_crash_resets_it_and_no_pause_stops_it() {
 fn it_counts_as_timers_do() {
     for ppm in [0, 700_000, -700_000] {
         let drifting = || {
-            let mut bench = quiet(2);
-            hit(&mut bench, 0, A, NodeFault::Drift(ppm));
+            let mut bench = idle_nodes(2);
+            node_fault(&mut bench, 0, A, NodeFault::Drift(ppm));
             bench
         };
         let mut bench = drifting();

@@ -32,7 +32,7 @@ fn restart_after_crash(bench: &mut Bench, at_ms: u64) {
 
 #[test]
 fn a_disk_that_lies_loses_what_it_cached_in_a_crash() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     write(&mut bench, 1, 7);
     disk_fault(&mut bench, 2, DiskFault::Lies);
     write(&mut bench, 3, 8);
@@ -51,10 +51,10 @@ fn a_disk_that_lies_loses_what_it_cached_in_a_crash() {
 
 #[test]
 fn a_disk_that_loses_a_write_loses_only_the_next() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     write(&mut bench, 1, 7);
     let fault = disk_fault(&mut bench, 2, DiskFault::Loses);
-    tell(&mut bench, 3, B, A, 4);
+    send_number(&mut bench, 3, B, A, 4);
     bench.run_until(ms(50));
     assert_eq!(spoiled(&bench), [], "nothing was written");
     write(&mut bench, 51, 8);
@@ -68,7 +68,7 @@ fn a_disk_that_loses_a_write_loses_only_the_next() {
 
 #[test]
 fn a_torn_write_crashes_its_node_and_leaves_what_was_there() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     write(&mut bench, 1, 7);
     let fault = disk_fault(&mut bench, 2, DiskFault::Tears);
     write(&mut bench, 3, 8);
@@ -82,7 +82,7 @@ fn a_torn_write_crashes_its_node_and_leaves_what_was_there() {
 
 #[test]
 fn a_wiped_disk_that_lies_is_empty_after_the_next_crash() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     write(&mut bench, 1, 7);
     disk_fault(&mut bench, 2, DiskFault::Lies);
     act(&mut bench, 3, Input::node(A, NodeFault::Crash));
@@ -93,7 +93,7 @@ fn a_wiped_disk_that_lies_is_empty_after_the_next_crash() {
 
 #[test]
 fn a_second_lie_does_not_flush_the_cache() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     write(&mut bench, 1, 7);
     disk_fault(&mut bench, 2, DiskFault::Lies);
     write(&mut bench, 3, 8);

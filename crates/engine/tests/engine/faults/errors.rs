@@ -12,19 +12,19 @@ const DAY: Micros = Micros::from_s(86_400);
 
 /// A runs and has alarm 1 armed, B is down, C is paused; messages 0 (held) and 1 are on their way
 /// from A to C.
-fn troubled() -> Bench {
-    let mut bench = quiet(3);
-    hit(&mut bench, 0, B, NodeFault::Crash);
-    hit(&mut bench, 0, C, NodeFault::Pause);
-    tell(&mut bench, 0, A, C, 1);
+fn bench_with_faults() -> Bench {
+    let mut bench = idle_nodes(3);
+    node_fault(&mut bench, 0, B, NodeFault::Crash);
+    node_fault(&mut bench, 0, C, NodeFault::Pause);
+    send_number(&mut bench, 0, A, C, 1);
     act(&mut bench, 0, Input::Message(MessageId(0), MessageFault::Hold));
-    tell(&mut bench, 0, A, C, 2);
+    send_number(&mut bench, 0, A, C, 2);
     act(&mut bench, 0, ask(A, &Ask::Wake(1, ms(50))));
     bench
 }
 
-/// The world but for its counters of steps and records.
-fn rest_of(bench: &Bench) -> String {
+/// The world's `Debug` output, without its counters of steps and records.
+fn state_without_counters(bench: &Bench) -> String {
     let all = format!("{:?}", bench.world);
     let steps = format!(", steps: {}, ", bench.world.steps());
     let records = format!("next_record: {}, ", bench.world.records());
@@ -33,9 +33,9 @@ fn rest_of(bench: &Bench) -> String {
 }
 
 #[track_caller]
-fn refused(bench: &mut Bench, input: Input, expect: InputError) {
+fn assert_refused(bench: &mut Bench, input: Input, expect: InputError) {
     assert_eq!(bench.world.check(&input), Err(expect), "{input:?}");
-    let (before, steps) = (rest_of(bench), bench.world.steps());
+    let (before, steps) = (state_without_counters(bench), bench.world.steps());
     let now_ms = bench.world.now().as_ms();
     let id = act(bench, now_ms, input.clone());
     let last = bench.trace.last().expect("it is recorded");
@@ -46,15 +46,15 @@ fn refused(bench: &mut Bench, input: Input, expect: InputError) {
         }
         what => panic!("{input:?} was not ignored: {what:?}"),
     }
-    assert_eq!(rest_of(bench), before, "{input:?} changed the world");
+    assert_eq!(state_without_counters(bench), before, "{input:?} changed the world");
     assert_eq!(bench.world.steps(), steps + 1, "a script counts it as a step");
 }
 
 #[test]
 fn what_is_not_there_can_not_be_hit() {
     use InputError::{BadRequest, NoSuchMessage, NoSuchNode, NoSuchTimer, NobodyPlaysRole};
-    let mut bench = troubled();
-    let mut check = |input, expect| refused(&mut bench, input, expect);
+    let mut bench = bench_with_faults();
+    let mut check = |input, expect| assert_refused(&mut bench, input, expect);
     check(Input::node(NOBODY, NodeFault::Crash), NoSuchNode);
     check(Input::Cut(A, NOBODY), NoSuchNode);
     check(Input::Heal(NOBODY, A), NoSuchNode);
@@ -75,8 +75,8 @@ fn what_is_in_another_state_can_not_be_hit() {
     use InputError::{
         AlreadyDown, AlreadyHeld, AlreadyPaused, NodeDown, NodePaused, NotDown, NotHeld, NotPaused, SameNode,
     };
-    let mut bench = troubled();
-    let mut check = |input, expect| refused(&mut bench, input, expect);
+    let mut bench = bench_with_faults();
+    let mut check = |input, expect| assert_refused(&mut bench, input, expect);
     check(Input::Cut(A, A), SameNode);
     check(Input::Link(LinkTo::OneWay(A, A), LinkChange::Loss(1)), SameNode);
     check(Input::node(B, NodeFault::Crash), AlreadyDown);
@@ -96,8 +96,8 @@ fn what_is_in_another_state_can_not_be_hit() {
 
 #[test]
 fn numbers_have_bounds() {
-    let mut bench = troubled();
-    let mut check = |input| refused(&mut bench, input, InputError::OutOfRange);
+    let mut bench = bench_with_faults();
+    let mut check = |input| assert_refused(&mut bench, input, InputError::OutOfRange);
     let over = DAY + Micros(1);
     check(Input::node(A, NodeFault::Slow(over)));
     check(Input::node(A, NodeFault::Skew(i64::MIN)));
@@ -115,19 +115,19 @@ fn numbers_have_bounds() {
 
 #[test]
 fn there_can_be_too_much() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     let schedule = Schedule { every: DAY, times: 0, input: Input::HealAll, undo_after: None };
     let schedule = Input::Every(Box::new(schedule));
     for _ in 0..SCHEDULES_MAX {
         act(&mut bench, 0, schedule.clone());
     }
-    refused(&mut bench, schedule, InputError::TooMany);
+    assert_refused(&mut bench, schedule, InputError::TooMany);
 
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     let many = u16::try_from(netsplit_engine::sim::IN_FLIGHT_MAX).expect("the limit is below 2^16");
     act(&mut bench, 0, ask(A, &Ask::Tell(B, 0, many)));
     let first = MessageId(0);
-    refused(&mut bench, Input::Message(first, MessageFault::Duplicate), InputError::TooMany);
+    assert_refused(&mut bench, Input::Message(first, MessageFault::Duplicate), InputError::TooMany);
 }
 
 #[test]

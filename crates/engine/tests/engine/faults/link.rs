@@ -1,4 +1,5 @@
-//! Cuts, and changes to what links do.
+//! Link faults: cuts, latency, loss, duplication and reordering. Times are in milliseconds, and a message takes 10. A
+//! record's `blame` is the record of the fault that caused it.
 
 use super::*;
 use crate::gossip::{LATENCY, ask};
@@ -8,11 +9,11 @@ const HALF_WAY_PPM: u32 = 500_000;
 
 #[test]
 fn a_cut_loses_what_is_on_the_way_and_what_is_sent_one_way_only() {
-    let mut bench = quiet(2);
-    tell(&mut bench, 0, A, B, 1);
+    let mut bench = idle_nodes(2);
+    send_number(&mut bench, 0, A, B, 1);
     let cut = act(&mut bench, 3, Input::Cut(A, B));
-    tell(&mut bench, 20, A, B, 2);
-    tell(&mut bench, 20, B, A, 3);
+    send_number(&mut bench, 20, A, B, 2);
+    send_number(&mut bench, 20, B, A, 3);
     bench.run_until(ms(100));
     let lost = |at_ms, at_ppm| Loss { at_ms, link: (A, B), at_ppm, reason: LossReason::Cut, blame: Some(cut) };
     assert_eq!(losses(&bench), [lost(3, 300_000), lost(25, HALF_WAY_PPM)]);
@@ -23,11 +24,11 @@ fn a_cut_loses_what_is_on_the_way_and_what_is_sent_one_way_only() {
 
 #[test]
 fn cutting_again_leaves_the_blame_where_it_was() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     let cut = act(&mut bench, 0, Input::Cut(A, B));
-    tell(&mut bench, 1, A, B, 1);
+    send_number(&mut bench, 1, A, B, 1);
     act(&mut bench, 2, Input::Cut(A, B));
-    tell(&mut bench, 3, A, B, 2);
+    send_number(&mut bench, 3, A, B, 2);
     bench.run_until(ms(100));
     let blames: Vec<_> = losses(&bench).into_iter().map(|loss| loss.blame).collect();
     assert_eq!(blames, [Some(cut); 2]);
@@ -35,25 +36,25 @@ fn cutting_again_leaves_the_blame_where_it_was() {
 
 #[test]
 fn a_healed_link_delivers_what_is_sent_from_then_on() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     act(&mut bench, 0, Input::Cut(A, B));
-    tell(&mut bench, 1, A, B, 1);
+    send_number(&mut bench, 1, A, B, 1);
     act(&mut bench, 2, Input::Heal(A, B));
-    tell(&mut bench, 3, A, B, 2);
+    send_number(&mut bench, 3, A, B, 2);
     bench.run_until(ms(100));
     assert_eq!(heard(&bench, B), [2], "what was sent into the cut stays lost");
 }
 
 #[test]
 fn heal_all_heals_every_cut() {
-    let mut bench = quiet(3);
+    let mut bench = idle_nodes(3);
     for (from, to) in [(A, B), (B, A), (C, A)] {
         act(&mut bench, 0, Input::Cut(from, to));
     }
     assert_eq!(bench.world.network().cuts().count(), 3);
     act(&mut bench, 1, Input::HealAll);
     assert_eq!(bench.world.network().cuts().count(), 0);
-    tell(&mut bench, 2, C, A, 1);
+    send_number(&mut bench, 2, C, A, 1);
     bench.run_until(ms(100));
     assert_eq!(heard(&bench, A), [1]);
 }
@@ -74,16 +75,16 @@ fn sendings(bench: &Bench) -> Vec<(NodeId, NodeId, u64, Option<RecordId>)> {
 
 #[test]
 fn latency_is_per_link_and_for_all() {
-    let mut bench = quiet(3);
+    let mut bench = idle_nodes(3);
     change(&mut bench, LinkTo::OneWay(A, B), LinkChange::Latency(Latency::Fixed(ms(50))));
     for (from, to) in [(A, B), (B, A), (A, C)] {
-        tell(&mut bench, 0, from, to, 0);
+        send_number(&mut bench, 0, from, to, 0);
     }
     change(&mut bench, LinkTo::All, LinkChange::Latency(Latency::Fixed(ms(70))));
     for (from, to) in [(A, B), (B, A), (A, C)] {
-        tell(&mut bench, 0, from, to, 0);
+        send_number(&mut bench, 0, from, to, 0);
     }
-    let due_ms: Vec<_> = sendings(&bench).into_iter().map(|sent| sent.2).collect();
+    let due_ms: Vec<_> = sendings(&bench).into_iter().map(|(_, _, due_ms, _)| due_ms).collect();
     assert_eq!(due_ms, [50, 10, 10, 70, 70, 70]);
     bench.run_until(ms(100));
     assert_eq!(delivered_ms(&bench), [10, 10, 50, 70, 70, 70]);
@@ -91,10 +92,10 @@ fn latency_is_per_link_and_for_all() {
 
 #[test]
 fn a_link_that_gets_faster_keeps_its_order() {
-    let mut bench = quiet(2);
-    tell(&mut bench, 0, A, B, 1);
+    let mut bench = idle_nodes(2);
+    send_number(&mut bench, 0, A, B, 1);
     change(&mut bench, LinkTo::All, LinkChange::Latency(Latency::Fixed(ms(1))));
-    tell(&mut bench, 1, A, B, 2);
+    send_number(&mut bench, 1, A, B, 2);
     bench.run_until(ms(100));
     assert_eq!(heard(&bench, B), [1, 2]);
     assert_eq!(delivered_ms(&bench), [10, 10]);
@@ -102,10 +103,10 @@ fn a_link_that_gets_faster_keeps_its_order() {
 
 #[test]
 fn loss_is_by_chance_and_blames_the_change() {
-    let mut bench = quiet(3);
+    let mut bench = idle_nodes(3);
     let loss = change(&mut bench, LinkTo::OneWay(A, B), LinkChange::Loss(1_000_000));
-    tell(&mut bench, 0, A, B, 1);
-    tell(&mut bench, 0, A, C, 2);
+    send_number(&mut bench, 0, A, B, 1);
+    send_number(&mut bench, 0, A, C, 2);
     bench.run_until(ms(100));
     let lost = Loss { at_ms: 5, link: (A, B), at_ppm: HALF_WAY_PPM, reason: LossReason::Chance, blame: Some(loss) };
     assert_eq!(losses(&bench), [lost]);
@@ -114,7 +115,7 @@ fn loss_is_by_chance_and_blames_the_change() {
 
 #[test]
 fn loss_for_all_loses_that_share_on_every_link() {
-    let mut bench = quiet(3);
+    let mut bench = idle_nodes(3);
     let loss = change(&mut bench, LinkTo::All, LinkChange::Loss(250_000));
     for (from, to) in [(A, B), (B, C)] {
         act(&mut bench, 0, ask(from, &Ask::Tell(to, 0, 4_000)));
@@ -133,7 +134,7 @@ fn a_link_that_was_lossy_from_the_start_blames_nobody() {
     let link = LinkSettings { loss_ppm: 1_000_000, ..LinkSettings::with_latency(Latency::Fixed(LATENCY)) };
     let protocol = Gossip { nodes: 2, beat: None };
     let mut bench = Bench { world: World::new(protocol, WorldConfig { seed: 1, link }), trace: vec![] };
-    tell(&mut bench, 0, A, B, 1);
+    send_number(&mut bench, 0, A, B, 1);
     bench.run_until(ms(100));
     let losses = losses(&bench);
     assert_eq!(losses.len(), 1);
@@ -142,15 +143,15 @@ fn a_link_that_was_lossy_from_the_start_blames_nobody() {
 
 #[test]
 fn duplication_sends_a_second_copy_and_blames_the_change() {
-    let mut bench = quiet(3);
+    let mut bench = idle_nodes(3);
     let twice = change(&mut bench, LinkTo::OneWay(A, B), LinkChange::Duplication(1_000_000));
-    let asked = tell(&mut bench, 0, A, B, 7);
-    tell(&mut bench, 0, B, A, 8);
+    let asked = send_number(&mut bench, 0, A, B, 7);
+    send_number(&mut bench, 0, B, A, 8);
     change(&mut bench, LinkTo::OneWay(A, B), LinkChange::Duplication(0));
-    tell(&mut bench, 1, A, B, 9);
+    send_number(&mut bench, 1, A, B, 9);
     bench.run_until(ms(100));
     assert_eq!((heard(&bench, A), heard(&bench, B)), (vec![8], vec![7, 7, 9]));
-    let blames: Vec<_> = sendings(&bench).into_iter().map(|sent| sent.3).collect();
+    let blames: Vec<_> = sendings(&bench).into_iter().map(|(.., blame)| blame).collect();
     assert_eq!(blames, [None, Some(twice), None, None]);
     let copies =
         bench.trace.iter().filter(|record| matches!(record.what, What::Sent { .. }) && record.cause == Some(asked));
@@ -159,7 +160,7 @@ fn duplication_sends_a_second_copy_and_blames_the_change() {
 
 #[test]
 fn duplication_for_all_doubles_that_share() {
-    let mut bench = quiet(3);
+    let mut bench = idle_nodes(3);
     change(&mut bench, LinkTo::All, LinkChange::Duplication(250_000));
     act(&mut bench, 0, ask(A, &Ask::Tell(B, 0, 4_000)));
     bench.run_until(ms(100));
@@ -167,15 +168,16 @@ fn duplication_for_all_doubles_that_share() {
     assert!((4_900..5_100).contains(&told), "{told} copies of 4000");
 }
 
-/// A tells B 0 to 99, a millisecond apart; returns the order in which B heard them.
+/// A sends B the numbers 0 to 99, a millisecond apart. Returns their order of arrival, and how many sends blame the
+/// reordering fault.
 fn order(links: LinkTo, ppm: u32) -> (Vec<u32>, usize) {
-    let mut bench = quiet(3);
+    let mut bench = idle_nodes(3);
     let reorder = change(&mut bench, links, LinkChange::Reordering(ppm));
     for number in 0..100 {
-        tell(&mut bench, u64::from(number), A, B, number);
+        send_number(&mut bench, u64::from(number), A, B, number);
     }
     bench.run_until(ms(1_000));
-    let blamed = sendings(&bench).into_iter().filter(|sent| sent.3 == Some(reorder));
+    let blamed = sendings(&bench).into_iter().filter(|(.., blame)| *blame == Some(reorder));
     (heard(&bench, B), blamed.count())
 }
 

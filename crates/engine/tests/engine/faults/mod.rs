@@ -1,4 +1,4 @@
-//! Every fault of the vocabulary: what it does, and what the trace says of it.
+//! Tests of each kind of fault: its effect, and its records in the trace. This file has their shared helpers.
 
 mod clock;
 mod disk;
@@ -38,7 +38,7 @@ fn ms(ms: u64) -> Micros {
 }
 
 /// Nodes that have started and do only what they are asked.
-fn quiet(nodes: u16) -> Bench {
+fn idle_nodes(nodes: u16) -> Bench {
     let mut bench = Bench::new(Gossip { nodes, beat: None }, 1);
     bench.run_until(Micros::ZERO);
     bench
@@ -53,12 +53,12 @@ fn act(bench: &mut Bench, at_ms: u64, input: Input) -> RecordId {
 }
 
 /// A user has `from` tell `to` a number.
-fn tell(bench: &mut Bench, at_ms: u64, from: NodeId, to: NodeId, number: u32) -> RecordId {
+fn send_number(bench: &mut Bench, at_ms: u64, from: NodeId, to: NodeId, number: u32) -> RecordId {
     act(bench, at_ms, ask(from, &Ask::Tell(to, number, 1)))
 }
 
-/// Something happens to a node.
-fn hit(bench: &mut Bench, at_ms: u64, node: NodeId, fault: NodeFault) -> RecordId {
+/// Applies a fault to a node at this time, and returns its record.
+fn node_fault(bench: &mut Bench, at_ms: u64, node: NodeId, fault: NodeFault) -> RecordId {
     act(bench, at_ms, Input::node(node, fault))
 }
 

@@ -1,14 +1,15 @@
-//! Cuts in one act.
+//! Network partitions: one input cuts all links between groups of nodes.
 
 use super::*;
 
-/// Which pairs of nodes could talk, as one string of `x` and `.` for each sender.
+/// Sends a message between all pairs of nodes. Returns one row per sender, with `x` for each node reached and `.` for
+/// the others.
 fn who_reaches_whom(bench: &mut Bench, at_ms: u64) -> Vec<String> {
     let ids: Vec<NodeId> = bench.world.ids().collect();
     let number = u32::try_from(at_ms).expect("tests are short");
     for &from in &ids {
         for &to in ids.iter().filter(|to| **to != from) {
-            tell(bench, at_ms, from, to, number);
+            send_number(bench, at_ms, from, to, number);
         }
     }
     bench.run_until(ms(at_ms + 50));
@@ -27,7 +28,7 @@ fn groups(groups: &[&[u16]]) -> Input {
 
 #[test]
 fn nine_nodes_fall_into_three_threes() {
-    let mut bench = quiet(9);
+    let mut bench = idle_nodes(9);
     let split = act(&mut bench, 0, groups(&[&[0, 1, 2], &[3, 4, 5], &[6, 7, 8]]));
     let rows = who_reaches_whom(&mut bench, 1);
     let expect = ["xxx......", "...xxx...", "......xxx"];
@@ -43,7 +44,7 @@ fn nine_nodes_fall_into_three_threes() {
 
 #[test]
 fn a_node_in_no_group_keeps_its_links_as_they_are() {
-    let mut bench = quiet(4);
+    let mut bench = idle_nodes(4);
     act(&mut bench, 0, Input::Cut(NodeId(3), A));
     act(&mut bench, 0, groups(&[&[0], &[1, 2]]));
     assert_eq!(who_reaches_whom(&mut bench, 1), ["x..x", ".xxx", ".xxx", ".xxx"]);
@@ -51,7 +52,7 @@ fn a_node_in_no_group_keeps_its_links_as_they_are() {
 
 #[test]
 fn another_partition_connects_each_group_and_cuts_the_rest() {
-    let mut bench = quiet(3);
+    let mut bench = idle_nodes(3);
     act(&mut bench, 0, groups(&[&[0], &[1, 2]]));
     act(&mut bench, 1, groups(&[&[0, 1], &[2]]));
     assert_eq!(who_reaches_whom(&mut bench, 2), ["xx.", "xx.", "..x"]);
@@ -61,10 +62,10 @@ fn another_partition_connects_each_group_and_cuts_the_rest() {
 
 #[test]
 fn a_partition_loses_what_is_on_its_way_between_groups() {
-    let mut bench = quiet(3);
-    tell(&mut bench, 0, A, B, 1);
-    tell(&mut bench, 0, B, A, 2);
-    tell(&mut bench, 0, A, C, 3);
+    let mut bench = idle_nodes(3);
+    send_number(&mut bench, 0, A, B, 1);
+    send_number(&mut bench, 0, B, A, 2);
+    send_number(&mut bench, 0, A, C, 3);
     let split = act(&mut bench, 4, groups(&[&[0, 1], &[2]]));
     bench.run_until(ms(100));
     let lost = Loss { at_ms: 4, link: (A, C), at_ppm: 400_000, reason: LossReason::Cut, blame: Some(split) };
@@ -74,7 +75,7 @@ fn a_partition_loses_what_is_on_its_way_between_groups() {
 
 #[test]
 fn a_node_named_twice_belongs_to_its_first_group() {
-    let mut bench = quiet(3);
+    let mut bench = idle_nodes(3);
     act(&mut bench, 0, groups(&[&[0, 1], &[1, 2]]));
     assert_eq!(who_reaches_whom(&mut bench, 1), ["xx.", "xx.", "..x"]);
 }

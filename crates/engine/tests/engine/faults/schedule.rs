@@ -23,7 +23,7 @@ fn acts(bench: &Bench) -> Vec<(u64, String, Option<RecordId>)> {
 
 #[test]
 fn a_schedule_acts_so_many_times_and_undoes_each() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     let schedule = act(&mut bench, 0, every(100, 2, Input::Cut(A, B), Some(30)));
     assert_eq!(bench.world.schedules_running(), 1);
     bench.run_until(ms(1_000));
@@ -42,7 +42,7 @@ fn a_schedule_acts_so_many_times_and_undoes_each() {
 
 #[test]
 fn a_schedule_without_a_number_goes_on_until_stopped_and_its_undoing_is_done() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     act(&mut bench, 0, every(10, 0, Input::node(A, NodeFault::Crash), Some(5)));
     bench.run_until(ms(1_002));
     assert_eq!(bench.world.slot(A).map(|slot| slot.disk.boots), Some(100));
@@ -57,7 +57,7 @@ fn a_schedule_without_a_number_goes_on_until_stopped_and_its_undoing_is_done() {
 
 #[test]
 fn a_schedule_that_names_a_role_hits_whoever_plays_it_then_and_undoes_it_there() {
-    let mut bench = quiet(3);
+    let mut bench = idle_nodes(3);
     let leader = Input::Node(Target::Role(Gossip::LEADER), NodeFault::Crash);
     act(&mut bench, 0, every(100, 3, leader, Some(50)));
     act(&mut bench, 1, ask(A, &Ask::Lead));
@@ -82,7 +82,7 @@ fn a_schedule_that_names_a_role_hits_whoever_plays_it_then_and_undoes_it_there()
 
 #[test]
 fn what_could_not_be_done_is_not_undone() {
-    let mut bench = quiet(2);
+    let mut bench = idle_nodes(2);
     act(&mut bench, 0, every(10, 1, Input::Partition(vec![vec![A], vec![NodeId(99)]]), Some(5)));
     let too_much = LinkChange::Loss(2_000_000);
     act(&mut bench, 0, every(10, 1, Input::Link(LinkTo::All, too_much), Some(5)));

@@ -1,5 +1,5 @@
-//! The checker and the one that tries every order give the same verdict on random histories, and what
-//! the checker gives as proof is one. Broken checkers do not get through.
+//! Differential tests: on random histories, the linearizability checker must agree with brute force, and its proofs
+//! must be valid. Deliberately broken checkers and models show that the comparison can fail.
 
 use super::brute;
 use super::random;
@@ -28,7 +28,7 @@ fn assert_agrees<M: Model>(model: &M, history: &[Operation<M>]) -> Result<(), Te
             prop_assert_eq!(Some(found.stuck), brute::first_failure(model, history));
             let before = brute::prefix(history, found.stuck, false);
             prop_assert!(brute::is_linearizable(model, &before));
-            // Times are left as they are, so places are found by the answers that count.
+            // Remove the answers from the failing return on, but keep every operation, so that indices stay valid.
             let mut known = history.to_vec();
             let end = history[found.stuck].answer.as_ref().map(|answer| answer.at);
             for (place, one) in known.iter_mut().enumerate() {
@@ -166,7 +166,7 @@ proptest! {
                     let order: Vec<usize> = order.into_iter().map(|place| place - from).collect();
                     prop_assert!(brute::is_witness(&model, parts[usize::from(key)], &order));
                 }
-                prop_assert!(is_in_time(&both, &order));
+                prop_assert!(respects_real_time(&both, &order));
             }
             Verdict::Not(found) => {
                 prop_assert!(!expect);
@@ -184,7 +184,7 @@ proptest! {
 }
 
 /// Whether no operation stands in front of one that returned before it was called.
-fn is_in_time<M: Model>(history: &[Operation<M>], order: &[usize]) -> bool {
+fn respects_real_time<M: Model>(history: &[Operation<M>], order: &[usize]) -> bool {
     (0..order.len()).all(|later| {
         let called = history[order[later]].called;
         order[later + 1..].iter().all(|one| {
@@ -194,26 +194,26 @@ fn is_in_time<M: Model>(history: &[Operation<M>], order: &[usize]) -> bool {
     })
 }
 
-/// On how many of 1,000 random histories a checker gives another verdict than trying every order:
-/// too often yes, and too often no.
+/// Compares a checker with brute force on 1,000 random histories. Returns how many it wrongly accepts, and how many it
+/// wrongly rejects.
 fn wrong_verdicts<M: Model>(
     model: &M,
     histories: impl Strategy<Value = Vec<Operation<M>>>,
     checker: impl Fn(&[Operation<M>]) -> Verdict,
 ) -> (u32, u32) {
     let mut runner = TestRunner::deterministic();
-    let (mut yes, mut no) = (0, 0);
+    let (mut false_accepts, mut false_rejects) = (0, 0);
     for _ in 0..1_000 {
         let tree = histories.new_tree(&mut runner).expect("there are such histories");
         let history = tree.current();
-        let says = matches!(checker(&history), Verdict::Linearizable(_));
-        match (says, brute::is_linearizable(model, &history)) {
-            (true, false) => yes += 1,
-            (false, true) => no += 1,
+        let accepts = matches!(checker(&history), Verdict::Linearizable(_));
+        match (accepts, brute::is_linearizable(model, &history)) {
+            (true, false) => false_accepts += 1,
+            (false, true) => false_rejects += 1,
             _ => {}
         }
     }
-    (yes, no)
+    (false_accepts, false_rejects)
 }
 
 #[test]
@@ -223,20 +223,20 @@ fn the_checker_itself_is_never_wrong_where_broken_ones_are() {
     let wrong = |checker: &dyn Fn(&[Operation<Register>]) -> Verdict| wrong_verdicts(&model, histories(), checker);
     assert_eq!(wrong(&|history| check(&model, history, LIMIT).verdict), (0, 0));
 
-    let (yes, no) = wrong(&|history| {
+    let (false_accepts, false_rejects) = wrong(&|history| {
         let history = brute::without_time(history);
         check(&model, &history, LIMIT).verdict
     });
-    assert!(yes > 0 && no == 0, "it ignores real time: {yes} {no}");
+    assert!(false_accepts > 0 && false_rejects == 0, "it ignores real time: {false_accepts} {false_rejects}");
 
-    let (yes, no) = wrong(&|history| {
+    let (false_accepts, false_rejects) = wrong(&|history| {
         let mut history = history.to_vec();
         history.retain(|one| one.answer.is_some());
         check(&model, &history, LIMIT).verdict
     });
-    assert!(yes == 0 && no > 0, "it takes info as fail: {yes} {no}");
+    assert!(false_accepts == 0 && false_rejects > 0, "it takes info as fail: {false_accepts} {false_rejects}");
 
-    let (yes, no) = wrong(&|history| {
+    let (false_accepts, false_rejects) = wrong(&|history| {
         let report = check(&model, history, LIMIT);
         let needs_all = |order: &Vec<usize>| order.len() == history.len();
         match report.verdict {
@@ -244,10 +244,10 @@ fn the_checker_itself_is_never_wrong_where_broken_ones_are() {
             _ => Verdict::GaveUp(Bound::Time),
         }
     });
-    assert!(yes == 0 && no > 0, "it takes info as ok: {yes} {no}");
+    assert!(false_accepts == 0 && false_rejects > 0, "it takes info as ok: {false_accepts} {false_rejects}");
 }
 
-/// A model that is as good as another but for one promise that the search relies on.
+/// Wraps a model, and falsifies one of the hints that the search relies on.
 #[derive(Clone, Debug)]
 struct Broken<M> {
     model: M,
@@ -260,9 +260,9 @@ enum Flaw {
     AllObserve,
     /// It says that no operation without an answer is of use.
     NoneHelps,
-    /// It says that none is of use for long.
+    /// It says that unanswered operations stop being useful at time zero.
     NoneLasts,
-    /// It says that nothing can follow from what one did but reads.
+    /// It says that no state matters to a later update.
     NoneFeeds,
     /// It says of every answer that no order can give it.
     AllAbsurd,
@@ -324,21 +324,21 @@ fn with_flaw<M: Model>(model: &M, flaw: Flaw, history: &[Operation<M>]) -> Verdi
 
 #[test]
 fn a_model_that_breaks_its_promises_is_caught() {
-    fn caught<M: Model>(model: M, histories: impl Strategy<Value = Vec<Operation<M>>>, flaw: Flaw) {
+    fn assert_caught<M: Model>(model: M, histories: impl Strategy<Value = Vec<Operation<M>>>, flaw: Flaw) {
         let wrong = wrong_verdicts(&model, histories, |history| with_flaw(&model, flaw, history));
         assert!(wrong != (0, 0));
     }
     for flaw in [Flaw::AllObserve, Flaw::NoneHelps, Flaw::NoneLasts, Flaw::AllAbsurd] {
-        caught(Register::default(), random::cas_register(OPERATIONS_MAX), flaw);
-        caught(Register::default(), random::store(OPERATIONS_MAX), flaw);
-        caught(Lock::default(), random::locks(OPERATIONS_MAX), flaw);
-        caught(Queue::default(), random::queues(OPERATIONS_MAX), flaw);
-        caught(Counter::default(), random::counters(OPERATIONS_MAX), flaw);
+        assert_caught(Register::default(), random::cas_register(OPERATIONS_MAX), flaw);
+        assert_caught(Register::default(), random::store(OPERATIONS_MAX), flaw);
+        assert_caught(Lock::default(), random::locks(OPERATIONS_MAX), flaw);
+        assert_caught(Queue::default(), random::queues(OPERATIONS_MAX), flaw);
+        assert_caught(Counter::default(), random::counters(OPERATIONS_MAX), flaw);
     }
-    // Only where one change builds on another is more than a read of use behind it.
+    // This flaw shows only if one update builds on another, as appends and enqueues do.
     let flaw = Flaw::NoneFeeds;
-    caught(Register::default(), random::store(OPERATIONS_MAX), flaw);
-    caught(Queue::default(), random::queues(OPERATIONS_MAX), flaw);
+    assert_caught(Register::default(), random::store(OPERATIONS_MAX), flaw);
+    assert_caught(Queue::default(), random::queues(OPERATIONS_MAX), flaw);
 }
 
 /// A stack: last in, first out.
@@ -370,7 +370,7 @@ impl Model for Stack {
 #[test]
 fn a_model_of_another_object_is_caught() {
     let queue = Queue::default();
-    let (yes, no) = wrong_verdicts(&queue, random::queues(OPERATIONS_MAX), |history| {
+    let (false_accepts, false_rejects) = wrong_verdicts(&queue, random::queues(OPERATIONS_MAX), |history| {
         let same = |one: &Operation<Queue>| Operation {
             client: one.client,
             called: one.called,
@@ -380,11 +380,11 @@ fn a_model_of_another_object_is_caught() {
         let history: Vec<Operation<Stack>> = history.iter().map(same).collect();
         check(&Stack, &history, LIMIT).verdict
     });
-    assert!(yes > 0 && no > 0, "{yes} {no}");
+    assert!(false_accepts > 0 && false_rejects > 0, "{false_accepts} {false_rejects}");
 
     let register = Register::default();
-    let (yes, no) = wrong_verdicts(&register, random::cas_register(OPERATIONS_MAX), |history| {
-        let blind = |one: &Operation<Register>| {
+    let (false_accepts, false_rejects) = wrong_verdicts(&register, random::cas_register(OPERATIONS_MAX), |history| {
+        let cas_as_write = |one: &Operation<Register>| {
             let mut one = one.clone();
             if let register::Input::Cas(_, to) = one.input {
                 one.input = register::Input::Write(to);
@@ -394,8 +394,8 @@ fn a_model_of_another_object_is_caught() {
             }
             one
         };
-        let history: Vec<_> = history.iter().map(blind).collect();
+        let history: Vec<_> = history.iter().map(cas_as_write).collect();
         check(&register, &history, LIMIT).verdict
     });
-    assert!(yes > 0 && no > 0, "it sets without comparing: {yes} {no}");
+    assert!(false_accepts > 0 && false_rejects > 0, "it sets without comparing: {false_accepts} {false_rejects}");
 }

@@ -1,4 +1,4 @@
-//! A checker that tries every order, and knows no shortcut: what the real one has to agree with.
+//! A brute-force linearizability checker, which tries every order. It is the oracle for the real one.
 
 use netsplit_engine::checks::linearizable::{Answer, Model, Operation};
 
@@ -11,23 +11,23 @@ fn returned<M: Model>(operation: &Operation<M>) -> u64 {
 /// Whether some order of a history, with or without those that have no answer, explains it.
 pub fn is_linearizable<M: Model>(model: &M, history: &[Operation<M>]) -> bool {
     let rest: Vec<&Operation<M>> = history.iter().collect();
-    can_go_on(model, &model.start(), &rest)
+    can_order(model, &model.start(), &rest)
 }
 
-fn can_go_on<M: Model>(model: &M, state: &M::State, rest: &[&Operation<M>]) -> bool {
+fn can_order<M: Model>(model: &M, state: &M::State, rest: &[&Operation<M>]) -> bool {
     if rest.iter().all(|one| one.answer.is_none()) {
         return true;
     }
-    (0..rest.len()).any(|place| {
+    (0..rest.len()).any(|index| {
         let mut others = rest.to_vec();
-        let one = others.remove(place);
+        let one = others.remove(index);
         let is_first = others.iter().all(|other| returned(*other) >= one.called);
-        is_first && after(model, state, one).is_some_and(|to| can_go_on(model, &to, &others))
+        is_first && state_after(model, state, one).is_some_and(|to| can_order(model, &to, &others))
     })
 }
 
-/// The state after an operation, when it answers what it did.
-fn after<M: Model>(model: &M, state: &M::State, one: &Operation<M>) -> Option<M::State> {
+/// The state after an operation; `None` if it cannot run, or its output differs from the recorded one.
+fn state_after<M: Model>(model: &M, state: &M::State, one: &Operation<M>) -> Option<M::State> {
     let (to, output) = model.apply(state, &one.input)?;
     let fits = one.answer.as_ref().is_none_or(|answer| answer.output == output);
     fits.then_some(to)
@@ -36,26 +36,26 @@ fn after<M: Model>(model: &M, state: &M::State, one: &Operation<M>) -> Option<M:
 /// Whether this order explains the history.
 pub fn is_witness<M: Model>(model: &M, history: &[Operation<M>], order: &[usize]) -> bool {
     let mut state = Some(model.start());
-    for place in order {
-        state = state.and_then(|state| after(model, &state, &history[*place]));
+    for index in order {
+        state = state.and_then(|state| state_after(model, &state, &history[*index]));
     }
-    let is_once = (0..history.len()).all(|place| {
-        let times = order.iter().filter(|one| **one == place).count();
-        times == 1 || (times == 0 && history[place].answer.is_none())
+    let is_once = (0..history.len()).all(|index| {
+        let times = order.iter().filter(|one| **one == index).count();
+        times == 1 || (times == 0 && history[index].answer.is_none())
     });
-    let in_time = (0..order.len()).all(|later| {
+    let respects_real_time = (0..order.len()).all(|later| {
         let called = history[order[later]].called;
         let behind = &order[later + 1..];
         behind.iter().all(|one| returned(&history[*one]) >= called)
     });
-    state.is_some() && is_once && in_time
+    state.is_some() && is_once && respects_real_time
 }
 
 /// The history as it was known at one return, or right before it; what was not called is `None`.
 pub fn up_to<M: Model>(history: &[Operation<M>], last: usize, with_last: bool) -> Vec<Option<Operation<M>>> {
     let end = (returned(&history[last]), last);
-    let cut = |(place, one): (usize, &Operation<M>)| {
-        let at = (returned(one), place);
+    let cut = |(index, one): (usize, &Operation<M>)| {
+        let at = (returned(one), index);
         let is_known = at < end || (with_last && at == end);
         let mut one = one.clone();
         one.answer = one.answer.filter(|_| is_known);
@@ -64,7 +64,7 @@ pub fn up_to<M: Model>(history: &[Operation<M>], last: usize, with_last: bool) -
     history.iter().enumerate().map(cut).collect()
 }
 
-/// The same without what was not called.
+/// Like [`up_to`], but drops the operations that were not yet called.
 pub fn prefix<M: Model>(history: &[Operation<M>], last: usize, with_last: bool) -> Vec<Operation<M>> {
     up_to(history, last, with_last).into_iter().flatten().collect()
 }
@@ -72,24 +72,23 @@ pub fn prefix<M: Model>(history: &[Operation<M>], last: usize, with_last: bool) 
 /// The first return with which a history fails.
 pub fn first_failure<M: Model>(model: &M, history: &[Operation<M>]) -> Option<usize> {
     let mut returns: Vec<usize> = (0..history.len()).collect();
-    returns.retain(|place| history[*place].answer.is_some());
-    returns.sort_by_key(|place| (returned(&history[*place]), *place));
+    returns.retain(|index| history[*index].answer.is_some());
+    returns.sort_by_key(|index| (returned(&history[*index]), *index));
     let fails = |last: &usize| !is_linearizable(model, &prefix(history, *last, true));
     returns.into_iter().find(fails)
 }
 
-/// Whether these can not be ordered, up to the return of `last`, whichever of the others are left
-/// out.
+/// Whether the history up to the return of `last` fails, whichever operations outside `core` are left out.
 pub fn is_core<M: Model>(model: &M, history: &[Operation<M>], last: usize, core: &[usize]) -> bool {
     let known = up_to(history, last, true);
     let others: Vec<usize> =
-        (0..known.len()).filter(|place| !core.contains(place) && known[*place].is_some()).collect();
-    (0..1_u32 << others.len()).all(|chosen| {
-        let is_left_out = |place: usize| {
-            let nth = others.iter().position(|other| *other == place);
-            nth.is_some_and(|nth| chosen >> nth & 1 == 1)
+        (0..known.len()).filter(|index| !core.contains(index) && known[*index].is_some()).collect();
+    (0..1_u32 << others.len()).all(|omitted_mask| {
+        let is_left_out = |index: usize| {
+            let nth = others.iter().position(|other| *other == index);
+            nth.is_some_and(|nth| omitted_mask >> nth & 1 == 1)
         };
-        let rest = known.iter().enumerate().filter(|(place, _)| !is_left_out(*place));
+        let rest = known.iter().enumerate().filter(|(index, _)| !is_left_out(*index));
         let rest: Vec<Operation<M>> = rest.filter_map(|(_, one)| one.clone()).collect();
         !is_linearizable(model, &rest)
     })

@@ -1,4 +1,5 @@
-//! Each model by small histories that are linearizable, and such that are not.
+//! Small hand-written histories for each model. A range such as `0..5` gives an operation's call and return times, and
+//! `0..` means that it never returned.
 
 use super::{done, open};
 use netsplit_engine::checks::linearizable::{
@@ -7,7 +8,8 @@ use netsplit_engine::checks::linearizable::{
 
 const LIMIT: u64 = 10_000;
 
-/// Checks a verdict: the places of a witness, or the core of a counterexample.
+/// Asserts a verdict, given as indices into the history: `Ok` has the linearization, and `Err` a minimal set of
+/// operations that cannot be ordered.
 #[track_caller]
 fn expect<M: Model>(model: &M, history: &[Operation<M>], expect: Result<&[usize], &[usize]>) {
     let found = match check(model, history, LIMIT).verdict {
@@ -76,7 +78,7 @@ mod register {
         check(&[lost_write(0.., 1), read(1..2, None), read(3..4, value(1))], Ok(&[1, 0, 2]));
         check(&[lost_write(0.., 1), read(1..2, None)], Ok(&[1]));
         check(&[read(0..1, value(1)), lost_write(2.., 1)], Err(&[0]));
-        // Once only.
+        // An unanswered write takes effect at most once.
         let history = [lost_write(0.., 1), read(1..2, value(1)), write(3..4, 2), read(5..6, value(1))];
         check(&history, Err(&[1, 2, 3]));
     }
@@ -196,7 +198,7 @@ mod queue {
             [enqueue(0..1, 1), enqueue(2..3, 2), dequeue(4..5, Some(first)), dequeue(6..7, Some(second))]
         };
         check(&both(1, 2), Ok(&[0, 1, 2, 3]));
-        // The other can not have come in any earlier than it was called.
+        // 1 was enqueued strictly before 2, so 2 cannot leave first.
         check(&both(2, 1), Err(&[0, 2]));
         let at_once = [enqueue(0..3, 1), enqueue(0..3, 2), dequeue(4..5, Some(2)), dequeue(6..7, Some(1))];
         check(&at_once, Ok(&[1, 0, 2, 3]));

@@ -1,5 +1,5 @@
-//! Random small histories: what an object did when operations took effect one after another, told
-//! with calls before and returns after, with some ends forgotten and some answers false.
+//! Generators of small histories. Operations run one at a time on the model, and each then gets a call time before its
+//! effect and a return time after it. Some answers are dropped or falsified, so not every history is linearizable.
 
 use netsplit_engine::checks::linearizable::{
     Answer, Bag, Bank, Counter, Lock, Model, Operation, Queue, Register, Set, Value, bag, bank, counter, lock, queue,
@@ -46,10 +46,10 @@ pub fn histories<M: Model>(
     let span = || prop_oneof![0..6_u64, 0..30_u64];
     let plan = (inputs, span(), span(), fate);
     let plan = plan.prop_map(|(input, before, after, fate)| Plan { input, before, after, fate });
-    vec(plan, 1..=count_max).prop_map(move |plans| make(&model, plans))
+    vec(plan, 1..=count_max).prop_map(move |plans| build_history(&model, plans))
 }
 
-fn make<M: Model>(model: &M, plans: Vec<Plan<M::Input, M::Output>>) -> Vec<Operation<M>> {
+fn build_history<M: Model>(model: &M, plans: Vec<Plan<M::Input, M::Output>>) -> Vec<Operation<M>> {
     let mut state = model.start();
     let mut history = Vec::new();
     for (nth, plan) in (0..).zip(plans) {
@@ -157,8 +157,8 @@ pub fn fenced(count_max: usize) -> impl Strategy<Value = Vec<Operation<Lock>>> {
     ];
     histories(Lock::default(), inputs, Just(()), count_max).prop_flat_map(|history| {
         let count = history.len();
-        (Just(history), 0..count.max(1) * 2, 0..6_i64).prop_map(|(mut history, place, other)| {
-            if let Some(lock::Input::Fenced(_, token)) = history.get_mut(place).map(|one| &mut one.input) {
+        (Just(history), 0..count.max(1) * 2, 0..6_i64).prop_map(|(mut history, index, other)| {
+            if let Some(lock::Input::Fenced(_, token)) = history.get_mut(index).map(|one| &mut one.input) {
                 *token = other;
             }
             history
@@ -181,7 +181,7 @@ pub fn sets(count_max: usize) -> impl Strategy<Value = Vec<Operation<Set>>> {
     histories(Set, inputs, outputs, count_max)
 }
 
-/// A queue without an order. What is taken out is often not there, and then did not happen.
+/// An unordered queue. Dequeues of absent values are skipped, and one dequeued value may be falsified afterwards.
 pub fn bags(count_max: usize) -> impl Strategy<Value = Vec<Operation<Bag>>> {
     let inputs = prop_oneof![
         2 => numbers().prop_map(bag::Input::Enqueue),
@@ -190,8 +190,8 @@ pub fn bags(count_max: usize) -> impl Strategy<Value = Vec<Operation<Bag>>> {
     ];
     histories(Bag, inputs, Just(()), count_max).prop_flat_map(|history| {
         let count = history.len();
-        (Just(history), 0..count.max(1) * 2, numbers()).prop_map(|(mut history, place, other)| {
-            if let Some(bag::Input::Dequeue(taken)) = history.get_mut(place).map(|one| &mut one.input) {
+        (Just(history), 0..count.max(1) * 2, numbers()).prop_map(|(mut history, index, other)| {
+            if let Some(bag::Input::Dequeue(taken)) = history.get_mut(index).map(|one| &mut one.input) {
                 *taken = Some(other);
             }
             history
@@ -215,14 +215,15 @@ pub fn banks(count_max: usize) -> impl Strategy<Value = Vec<Operation<Bank>>> {
     histories(bank(), inputs, outputs, count_max)
 }
 
-/// Such a lock, of three clients.
+/// Histories of three clients on the given kind of lock.
 pub fn locks_like(model: Lock, count_max: usize) -> impl Strategy<Value = Vec<Operation<Lock>>> {
     let inputs = prop_oneof![(0..3_u64).prop_map(lock::Input::Acquire), (0..3_u64).prop_map(lock::Input::Release),];
-    // A lock has no wrong answers; that an operation was lost and answered makes a wrong history.
+    // A lock has no outputs to falsify. Instead, in half of the histories, one operation is marked as answered and
+    // given to another client.
     histories(model, inputs, Just(()), count_max).prop_flat_map(|history| {
         let count = history.len();
-        (Just(history), 0..count.max(1) * 2).prop_map(|(mut history, place)| {
-            if let Some(one) = history.get_mut(place) {
+        (Just(history), 0..count.max(1) * 2).prop_map(|(mut history, index)| {
+            if let Some(one) = history.get_mut(index) {
                 let answer = Answer { at: one.called + 9, output: () };
                 one.answer.get_or_insert(answer);
                 one.input = match one.input {
@@ -264,7 +265,7 @@ pub fn drained_queues() -> impl Strategy<Value = Vec<Operation<Queue>>> {
     })
 }
 
-/// Such histories, in which a third of the answers are lost besides.
+/// Drops about a third of the answers in each history.
 pub fn with_timeouts<M: Model>(
     histories: impl Strategy<Value = Vec<Operation<M>>>,
 ) -> impl Strategy<Value = Vec<Operation<M>>> {

@@ -1,4 +1,4 @@
-//! Random acts.
+//! Proptest strategies for inputs, and for scripts of them.
 
 use super::NODES;
 use crate::gossip::{Alarm, Ask, Gossip, ask};
@@ -20,14 +20,14 @@ pub struct Act {
     pub input: Input,
 }
 
-/// The largest number of bytes that mean nothing.
-pub const GARBAGE: usize = 24;
-/// Message numbers below this stand for whatever is in flight.
+/// The bound on the length of a payload of random bytes.
+pub const GARBAGE_BYTES: usize = 24;
+/// A message number below this is a placeholder, which [`resolve_message`] maps to a message that is in flight.
 const MESSAGES: u32 = 64;
 const ACTS_MAX: usize = 40;
 const GAP_MAX_US: u64 = 80_000;
 
-/// Some such acts, one after another.
+/// A script of inputs from this strategy, with random gaps between them.
 pub fn script(input: impl Strategy<Value = Input>) -> impl Strategy<Value = Vec<Act>> {
     vec((0..GAP_MAX_US, input), 0..ACTS_MAX).prop_map(|acts| {
         let mut at = Micros::ZERO;
@@ -47,8 +47,8 @@ fn span() -> impl Strategy<Value = Micros> {
     (0..200_000_u64).prop_map(Micros)
 }
 
-/// Questions that are no fault.
-pub fn beats() -> impl Strategy<Value = Input> {
+/// Users' requests, without any fault.
+pub fn requests() -> impl Strategy<Value = Input> {
     let what = prop_oneof![
         (node(), any::<u32>(), 0..5_u16).prop_map(|(to, number, times)| Ask::Tell(to, number, times)),
         any::<u32>().prop_map(Ask::Write),
@@ -66,7 +66,7 @@ pub fn duplications() -> impl Strategy<Value = Input> {
     (links(node()), 0..=1_000_000_u32).prop_map(|(links, ppm)| Input::Link(links, LinkChange::Duplication(ppm)))
 }
 
-/// Crashes, both kinds of restart, and questions in between.
+/// Crashes, pauses and both kinds of restart, mixed with requests.
 pub fn crashes() -> impl Strategy<Value = Input> {
     let fault = prop_oneof![
         2 => Just(NodeFault::Crash),
@@ -75,7 +75,7 @@ pub fn crashes() -> impl Strategy<Value = Input> {
         1 => Just(NodeFault::Pause),
     ];
     let hit = (node(), fault).prop_map(|(node, fault)| Input::node(node, fault));
-    prop_oneof![3 => hit, 1 => beats()]
+    prop_oneof![3 => hit, 1 => requests()]
 }
 
 /// Cuts and cures, and everything that can happen to a message.
@@ -87,13 +87,13 @@ pub fn cuts() -> impl Strategy<Value = Input> {
         1 => Just(Input::HealAll),
         1 => vec(vec(node(), 0..4), 0..4).prop_map(Input::Partition),
         8 => message.prop_map(|(id, fault)| Input::Message(MessageId(id), fault)),
-        2 => beats(),
+        2 => requests(),
         2 => single(node()),
     ]
 }
 
 /// The input, with a message that is in flight where it names one of the first [`MESSAGES`].
-pub fn aimed(input: &Input, world: &World<Gossip>) -> Input {
+pub fn resolve_message(input: &Input, world: &World<Gossip>) -> Input {
     let flying = world.in_flight();
     match input {
         Input::Message(MessageId(id), fault) if *id < MESSAGES && !flying.is_empty() => {
@@ -155,7 +155,7 @@ fn message_fault() -> impl Strategy<Value = MessageFault> {
     ]
 }
 
-/// Any act that is no schedule, upon such nodes.
+/// Any input except a repeating schedule, aimed at nodes from this strategy.
 fn single(node: impl Strategy<Value = NodeId> + Clone + 'static) -> impl Strategy<Value = Input> {
     let target = prop_oneof![
         4 => node.clone().prop_map(Target::Node),
@@ -172,7 +172,7 @@ fn single(node: impl Strategy<Value = NodeId> + Clone + 'static) -> impl Strateg
         2 => (links(node.clone()), link_change()).prop_map(|(links, change)| Input::Link(links, change)),
         6 => (0..MESSAGES, message_fault()).prop_map(|(id, fault)| Input::Message(MessageId(id), fault)),
         1 => (node, timer).prop_map(|(node, timer)| Input::FireTimer(node, Payload::of(&timer))),
-        2 => beats(),
+        2 => requests(),
         1 => Just(Input::StopSchedules),
     ]
 }
@@ -193,7 +193,7 @@ pub fn everything() -> impl Strategy<Value = Input> {
 /// all bounds, payloads of random bytes, schedules within schedules.
 pub fn garbage() -> impl Strategy<Value = Input> {
     let any_node = || prop_oneof![node(), any::<u16>().prop_map(NodeId)];
-    let bytes = || vec(any::<u8>(), 0..GARBAGE).prop_map(Payload);
+    let bytes = || vec(any::<u8>(), 0..GARBAGE_BYTES).prop_map(Payload);
     let node_fault = prop_oneof![
         any::<u64>().prop_map(|late| NodeFault::Slow(Micros(late))),
         any::<i64>().prop_map(NodeFault::Skew),

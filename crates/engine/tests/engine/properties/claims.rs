@@ -1,4 +1,4 @@
-//! What is claimed of traces: each claim returns what contradicts it.
+//! Invariants of traces. Each function returns the records or messages that violate its invariant.
 
 use crate::gossip::Gossip;
 use netsplit_engine::sim::{Input, MessageId, Micros, NodeId, Record, RecordId, What};
@@ -6,23 +6,23 @@ use std::collections::{BTreeMap, BTreeSet};
 
 type Trace = [Record<Gossip>];
 
-/// Deliveries on links that were cut. Keeps its own book of cuts, from the acts in the trace.
+/// Deliveries on cut links. The cuts are tracked from the trace's inputs, independently of the engine.
 pub fn through_cuts(trace: &Trace, nodes: u16) -> Vec<RecordId> {
     let mut cuts: BTreeSet<(NodeId, NodeId)> = BTreeSet::new();
-    let mut wrong = Vec::new();
+    let mut violations = Vec::new();
     for record in trace {
         match &record.what {
-            What::Input { input, .. } => keep_book(&mut cuts, input, nodes),
+            What::Input { input, .. } => track_cuts(&mut cuts, input, nodes),
             What::Delivered { from, to, .. } if cuts.contains(&(*from, *to)) => {
-                wrong.push(record.id);
+                violations.push(record.id);
             }
             _ => {}
         }
     }
-    wrong
+    violations
 }
 
-fn keep_book(cuts: &mut BTreeSet<(NodeId, NodeId)>, input: &Input, nodes: u16) {
+fn track_cuts(cuts: &mut BTreeSet<(NodeId, NodeId)>, input: &Input, nodes: u16) {
     match input {
         Input::Cut(from, to) => {
             cuts.insert((*from, *to));
@@ -32,10 +32,10 @@ fn keep_book(cuts: &mut BTreeSet<(NodeId, NodeId)>, input: &Input, nodes: u16) {
         }
         Input::HealAll => cuts.clear(),
         Input::Partition(groups) => {
-            let of = |id| groups.iter().position(|group| group.contains(&NodeId(id)));
+            let group_of = |id| groups.iter().position(|group| group.contains(&NodeId(id)));
             for (from, to) in (0..nodes).flat_map(|from| (0..nodes).map(move |to| (from, to))) {
                 let link = (NodeId(from), NodeId(to));
-                match (of(from), of(to)) {
+                match (group_of(from), group_of(to)) {
                     (Some(a), Some(b)) if a == b => cuts.remove(&link),
                     (Some(_), Some(_)) => cuts.insert(link),
                     _ => false,
@@ -49,26 +49,26 @@ fn keep_book(cuts: &mut BTreeSet<(NodeId, NodeId)>, input: &Input, nodes: u16) {
 /// Messages that were due by `now` and were not delivered exactly once, when they were due.
 pub fn not_exactly_once(trace: &Trace, now: Micros) -> Vec<MessageId> {
     let mut due = BTreeMap::new();
-    let mut wrong = Vec::new();
+    let mut violations = Vec::new();
     for record in trace {
         match record.what {
             What::Sent { message, due_at, .. } => {
                 due.insert(message, due_at);
             }
             What::Delivered { message, .. } if due.remove(&message) != Some(record.at) => {
-                wrong.push(message);
+                violations.push(message);
             }
-            What::Lost { message, .. } => wrong.push(message),
+            What::Lost { message, .. } => violations.push(message),
             _ => {}
         }
     }
     // Events of this very moment may still be to come.
-    wrong.extend(due.into_iter().filter(|(_, at)| *at < now).map(|(message, _)| message));
-    wrong
+    violations.extend(due.into_iter().filter(|(_, at)| *at < now).map(|(message, _)| message));
+    violations
 }
 
-/// Sendings (by the handler that sent, which sends once) of which no copy that was due by `now`
-/// was delivered, or more than two.
+/// The handlers whose message was due before `now` and never arrived, or arrived more than twice. Each handler sends
+/// one message, so it identifies all copies of that message.
 pub fn not_once_or_twice(trace: &Trace, now: Micros) -> Vec<RecordId> {
     let mut handler_of = BTreeMap::new();
     let mut delivered: BTreeMap<RecordId, u32> = BTreeMap::new();
@@ -87,43 +87,43 @@ pub fn not_once_or_twice(trace: &Trace, now: Micros) -> Vec<RecordId> {
             _ => {}
         }
     }
-    let wrong = delivered.into_iter().filter(|(_, times)| !(1..=2).contains(times));
-    wrong.map(|(handler, _)| handler).collect()
+    let violations = delivered.into_iter().filter(|(_, times)| !(1..=2).contains(times));
+    violations.map(|(handler, _)| handler).collect()
 }
 
 /// Records that are not numbered one by one, go back in time or steps, or name a cause or a blame
 /// that is not earlier.
 pub fn out_of_order(trace: &Trace) -> Vec<RecordId> {
-    let mut wrong = Vec::new();
+    let mut violations = Vec::new();
     let mut before = (0, Micros::ZERO);
     for (index, record) in trace.iter().enumerate() {
         let dense = usize::try_from(record.id.0) == Ok(index);
         let forward = record.step >= before.0 && record.at >= before.1;
         let explained = [record.cause, record.blame].iter().flatten().all(|why| *why < record.id);
         if !(dense && forward && explained) {
-            wrong.push(record.id);
+            violations.push(record.id);
         }
         before = (record.step, record.at);
     }
-    wrong
+    violations
 }
 
 /// Messages that were delivered or lost more than once, or without having been sent.
 pub fn ended_twice(trace: &Trace) -> Vec<MessageId> {
     let mut on_their_way = BTreeSet::new();
-    let mut wrong = Vec::new();
+    let mut violations = Vec::new();
     for record in trace {
         match record.what {
             What::Sent { message, .. } => {
                 on_their_way.insert(message);
             }
             What::Delivered { message, .. } | What::Lost { message, .. } if !on_their_way.remove(&message) => {
-                wrong.push(message);
+                violations.push(message);
             }
             _ => {}
         }
     }
-    wrong
+    violations
 }
 
 /// Each claim is contradicted by a trace that was tampered with.
@@ -131,7 +131,7 @@ mod tests {
     use super::super::{Run, run};
     use super::*;
 
-    /// A run without faults, of which `change` made something else.
+    /// The trace of a fault-free run, edited by `change`, which also gets the index of the first delivery.
     fn tampered(change: impl FnOnce(&mut Vec<Record<Gossip>>, usize)) -> Vec<Record<Gossip>> {
         let mut trace = run(1, &[]).trace;
         let delivered = |record: &Record<Gossip>| matches!(record.what, What::Delivered { .. });

@@ -1,11 +1,11 @@
-//! What holds of the engine whatever is done to a world.
+//! Property tests: the engine's invariants hold under random scripts of faults, requests and invalid inputs.
 
 mod acts;
 mod claims;
 mod scale;
 
 use crate::gossip::{Bench, Gossip};
-use acts::{Act, GARBAGE, beats, duplications, everything, garbage, script};
+use acts::{Act, GARBAGE_BYTES, duplications, everything, garbage, requests, script};
 use netsplit_engine::sim::{Input, Micros, NodeFault, NodeId, Power, What, digest};
 use proptest::prelude::*;
 use proptest::sample::Index;
@@ -41,7 +41,7 @@ impl<'a> Run<'a> {
         match self.script.split_first() {
             _ if is_over => return false,
             Some((act, rest)) if act.at < next_at => {
-                let input = acts::aimed(&act.input, &self.bench.world);
+                let input = acts::resolve_message(&act.input, &self.bench.world);
                 self.bench.world.apply(&input, act.at, &mut self.bench.trace);
                 self.script = rest;
             }
@@ -64,7 +64,7 @@ fn run(seed: u64, script: &[Act]) -> Bench {
 }
 
 /// Everything that a world consists of, in words.
-fn whole(bench: &Bench) -> String {
+fn world_dump(bench: &Bench) -> String {
     format!("{:?}", bench.world)
 }
 
@@ -79,7 +79,7 @@ proptest! {
     #[test]
     fn without_faults_every_message_is_delivered_exactly_once(
         seed: u64,
-        script in script(beats()),
+        script in script(requests()),
     ) {
         let bench = run(seed, &script);
         prop_assert!(bench.trace.len() > 500, "there is something to see");
@@ -126,12 +126,12 @@ proptest! {
         loop {
             let before: Vec<_> =
                 run.bench.world.slots().iter().map(|slot| slot.disk.clone()).collect();
-            let seen = run.bench.trace.len();
+            let trace_len = run.bench.trace.len();
             if !run.step() {
                 break;
             }
             let Some(What::Input { input, node: Some(id) }) =
-                run.bench.trace.get(seen).map(|record| &record.what)
+                run.bench.trace.get(trace_len).map(|record| &record.what)
             else {
                 continue;
             };
@@ -158,7 +158,7 @@ proptest! {
     fn a_run_twice_gives_the_same_digest(seed: u64, script in script(everything())) {
         let (first, second) = (run(seed, &script), run(seed, &script));
         prop_assert_eq!(digest(&first.trace), digest(&second.trace));
-        prop_assert_eq!(whole(&first), whole(&second));
+        prop_assert_eq!(world_dump(&first), world_dump(&second));
     }
 
     #[test]
@@ -173,11 +173,11 @@ proptest! {
             begun.step();
         }
         let kept = begun.clone();
-        // What the one does must not reach the other.
+        // The original and its clone must not share any mutable state.
         let rewound = (begun.finish(), kept.finish());
         for bench in [&rewound.0, &rewound.1] {
             prop_assert_eq!(digest(&bench.trace), digest(&straight.trace));
-            prop_assert_eq!(whole(bench), whole(&straight));
+            prop_assert_eq!(world_dump(bench), world_dump(&straight));
         }
     }
 
@@ -192,7 +192,7 @@ proptest! {
     }
 
     #[test]
-    fn bytes_are_an_input_or_none(bytes in proptest::collection::vec(any::<u8>(), 0..GARBAGE)) {
+    fn bytes_are_an_input_or_none(bytes in proptest::collection::vec(any::<u8>(), 0..GARBAGE_BYTES)) {
         let payload = netsplit_engine::sim::Payload(bytes);
         if let Some(input) = payload.read::<Input>() {
             run(1, &[Act { at: Micros::from_ms(50), input }]);
@@ -202,10 +202,10 @@ proptest! {
 
 #[test]
 fn seeds_and_acts_change_the_digest() {
-    let of = |seed, script: &[Act]| digest(&run(seed, script).trace);
+    let digest_of = |seed, script: &[Act]| digest(&run(seed, script).trace);
     let cut = Act { at: Micros::from_ms(500), input: Input::Cut(NodeId(0), NodeId(1)) };
     let later = Act { at: Micros::from_ms(501), ..cut.clone() };
-    let digests = [of(1, &[]), of(2, &[]), of(1, &[cut]), of(1, &[later])];
+    let digests = [digest_of(1, &[]), digest_of(2, &[]), digest_of(1, &[cut]), digest_of(1, &[later])];
     for (index, one) in digests.iter().enumerate() {
         assert!(!digests[index + 1..].contains(one), "{digests:x?}");
     }
@@ -214,5 +214,5 @@ fn seeds_and_acts_change_the_digest() {
 #[test]
 fn a_copy_of_a_world_is_the_same_before_its_first_step() {
     let bench = run(1, &[]);
-    assert!(whole(&bench.clone()) == whole(&bench));
+    assert!(world_dump(&bench.clone()) == world_dump(&bench));
 }

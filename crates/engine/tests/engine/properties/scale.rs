@@ -1,5 +1,5 @@
-//! What a world keeps, and what happens in it, grows with its nodes and no faster. How long it takes
-//! is measured by `cargo bench --bench scale`.
+//! A world's size and its number of events grow at most linearly with its nodes. `cargo bench --bench scale` measures
+//! the time.
 
 use crate::gossip::{Bench, Gossip};
 use netsplit_engine::sim::Micros;
@@ -9,7 +9,7 @@ const NODES: [u16; 4] = [100, 200, 500, 1_000];
 const BEAT: Micros = Micros::from_ms(20);
 const END: Micros = Micros::from_ms(500);
 
-/// What a world of so many nodes keeps of each kind, and what happened in it.
+/// Runs a world of this size, and returns four named measures of its size and activity.
 fn counts(nodes: u16) -> [(&'static str, usize); 4] {
     let protocol = Gossip { nodes, beat: Some(BEAT) };
     let mut world = Bench::new(protocol, 1).world;
@@ -26,28 +26,28 @@ fn counts(nodes: u16) -> [(&'static str, usize); 4] {
     ]
 }
 
-/// True when each count is, for each node, at most a quarter more than among the fewest nodes.
+/// Whether, in these (nodes, count) pairs, the count per node stays within 125 % of the first pair's.
 fn is_linear(counts: &[(u16, usize)]) -> bool {
-    let &(least, count) = counts.first().expect("there is something to compare with");
-    let most = |nodes: u16| count * usize::from(nodes) * 5 / (usize::from(least) * 4);
-    counts.iter().all(|(nodes, count)| *count <= most(*nodes))
+    let &(fewest_nodes, count) = counts.first().expect("there is something to compare with");
+    let count_max = |nodes: u16| count * usize::from(nodes) * 5 / (usize::from(fewest_nodes) * 4);
+    counts.iter().all(|(nodes, count)| *count <= count_max(*nodes))
 }
 
 #[test]
 fn what_is_kept_and_done_grows_with_the_nodes() {
     let all = NODES.map(|nodes| (nodes, counts(nodes)));
     for kind in 0..4 {
-        let of_kind = all.map(|(nodes, counts)| (nodes, counts[kind].1));
+        let by_size = all.map(|(nodes, counts)| (nodes, counts[kind].1));
         let what = all[0].1[kind].0;
-        assert!(of_kind[0].1 >= 30, "{what}: {of_kind:?} is something");
-        assert!(is_linear(&of_kind), "{what}: {of_kind:?}");
+        assert!(by_size[0].1 >= 30, "{what}: {by_size:?} is something");
+        assert!(is_linear(&by_size), "{what}: {by_size:?}");
     }
 }
 
 #[test]
 fn what_grows_with_the_pairs_of_nodes_is_noticed() {
-    let of = |grows: fn(usize) -> usize| NODES.map(|nodes| (nodes, grows(nodes.into())));
-    assert!(is_linear(&of(|nodes| nodes * 3)));
-    assert!(!is_linear(&of(|nodes| nodes * nodes)));
-    assert!(!is_linear(&of(|nodes| nodes * nodes.ilog2() as usize)));
+    let series = |grows: fn(usize) -> usize| NODES.map(|nodes| (nodes, grows(nodes.into())));
+    assert!(is_linear(&series(|nodes| nodes * 3)));
+    assert!(!is_linear(&series(|nodes| nodes * nodes)));
+    assert!(!is_linear(&series(|nodes| nodes * nodes.ilog2() as usize)));
 }

@@ -1,6 +1,7 @@
-//! One pass over the lines of a checklist, to grade a step or to show them.
+//! Evaluates the lines of a task's checklist once: either to grade a step, or to display them.
 //!
-//! The pass goes from the last line to the first. The last is mostly a rare event, so grading seldom looks further.
+//! For each line, the macro calls `needs`, evaluates the line's test if so, and passes the result to `check`. It goes
+//! from the last line to the first. The last is usually a rare event, so grading can skip most tests.
 
 use engine::checks::TaskCondition;
 use engine::i18n::Lang;
@@ -17,7 +18,7 @@ pub enum LineKind {
     MilestoneOnce,
 }
 
-/// What a checklist remembers by itself.
+/// The state that a checklist keeps between steps.
 #[derive(Copy, Clone, Hash, Default)]
 pub(super) struct History {
     /// A bit for each line that asks whether something has ever been true.
@@ -36,7 +37,9 @@ pub struct Lines {
     /// The present line's bit in the history.
     bit: u32,
     all_hold: bool,
+    /// Whether the line below the current one holds. That line was checked just before.
     next_holds: bool,
+    /// How long all lines must hold together, if the checklist requires that.
     span: Option<Micros>,
     shown: Vec<TaskCondition>,
 }
@@ -57,7 +60,7 @@ impl Lines {
         }
     }
 
-    /// Takes the result of the present line's test. Returns the language, if the line's words are wanted.
+    /// Records the result of the current line's test. Returns the language if the line is being displayed.
     pub fn check(&mut self, kind: LineKind, mut is_true: bool) -> Option<Lang> {
         if !matches!(kind, LineKind::Now | LineKind::Milestone) {
             self.history.happened |= if is_true { self.bit } else { 0 };
@@ -76,14 +79,14 @@ impl Lines {
         Some(lang)
     }
 
-    /// The same for a line that holds from `span` after `since`.
+    /// Like `check`, for a line that holds once `span` has passed after `since`.
     pub fn wait(&mut self, since: Option<Micros>, span: Micros) -> Option<Lang> {
         let lang = self.check(LineKind::Now, since.is_some_and(|since| self.now >= since + span))?;
         self.shown.last_mut()?.wait = Some((span, since));
         Some(lang)
     }
 
-    /// All other lines must hold together for so long.
+    /// Requires all other lines to hold together for `span`.
     pub fn lasts(&mut self, span: Micros) {
         self.span = Some(span);
         if self.lang.is_some() {
@@ -91,26 +94,26 @@ impl Lines {
         }
     }
 
-    /// Words the line that was checked last.
+    /// Sets the text of the line that was checked last.
     pub fn set_words(&mut self, words: String) {
         if let Some(line) = self.shown.last_mut() {
             line.words = words;
         }
     }
 
-    /// The same with fixed words in English and Chinese.
+    /// Like `set_words`, from a fixed English and Chinese text.
     pub fn set_text(&mut self, lang: Lang, [en, zh]: &[&str; 2]) {
         self.set_words(lang.pick(*en, *zh).to_owned());
     }
 
-    /// Says whether that line, unless it holds, never will.
+    /// Sets whether the line that was checked last can no longer be met.
     pub fn set_lost(&mut self, is_lost: bool) {
         if let Some(line) = self.shown.last_mut() {
             line.is_lost = is_lost && !line.is_met;
         }
     }
 
-    /// Says when that line will hold if nothing more is done.
+    /// Sets the time at which the line that was checked last will be met just by waiting.
     pub fn set_due(&mut self, at: Option<Micros>) {
         if let Some(line) = self.shown.last_mut() {
             line.met_at = at.filter(|at| !line.is_met && *at > self.now);
@@ -136,8 +139,9 @@ mod tests {
     use super::*;
     use crate::checklist_lines;
 
-    /// Grades a step each second, in which the named letters are true. Gives the boxes after each, with `!` once solved.
-    fn boxes(steps: &[&str], list: fn(&str, &mut Lines)) -> Vec<String> {
+    /// Grades one step a second. Returns a character for each line after each step: `+` met, `-` not met, `x`
+    /// impossible. A final `!` means solved.
+    fn checkboxes(steps: &[&str], list: fn(&str, &mut Lines)) -> Vec<String> {
         let mut history = History::default();
         let after = |(second, step): (u64, &&str)| {
             let [mut graded, mut shown] =
@@ -146,12 +150,12 @@ mod tests {
             let is_solved = graded.conclude(&mut history);
             shown.history = history;
             list(step, &mut shown);
-            let sign = |line: TaskCondition| match (line.is_met, line.is_lost) {
+            let symbol = |line: TaskCondition| match (line.is_met, line.is_lost) {
                 (true, _) => '+',
                 (false, true) => 'x',
                 (false, false) => '-',
             };
-            shown.into_shown().into_iter().map(sign).chain(is_solved.then_some('!')).collect()
+            shown.into_shown().into_iter().map(symbol).chain(is_solved.then_some('!')).collect()
         };
         (0..).zip(steps).map(after).collect()
     }
@@ -165,8 +169,8 @@ mod tests {
                 step.contains('c') => ("", "");
             }
         };
-        assert_eq!(boxes(&["c", "b", "c"], list), ["+-+", "++-", "+++!"]);
-        assert_eq!(boxes(&["a", "bc"], list), ["x--", "x++"]);
+        assert_eq!(checkboxes(&["c", "b", "c"], list), ["+-+", "++-", "+++!"]);
+        assert_eq!(checkboxes(&["a", "bc"], list), ["x--", "x++"]);
     }
 
     #[test]
@@ -178,8 +182,8 @@ mod tests {
                 step.contains('c'), lost step.contains('d') => ("", "");
             }
         };
-        assert_eq!(boxes(&["b", "", "a", "d"], list), ["++-", "---", "+--", "+-x"]);
-        assert_eq!(boxes(&["c"], list), ["+++!"]);
+        assert_eq!(checkboxes(&["b", "", "a", "d"], list), ["++-", "---", "+--", "+-x"]);
+        assert_eq!(checkboxes(&["c"], list), ["+++!"]);
     }
 
     #[test]
@@ -190,6 +194,6 @@ mod tests {
                 lasts Micros::from_s(2);
             }
         };
-        assert_eq!(boxes(&["a", "a", "", "a", "a", "a"], list), ["+-", "+-", "--", "+-", "+-", "++!"]);
+        assert_eq!(checkboxes(&["a", "a", "", "a", "a", "a"], list), ["+-", "+-", "--", "+-", "+-", "++!"]);
     }
 }

@@ -14,7 +14,7 @@ pub enum Outcome {
     Pending,
 }
 
-/// A moment at which a client spoke or was spoken to.
+/// The position in the run at which a request began or ended.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub struct Moment {
     /// The corresponding record.
@@ -27,16 +27,16 @@ pub struct Moment {
 
 /// One request of a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(missing_docs)]
 pub struct Operation {
-    /// The client.
     pub client: NodeId,
-    /// Its name.
+    /// The client's name.
     pub name: String,
     /// The client's own number for it.
     pub op: u64,
     /// The request, as text.
     pub request: String,
-    /// The same for exports: see [`crate::session::Wording::export_request`].
+    /// The request in the syntax of exported histories: see [`crate::session::Wording::export_request`].
     pub asked: String,
     /// When it asked.
     pub invoked: Moment,

@@ -3,11 +3,12 @@
 /// The most steps that a run takes. It can still be rewound then, and branched from before.
 pub const STEPS_MAX: u32 = 150_000;
 
-/// The most work that its faults may be (see [`engine::sim::World::work`]): a link can ask for thousands while thousands
-/// of messages are on their way.
+/// The most work that a run may do (see [`engine::sim::World::work`]). Steps alone do not bound the cost: a shared link
+/// can inject thousands of faults, each of which affects thousands of messages in flight.
 pub(crate) const WORK_MAX: u64 = 4_000_000;
 
-/// The work between two checkpoints, and the most that a lookahead does: a fraction of a second in a browser.
+/// A run saves an extra checkpoint after each such amount of work, and a lookahead stops after it. It takes a fraction
+/// of a second in a browser.
 pub(crate) const WORK_STRIDE: u64 = 250_000;
 
 /// Why a link cannot be created or opened.
@@ -21,6 +22,6 @@ pub enum LinkError {
     OtherVersion(u32),
     /// It is of another lesson.
     OtherLesson(String),
-    /// It is whole, but holds something that this lesson does not take.
+    /// It is undamaged, but has content that this lesson does not accept.
     Refused,
 }

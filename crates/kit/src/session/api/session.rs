@@ -1,4 +1,8 @@
 //! [`Session`]: the object-safe interface to a run.
+//!
+//! A run remembers the steps that it has computed, which are called *known*. The *present moment* is the position that
+//! is shown, and may be earlier. An input in the past starts a new *branch*. A *question* asks the learner to predict
+//! what happens next.
 
 use super::history::Operation;
 use super::limits::LinkError;
@@ -49,7 +53,7 @@ pub trait Session {
     fn advance(&mut self, until: Micros, steps_max: u32) -> Advance;
     /// Runs on to the next event that leaves a mark on the timeline, at most `steps_max` steps.
     fn next_interesting(&mut self, steps_max: u32) -> bool;
-    /// Where [`Session::next_interesting`] would go: how many steps are behind there, and when that is.
+    /// The step count and the time at which [`Session::next_interesting`] would stop.
     fn interesting(&self, steps_max: u32) -> Option<(u32, Micros)>;
 
     /// Does something to the world at the present moment. In the past it starts a branch.
@@ -78,7 +82,7 @@ pub trait Session {
     fn as_any(&self) -> Option<&dyn Any> {
         None
     }
-    /// The same, to be changed.
+    /// The mutable form of [`Session::as_any`].
     #[doc(hidden)]
     fn as_any_mut(&mut self) -> Option<&mut dyn Any> {
         None
@@ -121,8 +125,8 @@ pub trait Session {
     fn why(&self, id: RecordId, lang: Lang) -> Vec<EventRow>;
     /// A window of the space-time diagram, at most `count_max` messages of it.
     fn space_time(&self, from: Micros, until: Micros, count_max: usize) -> SpaceTime;
-    /// The same for any branch, shown or not, as far as it has been run, excluding messages still in flight at that
-    /// point.
+    /// Like [`Session::space_time`], for any branch as far as it has been run. Messages that are still in flight at its
+    /// end are left out.
     fn branch_space_time(&self, id: usize, from: Micros, until: Micros, count_max: usize) -> SpaceTime;
     /// Whether the lesson has spans, that is, whether [`Session::spans`] ever returns any.
     fn has_spans(&self) -> bool;
@@ -153,11 +157,11 @@ pub trait Session {
     fn set_questions(&mut self, on: bool);
     /// True when the last step brought up a question that was neither answered nor passed over.
     fn question_waits(&self) -> bool;
-    /// Passes over the question at the present moment.
+    /// Skips the question at the present moment.
     fn pass_question(&mut self);
-    /// The questions that were answered or passed over: each by its place and the step that it came up with.
+    /// The questions that were answered or skipped, each as its index and the step at which it came up.
     fn questions_met(&self) -> Vec<(usize, u32)>;
-    /// Passes over questions that were met before, in the same run: their answers are known.
+    /// Skips the questions that [`Session::questions_met`] returned earlier for the same run.
     fn pass_questions(&mut self, met: Vec<(usize, u32)>);
     /// Makes [`Session::advance`] stop after a step in which a property breaks, or not.
     fn set_violation_stops(&mut self, on: bool);
@@ -168,7 +172,7 @@ pub trait Session {
     /// Looks ahead on a clone, for at most `steps_max` steps, assuming no intervention. The story does not repeat an
     /// act that it has already `done` for its next step.
     fn ahead(&self, done: Option<&Input>, steps_max: u32) -> Ahead;
-    /// The time that the quickest message takes of those which are on their way and can be watched.
+    /// The shortest travel time among the messages in flight, ignoring held and periodic ones.
     fn shortest_way(&self) -> Option<Micros>;
     /// How far a message is on its way, in parts per million; `None` when it is not on its way.
     fn on_its_way(&self, message: MessageId) -> Option<u32>;

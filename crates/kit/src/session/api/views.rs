@@ -9,7 +9,7 @@ use engine::sim::{Input, MessageId, Micros, NodeId, Protocol, RecordId};
 /// The status of a run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Status {
-    /// How many steps are behind.
+    /// How many steps have been taken.
     pub step: u32,
     /// How many steps this branch has been run for.
     pub steps_known: u32,
@@ -47,7 +47,7 @@ pub enum Advance {
 pub enum EventKind {
     /// An act by the learner or a schedule.
     Fault,
-    /// Something worth telling, and starts of nodes.
+    /// A node made a note, or started.
     Note,
     /// A message was sent, delivered or lost.
     Message,
@@ -66,7 +66,7 @@ pub struct EventRow {
     pub step: u32,
     /// When.
     pub at: Micros,
-    /// Where, when it has a place.
+    /// The node at which it happened, if any.
     pub node: Option<NodeId>,
     /// The kind of event.
     pub kind: EventKind,
@@ -138,14 +138,13 @@ pub struct SpaceTime {
 
 /// A property and its current verdict.
 #[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct PropertyView {
     /// Its name on the command line.
     pub id: &'static str,
     /// The kind of claim.
     pub kind: Kind,
-    /// Its name.
     pub name: Text,
-    /// The claim.
     pub claim: Text,
     /// The current verdict.
     pub verdict: Verdict,
@@ -184,7 +183,7 @@ pub struct BranchInfo {
 /// The answer that was given to a question.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub struct Answer {
-    /// The option that the learner chose; none of them when they only wanted to know.
+    /// The index of the option that the learner chose; out of range if they only asked to see the answer.
     pub chosen: usize,
     /// The option that comes true.
     pub right: usize,
@@ -192,10 +191,10 @@ pub struct Answer {
 
 /// A question at the present moment.
 #[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct PredictionView {
     /// Its name; its words are in the prose under `predict.<id>`.
     pub id: &'static str,
-    /// The options.
     pub options: Vec<Text>,
     /// The answer, once given.
     pub answer: Option<Answer>,
@@ -240,7 +239,7 @@ pub struct FaultSpan {
     pub record: RecordId,
     /// When it began.
     pub at: Micros,
-    /// When it was undone: at once, for one that strikes a moment; `None` while it lasts.
+    /// When it was repaired; `None` while it lasts. For an instant fault, such as a dropped message, it equals `at`.
     pub until: Option<Micros>,
     /// In words, naming the nodes.
     pub words: String,
@@ -249,11 +248,11 @@ pub struct FaultSpan {
 /// A lookahead: the upcoming events, assuming no intervention.
 #[derive(Copy, Clone, PartialEq, Eq, Default, Debug)]
 pub struct Ahead {
-    /// When this was looked for.
+    /// The time at which the lookahead started.
     pub from: Micros,
     /// When the story comes to its next step.
     pub story: Option<Micros>,
-    /// When the next message sets out that can be watched.
+    /// When the next message is sent that is not periodic.
     pub message: Option<Micros>,
     /// When the story can next do something for the step.
     pub act: Option<Micros>,

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const NIL: &str = "nil";
 
-/// How a call ended.
+/// Jepsen's `:type` of a completion. `Info` means that the result is unknown.
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum End {
     Ok,
@@ -41,30 +41,30 @@ pub fn keys(run: &dyn Session) -> Vec<String> {
 }
 
 /// The whole history, or that of one key as the history of a single register.
-pub fn history(run: &dyn Session, only: Option<&str>) -> String {
+pub fn history(run: &dyn Session, only_key: Option<&str>) -> String {
     let operations = run.history(usize::MAX, Lang::En);
     let mut calls = Vec::new();
     for operation in &operations {
-        let call = call(operation, only.is_some());
-        match (only, run.accounts()) {
-            (Some(_), _) if call.key != only => {}
+        let call = call(operation, only_key.is_some());
+        match (only_key, run.accounts()) {
+            (Some(_), _) if call.key != only_key => {}
             (Some(_), _) => calls.push(Call { key: None, ..call }),
-            (None, Some((count, _))) => calls.extend(of_bank(call, count)),
+            (None, Some((count, _))) => calls.extend(bank_calls(call, count)),
             (None, None) => calls.push(call),
         }
     }
     let mut processes = Processes::of(&operations);
     let mut numbers = vec![0; calls.len()];
     let mut lines = Vec::new();
-    for (_, place, at, is_end) in in_order(run, &calls) {
-        let call = &calls[place];
+    for (_, index, at, is_end) in in_order(run, &calls) {
+        let call = &calls[index];
         let client = call.operation.client.index();
         if !is_end {
-            numbers[place] = processes.take(client);
+            numbers[index] = processes.take(client);
         } else if call.answer.0 != End::Info {
-            processes.free[client].push(numbers[place]);
+            processes.free[client].push(numbers[index]);
         }
-        lines.push(line(call, numbers[place], at, is_end));
+        lines.push(line(call, numbers[index], at, is_end));
     }
     format!("[{}]\n", lines.join("\n "))
 }
@@ -94,19 +94,19 @@ impl Processes {
     }
 }
 
-/// Invocations and completions: the record that orders each, the place of its call, its time, and whether it is an end.
+/// All invocations and completions in order, each as (record to sort by, index in `calls`, time, is a completion).
 fn in_order(run: &dyn Session, calls: &[Call]) -> BTreeSet<(RecordId, usize, Micros, bool)> {
     let rows = run.events(None, usize::MAX, None, &[EventKind::Client], Lang::En);
     let handlers: BTreeMap<RecordId, RecordId> = rows.iter().filter_map(|row| Some((row.id, row.cause?))).collect();
     let mut events = BTreeSet::new();
-    for (place, call) in calls.iter().enumerate() {
+    for (index, call) in calls.iter().enumerate() {
         let invoked = call.operation.invoked;
-        events.insert((invoked.record, place, invoked.at, false));
+        events.insert((invoked.record, index, invoked.at, false));
         if let Some(ended) = call.operation.ended {
             // A handler records the next queued request before the answer that released it. Here the answer goes first.
             let handler = handlers.get(&ended.record).copied();
             let record = handler.filter(|record| *record > invoked.record);
-            events.insert((record.unwrap_or(ended.record), place, ended.at, true));
+            events.insert((record.unwrap_or(ended.record), index, ended.at, true));
         }
     }
     events
@@ -127,7 +127,8 @@ fn line(call: &Call, process: usize, at: Micros, is_end: bool) -> String {
     format!("{{:process {process}, :type :{kind}, :f :{function}, :value {value}, :time {nanoseconds}}}")
 }
 
-/// Reads an operation from the words of scripts. Knossos knows a refused `cas` only as a failure, which proves nothing.
+/// Translates an operation from script syntax, such as `put x 1`. With `is_for_knossos`, a `cas` whose comparison
+/// failed becomes `:fail`, the only form that the Knossos checker knows; otherwise it is `:ok` with the value `false`.
 fn call(operation: &Operation, is_for_knossos: bool) -> Call<'_> {
     let words = operation.asked.as_str();
     let parts: Vec<&str> = words.split(' ').collect();
@@ -136,8 +137,8 @@ fn call(operation: &Operation, is_for_knossos: bool) -> Call<'_> {
         ["get", key] => Some(("read", NIL.to_owned(), Some(key))),
         ["cas", key, "none", to] => Some(("cas", format!("[{NIL} {to}]"), Some(key))),
         ["cas", key, from, to] => Some(("cas", format!("[{from} {to}]"), Some(key))),
-        ["add", amount] => Some(("add", datum(amount), None)),
-        ["sub", amount] => Some(("decrement", datum(amount), None)),
+        ["add", amount] => Some(("add", edn_value(amount), None)),
+        ["sub", amount] => Some(("decrement", edn_value(amount), None)),
         _ => None,
     };
     // Another request may have the same verb, and its reply is then more than a confirmation.
@@ -146,23 +147,23 @@ fn call(operation: &Operation, is_for_knossos: bool) -> Call<'_> {
         Some((verb, rest)) => (verb, quoted(rest), None),
         None => (words, NIL.to_owned(), None),
     });
-    let is = |words: &str, reply| words == register::reply(reply, Lang::En);
+    let is_reply = |words: &str, reply| words == register::reply(reply, Lang::En);
     let answer = match (&operation.outcome, operation.returned) {
         (Outcome::Unknown | Outcome::Pending, _) => (End::Info, asked.clone()),
         (_, Some(Returned::Done)) => (End::Ok, asked.clone()),
         (_, Some(Returned::Failed)) => (End::Fail, asked.clone()),
         (_, Some(Returned::Value(None))) => (End::Ok, NIL.to_owned()),
         (_, Some(Returned::Value(Some(value)))) => (End::Ok, value.to_string()),
-        // Nobody wrote this text, so no order explains the read.
+        // No client wrote this text as a value, so a checker rejects the read.
         (Outcome::Answered(reply), Some(Returned::Conflict)) => (End::Ok, quoted(reply)),
         (Outcome::Answered(reply), None) => match function {
-            "cas" if is(reply, Reply::Swapped(false)) => match is_for_knossos {
+            "cas" if is_reply(reply, Reply::Swapped(false)) => match is_for_knossos {
                 true => (End::Fail, asked.clone()),
                 false => (End::Ok, "false".to_owned()),
             },
             "write" | "cas" | "add" | "decrement" if is_modelled => (End::Ok, asked.clone()),
-            "read" if is(reply, Reply::Value(None)) => (End::Ok, NIL.to_owned()),
-            "read" => (End::Ok, datum(reply)),
+            "read" if is_reply(reply, Reply::Value(None)) => (End::Ok, NIL.to_owned()),
+            "read" => (End::Ok, edn_value(reply)),
             _ => (End::Ok, quoted(reply)),
         },
     };
@@ -170,15 +171,15 @@ fn call(operation: &Operation, is_for_knossos: bool) -> Call<'_> {
 }
 
 /// A number as it is, and anything else in quotes.
-fn datum(words: &str) -> String {
+fn edn_value(words: &str) -> String {
     match words.parse::<i64>() {
         Ok(number) => number.to_string(),
         Err(_) => quoted(words),
     }
 }
 
-/// The calls of Jepsen's bank that a request among so many accounts stands for.
-fn of_bank(call: Call<'_>, count: u16) -> Vec<Call<'_>> {
+/// Translates a request to the calls of Jepsen's bank workload, which has `count` accounts.
+fn bank_calls(call: Call<'_>, count: u16) -> Vec<Call<'_>> {
     let transfer = |from: i64, to: i64, amount: i64| {
         let asked = format!("{{:from {from}, :to {to}, :amount {amount}}}");
         Call { function: "transfer", answer: (call.answer.0, asked.clone()), asked, ..call.clone() }
@@ -201,7 +202,7 @@ fn audit(mut call: Call<'_>) -> Call<'_> {
     if let Outcome::Answered(reply) = &call.operation.outcome
         && call.answer.0 == End::Ok
     {
-        call.answer.1 = datum(reply.rsplit(' ').next().unwrap_or_default());
+        call.answer.1 = edn_value(reply.rsplit(' ').next().unwrap_or_default());
     }
     Call { function: "read", ..call }
 }

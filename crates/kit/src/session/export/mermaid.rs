@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 /// Mermaid's default `maxTextSize`, in UTF-16 units. It draws an error in place of a longer diagram.
 pub const TEXT_MAX: usize = 50_000;
 
-/// Messages at their send times, interleaved with notes and faults. For a diagram that is too long for Mermaid, also a
-/// time up to which it fits.
+/// Draws messages at their send times, interleaved with notes and faults. If the text is too long for Mermaid, this
+/// also returns a time up to which the run would fit.
 pub fn diagram(events: &Events, arrows: &[SpaceTimeArrow], lang: Lang) -> (String, Option<Micros>) {
     const HEAD: &str = "sequenceDiagram\n";
     let mut out = HEAD.to_owned();
@@ -18,20 +18,20 @@ pub fn diagram(events: &Events, arrows: &[SpaceTimeArrow], lang: Lang) -> (Strin
         put(&mut out, format_args!("    participant {name}\n"));
     }
     let sent: BTreeMap<RecordId, &SpaceTimeArrow> = arrows.iter().map(|arrow| (arrow.sent, arrow)).collect();
-    let units = |text: &str| text.encode_utf16().count();
-    let (mut size, mut first_over) = (units(&out), None);
+    let utf16_len = |text: &str| text.encode_utf16().count();
+    let (mut size, mut overflows_at) = (utf16_len(&out), None);
     for row in &events.rows {
         let arrow = sent.get(&row.id).copied();
         let Some(line) = line(events, row, arrow, lang) else {
             continue;
         };
-        // In a shorter run a lost message may still be in flight, and that arrow is one sign longer.
-        size += units(&line) + usize::from(arrow.is_some_and(|arrow| arrow.lost));
-        first_over = first_over.or((size > TEXT_MAX).then_some(row.at));
+        // In a shorter run a lost message may still be in flight, and `->>` is one character longer than `-x`.
+        size += utf16_len(&line) + usize::from(arrow.is_some_and(|arrow| arrow.lost));
+        overflows_at = overflows_at.or((size > TEXT_MAX).then_some(row.at));
         out += &line;
     }
     let fits_until =
-        first_over.filter(|_| units(&out) > TEXT_MAX).map(|at| Micros::from_ms((at - Micros(1).min(at)).as_ms()));
+        overflows_at.filter(|_| utf16_len(&out) > TEXT_MAX).map(|at| Micros::from_ms((at - Micros(1).min(at)).as_ms()));
     if let Some(until) = fits_until {
         let note = say!(
             lang,
@@ -47,24 +47,24 @@ fn line(events: &Events, row: &EventRow, arrow: Option<&SpaceTimeArrow>, lang: L
     let (colon, words) = (lang.pick(": ", "："), row.words.as_str());
     if let Some(arrow) = arrow {
         let (from, to) = (events.name(Some(arrow.from)), events.name(Some(arrow.to)));
-        let sign = if arrow.lost { "-x" } else { "->>" };
+        let arrow_style = if arrow.lost { "-x" } else { "->>" };
         // The arrow shows who sends to whom.
-        let says = words.split_once(colon).map_or(words, |(_, says)| says);
-        return Some(format!("    {from}{sign}{to}: {}\n", plain(says)));
+        let content = words.split_once(colon).map_or(words, |(_, content)| content);
+        return Some(format!("    {from}{arrow_style}{to}: {}\n", escape(content)));
     }
     if matches!(row.kind, EventKind::Message | EventKind::Timer) {
         return None;
     }
     let mut names = events.names.values();
-    let place = match row.node {
+    let participants = match row.node {
         Some(_) => events.name(row.node).to_owned(),
         None => format!("{},{}", names.clone().next()?, names.next_back()?),
     };
-    let words = words.strip_prefix(&format!("{place}{colon}")).unwrap_or(words);
-    Some(format!("    Note over {place}: {}\n", plain(words)))
+    let words = words.strip_prefix(&format!("{participants}{colon}")).unwrap_or(words);
+    Some(format!("    Note over {participants}: {}\n", escape(words)))
 }
 
-/// A text without the signs that end a line of Mermaid or begin an entity.
-fn plain(text: &str) -> String {
+/// Replaces `;`, which ends a statement in Mermaid, and `#`, which begins an entity code.
+fn escape(text: &str) -> String {
     text.replace(';', ",").replace('#', "no. ")
 }

@@ -1,4 +1,4 @@
-//! A note's name and values, for programs.
+//! Exports a note as a name and JSON values, such as `became-leader` and `{"term":2}`.
 
 use super::quoted;
 use crate::session::api::session::Session;
@@ -11,15 +11,16 @@ pub fn note_values(run: &dyn Session, id: RecordId) -> Option<(String, String)> 
     let run = AnyRun::of(run)?;
     let note = run.trace().note(id)?;
     let (_, variant) = note.variant?;
-    let mut listed = run.trace().note_fields().iter();
-    let listed = listed.find(|(variants, _)| variants.split(' ').any(|it| it == variant));
-    let mut names = listed.into_iter().flat_map(|(_, names)| names.split(' '));
-    let fields = note.items.iter().enumerate().map(|(place, (field, value))| {
+    // Tuple variants have no field names, so the lesson supplies them in `Lesson::NOTE_FIELDS`.
+    let mut declared = run.trace().note_fields().iter();
+    let declared = declared.find(|(variants, _)| variants.split(' ').any(|it| it == variant));
+    let mut names = declared.into_iter().flat_map(|(_, names)| names.split(' '));
+    let fields = note.items.iter().enumerate().map(|(index, (field, value))| {
         let name = match (names.next(), value) {
             (Some(name), _) => name,
             _ if !field.is_empty() => field,
-            (None, Value::Node(_)) if place == 0 => "node",
-            _ => &place.to_string(),
+            (None, Value::Node(_)) if index == 0 => "node",
+            _ => &index.to_string(),
         };
         format!("\"{name}\":{}", json(value, run))
     });

@@ -22,11 +22,12 @@ enum Kind {
     Consumer = 5,
 }
 
-/// The kind of each span. Words tell it (see [`crate::session::Spans::begin`]), so that no lesson's page carries kinds.
+/// The kind of each span. It is derived from the first English word of the span's name (see
+/// [`crate::session::Spans::begin`]), so that lessons need no code for it.
 fn kinds(run: &dyn Session, count: usize) -> Vec<Kind> {
     if !run.has_spans() {
-        let of = |place| {
-            if place == 0 { Kind::Internal } else { Kind::Producer }
+        let of = |index| {
+            if index == 0 { Kind::Internal } else { Kind::Producer }
         };
         return (0..count).map(of).collect();
     }
@@ -58,9 +59,10 @@ pub fn traces(run: &dyn Session, lang: Lang) -> String {
         true => run.spans(Micros::ZERO, Micros::MAX, usize::MAX, lang),
         false => messages(run, lang),
     };
-    // The root of the messages is the run, not a node.
+    // When messages are exported, the first span stands for the whole run, and keeps its name.
     name_services(run, &mut spans[usize::from(!run.has_spans())..], lang);
     let (now, digest) = (run.status().now, run.digest());
+    // The trace id and the span id of each span so far.
     let mut ids: Vec<(u128, u64)> = Vec::new();
     let mut resources = Vec::new();
     // The list is complete, so a span's number is its index.
@@ -68,9 +70,9 @@ pub fn traces(run: &dyn Session, lang: Lang) -> String {
         let parent = span.parent.and_then(|id| ids.get(id.0 as usize)).copied();
         let number = u64::from(span.id.0) + 1;
         let new_trace = u128::from(digest) << 64 | u128::from(number);
-        let own = span.ids.unwrap_or((parent.map_or(new_trace, |ids| ids.0), number));
-        ids.push(own);
-        resources.push(resource(span, kind, own, parent.map(|ids| ids.1), now));
+        let own_ids = span.ids.unwrap_or((parent.map_or(new_trace, |ids| ids.0), number));
+        ids.push(own_ids);
+        resources.push(resource(span, kind, own_ids, parent.map(|ids| ids.1), now));
     }
     format!("{{\"resourceSpans\":[\n{}\n]}}\n", resources.join(",\n"))
 }

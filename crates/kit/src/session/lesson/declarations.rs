@@ -7,7 +7,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Lie, Micros, NodeId, Payload, Protocol, Record, World};
 use std::rc::Rc;
 
-/// The life of a fault, which orders the lesson map.
+/// The stages of handling a fault, by which the lesson map is ordered.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Stage {
     /// Keep it from mattering.
@@ -29,12 +29,12 @@ impl Stage {
 
 /// A lesson's entry in the lesson map.
 #[derive(Debug)]
+#[allow(missing_docs)]
 pub struct About {
     /// Its name in addresses and on the command line.
     pub id: &'static str,
     /// Where on the map it is.
     pub stage: Stage,
-    /// Its title.
     pub title: Text,
     /// How long it takes.
     pub minutes: u16,
@@ -54,7 +54,7 @@ pub struct Story {
     pub demonstration: Option<Demonstration>,
 }
 
-/// A story that no task fits, because watching it would solve some.
+/// A story whose runs cannot solve tasks, because merely watching it would otherwise solve some.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Demonstration {
@@ -73,10 +73,10 @@ impl Story {
 
 /// A node's position and size.
 #[derive(Copy, Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct Place {
     /// Its middle.
     pub at: Point,
-    /// Its radius.
     pub radius: f64,
 }
 
@@ -119,12 +119,12 @@ impl Role {
 
 /// Something that the reader can have a client ask.
 #[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct RequestChoice {
     /// The client.
     pub node: NodeId,
     /// A description of the request.
     pub label: Text,
-    /// The request.
     pub request: Payload,
 }
 
@@ -183,7 +183,7 @@ impl<P: Protocol> StoryStep<P> {
         Self { catches: true, ..self }
     }
 
-    /// The step with time that goes by quickly.
+    /// Makes the story fast-forward to this step.
     pub const fn skimmed(self) -> Self {
         Self { skims: true, ..self }
     }
@@ -213,11 +213,11 @@ pub struct Task<P: Protocol> {
     pub id: &'static str,
     /// The parameters that it is set in, as (key, value); others are free.
     pub params: &'static [(&'static str, i64)],
-    /// Witnessed when it is solved.
+    /// The monitor whose hit solves the task.
     pub goal: Watch<P>,
     /// A script that solves it; see `session::script` for the form.
     pub solution: &'static str,
-    /// The tempting wrong move: a script that does not.
+    /// A script that looks like a solution, but does not solve the task.
     pub tempting: &'static str,
 }
 
@@ -230,7 +230,7 @@ pub struct Refutation<P: Protocol> {
     pub params: &'static [(&'static str, i64)],
     /// The script of acts; see [`crate::session::words`].
     pub script: &'static str,
-    /// Witnessed in that run: something that the mistake claims is impossible.
+    /// A monitor that hits in that run, on something that the misconception says is impossible.
     pub shows: Watch<P>,
 }
 
@@ -255,10 +255,10 @@ pub struct Breakage {
     pub script: &'static str,
 }
 
-/// One of several short lessons under the roof of one.
+/// A part of a lesson, selected by parameters, with a story of its own.
 #[derive(Debug)]
+#[allow(missing_docs)]
 pub struct Track {
-    /// Its title.
     pub title: Text,
     /// The parameters that choose it, as (key, value); a run that has them all is of this track.
     pub params: &'static [(&'static str, i64)],
@@ -298,8 +298,8 @@ pub struct ViewRow {
 
 /// A node as shown in the State tab.
 #[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct NodeView {
-    /// Its name.
     pub name: String,
     /// Its role, or that it is down.
     pub role: String,
@@ -320,13 +320,13 @@ pub enum Returned {
     Conflict,
 }
 
-/// What a card offers to take away. Its words are in the lesson's prose under `without.<card>`.
+/// A card's offer of *Replay without …*. Its text is in the lesson's prose under `without.<card>`.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Without {
     /// The step of the story.
     pub card: &'static str,
-    /// The parameters that take it away, as (key, value).
+    /// The parameters that remove the safeguard, as (key, value).
     pub params: &'static [(&'static str, i64)],
     /// How long after the card both runs go on, before their outcomes are compared.
     pub after: Micros,
@@ -377,7 +377,7 @@ impl Gauge {
     }
 }
 
-/// A task that no lesson lists, because a teacher made it up. An act of the run states it, and its id has all its terms.
+/// A task defined by a teacher, not by a lesson. An input of the run carries the definition, which the id encodes.
 #[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StatedTask {

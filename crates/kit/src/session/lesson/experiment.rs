@@ -55,10 +55,10 @@ pub struct Theory {
 }
 
 /// Something that a lesson measures of its own code.
+#[allow(missing_docs)]
 pub struct Experiment {
     /// Its name on the command line, such as `raft-election-time`; unique among all lessons.
     pub id: &'static str,
-    /// Its title.
     pub title: Text,
     /// The independent variable.
     pub x: Axis,
@@ -83,6 +83,7 @@ pub struct Experiment {
 
 /// The summarised result of the trials at one point.
 #[derive(Copy, Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub struct Sample {
     /// How many trials gave a number.
     pub trials: u32,
@@ -92,7 +93,6 @@ pub struct Sample {
     pub low: f64,
     /// The upper end.
     pub high: f64,
-    /// The mean.
     pub mean: f64,
     /// The least.
     pub min: f64,

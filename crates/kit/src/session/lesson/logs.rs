@@ -1,4 +1,4 @@
-//! What a lesson declares for the table of logs.
+//! What a lesson declares for the table that shows the servers' replicated logs side by side.
 
 use crate::scene::LogRow;
 use core::ops::Range;
@@ -37,8 +37,8 @@ pub struct Logs<P: Protocol> {
 }
 
 impl<P: Protocol> Logs<P> {
-    /// `overwrites` tells the records at whose node entries may have been replaced or deleted. The table finds those by
-    /// reading that node's log before the step.
+    /// `overwrites` says whether a record's node may have replaced or deleted log entries in that step. The table finds
+    /// the old entries by reading that node's log before the step.
     pub fn new(words: LogWords, rows: ReadLogs<P>, overwrites: fn(&Record<P>) -> bool) -> Self {
         Self { words, rows, overwrites, is_open: false }
     }

@@ -1,12 +1,15 @@
-//! The one list of a node's facts, from which its plate, its glance and its State tab are made.
+//! A builder in which a lesson describes a node once. The node's plate, its rows in the State tab and its `Glance` (a
+//! compact summary: shape, colour, role and badge) are all made from it.
 
 use super::declarations::ViewRow;
 use crate::scene::{Fact, Glance, Piece, Shape, TimerArc, Tint};
 
 /// What a lesson says of one node: see [`crate::session::Rows::node`].
 pub struct NodeFacts {
+    /// Whether the rows of the State tab are wanted.
     is_inspected: bool,
     glance: Glance,
+    /// The facts for the plate.
     pub(super) shown: Vec<Fact>,
     pub(super) rows: Vec<ViewRow>,
 }
@@ -52,7 +55,7 @@ impl NodeFacts {
         self
     }
 
-    /// The timer that runs out round its pictogram.
+    /// The countdown that is drawn as an arc around its icon.
     pub fn timer(&mut self, timer: Option<TimerArc>) -> &mut Self {
         self.glance.arc = timer;
         self
@@ -88,7 +91,8 @@ impl NodeFacts {
         }
     }
 
-    /// The glance has the first words, the first dots and the first cells of the plate.
+    /// Summarises the plate: its first text becomes the badge, and its first dots and cells are copied. The facts are
+    /// visited in reverse, so that earlier ones overwrite later ones.
     pub(super) fn into_glance(self) -> Glance {
         let mut glance = self.glance;
         for fact in self.shown.into_iter().rev() {

@@ -1,9 +1,9 @@
-//! Parameters that know their table.
+//! Pairs parameter values with their declarations, so that `params.of(SPECS).count("nodes")` reads one by name.
 
 use super::params::{Param, Params};
 use engine::sim::Micros;
 
-/// The values of parameters with their table, for reading several. Each method is that of [`Params`].
+/// Parameter values and their declarations. Each method forwards to the method of the same name in [`Params`].
 #[derive(Copy, Clone, Debug)]
 pub struct Chosen<'a> {
     params: &'a Params,
@@ -11,7 +11,7 @@ pub struct Chosen<'a> {
 }
 
 impl Params {
-    /// These values, to be read by this table.
+    /// Pairs these values with their declarations.
     pub fn of<'a>(&'a self, specs: &'a [Param]) -> Chosen<'a> {
         Chosen { params: self, specs }
     }

@@ -248,11 +248,11 @@ impl Params {
         pairs.try_fold(self.clone(), |params, (key, value)| params.with(specs, key, *value))
     }
 
-    /// These parameters as links write them: from the rule that was built or the edition on, without those at the end
-    /// that a link may lack. Links that were made before these existed so stay as they were.
+    /// The short form that links store: trailing values are dropped if a link without them means the same. Only values
+    /// from the parameter `rule` or `edition` on are dropped, so that links made before those existed stay the same.
     pub fn brief(&self, specs: &[Param]) -> Self {
-        let is_late = |spec: &Param| spec.key == RULE || spec.key == EDITION;
-        let first = specs.iter().position(is_late).unwrap_or(specs.len());
+        let was_added_later = |spec: &Param| spec.key == RULE || spec.key == EDITION;
+        let first = specs.iter().position(was_added_later).unwrap_or(specs.len());
         let mut brief = self.clone();
         while brief.0.len() > first && brief.0.last().copied() == specs.get(brief.0.len() - 1).map(Param::when_absent) {
             brief.0.pop();
@@ -260,8 +260,8 @@ impl Params {
         brief
     }
 
-    /// Parameters that came from outside, made whole, every value checked. A link made before a parameter existed
-    /// gets its default, and the first edition of the protocol.
+    /// Validates parameters from outside, and fills in the missing ones. A link made before a parameter existed gets
+    /// its default, and the first edition of the protocol.
     pub fn checked(self, specs: &[Param]) -> Result<Self, ParamError> {
         if self.0.len() > specs.len() {
             return Err(ParamError::TooMany);

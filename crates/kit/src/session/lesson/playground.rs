@@ -1,4 +1,7 @@
 //! What a lesson declares for the tab *Play*: a prepared start, suggested acts, and a safeguard to switch off.
+//!
+//! The start and each suggestion (a button) are lists of [`Move`]s. An *offer* is a function that computes a move's
+//! input from the world, such as "crash whichever node leads now".
 
 use super::declarations::Offer;
 use crate::Setting;
@@ -15,7 +18,8 @@ pub enum Move<P: Protocol> {
     Do(Offer<P>),
     /// Lets so many milliseconds pass.
     WaitMs(u64),
-    /// Strikes a message as soon as the offer finds one. It is the only move of its suggestion.
+    /// Waits until the offer finds its message in flight, then injects the fault. It must be its suggestion's only
+    /// move.
     Catch(Offer<P>),
 }
 
@@ -67,7 +71,7 @@ impl<'a, P: Protocol> Played<'a, P> {
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Outcome {
-    /// "charged twice".
+    /// The text, such as "charged twice".
     pub words: String,
     /// `None` for a trade-off, and where there is nothing to judge.
     pub is_good: Option<bool>,
@@ -124,9 +128,11 @@ impl Promise {
 /// The start or a suggestion, without the protocol's types.
 #[derive(Default)]
 pub(crate) struct Moves {
-    /// The time of each input from the beginning, and the place of its offer.
+    /// For each input: its delay from the first move, and its index in `Playground::offers`.
     pub inputs: Vec<(Micros, usize)>,
+    /// The sum of all waits.
     pub span: Micros,
+    /// Whether the move is a `Move::Catch`.
     pub catches: bool,
 }
 
@@ -134,14 +140,14 @@ pub(crate) struct Suggestion {
     pub label: Text,
     pub moves: Moves,
     pub is_optional: bool,
-    /// Whether it takes the place of the presses before it.
+    /// Whether pressing it rewinds to before the earlier suggestions.
     pub starts_over: bool,
 }
 
 /// A playground without the protocol's types.
 pub(crate) struct Plan {
     pub safeguard: Safeguard,
-    /// `None` for the lesson's own.
+    /// `None` if the playground answers the lesson's main question.
     pub question: Option<Text>,
     pub scene: Text,
     pub start: Moves,
@@ -149,7 +155,7 @@ pub(crate) struct Plan {
     pub settles_in: Micros,
 }
 
-type Reading<P, T> = fn(&Played<'_, P>, Lang) -> T;
+type ReadRun<P, T> = fn(&Played<'_, P>, Lang) -> T;
 
 /// An experiment that answers a lesson's question: see [`crate::session::Teaching::playground`].
 ///
@@ -159,8 +165,8 @@ type Reading<P, T> = fn(&Played<'_, P>, Lang) -> T;
 pub struct Playground<P: Protocol> {
     pub(crate) plan: Plan,
     pub(crate) offers: Vec<Offer<P>>,
-    pub(crate) outcome: Reading<P, Outcome>,
-    pub(crate) explain: Reading<P, Vec<Sentence>>,
+    pub(crate) outcome: ReadRun<P, Outcome>,
+    pub(crate) explain: ReadRun<P, Vec<Sentence>>,
 }
 
 impl<P: Protocol> Playground<P> {
@@ -172,8 +178,8 @@ impl<P: Protocol> Playground<P> {
     pub fn new(
         safeguard: Safeguard,
         settles_in: Micros,
-        outcome: Reading<P, Outcome>,
-        explain: Reading<P, Vec<Sentence>>,
+        outcome: ReadRun<P, Outcome>,
+        explain: ReadRun<P, Vec<Sentence>>,
     ) -> Self {
         let plan = Plan {
             safeguard,
@@ -194,7 +200,7 @@ impl<P: Protocol> Playground<P> {
 
     /// The moves from time zero that prepare the run, and a sentence or two on how things stand then.
     pub fn start(mut self, scene: Text, moves: &[Move<P>]) -> Self {
-        (self.plan.scene, self.plan.start) = (scene, self.timed(moves));
+        (self.plan.scene, self.plan.start) = (scene, self.schedule(moves));
         self
     }
 
@@ -203,36 +209,36 @@ impl<P: Protocol> Playground<P> {
         self.with_button(label, moves, false)
     }
 
-    /// Adds a last button that the outcomes do not wait for.
+    /// Adds an optional last button. The outcomes are compared without waiting for it to be pressed.
     pub fn offer(self, label: Text, moves: &[Move<P>]) -> Self {
         self.with_button(label, moves, true)
     }
 
     /// Adds a button after all others, for another way to begin. If others were pressed, it starts a branch before them.
     pub fn alternative(mut self, label: Text, moves: &[Move<P>]) -> Self {
-        let moves = self.timed(moves);
+        let moves = self.schedule(moves);
         self.plan.suggestions.push(Suggestion { label, moves, is_optional: true, starts_over: true });
         self
     }
 
     fn with_button(mut self, label: Text, moves: &[Move<P>], is_optional: bool) -> Self {
-        let moves = self.timed(moves);
+        let moves = self.schedule(moves);
         self.plan.suggestions.push(Suggestion { label, moves, is_optional, starts_over: false });
         self
     }
 
-    fn timed(&mut self, moves: &[Move<P>]) -> Moves {
-        let mut timed = Moves::default();
-        for one in moves {
-            match one {
-                Move::WaitMs(ms) => timed.span += Micros::from_ms(*ms),
+    fn schedule(&mut self, moves: &[Move<P>]) -> Moves {
+        let mut schedule = Moves::default();
+        for next_move in moves {
+            match next_move {
+                Move::WaitMs(ms) => schedule.span += Micros::from_ms(*ms),
                 Move::Do(offer) | Move::Catch(offer) => {
-                    timed.catches = matches!(one, Move::Catch(_));
-                    timed.inputs.push((timed.span, self.offers.len()));
+                    schedule.catches = matches!(next_move, Move::Catch(_));
+                    schedule.inputs.push((schedule.span, self.offers.len()));
                     self.offers.push(*offer);
                 }
             }
         }
-        timed
+        schedule
     }
 }

@@ -1,10 +1,12 @@
-//! What has happened since the story's last card, for a lesson to choose the subjects of the next from.
+//! The events since the story's last card, with helpers that pick from them what each sentence of the next card points
+//! at (its `Subject`). A sentence stays hidden while its subject is `None`. Helpers described as "at the card" return
+//! `None` until the run reaches the card.
 
 use crate::scene::Subject;
 use engine::sim::{NodeId, Protocol, Record, RecordId, What, World};
 
 /// The most messages that one sentence points at: those of five nodes that all tell one another.
-const TRAILS_MAX: usize = 20;
+const MESSAGES_MAX: usize = 20;
 
 /// A message that was on its way since the last card.
 #[non_exhaustive]
@@ -70,7 +72,7 @@ impl<P: Protocol> Seen<'_, P> {
         Some(Subject::Chart(place))
     }
 
-    /// The same messages, each with the time that it takes.
+    /// Makes a subject of messages also show each message's travel time.
     pub fn timed(&self, messages: Option<Subject>) -> Option<Subject> {
         match messages? {
             Subject::Messages(sent) => Some(Subject::Timed(sent)),
@@ -84,31 +86,31 @@ impl<P: Protocol> Seen<'_, P> {
     }
 
     /// The latest message with such a content.
-    pub fn carrying(&self, is: fn(&P::Message) -> bool) -> Option<Subject> {
-        self.message(|it| is(it.payload))
+    pub fn carrying(&self, is_wanted: fn(&P::Message) -> bool) -> Option<Subject> {
+        self.message(|it| is_wanted(it.payload))
     }
 
     /// The messages with such a content: the latest from each node to each other.
-    pub fn all_carrying(&self, is: fn(&P::Message) -> bool) -> Option<Subject> {
-        self.messages(|it| is(it.payload))
+    pub fn all_carrying(&self, is_wanted: fn(&P::Message) -> bool) -> Option<Subject> {
+        self.messages(|it| is_wanted(it.payload))
     }
 
     /// The latest such message.
-    pub fn message(&self, is: impl Fn(&SeenMessage<'_, P>) -> bool) -> Option<Subject> {
-        self.latest(&is, 1)
+    pub fn message(&self, is_wanted: impl Fn(&SeenMessage<'_, P>) -> bool) -> Option<Subject> {
+        self.latest(&is_wanted, 1)
     }
 
     /// Such messages: the latest from each node to each other.
-    pub fn messages(&self, is: impl Fn(&SeenMessage<'_, P>) -> bool) -> Option<Subject> {
-        self.latest(&is, TRAILS_MAX)
+    pub fn messages(&self, is_wanted: impl Fn(&SeenMessage<'_, P>) -> bool) -> Option<Subject> {
+        self.latest(&is_wanted, MESSAGES_MAX)
     }
 
-    fn latest(&self, is: &dyn Fn(&SeenMessage<'_, P>) -> bool, count: usize) -> Option<Subject> {
-        let (mut ways, mut found) = (Vec::new(), Vec::new());
+    fn latest(&self, is_wanted: &dyn Fn(&SeenMessage<'_, P>) -> bool, count: usize) -> Option<Subject> {
+        let (mut routes, mut found) = (Vec::new(), Vec::new());
         for message in self.messages.iter().rev() {
-            let way = (message.from, message.to);
-            if found.len() < count && way.0 != way.1 && !ways.contains(&way) && is(message) {
-                ways.push(way);
+            let route = (message.from, message.to);
+            if found.len() < count && route.0 != route.1 && !routes.contains(&route) && is_wanted(message) {
+                routes.push(route);
                 found.insert(0, message.sent);
             }
         }
@@ -116,9 +118,9 @@ impl<P: Protocol> Seen<'_, P> {
     }
 
     /// The node that made the latest such note.
-    pub fn noted(&self, is: fn(&P::Note) -> bool) -> Option<NodeId> {
+    pub fn noted(&self, is_wanted: fn(&P::Note) -> bool) -> Option<NodeId> {
         self.records.iter().rev().find_map(|record| match &record.what {
-            What::Noted { node, note } if is(note) => Some(*node),
+            What::Noted { node, note } if is_wanted(note) => Some(*node),
             _ => None,
         })
     }

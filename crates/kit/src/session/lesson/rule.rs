@@ -1,8 +1,7 @@
-//! Rules of a protocol as lines that a learner chooses from, to build the rule.
+//! The exercise in which a learner builds a rule of a protocol, such as when to grant a vote, from a list of lines.
 //!
-//! Each line switches one variant of the protocol's own code, so the search can judge every choice. Ordering steps or
-//! writing a property would need a second implementation to judge them. A run has its lines in the parameter `rule`, which
-//! links leave out where nobody built anything.
+//! Omitting a needed line, or choosing any other, turns on one variant of the protocol's own code. The failure search
+//! can so judge every selection without a second implementation. A run stores the selection in its parameter `rule`.
 
 use super::params::{Param, ParamError, ParamKind, Params};
 
@@ -73,8 +72,8 @@ const LINES_MAX: u32 = 16;
 
 /// A rule selection: the lines that a learner chose of a rule.
 #[derive(Clone, Copy, Debug)]
+#[allow(missing_docs)]
 pub struct Built {
-    /// The rule.
     pub rule: &'static Rule,
     /// A bit for each line that was chosen.
     pub chosen: u32,
@@ -87,59 +86,59 @@ impl PartialEq for Built {
 }
 
 impl Rule {
-    /// The lines that are needed, and no others.
+    /// A bit mask of the needed lines.
     pub const fn needed(&self) -> u32 {
-        let (mut bits, mut place) = (0, 0);
-        while place < self.lines.len() {
-            if matches!(self.lines[place].part, Part::Needed) {
-                bits |= 1 << place;
+        let (mut bits, mut index) = (0, 0);
+        while index < self.lines.len() {
+            if matches!(self.lines[index].part, Part::Needed) {
+                bits |= 1 << index;
             }
-            place += 1;
+            index += 1;
         }
         bits
     }
 
-    /// The value of the parameter for some lines of the rule at `place` in its list.
-    pub const fn value(place: usize, chosen: u32) -> i64 {
-        ((place as i64 + 1) << LINES_MAX) | chosen as i64
+    /// The value of the parameter for some lines of the rule at `index` in its list.
+    pub const fn value(index: usize, chosen: u32) -> i64 {
+        ((index as i64 + 1) << LINES_MAX) | chosen as i64
     }
 }
 
 impl Built {
     /// Decodes a parameter value; `None` for the unmodified protocol and for invalid values.
     pub fn of(rules: &'static [Rule], value: i64) -> Option<Self> {
-        let place = usize::try_from(value >> LINES_MAX).ok()?.checked_sub(1)?;
+        let index = usize::try_from(value >> LINES_MAX).ok()?.checked_sub(1)?;
         let chosen = u32::try_from(value & ((1 << LINES_MAX) - 1)).ok()?;
-        let rule = rules.get(place)?;
+        let rule = rules.get(index)?;
         (chosen >> rule.lines.len() == 0).then_some(Self { rule, chosen })
     }
 
     /// The value of the parameter.
     pub fn value(&self, rules: &[Rule]) -> i64 {
-        let place = rules.iter().position(|rule| rule.id == self.rule.id);
-        place.map_or(0, |place| Rule::value(place, self.chosen))
+        let index = rules.iter().position(|rule| rule.id == self.rule.id);
+        index.map_or(0, |index| Rule::value(index, self.chosen))
     }
 
-    /// Whether a line was chosen, by its place.
-    pub const fn has(&self, place: usize) -> bool {
-        self.chosen >> place & 1 == 1
+    /// Whether a line was chosen, by its index.
+    pub const fn has(&self, index: usize) -> bool {
+        self.chosen >> index & 1 == 1
     }
 
-    /// The numbers of the variants that these lines amount to, a bit each.
+    /// A bit mask of the variants that this selection turns on, by their numbers.
     pub fn variants(&self) -> u64 {
         let lines = self.rule.lines.iter().enumerate();
-        let differs = lines.filter(|(place, line)| self.has(*place) != (line.part == Part::Needed));
+        let differs = lines.filter(|(index, line)| self.has(*index) != (line.part == Part::Needed));
         differs.fold(0, |bits, (_, line)| bits | 1 << line.number)
     }
 
-    /// How many lines were chosen that change nothing, when all others are right; `None` when they are not.
+    /// For a correct selection, the number of its lines that have no effect. `None` for a wrong selection.
     pub fn idle(&self) -> Option<usize> {
         let lines = self.rule.lines.iter().enumerate();
         let mut idle = 0;
-        for (place, line) in lines {
+        for (index, line) in lines {
             match line.part {
-                Part::Idle => idle += usize::from(self.has(place)),
-                part if self.has(place) != (part == Part::Needed) => return None,
+                Part::Idle => idle += usize::from(self.has(index)),
+                part if self.has(index) != (part == Part::Needed) => return None,
                 _ => {}
             }
         }
@@ -162,7 +161,7 @@ impl Built {
     /// The word on the command line: `vote:once+disk`.
     pub fn word(&self) -> String {
         let lines = self.rule.lines.iter().enumerate();
-        let chosen = lines.filter(|(place, _)| self.has(*place));
+        let chosen = lines.filter(|(index, _)| self.has(*index));
         let names: Vec<&str> = chosen.map(|(_, line)| line.id).collect();
         format!("{}:{}", self.rule.id, names.join("+"))
     }
@@ -196,7 +195,7 @@ pub fn rules(specs: &'static [Param]) -> &'static [Rule] {
 }
 
 impl Params {
-    /// The lines that these parameters build a rule of.
+    /// The selection in the parameter `rule`, if there is one.
     pub fn built(&self, specs: &'static [Param]) -> Option<Built> {
         let rules = rules(specs);
         (!rules.is_empty()).then(|| Built::of(rules, self.get(specs, RULE)))?

@@ -7,7 +7,7 @@ use engine::sim::{Micros, Protocol, World};
 /// Metrics of a world; the lesson defines their meaning.
 pub type Sample = [u32; 3];
 
-/// How often a lesson keeps numbers, and which.
+/// How often a lesson's metrics are sampled, and how.
 pub struct Sampling<P: Protocol> {
     /// How far apart in time.
     pub every: Micros,
@@ -21,9 +21,9 @@ const POINTS_MAX: u64 = 200;
 /// The samples stored along one branch.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct Samples {
-    /// From which tick on the numbers were these.
+    /// Each sample that differs from the previous one, with the first tick at which it holds.
     kept: Vec<(u64, Sample)>,
-    /// The first tick of which nothing is known.
+    /// The first tick that has not been sampled.
     next: u64,
 }
 
@@ -33,7 +33,7 @@ fn tick_from(at: Micros, every: Micros) -> u64 {
 }
 
 impl Samples {
-    /// The world is about to take a step at the time `until`: it was as it is now at every tick before.
+    /// Called before a step at the time `until`. Records the present sample for all unsampled ticks before that time.
     pub fn offer(&mut self, until: Micros, every: Micros, read: impl FnOnce() -> Sample) {
         let end = tick_from(until, every);
         if end <= self.next {
@@ -54,7 +54,7 @@ impl Samples {
     }
 }
 
-/// The numbers of a run up to the moment that is shown.
+/// The samples of a run up to the time that is shown.
 pub struct Past<'a> {
     pub(crate) samples: &'a Samples,
     pub(crate) every: Micros,
@@ -67,12 +67,12 @@ pub struct Past<'a> {
 }
 
 impl Past<'_> {
-    /// The numbers now.
+    /// The present sample.
     pub fn here(&self) -> Sample {
         self.here.0
     }
 
-    /// The numbers at a time in the past, or now; at the last tick before it where it is none.
+    /// The sample at the last tick at or before `at`, or the present sample if no step has come after `at`.
     pub fn at(&self, at: Micros) -> Sample {
         if at >= self.here.1 {
             return self.here.0;
@@ -93,7 +93,7 @@ impl Past<'_> {
         times.map(|at| ((at - from).0 as f64 / span.0.max(1) as f64, height(at))).collect()
     }
 
-    /// The numbers before now, the latest first, each as long as it stayed the same once.
+    /// The earlier samples, newest first, without consecutive repeats.
     pub fn changes(&self) -> impl Iterator<Item = Sample> {
         self.before(tick_from(self.here.1, self.every))
     }

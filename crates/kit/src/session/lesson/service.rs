@@ -1,5 +1,6 @@
-//! Promises to clients. One answer after the last fault witnesses such an *eventually*, although it may have been on its way
-//! already. So the clients have a say too: the property is pending while they go without.
+//! Makes liveness properties such as "requests are eventually answered" stricter. One reply after the last fault would
+//! satisfy such a property, even if it was already in flight. So a second monitor tracks the clients' requests, and
+//! keeps the property pending while they fail or wait too long.
 
 use core::hash::{Hash, Hasher};
 use engine::checks::{Monitor, Signal, Watch};
@@ -70,7 +71,7 @@ impl<P: Protocol> Service<P> {
         Self { is_for_each_client: true, ..self }
     }
 
-    /// Gives the clients their say, if this property is one of the services.
+    /// If `watch` is one of the `services`, keeps it pending while clients are not served.
     pub(crate) fn apply(services: &'static [Self], pace: Micros, watch: Watch<P>) -> Watch<P> {
         let patience = Micros(pace.0.saturating_mul(PATIENCE_PACES));
         match services.iter().find(|service| service.property == watch.id) {
@@ -80,9 +81,9 @@ impl<P: Protocol> Service<P> {
     }
 }
 
-/// A request without an end.
+/// A request that has not ended yet.
 #[derive(Clone, Hash)]
-struct Open {
+struct OpenRequest {
     client: NodeId,
     op: u64,
     invoked: RecordId,
@@ -91,13 +92,14 @@ struct Open {
     is_lost: bool,
 }
 
-/// How the clients fare.
+/// The clients' open requests and recent failures.
 #[derive(Clone, Default, Hash)]
 struct Clients {
-    open: Vec<Open>,
-    /// The clients whose last request failed, and when each began to ask in vain. Asking again does not end that wait.
-    in_vain: Vec<(NodeId, Micros)>,
-    /// The latest request to begin of those that have ended, and whether it failed.
+    open: Vec<OpenRequest>,
+    /// The clients whose last request failed, each with the start of its first failure in a row. A retry continues that
+    /// wait.
+    failing_since: Vec<(NodeId, Micros)>,
+    /// Among the ended requests, the one that began last: its record, and whether it failed.
     latest: Option<(RecordId, bool)>,
     /// Since when a stream has wanted service without getting any.
     starved_since: Option<Micros>,
@@ -106,18 +108,18 @@ struct Clients {
 }
 
 impl Clients {
-    fn begin(&mut self, request: Open) {
+    fn begin(&mut self, request: OpenRequest) {
         self.open.retain(|it| it.client != request.client || !it.is_lost);
         self.open.push(request);
     }
 
     fn end(&mut self, client: NodeId, op: u64, has_failed: bool) {
-        let Some(place) = self.open.iter().position(|it| (it.client, it.op) == (client, op)) else { return };
-        let request = self.open.remove(place);
+        let Some(index) = self.open.iter().position(|it| (it.client, it.op) == (client, op)) else { return };
+        let request = self.open.remove(index);
         self.latest = self.latest.filter(|it| it.0 > request.invoked).or(Some((request.invoked, has_failed)));
-        match (self.in_vain.iter().position(|it| it.0 == client), has_failed) {
-            (None, true) => self.in_vain.push((client, request.at)),
-            (Some(place), false) => _ = self.in_vain.remove(place),
+        match (self.failing_since.iter().position(|it| it.0 == client), has_failed) {
+            (None, true) => self.failing_since.push((client, request.at)),
+            (Some(index), false) => _ = self.failing_since.remove(index),
             _ => {}
         }
     }
@@ -139,11 +141,12 @@ impl Clients {
         }
     }
 
-    /// Nothing is answered before the next event, so a wait that ends no sooner is known to be too long.
-    fn go_without(&self, patience: Micros, next_event: Option<Micros>) -> bool {
+    /// Whether requests fail, or one has waited for longer than `patience`. Waits are measured up to the next event,
+    /// since no reply can come sooner.
+    fn are_unserved(&self, patience: Micros, next_event: Option<Micros>) -> bool {
         let is_overdue = |since: Micros| next_event.is_none_or(|at| at - since > patience);
-        let waits_too_long = |request: &Open| {
-            let earlier = self.in_vain.iter().find(|it| it.0 == request.client);
+        let waits_too_long = |request: &OpenRequest| {
+            let earlier = self.failing_since.iter().find(|it| it.0 == request.client);
             !request.is_lost && is_overdue(earlier.map_or(request.at, |it| it.1.min(request.at)))
         };
         self.latest.is_some_and(|(_, has_failed)| has_failed)
@@ -180,14 +183,20 @@ impl<P: Protocol> Unserved<P> {
         if traffic != Traffic::Asked {
             self.clients.end(client, 0, false);
         } else if self.clients.open.iter().all(|it| it.client != client) {
-            self.clients.begin(Open { client, op: 0, invoked: first.id, at: first.at, is_lost: false });
+            self.clients.begin(OpenRequest { client, op: 0, invoked: first.id, at: first.at, is_lost: false });
         }
     }
 
     fn read_history(&mut self, record: &Record<P>) {
         match &record.what {
             What::Invoked { node, op, request } if (self.service.covers)(request) => {
-                self.clients.begin(Open { client: *node, op: *op, invoked: record.id, at: record.at, is_lost: false });
+                self.clients.begin(OpenRequest {
+                    client: *node,
+                    op: *op,
+                    invoked: record.id,
+                    at: record.at,
+                    is_lost: false,
+                });
             }
             What::Replied { node, op, reply } => {
                 self.clients.end(*node, *op, reply.as_ref().is_none_or(self.service.is_failure));
@@ -203,7 +212,7 @@ impl<P: Protocol> Monitor<P> for Unserved<P> {
             Some(read) => read(world, records).into_iter().for_each(|it| self.read_stream(it, records)),
             None => records.iter().for_each(|record| self.read_history(record)),
         }
-        match self.clients.go_without(self.patience, world.next_at()) {
+        match self.clients.are_unserved(self.patience, world.next_at()) {
             true => Signal::Hit(Text::new("", "")),
             false => Signal::Quiet,
         }
@@ -218,62 +227,62 @@ mod tests {
     const ONE: NodeId = NodeId(1);
     const OTHER: NodeId = NodeId(2);
 
-    /// The request has the number of its second.
-    fn ask(clients: &mut Clients, client: NodeId, at_s: u32) {
+    /// Begins a request at the second `at_s`, which is also its number.
+    fn begin_request(clients: &mut Clients, client: NodeId, at_s: u32) {
         let (op, at) = (at_s.into(), Micros::from_s(at_s.into()));
-        clients.begin(Open { client, op, invoked: RecordId(at_s), at, is_lost: false });
+        clients.begin(OpenRequest { client, op, invoked: RecordId(at_s), at, is_lost: false });
     }
 
-    fn go_without_at(clients: &Clients, at_s: u64) -> bool {
-        clients.go_without(PATIENCE, Some(Micros::from_s(at_s)))
+    fn are_unserved_at(clients: &Clients, at_s: u64) -> bool {
+        clients.are_unserved(PATIENCE, Some(Micros::from_s(at_s)))
     }
 
     #[test]
     fn a_wait_counts_once_it_is_too_long_or_nothing_more_will_happen() {
         let mut clients = Clients::default();
-        ask(&mut clients, ONE, 1);
-        assert_eq!([4, 5].map(|at_s| go_without_at(&clients, at_s)), [false, true]);
-        assert!(clients.go_without(PATIENCE, None));
+        begin_request(&mut clients, ONE, 1);
+        assert_eq!([4, 5].map(|at_s| are_unserved_at(&clients, at_s)), [false, true]);
+        assert!(clients.are_unserved(PATIENCE, None));
         clients.end(ONE, 1, false);
-        assert!(!clients.go_without(PATIENCE, None));
+        assert!(!clients.are_unserved(PATIENCE, None));
     }
 
     #[test]
     fn the_latest_request_is_the_last_to_begin() {
         for has_last_failed in [false, true] {
             let mut clients = Clients::default();
-            ask(&mut clients, ONE, 1);
-            ask(&mut clients, OTHER, 2);
+            begin_request(&mut clients, ONE, 1);
+            begin_request(&mut clients, OTHER, 2);
             clients.end(OTHER, 2, has_last_failed);
             clients.end(ONE, 1, !has_last_failed);
-            assert_eq!(go_without_at(&clients, 3), has_last_failed);
+            assert_eq!(are_unserved_at(&clients, 3), has_last_failed);
         }
     }
 
     #[test]
     fn a_client_that_gives_up_and_asks_again_still_waits() {
         let mut clients = Clients::default();
-        ask(&mut clients, ONE, 1);
+        begin_request(&mut clients, ONE, 1);
         clients.end(ONE, 1, true);
-        ask(&mut clients, OTHER, 7);
+        begin_request(&mut clients, OTHER, 7);
         clients.end(OTHER, 7, false);
-        assert!(!go_without_at(&clients, 8));
-        ask(&mut clients, ONE, 8);
-        assert!(go_without_at(&clients, 8));
+        assert!(!are_unserved_at(&clients, 8));
+        begin_request(&mut clients, ONE, 8);
+        assert!(are_unserved_at(&clients, 8));
     }
 
     #[test]
     fn a_crash_fails_a_request_until_it_or_a_later_one_is_answered() {
         for answered in [1, 9] {
             let mut clients = Clients::default();
-            ask(&mut clients, ONE, 1);
+            begin_request(&mut clients, ONE, 1);
             clients.crash(ONE);
-            assert!(go_without_at(&clients, 2));
+            assert!(are_unserved_at(&clients, 2));
             if answered == 9 {
-                ask(&mut clients, OTHER, 9);
+                begin_request(&mut clients, OTHER, 9);
             }
             clients.end(if answered == 9 { OTHER } else { ONE }, answered, false);
-            assert!(!go_without_at(&clients, 10));
+            assert!(!are_unserved_at(&clients, 10));
         }
     }
 
@@ -282,10 +291,10 @@ mod tests {
         let mut clients = Clients::default();
         for failures in 1..=5 {
             clients.count(Traffic::Failed, Micros::from_s(1));
-            assert_eq!(go_without_at(&clients, 2), failures == 5);
+            assert_eq!(are_unserved_at(&clients, 2), failures == 5);
         }
         clients.count(Traffic::Served, Micros::from_s(2));
         clients.count(Traffic::Asked, Micros::from_s(2));
-        assert_eq!([5, 6].map(|at_s| go_without_at(&clients, at_s)), [false, true]);
+        assert_eq!([5, 6].map(|at_s| are_unserved_at(&clients, at_s)), [false, true]);
     }
 }

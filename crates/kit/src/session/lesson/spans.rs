@@ -11,19 +11,19 @@ use engine::sim::{Micros, NodeId, Protocol, Record, RecordId};
 /// message is the one that the record sent, delivered or lost.
 pub type ReadSpans<P> = fn(&Record<P>, Option<&<P as Protocol>::Message>, Lang, &mut Spans);
 
-/// Which span is meant, among those that may still change: a part of a trace.
+/// Identifies a span of an unfinished trace. Here a trace is the tree of spans of one request.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct SpanKey {
     /// Where the trace began.
     pub origin: NodeId,
     /// The number of the trace there.
     pub trace: u64,
-    /// The part of the trace; zero is the whole, which all others are parts of.
+    /// The span's number in its trace; zero is the root.
     pub part: u32,
 }
 
 impl SpanKey {
-    /// The whole of a trace.
+    /// The key of a trace's root span.
     pub fn whole(origin: NodeId, trace: u64) -> Self {
         Self { origin, trace, part: 0 }
     }
@@ -33,7 +33,7 @@ impl SpanKey {
         Self { part, ..self }
     }
 
-    fn is_of(self, whole: Self) -> bool {
+    fn is_in_trace(self, whole: Self) -> bool {
         (self.origin, self.trace) == (whole.origin, whole.trace)
     }
 }
@@ -53,7 +53,7 @@ impl SpanEnd {
         Self { failed: false, words }
     }
 
-    /// It did not.
+    /// An end in failure.
     pub fn failed(words: String) -> Self {
         Self { failed: true, words }
     }
@@ -62,7 +62,8 @@ impl SpanEnd {
 /// How many recent spans are searched for a parent.
 const PARENTS_MAX: usize = 4_096;
 
-pub(crate) struct Kept {
+pub(crate) struct StoredSpan {
+    /// The protocol's own trace id and span id, if it has any.
     pub ids: Option<(u128, u64)>,
     pub parent: Option<SpanId>,
     pub node: NodeId,
@@ -75,16 +76,16 @@ pub(crate) struct Kept {
 /// The spans that were read so far.
 pub struct Spans {
     /// All, in the order in which they began.
-    pub(crate) kept: Vec<Kept>,
-    /// Every span of a trace that is not over, by key, with its place in `kept`.
+    pub(crate) stored: Vec<StoredSpan>,
+    /// The spans of unfinished traces, sorted by key, each with its index in `stored`.
     live: Vec<(SpanKey, usize)>,
     /// The record that is being read, and its time.
-    pub(crate) here: (RecordId, Micros),
+    pub(crate) current_record: (RecordId, Micros),
 }
 
 impl Spans {
     pub(crate) fn new() -> Self {
-        Self { kept: Vec::new(), live: Vec::new(), here: (RecordId(0), Micros::ZERO) }
+        Self { stored: Vec::new(), live: Vec::new(), current_record: (RecordId(0), Micros::ZERO) }
     }
 
     /// Begins a span at a node. It is a child of its trace's root span, unless it is the root itself. It is ignored
@@ -93,18 +94,26 @@ impl Spans {
     /// The first English word gives an exported span its kind: `request` a server's, `call`, `attempt` or `asks` a
     /// client's, `handover` a producer's and `job` a consumer's. Other spans are internal.
     pub fn begin(&mut self, key: SpanKey, node: NodeId, words: String, tint: Tint) {
-        let Err(place) = self.find(key) else {
+        let Err(index) = self.find(key) else {
             return;
         };
         let whole = match key.part {
             0 => None,
             _ => match self.find(key.part(0)) {
-                Ok(place) => Some(self.live[place].1),
+                Ok(index) => Some(self.live[index].1),
                 Err(_) => return,
             },
         };
-        self.live.insert(place, (key, self.kept.len()));
-        self.kept.push(Kept { ids: None, parent: whole.map(id), node, words, tint, begun: self.here, ended: None });
+        self.live.insert(index, (key, self.stored.len()));
+        self.stored.push(StoredSpan {
+            ids: None,
+            parent: whole.map(id),
+            node,
+            words,
+            tint,
+            begun: self.current_record,
+            ended: None,
+        });
     }
 
     /// Gives an open span the protocol's trace id and span id, and nests it below the span with the id `parent`.
@@ -113,42 +122,42 @@ impl Spans {
         let Ok(found) = self.find(key) else {
             return;
         };
-        let place = self.live[found].1;
-        let mut recent = (0..place).rev().take(PARENTS_MAX);
-        let parent = parent.and_then(|parent| recent.find(|other| self.kept[*other].ids == Some((trace, parent))));
-        self.kept[place].parent = parent.map(id);
-        self.kept[place].ids = Some((trace, span));
+        let index = self.live[found].1;
+        let mut recent = (0..index).rev().take(PARENTS_MAX);
+        let parent = parent.and_then(|parent| recent.find(|other| self.stored[*other].ids == Some((trace, parent))));
+        self.stored[index].parent = parent.map(id);
+        self.stored[index].ids = Some((trace, span));
     }
 
     /// Ends a span. Ending a root span ends its whole trace: open children get the root's outcome, so end them first
     /// with [`Spans::end_parts`] to be more specific. Spans that are not open are unaffected.
     pub fn end(&mut self, key: SpanKey, end: SpanEnd) {
         if key.part == 0 {
-            let (from, until) = self.of_trace(key);
-            for (_, place) in self.live.drain(from..until) {
-                close(&mut self.kept[place], self.here, &end);
+            let (from, until) = self.trace_range(key);
+            for (_, index) in self.live.drain(from..until) {
+                close(&mut self.stored[index], self.current_record, &end);
             }
-        } else if let Ok(place) = self.find(key) {
-            close(&mut self.kept[self.live[place].1], self.here, &end);
+        } else if let Ok(index) = self.find(key) {
+            close(&mut self.stored[self.live[index].1], self.current_record, &end);
         }
     }
 
-    /// Every open part of a trace ends; its whole stays open.
+    /// Ends every open child span of a trace, and leaves the root open.
     pub fn end_parts(&mut self, whole: SpanKey, end: &SpanEnd) {
-        let (from, until) = self.of_trace(whole);
-        for (key, place) in &self.live[from..until] {
+        let (from, until) = self.trace_range(whole);
+        for (key, index) in &self.live[from..until] {
             if key.part != 0 {
-                close(&mut self.kept[*place], self.here, end);
+                close(&mut self.stored[*index], self.current_record, end);
             }
         }
     }
 
     /// Every open trace that began at a node ends, as when that node crashed.
     pub fn end_all_of(&mut self, origin: NodeId, end: &SpanEnd) {
-        let (kept, here) = (&mut self.kept, self.here);
-        self.live.retain(|(key, place)| {
+        let (stored, current_record) = (&mut self.stored, self.current_record);
+        self.live.retain(|(key, index)| {
             if key.origin == origin {
-                close(&mut kept[*place], here, end);
+                close(&mut stored[*index], current_record, end);
             }
             key.origin != origin
         });
@@ -159,43 +168,49 @@ impl Spans {
     }
 
     /// The index range of a trace's parts in `live`.
-    fn of_trace(&self, whole: SpanKey) -> (usize, usize) {
+    fn trace_range(&self, whole: SpanKey) -> (usize, usize) {
         let from = self.live.partition_point(|(key, _)| *key < whole.part(0));
-        let count = self.live[from..].partition_point(|(key, _)| key.is_of(whole));
+        let count = self.live[from..].partition_point(|(key, _)| key.is_in_trace(whole));
         (from, from + count)
     }
 
-    /// The latest spans that had begun before the record `upto`, at most `count_max`, of those that touch
-    /// the time from `from` to `until`; each with its ancestors. In the order of their start.
-    pub(crate) fn places(&self, upto: RecordId, from: Micros, until: Micros, count_max: usize) -> Vec<usize> {
-        let begun = self.kept.partition_point(|kept| kept.begun.0 < upto);
-        let touches = |place: &usize| {
-            let kept = &self.kept[*place];
-            let end = kept.ended.as_ref().filter(|end| end.0 < upto);
-            kept.begun.1 <= until && end.is_none_or(|end| end.1 >= from)
+    /// The sorted indexes of the last `count_max` spans that began before the record `upto` and overlap the time from
+    /// `from` to `until`, and those of their ancestors.
+    pub(crate) fn indexes_in_window(
+        &self,
+        upto: RecordId,
+        from: Micros,
+        until: Micros,
+        count_max: usize,
+    ) -> Vec<usize> {
+        let begun = self.stored.partition_point(|stored| stored.begun.0 < upto);
+        let overlaps = |index: &usize| {
+            let stored = &self.stored[*index];
+            let end = stored.ended.as_ref().filter(|end| end.0 < upto);
+            stored.begun.1 <= until && end.is_none_or(|end| end.1 >= from)
         };
-        let mut places: Vec<usize> = (0..begun).rev().filter(touches).take(count_max).collect();
+        let mut indexes_in_window: Vec<usize> = (0..begun).rev().filter(overlaps).take(count_max).collect();
         let mut next = 0;
-        while let Some(place) = places.get(next) {
-            if let Some(parent) = self.kept[*place].parent {
-                places.push(parent.0 as usize);
+        while let Some(index) = indexes_in_window.get(next) {
+            if let Some(parent) = self.stored[*index].parent {
+                indexes_in_window.push(parent.0 as usize);
             }
             next += 1;
         }
-        places.sort_unstable();
-        places.dedup();
-        places
+        indexes_in_window.sort_unstable();
+        indexes_in_window.dedup();
+        indexes_in_window
     }
 }
 
-/// The number of the span at a place.
-pub(crate) fn id(place: usize) -> SpanId {
-    SpanId(u32::try_from(place).unwrap_or(u32::MAX))
+/// The id of the span at this index.
+pub(crate) fn id(index: usize) -> SpanId {
+    SpanId(u32::try_from(index).unwrap_or(u32::MAX))
 }
 
-fn close(kept: &mut Kept, (record, at): (RecordId, Micros), end: &SpanEnd) {
-    if kept.ended.is_none() {
-        kept.ended = Some((record, at, end.clone()));
+fn close(stored: &mut StoredSpan, (record, at): (RecordId, Micros), end: &SpanEnd) {
+    if stored.ended.is_none() {
+        stored.ended = Some((record, at, end.clone()));
     }
 }
 
@@ -209,7 +224,7 @@ mod tests {
 
     impl Reader {
         fn at(&mut self, record: u32) -> &mut Spans {
-            self.0.here = (RecordId(record), Micros::from_ms(u64::from(record)));
+            self.0.current_record = (RecordId(record), Micros::from_ms(u64::from(record)));
             &mut self.0
         }
 
@@ -218,15 +233,15 @@ mod tests {
         }
 
         /// All spans as reported after this many records: index, parent, end, failed.
-        fn told(&self, upto: u32) -> Vec<(usize, Option<u32>, Option<u64>, bool)> {
+        fn reported(&self, upto: u32) -> Vec<(usize, Option<u32>, Option<u64>, bool)> {
             let upto = RecordId(upto);
-            let places = self.0.places(upto, Micros::ZERO, Micros::MAX, usize::MAX);
-            let told = |place: usize| {
-                let kept = &self.0.kept[place];
-                let end = kept.ended.as_ref().filter(|end| end.0 < upto);
-                (place, kept.parent.map(|id| id.0), end.map(|end| end.1.as_ms()), end.is_some_and(|end| end.2.failed))
+            let indexes_in_window = self.0.indexes_in_window(upto, Micros::ZERO, Micros::MAX, usize::MAX);
+            let reported = |index: usize| {
+                let stored = &self.0.stored[index];
+                let end = stored.ended.as_ref().filter(|end| end.0 < upto);
+                (index, stored.parent.map(|id| id.0), end.map(|end| end.1.as_ms()), end.is_some_and(|end| end.2.failed))
             };
-            places.into_iter().map(told).collect()
+            indexes_in_window.into_iter().map(reported).collect()
         }
     }
 
@@ -249,13 +264,13 @@ mod tests {
         reader.begin(2, WHOLE.part(1));
         reader.at(5).end(WHOLE.part(1), failed());
         reader.at(9).end(WHOLE, done());
-        assert_eq!(reader.told(1), []);
-        assert_eq!(reader.told(2), [(0, None, None, false)]);
+        assert_eq!(reader.reported(1), []);
+        assert_eq!(reader.reported(2), [(0, None, None, false)]);
         let open = (0, None, None, false);
-        assert_eq!(reader.told(5), [open, (1, Some(0), None, false)]);
-        assert_eq!(reader.told(9), [open, (1, Some(0), Some(5), true)]);
+        assert_eq!(reader.reported(5), [open, (1, Some(0), None, false)]);
+        assert_eq!(reader.reported(9), [open, (1, Some(0), Some(5), true)]);
         let whole = (0, None, Some(9), false);
-        assert_eq!(reader.told(10), [whole, (1, Some(0), Some(5), true)]);
+        assert_eq!(reader.reported(10), [whole, (1, Some(0), Some(5), true)]);
     }
 
     #[test]
@@ -268,9 +283,9 @@ mod tests {
         reader.begin(5, WHOLE.part(1));
         reader.at(6).end(WHOLE, done());
         reader.begin(7, WHOLE.part(1));
-        assert_eq!(reader.told(99).len(), 2, "nor when its trace is over");
+        assert_eq!(reader.reported(99).len(), 2, "nor when its trace is over");
         reader.begin(8, WHOLE);
-        assert_eq!(reader.told(99).len(), 3, "the same number, used anew");
+        assert_eq!(reader.reported(99).len(), 3, "the same number, used anew");
     }
 
     #[test]
@@ -284,8 +299,8 @@ mod tests {
         reader.at(4).end_parts(WHOLE, &failed());
         reader.at(5).end(WHOLE, done());
         let ends = |reader: &Reader| -> Vec<_> {
-            let told = reader.told(99).into_iter();
-            told.map(|(_, _, end, failed)| (end, failed)).collect()
+            let reported = reader.reported(99).into_iter();
+            reported.map(|(_, _, end, failed)| (end, failed)).collect()
         };
         let parts = (Some(4), true);
         let first = [(Some(5), false), parts, parts, (None, false)];
@@ -304,13 +319,13 @@ mod tests {
             reader.begin(part * 10, WHOLE.part(part));
             reader.at(part * 10 + 5).end(WHOLE.part(part), done());
         }
-        let places = |from, until, count| {
+        let indexes_in_window = |from, until, count| {
             let upto = RecordId(u32::MAX);
             let ms = Micros::from_ms;
-            reader.0.places(upto, ms(from), ms(until), count)
+            reader.0.indexes_in_window(upto, ms(from), ms(until), count)
         };
-        assert_eq!(places(25, 30, 9), [0, 2, 3]);
-        assert_eq!(places(26, 29, 9), [0]);
-        assert_eq!(places(0, 90, 2), [0, 4, 5]);
+        assert_eq!(indexes_in_window(25, 30, 9), [0, 2, 3]);
+        assert_eq!(indexes_in_window(26, 29, 9), [0]);
+        assert_eq!(indexes_in_window(0, 90, 2), [0, 4, 5]);
     }
 }

@@ -24,7 +24,7 @@ const QUESTION_MINUTES: u8 = 3;
 pub struct Card<P: Protocol> {
     step: StoryStep<P>,
     pins: fn(&Seen<'_, P>) -> Pins,
-    is_told: Option<fn(&Params) -> bool>,
+    is_shown: Option<fn(&Params) -> bool>,
     replay: Option<Replay<P>>,
 }
 
@@ -34,7 +34,7 @@ type Replay<P> = (Without, fn(&World<P>, Lang) -> String);
 impl<P: Protocol> Card<P> {
     /// A card that is reached `when` this holds after a step, once the card before it has been reached.
     pub const fn new(id: &'static str, when: When<P>) -> Self {
-        Self { step: StoryStep::new(id, when, None), pins: |_| Vec::new(), is_told: None, replay: None }
+        Self { step: StoryStep::new(id, when, None), pins: |_| Vec::new(), is_shown: None, replay: None }
     }
 
     /// What the story does to get there. It is asked again and again, and gives the next input that is still missing.
@@ -55,14 +55,14 @@ impl<P: Protocol> Card<P> {
         self
     }
 
-    /// What its sentences point at. That is asked on the way to the card, and at it.
+    /// Sets the function that finds what each sentence points at. It is called on the way to the card, and at it.
     pub const fn pins(self, pins: fn(&Seen<'_, P>) -> Pins) -> Self {
         Self { pins, ..self }
     }
 
-    /// The story leaves it out in a run with other parameters than these.
-    pub const fn only_if(self, is_told: fn(&Params) -> bool) -> Self {
-        Self { is_told: Some(is_told), ..self }
+    /// Shows the card only in runs whose parameters pass this test.
+    pub const fn only_if(self, is_shown: fn(&Params) -> bool) -> Self {
+        Self { is_shown: Some(is_shown), ..self }
     }
 
     /// The card offers *Replay without …*: the same acts with these settings changed. `outcome` says how each of the two
@@ -122,8 +122,8 @@ impl<P: Protocol> Script<P> {
         }
     }
 
-    /// The runs that it is told in, if those are not just the ones with all the settings of its track. A run that no
-    /// later story is told in gets the lesson's first.
+    /// Decides which runs show this story. By default, those with all the settings of its track do. A run that matches
+    /// no other story shows the lesson's first.
     pub const fn chosen_if(mut self, is_chosen: fn(&Params) -> bool) -> Self {
         self.is_chosen = Some(is_chosen);
         self
@@ -170,8 +170,8 @@ impl<P: Protocol> Script<P> {
     }
 
     pub(super) fn steps(&self, params: &Params) -> Vec<StoryStep<P>> {
-        let told = self.cards.iter().filter(|card| card.is_told.is_none_or(|is_told| is_told(params)));
-        told.map(|card| StoryStep { ..card.step }).collect()
+        let shown = self.cards.iter().filter(|card| card.is_shown.is_none_or(|is_shown| is_shown(params)));
+        shown.map(|card| StoryStep { ..card.step }).collect()
     }
 
     pub(super) fn pins(&self, card: &Card<P>, seen: &Seen<'_, P>) -> Pins {
@@ -207,26 +207,26 @@ impl<P: Protocol> Script<P> {
     }
 
     pub const fn stories<const N: usize>(all: &[Self]) -> [Story; N] {
-        let (mut stories, mut place) = ([Story::new("", 0); N], 0);
-        while place < N {
-            let Self { name, cards, demonstration, .. } = all[place];
-            stories[place] = Story { name, minutes: cards.len() as u8 + QUESTION_MINUTES, demonstration };
-            place += 1;
+        let (mut stories, mut index) = ([Story::new("", 0); N], 0);
+        while index < N {
+            let Self { name, cards, demonstration, .. } = all[index];
+            stories[index] = Story { name, minutes: cards.len() as u8 + QUESTION_MINUTES, demonstration };
+            index += 1;
         }
         stories
     }
 
     pub const fn tracks<const N: usize>(all: &[Self]) -> [Track; N] {
         let mut tracks = [const { Track { title: Text::new("", ""), params: &[] } }; N];
-        let mut place = 0;
-        while place < N {
-            let Track { title: Text { en: Cow::Borrowed(en), zh: Cow::Borrowed(zh) }, params } = all[place].track
+        let mut index = 0;
+        while index < N {
+            let Track { title: Text { en: Cow::Borrowed(en), zh: Cow::Borrowed(zh) }, params } = all[index].track
             else {
                 panic!("a constant's text is borrowed");
             };
-            // A constant cannot drop a text.
-            mem::forget(mem::replace(&mut tracks[place], Track { title: Text::new(en, zh), params }));
-            place += 1;
+            // A plain assignment would drop the old `Text`, which a `const fn` cannot do.
+            mem::forget(mem::replace(&mut tracks[index], Track { title: Text::new(en, zh), params }));
+            index += 1;
         }
         tracks
     }

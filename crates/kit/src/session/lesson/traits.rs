@@ -40,7 +40,7 @@ pub type ReplyOf<L> = <<L as Lesson>::P as Protocol>::Reply;
 /// See [`Picture::HISTORY`].
 pub type ReadHistory<P> = fn(&mut dyn Iterator<Item = &Record<P>>, Lang) -> Vec<Operation>;
 
-/// The rows of a lesson that leaves a description to them. One without rows does not compile then.
+/// `L::ROWS`, for the default methods that need it. Using such a default without `ROWS` is a compile error.
 fn rows<L: Lesson + ?Sized>() -> Rows<L::P> {
     const { L::ROWS.expect("give the lesson ROWS, or write glyph, glance, inspect, message, note and mark") }
 }
@@ -62,12 +62,12 @@ pub trait Lesson: 'static {
     const PARAMS: &'static [Param];
     /// The roles that faults can name.
     const ROLES: &'static [Role] = &[];
-    /// The short lessons under its roof, each chosen by parameters; empty when it is all one.
+    /// Its parts, each selected by parameters; empty if it is not divided.
     const TRACKS: &'static [Track] = &[];
     /// How fast virtual time runs when play is first pressed, in thousandths of real time.
     const SPEED_MILLI: u32;
-    /// When the first client asks in the run that the home page shows, and when that run is held:
-    /// messages are on their way then, none upon a node or a label.
+    /// For the still picture on the home page: the time of the first request, and the time at which the run is frozen.
+    /// Messages should then be in flight, and cover no node or label.
     const SNAPSHOT_AT: (Micros, Micros) = (Micros::from_ms(210), Micros::from_ms(253));
     /// Whether searches also crash, pause and partition the clients, and disturb their clocks. This is needed where
     /// the clients run the algorithm.
@@ -75,10 +75,10 @@ pub trait Lesson: 'static {
     /// The one description of its messages, notes and nodes. The methods of [`Picture`] and [`Wording`] that describe
     /// those read it, unless the lesson writes them itself.
     const ROWS: Option<Rows<Self::P>> = None;
-    /// What exports call the unnamed fields of its notes, as in `("Copying Copied", "block node")`. A note with only a node
-    /// needs no row.
+    /// Names for the fields of its tuple notes in exports, as (variants, field names), both separated by spaces:
+    /// `("Copying Copied", "block node")`. A note whose only field is a node needs no entry.
     const NOTE_FIELDS: &'static [(&'static str, &'static str)] = &[];
-    /// Recognises an act that an earlier release would take for another. Such a release refuses the link of a run with one.
+    /// Recognises inputs that earlier releases would misread. A link with one is marked, so that they refuse it.
     #[doc(hidden)]
     const IS_NEWER_ACT: Option<fn(&Input) -> bool> = None;
 
@@ -352,13 +352,14 @@ pub trait Claims: Lesson {
     /// shown as not claimed, and a violation says so. Turn it off only if no property rests on a disk, or if each names
     /// its own limit with [`Watch::unless`].
     const ASSUMES_DURABLE_DISKS: bool = true;
-    /// The properties that a wiped disk leaves claimed all the same. One that tolerates only so many wipes names that
-    /// limit with [`Watch::unless`].
+    /// The properties that are still guaranteed after a disk is wiped. One that tolerates only a limited number of
+    /// wipes states the limit with [`Watch::unless`].
     const TOLERATE_WIPES: &'static [&'static str] = &[];
-    /// The *eventually* properties whose names promise service or an answer. They are pending while clients go without.
+    /// The *eventually* properties that promise service to clients. They stay pending while requests fail or wait too
+    /// long.
     const SERVICES: &'static [Service<Self::P>] = &[];
 
-    /// The properties that a run with these parameters claims, with nothing seen of it yet.
+    /// The properties that a run with these parameters should have, with their monitors in the initial state.
     fn properties(params: &Params) -> Vec<Watch<Self::P>>;
     /// Faults that the lesson claims to survive, and that random plans lack otherwise, such as a lost disk. They are
     /// drawn from `random` for the nodes of `setting`, and lie before its `faults_for`.

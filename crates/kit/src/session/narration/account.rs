@@ -1,25 +1,28 @@
 //! The account of a run: a chapter for each fault or repair, and below it all that happened until the next.
+//!
+//! `Account::read` sorts new records into drafts of chapters, where similar events are folded into one line (a `Fold`).
+//! `Account::chapters` turns the drafts into text. "Own" acts and requests are the learner's.
 
 use super::act::{Gesture, acts, continues};
 use super::folding::{self, Event, Fold, Kind, Topic};
 use super::lines::Line;
-use super::observed::kind_of;
+use super::observed::without_digits;
 use super::report::Consequence;
-use super::sentences::{Voice, spaced};
+use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::session::Session;
 use crate::session::lesson::params::Params;
 use crate::session::lesson::rows::Rank;
 use crate::session::run::any_run::AnyRun;
 use crate::session::script::Entry;
-use crate::session::world::trace::{Head, Plain};
+use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::checks::Verdict;
 use engine::i18n::Lang;
 use engine::sim::{Input, MessageFault, Micros, NodeId};
 use std::rc::Rc;
 use xxhash_rust::xxh64::xxh64;
 
-/// So many nodes are a crowd, whose events are folded as under load.
-const CROWD: u16 = 16;
+/// With at least this many nodes, events are folded into fewer lines, as they are under load.
+const MANY_NODES: u16 = 16;
 
 /// A fault or a repair, and what happened after it. A request that comes before any of those has a chapter too.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -42,10 +45,11 @@ pub struct Chapter {
 /// A chapter before it is put into words.
 struct Draft {
     act: Vec<Entry>,
-    struck: Option<NodeId>,
+    /// The node that the act's first input affected.
+    target: Option<NodeId>,
     folds: Vec<Fold>,
-    /// Its words when they were last asked for, and whether it has changed since.
-    worded: Option<Rc<Chapter>>,
+    /// The chapter as last rendered. It is out of date if `has_changed`.
+    rendered: Option<Rc<Chapter>>,
     has_changed: bool,
 }
 
@@ -58,9 +62,9 @@ struct OwnRequest {
     begun: Option<(u32, u64)>,
 }
 
-/// What an account is of, besides the script.
+/// Identifies the run and the options of an account. If any of these changes, the account starts again.
 #[derive(PartialEq)]
-struct Subject {
+struct CacheKey {
     lesson: &'static str,
     params: Params,
     seed: u64,
@@ -69,10 +73,10 @@ struct Subject {
     lang: Lang,
 }
 
-/// Follows a run. It reads each record once, and words only the lines that have changed.
+/// Builds the account incrementally: it reads each record once, and renders only the lines that have changed.
 #[derive(Default)]
 pub struct Account {
-    subject: Option<Subject>,
+    key: Option<CacheKey>,
     /// How many steps have been read, and their inputs.
     steps: u32,
     script: Vec<Entry>,
@@ -88,12 +92,13 @@ impl Account {
     pub fn read(&mut self, run: &dyn Session, first_step: u32, own_from: u32, lang: Lang) {
         let Some(run) = AnyRun::of(run) else { return };
         let (lesson, params, seed) = (run.about().id, run.params.clone(), run.seed);
-        let subject = Some(Subject { lesson, params, seed, first_step, own_from, lang });
-        if self.subject != subject {
-            *self = Self { subject, ..Self::default() };
+        let key = Some(CacheKey { lesson, params, seed, first_step, own_from, lang });
+        if self.key != key {
+            *self = Self { key, ..Self::default() };
         }
         let (here, whole) = (&run.state.at, &run.branch().script);
         let script = &whole.0[..whole.count_before(here.steps)];
+        // Discard everything from the first input that differs from those already read, or from the present.
         let common = script.iter().zip(&self.script).take_while(|(new, old)| new == old).count();
         let differing = script.get(common).into_iter().chain(self.script.get(common));
         self.truncate(differing.map(|entry| entry.step).fold(here.steps, u32::min));
@@ -105,7 +110,7 @@ impl Account {
         let unread = run.trace().range(0, here.records).rev().take_while(|record| record.step >= from_step).count();
         let properties = if here.violations > 0 && unread > 0 { run.properties() } else { Vec::new() };
         for record in run.trace().range(here.records - unread as u32, here.records) {
-            self.take_in(run, &record);
+            self.read_record(run, &record);
             for (index, property) in properties.iter().enumerate() {
                 if matches!(&property.verdict, Verdict::Violated(mark, _) if mark.record == record.id) {
                     self.add(
@@ -131,7 +136,7 @@ impl Account {
 
     /// The chapters of the run that was read last.
     pub fn chapters(&mut self, run: &dyn Session) -> Vec<Rc<Chapter>> {
-        let (Some(run), Some(subject)) = (AnyRun::of(run), &self.subject) else { return Vec::new() };
+        let (Some(run), Some(key)) = (AnyRun::of(run), &self.key) else { return Vec::new() };
         let mut end = self.steps;
         for draft in self.drafts.iter_mut().rev() {
             let steps = draft.act[0].step..end;
@@ -139,10 +144,10 @@ impl Account {
             if core::mem::take(&mut draft.has_changed) {
                 let summary = self.summary.iter().filter(|(step, _)| steps.contains(step));
                 let summary = summary.map(|(_, sentence)| sentence.clone()).collect();
-                draft.worded = Some(Rc::new(draft.word(Voice { run, lang: subject.lang }, subject.own_from, summary)));
+                draft.rendered = Some(Rc::new(draft.render(Narrator { run, lang: key.lang }, key.own_from, summary)));
             }
         }
-        self.drafts.iter().filter_map(|draft| draft.worded.clone()).collect()
+        self.drafts.iter().filter_map(|draft| draft.rendered.clone()).collect()
     }
 
     /// Forgets all from this step on.
@@ -156,7 +161,7 @@ impl Account {
         if let Some(draft) = self.drafts.last_mut() {
             draft.act.retain(|entry| entry.step < step);
             draft.folds.retain_mut(|fold| fold.truncate(step));
-            (draft.worded, draft.has_changed) = (None, true);
+            (draft.rendered, draft.has_changed) = (None, true);
         }
         self.requests.retain(|request| request.step < step);
         for request in &mut self.requests {
@@ -164,36 +169,39 @@ impl Account {
         }
     }
 
-    fn take_in(&mut self, run: &AnyRun, record: &Head) -> Option<()> {
-        let (trace, english) = (run.trace(), Voice { run, lang: Lang::En });
+    /// Adds a record to the last chapter, or begins a chapter with it. Returns `None` if it gets no line.
+    fn read_record(&mut self, run: &AnyRun, record: &AnyRecord) -> Option<()> {
+        let (trace, english) = (run.trace(), Narrator { run, lang: Lang::En });
         let topic = |kind| Topic { kind, name: String::new(), is_major: false };
         let (topic, words) = match record.what {
-            Plain::Input(input) => self.take_input(run, record, input).then(|| (topic(Kind::OwnRequest), None))?,
-            Plain::Invoked { client, op } => {
+            AnyEvent::Input(input) => self.read_input(run, record, input).then(|| (topic(Kind::OwnRequest), None))?,
+            AnyEvent::Invoked { client, op } => {
                 let words = english.request(record.id);
                 let mut waiting = self.requests.iter_mut().filter(|it| it.client == client && it.begun.is_none());
                 let own = waiting.find(|it| it.step == record.step || it.words == words);
-                let is_told = own.as_ref().is_some_and(|own| own.words == words);
+                // The input of the learner's request already has a line or a title.
+                let is_already_listed = own.as_ref().is_some_and(|own| own.words == words);
                 if let Some(own) = own {
                     own.begun = Some((record.step, op));
                 }
-                (!is_told).then(|| (topic(Kind::Request), words))?
+                (!is_already_listed).then(|| (topic(Kind::Request), words))?
             }
-            Plain::Replied { client, op, .. } => {
-                let is_it = |it: &OwnRequest| it.client == client && it.begun.is_some_and(|(_, number)| number == op);
-                let (is_own, words) = (self.requests.iter().any(is_it), english.reply(record.id));
-                let name = kind_of(words.as_deref().unwrap_or_default());
+            AnyEvent::Replied { client, op, .. } => {
+                let is_same_request =
+                    |it: &OwnRequest| it.client == client && it.begun.is_some_and(|(_, number)| number == op);
+                let (is_own, words) = (self.requests.iter().any(is_same_request), english.reply(record.id));
+                let name = without_digits(words.as_deref().unwrap_or_default());
                 (Topic { kind: if is_own { Kind::Single } else { Kind::End }, name, is_major: is_own }, words)
             }
-            Plain::Ended { lost: Some(_), .. } => {
+            AnyEvent::MessageEnd { lost: Some(_), .. } => {
                 let (variant, letters) = (trace.message_type(record.id)?.variant, trace.glyph(record.id)?.letters);
-                let name = format!("{variant} {} {}", kind_of(letters), english.loss(record.id, &[])?);
+                let name = format!("{variant} {} {}", without_digits(letters), english.loss(record.id, &[])?);
                 (Topic { name, ..topic(Kind::Loss) }, english.label(record.id))
             }
-            Plain::Ended { .. } => self.was_struck(run, record)?.then(|| (topic(Kind::Single), None))?,
-            Plain::Torn => (Topic { is_major: true, ..topic(Kind::Single) }, None),
-            Plain::Sent => return None,
-            Plain::Other => {
+            AnyEvent::MessageEnd { .. } => self.was_tampered_with(run, record)?.then(|| (topic(Kind::Single), None))?,
+            AnyEvent::TornWrite => (Topic { is_major: true, ..topic(Kind::Single) }, None),
+            AnyEvent::Sent => return None,
+            AnyEvent::Other => {
                 let row = run.state.world.note_row(trace, record.id, Lang::En).filter(|row| row.rank > Rank::Detail)?;
                 let name = trace.note(record.id).map(|note| note.kind()).unwrap_or_default();
                 let kind = Kind::Note { has_plural: row.repeated.is_some() };
@@ -205,7 +213,7 @@ impl Account {
     }
 
     /// Begins a chapter for an input, or adds it to the last chapter's act. Returns whether it needs a line instead.
-    fn take_input(&mut self, run: &AnyRun, record: &Head, input: &Input) -> bool {
+    fn read_input(&mut self, run: &AnyRun, record: &AnyRecord, input: &Input) -> bool {
         let entry = Entry { step: record.step, at: record.at, input: input.clone() };
         if let Input::Request(client, request) = input {
             if run.branch().script.at_step(record.step).is_none() {
@@ -225,9 +233,9 @@ impl Account {
             }
             _ => self.drafts.push(Draft {
                 act: vec![entry],
-                struck: record.node,
+                target: record.node,
                 folds: Vec::new(),
-                worded: None,
+                rendered: None,
                 has_changed: true,
             }),
         }
@@ -235,7 +243,7 @@ impl Account {
     }
 
     /// Whether the message that arrives was delayed, released or made as a copy by an act.
-    fn was_struck(&self, run: &AnyRun, arrival: &Head) -> Option<bool> {
+    fn was_tampered_with(&self, run: &AnyRun, arrival: &AnyRecord) -> Option<bool> {
         let sent = run.trace().head(arrival.cause?)?;
         let (message, _) = run.trace().sent(sent.id)?;
         let mut since = self.script[self.script.partition_point(|entry| entry.step < sent.step)..]
@@ -243,42 +251,42 @@ impl Account {
             .take_while(|it| it.step <= arrival.step);
         Some(since.any(|entry| match entry.input {
             Input::Message(_, MessageFault::Duplicate) => entry.step == sent.step,
-            Input::Message(struck, _) => struck == message,
+            Input::Message(target, _) => target == message,
             _ => false,
         }))
     }
 
-    fn add(&mut self, run: &AnyRun, record: &Head, topic: Topic, words: &str) {
+    fn add(&mut self, run: &AnyRun, record: &AnyRecord, topic: Topic, words: &str) {
         let Some(draft) = self.drafts.last_mut() else { return };
         let (node, receiver) = match record.what {
-            Plain::Ended { from, to, .. } => (Some(from), Some(to)),
+            AnyEvent::MessageEnd { from, to, .. } => (Some(from), Some(to)),
             _ => (record.node, None),
         };
         let prompted_by = record.cause.and_then(|cause| match run.trace().head(cause)?.what {
-            Plain::Ended { from, .. } => Some(from),
+            AnyEvent::MessageEnd { from, .. } => Some(from),
             _ => None,
         });
         let words = xxh64(words.as_bytes(), 0);
         let event = Event { record: record.id, step: record.step, at: record.at, node, receiver, prompted_by, words };
-        folding::add(&mut draft.folds, topic, event, run.state.world.node_count() >= CROWD);
+        folding::add(&mut draft.folds, topic, event, run.state.world.node_count() >= MANY_NODES);
         draft.has_changed = true;
     }
 }
 
 impl Draft {
-    fn word(&self, voice: Voice, own_from: u32, summary: Vec<String>) -> Chapter {
+    fn render(&self, narrator: Narrator, own_from: u32, summary: Vec<String>) -> Chapter {
         let act = Gesture(&self.act);
-        let author = match voice.run.branch().script.at_step(act.step()) {
-            Some(_) => act.author(own_from, voice.lang),
-            None => voice.lang.pick("A schedule ", "定时操作"),
+        let author = match narrator.run.branch().script.at_step(act.step()) {
+            Some(_) => act.author(own_from, narrator.lang),
+            None => narrator.lang.pick("A schedule ", "定时操作"),
         };
-        let lines = self.folds.iter().enumerate().map(|(place, fold)| {
-            let known = self.worded.as_ref().and_then(|chapter| chapter.lines.get(place));
-            let known = known.filter(|line| line.records.len() == fold.events.len());
-            known.cloned().unwrap_or_else(|| Rc::new(voice.line(fold, own_from)))
+        let lines = self.folds.iter().enumerate().map(|(index, fold)| {
+            let cached = self.rendered.as_ref().and_then(|chapter| chapter.lines.get(index));
+            let cached = cached.filter(|line| line.records.len() == fold.events.len());
+            cached.cloned().unwrap_or_else(|| Rc::new(narrator.line(fold, own_from)))
         });
         Chapter {
-            title: spaced(&(author.to_owned() + &voice.title(act, self.struck))),
+            title: fix_spacing(&(author.to_owned() + &narrator.title(act, self.target))),
             is_fault: act.first().is_fault(),
             step: act.step(),
             at: act.at(),

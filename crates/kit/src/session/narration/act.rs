@@ -1,4 +1,5 @@
-//! The acts of a script. One gesture can make several inputs, as cutting a link both ways does.
+//! Groups the inputs of a script into gestures. A gesture is one action in the interface, and can make several inputs:
+//! cutting a link both ways makes two.
 
 use crate::session::script::Entry;
 use engine::i18n::Lang;
@@ -17,7 +18,7 @@ impl<'a> Gesture<'a> {
         self.0[0].at
     }
 
-    /// Who did it, to stand before its title.
+    /// The subject of its sentence: "You " from the step `own_from` on, and "Someone " before, as in a shared link.
     pub fn author(self, own_from: u32, lang: Lang) -> &'static str {
         if self.step() >= own_from { lang.pick("You ", "你") } else { lang.pick("Someone ", "有人") }
     }
@@ -49,7 +50,8 @@ impl<'a> Gesture<'a> {
     }
 }
 
-/// The acts among these entries, the latest first. Requests that repeat by themselves, and their end, are the page's.
+/// The gestures among these entries, the latest first. Starting repeated requests and stopping schedules are left out,
+/// because the page does those by itself.
 pub(super) fn acts(entries: &[Entry]) -> impl Iterator<Item = Gesture<'_>> {
     entries.chunk_by(continues).rev().map(Gesture).filter(|act| match act.first() {
         Input::Every(schedule) => !matches!(schedule.input, Input::Request(..)),
@@ -66,7 +68,7 @@ pub(super) fn continues(one: &Entry, next: &Entry) -> bool {
 fn is_one_gesture(one: &Input, next: &Input) -> bool {
     match (one, next) {
         (Input::Partition(_) | Input::Cut(..), Input::Cut(..)) | (Input::Link(..), Input::Link(..)) => true,
-        (Input::Message(one, fault), Input::Message(other, same)) => one != other && fault == same,
+        (Input::Message(one, fault), Input::Message(other, other_fault)) => one != other && fault == other_fault,
         _ => is_repair(one) && is_repair(next),
     }
 }

@@ -2,12 +2,15 @@
 //!
 //! An act shifts later random draws, so the two differ in when things happen and to whom, even if the act is harmless.
 //! Only what happens is compared.
+//!
+//! Notes and requests are paired between the two runs. What has no partner, or differs from it, becomes a `Finding`,
+//! unless chance explains it. For example, another node timing out first is chance, but a second charge is a finding.
 
 use super::act::Gesture;
-use super::observed::{Call, Note, Observed, kind_of};
+use super::observed::{Call, Note, ObservedRun, without_digits};
 use crate::session::api::session::Session;
 use crate::session::lesson::rows::Rank;
-use crate::session::world::trace::{Head, Plain};
+use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::checks::Verdict;
 use engine::i18n::Lang;
 use engine::sim::{Input, MessageFault, Micros, NodeId, RecordId};
@@ -16,8 +19,27 @@ use engine::sim::{Input, MessageFault, Micros, NodeId, RecordId};
 /// delay, this much later is enough.
 const LATE_MIN: Micros = Micros::from_ms(20);
 
-/// So many nodes are a crowd.
-const CROWD: u16 = 16;
+/// With at least this many nodes, replies that differ only in their numbers may do so by chance.
+const MANY_NODES: u16 = 16;
+
+/// The values of `Finding::weight`.
+mod weight {
+    pub const VIOLATION: u8 = 9;
+    pub const GAUGE_MOVED: u8 = 9;
+    pub const CAUSE_OF_VIOLATION: u8 = 8;
+    pub const REQUEST_LOST: u8 = 8;
+    pub const NEW_REPLY: u8 = 8;
+    pub const GAVE_UP: u8 = 7;
+    pub const MAJOR_NOTE: u8 = 7;
+    pub const TIMING: u8 = 6;
+    pub const UNANSWERED: u8 = 6;
+    pub const MISSING_NOTE: u8 = 5;
+    pub const OTHER_NUMBERS: u8 = 5;
+    pub const DELAYED_MESSAGE: u8 = 5;
+    pub const MINOR_NOTE: u8 = 4;
+    pub const MESSAGE: u8 = 3;
+    pub const PERIODIC_MESSAGE: u8 = 0;
+}
 
 /// How the runs differ.
 #[derive(Copy, Clone, PartialEq, Debug)]
@@ -28,11 +50,11 @@ pub(super) enum Difference {
     Added,
     /// Only the run without the act has one.
     Missing,
-    /// An answer is another, or an answer or a note comes at another time.
+    /// A reply has other content, or a reply or a note comes at another time.
     Changed,
     /// A property is violated.
     Broken,
-    /// The gauge at this place has these values: before the act, with it, and without it.
+    /// The gauge (a metric of the lesson) with this index differs. The values are: before the act, with it, without it.
     Moved(usize, [u32; 3]),
 }
 
@@ -41,7 +63,7 @@ pub(super) struct Finding {
     pub difference: Difference,
     pub at: Micros,
     pub node: Option<NodeId>,
-    /// How much it is worth skipping to, from 0 to 9.
+    /// Its importance, from 0 to 9.
     pub weight: u8,
     /// Of findings of one kind, only the first counts.
     pub kind: String,
@@ -65,8 +87,8 @@ impl Finding {
 
 pub(super) struct Comparison<'a> {
     pub act: Gesture<'a>,
-    pub with: &'a Observed,
-    pub without: &'a Observed,
+    pub with: &'a ObservedRun,
+    pub without: &'a ObservedRun,
     /// The nodes that the act struck.
     pub touched: &'a [NodeId],
 }
@@ -90,11 +112,17 @@ impl Comparison<'_> {
                 let node = self.with.run.trace().head(mark.record).and_then(|record| record.node);
                 for cause in &mut found {
                     if cause.at == mark.at && matches!(cause.difference, Difference::Added) {
-                        cause.weight = cause.weight.max(8);
+                        cause.weight = cause.weight.max(weight::CAUSE_OF_VIOLATION);
                     }
                 }
                 let difference = Difference::Broken;
-                found.push(Finding { difference, at: mark.at, node, weight: 9, kind: with.id.to_owned() });
+                found.push(Finding {
+                    difference,
+                    at: mark.at,
+                    node,
+                    weight: weight::VIOLATION,
+                    kind: with.id.to_owned(),
+                });
             }
         }
         found
@@ -107,49 +135,51 @@ impl Comparison<'_> {
             let fault = fault.and_then(|id| trace.head(id));
             fault.is_some_and(|fault| (self.act.step()..after).contains(&fault.step))
         };
-        let is_struck = |record: &Head| match (record.what, self.act.first()) {
-            (Plain::Sent, Input::Request(..)) => record.step == self.act.step(),
-            (Plain::Ended { message, .. }, Input::Message(struck, MessageFault::Delay(_) | MessageFault::Release)) => {
-                message == *struck
-            }
-            (Plain::Ended { .. }, Input::Message(_, MessageFault::Duplicate)) => {
+        let is_affected = |record: &AnyRecord| match (record.what, self.act.first()) {
+            (AnyEvent::Sent, Input::Request(..)) => record.step == self.act.step(),
+            (
+                AnyEvent::MessageEnd { message, .. },
+                Input::Message(struck, MessageFault::Delay(_) | MessageFault::Release),
+            ) => message == *struck,
+            (AnyEvent::MessageEnd { .. }, Input::Message(_, MessageFault::Duplicate)) => {
                 is_act(record.cause.and_then(|sent| trace.head(sent)?.blame))
             }
-            (Plain::Ended { lost: Some(_), .. }, _) => is_act(record.blame),
+            (AnyEvent::MessageEnd { lost: Some(_), .. }, _) => is_act(record.blame),
             _ => false,
         };
         for is_periodic in [false, true] {
-            let mut struck = self.with.records().filter(is_struck);
+            let mut struck = self.with.records().filter(is_affected);
             let first = struck.find(|record| trace.is_periodic(record.id) == is_periodic);
-            if let Some(Head { at, node: Some(node), .. }) = first {
+            if let Some(AnyRecord { at, node: Some(node), .. }) = first {
                 let weight = match is_periodic {
-                    _ if self.is_delay() => 5,
-                    true => 0,
-                    false => 3,
+                    _ if self.is_delay() => weight::DELAYED_MESSAGE,
+                    true => weight::PERIODIC_MESSAGE,
+                    false => weight::MESSAGE,
                 };
                 found.push(Finding::new(Difference::Direct, (at, node), weight, "message"));
             }
         }
     }
 
-    /// The first message that is lost after a request, unless its way loses one without the request too. An earlier
-    /// fault shows here.
+    /// If the act is a request: the first message lost on a link that loses none in the other run. This reveals the
+    /// effect of an earlier fault.
     fn lost_request(&self) -> Option<Finding> {
         let Input::Request(..) = self.act.first() else {
             return None;
         };
-        let lost_between = |copy: &Observed, record: &Head| match record.what {
-            Plain::Ended { from, to, lost: Some(_), .. } if !copy.run.trace().is_periodic(record.id) => {
+        let lost_between = |copy: &ObservedRun, record: &AnyRecord| match record.what {
+            AnyEvent::MessageEnd { from, to, lost: Some(_), .. } if !copy.run.trace().is_periodic(record.id) => {
                 Some((from, to))
             }
             _ => None,
         };
         let usual: Vec<_> = self.without.records().filter_map(|record| lost_between(self.without, &record)).collect();
-        let is_new = |record: &Head| lost_between(self.with, record).is_some_and(|way| !usual.contains(&way));
+        let is_new = |record: &AnyRecord| lost_between(self.with, record).is_some_and(|link| !usual.contains(&link));
         let record = self.with.records().find(is_new)?;
-        Some(Finding::new(Difference::Added, (record.at, record.node?), 8, "lost"))
+        Some(Finding::new(Difference::Added, (record.at, record.node?), weight::REQUEST_LOST, "lost"))
     }
 
+    /// The notes that only one of the runs has.
     fn notes(&self, found: &mut Vec<Finding>) {
         let mut added: Vec<&Note> = self.with.notes.iter().collect();
         let mut missing: Vec<&Note> = self.without.notes.iter().collect();
@@ -168,11 +198,11 @@ impl Comparison<'_> {
             let instead = take_nearest(&mut missing, note, |other| is_alike(other) && other.node == note.node)
                 .or_else(|| take_nearest(&mut missing, note, is_alike));
             // The same thing at another node is chance, unless the act struck the node that would have done it.
-            let is_news = instead.is_none_or(|other| {
+            let is_significant = instead.is_none_or(|other| {
                 note.rank == Rank::Major && (other.node == note.node || self.touched.contains(&other.node))
             });
-            if is_news {
-                let weight = if note.rank == Rank::Major { 7 } else { 4 };
+            if is_significant {
+                let weight = if note.rank == Rank::Major { weight::MAJOR_NOTE } else { weight::MINOR_NOTE };
                 found.push(Finding::new(Difference::Added, (note.at, note.node), weight, &note.kind));
             }
         }
@@ -180,31 +210,31 @@ impl Comparison<'_> {
         missing.retain(|note| note.rank == Rank::Major && is_missed(note));
         for note in missing {
             if !self.with.notes.iter().any(|other| other.node == note.node && other.kind == note.kind) {
-                found.push(Finding::new(Difference::Missing, (note.at, note.node), 5, &note.kind));
+                found.push(Finding::new(Difference::Missing, (note.at, note.node), weight::MISSING_NOTE, &note.kind));
             }
         }
     }
 
-    /// Major notes that each run has once, this one later than chance would make it.
+    /// Major notes that occur once in each run, but come later with the act, by at least the lesson's recovery time.
     fn late_notes(&self, found: &mut Vec<Finding>) {
-        let only = |run: &Observed, like: &Note| {
+        let time_if_unique = |run: &ObservedRun, like: &Note| {
             let mut alike = run.notes.iter().filter(|note| note.node == like.node && note.values == like.values);
             alike.next().filter(|_| alike.next().is_none()).map(|note| note.at)
         };
         for note in self.with.notes.iter().filter(|note| note.rank == Rank::Major) {
-            let usual = only(self.with, note).and(only(self.without, note));
+            let usual = time_if_unique(self.with, note).and(time_if_unique(self.without, note));
             if usual.is_some_and(|usual| note.at >= usual + self.with.run.pace()) {
-                found.push(Finding::new(Difference::Changed, (note.at, note.node), 6, &note.kind));
+                found.push(Finding::new(Difference::Changed, (note.at, note.node), weight::TIMING, &note.kind));
             }
         }
     }
 
-    /// Each gauge that differs noticeably in two readings running, at the second.
+    /// Each gauge that differs noticeably in two consecutive readings. The finding has the time of the second.
     fn gauges(&self, found: &mut Vec<Finding>) {
         let (with, without) = (&self.with.readings, &self.without.readings);
-        for (place, gauge) in self.with.gauges(self.with.run.now, Lang::En).into_iter().enumerate() {
+        for (index, gauge) in self.with.gauges(self.with.run.now, Lang::En).into_iter().enumerate() {
             let values = |nth: usize| {
-                Some([*without.first()?.1.get(place)?, *with[nth].1.get(place)?, *without[nth].1.get(place)?])
+                Some([*without.first()?.1.get(index)?, *with[nth].1.get(index)?, *without[nth].1.get(index)?])
             };
             let differs = |nth: usize| {
                 values(nth).filter(|[_, with, without]| with.abs_diff(*without) >= gauge.noticeable.max(1))
@@ -213,10 +243,10 @@ impl Comparison<'_> {
                 (2..with.len()).find_map(|nth| Some((nth, differs(nth - 1).and(differs(nth))?)))
             {
                 found.push(Finding {
-                    difference: Difference::Moved(place, values),
+                    difference: Difference::Moved(index, values),
                     at: with[nth].0,
                     node: None,
-                    weight: 9,
+                    weight: weight::GAUGE_MOVED,
                     kind: gauge.name.to_owned(),
                 });
             }
@@ -225,18 +255,18 @@ impl Comparison<'_> {
 
     /// Whether such notes come again and again in both runs, about as often.
     fn is_routine(&self, note: &Note) -> bool {
-        let count = |run: &Observed| run.notes.iter().filter(|other| other.kind == note.kind).count();
+        let count = |run: &ObservedRun| run.notes.iter().filter(|other| other.kind == note.kind).count();
         let (with, without) = (count(self.with), count(self.without));
-        let often = if note.rank == Rank::Major { 6 } else { 3 };
-        with.min(without) >= often && with.max(without) < 2 * with.min(without)
+        let count_min = if note.rank == Rank::Major { 6 } else { 3 };
+        with.min(without) >= count_min && with.max(without) < 2 * with.min(without)
     }
 
     /// The same request in the other run. A request that is the act shifts the numbers of its client's later ones.
-    fn counterpart<'a>(&self, call: &Call, run: &'a Observed) -> Option<&'a Call> {
+    fn counterpart<'a>(&self, call: &Call, run: &'a ObservedRun) -> Option<&'a Call> {
         let is_same =
             |other: &&Call| (other.client, other.op) == (call.client, call.op) && other.request == call.request;
         run.calls.iter().find(is_same).filter(|other| {
-            !self.is_asked(call.client) || call.invoked < run.first || call.invoked_at == other.invoked_at
+            !self.is_request_to(call.client) || call.invoked < run.first || call.invoked_at == other.invoked_at
         })
     }
 
@@ -246,7 +276,7 @@ impl Comparison<'_> {
 
     /// When one run first has an answer or a note that the other has at another time, or not at all.
     pub fn first_shift(&self) -> Option<Micros> {
-        let first_in = |run: &Observed, other: &Observed| {
+        let first_in = |run: &ObservedRun, other: &ObservedRun| {
             let answers = run.calls.iter().filter_map(|call| {
                 let (at, twin) = (call.end.as_ref()?.at, self.counterpart(call, other));
                 let end = twin.and_then(|twin| twin.end.as_ref());
@@ -264,7 +294,7 @@ impl Comparison<'_> {
         firsts.into_iter().flatten().min()
     }
 
-    fn is_asked(&self, client: NodeId) -> bool {
+    fn is_request_to(&self, client: NodeId) -> bool {
         matches!(self.act.first(), Input::Request(asked, _) if *asked == client)
     }
 
@@ -275,30 +305,31 @@ impl Comparison<'_> {
         let other_end = other.and_then(|other| other.end.as_ref());
         match (&end.reply, other_end.map(|end| &end.reply)) {
             (None, Some(None)) => None,
-            (None, _) => finding(Difference::Added, 7, "end"),
+            (None, _) => finding(Difference::Added, weight::GAVE_UP, "end"),
             (Some(reply), Some(Some(usual))) => {
                 let other_end = other_end?;
-                let off = end.at.max(other_end.at) - end.at.min(other_end.at);
+                let shift = end.at.max(other_end.at) - end.at.min(other_end.at);
                 if reply != usual {
-                    let is_numbers = kind_of(reply) == kind_of(usual);
+                    let only_numbers_differ = without_digits(reply) == without_digits(usual);
                     // In a crowd, the order of arrival alone changes numbers such as those of receipts.
-                    let is_chance = is_numbers
-                        && self.with.run.state.world.node_count() >= CROWD
+                    let is_chance = only_numbers_differ
+                        && self.with.run.state.world.node_count() >= MANY_NODES
                         && !self.touched.contains(&call.client);
-                    finding(Difference::Changed, if is_numbers { 5 } else { 8 }, "end").filter(|_| !is_chance)
-                } else if off >= LATE_MIN
-                    && (off + off >= other_end.at - other?.invoked_at || self.is_delay() && end.at > other_end.at)
+                    let weight = if only_numbers_differ { weight::OTHER_NUMBERS } else { weight::NEW_REPLY };
+                    finding(Difference::Changed, weight, "end").filter(|_| !is_chance)
+                } else if shift >= LATE_MIN
+                    && (shift + shift >= other_end.at - other?.invoked_at || self.is_delay() && end.at > other_end.at)
                 {
-                    finding(Difference::Changed, 6, "end")
+                    finding(Difference::Changed, weight::TIMING, "end")
                 } else {
                     None
                 }
             }
             // A request that the other run never makes says nothing, unless it is the act.
             (Some(_), _) => {
-                let is_act = self.is_asked(call.client);
+                let is_act = self.is_request_to(call.client);
                 let is_in_both = other.is_some() || call.invoked < self.with.first;
-                finding(Difference::Added, 8, "end").filter(|_| is_act || is_in_both)
+                finding(Difference::Added, weight::NEW_REPLY, "end").filter(|_| is_act || is_in_both)
             }
         }
     }
@@ -310,13 +341,13 @@ impl Comparison<'_> {
             Some(other) => other.end.is_none() && other.invoked_at <= end.at,
             None => call.invoked < self.without.first,
         };
-        waits.then(|| Finding::new(Difference::Missing, (end.at, call.client), 6, "end"))
+        waits.then(|| Finding::new(Difference::Missing, (end.at, call.client), weight::UNANSWERED, "end"))
     }
 }
 
 /// Removes the matching note that is nearest in time. Of a note that repeats, the one left over is then the extra one.
 fn take_nearest<'a>(notes: &mut Vec<&'a Note>, to: &Note, matches: impl Fn(&Note) -> bool) -> Option<&'a Note> {
     let matching = notes.iter().enumerate().filter(|(_, note)| matches(note));
-    let (place, _) = matching.min_by_key(|(_, note)| note.at.0.abs_diff(to.at.0))?;
-    Some(notes.remove(place))
+    let (index, _) = matching.min_by_key(|(_, note)| note.at.0.abs_diff(to.at.0))?;
+    Some(notes.remove(index))
 }

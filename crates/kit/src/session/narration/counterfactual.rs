@@ -1,9 +1,13 @@
-//! Two copies of a run, with an act and without it, and the differences that *Skip* stops at.
+//! Finds the consequences of an act by running two copies of the run ahead, one with the act and one without it.
+//!
+//! The copies advance in turn, and are then compared. A few of the differences become *stops*, to which the button
+//! *Skip* jumps: the earliest, and then the most important. Durations are in *paces*: a pace is the time that the
+//! lesson's system takes to recover from a fault. A *gauge* is a metric, such as the share of failed requests.
 
 use super::act::Gesture;
 use super::compare::{Comparison, Difference, Finding};
-use super::observed::Observed;
-use super::sentences::{Voice, spaced};
+use super::observed::ObservedRun;
+use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::session::Session;
 use crate::session::run::any_run::AnyRun;
 use crate::session::run::mirror::Mirror;
@@ -13,33 +17,33 @@ use core::ops::Range;
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 
-const CONSEQUENCES_MAX: usize = 3;
-/// The last place is kept for a finding of this weight, which may come much later than a lost message or a minor note.
-const WEIGHT_OF_LAST: u8 = 5;
-/// The copies first run ahead for so many of the lesson's paces, the time that it takes to recover from a fault.
+const STOPS_MAX: usize = 3;
+/// The least weight of the last stop to be chosen. An important finding may come long after the minor ones.
+const LAST_STOP_WEIGHT_MIN: u8 = 5;
+/// How far the copies run ahead at a time.
 const PACES_AHEAD: u64 = 4;
-/// A crash may be noticed only after a long timeout. They look for that for up to so many paces.
+/// How far the copies run to find the effect of a crash, which may be noticed only after a long timeout.
 const PACES_AFTER_CRASH: u64 = 128;
-/// They take at most so many steps together, and hold so many notes and requests, which are compared pair by pair.
+/// Limits for both copies together: on steps, and on notes and requests, which are compared pair by pair.
 const STEPS_MAX: u32 = 30_000;
 const EVENTS_MAX: usize = 1_000;
-/// Their gauges are read so often.
+/// How often the gauges are read.
 const READINGS_PER_PACE: u64 = 4;
 const READINGS_MAX: usize = 200;
 
 pub(super) struct Counterfactual {
     /// The run's script up to the end of its last act. Both copies get the requests that follow this one's act.
     pub script: Vec<Entry>,
-    /// The entries of the act.
-    place: Range<usize>,
-    pub with: Observed,
-    without: Observed,
-    /// Whether the act changed the lesson's outlook at once.
+    /// The indexes of the act's inputs in `script`.
+    act_range: Range<usize>,
+    pub with: ObservedRun,
+    without: ObservedRun,
+    /// Whether the act at once changed the lesson's sentence on what the system can still do (its outlook).
     changes_outlook: bool,
     /// The copies run on until this time.
     target: Micros,
     /// They have been compared up to this time; `None` before the first comparison.
-    compared: Option<Micros>,
+    compared_until: Option<Micros>,
     is_exhausted: bool,
     steps: u32,
     stops: Vec<Finding>,
@@ -54,12 +58,12 @@ pub(super) struct Counterfactual {
 impl Counterfactual {
     pub fn new(run: &AnyRun, script: &[Entry], act: Gesture) -> Self {
         let first = script.partition_point(|entry| entry.step < act.step());
-        let place = first..first + act.0.len();
+        let act_range = first..first + act.0.len();
         let mut before = run.fork();
         before.take_back(act.step(), act.at());
-        let later: Vec<_> = script[place.end..].iter().map(|entry| (entry, false)).collect();
-        let mut with = Observed::new(before.fork(), Mirror::default());
-        let without = Observed::new(before, Mirror::new(run, &later, (0, 0)));
+        let later: Vec<_> = script[act_range.end..].iter().map(|entry| (entry, false)).collect();
+        let mut with = ObservedRun::new(before.fork(), Mirror::default());
+        let without = ObservedRun::new(before, Mirror::new(run, &later, (0, 0)));
         with.run.plan(&script[first..]);
 
         for _ in act.0 {
@@ -69,12 +73,12 @@ impl Counterfactual {
             [&with, &without].map(|copy| copy.run.state.world.outlook(Lang::En).map(|it| it.sentence));
         Self {
             script: script.to_vec(),
-            place,
+            act_range,
             target: script[script.len() - 1].at + Micros(run.pace().0 * PACES_AHEAD),
             with,
             without,
             changes_outlook: after.is_some() && after != before,
-            compared: None,
+            compared_until: None,
             is_exhausted: false,
             steps: 0,
             stops: Vec::new(),
@@ -85,7 +89,7 @@ impl Counterfactual {
     }
 
     pub fn act(&self) -> Gesture<'_> {
-        Gesture(&self.script[self.place.clone()])
+        Gesture(&self.script[self.act_range.clone()])
     }
 
     /// Runs the copies on, far enough ahead of the time `now`, until that is done or it is `time_to_stop`. Returns
@@ -93,12 +97,14 @@ impl Counterfactual {
     pub fn work(&mut self, now: Micros, time_to_stop: &dyn Fn() -> bool) -> bool {
         let pace = self.with.run.pace();
         if self.is_exhausted
-            || self.compared.is_some_and(|compared| compared > now && !self.looks_further() || self.room() == 0)
+            || self.compared_until.is_some_and(|compared_until| {
+                compared_until > now && !self.is_unnoticed_crash() || self.stops_left() == 0
+            })
         {
             return true;
         }
-        if self.compared.is_some() && self.reached() > self.target {
-            self.target = match self.looks_further() {
+        if self.compared_until.is_some() && self.reached() > self.target {
+            self.target = match self.is_unnoticed_crash() {
                 true => now.max(self.reached() + (self.reached() - self.act().at())),
                 false => now,
             } + Micros(pace.0 * PACES_AHEAD);
@@ -116,11 +122,11 @@ impl Counterfactual {
         // What one copy has near its end, the other may have just after it.
         let margin = pace.min(Micros((self.reached() - self.act().at()).0 / PACES_AHEAD));
         self.compare(self.reached() - margin, now);
-        !self.looks_further() || self.work(now, time_to_stop)
+        !self.is_unnoticed_crash() || self.work(now, time_to_stop)
     }
 
     /// Whether the act is a crash that nobody has noticed yet.
-    fn looks_further(&self) -> bool {
+    fn is_unnoticed_crash(&self) -> bool {
         matches!(self.act().first(), Input::Node(_, NodeFault::Crash))
             && self.first_change.is_none()
             && self.steps < STEPS_MAX / 4
@@ -145,16 +151,16 @@ impl Counterfactual {
         self.with.next_at().min(self.without.next_at())
     }
 
-    /// That a request sets out counts only until its place is needed for what came of it.
+    /// Whether a finding only says that the learner's request was sent. Such a stop does not count towards the limit.
     fn is_provisional(&self, finding: &Finding) -> bool {
         finding.is_direct() && matches!(self.act().first(), Input::Request(..))
     }
 
-    /// How many more consequences can be chosen. One place is left for the outlook, or for what came of a later request.
-    fn room(&self) -> usize {
+    /// How many more stops can be chosen. One is reserved if the outlook changed, or a request followed the act.
+    fn stops_left(&self) -> usize {
         let stops = self.stops.iter().filter(|it| !self.is_provisional(it));
-        let kept = usize::from(self.changes_outlook || self.request_at().is_some());
-        CONSEQUENCES_MAX - stops.count() - kept
+        let reserved = usize::from(self.changes_outlook || self.request_at().is_some());
+        STOPS_MAX - stops.count() - reserved
     }
 
     /// Chooses further consequences among the differences up to a time. Those that were chosen stay.
@@ -164,7 +170,7 @@ impl Counterfactual {
         let (mut findings, first_shift) = (comparison.findings(), comparison.first_shift());
         self.moved = findings.iter().filter(|it| matches!(it.difference, Difference::Moved(..))).cloned().collect();
         findings.retain(|finding| {
-            finding.at <= until && self.compared.is_none_or(|compared| finding.at > compared.min(now))
+            finding.at <= until && self.compared_until.is_none_or(|compared_until| finding.at > compared_until.min(now))
         });
         let first = findings.iter().filter(|finding| !finding.is_direct()).map(|finding| finding.at).min();
         self.first_change = self.first_change.or(first);
@@ -173,22 +179,22 @@ impl Counterfactual {
         if let Some(at) = self.request_at() {
             findings.retain(|it| it.at < at || it.kind != "end" || it.difference == Difference::Missing);
         }
-        self.compared = Some(until);
+        self.compared_until = Some(until);
         let (since, pace) = (self.act().at(), self.with.run.pace().0.max(1));
-        // A reader waits for the first consequence. For the others, each pace of waiting costs a point of weight.
-        let worth =
+        // The first stop is the earliest finding. For the others, each pace of waiting costs a point of weight.
+        let score =
             |finding: &&Finding| i128::from(finding.weight) * i128::from(pace) - i128::from((finding.at - since).0);
-        while self.room() > 0 {
-            let best = match self.room() {
-                CONSEQUENCES_MAX if self.stops.is_empty() => {
+        while self.stops_left() > 0 {
+            let best = match self.stops_left() {
+                STOPS_MAX if self.stops.is_empty() => {
                     findings.iter().min_by_key(|finding| (finding.order(), u8::MAX - finding.weight))
                 }
                 _ => {
-                    let least = if self.room() == 1 { WEIGHT_OF_LAST } else { 1 };
+                    let weight_min = if self.stops_left() == 1 { LAST_STOP_WEIGHT_MIN } else { 1 };
                     let is_new = |finding: &&Finding| {
-                        finding.weight >= least && self.stops.iter().all(|stop| stop.kind != finding.kind)
+                        finding.weight >= weight_min && self.stops.iter().all(|stop| stop.kind != finding.kind)
                     };
-                    findings.iter().rev().filter(is_new).max_by_key(worth)
+                    findings.iter().rev().filter(is_new).max_by_key(score)
                 }
             };
             let Some(best) = best else { break };
@@ -201,7 +207,7 @@ impl Counterfactual {
         let (run, mut nodes) = (&self.with.run, act.nodes());
         match act.first() {
             Input::Message(id, _) => {
-                let sending = Voice { run: &self.without.run, lang: Lang::En }.sending(*id, act.at());
+                let sending = Narrator { run: &self.without.run, lang: Lang::En }.sending(*id, act.at());
                 nodes.extend(sending.into_iter().flat_map(|(_, from, to)| [from, to]));
             }
             Input::Node(..) if nodes.is_empty() => {
@@ -220,7 +226,7 @@ impl Counterfactual {
 
     /// The time of the last request after the act.
     fn request_at(&self) -> Option<Micros> {
-        Some(self.script[self.place.end..].last()?.at)
+        Some(self.script[self.act_range.end..].last()?.at)
     }
 
     /// Whether the copies came to their limit before that request.
@@ -231,12 +237,12 @@ impl Counterfactual {
     /// How the act has moved the gauges, up to a time.
     pub fn gauges(&self, known: Micros, lang: Lang) -> Vec<String> {
         let sentence = |finding: &Finding| match finding.difference {
-            Difference::Moved(place, values) if finding.at <= known => {
-                Voice { run: &self.with.run, lang }.moved(place, values)
+            Difference::Moved(gauge, values) if finding.at <= known => {
+                Narrator { run: &self.with.run, lang }.moved(gauge, values)
             }
             _ => None,
         };
-        self.moved.iter().filter_map(sentence).map(|words| spaced(&words)).collect()
+        self.moved.iter().filter_map(sentence).map(|words| fix_spacing(&words)).collect()
     }
 
     /// The nodes at which the runs have differed, up to a time.
@@ -244,7 +250,8 @@ impl Counterfactual {
         self.stops.iter().filter(move |finding| finding.at <= known).filter_map(|finding| finding.node)
     }
 
-    /// How far the reader has seen the run go as the copy with the act does. A run that has ended is seen for good.
+    /// The time up to which the real run has been played with the same inputs as the copy with the act. It is
+    /// `Micros::MAX` if the run has no events left.
     pub fn known_until(&self, run: &dyn Session) -> Micros {
         let status = run.status();
         let next = AnyRun::of(run).and_then(|run| run.branch().script.0.get(self.script.len()));
@@ -257,22 +264,27 @@ impl Counterfactual {
 
     /// Says that the act has made no difference up to the time `known`, if it has not, and none is in sight.
     pub fn no_difference(&self, known: Micros, lang: Lang) -> Option<String> {
-        let compared = self.compared.filter(|_| self.stops.is_empty() && !self.changes_outlook)?;
+        let compared_until = self.compared_until.filter(|_| self.stops.is_empty() && !self.changes_outlook)?;
         // A lesson that counts its answers, and records none, can be compared only by those totals.
-        let is_counted = self.with.calls.is_empty()
+        let has_only_totals = self.with.calls.is_empty()
             && self.without.calls.is_empty()
             && !self.with.gauges(self.with.run.now, lang).is_empty();
-        let what = match is_counted {
+        let what = match has_only_totals {
             true => lang.pick("No clear change in the totals", "总体数字没有明显变化"),
             false => lang.pick("This has made no difference", "这没有带来任何不同"),
         };
-        let but = match !is_counted && self.first_shift.is_some_and(|at| at <= known) {
+        let but = match !has_only_totals && self.first_shift.is_some_and(|at| at <= known) {
             true => lang.pick(", apart from when or how often things happen", "，只是事情发生的时间或次数有所不同"),
             false => "",
         };
-        Some(match self.is_exhausted && compared < known {
+        Some(match self.is_exhausted && compared_until < known {
             true => {
-                say!(lang, "{what} in the first {}{but}.", "最初 {} 内{what}{but}。", short(compared - self.act().at()))
+                say!(
+                    lang,
+                    "{what} in the first {}{but}.",
+                    "最初 {} 内{what}{but}。",
+                    short(compared_until - self.act().at())
+                )
             }
             false => say!(lang, "{what} so far{but}.", "到目前为止{what}{but}。"),
         })

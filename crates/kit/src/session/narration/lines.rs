@@ -1,10 +1,10 @@
-//! The sentence of each line of an account.
+//! Writes the sentence for each line of an account. A line covers a `Fold`: one event, or several similar ones.
 
 use super::act::Gesture;
 use super::folding::{Fold, Kind};
-use super::sentences::{Voice, spaced};
+use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::session::Session;
-use crate::session::world::trace::Plain;
+use crate::session::world::trace::AnyEvent;
 use engine::i18n::say;
 use engine::sim::{LossReason, Micros, NodeId, RecordId};
 
@@ -14,26 +14,26 @@ use engine::sim::{LossReason, Micros, NodeId, RecordId};
 pub struct Line {
     /// What happened.
     pub sentence: String,
-    /// Whether it is a turn or an outcome.
+    /// Whether it is a turning point or an outcome.
     pub is_major: bool,
     /// Its events, in order.
     pub records: Vec<RecordId>,
-    /// The time of the first.
+    /// The time of its first event.
     pub at: Micros,
-    /// The step of the last, or of the first loss, since losses go on beside all later lines.
+    /// The step of its last event. For lost messages it is that of the first, since losses continue during later lines.
     pub step: u32,
     /// The nodes at which they happened, or between which.
     pub nodes: Vec<NodeId>,
 }
 
-impl Voice<'_> {
-    /// The acts from the step `own_from` on are the reader's.
+impl Narrator<'_> {
+    /// The line for a fold. Acts from the step `own_from` on are attributed to "You".
     pub(super) fn line(self, fold: &Fold, own_from: u32) -> Line {
         let last = fold.last();
-        // The start of a request may be too far back to be found.
+        // Fall back to the text of the events table, as when the start of a request is too far back to be found.
         let as_event = || self.run.why(last.record, self.lang).pop().map(|row| row.words);
         Line {
-            sentence: spaced(&self.sentence(fold, own_from).or_else(as_event).unwrap_or_default()),
+            sentence: fix_spacing(&self.sentence(fold, own_from).or_else(as_event).unwrap_or_default()),
             is_major: fold.topic.is_major,
             records: fold.events.iter().map(|event| event.record).collect(),
             at: fold.events[0].at,
@@ -85,7 +85,7 @@ impl Voice<'_> {
 
     fn losses(self, fold: &Fold) -> Option<String> {
         let (lang, trace, first) = (self.lang, self.run.trace(), fold.events[0].record);
-        let Plain::Ended { lost: Some((_, reason)), .. } = trace.head(first)?.what else { return None };
+        let AnyEvent::MessageEnd { lost: Some((_, reason)), .. } = trace.head(first)?.what else { return None };
         let (label, from, to) = (self.label(first)?, self.list(&fold.nodes), self.list(&fold.receivers));
         let like = if fold.is_uniform { "" } else { lang.pick("like ", "之类的") };
         let (count, lost) = (fold.events.len(), self.loss(first, &fold.receivers)?);
@@ -108,15 +108,19 @@ impl Voice<'_> {
         let (lang, last, count) = (self.lang, fold.last(), fold.events.len());
         let row = self.run.state.world.note_row(self.run.trace(), last.record, lang)?;
         let (words, name, all) = (row.words, self.full_name(last.node?), self.list(&fold.nodes));
-        let is_exact = fold.is_uniform && self.run.has_rows();
+        let has_common_predicate = fold.is_uniform && self.run.has_rows();
         Some(match (fold.nodes.len(), row.repeated) {
             (1, Some(words)) if count == 2 && words.contains("# times") => {
                 format!("{name} {}.", words.replace("# times", "twice"))
             }
             (1, Some(words)) => say!(lang, "{name} {}.", "{name} {}。", words.replace('#', &count.to_string())),
-            (1, None) if is_exact => say!(lang, "{name} {words} ({count} times).", "{name} {words}（共 {count} 次）。"),
-            (nodes, _) if is_exact && nodes == count => say!(lang, "Each of {all} {words}.", "{all} 各自 {words}。"),
-            _ if is_exact => {
+            (1, None) if has_common_predicate => {
+                say!(lang, "{name} {words} ({count} times).", "{name} {words}（共 {count} 次）。")
+            }
+            (nodes, _) if has_common_predicate && nodes == count => {
+                say!(lang, "Each of {all} {words}.", "{all} 各自 {words}。")
+            }
+            _ if has_common_predicate => {
                 say!(lang, "Each of {all} {words} ({count} times in all).", "{all} 各自 {words}（共 {count} 次）。")
             }
             _ => say!(

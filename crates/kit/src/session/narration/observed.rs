@@ -1,15 +1,16 @@
-//! A copy of a run that goes on from an act, and what happens in it.
+//! One of the two copies of a run that are compared, with an act and without it. As it steps, it collects the notes,
+//! requests and metrics (gauges) to compare.
 
 use crate::session::lesson::declarations::Gauge;
 use crate::session::lesson::rows::Rank;
 use crate::session::run::any_run::AnyRun;
 use crate::session::run::mirror::{Mirror, UNCHANGED};
-use crate::session::world::trace::{Head, Plain, Trace};
+use crate::session::world::trace::{AnyEvent, AnyRecord, Trace};
 use crate::session::world::value::Group;
 use engine::i18n::Lang;
 use engine::sim::{Micros, NodeId, RecordId};
 
-/// The start of a request is looked for among so many records before its end.
+/// How many records before a request's end are searched for its start.
 const RECORDS_MAX: u32 = 20_000;
 
 /// A note above the rank of a detail. Notes are compared as data, so that no wording changes what is told.
@@ -38,7 +39,7 @@ pub(super) struct End {
     pub reply: Option<String>,
 }
 
-pub(super) struct Observed {
+pub(super) struct ObservedRun {
     pub run: AnyRun,
     /// The first record after the moment at which the two copies part.
     pub first: RecordId,
@@ -46,35 +47,46 @@ pub(super) struct Observed {
     pub calls: Vec<Call>,
     /// The values of the lesson's gauges at regular times, the first of which is that of the act.
     pub readings: Vec<(Micros, Vec<u32>)>,
-    read: u32,
+    records_read: u32,
     /// The acts of the other copy that this one has yet to repeat.
     mirror: Mirror,
 }
 
-/// Words without their numbers.
-pub(super) fn kind_of(words: &str) -> String {
+/// Removes the digits, so that texts which differ only in numbers are equal.
+pub(super) fn without_digits(words: &str) -> String {
     words.chars().filter(|letter| !letter.is_ascii_digit()).collect()
 }
 
 /// The record that began the request which this record ends.
 pub(super) fn invocation(trace: &dyn Trace, end: RecordId) -> Option<RecordId> {
-    let Plain::Replied { client, op, .. } = trace.head(end)?.what else {
+    let AnyEvent::Replied { client, op, .. } = trace.head(end)?.what else {
         return None;
     };
-    let is_it = |record: &Head| matches!(record.what, Plain::Invoked { client: by, op: number } if (by, number) == (client, op));
+    let is_start = |record: &AnyRecord| match record.what {
+        AnyEvent::Invoked { client: by, op: number } => (by, number) == (client, op),
+        _ => false,
+    };
     let mut before = (end.0.saturating_sub(RECORDS_MAX)..end.0).rev().filter_map(|id| trace.head(RecordId(id)));
-    Some(before.find(is_it)?.id)
+    Some(before.find(is_start)?.id)
 }
 
-impl Observed {
+impl ObservedRun {
     pub fn new(run: AnyRun, mirror: Mirror) -> Self {
-        let read = run.state.at.records;
-        Self { run, first: RecordId(read), notes: Vec::new(), calls: Vec::new(), readings: Vec::new(), read, mirror }
+        let records_read = run.state.at.records;
+        Self {
+            run,
+            first: RecordId(records_read),
+            notes: Vec::new(),
+            calls: Vec::new(),
+            readings: Vec::new(),
+            records_read,
+            mirror,
+        }
     }
 
     /// The records since the copies parted.
-    pub fn records(&self) -> impl Iterator<Item = Head<'_>> + Clone {
-        self.run.trace().range(self.first.0, self.read)
+    pub fn records(&self) -> impl Iterator<Item = AnyRecord<'_>> + Clone {
+        self.run.trace().range(self.first.0, self.records_read)
     }
 
     /// When its next step is: the time up to which all is known.
@@ -96,14 +108,14 @@ impl Observed {
     /// Takes a step. False at the limit of a run.
     pub fn step(&mut self) -> bool {
         let has_stepped = self.mirror.step(&mut self.run, Micros::MAX, UNCHANGED);
-        while self.read < self.run.state.at.records {
-            self.take_in(RecordId(self.read));
-            self.read += 1;
+        while self.records_read < self.run.state.at.records {
+            self.read_record(RecordId(self.records_read));
+            self.records_read += 1;
         }
         has_stepped
     }
 
-    fn take_in(&mut self, id: RecordId) -> Option<()> {
+    fn read_record(&mut self, id: RecordId) -> Option<()> {
         let trace = self.run.trace();
         let record = trace.head(id)?;
         let call = |client, op, invoked| {
@@ -111,15 +123,15 @@ impl Observed {
             Some(Call { client, op, invoked, invoked_at, request, end: None })
         };
         match record.what {
-            Plain::Invoked { client, op } => self.calls.push(call(client, op, id)?),
-            Plain::Replied { client, op, .. } => {
+            AnyEvent::Invoked { client, op } => self.calls.push(call(client, op, id)?),
+            AnyEvent::Replied { client, op, .. } => {
                 let is_open = |call: &Call| (call.client, call.op) == (client, op) && call.end.is_none();
-                let place = self.calls.iter().rposition(is_open).unwrap_or(self.calls.len());
-                if place == self.calls.len() {
+                let index = self.calls.iter().rposition(is_open).unwrap_or(self.calls.len());
+                if index == self.calls.len() {
                     self.calls.push(call(client, op, invocation(trace, id)?)?);
                 }
                 let reply = trace.reply(id, Lang::En).map(|(words, _)| words);
-                self.calls[place].end = Some(End { at: record.at, reply });
+                self.calls[index].end = Some(End { at: record.at, reply });
             }
             _ => {
                 let row = self.run.state.world.note_row(trace, id, Lang::En)?;

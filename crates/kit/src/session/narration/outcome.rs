@@ -1,32 +1,37 @@
-//! How things stand for the clients, and why. This is read from the run alone, and compared with nothing.
+//! The closing sentences of the explanation: the lesson's conclusion, and the state of the latest client request.
 
 use super::act::Gesture;
-use super::sentences::spaced;
+use super::sentences::fix_spacing;
 use crate::session::api::history::{Operation, Outcome};
 use crate::session::run::any_run::AnyRun;
-use crate::session::world::trace::Plain;
+use crate::session::world::trace::AnyEvent;
 use engine::i18n::{Lang, say};
 use engine::sim::LossReason;
 
-/// It is asked in every frame, so it looks at so many records, the latest ...
+/// How many of the latest records `latest_request` reads. It is called in every frame.
 const RECORDS_MAX: u32 = 50_000;
-/// ... and at so many requests.
+/// How many of the latest requests it considers.
 const REQUESTS_MAX: usize = 16;
-/// A lesson draws its conclusion from so many records, the latest.
+/// How many of the latest records a lesson gets for its conclusion.
 const AFTERMATH_MAX: u32 = 4_000;
 
 /// The lesson's reason why the system has survived a fault, or what it waits for.
 pub(super) fn conclusion(run: &AnyRun, fault: Gesture, lang: Lang) -> Option<String> {
-    let (trace, here) = (run.trace(), run.state.at.records);
+    let (trace, record_count) = (run.trace(), run.state.at.records);
     let first = run.first_record(fault.step(), fault.at()).filter(|_| run.state.at.violations == 0)?.id.0;
-    let first = first.max(here.saturating_sub(AFTERMATH_MAX));
-    let mut own = trace.range(first, here).take_while(|record| record.step == fault.step());
-    let loss = own.find(|record| matches!(record.what, Plain::Ended { lost: Some((_, LossReason::Dropped)), .. }));
-    run.state.world.conclusion(trace, (first, here), loss.and_then(|it| it.cause), lang).map(|words| spaced(&words))
+    let first = first.max(record_count.saturating_sub(AFTERMATH_MAX));
+    let mut fault_records = trace.range(first, record_count).take_while(|record| record.step == fault.step());
+    let loss = fault_records
+        .find(|record| matches!(record.what, AnyEvent::MessageEnd { lost: Some((_, LossReason::Dropped)), .. }));
+    run.state
+        .world
+        .conclusion(trace, (first, record_count), loss.and_then(|it| it.cause), lang)
+        .map(|words| fix_spacing(&words))
 }
 
-/// The last request to end since this step, of those that began since then if any did. One that waits is told instead if
-/// none has ended, or if it has waited for longer than the system takes to recover.
+/// Describes one request. If any began at or after `step`, only those are considered. In order of preference, it is: a
+/// newer request that has waited for longer than the system's recovery time; the last to end since `step`; one that
+/// still waits.
 pub(super) fn latest_request(run: &AnyRun, step: u32, lang: Lang) -> Option<String> {
     let mut history = run.history_from(run.state.at.records.saturating_sub(RECORDS_MAX), REQUESTS_MAX, lang);
     if history.last().is_some_and(|it| it.invoked.step >= step) {
@@ -40,7 +45,7 @@ pub(super) fn latest_request(run: &AnyRun, step: u32, lang: Lang) -> Option<Stri
     let is_newer = |it: &&Operation| ended.is_none_or(|ended| ended.invoked.record < it.invoked.record);
     let overdue = waiting.filter(|it| run.now - it.invoked.at > run.pace()).filter(is_newer);
     let Operation { name, request, outcome, .. } = overdue.or(ended).or(waiting)?;
-    Some(spaced(&match outcome {
+    Some(fix_spacing(&match outcome {
         Outcome::Answered(reply) => {
             say!(lang, "{name}: “{request}” ended with “{reply}”", "{name}：“{request}”以“{reply}”结束")
         }

@@ -1,17 +1,33 @@
 //! The short answer to *Why?*: the few causes of an event that matter, in the sentences of the narration.
+//!
+//! Each event in the chain of causes gets a weight, and the lightest are dropped until few enough remain.
 
 use super::act::acts;
 use super::report::Consequence;
-use super::sentences::{Voice, spaced};
+use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::session::Session;
 use crate::session::api::views::{EventKind, EventRow};
 use crate::session::lesson::rows::Rank;
 use crate::session::run::any_run::AnyRun;
-use crate::session::world::trace::{Head, Plain};
+use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::i18n::{Lang, say};
 use engine::sim::RecordId;
 
 const REASONS_MAX: usize = 5;
+
+/// How much each kind of event explains.
+mod weight {
+    pub const FAULT: u8 = 5;
+    pub const DUPLICATE: u8 = 5;
+    pub const LOSS: u8 = 4;
+    pub const MAJOR_NOTE: u8 = 4;
+    pub const MINOR_NOTE: u8 = 3;
+    pub const REPLY: u8 = 3;
+    pub const REQUEST: u8 = 1;
+    pub const DETAIL: u8 = 0;
+    /// Added in the step of the event that is being explained.
+    pub const SAME_STEP_BONUS: u8 = 2;
+}
 
 /// At most five events of a `chain` of causes ([`Session::why`]), or notes made on its way, in order. The acts from
 /// the step `own_from` on are the reader's.
@@ -19,51 +35,64 @@ pub fn reasons(run: &dyn Session, chain: &[EventRow], own_from: u32, lang: Lang)
     let (Some(run), Some(last)) = (AnyRun::of(run), chain.last()) else {
         return Vec::new();
     };
-    let (trace, voice) = (run.trace(), Voice { run, lang });
+    let (trace, narrator) = (run.trace(), Narrator { run, lang });
     let mut found: Vec<(u8, RecordId, Consequence)> = Vec::new();
     for row in chain {
         let effects = trace.range(row.id.0, last.id.0 + 1).take_while(|record| record.step == row.step);
         for record in effects.filter(|record| record.id == row.id || record.cause == Some(row.id)) {
-            let Some((weight, sentence)) = weighed(voice, &record, own_from) else {
+            let Some((weight, sentence)) = weight_and_sentence(narrator, &record, own_from) else {
                 continue;
             };
             // Of an event that repeats, the latest is told.
-            found.retain(|(_, id, known)| *id != record.id && known.sentence != spaced(&sentence));
-            let weight = if record.step == last.step { weight + 2 } else { weight };
-            let told =
-                Consequence { at: record.at, node: record.node, record: Some(record.id), sentence: spaced(&sentence) };
-            found.insert(found.partition_point(|(_, id, _)| *id < record.id), (weight, record.id, told));
+            found.retain(|(_, id, known)| *id != record.id && known.sentence != fix_spacing(&sentence));
+            let weight = if record.step == last.step { weight + weight::SAME_STEP_BONUS } else { weight };
+            let reason = Consequence {
+                at: record.at,
+                node: record.node,
+                record: Some(record.id),
+                sentence: fix_spacing(&sentence),
+            };
+            found.insert(found.partition_point(|(_, id, _)| *id < record.id), (weight, record.id, reason));
         }
     }
-    while let Some(least) = (0..found.len()).min_by_key(|place| found[*place].0).filter(|_| found.len() > REASONS_MAX) {
-        found.remove(least);
+    while let Some(lightest) =
+        (0..found.len()).min_by_key(|index| found[*index].0).filter(|_| found.len() > REASONS_MAX)
+    {
+        found.remove(lightest);
     }
-    found.into_iter().map(|(.., told)| told).collect()
+    found.into_iter().map(|(.., reason)| reason).collect()
 }
 
 /// How much an event explains, and its sentence.
-fn weighed(voice: Voice, record: &Head, own_from: u32) -> Option<(u8, String)> {
-    let (run, lang) = (voice.run, voice.lang);
+fn weight_and_sentence(narrator: Narrator, record: &AnyRecord, own_from: u32) -> Option<(u8, String)> {
+    let (run, lang) = (narrator.run, narrator.lang);
     let weight = match record.what {
-        Plain::Input(_) => {
+        AnyEvent::Input(_) => {
             let script = &run.branch().script;
             let act = acts(&script.0).find(|act| act.0.iter().any(|entry| entry.step == record.step))?;
-            let (title, weight) = (voice.title(act, record.node), if record.kind == EventKind::Fault { 5 } else { 1 });
+            let (title, weight) = (
+                narrator.title(act, record.node),
+                if record.kind == EventKind::Fault { weight::FAULT } else { weight::REQUEST },
+            );
             return Some((weight, say!(lang, "{}{title}.", "{}{title}。", act.author(own_from, lang))));
         }
-        Plain::Ended { lost: Some(_), .. } => 4,
-        Plain::Ended { .. } => {
+        AnyEvent::MessageEnd { lost: Some(_), .. } => weight::LOSS,
+        AnyEvent::MessageEnd { .. } => {
+            // A delivery counts only for a duplicate, whose sending was caused by the sending of the original.
             let original = run.trace().head(run.trace().head(record.cause?)?.cause?)?;
-            matches!(original.what, Plain::Sent).then_some(())?;
-            let (label, to) = (voice.label(record.id)?, voice.name(record.node?));
-            return Some((5, say!(lang, "A copy of “{label}” reaches {to}.", "复制出的“{label}”送到了 {to}。")));
+            matches!(original.what, AnyEvent::Sent).then_some(())?;
+            let (label, to) = (narrator.label(record.id)?, narrator.name(record.node?));
+            return Some((
+                weight::DUPLICATE,
+                say!(lang, "A copy of “{label}” reaches {to}.", "复制出的“{label}”送到了 {to}。"),
+            ));
         }
-        Plain::Replied { .. } => 3,
+        AnyEvent::Replied { .. } => weight::REPLY,
         _ => match run.state.world.note_row(run.trace(), record.id, lang)?.rank {
-            Rank::Major => 4,
-            Rank::Minor => 3,
-            Rank::Detail => 0,
+            Rank::Major => weight::MAJOR_NOTE,
+            Rank::Minor => weight::MINOR_NOTE,
+            Rank::Detail => weight::DETAIL,
         },
     };
-    Some((weight, voice.event(record.id)?))
+    Some((weight, narrator.event(record.id)?))
 }

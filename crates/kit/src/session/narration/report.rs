@@ -4,7 +4,7 @@
 use super::act::{Gesture, acts};
 use super::counterfactual::Counterfactual;
 use super::outcome::{conclusion, latest_request};
-use super::sentences::{Voice, spaced};
+use super::sentences::{Narrator, fix_spacing};
 use super::title::flag;
 use crate::board::{Flag, FlagKind};
 use crate::session::api::session::Session;
@@ -13,18 +13,18 @@ use crate::session::script::Entry;
 use engine::i18n::{Lang, Text};
 use engine::sim::{Input, Micros, NodeId, RecordId};
 
-/// The strip flags so many acts.
+/// The most acts that get a flag in the history strip.
 const FLAGS_MAX: usize = 12;
 
 /// Something that followed from an act.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct Consequence {
     /// When it happened.
     pub at: Micros,
     /// Where.
     pub node: Option<NodeId>,
-    /// Its record.
     pub record: Option<RecordId>,
     /// What happened.
     pub sentence: String,
@@ -40,11 +40,11 @@ pub struct Report {
     pub at: Micros,
     /// The step and the time of the last act: this one, or the last request after it.
     pub last: (u32, Micros),
-    /// Whether the reader did that.
+    /// Whether the last act was the reader's.
     pub is_own: bool,
     /// Whether all acts were a playground's suggestions, which the lesson explains itself.
     pub is_suggested: bool,
-    /// The lesson's sentences on those, in order.
+    /// The lesson's own sentences about the suggested acts, in order.
     pub consequences: Vec<Consequence>,
     /// How the act has moved the lesson's gauges.
     pub gauges: Vec<String>,
@@ -70,17 +70,18 @@ pub struct Narration {
 }
 
 impl Narration {
-    /// The narration of the last act at or after `first_step`. One that is `known` is kept if it is of that act.
-    pub fn of(run: &dyn Session, first_step: u32, known: Option<Self>) -> Option<Self> {
+    /// The narration of the last act at or after `first_step`. The `previous` one is reused if it is about the same
+    /// act.
+    pub fn of(run: &dyn Session, first_step: u32, previous: Option<Self>) -> Option<Self> {
         let run = AnyRun::of(run)?;
-        let whole = &run.branch().script;
-        let done = whole.count_before(first_step)..whole.count_before(run.state.at.steps);
-        let done = whole.0.get(done)?;
+        let full_script = &run.branch().script;
+        let done = full_script.count_before(first_step)..full_script.count_before(run.state.at.steps);
+        let done = full_script.0.get(done)?;
         let last = acts(done).next()?;
-        let script = &whole.0[..whole.count_before(last.step()) + last.0.len()];
-        let is_same = |known: &Self| known.last.script == script && known.last.with.run.is_like(run);
-        if let Some(known) = known.filter(is_same) {
-            return Some(known);
+        let script = &full_script.0[..full_script.count_before(last.step()) + last.0.len()];
+        let is_same = |previous: &Self| previous.last.script == script && previous.last.with.run.has_same_setup(run);
+        if let Some(previous) = previous.filter(is_same) {
+            return Some(previous);
         }
         let fault = acts(done).find(|act| !matches!(act.first(), Input::Request(..)));
         let fault = fault.filter(|act| *act != last && act.first().is_fault());
@@ -101,16 +102,18 @@ impl Narration {
 
     /// What there is to say now. The acts from the step `own_from` on are the reader's, and none before `first_step` is told.
     pub fn report(&self, run: &dyn Session, first_step: u32, own_from: u32, lang: Lang) -> Report {
+        // The report is about the fault if only requests have followed it, and otherwise about the last act.
         let (main, last) = (self.fault.as_ref().unwrap_or(&self.last), &self.last);
-        let (act, known) = (main.act(), last.known_until(run));
-        let all = || acts(&last.script).take_while(|act| act.step() >= first_step);
-        let other = all().find(|other| *other != act);
+        let (act, known_until) = (main.act(), last.known_until(run));
+        let all_acts = || acts(&last.script).take_while(|act| act.step() >= first_step);
+        let other = all_acts().find(|other| *other != act);
         let struck = [act].into_iter().chain(other).flat_map(|act| last.struck(act));
         let conclude = |run: &AnyRun| {
-            let after_fault = all().find(|act| act.first().is_fault()).and_then(|fault| conclusion(run, fault, lang));
+            let after_fault =
+                all_acts().find(|act| act.first().is_fault()).and_then(|fault| conclusion(run, fault, lang));
             let has_outlook =
-                run.state.at.violations == 0 && all().any(|act| !matches!(act.first(), Input::Request(..)));
-            after_fault.or_else(|| Some(spaced(&run.state.world.outlook(lang).filter(|_| has_outlook)?.sentence)))
+                run.state.at.violations == 0 && all_acts().any(|act| !matches!(act.first(), Input::Request(..)));
+            after_fault.or_else(|| Some(fix_spacing(&run.state.world.outlook(lang).filter(|_| has_outlook)?.sentence)))
         };
         Report {
             step: act.step(),
@@ -119,13 +122,13 @@ impl Narration {
             is_own: last.act().step() >= own_from,
             is_suggested: false,
             consequences: Vec::new(),
-            gauges: main.gauges(known, lang),
-            next_at: [main, last].into_iter().filter_map(|it| it.next_at(known)).min(),
-            ending: main.no_difference(known, lang).and(last.no_difference(known, lang)),
+            gauges: main.gauges(known_until, lang),
+            next_at: [main, last].into_iter().filter_map(|it| it.next_at(known_until)).min(),
+            ending: main.no_difference(known_until, lang).and(last.no_difference(known_until, lang)),
             conclusion: AnyRun::of(run).and_then(conclude),
             request: AnyRun::of(run).and_then(|run| latest_request(run, last.act().step(), lang)),
-            touched: struck.chain(main.affected(known)).chain(last.affected(known)).collect(),
-            flags: flags(all(), &[], lang),
+            touched: struck.chain(main.affected(known_until)).chain(last.affected(known_until)).collect(),
+            flags: flags(all_acts(), &[], lang),
         }
     }
 }
@@ -133,13 +136,13 @@ impl Narration {
 impl Report {
     /// Consequences that a lesson has worded itself, of the reader's acts from `first` on.
     pub(crate) fn explained(run: &AnyRun, first: &Entry, consequences: Vec<Consequence>, lang: Lang) -> Self {
-        let all = || acts(&run.branch().script.0).take_while(|act| act.step() >= first.step);
+        let all_acts = || acts(&run.branch().script.0).take_while(|act| act.step() >= first.step);
         Self {
             step: first.step,
             at: first.at,
             is_suggested: true,
-            touched: all().flat_map(Gesture::nodes).collect(),
-            flags: flags(all(), &consequences, lang),
+            touched: all_acts().flat_map(Gesture::nodes).collect(),
+            flags: flags(all_acts(), &consequences, lang),
             consequences,
             ..Self::default()
         }
@@ -158,8 +161,8 @@ pub(crate) fn last_gesture(run: &AnyRun, first_step: u32) -> Option<(u32, Micros
 pub(crate) fn titles(run: &AnyRun, entries: &[Entry]) -> Vec<Text> {
     let title = |act: Gesture| {
         let struck = run.first_record(act.step(), act.at()).and_then(|it| it.node);
-        let [en, zh] =
-            Lang::ALL.map(|lang| spaced(&(act.author(0, lang).to_owned() + &Voice { run, lang }.title(act, struck))));
+        let [en, zh] = Lang::ALL
+            .map(|lang| fix_spacing(&(act.author(0, lang).to_owned() + &Narrator { run, lang }.title(act, struck))));
         Text::made(en, zh)
     };
     acts(entries).map(title).collect()
@@ -173,6 +176,6 @@ fn flags<'a>(acts: impl Iterator<Item = Gesture<'a>>, consequences: &[Consequenc
     });
     let pins =
         (1..).zip(consequences).map(|(number, it)| Flag { at: it.at, words: format!("{number}"), kind: FlagKind::Pin });
-    // The first ones get their room first.
+    // In order of priority, in case the strip lacks room: the latest act, the consequences, the earlier acts.
     acts.next().into_iter().chain(pins).chain(acts).collect()
 }

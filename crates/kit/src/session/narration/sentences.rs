@@ -1,21 +1,21 @@
-//! Events and gauges as sentences.
+//! Writes the sentence for a single event, or for a change in one of the lesson's metrics (gauges).
 
 use super::observed::invocation;
 use crate::scene::Pictogram;
 use crate::session::lesson::declarations::Gauge;
 use crate::session::run::any_run::AnyRun;
-use crate::session::world::trace::Plain;
+use crate::session::world::trace::AnyEvent;
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, LossReason, NodeId, RecordId};
 
 /// Says what happened in one run.
 #[derive(Copy, Clone)]
-pub(super) struct Voice<'a> {
+pub(super) struct Narrator<'a> {
     pub run: &'a AnyRun,
     pub lang: Lang,
 }
 
-impl Voice<'_> {
+impl Narrator<'_> {
     pub fn name(self, id: NodeId) -> String {
         self.run.state.world.name(id)
     }
@@ -35,16 +35,16 @@ impl Voice<'_> {
         trace.capsule(id, self.lang).map(|capsule| capsule.line()).or_else(|| trace.says(id, self.lang))
     }
 
-    /// A note, the end of a message's way, or the start or end of a request.
+    /// The sentence for a note, a delivery or loss, a torn write, or the start or end of a request.
     pub fn event(self, id: RecordId) -> Option<String> {
         let (lang, record) = (self.lang, self.run.trace().head(id)?);
         let who = self.full_name(record.node?);
         Some(match record.what {
-            Plain::Ended { from, to, lost, .. } => {
+            AnyEvent::MessageEnd { from, to, lost, .. } => {
                 let is_copy = || {
                     Some(matches!(
                         self.run.trace().head(self.run.trace().head(record.cause?)?.cause?)?.what,
-                        Plain::Sent
+                        AnyEvent::Sent
                     ))
                 };
                 let end = match lost {
@@ -59,11 +59,11 @@ impl Voice<'_> {
                     "{from} 发给 {to} 的消息“{label}”{end}。"
                 )
             }
-            Plain::Torn => say!(lang, "{who} crashes in the middle of a write.", "{who} 在写盘中途崩溃。"),
-            Plain::Invoked { .. } => {
+            AnyEvent::TornWrite => say!(lang, "{who} crashes in the middle of a write.", "{who} 在写盘中途崩溃。"),
+            AnyEvent::Invoked { .. } => {
                 say!(lang, "{who} begins the request “{}”.", "{who} 发起请求“{}”。", self.request(id)?)
             }
-            Plain::Replied { .. } => {
+            AnyEvent::Replied { .. } => {
                 let request = self.request(invocation(self.run.trace(), id)?)?;
                 match self.reply(id) {
                     Some(reply) => say!(
@@ -80,7 +80,7 @@ impl Voice<'_> {
             }
             _ => {
                 let words = self.run.state.world.note_row(self.run.trace(), id, lang)?.words;
-                // Only the words of a row are written to follow a name.
+                // Only a lesson with `ROWS` phrases its notes as predicates that can follow a name.
                 match self.run.has_rows() {
                     true => say!(lang, "{who} {words}.", "{who} {words}。"),
                     false => say!(lang, "{who}: {words}.", "{who}：{words}。"),
@@ -92,7 +92,7 @@ impl Voice<'_> {
     /// How the message of a record was lost, or several like it to these receivers. It follows "is" or "are".
     pub fn loss(self, id: RecordId, receivers: &[NodeId]) -> Option<String> {
         let (lang, record, script) = (self.lang, self.run.trace().head(id)?, &self.run.branch().script);
-        let Plain::Ended { from, to, lost: Some((_, reason)), .. } = record.what else { return None };
+        let AnyEvent::MessageEnd { from, to, lost: Some((_, reason)), .. } = record.what else { return None };
         let sent = self.run.trace().head(record.cause?)?;
         let meanwhile = &script.0[script.count_before(sent.step)..script.count_before(record.step)];
         let is_healed = meanwhile.iter().any(|entry| {
@@ -114,10 +114,11 @@ impl Voice<'_> {
         })
     }
 
-    /// How the gauge at this place has moved.
-    pub fn moved(self, place: usize, [before, with, without]: [u32; 3]) -> Option<String> {
+    /// Describes the gauge with this index, given its values before the act, with it and without it. It "rose" or
+    /// "fell" only if it changed noticeably over time, in the direction in which the act pushed it.
+    pub fn moved(self, index: usize, [before, with, without]: [u32; 3]) -> Option<String> {
         let (lang, past) = (self.lang, self.run.past(self.run.now, None));
-        let Gauge { name, unit, noticeable, .. } = self.run.state.world.gauges(&past, lang).into_iter().nth(place)?;
+        let Gauge { name, unit, noticeable, .. } = self.run.state.world.gauges(&past, lang).into_iter().nth(index)?;
         Some(
             match (with > without, with.abs_diff(before) >= noticeable.max(1) && (with > before) == (with > without)) {
                 (true, true) => {
@@ -144,13 +145,13 @@ impl Voice<'_> {
     }
 }
 
-/// Chinese has a space beside a Latin name, and none between its own letters.
-pub(super) fn spaced(words: &str) -> String {
+/// Removes the spaces between Chinese characters that templates leave. Spaces beside Latin text stay.
+pub(super) fn fix_spacing(words: &str) -> String {
     let is_han = |letter: Option<char>| letter.is_some_and(|letter| ('\u{3000}'..='\u{ffef}').contains(&letter));
-    let mut spaced = String::new();
+    let mut text = String::new();
     for word in words.split(' ') {
-        let is_joined = spaced.is_empty() || is_han(spaced.chars().next_back()) && is_han(word.chars().next());
-        spaced = spaced + if is_joined { "" } else { " " } + word;
+        let is_joined = text.is_empty() || is_han(text.chars().next_back()) && is_han(word.chars().next());
+        text = text + if is_joined { "" } else { " " } + word;
     }
-    spaced
+    text
 }

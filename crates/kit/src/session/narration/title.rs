@@ -1,10 +1,10 @@
 //! An act in words: "crashed S1", to follow "You".
 
 use super::act::{Gesture, is_repair};
-use super::sentences::Voice;
+use super::sentences::Narrator;
 use crate::scene::decimal;
 use crate::session::view::fault_labels::short;
-use crate::session::world::trace::{Head, Plain};
+use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::i18n::{Lang, say};
 use engine::sim::{
     DiskFault, Input, Lie, LinkChange, LinkTo, MessageFault, MessageId, Micros, NodeFault, NodeId, RecordId, Target,
@@ -12,26 +12,27 @@ use engine::sim::{
 
 /// A longer list of nodes is given as their number.
 const NAMES_MAX: usize = 5;
-/// The record of a message's sending is looked for among so many.
+/// How many records are searched for the sending of a message.
 const RECORDS_MAX: usize = 50_000;
 
 /// The two groups, the smaller first, if these links join every node of one to every node of the other.
 fn two_sides(links: &[(NodeId, NodeId)]) -> Option<[Vec<NodeId>; 2]> {
-    let across = |id: NodeId| -> Vec<NodeId> {
+    let neighbours = |id: NodeId| -> Vec<NodeId> {
         let own = links.iter().filter(|(a, b)| id == *a || id == *b);
         own.map(|(a, b)| if id == *a { *b } else { *a }).collect()
     };
     let (a, b) = *links.first()?;
-    let (some, others) = (across(b), across(a));
+    let (some, others) = (neighbours(b), neighbours(a));
     let joins = |a, b| some.contains(a) && others.contains(b);
-    let is_whole = some.len() * others.len() == links.len() && links.iter().all(|(a, b)| joins(a, b) != joins(b, a));
-    is_whole.then_some(match some.len() <= others.len() {
+    let is_complete_bipartite =
+        some.len() * others.len() == links.len() && links.iter().all(|(a, b)| joins(a, b) != joins(b, a));
+    is_complete_bipartite.then_some(match some.len() <= others.len() {
         true => [some, others],
         false => [others, some],
     })
 }
 
-impl Voice<'_> {
+impl Narrator<'_> {
     /// What an act did. `struck` is the node that its first input hit.
     pub(super) fn title(self, act: Gesture, struck: Option<NodeId>) -> String {
         let lang = self.lang;
@@ -83,7 +84,8 @@ impl Voice<'_> {
         say!(self.lang, "cut {} off from {}", "把 {} 与 {} 隔开了", self.list(some), self.list(others))
     }
 
-    /// A node that is cut from all but one group, link by link, is named with that group.
+    /// Describes a partition and the cuts made with it. A node outside the groups, such as a client, is listed in a
+    /// group if the cuts leave it connected to exactly that group.
     fn partition(self, mut groups: Vec<Vec<NodeId>>, cuts: &[(NodeId, NodeId)]) -> String {
         let is_cut = |a: NodeId, b: NodeId| cuts.contains(&(a, b)) || cuts.contains(&(b, a));
         let (servers, mut named) = (groups.clone(), Vec::new());
@@ -238,18 +240,18 @@ impl Voice<'_> {
         let Input::Link(_, change) = *act.first() else {
             return String::new();
         };
-        let is_one = act.inputs().all(|input| matches!(input, Input::Link(_, other) if *other == change));
+        let is_uniform = act.inputs().all(|input| matches!(input, Input::Link(_, other) if *other == change));
         match change {
-            LinkChange::Loss(ppm) if is_one => {
+            LinkChange::Loss(ppm) if is_uniform => {
                 say!(lang, "set {link} to lose {} % of messages", "让 {link}丢失 {}% 的消息", percent(ppm))
             }
-            LinkChange::Duplication(ppm) if is_one => {
+            LinkChange::Duplication(ppm) if is_uniform => {
                 say!(lang, "set {link} to copy {} % of messages", "让 {link}复制 {}% 的消息", percent(ppm))
             }
-            LinkChange::Reordering(ppm) if is_one => {
+            LinkChange::Reordering(ppm) if is_uniform => {
                 say!(lang, "let {} % of messages overtake on {link}", "让 {link}上 {}% 的消息可以乱序", percent(ppm))
             }
-            LinkChange::Latency(_) if is_one => {
+            LinkChange::Latency(_) if is_uniform => {
                 say!(lang, "changed how long messages take on {link}", "改变了 {link}的延迟")
             }
             _ => say!(lang, "changed the settings of {link}", "改变了 {link}的设置"),
@@ -281,8 +283,8 @@ impl Voice<'_> {
     /// The record that sent a message which is on its way at this time, its sender and its receiver.
     pub(super) fn sending(self, message: MessageId, at: Micros) -> Option<(RecordId, NodeId, NodeId)> {
         let trace = self.run.trace();
-        let sent = |record: Head| match (record.what, trace.sent(record.id)) {
-            (Plain::Sent, Some((id, to))) if id == message => Some((record.id, record.node?, to)),
+        let sent = |record: AnyRecord| match (record.what, trace.sent(record.id)) {
+            (AnyEvent::Sent, Some((id, to))) if id == message => Some((record.id, record.node?, to)),
             _ => None,
         };
         trace.range(0, trace.first_after(at)).rev().take(RECORDS_MAX).find_map(sent)
@@ -314,15 +316,15 @@ fn percent(ppm: u32) -> String {
 
 /// The links that an act cuts or heals, each once, and whether it takes all of them both ways.
 fn pairs(act: Gesture) -> (Vec<(NodeId, NodeId)>, bool) {
-    let (mut pairs, mut ways) = (Vec::new(), 0);
+    let (mut pairs, mut directions) = (Vec::new(), 0);
     for input in act.inputs() {
         if let Input::Cut(a, b) | Input::Heal(a, b) = *input {
-            ways += 1;
+            directions += 1;
             if !pairs.contains(&(a, b)) && !pairs.contains(&(b, a)) {
                 pairs.push((a, b));
             }
         }
     }
-    let is_both_ways = ways >= 2 * pairs.len();
+    let is_both_ways = directions >= 2 * pairs.len();
     (pairs, is_both_ways)
 }

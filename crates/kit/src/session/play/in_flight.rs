@@ -8,8 +8,8 @@ use engine::i18n::{Lang, say};
 use engine::sim::{MessageId, NodeId};
 
 /// With more messages than this, all of a kind share a row, whatever they carry and wherever they go.
-const CROWD: usize = 40;
-/// A row lists so many groups of senders. Further ones get another row.
+const DETAILED_MAX: usize = 40;
+/// The most routes in one row. Further ones get another row.
 const ROUTES_MAX: usize = 2;
 /// In a longer list of nodes, consecutive ones are written as a range.
 const NAMES_MAX: usize = 5;
@@ -17,6 +17,7 @@ const NAMES_MAX: usize = 5;
 /// Messages in flight that say the same.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct FlightRow {
     /// What they say: "vote for me · term 2".
     pub label: String,
@@ -26,7 +27,6 @@ pub struct FlightRow {
     pub glyph: Glyph,
     /// Whether their tokens are outlined.
     pub is_answer: bool,
-    /// The messages.
     pub messages: Vec<MessageId>,
 }
 
@@ -35,11 +35,11 @@ pub fn in_flight(run: &dyn Session, lang: Lang) -> Vec<FlightRow> {
     let Some(run) = AnyRun::of(run) else { return Vec::new() };
     let mut flights = run.state.world.flights();
     flights.retain(|flight| !run.is_periodic(flight.sent, flight.id));
-    let is_crowd = flights.len() > CROWD;
+    let is_condensed = flights.len() > DETAILED_MAX;
     let mut groups: Vec<(FlightRow, Vec<&Flight>)> = Vec::new();
     for flight in &flights {
         let Some(glyph) = run.trace().glyph(flight.sent) else { continue };
-        let label = (!is_crowd).then(|| label_of(run, flight, lang));
+        let label = (!is_condensed).then(|| label_of(run, flight, lang));
         let is_alike = |row: &FlightRow| row.glyph == glyph && label.as_ref().is_none_or(|it| it.verb == row.label);
         if let Some((_, group)) = groups.iter_mut().find(|(row, group)| is_alike(row) && group[0].held == flight.held) {
             group.push(flight);
@@ -53,20 +53,20 @@ pub fn in_flight(run: &dyn Session, lang: Lang) -> Vec<FlightRow> {
     }
     let mut rows = Vec::new();
     for (mut row, group) in groups {
-        if is_crowd && group.len() > 1 {
+        if is_condensed && group.len() > 1 {
             row.label = say!(lang, "{} like “{}”", "{} 条，如“{}”", group.len(), row.label);
         }
-        for routes in routes(&group, is_crowd).chunks(ROUTES_MAX) {
-            let own = group.iter().filter(|flight| routes.iter().any(|route| route.from.contains(&flight.from)));
+        for routes in routes(&group, is_condensed).chunks(ROUTES_MAX) {
+            let on_routes = group.iter().filter(|flight| routes.iter().any(|route| route.from.contains(&flight.from)));
             let words = routes.iter().map(|route| format!("{} → {}", names(run, &route.from), names(run, &route.to)));
             let routes = Vec::from_iter(words).join("; ");
-            rows.push(FlightRow { routes, messages: own.map(|flight| flight.id).collect(), ..row.clone() });
+            rows.push(FlightRow { routes, messages: on_routes.map(|flight| flight.id).collect(), ..row.clone() });
         }
     }
     rows
 }
 
-/// A message's capsule, with all its words in the verb.
+/// A message's label, with its whole text in the field `verb`.
 fn label_of(run: &AnyRun, flight: &Flight, lang: Lang) -> Capsule {
     let described = || Capsule::new(run.trace().says(flight.sent, lang).unwrap_or_default());
     let mut capsule = run.trace().capsule(flight.sent, lang).unwrap_or_else(described);
@@ -79,25 +79,26 @@ fn label_of(run: &AnyRun, flight: &Flight, lang: Lang) -> Capsule {
     capsule
 }
 
-/// Senders and receivers, in order. Outside a crowd, each sender has a message for each receiver.
+/// Sorted senders and receivers. Unless the list is condensed, each sender has a message for each receiver.
 struct Route {
     from: Vec<NodeId>,
     to: Vec<NodeId>,
 }
 
-fn routes(flights: &[&Flight], is_crowd: bool) -> Vec<Route> {
+/// Groups the senders that have the same receivers. A condensed list has a single route.
+fn routes(flights: &[&Flight], is_condensed: bool) -> Vec<Route> {
     let sorted = |ids: &mut dyn Iterator<Item = NodeId>, keeps_repeats: bool| {
         let mut all = Vec::new();
         for id in ids {
             match all.binary_search(&id) {
                 Ok(_) if !keeps_repeats => {}
-                Ok(place) | Err(place) => all.insert(place, id),
+                Ok(index) | Err(index) => all.insert(index, id),
             }
         }
         all
     };
     let senders = sorted(&mut flights.iter().map(|flight| flight.from), false);
-    if is_crowd {
+    if is_condensed {
         return vec![Route { from: senders, to: sorted(&mut flights.iter().map(|flight| flight.to), false) }];
     }
     let mut routes: Vec<Route> = Vec::new();

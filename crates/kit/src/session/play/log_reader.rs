@@ -1,4 +1,4 @@
-//! Reads a few columns of a run's table of logs, at the run's present moment.
+//! Reads the table of replicated logs, which has a row for each server and a column for each log index.
 
 use crate::scene::{LogCell, LogRow};
 use crate::session::api::session::Session;
@@ -10,7 +10,7 @@ use core::ops::Range;
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 
-/// Overwritten entries are those of the latest overwrites, among the latest records.
+/// How many of the latest overwrites are shown, and how many of the latest records are searched for them.
 const OVERWRITES_MAX: usize = 12;
 const RECORDS_MAX: u32 = 4_000;
 
@@ -31,7 +31,7 @@ pub struct LogTable {
 #[derive(Default)]
 pub struct LogReader {
     script: Vec<Entry>,
-    earlier: Vec<State>,
+    cached_states: Vec<State>,
 }
 
 impl LogReader {
@@ -40,7 +40,7 @@ impl LogReader {
         AnyRun::of(run)?.state.world.logs(run.params())
     }
 
-    /// So many columns from the index `first`. Without one, they show where two logs conflict, or else the end.
+    /// Reads `count` columns from the index `first`. By default they show where two logs conflict, or else the end.
     pub fn read(&mut self, run: &dyn Session, first: Option<u64>, count: u64, lang: Lang) -> Option<LogTable> {
         let run = AnyRun::of(run)?;
         let mut table = Self::present_entries(run, first, count, lang)?;
@@ -48,7 +48,7 @@ impl LogReader {
         Some(table)
     }
 
-    /// The same without the overwritten entries.
+    /// Like [`Self::read`], without the overwritten entries.
     pub(super) fn present_entries(run: &AnyRun, first: Option<u64>, count: u64, lang: Lang) -> Option<LogTable> {
         let read = |columns| run.state.world.log_rows(&run.params, columns, lang);
         let ends: Vec<u64> = read(0..0).iter().map(|row| row.last_index).collect();
@@ -68,33 +68,34 @@ impl LogReader {
         Some(LogTable { rows: read(columns.clone()), columns, last_start, overwritten: Vec::new() })
     }
 
+    /// Finds the replaced and deleted entries, by comparing each node's log before an overwrite with its log now.
     fn add_overwritten(&mut self, run: &AnyRun, table: &mut LogTable, lang: Lang) {
-        let (here, script) = (run.state.at.records, &run.branch().script.0);
-        let records = here.saturating_sub(RECORDS_MAX)..here;
+        let (record_count, script) = (run.state.at.records, &run.branch().script.0);
+        let records = record_count.saturating_sub(RECORDS_MAX)..record_count;
         let mut overwrites = run.state.world.overwrites(&run.params, run.trace(), records);
         overwrites.truncate(OVERWRITES_MAX);
         if self.script != *script {
-            (self.script, self.earlier) = (script.clone(), Vec::new());
+            (self.script, self.cached_states) = (script.clone(), Vec::new());
         }
-        let mut known = core::mem::take(&mut self.earlier);
+        let mut reusable = core::mem::take(&mut self.cached_states);
         for record in overwrites.into_iter().filter_map(|id| run.trace().head(id)) {
-            let state = match known.iter().position(|it| it.at.steps == record.step) {
-                Some(place) => known.swap_remove(place),
+            let state = match reusable.iter().position(|it| it.at.steps == record.step) {
+                Some(position) => reusable.swap_remove(position),
                 None => run.state_after(record.step),
             };
             let before = state.world.log_rows(&run.params, table.columns.clone(), lang);
             let mut both = before.into_iter().zip(&table.rows);
             if let Some((before, now)) = both.find(|(row, _)| Some(row.node) == record.node) {
-                let covered = now.snapshot.as_ref().map_or(0, |last| last.index);
-                for old in before.cells.into_iter().filter(|old| old.index > covered) {
+                let snapshot_index = now.snapshot.as_ref().map_or(0, |last| last.index);
+                for old in before.cells.into_iter().filter(|old| old.index > snapshot_index) {
                     let is_kept = now.cell(old.index).is_some_and(|new| is_same(&old, new));
-                    let is_there = |it: &(NodeId, LogCell)| (it.0, it.1.index) == (now.node, old.index);
-                    if !is_kept && !table.overwritten.iter().any(is_there) {
+                    let is_listed = |it: &(NodeId, LogCell)| (it.0, it.1.index) == (now.node, old.index);
+                    if !is_kept && !table.overwritten.iter().any(is_listed) {
                         table.overwritten.push((now.node, old));
                     }
                 }
             }
-            self.earlier.push(state);
+            self.cached_states.push(state);
         }
     }
 }

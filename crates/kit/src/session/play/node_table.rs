@@ -1,4 +1,5 @@
-//! Reads a lesson's table of nodes, and places the discs that go with it.
+//! The layout for narrow screens: nodes are drawn as small discs, and their state goes into a table. The *main* nodes
+//! are those of the kind that the table's columns describe, such as the servers.
 
 use super::log_reader::{LogReader, LogTable};
 use crate::board::Staging;
@@ -10,7 +11,7 @@ use engine::sim::NodeId;
 
 const NODES_MAX: usize = 12;
 /// More discs than this do not fit into one row of a small phone, and stand in a ring instead.
-const ABREAST_MAX: usize = 6;
+const PER_ROW_MAX: usize = 6;
 const LOG_ENTRIES: u64 = 4;
 /// The width that the captions of a row of discs share, and the most that one gets.
 const CAPTIONS_PX: f64 = 380.0;
@@ -21,12 +22,11 @@ const CAPTION_PART: f64 = 0.04;
 /// The row of a node.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
+#[allow(missing_docs)]
 pub struct NodeRow {
-    /// The node.
     pub node: NodeId,
     /// Whether it has a fact for each column. Otherwise they are those of its plate, and need their labels.
     pub has_columns: bool,
-    /// Its facts.
     pub facts: Vec<Fact>,
 }
 
@@ -45,13 +45,13 @@ impl TableView {
     pub fn read(run: &dyn Session, staging: &mut Staging, lang: Lang) -> Option<Self> {
         let any = AnyRun::of(run)?;
         let table = any.table()?;
-        let (alike, others): (Vec<_>, Vec<_>) =
+        let (main_nodes, others): (Vec<_>, Vec<_>) =
             any.state.world.ids().partition(|id| staging.plates[id.index()].kind.pictogram == table.of);
         let has_picture = !staging.scene.backdrop.is_empty() || !staging.sites.is_empty();
-        if alike.is_empty() || staging.plates.len() > NODES_MAX || has_picture {
+        if main_nodes.is_empty() || staging.plates.len() > NODES_MAX || has_picture {
             return None;
         }
-        staging.discs = discs(table, &alike, &others);
+        staging.discs = discs(table, &main_nodes, &others);
         let logs = LogReader::present_entries(any, None, LOG_ENTRIES, lang);
         let heading = |column: &Column| lang.pick(column.heading.0, column.heading.1);
         let facts = |id: NodeId| &staging.plates[id.index()].facts;
@@ -65,7 +65,7 @@ impl TableView {
             Source::Log => Some(vec![log(logs.as_ref()?, id)?]),
         };
         let mut rows = Vec::new();
-        for node in alike {
+        for node in main_nodes {
             let cells = table.columns.iter().map(|column| Fact::new("", "", value(node, column).unwrap_or_default()));
             rows.push(NodeRow { node, has_columns: true, facts: cells.collect() });
         }
@@ -107,31 +107,34 @@ fn log(logs: &LogTable, id: NodeId) -> Option<Piece> {
     Some(Piece::Cells(cells, 0))
 }
 
-/// A zone for each disc. The width of its spot is the room for its caption.
-fn discs(table: &NodeTable, alike: &[NodeId], others: &[NodeId]) -> Vec<Zone> {
+/// Places the discs in two rows, with the main nodes below, or else in a ring. Each gets a zone of its own, as wide as
+/// its caption may be. Coordinates are fractions of the stage.
+fn discs(table: &NodeTable, main_nodes: &[NodeId], others: &[NodeId]) -> Vec<Zone> {
     let mut zones = Vec::new();
-    let mut place = |id: NodeId, x: f64, y: f64, abreast: usize| {
+    let mut place = |id: NodeId, x: f64, y: f64, per_row: usize| {
         let y = CAPTION_PART + y * (1.0 - 2.0 * CAPTION_PART);
-        let width_px = f64::min(CAPTIONS_PX / abreast as f64, CAPTION_PX_MAX);
+        let width_px = f64::min(CAPTIONS_PX / per_row as f64, CAPTION_PX_MAX);
         let spot = Spot::on_stage().x(x).y(y).box_width_px(width_px);
         zones.push(Zone::of(Form::Line, [id]).on_laptop(spot).on_phone(spot));
     };
-    if table.form == Form::Line && alike.len().max(others.len()) <= ABREAST_MAX {
-        for (row, y) in [(others, 0.0), (alike, 1.0)] {
-            let edge = if row.len() > 4 { 0.0 } else { 0.25 };
+    if table.form == Form::Line && main_nodes.len().max(others.len()) <= PER_ROW_MAX {
+        for (row, y) in [(others, 0.0), (main_nodes, 1.0)] {
+            let margin = if row.len() > 4 { 0.0 } else { 0.25 };
             for (k, id) in row.iter().enumerate() {
-                place(*id, (k as f64 + edge) / (row.len() as f64 - 1.0 + 2.0 * edge), y, row.len());
+                place(*id, (k as f64 + margin) / (row.len() as f64 - 1.0 + 2.0 * margin), y, row.len());
             }
         }
         return zones;
     }
     // An even ring has two discs on top, which makes its shortest links longer.
-    let count = alike.len() + others.len();
-    let turn = if count.is_multiple_of(2) { -0.5 } else { 0.0 };
-    let ring = Vec::from_iter((0..count).map(|k| on_circle(Point::default(), 1.0, (k as f64 + turn) / count as f64)));
-    let most = |of: fn(&Point) -> f64| ring.iter().map(of).fold(0.01, f64::max);
-    let (right, top, bottom) = (most(|it| it.x), most(|it| -it.y), most(|it| it.y));
-    for (id, at) in alike.iter().chain(others).zip(&ring) {
+    let count = main_nodes.len() + others.len();
+    let rotation = if count.is_multiple_of(2) { -0.5 } else { 0.0 };
+    let ring =
+        Vec::from_iter((0..count).map(|k| on_circle(Point::default(), 1.0, (k as f64 + rotation) / count as f64)));
+    // Stretch the ring's bounding box over the stage. The lower bound avoids a division by zero.
+    let extent = |of: fn(&Point) -> f64| ring.iter().map(of).fold(0.01, f64::max);
+    let (right, top, bottom) = (extent(|it| it.x), extent(|it| -it.y), extent(|it| it.y));
+    for (id, at) in main_nodes.iter().chain(others).zip(&ring) {
         place(*id, 0.5 + at.x / right / 2.0, (at.y + top) / (top + bottom), count.div_ceil(2));
     }
     zones

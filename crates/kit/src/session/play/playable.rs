@@ -11,7 +11,7 @@ use engine::checks::Kind;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{LinkSettings, MessageId, Micros, NodeId, RecordId};
 
-/// These are no methods of [`Session`], so that each is loaded only with the part of the page that calls it.
+/// Further operations on a run. They are kept out of [`Session`], all of whose methods are in the first download.
 #[doc(hidden)]
 pub trait Playable {
     /// The history up to the present, in at most `count` lanes: the `actors` first, and idle nodes last.
@@ -22,13 +22,13 @@ pub trait Playable {
     fn trail(&self, message: MessageId, lang: Lang) -> Option<Trail>;
     /// The chart, with its lines on this stretch of time.
     fn chart_in(&self, stretch: Stretch, lang: Lang) -> Option<Chart>;
-    /// A run of its own with this one's past.
+    /// An independent copy of the run up to the present.
     fn fork(&self) -> Option<Box<dyn Session>>;
     /// Goes back to the time `at`, just before a step, and forgets what came after it on this branch.
     fn take_back(&mut self, step: u32, at: Micros);
     /// The conditions of a task as they stand; none unless the run has the task's settings.
     fn conditions(&self, task: &str, lang: Lang) -> Vec<TaskCondition>;
-    /// The task that the run has stated so far. It is judged anew at each call.
+    /// The teacher-defined task that an input of the run carries, if any. It is judged anew at each call.
     fn stated_task(&self) -> Option<StatedTask>;
     /// The time that the lesson's system takes to recover from a fault.
     fn pace(&self) -> Micros;
@@ -95,12 +95,12 @@ impl Playable for dyn Session + '_ {
             return Vec::new();
         };
         let (world, goal) = (&run.state.world, run.state.world.goal(nth));
-        let mut all = world.conditions(nth, task, run.trace(), run.state.at.records, lang);
+        let mut conditions = world.conditions(nth, task, run.trace(), run.state.at.records, lang);
         if goal.must_be_safe {
             let mut line =
                 TaskCondition::new(!run.state.at.is_unsafe, lang.pick("every property holds", "所有性质都成立"));
             line.is_lost = !line.is_met;
-            all.push(line);
+            conditions.push(line);
         }
         if !goal.name.en.is_empty() {
             let name = goal.name.get(lang);
@@ -109,29 +109,29 @@ impl Playable for dyn Session + '_ {
                 true => say!(lang, "bring this about: “{name}”", "让这种情况出现：“{name}”"),
                 false => say!(lang, "break the property “{name}”", "违反性质“{name}”"),
             };
-            all.push(TaskCondition::new(goal.is_met(), words));
+            conditions.push(TaskCondition::new(goal.is_met(), words));
         }
         if goal.wait.is_some() {
             let mut line = TaskCondition::new(false, "");
             line.wait = goal.wait;
-            all.push(line);
+            conditions.push(line);
         }
-        for line in &mut all {
-            // The lines held at the step that solved the task, and that stands.
+        for line in &mut conditions {
+            // Once the task is solved, all its conditions stay met.
             line.is_met |= goal.is_met();
             line.is_lost &= !line.is_met;
-            add_time(line, run.now, lang);
+            add_wait_progress(line, run.now, lang);
         }
-        all
+        conditions
     }
 }
 
-/// Says of a wait how much of it has gone, and when it ends.
-fn add_time(line: &mut TaskCondition, now: Micros, lang: Lang) {
+/// For a condition that must last, appends its progress ("1.5 s of 3 s"), and sets the time at which it will be met.
+fn add_wait_progress(line: &mut TaskCondition, now: Micros, lang: Lang) {
     let Some((span, since)) = line.wait else { return };
-    let gone = since.map_or(Micros::ZERO, |since| (now - since.min(now)).min(span));
-    let gone = decimal(gone.0 as f64 / 1e6, 1);
+    let elapsed = since.map_or(Micros::ZERO, |since| (now - since.min(now)).min(span));
+    let elapsed = decimal(elapsed.0 as f64 / 1e6, 1);
     let what = if line.words.is_empty() { lang.pick("all this lasts", "以上持续成立") } else { &line.words };
-    line.words = say!(lang, "{what}: {gone} s of {}", "{what}：{gone} s / {}", short(span));
+    line.words = say!(lang, "{what}: {elapsed} s of {}", "{what}：{elapsed} s / {}", short(span));
     line.met_at = since.map(|since| since + span).filter(|_| !line.is_met);
 }

@@ -1,5 +1,5 @@
-//! Reading speed: the display's clock slows while a message with words is on its way, and hurries through silence.
-//! Virtual time, the order of events and links are as at any other speed.
+//! Plays a run at reading speed: slowly while a labelled message is in flight, and quickly while nothing moves. In
+//! *catching* mode, messages also pause halfway, so that the learner can click one. None of this changes the run.
 
 use crate::session::api::session::Session;
 use crate::session::api::views::Advance;
@@ -8,21 +8,21 @@ use crate::session::world::world_view::Flight;
 use engine::sim::{MessageId, Micros, NodeId};
 use std::collections::VecDeque;
 
-/// A message with words takes at least this long, in seconds of real time, and goes no faster than this.
+/// A labelled message takes at least this long, in seconds of real time, and goes no faster than this.
 const FLIGHT_MIN_S: f64 = 1.25;
 const SPEED_MAX_PX_PER_S: f64 = 330.0;
 /// A stretch in which nothing moves takes about this long, and each further event in it this long.
 const SILENCE_S: f64 = 1.2;
 const SILENT_EVENT_S: f64 = 0.05;
-/// Periodic traffic goes so many times the lesson's usual speed, and beside slow messages at most twice that.
+/// The speed of periodic traffic, as a multiple of the lesson's usual speed. Beside labelled messages it may be double.
 const PERIODIC_SPEED: f64 = 2.0;
-/// More messages with words than this, or as many nodes, cannot be followed one by one.
+/// With more labelled messages than this, or this many nodes, the run is a flood: it plays at the usual, steady speed.
 const FLOOD: usize = 20;
 /// How long messages wait halfway to be caught, and how long after one was.
 const WAIT_S: f64 = 3.0;
 const WAIT_AFTER_CATCH_S: f64 = 1.0;
-/// Messages that have come this far share a wait that another one began.
-const SHARES_WAIT: f64 = 0.15;
+/// Messages past this fraction of their way when a pause begins get no pause of their own.
+const SHARED_WAIT_FRACTION: f64 = 0.15;
 /// How long a lost message stays.
 const LINGER_S: f64 = 1.1;
 /// The speed is chosen anew after each event, but at most so often in a frame.
@@ -46,11 +46,12 @@ pub struct Viewing<'a> {
 #[derive(Default)]
 pub struct ReadingClock {
     /// Virtual time that earlier frames did not use, in microseconds.
-    rest_us: f64,
+    carry_us: f64,
     /// For how long nothing has moved.
     still_s: f64,
     /// How much longer messages wait.
     wait_s: f64,
+    /// The messages that have had their pause.
     waited: Vec<MessageId>,
     real_s: f64,
     /// The real and the virtual time of the latest frames.
@@ -74,12 +75,12 @@ impl ReadingClock {
             if self.is_waiting() || left_s <= 0.0 || ended != Advance::Reached {
                 break;
             }
-            let (status, due_us) = (run.status(), self.rest_us + us_per_s * left_s);
+            let (status, due_us) = (run.status(), self.carry_us + us_per_s * left_s);
             let due = (status.now + Micros(due_us as u64)).min(viewing.until);
             // The next event may send a message, which must be seen from its start.
             let event = status.next_at.filter(|at| *at < due && !is_flood && round < ROUNDS_MAX);
             let used_s = event.map_or(left_s, |at| (at - status.now).0 as f64 / us_per_s);
-            self.rest_us = if event.is_some() { 0.0 } else { due_us.fract() };
+            self.carry_us = if event.is_some() { 0.0 } else { due_us.fract() };
             (left_s, self.still_s) = (left_s - used_s, self.still_s + used_s);
             ended = (viewing.advance)(run, event.unwrap_or(due));
         }
@@ -111,44 +112,49 @@ impl ReadingClock {
         let usual = f64::from(run.speed_milli()) * 1_000.0;
         let mut moving = run.state.world.flights();
         moving.retain(|flight| !flight.held && flight.from != flight.to && flight.leg.until_at > run.now);
-        let mut watched: Vec<&Flight> =
+        let mut followed: Vec<&Flight> =
             moving.iter().filter(|flight| !run.is_periodic(flight.sent, flight.id)).take(FLOOD + 1).collect();
-        if watched.len() > FLOOD || usize::from(run.state.world.node_count()) >= FLOOD {
+        if followed.len() > FLOOD || usize::from(run.state.world.node_count()) >= FLOOD {
             return (usual, true);
         }
         if moving.is_empty() {
             let gap = run.next_at().unwrap_or(viewing.until).min(viewing.until) - run.now;
             let is_end = run.next_at().is_none() && viewing.until == Micros::MAX;
-            let quick = if is_end { 0.0 } else { gap.0 as f64 / (SILENCE_S - self.still_s).max(SILENT_EVENT_S) };
-            return (quick.max(usual * PERIODIC_SPEED), false);
+            let skipping_speed =
+                if is_end { 0.0 } else { gap.0 as f64 / (SILENCE_S - self.still_s).max(SILENT_EVENT_S) };
+            return (skipping_speed.max(usual * PERIODIC_SPEED), false);
         }
         self.still_s = 0.0;
-        let most = match watched.len() {
+        let speed_max = match followed.len() {
             0 => usual * PERIODIC_SPEED,
             count if count < moving.len() => usual * PERIODIC_SPEED * 2.0,
             _ => f64::MAX,
         };
         if viewing.is_catching {
-            if watched.is_empty() {
-                watched.extend(&moving);
+            if followed.is_empty() {
+                followed.extend(&moving);
             }
-            self.wait_halfway(&watched, run.now);
+            self.wait_halfway(&followed, run.now);
         }
         let speed = |flight: &&Flight| {
             let whole_s = ((viewing.length_px)(flight.from, flight.to) / SPEED_MAX_PX_PER_S).max(FLIGHT_MIN_S);
-            let left = (1.0 - f64::from(flight.leg.from_ppm) / 1e6).max(0.1);
-            (flight.leg.until_at - flight.leg.from_at).0 as f64 / (whole_s * left)
+            let fraction_left = (1.0 - f64::from(flight.leg.from_ppm) / 1e6).max(0.1);
+            (flight.leg.until_at - flight.leg.from_at).0 as f64 / (whole_s * fraction_left)
         };
-        (watched.iter().map(speed).fold(most, f64::min), false)
+        (followed.iter().map(speed).fold(speed_max, f64::min), false)
     }
 
-    fn wait_halfway(&mut self, watched: &[&Flight], now: Micros) {
-        let has_come =
-            |flight: &Flight, part: f64| f64::from(flight.at_ppm(now)) >= part * f64::from(flight.leg.until_ppm);
-        if watched.iter().any(|flight| has_come(flight, 0.5) && !self.waited.contains(&flight.id)) {
+    fn wait_halfway(&mut self, followed: &[&Flight], now: Micros) {
+        let has_passed = |flight: &Flight, fraction: f64| {
+            f64::from(flight.at_ppm(now)) >= fraction * f64::from(flight.leg.until_ppm)
+        };
+        if followed.iter().any(|flight| has_passed(flight, 0.5) && !self.waited.contains(&flight.id)) {
             self.wait_s = WAIT_S;
-            self.waited =
-                watched.iter().filter(|flight| has_come(flight, SHARES_WAIT)).map(|flight| flight.id).collect();
+            self.waited = followed
+                .iter()
+                .filter(|flight| has_passed(flight, SHARED_WAIT_FRACTION))
+                .map(|flight| flight.id)
+                .collect();
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The faults that last in a run, each with its repair.
+//! Lists the repair buttons (remedies) that the stage shows for the faults that are still in effect.
 
 use crate::board::{Remedy, RemedyPlace, Staging};
 use crate::scene::{Scene, SceneLink, SceneNode, Vital};
@@ -13,16 +13,16 @@ const CUTS_MAX: usize = 3;
 /// The repairs of the faults on this stage of a run.
 #[doc(hidden)]
 pub fn remedies(run: &dyn Session, staging: &Staging, lang: Lang) -> Vec<Remedy> {
-    let nodes = staging.scene.nodes.iter().filter_map(|node| of_node(node, lang));
-    let settings = AnyRun::of(run).map(|run| of_settings(run, &staging.scene, lang));
-    nodes.chain(of_cuts(staging, lang)).chain(settings.into_iter().flatten()).collect()
+    let nodes = staging.scene.nodes.iter().filter_map(|node| node_remedy(node, lang));
+    let settings = AnyRun::of(run).map(|run| link_setting_remedies(run, &staging.scene, lang));
+    nodes.chain(cut_remedies(staging, lang)).chain(settings.into_iter().flatten()).collect()
 }
 
 fn name(scene: &Scene, link: &SceneLink) -> String {
     format!("{}–{}", scene.nodes[link.a.index()].name, scene.nodes[link.b.index()].name)
 }
 
-fn of_cuts(staging: &Staging, lang: Lang) -> Vec<Remedy> {
+fn cut_remedies(staging: &Staging, lang: Lang) -> Vec<Remedy> {
     let (scene, mut all) = (&staging.scene, Vec::new());
     let heal = |place, words, inputs| Remedy { place, label: lang.pick("Heal", "恢复"), words, inputs };
     let cuts: Vec<&SceneLink> = scene.links.iter().filter(|link| link.cut_ab || link.cut_ba).collect();
@@ -46,7 +46,7 @@ fn of_cuts(staging: &Staging, lang: Lang) -> Vec<Remedy> {
 }
 
 /// The repairs of links that are slow, lossy or the like.
-fn of_settings(run: &AnyRun, scene: &Scene, lang: Lang) -> Vec<Remedy> {
+fn link_setting_remedies(run: &AnyRun, scene: &Scene, lang: Lang) -> Vec<Remedy> {
     let mut all = Vec::new();
     let (network, usual) = (run.state.world.network(), run.first_link_settings());
     let restore = |place, words, inputs: Vec<Input>| {
@@ -70,7 +70,7 @@ fn of_settings(run: &AnyRun, scene: &Scene, lang: Lang) -> Vec<Remedy> {
 }
 
 /// The repair of a node's gravest fault.
-fn of_node(node: &SceneNode, lang: Lang) -> Option<Remedy> {
+fn node_remedy(node: &SceneNode, lang: Lang) -> Option<Remedy> {
     let (label, fault) = match node.vital {
         Vital::Down => (lang.pick("Restart", "重启"), NodeFault::Restart),
         Vital::Paused => (lang.pick("Resume", "恢复"), NodeFault::Resume),
@@ -81,7 +81,7 @@ fn of_node(node: &SceneNode, lang: Lang) -> Option<Remedy> {
                 (node.drift_ppm != 0, NodeFault::Drift(0)),
                 (node.disk_faulty, NodeFault::Disk(DiskFault::Sound)),
             ];
-            (lang.pick("Repair", "修复"), faults.into_iter().find(|(is_there, _)| *is_there)?.1)
+            (lang.pick("Repair", "修复"), faults.into_iter().find(|(is_present, _)| *is_present)?.1)
         }
     };
     Some(Remedy {
@@ -92,13 +92,14 @@ fn of_node(node: &SceneNode, lang: Lang) -> Option<Remedy> {
     })
 }
 
+/// The inputs that change each setting of these links from `now` back to `usual`.
 fn restoring(links: LinkTo, now: LinkSettings, usual: LinkSettings) -> Vec<Input> {
-    let changes = |of: LinkSettings| {
+    let changes = |link: LinkSettings| {
         [
-            LinkChange::Latency(of.latency),
-            LinkChange::Loss(of.loss_ppm),
-            LinkChange::Duplication(of.duplication_ppm),
-            LinkChange::Reordering(of.reordering_ppm),
+            LinkChange::Latency(link.latency),
+            LinkChange::Loss(link.loss_ppm),
+            LinkChange::Duplication(link.duplication_ppm),
+            LinkChange::Reordering(link.reordering_ppm),
         ]
     };
     let both = changes(now).into_iter().zip(changes(usual));

@@ -10,7 +10,7 @@ struct Side {
     tally: Tally,
 }
 
-/// Runs that go through the same, at the same times.
+/// Several runs that get the same inputs at the same times.
 pub struct SideBySide {
     sides: Vec<Side>,
     acts: Vec<(Micros, Input)>,
@@ -29,27 +29,27 @@ impl SideBySide {
         Self { sides: runs.into_iter().map(side).collect(), acts, done: 0 }
     }
 
-    /// The time that all of them have come to.
+    /// The time that all runs have reached.
     pub fn now(&self) -> Micros {
         let times = self.sides.iter().map(|side| side.run.status().now);
         times.min().unwrap_or_default()
     }
 
-    /// Lets all of them go on to a time, each by at most `steps_max` steps; false when one of them needs more.
+    /// Advances all runs to a time, injecting the acts that are due. Returns false if a run used up `steps_max` first.
     pub fn advance(&mut self, until: Micros, steps_max: u32) -> bool {
         while !self.is_over() {
             let next = self.acts.get(self.done).filter(|(at, _)| *at <= until);
             let next = next.cloned();
             let target = next.as_ref().map_or(until, |(at, _)| *at);
-            let mut are_there = true;
+            let mut all_arrived = true;
             for Side { run, tally } in &mut self.sides {
                 if run.status().now < target {
-                    are_there &= run.advance(target, steps_max) != Advance::Budget;
+                    all_arrived &= run.advance(target, steps_max) != Advance::Budget;
                     run.tally(tally);
                 }
             }
             match next {
-                _ if !are_there => return false,
+                _ if !all_arrived => return false,
                 None => return true,
                 Some((_, input)) => {
                     self.done += 1;
@@ -60,7 +60,7 @@ impl SideBySide {
         true
     }
 
-    /// Does something to all of them now. It does nothing to one that is so already.
+    /// Injects an input into all runs now. A run may refuse it, as when the node is already down.
     pub fn act(&mut self, input: &Input) {
         for Side { run, tally } in &mut self.sides {
             let _ = run.inject(input.clone());

@@ -18,8 +18,8 @@ const SEED: u64 = 1;
 /// A run that a lesson carries, by the name of what it belongs to: `task.<id>` for the solution
 /// of a task, `mistake.<id>` for the refutation of a mistake, `variant.<name>` for what shows a
 /// broken variant, `published.<id>` for a schedule from a report about a real system.
+#[allow(missing_docs)]
 pub struct StoredRun<P: Protocol> {
-    /// Its name.
     pub name: String,
     /// The parameters of the run, as (key, value); others are at their defaults.
     pub params: Cow<'static, [(&'static str, i64)]>,
@@ -52,12 +52,12 @@ impl<P: Protocol> StoredRun<P> {
         };
         let refutations = L::refutations().into_iter().map(named("mistake"));
         let published = L::published().into_iter().map(named("published"));
-        let breakages = L::BREAKAGES.iter().filter_map(Self::breaking::<L>);
+        let breakages = L::BREAKAGES.iter().filter_map(Self::for_variant::<L>);
         tasks.chain(refutations).chain(breakages).chain(published).collect()
     }
 
     /// The run that shows a broken variant; `None` when the property that it names is not claimed.
-    fn breaking<L: Taught<P = P>>(breakage: &Breakage) -> Option<Self> {
+    fn for_variant<L: Taught<P = P>>(breakage: &Breakage) -> Option<Self> {
         let mut properties = L::properties(&params_of::<L>(breakage.params)).into_iter();
         Some(Self {
             name: format!("variant.{}", breakage.variant),
@@ -96,8 +96,8 @@ impl<P: Protocol> StoredRun<P> {
         }
         let is_other = |pair: &&(&'static str, i64)| pair.0 != "variant";
         let params: Vec<_> = self.params.iter().filter(is_other).copied().collect();
-        let sound = Self { name: self.name.clone(), params: params.into(), shows: self.shows.clone(), ..*self };
-        sound.shown_by::<L>(&timed(self.script))
+        let correct = Self { name: self.name.clone(), params: params.into(), shows: self.shows.clone(), ..*self };
+        correct.shown_by::<L>(&without_step_numbers(self.script))
     }
 
     /// Whether `script`, played in place of the run's own, demonstrates the intended behaviour.
@@ -144,14 +144,14 @@ fn played(run: AnyRun, script: &str) -> AnyRun {
     run
 }
 
-/// Plays on a fresh run what was done to `whole`, but for its faults; `None` when it has none.
-fn without_faults(whole: &AnyRun, mut fresh: AnyRun) -> Option<AnyRun> {
+/// Replays the inputs of `original` on a fresh run, except for its faults; `None` if it has none.
+fn without_faults(original: &AnyRun, mut fresh: AnyRun) -> Option<AnyRun> {
     let is_fault = |input: &Input| match input {
         // One latency for all links only sets the pace, so that a script can name its times.
         Input::Link(LinkTo::All, LinkChange::Latency(Latency::Fixed(_))) => false,
         input => input.is_fault(),
     };
-    let acts = whole.script().0;
+    let acts = original.script().0;
     acts.iter().find(|act| is_fault(&act.input))?;
     fresh.set_questions(false);
     for act in acts.into_iter().filter(|act| !is_fault(&act.input)) {
@@ -159,17 +159,17 @@ fn without_faults(whole: &AnyRun, mut fresh: AnyRun) -> Option<AnyRun> {
         // The cure of a fault that is left out may be refused.
         let _ = fresh.inject(act.input);
     }
-    fresh.advance(whole.status().now, u32::MAX);
+    fresh.advance(original.status().now, u32::MAX);
     Some(fresh)
 }
 
-/// A script without its numbers of steps. The correct protocol takes other steps: only the times are the same.
-fn timed(script: &str) -> String {
-    let timed = |line: &str| match line.split_once(' ') {
+/// Removes the `@step` prefixes from a script. The correct protocol takes other steps, so only the times carry over.
+fn without_step_numbers(script: &str) -> String {
+    let strip_step = |line: &str| match line.split_once(' ') {
         Some((step, rest)) if step.starts_with('@') => format!("{rest}\n"),
         _ => format!("{line}\n"),
     };
-    script.lines().map(timed).collect()
+    script.lines().map(strip_step).collect()
 }
 
 /// The parameters of a stored run.

@@ -1,9 +1,9 @@
-//! The story drive, which implements *Continue*. It advances the run to the story's next step at a pace the reader
-//! can follow, and stops there.
+//! [`Drive`] implements *Continue*: it plays the run to the story's next step (a card), at a speed that the reader can
+//! follow.
 //!
-//! The wait for the next message, found by running a clone ahead, is fast-forwarded, and so is a step about statistics.
-//! When neither the run nor the story's own acts lead to the step, the drive says so at once. It runs natively and in the
-//! page alike, so no test waits for frames. What it does solves no task: a learner who only presses *Continue* has watched.
+//! Each frame performs the story's act if that is due, chooses a speed, and advances the run. A clone runs ahead to
+//! find the next message and the step, so that idle time can be fast-forwarded, and an unreachable step is reported at
+//! once. The story's acts earn the learner no task.
 
 use crate::scene::Vital;
 use crate::session::api::session::Session;
@@ -30,7 +30,7 @@ const REST_US: u64 = 4_000_000;
 /// How many steps one frame may take.
 const STEPS_PER_FRAME: u32 = 600;
 /// The duration of a fast-forward, in microseconds of real time.
-const PASSED_US: u64 = 1_500_000;
+const FAST_FORWARD_US: u64 = 1_500_000;
 /// The duration of a step that is about metrics rather than individual messages, in microseconds of real time.
 const SKIMMED_US: u64 = 8_000_000;
 
@@ -54,10 +54,10 @@ pub enum Driven {
 /// The playback speed of a story: why time goes by as it does.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Default)]
 pub enum Haste {
-    /// Something is on its way that the story speaks of.
+    /// Slow enough to follow the messages in flight.
     #[default]
     Slow,
-    /// Nothing is: time is made short up to then.
+    /// Fast-forwarding, because no message worth following is in flight.
     Quiet,
     /// The story is about metrics over time, or the messages in flight repeat earlier ones.
     Numbers,
@@ -68,7 +68,7 @@ pub enum Haste {
 pub struct Drive {
     /// The number of the step that it goes to.
     step: usize,
-    /// Where it goes instead, when it goes to an event: how many steps are behind there, and when that is.
+    /// The step count and the time of the target, if that is an event instead of a step of the story.
     event: Option<(u32, Micros)>,
     /// The story's act for this step, once performed.
     done: Option<Input>,
@@ -88,10 +88,10 @@ pub struct Drive {
 impl Drive {
     /// The drive to the next step; `None` when the story is at its end.
     pub fn begin(run: &dyn Session) -> Option<Self> {
-        Self::begin_unwatched(run).map(|drive| Self { asks: Some(asks_ahead(run)), ..drive })
+        Self::begin_unwatched(run).map(|drive| Self { asks: Some(is_question_ahead(run)), ..drive })
     }
 
-    /// The same for a caller that never reads [`Self::asks`], which takes a long look ahead.
+    /// Like [`Self::begin`], but skips the costly lookahead for [`Self::asks`], which then stays false.
     #[doc(hidden)]
     pub fn begin_unwatched(run: &dyn Session) -> Option<Self> {
         let story = run.story();
@@ -125,7 +125,7 @@ impl Drive {
         self.event.is_some()
     }
 
-    /// The place of the step of the story that it goes to.
+    /// The index of the story step that it goes to.
     pub fn step(&self) -> Option<usize> {
         self.event.is_none().then_some(self.step)
     }
@@ -135,7 +135,7 @@ impl Drive {
         self.asks == Some(true)
     }
 
-    /// Why time goes by as it does at the moment.
+    /// The reason for the present speed.
     pub fn haste(&self) -> Haste {
         self.haste
     }
@@ -149,7 +149,7 @@ impl Drive {
     /// Advances by one frame of the given length in microseconds.
     pub fn frame(&mut self, run: &mut dyn Session, frame_us: u64) -> Driven {
         run.set_story_stops(true);
-        let driven = self.go_on(run, frame_us);
+        let driven = self.advance_frame(run, frame_us);
         run.set_story_stops(false);
         if driven == Driven::Question {
             self.ahead = None;
@@ -157,7 +157,7 @@ impl Drive {
         driven
     }
 
-    fn go_on(&mut self, run: &mut dyn Session, frame_us: u64) -> Driven {
+    fn advance_frame(&mut self, run: &mut dyn Session, frame_us: u64) -> Driven {
         if self.is_there(run) {
             return Driven::Arrived;
         }
@@ -166,9 +166,9 @@ impl Drive {
         {
             self.done = Some(act);
             self.look_again();
-            let standing = self.standing(run);
-            if standing != Driven::Going {
-                return standing;
+            let progress = self.progress(run);
+            if progress != Driven::Going {
+                return progress;
             }
         }
         let ahead = self.ahead(run);
@@ -183,17 +183,17 @@ impl Drive {
         if self.event.is_some_and(|(_, at)| run.status().now + due >= at) {
             // Of all that happens at that moment, the run stops at the event.
             run.next_interesting(STEPS_AHEAD);
-            return self.standing(run);
+            return self.progress(run);
         }
         match run.advance(run.status().now + due, STEPS_PER_FRAME) {
             Advance::Limit => Driven::Limit,
             Advance::Violation => Driven::Violation,
-            _ => self.standing(run),
+            _ => self.progress(run),
         }
     }
 
     /// Whether the run has come to where the drive goes, or a question waits.
-    fn standing(&self, run: &dyn Session) -> Driven {
+    fn progress(&self, run: &dyn Session) -> Driven {
         if run.question_waits() {
             Driven::Question
         } else if self.is_there(run) {
@@ -221,7 +221,7 @@ impl Drive {
             return None;
         }
         match act {
-            Input::Message(id, _) => is_seen(run, id).then_some(act),
+            Input::Message(id, _) => is_visible(run, id).then_some(act),
             _ => Some(act),
         }
     }
@@ -235,7 +235,7 @@ impl Drive {
     /// The lookahead all the way to the step.
     fn ahead(&mut self, run: &dyn Session) -> Ahead {
         if self.ahead.is_none() && self.event.is_none() && (self.done.is_some() || self.driven_us > 0) {
-            self.asks = self.asks.map(|_| asks_ahead(run));
+            self.asks = self.asks.map(|_| is_question_ahead(run));
         }
         let look = || match self.event {
             Some((_, at)) => Ahead { story: Some(at), ..run.ahead(None, STEPS_NEAR) },
@@ -268,18 +268,18 @@ impl Drive {
         until.map_or(due, |until| due.min(until.max(now) - now))
     }
 
-    /// Virtual microseconds a real second, and up to when at most.
+    /// The speed in virtual microseconds per real second, and a time that this frame must not pass.
     fn pace(&mut self, run: &dyn Session, now: Micros) -> (u64, Option<Micros>) {
         let usual = u64::from(run.speed_milli()) * 1_000;
-        let within = |at: Micros, us: u64| (at.max(now) - now).0.saturating_mul(1_000_000) / us;
+        let speed_to_reach = |at: Micros, us: u64| (at.max(now) - now).0.saturating_mul(1_000_000) / us;
         let ahead = self.ahead(run);
         self.haste = Haste::Slow;
         if let (Some(us), Some(at)) = (self.hurry_us(run), ahead.story.or(ahead.act)) {
             self.haste = Haste::Numbers;
-            return (within(at, left(us, ahead, now)).max(usual), None);
+            return (speed_to_reach(at, budget_left_us(us, ahead, now)).max(usual), None);
         }
-        if let Some(way) = run.shortest_way() {
-            let following = way.0.saturating_mul(1_000_000) / MESSAGE_US_MIN;
+        if let Some(travel_time) = run.shortest_way() {
+            let following = travel_time.0.saturating_mul(1_000_000) / MESSAGE_US_MIN;
             // One frame at the pace of a slow message would pass most of the way of a quick one that it causes.
             let until = (following > 4 * usual).then(|| self.near(run).next());
             return (following, until.flatten());
@@ -289,7 +289,7 @@ impl Drive {
             self.haste = Haste::Quiet;
             return (usual * 4, None);
         };
-        let quick = within(at, left(PASSED_US, near, now));
+        let quick = speed_to_reach(at, budget_left_us(FAST_FORWARD_US, near, now));
         if quick > usual {
             self.haste = Haste::Quiet;
         }
@@ -307,12 +307,12 @@ impl Drive {
     }
 }
 
-fn asks_ahead(run: &dyn Session) -> bool {
+fn is_question_ahead(run: &dyn Session) -> bool {
     AnyRun::of(run).is_some_and(|run| run.look_for_question(STEPS_AHEAD))
 }
 
 /// Whether a message is far enough on its way to be seen before something is done to it.
-fn is_seen(run: &dyn Session, message: MessageId) -> bool {
+fn is_visible(run: &dyn Session, message: MessageId) -> bool {
     run.on_its_way(message).is_none_or(|ppm| ppm >= CAUGHT_PPM)
 }
 
@@ -335,7 +335,7 @@ pub fn repairs(run: &dyn Session) -> Vec<Input> {
 }
 
 /// The remainder of a real-time budget spread over the lookahead, in microseconds.
-fn left(us: u64, ahead: Ahead, now: Micros) -> u64 {
+fn budget_left_us(us: u64, ahead: Ahead, now: Micros) -> u64 {
     let until = ahead.story.or(ahead.next()).unwrap_or(now);
     let whole = (until.max(ahead.from) - ahead.from).0.max(1);
     let rest = (until.max(now) - now).0;

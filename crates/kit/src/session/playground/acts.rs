@@ -1,4 +1,7 @@
-//! The learner's acts in a playground, and the suggestions that they amount to.
+//! Works out from a run's script which of the playground's suggestion buttons were pressed.
+//!
+//! A suggestion is a list of timed *offers*: functions, known by their indexes, that compute an input from the world. A
+//! *press* is recognised where the script has, or will have, the input of each offer at its time.
 
 use super::agenda::Agenda;
 use super::setup::Setup;
@@ -12,7 +15,7 @@ pub(super) struct LearnerInput {
     pub entry: Entry,
     /// Whether an event of the same time came only after it.
     pub precedes_event: bool,
-    /// The place of the press that it is part of, and its offer. `None` for an act of the learner's own.
+    /// The indexes of the press that it belongs to and of its offer. `None` for an act that was not suggested.
     pub part_of: Option<(usize, usize)>,
     /// The offers that gave this input at its moment.
     offers: Vec<usize>,
@@ -40,20 +43,20 @@ impl Acts {
         let done = plan.start.inputs.len()..branch.script.count_before(branch.steps);
         let entries = branch.script.0.get(done).unwrap_or_default();
         let pairs = self.all.iter().zip(entries);
-        let kept = pairs.take_while(|(act, entry)| act.entry == **entry).count();
-        if kept == self.all.len() && kept == entries.len() {
+        let unchanged = pairs.take_while(|(act, entry)| act.entry == **entry).count();
+        if unchanged == self.all.len() && unchanged == entries.len() {
             return false;
         }
-        self.all.truncate(kept);
-        for entry in &entries[kept..] {
+        self.all.truncate(unchanged);
+        for entry in &entries[unchanged..] {
             let state = run.state_after(entry.step);
-            let gives_it = |offer: &usize| setup.playground.input(*offer, &state).as_ref() == Some(&entry.input);
+            let yields_input = |offer: &usize| setup.playground.input(*offer, &state).as_ref() == Some(&entry.input);
             let inputs = plan.suggestions.iter().flat_map(|it| &it.moves.inputs);
             self.all.push(LearnerInput {
                 entry: entry.clone(),
                 precedes_event: state.at.event_at == Some(entry.at),
                 part_of: None,
-                offers: inputs.map(|(_, offer)| *offer).filter(gives_it).collect(),
+                offers: inputs.map(|(_, offer)| *offer).filter(yields_input).collect(),
             });
         }
         self.find_presses(setup, agenda);
@@ -66,14 +69,14 @@ impl Acts {
         let count = setup.plan().suggestions.len();
         for first in 0..self.all.len() {
             // Of two suggestions that do the same, it is the one whose turn has come.
-            let turn = self.presses.last().map_or(0, |press| press.suggestion + 1);
+            let expected = self.presses.last().map_or(0, |press| press.suggestion + 1);
             // An alternative may begin as another suggestion does.
             let alternatives = (0..count).filter(|it| setup.plan().suggestions[*it].starts_over);
-            let mut order = alternatives.chain((turn..turn + count).map(|it| it % count));
+            let mut order = alternatives.chain((expected..expected + count).map(|it| it % count));
             let found = order.find_map(|it| Some((it, self.parts(setup, agenda, it, first)?)));
             if let Some((suggestion, parts)) = found {
-                for (place, offer) in parts {
-                    self.all[place].part_of = Some((self.presses.len(), offer));
+                for (index, offer) in parts {
+                    self.all[index].part_of = Some((self.presses.len(), offer));
                 }
                 let Entry { step, at, .. } = self.all[first].entry;
                 self.presses.push(Press { suggestion, step, at });
@@ -81,13 +84,15 @@ impl Acts {
         }
     }
 
-    /// The acts and offers of a suggestion that begins with the act `first`, if each of its inputs is done or planned.
+    /// Matches a suggestion against the acts from `first` on, and returns pairs of (act index, offer). `None` unless it
+    /// begins with that act, and each of its inputs is done or planned.
     fn parts(&self, setup: &Setup, agenda: &Agenda, suggestion: usize, first: usize) -> Option<Vec<(usize, usize)>> {
         let (mut parts, mut from) = (Vec::new(), first);
         for (after, offer) in &setup.moves(suggestion).inputs {
             let at = self.all[first].entry.at + *after;
-            let is_it = |act: &LearnerInput| act.part_of.is_none() && act.entry.at == at && act.offers.contains(offer);
-            match self.all[from..].iter().position(is_it) {
+            let is_match =
+                |act: &LearnerInput| act.part_of.is_none() && act.entry.at == at && act.offers.contains(offer);
+            match self.all[from..].iter().position(is_match) {
                 Some(skipped) => {
                     parts.push((from + skipped, *offer));
                     from += skipped + 1;
@@ -101,11 +106,11 @@ impl Acts {
 
     /// Whether all are suggested ones, and none was repeated.
     pub fn are_as_suggested(&self) -> bool {
-        let is_single = |press: &Press| {
+        let is_unrepeated = |press: &Press| {
             let all = self.presses.iter();
             all.filter(|it| it.suggestion == press.suggestion).count() == 1
         };
-        self.all.iter().all(|act| act.part_of.is_some()) && self.presses.iter().all(is_single)
+        self.all.iter().all(|act| act.part_of.is_some()) && self.presses.iter().all(is_unrepeated)
     }
 
     /// The last press. One that catches a message was pressed before its act, so it does not count.
@@ -117,14 +122,14 @@ impl Acts {
     /// The first optional press, if it came after all other suggestions, once their outcomes could be read.
     pub fn press_after_outcomes(&self, setup: &Setup) -> Option<Press> {
         let plan = setup.plan();
-        let place = self.presses.iter().position(|it| plan.suggestions[it.suggestion].is_optional)?;
-        let (press, needed) = (self.presses[place], plan.suggestions.iter().filter(|it| !it.is_optional).count());
-        let last = self.all.iter().rfind(|act| act.part_of.is_some_and(|(of, _)| of < place))?;
-        (self.are_as_suggested() && place == needed && press.at >= last.entry.at + plan.settles_in).then_some(press)
+        let index = self.presses.iter().position(|it| plan.suggestions[it.suggestion].is_optional)?;
+        let (press, needed) = (self.presses[index], plan.suggestions.iter().filter(|it| !it.is_optional).count());
+        let last = self.all.iter().rfind(|act| act.part_of.is_some_and(|(press_index, _)| press_index < index))?;
+        (self.are_as_suggested() && index == needed && press.at >= last.entry.at + plan.settles_in).then_some(press)
     }
 
-    /// When the run has shown what the last act causes, and when the outcomes are read. The two differ in the middle of
-    /// the experiment.
+    /// Two times: the *rest*, at which playback pauses after the last act, and the *horizon*, at which the outcomes are
+    /// final. They differ while a required suggestion is still to come.
     pub fn rest_and_horizon(&self, setup: &Setup) -> Option<(Micros, Micros)> {
         let (last, settles_in) = (self.all.last()?, setup.plan().settles_in);
         let horizon = last.entry.at + settles_in;

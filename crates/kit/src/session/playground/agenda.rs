@@ -1,12 +1,13 @@
-//! What the presses have yet to do to a run.
+//! The pending inputs of the playground's suggestions that were pressed. Most are *planned* for a time. A suggestion
+//! that targets a message is *armed* instead, until that message is halfway.
 
-use super::setup::Setup;
+use super::setup::{Setup, Side};
 use crate::session::api::session::Session;
 use crate::session::play::reading_clock::{ReadingClock, Viewing};
 use crate::session::run::any_run::AnyRun;
 use engine::sim::{Input, MessageFault, Micros, NodeId};
 
-/// The time that a stretch takes to watch is estimated in frames of this length, within these bounds.
+/// `reading_s` simulates playback in frames of this length, within these bounds.
 const FRAME_S: f64 = 0.25;
 const FRAMES_MAX: u32 = 600;
 const STEPS_MAX: u32 = 1_500;
@@ -15,7 +16,7 @@ const LINK_PX: f64 = 400.0;
 
 #[derive(Clone, Default)]
 pub(super) struct Agenda {
-    /// The time and the offer of each input, in order.
+    /// The time of each input, and the index of the lesson's function (offer) that computes it, in order.
     pub planned: Vec<(Micros, usize)>,
     /// The suggestion that waits for a message.
     pub armed: Option<usize>,
@@ -26,7 +27,7 @@ pub(super) struct Agenda {
 }
 
 impl Agenda {
-    /// The act on the awaited message, and when that is halfway.
+    /// If the awaited message is in flight: the time at which it is halfway, and the input to inject then.
     fn catch(&self, setup: &Setup, run: &AnyRun) -> Option<(Micros, Input)> {
         let armed = self.armed.filter(|_| !run.status().in_past)?;
         let (_, offer) = setup.moves(armed).inputs.first()?;
@@ -39,7 +40,7 @@ impl Agenda {
     /// The sender and the receiver of the awaited message, and its fault. They are found by trying the next suggestion.
     pub fn awaited(&self, setup: &Setup) -> Option<(NodeId, NodeId, MessageFault)> {
         let next = setup.plan().suggestions.get(self.armed? + 1);
-        let mut run = setup.starts[0].fork();
+        let mut run = setup.starts[Side::With].fork();
         for (_, offer) in next.iter().flat_map(|it| &it.moves.inputs) {
             run.inject(setup.playground.input(*offer, &run.state)?).ok()?;
         }
@@ -61,7 +62,7 @@ impl Agenda {
         catch.into_iter().chain(planned).min()
     }
 
-    /// Injects what is due. Returns whether anything was, and if so whether all of it was possible.
+    /// Injects the inputs that are due. Returns `None` if there were none, and otherwise whether all were accepted.
     pub fn perform(&mut self, setup: &Setup, run: &mut AnyRun) -> Option<bool> {
         let mut result = None;
         if let Some((_, input)) = self.catch(setup, run).filter(|(at, _)| *at <= run.now) {
@@ -94,7 +95,8 @@ impl Agenda {
             self.perform(setup, &mut ahead);
             frames += 1;
         }
-        let (whole, seen) = (end - run.now, ahead.now - run.now);
-        f64::from(frames) * FRAME_S * whole.0 as f64 / seen.0.max(1) as f64
+        // Extrapolate, in case the simulation stopped at one of its bounds.
+        let (whole, simulated) = (end - run.now, ahead.now - run.now);
+        f64::from(frames) * FRAME_S * whole.0 as f64 / simulated.0.max(1) as f64
     }
 }

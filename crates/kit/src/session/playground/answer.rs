@@ -1,4 +1,5 @@
-//! The answer of a playground's experiment, which stays when the learner goes on with an optional act.
+//! A snapshot of a playground's result after its required suggestions. The page keeps showing it when the learner goes
+//! on with an optional one.
 
 use super::acts::Acts;
 use super::other_side::OtherSide;
@@ -16,7 +17,7 @@ pub struct AnswerView {
     pub sentences: Vec<String>,
     /// The outcomes of both sides.
     pub outcomes: [Outcome; 2],
-    /// The place of the suggestion that followed.
+    /// The index of the optional suggestion that was pressed next.
     pub next: usize,
 }
 
@@ -24,17 +25,17 @@ pub(super) struct Answer {
     /// The last moment before the optional act.
     pub at: Micros,
     next: usize,
-    /// For each side, in each language.
+    /// The sentences and the outcome, indexed by side and then by language.
     sides: [[(Vec<String>, Outcome); 2]; 2],
 }
 
 impl Answer {
-    /// The answer of a run with these acts. One that is `known` is kept if it is of the same moment.
-    pub fn of(setup: &Setup, (side, run): (Side, &AnyRun), acts: &Acts, known: Option<Self>) -> Option<Self> {
+    /// `None` until an optional suggestion follows the result. Reuses `cached` if it is for the same press.
+    pub fn of(setup: &Setup, (side, run): (Side, &AnyRun), acts: &Acts, cached: Option<Self>) -> Option<Self> {
         let press = acts.press_after_outcomes(setup)?;
         let at = press.at - Micros(1);
-        if let Some(known) = known.filter(|it| (it.at, it.next) == (at, press.suggestion)) {
-            return Some(known);
+        if let Some(cached) = cached.filter(|it| (it.at, it.next) == (at, press.suggestion)) {
+            return Some(cached);
         }
         let mut other = OtherSide::new(setup, side, run, acts);
         other.work(setup, at, &|| false);
@@ -42,8 +43,8 @@ impl Answer {
             let run = if wanted == side { run } else { &other.run };
             let states = [&setup.starts[wanted].state, &run.state_at(at)];
             Lang::ALL.map(|lang| {
-                let told = in_order(setup.playground.explain(states, run.trace(), lang));
-                let sentences = told.into_iter().map(|it| it.sentence).collect();
+                let consequences = in_order(setup.playground.explain(states, run.trace(), lang));
+                let sentences = consequences.into_iter().map(|it| it.sentence).collect();
                 (sentences, setup.playground.outcome(states, run.trace(), lang))
             })
         });
@@ -51,7 +52,11 @@ impl Answer {
     }
 
     pub fn view(&self, side: Side, lang: Lang) -> AnswerView {
-        let of = |side: Side| &self.sides[side][usize::from(lang == Lang::Zh)];
-        AnswerView { sentences: of(side).0.clone(), outcomes: Side::BOTH.map(|it| of(it).1.clone()), next: self.next }
+        let result = |side: Side| &self.sides[side][usize::from(lang == Lang::Zh)];
+        AnswerView {
+            sentences: result(side).0.clone(),
+            outcomes: Side::BOTH.map(|it| result(it).1.clone()),
+            next: self.next,
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! Both sides of a playground's switch, at one moment.
+//! Compares a playground's two sides, with the safeguard and without it, at the same virtual time. The hidden side
+//! replays the learner's acts to keep up. The *horizon* is the time by which the last act has had its effects.
 
 use super::acts::Acts;
 use super::other_side::OtherSide;
@@ -20,13 +21,13 @@ pub(super) struct Comparison {
     pub other: OtherSide,
     /// The side that replays the acts, and the titles of those that have no counterpart there.
     pub missing: (Side, Vec<Text>),
-    pub moment: Option<Moment>,
+    pub snapshot: Option<Snapshot>,
 }
 
-/// The moment at which the sides were last compared.
-pub(super) struct Moment {
+/// The states of both sides when they were last compared.
+pub(super) struct Snapshot {
     pub at: Micros,
-    /// Whether the clock had gone on beyond it, because of the limit.
+    /// Whether `at` is behind the run's time, because of `RECORDS_MAX`.
     pub is_at_limit: bool,
     states: [State; 2],
     /// The lesson's outcomes of both sides, in each language that was asked for.
@@ -36,10 +37,10 @@ pub(super) struct Moment {
 impl Comparison {
     /// For a `run` that is shown, and is on this `side`.
     pub fn new(setup: &Setup, side: Side, run: &AnyRun, acts: &Acts) -> Self {
-        Self { other: OtherSide::new(setup, side, run, acts), missing: (side.other(), Vec::new()), moment: None }
+        Self { other: OtherSide::new(setup, side, run, acts), missing: (side.other(), Vec::new()), snapshot: None }
     }
 
-    /// The present, unless that is beyond the limit.
+    /// The time at which to compare: the present, capped at the later of the horizon and the time of `RECORDS_MAX`.
     pub fn due_at(&self, run: &AnyRun, horizon: Micros) -> Micros {
         let limit = |run: &AnyRun| run.trace().head(RecordId(RECORDS_MAX)).map_or(Micros::MAX, |record| record.at);
         run.now.min(horizon.max(limit(run).min(limit(&self.other.run))))
@@ -77,13 +78,13 @@ impl Comparison {
             };
             steps.max(setup.starts[it].state.at.steps)
         });
-        let is_known = |moment: &Moment| moment.states.each_ref().map(|state| state.at.steps) == steps;
+        let is_current = |snapshot: &Snapshot| snapshot.states.each_ref().map(|state| state.at.steps) == steps;
         let is_at_limit = at < run.now;
-        if !self.moment.as_ref().is_some_and(is_known) {
+        if !self.snapshot.as_ref().is_some_and(is_current) {
             let states = Side::BOTH.map(|it| runs[it].state_after(steps[it]));
-            self.moment = Some(Moment { at, is_at_limit, states, outcomes: Default::default() });
-        } else if let Some(moment) = &mut self.moment {
-            (moment.at, moment.is_at_limit) = (at, is_at_limit);
+            self.snapshot = Some(Snapshot { at, is_at_limit, states, outcomes: Default::default() });
+        } else if let Some(snapshot) = &mut self.snapshot {
+            (snapshot.at, snapshot.is_at_limit) = (at, is_at_limit);
         }
     }
 
@@ -91,7 +92,7 @@ impl Comparison {
         Side::BOTH.map(|it| if it == side { run } else { &self.other.run })
     }
 
-    /// How both sides stand. Until that `is_settled`, only a violated property is judged.
+    /// The outcomes of both sides. Until `is_settled`, an outcome is neutral unless its side has violated a property.
     pub fn outcomes(
         &self,
         setup: &Setup,
@@ -99,12 +100,13 @@ impl Comparison {
         is_settled: bool,
         lang: Lang,
     ) -> Option<[Outcome; 2]> {
-        let (moment, runs) = (self.moment.as_ref()?, self.runs(side, run));
-        let read =
-            |it: Side| setup.playground.outcome([&setup.starts[it].state, &moment.states[it]], runs[it].trace(), lang);
-        let both = moment.outcomes[usize::from(lang == Lang::Zh)].get_or_init(|| Side::BOTH.map(read));
+        let (snapshot, runs) = (self.snapshot.as_ref()?, self.runs(side, run));
+        let read = |it: Side| {
+            setup.playground.outcome([&setup.starts[it].state, &snapshot.states[it]], runs[it].trace(), lang)
+        };
+        let both = snapshot.outcomes[usize::from(lang == Lang::Zh)].get_or_init(|| Side::BOTH.map(read));
         Some(Side::BOTH.map(|it| {
-            let (Outcome { words, is_good }, is_broken) = (both[it].clone(), moment.states[it].at.violations > 0);
+            let (Outcome { words, is_good }, is_broken) = (both[it].clone(), snapshot.states[it].at.violations > 0);
             if is_settled || is_broken && is_good == Some(false) {
                 Outcome { words, is_good }
             } else if is_broken {

@@ -1,4 +1,4 @@
-//! The learner's acts on the other side of the switch.
+//! Replays the learner's acts on the side of the playground that is not shown.
 
 use super::acts::Acts;
 use super::setup::{Setup, Side};
@@ -10,23 +10,23 @@ use engine::sim::{Input, Micros};
 pub(super) struct OtherSide {
     pub run: AnyRun,
     pub mirror: Mirror,
-    /// For each act, the offer of the suggestion that it is part of.
+    /// For each suggested act, the index of the lesson's function (offer) that computed it.
     offers: Vec<Option<usize>>,
 }
 
 impl OtherSide {
-    /// Plays the acts of the `model`, which is on this `side`, on the other.
-    pub fn new(setup: &Setup, side: Side, model: &AnyRun, acts: &Acts) -> Self {
+    /// Prepares to replay the acts of `shown`, which is the run of `side`, on the opposite side.
+    pub fn new(setup: &Setup, side: Side, shown: &AnyRun, acts: &Acts) -> Self {
         let run = setup.starts[side.other()].fork();
         let entries: Vec<_> = acts.all.iter().map(|act| (&act.entry, act.precedes_event)).collect();
-        let mirror = Mirror::new(model, &entries, (setup.starts[side].state.at.steps, run.state.at.steps));
+        let mirror = Mirror::new(shown, &entries, (setup.starts[side].state.at.steps, run.state.at.steps));
         Self { run, mirror, offers: acts.all.iter().map(|act| Some(act.part_of?.1)).collect() }
     }
 
     /// Plays on to a time, until that is done or it is `time_to_stop`. Returns whether it is done.
     pub fn work(&mut self, setup: &Setup, until: Micros, time_to_stop: &dyn Fn() -> bool) -> bool {
-        // A suggested act is asked of the lesson again, so "the leader" is this side's leader.
-        let translate = |place: usize, input, run: &dyn Session| match (self.offers[place], &input) {
+        // A suggested act is computed again from this side's world, so that "the leader" is this side's leader.
+        let translate = |index: usize, input, run: &dyn Session| match (self.offers[index], &input) {
             (None, _) | (_, Input::Message(..)) => Some(input),
             (Some(offer), _) => setup.playground.input(offer, &AnyRun::of(run)?.state),
         };

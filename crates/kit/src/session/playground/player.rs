@@ -1,4 +1,8 @@
-//! [`Player`]: the presses, the switch and the pace of a playground.
+//! [`Player`] controls a playground: its suggestion buttons, the switch between its sides, and the playback speed.
+//!
+//! A *press* of a suggestion puts its inputs on the `Agenda`, and `tick` injects them when they are due. Playback
+//! pauses at the *rest*, once their effects have been shown. The outcomes are final at the *horizon*, which may be
+//! later.
 
 use super::acts::{Acts, LearnerInput};
 use super::agenda::Agenda;
@@ -14,7 +18,7 @@ use crate::session::run::any_run::AnyRun;
 use engine::i18n::Lang;
 use engine::sim::{Input, Micros};
 
-/// What one press causes takes at most about this long to watch, in seconds, and the way to the outcomes this long.
+/// The real seconds that playback may take: for the effects of one press, and up to the final outcomes.
 const PRESS_S: f64 = 5.5;
 const OUTCOME_S: f64 = 9.0;
 /// A link with more inputs or steps than this opens as free play, since reading its acts would hold up the page.
@@ -44,21 +48,23 @@ pub struct Player {
     pub(super) comparison: Option<Comparison>,
     pub(super) answer: Option<Answer>,
     /// See [`Acts::rest_and_horizon`].
-    pub(super) times: Option<(Micros, Micros)>,
+    pub(super) rest_and_horizon: Option<(Micros, Micros)>,
     /// Whether the run is on its way to a rest. After an act of the learner's own it plays on.
     pub(super) will_rest: bool,
+    /// The multiple of reading speed that keeps playback within `PRESS_S` or `OUTCOME_S`.
     haste: f64,
+    /// The repairs of the faults that belong to the prepared start.
     start_remedies: Vec<Remedy>,
 }
 
-const IS_KITS: &str = "a player is made only for a run of the kit";
+const EXPECT_KIT_RUN: &str = "a player is made only for a run of the kit";
 
 pub(super) fn any(run: &dyn Session) -> &AnyRun {
-    AnyRun::of(run).expect(IS_KITS)
+    AnyRun::of(run).expect(EXPECT_KIT_RUN)
 }
 
 fn any_mut(run: &mut dyn Session) -> &mut AnyRun {
-    AnyRun::of_mut(run).expect(IS_KITS)
+    AnyRun::of_mut(run).expect(EXPECT_KIT_RUN)
 }
 
 impl Player {
@@ -67,16 +73,16 @@ impl Player {
         AnyRun::of(run).is_some_and(|run| run.state.world.playground(&run.params).is_some())
     }
 
-    /// Whether that playground is of the run's own story, and that is not the lesson's first.
+    /// Whether the run's playground belongs to a story other than the lesson's first.
     pub fn is_of_later_story(run: &dyn Session) -> bool {
         let playground = AnyRun::of(run).and_then(|run| run.state.world.playground(&run.params));
         playground.is_some_and(|it| it.plan().question.is_some())
     }
 
-    /// That playground at its start, with the safeguard.
+    /// Opens the playground that goes with the run `like`, at its start and with the safeguard.
     pub fn start(like: &dyn Session, open: Open) -> Option<(Self, Box<dyn Session>)> {
         let setup = Setup::of(AnyRun::of(like)?, open)?;
-        let run = setup.starts[0].fork().boxed();
+        let run = setup.starts[Side::With].fork().boxed();
         Some((Self::new(setup, Side::With), run))
     }
 
@@ -95,7 +101,7 @@ impl Player {
     }
 
     fn new(setup: Setup, side: Side) -> Self {
-        let start = &setup.starts[0];
+        let start = &setup.starts[Side::With];
         let staging = start.staging(Micros::ZERO, None, Lang::En);
         Self {
             start_remedies: remedies(start, &staging, Lang::En),
@@ -105,7 +111,7 @@ impl Player {
             agenda: Agenda::default(),
             comparison: None,
             answer: None,
-            times: None,
+            rest_and_horizon: None,
             will_rest: false,
             haste: 1.0,
         }
@@ -127,7 +133,7 @@ impl Player {
         if self.acts.update(&self.setup, any(run), &self.agenda) {
             self.comparison = None;
             self.answer = Answer::of(&self.setup, (self.side, any(run)), &self.acts, self.answer.take());
-            self.times = self.acts.rest_and_horizon(&self.setup);
+            self.rest_and_horizon = self.acts.rest_and_horizon(&self.setup);
         }
     }
 
@@ -190,7 +196,7 @@ impl Player {
 
     /// The time to which the run hurries, and how many seconds that may take.
     fn goal(&self) -> Option<(Micros, f64)> {
-        let (rest, horizon) = self.times?;
+        let (rest, horizon) = self.rest_and_horizon?;
         let Some((last_at, _)) = self.agenda.planned.last() else {
             let end = if self.will_rest { rest } else { horizon };
             return Some((end, if end < horizon { PRESS_S } else { OUTCOME_S }));
@@ -228,8 +234,8 @@ impl Player {
             self.update(run);
             return if was_possible { Tick::Acted } else { Tick::Refused };
         }
-        let is_there = self.goal().is_none_or(|(end, _)| end <= any(run).now);
-        if self.will_rest && is_there && self.agenda.planned.is_empty() {
+        let has_reached_goal = self.goal().is_none_or(|(end, _)| end <= any(run).now);
+        if self.will_rest && has_reached_goal && self.agenda.planned.is_empty() {
             self.will_rest = false;
             return Tick::Rests;
         }
@@ -245,17 +251,18 @@ impl Player {
     pub fn undo(&mut self, run: &mut dyn Session) {
         let mut presses = self.acts.all.iter().rev().map_while(|act| Some(self.acts.presses[act.part_of?.0]));
         let (mut armed, mut press) = (self.agenda.armed, presses.next());
-        // A catch was pressed before the press that sent its message, so it waits again.
+        // A suggestion that waits for a message was pressed before the one that sent the message. So undo the sending,
+        // and let the first wait again.
         let caught = press.filter(|it| armed.is_none() && self.setup.moves(it.suggestion).catches);
         if let Some((caught, sent)) = caught.zip(presses.next()) {
             (armed, press, self.agenda.is_armed_last) = (Some(caught.suggestion), Some(sent), false);
         }
-        let moment = match press {
+        let rewind_to = match press {
             _ if armed.take_if(|_| self.agenda.is_armed_last).is_some() => None,
             Some(press) => Some((press.step, press.at)),
             None => last_gesture(any(run), self.first_step()),
         };
-        if let Some((step, at)) = moment {
+        if let Some((step, at)) = rewind_to {
             any_mut(run).take_back(step, at);
         }
         (self.agenda, self.will_rest) = (Agenda::default(), false);
@@ -265,7 +272,7 @@ impl Player {
 
     /// Brings the other side to the run's moment, until that is done or it is `time_to_stop`. Returns whether it is done.
     pub fn work(&mut self, run: &dyn Session, time_to_stop: &dyn Fn() -> bool) -> bool {
-        let (run, setup, Some((_, horizon))) = (any(run), &self.setup, self.times) else {
+        let (run, setup, Some((_, horizon))) = (any(run), &self.setup, self.rest_and_horizon) else {
             return true;
         };
         let comparison = self.comparison.get_or_insert_with(|| Comparison::new(setup, self.side, run, &self.acts));
@@ -281,14 +288,16 @@ impl Player {
     pub fn switch(&mut self, session: &mut dyn Session) {
         self.work(session, &|| false);
         let run = any_mut(session);
-        let known = run.branch().known_until;
-        // The other side may send a message that was struck only later.
-        let is_struck = |act: &LearnerInput| matches!(act.entry.input, Input::Message(..));
-        let waits = self.agenda.planned.is_empty() && self.acts.all.iter().any(is_struck);
+        let known_until = run.branch().known_until;
+        // If an act targets a message, the other side may send that message later, and so must be played further.
+        let targets_message = |act: &LearnerInput| matches!(act.entry.input, Input::Message(..));
+        let awaits_message = self.agenda.planned.is_empty() && self.acts.all.iter().any(targets_message);
         let comparison =
             self.comparison.get_or_insert_with(|| Comparison::new(&self.setup, self.side, run, &self.acts));
-        let end = self.times.map_or(known, |(rest, horizon)| {
-            horizon.min(if waits { known.max(rest) } else { known }).max(comparison.due_at(run, horizon))
+        let end = self.rest_and_horizon.map_or(known_until, |(rest, horizon)| {
+            horizon
+                .min(if awaits_message { known_until.max(rest) } else { known_until })
+                .max(comparison.due_at(run, horizon))
         });
         comparison.play(&self.setup, run, [end, end], &|| false);
         core::mem::swap(run, &mut comparison.other.run);
@@ -297,11 +306,11 @@ impl Player {
         if let Some(first) = self.acts.all.first() {
             run.go_before(first.entry.step, first.entry.at);
         }
-        self.times = self.times.map(|(rest, horizon)| (rest.max(end), horizon));
+        self.rest_and_horizon = self.rest_and_horizon.map(|(rest, horizon)| (rest.max(end), horizon));
         if self.agenda.planned.is_empty() {
-            self.agenda.busy_until = self.times.map_or(end, |(rest, _)| rest);
+            self.agenda.busy_until = self.rest_and_horizon.map_or(end, |(rest, _)| rest);
         }
-        self.will_rest = self.times.is_some();
+        self.will_rest = self.rest_and_horizon.is_some();
         self.hurry(session);
     }
 }

@@ -1,4 +1,4 @@
-//! A playground with its start on both sides of the switch.
+//! Builds a playground's two starting runs, with the safeguard and without it, by playing its prepared moves.
 
 use crate::session::api::limits::STEPS_MAX;
 use crate::session::api::session::Session;
@@ -50,18 +50,20 @@ impl Setup {
         &self.plan().suggestions[suggestion].moves
     }
 
-    /// Whether the experiment goes on after this suggestion.
+    /// Whether a required suggestion follows this one.
     pub fn goes_on_after(&self, suggestion: usize) -> bool {
         let next = self.plan().suggestions.get(suggestion + 1);
         next.is_some_and(|next| !next.is_optional)
     }
 
-    /// The side from whose start a run goes on, if there is one.
+    /// The side whose prepared start is a prefix of this run, if any.
     pub fn side_of(&self, run: &AnyRun) -> Option<Side> {
         Side::BOTH.into_iter().find(|side| {
             let start = &self.starts[*side];
             let (branch, steps) = (run.branch(), start.state.at.steps);
-            start.is_like(run) && branch.steps >= steps && branch.script.before(steps).0 == start.branch().script.0
+            start.has_same_setup(run)
+                && branch.steps >= steps
+                && branch.script.before(steps).0 == start.branch().script.0
         })
     }
 }

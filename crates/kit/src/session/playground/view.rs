@@ -2,6 +2,7 @@
 
 use super::answer::AnswerView;
 use super::player::{Player, any};
+use super::setup::Side;
 use crate::session::api::session::Session;
 use crate::session::lesson::playground::{Outcome, Sentence};
 use crate::session::narration::report::{Consequence, Report};
@@ -19,7 +20,7 @@ pub struct SuggestionView {
     pub is_done: bool,
     /// Whether it can be pressed now.
     pub is_possible: bool,
-    /// Whether it takes the place of the presses before it.
+    /// Whether pressing it rewinds to before the earlier suggestions.
     pub starts_over: bool,
 }
 
@@ -32,9 +33,9 @@ pub struct PlaygroundView {
     pub scene: String,
     /// The suggested acts.
     pub suggestions: Vec<SuggestionView>,
-    /// The one whose turn it is.
+    /// The index of the suggestion to press next.
     pub next: Option<usize>,
-    /// One that makes a request, if nothing is left to happen after the learner's own acts.
+    /// The index of a suggestion that makes a request, offered if the run is idle after the learner's own acts.
     pub starter: Option<usize>,
     /// The sender and the receiver of a message that a suggestion waits for, and what it will do to that.
     pub awaited: Option<(NodeId, NodeId, MessageFault)>,
@@ -62,7 +63,7 @@ pub struct PlaygroundView {
     pub has_own_acts: bool,
 }
 
-/// The one promise that free play shows.
+/// The guarantee that the page shows while the learner plays, with its verdict.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PromiseView {
     /// Its sentence.
@@ -71,14 +72,15 @@ pub struct PromiseView {
     pub verdict: Option<Verdict>,
 }
 
-/// The main promise of a run, unless another property is broken. Both sides of a playground are held to the same one.
+/// The lesson's main guarantee, or a violated property if the main one holds. In a playground, the side with the
+/// safeguard decides which is the main one.
 pub fn promise(run: &dyn Session, player: Option<&Player>, lang: Lang) -> Option<PromiseView> {
     let (promises, properties) = (AnyRun::of(run)?.state.world.promises(), run.properties());
-    let model = player.map(|player| player.setup.starts[0].properties());
-    let claimed = model.as_ref().unwrap_or(&properties);
+    let safeguarded = player.map(|player| player.setup.starts[Side::With].properties());
+    let candidates = safeguarded.as_ref().unwrap_or(&properties);
     let mut promised = promises.iter();
-    let main = promised.find_map(|promise| claimed.iter().find(|it| it.id == promise.property));
-    let main = main.or(claimed.iter().find(|it| it.kind == Kind::Always))?;
+    let main = promised.find_map(|promise| candidates.iter().find(|it| it.id == promise.property));
+    let main = main.or(candidates.iter().find(|it| it.kind == Kind::Always))?;
     let all = properties.iter();
     let broken = all.filter(|it| matches!(it.verdict, Verdict::Violated(..)));
     let shown = broken.min_by_key(|it| it.id != main.id).unwrap_or(main);
@@ -94,15 +96,16 @@ impl Player {
     /// The playground as it stands.
     pub fn view(&self, run: &dyn Session, lang: Lang) -> PlaygroundView {
         let (plan, comparison) = (self.setup.plan(), self.comparison.as_ref());
-        let places = 0..plan.suggestions.len();
-        let suggestions: Vec<_> = places.map(|it| self.suggestion(run, it, lang)).collect();
+        let indexes = 0..plan.suggestions.len();
+        let suggestions: Vec<_> = indexes.map(|it| self.suggestion(run, it, lang)).collect();
         let pressed = self.acts.last_press(&self.setup).map(|it| it.suggestion);
         let armed = self.agenda.armed.filter(|_| self.agenda.is_armed_last);
         let last = armed.or(pressed);
         let is_due = |it: &usize| suggestions[*it].is_possible && !plan.suggestions[*it].is_optional;
-        let (moment, horizon) = (comparison.and_then(|it| it.moment.as_ref()), self.times.map(|(_, at)| at));
+        let (snapshot, horizon) =
+            (comparison.and_then(|it| it.snapshot.as_ref()), self.rest_and_horizon.map(|(_, at)| at));
         let is_settled =
-            self.agenda.planned.is_empty() && moment.is_some_and(|it| it.is_at_limit || Some(it.at) >= horizon);
+            self.agenda.planned.is_empty() && snapshot.is_some_and(|it| it.is_at_limit || Some(it.at) >= horizon);
         let missing = comparison
             .map(|it| &it.missing)
             .map(|(side, titles)| (*side as usize, titles.iter().map(|it| it.get(lang).to_owned()).collect()));
@@ -118,7 +121,7 @@ impl Player {
             outcomes: comparison.and_then(|it| it.outcomes(&self.setup, (self.side, any(run)), is_settled, lang)),
             is_settled,
             is_resting: !self.will_rest && self.acts.are_as_suggested(),
-            compared_at: moment.filter(|it| it.is_at_limit).map(|it| it.at),
+            compared_at: snapshot.filter(|it| it.is_at_limit).map(|it| it.at),
             answer: self.answer(any(run), lang),
             horizon,
             missing: missing.unwrap_or_default(),
@@ -129,18 +132,21 @@ impl Player {
 
     fn starter(&self, run: &AnyRun, views: &[SuggestionView]) -> Option<usize> {
         let is_idle = run.next_at().is_none() && !self.acts.are_as_suggested();
-        let asks = |place: &usize| {
-            let suggestion = &self.setup.plan().suggestions[*place];
+        let makes_request = |index: &usize| {
+            let suggestion = &self.setup.plan().suggestions[*index];
             let first = suggestion.moves.inputs.first().and_then(|it| self.setup.playground.input(it.1, &run.state));
             !suggestion.is_optional && matches!(first, Some(Input::Request(..)))
         };
-        (0..views.len()).filter(|it| is_idle && views[*it].is_possible).filter(asks).min_by_key(|it| views[*it].is_done)
+        (0..views.len())
+            .filter(|it| is_idle && views[*it].is_possible)
+            .filter(makes_request)
+            .min_by_key(|it| views[*it].is_done)
     }
 
-    fn suggestion(&self, run: &dyn Session, place: usize, lang: Lang) -> SuggestionView {
-        let suggestion = &self.setup.plan().suggestions[place];
-        let waits = self.agenda.armed == Some(place);
-        let is_done = waits || self.acts.presses.iter().any(|it| it.suggestion == place);
+    fn suggestion(&self, run: &dyn Session, index: usize, lang: Lang) -> SuggestionView {
+        let suggestion = &self.setup.plan().suggestions[index];
+        let is_armed = self.agenda.armed == Some(index);
+        let is_done = is_armed || self.acts.presses.iter().any(|it| it.suggestion == index);
         let is_accepted = |(_, offer): &(Micros, usize)| {
             let input = self.setup.playground.input(*offer, &any(run).state);
             input.is_some_and(|input| run.check(&input).is_ok())
@@ -151,7 +157,7 @@ impl Player {
             starts_over: suggestion.starts_over,
             is_possible: match self.is_busy(run) {
                 // A double click does not press twice.
-                _ if waits || is_done && self.will_rest => false,
+                _ if is_armed || is_done && self.will_rest => false,
                 true => true,
                 false => suggestion.moves.catches || suggestion.moves.inputs.first().is_some_and(is_accepted),
             },
@@ -160,8 +166,8 @@ impl Player {
 
     /// The time up to which the run is explained, if the lesson explains it.
     fn explained_until(&self, run: &AnyRun) -> Option<Micros> {
-        let (_, horizon) = self.times.filter(|_| self.acts.are_as_suggested())?;
-        // A reader who looks back at one sentence keeps the others. A replay tells them anew.
+        let (_, horizon) = self.rest_and_horizon.filter(|_| self.acts.are_as_suggested())?;
+        // While a press or a replay plays, sentences appear as their events happen. Afterwards a rewind keeps them all.
         Some(match self.will_rest {
             true => run.now.max(self.setup.starts[self.side].state.at.now),
             false => horizon.min(run.branch().known_until),
@@ -178,21 +184,21 @@ impl Player {
     pub fn explanation(&self, run: &dyn Session, lang: Lang) -> Option<Report> {
         let (run, start) = (any(run), &self.setup.starts[self.side].state);
         let state = run.state_at(self.explained_until(run)?);
-        let mut told = in_order(self.setup.playground.explain([start, &state], run.trace(), lang));
+        let mut consequences = in_order(self.setup.playground.explain([start, &state], run.trace(), lang));
         if let Some((answer, view)) = self.answer.as_ref().zip(self.answer(run, lang)) {
-            told.retain(|it| it.at > answer.at || !view.sentences.contains(&it.sentence));
+            consequences.retain(|it| it.at > answer.at || !view.sentences.contains(&it.sentence));
         }
-        let first = &self.acts.all.first().filter(|_| self.will_rest || !told.is_empty())?.entry;
-        Some(Report::explained(run, first, told, lang))
+        let first = &self.acts.all.first().filter(|_| self.will_rest || !consequences.is_empty())?.entry;
+        Some(Report::explained(run, first, consequences, lang))
     }
 }
 
 /// A lesson's sentences in the order of their times.
 pub(super) fn in_order(sentences: Vec<Sentence>) -> Vec<Consequence> {
-    let mut told: Vec<Consequence> = Vec::new();
+    let mut consequences: Vec<Consequence> = Vec::new();
     for Sentence { record, at, node, words } in sentences {
         let consequence = Consequence { at, node: Some(node), record: Some(record), sentence: words };
-        told.insert(told.partition_point(|it| it.at <= at), consequence);
+        consequences.insert(consequences.partition_point(|it| it.at <= at), consequence);
     }
-    told
+    consequences
 }

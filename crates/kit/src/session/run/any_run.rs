@@ -1,4 +1,7 @@
 //! A run with its branches: stepping, seeking, injecting.
+//!
+//! A run has one live `State`. Going back restores a checkpoint and steps forward from it. Each branch records its
+//! trace only the first time that a step is taken.
 
 use super::checkpoints::Checkpoints;
 use super::link::Shared;
@@ -27,9 +30,11 @@ pub const BRANCHES_MAX: usize = 64;
 /// One branch of a run: a script, and its results as far as it has been run.
 pub(crate) struct Branch {
     pub name: String,
+    /// The index of the branch that it grew from, and the step count and the time at which it did.
     pub parent: Option<(usize, u32, Micros)>,
     pub script: Script,
     pub trace: Box<dyn Trace>,
+    /// How far it has been run, in steps and in time.
     pub steps: u32,
     pub known_until: Micros,
     pub landmarks: Landmarks,
@@ -38,9 +43,9 @@ pub(crate) struct Branch {
     pub(super) checkpoints: Checkpoints<State>,
 }
 
-/// What a lesson says of a run with its parameters, and which never changes.
+/// The lesson's constants for a run with these parameters, copied here so that `AnyRun` need not be generic.
 #[derive(Clone)]
-pub(super) struct Facts {
+pub(super) struct LessonInfo {
     pub about: &'static About,
     pub specs: &'static [Param],
     /// Every role that a script can name.
@@ -72,7 +77,7 @@ pub(super) struct Facts {
 
 /// A run of any lesson.
 pub(crate) struct AnyRun {
-    pub(super) facts: Facts,
+    pub(super) facts: LessonInfo,
     pub(crate) params: Params,
     pub(crate) seed: u64,
     pub(super) paths: Paths,
@@ -80,10 +85,11 @@ pub(crate) struct AnyRun {
     pub(super) current: usize,
     pub(crate) state: State,
     pub(crate) now: Micros,
+    /// Whether `advance` stops at questions, at story steps, and at violations.
     pub(super) questions: bool,
     pub(super) story_stops: bool,
     pub(super) violation_stops: bool,
-    /// The questions that were passed over: each with the step that it came up with.
+    /// The skipped questions, each as its index and the step at which it came up. `answers` has the same keys.
     pub(super) passed: Vec<(usize, u32)>,
     pub(super) answers: LiteMap<(usize, u32), Answer>,
     /// The last backdrop, with its key and language: the page renders it only when its pointer changes.
@@ -94,7 +100,7 @@ pub(crate) struct AnyRun {
     pub(super) span_cache: RefCell<SpanCache>,
 }
 
-/// A digest that was begun, to go on with when the run has grown.
+/// The hasher's state after `records` records, so that the digest can be extended as the run grows.
 struct DigestCache {
     branch: usize,
     records: u32,
@@ -107,7 +113,7 @@ const DIGEST_STRIDE: u32 = 8_192;
 
 impl AnyRun {
     /// A run in which nothing has happened yet.
-    pub(super) fn new(facts: Facts, params: Params, seed: u64, state: State, trace: Box<dyn Trace>) -> Self {
+    pub(super) fn new(facts: LessonInfo, params: Params, seed: u64, state: State, trace: Box<dyn Trace>) -> Self {
         let branch = Branch {
             name: String::new(),
             parent: None,
@@ -211,7 +217,7 @@ impl AnyRun {
         branch.known_until = branch.known_until.max(self.now);
     }
 
-    /// Takes one step, and learns from it when it is new.
+    /// Takes one step, and records it in the branch if it is new. False if there is none, or at the limit.
     pub(crate) fn step_once(&mut self) -> bool {
         if self.state.is_at_limit() {
             return false;
@@ -244,7 +250,7 @@ impl AnyRun {
         true
     }
 
-    /// Keeps the numbers of the world before it takes a step that was never taken.
+    /// Samples the chart's metrics before a step that is taken for the first time.
     fn sample(&mut self, every: Micros) {
         let until = self.next_at();
         let branch = &mut self.branches[self.current];
@@ -288,8 +294,8 @@ impl AnyRun {
     /// Takes up the latest checkpoint at or before `steps`, unless the present state is nearer.
     fn restore_before(&mut self, steps: u32) {
         let here = self.state.at.steps;
-        if let Some((kept, state)) = self.branch().checkpoints.before(steps)
-            && (here > steps || kept > here)
+        if let Some((checkpoint_steps, state)) = self.branch().checkpoints.before(steps)
+            && (here > steps || checkpoint_steps > here)
         {
             self.state = (*state).clone();
             // Another branch may come to the same key with other content.
@@ -327,7 +333,7 @@ impl AnyRun {
         self.current = self.branches.len() - 1;
     }
 
-    /// The branch has lost its future, which the caches may have read.
+    /// Invalidates the caches after the branch was truncated.
     pub(super) fn forget_caches(&mut self) {
         self.digest_cache.get_mut().branch = usize::MAX;
         *self.span_cache.get_mut() = SpanCache::new(self.current, Lang::default());
@@ -358,24 +364,24 @@ impl AnyRun {
     /// See [`crate::session::Session::adopt`].
     pub(super) fn adopt_link(&mut self, link: &str) -> Result<bool, LinkError> {
         let shared = Shared::decode(link)?;
-        let is_like = shared.lesson == self.facts.about.id
+        let has_same_setup = shared.lesson == self.facts.about.id
             && shared.params.brief(self.facts.specs) == self.params.brief(self.facts.specs)
             && shared.seed == self.seed;
-        if !is_like || self.branches.len() >= BRANCHES_MAX {
+        if !has_same_setup || self.branches.len() >= BRANCHES_MAX {
             return Ok(false);
         }
         let (own, other) = (&self.branch().script.0, &shared.script.0);
         let same = own.iter().zip(other).take_while(|(a, b)| a == b).count();
-        let parting = own.get(same).into_iter().chain(other.get(same));
-        let parting = parting.map(|entry| entry.step).min();
+        let divergence = own.get(same).into_iter().chain(other.get(same));
+        let divergence = divergence.map(|entry| entry.step).min();
         let (here, now) = (self.state.at.steps, self.now);
-        let from = here.min(parting.unwrap_or(shared.steps_known));
+        let from = here.min(divergence.unwrap_or(shared.steps_known));
         if from < here {
             self.go_to(from);
         }
         self.start_branch();
         self.branches[self.current].script = shared.script;
-        // So that the timeline knows it to its end.
+        // Run the branch to its end once, so that the timeline shows all of it.
         self.go_to(shared.steps_known.min(STEPS_MAX));
         self.wait_until(shared.known_until);
         self.go_to(from);
@@ -392,9 +398,9 @@ impl AnyRun {
         }
         let (steps, now) = (self.state.at.steps, self.now);
         let shared = self.shared_steps(self.current, id);
-        let parting = steps > shared;
+        let has_diverged = steps > shared;
         self.current = id;
-        if parting {
+        if has_diverged {
             self.go_to(shared);
         } else {
             self.go_to(steps);
@@ -424,10 +430,10 @@ impl AnyRun {
             cache.earlier.truncate(1);
             (cache.branch, cache.records) = (self.current, u32::MAX);
         }
-        let place = (upto / DIGEST_STRIDE).min(cache.earlier.len() as u32 - 1);
-        if !(place * DIGEST_STRIDE..=upto).contains(&cache.records) {
-            cache.records = place * DIGEST_STRIDE;
-            cache.hasher = cache.earlier[place as usize].clone();
+        let stride = (upto / DIGEST_STRIDE).min(cache.earlier.len() as u32 - 1);
+        if !(stride * DIGEST_STRIDE..=upto).contains(&cache.records) {
+            cache.records = stride * DIGEST_STRIDE;
+            cache.hasher = cache.earlier[stride as usize].clone();
         }
         while cache.records < upto {
             let next = cache.earlier.len() as u32 * DIGEST_STRIDE;

@@ -1,4 +1,5 @@
-//! The verdicts that a reader sees: which assumption a run has broken, and what became of the promise.
+//! Adjusts the verdicts of safety properties for broken assumptions. Once a disk has lost data, for example, a property
+//! is no longer guaranteed (`Unclaimed`). The verdict then says why, and whether it held anyway (`InFact`).
 
 use super::any_run::AnyRun;
 use crate::session::api::views::PropertyView;
@@ -7,7 +8,7 @@ use engine::i18n::{Text, text};
 use engine::sim::NodeId;
 
 impl AnyRun {
-    /// The property at this place.
+    /// The property with this index, with its adjusted verdict.
     pub(super) fn property(&self, index: usize) -> Option<PropertyView> {
         let (mut view, in_fact) = self.state.world.property(index)?;
         if view.kind != Kind::Always {
@@ -20,7 +21,7 @@ impl AnyRun {
                     "This run broke an assumption of the algorithm: that a disk keeps what was written to it.",
                     "这次运行破坏了算法的一个前提：写入磁盘的数据不会丢失。",
                 );
-                Verdict::Violated(mark, joined(&why, &assumption))
+                Verdict::Violated(mark, join_sentences(&why, &assumption))
             }
             (Verdict::Unclaimed(mark, why), _) => unclaimed(mark, &why, in_fact),
             (Verdict::Holding, Some((mark, node))) => {
@@ -43,7 +44,10 @@ impl AnyRun {
             (PropertyView { verdict: Verdict::Holding, .. }, InFact::Broken(_, how))
                 if self.data_loss(id).is_none() =>
             {
-                Some(joined(&Text::new("The promise does not cover what follows", "这条保证不涵盖以下情况"), how))
+                Some(join_sentences(
+                    &Text::new("The promise does not cover what follows", "这条保证不涵盖以下情况"),
+                    how,
+                ))
             }
             _ => None,
         }
@@ -65,13 +69,13 @@ fn unclaimed(mark: Mark, why: &Text, in_fact: InFact<'_>) -> Verdict {
             "检查无法判断这条保证是否仍然成立。",
         ),
         InFact::Broken(Mark { at, .. }, how) => {
-            joined(&text!("The promise was in fact broken at {at}.", "这条保证确实在 {at} 被打破了。"), how)
+            join_sentences(&text!("The promise was in fact broken at {at}.", "这条保证确实在 {at} 被打破了。"), how)
         }
     };
-    Verdict::Unclaimed(mark, joined(why, &outcome))
+    Verdict::Unclaimed(mark, join_sentences(why, &outcome))
 }
 
-fn joined(first: &Text, second: &Text) -> Text {
+fn join_sentences(first: &Text, second: &Text) -> Text {
     let (en, zh) = (first.en.trim_end_matches('.'), first.zh.trim_end_matches('。'));
     Text::made(format!("{en}. {}", second.en), format!("{zh}。{}", second.zh))
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 const INTERVAL_MIN: u32 = 128;
 /// The number of checkpoints at which every other one is dropped.
 const COUNT_MAX: usize = 128;
-/// The same for how much they weigh together, in messages of some 200 bytes.
+/// The total memory at which every other checkpoint is dropped, in units of about 200 bytes.
 const WEIGHT_MAX: usize = 400_000;
 
 /// States by the number of steps that led to them.
@@ -17,7 +17,7 @@ pub(super) struct Checkpoints<S> {
     /// The steps of those that are never dropped.
     pinned: Vec<u32>,
     interval: u32,
-    /// How much was kept since every other one was dropped last.
+    /// An estimate of the memory of all checkpoints, in the units of `WEIGHT_MAX`.
     weight: usize,
 }
 
@@ -26,17 +26,17 @@ impl<S: Clone> Checkpoints<S> {
         Self { kept: vec![(0, Rc::new(start))], pinned: Vec::new(), interval: INTERVAL_MIN, weight: 0 }
     }
 
-    /// Keeps `state`, which weighs so much, when it is time for a checkpoint.
+    /// Saves `state` if a checkpoint is due. `weight` estimates its memory.
     pub fn offer(&mut self, steps: u32, state: &S, weight: fn(&S) -> usize) {
         if !steps.is_multiple_of(self.interval) {
             return;
         }
-        let place = self.kept.partition_point(|(kept, _)| *kept < steps);
-        let known = self.kept.get(place).is_some_and(|(kept, _)| *kept == steps);
+        let index = self.kept.partition_point(|(kept, _)| *kept < steps);
+        let known = self.kept.get(index).is_some_and(|(kept, _)| *kept == steps);
         if known {
             return;
         }
-        self.kept.insert(place, (steps, Rc::new(state.clone())));
+        self.kept.insert(index, (steps, Rc::new(state.clone())));
         self.weight += weight(state);
         if self.kept.len() > COUNT_MAX || self.weight > WEIGHT_MAX {
             self.weight /= 2;
@@ -46,7 +46,7 @@ impl<S: Clone> Checkpoints<S> {
         }
     }
 
-    /// Keeps the newest state for good. The steps before it were costly.
+    /// Saves the newest state and never drops it, because the steps before it are costly to repeat.
     pub fn pin(&mut self, steps: u32, state: &S) {
         self.pinned.push(steps);
         self.kept.push((steps, Rc::new(state.clone())));

@@ -4,7 +4,7 @@ use super::any_run::{AnyRun, Branch};
 use crate::session::api::session::Session;
 use crate::session::script::Entry;
 use crate::session::world::state::State;
-use crate::session::world::trace::Head;
+use crate::session::world::trace::AnyRecord;
 use engine::sim::Micros;
 
 impl AnyRun {
@@ -17,7 +17,7 @@ impl AnyRun {
         run.as_any_mut()?.downcast_mut()
     }
 
-    /// A run of its own with this one's past, and nothing of its future or its other branches.
+    /// An independent copy of the run up to the present, without its future or its other branches.
     pub(crate) fn fork(&self) -> Self {
         let (facts, state, trace) = (self.facts.clone(), self.state.clone(), self.trace().prefix(0));
         let mut fork = Self::new(facts, self.params.clone(), self.seed, state, trace);
@@ -38,12 +38,12 @@ impl AnyRun {
         state
     }
 
-    /// The same at a time that is known.
+    /// A copy of the state at a time up to which the branch has been run.
     pub(crate) fn state_at(&self, at: Micros) -> State {
         self.state_after(self.steps_at(at))
     }
 
-    /// How many steps are taken by a time that is known.
+    /// The number of steps at or before a time up to which the branch has been run.
     pub(crate) fn steps_at(&self, at: Micros) -> u32 {
         let last = self.trace().range(0, self.trace().first_after(at)).next_back();
         last.map_or(0, |record| record.step + 1)
@@ -61,10 +61,11 @@ impl AnyRun {
         let (id, now, kept) = (self.current, self.now, self.branch_so_far());
         let branch = &mut self.branches[id];
         *branch = Branch { name: core::mem::take(&mut branch.name), parent: branch.parent, ..kept };
-        // It has no more than these steps in common with any other.
+        // The points at which this branch leaves its parent, and its children leave it, cannot lie after its new end.
         for (other, branch) in self.branches.iter_mut().enumerate() {
             if let Some(parent) = branch.parent.as_mut().filter(|parent| other == id || parent.0 == id) {
-                *parent = (parent.0, parent.1.min(step), parent.2.min(now));
+                let (parent_id, fork_step, fork_at) = *parent;
+                *parent = (parent_id, fork_step.min(step), fork_at.min(now));
             }
         }
         self.forget_caches();
@@ -76,12 +77,12 @@ impl AnyRun {
     }
 
     /// Whether the same script gives the same trace in both.
-    pub(crate) fn is_like(&self, other: &Self) -> bool {
+    pub(crate) fn has_same_setup(&self, other: &Self) -> bool {
         (&self.params, self.seed) == (&other.params, other.seed)
     }
 
     /// The record that set off a step, which was at this time.
-    pub(crate) fn first_record(&self, step: u32, at: Micros) -> Option<Head<'_>> {
+    pub(crate) fn first_record(&self, step: u32, at: Micros) -> Option<AnyRecord<'_>> {
         let trace = self.trace();
         let records = trace.range(0, trace.first_after(at)).rev().skip_while(|record| record.step > step);
         records.take_while(|record| record.step == step).last()

@@ -3,7 +3,7 @@
 
 use super::any_run::AnyRun;
 use crate::session::api::views::FaultSpan;
-use crate::session::world::trace::{Head, Plain};
+use crate::session::world::trace::{AnyEvent, AnyRecord};
 use core::mem::discriminant;
 use core::ops::Range;
 use engine::i18n::Lang;
@@ -17,8 +17,8 @@ impl AnyRun {
         let mut faults = Faults::new(self.state.world.node_count());
         for record in self.branch().trace.range(0, self.state.at.records) {
             let input = match record.what {
-                Plain::Input(input) => input,
-                Plain::Torn => &crash,
+                AnyEvent::Input(input) => input,
+                AnyEvent::TornWrite => &crash,
                 _ => continue,
             };
             faults.read(Fault { record, input, node: record.node, until: None, links: 0 });
@@ -32,9 +32,9 @@ impl AnyRun {
             .filter(|fault| match fault.until {
                 None => true,
                 Some(until) => {
-                    let told = until >= since && left > 0;
-                    left -= usize::from(told);
-                    told
+                    let is_included = until >= since && left > 0;
+                    left -= usize::from(is_included);
+                    is_included
                 }
             })
             .map(|fault| FaultSpan {
@@ -49,9 +49,9 @@ impl AnyRun {
     }
 }
 
-/// One that has begun.
+/// A fault, with its end if it has been repaired.
 struct Fault<'a> {
-    record: Head<'a>,
+    record: AnyRecord<'a>,
     input: &'a Input,
     /// The affected node.
     node: Option<NodeId>,
@@ -64,10 +64,10 @@ struct Fault<'a> {
 struct Faults<'a> {
     /// All, in order.
     all: Vec<Fault<'a>>,
-    /// Those at nodes and links that last.
+    /// The indexes in `all` of the faults that still last, except for cuts.
     open: Vec<usize>,
     nodes: u16,
-    /// For each link, indexed by its ends, the fault that cut it. That fault owns the cut until the link is healed.
+    /// For each link, at `from * nodes + to`, the index of the fault that cut it, until it is healed.
     cut_by: Vec<Option<usize>>,
 }
 
@@ -80,18 +80,18 @@ impl<'a> Faults<'a> {
     fn read(&mut self, fault: Fault<'a>) {
         let (at, nodes) = (fault.record.at, usize::from(self.nodes));
         let all = 0..nodes.pow(2);
-        let one = |from: &NodeId, to: &NodeId| {
-            let place = from.index() * nodes + to.index();
-            place..place + 1
+        let single_link = |from: &NodeId, to: &NodeId| {
+            let index = from.index() * nodes + to.index();
+            index..index + 1
         };
         match fault.input {
-            Input::Cut(from, to) => self.cut(fault, one(from, to), |_| true),
-            Input::Heal(from, to) => self.heal(at, one(from, to), |_| true),
+            Input::Cut(from, to) => self.cut(fault, single_link(from, to), |_| true),
+            Input::Heal(from, to) => self.heal(at, single_link(from, to), |_| true),
             Input::HealAll => self.heal(at, all, |_| true),
             Input::Partition(groups) => {
                 let group = |id| groups.iter().position(|group| group.contains(&NodeId(id)));
-                let of: Vec<Option<usize>> = (0..self.nodes).map(group).collect();
-                let ends = |(from, to): (NodeId, NodeId)| Some((of[from.index()]?, of[to.index()]?));
+                let group_of: Vec<Option<usize>> = (0..self.nodes).map(group).collect();
+                let ends = |(from, to): (NodeId, NodeId)| Some((group_of[from.index()]?, group_of[to.index()]?));
                 self.heal(at, all.clone(), |link| ends(link).is_some_and(|(a, b)| a == b));
                 self.cut(fault, all, |link| ends(link).is_some_and(|(a, b)| a != b));
             }
@@ -101,11 +101,12 @@ impl<'a> Faults<'a> {
         }
     }
 
+    /// Ends the faults that this input repairs or replaces, and records the input if it is a fault itself.
     fn begin(&mut self, mut fault: Fault<'a>) {
         let (at, act) = (fault.record.at, (fault.input, fault.node));
         let all = &mut self.all;
-        self.open.retain(|place| {
-            let begun = &mut all[*place];
+        self.open.retain(|index| {
+            let begun = &mut all[*index];
             let is_over = ends((begun.input, begun.node), act);
             if is_over {
                 begun.until = Some(at);
@@ -123,20 +124,20 @@ impl<'a> Faults<'a> {
         all.push(fault);
     }
 
-    /// The link at a place of `cut_by`.
-    fn link(&self, place: usize) -> (NodeId, NodeId) {
-        let end = |index| NodeId(u16::try_from(index).expect("a place is that of two nodes"));
+    /// The link at an index of `cut_by`.
+    fn link(&self, index: usize) -> (NodeId, NodeId) {
+        let end = |node| NodeId(u16::try_from(node).expect("a place is that of two nodes"));
         let nodes = usize::from(self.nodes);
-        (end(place / nodes), end(place % nodes))
+        (end(index / nodes), end(index % nodes))
     }
 
     /// Cuts links. A link that is already cut stays attributed to the earlier fault, and an act that cuts none is not
     /// a fault.
-    fn cut(&mut self, mut fault: Fault<'a>, places: Range<usize>, is_cut: impl Fn((NodeId, NodeId)) -> bool) {
+    fn cut(&mut self, mut fault: Fault<'a>, indexes: Range<usize>, is_cut: impl Fn((NodeId, NodeId)) -> bool) {
         self.cut_by.resize(usize::from(self.nodes).pow(2), None);
-        for place in places {
-            if self.cut_by[place].is_none() && is_cut(self.link(place)) {
-                self.cut_by[place] = Some(self.all.len());
+        for index in indexes {
+            if self.cut_by[index].is_none() && is_cut(self.link(index)) {
+                self.cut_by[index] = Some(self.all.len());
                 fault.links += 1;
             }
         }
@@ -146,13 +147,13 @@ impl<'a> Faults<'a> {
     }
 
     /// Heals links. A fault lasts until the last link it cut is healed.
-    fn heal(&mut self, at: Micros, places: Range<usize>, is_healed: impl Fn((NodeId, NodeId)) -> bool) {
-        for place in places {
-            let by = self.cut_by.get(place).copied().flatten();
-            let Some(by) = by.filter(|_| is_healed(self.link(place))) else {
+    fn heal(&mut self, at: Micros, indexes: Range<usize>, is_healed: impl Fn((NodeId, NodeId)) -> bool) {
+        for index in indexes {
+            let by = self.cut_by.get(index).copied().flatten();
+            let Some(by) = by.filter(|_| is_healed(self.link(index))) else {
                 continue;
             };
-            self.cut_by[place] = None;
+            self.cut_by[index] = None;
             let fault = &mut self.all[by];
             fault.links -= 1;
             if fault.links == 0 {

@@ -2,7 +2,7 @@
 
 use super::any_run::AnyRun;
 use crate::session::api::history::{Moment, Operation, Outcome};
-use crate::session::world::trace::Plain;
+use crate::session::world::trace::AnyEvent;
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 
@@ -24,8 +24,8 @@ impl AnyRun {
             }
             let moment = Moment { record: head.id, step: head.step, at: head.at };
             match head.what {
-                Plain::Replied { client, op, .. } => ends.push((client, op, moment)),
-                Plain::Invoked { client, op } => {
+                AnyEvent::Replied { client, op, .. } => ends.push((client, op, moment)),
+                AnyEvent::Invoked { client, op } => {
                     // Take the last one pushed: a client whose disk was wiped restarts its numbering.
                     let end = ends.iter().rposition(|end| (end.0, end.1) == (client, op));
                     let ended = end.map(|index| ends.remove(index).2);

@@ -42,10 +42,10 @@ pub fn script_of(link: &str) -> Result<Script, LinkError> {
 
 /// The run that a link refers to, and the position within it.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(missing_docs)]
 pub struct Origin {
     /// Its parameters.
     pub params: Params,
-    /// Its seed.
     pub seed: u64,
     /// The time that is shown.
     pub now: Micros,
@@ -72,12 +72,11 @@ impl Origin {
 
 /// The contents of a link.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Shared {
-    /// The lesson.
     pub lesson: String,
     /// Its parameters.
     pub params: Params,
-    /// The seed.
     pub seed: u64,
     /// The acts performed.
     pub script: Script,
@@ -100,7 +99,7 @@ struct Codec {
     queries: Queries,
 }
 
-static CODEC: Codec = Codec { encode: Shared::written, decode: Shared::read, tell, queries: QUERIES };
+static CODEC: Codec = Codec { encode: Shared::to_link, decode: Shared::from_link, tell, queries: QUERIES };
 
 crate::chunk! {
     links;
@@ -110,7 +109,7 @@ crate::chunk! {
 
 /// The codec, once loaded.
 #[cfg(feature = "split")]
-mod here {
+mod loaded {
     use super::Codec;
     use std::cell::Cell;
 
@@ -127,9 +126,9 @@ mod here {
     }
 }
 
-/// Where nothing is split, the codec is always here.
+/// In a build without chunks, the codec is always loaded.
 #[cfg(not(feature = "split"))]
-mod here {
+mod loaded {
     use super::{CODEC, Codec};
 
     pub const fn set(_: &'static Codec) {}
@@ -141,32 +140,32 @@ mod here {
 
 /// Fetches the link codec. Without it, links can be neither created nor opened.
 pub async fn fetch_links() -> Result<(), Missing> {
-    // Every lesson needs the code of a run. Named here, it stays in the page's own file, where it compresses better.
+    // Every lesson needs `AnyRun`. This reference keeps its code in the main wasm file, where it compresses better.
     #[cfg(feature = "split")]
     core::hint::black_box(super::any_run::AnyRun::boxed as fn(_) -> _);
-    if here::get().is_none() {
-        here::set(fetch_codec().await?);
+    if loaded::get().is_none() {
+        loaded::set(fetch_codec().await?);
     }
     Ok(())
 }
 
 /// Whether links can be written and read.
 pub fn has_links() -> bool {
-    here::get().is_some()
+    loaded::get().is_some()
 }
 
 /// A description of a record; empty until the page has fetched the codec.
 pub(super) fn in_words(told: &Told, speaker: &dyn Speaker, lang: Lang) -> String {
-    here::get().map_or_else(String::new, |codec| (codec.tell)(told, speaker, lang))
+    loaded::get().map_or_else(String::new, |codec| (codec.tell)(told, speaker, lang))
 }
 
 /// `None` until the page has fetched the codec.
 pub(super) fn queries() -> Option<&'static Queries> {
-    here::get().map(|codec| &codec.queries)
+    loaded::get().map(|codec| &codec.queries)
 }
 
 impl Shared {
-    /// Marks the run if it needs that: see [`crate::session::Lesson::IS_NEWER_ACT`].
+    /// Appends `NEWER_ACTS` if earlier releases would misread an act: see [`crate::session::Lesson::IS_NEWER_ACT`].
     pub(crate) fn guarded(mut self, is_newer_act: Option<fn(&Input) -> bool>) -> Self {
         if is_newer_act.is_some_and(|is_newer| self.script.0.iter().any(|act| is_newer(&act.input))) {
             self.params.0.push(NEWER_ACTS);
@@ -176,19 +175,19 @@ impl Shared {
 
     /// The run as text.
     pub fn encode(&self) -> Result<String, LinkError> {
-        here::get().map_or(Err(LinkError::Refused), |codec| (codec.encode)(self))
+        loaded::get().map_or(Err(LinkError::Refused), |codec| (codec.encode)(self))
     }
 
     /// Decodes a run from the text of a link.
     pub fn decode(text: &str) -> Result<Self, LinkError> {
-        here::get().map_or(Err(LinkError::Refused), |codec| (codec.decode)(text))
+        loaded::get().map_or(Err(LinkError::Refused), |codec| (codec.decode)(text))
     }
 
-    fn written(&self) -> Result<String, LinkError> {
-        self.written_with(&[])
+    fn to_link(&self) -> Result<String, LinkError> {
+        self.to_link_with(&[])
     }
 
-    pub(super) fn written_with(&self, appendix: &[u8]) -> Result<String, LinkError> {
+    pub(super) fn to_link_with(&self, appendix: &[u8]) -> Result<String, LinkError> {
         let mut plain = postcard::to_allocvec(self).map_err(|_| LinkError::TooLong)?;
         plain.extend_from_slice(appendix);
         if plain.len() > UNPACKED_BYTES_MAX {
@@ -198,7 +197,7 @@ impl Shared {
         if text.len() > LINK_CHARS_MAX { Err(LinkError::TooLong) } else { Ok(text) }
     }
 
-    fn read(text: &str) -> Result<Self, LinkError> {
+    fn from_link(text: &str) -> Result<Self, LinkError> {
         match Self::read_with_appendix(text)? {
             (shared, appendix) if appendix.is_empty() => Ok(shared),
             _ => Err(LinkError::Refused),
@@ -218,11 +217,11 @@ impl Shared {
     }
 }
 
-/// Parts a link into that of its run, and the appendix that follows the run within it: see [`crate::session::Supplied`].
+/// Splits a link into a plain link to its run, and the extra bytes after the run: see [`crate::session::Supplied`].
 #[doc(hidden)]
 pub fn split_link(link: &str) -> Result<(String, Vec<u8>), LinkError> {
     let (shared, appendix) = Shared::read_with_appendix(link)?;
-    Ok((shared.written()?, appendix))
+    Ok((shared.to_link()?, appendix))
 }
 
 /// Packs the postcard of a [`Shared`] into the text of a link, which [`Shared::decode`] unpacks before examining the
@@ -244,8 +243,8 @@ pub fn unseal_link(text: &str) -> Result<Vec<u8>, LinkError> {
     let (version, body) = text.split_once('.').ok_or(LinkError::Damaged)?;
     let version: u32 = version.parse().map_err(|_| LinkError::Damaged)?;
     // A chat may have taken the sentence's punctuation into the link. The checksum tells whether the rest is whole.
-    let is_stuck = |letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter);
-    let body = body.split(is_stuck).next().unwrap_or(body);
+    let is_not_base64 = |letter: char| !letter.is_ascii_alphanumeric() && !"-_".contains(letter);
+    let body = body.split(is_not_base64).next().unwrap_or(body);
     let bytes = Base64UrlUnpadded::decode_vec(body).map_err(|_| LinkError::Damaged)?;
     let (sum, packed) = bytes.split_at_checked(CHECKSUM_BYTES).ok_or(LinkError::Damaged)?;
     if sum != checksum(packed) {

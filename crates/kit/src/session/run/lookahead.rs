@@ -6,11 +6,12 @@ use crate::session::api::limits::WORK_STRIDE;
 use crate::session::api::views::Ahead;
 use engine::sim::Input;
 
-/// Once the story has an act to offer, its card hardly comes without one: the look ahead ends after so many such steps.
+/// Once the story has an act to perform, its card is unlikely to be reached without that act. A lookahead, which does
+/// not perform it, gives up after this many further steps.
 const STEPS_WITH_ACT_MAX: u32 = 2_000;
 
 impl AnyRun {
-    /// A card that skims may be far ahead, with an act or without.
+    /// `STEPS_WITH_ACT_MAX`, or no limit if the story fast-forwards to the next card, which may be far ahead.
     fn steps_with_act_max(&self) -> u32 {
         let next = self.state.world.story_step(self.state.at.story.len());
         match next.is_some_and(|next| next.skims) {
@@ -21,20 +22,20 @@ impl AnyRun {
 
     /// Whether a question comes up before the story's next step, if nothing is done.
     pub(crate) fn look_for_question(&self, steps_max: u32) -> bool {
-        let here = &self.state.at;
-        if !self.questions || !here.asked.contains(&None) {
+        let start = &self.state.at;
+        if !self.questions || !start.asked.contains(&None) {
             return false;
         }
-        let (mut state, mut left) = (self.state.clone(), self.steps_with_act_max());
+        let (mut state, mut steps_left) = (self.state.clone(), self.steps_with_act_max());
         let mut was_offered = false;
         for _ in 0..steps_max {
             let goes_on = state.work() <= self.state.work() + WORK_STRIDE && state.step(&self.branch().script);
-            was_offered = was_offered || state.world.story_act(here.story.len()).is_some();
-            left -= u32::from(was_offered);
-            if !goes_on || left == 0 || state.at.story.len() > here.story.len() {
+            was_offered = was_offered || state.world.story_act(start.story.len()).is_some();
+            steps_left -= u32::from(was_offered);
+            if !goes_on || steps_left == 0 || state.at.story.len() > start.story.len() {
                 break;
             }
-            if state.at.asked != here.asked {
+            if state.at.asked != start.asked {
                 return true;
             }
         }
@@ -43,26 +44,26 @@ impl AnyRun {
 
     /// See [`crate::session::Session::ahead`].
     pub(super) fn look_ahead(&self, done: Option<&Input>, steps_max: u32) -> Ahead {
-        let (mut state, mut left) = (self.state.clone(), self.steps_with_act_max());
-        let reached = state.at.story.len();
+        let (mut state, mut steps_left) = (self.state.clone(), self.steps_with_act_max());
+        let next_card = state.at.story.len();
         let mut ahead = Ahead { from: self.now, ..Ahead::default() };
         for _ in 0..steps_max {
-            left -= u32::from(ahead.act.is_some());
-            if left == 0 || state.work() > self.state.work() + WORK_STRIDE {
+            steps_left -= u32::from(ahead.act.is_some());
+            if steps_left == 0 || state.work() > self.state.work() + WORK_STRIDE {
                 break;
             }
             if !state.step(&self.branch().script) {
                 break;
             }
             let at = state.at.now;
-            if state.world.sent_watched() {
+            if state.world.sent_notable_message() {
                 ahead.message.get_or_insert(at);
             }
-            if state.at.story.len() > reached {
+            if state.at.story.len() > next_card {
                 ahead.story = Some(at);
                 break;
             }
-            let offered = state.world.story_act(reached);
+            let offered = state.world.story_act(next_card);
             if offered.is_some() && offered.as_ref() != done {
                 ahead.act.get_or_insert(at);
             }

@@ -1,20 +1,22 @@
-//! The acts of one run, repeated at the same times on another.
+//! Repeats the acts of one run (the *model*) at the same times in another (the *copy*).
 //!
-//! Messages have other numbers there: they are matched by sender, receiver, kind, and how many such went before.
+//! Message ids differ between the runs. An act on the third vote from S1 to S2 in the model so waits for the third vote
+//! from S1 to S2 in the copy.
 
 use super::any_run::AnyRun;
 use crate::session::api::session::Session;
 use crate::session::script::Entry;
-use crate::session::world::trace::{MessageType, Plain};
+use crate::session::world::trace::{AnyEvent, MessageType};
 use engine::sim::{Input, MessageId, Micros, NodeId};
 
+/// A message's sender, receiver and type.
 type MessageKind = (NodeId, NodeId, MessageType);
 
 /// The messages that a run has sent from this record on.
 fn sendings(run: &AnyRun, from: u32) -> impl Iterator<Item = (MessageId, MessageKind)> {
     let trace = run.trace();
     let records = trace.range(from, u32::MAX);
-    let sent = records.filter(|record| matches!(record.what, Plain::Sent));
+    let sent = records.filter(|record| matches!(record.what, AnyEvent::Sent));
     sent.filter_map(|record| {
         let (id, to) = trace.sent(record.id)?;
         Some((id, (record.node?, to, trace.message_type(record.id)?)))
@@ -23,9 +25,10 @@ fn sendings(run: &AnyRun, from: u32) -> impl Iterator<Item = (MessageId, Message
 
 /// An act that has yet to be repeated.
 struct Pending {
-    /// Its place among the acts.
-    place: usize,
+    /// Its index among the acts.
+    index: usize,
     entry: Entry,
+    /// Whether, in the model, it came before an event that was due at the same time.
     precedes_event: bool,
     at: Micros,
     input: Input,
@@ -34,14 +37,14 @@ struct Pending {
 }
 
 /// The kind of a message of the model, and how many of the kind went before it.
-fn rank(model: &AnyRun, id: MessageId) -> Option<(MessageKind, usize)> {
+fn kind_and_ordinal(model: &AnyRun, id: MessageId) -> Option<(MessageKind, usize)> {
     let (_, kind) = sendings(model, 0).find(|sent| sent.0 == id)?;
     let before = sendings(model, 0).take_while(|sent| sent.0 != id);
     let count = before.filter(|sent| sent.1 == kind).count();
     Some((kind, count))
 }
 
-/// Gives the input for the act at a place, where that is not simply the model's; `None` if there is no counterpart.
+/// Adapts the input of the act with this index to the copy; `None` if it has no counterpart there.
 pub(crate) type Translate<'a> = &'a dyn Fn(usize, Input, &dyn Session) -> Option<Input>;
 
 /// Repeats every input as it is.
@@ -53,7 +56,7 @@ pub(crate) struct Mirror {
     pending: Vec<Pending>,
     refused: Vec<Entry>,
     /// How many records have been searched for messages.
-    read: u32,
+    records_read: u32,
     /// The steps of the last act, in the model and here.
     last_steps: (u32, u32),
 }
@@ -62,12 +65,12 @@ impl Mirror {
     /// Takes acts of the `model`, each with whether an event of the same time came only after it. The two runs are
     /// at the same moment after their `first_steps`.
     pub fn new(model: &dyn Session, acts: &[(&Entry, bool)], first_steps: (u32, u32)) -> Self {
-        let pending = |(place, &(entry, precedes_event)): (usize, &(&Entry, bool))| {
+        let pending = |(index, &(entry, precedes_event)): (usize, &(&Entry, bool))| {
             let awaits = match entry.input {
-                Input::Message(id, _) => AnyRun::of(model).and_then(|model| rank(model, id)),
+                Input::Message(id, _) => AnyRun::of(model).and_then(|model| kind_and_ordinal(model, id)),
                 _ => None,
             };
-            Pending { place, entry: entry.clone(), precedes_event, at: entry.at, input: entry.input.clone(), awaits }
+            Pending { index, entry: entry.clone(), precedes_event, at: entry.at, input: entry.input.clone(), awaits }
         };
         Self { pending: acts.iter().enumerate().map(pending).collect(), last_steps: first_steps, ..Self::default() }
     }
@@ -76,10 +79,10 @@ impl Mirror {
         !self.pending.is_empty()
     }
 
-    /// The place of the next act among those that wait for no message, and its time.
+    /// The index in `pending` and the time of the earliest act that waits for no message.
     pub fn next_act(&self) -> Option<(usize, Micros)> {
         let ready = self.pending.iter().enumerate().filter(|(_, it)| it.awaits.is_none());
-        ready.map(|(place, it)| (place, it.at)).min_by_key(|it| it.1)
+        ready.map(|(index, it)| (index, it.at)).min_by_key(|it| it.1)
     }
 
     /// Takes the run's next step or does the next act, whichever is first. False if neither comes `until` then.
@@ -93,13 +96,13 @@ impl Mirror {
             return true;
         }
         let Some(next) = next else { return false };
-        let Pending { place, entry, at, input, .. } = self.pending.remove(next);
+        let Pending { index, entry, at, input, .. } = self.pending.remove(next);
         match AnyRun::of_mut(run) {
             Some(run) => run.wait_until(at.max(status.now)),
             None => _ = run.advance(at, 1),
         }
         self.last_steps = (entry.step, status.step);
-        if translate(place, input, run).is_none_or(|input| run.inject(input).is_err()) {
+        if translate(index, input, run).is_none_or(|input| run.inject(input).is_err()) {
             self.refused.push(entry);
         }
         true
@@ -107,32 +110,33 @@ impl Mirror {
 
     /// Of the events at the very time of an act, as many come before it as did in the model.
     fn is_event_first(&self, at: Micros, step: u32, pending: &Pending) -> bool {
-        let (there, here) = self.last_steps;
-        let is_early = step + there < pending.entry.step + here;
+        let (in_model, in_copy) = self.last_steps;
+        let is_early = step + in_model < pending.entry.step + in_copy;
         at < pending.at || at == pending.at && (!pending.precedes_event || is_early)
     }
 
+    /// Looks through the copy's new messages, and points each waiting act at its message once that has been sent.
     fn find_messages(&mut self, run: &AnyRun) {
         if self.pending.iter().all(|it| it.awaits.is_none()) {
             return;
         }
-        for (id, kind) in sendings(run, self.read) {
+        for (id, kind) in sendings(run, self.records_read) {
             // A later act on the same message moves in time as the first one does.
             let mut first: Option<(Micros, Micros)> = None;
             for pending in &mut self.pending {
                 match (&mut pending.awaits, &mut pending.input) {
-                    (Some((wanted, 0)), Input::Message(struck, _)) if *wanted == kind => {
+                    (Some((wanted, 0)), Input::Message(target, _)) if *wanted == kind => {
                         let moved = || (pending.at, while_in_flight(run, id, pending.at));
-                        let (there, here) = *first.get_or_insert_with(moved);
-                        (*struck, pending.awaits) = (id, None);
-                        pending.at = here + (pending.at - there);
+                        let (in_model, in_copy) = *first.get_or_insert_with(moved);
+                        (*target, pending.awaits) = (id, None);
+                        pending.at = in_copy + (pending.at - in_model);
                     }
                     (Some((wanted, before)), _) if *wanted == kind => *before -= 1,
                     _ => {}
                 }
             }
         }
-        self.read = run.trace().len();
+        self.records_read = run.trace().len();
     }
 
     /// The acts that were not possible, since it was last asked.
@@ -150,6 +154,6 @@ impl Mirror {
 /// The time `at` if a message is on its way then, or else when it is halfway.
 fn while_in_flight(run: &AnyRun, id: MessageId, at: Micros) -> Micros {
     let mut flights = run.state.world.flights().into_iter();
-    let off = flights.find(|it| it.id == id && !(it.leg.from_at..it.leg.until_at).contains(&at));
-    off.map_or(at, |flight| flight.halfway_at())
+    let not_flying_then = flights.find(|it| it.id == id && !(it.leg.from_at..it.leg.until_at).contains(&at));
+    not_flying_then.map_or(at, |flight| flight.halfway_at())
 }

@@ -1,5 +1,5 @@
-//! The questions to a run that only come after a reader's action. The page fetches their code with the link codec, which
-//! those need anyway, so a first visit does not wait for it.
+//! The queries that are needed only after the reader has acted. They are called through a table of function pointers in
+//! the link codec's chunk, which keeps their code out of the first download.
 
 use super::any_run::AnyRun;
 use crate::board::{Band, Partition};
@@ -11,7 +11,7 @@ use crate::session::lesson::declarations::NodeView;
 use crate::session::view::draw::Draw;
 use crate::session::view::paths::{Paths, Route};
 use crate::session::world::monitored::Passage;
-use crate::session::world::trace::{Head, Plain};
+use crate::session::world::trace::{AnyEvent, AnyRecord};
 use core::fmt;
 use engine::i18n::Lang;
 use engine::sim::{Micros, NodeId, RecordId};
@@ -70,10 +70,10 @@ impl AnyRun {
     fn handler_now(&self, lang: Lang) -> Option<HandlerView> {
         let step = self.state.at.steps.checked_sub(1)?;
         let trace = &*self.branch().trace;
-        let of_step = trace.range(0, self.state.at.records).rev().take_while(|record| record.step == step);
+        let step_records = trace.range(0, self.state.at.records).rev().take_while(|record| record.step == step);
         // A handler's trigger comes before its effects.
-        let handled = |record: Head| Some((self.state.world.handler(trace, record.id)?, record.id));
-        let (function, id) = of_step.filter_map(handled).last()?;
+        let handled = |record: AnyRecord| Some((self.state.world.handler(trace, record.id)?, record.id));
+        let (function, id) = step_records.filter_map(handled).last()?;
         let event = self.row(&trace.head(id)?, lang);
         Some(HandlerView { function, event })
     }
@@ -113,11 +113,11 @@ impl AnyRun {
         let trace = &self.branch().trace;
         for record in trace.range(tally.records, upto) {
             match record.what {
-                Plain::Sent => {
+                AnyEvent::Sent => {
                     tally.messages += 1;
                     tally.bytes += trace.bytes(record.id).unwrap_or(0) as u64;
                 }
-                Plain::Replied { is_answered: true, .. } => {
+                AnyEvent::Replied { is_answered: true, .. } => {
                     tally.answers += 1;
                     tally.silence = tally.silence(record.at);
                     tally.answered_at = record.at;

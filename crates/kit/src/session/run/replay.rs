@@ -7,12 +7,13 @@ use crate::session::lesson::params::{ParamError, Params};
 use crate::session::world::state::State;
 use engine::sim::Micros;
 
-/// The moments that a link names, each as a number of steps and a time.
+/// The progress of opening a link. The run is played to its `end`, so that the timeline is complete, and then returns
+/// to the `shared` position. Both are a step count and a time.
 pub(super) struct Replay {
     shared: (u32, Micros),
     end: (u32, Micros),
     /// The state at the shared moment, once it is passed. Seeking back to it could take long.
-    passed: Option<State>,
+    shared_state: Option<State>,
 }
 
 impl AnyRun {
@@ -43,7 +44,7 @@ impl AnyRun {
         self.branches[0].script = shared.script;
         let steps = shared.steps_known.max(shared.step).min(STEPS_MAX);
         self.replay =
-            Some(Replay { shared: (shared.step, shared.now), end: (steps, shared.known_until), passed: None });
+            Some(Replay { shared: (shared.step, shared.now), end: (steps, shared.known_until), shared_state: None });
     }
 
     /// See [`crate::session::Session::replay`].
@@ -51,7 +52,7 @@ impl AnyRun {
         self.replay_step();
         let replay = self.replay.as_ref()?;
         // The page shows the digest at once, and that of a long run takes a while.
-        if replay.passed.is_none() {
+        if replay.shared_state.is_none() {
             self.digest_now();
         }
         Some(self.state.at.steps * 100 / replay.end.0.max(1))
@@ -63,18 +64,18 @@ impl AnyRun {
         let Some(replay) = &mut self.replay else {
             return false;
         };
-        let (shared, end) = (replay.shared, replay.end);
-        if steps == shared.0 {
-            replay.passed = Some(self.state.clone());
+        let ((shared_step, shared_at), (end_step, end_at)) = (replay.shared, replay.end);
+        if steps == shared_step {
+            replay.shared_state = Some(self.state.clone());
         }
-        if steps < end.0 && self.step_once() {
+        if steps < end_step && self.step_once() {
             return true;
         }
-        self.wait_until(end.1);
-        if let Some(state) = self.replay.take().and_then(|replay| replay.passed) {
+        self.wait_until(end_at);
+        if let Some(state) = self.replay.take().and_then(|replay| replay.shared_state) {
             self.state = state;
         }
-        self.wait_until(shared.1);
+        self.wait_until(shared_at);
         false
     }
 }

@@ -1,4 +1,5 @@
-//! A run as a [`Session`].
+//! Implements [`Session`] for `AnyRun`. Methods that go through `queries()` return little or nothing until the page has
+//! loaded that chunk.
 
 use super::any_run::AnyRun;
 use super::link::{in_words, queries};
@@ -19,17 +20,19 @@ use crate::session::lesson::samples::Past;
 use crate::session::script::Script;
 use crate::session::view::draw::Draw;
 use crate::session::view::paths::STRAIGHT;
-use crate::session::world::trace::{Head, Plain};
+use crate::session::world::trace::{AnyEvent, AnyRecord};
 use core::any::Any;
 use engine::checks::Verdict;
 use engine::i18n::Lang;
 use engine::internal::words::Speaker;
 use engine::sim::{Input, InputError, Lie, MessageId, Micros, NodeId, Payload, RecordId};
 
-/// The words of a lesson at one moment.
-struct Words<'a>(&'a AnyRun, Lang);
+const BRANCH_NAME_CHARS_MAX: usize = 40;
 
-impl Speaker for Words<'_> {
+/// Gives the engine the lesson's names for nodes, timers and so on, to describe records with.
+struct Vocabulary<'a>(&'a AnyRun, Lang);
+
+impl Speaker for Vocabulary<'_> {
     fn name(&self, id: NodeId) -> String {
         self.0.state.world.name(id)
     }
@@ -66,15 +69,15 @@ impl AnyRun {
         }
     }
 
-    pub(super) fn row(&self, record: &Head, lang: Lang) -> EventRow {
-        let told = self.state.world.content(&*self.branch().trace, record.id, lang);
+    pub(super) fn row(&self, record: &AnyRecord, lang: Lang) -> EventRow {
+        let content = self.state.world.content(&*self.branch().trace, record.id, lang);
         EventRow {
             id: record.id,
             step: record.step,
             at: record.at,
             node: record.node,
             kind: record.kind,
-            words: told.map_or_else(String::new, |told| in_words(&told, &Words(self, lang), lang)),
+            words: content.map_or_else(String::new, |content| in_words(&content, &Vocabulary(self, lang), lang)),
             cause: record.cause,
         }
     }
@@ -308,9 +311,10 @@ impl Session for AnyRun {
     ) -> Vec<EventRow> {
         let here = self.state.at.records;
         let until = before.map_or(here, |id| id.0.min(here));
-        let wanted = |record: &Head| {
+        let wanted = |record: &AnyRecord| {
             let at_node = node.is_none_or(|id| {
-                record.node == Some(id) || matches!(record.what, Plain::Ended { to, lost: Some(_), .. } if to == id)
+                record.node == Some(id)
+                    || matches!(record.what, AnyEvent::MessageEnd { to, lost: Some(_), .. } if to == id)
             });
             at_node && (kinds.is_empty() || kinds.contains(&record.kind))
         };
@@ -378,7 +382,7 @@ impl Session for AnyRun {
     }
     fn name_branch(&mut self, id: usize, name: &str) {
         if let Some(branch) = self.branches.get_mut(id) {
-            branch.name = name.trim().chars().take(40).collect();
+            branch.name = name.trim().chars().take(BRANCH_NAME_CHARS_MAX).collect();
         }
     }
 

@@ -1,9 +1,9 @@
-//! The spans of a run. Every record is read once, so a rewound run reads nothing again.
+//! Caches the tracing spans of a run, for the waterfall diagram. Every record is read once, even after a rewind.
 
 use super::any_run::AnyRun;
 use crate::scene::{Span, SpanId};
 use crate::session::lesson::spans::id;
-use crate::session::lesson::spans::{Kept, Spans};
+use crate::session::lesson::spans::{Spans, StoredSpan};
 use engine::i18n::Lang;
 use engine::sim::{Micros, RecordId};
 
@@ -11,13 +11,13 @@ use engine::sim::{Micros, RecordId};
 pub(super) struct SpanCache {
     branch: usize,
     lang: Lang,
-    read: u32,
+    records_read: u32,
     spans: Spans,
 }
 
 impl SpanCache {
     pub fn new(branch: usize, lang: Lang) -> Self {
-        Self { branch, lang, read: 0, spans: Spans::new() }
+        Self { branch, lang, records_read: 0, spans: Spans::new() }
     }
 }
 
@@ -32,33 +32,33 @@ impl AnyRun {
             *cache = SpanCache::new(self.current, lang);
         }
         let trace = &self.branch().trace;
-        for record in trace.range(cache.read, trace.len()) {
-            cache.spans.here = (record.id, record.at);
+        for record in trace.range(cache.records_read, trace.len()) {
+            cache.spans.current_record = (record.id, record.at);
             trace.read_spans(record.id, lang, &mut cache.spans);
         }
-        cache.read = trace.len();
+        cache.records_read = trace.len();
         let (spans, upto) = (&cache.spans, RecordId(self.state.at.records));
-        let places = spans.places(upto, from, until, count_max);
-        let told = |place: usize| self.span_before(id(place), &spans.kept[place], upto);
-        places.into_iter().map(told).collect()
+        let indexes = spans.indexes_in_window(upto, from, until, count_max);
+        let span_at = |index: usize| self.span_before(id(index), &spans.stored[index], upto);
+        indexes.into_iter().map(span_at).collect()
     }
 
     /// A span as it stood before the record `upto`.
-    fn span_before(&self, id: SpanId, kept: &Kept, upto: RecordId) -> Span {
-        let ended = kept.ended.as_ref().filter(|end| end.0 < upto);
-        let (end, how) = ended.map(|(_, at, how)| (*at, how)).unzip();
+    fn span_before(&self, id: SpanId, stored: &StoredSpan, upto: RecordId) -> Span {
+        let ended = stored.ended.as_ref().filter(|end| end.0 < upto);
+        let (end, outcome) = ended.map(|(_, at, outcome)| (*at, outcome)).unzip();
         Span {
             id,
-            parent: kept.parent,
-            ids: kept.ids,
-            node: kept.node,
-            name: self.state.world.name(kept.node),
-            start: kept.begun.1,
+            parent: stored.parent,
+            ids: stored.ids,
+            node: stored.node,
+            name: self.state.world.name(stored.node),
+            start: stored.begun.1,
             end,
-            words: kept.words.clone(),
-            outcome: how.map_or_else(String::new, |how| how.words.clone()),
-            tint: kept.tint,
-            failed: how.is_some_and(|how| how.failed),
+            words: stored.words.clone(),
+            outcome: outcome.map_or_else(String::new, |outcome| outcome.words.clone()),
+            tint: stored.tint,
+            failed: outcome.is_some_and(|outcome| outcome.failed),
         }
     }
 }

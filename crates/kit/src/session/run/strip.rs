@@ -1,4 +1,7 @@
 //! The lanes of the history strip: the states of a few nodes as bands, and the messages between them.
+//!
+//! Only *significant* messages and lost ones get an arrow. A message is significant unless it is periodic, such as a
+//! heartbeat; `count_periodic_answers` makes the exceptions.
 
 use super::any_run::AnyRun;
 use super::link::queries;
@@ -8,49 +11,53 @@ use crate::scene::Stretch;
 use crate::session::api::views::EventKind;
 use crate::session::lesson::rows::Phase;
 use crate::session::world::monitored::Passage;
-use crate::session::world::trace::{Head, Plain};
+use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 
-/// The answers that go with a message are looked for among so many messages before it and after it.
+/// How many messages before and after an answer are searched for related answers.
 const PEERS_REACH: usize = 64;
+/// The most event labels, such as "timeout", that the strip gets.
+const EVENT_LABELS_MAX: usize = 40;
+/// A message's whole way, in parts per million.
+const WHOLE_WAY_PPM: u32 = 1_000_000;
 
 impl AnyRun {
     /// See [`crate::session::Playable::lanes`].
     pub(crate) fn history_lanes(&self, stretch: Stretch, actors: &[NodeId], count: usize, lang: Lang) -> Lanes {
-        let (world, trace, here) = (&self.state.world, self.trace(), self.state.at.records);
+        let (world, trace, record_count) = (&self.state.world, self.trace(), self.state.at.records);
         let first = if stretch.from == Micros::ZERO { 0 } else { trace.first_after(stretch.from - Micros(1)) };
-        let first = first.max(here.saturating_sub(RECORDS_MAX));
+        let first = first.max(record_count.saturating_sub(RECORDS_MAX));
         let passages = self.passages(first);
-        let mut counting: Vec<bool> = passages.iter().map(|it| !trace.is_periodic(it.sent)).collect();
+        let mut significant: Vec<bool> = passages.iter().map(|it| !trace.is_periodic(it.sent)).collect();
         if let Some(queries) = queries() {
-            (queries.count_periodic_answers)(self, &passages, &mut counting);
+            (queries.count_periodic_answers)(self, &passages, &mut significant);
         }
-        let (nodes, has_others) = lane_nodes(world.node_count(), actors, (&passages, &counting), count);
+        let (nodes, has_others) = lane_nodes(world.node_count(), actors, (&passages, &significant), count);
         let lane = |id: NodeId| nodes.binary_search(&id).ok();
-        let arrow = |(passage, counts): (&Passage, &bool)| {
-            let end = |id| lane(id).or((has_others && *counts).then_some(nodes.len()));
+        let arrow = |(passage, is_significant): (&Passage, &bool)| {
+            let end = |id| lane(id).or((has_others && *is_significant).then_some(nodes.len()));
             let lanes = Some((end(passage.from)?, end(passage.to)?)).filter(|(from, to)| from != to)?;
             let end_ppm = match passage.ending {
-                // Halfway, its cross would lie on a bystander's lane.
-                Ending::Lost(..) => 1_000_000,
-                _ if !counts => return None,
+                // A loss is drawn at the receiver: halfway, its cross would lie on another node's lane.
+                Ending::Lost(..) => WHOLE_WAY_PPM,
+                _ if !is_significant => return None,
                 Ending::Flying => world.on_its_way(passage.id, self.now)?,
-                Ending::Arrived => 1_000_000,
+                Ending::Arrived => WHOLE_WAY_PPM,
             };
             Some(Arrow {
                 lanes,
                 times: (trace.head(passage.sent)?.at, passage.until),
                 end_ppm,
                 ending: passage.ending,
-                is_periodic: !counts,
+                is_periodic: !is_significant,
                 is_deciding: self.is_deciding(passage),
                 tint: trace.glyph(passage.sent)?.tint,
             })
         };
-        let moment = |record: Head| {
+        let moment = |record: AnyRecord| {
             let words = match record.what {
-                Plain::Replied { is_answered: false, .. } => lang.pick("gives up", "放弃"),
+                AnyEvent::Replied { is_answered: false, .. } => lang.pick("gives up", "放弃"),
                 _ => trace.moment(record.id, lang)?,
             };
             Some((lane(record.node?)?, record.at, words))
@@ -63,9 +70,9 @@ impl AnyRun {
         names.extend(has_others.then(|| say!(lang, "Others", "其他")));
         Lanes {
             names,
-            arrows: passages.iter().zip(&counting).rev().filter_map(arrow).collect(),
+            arrows: passages.iter().zip(&significant).rev().filter_map(arrow).collect(),
             bands,
-            moments: trace.range(first, here).rev().filter_map(moment).take(40).collect(),
+            moments: trace.range(first, record_count).rev().filter_map(moment).take(EVENT_LABELS_MAX).collect(),
         }
     }
 
@@ -74,28 +81,28 @@ impl AnyRun {
         passage.had_effect && self.trace().message_type(passage.sent).is_some_and(|it| it.is_answer())
     }
 
-    /// Adds to the messages that the strip must show. A periodic answer counts if it decided something, if it came
-    /// earlier in the round of one that did, or if it brought the news of an answer that was lost or late.
-    pub(super) fn count_periodic_answers(&self, passages: &[Passage], counting: &mut [bool]) {
+    /// Marks a periodic answer as significant if its receiver acted on it, if it arrived earlier in the same round as
+    /// such an answer, or if it took the place of a significant answer that was lost or late.
+    pub(super) fn count_periodic_answers(&self, passages: &[Passage], significant: &mut [bool]) {
         let trace = self.trace();
-        let is_periodic: Vec<bool> = counting.iter().map(|counts| !counts).collect();
+        let is_periodic: Vec<bool> = significant.iter().map(|is_significant| !is_significant).collect();
         // An answer is caused by a delivery, and that by the sending of the question.
         let round = |it: &Passage| Some(trace.head(trace.head(trace.head(it.sent)?.cause?)?.cause?)?.step);
-        for (place, one) in passages.iter().enumerate() {
+        for (index, one) in passages.iter().enumerate() {
             let is_peer = |other: &usize| {
                 let it = &passages[*other];
                 (is_periodic[*other] && it.to == one.to && it.ending == Ending::Arrived)
                     && trace.message_type(it.sent) == trace.message_type(one.sent)
             };
-            let near = place.saturating_sub(PEERS_REACH)..passages.len().min(place + PEERS_REACH);
-            if !is_periodic[place] {
-                let next = (place..near.end).find(|other| passages[*other].from == one.from && is_peer(other));
+            let near = index.saturating_sub(PEERS_REACH)..passages.len().min(index + PEERS_REACH);
+            if !is_periodic[index] {
+                let next = (index..near.end).find(|other| passages[*other].from == one.from && is_peer(other));
                 if let Some(next) = next.filter(|it| one.ending != Ending::Arrived || passages[*it].until < one.until) {
-                    counting[next] = true;
+                    significant[next] = true;
                 }
             } else if self.is_deciding(one) {
                 for other in near.filter(is_peer) {
-                    counting[other] |= passages[other].until <= one.until && round(&passages[other]) == round(one);
+                    significant[other] |= passages[other].until <= one.until && round(&passages[other]) == round(one);
                 }
             }
         }
@@ -112,7 +119,7 @@ impl AnyRun {
     }
 
     /// Whether the handler that this record set off noted something or ended a request.
-    pub(super) fn had_effect(&self, delivery: &Head) -> bool {
+    pub(super) fn had_effect(&self, delivery: &AnyRecord) -> bool {
         let after = self.trace().range(delivery.id.0 + 1, self.state.at.records);
         let mut effects = after.take_while(|record| record.step == delivery.step);
         effects.any(|record| matches!(record.kind, EventKind::Note | EventKind::Client))
@@ -122,13 +129,14 @@ impl AnyRun {
         let changes = self.branch().landmarks.power.iter();
         for (_, at, node, is_up) in changes.take_while(|(step, ..)| *step < self.state.at.steps) {
             if let Ok(lane) = nodes.binary_search(node) {
-                self.switch(bands, (lane, BandKind::Down), *at, (!is_up).then(|| lang.pick("crashed", "已崩溃")));
+                self.set_band(bands, (lane, BandKind::Down), *at, (!is_up).then(|| lang.pick("crashed", "已崩溃")));
             }
         }
     }
 
-    /// Begins a band with these words, or without words ends it, unless that is how it stands.
-    fn switch(&self, bands: &mut Vec<Band>, (lane, kind): (usize, BandKind), at: Micros, words: Option<&str>) {
+    /// Ends the lane's open band of this kind, and begins a new one if there are `words`. Does nothing if the open band
+    /// already has those words.
+    fn set_band(&self, bands: &mut Vec<Band>, (lane, kind): (usize, BandKind), at: Micros, words: Option<&str>) {
         let is_open = |band: &Band| (band.lane, band.kind, band.until) == (lane, kind, Micros::MAX);
         match bands.iter().rposition(is_open) {
             Some(open) if Some(&*bands[open].words) == words => return,
@@ -141,7 +149,7 @@ impl AnyRun {
     }
 
     /// The latest records that begin or end a state or a fault, in order.
-    fn changes(&self) -> impl DoubleEndedIterator<Item = Head<'_>> {
+    fn changes(&self) -> impl DoubleEndedIterator<Item = AnyRecord<'_>> {
         let all = &self.branch().landmarks.changes;
         let count = all.partition_point(|id| id.0 < self.state.at.records);
         all[count.saturating_sub(RECORDS_MAX as usize)..count].iter().filter_map(|id| self.trace().head(*id))
@@ -156,7 +164,7 @@ impl AnyRun {
                 continue;
             };
             let phase = match record.what {
-                Plain::Torn | Plain::Input(Input::Node(_, NodeFault::Crash)) => Some(Phase::Ends),
+                AnyEvent::TornWrite | AnyEvent::Input(Input::Node(_, NodeFault::Crash)) => Some(Phase::Ends),
                 _ => self.state.world.note_row(self.trace(), record.id, lang).and_then(|row| row.phase),
             };
             let Some(phase) = phase else { continue };
@@ -170,7 +178,8 @@ impl AnyRun {
     /// When these nodes were paused, and when they were cut off from most of the nodes that they talk to.
     pub(super) fn fault_bands(&self, nodes: &[NodeId], lang: Lang) -> Vec<Band> {
         let (world, mut bands) = (&self.state.world, Vec::new());
-        let inputs: Vec<Head> = self.changes().filter(|record| matches!(record.what, Plain::Input(_))).collect();
+        let inputs: Vec<AnyRecord> =
+            self.changes().filter(|record| matches!(record.what, AnyEvent::Input(_))).collect();
         for (lane, id) in nodes.iter().enumerate().filter(|_| !inputs.is_empty()) {
             let peers = world.ids().filter(|other| other != id && world.is_linked(*id.min(other), *id.max(other)));
             let mut peers = Vec::from_iter(peers);
@@ -181,13 +190,16 @@ impl AnyRun {
             let mut is_cut = vec![false; world.node_count().into()];
             for record in &inputs {
                 match record.what {
-                    Plain::Input(Input::Node(_, fault @ (NodeFault::Pause | NodeFault::Resume | NodeFault::Crash)))
-                        if record.node == Some(*id) =>
-                    {
+                    AnyEvent::Input(Input::Node(
+                        _,
+                        fault @ (NodeFault::Pause | NodeFault::Resume | NodeFault::Crash),
+                    )) if record.node == Some(*id) => {
                         let words = (*fault == NodeFault::Pause).then(|| lang.pick("paused", "已暂停"));
-                        self.switch(&mut bands, (lane, BandKind::Paused), record.at, words);
+                        self.set_band(&mut bands, (lane, BandKind::Paused), record.at, words);
                     }
-                    Plain::Input(input @ (Input::Cut(..) | Input::Heal(..) | Input::HealAll | Input::Partition(_))) => {
+                    AnyEvent::Input(
+                        input @ (Input::Cut(..) | Input::Heal(..) | Input::HealAll | Input::Partition(_)),
+                    ) => {
                         for (other, is_cut) in world.ids().zip(&mut is_cut) {
                             *is_cut = cuts(input, *id, other, &|id| world.is_server(id)).unwrap_or(*is_cut);
                         }
@@ -198,8 +210,7 @@ impl AnyRun {
                             _ if cut == all => say!(lang, "cut off", "被隔离"),
                             _ => say!(lang, "cut off from {count} nodes", "与 {count} 个节点隔开"),
                         });
-                        let place = (lane, BandKind::CutOff);
-                        self.switch(&mut bands, place, record.at, words.as_deref());
+                        self.set_band(&mut bands, (lane, BandKind::CutOff), record.at, words.as_deref());
                     }
                     _ => {}
                 }
@@ -218,7 +229,7 @@ fn cuts(input: &Input, from: NodeId, to: NodeId, is_server: &dyn Fn(NodeId) -> b
         Input::Partition(groups) => {
             let group = |id| groups.iter().position(|group| group.contains(&id));
             let (own, other) = (group(from)?, group(to)?);
-            let servers = |place: usize| groups[place].iter().filter(|id| is_server(**id)).count();
+            let servers = |index: usize| groups[index].iter().filter(|id| is_server(**id)).count();
             // The side with fewer servers is the one that is cut off.
             Some(own != other && servers(own) <= servers(other))
         }
@@ -226,12 +237,12 @@ fn cuts(input: &Input, from: NodeId, to: NodeId, is_server: &dyn Fn(NodeId) -> b
     }
 }
 
-/// The nodes of at most `count` lanes, in order: the actors, then those with messages that count, and then the rest.
-/// Where the first two have no room, the last lane is left for all others, and the flag is set.
+/// Chooses the nodes for at most `count` lanes, preferring the actors, then nodes with significant messages. If these
+/// do not all fit, the last lane is kept for "Others", and the second result is true.
 fn lane_nodes(
     node_count: u16,
     actors: &[NodeId],
-    (passages, counting): (&[Passage], &[bool]),
+    (passages, significant): (&[Passage], &[bool]),
     count: usize,
 ) -> (Vec<NodeId>, bool) {
     let mut ranked: Vec<NodeId> = Vec::new();
@@ -244,7 +255,7 @@ fn lane_nodes(
         ranked.len()
     };
     let mut needed = add(actors);
-    for (passage, _) in passages.iter().zip(counting).filter(|(_, counts)| **counts) {
+    for (passage, _) in passages.iter().zip(significant).filter(|(_, is_significant)| **is_significant) {
         needed = add(&[passage.from, passage.to]);
     }
     for passage in passages {

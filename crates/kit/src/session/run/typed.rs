@@ -1,6 +1,6 @@
 //! [`Run`]: a run whose lesson is known by its type.
 
-use super::any_run::{AnyRun, Facts};
+use super::any_run::{AnyRun, LessonInfo};
 use super::link::Shared;
 use crate::board::{Card, Staging};
 use crate::scene::{Chart, Scene, Span};
@@ -77,7 +77,7 @@ impl<L: Taught> Run<L> {
 
     fn begin_with(protocol: L::P, params: Params, seed: u64) -> AnyRun {
         let (state, tasks) = monitored::Typed::<L>::start(protocol, &params, seed);
-        let facts = Facts {
+        let facts = LessonInfo {
             about: L::ABOUT,
             specs: L::PARAMS,
             all_roles: L::ROLES,
@@ -124,7 +124,7 @@ impl<L: Taught> Run<L> {
     pub(crate) fn watched(&self) -> (&World<L::P>, &[Watch<L::P>]) {
         let typed = (&*self.any.state.world as &dyn Any).downcast_ref::<monitored::Typed<L>>();
         let typed = typed.expect("a run has the state of its own lesson");
-        (&typed.world, &typed.watches[..typed.course.properties])
+        (&typed.world, &typed.watches[..typed.shared.properties])
     }
 }
 
@@ -150,7 +150,7 @@ impl<L: Taught> Session for Run<L> {
     fn link(&self) -> Result<String, LinkError> {
         match self.appendix.is_empty() {
             true => self.any.link(),
-            false => self.any.shared().written_with(&self.appendix),
+            false => self.any.shared().to_link_with(&self.appendix),
         }
     }
 

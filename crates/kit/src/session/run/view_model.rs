@@ -7,13 +7,13 @@ use crate::scene::{Fact, Form, Glance, Piece, Scene, SceneLink, SceneNode, Site,
 use crate::session::api::session::Session;
 use crate::session::view::fault_labels::short;
 use crate::session::world::monitored::Passage;
-use crate::session::world::trace::{Head, Plain};
+use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, MessageId, Micros, NodeId, RecordId};
 
 /// The most records that are looked through for a card or a strip, the latest first.
 pub(super) const RECORDS_MAX: u32 = 4_000;
-/// Of more messages than this none has words, unless a card concerns it.
+/// With more messages than this, only those that a card points at are labelled.
 const CAPSULES_MAX: usize = 64;
 
 impl AnyRun {
@@ -22,11 +22,11 @@ impl AnyRun {
         let mut all: Vec<Passage> = Vec::new();
         let mut add = |passage: Passage| {
             // They come nearly in order.
-            let place = all.iter().rposition(|other| other.sent < passage.sent);
-            all.insert(place.map_or(0, |place| place + 1), passage);
+            let position = all.iter().rposition(|other| other.sent < passage.sent);
+            all.insert(position.map_or(0, |position| position + 1), passage);
         };
         for record in self.trace().range(first, self.state.at.records) {
-            if let (Plain::Ended { message: id, from, to, lost }, Some(sent)) = (record.what, record.cause) {
+            if let (AnyEvent::MessageEnd { message: id, from, to, lost }, Some(sent)) = (record.what, record.cause) {
                 let ending = lost.map_or(Ending::Arrived, |(ppm, reason)| Ending::Lost(ppm, reason));
                 add(Passage {
                     sent,
@@ -59,16 +59,16 @@ impl AnyRun {
         };
 
         let flights = world.flights();
-        let is_few = scene.messages.len() <= CAPSULES_MAX;
+        let labels_all = scene.messages.len() <= CAPSULES_MAX;
         let trail = |id| card.iter().flat_map(|card| &card.trails).find(|trail| trail.id == id);
         let (mut capsules, mut periodic) = (Vec::new(), Vec::new());
         for id in scene.messages.iter().map(|message| message.id) {
             let sent = match flights.binary_search_by_key(&id, |flight| flight.id) {
-                Ok(place) => Some(flights[place].sent),
-                Err(_) if is_few || trail(id).is_some() => self.sending_of_lost(id),
+                Ok(position) => Some(flights[position].sent),
+                Err(_) if labels_all || trail(id).is_some() => self.sending_of_lost(id),
                 Err(_) => None,
             };
-            let own = || self.trace().capsule(sent.filter(|_| is_few)?, lang);
+            let own = || self.trace().capsule(sent.filter(|_| labels_all)?, lang);
             capsules.push(trail(id).map_or_else(own, |trail| trail.capsule.clone()));
             periodic.extend(sent.filter(|sent| self.is_periodic(*sent, id)).map(|_| id));
         }
@@ -103,10 +103,13 @@ impl AnyRun {
 
     fn sending_of_lost(&self, id: MessageId) -> Option<RecordId> {
         let records = self.trace().range(0, self.state.at.records).rev();
-        let is_it = |record: &Head| matches!(record.what, Plain::Ended { message, .. } if message == id);
-        records.take(RECORDS_MAX as usize).find(is_it)?.cause
+        let is_its_end =
+            |record: &AnyRecord| matches!(record.what, AnyEvent::MessageEnd { message, .. } if message == id);
+        records.take(RECORDS_MAX as usize).find(is_its_end)?.cause
     }
 
+    /// What the story's card with this index highlights, from the events since the previous card: its pins, and the
+    /// paths (trails) of the messages that they point at. A card without pins highlights the last step.
     pub(in crate::session) fn card(&self, index: usize, lang: Lang) -> Card {
         let (at, trace) = (&self.state.at, self.trace());
         let before = at.story.iter().take(index).flatten().next_back();
@@ -133,7 +136,7 @@ impl AnyRun {
         if card.pins.is_empty() && is_reached {
             // The first record of a step is what set it off.
             let event = records.take_while(|record| record.step + 1 == at.steps);
-            let ended = event.clone().filter(|record| matches!(record.what, Plain::Ended { .. }));
+            let ended = event.clone().filter(|record| matches!(record.what, AnyEvent::MessageEnd { .. }));
             followed.extend(ended.filter_map(|record| record.cause).take(2));
             card.actor = event.last().and_then(|record| record.node);
         }
@@ -181,46 +184,50 @@ impl AnyRun {
         Some(end - self.trace().head(passage.sent)?.at)
     }
 
-    /// The sides of the partition on a stage, if its servers are parted. A client that no cut touches is drawn on one side
-    /// all the same, so it gets a sign.
+    /// The sides of the partition, if the servers are split and a dividing line should be drawn. A client that reaches
+    /// all sides must still be drawn on one, so it gets a label that says so.
     pub(super) fn partition(&self, scene: &mut Scene, servers: &[NodeId], lang: Lang) -> Option<Partition> {
         let sides = sides(scene, servers, &|from, to| self.state.world.network().cut(from, to).is_some())?;
-        // A dark site says more than a rift round it.
+        // A site that has failed as a whole is drawn dark, and needs no dividing line.
         let sites = self.state.world.sites(lang);
         if sides.iter().filter(|side| !Site::is_dark(&sites, side[0])).count() < 2 {
             return None;
         }
         let connected = groups(scene, servers);
-        let parts = |nodes: &[NodeId]| connected.iter().filter(|group| nodes.contains(&group[0])).count();
+        let component_count = |nodes: &[NodeId]| connected.iter().filter(|group| nodes.contains(&group[0])).count();
         // A verdict is about nodes that reach one another.
         let side = |nodes: Vec<NodeId>| Side {
-            verdict: self.state.world.side(&nodes, lang).filter(|_| parts(&nodes) == 1),
+            verdict: self.state.world.side(&nodes, lang).filter(|_| component_count(&nodes) == 1),
             nodes,
         };
-        // Where each side hangs on one link, the marks of those cuts say more than a rift through other nodes' links.
+        // If only a few single links were cut, marks on those links are clearer than a dividing line.
         let is_cut =
             |link: &&SceneLink| link.cut_ab && link.cut_ba && servers.contains(&link.a) && servers.contains(&link.b);
         let script = self.branch().script.before(self.state.at.steps).0;
         let mut since_heal = script.iter().rev().take_while(|entry| entry.input != Input::HealAll);
-        let is_meant = since_heal.any(|entry| matches!(entry.input, Input::Partition(_)));
-        if !is_meant && scene.links.iter().filter(is_cut).count() < sides.iter().map(|side| parts(side)).sum() {
+        let is_explicit_partition = since_heal.any(|entry| matches!(entry.input, Input::Partition(_)));
+        if !is_explicit_partition
+            && scene.links.iter().filter(is_cut).count() < sides.iter().map(|side| component_count(side)).sum()
+        {
             return None;
         }
-        let is_free = |id: NodeId| {
+        let reaches_all_sides = |id: NodeId| {
             let mut own = scene.links.iter().filter(|link| link.a == id || link.b == id);
             !servers.contains(&id)
                 && sides.iter().all(|side| !side.contains(&id))
                 && own.all(|it| !it.cut_ab && !it.cut_ba)
         };
-        let sign = if sides.len() > 2 {
+        let label = if sides.len() > 2 {
             lang.pick("all sides", "各侧都通")
         } else {
             lang.pick("both sides", "两侧都通")
         };
-        for node in
-            scene.nodes.iter_mut().filter(|node| is_free(node.id) && node.signs.is_empty() && node.vital == Vital::Up)
+        for node in scene
+            .nodes
+            .iter_mut()
+            .filter(|node| reaches_all_sides(node.id) && node.signs.is_empty() && node.vital == Vital::Up)
         {
-            node.signs.push(sign.to_owned());
+            node.signs.push(label.to_owned());
         }
         Some(Partition::new(sides.into_iter().map(side).collect()))
     }
@@ -231,7 +238,7 @@ impl AnyRun {
     }
 }
 
-/// The facts of a lesson that gives none: what its glance shows, without labels.
+/// For a lesson that declares no facts: unlabelled ones, made from the node's summary (`Glance`).
 fn facts_of(glance: &Glance) -> Vec<Fact> {
     let mut line = Vec::new();
     if !glance.badge.is_empty() {

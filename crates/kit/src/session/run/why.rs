@@ -2,33 +2,36 @@
 //!
 //! A record names one cause, and that of a timeout is the handler that armed it. A reader asks why nothing came in time,
 //! so the chain also gets what went missing while the timer ran.
+//!
+//! For example, a client's timeout is traced to its lost request or reply (`lost_effects`), and a follower's election
+//! timeout to the crash of the leader whose heartbeat last reset it (`cause_of_silence`).
 
 use super::any_run::AnyRun;
 use crate::session::api::views::{EventKind, EventRow};
-use crate::session::world::trace::{Head, Plain, Trace};
+use crate::session::world::trace::{AnyEvent, AnyRecord, Trace};
 use engine::i18n::Lang;
 use engine::sim::{Input, MessageFault, Micros, NodeFault, RecordId};
 
 /// The longest chain of causes that *Why?* shows, counting repeated events once.
 const WHY_MAX: usize = 40;
-/// Losses are looked for among so many records before the event.
+/// How many records before the event are searched for losses.
 const RECORDS_MAX: u32 = 20_000;
-/// They are looked for behind so many timers, the latest first.
+/// How many timers in the chain are examined, the latest first.
 const TIMERS_MAX: usize = 32;
-/// A timeout repeats itself at most so often.
+/// A timer that rearms itself more often than this in a row is periodic, and not a timeout.
 const ROUNDS_MAX: usize = 8;
-/// A chain tells of so many losses.
+/// The most losses that are added to a chain.
 const LOSSES_MAX: usize = 3;
-/// So many of the latest faults that keep messages waiting are considered.
+/// How many of the latest stalls are considered: faults that keep messages waiting, and their repairs.
 const STALLS_MAX: usize = 64;
 
 /// Something that a timer waited for in vain.
 struct Loss {
-    /// The last record of its way.
+    /// The last record in its chain of messages and timers.
     end: RecordId,
     /// The fault that stopped it, unless that was chance.
     fault: Option<RecordId>,
-    /// The way is told from after this record.
+    /// Only the part of that chain after this record is shown.
     since: RecordId,
 }
 
@@ -41,17 +44,17 @@ impl AnyRun {
             add(&mut found, &record);
         }
         for loss in self.losses(id, lang) {
-            loss.tell(trace, id, &mut found);
+            loss.add_to_chain(trace, id, &mut found);
         }
         let records = found.into_iter().rev().filter_map(|id| trace.head(id));
         let mut rows: Vec<EventRow> = records.map(|record| self.row(&record, lang)).collect();
         let mut different = 0;
-        let is_over = |pair: &[EventRow]| {
+        let reaches_limit = |pair: &[EventRow]| {
             different += usize::from(pair[0].words != pair[1].words);
             different == WHY_MAX
         };
-        let left_out = rows.windows(2).rposition(is_over);
-        rows.split_off(left_out.map_or(0, |place| place + 1))
+        let left_out = rows.windows(2).rposition(reaches_limit);
+        rows.split_off(left_out.map_or(0, |index| index + 1))
     }
 
     /// The losses behind the timers among a record's causes: one for each fault, the nearest to the record first.
@@ -59,21 +62,21 @@ impl AnyRun {
         let trace = &*self.branch().trace;
         let oldest = id.0.saturating_sub(RECORDS_MAX);
         let stalls = trace.range(oldest, id.0).rev().filter(is_stall_or_cure);
-        let stalls: Vec<Head> = stalls.take(STALLS_MAX).collect();
+        let stalls: Vec<AnyRecord> = stalls.take(STALLS_MAX).collect();
         // A timer that was fired by hand waited for nothing.
-        let ran_out = |record: &Head| record.kind == EventKind::Timer && record.blame.is_none();
+        let ran_out = |record: &AnyRecord| record.kind == EventKind::Timer && record.blame.is_none();
         let waits = ancestry(trace, id).filter(ran_out).take(TIMERS_MAX);
         let waits = waits.filter_map(|fired| {
             let armed = trace.head(fired.cause.filter(|armed| armed.0 >= oldest)?)?;
-            let is_again = self.row(&armed, lang).words == self.row(&fired, lang).words;
-            let mut losses = Vec::from_iter(silence(trace, &armed, &fired, oldest));
-            losses.extend(unanswered(trace, &armed, &fired, &stalls));
-            Some((is_again, losses))
+            let rearmed_itself = self.row(&armed, lang).words == self.row(&fired, lang).words;
+            let mut losses = Vec::from_iter(cause_of_silence(trace, &armed, &fired, oldest));
+            losses.extend(lost_effects(trace, &armed, &fired, &stalls));
+            Some((rearmed_itself, losses))
         });
         let mut waits: Vec<(bool, Vec<Loss>)> = waits.collect();
         let mut all: Vec<Loss> = Vec::new();
         for rounds in waits.chunk_by_mut(|one, other| one.0 && other.0) {
-            // A timer that arms itself is a beat and no timeout if it runs out also when nothing is lost, or very often.
+            // Skip periodic timers: those that rearm themselves very often, or also fire when nothing is lost.
             if rounds.len() > ROUNDS_MAX || rounds.iter().any(|(_, losses)| losses.is_empty()) {
                 continue;
             }
@@ -89,7 +92,7 @@ impl AnyRun {
 
 impl Loss {
     /// Adds its fault and its way to the causes of `event`, with what the nodes on that way noted.
-    fn tell(&self, trace: &dyn Trace, event: RecordId, found: &mut Vec<RecordId>) {
+    fn add_to_chain(&self, trace: &dyn Trace, event: RecordId, found: &mut Vec<RecordId>) {
         if let Some(fault) = self.fault {
             insert(found, fault);
         }
@@ -106,12 +109,12 @@ impl Loss {
 }
 
 /// A record, its cause, and so on.
-fn ancestry(trace: &dyn Trace, id: RecordId) -> impl Iterator<Item = Head<'_>> {
+fn ancestry(trace: &dyn Trace, id: RecordId) -> impl Iterator<Item = AnyRecord<'_>> {
     core::iter::successors(trace.head(id), |record| trace.head(record.cause?))
 }
 
 /// Adds a record and its fault. A fault needs no explanation: it is listed, but its causes are not followed.
-fn add(found: &mut Vec<RecordId>, record: &Head) {
+fn add(found: &mut Vec<RecordId>, record: &AnyRecord) {
     for id in [Some(record.id), record.blame].into_iter().flatten() {
         insert(found, id);
     }
@@ -119,41 +122,42 @@ fn add(found: &mut Vec<RecordId>, record: &Head) {
 
 /// The latest comes first, so that causes, which are older, are put at the end.
 fn insert(found: &mut Vec<RecordId>, id: RecordId) {
-    let place = found.partition_point(|known| *known > id);
-    if found.get(place) != Some(&id) {
-        found.insert(place, id);
+    let index = found.partition_point(|known| *known > id);
+    if found.get(index) != Some(&id) {
+        found.insert(index, id);
     }
 }
 
-/// What the handler that `armed` a timer set going, and was lost, kept waiting or cut short by a crash when it `fired`.
-fn unanswered(trace: &dyn Trace, armed: &Head, fired: &Head, stalls: &[Head]) -> Vec<Loss> {
+/// Follows the messages and timers that descend from the handler that `armed` a timer. Returns those that were lost,
+/// stalled or ended by a crash before the timer `fired`.
+fn lost_effects(trace: &dyn Trace, armed: &AnyRecord, fired: &AnyRecord, stalls: &[AnyRecord]) -> Vec<Loss> {
     let since = armed.id;
-    // In order, each with whether a message, an end of its way or a timer has followed from it.
-    let mut offspring = vec![(since, true)];
+    // The descendants in order, each with whether it has a descendant itself.
+    let mut descendants = vec![(since, true)];
     let mut losses = Vec::new();
     let mut crashes = Vec::new();
     for record in trace.range(since.0 + 1, fired.id.0) {
         if is_crash(&record) {
             crashes.push(record);
         }
-        let parent = offspring.binary_search_by_key(&record.cause, |(id, _)| Some(*id));
+        let parent = descendants.binary_search_by_key(&record.cause, |(id, _)| Some(*id));
         let goes_on = matches!(record.kind, EventKind::Message | EventKind::Timer);
         // What the node's other timers set going is not what this one waits for.
         let is_own_timer = record.kind == EventKind::Timer && record.node == fired.node;
         let Some(parent) = parent.ok().filter(|_| goes_on && !is_own_timer) else {
             continue;
         };
-        offspring[parent].1 = true;
+        descendants[parent].1 = true;
         let (end, fault) = (record.id, record.blame);
         match record.what {
-            Plain::Ended { lost: Some(_), .. } => losses.push(Loss { end, fault, since }),
-            _ => offspring.push((end, false)),
+            AnyEvent::MessageEnd { lost: Some(_), .. } => losses.push(Loss { end, fault, since }),
+            _ => descendants.push((end, false)),
         }
     }
-    let ends = offspring.iter().filter(|(_, has_led_on)| !has_led_on);
-    for end in ends.filter_map(|(id, _)| trace.head(*id)) {
+    let leaves = descendants.iter().filter(|(_, has_child)| !has_child);
+    for end in leaves.filter_map(|(id, _)| trace.head(*id)) {
         let fault = match end.what {
-            Plain::Sent => stall(trace, &end, fired, stalls),
+            AnyEvent::Sent => stall(trace, &end, fired, stalls),
             _ => crashes.iter().find(|crash| crash.id > end.id && crash.node == end.node).map(|crash| crash.id),
         };
         let end = end.id;
@@ -163,8 +167,8 @@ fn unanswered(trace: &dyn Trace, armed: &Head, fired: &Head, stalls: &[Head]) ->
 }
 
 /// Why nothing more came from the node whose message armed a timer: its crash, or the first loss.
-fn silence(trace: &dyn Trace, armed: &Head, fired: &Head, oldest: u32) -> Option<Loss> {
-    let Plain::Ended { from, to, .. } = armed.what else {
+fn cause_of_silence(trace: &dyn Trace, armed: &AnyRecord, fired: &AnyRecord, oldest: u32) -> Option<Loss> {
+    let AnyEvent::MessageEnd { from, to, .. } = armed.what else {
         return None;
     };
     let mut first = None;
@@ -172,7 +176,7 @@ fn silence(trace: &dyn Trace, armed: &Head, fired: &Head, oldest: u32) -> Option
     for record in trace.range(armed.cause?.0.max(oldest), fired.id.0) {
         let (end, mut fault) = (record.id, record.blame);
         match record.what {
-            Plain::Ended { from: a, to: b, lost, .. } if (a, b) == (from, to) && end > armed.id => {
+            AnyEvent::MessageEnd { from: a, to: b, lost, .. } if (a, b) == (from, to) && end > armed.id => {
                 // One that arrived broke the silence.
                 lost?;
             }
@@ -186,28 +190,28 @@ fn silence(trace: &dyn Trace, armed: &Head, fired: &Head, oldest: u32) -> Option
 }
 
 /// The fault that kept a message on its way until a timer `fired`: one that struck the message, or its receiver.
-fn stall(trace: &dyn Trace, sent: &Head, fired: &Head, stalls: &[Head]) -> Option<RecordId> {
+fn stall(trace: &dyn Trace, sent: &AnyRecord, fired: &AnyRecord, stalls: &[AnyRecord]) -> Option<RecordId> {
     let (message, to) = trace.sent(sent.id)?;
     let mut before = stalls.iter().filter(|fault| fault.id < fired.id);
     let latest = before.find(|fault| match fault.what {
-        Plain::Input(Input::Message(struck, _)) => *struck == message,
+        AnyEvent::Input(Input::Message(struck, _)) => *struck == message,
         _ => fault.node == Some(to),
     })?;
     let is_cure =
-        matches!(latest.what, Plain::Input(Input::Node(_, NodeFault::Resume | NodeFault::Slow(Micros::ZERO))));
+        matches!(latest.what, AnyEvent::Input(Input::Node(_, NodeFault::Resume | NodeFault::Slow(Micros::ZERO))));
     (!is_cure).then_some(latest.id)
 }
 
-fn is_stall_or_cure(record: &Head) -> bool {
+fn is_stall_or_cure(record: &AnyRecord) -> bool {
     matches!(
         record.what,
-        Plain::Input(
+        AnyEvent::Input(
             Input::Message(_, MessageFault::Hold | MessageFault::Delay(_))
                 | Input::Node(_, NodeFault::Pause | NodeFault::Resume | NodeFault::Slow(_))
         )
     )
 }
 
-fn is_crash(record: &Head) -> bool {
-    matches!(record.what, Plain::Torn | Plain::Input(Input::Node(_, NodeFault::Crash)))
+fn is_crash(record: &AnyRecord) -> bool {
+    matches!(record.what, AnyEvent::TornWrite | AnyEvent::Input(Input::Node(_, NodeFault::Crash)))
 }

@@ -1,6 +1,6 @@
-//! Every run of a lesson that budgets allow, nearest first, until a property breaks.
+//! Model checking for a lesson: a breadth-first search of every run within the budgets, until a property is violated.
 
-use super::moment::{Searched, Typed, requests};
+use super::moment::{LessonSpec, Typed, requests};
 use super::start::Start;
 use crate::session::api::limits::LinkError;
 use crate::session::lesson::params::{ParamError, Params};
@@ -19,7 +19,7 @@ use std::sync::Arc;
 pub struct ExploreAsk {
     /// The seed of the run.
     pub seed: u64,
-    /// How often things may happen.
+    /// How many faults, requests and other events of each kind a run may have.
     pub budgets: Budgets,
     /// How far to search.
     pub bounds: Bounds,
@@ -58,74 +58,76 @@ pub struct ExploreFind {
 }
 
 /// Explores the states that a lesson's world can reach once its nodes have started: see [`engine::explore::Worlds`].
-/// `look` is called with the progress of the search, and may stop it.
+/// `on_progress` is called with the progress of the search, and may stop it.
 pub fn explore<L: Taught>(
     params: &Params,
-    ask: &ExploreAsk,
-    look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+    settings: &ExploreAsk,
+    on_progress: &mut dyn FnMut(&Progress) -> Option<Stopped>,
 ) -> Result<ExploreOutcome, ParamError> {
-    let start = Start::new(Searched::of::<L>(), params, ask.seed, true)?;
-    Ok(start.moment.explore(&start, ask, look))
+    let start = Start::new(LessonSpec::of::<L>(), params, settings.seed, true)?;
+    Ok(start.moment.explore(&start, settings, on_progress))
 }
 
 /// Explores the states reachable from the moment at which a run was shared, given as the value of `run=`.
 pub fn explore_link<L: Taught>(
     link: &str,
-    ask: &ExploreAsk,
-    look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+    settings: &ExploreAsk,
+    on_progress: &mut dyn FnMut(&Progress) -> Option<Stopped>,
 ) -> Result<ExploreOutcome, LinkError> {
     let start = Start::of_link::<L>(link)?;
-    Ok(start.moment.explore(&start, ask, look))
+    Ok(start.moment.explore(&start, settings, on_progress))
 }
 
 /// The same as [`explore`], with parts of the search done by `fan`, which may do several at once.
 pub fn explore_on<L: Taught>(
     params: &Params,
-    ask: &ExploreAsk,
-    look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+    settings: &ExploreAsk,
+    on_progress: &mut dyn FnMut(&Progress) -> Option<Stopped>,
     fan: FanOut<'_>,
 ) -> Result<ExploreOutcome, ParamError> {
-    let start = Start::new(Searched::of::<L>(), params, ask.seed, true)?;
-    let (params, servers) = (&start.params, failing(&start));
+    let start = Start::new(LessonSpec::of::<L>(), params, settings.seed, true)?;
+    let (params, servers) = (&start.params, fallible_nodes(&start));
     let unclaimed = Arc::default();
     // Threads cannot share a start's monitors, so each part builds its own start.
-    let begin =
-        || worlds(&Typed::<L>::begin(params, ask.seed, true), servers.clone(), ask).marking(Arc::clone(&unclaimed));
+    let begin = || {
+        worlds(&Typed::<L>::begin(params, settings.seed, true), servers.clone(), settings)
+            .marking(Arc::clone(&unclaimed))
+    };
     let worlds = begin();
-    let mut search = Search::new(&worlds, ask.bounds);
+    let mut search = Search::new(&worlds, settings.bounds);
     let expand = |known: &Known<'_>, states: Range<u32>| -> Expanded {
         let worlds = begin();
-        let mut walker = Walker::new(&worlds, &ask.bounds);
+        let mut walker = Walker::new(&worlds, &settings.bounds);
         states.map(|state| walker.expand(known, state)).collect()
     };
-    let stopped = search.run_on(fan, &expand, look);
+    let stopped = search.run_on(fan, &expand, on_progress);
     Ok(outcome(&start, &worlds, &search, stopped))
 }
 
-/// See [`super::moment::Moment::explore`].
+/// Explores the states that are reachable from `moment`, on one thread.
 pub(super) fn from<L: Taught>(
     moment: &Typed<L>,
     start: &Start,
-    ask: &ExploreAsk,
-    look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+    settings: &ExploreAsk,
+    on_progress: &mut dyn FnMut(&Progress) -> Option<Stopped>,
 ) -> ExploreOutcome {
-    let worlds = worlds(moment, failing(start), ask);
-    let mut search = Search::new(&worlds, ask.bounds);
-    let stopped = search.run(look);
+    let worlds = worlds(moment, fallible_nodes(start), settings);
+    let mut search = Search::new(&worlds, settings.bounds);
+    let stopped = search.run(on_progress);
     outcome(start, &worlds, &search, stopped)
 }
 
-fn failing(start: &Start) -> Vec<NodeId> {
+fn fallible_nodes(start: &Start) -> Vec<NodeId> {
     start.ids().filter(|id| start.fails(*id)).collect()
 }
 
 /// The model of the states reachable from a moment, in which these nodes can crash.
-fn worlds<L: Taught>(Typed(moment): &Typed<L>, servers: Vec<NodeId>, ask: &ExploreAsk) -> Worlds<'static, L::P> {
-    let only = ask.property.as_deref();
+fn worlds<L: Taught>(Typed(moment): &Typed<L>, servers: Vec<NodeId>, settings: &ExploreAsk) -> Worlds<'static, L::P> {
+    let only = settings.property.as_deref();
     let first = Situation {
         world: moment.world.clone(),
         watches: moment.chosen(&|watch| only.is_none_or(|id| id == watch.id) && !watch.is_settled()),
-        left: ask.budgets,
+        left: settings.budgets,
     };
     let offers = Offers {
         servers,
@@ -153,13 +155,13 @@ fn outcome<P: Protocol>(
     stopped: Stopped,
 ) -> ExploreOutcome {
     let (mut properties, mut unclaimed) = (Vec::new(), Vec::new());
-    for (place, property) in search.properties().iter().enumerate() {
-        let find = search.found(place).map(|found| {
+    for (index, property) in search.properties().iter().enumerate() {
+        let find = search.found(index).map(|found| {
             let (end, acts) = worlds.replay(&found.path);
             let reached = (end.world.steps(), end.world.now());
-            find(start, found.path.len(), &acts, reached, &end.watches[place].verdict)
+            find(start, found.path.len(), &acts, reached, &end.watches[index].verdict)
         });
-        unclaimed.extend(worlds.was_unclaimed(place).then_some(property.id));
+        unclaimed.extend(worlds.was_unclaimed(index).then_some(property.id));
         properties.push((property.id, property.kind, find));
     }
     ExploreOutcome { stopped, progress: search.progress(), properties, unclaimed }

@@ -9,7 +9,7 @@
 
 use super::explore::ExploreAsk;
 use super::parallel::{Cleared, Scouted};
-use super::shrink::{Small, shrink};
+use super::shrink::{Shrunk, shrink};
 use super::start::Start;
 use crate::session::api::limits::LinkError;
 use crate::session::lesson::declarations::Breakage;
@@ -94,8 +94,8 @@ pub struct HuntReport {
 
 /// What a failure search found: a violation, with the shrunk script that leads to it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct HuntFind {
-    /// The property.
     pub property: String,
     /// The violation in words.
     pub why: Text,
@@ -113,46 +113,46 @@ pub struct HuntFind {
     pub smallest: Option<(u32, u32, String)>,
 }
 
-/// The failure search: looks for a violation from the moment at which a run was shared. `look` receives the
+/// The failure search: looks for a violation from the moment at which a run was shared. `on_progress` receives the
 /// progress, and can stop the search.
 pub fn hunt<L: Taught>(
     link: &str,
-    ask: &HuntAsk,
-    look: &mut dyn FnMut(HuntProgress) -> bool,
+    settings: &HuntAsk,
+    on_progress: &mut dyn FnMut(HuntProgress) -> bool,
 ) -> Result<HuntReport, LinkError> {
-    Ok(Hunter::of::<L>(link, ask)?.hunt(Cleared::default(), look))
+    Ok(Hunter::of::<L>(link, settings)?.hunt(Cleared::default(), on_progress))
 }
 
 /// A failure search that has yet to begin. Several of them can share its random runs: see
 /// [`crate::session::Scouting`].
 pub struct Hunter<'a> {
     start: Start,
-    ask: &'a HuntAsk,
+    settings: &'a HuntAsk,
     passed_over: Vec<String>,
     /// Whether any property is left to check.
-    is_watched: bool,
+    has_properties: bool,
     /// Whether each random run is one of its own, whose number is its seed, instead of a continuation of `start`.
-    is_afresh: bool,
+    uses_new_runs: bool,
 }
 
 impl<'a> Hunter<'a> {
     /// The hunt from the moment at which a run was shared.
-    pub fn of<L: Taught>(link: &str, ask: &'a HuntAsk) -> Result<Self, LinkError> {
-        Start::of_link::<L>(link).map(|start| Self::new(start, ask))
+    pub fn of<L: Taught>(link: &str, settings: &'a HuntAsk) -> Result<Self, LinkError> {
+        Start::of_link::<L>(link).map(|start| Self::new(start, settings))
     }
 
-    fn new(mut start: Start, ask: &'a HuntAsk) -> Self {
-        let (mut passed_over, mut is_watched) = (Vec::new(), false);
+    fn new(mut start: Start, settings: &'a HuntAsk) -> Self {
+        let (mut passed_over, mut has_properties) = (Vec::new(), false);
         start.moment = start.moment.with(&mut |id, kind, verdict| {
             // A *sometimes* cannot be violated.
-            let is_asked = kind != Kind::Sometimes && ask.property.as_ref().is_none_or(|asked| asked == id);
+            let is_selected = kind != Kind::Sometimes && settings.property.as_ref().is_none_or(|asked| asked == id);
             // A property that is violated already would be reported at once.
             let is_broken = matches!(verdict, Verdict::Violated(..));
-            passed_over.extend((is_asked && is_broken).then(|| id.to_owned()));
-            is_watched |= is_asked && !is_broken;
-            is_asked && !is_broken
+            passed_over.extend((is_selected && is_broken).then(|| id.to_owned()));
+            has_properties |= is_selected && !is_broken;
+            is_selected && !is_broken
         });
-        Self { start, ask, passed_over, is_watched, is_afresh: false }
+        Self { start, settings, passed_over, has_properties, uses_new_runs: false }
     }
 
     /// The hunt for this variant of the lesson, in new runs with the settings that are known to break it. Its runs are
@@ -164,42 +164,42 @@ impl<'a> Hunter<'a> {
         let lesson = self.start.lesson;
         let params = Params::defaults(lesson.params).with_each(lesson.params, variant.params);
         let start = params.and_then(|params| Start::new(lesson, &params, 0, true));
-        Self { is_afresh: true, ..Self::new(start.expect("a variant has its lesson's settings"), self.ask) }
+        Self { uses_new_runs: true, ..Self::new(start.expect("a variant has its lesson's settings"), self.settings) }
     }
 
     /// Where the random run with this number begins.
     fn start_of(&self, run: u32) -> Start {
         let Start { lesson, params, .. } = &self.start;
-        if !self.is_afresh {
+        if !self.uses_new_runs {
             return self.start.clone();
         }
         let start = Start::new(lesson, params, run.into(), false);
-        Self::new(start.expect("they were checked"), self.ask).start
+        Self::new(start.expect("they were checked"), self.settings).start
     }
 
     fn attempt(&self, run: u32) -> (Start, Attempt, u32) {
         let start = self.start_of(run);
-        let attempt = start.attempt_plan(&start.plan(u64::from(run), &self.ask.disk_faults));
+        let attempt = start.attempt_plan(&start.plan(u64::from(run), &self.settings.disk_faults));
         let steps = attempt.steps - start.moment.steps();
         (start, attempt, steps)
     }
 
     fn is_broken_already(&self) -> bool {
-        !self.is_watched && !self.passed_over.is_empty()
+        !self.has_properties && !self.passed_over.is_empty()
     }
 
-    /// Makes the random run with this number, and shrinks nothing.
+    /// Tries only the random run with this number, without shrinking, for a worker of a parallel search.
     pub fn scout(&self, run: u32) -> Scouted {
         let (_, attempt, steps) = self.attempt(run);
         let is_clear = attempt.broke.is_none() && !self.is_broken_already();
         Scouted { run, steps: is_clear.then_some(steps) }
     }
 
-    /// Hunts, and skips the first runs, which scouts have cleared. The report is that of a hunt that made them itself.
-    pub fn hunt(&self, cleared: Cleared, look: &mut dyn FnMut(HuntProgress) -> bool) -> HuntReport {
+    /// Runs the search, skipping the first runs, which parallel workers have `cleared`. The report still counts them.
+    pub fn hunt(&self, cleared: Cleared, on_progress: &mut dyn FnMut(HuntProgress) -> bool) -> HuntReport {
         let mut hunt = FailureSearch {
             hunter: self,
-            look,
+            on_progress,
             runs: cleared.runs,
             steps: cleared.steps,
             states: 0,
@@ -211,7 +211,7 @@ impl<'a> Hunter<'a> {
 
 struct FailureSearch<'a> {
     hunter: &'a Hunter<'a>,
-    look: &'a mut dyn FnMut(HuntProgress) -> bool,
+    on_progress: &'a mut dyn FnMut(HuntProgress) -> bool,
     runs: u32,
     steps: u64,
     states: u64,
@@ -223,9 +223,9 @@ impl FailureSearch<'_> {
         let end = if self.hunter.is_broken_already() {
             HuntEnd::BrokenAlready
         } else {
-            let mut found = self.random();
+            let mut found = self.search_randomly();
             if found.is_none() && self.stopped != HuntStop::Time {
-                found = self.every();
+                found = self.search_exhaustively();
             }
             found.map_or(HuntEnd::Nothing, |find| HuntEnd::Found(Box::new(find)))
         };
@@ -240,9 +240,9 @@ impl FailureSearch<'_> {
     }
 
     /// Runs random schedules of faults.
-    fn random(&mut self) -> Option<HuntFind> {
-        while self.runs < self.hunter.ask.runs_max {
-            if !(self.look)(HuntProgress::Random(self.runs, self.steps)) {
+    fn search_randomly(&mut self) -> Option<HuntFind> {
+        while self.runs < self.hunter.settings.runs_max {
+            if !(self.on_progress)(HuntProgress::Random(self.runs, self.steps)) {
                 self.stopped = HuntStop::Time;
                 return None;
             }
@@ -250,7 +250,7 @@ impl FailureSearch<'_> {
             self.runs += 1;
             self.steps += u64::from(steps);
             if let Some(broke) = attempt.broke.clone()
-                && let Some(find) = self.made_small(&start, attempt, broke)
+                && let Some(find) = self.shrink_violation(&start, attempt, broke)
             {
                 return Some(find);
             }
@@ -259,21 +259,22 @@ impl FailureSearch<'_> {
     }
 
     /// The violation with its shrunk script; `None` when it is an *eventually* and a fault still persists.
-    fn made_small(&mut self, start: &Start, attempt: Attempt, broke: Broken) -> Option<HuntFind> {
+    fn shrink_violation(&mut self, start: &Start, attempt: Attempt, broke: Broken) -> Option<HuntFind> {
         let acts_found = count(attempt.acts.len());
-        let here = self.shrunk(start.clone(), &attempt.acts, &broke, false);
-        if here.is_none() && broke.kind == Kind::Eventually {
+        let continuation = self.shrunk(start.clone(), &attempt.acts, &broke, false);
+        if continuation.is_none() && broke.kind == Kind::Eventually {
             return None;
         }
         let whole = self.smallest(start, &attempt.acts, &broke);
-        let (attempt, broke) = match here {
+        let (attempt, broke) = match continuation {
             Some(small) => (small.attempt, small.broke),
             None => (attempt, broke),
         };
         let acts = count(attempt.acts.len());
         let before = count(start.script.len());
         let servers = servers(start);
-        let smallest = whole.filter(|whole| (whole.0, whole.1) < (before + acts, servers));
+        let smallest =
+            whole.filter(|(act_count, server_count, _)| (*act_count, *server_count) < (before + acts, servers));
         Some(HuntFind {
             property: broke.property.to_owned(),
             why: broke.why.clone(),
@@ -285,30 +286,33 @@ impl FailureSearch<'_> {
         })
     }
 
-    /// The same violation from the start of the run, where every act can be removed.
+    /// Shrinks the whole run, including the acts before the search. Returns the numbers of acts and servers, and the
+    /// link.
     fn smallest(&mut self, start: &Start, acts: &[Act], broke: &Broken) -> Option<(u32, u32, String)> {
         let Start { lesson, params, seed, .. } = start;
         let whole = Start::new(lesson, params, *seed, false).ok()?;
         let all: Vec<Act> = start.script.iter().chain(acts).cloned().collect();
         let small = self.shrunk(whole, &all, broke, true)?;
-        let Small { start, attempt, broke } = small;
+        let Shrunk { start, attempt, broke } = small;
         let link = start.shared(&attempt.acts, attempt.steps, broke.at).encode().ok()?;
         Some((count(attempt.acts.len()), servers(&start), link))
     }
 
-    fn shrunk(&mut self, start: Start, acts: &[Act], broke: &Broken, is_whole: bool) -> Option<Small> {
-        let look = &mut self.look;
-        let mut effort =
-            Effort::new(self.hunter.ask.shrink_max, |runs, acts| look(HuntProgress::Shrinking(runs, count(acts))));
+    fn shrunk(&mut self, start: Start, acts: &[Act], broke: &Broken, is_whole: bool) -> Option<Shrunk> {
+        let on_progress = &mut self.on_progress;
+        let mut effort = Effort::new(self.hunter.settings.shrink_max, |runs, acts| {
+            on_progress(HuntProgress::Shrinking(runs, count(acts)))
+        });
         shrink(start, acts, broke, is_whole, &mut effort)
     }
 
     /// Runs the exhaustive search.
-    fn every(&mut self) -> Option<HuntFind> {
-        let ask = ExploreAsk { property: self.hunter.ask.property.clone(), ..self.hunter.ask.explore.clone()? };
-        let look = &mut self.look;
-        let outcome = self.hunter.start.moment.explore(&self.hunter.start, &ask, &mut |progress: &Progress| {
-            let goes_on = look(HuntProgress::Every(progress.distinct, progress.depth));
+    fn search_exhaustively(&mut self) -> Option<HuntFind> {
+        let settings =
+            ExploreAsk { property: self.hunter.settings.property.clone(), ..self.hunter.settings.explore.clone()? };
+        let on_progress = &mut self.on_progress;
+        let outcome = self.hunter.start.moment.explore(&self.hunter.start, &settings, &mut |progress: &Progress| {
+            let goes_on = on_progress(HuntProgress::Every(progress.distinct, progress.depth));
             (!goes_on).then_some(Stopped::Time)
         });
         self.states = outcome.progress.distinct;

@@ -1,7 +1,7 @@
 //! One run of a lesson under a random plan of faults.
 
-use super::moment::Searched;
-use super::shrink::{Small, shrink};
+use super::moment::LessonSpec;
+use super::shrink::{Shrunk, shrink};
 use super::start::Start;
 use crate::session::api::limits::LinkError;
 use crate::session::lesson::params::{ParamError, Params};
@@ -49,10 +49,10 @@ pub fn fuzz<L: Taught>(params: &Params, seed: u64) -> Result<FuzzOutcome, ParamE
 
 /// Like [`fuzz`], with these kinds of disk fault added to the plan.
 pub fn fuzz_disks<L: Taught>(params: &Params, seed: u64, faults: &[DiskFault]) -> Result<FuzzOutcome, ParamError> {
-    Start::new(Searched::of::<L>(), params, seed, false).map(|start| fuzzed(&start, faults))
+    Start::new(LessonSpec::of::<L>(), params, seed, false).map(|start| fuzz_from(&start, faults))
 }
 
-fn fuzzed(start: &Start, faults: &[DiskFault]) -> FuzzOutcome {
+fn fuzz_from(start: &Start, faults: &[DiskFault]) -> FuzzOutcome {
     let seed = start.seed;
     let attempt = start.attempt_plan(&start.plan(seed, faults));
     let broke = attempt.broke.clone();
@@ -88,22 +88,22 @@ pub struct Minimised {
     pub runs: u32,
 }
 
-/// Makes the violation that random faults of `seed` come to as small as it gets within `runs_max`
-/// runs; `None` when they come to none. The disk faults are those of [`fuzz_disks`].
+/// Shrinks the violation that the random faults of `seed` cause, within `runs_max` runs; `None` if they cause none. The
+/// disk faults are those of [`fuzz_disks`].
 pub fn minimise<L: Taught>(
     params: &Params,
     seed: u64,
     faults: &[DiskFault],
     runs_max: u32,
 ) -> Result<Option<Minimised>, ParamError> {
-    let start = Start::new(Searched::of::<L>(), params, seed, false)?;
-    Ok(minimised(start, faults, runs_max))
+    let start = Start::new(LessonSpec::of::<L>(), params, seed, false)?;
+    Ok(minimise_from(start, faults, runs_max))
 }
 
-fn minimised(start: Start, faults: &[DiskFault], runs_max: u32) -> Option<Minimised> {
+fn minimise_from(start: Start, faults: &[DiskFault], runs_max: u32) -> Option<Minimised> {
     let attempt = start.attempt_plan(&start.plan(start.seed, faults));
     let mut effort = Effort::new(runs_max, |_, _| true);
-    let Small { start, attempt, broke } = shrink(start, &attempt.acts, &attempt.broke?, true, &mut effort)?;
+    let Shrunk { start, attempt, broke } = shrink(start, &attempt.acts, &attempt.broke?, true, &mut effort)?;
     Some(Minimised {
         violation: violation(&start, &attempt, broke),
         params: start.params,

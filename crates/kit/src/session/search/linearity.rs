@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 /// The result of checking a run's history.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct Linearity {
     /// Up to when the run was looked at.
     pub until: Micros,
@@ -20,7 +21,6 @@ pub struct Linearity {
     pub unknown: u32,
     /// How many configurations were explored.
     pub explored: u64,
-    /// The verdict.
     pub verdict: LinearVerdict,
 }
 
@@ -42,20 +42,20 @@ pub struct LinearFailure {
     pub stuck: LinearCall,
     /// A valid order of the operations before that answer.
     pub before: Vec<LinearCall>,
-    /// Operations that have no order, whichever of the others are left out.
+    /// A subset of the operations that is not linearizable, whichever of the others are left out.
     pub core: Vec<LinearCall>,
-    /// False when an earlier answer may fail already.
+    /// Whether `stuck` is known to be the first answer that fails.
     pub is_longest: bool,
-    /// False when fewer operations may do.
+    /// Whether `core` is known to be minimal.
     pub is_smallest: bool,
 }
 
 /// One operation.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[allow(missing_docs)]
 pub struct LinearCall {
     /// The requesting client.
     pub client: String,
-    /// The request.
     pub request: String,
     /// The reply, if there was one.
     pub reply: Option<String>,
@@ -84,22 +84,22 @@ pub fn linearity<L: Taught>(link: &str, limit: u64, lang: Lang) -> Result<Linear
     let run = &run.any;
     let trace = run.branch().trace.typed::<L>();
     let judged = L::linearizable(&mut trace.0.range(0, run.state.at.records), limit);
-    of_run(run, &judged.ok_or(Unjudged::NoModel)?, lang)
+    describe(run, &judged.ok_or(Unjudged::NoModel)?, lang)
 }
 
-fn of_run(run: &AnyRun, judged: &Judged, lang: Lang) -> Result<Linearity, Unjudged> {
+fn describe(run: &AnyRun, judged: &Judged, lang: Lang) -> Result<Linearity, Unjudged> {
     if judged.calls.is_empty() {
         // Client requests in this mode might not be reads and writes.
-        let is_asked = !run.history_now(1, lang).is_empty();
-        return Err(if is_asked { Unjudged::NoModel } else { Unjudged::NoCalls });
+        let has_requests = !run.history_now(1, lang).is_empty();
+        return Err(if has_requests { Unjudged::NoModel } else { Unjudged::NoCalls });
     }
-    let told = run.history_now(usize::MAX, lang);
-    let call = |place: &usize| {
-        let record = judged.calls[*place];
-        let found = told.iter().find(|one| u64::from(one.invoked.record.0) == record);
+    let history = run.history_now(usize::MAX, lang);
+    let call = |index: &usize| {
+        let record = judged.calls[*index];
+        let found = history.iter().find(|one| u64::from(one.invoked.record.0) == record);
         found.map(call_of)
     };
-    let calls = |places: &[usize]| places.iter().filter_map(call).collect::<Vec<_>>();
+    let calls = |indexes: &[usize]| indexes.iter().filter_map(call).collect::<Vec<_>>();
     let verdict = match &judged.report.verdict {
         Verdict::Linearizable(order) => LinearVerdict::Yes(calls(order)),
         Verdict::Not(found) => {

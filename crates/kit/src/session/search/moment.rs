@@ -1,4 +1,5 @@
-//! A moment of a run as searches see it. Only this file and `explore` are compiled for each lesson.
+//! Hides a lesson's types from the searches. A `Moment` is a snapshot of a world and its monitors, from which a search
+//! runs continuations. Only this file and `explore` are compiled for each lesson.
 
 use super::explore::{ExploreAsk, ExploreOutcome};
 use super::start::Start;
@@ -15,7 +16,7 @@ use engine::sim::{Input, MessageId, Micros, NodeId, Payload, Random, World, Worl
 use std::rc::Rc;
 
 /// What searches need to know of a lesson: see [`crate::session::Lesson`].
-pub(super) struct Searched {
+pub(super) struct LessonSpec {
     pub about: &'static About,
     pub params: &'static [Param],
     pub roles: &'static [Role],
@@ -30,7 +31,7 @@ pub(super) struct Searched {
     pub begin: fn(&Params, u64, bool) -> Rc<dyn Moment>,
 }
 
-impl Searched {
+impl LessonSpec {
     pub const fn of<L: Taught>() -> &'static Self {
         const {
             &Self {
@@ -56,7 +57,7 @@ pub(super) trait Moment: Origin {
     fn node_count(&self) -> u16;
     fn is_server(&self, id: NodeId) -> bool;
     fn condition(&self, id: NodeId) -> Option<Condition<'_>>;
-    /// The messages that the reader holds.
+    /// The messages that a `Hold` fault keeps in flight.
     fn held(&self) -> Vec<MessageId>;
     fn requests(&self) -> Vec<(NodeId, Payload)>;
     fn lies(&self, id: NodeId) -> Vec<LieChoice>;

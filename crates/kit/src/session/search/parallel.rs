@@ -1,12 +1,13 @@
 //! The parallel search: shares the random runs of a failure search among threads, and finds the same run as one would.
 //!
-//! Each scout makes every nth run and reports it. Reports are counted in the order of the runs, whenever they come.
-//! At the first run that is not clear, or after the last, one thread takes over with [`crate::session::Hunter::hunt`].
+//! Each worker (a *scout*) tries every nth run, and reports whether it is *clear*, that is, free of violations. Reports
+//! are counted in the order of the runs, however they arrive. At the first run that is not clear, or after the last,
+//! one thread takes over with [`crate::session::Hunter::hunt`].
 
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
-/// A batch result of a parallel search: one worker's report of one run.
+/// One worker's report of one run.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Scouted {
     pub(super) run: u32,
@@ -21,7 +22,7 @@ impl Scouted {
     }
 }
 
-/// The seeds passed: the first runs of a failure search, in which nothing was violated.
+/// The first runs of a failure search, in which nothing was violated.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Cleared {
@@ -41,19 +42,19 @@ pub struct Scouting {
 }
 
 impl Scouting {
-    /// For a hunt of so many runs.
+    /// Begins a search of at most `runs_max` runs.
     pub fn new(runs_max: u32) -> Self {
         Self { runs_max, cleared: Cleared::default(), later: VecDeque::new() }
     }
 
     /// Takes a report in.
     pub fn take(&mut self, scouted: Scouted) {
-        let Some(place) = scouted.run.checked_sub(self.cleared.runs) else {
+        let Some(index) = scouted.run.checked_sub(self.cleared.runs) else {
             return;
         };
-        let place = place as usize;
-        self.later.resize(self.later.len().max(place + 1), None);
-        self.later[place] = Some(scouted);
+        let index = index as usize;
+        self.later.resize(self.later.len().max(index + 1), None);
+        self.later[index] = Some(scouted);
         while let Some(Some(Scouted { steps: Some(steps), .. })) = self.later.front().copied() {
             self.later.pop_front();
             self.cleared.runs += 1;

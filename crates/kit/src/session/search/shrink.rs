@@ -1,5 +1,5 @@
-//! Shrinks the failure of a lesson. Beyond what the engine does to a script, it tries fewer nodes, and it holds a broken
-//! variant against the correct protocol.
+//! Shrinks a failing run of a lesson. The engine shrinks the script; this file also tries fewer nodes, and supplies the
+//! correct protocol as a control for a broken variant.
 
 use super::start::Start;
 use crate::session::lesson::params::{ParamKind, VARIANT};
@@ -10,7 +10,7 @@ use engine::internal::shrink::{Case, Effort, Shrinker};
 use engine::sim::{Input, LinkTo, Micros, NodeId, Target};
 
 /// The shrunk failure.
-pub(super) struct Small {
+pub(super) struct Shrunk {
     pub start: Start,
     pub attempt: Attempt,
     pub broke: Broken,
@@ -27,30 +27,30 @@ pub(super) fn shrink(
     broke: &Broken,
     is_whole: bool,
     effort: &mut Effort<'_>,
-) -> Option<Small> {
-    let mut work = Shrinker::new(case(&start, broke.property), acts, broke.at, effort)?;
-    work.leave_out();
+) -> Option<Shrunk> {
+    let mut shrinker = Shrinker::new(case(&start, broke.property), acts, broke.at, effort)?;
+    shrinker.leave_out();
     if is_whole {
-        take_fewer(&mut work, &mut start, "nodes");
-        take_fewer(&mut work, &mut start, "clients");
+        reduce_count(&mut shrinker, &mut start, "nodes");
+        reduce_count(&mut shrinker, &mut start, "clients");
     }
-    work.tidy();
-    let Shrinker { attempt, broke, .. } = work;
-    Some(Small { start, attempt, broke })
+    shrinker.tidy();
+    let Shrinker { attempt, broke, .. } = shrinker;
+    Some(Shrunk { start, attempt, broke })
 }
 
 fn case(start: &Start, property: &'static str) -> Case {
     Case {
         origin: start.moment.clone(),
         from: start.now,
-        control: sound(start).map(|sound| sound.moment as _),
+        control: control_start(start).map(|control_start| control_start.moment as _),
         quiet_for: start.quiet_for(),
         property,
     }
 }
 
 /// The control run's start: the same start with the correct protocol, where this one is a broken variant.
-fn sound(start: &Start) -> Option<Start> {
+fn control_start(start: &Start) -> Option<Start> {
     // Past steps are the variant's own; the correct protocol would have taken others. The control run is
     // possible only where the past holds nothing but the start of the nodes.
     if start.is_correct() || !start.script.is_empty() || start.now > Micros::ZERO {
@@ -65,7 +65,7 @@ fn sound(start: &Start) -> Option<Start> {
 }
 
 /// Tries smaller values of a node-count parameter, smallest first.
-fn take_fewer(work: &mut Shrinker, start: &mut Start, key: &str) {
+fn reduce_count(shrinker: &mut Shrinker, start: &mut Start, key: &str) {
     let specs = start.lesson.params;
     let Some(spec) = specs.iter().find(|spec| spec.key == key) else {
         return;
@@ -79,24 +79,24 @@ fn take_fewer(work: &mut Shrinker, start: &mut Start, key: &str) {
     values.retain(|value| *value < now && (start.lesson.offers)(&start.params, key, *value));
     engine::sim::sort_few(&mut values);
     for value in values {
-        if let Some(smaller) = smaller(work, start, key, value) {
+        if let Some(smaller) = smaller(shrinker, start, key, value) {
             *start = smaller;
-            return work.leave_out();
+            return shrinker.leave_out();
         }
     }
 }
 
 /// The start with this value, if the failure can be moved there.
-fn smaller(work: &mut Shrinker, start: &Start, key: &str, value: i64) -> Option<Start> {
+fn smaller(shrinker: &mut Shrinker, start: &Start, key: &str, value: i64) -> Option<Start> {
     let params = start.params.with(start.lesson.params, key, value).ok()?;
-    let own = start.seed;
-    for seed in core::iter::once(own).chain((0..OTHER_SEEDS).filter(|seed| *seed != own)) {
-        if work.effort.is_spent() {
+    let original_seed = start.seed;
+    for seed in core::iter::once(original_seed).chain((0..OTHER_SEEDS).filter(|seed| *seed != original_seed)) {
+        if shrinker.effort.is_spent() {
             break;
         }
         let other = Start::new(start.lesson, &params, seed, false).ok()?;
-        let acts = Renumber::between(start, &other).acts(&work.acts);
-        if work.moves_to(case(&other, work.broke.property), acts) {
+        let acts = Renumber::between(start, &other).acts(&shrinker.acts);
+        if shrinker.moves_to(case(&other, shrinker.broke.property), acts) {
             return Some(other);
         }
     }
@@ -116,12 +116,12 @@ impl Renumber {
             |start: &Start| -> (Vec<NodeId>, Vec<NodeId>) { start.ids().partition(|id| start.moment.is_server(*id)) };
         let (servers, others) = split(from);
         let (new_servers, new_others) = split(to);
-        let place = |ids: &[NodeId], id: NodeId| ids.iter().position(|known| *known == id);
-        let of = |id: NodeId| match place(&servers, id) {
-            Some(place) => new_servers.get(place).copied(),
-            None => new_others.get(place(&others, id)?).copied(),
+        let index = |ids: &[NodeId], id: NodeId| ids.iter().position(|known| *known == id);
+        let counterpart = |id: NodeId| match index(&servers, id) {
+            Some(index) => new_servers.get(index).copied(),
+            None => new_others.get(index(&others, id)?).copied(),
         };
-        Self { to: from.ids().map(of).collect() }
+        Self { to: from.ids().map(counterpart).collect() }
     }
 
     fn node(&self, id: NodeId) -> Option<NodeId> {

@@ -1,6 +1,9 @@
 //! The start of a search: a moment of a run, from which many continuations are run.
+//!
+//! A *plan* is a random schedule of faults and requests. It ends in a *quiet period*, in which all faults are repaired,
+//! so that liveness can be judged.
 
-use super::moment::{Moment, Searched, Typed};
+use super::moment::{LessonSpec, Moment, Typed};
 use crate::session::api::limits::LinkError;
 use crate::session::lesson::declarations::LieChoice;
 use crate::session::lesson::params::{ParamError, Params};
@@ -16,8 +19,8 @@ use engine::internal::attempt::{Attempt, FAULTS_PACES, QUIET_PACES, keep_asking,
 use engine::sim::{DiskFault, Input, Lie, MessageFault, Micros, NodeFault, NodeId, Power, Random, Writes};
 use std::rc::Rc;
 
-/// For a correct protocol the wait is this many times longer.
-const PATIENCE: u64 = 20;
+/// How many further quiet periods a correct protocol gets before its *eventually* counts as violated.
+const EXTRA_QUIET_PERIODS: u64 = 20;
 /// The random stream for lies, separate from the streams for worlds and plans.
 const LIES_STREAM: u64 = 1 << 49;
 /// The random stream for a lesson's further faults.
@@ -28,7 +31,7 @@ const LIARS_MAX: u64 = 6;
 /// A moment of a run.
 #[derive(Clone)]
 pub(super) struct Start {
-    pub lesson: &'static Searched,
+    pub lesson: &'static LessonSpec,
     pub params: Params,
     pub seed: u64,
     pub moment: Rc<dyn Moment>,
@@ -39,7 +42,7 @@ pub(super) struct Start {
 
 impl Start {
     /// A run in which nothing has happened yet, or only the start of its nodes.
-    pub fn new(lesson: &'static Searched, params: &Params, seed: u64, is_started: bool) -> Result<Self, ParamError> {
+    pub fn new(lesson: &'static LessonSpec, params: &Params, seed: u64, is_started: bool) -> Result<Self, ParamError> {
         let params = params.clone().checked(lesson.params)?;
         Ok(Self {
             lesson,
@@ -57,10 +60,10 @@ impl Start {
         let (world, watches) = run.watched();
         let config = L::config(&run.any.params, run.any.seed);
         let moment = Typed::<L>::new(world.clone(), watches.to_vec(), config);
-        Ok(Self::here(Searched::of::<L>(), &run.any, Rc::new(moment)))
+        Ok(Self::from_run(LessonSpec::of::<L>(), &run.any, Rc::new(moment)))
     }
 
-    fn here(lesson: &'static Searched, run: &AnyRun, moment: Rc<dyn Moment>) -> Self {
+    fn from_run(lesson: &'static LessonSpec, run: &AnyRun, moment: Rc<dyn Moment>) -> Self {
         let Script(entries) = run.branch().script.before(moment.steps());
         let act = |Entry { step, at, input }| Act { step, at, input };
         Self {
@@ -86,9 +89,9 @@ impl Start {
     pub fn plan(&self, seed: u64, disk_faults: &[DiskFault]) -> Plan {
         let setting = self.setting();
         let mut plan = plan(seed, &setting);
-        plan.acts.extend(self.cures(plan.quiet_from));
+        plan.acts.extend(self.repairs(plan.quiet_from));
         keep_asking(&mut plan, &setting);
-        self.let_lie(&mut plan, seed);
+        self.add_lies(&mut plan, seed);
         let mut random = Random::stream(seed, FURTHER_STREAM);
         let further = (self.lesson.further_faults)(&self.params, &setting, &mut random);
         if !further.is_empty() {
@@ -133,31 +136,31 @@ impl Start {
 
     /// The acts that end faults which plans never cause but the earlier run may contain: client faults, disk faults
     /// and held messages.
-    fn cures(&self, at: Micros) -> Vec<Planned> {
-        let mut cures = Vec::new();
+    fn repairs(&self, at: Micros) -> Vec<Planned> {
+        let mut repairs = Vec::new();
         for id in self.ids() {
             let slot = self.moment.condition(id).expect("it is a node");
             if slot.writes != Writes::Durable {
-                cures.push(Input::node(id, NodeFault::Disk(DiskFault::Sound)));
+                repairs.push(Input::node(id, NodeFault::Disk(DiskFault::Sound)));
             }
             if self.moment.is_server(id) {
                 continue;
             }
             match slot.power {
                 Power::Up | Power::Off => {}
-                Power::Paused(_) => cures.push(Input::node(id, NodeFault::Resume)),
-                Power::Down(_) => cures.push(Input::node(id, NodeFault::Restart)),
+                Power::Paused(_) => repairs.push(Input::node(id, NodeFault::Resume)),
+                Power::Down(_) => repairs.push(Input::node(id, NodeFault::Restart)),
             }
             if slot.slow > Micros::ZERO {
-                cures.push(Input::node(id, NodeFault::Slow(Micros::ZERO)));
+                repairs.push(Input::node(id, NodeFault::Slow(Micros::ZERO)));
             }
             if slot.clock.drift_ppm() != 0 {
-                cures.push(Input::node(id, NodeFault::Drift(0)));
+                repairs.push(Input::node(id, NodeFault::Drift(0)));
             }
         }
         let held = self.moment.held().into_iter();
-        cures.extend(held.map(|id| Input::Message(id, MessageFault::Release)));
-        cures.into_iter().map(|input| Planned::once(at, input)).collect()
+        repairs.extend(held.map(|id| Input::Message(id, MessageFault::Release)));
+        repairs.into_iter().map(|input| Planned::once(at, input)).collect()
     }
 
     /// Whether this is the correct protocol.
@@ -175,12 +178,12 @@ impl Start {
         if !is_overdue || !self.is_correct() {
             return attempt;
         }
-        let more = Micros(self.quiet_for().0.saturating_mul(PATIENCE));
+        let more = Micros(self.quiet_for().0.saturating_mul(EXTRA_QUIET_PERIODS));
         self.moment.attempt(&plan.acts, plan.until + more, None)
     }
 
-    /// Nodes lie for a while, where the lesson knows lies; all are honest in the quiet time.
-    fn let_lie(&self, plan: &mut Plan, seed: u64) {
+    /// Adds Byzantine faults (lies), if the lesson has any. All nodes are honest again in the quiet period.
+    fn add_lies(&self, plan: &mut Plan, seed: u64) {
         let mut random = Random::stream(seed, LIES_STREAM);
         let choices = |id| self.moment.lies(id).into_iter().map(move |lie| (id, lie));
         let lies: Vec<(NodeId, LieChoice)> = self.ids().flat_map(choices).collect();

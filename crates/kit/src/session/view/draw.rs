@@ -7,16 +7,16 @@ use crate::session::api::views::{EventKind, SpaceTime, SpaceTimeArrow};
 use crate::session::describe::loss_words;
 use crate::session::lesson::declarations::Place;
 use crate::session::world::monitored::MonitoredWorld;
-use crate::session::world::trace::{Head, Plain, Trace};
+use crate::session::world::trace::{AnyEvent, AnyRecord, Trace};
 use crate::session::world::world_view::Flight;
 use engine::i18n::Lang;
 use engine::sim::{Leg, LossReason, Micros, NodeId, Power, Writes};
 use std::rc::Rc;
 
 /// How far the two directions of a link are drawn apart, in stage units.
-const LANE: f64 = 9.0;
+const LANE_OFFSET: f64 = 9.0;
 /// How far from a node's outline a message's way begins and ends, in stage units.
-const BESIDE: f64 = 20.0;
+const END_GAP: f64 = 20.0;
 
 /// The number of records after a window that are searched for messages in flight during it.
 const LATER_MAX: u32 = 20_000;
@@ -33,7 +33,7 @@ const LINKS_MAX: usize = 600;
 /// The inputs for building a scene.
 pub(crate) struct Draw<'a> {
     pub world: &'a (dyn MonitoredWorld + 'static),
-    /// How many records the present has.
+    /// The number of records up to the present.
     pub records: u32,
     pub trace: &'a (dyn Trace + 'static),
     pub places: &'a [Place],
@@ -43,11 +43,11 @@ pub(crate) struct Draw<'a> {
     pub lang: Lang,
 }
 
-/// Pairs of nodes whichever way round, in order.
+/// The distinct unordered pairs of nodes, sorted.
 fn pairs(ways: impl Iterator<Item = (NodeId, NodeId)>) -> Vec<(NodeId, NodeId)> {
     let mut pairs = Vec::new();
     for pair in ways.map(|(a, b)| (a.min(b), a.max(b))) {
-        // They are few: the page need not carry a sort for them.
+        // Insertion is fast enough for so few, and keeps a sort's code out of the download.
         if let Err(place) = pairs.binary_search(&pair) {
             pairs.insert(place, pair);
         }
@@ -56,7 +56,7 @@ fn pairs(ways: impl Iterator<Item = (NodeId, NodeId)>) -> Vec<(NodeId, NodeId)> 
 }
 
 impl Draw<'_> {
-    /// The scene now before this backdrop, with messages that were lost no longer than `linger` ago.
+    /// The present scene on this backdrop, including the messages that were lost at most `linger` ago.
     pub fn scene(&self, backdrop: Rc<[Mark]>, linger: Micros) -> Scene {
         let nodes = self.world.ids().filter_map(|id| self.node(id)).collect();
         let flights = self.world.flights();
@@ -148,8 +148,8 @@ impl Draw<'_> {
         lost
     }
 
-    fn lost_message(&self, record: Head) -> Option<SceneMessage> {
-        let Plain::Ended { message, from, to, lost: Some((at_ppm, reason)) } = record.what else {
+    fn lost_message(&self, record: AnyRecord) -> Option<SceneMessage> {
+        let AnyEvent::MessageEnd { message, from, to, lost: Some((at_ppm, reason)) } = record.what else {
             return None;
         };
         let sent = self.trace.head(record.cause?)?;
@@ -166,10 +166,10 @@ impl Draw<'_> {
         if length < 1.0 {
             return Some(way);
         }
-        // Where there is way enough, a message begins and ends beside the node's name, not upon it.
-        let beside = f64::min(BESIDE, (length - a.radius - b.radius) / 4.0);
+        // If the link is long enough, leave a gap at both ends, so that a message does not cover a node's name.
+        let beside = f64::min(END_GAP, (length - a.radius - b.radius) / 4.0);
         let (start, end) = (a.radius + beside, b.radius + beside);
-        Some(way.beside(LANE).piece(start / length, 1.0 - end / length))
+        Some(way.beside(LANE_OFFSET).piece(start / length, 1.0 - end / length))
     }
 
     fn links(&self, messages: &[SceneMessage]) -> Vec<SceneLink> {
@@ -185,8 +185,8 @@ impl Draw<'_> {
                 let has = |pairs: &[(NodeId, NodeId)]| pairs.binary_search(&(a, b)).is_ok();
                 let (used, special) = (has(&used), has(&special));
                 let (cut_ab, cut_ba) = (cut(a, b), cut(b, a));
-                let is_told = used || (special || cut_ab || cut_ba) && links.len() < LINKS_MAX;
-                if !is_told && !self.world.is_linked(a, b) {
+                let is_notable = used || (special || cut_ab || cut_ba) && links.len() < LINKS_MAX;
+                if !is_notable && !self.world.is_linked(a, b) {
                     continue;
                 }
                 let Some(way) = (self.route)(self.paths, self.places, a, b) else {
@@ -254,8 +254,8 @@ impl Draw<'_> {
         })
     }
 
-    fn ended_arrow(&self, record: Head) -> Option<SpaceTimeArrow> {
-        let Plain::Ended { message, from, to, lost } = record.what else {
+    fn ended_arrow(&self, record: AnyRecord) -> Option<SpaceTimeArrow> {
+        let AnyEvent::MessageEnd { message, from, to, lost } = record.what else {
             return None;
         };
         let (end_ppm, lost) = (lost.map_or(1_000_000, |(at_ppm, _)| at_ppm), lost.is_some());

@@ -26,7 +26,7 @@ impl Sieve {
     /// Hides a sort, or shows it again.
     pub fn toggle(&mut self, sort: Sort) {
         match self.hidden.iter().position(|known| *known == sort) {
-            Some(place) => drop(self.hidden.remove(place)),
+            Some(index) => drop(self.hidden.remove(index)),
             None => self.hidden.push(sort),
         }
     }
@@ -48,9 +48,9 @@ impl News {
     }
 }
 
-/// A number that is zero for one in `stride` others, which is a power of two: evenly among numbers that follow
-/// each other, and always for the same ones, so that nothing flickers while the window moves.
-const fn share(number: u32, stride: usize) -> u32 {
+/// Hashes a number into one of `stride` buckets, a power of two. Keeping only bucket zero thins consecutive numbers
+/// evenly, and always keeps the same ones, so that nothing flickers while the window moves.
+const fn bucket(number: u32, stride: usize) -> u32 {
     // Fibonacci hashing: Knuth, The Art of Computer Programming, volume 3, section 6.4.
     let mixed = number.wrapping_mul(2_654_435_769);
     match stride.ilog2() {
@@ -63,12 +63,12 @@ impl SpaceTime {
     /// The distinct sorts in the diagram, in order, each with its count.
     pub fn sorts(&self) -> Vec<(Sort, usize)> {
         let messages = self.arrows.iter().map(|arrow| Sort::Message(arrow.letters));
-        let events = self.points.iter().map(|point| Sort::Event(point.3));
+        let events = self.points.iter().map(|&(.., kind)| Sort::Event(kind));
         let mut sorts: Vec<(Sort, usize)> = Vec::new();
         for sort in messages.chain(events) {
             match sorts.binary_search_by(|(known, _)| known.cmp(&sort)) {
-                Ok(place) => sorts[place].1 += 1,
-                Err(place) => sorts.insert(place, (sort, 1)),
+                Ok(index) => sorts[index].1 += 1,
+                Err(index) => sorts.insert(index, (sort, 1)),
             }
         }
         sorts
@@ -77,9 +77,10 @@ impl SpaceTime {
     /// Keeps only the items that pass the reader's filter.
     pub fn sift(&mut self, sieve: &Sieve) {
         let shows = |sort| !sieve.hidden.contains(&sort);
-        let is_of = |node: NodeId| sieve.node.is_none_or(|wanted| wanted == node);
-        self.arrows.retain(|arrow| shows(Sort::Message(arrow.letters)) && (is_of(arrow.from) || is_of(arrow.to)));
-        self.points.retain(|point| shows(Sort::Event(point.3)) && is_of(point.1));
+        let is_selected = |node: NodeId| sieve.node.is_none_or(|wanted| wanted == node);
+        self.arrows
+            .retain(|arrow| shows(Sort::Message(arrow.letters)) && (is_selected(arrow.from) || is_selected(arrow.to)));
+        self.points.retain(|&(_, node, _, kind)| shows(Sort::Event(kind)) && is_selected(node));
     }
 
     /// Thins out the commonest sorts until about `count_max` messages and events remain, and returns the number
@@ -92,43 +93,44 @@ impl SpaceTime {
         }
         let mut sorts = self.sorts();
         sorts.sort_by_key(|(_, count)| *count);
-        let (mut room, mut waiting) = (count_max, sorts.len());
+        // From the rarest category to the commonest, each gets an equal share of the remaining room.
+        let (mut room, mut sorts_left) = (count_max, sorts.len());
         let mut strides = Vec::new();
         for (sort, count) in sorts {
-            let fair = (room / waiting.max(1)).max(1);
-            let stride = count.div_ceil(fair).next_power_of_two();
+            let fair_share = (room / sorts_left.max(1)).max(1);
+            let stride = count.div_ceil(fair_share).next_power_of_two();
             room = room.saturating_sub(count / stride);
-            waiting -= 1;
+            sorts_left -= 1;
             strides.push((sort, stride));
         }
         let stays = |sort, number| {
-            let of = strides.iter().find(|(known, _)| *known == sort);
-            of.is_none_or(|(_, stride)| share(number, *stride) == 0)
+            let entry = strides.iter().find(|(known, _)| *known == sort);
+            entry.is_none_or(|(_, stride)| bucket(number, *stride) == 0)
         };
         self.arrows.retain(|arrow| {
             stays(Sort::Message(arrow.letters), arrow.message.0)
                 || is_wanted(arrow.sent)
                 || arrow.ended.is_some_and(&is_wanted)
         });
-        self.points.retain(|point| stays(Sort::Event(point.3), point.0.0) || is_wanted(point.0));
+        self.points.retain(|&(id, .., kind)| stays(Sort::Event(kind), id.0) || is_wanted(id));
         before - self.arrows.len() - self.points.len()
     }
 
     /// The items that are in this diagram but not the other.
     pub fn news(&self, other: &Self) -> News {
-        let known_arrows = sorted(other.arrows.iter().map(likeness));
-        let known_points = sorted(other.points.iter().map(|point| (point.2, point.1, point.3)));
+        let known_arrows = sorted(other.arrows.iter().map(message_key));
+        let known_points = sorted(other.points.iter().map(|&(_, node, at, kind)| (at, node, kind)));
         let arrows = self.arrows.iter();
-        let arrows = arrows.filter(|arrow| known_arrows.binary_search(&likeness(arrow)).is_err());
+        let arrows = arrows.filter(|arrow| known_arrows.binary_search(&message_key(arrow)).is_err());
         let points = self.points.iter();
-        let points = points.filter(|p| known_points.binary_search(&(p.2, p.1, p.3)).is_err());
-        News(sorted(arrows.map(|arrow| arrow.sent).chain(points.map(|p| p.0))))
+        let points = points.filter(|&&(_, node, at, kind)| known_points.binary_search(&(at, node, kind)).is_err());
+        News(sorted(arrows.map(|arrow| arrow.sent).chain(points.map(|&(id, ..)| id))))
     }
 }
 
 /// The key that identifies the same message across branches. Record numbers would not work, since they count other
 /// events too.
-fn likeness(arrow: &SpaceTimeArrow) -> (Micros, Micros, NodeId, NodeId, &'static str, u8, bool) {
+fn message_key(arrow: &SpaceTimeArrow) -> (Micros, Micros, NodeId, NodeId, &'static str, u8, bool) {
     let (sent, end) = (arrow.sent_at, arrow.end_at);
     let tint = arrow.tint.0;
     (sent, end, arrow.from, arrow.to, arrow.letters, tint, arrow.lost)

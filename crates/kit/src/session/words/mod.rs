@@ -53,15 +53,15 @@ pub const TEXT_BYTES_MAX: usize = 1 << 20;
 /// An action, as specified in a script's text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Act {
-    /// This.
+    /// An input that the text specifies completely.
     Input(Input),
-    /// A timer of a node fires, named in the lesson's words: which it is shows only when the run
-    /// gets there.
+    /// Fires a node's timer by its name. The name can be resolved only when the run gets there.
     Fire(NodeId, String),
 }
 
 /// One act, at its place in the run.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(missing_docs)]
 pub struct TimedAct {
     /// Its one-based line number.
     pub line: u32,
@@ -69,7 +69,6 @@ pub struct TimedAct {
     pub step: Option<u32>,
     /// When.
     pub at: Micros,
-    /// The act.
     pub act: Act,
 }
 

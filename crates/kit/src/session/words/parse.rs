@@ -6,7 +6,7 @@ use crate::session::script::INPUTS_MAX;
 use engine::i18n::{Text, text};
 use engine::sim::Micros;
 
-/// That a run can get to this time.
+/// Refuses a time beyond the end of every run.
 fn within_a_run(at: Micros) -> Parsed<()> {
     if at <= Micros::END {
         return Ok(());

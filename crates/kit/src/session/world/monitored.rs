@@ -19,17 +19,17 @@ use engine::i18n::{Lang, Text};
 use engine::sim::{Input, MessageId, Micros, NodeId, Record, RecordId, What, World};
 use std::rc::Rc;
 
-/// What a branch notes of its steps, beside their records.
+/// Indexes of a branch's notable events, so that the timeline and the history strip need not scan the trace.
 #[derive(Default)]
 pub(crate) struct Landmarks {
     pub marks: Vec<TimelineMark>,
-    /// When nodes went down (false) and started (true): with the step that did it.
+    /// Each crash and start of a node, as (step, time, node, is up).
     pub power: Vec<(u32, Micros, NodeId, bool)>,
     /// The faults, the repairs, and the notes that begin or end a state.
     pub changes: Vec<RecordId>,
 }
 
-/// The same without the lesson's types. Story steps and questions go by their places.
+/// A world with its monitors, without the lesson's types. Story steps and questions are identified by index.
 pub(crate) trait MonitoredWorld: WorldView + Any {
     fn copy(&self) -> Box<dyn MonitoredWorld>;
     /// Takes the act of a script or else the world's own next step, and brings `at` up to date. False when there is
@@ -40,8 +40,8 @@ pub(crate) trait MonitoredWorld: WorldView + Any {
     /// Whether the last step leaves a mark on the timeline.
     fn is_marked(&self) -> bool;
     /// Whether the last step sent a message that a reader would follow.
-    fn sent_watched(&self) -> bool;
-    /// How much memory it takes after so many requests, in messages.
+    fn sent_notable_message(&self) -> bool;
+    /// An estimate of its memory after this many requests, in units of `WEIGHT_UNIT_BYTES`.
     fn weight(&self, requests: u32) -> usize;
     /// A step of the story, as it is before it is reached.
     fn story_step(&self, index: usize) -> Option<StoryView>;
@@ -68,8 +68,13 @@ pub(crate) trait MonitoredWorld: WorldView + Any {
     fn history(&self, trace: &dyn Trace, records: (u32, u32), lang: Lang) -> Option<History>;
 }
 
-/// [`crate::session::Teaching::conditions`] sees so many records, the latest.
+/// How many of the latest records [`crate::session::Teaching::conditions`] gets.
 const CONDITION_RECORDS_MAX: u32 = 100_000;
+/// The unit in which memory is estimated: about the size of a message in flight.
+const WEIGHT_UNIT_BYTES: usize = 200;
+const LINKS_PER_WEIGHT_UNIT: usize = 3;
+/// Copying this many units of memory counts as one unit of work.
+const WEIGHT_PER_WORK_UNIT: u64 = 128;
 
 /// How the goal of a task stands.
 pub(crate) struct Goal<'a> {
@@ -89,20 +94,22 @@ impl Goal<'_> {
 }
 
 /// What all states of a run share.
-pub(crate) struct Course<L: Taught> {
+pub(crate) struct RunShared<L: Taught> {
     story: Vec<StoryStep<L::P>>,
     predictions: Vec<Prediction<L::P>>,
     /// How many of the watches are properties. The others are goals.
     pub properties: usize,
-    /// From this one on, the goals are of no task. They stand in for corrected properties when a task needs those to hold.
+    /// The index of the first stand-in among the watches. A property that was corrected keeps a separate monitor for
+    /// tasks. That stand-in decides whether the property holds for the lesson's `SAFE_TASKS`.
     first_stand_in: usize,
     pub memo: RefCell<L::Memo>,
 }
 
 pub(crate) struct Typed<L: Taught> {
     pub world: World<L::P>,
+    /// The properties, then the goals of the tasks, then the stand-ins.
     pub watches: Vec<Watch<L::P>>,
-    pub course: Rc<Course<L>>,
+    pub shared: Rc<RunShared<L>>,
     /// The records of the last step.
     records: Vec<Record<L::P>>,
 }
@@ -119,7 +126,7 @@ impl<L: Taught> Typed<L> {
                 Service::apply(L::SERVICES, L::pace(params), watch)
             });
         }
-        let mut course = Course::<L> {
+        let mut shared = RunShared::<L> {
             story: L::story(params),
             predictions: L::predictions(params),
             properties: watches.len(),
@@ -134,17 +141,17 @@ impl<L: Taught> Typed<L> {
                 watches.push(task.goal);
             }
         }
-        course.first_stand_in = watches.len();
+        shared.first_stand_in = watches.len();
         if const { !L::SAFE_TASKS.is_empty() } && tasks.iter().any(|task| task.fits && L::SAFE_TASKS.contains(&task.id))
         {
-            let corrected = watches[..course.properties].iter().filter(|watch| watch.has_own_goal());
+            let corrected = watches[..shared.properties].iter().filter(|watch| watch.has_own_goal());
             let stand_ins = Vec::from_iter(corrected.map(|watch| watch.clone().as_goal(watch.id)));
             watches.extend(stand_ins);
         }
         let world = World::new(protocol, L::config(params, seed));
         let at =
-            Position { event_at: world.next_at(), asked: vec![None; course.predictions.len()], ..Position::default() };
-        let world = Box::new(Self { world, watches, course: Rc::new(course), records: Vec::new() });
+            Position { event_at: world.next_at(), asked: vec![None; shared.predictions.len()], ..Position::default() };
+        let world = Box::new(Self { world, watches, shared: Rc::new(shared), records: Vec::new() });
         (State { world, at, request_work: L::REQUEST_WORK }, tasks)
     }
 
@@ -153,7 +160,7 @@ impl<L: Taught> Typed<L> {
     fn count_work(&self, at: &mut Position) {
         at.own_work += L::step_work(&self.world);
         if self.world.is_a_write_at_risk() {
-            at.own_work += L::weight(&self.world) as u64 / 128;
+            at.own_work += L::weight(&self.world) as u64 / WEIGHT_PER_WORK_UNIT;
         }
         // An input is the first record of its step, and the only one of its kind.
         match &self.records[0].what {
@@ -166,23 +173,25 @@ impl<L: Taught> Typed<L> {
         }
     }
 
+    /// Shows the last step to the monitors, the story and the questions.
     fn observe(&mut self, at: &mut Position) {
         let (world, records) = (&self.world, &self.records[..]);
         if let Some(loss) = world.last_data_loss() {
             at.note_loss(loss);
         }
         if Watch::observe_all(&mut self.watches, world, records) {
-            let properties = self.watches[..self.course.properties].iter();
+            let properties = self.watches[..self.shared.properties].iter();
             at.violations = properties.filter(|watch| matches!(watch.verdict, Verdict::Violated(..))).count();
         }
         if const { !L::SAFE_TASKS.is_empty() } && !at.is_unsafe {
             let is_violated =
                 |watch: &Watch<L::P>| !watch.has_own_goal() && matches!(watch.verdict, Verdict::Violated(..));
-            at.is_unsafe = at.violations > 0 && self.watches[..self.course.properties].iter().any(is_violated)
-                || self.watches[self.course.first_stand_in..].iter().any(Watch::is_settled);
+            at.is_unsafe = at.violations > 0 && self.watches[..self.shared.properties].iter().any(is_violated)
+                || self.watches[self.shared.first_stand_in..].iter().any(Watch::is_settled);
         }
+        // A task that needs every property to hold cannot be solved now, so take back a hit of this step.
         if at.is_unsafe {
-            for goal in &mut self.watches[self.course.properties..] {
+            for goal in &mut self.watches[self.shared.properties..] {
                 if matches!(goal.verdict, Verdict::Witnessed(mark, _) if mark.step == at.steps)
                     && L::SAFE_TASKS.contains(&goal.id)
                 {
@@ -190,13 +199,13 @@ impl<L: Taught> Typed<L> {
                 }
             }
         }
-        if let Some(step) = self.course.story.get(at.story.len())
+        if let Some(step) = self.shared.story.get(at.story.len())
             && (step.when)(world, records)
         {
             at.story.push(Some((at.steps, at.now)));
         }
         for index in 0..at.asked.len() {
-            if at.asked[index].is_none() && (self.course.predictions[index].when)(world, records) {
+            if at.asked[index].is_none() && (self.shared.predictions[index].when)(world, records) {
                 at.asked[index] = Some(at.steps);
             }
         }
@@ -222,7 +231,7 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
         Box::new(Self {
             world: self.world.clone(),
             watches: self.watches.clone(),
-            course: Rc::clone(&self.course),
+            shared: Rc::clone(&self.shared),
             records: Vec::new(),
         })
     }
@@ -274,7 +283,7 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
         self.records.iter().any(|record| mark_of::<L>(record).is_some())
     }
 
-    fn sent_watched(&self) -> bool {
+    fn sent_notable_message(&self) -> bool {
         self.records.iter().any(|record| match &record.what {
             What::Sent { message, from, to, .. } if from != to => {
                 let flight = self.world.in_flight().get(message);
@@ -287,13 +296,13 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
     fn weight(&self, requests: u32) -> usize {
         let world = &self.world;
         world.in_flight().len()
-            + world.network().links_known() / 3
-            + requests as usize * L::REQUEST_BYTES / 200
+            + world.network().links_known() / LINKS_PER_WEIGHT_UNIT
+            + requests as usize * L::REQUEST_BYTES / WEIGHT_UNIT_BYTES
             + L::weight(world)
     }
 
     fn story_step(&self, index: usize) -> Option<StoryView> {
-        let step = self.course.story.get(index)?;
+        let step = self.shared.story.get(index)?;
         Some(StoryView {
             id: step.id,
             reached: None,
@@ -306,7 +315,7 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
     }
 
     fn story_act(&self, index: usize) -> Option<Input> {
-        self.course.story.get(index)?.act?(&self.world)
+        self.shared.story.get(index)?.act?(&self.world)
     }
 
     fn pins(
@@ -332,16 +341,16 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
         }
         let (world, records) = (&self.world, trace.range(from, until).collect());
         let seen = Seen { world, records, messages, is_reached };
-        self.course.story.get(index).map_or_else(Vec::new, |step| L::pins(step.id, &seen))
+        self.shared.story.get(index).map_or_else(Vec::new, |step| L::pins(step.id, &seen))
     }
 
     fn question(&self, index: usize) -> (&'static str, Vec<Text>) {
-        let prediction = &self.course.predictions[index];
+        let prediction = &self.shared.predictions[index];
         (prediction.id, (prediction.options)(&self.world))
     }
 
     fn decide(&self, index: usize, now: Micros) -> usize {
-        let prediction = &self.course.predictions[index];
+        let prediction = &self.shared.predictions[index];
         let (mut world, mut records) = (self.world.clone(), Vec::new());
         while world.step_by(now + prediction.horizon, &mut records) {
             if let Some(option) = (prediction.decided)(&world, &records) {
@@ -353,7 +362,7 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
     }
 
     fn goal(&self, nth: usize) -> Goal<'_> {
-        let watch = &self.watches[self.course.properties + nth];
+        let watch = &self.watches[self.shared.properties + nth];
         Goal {
             verdict: &watch.verdict,
             name: &watch.name,
@@ -372,7 +381,7 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
     }
 
     fn conditions(&self, nth: usize, task: &str, trace: &dyn Trace, until: u32, lang: Lang) -> Vec<TaskCondition> {
-        let goal = &self.watches[self.course.properties + nth];
+        let goal = &self.watches[self.shared.properties + nth];
         let lines = goal.checklist(&self.world, lang);
         if const { !L::HAS_CONDITIONS } || !lines.is_empty() {
             return lines;

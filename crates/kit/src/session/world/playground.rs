@@ -1,4 +1,4 @@
-//! A lesson's playground as an object.
+//! Hides the protocol's types of a playground behind a trait object, so that its player is compiled only once.
 
 use super::monitored::Typed;
 use super::state::State;
@@ -12,6 +12,7 @@ use engine::sim::{Input, World};
 /// See [`Playground`]. The two states are the start, and a later one of the same trace.
 pub(crate) trait AnyPlayground {
     fn plan(&self) -> &Plan;
+    /// The input that the lesson's function with the index `offer` computes in this state.
     fn input(&self, offer: usize, state: &State) -> Option<Input>;
     fn outcome(&self, states: [&State; 2], trace: &dyn Trace, lang: Lang) -> Outcome;
     fn explain(&self, states: [&State; 2], trace: &dyn Trace, lang: Lang) -> Vec<Sentence>;

@@ -26,7 +26,7 @@ pub(crate) struct Position {
     pub is_unsafe: bool,
     /// When a disk was first wiped, and whose.
     pub first_wipe: Option<(Mark, NodeId)>,
-    /// The same for a disk that lost some writes.
+    /// When a disk first lost writes, and whose.
     pub first_lost_write: Option<(Mark, NodeId)>,
     /// When each story step was reached: (step, time). Steps are reached in order; `None` for a skipped step.
     pub story: Vec<Option<(u32, Micros)>>,
@@ -85,7 +85,7 @@ impl State {
         }
     }
 
-    /// Whether two acts are one, if the first may name a node by its role.
+    /// Whether two inputs are equal, once roles such as "leader" are resolved to nodes.
     fn is_same(&self, act: &Input, input: &Input) -> bool {
         let node = |target: &Target| match target {
             Target::Node(id) => Some(*id),
@@ -111,7 +111,7 @@ impl State {
 }
 
 impl Position {
-    /// Notes the world's last loss of data, which is of this step unless one of its kind is known.
+    /// Remembers the first wipe and the first lost write. It is called after every step, so a new loss is of this step.
     pub fn note_loss(&mut self, DataLoss { node, record, is_wipe, .. }: DataLoss) {
         let first = if is_wipe { &mut self.first_wipe } else { &mut self.first_lost_write };
         first.get_or_insert((Mark { step: self.steps, at: self.now, record }, node));

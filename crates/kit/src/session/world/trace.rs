@@ -33,10 +33,10 @@ impl MessageType {
     }
 }
 
-/// Gets the number out of a discriminant, which only a hasher can.
-struct Sum(u64);
+/// Extracts the number of an enum's variant. `Discriminant` reveals it only to a hasher.
+struct DiscriminantReader(u64);
 
-impl Hasher for Sum {
+impl Hasher for DiscriminantReader {
     fn write(&mut self, bytes: &[u8]) {
         self.0 += bytes.iter().copied().map(u64::from).sum::<u64>();
     }
@@ -48,27 +48,28 @@ impl Hasher for Sum {
 
 /// A record without its protocol's data.
 #[derive(Copy, Clone)]
-pub(crate) struct Head<'a> {
+pub(crate) struct AnyRecord<'a> {
     pub id: RecordId,
     pub step: u32,
     pub at: Micros,
     pub cause: Option<RecordId>,
+    /// The fault that made it happen, if any.
     pub blame: Option<RecordId>,
     pub node: Option<NodeId>,
     /// Which filter of the events table it falls under.
     pub kind: EventKind,
-    pub what: Plain<'a>,
+    pub what: AnyEvent<'a>,
 }
 
-/// What happened, as far as every lesson tells it alike.
+/// What happened, without the protocol's types.
 #[derive(Copy, Clone)]
-pub(crate) enum Plain<'a> {
+pub(crate) enum AnyEvent<'a> {
     Input(&'a Input),
     /// A node crashed in the middle of a write.
-    Torn,
+    TornWrite,
     Sent,
-    /// A message arrived, or was lost this far on its way.
-    Ended {
+    /// A message arrived or was lost. `lost` has how far it got, in parts per million, and why.
+    MessageEnd {
         message: MessageId,
         from: NodeId,
         to: NodeId,
@@ -86,11 +87,11 @@ pub(crate) enum Plain<'a> {
     Other,
 }
 
-/// The records of a branch. Words about a record of another kind are `None`.
+/// The records of a branch. A method about a message, note, request or reply returns `None` for other records.
 pub(crate) trait Trace: Any {
     /// How many records there are; the number of the next.
     fn len(&self) -> u32;
-    fn head(&self, id: RecordId) -> Option<Head<'_>>;
+    fn head(&self, id: RecordId) -> Option<AnyRecord<'_>>;
     /// The first `len` records, as the trace of a new branch.
     fn prefix(&self, len: u32) -> Box<dyn Trace>;
     fn extend_digest(&self, hasher: &mut Xxh64, from: u32, until: u32);
@@ -104,7 +105,7 @@ pub(crate) trait Trace: Any {
     fn capsule(&self, id: RecordId, lang: Lang) -> Option<Capsule>;
     /// Whether the message is periodic by its row.
     fn is_periodic(&self, id: RecordId) -> bool;
-    /// A note as the history strip has it.
+    /// A note's short label for the history strip.
     fn moment(&self, id: RecordId, lang: Lang) -> Option<&'static str>;
     /// A note as data.
     fn note(&self, id: RecordId) -> Option<Group>;
@@ -122,11 +123,11 @@ pub(crate) trait Trace: Any {
     fn read_spans(&self, id: RecordId, lang: Lang, spans: &mut Spans);
 }
 
-const IS_OWN: &str = "a run has the traces of its own lesson";
+const EXPECT_OWN_LESSON: &str = "a run has the traces of its own lesson";
 
 impl dyn Trace {
     /// The records numbered `from..until`, in order; either way round.
-    pub fn range(&self, from: u32, until: u32) -> impl DoubleEndedIterator<Item = Head<'_>> + Clone {
+    pub fn range(&self, from: u32, until: u32) -> impl DoubleEndedIterator<Item = AnyRecord<'_>> + Clone {
         (from..until.min(self.len())).filter_map(|id| self.head(RecordId(id)))
     }
 
@@ -144,11 +145,11 @@ impl dyn Trace {
     }
 
     pub fn typed<L: Taught>(&self) -> &Typed<L> {
-        (self as &dyn Any).downcast_ref().expect(IS_OWN)
+        (self as &dyn Any).downcast_ref().expect(EXPECT_OWN_LESSON)
     }
 
     pub fn typed_mut<L: Taught>(&mut self) -> &mut Typed<L> {
-        (self as &mut dyn Any).downcast_mut().expect(IS_OWN)
+        (self as &mut dyn Any).downcast_mut().expect(EXPECT_OWN_LESSON)
     }
 }
 
@@ -171,7 +172,7 @@ impl<L: Taught> Trace for Typed<L> {
         self.0.len()
     }
 
-    fn head(&self, id: RecordId) -> Option<Head<'_>> {
+    fn head(&self, id: RecordId) -> Option<AnyRecord<'_>> {
         self.0.get(id).map(head)
     }
 
@@ -192,7 +193,7 @@ impl<L: Taught> Trace for Typed<L> {
 
     fn message_type(&self, id: RecordId) -> Option<MessageType> {
         let message = self.payload(id)?;
-        let mut variant = Sum(0);
+        let mut variant = DiscriminantReader(0);
         core::mem::discriminant(message).hash(&mut variant);
         Some(MessageType::new(variant.0, L::ROWS.map(|rows| (rows.message)(message, Wanted::Style))))
     }
@@ -208,7 +209,7 @@ impl<L: Taught> Trace for Typed<L> {
     fn is_periodic(&self, mut id: RecordId) -> bool {
         while let Some((rows, message)) = L::ROWS.zip(self.payload(id)) {
             let row = (rows.message)(message, Wanted::Style);
-            // An end goes back to its sending, a copy to its original, and an ack to the delivery that it answers.
+            // An ack is periodic if the message that it answers is, so follow its causes back to that message.
             match self.0.get(id).and_then(|record| record.cause) {
                 Some(cause) if row.exchange == Exchange::Acks && row.kind != MessageKind::Periodic => id = cause,
                 _ => return row.kind == MessageKind::Periodic,
@@ -273,28 +274,28 @@ pub(crate) fn kind_of(input: &Input) -> EventKind {
     }
 }
 
-fn head<P: Protocol>(record: &Record<P>) -> Head<'_> {
+fn head<P: Protocol>(record: &Record<P>) -> AnyRecord<'_> {
     use EventKind::{Client, Fault, Message, Note, Timer};
     let (kind, what) = match record.what {
-        What::Input { ref input, .. } => (kind_of(input), Plain::Input(input)),
-        What::Ignored { ref input, .. } => (kind_of(input), Plain::Other),
-        What::Booted { .. } | What::Noted { .. } => (Note, Plain::Other),
-        What::Sent { .. } => (Message, Plain::Sent),
-        What::Delivered { message, from, to } => (Message, Plain::Ended { message, from, to, lost: None }),
+        What::Input { ref input, .. } => (kind_of(input), AnyEvent::Input(input)),
+        What::Ignored { ref input, .. } => (kind_of(input), AnyEvent::Other),
+        What::Booted { .. } | What::Noted { .. } => (Note, AnyEvent::Other),
+        What::Sent { .. } => (Message, AnyEvent::Sent),
+        What::Delivered { message, from, to } => (Message, AnyEvent::MessageEnd { message, from, to, lost: None }),
         What::Lost { message, from, to, at_ppm, reason } => {
             let lost = Some((at_ppm, reason));
-            (Message, Plain::Ended { message, from, to, lost })
+            (Message, AnyEvent::MessageEnd { message, from, to, lost })
         }
-        What::Fired { .. } => (Timer, Plain::Other),
-        What::Spoiled { torn: true, .. } => (Fault, Plain::Torn),
-        What::Spoiled { torn: false, .. } => (Fault, Plain::Other),
-        What::Invoked { node: client, op, .. } => (Client, Plain::Invoked { client, op }),
+        What::Fired { .. } => (Timer, AnyEvent::Other),
+        What::Spoiled { torn: true, .. } => (Fault, AnyEvent::TornWrite),
+        What::Spoiled { torn: false, .. } => (Fault, AnyEvent::Other),
+        What::Invoked { node: client, op, .. } => (Client, AnyEvent::Invoked { client, op }),
         What::Replied { node: client, op, ref reply } => {
             let is_answered = reply.is_some();
-            (Client, Plain::Replied { client, op, is_answered })
+            (Client, AnyEvent::Replied { client, op, is_answered })
         }
     };
-    Head {
+    AnyRecord {
         id: record.id,
         step: record.step,
         at: record.at,

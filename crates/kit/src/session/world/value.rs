@@ -1,4 +1,5 @@
-//! A note as plain data, taken from its `Serialize`. Unlike its sentence, that is fixed: digests are made of it.
+//! A serde serializer that turns a note into a tree of values, for comparing and exporting it. A note's sentence may be
+//! reworded, but its serialised form is stable, because digests depend on it.
 
 use core::fmt::Error;
 use engine::sim::NodeId;
@@ -32,7 +33,7 @@ impl Group {
         }
     }
 
-    /// Its name, and the choices and flags in it, without numbers and nodes: a suspicion and a death are two kinds.
+    /// A key for grouping notes: the variant's name with its nested variants and booleans, but no numbers or nodes.
     pub fn kind(&self) -> String {
         let mut kind = self.variant.map_or("", |(_, name)| name).to_owned();
         for (_, value) in &self.items {
@@ -56,8 +57,8 @@ impl Group {
     }
 }
 
-/// A set of nodes with a bit for each says so by `#[serde(rename = "NodeSet")]`.
-fn wrapped(name: &str, value: Value) -> Value {
+/// Recognises nodes by the name of their newtype: `NodeId`, or a bit set with `#[serde(rename = "NodeSet")]`.
+fn newtype_struct_value(name: &str, value: Value) -> Value {
     match (name, value) {
         ("NodeId", Value::Number(id)) => Value::Node(NodeId(id as u16)),
         ("NodeSet", Value::Number(bits)) => {
@@ -68,8 +69,8 @@ fn wrapped(name: &str, value: Value) -> Value {
     }
 }
 
-/// A lesson of several protocols wraps the `Note` of each in one of its own.
-fn in_variant(name: &'static str, variant: &'static str, value: Value) -> Value {
+/// A lesson with several protocols wraps the `Note` of each in a variant of its own. That wrapper is left out.
+fn newtype_variant_value(name: &'static str, variant: &'static str, value: Value) -> Value {
     match value {
         Value::Group(Group { variant: Some(("Note", _)), .. }) => value,
         _ => Value::Group(Group { variant: Some((name, variant)), items: vec![("", value)] }),
@@ -79,7 +80,7 @@ fn in_variant(name: &'static str, variant: &'static str, value: Value) -> Value 
 struct Serializer;
 
 /// Methods of [`ser::Serializer`] that cannot fail.
-macro_rules! gives {
+macro_rules! infallible_methods {
     ($result:ty: $($method:ident($($argument:tt: $kind:ty),*) => $value:expr;)*) => {
         $(fn $method(self, $($argument: $kind),*) -> Result<$result, Error> {
             Ok($value)
@@ -100,7 +101,7 @@ impl ser::Serializer for Serializer {
     type SerializeStruct = Group;
     type SerializeStructVariant = Group;
 
-    gives! { Value:
+    infallible_methods! { Value:
         serialize_bool(it: bool) => Value::Flag(it);
         serialize_i8(it: i8) => Value::Number(it.into());
         serialize_i16(it: i16) => Value::Number(it.into());
@@ -121,7 +122,7 @@ impl ser::Serializer for Serializer {
         serialize_unit_struct(_: Name) => Value::Null;
         serialize_unit_variant(name: Name, _: u32, variant: Name) => Value::Group(Group::of_variant(name, variant));
     }
-    gives! { Group:
+    infallible_methods! { Group:
         serialize_seq(_: Option<usize>) => Group::default();
         serialize_map(_: Option<usize>) => Group::default();
         serialize_tuple(_: usize) => Group::default();
@@ -136,7 +137,7 @@ impl ser::Serializer for Serializer {
     }
 
     fn serialize_newtype_struct<T: Serialize + ?Sized>(self, name: Name, value: &T) -> Result<Value, Error> {
-        Ok(wrapped(name, value.serialize(self)?))
+        Ok(newtype_struct_value(name, value.serialize(self)?))
     }
 
     fn serialize_newtype_variant<T: Serialize + ?Sized>(
@@ -146,12 +147,12 @@ impl ser::Serializer for Serializer {
         variant: Name,
         value: &T,
     ) -> Result<Value, Error> {
-        Ok(in_variant(name, variant, value.serialize(self)?))
+        Ok(newtype_variant_value(name, variant, value.serialize(self)?))
     }
 }
 
 /// The traits by which the items of a [`Group`] arrive. A map becomes its keys and values in turn.
-macro_rules! collects {
+macro_rules! impl_compound_serializers {
     ($($kind:ident: $($method:ident($($field:ident)?) => $name:expr),+;)*) => {
         $(impl ser::$kind for Group {
             type Ok = Value;
@@ -168,7 +169,7 @@ macro_rules! collects {
     };
 }
 
-collects! {
+impl_compound_serializers! {
     SerializeSeq: serialize_element() => "";
     SerializeTuple: serialize_element() => "";
     SerializeTupleStruct: serialize_field() => "";

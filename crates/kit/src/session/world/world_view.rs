@@ -1,4 +1,5 @@
-//! The world view: what can be seen of a world, as plain data: the questions to a lesson, each compiled once for it.
+//! `WorldView`: read-only access to a world without the lesson's types. Most methods only forward to the `World` or to
+//! one of the lesson's traits.
 
 use super::monitored::Typed;
 use super::playground::{AnyPlayground, TypedPlayground};
@@ -57,7 +58,7 @@ pub(crate) struct Flight {
 }
 
 impl Flight {
-    /// The middle of its present leg.
+    /// The time at the middle of its `leg`, the part of its journey that is now scheduled.
     pub fn halfway_at(&self) -> Micros {
         Micros(self.leg.from_at.0.midpoint(self.leg.until_at.0))
     }
@@ -313,7 +314,7 @@ impl<L: Taught> WorldView for Typed<L> {
     }
 
     fn lamps(&self, lang: Lang) -> Vec<Lamp> {
-        L::lamps(&self.world, &self.watches[..self.course.properties], lang)
+        L::lamps(&self.world, &self.watches[..self.shared.properties], lang)
     }
 
     fn backdrop_key(&self) -> u64 {
@@ -321,7 +322,7 @@ impl<L: Taught> WorldView for Typed<L> {
     }
 
     fn backdrop(&self, lang: Lang) -> Backdrop {
-        L::backdrop(&self.world, &mut self.course.memo.borrow_mut(), lang)
+        L::backdrop(&self.world, &mut self.shared.memo.borrow_mut(), lang)
     }
 
     fn sample(&self) -> Sample {
@@ -329,11 +330,11 @@ impl<L: Taught> WorldView for Typed<L> {
     }
 
     fn chart(&self, past: &Past<'_>, lang: Lang) -> Option<Chart> {
-        L::chart(&self.world, past, &mut self.course.memo.borrow_mut(), lang)
+        L::chart(&self.world, past, &mut self.shared.memo.borrow_mut(), lang)
     }
 
     fn property(&self, index: usize) -> Option<(PropertyView, InFact<'_>)> {
-        self.watches[..self.course.properties].get(index).map(|watch| (PropertyView::of(watch), watch.in_fact()))
+        self.watches[..self.shared.properties].get(index).map(|watch| (PropertyView::of(watch), watch.in_fact()))
     }
 
     fn requests(&self) -> Vec<RequestChoice> {

@@ -1,28 +1,29 @@
-//! Servers that join and leave, one at a time.
+//! Membership changes, one server at a time. S1 to S4 are members at first. `success(term, match_index)` is a
+//! follower's acknowledgement.
 
 use super::*;
 
 const S4: NodeId = NodeId(3);
 const S5: NodeId = NodeId(4);
 
-fn changing(variant: Variant) -> Raft {
+fn with_membership(variant: Variant) -> Raft {
     Raft { membership: true, variants: variant.into(), ..Raft::new(5, 1) }
 }
 
 /// S1 as the leader of term 1, its no-op not yet committed.
-fn leader(variant: Variant) -> One {
-    let mut one = One::start(changing(variant), S1, Disk::default());
-    one.elect();
-    one
+fn leader(variant: Variant) -> TestNode {
+    let mut tested = TestNode::start(with_membership(variant), S1, Disk::default());
+    tested.elect();
+    tested
 }
 
-fn asked(one: &mut One, sequence: u64, server: NodeId, joins: bool) {
+fn request_change(tested: &mut TestNode, sequence: u64, server: NodeId, joins: bool) {
     let command = Change { server, joins }.command();
-    one.hears(CLIENT, Message::ClientRequest { sequence, command });
+    tested.receives(CLIENT, Message::ClientRequest { sequence, command });
 }
 
-fn members(one: &One) -> Vec<u16> {
-    let members = one.raft.members(&one.disk.log);
+fn members(tested: &TestNode) -> Vec<u16> {
+    let members = tested.raft.members(&tested.disk.log);
     members.into_iter().map(|id| id.0 + 1).collect()
 }
 
@@ -40,24 +41,24 @@ fn a_change_is_read_off_its_command() {
 
 #[test]
 fn a_change_takes_effect_in_the_log_and_is_undone_with_its_entry() {
-    let mut one = leader(Variant::None);
-    one.hears(S2, success(1, 1));
-    one.hears(S3, success(1, 1));
-    one.hears(S5, success(1, 1));
-    assert_eq!(members(&one), [1, 2, 3, 4]);
-    asked(&mut one, 1, S5, true);
-    assert_eq!(members(&one), [1, 2, 3, 4, 5]);
-    one.hears(S4, append(2, (1, 1), &[2], 0));
-    assert_eq!(one.terms(), [1, 2]);
-    assert_eq!(members(&one), [1, 2, 3, 4], "the entry was replaced");
+    let mut tested = leader(Variant::None);
+    tested.receives(S2, success(1, 1));
+    tested.receives(S3, success(1, 1));
+    tested.receives(S5, success(1, 1));
+    assert_eq!(members(&tested), [1, 2, 3, 4]);
+    request_change(&mut tested, 1, S5, true);
+    assert_eq!(members(&tested), [1, 2, 3, 4, 5]);
+    tested.receives(S4, append(2, (1, 1), &[2], 0));
+    assert_eq!(tested.terms(), [1, 2]);
+    assert_eq!(members(&tested), [1, 2, 3, 4], "the entry was replaced");
 }
 
 #[test]
 fn a_leader_changes_nothing_before_it_has_committed_an_entry_of_its_own_term() {
     let check = |variant, expect: &[u16]| {
-        let mut one = leader(variant);
-        asked(&mut one, 1, S4, false);
-        assert_eq!(members(&one), expect);
+        let mut tested = leader(variant);
+        request_change(&mut tested, 1, S4, false);
+        assert_eq!(members(&tested), expect);
     };
     check(Variant::None, &[1, 2, 3, 4]);
     check(Variant::EarlyChange, &[1, 2, 3]);
@@ -65,44 +66,44 @@ fn a_leader_changes_nothing_before_it_has_committed_an_entry_of_its_own_term() {
 
 #[test]
 fn changes_come_one_after_the_other_and_only_servers_that_caught_up_join() {
-    let mut one = leader(Variant::None);
-    one.hears(S2, success(1, 1));
-    one.hears(S3, success(1, 1));
-    asked(&mut one, 1, S5, true);
-    assert_eq!(one.terms(), [1], "S5 has nothing yet");
-    one.hears(S5, success(1, 1));
-    asked(&mut one, 1, S5, true);
-    asked(&mut one, 2, S4, false);
-    assert_eq!(one.terms(), [1, 1], "the first is not committed");
-    one.hears(S2, success(1, 2));
-    assert_eq!(one.as_server().commit_index, 1, "two of five have it");
-    one.hears(S5, success(1, 2));
-    assert_eq!(one.as_server().commit_index, 2);
-    asked(&mut one, 2, S4, false);
-    assert_eq!(members(&one), [1, 2, 3, 5]);
+    let mut tested = leader(Variant::None);
+    tested.receives(S2, success(1, 1));
+    tested.receives(S3, success(1, 1));
+    request_change(&mut tested, 1, S5, true);
+    assert_eq!(tested.terms(), [1], "S5 has nothing yet");
+    tested.receives(S5, success(1, 1));
+    request_change(&mut tested, 1, S5, true);
+    request_change(&mut tested, 2, S4, false);
+    assert_eq!(tested.terms(), [1, 1], "the first is not committed");
+    tested.receives(S2, success(1, 2));
+    assert_eq!(tested.as_server().commit_index, 1, "two of five have it");
+    tested.receives(S5, success(1, 2));
+    assert_eq!(tested.as_server().commit_index, 2);
+    request_change(&mut tested, 2, S4, false);
+    assert_eq!(members(&tested), [1, 2, 3, 5]);
 }
 
 #[test]
 fn a_leader_that_leaves_does_not_count_itself_and_steps_down() {
-    let mut one = leader(Variant::None);
-    one.hears(S2, success(1, 1));
-    one.hears(S3, success(1, 1));
-    asked(&mut one, 1, S1, false);
-    assert_eq!(members(&one), [2, 3, 4]);
-    one.hears(S2, success(1, 2));
-    assert_eq!(one.as_server().role, Role::Leader);
-    one.hears(S3, success(1, 2));
-    one.fires(Timer::Heartbeat);
-    assert_eq!(one.did.sends.len(), 4, "all hear that it is committed");
-    assert_eq!(one.as_server().role, Role::Follower);
-    one.fires(Timer::Election);
-    assert_eq!(one.as_server().role, Role::Follower, "it has left");
-    assert!(one.armed(Timer::Election));
+    let mut tested = leader(Variant::None);
+    tested.receives(S2, success(1, 1));
+    tested.receives(S3, success(1, 1));
+    request_change(&mut tested, 1, S1, false);
+    assert_eq!(members(&tested), [2, 3, 4]);
+    tested.receives(S2, success(1, 2));
+    assert_eq!(tested.as_server().role, Role::Leader);
+    tested.receives(S3, success(1, 2));
+    tested.fires(Timer::Heartbeat);
+    assert_eq!(tested.effects.sends.len(), 4, "all hear that it is committed");
+    assert_eq!(tested.as_server().role, Role::Follower);
+    tested.fires(Timer::Election);
+    assert_eq!(tested.as_server().role, Role::Follower, "it has left");
+    assert!(tested.armed(Timer::Election));
     // After a restart it does not know that this was committed: it may be needed.
-    let mut one = one.again();
-    one.fires(Timer::Election);
-    assert_eq!(one.as_server().role, Role::Candidate);
-    assert!(!one.did.sends.iter().any(|(to, _)| *to == S5));
+    let mut tested = tested.restart();
+    tested.fires(Timer::Election);
+    assert_eq!(tested.as_server().role, Role::Candidate);
+    assert!(!tested.effects.sends.iter().any(|(to, _)| *to == S5));
 }
 
 #[test]
@@ -114,7 +115,7 @@ fn the_last_member_can_not_leave() {
         };
         Log::new(changes.iter().map(entry).collect())
     };
-    let raft = Raft { servers: 3, ..changing(Variant::None) };
+    let raft = Raft { servers: 3, ..with_membership(Variant::None) };
     let check = |changes: &[(NodeId, bool)], expect: &[NodeId]| {
         assert_eq!(raft.members(&log(changes)), expect);
     };

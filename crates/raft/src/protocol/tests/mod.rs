@@ -1,4 +1,5 @@
-//! Each rule of figure 2 as an example: a server, a message, and what comes of it.
+//! Unit tests of Raft's handlers, and their harness. A test feeds messages and timers to one node, without a world, and
+//! inspects its state and effects.
 
 mod client;
 mod election;
@@ -16,17 +17,17 @@ const S2: NodeId = NodeId(1);
 const S3: NodeId = NodeId(2);
 const CLIENT: NodeId = NodeId(5);
 
-/// A server among five, or a client of theirs, and what it did last.
-struct One {
+/// One server or client under test, with the effects of its last handler.
+struct TestNode {
     raft: Raft,
     me: NodeId,
     node: Node,
     disk: Disk,
     random: Random,
-    did: Effects<Raft>,
+    effects: Effects<Raft>,
 }
 
-impl One {
+impl TestNode {
     /// S1 as it starts from a disk in `term` with a log of these terms.
     fn server(term: Term, terms: &[Term]) -> Self {
         let disk = Disk { current_term: term, log: log_of_terms(terms, CLIENT), ..Disk::default() };
@@ -34,37 +35,37 @@ impl One {
     }
 
     fn start(raft: Raft, me: NodeId, mut disk: Disk) -> Self {
-        let (mut random, mut did) = (Random::stream(1, 1), Effects::new());
-        let mut cx = Cx::new(me, 0, Lie(0), &mut random, &mut did);
+        let (mut random, mut effects) = (Random::stream(1, 1), Effects::new());
+        let mut cx = Cx::new(me, 0, Lie(0), &mut random, &mut effects);
         let node = raft.boot(&mut disk, &mut cx);
-        Self { raft, me, node, disk, random, did }
+        Self { raft, me, node, disk, random, effects }
     }
 
     /// S1 as the leader of the term after `term`.
     fn leader(term: Term, terms: &[Term]) -> Self {
-        let mut one = Self::server(term, terms);
-        one.elect();
-        one
+        let mut tested = Self::server(term, terms);
+        tested.elect();
+        tested
     }
 
     fn elect(&mut self) {
         self.fires(Timer::Election);
         let reply = RequestVoteReply { term: self.disk.current_term, vote_granted: true };
-        self.hears(S2, Message::RequestVoteReply(reply.clone()));
-        self.hears(S3, Message::RequestVoteReply(reply));
+        self.receives(S2, Message::RequestVoteReply(reply.clone()));
+        self.receives(S3, Message::RequestVoteReply(reply));
     }
 
-    fn again(self) -> Self {
+    fn restart(self) -> Self {
         Self::start(self.raft, self.me, self.disk)
     }
 
     fn runs(&mut self, handler: impl FnOnce(&Raft, &mut Node, &mut Disk, &mut Cx<Raft>)) {
-        self.did = Effects::new();
-        let mut cx = Cx::new(self.me, 0, Lie(0), &mut self.random, &mut self.did);
+        self.effects = Effects::new();
+        let mut cx = Cx::new(self.me, 0, Lie(0), &mut self.random, &mut self.effects);
         handler(&self.raft, &mut self.node, &mut self.disk, &mut cx);
     }
 
-    fn hears(&mut self, from: NodeId, message: Message) {
+    fn receives(&mut self, from: NodeId, message: Message) {
         self.runs(|raft, node, disk, cx| raft.on_message(node, disk, from, &message, cx));
     }
 
@@ -72,9 +73,9 @@ impl One {
         self.runs(|raft, node, disk, cx| raft.on_timer(node, disk, timer, cx));
     }
 
-    fn asked(&mut self, sequence: u64) {
+    fn receives_write(&mut self, sequence: u64) {
         let command = Command::Put { key: Key(0), value: 1 };
-        self.hears(CLIENT, Message::ClientRequest { sequence, command });
+        self.receives(CLIENT, Message::ClientRequest { sequence, command });
     }
 
     fn as_server(&self) -> &Server {
@@ -88,15 +89,15 @@ impl One {
     }
 
     /// The only message that it sent.
-    fn said(&self) -> &Message {
-        match &self.did.sends[..] {
+    fn only_sent(&self) -> &Message {
+        match &self.effects.sends[..] {
             [(_, message)] => message,
             more => panic!("one message was expected: {more:?}"),
         }
     }
 
     fn granted(&self) -> bool {
-        match self.said() {
+        match self.only_sent() {
             Message::RequestVoteReply(reply) => reply.vote_granted,
             Message::PreVoteReply(reply) => reply.vote_granted,
             other => panic!("a vote was expected: {other:?}"),
@@ -104,7 +105,7 @@ impl One {
     }
 
     fn result(&self) -> AppendResult {
-        match self.said() {
+        match self.only_sent() {
             Message::AppendEntriesReply(reply) => reply.result,
             other => panic!("an answer to AppendEntries was expected: {other:?}"),
         }
@@ -112,7 +113,7 @@ impl One {
 
     fn armed(&self, timer: Timer) -> bool {
         let arms = |op: &TimerOp<Timer>| matches!(op, TimerOp::Arm(armed, _) if *armed == timer);
-        self.did.timers.iter().any(arms)
+        self.effects.timers.iter().any(arms)
     }
 }
 

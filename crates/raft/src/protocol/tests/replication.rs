@@ -1,4 +1,5 @@
-//! Logs, commitment, and requests at servers.
+//! Log replication, commitment, and clients' requests. A log is written as the terms of its entries. The helpers are
+//! `append(term, (prev_index, prev_term), entry_terms, leader_commit)` and `success(term, match_index)`.
 
 use super::*;
 use engine::protocols::register::Applied;
@@ -6,9 +7,9 @@ use engine::protocols::register::Applied;
 #[test]
 fn append_entries_takes_what_fits_and_refuses_the_rest() {
     let check = |message, expect, log: &[Term]| {
-        let mut one = One::server(4, &[1, 1, 2, 2]);
-        one.hears(S2, message);
-        assert_eq!((one.result(), one.terms()), (expect, log.to_vec()));
+        let mut tested = TestNode::server(4, &[1, 1, 2, 2]);
+        tested.receives(S2, message);
+        assert_eq!((tested.result(), tested.terms()), (expect, log.to_vec()));
     };
     let fits = |match_index| AppendResult::Success { match_index };
     let conflict = |term, index| AppendResult::Conflict { term, index };
@@ -31,8 +32,8 @@ fn an_old_message_and_a_conflict_show_what_may_be_deleted() {
     let check = |variant: Variant, message, expect: &[Term]| {
         let raft = Raft { variants: variant.into(), ..Raft::new(5, 1) };
         let disk = Disk { log: log_of_terms(&[1, 2, 2, 2], CLIENT), ..Disk::default() };
-        let mut follower = One::start(raft, S1, disk);
-        follower.hears(S2, message);
+        let mut follower = TestNode::start(raft, S1, disk);
+        follower.receives(S2, message);
         assert_eq!(follower.terms(), expect, "{variant:?}");
     };
     let old = || append(4, (1, 1), &[2], 0);
@@ -46,9 +47,9 @@ fn an_old_message_and_a_conflict_show_what_may_be_deleted() {
 #[test]
 fn a_follower_commits_what_it_knows_to_be_the_leaders() {
     let check = |message, expect| {
-        let mut one = One::server(4, &[1, 1, 2, 2]);
-        one.hears(S2, message);
-        let server = one.as_server();
+        let mut tested = TestNode::server(4, &[1, 1, 2, 2]);
+        tested.receives(S2, message);
+        let server = tested.as_server();
         assert_eq!((server.commit_index, server.last_applied), (expect, expect));
     };
     check(append(4, (4, 2), &[], 3), 3);
@@ -60,16 +61,16 @@ fn a_follower_commits_what_it_knows_to_be_the_leaders() {
 
 #[test]
 fn a_leader_appends_and_answers_once_applied() {
-    let mut one = One::leader(0, &[]);
-    one.asked(1);
-    assert_eq!(one.terms(), [1]);
-    assert_eq!(one.did.sends.len(), 4);
-    assert!(one.did.sends.iter().all(|(to, _)| one.raft.is_server(*to)), "no answer yet");
-    one.hears(S2, success(1, 1));
-    assert_eq!(one.did.sends, []);
-    one.hears(S3, success(1, 1));
+    let mut tested = TestNode::leader(0, &[]);
+    tested.receives_write(1);
+    assert_eq!(tested.terms(), [1]);
+    assert_eq!(tested.effects.sends.len(), 4);
+    assert!(tested.effects.sends.iter().all(|(to, _)| tested.raft.is_server(*to)), "no answer yet");
+    tested.receives(S2, success(1, 1));
+    assert_eq!(tested.effects.sends, []);
+    tested.receives(S3, success(1, 1));
     let reply = Message::ClientReply { sequence: 1, reply: Reply::Written };
-    assert_eq!(one.did.sends, [(CLIENT, reply)]);
+    assert_eq!(tested.effects.sends, [(CLIENT, reply)]);
 }
 
 #[test]
@@ -77,15 +78,15 @@ fn entries_of_older_terms_are_committed_only_along_with_one_of_the_own() {
     let check = |variant: Variant, counted, expect: [Index; 2]| {
         let raft = Raft { variants: variant.into(), ..Raft::new(5, 1) };
         let disk = Disk { current_term: 3, log: log_of_terms(&[2, 2], CLIENT), ..Disk::default() };
-        let mut one = One::start(raft, S1, disk);
-        one.elect();
-        one.hears(S2, success(4, counted));
-        one.hears(S3, success(4, counted));
-        let before = one.as_server().commit_index;
-        one.asked(9);
-        one.hears(S2, success(4, 3));
-        one.hears(S3, success(4, 3));
-        assert_eq!([before, one.as_server().commit_index], expect);
+        let mut tested = TestNode::start(raft, S1, disk);
+        tested.elect();
+        tested.receives(S2, success(4, counted));
+        tested.receives(S3, success(4, counted));
+        let before = tested.as_server().commit_index;
+        tested.receives_write(9);
+        tested.receives(S2, success(4, 3));
+        tested.receives(S3, success(4, 3));
+        assert_eq!([before, tested.as_server().commit_index], expect);
     };
     check(Variant::None, 2, [0, 3]);
     check(Variant::CommitByCounting, 2, [2, 3]);
@@ -96,10 +97,10 @@ fn entries_of_older_terms_are_committed_only_along_with_one_of_the_own() {
 fn an_acknowledgement_is_about_the_log_as_it_is() {
     let check = |variant: Variant, expect: Index| {
         let raft = Raft { variants: variant.into(), ..Raft::new(5, 1) };
-        let mut follower = One::start(raft, S1, Disk::default());
-        follower.hears(S2, append(1, (0, 0), &[1, 1, 1], 0));
+        let mut follower = TestNode::start(raft, S1, Disk::default());
+        follower.receives(S2, append(1, (0, 0), &[1, 1, 1], 0));
         assert_eq!(follower.result(), AppendResult::Success { match_index: 3 });
-        follower.hears(S3, append(2, (0, 0), &[2], 0));
+        follower.receives(S3, append(2, (0, 0), &[2], 0));
         assert_eq!(follower.terms(), [2], "a later leader overwrote it");
         let match_index = expect;
         assert_eq!(follower.result(), AppendResult::Success { match_index });
@@ -112,13 +113,13 @@ fn an_acknowledgement_is_about_the_log_as_it_is() {
 fn a_stale_acknowledgement_commits_what_a_minority_has() {
     let check = |variant: Variant, expect: Index| {
         let raft = Raft { variants: variant.into(), ..Raft::new(5, 1) };
-        let mut leader = One::start(raft, S1, Disk::default());
+        let mut leader = TestNode::start(raft, S1, Disk::default());
         leader.elect();
-        leader.hears(S2, success(1, 3));
-        leader.asked(1);
-        leader.hears(S3, success(1, 1));
-        leader.asked(2);
-        leader.hears(S3, success(1, 2));
+        leader.receives(S2, success(1, 3));
+        leader.receives_write(1);
+        leader.receives(S3, success(1, 1));
+        leader.receives_write(2);
+        leader.receives(S3, success(1, 2));
         assert_eq!(leader.as_server().commit_index, expect);
     };
     // S2 has answered nothing since the first entry was written.
@@ -129,10 +130,10 @@ fn a_stale_acknowledgement_commits_what_a_minority_has() {
 #[test]
 fn a_leader_goes_back_a_term_at_a_time() {
     let check = |term, index, expect: Message| {
-        let mut one = One::leader(6, &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6]);
+        let mut tested = TestNode::leader(6, &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6]);
         let result = AppendResult::Conflict { term, index };
-        one.hears(S2, answered(7, result, 0));
-        assert_eq!(*one.said(), expect);
+        tested.receives(S2, answered(7, result, 0));
+        assert_eq!(*tested.only_sent(), expect);
     };
     let from = |prev: Index| {
         let terms = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
@@ -156,28 +157,28 @@ fn a_leader_goes_back_a_term_at_a_time() {
 
 #[test]
 fn late_and_doubled_answers_take_nothing_back() {
-    let mut one = One::leader(0, &[]);
+    let mut tested = TestNode::leader(0, &[]);
     for sequence in 1..=3 {
-        one.asked(sequence);
+        tested.receives_write(sequence);
     }
-    one.hears(S2, success(1, 3));
-    one.hears(S2, success(1, 1));
-    let server = one.as_server();
+    tested.receives(S2, success(1, 3));
+    tested.receives(S2, success(1, 1));
+    let server = tested.as_server();
     assert_eq!((server.next_index[1], server.match_index[1]), (4, 3));
-    assert_eq!(one.did.sends, []);
+    assert_eq!(tested.effects.sends, []);
 }
 
 #[test]
 fn a_retried_request_is_applied_once() {
-    let mut one = One::leader(0, &[]);
-    one.asked(1);
-    one.asked(1);
-    assert_eq!(one.terms(), [1], "under way already");
-    one.hears(S2, success(1, 1));
-    one.hears(S3, success(1, 1));
-    one.asked(1);
-    assert_eq!(one.terms(), [1]);
-    assert!(matches!(one.said(), Message::ClientReply { sequence: 1, .. }));
+    let mut tested = TestNode::leader(0, &[]);
+    tested.receives_write(1);
+    tested.receives_write(1);
+    assert_eq!(tested.terms(), [1], "under way already");
+    tested.receives(S2, success(1, 1));
+    tested.receives(S3, success(1, 1));
+    tested.receives_write(1);
+    assert_eq!(tested.terms(), [1]);
+    assert!(matches!(tested.only_sent(), Message::ClientReply { sequence: 1, .. }));
     // Twice in the log, by two leaders: the second is not applied.
     let mut register = Register::default();
     let cas = Command::Cas { key: Key(0), expect: None, value: 7 };
@@ -189,9 +190,9 @@ fn a_retried_request_is_applied_once() {
 
 #[test]
 fn who_does_not_lead_says_who_does() {
-    let mut one = One::server(1, &[]);
-    one.hears(S2, append(1, (0, 0), &[], 0));
-    one.asked(4);
+    let mut tested = TestNode::server(1, &[]);
+    tested.receives(S2, append(1, (0, 0), &[], 0));
+    tested.receives_write(4);
     let expect = Message::Redirect { sequence: 4, leader: Some(S2) };
-    assert_eq!(*one.said(), expect);
+    assert_eq!(*tested.only_sent(), expect);
 }

@@ -7,7 +7,7 @@ use proptest::arbitrary::Arbitrary;
 use proptest::prelude::*;
 use proptest::sample::Index;
 
-/// A draw of an act. What it means depends on the run at the moment at which it is done.
+/// The random numbers for one act. [`resolve`] turns them into an input that suits the run's current state.
 #[derive(Clone, Debug)]
 pub struct Draw {
     kind: u8,
@@ -30,7 +30,7 @@ impl Arbitrary for Draw {
     }
 }
 
-/// The act that a draw stands for now; one of a kind that this run has nothing for heals all links.
+/// The input for `draw` in the run's current state. If it has no target, such as a message in flight, it is `HealAll`.
 pub fn resolve(draw: &Draw, session: &dyn Session) -> Input {
     let nodes = session.nodes();
     let node = nodes[draw.one.index(nodes.len())].0;

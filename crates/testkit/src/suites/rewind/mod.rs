@@ -1,5 +1,5 @@
-//! Whichever way a moment of a run is come to, it is the same moment: straight, by seeking, from a
-//! branch, from a link. Of every algorithm of the lesson, whatever is done to it.
+//! Property tests of rewinding: a run's state at a given time is the same whether it is reached by playing, by seeking,
+//! from another branch or from a link. States are compared as `Seen` snapshots.
 
 mod draws;
 mod seen;
@@ -17,13 +17,12 @@ use proptest::prelude::*;
 use proptest::sample::Index;
 use seen::{Seen, difference};
 
-/// Waits before acts and looks, short ones more often; never none, so that no act shares its time
-/// with a look.
+/// A random wait, more often short than long. It is never zero, so no act shares its time with a snapshot.
 fn wait() -> impl Strategy<Value = Micros> {
     prop_oneof![1..3_000_u64, 1..60_000_u64, 1..400_000_u64].prop_map(Micros)
 }
 
-/// What is done to a run: how long it is waited before it is looked at, and then before the act.
+/// Random rounds, each of a wait before a snapshot, a wait before an act, and that act.
 fn acts() -> impl Strategy<Value = Vec<(Micros, Micros, Draw)>> {
     vec((wait(), wait(), any::<Draw>()), 1..10)
 }
@@ -46,38 +45,38 @@ fn open(entry: &Entry, params: &Params, seed: u64) -> Box<dyn Session> {
     session
 }
 
-/// Runs on by so much time.
-fn pass(session: &mut dyn Session, span: Micros) {
+/// Advances the run by `span`.
+fn advance_by(session: &mut dyn Session, span: Micros) {
     let until = session.status().now + span;
     assert_eq!(session.advance(until, STEPS_MAX), Advance::Reached);
 }
 
-/// A run that went straight from its start to its end, and what was seen of it on the way.
+/// A run that was played without rewinding, and the snapshots taken on the way.
 struct Straight {
     session: Box<dyn Session>,
     /// Before each act, and at the end.
-    looks: Vec<Seen>,
+    snapshots: Vec<Seen>,
 }
 
 fn straight(entry: &Entry, params: &Params, seed: u64, acts: &[(Micros, Micros, Draw)]) -> Straight {
     let mut session = open(entry, params, seed);
-    let mut looks = Vec::new();
-    for (before_look, before_act, draw) in acts {
-        pass(&mut *session, *before_look);
-        looks.push(Seen::of(&*session));
-        pass(&mut *session, *before_act);
+    let mut snapshots = Vec::new();
+    for (before_snapshot, before_act, draw) in acts {
+        advance_by(&mut *session, *before_snapshot);
+        snapshots.push(Seen::of(&*session));
+        advance_by(&mut *session, *before_act);
         let input = resolve(draw, &*session);
         if session.check(&input).is_ok() {
             session.inject(input).expect("it was checked");
         }
     }
-    pass(&mut *session, Micros::from_ms(300));
-    looks.push(Seen::of(&*session));
-    Straight { session, looks }
+    advance_by(&mut *session, Micros::from_ms(300));
+    snapshots.push(Seen::of(&*session));
+    Straight { session, snapshots }
 }
 
 /// A new run in which the same is done at the same times.
-fn redone(entry: &Entry, params: &Params, seed: u64, script: &Script) -> Box<dyn Session> {
+fn replay_script(entry: &Entry, params: &Params, seed: u64, script: &Script) -> Box<dyn Session> {
     let mut session = open(entry, params, seed);
     for act in &script.0 {
         assert_eq!(session.advance(act.at, STEPS_MAX), Advance::Reached);
@@ -86,15 +85,15 @@ fn redone(entry: &Entry, params: &Params, seed: u64, script: &Script) -> Box<dyn
     session
 }
 
-/// What differs between a look and what a run shows at that time.
-fn differs(session: &mut dyn Session, look: &Seen) -> Option<String> {
-    session.seek_time(look.now());
-    difference(look, &Seen::of(session))
+/// Seeks to a snapshot's time, and describes any difference from the snapshot.
+fn diff_after_seek(session: &mut dyn Session, snapshot: &Seen) -> Option<String> {
+    session.seek_time(snapshot.now());
+    difference(snapshot, &Seen::of(session))
 }
 
-fn holds(differs: Option<String>, way: &str, entry: &Entry) -> Result<(), TestCaseError> {
+fn ensure_same(mismatch: Option<String>, way: &str, entry: &Entry) -> Result<(), TestCaseError> {
     let id = entry.about.id;
-    match differs {
+    match mismatch {
         None => Ok(()),
         Some(words) => Err(TestCaseError::fail(format!("{id}, {way}: {words}"))),
     }
@@ -103,14 +102,14 @@ fn holds(differs: Option<String>, way: &str, entry: &Entry) -> Result<(), TestCa
 pub fn a_moment_that_is_sought_is_the_one_that_was(entry: &Tested) {
     for_all((any::<u64>(), acts(), vec(any::<Index>(), 4..9)), |(seed, acts, order)| {
         for params in entry.algorithms() {
-            let Straight { mut session, looks } = straight(entry, &params, seed, &acts);
-            for place in &order {
-                let look = &looks[place.index(looks.len())];
-                holds(differs(&mut *session, look), "sought", entry)?;
+            let Straight { mut session, snapshots } = straight(entry, &params, seed, &acts);
+            for pick in &order {
+                let snapshot = &snapshots[pick.index(snapshots.len())];
+                ensure_same(diff_after_seek(&mut *session, snapshot), "sought", entry)?;
             }
             // A seek that starts from the present state instead of a checkpoint.
-            for look in &looks {
-                holds(differs(&mut *session, look), "sought in order", entry)?;
+            for snapshot in &snapshots {
+                ensure_same(diff_after_seek(&mut *session, snapshot), "sought in order", entry)?;
             }
         }
         Ok(())
@@ -118,16 +117,16 @@ pub fn a_moment_that_is_sought_is_the_one_that_was(entry: &Tested) {
 }
 
 pub fn a_link_is_the_run_that_was_shared(entry: &Tested) {
-    for_all((any::<u64>(), acts(), any::<Index>()), |(seed, acts, place)| {
+    for_all((any::<u64>(), acts(), any::<Index>()), |(seed, acts, pick)| {
         for params in entry.algorithms() {
-            let Straight { mut session, looks } = straight(entry, &params, seed, &acts);
-            let shared_at = &looks[place.index(looks.len())];
+            let Straight { mut session, snapshots } = straight(entry, &params, seed, &acts);
+            let shared_at = &snapshots[pick.index(snapshots.len())];
             session.seek_time(shared_at.now());
             let link = session.link().expect("a short run fits a link");
-            let mut friend = (entry.open_link)(&link).expect("a link that was just made opens");
-            holds(difference(shared_at, &Seen::of(&*friend)), "opened", entry)?;
-            for look in &looks {
-                holds(differs(&mut *friend, look), "sought in a link", entry)?;
+            let mut reopened = (entry.open_link)(&link).expect("a link that was just made opens");
+            ensure_same(difference(shared_at, &Seen::of(&*reopened)), "opened", entry)?;
+            for snapshot in &snapshots {
+                ensure_same(diff_after_seek(&mut *reopened, snapshot), "sought in a link", entry)?;
             }
         }
         Ok(())
@@ -135,30 +134,30 @@ pub fn a_link_is_the_run_that_was_shared(entry: &Tested) {
 }
 
 pub fn a_branch_is_a_run_of_its_own_and_leaves_the_other_alone(entry: &Tested) {
-    for_all((any::<u64>(), acts(), any::<Index>(), any::<Draw>()), |(seed, acts, place, other)| {
+    for_all((any::<u64>(), acts(), any::<Index>(), any::<Draw>()), |(seed, acts, pick, other)| {
         let mut has_branched = false;
         for params in entry.algorithms() {
-            let Straight { mut session, looks } = straight(entry, &params, seed, &acts);
-            session.seek_time(looks[place.index(looks.len())].now());
+            let Straight { mut session, snapshots } = straight(entry, &params, seed, &acts);
+            session.seek_time(snapshots[pick.index(snapshots.len())].now());
             let input = resolve(&other, &*session);
-            // Where nothing happened after the look, an act goes on with the run itself.
+            // An act creates a branch only if the run was rewound.
             if !session.status().in_past || session.check(&input).is_err() {
                 continue;
             }
             session.inject(input).expect("it was checked");
             has_branched = true;
-            pass(&mut *session, Micros::from_ms(200));
+            advance_by(&mut *session, Micros::from_ms(200));
             let branch = Seen::of(&*session);
-            let mut again = redone(entry, &params, seed, &session.script());
+            let mut again = replay_script(entry, &params, seed, &session.script());
             let left = branch.now() - again.status().now;
-            pass(&mut *again, left);
-            holds(difference(&branch, &Seen::of(&*again)), "a branch anew", entry)?;
+            advance_by(&mut *again, left);
+            ensure_same(difference(&branch, &Seen::of(&*again)), "a branch anew", entry)?;
             prop_assert!(session.switch_branch(0));
-            for look in &looks {
-                holds(differs(&mut *session, look), "beside a branch", entry)?;
+            for snapshot in &snapshots {
+                ensure_same(diff_after_seek(&mut *session, snapshot), "beside a branch", entry)?;
             }
             prop_assert!(session.switch_branch(1));
-            holds(differs(&mut *session, &branch), "a branch returned to", entry)?;
+            ensure_same(diff_after_seek(&mut *session, &branch), "a branch returned to", entry)?;
         }
         // A case without a branch does not count, and another is drawn.
         prop_assume!(has_branched);
@@ -166,30 +165,30 @@ pub fn a_branch_is_a_run_of_its_own_and_leaves_the_other_alone(entry: &Tested) {
     });
 }
 
-/// The looks at a run of the first node's crash and restart, and its script.
+/// The final snapshot and the script of a run in which the first node crashes and restarts.
 fn crash(entry: &Entry, params: &Params) -> (Seen, Script) {
     let mut session = open(entry, params, 5);
     for (wait_ms, fault) in [(200, NodeFault::Crash), (80, NodeFault::Restart)] {
-        pass(&mut *session, Micros::from_ms(wait_ms));
+        advance_by(&mut *session, Micros::from_ms(wait_ms));
         let input = Input::node(NodeId(0), fault);
         session.inject(input).expect("it can crash and restart");
     }
-    pass(&mut *session, Micros::from_ms(500));
+    advance_by(&mut *session, Micros::from_ms(500));
     (Seen::of(&*session), session.script())
 }
 
-/// What tells the run of this script from what was seen.
-fn told_apart(entry: &Entry, params: &Params, look: &Seen, script: &Script) -> Option<String> {
-    let mut session = redone(entry, params, 5, script);
-    let left = look.now() - session.status().now;
-    pass(&mut *session, left);
-    difference(look, &Seen::of(&*session))
+/// Replays `script` up to a snapshot's time, and describes any difference from the snapshot.
+fn diff_after_replay(entry: &Entry, params: &Params, snapshot: &Seen, script: &Script) -> Option<String> {
+    let mut session = replay_script(entry, params, 5, script);
+    let left = snapshot.now() - session.status().now;
+    advance_by(&mut *session, left);
+    difference(snapshot, &Seen::of(&*session))
 }
 
 pub fn a_replay_with_an_act_moved_left_out_or_changed_is_told_apart(entry: &Tested) {
     for params in entry.algorithms() {
-        let (look, script) = crash(entry, &params);
-        let same = told_apart(entry, &params, &look, &script);
+        let (snapshot, script) = crash(entry, &params);
+        let same = diff_after_replay(entry, &params, &snapshot, &script);
         assert_eq!(same, None, "{} undamaged", entry.about.id);
         let damages: [fn(&mut Script); 3] = [
             |script| script.0[1].at += Micros(1),
@@ -199,8 +198,8 @@ pub fn a_replay_with_an_act_moved_left_out_or_changed_is_told_apart(entry: &Test
         for (number, damage) in (0..).zip(damages) {
             let mut damaged = script.clone();
             damage(&mut damaged);
-            let told = told_apart(entry, &params, &look, &damaged);
-            assert!(told.is_some(), "{}, damage {number}", entry.about.id);
+            let mismatch = diff_after_replay(entry, &params, &snapshot, &damaged);
+            assert!(mismatch.is_some(), "{}, damage {number}", entry.about.id);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What can be seen of a run at a moment.
+//! A snapshot of all that a run shows at one time, for comparing runs.
 
 use engine::i18n::Lang;
 use engine::sim::Micros;
@@ -9,7 +9,7 @@ use kit::session::{NodeView, Operation, PropertyView, Session, Status, StoryView
 const LINGER: Micros = Micros::from_ms(300);
 const ALL: usize = usize::MAX;
 
-/// All that a run shows of a moment, but for what its timeline knows of later ones.
+/// A run's visible state, without what a rewound run knows of its future.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Seen {
     status: Status,
@@ -25,7 +25,7 @@ pub struct Seen {
 }
 
 impl Seen {
-    /// The present moment of a run.
+    /// Takes a snapshot of the run's current state.
     pub fn of(session: &dyn Session) -> Self {
         let mut trace = String::new();
         let printed = session.print_trace(&mut trace, Lang::En);
@@ -60,14 +60,14 @@ impl Seen {
     }
 }
 
-/// Where two moments differ, if they do.
+/// Describes how two snapshots differ, if they do.
 pub fn difference(one: &Seen, other: &Seen) -> Option<String> {
     if one == other {
         return None;
     }
     let mut lines = one.trace.lines().zip(other.trace.lines()).enumerate();
     let first = lines.find(|(_, (a, b))| a != b);
-    let of_trace = first.map(|(number, (a, b))| format!("line {number}: {a:?}, then {b:?}"));
+    let trace_difference = first.map(|(number, (a, b))| format!("line {number}: {a:?}, then {b:?}"));
     let parts = [
         ("status", one.status == other.status),
         ("digest", one.digest == other.digest),
@@ -79,13 +79,13 @@ pub fn difference(one: &Seen, other: &Seen) -> Option<String> {
         ("story", one.story == other.story),
         ("script", one.script == other.script),
     ];
-    let unlike = parts.iter().filter(|(_, same)| !same).map(|(part, _)| *part);
-    let unlike: Vec<&str> = unlike.collect();
+    let differing = parts.iter().filter(|(_, same)| !same).map(|(part, _)| *part);
+    let differing: Vec<&str> = differing.collect();
     let (at, then) = (&one.status, &other.status);
-    Some(format!("{unlike:?} at {at:?}, {then:?}; {of_trace:?}"))
+    Some(format!("{differing:?} at {at:?}, {then:?}; {trace_difference:?}"))
 }
 
-/// Each part of what is seen counts.
+/// Tests [`difference`] itself: it must name the part of a snapshot that was changed.
 pub fn a_difference_in_any_part_is_named(entry: &kit::entry::Entry) {
     let params = kit::session::Params::defaults(entry.params);
     let mut session = (entry.open)(params, 1).expect("defaults hold");

@@ -1,8 +1,8 @@
-//! The messages of one ballot arrive in another.
+//! An adversary for Paxos, which holds the messages of one ballot and delivers them during another.
 //!
-//! The first type of message that goes to several servers is taken for "prepare", and the second for "accept". No
-//! server hears what another has learnt, and the first to answer a client is cut off, so the others must find the
-//! value again.
+//! The first type of message that is broadcast is taken for "prepare", and the second for "accept". Acceptors reach
+//! only the proposer, and the first server to answer a client is cut off. So the others must find the chosen value
+//! again, and a wrong program finds a different one.
 
 use super::{Hunter, Sent, Step};
 use engine::explore::Planned;
@@ -21,7 +21,7 @@ pub enum Reach {
     TooFew,
 }
 
-/// How many in a hundred messages meet each fate.
+/// The probability of each fault, in per cent.
 #[derive(Copy, Clone, Debug)]
 pub struct Odds {
     pub reach: Reach,
@@ -45,8 +45,10 @@ enum Phase {
 
 /// What a held message waits for at its receiver.
 #[derive(Copy, Clone, PartialEq, Eq)]
-enum Cue {
+enum Trigger {
+    /// The receiver starts this phase as a proposer.
     Begins(Phase),
+    /// The receiver gets another proposer's message of this phase.
     Gets(Phase),
 }
 
@@ -54,9 +56,9 @@ pub struct Ballots {
     odds: Odds,
     random: Random,
     /// The types that went to several servers, in order.
-    kinds: Vec<String>,
+    broadcast_kinds: Vec<String>,
     phases: BTreeMap<MessageId, Phase>,
-    held: Vec<(MessageId, NodeId, Cue)>,
+    held: Vec<(MessageId, NodeId, Trigger)>,
     /// The servers that have answered a client.
     answerers: Vec<NodeId>,
     acts: usize,
@@ -67,7 +69,7 @@ impl Ballots {
         Self {
             odds,
             random,
-            kinds: Vec::new(),
+            broadcast_kinds: Vec::new(),
             phases: BTreeMap::new(),
             held: Vec::new(),
             answerers: Vec::new(),
@@ -75,33 +77,33 @@ impl Ballots {
         }
     }
 
-    /// After the first answer, the others must be able to finish.
-    fn strikes(&mut self, percent: u64) -> bool {
+    /// Draws whether to inject a fault. Never after the first answer, since the other servers must be able to finish.
+    fn draws_fault(&mut self, percent: u64) -> bool {
         self.answerers.is_empty() && self.random.below(100) < percent
     }
 
-    fn is_short(&self) -> bool {
+    fn reaches_too_few(&self) -> bool {
         self.odds.reach == Reach::TooFew && !self.answerers.is_empty()
     }
 
-    fn hold(&mut self, sent: Sent<'_>, cue: Cue) -> MessageFault {
-        self.held.push((sent.id, sent.to, cue));
+    fn hold(&mut self, sent: Sent<'_>, trigger: Trigger) -> MessageFault {
+        self.held.push((sent.id, sent.to, trigger));
         MessageFault::Hold
     }
 
-    fn release(&mut self, server: NodeId, cue: Cue) -> Vec<Input> {
-        let due = self.held.extract_if(.., |it| (it.1, it.2) == (server, cue));
+    fn release(&mut self, server: NodeId, trigger: Trigger) -> Vec<Input> {
+        let due = self.held.extract_if(.., |(_, to, awaited)| (*to, *awaited) == (server, trigger));
         due.map(|(id, ..)| Input::Message(id, MessageFault::DeliverNow)).collect()
     }
 
     fn reply_fault(&mut self, sent: Sent<'_>, phase: Phase) -> Option<MessageFault> {
         let odds = self.odds;
         match phase {
-            Phase::Prepare if self.strikes(odds.overtaken_promise) => Some(self.hold(sent, Cue::Gets(phase))),
-            Phase::Prepare if self.strikes(odds.stale_promise) => Some(self.hold(sent, Cue::Begins(phase))),
-            Phase::Accept if self.strikes(odds.stale_accepted) => Some(self.hold(sent, Cue::Begins(phase))),
-            Phase::Prepare if self.is_short() => Some(MessageFault::Duplicate),
-            _ => self.strikes(odds.doubled).then_some(MessageFault::Duplicate),
+            Phase::Prepare if self.draws_fault(odds.overtaken_promise) => Some(self.hold(sent, Trigger::Gets(phase))),
+            Phase::Prepare if self.draws_fault(odds.stale_promise) => Some(self.hold(sent, Trigger::Begins(phase))),
+            Phase::Accept if self.draws_fault(odds.stale_accepted) => Some(self.hold(sent, Trigger::Begins(phase))),
+            Phase::Prepare if self.reaches_too_few() => Some(MessageFault::Duplicate),
+            _ => self.draws_fault(odds.doubled).then_some(MessageFault::Duplicate),
         }
     }
 
@@ -111,40 +113,40 @@ impl Ballots {
         for sent in step.sent().filter(|it| it.to != acceptor) {
             let fault = match sent.to == proposer {
                 true => self.reply_fault(sent, phase),
-                false => self.strikes(100).then_some(MessageFault::Drop),
+                false => self.draws_fault(100).then_some(MessageFault::Drop),
             };
             inputs.extend(fault.map(|fault| Input::Message(sent.id, fault)));
         }
         if proposer != acceptor {
-            inputs.extend(self.release(acceptor, Cue::Gets(phase)));
+            inputs.extend(self.release(acceptor, Trigger::Gets(phase)));
         }
         inputs
     }
 
-    /// A server may have begun a phase.
+    /// If a server has sent prepares or accepts, drops or holds some, and delivers the messages that waited for that.
     fn after_proposer(&mut self, step: &Step<'_>) -> Vec<Input> {
         if let Some(sent) = step.broadcast() {
-            kit::add_once(&mut self.kinds, sent.kind.to_owned());
+            kit::add_once(&mut self.broadcast_kinds, sent.kind.to_owned());
         }
         let mut inputs = Vec::new();
-        for (phase, kind) in [Phase::Prepare, Phase::Accept].into_iter().zip(self.kinds.clone()) {
+        for (phase, kind) in [Phase::Prepare, Phase::Accept].into_iter().zip(self.broadcast_kinds.clone()) {
             let mut all = Vec::from_iter(step.sent().filter(|it| it.kind == kind));
             let Some(proposer) = all.first().map(|it| it.from) else {
                 continue;
             };
             self.phases.extend(all.iter().map(|it| (it.id, phase)));
             all.retain(|it| it.to != proposer && !self.answerers.contains(&it.to));
-            let reached = step.servers().count() / 2 - usize::from(self.is_short());
+            let reached = step.servers().count() / 2 - usize::from(self.reaches_too_few());
             while phase == Phase::Prepare && self.odds.reach != Reach::All && all.len() > reached {
                 let left_out = all.remove(self.random.below(all.len() as u64) as usize);
                 inputs.push(Input::Message(left_out.id, MessageFault::Drop));
             }
             for sent in all {
-                if phase == Phase::Accept && self.strikes(self.odds.overtaken_accept) {
-                    inputs.push(Input::Message(sent.id, self.hold(sent, Cue::Gets(phase))));
+                if phase == Phase::Accept && self.draws_fault(self.odds.overtaken_accept) {
+                    inputs.push(Input::Message(sent.id, self.hold(sent, Trigger::Gets(phase))));
                 }
             }
-            inputs.extend(self.release(proposer, Cue::Begins(phase)));
+            inputs.extend(self.release(proposer, Trigger::Begins(phase)));
         }
         inputs
     }

@@ -1,4 +1,4 @@
-//! A crash or a cut that strikes a server just after it has acted.
+//! An adversary that crashes a server, or cuts its links, just after that server has acted.
 
 use super::{Hunter, Step};
 use crate::protocol::{Note, Workshop};
@@ -7,34 +7,34 @@ use engine::sim::{Input, Micros, NodeFault, NodeId, Random, Record, What};
 
 /// The most acts of a hunter in a run. Shrinking has to try each.
 const ACTS_MAX: usize = 16;
-/// No message is faster, so a blow this short loses only what is on its way.
-const MOMENT: Micros = Micros::from_ms(2);
+/// How long a crash or a cut lasts. No message is faster, so only those already in flight are lost.
+const FAULT_DURATION: Micros = Micros::from_ms(2);
 
-/// Who is struck.
+/// Which server is attacked, and how.
 #[derive(Copy, Clone, Debug)]
 pub enum Prey {
     /// A server that has answered another crashes, and is back at once.
     Answerer,
     /// A server that has sent to several others loses most of those messages.
     Spreader,
-    /// A leader is cut off until the next one is: when it has got a request, or when it has applied an entry.
+    /// A leader is cut off when it has got a request or applied an entry. That lasts until the next leader is cut off.
     Leader,
 }
 
 pub struct Blows {
-    aim: Prey,
+    prey: Prey,
     random: Random,
     servers: u16,
     /// When faults end.
     until: Micros,
     acts: usize,
-    /// The leader that is not struck yet, and whether a request is the cue.
+    /// The leader to cut off next, and whether a client's request already triggers that.
     leader: Option<(NodeId, bool)>,
 }
 
 impl Blows {
-    pub fn new(aim: Prey, random: Random, servers: u16, until: Micros) -> Self {
-        Self { aim, random, servers, until, acts: 0, leader: None }
+    pub fn new(prey: Prey, random: Random, servers: u16, until: Micros) -> Self {
+        Self { prey, random, servers, until, acts: 0, leader: None }
     }
 
     /// The links between servers that a step has used.
@@ -60,9 +60,10 @@ impl Blows {
 
     fn cut_spreader(&mut self, records: &[Record<Workshop>]) -> Vec<Input> {
         let mut links = self.links(records);
-        // What follows an answer is a later phase, which changes more than the first.
-        let is_later = matches!(records[0].what, What::Delivered { from, .. } if from.0 < self.servers);
-        if links.len() < 2 || self.random.below(if is_later { 3 } else { 20 }) > 0 {
+        // A broadcast in response to a server's message is a later phase, such as a write after a query. It changes
+        // more than the first phase, so it is attacked more often: one time in 3, against one in 20.
+        let is_later_phase = matches!(records[0].what, What::Delivered { from, .. } if from.0 < self.servers);
+        if links.len() < 2 || self.random.below(if is_later_phase { 3 } else { 20 }) > 0 {
             return Vec::new();
         }
         links.retain(|_| self.random.below(8) > 0);
@@ -97,12 +98,12 @@ impl Hunter for Blows {
     fn after(&mut self, step: &Step<'_>) -> Vec<Planned> {
         let records = step.records;
         let at = records[0].at + Micros(1);
-        if self.acts >= ACTS_MAX || at + MOMENT >= self.until {
+        if self.acts >= ACTS_MAX || at + FAULT_DURATION >= self.until {
             return Vec::new();
         }
-        let (inputs, undo_after) = match self.aim {
-            Prey::Answerer => (Vec::from_iter(self.crash_answerer(records)), Some(MOMENT)),
-            Prey::Spreader => (self.cut_spreader(records), Some(MOMENT)),
+        let (inputs, undo_after) = match self.prey {
+            Prey::Answerer => (Vec::from_iter(self.crash_answerer(records)), Some(FAULT_DURATION)),
+            Prey::Spreader => (self.cut_spreader(records), Some(FAULT_DURATION)),
             Prey::Leader => (Vec::from_iter(self.isolate_leader(records)), None),
         };
         self.acts += inputs.len();

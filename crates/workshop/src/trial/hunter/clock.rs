@@ -1,4 +1,7 @@
-//! A server restarts, and its clock shows the same times again: at the start, and at each request.
+//! An adversary for ids that are made from the clock. It notes a server's clock at its first few requests, restarts the
+//! server with its clock at zero, and then skews the clock so that each new request arrives at a noted reading.
+//!
+//! A life is the time from one start of the server to its next crash.
 
 use super::{Hunter, Step};
 use engine::explore::Planned;
@@ -11,7 +14,7 @@ pub struct Rewinder {
     /// When faults end.
     until: Micros,
     /// How many requests a life lasts.
-    requests: usize,
+    requests_per_life: usize,
     /// The first server to get a request.
     server: Option<NodeId>,
     /// What its clock showed at the requests of its first life.
@@ -27,7 +30,7 @@ impl Rewinder {
     pub fn new(mut random: Random, until: Micros) -> Self {
         Self {
             until,
-            requests: random.between(1, 3) as usize,
+            requests_per_life: random.between(1, 3) as usize,
             server: None,
             readings_us: Vec::new(),
             served: 0,
@@ -44,25 +47,26 @@ impl Hunter for Rewinder {
             return Vec::new();
         };
         let clock = &step.world.slots()[server.index()].clock;
-        let set = |at, reading_us: i64| NodeFault::Skew(reading_us - clock.read(at));
+        // The skew that makes the clock show `reading_us` at the time `at`.
+        let skew_to = |at, reading_us: i64| NodeFault::Skew(reading_us - clock.read(at));
         let acts = |faults: &[NodeFault]| step.at_once(faults.iter().map(|it| Input::node(server, *it)).collect());
         if step.asked() == Some(server) {
             self.served += 1;
             if self.restarts == 0 {
                 self.readings_us.push(clock.read(step.world.now()));
             }
-            if self.served == self.requests && self.restarts < RESTARTS {
+            if self.served == self.requests_per_life && self.restarts < RESTARTS {
                 (self.served, self.restarts, self.awaited) = (0, self.restarts + 1, None);
-                return acts(&[NodeFault::Crash, set(step.next_moment(), 0), NodeFault::Restart]);
+                return acts(&[NodeFault::Crash, skew_to(step.next_moment(), 0), NodeFault::Restart]);
             }
         }
         let next = step.requests_to(server).min_by_key(|(_, at)| *at);
-        // While the server is down, the jump to its start is still to come.
+        // While the server is down, its clock has yet to be set back to zero, so a skew computed now would be wrong.
         let is_up = step.world.node(server).is_some();
         match next.zip(self.readings_us.get(self.served)) {
             Some(((request, at), reading_us)) if is_up && self.awaited != Some(request) => {
                 self.awaited = Some(request);
-                acts(&[set(at, *reading_us)])
+                acts(&[skew_to(at, *reading_us)])
             }
             _ => Vec::new(),
         }

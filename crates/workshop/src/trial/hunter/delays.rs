@@ -1,10 +1,12 @@
-//! The links of a minority become very slow just after one of its servers has acted, and then those of another.
+//! An adversary for Raft that leaves one leader after another behind: it makes the links between a minority with that
+//! leader and the other servers very slow.
 //!
-//! Unlike a partition, that loses nothing: an old message arrives when its receiver has just been elected or asked.
-//! Clients reach every server, so logs diverge. Where leaders are struck as soon as they win, elections come in bursts.
-//! Each run draws its own odds.
+//! Unlike a partition, that loses nothing, so old messages can be delivered later. Clients reach every server, so logs
+//! diverge. The adversary acts on three triggers: a server wins an election, broadcasts on a client's request, or
+//! answers a client. It then either leaves that server behind, or may deliver old messages to it. Each run draws its
+//! own probabilities, all in per cent.
 
-use super::{Hunter, SLOW, Step, bounce, chance, keep_a_copy, odds};
+use super::{Hunter, SLOW, Step, chance, crash_and_restart, duplicate_and_hold, pick_one};
 use crate::protocol::{Ask, Op};
 use crate::trial::LATENCY;
 use engine::explore::Planned;
@@ -13,27 +15,27 @@ use engine::sim::{Input, Latency, LinkChange, LinkTo, MessageFault, Micros, Node
 /// The most acts in a run. Shrinking has to try each, and a link holds them all.
 const ACTS_MAX: usize = 90;
 const REPLIES_KEPT: u32 = 2;
-/// The place of that moment in [`Delays::strikes`].
-const ASKED: usize = 1;
-/// A message that is older has been left behind.
-const FRESH: Micros = Micros::from_ms(61);
+/// The index of the second trigger, a client's request.
+const ON_REQUEST: usize = 1;
+/// Just over the longest normal round trip. An older message in flight has been slowed or held.
+const ROUND_TRIP: Micros = Micros::from_ms(61);
 
 pub struct Delays {
     random: Random,
-    /// In per cent: that a leader is left behind when it wins, when it is asked, and when it answers.
-    strikes: [u64; 3],
-    /// That old messages reach a server at those moments.
-    releases: [u64; 3],
-    /// That a server restarts when it is left behind.
-    restarts: u64,
-    /// That a copy of a leader's message stays behind.
-    copies: u64,
+    /// For each trigger, the chance that the leader is left behind.
+    leave_behind_percent: [u64; 3],
+    /// For each trigger, the chance that old messages are delivered to the server.
+    release_percent: [u64; 3],
+    /// The chance that a server restarts when it is left behind.
+    restart_percent: u64,
+    /// The chance that a duplicate of a message is held for later.
+    copy_percent: u64,
     slow: Vec<(NodeId, NodeId)>,
     leader: Option<NodeId>,
-    /// The last leader that was asked. Before that, it only repeats old answers.
+    /// The last leader that has got a request. Until then, a leader only repeats old answers.
     serving: Option<NodeId>,
     answerer: Option<NodeId>,
-    /// Until that read has arrived, the former leader mostly stays behind.
+    /// Until then, a read is on its way to the former leader, and the slow links stay as they are.
     spared_until: Micros,
     /// How many replies to the present leader have been copied, and wait.
     replies: u32,
@@ -42,12 +44,12 @@ pub struct Delays {
 
 impl Delays {
     pub fn new(mut random: Random) -> Self {
-        let mut draw = |levels: &[u64]| odds(&mut random, levels);
+        let mut draw = |levels: &[u64]| pick_one(&mut random, levels);
         Self {
-            strikes: [draw(&[0, 0, 50]), draw(&[0, 20, 60]), draw(&[15, 35, 70])],
-            releases: [draw(&[0, 100]), draw(&[50, 100, 100]), draw(&[0, 50])],
-            restarts: draw(&[0, 0, 50]),
-            copies: draw(&[0, 20, 40]),
+            leave_behind_percent: [draw(&[0, 0, 50]), draw(&[0, 20, 60]), draw(&[15, 35, 70])],
+            release_percent: [draw(&[0, 100]), draw(&[50, 100, 100]), draw(&[0, 50])],
+            restart_percent: draw(&[0, 0, 50]),
+            copy_percent: draw(&[0, 20, 40]),
             random,
             slow: Vec::new(),
             leader: None,
@@ -75,14 +77,14 @@ impl Delays {
         }
         for (id, flight) in step.world.in_flight().iter() {
             if slow.contains(&(flight.from, flight.to))
-                && flight.leg.until_at < step.world.now() + FRESH
+                && flight.leg.until_at < step.world.now() + ROUND_TRIP
                 && chance(&mut self.random, 80)
             {
                 inputs.push(Input::Message(*id, MessageFault::Hold));
             }
         }
-        if chance(&mut self.random, self.restarts) {
-            inputs.extend(bounce(server));
+        if chance(&mut self.random, self.restart_percent) {
+            inputs.extend(crash_and_restart(server));
         }
         self.slow = slow;
         inputs
@@ -92,19 +94,19 @@ impl Delays {
     fn release(&mut self, link: (NodeId, NodeId), step: &Step<'_>) -> Option<Input> {
         let flights = step.world.in_flight().iter();
         let old = Vec::from_iter(
-            flights.filter(|(_, it)| (it.from, it.to) == link && it.leg.from_at + FRESH < step.world.now()),
+            flights.filter(|(_, it)| (it.from, it.to) == link && it.leg.from_at + ROUND_TRIP < step.world.now()),
         );
-        let place = match chance(&mut self.random, 50) {
+        let index = match chance(&mut self.random, 50) {
             true => 0,
             false => self.random.below(old.len().max(1) as u64) as usize,
         };
-        Some(Input::Message(*old.get(place)?.0, MessageFault::DeliverNow))
+        Some(Input::Message(*old.get(index)?.0, MessageFault::DeliverNow))
     }
 
     fn copy_reply(&mut self, step: &Step<'_>) -> Option<[Input; 2]> {
         let reply = step.reply().filter(|it| Some(it.to) == self.leader && self.replies < REPLIES_KEPT)?;
         (self.replies, self.acts) = (self.replies + 1, self.acts + 2);
-        Some(keep_a_copy(reply.id))
+        Some(duplicate_and_hold(reply.id))
     }
 
     /// Once a new server has answered, the last client reads from the one that answered before.
@@ -117,45 +119,50 @@ impl Delays {
 
 impl Hunter for Delays {
     fn after(&mut self, step: &Step<'_>) -> Vec<Planned> {
-        let moments = [step.new_leader(), step.asked().filter(|_| step.broadcast().is_some()), step.answerer()];
-        let Some((moment, server)) = (0..).zip(moments).find_map(|(place, it)| Some((place, it?))) else {
+        let triggers = [step.new_leader(), step.asked().filter(|_| step.broadcast().is_some()), step.answerer()];
+        let Some((trigger, server)) = (0..).zip(triggers).find_map(|(index, it)| Some((index, it?))) else {
             return step.at_once(self.copy_reply(step).into_iter().flatten().collect());
         };
-        if moment == ASKED && self.leader == Some(server) {
+        if trigger == ON_REQUEST && self.leader == Some(server) {
             self.serving = self.leader;
         }
         let read =
             step.answerer().filter(|it| Some(*it) == self.serving).and_then(|it| self.read_from_former(it, step));
         if read.is_some() && chance(&mut self.random, 80) {
-            self.spared_until = step.world.now() + FRESH + FRESH;
+            self.spared_until = step.world.now() + ROUND_TRIP + ROUND_TRIP;
         }
         self.leader = step.new_leader().or(self.leader);
         let (others, mut inputs) = (step.servers().filter(|it| *it != server), Vec::new());
         if self.leader == Some(server)
             && step.world.now() > self.spared_until
-            && chance(&mut self.random, self.strikes[moment])
+            && chance(&mut self.random, self.leave_behind_percent[trigger])
         {
             (self.leader, self.replies) = (None, 0);
             inputs = self.leave_behind(server, step);
             inputs.extend(others.filter_map(|other| self.release((server, other), step)));
         } else {
             for sent in step.sent().filter(|it| !self.slow.contains(&(it.from, it.to))) {
-                inputs
-                    .extend(chance(&mut self.random, self.copies).then(|| keep_a_copy(sent.id)).into_iter().flatten());
+                inputs.extend(
+                    chance(&mut self.random, self.copy_percent)
+                        .then(|| duplicate_and_hold(sent.id))
+                        .into_iter()
+                        .flatten(),
+                );
             }
-            // Any earlier, an old message would mostly just depose a former leader.
+            // Old messages are five times rarer before they can do harm, when they would mostly just depose a former
+            // leader.
             let is_ready = match self.leader == Some(server) {
-                true => self.serving != self.answerer || moment != ASKED,
+                true => self.serving != self.answerer || trigger != ON_REQUEST,
                 false => step.world.now() <= self.spared_until,
             };
-            if chance(&mut self.random, self.releases[moment] / if is_ready { 1 } else { 5 }) {
+            if chance(&mut self.random, self.release_percent[trigger] / if is_ready { 1 } else { 5 }) {
                 self.replies = 0;
                 inputs.extend(others.filter_map(|other| self.release((other, server), step)));
             }
         }
         self.acts += inputs.len();
         let mut acts = step.at_once(inputs);
-        acts.extend(read.map(|it| Planned::once(step.world.now() + FRESH, it)));
+        acts.extend(read.map(|it| Planned::once(step.world.now() + ROUND_TRIP, it)));
         acts
     }
 

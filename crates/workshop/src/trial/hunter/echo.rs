@@ -1,6 +1,7 @@
-//! A copy of a reply is held, and arrives just after its receiver has asked the same again.
+//! An adversary that holds a duplicate of a reply to a broadcast (a "question"), and releases it when the same server
+//! next broadcasts that type of message. A wrong program counts the old reply for the new round.
 
-use super::{Hunter, Step, keep_a_copy};
+use super::{Hunter, Step, duplicate_and_hold};
 use engine::explore::Planned;
 use engine::sim::{Input, MessageFault, MessageId, Micros, NodeId, Random};
 use std::collections::BTreeMap;
@@ -45,7 +46,7 @@ impl Hunter for Echo {
         }
         self.copies += 1;
         self.held.push((reply.id, reply.to, kind));
-        let mut acts = step.at_once(keep_a_copy(reply.id).into());
+        let mut acts = step.at_once(duplicate_and_hold(reply.id).into());
         acts.push(Planned::once(self.until, release(reply.id)));
         acts
     }

@@ -1,9 +1,11 @@
-//! A server restarts, asks the others again, and first gets the replies of its former life.
+//! An adversary that restarts a server, and answers its next broadcasts with replies from before the crash.
 //!
-//! That misleads a program that takes a ballot again after a restart, or that matches replies to questions by something
-//! that it keeps in memory. The network is so fast that no retry comes between the two lives.
+//! That misleads a program that reuses a ballot after a restart, or that matches replies by something that it keeps in
+//! memory. The server's first life is the time before the crash, and its second life the time after it. A question is a
+//! message that it broadcasts, and each broadcast begins a round. The network is so fast that no retry comes between
+//! the two lives.
 
-use super::{AFTER_ANSWER, HOP, Hunter, OPENING, Sent, Step, bounce, chance, keep_a_copy, odds};
+use super::{AFTER_ANSWER, HOP, Hunter, OPENING, Sent, Step, chance, crash_and_restart, duplicate_and_hold, pick_one};
 use crate::protocol::{Node, Op};
 use engine::explore::Planned;
 use engine::sim::{Input, MessageFault, MessageId, Micros, NodeId, Random};
@@ -32,7 +34,7 @@ enum Phase {
     Starting,
     First,
     Between,
-    /// The second life. Its end is known once it has asked.
+    /// The second life, with the time of its end, which is set at its first broadcast.
     Second(Option<Micros>),
     Done,
 }
@@ -40,7 +42,7 @@ enum Phase {
 pub struct Lives {
     random: Random,
     meanwhile: Meanwhile,
-    /// The first life gets the replies of so many rounds. It ends when those of the next are held, or with its success.
+    /// How many rounds of the first life get their replies. The server crashes in the next round, or when it succeeds.
     rounds_heard: usize,
     /// Whether the questions of the second life are lost.
     is_muted: bool,
@@ -59,7 +61,7 @@ pub struct Lives {
 }
 
 /// Loses some of the messages that a step has sent over the network.
-fn lose(step: &Step<'_>, is_lost: impl Fn(&Sent<'_>) -> bool) -> Vec<Planned> {
+fn drop_sent(step: &Step<'_>, is_lost: impl Fn(&Sent<'_>) -> bool) -> Vec<Planned> {
     let lost = step.sent().filter(|it| it.from != it.to && is_lost(it));
     step.at_once(lost.map(|it| Input::Message(it.id, MessageFault::Drop)).collect())
 }
@@ -72,8 +74,8 @@ fn winner(step: &Step<'_>) -> Option<NodeId> {
 impl Lives {
     pub fn new(meanwhile: Meanwhile, mut random: Random) -> Self {
         let rounds_heard = match meanwhile {
-            Meanwhile::Nothing | Meanwhile::Outbid => odds(&mut random, &[1, ALL_ROUNDS]),
-            Meanwhile::Decision => odds(&mut random, &[0, ALL_ROUNDS]),
+            Meanwhile::Nothing | Meanwhile::Outbid => pick_one(&mut random, &[1, ALL_ROUNDS]),
+            Meanwhile::Decision => pick_one(&mut random, &[0, ALL_ROUNDS]),
         };
         Self {
             is_muted: meanwhile != Meanwhile::Outbid && chance(&mut random, 30),
@@ -91,8 +93,9 @@ impl Lives {
         }
     }
 
-    /// A request of a client that is free, if one is. An election needs none.
-    fn ask(&mut self, step: &Step<'_>, after: Micros, server: NodeId, reads: bool) -> Option<Planned> {
+    /// A request to `server`, from an idle client if there is one. `None` where the servers hold elections by
+    /// themselves.
+    fn client_request(&mut self, step: &Step<'_>, after: Micros, server: NodeId, reads: bool) -> Option<Planned> {
         let assignment = step.assignment();
         if assignment.has_leader() {
             return None;
@@ -110,12 +113,12 @@ impl Lives {
     fn begin(&mut self, step: &Step<'_>) -> Vec<Planned> {
         self.phase = Phase::First;
         let server = NodeId(if step.assignment().ops.contains(&Op::Commit) { 0 } else { 1 });
-        Vec::from_iter(self.ask(step, OPENING, server, self.reads))
+        Vec::from_iter(self.client_request(step, OPENING, server, self.reads))
     }
 
     fn first_life(&mut self, step: &Step<'_>, server: NodeId) -> Vec<Planned> {
         if winner(step) == Some(server) {
-            return [lose(step, |_| true), self.restart(step, server)].concat();
+            return [drop_sent(step, |_| true), self.restart(step, server)].concat();
         }
         if let Some(question) = step.broadcast().filter(|it| it.from == server) {
             let round = self.rounds.len();
@@ -128,12 +131,12 @@ impl Lives {
     /// Another server has got a question of this round. Its replies are kept, and it tells nobody else.
     fn keep_replies(&mut self, step: &Step<'_>, server: NodeId, round: usize) -> Vec<Planned> {
         let is_last = round >= self.rounds_heard;
-        let mut acts = lose(step, |it| it.to != server);
+        let mut acts = drop_sent(step, |it| it.to != server);
         for reply in step.sent().filter(|it| it.to == server) {
             self.replies.push((reply.id, round));
             acts.extend(step.at_once(match is_last {
                 true => vec![Input::Message(reply.id, MessageFault::Hold)],
-                false => keep_a_copy(reply.id).into(),
+                false => duplicate_and_hold(reply.id).into(),
             }));
         }
         if is_last && self.phase == Phase::First {
@@ -143,37 +146,38 @@ impl Lives {
     }
 
     fn restart(&mut self, step: &Step<'_>, server: NodeId) -> Vec<Planned> {
-        let mut acts = step.at_once(bounce(server).into());
+        let mut acts = step.at_once(crash_and_restart(server).into());
         if self.meanwhile == Meanwhile::Nothing {
-            acts.extend(self.ask_again(step, server));
+            acts.extend(self.begin_second_life(step, server));
         } else {
             self.phase = Phase::Between;
-            let rival = self.other(step, server);
-            acts.extend(self.ask(step, AFTER_ANSWER, rival, false));
+            let rival = self.random_other_server(step, server);
+            acts.extend(self.client_request(step, AFTER_ANSWER, rival, false));
         }
         acts
     }
 
-    fn other(&mut self, step: &Step<'_>, server: NodeId) -> NodeId {
+    fn random_other_server(&mut self, step: &Step<'_>, server: NodeId) -> NodeId {
         let servers = step.assignment().servers;
         NodeId((server.0 + 1 + self.random.below(u64::from(servers) - 1) as u16) % servers)
     }
 
-    fn ask_again(&mut self, step: &Step<'_>, server: NodeId) -> Option<Planned> {
+    fn begin_second_life(&mut self, step: &Step<'_>, server: NodeId) -> Option<Planned> {
         self.phase = Phase::Second(None);
-        self.ask(step, AFTER_ANSWER, server, self.reads)
+        self.client_request(step, AFTER_ANSWER, server, self.reads)
     }
 
+    /// Keeps the restarted server apart until `meanwhile` has happened, and then begins its second life.
     fn between(&mut self, step: &Step<'_>, server: NodeId) -> Vec<Planned> {
         let outbids = self.meanwhile == Meanwhile::Outbid && step.broadcast().is_some_and(|it| it.from != server);
         let mut acts = match outbids {
-            true => lose(step, |it| it.to != server),
-            false => lose(step, |it| it.from == server || it.to == server),
+            true => drop_sent(step, |it| it.to != server),
+            false => drop_sent(step, |it| it.from == server || it.to == server),
         };
         if outbids || winner(step).is_some_and(|it| it != server) {
-            acts.extend(self.ask_again(step, server));
+            acts.extend(self.begin_second_life(step, server));
         }
-        acts.extend(self.haunt(step, server));
+        acts.extend(self.deliver_old_replies(step, server));
         acts
     }
 
@@ -182,31 +186,31 @@ impl Lives {
         let (asks, wins) = (step.broadcast().is_some_and(|it| it.from == server), winner(step) == Some(server));
         let is_heard = asks && !wins && !self.is_muted;
         let is_reply = step.heard().is_some_and(|(_, from, _)| from == server);
-        let mut acts = lose(step, |it| if it.from == server { !is_heard } else { it.to == server && !is_reply });
+        let mut acts = drop_sent(step, |it| if it.from == server { !is_heard } else { it.to == server && !is_reply });
         if self.phase == Phase::Second(None) && (asks || wins) {
             acts.extend(self.hand_over(step, server));
         }
-        acts.extend(self.haunt(step, server));
+        acts.extend(self.deliver_old_replies(step, server));
         acts
     }
 
-    /// Plans the end of the second life. The server is cut off, and an heir is asked, which must find the outcome again.
-    /// The rest restart and get no more requests, so that none of them settles it first.
+    /// Plans the end of the second life. The server is cut off, and a successor gets a request, so that it must find
+    /// the outcome again. The rest restart and get no more requests, so that none of them settles it first.
     fn hand_over(&mut self, step: &Step<'_>, server: NodeId) -> Vec<Planned> {
-        let (end, heir) = (step.world.now() + SECOND_LIFE, self.other(step, server));
+        let (end, successor) = (step.world.now() + SECOND_LIFE, self.random_other_server(step, server));
         self.phase = Phase::Second(Some(end));
-        let rest = Vec::from_iter(step.servers().filter(|it| *it != server && *it != heir));
+        let rest = Vec::from_iter(step.servers().filter(|it| *it != server && *it != successor));
         let clients = Vec::from_iter(step.world.ids().filter(|it| !step.world.protocol().is_server(*it)));
-        let mut inputs = Vec::from_iter(rest.iter().copied().flat_map(bounce));
+        let mut inputs = Vec::from_iter(rest.iter().copied().flat_map(crash_and_restart));
         inputs.push(Input::Partition(vec![rest, clients]));
         let faults = step.isolate(server).into_iter().chain(step.at_once(inputs));
         let mut acts = Vec::from_iter(faults.map(|act| Planned { at: end, ..act }));
-        acts.extend(self.ask(step, SECOND_LIFE, heir, true));
+        acts.extend(self.client_request(step, SECOND_LIFE, successor, true));
         acts
     }
 
     /// If the server asks as it did in a round of its first life, it gets that round's replies at once.
-    fn haunt(&mut self, step: &Step<'_>, server: NodeId) -> Vec<Planned> {
+    fn deliver_old_replies(&mut self, step: &Step<'_>, server: NodeId) -> Vec<Planned> {
         let kind = step.broadcast().filter(|it| it.from == server).map(|it| it.kind);
         let round = self.replies.iter().map(|(_, round)| *round).find(|it| Some(self.rounds[*it].as_str()) == kind);
         let due = self.replies.extract_if(.., |(_, it)| Some(*it) == round);
@@ -234,7 +238,7 @@ impl Hunter for Lives {
             Phase::Between => self.between(step, server),
             Phase::Second(Some(end)) if step.world.now() >= end => {
                 // No answer is to come in an election, or where every server is needed.
-                if step.served().is_some() || assignment.has_leader() || !assignment.trial.minority_fails {
+                if step.answered_client().is_some() || assignment.has_leader() || !assignment.trial.minority_fails {
                     self.phase = Phase::Done;
                 }
                 Vec::new()

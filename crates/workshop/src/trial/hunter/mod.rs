@@ -1,7 +1,8 @@
-//! Faults that strike just after a server has done something. Chance seldom finds those moments.
+//! Hunters: adversaries that watch a run, and inject faults just after a server has done something. Faults at random
+//! times seldom hit those moments. Each submodule provokes one kind of mistake.
 //!
-//! They become ordinary acts at fixed times, so a run is shrunk, shared and played without the hunter. A hunter knows
-//! no program's names for its messages. It goes by who sends what after what, and by announcements.
+//! A hunter's faults become ordinary acts at fixed times, so a run is shrunk, shared and played without the hunter. It
+//! cannot know what a student calls each message, so it goes by who sends what after what, and by announcements.
 
 mod ballots;
 mod blows;
@@ -28,19 +29,19 @@ use crate::rules::copies_a_message;
 use engine::explore::Planned;
 use engine::sim::{Input, MessageFault, MessageId, Micros, NodeFault, NodeId, Payload, Random, Record, What, World};
 
-/// The delay of every message in a short run.
+/// The delay of every message in the short runs, whose hunters script the requests too.
 pub const HOP: Micros = Micros::from_ms(1);
-/// In those runs, how long the first request waits for the servers' first messages.
+/// In a short run, how long the first request waits for the servers' first messages.
 const OPENING: Micros = Micros::from_ms(60);
 /// A request that is made so long after an answer was sent does not overlap the one that was answered.
 const AFTER_ANSWER: Micros = Micros(2 * HOP.0);
 /// A delay that is longer than a run.
 const SLOW: Micros = Micros::from_s(10);
 
-/// What a hunter is after.
+/// Selects a hunter, by the situation that it brings about.
 #[derive(Copy, Clone, Debug)]
 pub enum Aim {
-    /// A server that has just acted.
+    /// A server crashes or is cut off just after it has acted.
     Blow(Prey),
     /// A copy of a reply arrives just after its receiver has asked again.
     Echo,
@@ -113,7 +114,7 @@ pub struct Step<'a> {
 }
 
 impl<'a> Step<'a> {
-    /// When the faults that follow it strike.
+    /// One microsecond after this step, when faults in response to it take effect.
     pub fn next_moment(&self) -> Micros {
         self.world.now() + Micros(1)
     }
@@ -136,7 +137,7 @@ impl<'a> Step<'a> {
         self.request(after, client, Ask { op: Op::Read, value: 0, server: server.0 })
     }
 
-    /// The same for the assignment's request that changes something, such as an add or a proposal.
+    /// A client makes the assignment's modifying request, such as an add or a proposal, `after` this step.
     fn write(&self, after: Micros, client: NodeId, server: NodeId, value: i16) -> Planned {
         self.request(after, client, Ask { op: self.assignment().ops[0], value, server: server.0 })
     }
@@ -181,7 +182,7 @@ impl<'a> Step<'a> {
     }
 
     /// The client that got its answer.
-    fn served(&self) -> Option<NodeId> {
+    fn answered_client(&self) -> Option<NodeId> {
         self.records.iter().find_map(|record| match &record.what {
             What::Replied { node, reply: Some(_), .. } => Some(*node),
             _ => None,
@@ -189,7 +190,7 @@ impl<'a> Step<'a> {
     }
 
     /// Of the servers that have the role of leader, the last to have taken it.
-    fn crowned(&self) -> Option<NodeId> {
+    fn current_leader(&self) -> Option<NodeId> {
         self.world.player(0)
     }
 
@@ -216,7 +217,7 @@ impl<'a> Step<'a> {
         self.sent().find(|one| self.sent().any(|it| it.kind == one.kind && it.to != one.to))
     }
 
-    /// What went back to the other server whose message was handled.
+    /// The reply to the handled message, if the handler sent to no server but that message's sender.
     fn reply(&self) -> Option<Sent<'a>> {
         let (_, asker, server) = self.heard()?;
         let is_alone = self.sent().all(|it| it.to == asker);
@@ -232,13 +233,13 @@ impl<'a> Step<'a> {
     }
 }
 
-/// The message stays behind, and a copy travels in its place.
-fn keep_a_copy(message: MessageId) -> [Input; 2] {
+/// Duplicates a message and holds the original, which can be delivered later as a stale duplicate.
+fn duplicate_and_hold(message: MessageId) -> [Input; 2] {
     [MessageFault::Duplicate, MessageFault::Hold].map(|fault| Input::Message(message, fault))
 }
 
 /// The server crashes, and is back at once.
-fn bounce(server: NodeId) -> [Input; 2] {
+fn crash_and_restart(server: NodeId) -> [Input; 2] {
     [NodeFault::Crash, NodeFault::Restart].map(|fault| Input::node(server, fault))
 }
 
@@ -246,7 +247,7 @@ fn chance(random: &mut Random, percent: u64) -> bool {
     random.below(100) < percent
 }
 
-/// The odds of one kind of fault in one run.
-fn odds(random: &mut Random, levels: &[u64]) -> u64 {
+/// Picks one of the values at random.
+fn pick_one(random: &mut Random, levels: &[u64]) -> u64 {
     levels[random.below(levels.len() as u64) as usize]
 }

@@ -1,10 +1,12 @@
+//! An adversary for Paxos, which scripts three ballots.
+//!
 //! Three proposers take turns. The first leaves votes on a minority, the second has another value chosen, and the third
 //! hears of both. Only the rule "take the vote of the highest ballot" then finds the chosen value.
 //!
 //! As in [`super::ballots`], the first type of message that goes to several servers is taken for "prepare", and the second
 //! for "accept". All other messages are lost, except those to the proposer.
 
-use super::{HOP, Hunter, OPENING, Sent, Step, bounce};
+use super::{HOP, Hunter, OPENING, Sent, Step, crash_and_restart};
 use engine::explore::Planned;
 use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId, Random};
 
@@ -12,15 +14,19 @@ use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId, Random};
 const ACTS_MAX: usize = 80;
 /// A turn ends so long after its accepts were sent. By then its client has any answer.
 const FINISHING: Micros = Micros(5 * HOP.0);
+const PREPARE: usize = 0;
+const ACCEPT: usize = 1;
 
 /// The servers of one ballot, as indexes into a shuffled list. A proposer always hears itself.
 struct Turn {
     proposer: usize,
+    /// The servers that its prepares reach.
     promisers: &'static [usize],
+    /// The servers that its accepts reach.
     voters: &'static [usize],
 }
 
-/// The last proposer hears of two old votes, and of one for the chosen value.
+/// With five servers: the last proposer hears of two old votes, and of one for the chosen value.
 const OUTNUMBERED: [Turn; 3] = [
     Turn { proposer: 0, promisers: &[1, 2], voters: &[1] },
     Turn { proposer: 4, promisers: &[2, 3], voters: &[2, 3] },
@@ -79,7 +85,7 @@ impl OldVotes {
         Vec::from_iter(self.turns.get(index).map(ask))
     }
 
-    /// 0 for a prepare, and 1 for an accept.
+    /// The index of a message's type among the broadcast types: `PREPARE`, `ACCEPT`, or a later one.
     fn phase(&self, sent: &Sent<'_>) -> Option<usize> {
         self.kinds.iter().position(|kind| kind == sent.kind)
     }
@@ -87,14 +93,16 @@ impl OldVotes {
     fn arrives(&self, sent: &Sent<'_>, turn: &Turn) -> bool {
         let proposer = self.servers[turn.proposer];
         let reached = match self.phase(sent) {
-            Some(0) => turn.promisers,
-            Some(1) => turn.voters,
+            Some(PREPARE) => turn.promisers,
+            Some(ACCEPT) => turn.voters,
             _ => &[],
         };
         [proposer, sent.from].contains(&sent.to)
             || sent.from == proposer && reached.iter().any(|index| self.servers[*index] == sent.to)
     }
 
+    /// Drops the messages that this turn does not allow. Once the accepts are sent, plans the end of the turn: the
+    /// proposer restarts and its client is paused, so that neither retries.
     fn steer(&mut self, index: usize, step: &Step<'_>) -> Vec<Planned> {
         let turn = &self.turns[index];
         let proposer = self.servers[turn.proposer];
@@ -106,10 +114,11 @@ impl OldVotes {
         let others = step.servers().filter(|id| *id != proposer && !step.is_act());
         lost.extend(others.flat_map(|id| step.requests_to(id)).map(|(id, _)| id));
         let mut acts = step.at_once(lost.into_iter().map(|id| Input::Message(id, MessageFault::Drop)).collect());
-        if self.ends_at.is_none() && step.sent().any(|it| it.from == proposer && self.phase(&it) == Some(1)) {
+        if self.ends_at.is_none() && step.sent().any(|it| it.from == proposer && self.phase(&it) == Some(ACCEPT)) {
             let at = step.world.now() + FINISHING;
             self.ends_at = Some(at);
-            let silence = bounce(proposer).into_iter().chain([Input::node(self.client(index), NodeFault::Pause)]);
+            let silence =
+                crash_and_restart(proposer).into_iter().chain([Input::node(self.client(index), NodeFault::Pause)]);
             acts.extend(silence.map(|input| Planned::once(at, input)));
         }
         self.acts += acts.len();

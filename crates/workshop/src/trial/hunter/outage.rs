@@ -1,17 +1,18 @@
-//! An outage begins while a message is on its way. The plan ends it.
+//! An adversary that starts one outage while a server's message is in flight: it isolates the sender or the receiver,
+//! or crashes the receiver. The run's plan repairs that later.
 
 use super::{Hunter, Step};
 use engine::explore::Planned;
 use engine::sim::{Input, Micros, NodeFault, Random, What};
 
-/// It lets fewer messages than this pass after its moment, so that it strikes in every phase of a request.
+/// A random number of messages below this passes first, so that the outage can begin in any phase of a request.
 const PASSING_MAX: u64 = 12;
 
 pub struct Outage {
     random: Random,
-    /// It strikes between these times.
+    /// The outage begins between these times.
     span: (Micros, Micros),
-    /// How many messages are still to pass; `None` once it has struck.
+    /// How many messages are still to pass; `None` once the outage has begun.
     to_pass: Option<u64>,
 }
 

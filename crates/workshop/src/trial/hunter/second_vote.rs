@@ -1,7 +1,8 @@
-//! A server that has missed the first election stands for the same term, and asks one that took part in it.
+//! An adversary that tempts a server to vote twice in one term. A minority, the late servers, is down during the first
+//! election. One of them then stands for the same term, and asks a server that took part: the witness.
 //!
-//! That witness is a voter whose leader has crashed, or a leader that has lost its voters and may resign. No client makes a
-//! request, so the late candidate's log is as good as any.
+//! The witness is a voter whose leader has crashed, or a leader that has lost its voters and may resign. No client
+//! makes a request, so the late candidate's log is as good as any.
 
 use super::{HOP, Hunter, Step, chance};
 use engine::explore::Planned;
@@ -19,7 +20,7 @@ enum Phase {
     Electing,
     /// That minority is back. Each of its servers is down just while a message is on its way to it.
     Waiting,
-    /// One of them has asked for votes, and has until then.
+    /// A late server has asked for votes. The run ends at this time.
     Standing(Micros),
     Done,
 }
@@ -52,7 +53,8 @@ impl SecondVote {
         others.map(|id| Planned::once(step.world.now() + ROUNDS, swap(id))).collect()
     }
 
-    /// A restart also resets a server's election timer, so none stands while the leader still sends heartbeats.
+    /// Briefly crashes each late server that a message is sent to, so that it never learns the term. The restart also
+    /// resets its election timer, so none stands while the leader still sends heartbeats.
     fn hide_term(&mut self, step: &Step<'_>) -> Vec<Planned> {
         if step.sent().any(|it| self.late.contains(&it.from)) {
             self.phase = Phase::Standing(step.world.now() + ROUNDS);

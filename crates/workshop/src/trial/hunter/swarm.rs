@@ -1,16 +1,18 @@
-//! Single messages are lost, hurried or held at random, and held ones arrive just after their receiver has acted.
+//! An adversary for swarm testing. It drops, holds, duplicates or hurries single messages at random, and delivers held
+//! ones just after their receiver has acted. The first server to answer a client is cut off, and the run ends when a
+//! second one answers.
 //!
-//! Each run draws its own odds, many of which are zero. A mistake that needs one kind of fault several times is then not
-//! hidden by the other kinds.
+//! Each run draws its own probabilities, many of which are zero. A mistake that needs one kind of fault several times
+//! is then not hidden by the other kinds.
 
-use super::{Hunter, Sent, Step, bounce, chance, keep_a_copy, odds};
+use super::{Hunter, Sent, Step, chance, crash_and_restart, duplicate_and_hold, pick_one};
 use engine::explore::Planned;
 use engine::sim::{Input, MessageFault, MessageId, NodeId, Random};
 
 /// The most acts in a run. Shrinking has to try each, and a link holds them all.
 const ACTS_MAX: usize = 80;
 
-/// Of a hundred messages, how many meet each fate that have not met an earlier one.
+/// The chance of each fault for a message, in per cent. They are tried in this order, and at most one applies.
 #[derive(Copy, Clone)]
 struct Fates {
     lost: u64,
@@ -19,7 +21,8 @@ struct Fates {
     hurried: u64,
 }
 
-/// What a run draws each of [`Swarm::fates`] from. With more loss, few runs come to an answer.
+/// The percentages that a run picks from: a row for each entry of [`Swarm::fates`], and a column for each field of
+/// `Fates`. With more loss, few runs come to an answer.
 #[rustfmt::skip]
 const LEVELS: [[&[u64]; 4]; 4] = [
     [&[0, 30],         &[0, 35],        &[0, 50],    &[0, 100]],
@@ -30,15 +33,17 @@ const LEVELS: [[&[u64]; 4]; 4] = [
 
 pub struct Swarm {
     random: Random,
-    /// For the first type that is sent to several servers, for later such types, and for the replies to each.
+    /// For four classes of messages: broadcasts of the first type, other broadcasts, replies to the first type, and
+    /// other replies.
     fates: [Fates; 4],
     /// In per cent: that a server restarts after a broadcast, and after a reply.
     restarts: [u64; 2],
-    /// That a held message arrives after its receiver's broadcast, and after its reply.
+    /// In per cent: that a held message arrives after its receiver's broadcast, and after its reply.
     releases: [u64; 2],
+    /// The first type of message that was broadcast, such as a prepare.
     first_kind: Option<String>,
     /// The messages of that type.
-    openings: Vec<MessageId>,
+    first_kind_messages: Vec<MessageId>,
     held: Vec<(MessageId, NodeId)>,
     answerers: Vec<NodeId>,
     acts: usize,
@@ -46,7 +51,7 @@ pub struct Swarm {
 
 impl Swarm {
     pub fn new(mut random: Random) -> Self {
-        let mut draw = |levels: &[u64]| odds(&mut random, levels);
+        let mut draw = |levels: &[u64]| pick_one(&mut random, levels);
         Self {
             fates: LEVELS.map(|levels| {
                 let [lost, held, copied, hurried] = levels.map(&mut draw);
@@ -56,14 +61,14 @@ impl Swarm {
             releases: [draw(&[60, 100, 100]), draw(&[50, 100])],
             random,
             first_kind: None,
-            openings: Vec::new(),
+            first_kind_messages: Vec::new(),
             held: Vec::new(),
             answerers: Vec::new(),
             acts: 0,
         }
     }
 
-    fn strike(&mut self, sent: Sent<'_>, fates: Fates) -> Vec<Input> {
+    fn draw_fault(&mut self, sent: Sent<'_>, fates: Fates) -> Vec<Input> {
         let (random, fault) = (&mut self.random, |it| vec![Input::Message(sent.id, it)]);
         if chance(random, fates.lost) {
             fault(MessageFault::Drop)
@@ -72,7 +77,7 @@ impl Swarm {
             fault(MessageFault::Hold)
         } else if chance(random, fates.copied) {
             self.held.push((sent.id, sent.to));
-            keep_a_copy(sent.id).into()
+            duplicate_and_hold(sent.id).into()
         } else if chance(random, fates.hurried) {
             fault(MessageFault::DeliverNow)
         } else {
@@ -91,9 +96,9 @@ impl Hunter for Swarm {
         let Some(server) = sent.peek().map(|it| it.from).filter(|it| !self.answerers.contains(it)) else {
             return Vec::new();
         };
-        let (is_reply, is_later) = match step.broadcast() {
+        let (is_reply, is_later_kind) = match step.broadcast() {
             Some(one) => (false, *self.first_kind.get_or_insert_with(|| one.kind.to_owned()) != one.kind),
-            None => (true, step.heard().is_none_or(|(id, ..)| !self.openings.contains(&id))),
+            None => (true, step.heard().is_none_or(|(id, ..)| !self.first_kind_messages.contains(&id))),
         };
         let is_due = |(_, to): &mut (MessageId, NodeId)| {
             *to == server && chance(&mut self.random, self.releases[usize::from(is_reply)])
@@ -103,11 +108,11 @@ impl Hunter for Swarm {
         // After the first answer, the others must be able to finish.
         if self.answerers.is_empty() {
             for one in sent {
-                self.openings.extend((!is_reply && !is_later).then_some(one.id));
-                inputs.extend(self.strike(one, self.fates[2 * usize::from(is_reply) + usize::from(is_later)]));
+                self.first_kind_messages.extend((!is_reply && !is_later_kind).then_some(one.id));
+                inputs.extend(self.draw_fault(one, self.fates[2 * usize::from(is_reply) + usize::from(is_later_kind)]));
             }
             if chance(&mut self.random, self.restarts[usize::from(is_reply)]) {
-                inputs.extend(bounce(server));
+                inputs.extend(crash_and_restart(server));
             }
         }
         inputs.extend(due.into_iter().map(|(id, _)| Input::Message(id, MessageFault::DeliverNow)));

@@ -1,10 +1,11 @@
-//! A leader is replaced without knowing it, and is read just after its successor has confirmed a write.
+//! An adversary that provokes stale reads. It has a leader replaced without knowing it, and reads from that leader just
+//! after its successor has confirmed a write. `Phase` lists the steps.
 //!
-//! The network is so fast that the election, the write and the read fit into any lease that is of use. No timer fires
-//! early and no clock jumps, so a lease that the followers respect is safe. Where no server leads, the first to answer
-//! takes the leader's part.
+//! The network is so fast that the election, the write and the read fit into any useful lease. No timer fires early and
+//! no clock jumps, so a lease that the followers respect is safe. In a protocol without leaders, the first server to
+//! answer is treated as the leader.
 
-use super::{AFTER_ANSWER, HOP, Hunter, OPENING, SLOW, Step, bounce, chance, keep_a_copy, odds};
+use super::{AFTER_ANSWER, HOP, Hunter, OPENING, SLOW, Step, chance, crash_and_restart, duplicate_and_hold, pick_one};
 use core::ops::Range;
 use engine::explore::Planned;
 use engine::sim::{Input, Latency, LinkChange, LinkTo, MessageFault, MessageId, Micros, NodeId, Random};
@@ -15,7 +16,7 @@ const MESSAGES_MAX: usize = 600;
 /// How long the last reads are given. A read may wait for a heartbeat.
 const READING: Micros = Micros::from_ms(100);
 
-/// The places of the clients. Each asks the server that answered it last, so each keeps to one server.
+/// The indexes of the three clients. Each asks the server that answered it last, so each keeps to one server.
 const OLD_CLIENT: u16 = 0;
 const WRITER: u16 = 1;
 const SPARE_CLIENT: u16 = 2;
@@ -27,8 +28,8 @@ enum Phase {
     /// The leader has a request to answer.
     Serving,
     /// Since then one follower, the rival, hears nothing from the leader. The others still renew its lease.
-    Doubted(Micros),
-    /// A majority hears nothing from it.
+    RivalCutOff(Micros),
+    /// A majority hears nothing from the old leader, and can elect a successor.
     Vacant,
     /// This successor has a write to confirm.
     Writing(NodeId),
@@ -41,7 +42,7 @@ pub struct Takeover {
     random: Random,
     servers: u16,
     /// The leader that is replaced.
-    old: NodeId,
+    old_leader: NodeId,
     phase: Phase,
     /// Whether the successor is read before it has written, when it may not know what is committed.
     reads_successor: bool,
@@ -53,7 +54,7 @@ pub struct Takeover {
 impl Takeover {
     pub fn new(mut random: Random, servers: u16) -> Self {
         Self {
-            old: NodeId(random.below(servers.into()) as u16),
+            old_leader: NodeId(random.below(servers.into()) as u16),
             reads_successor: chance(&mut random, 35),
             random,
             servers,
@@ -63,21 +64,22 @@ impl Takeover {
         }
     }
 
-    /// The server so many places after the old leader. The first minority stays with it, and the last is the rival.
-    fn server(&self, place: u16) -> NodeId {
-        NodeId((self.old.0 + place) % self.servers)
+    /// The server at this offset from the old leader. Offsets below `servers / 2` are the leader's minority. The last
+    /// offset is the rival, the follower that is meant to succeed it.
+    fn server(&self, offset: u16) -> NodeId {
+        NodeId((self.old_leader.0 + offset) % self.servers)
     }
 
-    fn client(&self, place: u16) -> NodeId {
-        NodeId(self.servers + place)
+    fn client(&self, offset: u16) -> NodeId {
+        NodeId(self.servers + offset)
     }
 
-    /// Parts the servers at these places from the old leader's minority. Their links to it are only slowed, since a cut
-    /// would lose the held replies.
-    fn part(&self, places: Range<u16>) -> Vec<Input> {
+    /// Separates the servers at these offsets from the old leader's minority. Their links towards it are only slowed,
+    /// since a cut would lose the held replies.
+    fn separate(&self, offsets: Range<u16>) -> Vec<Input> {
         let mut inputs = Vec::new();
-        for inside in (0..self.servers / 2).map(|place| self.server(place)) {
-            for outside in places.clone().map(|place| self.server(place)) {
+        for inside in (0..self.servers / 2).map(|offset| self.server(offset)) {
+            for outside in offsets.clone().map(|offset| self.server(offset)) {
                 inputs.push(Input::Cut(inside, outside));
                 inputs.push(Input::Link(LinkTo::OneWay(outside, inside), LinkChange::Latency(Latency::Fixed(SLOW))));
             }
@@ -87,63 +89,64 @@ impl Takeover {
 
     fn begin(&mut self, step: &Step<'_>) -> Option<Vec<Planned>> {
         if step.assignment().has_leader() {
-            self.old = step.new_leader()?;
+            self.old_leader = step.new_leader()?;
         }
         self.phase = Phase::Serving;
         let client = self.client(OLD_CLIENT);
         Some(vec![match chance(&mut self.random, 30) {
-            true => step.read(OPENING, client, self.old),
-            false => step.write(OPENING, client, self.old, 1),
+            true => step.read(OPENING, client, self.old_leader),
+            false => step.write(OPENING, client, self.old_leader, 1),
         }])
     }
 
     fn keep_reply(&mut self, step: &Step<'_>) -> Option<Vec<Planned>> {
-        let reply = step.reply().filter(|it| it.to == self.old && !self.replies.contains_key(&it.from))?;
+        let reply = step.reply().filter(|it| it.to == self.old_leader && !self.replies.contains_key(&it.from))?;
         self.replies.insert(reply.from, reply.id);
-        Some(step.at_once(keep_a_copy(reply.id).into()))
+        Some(step.at_once(duplicate_and_hold(reply.id).into()))
     }
 
     /// The first request is answered, and the leader loses the rival or its whole majority.
-    fn strike(&mut self, step: &Step<'_>) -> Vec<Planned> {
-        let (leader, rival) = (step.crowned(), self.servers - 1);
-        self.old = leader.unwrap_or(self.old);
+    fn cut_off_leader(&mut self, step: &Step<'_>) -> Vec<Planned> {
+        let (leader, rival) = (step.current_leader(), self.servers - 1);
+        self.old_leader = leader.unwrap_or(self.old_leader);
         let is_led = leader.is_some() || step.assignment().has_leader();
         if is_led && chance(&mut self.random, 70) {
-            self.phase = Phase::Doubted(step.world.now());
-            return step.at_once(self.part(rival..self.servers));
+            self.phase = Phase::RivalCutOff(step.world.now());
+            return step.at_once(self.separate(rival..self.servers));
         }
         self.phase = Phase::Vacant;
-        let mut acts = step.at_once(self.part(self.servers / 2..self.servers));
+        let mut acts = step.at_once(self.separate(self.servers / 2..self.servers));
         if !is_led {
             acts.push(self.write(step, AFTER_ANSWER, self.server(rival)));
         }
         acts
     }
 
-    /// Once the rival asks for votes, the leader loses the voters too. They may refuse for a while after they have heard
-    /// from it. So in some runs they restart, and in some the question is late, by less than the rival's timeout.
-    fn stand(&mut self, step: &Step<'_>, since: Micros) -> Option<Vec<Planned>> {
+    /// Once the rival asks for votes, separates the voters from the leader too. A voter may refuse while it has
+    /// recently heard from a leader. So some runs restart the voters, and some delay the request, by less than the
+    /// rival's timeout.
+    fn help_rival(&mut self, step: &Step<'_>, since: Micros) -> Option<Vec<Planned>> {
         let (rival, voters) = (self.server(self.servers - 1), self.servers / 2..self.servers - 1);
         step.broadcast().filter(|it| it.from == rival)?;
         self.phase = Phase::Vacant;
-        let mut inputs = self.part(voters.clone());
-        let voters = Vec::from_iter(voters.map(|place| self.server(place)));
+        let mut inputs = self.separate(voters.clone());
+        let voters = Vec::from_iter(voters.map(|offset| self.server(offset)));
         if chance(&mut self.random, 40) {
             let delay = MessageFault::Delay(self.random.span(HOP, step.world.now() - since));
             inputs.extend(step.sent().filter(|it| voters.contains(&it.to)).map(|it| Input::Message(it.id, delay)));
         } else if chance(&mut self.random, 40) {
-            inputs.extend(voters.into_iter().flat_map(bounce));
+            inputs.extend(voters.into_iter().flat_map(crash_and_restart));
         }
         Some(step.at_once(inputs))
     }
 
-    fn greet_successor(&mut self, step: &Step<'_>) -> Option<Vec<Planned>> {
-        let new = step.new_leader().or_else(|| step.crowned()).filter(|it| *it != self.old)?;
+    fn send_requests_to_successor(&mut self, step: &Step<'_>) -> Option<Vec<Planned>> {
+        let new = step.new_leader().or_else(|| step.current_leader()).filter(|it| *it != self.old_leader)?;
         if !self.reads_successor {
             return Some(vec![self.write(step, HOP, new)]);
         }
         // Before or after its followers' first replies.
-        let after = Micros(odds(&mut self.random, &[1, 4 * HOP.0]));
+        let after = Micros(pick_one(&mut self.random, &[1, 4 * HOP.0]));
         let read = step.read(after, self.client(SPARE_CLIENT), new);
         Some(vec![read, self.write(step, after + HOP, new)])
     }
@@ -157,12 +160,12 @@ impl Takeover {
     fn read(&mut self, step: &Step<'_>, new: NodeId) -> Vec<Planned> {
         let now = step.world.now();
         self.phase = Phase::Reading(now + READING);
-        let mut acts = vec![step.read(HOP, self.client(OLD_CLIENT), self.old)];
+        let mut acts = vec![step.read(HOP, self.client(OLD_CLIENT), self.old_leader)];
         if !self.reads_successor {
             let follower = self.server(if self.server(1) == new { 2 } else { 1 });
             acts.push(step.read(HOP, self.client(SPARE_CLIENT), follower));
         }
-        let at = now + Micros(HOP.0 * odds(&mut self.random, &[1, 3, 3]));
+        let at = now + Micros(HOP.0 * pick_one(&mut self.random, &[1, 3, 3]));
         acts.extend(self.replies.values().map(|id| Planned::once(at, Input::Message(*id, MessageFault::DeliverNow))));
         acts
     }
@@ -173,11 +176,11 @@ impl Hunter for Takeover {
         self.messages += usize::from(step.heard().is_some());
         match self.phase {
             Phase::Starting => self.begin(step).unwrap_or_default(),
-            Phase::Serving if step.answerer().is_some() => self.strike(step),
+            Phase::Serving if step.answerer().is_some() => self.cut_off_leader(step),
             Phase::Serving => self.keep_reply(step).unwrap_or_default(),
-            Phase::Doubted(since) => self.stand(step, since).unwrap_or_default(),
-            Phase::Vacant => self.greet_successor(step).unwrap_or_default(),
-            Phase::Writing(new) if step.served() == Some(self.client(WRITER)) => self.read(step, new),
+            Phase::RivalCutOff(since) => self.help_rival(step, since).unwrap_or_default(),
+            Phase::Vacant => self.send_requests_to_successor(step).unwrap_or_default(),
+            Phase::Writing(new) if step.answered_client() == Some(self.client(WRITER)) => self.read(step, new),
             Phase::Reading(until) if step.world.now() > until => {
                 self.phase = Phase::Done;
                 Vec::new()

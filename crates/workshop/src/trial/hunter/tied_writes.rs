@@ -1,5 +1,6 @@
-//! A write is stored only on its own server, and a second write does not learn of it. If both get the same stamp, no server
-//! ever takes the other's value, and reads from one server after another go back and forth.
+//! An adversary for a quorum register. It lets a write be stored only on its own server, and keeps a second write from
+//! learning of it. If the program gives both the same timestamp, no server ever takes the other's value, and reads that
+//! alternate between two servers go back and forth.
 
 use super::{AFTER_ANSWER, Hunter, OPENING, Step, chance};
 use engine::explore::Planned;
@@ -47,10 +48,13 @@ impl Hunter for TiedWrites {
             let (writer, server) = if self.is_one_client { (client(0), other) } else { (client(1), first) };
             return vec![step.write(OPENING, client(0), first, 1), step.write(OPENING, writer, server, 2)];
         }
-        if step.served().is_some() {
+        if step.answered_client().is_some() {
             self.answers += 1;
             return vec![step.read(AFTER_ANSWER, client(2), self.servers[usize::from(self.answers % 2)])];
         }
+        // A broadcast in response to a reply is the first write's second phase, which stores the value. It is dropped.
+        // If the second write goes to another server, so is all that the first server sends until that write is
+        // answered.
         let stores = !self.is_stored && step.heard().is_some() && step.broadcast().is_some_and(|it| it.from == first);
         self.is_stored |= stores;
         let is_hidden = stores || self.is_stored && self.is_one_client && self.answers == 0;

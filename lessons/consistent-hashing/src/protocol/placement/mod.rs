@@ -1,5 +1,5 @@
-//! Placement: which node has a key. One file a scheme, each usable alone; [`Placement`] puts them
-//! behind one face, so that they can be compared on the same keys.
+//! Placement: which node has a key. One file per scheme, each usable alone; [`Placement`] puts them
+//! behind one interface, so that they can be compared on the same keys.
 //!
 //! | scheme | lookup | a join moves | balance |
 //! | --- | --- | --- | --- |
@@ -151,7 +151,7 @@ impl Placement {
     /// mere numbers, the next numbers follow. With `distinct` no node comes twice.
     pub fn replicas(&self, key_hash: u64, owner: u32, count: usize, distinct: bool) -> Vec<u32> {
         let mut found = vec![owner];
-        // Whether more are wanted: a walk ends with the last replica, not with the ring.
+        // Returns whether more replicas are needed, so that `all` stops the walk at the last one.
         let mut add = |node: u32| {
             if found.len() < count && !(distinct && found.contains(&node)) {
                 found.push(node);

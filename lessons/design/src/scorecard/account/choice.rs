@@ -1,13 +1,17 @@
-//! Which events of a run an account tells.
+//! Picks the few events of a run that explain its result.
+//!
+//! Each reason for failure has its own pattern. A double charge, for example, is explained by the fault, the first
+//! charge, a lost message, the retry and the second charge. Events are identified by their indexes in the log.
 
-use super::{Event, Strain, Witness};
+use super::{Event, EventLog, Strain};
 use crate::protocol::{Message, Note};
 use crate::scorecard::{Cell, Reason, TARGET_PERCENT};
 
 /// The account of a run that passed has at most so many sentences.
 const PASSED_MAX: usize = 4;
-/// An account ends once the share served is within so many points of its lowest during so many further failures.
+/// A share of served requests is near the minimum if it is within this many percentage points of it.
 const NEAR_POINTS: u32 = 10;
+/// That minimum is taken over this many further failures.
 const FAILURES_AHEAD: usize = 100;
 
 fn is_fault(event: &Event) -> bool {
@@ -18,29 +22,29 @@ fn is_trouble(event: &Event) -> bool {
     use Note::{Fails, NoServer, Queues, Refuses};
     matches!(
         event,
-        Event::Lost(Message::Ask(..) | Message::Answer(..), ..)
+        Event::Lost { message: Message::Ask(..) | Message::Answer(..), .. }
             | Event::Note(NoServer { .. } | Queues { .. } | Refuses { .. } | Fails { .. })
     )
 }
 
-impl Witness {
-    /// The place of the last such event before a place, or of all.
-    fn last(&self, before: Option<usize>, is: fn(&Event) -> bool) -> Option<usize> {
-        self.all[..before.unwrap_or(self.all.len())].iter().rposition(|it| is(&it.event))
+impl EventLog {
+    /// The index of the last matching event before the index `before`, or in the whole log if that is `None`.
+    fn last(&self, before: Option<usize>, is_wanted: fn(&Event) -> bool) -> Option<usize> {
+        self.all[..before.unwrap_or(self.all.len())].iter().rposition(|it| is_wanted(&it.event))
     }
 
-    fn first(&self, is: fn(&Event) -> bool) -> Option<usize> {
-        self.all.iter().position(|it| is(&it.event))
+    fn first(&self, is_wanted: fn(&Event) -> bool) -> Option<usize> {
+        self.all.iter().position(|it| is_wanted(&it.event))
     }
 
-    /// The places of the events that show a reason, in no order.
+    /// The indexes of the events that explain a cell, in no particular order.
     pub(super) fn choose(&self, cell: &Cell) -> Vec<usize> {
         let end = self.first(|it| matches!(it, Event::End { .. } | Event::Note(Note::ToldOfCard { .. })));
         let commit = self.last(end, |it| matches!(it, Event::Commit(_)));
         let charge = self.first(|it| matches!(it, Event::Note(Note::Charges { .. })));
         let deletion = self.first(|it| matches!(it, Event::Note(Note::Deletes { .. })));
         let deferral = self.first(|it| matches!(it, Event::Note(Note::Defers { .. })));
-        let places = match cell.reason {
+        let indexes = match cell.reason {
             Some(Reason::Deleted) => {
                 vec![commit, end, deletion, self.last(None, |it| matches!(it, Event::Note(Note::Restores { .. })))]
             }
@@ -48,13 +52,13 @@ impl Witness {
                 let takeover = self.first(|it| matches!(it, Event::Note(Note::TakesOver)));
                 let alone = self.last(commit, |it| matches!(it, Event::Note(Note::GoesAlone)));
                 // It often takes several faults to lose an order.
-                let faults = (0..self.all.len()).filter(|place| is_fault(&self.all[*place].event));
+                let faults = (0..self.all.len()).filter(|index| is_fault(&self.all[*index].event));
                 faults.map(Some).chain([alone, commit, end, takeover]).collect()
             }
             Some(Reason::ChargedTwice) => {
                 let again = self.first(|it| matches!(it, Event::Note(Note::ChargesAgain { .. })));
                 let repeat = self.last(again, |it| matches!(it, Event::Retry(_) | Event::Note(Note::Defers { .. })));
-                let loss = self.last(again, |it| matches!(it, Event::Lost(..))).filter(|loss| Some(*loss) > charge);
+                let loss = self.last(again, |it| matches!(it, Event::Lost { .. })).filter(|loss| Some(*loss) > charge);
                 vec![self.last(again, is_fault), charge, loss, repeat, again]
             }
             Some(Reason::NotCharged) => {
@@ -66,20 +70,21 @@ impl Witness {
                 let retry = self.last(end, |it| matches!(it, Event::Retry(_)));
                 vec![self.last(end, is_fault), self.last(retry.or(end), is_trouble), retry, commit, end]
             }
-            Some(reason) => self.of_unserved(reason, end),
+            Some(reason) => self.choose_for_unserved(reason, end),
             None => {
                 let fault = self.last(end, is_fault).or(deletion);
                 let elected = self.last(end, |it| matches!(it, Event::Note(Note::Elected { term: 2.. })));
-                let stands = elected.and(self.last(elected, |it| matches!(it, Event::Note(Note::Stands { .. }))));
-                let all = [end, fault, stands, elected, self.last(end, is_trouble), deferral, commit, charge];
+                let candidacy = elected.and(self.last(elected, |it| matches!(it, Event::Note(Note::Stands { .. }))));
+                let all = [end, fault, candidacy, elected, self.last(end, is_trouble), deferral, commit, charge];
                 return all.into_iter().flatten().take(PASSED_MAX).collect();
             }
         };
-        places.into_iter().flatten().collect()
+        indexes.into_iter().flatten().collect()
     }
 
-    /// The fault, what it did to the shop, how that met the request, and that others fared alike.
-    fn of_unserved(&self, reason: Reason, end: Option<usize>) -> Vec<Option<usize>> {
+    /// For a request that was not served: the fault, its effect on the primary, what the request ran into, its end, and
+    /// how many other requests failed.
+    fn choose_for_unserved(&self, reason: Reason, end: Option<usize>) -> Vec<Option<usize>> {
         let trouble = self.last(end, is_trouble);
         // An overloaded shop fails with or without the fault.
         let fault = self.last(trouble.or(end), is_fault).filter(|_| reason != Reason::Overloaded);
@@ -92,27 +97,27 @@ impl Witness {
             }
             _ => None,
         };
-        let is_cause = |place: &usize| matches!(self.all[*place].event, Event::Strain(it) if Some(it) == strain);
+        let is_cause = |index: &usize| matches!(self.all[*index].event, Event::Strain(it) if Some(it) == strain);
         let cause = (fault.unwrap_or(0)..end.unwrap_or(0)).find(is_cause);
-        let mut places = vec![fault, cause, trouble, end, end.and_then(|end| self.low_point(end))];
-        let is_simultaneous = |place: &usize| {
-            is_fault(&self.all[*place].event) && fault.is_some_and(|it| self.all[it].at == self.all[*place].at)
+        let mut indexes = vec![fault, cause, trouble, end, end.and_then(|end| self.low_point(end))];
+        let is_simultaneous = |index: &usize| {
+            is_fault(&self.all[*index].event) && fault.is_some_and(|it| self.all[it].at == self.all[*index].at)
         };
         // A fault of both directions of a link is told once.
-        places.extend((0..self.all.len()).filter(|_| reason != Reason::LostMessage).filter(is_simultaneous).map(Some));
+        indexes.extend((0..self.all.len()).filter(|_| reason != Reason::LostMessage).filter(is_simultaneous).map(Some));
         if reason == Reason::Storm {
-            places.push(self.last(end, |it| matches!(it, Event::Fault(_))));
+            indexes.push(self.last(end, |it| matches!(it, Event::Fault(_))));
         }
-        places
+        indexes
     }
 
-    /// Where the shop first serves about as little as it soon will after this place, and less than it must.
+    /// The first event from `after` on at which the share of served requests is below the target, and near its minimum.
     fn low_point(&self, after: usize) -> Option<usize> {
-        let mut shares = self.all.iter().enumerate().skip(after).filter_map(|(place, it)| match it.event {
-            Event::Served { percent } if percent < TARGET_PERCENT => Some((place, percent)),
+        let mut shares = self.all.iter().enumerate().skip(after).filter_map(|(index, it)| match it.event {
+            Event::Served { percent } if percent < TARGET_PERCENT => Some((index, percent)),
             _ => None,
         });
         let lowest = shares.clone().take(FAILURES_AHEAD).map(|(_, percent)| percent).min()?;
-        shares.find(|(_, percent)| *percent <= lowest + NEAR_POINTS).map(|(place, _)| place)
+        shares.find(|(_, percent)| *percent <= lowest + NEAR_POINTS).map(|(index, _)| index)
     }
 }

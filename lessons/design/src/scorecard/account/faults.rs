@@ -1,15 +1,15 @@
 //! The faults of a run, in words.
 
-use super::words::tidied;
-use crate::books::{self, ShopWorld};
+use super::words::tidy_sentence;
 use crate::protocol::{BALANCER, Part};
 use crate::scorecard::Trial;
+use crate::state::{self, ShopWorld};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{DiskFault, Input, LinkChange, LinkTo, MessageFault, Micros, NodeFault, NodeId, What};
 
 pub struct Fault {
     pub at: Micros,
-    /// When it is cured.
+    /// When it is repaired, if ever.
     pub until: Option<Micros>,
     /// The parts that it strikes.
     pub parts: Vec<Part>,
@@ -19,12 +19,12 @@ pub struct Fault {
 /// What a sentence calls a node.
 type Title<'a> = &'a dyn Fn(NodeId) -> String;
 
-/// Whether [`words`] has a sentence for it. A schedule is told when it acts.
-pub fn is_told(input: &Input) -> bool {
+/// Whether [`words`] can describe an input. A schedule is left out, since each fault that it causes is an input too.
+pub fn has_sentence(input: &Input) -> bool {
     matches!(input, Input::Node(_, NodeFault::Restart)) || input.is_fault() && !matches!(input, Input::Every(_))
 }
 
-/// `node` is the one that the input struck, if it struck one.
+/// Describes a fault or a restart. `node` is the affected node, for a fault of a single node.
 pub fn words(world: &ShopWorld, input: &Input, node: NodeId, title: Title, lang: Lang) -> String {
     match input {
         // Both the charge and its receipt are late.
@@ -37,8 +37,8 @@ pub fn words(world: &ShopWorld, input: &Input, node: NodeId, title: Title, lang:
                 title(node)
             )
         }
-        Input::Node(_, fault) => of_node(*fault, &title(node), lang),
-        Input::Partition(groups) => of_partition(world, groups, title, lang),
+        Input::Node(_, fault) => describe_node_fault(*fault, &title(node), lang),
+        Input::Partition(groups) => describe_partition(world, groups, title, lang),
         Input::Cut(from, to) => {
             say!(lang, "messages no longer get from {} to {}.", "{}发给{}的消息不再能送达。", title(*from), title(*to))
         }
@@ -55,7 +55,7 @@ pub fn words(world: &ShopWorld, input: &Input, node: NodeId, title: Title, lang:
     }
 }
 
-fn of_node(fault: NodeFault, who: &str, lang: Lang) -> String {
+fn describe_node_fault(fault: NodeFault, who: &str, lang: Lang) -> String {
     match fault {
         NodeFault::Crash => say!(lang, "{who} crashes.", "{who}宕机。"),
         NodeFault::Restart => say!(lang, "{who} is back, and no fault is left.", "{who}恢复，故障已经全部结束。"),
@@ -74,18 +74,18 @@ fn of_node(fault: NodeFault, who: &str, lang: Lang) -> String {
     }
 }
 
-fn smallest(groups: &[Vec<NodeId>]) -> &[NodeId] {
+fn smallest_group(groups: &[Vec<NodeId>]) -> &[NodeId] {
     groups.iter().filter(|group| !group.is_empty()).min_by_key(|group| group.len()).map_or(&[], |group| group)
 }
 
-fn of_partition(world: &ShopWorld, groups: &[Vec<NodeId>], title: Title, lang: Lang) -> String {
+fn describe_partition(world: &ShopWorld, groups: &[Vec<NodeId>], title: Title, lang: Lang) -> String {
     let list = |group: &[NodeId]| Vec::from_iter(group.iter().map(|id| title(*id))).join(lang.pick(", ", "、"));
     if groups.len() != 2 || groups.concat().len() < world.ids().count() {
         let sides = Vec::from_iter(groups.iter().filter(|group| !group.is_empty()).map(|group| list(group)));
         let sides = sides.join(lang.pick(". On another: ", "。另一侧："));
         return say!(lang, "the network splits. On one side: {sides}.", "网络分区。一侧：{sides}。");
     }
-    match (0..).zip(['A', 'B']).find(|(zone, _)| books::zone(world, *zone) == groups[0]) {
+    match (0..).zip(['A', 'B']).find(|(zone, _)| state::zone(world, *zone) == groups[0]) {
         Some((_, zone)) => {
             say!(lang, "zone {zone} goes offline, with all that is in it.", "可用区 {zone} 连同里面的部件一起掉线。")
         }
@@ -93,43 +93,43 @@ fn of_partition(world: &ShopWorld, groups: &[Vec<NodeId>], title: Title, lang: L
             lang,
             "a partition cuts these off from the rest: {}.",
             "网络分区把这些部件与其余部件隔开：{}。",
-            list(smallest(groups))
+            list(smallest_group(groups))
         ),
     }
 }
 
-fn struck(input: &Input, node: Option<NodeId>) -> Vec<NodeId> {
+fn affected_nodes(input: &Input, node: Option<NodeId>) -> Vec<NodeId> {
     match input {
-        Input::Partition(groups) => smallest(groups).to_vec(),
+        Input::Partition(groups) => smallest_group(groups).to_vec(),
         Input::Cut(from, to) | Input::Link(LinkTo::OneWay(from, to), _) => vec![*from, *to],
         _ => Vec::from_iter(node),
     }
 }
 
-fn cures(input: &Input, fault: &Input) -> bool {
+fn repairs(input: &Input, fault: &Input) -> bool {
     fault.undo().as_ref() == Some(input) || *input == Input::HealAll && matches!(fault, Input::Cut(..))
 }
 
 impl Trial {
     /// Its faults in order, with the caller's names for the parts.
     pub fn faults(&self, title: &dyn Fn(Part, Lang) -> String) -> Vec<Fault> {
-        let mut acts = Vec::new();
+        let mut inputs = Vec::new();
         let world = self.play(&mut |_, records| {
             if let What::Input { input, node } = &records[0].what {
-                acts.push((records[0].at, (**input).clone(), *node));
+                inputs.push((records[0].at, (**input).clone(), *node));
             }
             true
         });
         let part = |id| world.protocol().design.part(id);
-        let fault = |(place, (at, input, node)): (usize, &(Micros, Input, Option<NodeId>))| {
+        let fault = |(index, (at, input, node)): (usize, &(Micros, Input, Option<NodeId>))| {
             let sentence = |lang| words(&world, input, node.unwrap_or(BALANCER), &|id| title(part(id), lang), lang);
-            (input.is_fault() && is_told(input)).then(|| Fault {
+            (input.is_fault() && has_sentence(input)).then(|| Fault {
                 at: *at,
-                until: acts[place..].iter().find(|(_, later, _)| cures(later, input)).map(|(at, ..)| *at),
-                parts: struck(input, *node).into_iter().map(part).collect(),
-                words: kit::both(|lang| tidied(&sentence(lang))),
+                until: inputs[index..].iter().find(|(_, later, _)| repairs(later, input)).map(|(at, ..)| *at),
+                parts: affected_nodes(input, *node).into_iter().map(part).collect(),
+                words: kit::both(|lang| tidy_sentence(&sentence(lang))),
             })
         };
-        acts.iter().enumerate().filter_map(fault).collect()
+        inputs.iter().enumerate().filter_map(fault).collect()
     }
 }

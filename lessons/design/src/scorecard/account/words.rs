@@ -1,8 +1,8 @@
-//! The sentences of an account.
+//! Turns each event that explains a run's result into a sentence, in English and Chinese.
 
 use super::{Event, Occurrence, Strain, faults};
-use crate::books::{self, ShopWorld};
 use crate::protocol::{Message, Note, Part, Shop, Wait, is_order};
+use crate::state::{self, ShopWorld};
 use crate::view::name;
 use crate::words::{request_name, wait_name};
 use engine::i18n::{Lang, say};
@@ -23,7 +23,7 @@ fn title(shop: &Shop, id: NodeId, lang: Lang) -> String {
     }
 }
 
-fn note(world: &ShopWorld, request: u32, note: Note, who: &str, lang: Lang) -> String {
+fn describe_note(world: &ShopWorld, request: u32, note: Note, who: &str, lang: Lang) -> String {
     let it = request_name(request, lang);
     match note {
         Note::NoServer { .. } => {
@@ -84,7 +84,7 @@ fn note(world: &ShopWorld, request: u32, note: Note, who: &str, lang: Lang) -> S
             "the backup gives {orders} orders back, but it never saved {it}.",
             "备份恢复了 {orders} 笔订单，但它从未保存过{it}。"
         ),
-        _ if books::lost(world).contains(request) => say!(
+        _ if state::lost(world).contains(request) => say!(
             lang,
             "the monitor has heard nothing from D1, and makes D2 the primary. D2 never gets {it}.",
             "监视器没有 D1 的音讯，把 D2 提升为主库。D2 始终没有收到{it}。"
@@ -93,30 +93,32 @@ fn note(world: &ShopWorld, request: u32, note: Note, who: &str, lang: Lang) -> S
     }
 }
 
-fn event(world: &ShopWorld, request: u32, told: &Occurrence, lang: Lang) -> String {
+fn describe_event(world: &ShopWorld, request: u32, occurrence: &Occurrence, lang: Lang) -> String {
     let shop = world.protocol();
-    let (it, who) = (request_name(request, lang), title(shop, told.node, lang));
-    match &told.event {
-        Event::Fault(input) => faults::words(world, input, told.node, &|id| title(shop, id, lang), lang),
+    let (it, who) = (request_name(request, lang), title(shop, occurrence.node, lang));
+    match &occurrence.event {
+        Event::Fault(input) => faults::words(world, input, occurrence.node, &|id| title(shop, id, lang), lang),
         Event::Rush => say!(lang, "four times as many users begin to come.", "涌来的用户变成平时的四倍。"),
-        Event::Note(own) => note(world, request, *own, &who, lang),
+        Event::Note(own) => describe_note(world, request, *own, &who, lang),
         Event::Retry(call) => say!(
             lang,
             "the user sends {it} again, as attempt {}.",
             "用户再次发出{it}，这是第 {} 次尝试。",
             call.attempt
         ),
-        Event::Lost(Message::Ask(..), _, _, true) => {
+        Event::Lost { message: Message::Ask(..), is_random: true, .. } => {
             say!(lang, "the network loses {it} on its way in.", "{it} 在去的路上被网络丢掉。")
         }
-        Event::Lost(_, _, _, true) => say!(lang, "the network loses the answer to {it}.", "{it} 的答复被网络丢掉。"),
-        Event::Lost(Message::Ask(..), from, ..) => say!(
+        Event::Lost { is_random: true, .. } => {
+            say!(lang, "the network loses the answer to {it}.", "{it} 的答复被网络丢掉。")
+        }
+        Event::Lost { message: Message::Ask(..), from, .. } => say!(
             lang,
             "{} sends {it} to {who}, where it never arrives.",
             "{}把{it} 发给{who}，但没能送达。",
             title(shop, *from, lang)
         ),
-        Event::Lost(..) => {
+        Event::Lost { .. } => {
             say!(lang, "a message about {it} does not reach {who}.", "关于{it} 的一条消息没能送达{who}。")
         }
         Event::Strain(Strain::NoMajority) => say!(
@@ -140,7 +142,7 @@ fn event(world: &ShopWorld, request: u32, told: &Occurrence, lang: Lang) -> Stri
             say!(lang, "the user is told that {it} is confirmed.", "用户得知{it} 已确认。")
         }
         Event::End { is_served: true, .. } => say!(lang, "the user gets the page.", "用户收到页面。"),
-        Event::End { call, has_timed_out, .. } => giving_up(call.attempt, *has_timed_out, lang),
+        Event::End { call, has_timed_out, .. } => describe_giving_up(call.attempt, *has_timed_out, lang),
         Event::Strain(Strain::NoLease) => {
             say!(
                 lang,
@@ -166,7 +168,7 @@ fn event(world: &ShopWorld, request: u32, told: &Occurrence, lang: Lang) -> Stri
     }
 }
 
-fn giving_up(attempts: u8, has_timed_out: bool, lang: Lang) -> String {
+fn describe_giving_up(attempts: u8, has_timed_out: bool, lang: Lang) -> String {
     let why = match has_timed_out {
         true => lang.pick("has no answer after 1.5 s", "等了 1.5 秒没有答复"),
         false => lang.pick("gets an error", "收到错误"),
@@ -181,13 +183,13 @@ fn giving_up(attempts: u8, has_timed_out: bool, lang: Lang) -> String {
     }
 }
 
-/// The world is that at the end of the run.
-pub fn sentence(world: &ShopWorld, request: u32, told: &Occurrence, lang: Lang) -> String {
-    tidied(&event(world, request, told, lang))
+/// The sentence for one event. `world` is the state at the end of the run.
+pub fn sentence(world: &ShopWorld, request: u32, occurrence: &Occurrence, lang: Lang) -> String {
+    tidy_sentence(&describe_event(world, request, occurrence, lang))
 }
 
-/// With a capital, and without the space that a name leaves before a Chinese mark.
-pub fn tidied(words: &str) -> String {
+/// Capitalises the first letter, and removes the space that a name leaves before Chinese punctuation.
+pub fn tidy_sentence(words: &str) -> String {
     let mut words = words.replace(" 、", "、").replace(" ，", "，").replace(" 。", "。");
     if let Some(first) = words.get_mut(..1) {
         first.make_ascii_uppercase();

@@ -5,10 +5,12 @@ use super::Status::{Alive, Faulty, Suspect};
 use super::*;
 use engine::sim::{Effects, Lie, Random};
 
+const HONEST: Lie = Lie(0);
+
 /// Lets the first member of a new group act, and returns its messages.
 fn sent(members: u16, act: impl FnOnce(&Swim, &mut Member, &mut Cx<Heartbeat>)) -> Vec<(NodeId, Packet)> {
     let (mut random, mut effects) = (Random::stream(1, 1), Effects::new());
-    let mut cx = Cx::new(NodeId(0), 0, Lie(0), &mut random, &mut effects);
+    let mut cx = Cx::new(NodeId(0), 0, HONEST, &mut random, &mut effects);
     let swim = Swim::new(members);
     act(&swim, &mut swim.boot_member(&mut cx), &mut cx);
     let packet = |(to, message)| match message {

@@ -15,53 +15,54 @@ const A1: NodeId = NodeId(2);
 const A2: NodeId = NodeId(3);
 const A3: NodeId = NodeId(4);
 const L1: NodeId = NodeId(5);
+const HONEST: Lie = Lie(0);
 
-/// A node, and what it did last.
-struct One {
+/// A single node under test, with the effects of the last handler that it ran.
+struct TestNode {
     paxos: Paxos,
     me: NodeId,
     node: Node,
     disk: Disk,
     random: Random,
-    did: Effects<Paxos>,
+    effects: Effects<Paxos>,
 }
 
-impl One {
+impl TestNode {
     /// A machine for a single decree of two proposers, three acceptors and a learner.
     fn single(me: NodeId) -> Self {
         Self::start(Paxos::single(2, 3, 1), me, Disk::default())
     }
 
     fn start(paxos: Paxos, me: NodeId, mut disk: Disk) -> Self {
-        let (mut random, mut did) = (Random::stream(1, 1), Effects::new());
-        let mut cx = Cx::new(me, 0, Lie(0), &mut random, &mut did);
+        let (mut random, mut effects) = (Random::stream(1, 1), Effects::new());
+        let mut cx = Cx::new(me, 0, HONEST, &mut random, &mut effects);
         let node = paxos.boot(&mut disk, &mut cx);
-        Self { paxos, me, node, disk, random, did }
+        Self { paxos, me, node, disk, random, effects }
     }
 
-    fn again(self) -> Self {
+    fn restarted(self) -> Self {
         Self::start(self.paxos, self.me, self.disk)
     }
 
     fn runs(&mut self, handler: impl FnOnce(&Paxos, &mut Node, &mut Disk, &mut Cx<Paxos>)) {
-        self.did = Effects::new();
-        let mut cx = Cx::new(self.me, 0, Lie(0), &mut self.random, &mut self.did);
+        self.effects = Effects::new();
+        let mut cx = Cx::new(self.me, 0, HONEST, &mut self.random, &mut self.effects);
         handler(&self.paxos, &mut self.node, &mut self.disk, &mut cx);
     }
 
-    fn hears(&mut self, from: NodeId, message: Message) -> &[(NodeId, Message)] {
+    fn receives(&mut self, from: NodeId, message: Message) -> &[(NodeId, Message)] {
         self.runs(|paxos, node, disk, cx| paxos.on_message(node, disk, from, &message, cx));
-        &self.did.sends
+        &self.effects.sends
     }
 
     fn fires(&mut self, timer: Timer) -> &[(NodeId, Message)] {
         self.runs(|paxos, node, disk, cx| paxos.on_timer(node, disk, timer, cx));
-        &self.did.sends
+        &self.effects.sends
     }
 
     fn asked(&mut self, request: Request) -> &[(NodeId, Message)] {
         self.runs(|paxos, node, disk, cx| paxos.on_request(node, disk, request, cx));
-        &self.did.sends
+        &self.effects.sends
     }
 
     fn as_machine(&self) -> &Machine {
@@ -74,7 +75,7 @@ impl One {
 
     fn armed(&self, timer: Timer) -> bool {
         let arms = |op: &TimerOp<Timer>| matches!(op, TimerOp::Arm(armed, _) if *armed == timer);
-        self.did.timers.iter().any(arms)
+        self.effects.timers.iter().any(arms)
     }
 }
 

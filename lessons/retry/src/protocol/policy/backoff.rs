@@ -17,7 +17,7 @@ pub enum Growth {
 /// How the wait is randomised, so that clients that failed together do not retry together.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Jitter {
-    /// Nothing.
+    /// The wait is not randomised.
     None,
     /// Half of the wait is certain, half is drawn.
     Equal,
@@ -44,7 +44,7 @@ pub struct Backoff {
 impl Backoff {
     /// The wait before a retry. `exponent` is how often the base is doubled: zero before the first
     /// retry where the first wait is the base (as in gRPC A6), one where it is twice that (as in
-    /// Brooker's simulation). `before` is the wait before, at first the base.
+    /// Brooker's simulation). `before` is the previous wait, at first the base.
     pub fn wait(&self, exponent: u32, before: Micros, random: &mut Random) -> Micros {
         let grown = match self.growth {
             Growth::None => return Micros::ZERO,
@@ -76,6 +76,7 @@ mod tests {
     const BASE: Micros = Micros::from_ms(5);
     const CAP: Micros = Micros::from_ms(2_000);
 
+    /// The shortest and the longest of 2,000 random waits.
     fn waits(growth: Growth, jitter: Jitter, exponent: u32, before: Micros) -> (Micros, Micros) {
         let backoff = Backoff { growth, jitter, base: BASE, cap: CAP };
         let mut random = Random::stream(7, 1);

@@ -19,7 +19,7 @@ use engine::sim::Micros;
 pub enum Window {
     /// This many of the most recent calls.
     Count(u32),
-    /// Those that ended in the last while. The window slides by a tenth of itself.
+    /// The calls that ended within this time. The window slides by a tenth of itself.
     Time(Micros),
 }
 
@@ -28,13 +28,13 @@ pub enum Window {
 pub struct BreakerRule {
     /// Which calls count.
     pub window: Window,
-    /// It opens when so many thousandths of them failed, or more.
+    /// The breaker opens when at least this many thousandths of the calls failed.
     pub failure_permille: u32,
     /// The breaker opens when at least this percentage of the calls were slow; above 100 for never.
     pub slow_percent: u32,
     /// A call that takes this long or longer is slow.
     pub slow_after: Micros,
-    /// It does not judge fewer calls than these (nor fewer than a window of calls holds).
+    /// The breaker stays closed until it has counted this many calls, or a full [`Window::Count`] if that is fewer.
     pub minimum_calls: u32,
     /// How long it stays open; `None` means until it is closed manually.
     pub open_for: Option<Micros>,
@@ -53,7 +53,7 @@ pub enum BreakerState {
     HalfOpen(u32),
 }
 
-/// Leave to make one call. Its outcome counts only if the breaker has not changed state since.
+/// Permission to make one call. Its outcome counts only if the breaker has not changed state since.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Permit(u32);
 
@@ -66,7 +66,7 @@ pub struct Outcome {
     pub took: Micros,
 }
 
-/// Calls that were counted together.
+/// The counts of one call, or of all calls in one slice of a time window.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Default)]
 struct Tally {
     /// The number of the call, or of the slice of time.
@@ -115,7 +115,7 @@ impl Breaker {
         Some(Permit(self.changes))
     }
 
-    /// Gives back the leave for a call that was not made.
+    /// Returns the permit for a call that was not made.
     pub fn give_back(&mut self, permit: Permit) {
         if let BreakerState::HalfOpen(left) = &mut self.state
             && permit.0 == self.changes
@@ -124,7 +124,7 @@ impl Breaker {
         }
     }
 
-    /// A call that had leave ended.
+    /// Counts the outcome of a permitted call, and opens or closes the breaker if the rates require it.
     pub fn record(&mut self, permit: Permit, outcome: Outcome, now: Micros) {
         if permit.0 != self.changes {
             return;
@@ -176,15 +176,16 @@ impl Breaker {
         })
     }
 
+    /// Adds an outcome, and drops the tallies that have left the window. A half-open breaker keeps them all.
     fn tally(&mut self, outcome: Outcome, now: Micros) {
         let latest = self.tallies.last().map_or(0, |last| last.number);
-        let (number, kept) = match self.rule.window {
+        let (number, tallies_kept) = match self.rule.window {
             _ if matches!(self.state, BreakerState::HalfOpen(_)) => (latest + 1, u64::MAX),
             Window::Count(calls) => (latest + 1, u64::from(calls.max(1))),
             // A clock that was set back counts into the latest slice.
             Window::Time(window) => ((now.0 / (window.0 / SLICES).max(1)).max(latest), SLICES),
         };
-        let oldest = (number + 1).saturating_sub(kept);
+        let oldest = (number + 1).saturating_sub(tallies_kept);
         self.tallies.retain(|tally| tally.number >= oldest);
         if self.tallies.last().is_none_or(|last| last.number != number) {
             self.tallies.push(Tally { number, ..Tally::default() });

@@ -62,8 +62,8 @@ impl PercentBudget {
 
     /// A new request was begun.
     pub fn on_request(&mut self, now: Micros) {
-        let slice = self.slice(now);
-        slice.1 = slice.1.saturating_add(1);
+        let (_, requests, _) = self.slice(now);
+        *requests = requests.saturating_add(1);
     }
 
     /// Takes a retry out of the budget; false when there is none left.
@@ -72,7 +72,8 @@ impl PercentBudget {
         if retries >= self.retries_max(requests) {
             return false;
         }
-        self.slice(now).2 += 1;
+        let (_, _, slice_retries) = self.slice(now);
+        *slice_retries += 1;
         true
     }
 
@@ -85,22 +86,23 @@ impl PercentBudget {
     /// The requests and retries of the last window.
     pub fn counts(&self, now: Micros) -> (u64, u64) {
         let oldest = self.number(now).saturating_sub(SLICES - 1);
-        let in_window = self.slices.iter().filter(|slice| slice.0 >= oldest);
-        in_window
-            .fold((0, 0), |(requests, retries), slice| (requests + u64::from(slice.1), retries + u64::from(slice.2)))
+        let in_window = self.slices.iter().filter(|(number, ..)| *number >= oldest);
+        in_window.fold((0, 0), |(all_requests, all_retries), &(_, requests, retries)| {
+            (all_requests + u64::from(requests), all_retries + u64::from(retries))
+        })
     }
 
+    /// The number of the slice that contains `now`.
     fn number(&self, now: Micros) -> u64 {
         now.0 / (self.window.0 / SLICES).max(1)
     }
 
-    /// The slice of this moment. One that is over is forgotten; a clock that was set back counts
-    /// into the latest.
+    /// Drops the slices that have left the window, and returns the current one: the latest, if the clock was set back.
     fn slice(&mut self, now: Micros) -> &mut (u64, u32, u32) {
         let number = self.number(now);
         let oldest = number.saturating_sub(SLICES - 1);
-        self.slices.retain(|slice| slice.0 >= oldest);
-        let is_new = self.slices.last().is_none_or(|last| last.0 < number);
+        self.slices.retain(|(number, ..)| *number >= oldest);
+        let is_new = self.slices.last().is_none_or(|(latest, ..)| *latest < number);
         if is_new {
             self.slices.push((number, 0, 0));
         }

@@ -46,17 +46,17 @@ impl<R: Copy> Ledger<R> {
     /// The receipt of a request that has taken effect, while it is remembered.
     pub fn receipt(&self, key: Key) -> Option<R> {
         let entries = self.entries.get(&key.client)?;
-        let place = entries.binary_search_by_key(&key.sequence, |entry| entry.sequence);
-        Some(entries.get(place.ok()?)?.receipt)
+        let index = entries.binary_search_by_key(&key.sequence, |entry| entry.sequence);
+        Some(entries.get(index.ok()?)?.receipt)
     }
 
     /// Writes down that a request took effect. The first receipt of a key stays.
     pub fn record(&mut self, key: Key, receipt: R, now: Micros) {
         let entries = self.entries.entry(key.client).or_default();
-        let place = entries.binary_search_by_key(&key.sequence, |entry| entry.sequence);
-        if let Err(place) = place {
+        let index = entries.binary_search_by_key(&key.sequence, |entry| entry.sequence);
+        if let Err(index) = index {
             let entry = Entry { sequence: key.sequence, at: now, receipt };
-            entries.insert(place, entry);
+            entries.insert(index, entry);
         }
     }
 

@@ -8,7 +8,7 @@ fn paid(at_ms: u64, receipt: u64) -> (u64, Reply) {
 
 #[test]
 fn a_payment_is_charged_and_answered() {
-    let ran = ran(plain(), &[ask(10, PAY)], 1_000);
+    let ran = ran(plain(), &[request_at(10, PAY)], 1_000);
     assert_eq!(ran.replies(), [paid(40, 1)]);
     assert_eq!((ran.calls(), ran.charges()), (vec![10], 1));
 }
@@ -17,7 +17,7 @@ fn a_payment_is_charged_and_answered() {
 #[test]
 fn a_lost_request_and_a_lost_reply_are_both_retried_and_charged_once() {
     let lost = |from, to, heal_ms| {
-        let acts = [(ms(0), Input::Cut(from, to)), ask(10, PAY), (ms(heal_ms), Input::HealAll)];
+        let acts = [(ms(0), Input::Cut(from, to)), request_at(10, PAY), (ms(heal_ms), Input::HealAll)];
         ran(plain(), &acts, 1_000)
     };
     let request = lost(C1, SERVICE, 300);
@@ -34,7 +34,7 @@ fn a_lost_request_and_a_lost_reply_are_both_retried_and_charged_once() {
 #[test]
 fn without_a_key_a_lost_reply_is_charged_twice() {
     let retry = Retry { variants: Variant::NoKey.into(), ..plain() };
-    let acts = [(ms(0), Input::Cut(SERVICE, C1)), ask(10, PAY), (ms(300), Input::HealAll)];
+    let acts = [(ms(0), Input::Cut(SERVICE, C1)), request_at(10, PAY), (ms(300), Input::HealAll)];
     let ran = ran(retry, &acts, 1_000);
     assert_eq!(ran.charges(), 2);
     assert_eq!(ran.replies(), [paid(390, 2)]);
@@ -44,8 +44,11 @@ fn without_a_key_a_lost_reply_is_charged_twice() {
 #[test]
 fn a_crash_before_the_charge_loses_it_and_one_after_does_not() {
     let crashed = |at_ms| {
-        let acts =
-            [ask(10, PAY), node(at_ms, SERVICE, NodeFault::Crash), node(at_ms + 50, SERVICE, NodeFault::Restart)];
+        let acts = [
+            request_at(10, PAY),
+            node(at_ms, SERVICE, NodeFault::Crash),
+            node(at_ms + 50, SERVICE, NodeFault::Restart),
+        ];
         ran(plain(), &acts, 1_000)
     };
     let (before, after) = (crashed(34), crashed(36));
@@ -60,7 +63,7 @@ fn a_crash_before_the_charge_loses_it_and_one_after_does_not() {
 #[test]
 fn a_key_that_was_forgotten_is_new_again() {
     let retry = Retry { keep_keys_for: ms(200), ..plain() };
-    let acts = [(ms(0), Input::Cut(SERVICE, C1)), ask(10, PAY), (ms(300), Input::HealAll)];
+    let acts = [(ms(0), Input::Cut(SERVICE, C1)), request_at(10, PAY), (ms(300), Input::HealAll)];
     assert_eq!(ran(retry, &acts, 1_000).charges(), 2);
 }
 
@@ -68,7 +71,7 @@ fn a_key_that_was_forgotten_is_new_again() {
 fn a_wiped_disk_charges_again() {
     let acts = [
         (ms(0), Input::Cut(SERVICE, C1)),
-        ask(10, PAY),
+        request_at(10, PAY),
         node(100, SERVICE, NodeFault::Crash),
         node(101, SERVICE, NodeFault::RestartWiped),
         (ms(300), Input::HealAll),
@@ -82,7 +85,7 @@ fn a_wiped_disk_charges_again() {
 fn the_backup_hands_on_what_it_keeps_and_the_key_goes_with_it() {
     let check = |variant: Variant, charges| {
         let retry = Retry { backup: true, attempts_max: 1, variants: variant.into(), ..plain() };
-        let acts = [(ms(0), Input::Cut(SERVICE, C1)), ask(10, PAY), (ms(3_000), Input::HealAll)];
+        let acts = [(ms(0), Input::Cut(SERVICE, C1)), request_at(10, PAY), (ms(3_000), Input::HealAll)];
         let ran = ran(retry, &acts, 5_000);
         assert_eq!(ran.replies(), [(270, Reply::Accepted)]);
         assert_eq!(ran.charges(), charges);
@@ -98,7 +101,7 @@ fn what_the_backup_keeps_outlives_a_crash_of_everything() {
     let retry = Retry { backup: true, attempts_max: 2, ..plain() };
     let acts = [
         node(0, SERVICE, NodeFault::Crash),
-        ask(10, PAY),
+        request_at(10, PAY),
         node(1_000, BACKUP, NodeFault::Crash),
         node(2_000, BACKUP, NodeFault::Restart),
         node(3_500, SERVICE, NodeFault::Restart),

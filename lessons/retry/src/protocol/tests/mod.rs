@@ -1,4 +1,5 @@
-//! Retries in a world: what is lost, slow or full, and what comes of it.
+//! Helpers that run the protocol with scripted requests and faults, and read the results. All times are in
+//! milliseconds.
 
 mod charge;
 mod client;
@@ -13,7 +14,7 @@ use engine::sim::{
 const C1: NodeId = FIRST_CLIENT;
 const PAY: Request = Request::Pay { amount: 5 };
 
-/// One client, without chance, budget, breaker or backup: each test adds what it is about.
+/// One client, without jitter, budget, breaker or backup: each test adds what it is about.
 fn plain() -> Retry {
     let backoff = Backoff {
         growth: Growth::Fixed,
@@ -34,7 +35,7 @@ struct Ran {
     trace: Vec<Record<Retry>>,
 }
 
-fn ask(at_ms: u64, request: Request) -> (Micros, Input) {
+fn request_at(at_ms: u64, request: Request) -> (Micros, Input) {
     (ms(at_ms), Input::Request(C1, Payload::of(&request)))
 }
 
@@ -72,7 +73,7 @@ impl Ran {
         self.world.slots()[SERVICE.index()].disk.charges
     }
 
-    /// When a user was told what.
+    /// The replies to users, each with its time.
     fn replies(&self) -> Vec<(u64, Reply)> {
         let reply = |record: &Record<Retry>| match record.what {
             What::Replied { reply, .. } => Some((record.at.as_ms(), reply?)),

@@ -6,10 +6,10 @@ use super::*;
 #[test]
 fn workers_take_calls_in_order_and_the_queue_has_a_bound() {
     let retry = Retry { queue_max: 2, workers: 1, attempts_max: 1, ..plain() };
-    let acts = [(); 5].map(|()| ask(0, PAY));
+    let acts = [(); 5].map(|()| request_at(0, PAY));
     let ran = ran(retry, &acts, 100);
-    let told: Vec<u64> = ran.replies().iter().map(|(at, _)| *at).collect();
-    assert_eq!(told, [10, 10, 30, 50, 70]);
+    let reply_times: Vec<u64> = ran.replies().iter().map(|(at, _)| *at).collect();
+    assert_eq!(reply_times, [10, 10, 30, 50, 70]);
     let refused = Reply::Failed { why: Why::Attempts, unknown: false };
     assert_eq!(ran.replies()[0].1, refused, "it is certain: nothing was charged");
     assert_eq!((ran.service().shed, ran.charges()), (2, 3));
@@ -17,10 +17,10 @@ fn workers_take_calls_in_order_and_the_queue_has_a_bound() {
 
 #[test]
 fn two_workers_work_at_a_time() {
-    let acts = [(); 3].map(|()| ask(0, PAY));
+    let acts = [(); 3].map(|()| request_at(0, PAY));
     let ran = ran(plain(), &acts, 200);
-    let told: Vec<u64> = ran.replies().iter().map(|(at, _)| *at).collect();
-    assert_eq!(told, [30, 30, 50]);
+    let reply_times: Vec<u64> = ran.replies().iter().map(|(at, _)| *at).collect();
+    assert_eq!(reply_times, [30, 30, 50]);
 }
 
 /// Whoever was turned away comes back after what the service asked for and its own backoff.
@@ -28,7 +28,7 @@ fn two_workers_work_at_a_time() {
 fn retry_after_is_honoured_in_both_forms() {
     let check = |form, skew_us, second_ms: u64| {
         let retry = Retry { queue_max: 0, workers: 1, retry_after: form, ..plain() };
-        let acts = [node(0, C1, NodeFault::Skew(skew_us)), ask(500, PAY), ask(500, PAY)];
+        let acts = [node(0, C1, NodeFault::Skew(skew_us)), request_at(500, PAY), request_at(500, PAY)];
         let ran = ran(retry, &acts, 6_000);
         assert_eq!(ran.calls(), [500, 500, second_ms], "{form:?} {skew_us}");
         assert_eq!(ran.charges(), 2);
@@ -46,13 +46,14 @@ fn retry_after_is_honoured_in_both_forms() {
 #[test]
 fn a_retry_after_beyond_the_deadline_ends_the_request_at_once() {
     let retry = Retry { queue_max: 0, workers: 1, retry_after: RetryAfterForm::Seconds(10), ..plain() };
-    let ran = ran(retry, &[ask(0, PAY), ask(0, PAY)], 6_000);
+    let ran = ran(retry, &[request_at(0, PAY), request_at(0, PAY)], 6_000);
     let why = Why::Deadline;
-    let told = Reply::Failed { why, unknown: false };
-    assert_eq!(ran.replies()[0], (10, told));
+    let failure = Reply::Failed { why, unknown: false };
+    assert_eq!(ran.replies()[0], (10, failure));
 }
 
-/// The offered load is four fifths of what the service can do. It stops for three seconds.
+/// Pauses a service at 80 % load for three seconds. Returns the successful requests in the five seconds before the
+/// pause, and in the last five seconds of the minute.
 fn storm(variant: Variant) -> (u64, u64) {
     let retry = Retry {
         clients: 20,

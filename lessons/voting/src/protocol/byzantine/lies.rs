@@ -11,7 +11,8 @@ pub const SPLIT: Lie = Lie(2);
 pub const RANDOM: Lie = Lie(3);
 /// Sends everyone the opposite of the correct order.
 pub const OPPOSITE: Lie = Lie(4);
-/// Set in a lie that is chosen for each receiver.
+/// Marks a lie that is chosen for each receiver. The 14 bits below it hold two bits for each general,
+/// the first general lowest: an index into `Tell::ALL`.
 const CHOSEN: u16 = 0x4000;
 
 /// A traitor's message to one receiver.
@@ -28,7 +29,7 @@ pub enum Tell {
 }
 
 impl Tell {
-    /// Each of them.
+    /// All of them, in the order of their codes.
     pub const ALL: [Self; 4] = [Self::Truth, Self::Attack, Self::Retreat, Self::Nothing];
 }
 
@@ -55,16 +56,16 @@ pub fn lie_to(lie: Lie, to: NodeId, tell: Tell) -> Lie {
     Lie(if told == CHOSEN { 0 } else { told })
 }
 
-/// The order that a general sends to `to`, its `place`-th receiver, when it should send `order`. An
+/// The order that a general sends to `to`, its `index`-th receiver, when it should send `order`. An
 /// unknown lie number means the truth.
-pub(super) fn order_sent(order: Order, to: NodeId, place: usize, cx: &mut Cx<Byzantine>) -> Option<Order> {
-    let of = |attack| {
+pub(super) fn order_sent(order: Order, to: NodeId, index: usize, cx: &mut Cx<Byzantine>) -> Option<Order> {
+    let attack_if = |attack| {
         if attack { Order::Attack } else { Order::Retreat }
     };
     match cx.lie() {
         SILENT => None,
-        SPLIT => Some(of(place.is_multiple_of(2))),
-        RANDOM => Some(of(cx.random().below(2) == 0)),
+        SPLIT => Some(attack_if(index.is_multiple_of(2))),
+        RANDOM => Some(attack_if(cx.random().below(2) == 0)),
         OPPOSITE => Some(order.opposite()),
         lie => match tells(lie, to) {
             None | Some(Tell::Truth) => Some(order),

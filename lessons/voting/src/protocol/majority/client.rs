@@ -63,8 +63,8 @@ impl Majority {
         (from, output): (NodeId, Output),
         cx: &mut Cx<Self>,
     ) {
-        let at_it = client.waiting.as_mut();
-        let Some(waiting) = at_it.filter(|waiting| waiting.round == round) else {
+        let current = client.waiting.as_mut();
+        let Some(waiting) = current.filter(|waiting| waiting.round == round) else {
             return;
         };
         if waiting.outputs.iter().any(|(id, _)| *id == from) {
@@ -72,13 +72,13 @@ impl Majority {
         }
         waiting.outputs.push((from, output));
         let all = usize::from(self.voters);
-        let same = |output: &Output| {
+        let has_majority = |output: &Output| {
             let same = waiting.outputs.iter().filter(|(_, other)| other == output);
             same.count() * 2 > all
         };
-        let settled = waiting.outputs.iter().map(|(_, output)| *output).find(same);
-        let everyone = (waiting.outputs.len() >= all).then_some(Output::NoMajority);
-        if let Some(output) = settled.or(everyone) {
+        let settled = waiting.outputs.iter().map(|(_, output)| *output).find(has_majority);
+        let no_majority = (waiting.outputs.len() >= all).then_some(Output::NoMajority);
+        if let Some(output) = settled.or(no_majority) {
             let right = output == Output::Value(square(waiting.input));
             client.last = Some((output, right));
             cx.note(Note::Used { round, output, right });
@@ -87,7 +87,7 @@ impl Majority {
         }
     }
 
-    /// On to the next input.
+    /// Ends the current computation, and submits the next queued input.
     fn finish(&self, client: &mut Client, disk: &mut Disk, cx: &mut Cx<Self>) {
         client.waiting = None;
         cx.disarm(Timer::GiveUp);

@@ -65,10 +65,10 @@ impl Majority {
         if voter.output.is_some() {
             return;
         }
-        let came = voter.answers.len();
-        let most = voter.most().filter(|(_, votes)| usize::from(*votes) * 2 > came);
-        let of_these = self.variants.has(Variant::OfThoseThatCame);
-        self.put_out(voter, most.filter(|_| of_these), cx);
+        let answer_count = voter.answers.len();
+        let most = voter.most().filter(|(_, votes)| usize::from(*votes) * 2 > answer_count);
+        let ignores_silent = self.variants.has(Variant::OfThoseThatCame);
+        self.put_out(voter, most.filter(|_| ignores_silent), cx);
     }
 
     /// Puts out the value with its votes, or that there is no majority.
@@ -87,11 +87,11 @@ impl Majority {
         voter.output = Some(voted);
         cx.disarm(Timer::Deadline);
         let by_chance = cx.random().chance_ppm(self.voter_fault_ppm);
-        let said = lies::output(voted, by_chance, cx);
-        if said != Some(voted) {
+        let sent = lies::output(voted, by_chance, cx);
+        if sent != Some(voted) {
             cx.note(Note::VoterFailed { round });
         }
-        if let Some(output) = said {
+        if let Some(output) = sent {
             cx.send(self.client_id(), Message::Output { round, output });
         }
     }

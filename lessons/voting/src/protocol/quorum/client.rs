@@ -36,7 +36,7 @@ pub enum Phase {
     },
 }
 
-/// The request that a client is at.
+/// A client's request in progress.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[allow(missing_docs)]
 pub struct Waiting {
@@ -56,13 +56,13 @@ pub struct Client {
     pub waiting: Option<Waiting>,
     /// The requests queued behind it.
     pub queue: Vec<Request>,
-    /// The votes that it last learned the current version from, to be looked at.
+    /// The votes that it last learned the current version from, kept only for display.
     pub learned: Tally,
-    /// The votes that its last update passed with, to be looked at.
+    /// The votes that its last update passed with, kept only for display.
     pub passed: Tally,
 }
 
-/// The votes that sufficed for something.
+/// The votes that formed a read quorum or a write quorum.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Tally {
     /// The version that was learned, or passed.
@@ -181,8 +181,8 @@ impl Quorum {
         (op, from, agrees): (u64, NodeId, bool),
         cx: &mut Cx<Self>,
     ) {
-        let at_it = client.waiting.as_mut().filter(|waiting| waiting.op == op);
-        let Some(Phase::Asking { version, value, agreed, refused }) = at_it.map(|waiting| &mut waiting.phase) else {
+        let current = client.waiting.as_mut().filter(|waiting| waiting.op == op);
+        let Some(Phase::Asking { version, value, agreed, refused }) = current.map(|waiting| &mut waiting.phase) else {
             if agrees {
                 // It agreed too late to count, but still needs to learn the outcome.
                 tell_what_came(client, disk, from, op, cx);

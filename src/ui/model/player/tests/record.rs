@@ -1,4 +1,6 @@
-//! The model does what the page did in a browser, press by press.
+//! Replays presses that were recorded in a browser, and checks the model's state after each.
+//!
+//! Each block of the file has a URL, then rows of `press | tab | step | time | digest | clock | what is open`.
 
 use super::Page;
 use crate::sim::digest_hex;

@@ -76,7 +76,7 @@ impl ExamEditor {
                 if checked && self.is_loaded(about.id) {
                     { for pools.map(|(index, pool)| self.kind(index, pool, ctx)) }
                 } else if checked {
-                    { self.awaited(ctx) }
+                    { self.loading_notice(ctx) }
                 }
             </div>
         }

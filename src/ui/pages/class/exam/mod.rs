@@ -27,7 +27,7 @@ static STYLE: &str = include_str!("../../../../../static/exam.css");
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// It is read once. An empty one begins a new exam.
+    /// The exam, encoded as a URL query. It is read only when the editor is created. An empty query begins a new exam.
     pub query: String,
     pub lang: Lang,
 }
@@ -47,7 +47,7 @@ pub struct ExamEditor {
     /// The row that was replaced last, to tell a screen reader.
     replaced: Option<usize>,
     random: Random,
-    /// The browser's own Print hands the exam out too.
+    /// Listens for the browser's own Print command, which also saves the exam as final.
     _printing: Option<EventListener>,
 }
 
@@ -149,7 +149,7 @@ impl ExamEditor {
         SavedLinks::exams(documents()).save_edit(&before, &exam.query());
     }
 
-    /// Saves the exam as final, so that a later edit cannot take away the key of what students got.
+    /// Saves the exam as final, so that a later edit cannot overwrite the answer key of the paper that students got.
     fn hand_out(&self) {
         SavedLinks::exams(documents()).hand_out(&self.exam.query());
     }
@@ -159,8 +159,8 @@ impl ExamEditor {
         download::save(name, text);
     }
 
-    /// What stands in the place of a lesson that has not come yet.
-    fn awaited(&self, ctx: &Context<Self>) -> Html {
+    /// Shown while a lesson's questions load. If loading has failed, it offers to try again.
+    fn loading_notice(&self, ctx: &Context<Self>) -> Html {
         let strings = Strings::of(ctx.props().lang);
         html! {
             if self.has_failed_fetch {
@@ -254,7 +254,7 @@ impl Component for ExamEditor {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let lang = ctx.props().lang;
         if self.exam.lessons().into_iter().any(|lesson| self.is_ticked(lesson) && !self.is_loaded(lesson)) {
-            return self.awaited(ctx);
+            return self.loading_notice(ctx);
         }
         if let Some(why) = self.error.clone().or_else(|| self.catalog.check(&self.exam, lang).err()) {
             return html! {

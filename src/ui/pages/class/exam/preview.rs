@@ -1,4 +1,4 @@
-//! The exam or its key as it will be printed. The screen shows one version, and the printer gets all.
+//! The preview of the exam or its answer key. The screen shows one version of the exam, and all versions are printed.
 
 use super::{Edit, ExamEditor, Message, site};
 use crate::exams::GUIDE;
@@ -29,10 +29,10 @@ impl ExamEditor {
             html! {
                 <div class={classes!("paper", (version != self.version).then_some("exam__other"))} lang={exam.lang.tag()}>
                     { markup(paper.head(version)) }
-                    { for exam.order(version).into_iter().enumerate().map(|(place, row)| html! {
+                    { for exam.order(version).into_iter().enumerate().map(|(position, row)| html! {
                         <div class="exam__question">
-                            { markup(paper.question(version, place, &exam.rows[row])) }
-                            if version == self.version { { self.remarks(&paper, place, row, ctx) } }
+                            { markup(paper.question(version, position, &exam.rows[row])) }
+                            if version == self.version { { self.remarks(&paper, position, row, ctx) } }
                         </div>
                     }) }
                 </div>
@@ -70,8 +70,9 @@ impl ExamEditor {
         }
     }
 
-    /// What only the teacher sees below a question.
-    fn remarks(&self, paper: &Paper, place: usize, index: usize, ctx: &Context<Self>) -> Html {
+    /// The *Replace* button and the notes below a question, which are not printed. `position` is the question's index
+    /// in the shown version, and `index` its index in `exam.rows`.
+    fn remarks(&self, paper: &Paper, position: usize, index: usize, ctx: &Context<Self>) -> Html {
         let (lang, row) = (ctx.props().lang, &self.exam.rows[index]);
         let pool = self.catalog.pool(row);
         let origin = pool.entry(&row.names[self.version]).item(lang).origin.as_ref();
@@ -86,7 +87,7 @@ impl ExamEditor {
             <div class="exam__remarks beside__screen" lang={lang.tag()}>
                 <button type="button" class="btn" {disabled} data-role="replace"
                     onclick={ctx.link().callback(move |_| Message::Edit(Edit::Replace { row: index }))}>
-                    { say!(lang, "Replace question {}", "更换第 {} 题", paper.number(self.version, place)) }
+                    { say!(lang, "Replace question {}", "更换第 {} 题", paper.number(self.version, position)) }
                 </button>
                 <small class="quiet">{ Vec::from_iter(notes.into_iter().flatten()).join(" · ") }</small>
             </div>

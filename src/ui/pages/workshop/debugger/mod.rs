@@ -39,7 +39,7 @@ static VIEWS: [(View, &str, Text); 4] = [
 
 static FOLLOWING: Text = Text::new("Following the run…", "正在跟踪运行……");
 
-/// A place that the reader asks for.
+/// A request to jump to a step of the run, a line of the program, or a tab.
 #[derive(Copy, Clone, PartialEq, Eq, Default)]
 pub struct Visit {
     /// The step to take the run to.
@@ -51,15 +51,15 @@ pub struct Visit {
     pub attention: Attention,
 }
 
-/// How far the reader follows to the editor.
+/// Whether a jump to a line also brings the reader to the editor.
 #[derive(Copy, Clone, PartialEq, Eq, Default)]
 pub enum Attention {
     #[default]
-    Stays,
-    /// On a phone, the page scrolls to it.
-    Looks,
-    /// The focus goes there too.
-    Moves,
+    Stay,
+    /// On a phone, the page scrolls to the editor.
+    Scroll,
+    /// The editor also gets the focus.
+    Focus,
 }
 
 /// What the pane and its links know.
@@ -87,13 +87,13 @@ fn shown_step(trace: &Trace, picked: Option<MessageId>) -> Option<&Step> {
 }
 
 impl DebugContext {
-    /// The lines of the shown step, and the one that stands for it, while a tab tells of that step. A run that plays
-    /// has none: they would flicker.
+    /// The editor's lines to highlight for the shown step, and the line to scroll to. There are none unless a tab shows
+    /// that step, and none while the run plays, since they would flicker.
     pub fn lines(&self) -> (Vec<u32>, Option<u32>) {
         let (trace, picked) = (self.tracing.trace.0.borrow(), self.moment.picked);
-        let is_told = picked.is_some() || matches!(self.open_view(), View::Why | View::Step);
+        let is_step_shown = picked.is_some() || matches!(self.open_view(), View::Why | View::Step);
         let is_still = !self.moment.is_playing && !self.tracing.is_behind;
-        let step = shown_step(&trace, picked).filter(|_| is_told && is_still);
+        let step = shown_step(&trace, picked).filter(|_| is_step_shown && is_still);
         let effects = step.into_iter().flat_map(|step| &step.effects);
         let lines: Vec<_> = effects.filter_map(|it| Some(self.renumbering.of(it.line?))).collect();
         let sent = picked.and_then(|message| trace.origin(message)?.line);
@@ -101,7 +101,8 @@ impl DebugContext {
         (lines, main)
     }
 
-    /// Whether there is a failure to tell of, or will be once the trace has caught up.
+    /// Whether there is a failure to explain, or will be once the trace has caught up. A failure's sides are the chains
+    /// of steps that led to each of its conflicting facts.
     pub fn has_sides(&self) -> bool {
         let is_coming = self.tracing.is_behind && self.moment.broken.is_some();
         is_coming || !self.tracing.sides(self.lang).is_empty()
@@ -140,6 +141,7 @@ pub fn Debugger(props: &Props) -> Html {
         return props.strip.clone();
     };
     let (lang, open) = (debugging.lang, debugging.open_view());
+    // Without a failure, the first tab is left out.
     let views = &VIEWS[usize::from(!debugging.has_sides())..];
     let printed = debugging.tracing.prints.0.borrow().len();
     let tab = |(view, id, name): &'static (View, &str, Text)| {

@@ -1,15 +1,16 @@
 //! What the tabs are made of: links to lines, folded values, and a step's effects.
 
-use super::told::{ToldEffect, ToldStep};
+use super::told::{EffectText, StepText};
 use super::{Attention, DebugContext, View, Visit};
 use crate::i18n::{Lang, say};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A fold leaves so many characters before and after it. The end of a log, or of a sentence, is what differs most.
+/// How many characters stay visible before and after the folded middle of a long text. The end stays because that is
+/// where logs and sentences differ most.
 const HEAD_CHARS: usize = 90;
 const TAIL_CHARS: usize = 70;
-/// A fold hides at least so many, or it would take more room than they do.
+/// The fewest characters worth hiding, since the button that unfolds them takes room too.
 const HIDDEN_CHARS_MIN: usize = 30;
 
 /// The parts of a long text before, within and after its fold.
@@ -88,8 +89,8 @@ impl DebugContext {
             step,
             line,
             view: None,
-            // A key makes a click without a count.
-            attention: if event.detail() == 0 { Attention::Moves } else { Attention::Looks },
+            // A click from the keyboard has a `detail` of 0.
+            attention: if event.detail() == 0 { Attention::Focus } else { Attention::Scroll },
         });
         html! {
             <button type="button" class="btn btn--link debugger__line" data-role="line" title={self.code(number)} {onclick}>
@@ -104,13 +105,13 @@ impl DebugContext {
             step: Some(step),
             line,
             view: Some(View::Step),
-            attention: Attention::Stays,
+            attention: Attention::Stay,
         });
         html! { <button type="button" class="btn btn--link" data-role="to-step" {onclick}>{ words }</button> }
     }
 
     /// Where a step's message was sent, or its timer set.
-    pub(super) fn origin(&self, step: &ToldStep) -> Option<Html> {
+    pub(super) fn origin(&self, step: &StepText) -> Option<Html> {
         let (server, origin) = step.origin.as_ref()?;
         let number = origin.step;
         let words = match step.is_timer {
@@ -122,9 +123,9 @@ impl DebugContext {
         })
     }
 
-    /// Effects, each beside its line. Those links go to `step`.
-    pub(super) fn effects(&self, effects: &[ToldEffect], step: Option<u32>) -> Html {
-        let row = |effect: &ToldEffect| {
+    /// Lists effects, each with a link to its line. With `step`, the links also take the run to that step.
+    pub(super) fn effects(&self, effects: &[EffectText], step: Option<u32>) -> Html {
+        let row = |effect: &EffectText| {
             html! {
                 <li data-kind={effect.kind}>
                     if effect.line.is_some() {

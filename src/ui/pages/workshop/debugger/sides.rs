@@ -1,7 +1,8 @@
-//! The tab *The failure*: the steps that led to each of the facts that contradict each other.
+//! The tab *The failure*. A failure consists of facts that contradict each other. Each fact gets a column (a side) with
+//! the steps that led to it.
 
 use super::parts::{folded, reveal_current, shortened};
-use super::told::{ToldSide, ToldStep};
+use super::told::{SideText, StepText};
 use super::{DebugContext, Visit};
 use crate::i18n::say;
 use web_sys::Element;
@@ -10,11 +11,12 @@ use yew::prelude::*;
 #[component]
 pub fn Sides() -> Html {
     let (debugging, root) = (use_context::<DebugContext>(), use_node_ref());
-    let (sides, own) = (debugging.as_ref().map(|it| (it.tracing.sides.clone(), it.is_tall)), root.clone());
-    // A side ends with its fact, and the mistake is seldom far from it.
-    use_effect_with(sides, move |_| columns(&own).for_each(|it| it.set_scroll_top(it.scroll_height())));
-    let (moment, own) = (debugging.as_ref().map(|it| (it.moment.step, it.moment.is_playing, it.is_tall)), root.clone());
-    use_effect_with(moment, move |_| columns(&own).for_each(|it| reveal_current(&it)));
+    let (sides, root_ref) = (debugging.as_ref().map(|it| (it.tracing.sides.clone(), it.is_tall)), root.clone());
+    // Scrolls each column to its end, since the mistake is usually near the last step.
+    use_effect_with(sides, move |_| columns(&root_ref).for_each(|it| it.set_scroll_top(it.scroll_height())));
+    let (moment, root_ref) =
+        (debugging.as_ref().map(|it| (it.moment.step, it.moment.is_playing, it.is_tall)), root.clone());
+    use_effect_with(moment, move |_| columns(&root_ref).for_each(|it| reveal_current(&it)));
     let Some(debugging) = debugging else {
         return Html::default();
     };
@@ -36,7 +38,7 @@ fn columns(root: &NodeRef) -> impl Iterator<Item = Element> {
     core::iter::successors(first, Element::next_element_sibling)
 }
 
-fn side(debugging: &DebugContext, side: &ToldSide) -> Html {
+fn side(debugging: &DebugContext, side: &SideText) -> Html {
     html! {
         <div class="debugger__side" role="group" tabindex="0" aria-label={shortened(&side.title)}>
             <h3>{ folded(&side.title, debugging.lang) }</h3>
@@ -46,12 +48,13 @@ fn side(debugging: &DebugContext, side: &ToldSide) -> Html {
 }
 
 /// A step with the effects that bear on the failure. While the run stands at it, it shows all that it did.
-fn step(debugging: &DebugContext, step: &ToldStep) -> Html {
+fn step(debugging: &DebugContext, step: &StepText) -> Html {
     let (lang, number, line) = (debugging.lang, step.number, step.line());
     let is_current = number == debugging.moment.step && !debugging.moment.is_playing;
     let trace = debugging.tracing.trace.0.borrow();
-    let whole = trace.step(number).filter(|_| is_current);
-    let whole = whole.map(|it| ToldStep::new(&trace, it, lang)).filter(|it| it.heading == step.heading);
+    let with_all_effects = trace.step(number).filter(|_| is_current);
+    let with_all_effects =
+        with_all_effects.map(|it| StepText::new(&trace, it, lang)).filter(|it| it.heading == step.heading);
     let onclick = debugging.on_visit.reform(move |_| Visit { step: Some(number), line, ..Visit::default() });
     html! {
         <li aria-current={is_current.then_some("step")}>
@@ -61,7 +64,7 @@ fn step(debugging: &DebugContext, step: &ToldStep) -> Html {
             </button>
             <ul class="debugger__effects">
                 { debugging.origin(step).filter(|_| is_current) }
-                { debugging.effects(&whole.as_ref().unwrap_or(step).effects, Some(number)) }
+                { debugging.effects(&with_all_effects.as_ref().unwrap_or(step).effects, Some(number)) }
             </ul>
         </li>
     }

@@ -1,7 +1,7 @@
 //! The tab *This step*: what a handler got and did, and its server's variables afterwards.
 
 use super::parts::{folded, note};
-use super::told::ToldStep;
+use super::told::StepText;
 use super::{DebugContext, FOLLOWING, shown_step};
 use crate::i18n::say;
 use crate::sim::NodeId;
@@ -20,15 +20,15 @@ pub fn panel(debugging: &DebugContext) -> Html {
     };
     match step {
         Ok(step) => html! {
-            <div class="debugger__columns" data-role="this-step">{ handled(debugging, &trace, step) }{ variables(debugging, &trace, step) }</div>
+            <div class="debugger__columns" data-role="this-step">{ handler_column(debugging, &trace, step) }{ variables(debugging, &trace, step) }</div>
         },
         Err(words) => note(words),
     }
 }
 
-fn handled(debugging: &DebugContext, trace: &Trace, step: &Step) -> Html {
+fn handler_column(debugging: &DebugContext, trace: &Trace, step: &Step) -> Html {
     let (lang, number, at) = (debugging.lang, step.number, step.at);
-    let told = ToldStep::new(trace, step, lang);
+    let text = StepText::new(trace, step, lang);
     let is_sending = debugging.moment.picked.and_then(|it| trace.origin(it)).is_some();
     let when = match is_sending {
         true => {
@@ -42,20 +42,20 @@ fn handled(debugging: &DebugContext, trace: &Trace, step: &Step) -> Html {
     html! {
         <div class="debugger__side" role="group" tabindex="0" aria-label={when.clone()}>
             <p class="debugger__when"><span>{ when }</span>{ before.map(|it| debugging.step_link(back, it.number, None)) }</p>
-            <h3>{ folded(&told.heading, lang) }</h3>
-            <ul class="debugger__effects">{ debugging.origin(&told) }{ debugging.effects(&told.effects, None) }</ul>
+            <h3>{ folded(&text.heading, lang) }</h3>
+            <ul class="debugger__effects">{ debugging.origin(&text) }{ debugging.effects(&text.effects, None) }</ul>
         </div>
     }
 }
 
-/// The last change of each variable that a server has after a step, with its step and its line, by name.
+/// The latest change of each of a server's variables up to `step`, with its step number and line, sorted by name.
 fn changes<'a>(trace: &'a Trace, step: &Step) -> Vec<(&'a Change, u32, Option<u32>)> {
     let mut all: Vec<(&Change, _, _)> = Vec::new();
-    let own = trace.steps().iter().rev().filter(|it| it.server == step.server && it.number <= step.number);
-    for earlier in own {
+    let newest_first = trace.steps().iter().rev().filter(|it| it.server == step.server && it.number <= step.number);
+    for earlier in newest_first {
         for (change, line) in earlier.changes().rev() {
-            if let Err(place) = all.binary_search_by(|it| it.0.name.cmp(&change.name)) {
-                all.insert(place, (change, earlier.number, line));
+            if let Err(index) = all.binary_search_by(|it| it.0.name.cmp(&change.name)) {
+                all.insert(index, (change, earlier.number, line));
             }
         }
     }

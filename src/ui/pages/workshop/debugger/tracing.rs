@@ -1,6 +1,6 @@
 //! The trace of the run on the stage, and what the page keeps of it while the run is rewound.
 
-use super::told::{Print, ToldSide};
+use super::told::{Print, SideText};
 use crate::i18n::Lang;
 use crate::session::Session;
 use crate::ui::browser::deferred::Slice;
@@ -11,7 +11,7 @@ use workshop::{Program, Trace};
 
 /// How many steps are traced between two looks at the clock.
 const STRIDE: u32 = 10;
-/// Before a run is shown, it is traced for so many steps, and then for so long.
+/// Before a run is shown, its first `BRIEF_STEPS` steps are traced, and then further ones for up to `BRIEF_MS`.
 const BRIEF_STEPS: u32 = 200;
 const BRIEF_MS: f64 = 500.0;
 
@@ -33,9 +33,9 @@ impl<T> PartialEq for Shared<T> {
 #[derive(Clone, PartialEq)]
 pub struct Tracing {
     pub trace: Shared<RefCell<Trace>>,
-    /// The sides of the failure in each language, once the run has come to one.
-    pub sides: Option<Shared<[Vec<ToldSide>; 2]>>,
-    /// All that was printed as far as the run has ever come.
+    /// In each language, the steps that led to each of a failure's conflicting facts. `None` until the run fails.
+    pub sides: Option<Shared<[Vec<SideText>; 2]>>,
+    /// Everything printed up to the furthest step that the run has reached.
     pub prints: Shared<RefCell<Vec<Print>>>,
     /// The number of the last step whose prints are kept.
     pub printed_until: u32,
@@ -54,7 +54,7 @@ impl Tracing {
         }
     }
 
-    /// Forgets a future that the run no longer has.
+    /// Clears the failure and the prints, for when the stage switches to another run or branch.
     pub fn forget(&mut self) {
         (self.sides, self.prints, self.printed_until) = (None, Shared(Rc::default()), 0);
     }
@@ -76,19 +76,19 @@ impl Tracing {
             }
         }
         let steps = trace.steps();
-        let unseen = &steps[steps.partition_point(|it| it.number <= self.printed_until)..];
-        for step in unseen {
+        let new_steps = &steps[steps.partition_point(|it| it.number <= self.printed_until)..];
+        for step in new_steps {
             self.prints.0.borrow_mut().extend(Print::all_of(step));
             self.printed_until = step.number;
         }
         if is_broken && !self.is_behind && self.sides.is_none() {
             let sides = trace.sides();
-            let told = |lang| sides.iter().map(|it| ToldSide::new(&trace, it, lang)).collect();
-            self.sides = Some(Shared(Rc::new(Lang::ALL.map(told))));
+            let describe = |lang| sides.iter().map(|it| SideText::new(&trace, it, lang)).collect();
+            self.sides = Some(Shared(Rc::new(Lang::ALL.map(describe))));
         }
     }
 
-    pub fn sides(&self, lang: Lang) -> &[ToldSide] {
+    pub fn sides(&self, lang: Lang) -> &[SideText] {
         self.sides.as_ref().map_or(&[], |sides| lang.pick(&sides.0[0], &sides.0[1]))
     }
 }

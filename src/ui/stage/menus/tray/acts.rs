@@ -17,9 +17,9 @@ use yew::prelude::*;
 impl Parts<'_> {
     pub(super) fn acts(&self) -> Html {
         let (kind, name, acts) = match &self.chosen {
-            TrayChoice::Network => ("network", self.context.strings().network.to_owned(), Some(self.on_network())),
-            TrayChoice::Node(id) => ("node", self.context.name(*id), self.on_node(*id)),
-            TrayChoice::Messages(ids, name) => ("messages", name.clone(), self.on_messages(ids)),
+            TrayChoice::Network => ("network", self.context.strings().network.to_owned(), Some(self.network_acts())),
+            TrayChoice::Node(id) => ("node", self.context.name(*id), self.node_acts(*id)),
+            TrayChoice::Messages(ids, name) => ("messages", name.clone(), self.message_acts(ids)),
         };
         html! {
             <div class="tray__acts" data-of={kind} role="group" aria-label={name.clone()}>
@@ -33,7 +33,7 @@ impl Parts<'_> {
         }
     }
 
-    fn on_node(&self, id: NodeId) -> Option<Html> {
+    fn node_acts(&self, id: NodeId) -> Option<Html> {
         let context = self.context;
         Some(html! {
             <>
@@ -45,8 +45,8 @@ impl Parts<'_> {
         })
     }
 
-    /// The acts on the first message, each of which is done to all.
-    fn on_messages(&self, ids: &[MessageId]) -> Option<Html> {
+    /// Shows the menu of the first message that is still on the stage, and applies the chosen fault to all of `ids`.
+    fn message_acts(&self, ids: &[MessageId]) -> Option<Html> {
         let menu = ids.iter().find_map(|id| self.context.menu(Pick::Message(*id)))?;
         let (ids, on_inputs, on_choose) = (ids.to_vec(), self.context.on_inputs.clone(), self.on_choose.clone());
         let on_inputs = Callback::from(move |inputs: Vec<Input>| {
@@ -58,8 +58,8 @@ impl Parts<'_> {
         Some(MenuContext { on_inputs, ..self.context.clone() }.usual_acts(&menu))
     }
 
-    /// These keep their places, so one that is not possible says why.
-    fn on_network(&self) -> Html {
+    /// The acts on the whole network. An unavailable one is disabled instead of hidden, so that no button moves.
+    fn network_acts(&self) -> Html {
         let (context, lang) = (self.context, self.context.lang);
         let (run, scene, strings) = (context.run.0.borrow(), &context.staging.scene, Strings::of(lang));
         let act = |label: &str, role: &'static str, inputs: Vec<Input>, refused: Option<&'static str>| {

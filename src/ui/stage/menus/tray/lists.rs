@@ -1,4 +1,4 @@
-//! The three lists of the tray.
+//! The tray's three lists: requests, messages in flight, and nodes with their links.
 
 use super::super::choices::ItemBuilder;
 use super::super::controls::MenuContext;
@@ -14,7 +14,7 @@ use crate::ui::stage::Pick;
 use crate::ui::stage::pick::tag;
 use yew::prelude::*;
 
-/// Of more nodes than this, only the chosen one stays, so that its links are on the first page.
+/// With more nodes than this, choosing one hides the others, so that its links fit on the list's first page.
 const NODES_BESIDE_LINKS_MAX: usize = 6;
 
 /// Adds a value to the group with this key. Groups keep the order of their first values.
@@ -49,14 +49,14 @@ impl Parts<'_> {
         move |_| pick
     }
 
-    /// The name of a thing, which lights it on the stage, and chooses it when pressed.
-    fn choice(&self, it: TrayChoice, face: String, label: String, is_faulty: bool) -> Html {
-        let (pick, is_chosen, point) = (it.pick(), it == self.chosen, &self.context.on_point);
-        let press = self.on_choose.reform(move |_| if is_chosen { TrayChoice::Network } else { it.clone() });
+    /// A button that selects or deselects `target`. Hovering or focusing it highlights the target on the stage.
+    fn choice(&self, target: TrayChoice, text: String, label: String, is_faulty: bool) -> Html {
+        let (pick, is_chosen, point) = (target.pick(), target == self.chosen, &self.context.on_point);
+        let press = self.on_choose.reform(move |_| if is_chosen { TrayChoice::Network } else { target.clone() });
         html! {
             <button key={pick.map(tag).unwrap_or_default()} type="button" data-thing={pick.map(tag)} aria-label={label}
                 class={classes!("btn", "choice", is_faulty.then_some("choice--faulty"))} aria-pressed={is_chosen.to_string()}
-                onclick={press} onpointerenter={point.reform(move |_| pick)} onfocus={point.reform(move |_| pick)}>{ face }</button>
+                onclick={press} onpointerenter={point.reform(move |_| pick)} onfocus={point.reform(move |_| pick)}>{ text }</button>
         }
     }
 
@@ -69,8 +69,8 @@ impl Parts<'_> {
             let item = ItemBuilder { session: &**run, pick: Pick::Node(node), lang: context.lang }.request(choice);
             add_to_group(&mut rows, node, Item { refused: None, ..item });
         }
-        if let Some(place) = rows.iter().position(|(id, _)| Some(*id) == first) {
-            rows[..=place].rotate_right(1);
+        if let Some(index) = rows.iter().position(|(id, _)| Some(*id) == first) {
+            rows[..=index].rotate_right(1);
         }
         let row = |(id, items): &(NodeId, Vec<Item>)| {
             let (pick, name) = (Pick::Node(*id), context.name(*id));
@@ -85,7 +85,7 @@ impl Parts<'_> {
         html! { if rows.is_empty() { <p>{ words::NO_REQUESTS.get(context.lang) }</p> } else { { for rows.iter().map(row) } } }
     }
 
-    /// A row for the messages that say the same. Periodic ones are last.
+    /// One row for each group of messages with the same label. Periodic messages come last.
     pub(super) fn messages(&self) -> Html {
         let (staging, strings) = (&self.context.staging, self.context.strings());
         let mut rows: Vec<(String, Vec<&SceneMessage>)> = Vec::new();
@@ -94,29 +94,29 @@ impl Parts<'_> {
             for (message, capsule) in
                 all.filter(|(it, _)| it.lost.is_none() && staging.periodic.contains(&it.id) == is_periodic)
             {
-                let said = capsule.as_ref().map(|it| match &it.chip {
+                let label = capsule.as_ref().map(|it| match &it.chip {
                     Some((value, _)) => format!("{} {value}", it.verb),
                     None => it.verb.clone(),
                 });
-                add_to_group(&mut rows, said.unwrap_or_else(|| message.glyph.letters.to_owned()), message);
+                add_to_group(&mut rows, label.unwrap_or_else(|| message.glyph.letters.to_owned()), message);
             }
         }
         for (_, messages) in &mut rows {
             messages.sort_unstable_by_key(|message| (message.from, message.to, message.id));
         }
-        let row = |(said, messages): &(String, Vec<&SceneMessage>)| {
+        let row = |(label, messages): &(String, Vec<&SceneMessage>)| {
             let each = messages.iter().map(|message| {
-                let way = format!("{}→{}", self.context.name(message.from), self.context.name(message.to));
-                let face = if message.held { fill(strings.held, &[&way]) } else { way };
-                let name = [said.as_str(), self.context.lang.pick(", ", "，"), &face].concat();
-                self.choice(TrayChoice::Messages(vec![message.id], name.clone()), face, name, message.held)
+                let route = format!("{}→{}", self.context.name(message.from), self.context.name(message.to));
+                let text = if message.held { fill(strings.held, &[&route]) } else { route };
+                let name = [label.as_str(), self.context.lang.pick(", ", "，"), &text].concat();
+                self.choice(TrayChoice::Messages(vec![message.id], name.clone()), text, name, message.held)
             });
             let all = (messages.len() > 1).then(|| {
-                let name = fill(strings.all_of, &[&messages.len().to_string(), said]);
+                let name = fill(strings.all_of, &[&messages.len().to_string(), label]);
                 let ids = messages.iter().map(|message| message.id).collect();
                 self.choice(TrayChoice::Messages(ids, name.clone()), strings.all.to_owned(), name, false)
             });
-            html! { <div key={said.clone()} class="tray__row"><b>{ said }</b><div>{ for all.into_iter().chain(each) }</div></div> }
+            html! { <div key={label.clone()} class="tray__row"><b>{ label }</b><div>{ for all.into_iter().chain(each) }</div></div> }
         };
         html! { if rows.is_empty() { <p>{ strings.no_messages }</p> } else { { for rows.iter().map(row) } } }
     }

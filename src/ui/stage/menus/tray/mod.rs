@@ -28,14 +28,14 @@ pub struct Props {
 #[component]
 pub fn Tray(Props { context, chosen, on_choose }: &Props) -> Html {
     let (strings, lang) = (context.strings(), context.lang);
-    let flying = || context.staging.scene.messages.iter().filter(|message| message.lost.is_none());
+    let in_flight = || context.staging.scene.messages.iter().filter(|message| message.lost.is_none());
     // A phone shows one list at a time.
     let tab = use_state(|| match chosen {
         TrayChoice::Messages(..) => "messages",
         _ if context.run.0.borrow().requests().is_empty() => "nodes",
         _ => "requests",
     });
-    // Decided once, since labels change with the run.
+    // The node whose requests are listed first. It is chosen once, so that rows do not move when labels change.
     let first = *use_memo((), |()| lists::named_by_task(context));
     let (on_click, on_choose) = use_focus(chosen.clone(), on_choose);
     let on_key =
@@ -54,7 +54,7 @@ pub fn Tray(Props { context, chosen, on_choose }: &Props) -> Html {
             onclick={on_click} onkeydown={move |event| _ = on_key.emit(event)} onpointerleave={context.on_point.reform(parts.lit())}>
             <div class="tray__tabs">
                 { tab_button("requests", words::REQUESTS.get(lang).to_owned()) }
-                { tab_button("messages", format!("{} {}", strings.messages, flying().count())) }
+                { tab_button("messages", format!("{} {}", strings.messages, in_flight().count())) }
                 { tab_button("nodes", strings.nodes_and_links.to_owned()) }
                 { tab_button("network", strings.network.to_owned()) }
             </div>
@@ -66,9 +66,11 @@ pub fn Tray(Props { context, chosen, on_choose }: &Props) -> Html {
     }
 }
 
-/// The focus goes into the tray when it opens, to a message's acts when it is chosen, and back to the list afterwards.
-/// Returns the handler of presses, after which the tray takes the focus from a button that has gone, and a wrapper of
-/// `on_choose`. A choice that ends by itself, when its message arrives, moves no focus.
+/// Moves the focus: into the tray when it opens, to a message's acts when it is selected, and back to the list
+/// afterwards. A selection that ends by itself, because its message arrived, does not move the focus.
+///
+/// Returns the tray's click handler, which recovers the focus if the pressed button disappears, and a wrapper of
+/// `on_choose` that records which selections the reader made.
 #[hook]
 fn use_focus(chosen: TrayChoice, on_choose: &Callback<TrayChoice>) -> (Callback<MouseEvent>, Callback<TrayChoice>) {
     let last_pressed = use_mut_ref(|| chosen.clone());
@@ -77,13 +79,13 @@ fn use_focus(chosen: TrayChoice, on_choose: &Callback<TrayChoice>) -> (Callback<
         to_update.replace(chosen.clone());
         chosen
     });
-    let home = use_mut_ref(|| ".tray");
+    let return_selector = use_mut_ref(|| ".tray");
     use_effect_with(chosen, move |chosen| match chosen {
         _ if *chosen != *last_pressed.borrow() => {}
-        TrayChoice::Network => focus_on(&home.borrow()),
-        TrayChoice::Node(_) => *home.borrow_mut() = "[data-list=nodes]",
+        TrayChoice::Network => focus_on(&return_selector.borrow()),
+        TrayChoice::Node(_) => *return_selector.borrow_mut() = "[data-list=nodes]",
         TrayChoice::Messages(..) => {
-            *home.borrow_mut() = "[data-list=messages]";
+            *return_selector.borrow_mut() = "[data-list=messages]";
             focus_on(".tray__acts button");
         }
     });

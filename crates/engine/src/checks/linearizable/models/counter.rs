@@ -1,4 +1,4 @@
-//! A counter.
+//! The sequential model of a counter, with hints that prune the linearizability search.
 
 use super::super::{Model, Part};
 
@@ -6,14 +6,14 @@ use super::super::{Model, Part};
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Counter {
     first: i128,
-    /// The most that was read in a history, when nothing is taken away in it.
+    /// The largest value read in the history. `None` if the history has a decrement, or before [`Model::fitted`].
     most: Option<i128>,
 }
 
 /// The operations on a counter.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Input {
-    /// Add so much; less than nothing takes away.
+    /// Add this amount, which may be negative.
     Add(i64),
     /// How much is it?
     Read,
@@ -37,7 +37,7 @@ impl Model for Counter {
 
     fn apply(&self, state: &i128, input: &Input) -> Option<(i128, Self::Output)> {
         match input {
-            // A sum of that many numbers of 64 bits fits 128.
+            // No history is long enough for its 64-bit amounts to overflow 128 bits.
             Input::Add(amount) => Some((state + i128::from(*amount), None)),
             Input::Read => Some((*state, Some(*state))),
         }
@@ -57,8 +57,8 @@ impl Model for Counter {
         true
     }
 
-    /// Those before a read can be ordered so that each goes towards its answer. Once that is reached, the rest add up
-    /// to nothing, and are left out. Only a counter that can decrease may have to go past the answer.
+    /// The unanswered additions before a read can be ordered so that each moves towards the value read. Once that is
+    /// reached, the rest sum to zero, and are left out. Only a counter that can decrease may have to overshoot.
     fn serves(&self, state: &i128, input: &Input, _: &Input, output: &Self::Output) -> bool {
         let (Input::Add(amount), Some(read)) = (input, output) else {
             return false;
@@ -66,23 +66,23 @@ impl Model for Counter {
         read.cmp(state) == amount.cmp(&0) && (self.most.is_none() || state + i128::from(*amount) <= *read)
     }
 
-    /// A read of more, or of less, than the additions come to that can have come before it.
+    /// Finds a read outside the range of totals that the additions before it can produce.
     fn absurd(&self, history: &[Part<'_, Self>]) -> Vec<u32> {
         let called = Sums::of(history, |part| Some(part.operation.called));
         let returned = Sums::of(history, |part| part.operation.returned().filter(|_| part.is_needed));
-        let is_absurd = |part: &&Part<'_, Self>| {
+        let is_impossible = |part: &&Part<'_, Self>| {
             let operation = part.operation;
             let read = operation.answer.as_ref().and_then(|answer| answer.output);
             let (Some(read), Some(until)) = (read, operation.returned()) else {
                 return false;
             };
-            // Of those called by its return all may count, of those returned before its call all do.
-            let (more, less) = called.before(until.saturating_add(1));
-            let (added, taken) = returned.before(operation.called);
-            let range = self.first + less + added..=self.first + more + taken;
+            // Additions called by the read's return may count. Those that returned before its call must count.
+            let (possible_up, possible_down) = called.before(until.saturating_add(1));
+            let (certain_up, certain_down) = returned.before(operation.called);
+            let range = self.first + possible_down + certain_up..=self.first + possible_up + certain_down;
             part.is_needed && !range.contains(&read)
         };
-        super::first_to_return(history.iter().filter(is_absurd), 1)
+        super::first_to_return(history.iter().filter(is_impossible), 1)
     }
 
     fn fitted(&self, history: &[Part<'_, Self>]) -> Self {
@@ -102,7 +102,7 @@ impl Model for Counter {
     }
 }
 
-/// The running totals of increments and of decrements at each moment.
+/// Running totals in order of time: (time, sum of increments, sum of decrements).
 struct Sums(Vec<(u64, i128, i128)>);
 
 impl Sums {
@@ -113,19 +113,19 @@ impl Sums {
         };
         let mut amounts: Vec<(u64, i128)> = history.iter().filter_map(amount).collect();
         amounts.sort_unstable();
-        let (mut more, mut less) = (0, 0);
+        let (mut increments, mut decrements) = (0, 0);
         let sum = |(at, amount): (u64, i128)| {
-            more += amount.max(0);
-            less += amount.min(0);
-            (at, more, less)
+            increments += amount.max(0);
+            decrements += amount.min(0);
+            (at, increments, decrements)
         };
         Self(amounts.into_iter().map(sum).collect())
     }
 
     /// Both totals before a given moment.
-    fn before(&self, moment: u64) -> (i128, i128) {
-        let count = self.0.partition_point(|(at, ..)| *at < moment);
+    fn before(&self, time: u64) -> (i128, i128) {
+        let count = self.0.partition_point(|(at, ..)| *at < time);
         let last = count.checked_sub(1).map(|last| self.0[last]);
-        last.map_or((0, 0), |(_, more, less)| (more, less))
+        last.map_or((0, 0), |(_, increments, decrements)| (increments, decrements))
     }
 }

@@ -13,17 +13,17 @@ pub struct Line {
     /// The number of the last link, from 1.
     depth: u32,
     len: u32,
-    /// How many of the values are `None`.
+    /// How many of the values are `None`, which stands for any value that no dequeue reports.
     untold: u32,
-    /// The hashes of the values, as the digits of a number to the base [`BASE`].
-    digits: u32,
+    /// A rolling hash of the queue: the values' hashes are the digits of a number in base [`BASE`].
+    rolling_hash: u32,
 }
 
 struct Link {
     value: Held,
-    ahead: Option<Rc<Link>>,
-    /// The link whose number is this one's without its lowest bit, as in a Fenwick tree.
-    far_ahead: Option<Rc<Link>>,
+    previous: Option<Rc<Link>>,
+    /// A shortcut to the link whose number is this one's without its lowest set bit, as in a Fenwick tree.
+    shortcut: Option<Rc<Link>>,
 }
 
 const BASE: u32 = 0x9e37_79b5;
@@ -36,11 +36,11 @@ impl Line {
     pub fn split_first(&self) -> Option<(&Held, Self)> {
         let len = self.len.checked_sub(1)?;
         let head = &self.link(self.depth - len)?.value;
-        let first_digit = digit(head).wrapping_mul(BASE.wrapping_pow(len));
+        let head_term = value_hash(head).wrapping_mul(BASE.wrapping_pow(len));
         let rest = Self {
             len,
             untold: self.untold - u32::from(head.is_none()),
-            digits: self.digits.wrapping_sub(first_digit),
+            rolling_hash: self.rolling_hash.wrapping_sub(head_term),
             ..self.clone()
         };
         Some((head, rest))
@@ -53,11 +53,11 @@ impl Line {
             depth,
             len: self.len + 1,
             untold: self.untold + u32::from(value.is_none()),
-            digits: self.digits.wrapping_mul(BASE).wrapping_add(digit(&value)),
+            rolling_hash: self.rolling_hash.wrapping_mul(BASE).wrapping_add(value_hash(&value)),
             last: Some(Rc::new(Link {
                 value,
-                ahead: self.last.clone(),
-                far_ahead: self.link(depth & self.depth).cloned(),
+                previous: self.last.clone(),
+                shortcut: self.link(depth & self.depth).cloned(),
             })),
         }
     }
@@ -73,7 +73,7 @@ impl Line {
     }
 
     fn links(&self) -> impl Iterator<Item = &Rc<Link>> {
-        let links = std::iter::successors(self.last.as_ref(), |link| link.ahead.as_ref());
+        let links = std::iter::successors(self.last.as_ref(), |link| link.previous.as_ref());
         links.take(self.len as usize)
     }
 
@@ -82,24 +82,24 @@ impl Line {
         let (mut link, mut at) = (self.last.as_ref()?, self.depth);
         while at > number {
             (link, at) = match at & (at - 1) {
-                far if far >= number => (link.far_ahead.as_ref()?, far),
-                _ => (link.ahead.as_ref()?, at - 1),
+                far if far >= number => (link.shortcut.as_ref()?, far),
+                _ => (link.previous.as_ref()?, at - 1),
             };
         }
         Some(link)
     }
 }
 
-fn digit(value: &Held) -> u32 {
+fn value_hash(value: &Held) -> u32 {
     BuildHasherDefault::<Mixer>::new().hash_one(value) as u32
 }
 
 impl PartialEq for Line {
     fn eq(&self, other: &Self) -> bool {
         let pairs = self.links().zip(other.links());
-        // From a link that they share, they are the same.
-        let mut apart = pairs.take_while(|(one, other)| !Rc::ptr_eq(one, other));
-        self.len == other.len && apart.all(|(one, other)| one.value == other.value)
+        // Once both lists reach the same link, the remaining values are equal.
+        let mut unshared = pairs.take_while(|(one, other)| !Rc::ptr_eq(one, other));
+        self.len == other.len && unshared.all(|(one, other)| one.value == other.value)
     }
 }
 
@@ -107,16 +107,16 @@ impl Eq for Line {}
 
 impl Hash for Line {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u64(u64::from(self.len) << 32 | u64::from(self.digits));
+        hasher.write_u64(u64::from(self.len) << 32 | u64::from(self.rolling_hash));
     }
 }
 
 /// Links are freed in a loop, because recursion would overflow the stack on a long list.
 impl Drop for Link {
     fn drop(&mut self) {
-        self.far_ahead = None;
-        while let Some(mut link) = self.ahead.take().and_then(Rc::into_inner) {
-            self.ahead = link.ahead.take();
+        self.shortcut = None;
+        while let Some(mut link) = self.previous.take().and_then(Rc::into_inner) {
+            self.previous = link.previous.take();
         }
     }
 }

@@ -1,4 +1,7 @@
-//! A queue: first in, first out.
+//! The sequential model of a FIFO queue, with hints that prune the linearizability search.
+//!
+//! Values leave in the order in which they entered. So if the dequeue of 1 returned before that of 2 was called, the
+//! search need not try enqueuing 2 before 1. A *taking* is a dequeue that reported its value.
 
 use super::super::sorting::sorted;
 use super::super::{Model, Part};
@@ -8,9 +11,9 @@ use std::rc::Rc;
 
 pub use super::line::Line;
 
-/// How many values at the end of a queue a new one is compared with. Each of them was compared with those before it,
-/// so looking further would seldom bar more.
-const NEAR: usize = 32;
+/// How many values at the tail a new value is checked against. Each of those was checked against its own predecessors,
+/// so looking further would seldom prune more.
+const TAIL_CHECKED: usize = 32;
 
 /// A queue; empty at first.
 #[derive(Clone, Debug, Default)]
@@ -46,12 +49,12 @@ pub enum Output {
 /// when the values are dequeued, and all the work in between is wasted.
 #[derive(Clone, Debug, Default)]
 struct Hints {
-    /// Values that an answered operation may have taken, and whether one has to have. The others
-    /// are all the same.
+    /// Each value that a dequeue reported, and whether such a dequeue is required. All other values are
+    /// interchangeable.
     taken: BTreeMap<Rc<Value>, bool>,
-    /// Of values that came in once, and that one answered operation took or may have taken.
+    /// The dequeue of each value that was enqueued exactly once, and reported by exactly one dequeue.
     once: BTreeMap<Value, Taking>,
-    /// The required takings among those, in order of their calls.
+    /// The required dequeues in `once`, in call order.
     due: Vec<Taking>,
     /// The number of operations that may have dequeued a value without reporting which.
     silent: u64,
@@ -78,7 +81,7 @@ impl Model for Queue {
     fn apply(&self, state: &Self::State, input: &Input) -> Option<(Self::State, Output)> {
         let hints = self.hints.as_deref();
         Some(match input {
-            Input::Enqueue(value) if hints.is_some_and(|hints| hints.bar(state, value)) => {
+            Input::Enqueue(value) if hints.is_some_and(|hints| hints.forbids_enqueue(state, value)) => {
                 return None;
             }
             Input::Enqueue(value) => {
@@ -100,23 +103,23 @@ impl Model for Queue {
         Line::LINK_BYTES
     }
 
-    /// More takings of a value than it came in.
+    /// Finds a value that was dequeued more often than it was enqueued.
     fn absurd(&self, history: &[Part<'_, Self>]) -> Vec<u32> {
-        let mut came: BTreeMap<&Value, usize> = BTreeMap::new();
-        let mut went: BTreeMap<&Value, Vec<&Part<'_, Self>>> = BTreeMap::new();
+        let mut enqueued: BTreeMap<&Value, usize> = BTreeMap::new();
+        let mut dequeued: BTreeMap<&Value, Vec<&Part<'_, Self>>> = BTreeMap::new();
         for part in history {
             let answer = part.operation.answer.as_ref().filter(|_| part.is_needed);
             match (&part.operation.input, answer.map(|answer| &answer.output)) {
-                (Input::Enqueue(value), _) => *came.entry(value).or_default() += 1,
-                (_, Some(Output::Taken(Some(value)))) => went.entry(value).or_default().push(part),
+                (Input::Enqueue(value), _) => *enqueued.entry(value).or_default() += 1,
+                (_, Some(Output::Taken(Some(value)))) => dequeued.entry(value).or_default().push(part),
                 _ => {}
             }
         }
-        let came = |value: &Value| came.get(value).copied().unwrap_or(0);
-        let too_many = went.into_iter().filter(|(value, parts)| parts.len() > came(value));
+        let enqueued = |value: &Value| enqueued.get(value).copied().unwrap_or(0);
+        let too_many = dequeued.into_iter().filter(|(value, parts)| parts.len() > enqueued(value));
         let absurd = too_many.map(|(value, parts)| {
             let parts = parts.into_iter();
-            first_to_return(parts, came(value) + 1)
+            first_to_return(parts, enqueued(value) + 1)
         });
         absurd.min_by_key(Vec::len).unwrap_or_default()
     }
@@ -138,7 +141,7 @@ impl Model for Queue {
         *input == Input::Dequeue
     }
 
-    /// It cannot take a value that came in once, and that an answered dequeue has to take.
+    /// An unanswered dequeue must not remove a unique value that a required dequeue reports.
     fn serves(&self, state: &Self::State, _: &Input, next: &Input, _: &Output) -> bool {
         let head = state.split_first().and_then(|(head, _)| head.as_deref());
         let taking = self.hints.as_deref().zip(head).and_then(|(hints, head)| hints.once.get(head));
@@ -154,15 +157,15 @@ impl Model for Queue {
 impl Hints {
     fn of(history: &[Part<'_, Queue>]) -> Self {
         let mut hints = Self::default();
-        let mut came: BTreeMap<&Value, u32> = BTreeMap::new();
-        let mut went: BTreeMap<&Value, Vec<Taking>> = BTreeMap::new();
+        let mut enqueued: BTreeMap<&Value, u32> = BTreeMap::new();
+        let mut dequeued: BTreeMap<&Value, Vec<Taking>> = BTreeMap::new();
         for part in history {
             let operation = part.operation;
             match (&operation.input, &operation.answer, operation.returned()) {
-                (Input::Enqueue(value), ..) => *came.entry(value).or_default() += 1,
+                (Input::Enqueue(value), ..) => *enqueued.entry(value).or_default() += 1,
                 (Input::Dequeue, Some(answer), Some(returned)) => {
                     if let Output::Taken(Some(value)) = &answer.output {
-                        went.entry(value).or_default().push(Taking {
+                        dequeued.entry(value).or_default().push(Taking {
                             called: operation.called,
                             returned,
                             is_needed: part.is_needed,
@@ -172,11 +175,11 @@ impl Hints {
                 (Input::Dequeue, ..) => hints.silent += 1,
             }
         }
-        for (value, takings) in went {
+        for (value, takings) in dequeued {
             let is_needed = takings.iter().any(|taking| taking.is_needed);
             hints.taken.insert(Rc::new(value.clone()), is_needed);
             // If the dequeue that reported the value is optional, a silent one may have taken it instead.
-            if let ([taking], Some(1), true) = (&takings[..], came.get(value), is_needed || hints.silent == 0) {
+            if let ([taking], Some(1), true) = (&takings[..], enqueued.get(value), is_needed || hints.silent == 0) {
                 hints.once.insert(value.clone(), *taking);
             }
         }
@@ -185,23 +188,24 @@ impl Hints {
         hints
     }
 
-    /// Whether a value cannot be enqueued behind these: it was dequeued, and one of them was dequeued only later,
-    /// or there are more of them than could have been dequeued, or a value is missing between them and it.
-    fn bar(&self, ahead: &Line, value: &Value) -> bool {
+    /// Whether enqueuing `value` behind `ahead` contradicts its recorded dequeue. It does if a value ahead was dequeued
+    /// later, if more unreported values are ahead than unanswered dequeues could remove, or if a value that belongs in
+    /// between is missing.
+    fn forbids_enqueue(&self, ahead: &Line, value: &Value) -> bool {
         let Some(taken) = self.once.get(value).filter(|taking| taking.is_needed) else {
             return false;
         };
-        let near = ahead.backwards().take(NEAR).flatten();
-        let near: Vec<&Taking> = near.filter_map(|value| self.once.get(&**value)).collect();
-        let is_overtaken = near.iter().any(|taking| taken.returned < taking.called);
-        u64::from(ahead.untold()) > self.silent || is_overtaken || self.skips(&near, taken)
+        let tail = ahead.backwards().take(TAIL_CHECKED).flatten();
+        let tail: Vec<&Taking> = tail.filter_map(|value| self.once.get(&**value)).collect();
+        let is_overtaken = tail.iter().any(|taking| taken.returned < taking.called);
+        u64::from(ahead.untold()) > self.silent || is_overtaken || self.skips_a_value(&tail, taken)
     }
 
     /// Whether a value is missing at the end of a queue, given the takings of the values there and of the next one.
-    /// Values leave as they came, so whatever was taken after one of `near` and before `next` has to be among `near`.
+    /// Values leave as they came, so whatever was taken after one of `tail` and before `next` has to be among `tail`.
     /// Otherwise an unanswered enqueue that is passed over is missed only when its value should leave.
-    fn skips(&self, near: &[&Taking], next: &Taking) -> bool {
-        let needed = || near.iter().filter(|taking| taking.is_needed);
+    fn skips_a_value(&self, tail: &[&Taking], next: &Taking) -> bool {
+        let needed = || tail.iter().filter(|taking| taking.is_needed);
         let Some(since) = needed().map(|taking| taking.returned).min() else {
             return false;
         };

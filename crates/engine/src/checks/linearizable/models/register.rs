@@ -1,4 +1,5 @@
-//! A register, and one key of a key-value store.
+//! The sequential model of a register, or of one key of a key-value store. Its hints let the linearizability search
+//! skip values that no operation observes.
 
 use super::super::{Model, Part};
 use super::{Value, first_to_return};
@@ -20,16 +21,16 @@ pub struct Register {
 struct Hints {
     /// The values that were or may have been observed, each with the last return that can reveal it.
     met: BTreeMap<Content, u64>,
-    /// Where values grow: the same as strings.
+    /// If the history has appends: the keys of `met` as strings.
     texts: BTreeSet<String>,
-    /// Those that were compared with, to be replaced.
+    /// The values that some compare-and-set expects.
     replaced: BTreeSet<Content>,
-    /// Whether a value can grow into another.
+    /// Whether the history has appends.
     grows: bool,
     /// Whether a compare-and-set found another value than it expected, which may be any.
     has_mismatch: bool,
-    /// Where values grow: the one that stands for all that cannot grow into an observed one. No answer tells these
-    /// apart, so the orders of the appends that lead to them need not be told apart either.
+    /// If the history has appends: a placeholder for every value that is not a prefix of an observed one. No response
+    /// distinguishes such values, so the search treats them as one state.
     unseen: Content,
 }
 
@@ -62,7 +63,7 @@ pub enum Output {
 }
 
 impl Register {
-    /// A register in which this is at first.
+    /// A register with this initial content.
     pub fn holding(first: Content) -> Self {
         Self { first, hints: None }
     }
@@ -72,8 +73,8 @@ impl Register {
         self.hints.as_deref().filter(|hints| !hints.has_mismatch)
     }
 
-    /// The state for a new content.
-    fn kept(&self, content: Content) -> Content {
+    /// The state that represents `content`: itself, or the placeholder if it can never be observed.
+    fn canonical(&self, content: Content) -> Content {
         match &self.hints {
             Some(hints) if hints.grows && hints.until(&content).is_none() => hints.unseen.clone(),
             _ => content,
@@ -93,14 +94,14 @@ impl Model for Register {
     fn apply(&self, state: &Content, input: &Input) -> Option<(Content, Output)> {
         Some(match input {
             Input::Read => (state.clone(), Output::Holds(state.clone())),
-            Input::Write(value) => (self.kept(value.clone()), Output::Done),
-            Input::Cas(from, to) if state == from => (self.kept(to.clone()), Output::Swapped(true)),
+            Input::Write(value) => (self.canonical(value.clone()), Output::Done),
+            Input::Cas(from, to) if state == from => (self.canonical(to.clone()), Output::Swapped(true)),
             Input::Cas(..) => (state.clone(), Output::Swapped(false)),
-            // Else a store, to which an empty text is none, would hold one after all.
+            // Key-value stores treat an empty string as no value, so the register stays empty.
             Input::Append(text) if state.is_none() && text.is_empty() => (None, Output::Done),
             Input::Append(text) => {
-                let whole = [written(state).as_ref(), text].concat();
-                (self.kept(Some(Value::Text(whole))), Output::Done)
+                let whole = [as_text(state).as_ref(), text].concat();
+                (self.canonical(Some(Value::Text(whole))), Output::Done)
             }
         })
     }
@@ -143,7 +144,7 @@ impl Model for Register {
             return Vec::new();
         }
         let mut missing = BTreeSet::new();
-        missing.extend(history.iter().filter_map(found));
+        missing.extend(history.iter().filter_map(required_content));
         missing.remove(&self.first);
         for part in history {
             if missing.is_empty() {
@@ -153,8 +154,8 @@ impl Model for Register {
                 missing.remove(to);
             }
         }
-        let is_absurd = |part: &&Part<'_, Self>| found(part).is_some_and(|it| missing.contains(it));
-        first_to_return(history.iter().filter(is_absurd), 1)
+        let is_impossible = |part: &&Part<'_, Self>| required_content(part).is_some_and(|it| missing.contains(it));
+        first_to_return(history.iter().filter(is_impossible), 1)
     }
 
     fn fitted(&self, history: &[Part<'_, Self>]) -> Self {
@@ -165,19 +166,20 @@ impl Model for Register {
             hints.has_mismatch |= output == Some(&Output::Swapped(false));
             match (&operation.input, output) {
                 (Input::Cas(content, _), _) => {
-                    hints.meet(content, until);
+                    hints.record_observed(content, until);
                     hints.replaced.insert(content.clone());
                 }
                 (Input::Append(_), _) => hints.grows = true,
-                (_, Some(Output::Holds(content))) => hints.meet(content, until),
+                (_, Some(Output::Holds(content))) => hints.record_observed(content, until),
                 _ => {}
             }
         }
         if hints.grows {
-            let texts = hints.met.keys().map(|met| written(met).into_owned());
+            let texts = hints.met.keys().map(|met| as_text(met).into_owned());
             hints.texts = texts.collect();
+            // Any text will do as the placeholder, unless an observed value starts with it.
             let mut unseen = String::from("?");
-            while hints.begins(&unseen) {
+            while hints.is_observed_prefix(&unseen) {
                 unseen = unseen.repeat(2);
             }
             hints.unseen = Some(Value::Term(unseen));
@@ -187,7 +189,7 @@ impl Model for Register {
 }
 
 impl Hints {
-    fn meet(&mut self, content: &Content, until: u64) {
+    fn record_observed(&mut self, content: &Content, until: u64) {
         let last = self.met.entry(content.clone()).or_default();
         *last = until.max(*last);
     }
@@ -195,13 +197,13 @@ impl Hints {
     /// The latest time at which this value can be observed; `None` if it never can.
     fn until(&self, content: &Content) -> Option<u64> {
         match self.grows {
-            true => self.begins(&written(content)).then_some(u64::MAX),
+            true => self.is_observed_prefix(&as_text(content)).then_some(u64::MAX),
             false => self.met.get(content).copied(),
         }
     }
 
     /// Whether an observed value begins with this text.
-    fn begins(&self, text: &str) -> bool {
+    fn is_observed_prefix(&self, text: &str) -> bool {
         // In sorted order, a string comes directly before those it is a prefix of.
         let mut from = self.texts.range::<str, _>((Included(text), Unbounded));
         from.next().is_some_and(|next| next.starts_with(text))
@@ -209,7 +211,7 @@ impl Hints {
 }
 
 /// The content that an operation must have found.
-fn found<'a>(part: &Part<'a, Register>) -> Option<&'a Content> {
+fn required_content<'a>(part: &Part<'a, Register>) -> Option<&'a Content> {
     let answer = part.operation.answer.as_ref().filter(|_| part.is_needed)?;
     match (&part.operation.input, &answer.output) {
         (_, Output::Holds(content)) | (Input::Cas(content, _), Output::Swapped(true)) => Some(content),
@@ -218,7 +220,7 @@ fn found<'a>(part: &Part<'a, Register>) -> Option<&'a Content> {
 }
 
 /// A register's content as a string.
-fn written(content: &Content) -> Cow<'_, str> {
+fn as_text(content: &Content) -> Cow<'_, str> {
     match content {
         None => Cow::Borrowed(""),
         Some(Value::Text(text) | Value::Term(text)) => Cow::Borrowed(text),

@@ -1,4 +1,4 @@
-//! Every invariant, each broken on purpose.
+//! Tests of `World::is_sound`: each invariant is broken on purpose, and the error must name it.
 
 use super::super::{
     ArmedTimer, End, Event, EventKey, InFlight, Input, LinkSettings, MessageId, Micros, NodeId, Power, Protocol,
@@ -51,10 +51,10 @@ const UP: usize = 0;
 const PAUSED: usize = 1;
 const DOWN: usize = 2;
 
-/// Within so many steps a world as large as [`busy`] is looked at.
-const LOOKED_AT_IN: u32 = 10;
+/// A world as large as [`busy`] checks its invariants at least once in this many steps.
+const CHECK_INTERVAL_MAX: u32 = 10;
 
-fn started(nodes: u16) -> World<Ring> {
+fn new_ring(nodes: u16) -> World<Ring> {
     let link = LinkSettings::with_latency(Latency::Fixed(LATENCY));
     World::new(Ring(nodes), WorldConfig { seed: 1, link })
 }
@@ -68,7 +68,7 @@ fn until(world: &mut World<Ring>, at: Micros) {
 /// A world in which everything is kept that a world keeps: messages on their way to nodes that run,
 /// are paused and are down, one that is held, timers, a schedule and something to be undone.
 fn busy() -> World<Ring> {
-    let mut world = started(4);
+    let mut world = new_ring(4);
     until(&mut world, Micros::from_ms(20));
     let schedule = Schedule {
         every: Micros::from_ms(30),
@@ -89,8 +89,8 @@ fn busy() -> World<Ring> {
     world
 }
 
-fn flight(world: &mut World<Ring>, is_it: impl Fn(&InFlight<Ring>) -> bool) -> &mut InFlight<Ring> {
-    let found = world.in_flight.iter_mut().find(|(_, flight)| is_it(flight));
+fn flight(world: &mut World<Ring>, predicate: impl Fn(&InFlight<Ring>) -> bool) -> &mut InFlight<Ring> {
+    let found = world.in_flight.iter_mut().find(|(_, flight)| predicate(flight));
     found.expect("a busy world has every kind of message").1
 }
 
@@ -102,14 +102,14 @@ fn armed(world: &mut World<Ring>, node: usize) -> &mut ArmedTimer {
     world.slots[node].timers.get_mut(&()).expect("it is armed")
 }
 
-/// Damages a sound world, and finds that said.
+/// Damages a consistent world, and asserts that the error contains `expect`.
 #[track_caller]
 fn check(damage: impl FnOnce(&mut World<Ring>), expect: &str) {
     let mut world = busy();
     assert_eq!(world.is_sound(), Ok(()));
     damage(&mut world);
-    let words = world.is_sound().expect_err(expect);
-    assert!(words.contains(expect), "{words:?} instead of {expect:?}");
+    let error = world.is_sound().expect_err(expect);
+    assert!(error.contains(expect), "{error:?} instead of {expect:?}");
 }
 
 #[test]
@@ -239,7 +239,7 @@ fn what_is_wrong_with_schedules_is_said() {
 
 #[test]
 fn a_world_is_sound_before_it_starts_and_after_every_step() {
-    let mut world = started(3);
+    let mut world = new_ring(3);
     for _ in 0..200 {
         assert_eq!(world.is_sound(), Ok(()));
         world.step(&mut ());
@@ -251,7 +251,7 @@ fn a_world_is_sound_before_it_starts_and_after_every_step() {
 fn a_step_notices_what_is_wrong() {
     let mut world = busy();
     world.slots[DOWN].node = Some(1);
-    for _ in 0..LOOKED_AT_IN {
+    for _ in 0..CHECK_INTERVAL_MAX {
         world.step(&mut ());
     }
 }
@@ -261,7 +261,7 @@ fn a_step_notices_what_is_wrong() {
 fn an_input_notices_what_is_wrong() {
     let mut world = busy();
     world.slots[DOWN].node = Some(1);
-    for _ in 0..LOOKED_AT_IN {
+    for _ in 0..CHECK_INTERVAL_MAX {
         world.apply(&Input::HealAll, Micros::ZERO, &mut ());
     }
 }
@@ -269,12 +269,12 @@ fn an_input_notices_what_is_wrong() {
 #[test]
 fn a_large_world_is_looked_at_now_and_then() {
     let nodes = u16::try_from(ENTRIES_PER_STEP).expect("a small number") * 4;
-    let mut world = started(nodes);
+    let mut world = new_ring(nodes);
     world.slots[0].node = Some(1);
     let looked = |steps| {
         let mut world = world.clone();
         world.steps = steps;
-        world.looked_at().is_err()
+        world.check_periodically().is_err()
     };
     let found = (0..180_u32).filter(|steps| looked(*steps)).count();
     assert_eq!(found, 20, "one step of nine: nodes and their starts");

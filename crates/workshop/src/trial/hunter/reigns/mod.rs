@@ -1,7 +1,9 @@
-//! Chosen leaders follow each other, and each reaches only chosen followers.
+//! An adversary for Raft that enacts a script (`Story`) of reigns. Each `Reign` says who leads, who votes, and which
+//! followers get the leader's entries. The script names servers by parts, A to E, as in a play; `Parts` is a bit set of
+//! them. It may also name a kind of message (`Stale`) to hold, and to deliver in a later reign.
 //!
-//! A server wins its election because it is the only one up until it asks for votes. Its voters restart while that
-//! question is on its way. So no timer fires early, and no cut loses a held reply.
+//! The chosen server wins its election because it is the only one up until it asks for votes. Its voters restart while
+//! that request is on its way. So no timer has to fire early, and no cut loses a held reply.
 
 mod stories;
 
@@ -9,7 +11,7 @@ pub use stories::{
     ANY, FIGURE_8, LATE_APPEND, LATE_VOTE, LEFTOVERS, LONG_LOG, LONG_TAIL, MINORITY, OVERWRITTEN, SHORTENED, Story,
 };
 
-use super::{Hunter, Step, keep_a_copy};
+use super::{Hunter, Step, duplicate_and_hold};
 use engine::explore::Planned;
 use engine::sim::{Input, MessageFault, MessageId, Micros, NodeFault, NodeId, Power, Random, Target};
 use stories::{A, C, Parts, Reign, Stale};
@@ -28,10 +30,10 @@ enum Phase {
     /// The next leader is the only server that is up.
     Alone,
     Election,
-    /// So many requests are still to reach the leader.
+    /// The leader waits for this many more requests from clients.
     Serving(u32),
-    /// So many replies are.
-    Copying(u32),
+    /// The leader replicates its log, until it has got this many more replies.
+    Replicating(u32),
     /// These followers' next replies are held.
     Closing(Parts),
     Done,
@@ -43,15 +45,17 @@ pub struct Reigns {
     stale: Option<Stale>,
     /// The server of each part.
     cast: Vec<NodeId>,
-    place: usize,
+    reign_index: usize,
     phase: Phase,
+    /// When the current phase began, for its timeout.
     since: Micros,
-    /// Each with its receiver.
+    /// The held messages, each with its receiver.
     held: Vec<(MessageId, NodeId)>,
     /// How many messages of the leader pass before one is copied.
     appends_to_pass: Option<u64>,
-    /// The acts that follow this step at once, and after the interregnum.
+    /// The acts that follow this step at once.
     inputs: Vec<Input>,
+    /// The acts that follow this step after `INTERREGNUM`.
     later: Vec<Input>,
 }
 
@@ -64,7 +68,7 @@ impl Reigns {
             reigns,
             stale,
             cast: (0..servers).map(|part| NodeId((first + part) % servers)).collect(),
-            place: 0,
+            reign_index: 0,
             phase: Phase::Election,
             since: Micros::ZERO,
             held: Vec::new(),
@@ -75,7 +79,7 @@ impl Reigns {
     }
 
     fn reign(&self) -> Reign {
-        self.reigns[self.place]
+        self.reigns[self.reign_index]
     }
 
     fn leader(&self) -> NodeId {
@@ -83,8 +87,8 @@ impl Reigns {
     }
 
     fn part(&self, server: NodeId) -> Parts {
-        let place = self.cast.iter().position(|it| *it == server);
-        1 << place.expect("every server has a part")
+        let index = self.cast.iter().position(|it| *it == server);
+        1 << index.expect("every server has a part")
     }
 
     fn followers(&self) -> Parts {
@@ -96,7 +100,7 @@ impl Reigns {
     }
 
     /// Leaves only the leader and these parts running.
-    fn keep_up(&mut self, parts: Parts, step: &Step<'_>) {
+    fn run_only(&mut self, parts: Parts, step: &Step<'_>) {
         let leader = self.leader();
         // A server that resumes takes its steps at once, so the others must be down by then.
         let mut servers = Vec::from_iter(step.servers());
@@ -132,8 +136,8 @@ impl Reigns {
         }
     }
 
-    fn begin(&mut self, step: &Step<'_>) {
-        self.keep_up(self.followers(), step);
+    fn begin_reign(&mut self, step: &Step<'_>) {
+        self.run_only(self.followers(), step);
         self.enter(Phase::Serving(self.reign().requests), step);
         self.appends_to_pass = (self.stale == Some(Stale::Appends)).then(|| self.random.below(3));
         if self.random.below(4) == 0 {
@@ -141,19 +145,19 @@ impl Reigns {
         }
     }
 
-    fn end(&mut self, step: &Step<'_>) {
+    fn end_reign(&mut self, step: &Step<'_>) {
         if self.random.below(4) > 0 {
             self.release(Stale::Appends, self.followers());
         }
-        let Some(next) = self.reigns.get(self.place + 1) else {
+        let Some(next) = self.reigns.get(self.reign_index + 1) else {
             return self.enter(Phase::Done, step);
         };
         let stays = next.leader == self.reign().leader;
-        self.place += 1;
+        self.reign_index += 1;
         if stays {
-            return self.begin(step);
+            return self.begin_reign(step);
         }
-        self.keep_up(0, step);
+        self.run_only(0, step);
         let leader = self.leader();
         let wakes = |input: &mut Input| {
             matches!(input, Input::Heal(..)) || matches!(input, Input::Node(Target::Node(id), _) if *id == leader)
@@ -166,21 +170,21 @@ impl Reigns {
         let candidate = step.broadcast().map(|it| it.from);
         if let Some(winner) = step.new_leader() {
             // If another has won, the two change parts.
-            let places = [self.part(winner), self.reign().leader].map(|it| it.trailing_zeros() as usize);
-            self.cast.swap(places[0], places[1]);
-            self.begin(step);
+            let indexes = [self.part(winner), self.reign().leader].map(|it| it.trailing_zeros() as usize);
+            self.cast.swap(indexes[0], indexes[1]);
+            self.begin_reign(step);
         } else if step.world.now() > self.since + ELECTION_MAX {
             self.enter(Phase::Done, step);
         } else if self.phase == Phase::Alone && candidate == Some(self.leader()) {
             self.release(Stale::Votes, self.reign().leader);
-            self.keep_up(self.reign().voters, step);
+            self.run_only(self.reign().voters, step);
             self.phase = Phase::Election;
-        } else if self.place > 0 && candidate.is_some_and(|it| it != self.leader()) {
+        } else if self.reign_index > 0 && candidate.is_some_and(|it| it != self.leader()) {
             // A voter has lost its patience, so the candidate has failed. It will try again with a higher term.
-            self.keep_up(0, step);
+            self.run_only(0, step);
             self.phase = Phase::Alone;
-        } else if let Some(vote) = step.reply().filter(|_| self.place == 0 && self.stale == Some(Stale::Votes)) {
-            self.inputs.extend(keep_a_copy(vote.id));
+        } else if let Some(vote) = step.reply().filter(|_| self.reign_index == 0 && self.stale == Some(Stale::Votes)) {
+            self.inputs.extend(duplicate_and_hold(vote.id));
             self.held.push((vote.id, vote.to));
         }
     }
@@ -190,7 +194,7 @@ impl Reigns {
         if let Some((append, count)) = append.zip(self.appends_to_pass) {
             self.appends_to_pass = count.checked_sub(1);
             if count == 0 {
-                self.inputs.extend(keep_a_copy(append.id));
+                self.inputs.extend(duplicate_and_hold(append.id));
                 self.held.push((append.id, append.to));
             }
         }
@@ -198,16 +202,19 @@ impl Reigns {
 
     fn delay_first_append(&mut self, step: &Step<'_>) {
         let is_to_c = |from, to| from == self.leader() && self.part(to) == C;
-        if self.place == 0 && self.held.is_empty() {
+        if self.reign_index == 0 && self.held.is_empty() {
             if let Some(append) = step.sent().find(|it| is_to_c(it.from, it.to)) {
-                self.inputs.extend(keep_a_copy(append.id));
+                self.inputs.extend(duplicate_and_hold(append.id));
                 self.held.push((append.id, append.to));
             }
-        } else if self.place + 1 == self.reigns.len() && step.heard().is_some_and(|(_, from, to)| is_to_c(from, to)) {
+        } else if self.reign_index + 1 == self.reigns.len()
+            && step.heard().is_some_and(|(_, from, to)| is_to_c(from, to))
+        {
             self.release(Stale::FirstAppend, C);
         }
     }
 
+    /// Advances a reign through `Serving`, `Replicating` and `Closing`.
     fn lead(&mut self, step: &Step<'_>) {
         let (leader, is_late) = (self.leader(), step.world.now() > self.since + WAIT_MAX);
         let hears = step.heard().is_some_and(|(_, from, to)| to == leader && from != leader);
@@ -218,16 +225,16 @@ impl Reigns {
         match self.phase {
             Phase::Serving(left) if left == 0 || is_late => {
                 self.release(Stale::Replies, self.reign().leader);
-                self.enter(Phase::Copying(REPLIES * self.followers().count_ones()), step);
+                self.enter(Phase::Replicating(REPLIES * self.followers().count_ones()), step);
             }
             Phase::Serving(left) if step.asked() == Some(leader) => self.enter(Phase::Serving(left - 1), step),
-            Phase::Copying(left) if left == 0 || is_late => {
-                let returns = self.reigns[self.place + 1..].iter().any(|it| it.leader == A);
+            Phase::Replicating(left) if left == 0 || is_late => {
+                let returns = self.reigns[self.reign_index + 1..].iter().any(|it| it.leader == A);
                 let holds = self.stale == Some(Stale::Replies) && self.reign().leader == A && returns;
                 self.enter(Phase::Closing(if holds { self.followers() } else { 0 }), step);
             }
-            Phase::Copying(left) if hears => self.phase = Phase::Copying(left - 1),
-            Phase::Closing(owing) if owing == 0 || is_late => return self.end(step),
+            Phase::Replicating(left) if hears => self.phase = Phase::Replicating(left - 1),
+            Phase::Closing(owing) if owing == 0 || is_late => return self.end_reign(step),
             Phase::Closing(owing) => {
                 if let Some(reply) = step.reply().filter(|it| it.to == leader && self.part(it.from) & owing != 0) {
                     self.inputs.push(Input::Message(reply.id, MessageFault::Hold));
@@ -237,6 +244,7 @@ impl Reigns {
             }
             _ => {}
         }
+        // Further requests would add entries that the script does not have.
         if !matches!(self.phase, Phase::Serving(1..)) && self.followers() != 0 {
             self.inputs.extend(step.requests_to(leader).map(|(id, _)| Input::Message(id, MessageFault::Drop)));
         }
@@ -249,7 +257,7 @@ impl Hunter for Reigns {
         if is_electing && (!step.is_act() || step.new_leader().is_some()) {
             self.elect(step);
         }
-        // Further acts may be due at the moment of an act, so the world is not yet as it was ordered.
+        // Wait for a handler's step: right after an act, other acts of the same instant may not have been applied yet.
         if !step.is_act() && !matches!(self.phase, Phase::Alone | Phase::Election | Phase::Done) {
             self.lead(step);
         }

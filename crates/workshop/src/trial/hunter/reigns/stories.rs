@@ -1,6 +1,8 @@
-//! Who leads after whom, whom each leader reaches, and which messages return later.
+//! Scripts of leader changes that expose mistakes in Raft: who leads after whom, whom each leader reaches, and which
+//! old messages are delivered later.
 //!
-//! A is whoever wins the first election. The other parts go to the other servers at random.
+//! Servers play the parts A to E, where A is whoever wins the first election. `reign(B, C, A | C, 1)` reads: B is
+//! elected with C's vote, leads while A and C are up, and gets one request.
 
 use engine::sim::Random;
 
@@ -23,7 +25,7 @@ pub struct Reign {
     pub followers: Parts,
     /// How many requests reach it.
     pub requests: u32,
-    /// Who keeps its memory while it is not up: it is paused and cut off from the leader, where others crash.
+    /// The servers that are paused and cut off from the leader instead of crashed, so that they keep their memory.
     pub sleepers: Parts,
 }
 
@@ -37,7 +39,7 @@ const fn reign(leader: Parts, voters: Parts, followers: Parts, requests: u32) ->
     Reign { leader, voters, followers, requests, sleepers: NOBODY }
 }
 
-/// The messages that return.
+/// Which messages are held, and delivered late.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Stale {
     /// Each follower's last reply to A arrives when A leads again.
@@ -58,7 +60,8 @@ pub struct Story {
 }
 
 impl Story {
-    /// Its reigns. A story for another number of servers is replaced by one at random.
+    /// The script for a cluster of this size. If the story is for another size, a random script replaces it: A and B
+    /// lead twice in turn, each elected by a bare majority, and then C leads everyone.
     pub fn draw(&self, servers: u16, random: &mut Random) -> (Vec<Reign>, Option<Stale>) {
         if servers == self.servers {
             return (self.reigns.to_vec(), self.stale);
@@ -79,6 +82,7 @@ impl Story {
     }
 }
 
+/// Fits no cluster, and so always gives a random script.
 pub static ANY: Story = Story { servers: 0, reigns: &[], stale: None };
 
 /// Entries that a majority has stored are overwritten, as in figure 8 of the Raft paper. Then A hears that C has them.
@@ -108,7 +112,7 @@ pub static LEFTOVERS: Story = Story { servers: 3, stale: None, reigns: &[
     reign(B, C, A | C, 0), reign(B, NOBODY, C, 3), reign(B, NOBODY, A | C, 0),
 ] };
 
-/// A returns with such entries at the end of a log that one message may not cover.
+/// A returns with entries that nobody else has, at the end of a log that one message may not cover.
 #[rustfmt::skip]
 pub static LONG_LOG: Story = Story { servers: 3, stale: None, reigns: &[
     reign(A, NOBODY, B | C, 10), reign(A, NOBODY, NOBODY, 2), reign(B, C, C, 3), reign(C, B, A | B, 1),

@@ -1,4 +1,4 @@
-//! What the nodes of a run hold, read from outside: who is the primary, and what has become of the orders.
+//! Read-only queries on the state of all nodes: which database is the primary, and what has become of the orders.
 
 use crate::protocol::{
     BALANCER, Database, Disk, Node, ORDER_EVERY, Orders, PRIMARY, PROVIDER, Part, STANDBY, Server, Shop, USERS, Users,
@@ -10,6 +10,10 @@ pub type ShopWorld = World<Shop>;
 
 /// The share of requests that a shop must serve.
 pub const TARGET_PERCENT: u32 = 95;
+/// Users send so many new requests in two seconds.
+const USUAL_OPEN_MAX: u32 = 100;
+/// The bounded queues of four servers hold so many requests.
+const USUAL_QUEUED_MAX: usize = 20;
 
 pub fn disk(world: &ShopWorld, id: NodeId) -> &Disk {
     &world.slots()[id.index()].disk
@@ -81,6 +85,7 @@ pub fn serves(world: &ShopWorld, id: NodeId) -> bool {
     database(world, id).is_some_and(|it| it.serves(world.protocol(), &slot.disk, id, now))
 }
 
+/// The orders whose users have received a confirmation.
 pub fn confirmed(world: &ShopWorld) -> &Orders {
     &disk(world, USERS).orders
 }
@@ -98,22 +103,22 @@ pub fn charged_twice(world: &ShopWorld) -> &Orders {
     &disk(world, PROVIDER).repeated
 }
 
-/// The requests in the queues of all servers.
+/// How many requests are in the queues of all servers.
 pub fn waiting(world: &ShopWorld) -> usize {
     let design = &world.protocol().design;
-    (0..design.servers).filter_map(|place| server(world, design.server(place))).map(|it| it.queue.len()).sum()
+    (0..design.servers).filter_map(|index| server(world, design.server(index))).map(|it| it.queue.len()).sum()
 }
 
-/// The share that was served of the last 64 requests that ended, in percent.
+/// The percentage of the last 64 finished requests that were served.
 pub fn served_percent(world: &ShopWorld) -> Option<u32> {
     let users = users(world)?;
     (users.latest.count_ones() * 100).checked_div(users.ended.min(u64::BITS))
 }
 
-/// The requests that are still open, if they are more than two seconds bring, or more wait than bounded queues would hold.
-/// With retries a request ends up to ten seconds after it began, so [`served_percent`] shows an overload that much later.
+/// The number of open requests, if the shop is overloaded. With retries, a request ends up to ten seconds after it
+/// began, so [`served_percent`] shows an overload that much later.
 pub fn backlog(world: &ShopWorld) -> Option<u32> {
-    Some(users(world)?.open.len() as u32).filter(|open| *open > 100 || waiting(world) > 20)
+    Some(users(world)?.open.len() as u32).filter(|open| *open > USUAL_OPEN_MAX || waiting(world) > USUAL_QUEUED_MAX)
 }
 
 /// Whether the last 64 requests all failed.
@@ -121,7 +126,7 @@ pub fn serves_nobody(world: &ShopWorld) -> bool {
     users(world).is_some_and(|users| users.latest == 0 && users.ended >= u64::BITS)
 }
 
-/// The request whose messages have words: the last that was placed by hand, or else the one that the settings name.
+/// The request whose messages the stage labels: the learner's latest order, or else the one that the settings name.
 pub fn followed(world: &ShopWorld) -> u32 {
     match disk(world, USERS).by_hand {
         0 => world.protocol().followed,
@@ -135,8 +140,8 @@ pub fn final_percents(world: &ShopWorld) -> Option<[u32; 2]> {
     let users = users(world).filter(|users| disk.is_open == Some(false) && users.ended == disk.last)?;
     let orders = disk.last / ORDER_EVERY;
     let answered = disk.orders.count() + users.declined;
-    let of_pages = (users.served.checked_sub(answered)? * 100).checked_div(users.ended - orders)?;
-    Some([of_pages, (answered * 100).checked_div(orders)?])
+    let pages_percent = (users.served.checked_sub(answered)? * 100).checked_div(users.ended - orders)?;
+    Some([pages_percent, (answered * 100).checked_div(orders)?])
 }
 
 /// The lower of [`final_percents`].
@@ -149,6 +154,7 @@ fn zone_of(world: &ShopWorld, id: NodeId) -> Option<u16> {
     design.zone(design.part(id))
 }
 
+/// The nodes in an availability zone. Zone A is 0.
 pub fn zone(world: &ShopWorld, zone: u16) -> Vec<NodeId> {
     world.ids().filter(|id| zone_of(world, *id) == Some(zone)).collect()
 }

@@ -1,4 +1,4 @@
-//! Queries on a world for the other files: locks, records and money.
+//! Read-only queries on the state of all nodes: locks, log records and money.
 
 use crate::protocol::{Disk, Node, Note, OPENING_BALANCE, Round, State, Transactions, Tx};
 use engine::sim::{self, NodeId};
@@ -32,7 +32,7 @@ pub fn coordinator_is_down(world: &World) -> bool {
     is_down(world, coordinator(world))
 }
 
-/// The number of banks in doubt.
+/// The number of banks in doubt: they have voted yes, and keep their account locked until they learn the outcome.
 pub fn locks(world: &World) -> usize {
     banks(world).filter(|id| disk(world, *id).promise.is_some()).count()
 }
@@ -41,8 +41,8 @@ pub fn all_locked(world: &World) -> bool {
     locks(world) == usize::from(world.protocol().banks)
 }
 
-/// The first bank with this record.
-pub fn holder(world: &World, tx: Tx, state: State) -> Option<NodeId> {
+/// The first bank whose log has this state for the transaction.
+pub fn bank_in_state(world: &World, tx: Tx, state: State) -> Option<NodeId> {
     banks(world).find(|id| disk(world, *id).state(tx) == Some(state))
 }
 
@@ -55,7 +55,7 @@ pub fn bank_wrote(world: &World, records: &[Record]) -> Option<(NodeId, Tx, Stat
 }
 
 /// The money that the banks began with.
-pub fn capital(world: &World) -> i32 {
+pub fn opening_total(world: &World) -> i32 {
     i32::from(world.protocol().banks) * OPENING_BALANCE
 }
 
@@ -70,9 +70,10 @@ pub fn pending(world: &World) -> i32 {
     pending_where(world, &|_, _, _| true)
 }
 
-/// The same, where `shares` tells whether a bank takes part in the transaction that another node means by a number.
+/// Like [`pending`], for runs in which transaction numbers are reused. `shares(bank, other, tx)` says whether `bank`
+/// takes part in the transaction that the node `other` knows as `tx`.
 pub fn pending_where(world: &World, shares: &dyn Fn(NodeId, NodeId, Tx) -> bool) -> i32 {
-    let book = disk(world, coordinator(world));
+    let coordinator_disk = disk(world, coordinator(world));
     let mut pending = 0;
     for id in banks(world) {
         let bank = disk(world, id);
@@ -82,7 +83,7 @@ pub fn pending_where(world: &World, shares: &dyn Fn(NodeId, NodeId, Tx) -> bool)
         {
             pending += promise.delta;
         }
-        for job in &book.open {
+        for job in &coordinator_disk.open {
             if bank.state(job.tx) == Some(State::Done) && shares(id, coordinator(world), job.tx) {
                 pending -= job.legs[id.index()];
             }
