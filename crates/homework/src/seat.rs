@@ -58,6 +58,15 @@ pub fn unsigned(signed: &str) -> (&str, Option<&str>) {
     }
 }
 
+/// Like [`unsigned`], but also for a name that was retyped with full-width brackets. Chinese in those is no ID.
+pub(crate) fn unsigned_retyped(signed: &str) -> (&str, Option<&str>) {
+    let parts = signed.trim().strip_suffix([')', '）']);
+    match parts.and_then(|parts| parts.rsplit_once(['(', '（'])) {
+        Some((name, id)) if !id.trim().is_empty() && plain_id(id).is_ascii() => (name.trim(), Some(id.trim())),
+        _ => unsigned(signed),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -276,3 +276,23 @@ fn a_course_or_a_gradebook_that_cannot_be_used_is_refused() {
         assert_refused(&grade(&args, b""), &args, expect);
     }
 }
+
+#[test]
+fn an_id_in_full_width_brackets_counts_and_a_class_is_no_id() {
+    let link = run(Seat::of("0a1b", "s101").seed(1));
+    let cases: [(&[&str], &[&str]); 7] = [
+        (&["Ada （s101）"], &["Ada （s101）,s101,1"]),
+        (&["张三（Ｓ１０１)"], &["张三（Ｓ１０１),s101,1"]),
+        (&["Ada (s101)", "Ada（s101）"], &["Ada (s101),s101,1"]),
+        (&["Ada (s101)", "Bo（s101）"], &["Ada (s101),s101,1", "Bo（s101）,,0"]),
+        (&["张三（一班）", "李四（一班）"], &["张三（一班）,,0", "李四（一班）,,0"]),
+        (&["张三（2301）", "李四（2301）"], &["张三（2301）,,0", "李四（2301）,,0"]),
+        (&["张三（一班）", "张三（二班）"], &["张三（一班）,,0", "张三（二班）,,0"]),
+    ];
+    for (names, expected) in cases {
+        let list: String = names.iter().map(|name| line(name, &link)).collect();
+        let (found, _) = marks(&["--course", OWN_SEEDS_COURSE, "--marks"], list.as_bytes());
+        let rows = found.lines().skip(1).map(|row| Vec::from_iter(row.split(',').take(3)).join(","));
+        assert_eq!(Vec::from_iter(rows), expected);
+    }
+}

@@ -28,7 +28,7 @@ pub struct Author<'a> {
     pub sources: Vec<&'a Source>,
     pub ids: BTreeSet<&'a str>,
     /// The IDs that they typed, as in `Ada (s101)`, each with whether the typed name is their own.
-    pub signed: BTreeMap<&'a str, bool>,
+    pub signed: BTreeMap<String, bool>,
 }
 
 /// The authors of all hand-ins, matched against the roster `listed`, which may be empty.
@@ -199,7 +199,7 @@ impl<'a> Class<'a> {
         if let Some((id, is_own_name)) =
             unsigned(&source.typed).1.and_then(|id| student.signed.get_key_value(&plain_id(id)))
         {
-            *author.signed.entry(id).or_default() |= *is_own_name;
+            *author.signed.entry(id.clone()).or_default() |= *is_own_name;
         }
     }
 }

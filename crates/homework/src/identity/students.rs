@@ -10,7 +10,7 @@ use crate::hand_in::names::{agrees, are_alike, are_apart};
 use crate::hand_in::who::{Basis, Receipts, Who};
 use crate::hand_in::{Doubt, HandIn, Note, Pile, RawHandIn, Remedy, Row, Source, Student};
 use crate::intake::paths;
-use crate::seat::{plain_id, signed, unsigned};
+use crate::seat::{plain_id, signed, unsigned, unsigned_retyped};
 use engine::i18n::{Lang, say};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -336,7 +336,7 @@ fn key(raw: &RawHandIn) -> String {
         Some(who) => &who.name,
         None => &raw.name,
     };
-    let (name, id) = unsigned(name);
+    let (name, id) = unsigned_retyped(name);
     let words: Vec<&str> = name.split_whitespace().collect();
     format!("name {} {}", words.join(" ").to_lowercase(), plain_id(id.unwrap_or_default()))
 }

@@ -101,7 +101,12 @@ impl Intake<'_> {
             return self.mail(Location { who: sender.as_ref().or(location.who), ..location }, parts);
         }
         let Some((text, guessed)) = decoded(bytes) else {
-            return self.take(location, Vec::new());
+            let why = say!(
+                lang,
+                "it has a NUL byte, so it is not read as text; if it is a text, remove such bytes and save it as UTF-8",
+                "其中含有 NUL 字节，因此没有按文本读取；如果它是文本，请删除这些字节，并以 UTF-8 编码保存"
+            );
+            return self.skip(location, &why, SkipKind::Empty);
         };
         // Students rename a program if their platform refuses `.py`, so check its first line too.
         if programs::has_head(head(&text)) && find_hand_ins(&text, self.tasks).is_empty() {

@@ -5,12 +5,12 @@
 
 use super::other_course::Misfit;
 use super::{Copied, Finding, Rules};
-use crate::hand_in::names::with_local_part;
+use crate::hand_in::names::{agrees, with_local_part};
 use crate::hand_in::who::Basis;
-use crate::hand_in::{Doubt, Remedy};
+use crate::hand_in::{Doubt, Remedy, Student};
 use crate::identity::class::{Author, Class, OTHERS_NAMED};
 use crate::replay::check::Checked;
-use crate::seat::Seat;
+use crate::seat::{Seat, plain_id, unsigned_retyped};
 use engine::i18n::say;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -55,10 +55,24 @@ impl<'a> Duplicates<'a> {
     }
 }
 
-impl<'a> Class<'a> {
+impl Class<'_> {
     /// The index in `authors` of a hand-in's author.
     pub fn author_of(&self, hand_in: &Checked) -> usize {
         self.author_indexes[hand_in.student][hand_in.source]
+    }
+
+    /// Gives authors the IDs that they typed in full-width brackets. Such brackets often hold a class, so an ID counts
+    /// only if the run has its seed, and nobody has signed with it as the page does.
+    pub fn add_retyped_ids(&mut self, students: &[Student], checked: &[Checked], rules: &Rules) {
+        let Some(key) = &rules.key else { return };
+        let taken: BTreeSet<String> = self.authors.iter().flat_map(|author| author.signed.keys()).cloned().collect();
+        for one in checked {
+            let (student, author) = (&students[one.student], self.author_of(one));
+            let (name, id) = unsigned_retyped(&student.sources[one.source].typed);
+            if let Some(id) = id.map(plain_id).filter(|id| !taken.contains(id) && Seat::of(key, id).has(one.seed)) {
+                *self.authors[author].signed.entry(id).or_default() |= agrees(name, &student.name);
+            }
+        }
     }
 
     pub fn findings(&self, checked: &[Checked], rules: &Rules) -> Vec<Finding> {
@@ -168,7 +182,7 @@ impl<'a> Class<'a> {
     }
 
     /// The seats of each author in the course with this key.
-    fn seats(&self, key: &str) -> Vec<Seats<'a>> {
+    fn seats<'a>(&'a self, key: &str) -> Vec<Seats<'a>> {
         let listed = |row: &usize| self.listed[*row].ids.iter().flat_map(|id| with_local_part(id));
         let known: Vec<Vec<&str>> = self
             .authors
@@ -183,8 +197,9 @@ impl<'a> Class<'a> {
             let (all, named) = signers.entry(id).or_default();
             (*all, *named) = (*all + 1, *named + usize::from(*is_own_name));
         }
-        let seats_of = |(author, known): (&Author<'a>, &Vec<&'a str>)| {
+        let seats_of = |(author, known): (&'a Author<'a>, &Vec<&'a str>)| {
             let signed = author.signed.iter().map(|(id, is_own_name)| {
+                let id = id.as_str();
                 let (all, named) = signers[id];
                 // The row that has the ID may be this student's, unless another row is.
                 let is_anothers = taken.contains(id) || !author.rows.is_empty() && all_listed.contains(id);
@@ -195,7 +210,7 @@ impl<'a> Class<'a> {
                     1 => Owner::Another,
                     _ => Owner::Unknown,
                 };
-                (Seat::of(key, id), *id, owner)
+                (Seat::of(key, id), id, owner)
             });
             let student = author.student;
             let has_only_number = student.basis.is_platform() && student.has_number && author.signed.is_empty();

@@ -228,7 +228,8 @@ impl Marks {
         lang: Lang,
     ) -> Self {
         let listed = list.unwrap_or_default();
-        let class = Class::new(students, listed, lang);
+        let mut class = Class::new(students, listed, lang);
+        class.add_retyped_ids(students, checked, rules);
         let mut findings = class.findings(checked, rules);
         let (of_question, unclear_runs) = question::discount(&class, checked, rules, &mut findings);
         let mut all = Self {
@@ -274,7 +275,7 @@ impl Marks {
                 own.push(marks.len());
                 marks.push(Mark::blank(
                     &student.name,
-                    student.ids.first().or(student.signed.keys().next()),
+                    student.ids.first().or(student.signed.keys().chain(author.signed.keys()).next()),
                     None,
                     rules,
                 ));

@@ -179,6 +179,7 @@ impl Judge {
         let mut checked = self.known.get(&code.key())?.clone();
         (checked.student, checked.file, checked.source) = (hand_in.student, hand_in.file, hand_in.source);
         checked.grade.name.clone_from(&hand_in.row.cells[0]);
+        checked.label.clone_from(&hand_in.label);
         Some(checked)
     }
 
@@ -220,6 +221,20 @@ impl Judge {
 mod tests {
     use super::*;
     use crate::intake::Intake;
+
+    #[test]
+    fn a_known_program_keeps_nothing_of_its_first_hand_in() {
+        let mut intake = Intake::new(&[], Lang::En);
+        for path in ["ada/raft.py", "bo/raft.py"] {
+            intake.add(path, b"pass").unwrap();
+        }
+        let mut hand_ins = intake.finish().hand_ins;
+        hand_ins[0].label.words.push_str("model answer");
+        let code = Code::of(&hand_ins[0], Lang::En).unwrap();
+        let mut judge = Judge::new(0..1, Lang::En);
+        judge.known.insert(code.key(), code.unsolved(&hand_ins[0], String::new()));
+        assert_eq!(judge.known(&hand_ins[1], &code), Some(code.unsolved(&hand_ins[1], String::new())));
+    }
 
     #[test]
     fn what_the_host_failed_to_check_is_a_loss_and_a_refused_file_is_none() {

@@ -96,3 +96,10 @@ fn a_link_that_was_deleted_under_tracked_changes_is_named_and_not_graded() {
     assert_eq!(pile.hand_ins.len(), 1);
     assert!(is_reported_lost(&pile, deleted));
 }
+
+#[test]
+fn a_text_with_a_nul_byte_is_skipped_for_that_reason() {
+    let pile = read("Ada.txt", format!("{}\n\0", LINKS[0]).as_bytes()).unwrap();
+    assert!(pile.notes.iter().any(|note| note.is_loss && note.words.contains("NUL byte")));
+    assert!(is_reported_lost(&pile, LINKS[0]));
+}
