@@ -39,7 +39,15 @@ pub fn raft_with_leader() -> Box<dyn Session> {
 pub fn act(run: &mut dyn Session, script: &str) {
     for line in script.split(';') {
         for act in parse(&format!("0s {line}"), &NamesOf(run)).expect("the script is sound").acts {
-            let Act::Input(input) = act.act else { panic!("{line} is no input") };
+            let input = match act.act {
+                Act::Input(input) => input,
+                Act::Fire(node, name) => {
+                    let mut timers = run.timers(node, Lang::En).into_iter();
+                    let (.., timer) = timers.find(|(_, label, _)| *label == name).expect("the timer is set");
+                    netsplit::sim::Input::FireTimer(node, timer)
+                }
+                _ => panic!("{line} is no input"),
+            };
             run.inject(input).expect("it is possible");
         }
     }

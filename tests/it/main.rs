@@ -37,6 +37,8 @@ mod newer_acts;
 mod partitions;
 mod playground;
 mod positional_macros;
+mod predictions_on_faults;
+mod predictions_on_replicas;
 mod prose;
 mod published;
 #[rustfmt::skip]

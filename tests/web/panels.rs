@@ -379,11 +379,13 @@ async fn a_question_explains_itself_only_once_answered() {
     let (on, acts) = recorder();
     let props = |answer| {
         let prediction =
-            PredictionView { id: "first-leader", options: vec![Text::new("S1", "S1"), Text::new("S2", "S2")], answer };
+            PredictionView {
+                id: "longer-log", options: vec![Text::new("no", "不会"), Text::new("yes", "会")], answer
+            };
         let on = on.clone();
         drawn(move || prediction_card(Lang::En, &prediction, prose(), &on))
     };
-    let explanation = "All logs are still empty";
+    let explanation = "Voters first compare";
     let mut card = Mounted::<Drawn>::with(props(None)).await;
     assert!(!card.text("section").contains(explanation));
     card.click(".predict__options li:nth-child(2) button").await;
@@ -392,10 +394,10 @@ async fn a_question_explains_itself_only_once_answered() {
     card.update(props(Some(answer))).await;
     assert!(card.text("section").contains(explanation));
     assert!(card.text("[role=status]").starts_with(EN.actions().predict_wrong));
-    let reply = "This server got no majority in this term.";
-    assert!(card.text("[role=status]").contains(reply), "who chose S2 is answered");
-    assert_eq!(card.text(".option--right"), "S1");
-    assert_eq!(card.text(".option--wrong"), "S2");
+    let reply = "S1 got no majority.";
+    assert!(card.text("[role=status]").contains(reply), "who chose yes is answered");
+    assert_eq!(card.text(".option--right"), "no");
+    assert_eq!(card.text(".option--wrong"), "yes");
     click(&card.named(EN.actions().predict_go_on)).await;
     assert_eq!(acts.borrow().last(), Some(&Act::PassQuestion));
 

@@ -105,7 +105,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         Transfer(_, items) if items.len() == 1 => {
             kind: Data, exchange: Answers, letters: "T", handler: "on_transfer",
             label: ("copy", "复制"), chip: chip(&items[0].0),
-            description: ("hands 1 keys over: {}", "移交 1 个键：{}", items[0].0),
+            description: ("hands 1 key over: {}", "移交 1 个键：{}", items[0].0),
         }
         Transfer(_, items) => {
             kind: Data, exchange: Answers, letters: "T", handler: "on_transfer",

@@ -216,7 +216,7 @@ const NOBODY: usize = 0;
 const FIRST_MEMBER: usize = 1;
 
 fn members_or_nobody(world: &World<Ch>) -> Vec<Text> {
-    let nobody = Text::new("nobody within five seconds", "五秒内没有节点应答");
+    let nobody = Text::new("nobody within five seconds", "五秒内没有任何节点");
     let members = ring_now(world).map_or(&[][..], |ring| &ring.members.nodes);
     let name = |id: &NodeId| Text::made(node_label(*id), node_label(*id));
     core::iter::once(nobody).chain(members.iter().map(name)).collect()

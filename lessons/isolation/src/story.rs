@@ -15,7 +15,7 @@ use engine::sim::{Input, Latency, LinkChange, LinkTo, NodeFault, NodeId, Power, 
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
-use kit::{NO, YES, ask, is_awake, talks};
+use kit::{YES, ask, is_awake, talks};
 
 type Script = kit::session::story::Script<Isolation>;
 type Card = kit::session::story::Card<Isolation>;
@@ -106,10 +106,10 @@ fn was_overtaken(world: &World, _: Step) -> bool {
 }
 
 fn yes_if_c2_waits(world: &World, _: Step) -> Option<usize> {
-    if blockers(world, C2).is_empty() { reply(world, C2).map(|_| NO) } else { Some(YES) }
+    (!blockers(world, C2).is_empty()).then_some(YES)
 }
 
-const OTHER: Text = Text::new("something else, or no result in time", "其他结果，或不能及时完成");
+const OTHER: Text = Text::new("something else, or still waiting", "其他结果，或仍在等待");
 const BALANCES: &[Text] = &[Text::new("60", "60"), Text::new("70", "70"), Text::new("80", "80"), OTHER];
 const OTHER_BALANCE: usize = 3;
 

@@ -57,6 +57,11 @@ fn inject(world: &World<Locks>, id: NodeId, fault: NodeFault) -> Option<Input> {
     Some(Input::node(id, fault)).filter(|input| world.check(input).is_ok())
 }
 
+/// Whether jobs start only on request. Otherwise a question about one worker could be decided by another's new job.
+fn jobs_are_manual(world: &World<Locks>) -> bool {
+    world.protocol().rest == Micros::ZERO
+}
+
 /// How long a question waits for its answer.
 fn question_horizon(params: &Params) -> Micros {
     let two_leases_s = This::protocol(params).ttl.as_ms() / 500;

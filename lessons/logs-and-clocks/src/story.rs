@@ -19,7 +19,7 @@ use engine::sim::{Input, Micros, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Lesson, Outlook, Params, Prediction, Seen, Teaching};
-use kit::{Question, ask, sent};
+use kit::{Question, ask, is_well, sent};
 
 type Script = kit::session::story::Script<Clocks>;
 type Card = kit::session::story::Card<Clocks>;
@@ -190,7 +190,7 @@ fn vector_question(id: &'static str) -> Prediction<Clocks> {
         .asked_when(|world, records| {
             let differ = |[a, b, c]: [Stamp; 3]| a != b && b != c && a != c;
             let is_payment = pays(records) && sorts_by(world, Order::Vector);
-            is_payment && guesses(world).is_some_and(differ)
+            is_payment && guesses(world).is_some_and(differ) && loses_nothing(world)
         })
         .options(|world| {
             let guesses = guesses(world).into_iter().flatten();
@@ -241,4 +241,11 @@ fn next_vector(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<usiz
     let guesses = candidate_vectors(&own, &payment.stamp, receipt.bank);
     let mut guesses = guesses.iter();
     guesses.position(|guess| guess.vector == receipt.stamp.vector)
+}
+
+/// Whether all nodes and links work. The questions have no option for a payment or an entry that does not arrive.
+fn loses_nothing(world: &World<Clocks>) -> bool {
+    let network = world.network();
+    let works = |from, to| from == to || (network.cut(from, to).is_none() && network.settings(from, to).loss_ppm == 0);
+    world.ids().all(|from| is_well(world, from) && world.ids().all(|to| works(from, to)))
 }

@@ -165,7 +165,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         Entries(all) if all.len() == 1 => {
             kind: Periodic, exchange: Asks, letters: "E", handler: "on_entries",
             label: ("log entry", "日志条目"),
-            description: ("1 log entries", "1 个日志条目"),
+            description: ("1 log entry", "1 个日志条目"),
         }
         Entries(all) => {
             kind: Periodic, exchange: Asks, letters: "E", handler: "on_entries",

@@ -73,21 +73,30 @@ fn honest_replicas(seen: &Seen<'_, Pbft>) -> Option<Subject> {
     seen.nodes(&honest(seen.world))
 }
 
-/// The options of a question on which request is proposed or executed.
+/// The options of a question on which request is executed.
 const REQUESTS: &[Text] =
     &[Text::new("A", "A"), Text::new("B", "B"), Text::new("neither, within five seconds", "五秒内都不会")];
+
+/// The options of a question on which request is proposed.
+const PROPOSALS: &[Text] = &[
+    Text::new("A", "A"),
+    Text::new("B", "B"),
+    Text::new("both, or neither within five seconds", "两个都提议，或五秒内都不提议"),
+];
 
 const OPTION_A: usize = 0;
 const OPTION_B: usize = 1;
 const NEITHER: usize = 2;
+const BOTH_OR_NEITHER: usize = 2;
 
 fn option_for(value: Value) -> usize {
     if value == Value::B { OPTION_B } else { OPTION_A }
 }
 
 /// The option for what a later view's primary proposes.
-fn next_proposal(_: &World<Pbft>, step: Step) -> Option<usize> {
-    told(step, |_, note| match note {
+fn next_proposal(world: &World<Pbft>, step: Step) -> Option<usize> {
+    told(step, |id, note| match note {
+        Note::ProposedBoth if replica(world, id).view > 0 => Some(BOTH_OR_NEITHER),
         Note::Proposed(1.., value) => Some(option_for(*value)),
         _ => None,
     })

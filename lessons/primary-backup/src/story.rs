@@ -10,13 +10,13 @@ use crate::protocol::{Book, Message, Mode, Note, Store, Wait};
 use engine::i18n::{Lang, Text};
 use engine::protocols::register::{Command, Key};
 use engine::protocols::served::Message as Sent;
-use engine::sim::{Input, Micros, NodeId, Record, World};
+use engine::sim::{Input, Micros, NodeId, Record, What, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::story::Pins;
 use kit::session::{Outlook, Params, Prediction, Seen, Teaching};
 use kit::{NO, Question, YES, register};
-use kit::{ask, crashed, is_down, named, no_or_yes, option_of, restarted};
+use kit::{ask, crashed, is_down, named, no_or_yes, option_of, restarted, talks};
 
 type Script = kit::session::story::Script<Store>;
 type Card = kit::session::story::Card<Store>;
@@ -146,7 +146,7 @@ fn questions(_: &Params) -> Vec<Prediction<Store>> {
             .options(|_| {
                 vec![
                     Text::new("when the first server has written it down", "第一台服务器写下之后"),
-                    Text::new("when all servers have written it down", "所有服务器都写下之后"),
+                    Text::new("not before all servers have written it down", "要等所有服务器都写下"),
                 ]
             })
             .answer(answered_when)
@@ -173,11 +173,11 @@ fn questions(_: &Params) -> Vec<Prediction<Store>> {
             .within(Micros::from_s(5))
             .otherwise(STAYS_DOWN),
         Question::<Store>::new("returns-as")
-            .asked_when(|world, records| restarted(world, records) && serving(world).len() == 1)
+            .asked_when(outsider_restarted)
             .options(|_| {
                 vec![
-                    Text::new("the first place, as before", "像以前一样排在第一位"),
-                    Text::new("a place behind the server that leads now", "排在现在领头的服务器之后"),
+                    Text::new("the first place", "排在第一位"),
+                    Text::new("a place behind the server in charge, if any", "即使加入，也排在负责的服务器之后"),
                 ]
             })
             .answer(returns_as)
@@ -215,12 +215,12 @@ fn is_confirmed(world: &World<Store>) -> bool {
     book(world).is_some_and(|book| book.confirmed)
 }
 
-/// Whether a first server has written something down that another member still lacks.
+/// Whether a first server has written something down that another member still lacks, and has yet to answer.
 fn backups_lack_it(world: &World<Store>, records: &[Record<Store>]) -> bool {
     let is_first = |id: &NodeId| serving(world).contains(id) && !is_deposed(world, *id);
     let members = book(world).map_or(0, |book| book.view.members.len());
     let appended = |(id, note): (NodeId, &Note)| matches!(note, Note::Appended(_)) && is_first(&id);
-    members > 1 && server_notes(records).any(appended)
+    members > 1 && server_notes(records).any(appended) && answered_when(world, records).is_none()
 }
 
 /// Whether all members of a view held the record being acknowledged.
@@ -240,7 +240,17 @@ fn successor(world: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
     option_of(world, world.protocol().server.replica_ids(), serves)
 }
 
-/// The place of a server that comes back into the view.
+/// Whether a server outside the view has just restarted, while the first member serves and reaches the view service.
+fn outsider_restarted(world: &World<Store>, records: &[Record<Store>]) -> bool {
+    let Some(book) = book(world) else { return false };
+    let is_outsider = |id| replica(world, id).is_some() && !book.view.members.contains(&id);
+    let is_in_charge = |id: NodeId| serving(world) == [id] && talks(world, id, world.protocol().server.keeper());
+    restarted(world, records)
+        && records.iter().any(|record| matches!(record.what, What::Booted { node } if is_outsider(node)))
+        && book.view.first().is_some_and(is_in_charge)
+}
+
+/// The place of a server that comes back from outside the view, which lists the newest member last.
 fn returns_as(world: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
     let members = &book(world)?.view.members;
     let grown = members.len() == usize::from(world.protocol().server.members);

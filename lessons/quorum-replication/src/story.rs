@@ -6,7 +6,7 @@ mod empty_disk;
 mod quorums;
 mod sloppy;
 
-use crate::protocol::{Command, Message, Node, Quorums, Register, Request, VersionVector};
+use crate::protocol::{Command, Message, Node, Quorums, Register, Reply, Request, VersionVector};
 use crate::view::{Access, latest, newest};
 use crate::{QuorumReplicationLesson as This, experiments, outlook, tasks};
 use engine::i18n::{Lang, Text};
@@ -14,7 +14,7 @@ use engine::sim::{Input, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
-use kit::{ask, sent, strung};
+use kit::{answers, ask, sent, strung};
 
 type Script = kit::session::story::Script<Quorums>;
 type Card = kit::session::story::Card<Quorums>;
@@ -105,6 +105,16 @@ const WILL_NOT: usize = 1;
 
 fn yes_or_no(_: &World<Quorums>) -> Vec<Text> {
     vec![Text::new("yes", "会"), Text::new("no", "不会")]
+}
+
+/// Whether a client hears "written" or gives up, if either happens in this step. The server's own note would come too
+/// early: with W = 1, it is in the step that raises the question.
+fn hears_written(_: &World<Quorums>, records: &[Record<Quorums>]) -> Option<usize> {
+    answers(records).find_map(|(.., reply)| match reply {
+        Some(Reply::Written(_)) => Some(WILL),
+        Some(_) => None,
+        None => Some(WILL_NOT),
+    })
 }
 
 fn listed(register: &Register) -> String {

@@ -13,7 +13,7 @@ use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId, Record, Wo
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
-use kit::{ask, notes};
+use kit::{ask, inputs, notes};
 
 type Script = kit::session::story::Script<Tracing>;
 type Card = kit::session::story::Card<Tracing>;
@@ -78,4 +78,9 @@ fn span_bar(seen: &Seen<'_, Tracing>, from: NodeId, to: NodeId) -> Option<Subjec
 /// A pin at the wait before the callee's work.
 fn wait_bar(seen: &Seen<'_, Tracing>, from: NodeId, to: NodeId) -> Option<Subject> {
     pin_in_row(seen, from, to, true)
+}
+
+/// Whether the user orders something in this step, and waits for nothing else.
+fn is_ordered(world: &World<Tracing>, records: &[Record<Tracing>]) -> bool {
+    inputs(records).any(|input| matches!(input, Input::Request(USER, _))) && wishes(world) == [Ask::Order]
 }

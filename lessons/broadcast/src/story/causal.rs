@@ -43,8 +43,11 @@ fn ask_slowly(world: &World<Broadcast>) -> Option<Input> {
     }
 }
 
-const FIRST_ARRIVALS: &[Text] =
-    &[Text::new("the question", "问题"), Text::new("the answer", "回答"), Text::new("neither", "都到不了")];
+const FIRST_ARRIVALS: &[Text] = &[
+    Text::new("the question", "问题"),
+    Text::new("the answer", "回答"),
+    Text::new("neither within 5 s", "5 秒内都到不了"),
+];
 const QUESTION_FIRST: usize = 0;
 const ANSWER_FIRST: usize = 1;
 const NEITHER_ARRIVES: usize = 2;
@@ -52,7 +55,7 @@ const NEITHER_ARRIVES: usize = 2;
 const ANSWER_FATES: &[Text] = &[
     Text::new("show it at once", "立即显示"),
     Text::new("hold it back", "暂存起来"),
-    Text::new("never get it", "永远收不到它"),
+    Text::new("not get it within 5 s", "5 秒内收不到它"),
 ];
 const SHOWN_AT_ONCE: usize = 0;
 const HELD_BACK: usize = 1;

@@ -49,7 +49,7 @@ fn cut_link_then_post(world: &World<Broadcast>) -> Option<Input> {
 const COPY_FATES: &[Text] = &[
     Text::new("show it again", "再显示一次"),
     Text::new("ignore it", "忽略它"),
-    Text::new("never get it back", "不会再收到它"),
+    Text::new("get no second copy within 5 s", "5 秒内不会再收到它"),
 ];
 const SHOWN_AGAIN: usize = 0;
 const IGNORED: usize = 1;

@@ -5,7 +5,7 @@ use crate::CheckpointLesson as This;
 use crate::backdrop::{Landmark, Status};
 use crate::bank::{DATABASE, Sim, Step, database, has, is_confirmed_on_disk, is_working, money, store};
 use crate::protocol::{Bank, Entry, Node, Note, Request, Timer, Transfer, page_of};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, Payload};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
@@ -80,6 +80,8 @@ fn is_stolen(world: &Sim, _: &Step) -> bool {
     txn.is_some_and(|txn| txn.transfer.is_some_and(|order| store(world).pages[page_of(order.from)].lsn >= txn.first))
 }
 
+const STILL_RECOVERING: usize = 2;
+
 fn questions(_: &Params) -> Vec<Prediction<Bank>> {
     vec![
         Question::<Bank>::new("in-table")
@@ -90,10 +92,14 @@ fn questions(_: &Params) -> Vec<Prediction<Bank>> {
             .otherwise(NO),
         Question::<Bank>::new("in-or-out")
             .asked_when(|world, records| undo_has_begun(world, records) == Some(false))
-            .options(no_or_yes)
+            .options(|world| {
+                let mut options = no_or_yes(world);
+                options.push(Text::new("recovery will not end within two minutes", "恢复不会在两分钟内结束"));
+                options
+            })
             .answer(|_, records| has!(records, Note::Logged(_, Entry::End(_))).then_some(NO))
             .within(Micros::from_s(120))
-            .otherwise(YES),
+            .otherwise(STILL_RECOVERING),
         Question::<Bank>::new("again")
             .asked_when(|world, records| undo_has_begun(world, records) == Some(true))
             .options(no_or_yes)

@@ -72,7 +72,7 @@ const ERRORS: &[Text] = &[
     Text::new("right, to within 5 ms", "准确，相差不超过 5 ms"),
     Text::new("more than 5 ms behind", "慢 5 ms 以上"),
     Text::new("more than 5 ms ahead", "快 5 ms 以上"),
-    Text::new("it will get no reply in time", "它不会及时收到回复"),
+    Text::new("it will accept no reply within 2 s", "它在 2 秒内不会采纳任何回复"),
 ];
 const ACCURATE: usize = 0;
 const BEHIND: usize = 1;
@@ -82,7 +82,7 @@ const NO_REPLY: usize = 3;
 const CORRECTIONS: &[Text] = &[
     Text::new("by 5 ms at most", "至多 5 ms"),
     Text::new("by more than 5 ms", "超过 5 ms"),
-    Text::new("it will get no reply in time", "它不会及时收到回复"),
+    Text::new("it will accept no reply within 2 s", "它在 2 秒内不会采纳任何回复"),
 ];
 const SMALL_CORRECTION: usize = 0;
 const LARGE_CORRECTION: usize = 1;

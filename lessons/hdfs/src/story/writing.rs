@@ -139,7 +139,7 @@ fn questions(_: &Params) -> Vec<Prediction<Hdfs>> {
                 vec![
                     Text::new("it fails", "写入失败"),
                     Text::new("it succeeds without the node", "不靠该节点也能成功"),
-                    Text::new("it waits for the node", "等待该节点"),
+                    Text::new("it stays unfinished", "一直无法结束"),
                 ]
             })
             .answer(|_, records| {

@@ -136,7 +136,7 @@ fn add_jitter(world: &World<Heartbeat>) -> Option<Input> {
 }
 
 // The options of "patience".
-const AS_BEFORE: usize = 0;
+const SHORTER: usize = 0;
 const LONGER: usize = 1;
 
 /// The questions of the story on the fixed timeout, and one on how jitter changes the learned timeout.
@@ -145,10 +145,15 @@ fn questions(params: &Params) -> Vec<Prediction<Heartbeat>> {
     all.push(
         Question::<Heartbeat>::new("patience")
             .asked_when(|_, records| inputs(records).any(|input| *input == jitter()))
-            .options(|_| vec![Text::new("as long as before", "与以前一样长"), Text::new("longer", "更长")])
+            .options(|_| {
+                vec![
+                    Text::new("less than two heartbeat intervals", "不到两个心跳间隔"),
+                    Text::new("two intervals or more", "两个间隔或更长"),
+                ]
+            })
             .answer(|world, _| timeouts_are_long(world).then_some(LONGER))
             .within(Micros::from_s(5))
-            .otherwise(AS_BEFORE),
+            .otherwise(SHORTER),
     );
     all
 }

@@ -5,7 +5,7 @@ use super::{
     yes_if_c2_waits,
 };
 use crate::IsolationLesson as This;
-use crate::bank::{C1, C2, Step, World};
+use crate::bank::{C1, C2, Step, World, client};
 use crate::properties::READ_SKEW_LAMP;
 use crate::protocol::Key::{X, Y};
 use crate::protocol::{Answer, DB, Isolation, Request};
@@ -13,7 +13,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::Micros;
 use kit::scene::Subject;
 use kit::session::{Params, Prediction};
-use kit::{NO, Question, everybody_runs, given, no_or_yes, track};
+use kit::{NO, Question, answers, everybody_runs, given, no_or_yes, track};
 
 pub const SCRIPT: Script = Script::new(
     "read-skew",
@@ -52,8 +52,13 @@ const SUMS: &[Text] = &[Text::new("80", "80"), Text::new("100", "100"), Text::ne
 const OTHER_SUM: usize = 3;
 
 fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
-    let sum = |world: &World, _: Step| {
-        reply(world, C1).map(|it| [80, 100, 120].iter().position(|sum| it == Answer::Value(*sum)).unwrap_or(OTHER_SUM))
+    let audit_was_overtaken = |world: &World, step: Step| {
+        let request = client(world, C1).and_then(|it| it.requests.first());
+        matches!(request, Some((_, Request::Audit))) && was_overtaken(world, step)
+    };
+    let sum = |_: &World, step: Step| {
+        let (.., answer) = answers(step).find(|(id, ..)| *id == C1)?;
+        Some([80, 100, 120].iter().position(|sum| answer == Some(&Answer::Value(*sum))).unwrap_or(OTHER_SUM))
     };
     vec![
         Question::<Isolation>::new("move-waits")
@@ -63,7 +68,7 @@ fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
             .within(Micros::from_s(3))
             .otherwise(NO),
         Question::<Isolation>::new("audit-sum")
-            .asked_when(was_overtaken)
+            .asked_when(audit_was_overtaken)
             .options(|_| SUMS.to_vec())
             .answer(sum)
             .within(Micros::from_s(3))

@@ -1,12 +1,12 @@
 //! A holder sleeps through its lease, and the storage refuses its late write by its token.
 
 use super::{
-    Card, Script, all_workers, first_worker, first_worker_fact, inject, long_job, question_horizon, read_message,
-    service_fact, start_job, storage_fact,
+    Card, Script, all_workers, first_worker, first_worker_fact, inject, jobs_are_manual, long_job, question_horizon,
+    read_message, service_fact, start_job, storage_fact,
 };
 use crate::LocksLesson as This;
 use crate::facts::{added, book, fault, is_backed, name, worker, workers, writers};
-use crate::protocol::{Locks, Message, Note, Phase, Request, Worker};
+use crate::protocol::{Locks, Message, Note, Phase, Request};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
@@ -114,7 +114,8 @@ fn writer_resumed(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
     let Some((id, NodeFault::Resume)) = fault(records) else {
         return false;
     };
-    worker(world, id).is_some_and(|node| node.phase == Phase::Decided) && workers(world, Worker::holds).count() == 1
+    let is_only_writer = jobs_are_manual(world) && workers(world, |node| node.waits() || node.holds()).count() == 1;
+    is_only_writer && worker(world, id).is_some_and(|node| node.phase == Phase::Decided)
 }
 
 const W1: NodeId = NodeId(2);

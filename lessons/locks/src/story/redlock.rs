@@ -1,7 +1,7 @@
 //! A majority of five servers grants the lock, and one clock that jumps lets two workers hold it.
 
 use super::{
-    Card, IT_WILL, IT_WILL_NOT, Script, first_worker, first_worker_fact, inject, long_job, new_holder,
+    Card, IT_WILL, IT_WILL_NOT, Script, first_worker, first_worker_fact, inject, jobs_are_manual, long_job, new_holder,
     question_horizon, start_job, storage_fact, worker_facts, yes_or_no,
 };
 use crate::LocksLesson as This;
@@ -82,9 +82,9 @@ fn questions(params: &Params) -> Vec<Prediction<Locks>> {
     let horizon = question_horizon(params);
     vec![
         Question::<Locks>::new("enough")
-            .asked_when(asks_through_cut)
+            .asked_when(|world, records| jobs_are_manual(world) && asks_through_cut(world, records))
             .options(yes_or_no)
-            .answer(by_note!(Note::Holds(_) => IT_WILL, Note::Outvoted => IT_WILL_NOT))
+            .answer(by_note!(Note::Holds(_) => IT_WILL, Note::Outvoted | Note::TooLate => IT_WILL_NOT))
             .within(horizon)
             .otherwise(IT_WILL_NOT),
         Question::<Locks>::new("jump")

@@ -1,17 +1,17 @@
 //! Each waiter in ZooKeeper's queue watches its predecessor, and looks at the queue again when it is woken.
 
 use super::{
-    Card, IT_WILL, IT_WILL_NOT, Script, all_workers, first_worker, inject, long_job, new_holder, question_horizon,
-    read_message, service_fact, start_job, worker_facts, yes_or_no,
+    Card, IT_WILL, IT_WILL_NOT, Script, all_workers, first_worker, inject, jobs_are_manual, long_job, new_holder,
+    question_horizon, read_message, service_fact, start_job, worker_facts, yes_or_no,
 };
 use crate::LocksLesson as This;
 use crate::facts::{book, fault, watches, workers};
 use crate::protocol::{Locks, Message, Note, Request, Worker};
 use engine::i18n::{Lang, Text, say};
-use engine::sim::{Input, NodeFault, Record, World};
+use engine::sim::{Input, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, everybody_runs, given, is_down, on_note, track};
+use kit::{Question, everybody_runs, given, is_down, noted, on_note, sent, talks, track};
 
 pub const SCRIPT: Script =
     Script::new("zookeeper", track!("ZooKeeper's queue", "ZooKeeper 队列", ["mode" = "queue"]), CARDS, questions);
@@ -96,10 +96,21 @@ fn questions(params: &Params) -> Vec<Prediction<Locks>> {
             .within(horizon)
             .otherwise(WAKES_NONE),
         Question::<Locks>::new("who-next")
-            .asked_when(on_note!(Note::Expired(_, 1)))
+            .asked_when(expiry_wakes_one)
             .options(yes_or_no)
             .answer(by_note!(Note::Holds(_) => IT_WILL, Note::Watching(..) => IT_WILL_NOT))
             .within(horizon)
             .otherwise(IT_WILL_NOT),
     ]
+}
+
+/// Whether an expiry wakes a waiter in this step, and that waiter alone is about to take the lock or to set a watch.
+fn expiry_wakes_one(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
+    let is_woken = |id: NodeId| sent(records).any(|(to, message)| to == id && matches!(message, Message::Event(_)));
+    let is_watching = |id: NodeId| watches(world).iter().any(|(waiter, _)| waiter.owner.worker == id);
+    let mut active = workers(world, Worker::waits).filter(|id| talks(world, *id, Locks::SERVICE) && !is_watching(*id));
+    jobs_are_manual(world)
+        && noted(records, |_, note| matches!(note, Note::Expired(_, 1)))
+        && active.next().is_some_and(is_woken)
+        && active.next().is_none()
 }

@@ -2,7 +2,7 @@
 
 use super::{
     B1, B2, B3, Card, Script, bank_facts, collector, has_b3, is_b2_behind, is_settled, last_entry, lists_receipt,
-    order, pay, payment, set_b2_back, sort, sorts_by, table_row,
+    loses_nothing, order, pay, payment, set_b2_back, sort, sorts_by, table_row,
 };
 use crate::ClocksLesson as This;
 use crate::properties::{has_collected, written};
@@ -92,7 +92,10 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
     vec![
         Question::<Clocks>::new("sum-by-time")
             .asked_when(|world, records| {
-                is_payment(world, records) && is_b2_behind(world) && sorts_by(world, Order::Clock)
+                is_payment(world, records)
+                    && is_b2_behind(world)
+                    && sorts_by(world, Order::Clock)
+                    && loses_nothing(world)
             })
             .options(options)
             .answer(total_answer)
@@ -100,7 +103,10 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .otherwise(EXACT),
         Question::<Clocks>::new("sum-by-hybrid")
             .asked_when(|world, records| {
-                is_payment(world, records) && is_b2_behind(world) && sorts_by(world, Order::Hybrid)
+                is_payment(world, records)
+                    && is_b2_behind(world)
+                    && sorts_by(world, Order::Hybrid)
+                    && loses_nothing(world)
             })
             .options(options)
             .answer(total_answer)

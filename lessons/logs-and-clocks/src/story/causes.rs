@@ -2,7 +2,8 @@
 
 use super::{
     B1, B2, B3, BEHIND_US, Card, Script, bank_facts, check, first_entry, has_b3, is_b2_behind, is_settled, knows,
-    last_entry, lists_receipt, offset_us, order, pay, payment, pays, set_b2_back, sort, sorts_by, vector_question,
+    last_entry, lists_receipt, loses_nothing, offset_us, order, pay, payment, pays, set_b2_back, sort, sorts_by,
+    vector_question,
 };
 use crate::ClocksLesson as This;
 use crate::properties::{has_collected, written};
@@ -84,7 +85,9 @@ const FURTHER_UP: usize = 1;
 fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
     vec![
         Question::<Clocks>::new("first-line")
-            .asked_when(|world, records| sorts_by(world, Order::Clock) && pays_into_the_past(world, records))
+            .asked_when(|world, records| {
+                sorts_by(world, Order::Clock) && pays_into_the_past(world, records) && loses_nothing(world)
+            })
             .options(|_| vec![Text::new("the payment", "付款"), Text::new("the receipt", "收款")])
             .answer(first_line)
             .within(Micros::from_s(5))
@@ -93,7 +96,7 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .asked_when(|world, records| {
                 let entry = written(world, records);
                 let checks = entry.is_some_and(|entry| entry.event == Event::Checked);
-                checks && sorts_by(world, Order::Lamport)
+                checks && sorts_by(world, Order::Lamport) && loses_nothing(world)
             })
             .options(|_| vec![Text::new("at the end", "在末尾"), Text::new("further up", "在更靠前的地方")])
             .answer(where_listed)

@@ -1,6 +1,8 @@
 //! A hybrid clock follows a payer's clock that is a little ahead, and refuses one that is far ahead.
 
-use super::{B1, B2, Card, Script, is_settled, last_entry, lists_receipt, offset_us, order, pay, payment};
+use super::{
+    B1, B2, Card, Script, is_settled, last_entry, lists_receipt, loses_nothing, offset_us, order, pay, payment,
+};
 use crate::ClocksLesson as This;
 use crate::properties::{ahead_us, written};
 use crate::protocol::{Clocks, Event, Message, Note, Standing};
@@ -66,13 +68,15 @@ const ABSURD_US: i64 = 60_000_000;
 fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
     vec![
         Question::<Clocks>::new("which-time")
-            .asked_when(|world, records| (WORTH_ASKING_US..ABSURD_US).contains(&payment_ahead_us(world, records)))
+            .asked_when(|world, records| {
+                (WORTH_ASKING_US..ABSURD_US).contains(&payment_ahead_us(world, records)) && loses_nothing(world)
+            })
             .options(options)
             .answer(adopted_time)
             .within(Micros::from_s(5))
             .otherwise(OWN_TIME),
         Question::<Clocks>::new("an-hour-ahead")
-            .asked_when(|world, records| payment_ahead_us(world, records) >= ABSURD_US)
+            .asked_when(|world, records| payment_ahead_us(world, records) >= ABSURD_US && loses_nothing(world))
             .options(options)
             .answer(adopted_time)
             .within(Micros::from_s(5))

@@ -1,8 +1,8 @@
 //! Lamport and vector clocks, one rule at a time.
 
 use super::{
-    B1, B2, B3, Card, Script, check, collector, first_entry, has_b3, is_settled, knows, last_entry, pay, payment, pays,
-    sort, sorts_by, table_row, vector_question,
+    B1, B2, B3, Card, Script, check, collector, first_entry, has_b3, is_settled, knows, last_entry, loses_nothing, pay,
+    payment, pays, sort, sorts_by, table_row, vector_question,
 };
 use crate::ClocksLesson as This;
 use crate::properties::written;
@@ -94,7 +94,7 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .asked_when(|world, records| {
                 let times = [B1, B2].map(|bank| clocks(world, bank).time);
                 let event = written(world, records).map(|entry| entry.event);
-                event == Some(Event::Paid { to: B2 }) && times == [2, 0]
+                event == Some(Event::Paid { to: B2 }) && times == [2, 0] && loses_nothing(world)
             })
             .options(|_| ["1", "2", "3"].map(|it| Text::new(it, it)).into())
             .answer(next_number)

@@ -61,8 +61,11 @@ fn duration(world: &World<MapReduce>, lang: Lang) -> String {
     }
 }
 
-const DURATIONS: &[Text] =
-    &[Text::new("less than 3 s", "不到 3 秒"), Text::new("3 to 10 s", "3 到 10 秒"), Text::new("longer", "更久")];
+const DURATIONS: &[Text] = &[
+    Text::new("less than 3 s", "不到 3 秒"),
+    Text::new("3 to 10 s", "3 到 10 秒"),
+    Text::new("more than 10 s, if it ends at all", "超过 10 秒，或者不会结束"),
+];
 const UNDER_3_S: usize = 0;
 const UP_TO_10_S: usize = 1;
 const LONGER: usize = 2;

@@ -61,7 +61,7 @@ const INPUT_WORDS: u32 = 8;
 const COUNTS: &[Text] = &[
     Text::new("8", "8"),
     Text::new("more than 8", "大于 8"),
-    Text::new("the job will not end in time", "作业不会及时结束"),
+    Text::new("the job will not end within 8 s", "作业不会在 8 秒内结束"),
 ];
 const COUNTED_ONCE: usize = 0;
 const OVERCOUNTED: usize = 1;
@@ -70,7 +70,7 @@ const JOB_UNFINISHED: usize = 2;
 const LINES: &[Text] = &[
     Text::new("two", "两行"),
     Text::new("another number", "其他行数"),
-    Text::new("W3 will not finish in time", "W3 不会及时完成"),
+    Text::new("W3 will not finish within 3 s", "W3 不会在 3 秒内完成"),
 ];
 const TWO_LINES: usize = 0;
 const OTHER_LENGTH: usize = 1;

@@ -86,7 +86,7 @@ const COPIES_OPTIONS: &[Text] = &[
     Text::new("one", "一个"),
     Text::new("two", "两个"),
     Text::new("three", "三个"),
-    Text::new("it will not be confirmed in time", "不会及时得到确认"),
+    Text::new("no confirmation within three seconds", "三秒内得不到确认"),
 ];
 
 /// The index of the last of the `COPIES_OPTIONS`.

@@ -87,7 +87,7 @@ fn is_leaking(world: &World<Monitoring>) -> bool {
 // The options of "how-soon".
 const AT_ONCE: usize = 0;
 const AFTER_SECONDS: usize = 1;
-const AFTER_AN_HOUR: usize = 2;
+const LATER_OR_NEVER: usize = 2;
 
 // The options of "which-alert".
 const NO_ALERT: usize = 0;
@@ -97,17 +97,17 @@ const SLOW_ALERT: usize = 2;
 fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
     vec![
         Question::<Monitoring>::new("how-soon")
-            .asked_when(|_, records| inputs(records).any(|input| matches!(input, Input::Partition(_))))
+            .asked_when(begins_first_outage)
             .options(|_| {
                 vec![
                     Text::new("at once", "立刻"),
                     Text::new("after one to four seconds", "一到四秒之后"),
-                    Text::new("after an hour, which is 12 seconds here", "一小时之后，在这里是 12 秒"),
+                    Text::new("later, or never", "更晚，或者不会发出"),
                 ]
             })
             .answer(how_soon)
             .within(Micros::from_s(15))
-            .otherwise(AFTER_AN_HOUR),
+            .otherwise(LATER_OR_NEVER),
         Question::<Monitoring>::new("which-alert")
             .asked_when(|_, records| {
                 inputs(records).any(|input| matches!(input, Input::Node(_, NodeFault::Lie(lie)) if lie.0 > 0))
@@ -131,15 +131,23 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
     ]
 }
 
-/// The option for how long users had been affected when the first alert fired, derived from the number of failed
+/// The option for how long users had been affected when the fast alert fired, derived from the number of failed
 /// requests.
 fn how_soon(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Option<usize> {
-    let fires = |note: &Note| matches!(note, Note::Fires { .. }).then_some(());
+    let fires = |note: &Note| matches!(note, Note::Fires { alert: Alert::FastBurn }).then_some(());
     told(records, |_, note| fires(note))?;
     let suffered = Micros(users(world)?.failed * world.protocol().ask_every.0);
     Some(match suffered {
         short if short < Micros::from_s(1) => AT_ONCE,
         some if some < Micros::from_s(4) => AFTER_SECONDS,
-        _ => AFTER_AN_HOUR,
+        _ => LATER_OR_NEVER,
     })
+}
+
+/// Whether a partition cuts the users off from every server. Earlier failures would mislead [`how_soon`].
+fn begins_first_outage(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> bool {
+    let monitoring = world.protocol();
+    inputs(records).any(|input| matches!(input, Input::Partition(_)))
+        && monitoring.server_ids().all(|id| world.network().cut(monitoring.users(), id).is_some())
+        && users(world).is_some_and(|users| users.failed == 0)
 }

@@ -77,15 +77,19 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
                 vec![
                     Text::new("within ten seconds", "十秒之内"),
                     Text::new("in ten to thirty seconds", "十到三十秒之后"),
-                    Text::new("later", "更晚"),
+                    Text::new("later, or never", "更晚，或者永远不会"),
                 ]
             })
             .answer(when_full)
             .within(Micros::from_s(40))
             .otherwise(FULL_LATER),
         Question::<Monitoring>::new("next-warning")
-            .asked_when(|_, records| inputs(records).any(|input| matches!(input, Input::Request(..))))
-            .options(|_| vec![Text::new("within ten seconds", "十秒之内"), Text::new("later", "更晚")])
+            .asked_when(|world, records| {
+                inputs(records).any(|input| *input == ask(world.protocol().operator(), &Ask::CleanUp))
+            })
+            .options(|_| {
+                vec![Text::new("within ten seconds", "十秒之内"), Text::new("later, or never", "更晚，或者永远不会")]
+            })
             .answer(|_, records| {
                 told(records, |_, note| {
                     matches!(note, Note::Fires { alert: Alert::FullSoon { .. } }).then_some(WARNS_SOON)

@@ -2,7 +2,7 @@
 
 use super::{Card, S1, Script, at_monitor, at_users, heal, is_all_well, known_alert, knows, pin_operator};
 use crate::MonitoringLesson as This;
-use crate::parts::{all_answer, is_alarmed, is_woken, target, users};
+use crate::parts::{all_answer, is_about_failures, is_alarmed, is_woken, target, users};
 use crate::protocol::{Alert, MISSED, Message, Monitoring, Note, SCRAPE_EVERY, Variant};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Record, What, World};
@@ -127,7 +127,7 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
         Question::<Monitoring>::new("who-notices")
             .asked_when(|world, records| {
                 let users_id = world.protocol().users();
-                inputs(records).any(|input| matches!(input, Input::Cut(from, _) if *from == users_id))
+                inputs(records).any(|input| matches!(input, Input::Cut(from, to) if *from == users_id && to.0 < world.protocol().servers))
             })
             .options(|_| {
                 vec![
@@ -147,7 +147,7 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
             .options(|_| {
                 vec![
                     Text::new("It ends.", "它会解除。"),
-                    Text::new("It goes on, and another one comes.", "它会持续，并且又来一个告警。"),
+                    Text::new("It goes on.", "它会持续。"),
                 ]
             })
             .answer(alert_without_data)
@@ -167,7 +167,7 @@ fn first_alert(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Opt
 
 /// Whether the alert about failures ends or goes on, once the monitor gets no more samples from the users.
 fn alert_without_data(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Option<usize> {
-    let ends = noted(records, |_, note| matches!(note, Note::Resolved { .. }));
+    let ends = noted(records, |_, note| matches!(note, Note::Resolved { alert } if is_about_failures(*alert)));
     let missed_scrapes = target(world, world.protocol().users()).map_or(0, |target| target.missed);
     match ends {
         true => Some(ALERT_ENDS),

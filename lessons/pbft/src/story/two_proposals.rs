@@ -1,7 +1,9 @@
 //! The story of a lying primary: R1 proposes B to one backup and A to the others. No request gets enough commits, and
 //! the view change carries over the one that was prepared.
 
-use super::{Card, NEITHER, REQUESTS, Script, has_changed_view, honest_replicas, make_r1_lie, next_proposal, send};
+use super::{
+    BOTH_OR_NEITHER, Card, PROPOSALS, Script, has_changed_view, honest_replicas, make_r1_lie, next_proposal, send,
+};
 use crate::PbftLesson as This;
 use crate::protocol::lies::TWO_PROPOSALS;
 use crate::protocol::{CLIENT, Message, Note, Pbft, Value};
@@ -90,10 +92,10 @@ fn questions(_: &Params) -> Vec<Prediction<Pbft>> {
             .otherwise(NO),
         Question::<Pbft>::new("proposes")
             .asked_when(has_given_up)
-            .options(|_| REQUESTS.to_vec())
+            .options(|_| PROPOSALS.to_vec())
             .answer(next_proposal)
             .within(Micros::from_s(5))
-            .otherwise(NEITHER),
+            .otherwise(BOTH_OR_NEITHER),
     ]
 }
 

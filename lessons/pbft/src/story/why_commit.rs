@@ -1,7 +1,10 @@
 //! The story of why PBFT has a commit phase. Nobody lies, but only R3 becomes prepared for A, and the next view chooses
 //! B. Had R3 executed as soon as it was prepared, the replicas would disagree.
 
-use super::{Card, NEITHER, REQUESTS, Script, has_changed_view, honest_replicas, next_proposal, option_for, send};
+use super::{
+    BOTH_OR_NEITHER, Card, NEITHER, PROPOSALS, REQUESTS, Script, has_changed_view, honest_replicas, next_proposal,
+    option_for, send,
+};
 use crate::PbftLesson as This;
 use crate::protocol::{Message, Note, Pbft};
 use crate::replicas::{R1, R2, R3, R4, Step, executed, executions, replica};
@@ -54,10 +57,10 @@ fn questions(_: &Params) -> Vec<Prediction<Pbft>> {
     vec![
         Question::<Pbft>::new("next")
             .asked_when(|world, _| replica(world, R3).is_prepared() && world.network().cut(R1, R4).is_none())
-            .options(|_| REQUESTS.to_vec())
+            .options(|_| PROPOSALS.to_vec())
             .answer(next_proposal)
             .within(Micros::from_s(5))
-            .otherwise(NEITHER),
+            .otherwise(BOTH_OR_NEITHER),
         Question::<Pbft>::new("lonely")
             .asked_when(on_note!(Note::Proposed(1.., _)))
             .options(|_| REQUESTS.to_vec())

@@ -68,20 +68,24 @@ fn is_apart(world: &World<Quorums>) -> bool {
 const ONE_VALUE: usize = 0;
 const TWO_VALUES: usize = 1;
 
+/// A client gives up after twice the request timeout, which is five seconds at most.
+const LONGEST_WRITE: Micros = Micros::from_s(11);
+
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
-    let counts = |_: &World<Quorums>| ["1", "2", "3"].map(|count| Text::new(count, count)).into();
+    let counts =
+        |_: &World<Quorums>| vec![Text::new("1", "1"), Text::new("2", "2"), Text::new("3 or more", "3 个或更多")];
     vec![
         Question::<Quorums>::new("how-many")
             .asked_when(|world, records| siblings(world) > 0 && values_seen(world, records) == Some(0))
             .options(counts)
             .answer(values_left_option)
-            .within(Micros::from_s(2))
+            .within(LONGEST_WRITE)
             .otherwise(ONE_VALUE),
         Question::<Quorums>::new("how-many-left")
             .asked_when(|world, records| siblings(world) > 1 && values_seen(world, records) == Some(siblings(world)))
             .options(counts)
             .answer(values_left_option)
-            .within(Micros::from_s(2))
+            .within(LONGEST_WRITE)
             .otherwise(TWO_VALUES),
         unknown_outcome_question(),
     ]
@@ -96,9 +100,9 @@ fn values_seen(world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<us
     Some(all.iter().filter(|one| context.covers(one.dot)).count())
 }
 
-/// The option for the number of values that are left when a write is answered.
+/// The option for the number of values that are left when a write ends. A write that fails is not undone.
 fn values_left_option(world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<usize> {
-    let is_done = noted(records, |_, note| *note == Note::PutDone);
+    let is_done = noted(records, |_, note| matches!(note, Note::PutDone | Note::GaveUp));
     is_done.then(|| siblings(world).clamp(1, 3) - 1)
 }
 

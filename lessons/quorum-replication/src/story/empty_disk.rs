@@ -8,7 +8,7 @@ use crate::QuorumReplicationLesson as This;
 use crate::properties::{are_equal, found};
 use crate::protocol::{Command, Message, Note, Quorums, Request};
 use engine::i18n::Text;
-use engine::sim::{Input, Micros, NodeFault, World};
+use engine::sim::{Input, Micros, NodeFault, NodeId, World};
 use kit::session::{Params, Prediction};
 use kit::{Question, ask, is_down, noted, on_note, track};
 
@@ -63,20 +63,23 @@ const NO_ANSWER: usize = 2;
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
     vec![
         Question::<Quorums>::new("when-ready")
-            .asked_when(|world, records| is_empty(world) && noted(records, |_, note| *note == Note::Empty))
+            .asked_when(|world, records| {
+                is_empty(world) && is_down(world, S1) && noted(records, |id, note| id == S2 && *note == Note::Empty)
+            })
             .options(|_| {
                 vec![
                     Text::new("once it has heard from S3", "收到 S3 的答复之后"),
                     Text::new("only when S1 is back as well", "S1 也恢复之后才行"),
                 ]
             })
-            .answer(|_, records| noted(records, |_, note| *note == Note::Joined).then_some(AFTER_S3))
+            .answer(|_, records| noted(records, |id, note| id == S2 && *note == Note::Joined).then_some(AFTER_S3))
             .within(Micros::from_s(2))
             .otherwise(AFTER_S1_TOO),
         Question::<Quorums>::new("empty-answers")
             .asked_when(|world, records| {
                 let asked = asked(records);
-                is_empty(world) && asked.is_some_and(|(_, command, _)| command == Command::Get)
+                is_empty(world)
+                    && asked.is_some_and(|(to, command, _)| command == Command::Get && is_third_server(world, to))
             })
             .options(|_| {
                 vec![
@@ -98,4 +101,10 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
 fn is_empty(world: &World<Quorums>) -> bool {
     let slot = world.slot(S2);
     slot.is_some_and(|slot| !slot.disk.missing.is_empty())
+}
+
+/// Whether this server runs and has a value, while the other one of S1 and S3 is down.
+fn is_third_server(world: &World<Quorums>, id: NodeId) -> bool {
+    let has_value = world.slot(id).is_some_and(|slot| slot.disk.register.values().next().is_some());
+    has_value && matches!((id, is_down(world, S1), is_down(world, S3)), (S1, false, true) | (S3, true, false))
 }

@@ -1,8 +1,8 @@
 //! A server misses a write, and a read there still finds it, because the two quorums overlap.
 
 use super::{
-    Card, FIRST_CLIENT, S1, S2, S3, Script, WILL, WILL_NOT, answer, asked, asks, homes, listed, read_quorum, request,
-    write_quorum, yes_or_no,
+    Card, FIRST_CLIENT, S1, S2, S3, Script, WILL_NOT, answer, asked, asks, hears_written, homes, listed, read_quorum,
+    request, write_quorum, yes_or_no,
 };
 use crate::QuorumReplicationLesson as This;
 use crate::properties::found;
@@ -74,30 +74,30 @@ fn is_cut(world: &World<Quorums>) -> bool {
 
 // The options of "stale-copy".
 const NEWEST_VALUE: usize = 0;
-const OWN_COPY: usize = 1;
+const OLDER_OR_NONE: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
     vec![
         Question::<Quorums>::new("one-missing")
-            .asked_when(|world, records| is_cut(world) && writes(records))
+            .asked_when(|world, records| is_cut(world) && noted(records, |_, note| matches!(note, Note::Took { .. })))
             .options(yes_or_no)
-            .answer(|_, records| {
-                let ends = |wanted: Note| noted(records, |_, note| *note == wanted);
-                ends(Note::PutDone).then_some(WILL).or(ends(Note::TimedOut).then_some(WILL_NOT))
-            })
+            .answer(hears_written)
             .within(Micros::from_s(2))
             .otherwise(WILL_NOT),
         Question::<Quorums>::new("stale-copy")
             .asked_when(is_asked_behind)
             .options(|_| {
-                vec![Text::new("the newest value", "最新的值"), Text::new("what this server has", "这台服务器上的内容")]
+                vec![
+                    Text::new("the newest value", "最新的值"),
+                    Text::new("an older copy, or no answer", "较旧的副本，或者没有答复"),
+                ]
             })
             .answer(|world, records| {
                 let register = found(records).next()?;
-                Some(if register.vector != latest(world).vector { OWN_COPY } else { NEWEST_VALUE })
+                Some(if register.vector != latest(world).vector { OLDER_OR_NONE } else { NEWEST_VALUE })
             })
             .within(Micros::from_s(2))
-            .otherwise(OWN_COPY),
+            .otherwise(OLDER_OR_NONE),
     ]
 }
 

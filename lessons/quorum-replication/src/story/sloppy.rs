@@ -1,8 +1,8 @@
 //! A spare stands in for servers that are cut off, and hands the write over when they are back.
 
 use super::{
-    Card, FIRST_CLIENT, S1, S2, S3, Script, WILL, WILL_NOT, asks, homes, is_settled, one_message, write_quorum,
-    yes_or_no,
+    Card, FIRST_CLIENT, S1, S2, S3, Script, WILL_NOT, asks, hears_written, homes, is_settled, one_message,
+    write_quorum, yes_or_no,
 };
 use crate::QuorumReplicationLesson as This;
 use crate::protocol::{Command, Message, Note, Quorums};
@@ -86,7 +86,7 @@ fn has_handed_over(world: &World<Quorums>) -> bool {
 
 // The options of "who-tells-them".
 const AFTER_A_WHILE: usize = 0;
-const WITH_NEXT_WRITE: usize = 1;
+const NOT_YET: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
     vec![
@@ -96,7 +96,7 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
                 takes && is_cut_off(world)
             })
             .options(yes_or_no)
-            .answer(|_, records| noted(records, |_, note| *note == Note::PutDone).then_some(WILL))
+            .answer(hears_written)
             .within(Micros::from_s(2))
             .otherwise(WILL_NOT),
         Question::<Quorums>::new("who-tells-them")
@@ -107,11 +107,11 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
             .options(|_| {
                 vec![
                     Text::new("yes, after a while", "会，过一会儿"),
-                    Text::new("no, only with the next write", "不会，要等下一次写入"),
+                    Text::new("no, or not fully within three seconds", "不会，或者三秒内完成不了"),
                 ]
             })
             .answer(|world, _| has_handed_over(world).then_some(AFTER_A_WHILE))
             .within(Micros::from_s(3))
-            .otherwise(WITH_NEXT_WRITE),
+            .otherwise(NOT_YET),
     ]
 }

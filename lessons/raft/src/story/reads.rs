@@ -23,7 +23,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{self, Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, ask, everybody_runs, given, track};
+use kit::{Question, ask, everybody_runs, given, noted, track};
 
 pub const SCRIPT: Script = Script::new(
     "reads",
@@ -81,16 +81,16 @@ const NO_ANSWER: usize = 0;
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
         Question::<Raft>::new("first-read")
-            .asked_when(|world, _| asked(world, C1) == 2 && leads(world, S1))
+            .asked_when(|world, records| asked(world, C1) == 2 && leads(world, S1) && c1_begins_read(records))
             .options(|_| {
                 vec![
                     Text::new("it answers at once", "立即答复"),
-                    Text::new("it first asks the other servers", "先询问其他服务器"),
+                    Text::new("it does not answer without asking the others", "不询问其他服务器就不答复"),
                 ]
             })
-            .answer(|world, _| rounds_waited(world).map(|_| ASKS_OTHERS))
-            .within(Micros::from_ms(50))
-            .otherwise(ANSWERS_AT_ONCE),
+            .answer(how_s1_reads)
+            .within(Micros::from_s(1))
+            .otherwise(ASKS_OTHERS),
         Question::<Raft>::new("lonely-read")
             .asked_when(|world, _| asked(world, C1) == 3 && leads(world, S1) && leads(world, S2))
             .options(|_| vec![Text::new("nothing", "不答复"), Text::new("x = 1", "x = 1"), Text::new("x = 2", "x = 2")])
@@ -98,6 +98,16 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
             .within(Micros::from_ms(300))
             .otherwise(NO_ANSWER),
     ]
+}
+
+fn c1_begins_read(records: &[Record<Raft>]) -> bool {
+    records.iter().any(|it| matches!(it.what, What::Invoked { node: C1, request, .. } if request == READ))
+}
+
+/// Decides "first-read". A read through the log leaves it open, and so counts as asking the others.
+fn how_s1_reads(world: &World<Raft>, records: &[Record<Raft>]) -> Option<usize> {
+    let has_answered = noted(records, |id, note| id == S1 && matches!(note, Note::ReadAnswered { client: C1, .. }));
+    if has_answered { Some(ANSWERS_AT_ONCE) } else { rounds_waited(world).map(|_| ASKS_OTHERS) }
 }
 
 fn request_of_c1(seen: &Seen<'_, Raft>) -> Option<Subject> {

@@ -156,39 +156,52 @@ fn replied(records: &[Record<Retry>]) -> Option<Option<&Reply>> {
 const CHARGED: usize = 0;
 const NOT_CHARGED: usize = 1;
 
+/// The longest that the settings let a client wait.
+const DEADLINE_MAX: Micros = Micros::from_s(120);
+
 /// Decides by what comes first: a charge, or the end of the request.
-fn charged_or_over(_: &World<Retry>, records: &[Record<Retry>]) -> Option<usize> {
-    let charged = noted(records, |_, note| matches!(note, Note::Charged { .. }));
-    let over = replied(records).map(|_| NOT_CHARGED);
-    charged.then_some(CHARGED).or(over)
+fn charged_or_over(world: &World<Retry>, records: &[Record<Retry>]) -> Option<usize> {
+    // The payment in question stays the client's oldest request until it is answered.
+    let oldest = first_client(world)?.ops.first().map_or(u64::MAX, |op| op.sequence);
+    let is_charge =
+        |note: &Note| matches!(note, Note::Charged { id, .. } if id.client == FIRST_CLIENT && id.sequence == oldest);
+    if noted(records, |_, note| is_charge(note)) {
+        return Some(CHARGED);
+    }
+    answers(records).any(|(client, sequence, _)| client == FIRST_CLIENT && sequence < oldest).then_some(NOT_CHARGED)
+}
+
+/// The number of attempts so far, if this link loses a message while the client waits for just one payment.
+fn lost_attempt(world: &World<Retry>, records: &[Record<Retry>], link: (NodeId, NodeId)) -> Option<u32> {
+    let [op] = &first_client(world)?.ops[..] else { return None };
+    (matches!(op.request, Request::Pay { .. }) && lost(records, |from, to| (from, to) == link)).then_some(op.attempts)
 }
 
 fn after_lost_request() -> Prediction<Retry> {
     Question::<Retry>::new("after-lost-request")
-        .asked_when(call_lost)
+        .asked_when(|world, records| lost_attempt(world, records, (FIRST_CLIENT, SERVICE)) == Some(1))
         .options(|_| {
             vec![
-                Text::new("the customer is charged, once", "客户会被扣款，一次"),
-                Text::new("nothing is ever charged", "永远不会扣款"),
+                Text::new("the customer is still charged", "客户仍会被扣款"),
+                Text::new("no charge while the client waits", "客户端等待期间不会扣款"),
             ]
         })
         .answer(charged_or_over)
-        .within(Micros::from_s(10))
+        .within(DEADLINE_MAX)
         .otherwise(NOT_CHARGED)
 }
 
 fn after_lost_reply() -> Prediction<Retry> {
     Question::<Retry>::new("after-lost-reply")
-        // A lost reply to the backup does not count.
-        .asked_when(|_, records| lost(records, |from, to| from == SERVICE && to >= FIRST_CLIENT))
+        .asked_when(|world, records| lost_attempt(world, records, (SERVICE, FIRST_CLIENT)).is_some())
         .options(|_| {
             vec![
                 Text::new("the customer is charged again", "客户会被再次扣款"),
-                Text::new("no second charge", "不会再次扣款"),
+                Text::new("no second charge while the client waits", "客户端等待期间不会再次扣款"),
             ]
         })
         .answer(charged_or_over)
-        .within(Micros::from_s(10))
+        .within(DEADLINE_MAX)
         .otherwise(NOT_CHARGED)
 }
 

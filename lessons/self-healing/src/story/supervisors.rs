@@ -108,10 +108,10 @@ fn exit(world: &System) -> Option<Input> {
 }
 
 // The options of "gives-up".
-const RESTARTS_W1: usize = 0;
+const GOES_ON: usize = 0;
 const GIVES_UP: usize = 1;
 // The options of "who-restarts".
-const ONLY_W1: usize = 0;
+const AT_MOST_W1: usize = 0;
 const WORKERS_OF_S1: usize = 1;
 const ALL_WORKERS: usize = 2;
 
@@ -119,36 +119,36 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
     vec![
         Question::<Healing>::new("gives-up")
             .asked_when(|world, records| has_restarted(world, records) == Some(true))
-            .options(|_| vec![Text::new("S1 restarts W1", "S1 重启 W1"), Text::new("S1 gives up", "S1 放弃")])
+            .options(|_| vec![Text::new("S1 does not give up", "S1 不放弃"), Text::new("S1 gives up", "S1 放弃")])
             .answer(|_, records| {
-                told(records, |_, note| match note {
-                    Note::Starts(FIRST) => Some(RESTARTS_W1),
-                    Note::GivesUp => Some(GIVES_UP),
+                told(records, |node, note| match note {
+                    Note::Starts(FIRST) => Some(GOES_ON),
+                    Note::GivesUp if node == S1 => Some(GIVES_UP),
                     _ => None,
                 })
             })
             .within(Micros::from_s(30))
-            .otherwise(RESTARTS_W1),
+            .otherwise(GOES_ON),
         Question::<Healing>::new("who-restarts")
             .asked_when(|world, records| {
                 has_restarted(world, records) == Some(false) && strategy(world) == Strategy::RestForOne
             })
             .options(|_| {
                 vec![
-                    Text::new("only W1", "只有 W1"),
+                    Text::new("W1 at most", "至多只有 W1"),
                     Text::new("W1, W2 and W3", "W1、W2 和 W3"),
                     Text::new("all four workers", "全部四个工作进程"),
                 ]
             })
             .answer(|_, records| {
                 told(records, |node, note| match note {
-                    Note::Starts(FIRST) => Some(ONLY_W1),
+                    Note::Starts(FIRST) => Some(AT_MOST_W1),
                     Note::Kills(..) => Some(if node == S1 { WORKERS_OF_S1 } else { ALL_WORKERS }),
                     _ => None,
                 })
             })
             .within(Micros::from_s(30))
-            .otherwise(ONLY_W1),
+            .otherwise(AT_MOST_W1),
     ]
 }
 

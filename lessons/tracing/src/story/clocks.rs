@@ -2,14 +2,14 @@
 //!
 //! Nodes are called by their letters on the stage: F(ront), O(rders), S(tock), D(atabase), W(orker) and C(ollector).
 
-use super::{Card, Script, delay_then_order, ended_span, order, span_bar, wait_bar};
+use super::{Card, Script, delay_then_order, ended_span, is_ordered, order, span_bar, wait_bar};
 use crate::TracingLesson as This;
 use crate::parts::{adjusts, call_of, end_us, known_slowest, offset_us, placed_spans, service, shown, wishes};
-use crate::protocol::{COLLECTOR, FRONT, Kind, Note, ORDERS, Request, STOCK, Span, Stage, Tracing};
+use crate::protocol::{COLLECTOR, FRONT, Kind, Note, ORDERS, Request, STOCK, Span, Stage, Tracing, Variant};
 use crate::view::tree::{HEADLINE, REMARK, at_duration, at_true_start};
 use crate::words::time;
 use engine::i18n::{Lang, Text, say};
-use engine::sim::{Input, Micros, NodeFault, NodeId, Record, Target, World};
+use engine::sim::{Input, Micros, NodeFault, Record, World};
 use kit::session::{Params, Prediction};
 use kit::{Question, ask, given, inputs, notes, track};
 
@@ -93,11 +93,7 @@ fn adjust(world: &World<Tracing>) -> Option<Input> {
 
 /// Sets the clock of F back while F is at work.
 fn set_back_front_clock(world: &World<Tracing>) -> Option<Input> {
-    let is_busy = service(world, FRONT).is_some_and(|front| {
-        let mut tasks = front.tasks.iter();
-        tasks.any(|task| matches!(task.stage, Stage::Calling(_)))
-    });
-    match (offset_us(world, FRONT), is_busy) {
+    match (offset_us(world, FRONT), is_front_waiting(world)) {
         (0, true) => Some(Input::node(FRONT, NodeFault::Skew(-JUMP_US))),
         (0, false) => order(world),
         _ => None,
@@ -115,30 +111,38 @@ fn has_jumped(world: &World<Tracing>) -> bool {
 }
 
 // The options of "where-is-s".
-const IN_PLACE: usize = 0;
+const NOT_BEFORE_CALL: usize = 0;
 const BEFORE_CALL: usize = 1;
 
 // The options of "how-long-f".
 const TRUE_LENGTH: usize = 0;
-const TOO_SHORT: usize = 1;
+const WRONG_LENGTH: usize = 1;
 
 fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
     vec![
         Question::<Tracing>::new("where-is-s")
-            .asked_when(|_, records| is_clock_set(records, STOCK))
+            .asked_when(|world, records| {
+                is_ordered(world, records) && offset_us(world, STOCK) == -BEHIND_US && !adjusts(world)
+            })
             .options(|_| {
                 vec![
-                    Text::new("where it belongs", "在应有的位置"),
+                    Text::new("not before the call", "不会早于调用"),
                     Text::new("further left, before the call", "偏左，在调用开始之前"),
                 ]
             })
             .answer(where_is_s)
             .within(Micros::from_s(5))
-            .otherwise(IN_PLACE),
+            .otherwise(NOT_BEFORE_CALL),
         Question::<Tracing>::new("how-long-f")
-            .asked_when(|_, records| is_clock_set(records, FRONT))
+            .asked_when(|world, records| {
+                inputs(records).any(|input| *input == Input::node(FRONT, NodeFault::Skew(-JUMP_US)))
+                    && is_front_waiting(world)
+            })
             .options(|_| {
-                vec![Text::new("as long as it really was", "与实际一样长"), Text::new("a second too short", "少一秒")]
+                vec![
+                    Text::new("unaffected by the jump", "不受时钟跳变的影响"),
+                    Text::new("wrong because of the jump", "因时钟跳变而出错"),
+                ]
             })
             .answer(how_long_f)
             .within(Micros::from_s(5))
@@ -146,13 +150,9 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
     ]
 }
 
-/// Whether an input sets this node's clock.
-fn is_clock_set(records: &[Record<Tracing>], id: NodeId) -> bool {
-    let skews_node = |input: &Input| match input {
-        Input::Node(Target::Node(node), NodeFault::Skew(_)) => *node == id,
-        _ => false,
-    };
-    inputs(records).any(skews_node)
+/// Whether F waits for the answer to a call.
+fn is_front_waiting(world: &World<Tracing>) -> bool {
+    service(world, FRONT).is_some_and(|front| front.tasks.iter().any(|task| matches!(task.stage, Stage::Calling(_))))
 }
 
 /// Whether the span that S begins seems to be earlier than the call of O.
@@ -166,11 +166,12 @@ fn where_is_s(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usi
         Stage::Calling(call) if call.context.span == work.call => Some(call),
         _ => None,
     })?;
-    Some(if work.span.began_us < call.began_us { BEFORE_CALL } else { IN_PLACE })
+    Some(if work.span.began_us < call.began_us { BEFORE_CALL } else { NOT_BEFORE_CALL })
 }
 
-/// Whether the next span of F has a plausible duration. A negative one wraps around to a huge value.
-fn how_long_f(_: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usize> {
+/// Whether F's span loses the second. Its length does not tell, because only a span under a second wraps round.
+fn how_long_f(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usize> {
     let is_front = |span: &Span| span.service == FRONT && span.kind == Kind::Server;
-    ended_span(records, is_front).map(|span| if span.took > Micros::from_s(60) { TOO_SHORT } else { TRUE_LENGTH })
+    let uses_wall_clock = world.protocol().variants.has(Variant::WallDurations);
+    ended_span(records, is_front).map(|_| if uses_wall_clock { WRONG_LENGTH } else { TRUE_LENGTH })
 }

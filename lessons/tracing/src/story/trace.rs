@@ -2,7 +2,7 @@
 //!
 //! Nodes are called by their letters on the stage: F(ront), O(rders), S(tock), D(atabase), W(orker) and C(ollector).
 
-use super::{Card, LONG_DELAY, Script, delay_then_order, ended_span, order, span_bar, wait_bar};
+use super::{Card, LONG_DELAY, Script, delay_then_order, ended_span, is_ordered, order, span_bar, wait_bar};
 use crate::TracingLesson as This;
 use crate::parts::{headers, known_slowest, shown, waits_at_database, wishes};
 use crate::protocol::{
@@ -12,12 +12,12 @@ use crate::protocol::{
 use crate::view::tree::{HEADLINE, header};
 use crate::words::{name, part, time};
 use engine::i18n::{Lang, Text, say, text};
-use engine::sim::{Input, Latency, LinkChange, Micros, NodeId, Record, What, World};
+use engine::sim::{Input, Latency, Micros, NodeId, Record, What, World};
 use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, answers, ask, given, inputs, sent, track};
+use kit::{Question, answers, ask, given, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("trace", track!("Where did the time go?", "时间花在了哪里？", ["mode" = "follow"]), CARDS, questions)
@@ -132,14 +132,13 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
             .within(Micros::from_s(5))
             .otherwise(MUCH_LONGER),
         Question::<Tracing>::new("whose-span")
-            .asked_when(|_, records| {
-                let sets_delay = |input: &Input| matches!(input, Input::Link(_, LinkChange::Latency(_)));
-                inputs(records).any(sets_delay)
+            .asked_when(|world, records| {
+                is_ordered(world, records) && world.network().settings(ORDERS, DATABASE).latency == LONG_DELAY
             })
             .options(|_| {
                 vec![
                     Text::new("in the span of D", "在 D 的跨度中"),
-                    Text::new("only in the call, as O measures it", "只在 O 所测量的调用中"),
+                    Text::new("only in the time that callers wait", "只在调用方的等待时间中"),
                 ]
             })
             .answer(whose_span)

@@ -174,7 +174,7 @@ fn outputs(world: &World) -> Vec<Text> {
     vec![
         text!("{right}, which is right", "{right}，正确"),
         Text::new("a wrong value", "一个错误的值"),
-        Text::new("no value: the failure is noticed", "没有值：失败会被发现"),
+        Text::new("no value", "得不到值"),
     ]
 }
 

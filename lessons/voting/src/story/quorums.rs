@@ -6,7 +6,7 @@ use crate::protocol::{Request, Voting};
 use crate::quorum::plates::disk;
 use crate::quorum::{copies_down, copies_up, replied, somebody_is_down, waiting};
 use crate::{Mode, ModePicture, Record, VotingLesson as This, World};
-use engine::i18n::{Lang, Text, say, text};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, LinkTo, Micros, NodeFault, NodeId, What, sort_few};
 use kit::scene::{SceneSet, Subject};
 use kit::session::playground::Move::{Do, WaitMs};
@@ -187,7 +187,7 @@ fn questions(_: &Params) -> Vec<Prediction<Voting>> {
         replied(records).map(|reply| if passes(reply) { PASSES } else { DOES_NOT_PASS })
     };
     let returned = |world: &_, records: &_| match replied(records)? {
-        Reply::Value(version, _) => versions(world).iter().position(|(known, _)| *known == version),
+        Reply::Value(version, _) => Some(if is_newest(world, version) { NEWEST_VERSION } else { OLDER_OR_NONE }),
         _ => None,
     };
     vec![
@@ -202,7 +202,7 @@ fn questions(_: &Params) -> Vec<Prediction<Voting>> {
             .options(which_version)
             .answer(returned)
             .within(Micros::from_s(10))
-            .otherwise(OLDEST_VERSION),
+            .otherwise(OLDER_OR_NONE),
     ]
 }
 
@@ -217,12 +217,19 @@ fn whether_it_passes(_: &World) -> Vec<Text> {
     ]
 }
 
-/// The first option of [`which_version`].
-const OLDEST_VERSION: usize = 0;
+// The indexes of `which_version`.
+const OLDER_OR_NONE: usize = 0;
+const NEWEST_VERSION: usize = 1;
 
-fn which_version(world: &World) -> Vec<Text> {
-    let all = versions(world).into_iter();
-    all.map(|(version, value)| text!("version {version}, which is {value}", "版本 {version}，值为 {value}")).collect()
+fn which_version(_: &World) -> Vec<Text> {
+    vec![
+        Text::new("an older version, or nothing", "较旧的版本，或者没有结果"),
+        Text::new("the newest version", "最新的版本"),
+    ]
+}
+
+fn is_newest(world: &World, version: Version) -> bool {
+    world.slots().iter().all(|slot| slot.disk.quorum.version <= version)
 }
 
 const S1: NodeId = NodeId(0);
