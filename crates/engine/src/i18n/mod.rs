@@ -127,7 +127,7 @@ pub fn fill(template: &str, values: &[&str]) -> String {
     while let Some(at) = rest.find('{') {
         let (before, place) = rest.split_at(at);
         filled.push_str(before);
-        let number = place[1..].split('}').next().unwrap_or_default();
+        let number = place[1..].split_once('}').unwrap_or_default().0;
         match number.parse().ok().and_then(|n: usize| values.get(n)) {
             Some(value) => {
                 filled.push_str(value);
@@ -150,6 +150,7 @@ mod tests {
     #[test]
     fn fills_places_and_leaves_the_rest() {
         let check = |template, values: &[&str], expect| assert_eq!(fill(template, values), expect);
+        check("a {0", &["x"], "a {0");
         check("step {0} of {1}", &["3", "9"], "step 3 of 9");
         check("共 {1} 步，第 {0} 步", &["3", "9"], "共 9 步，第 3 步");
         check("{9} {x} {", &["3"], "{9} {x} {");
