@@ -30,7 +30,7 @@ pub struct Spot {
     pub to: Point,
     /// The width of a plate in CSS pixels; zero for dots.
     pub width_px: f64,
-    /// How many facts a plate has room for, at most three.
+    /// How many facts a plate has room for.
     pub rows: u8,
     /// Whether a fact has two lines, and larger letters.
     pub large: bool,
@@ -62,7 +62,7 @@ impl Spot {
         Self { width_px, ..self }
     }
 
-    /// Gives each box room for so many facts below the node's name, at most three.
+    /// Gives each box room for so many facts below the node's name.
     pub const fn box_rows(self, rows: u8) -> Self {
         Self { rows, ..self }
     }
