@@ -3,6 +3,9 @@
 //!
 //! The model wraps the engine's [`Counter`], and forwards the search's pruning hints (`helps`, `defers` and so on) to
 //! it.
+//!
+//! In a history, a `Call` names its operation in `f`, and has its answer in `end`. A [`Part`] is one operation as the
+//! search sees it.
 
 use super::datum::Datum;
 use super::edn::Wrong;
@@ -11,6 +14,9 @@ use super::operation::{History, counter_operation, history};
 use super::pair::Call;
 use crate::checks::linearizable::{Answer, Counter, Model, Operation, Part, counter};
 use crate::i18n::{Text, text};
+
+/// The output of a read of nil. Nothing has been added yet, so the wrapped counter holds 0.
+const NIL_OUTPUT: Option<i128> = Some(0);
 
 /// A [`Counter`], and whether it exists at first.
 #[derive(Clone, Debug)]
@@ -33,7 +39,7 @@ pub(super) fn is_read_as_nil(call: &Call) -> bool {
 /// Translates calls into this model's operations.
 pub(super) fn lazy_counter_history(calls: &mut [Call]) -> Result<History<LazyCounter>, Wrong> {
     history(calls, |call| match is_read_as_nil(call) {
-        true => Ok((Input::ReadNil, Some(Some(0)))),
+        true => Ok((Input::ReadNil, Some(NIL_OUTPUT))),
         false => counter_operation(call).map(|(input, output)| (Input::Plain(input), output)),
     })
 }
@@ -63,6 +69,7 @@ fn as_plain<T>(history: &[Part<'_, LazyCounter>], query: impl Fn(&[Part<'_, Coun
 
 impl Model for LazyCounter {
     type Input = Input;
+    /// The count for a read, and `None` for an add.
     type Output = Option<i128>;
     /// The count, and whether the counter exists.
     type State = (i128, bool);
@@ -88,7 +95,8 @@ impl Model for LazyCounter {
         self.counter.helps(&input.plain(), count)
     }
 
-    /// A counter that is created later fits the same reads, and more reads of nil.
+    /// Whether an unanswered add may be postponed until a read needs it. That is as safe here as in the plain counter:
+    /// postponing only creates the counter later, which cannot invalidate a read of nil.
     fn defers(&self, input: &Input) -> bool {
         self.counter.defers(&input.plain())
     }
@@ -97,10 +105,12 @@ impl Model for LazyCounter {
         self.counter.serves(count, &input.plain(), &next.plain(), output)
     }
 
+    /// The indices of operations whose answers are impossible in any order.
     fn absurd(&self, history: &[Part<'_, Self>]) -> Vec<u32> {
         as_plain(history, |history| self.counter.absurd(history))
     }
 
+    /// The model with its pruning hints specialised to this history.
     fn fitted(&self, history: &[Part<'_, Self>]) -> Self {
         let counter = as_plain(history, |history| self.counter.fitted(history));
         Self { counter, ..*self }

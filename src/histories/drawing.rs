@@ -3,6 +3,9 @@
 //! The horizontal axis keeps the order of the events, not their times, so every bar has room for its
 //! label. Colours are presentation attributes. A file therefore needs no style sheet, and the page can
 //! override them under a strict content security policy.
+//!
+//! A verdict is proved by a *witness* (a valid order) or by a *core* (a few operations that cannot be ordered). Both
+//! are lists of indices of operations.
 
 // Text from a history never goes into an attribute.
 use super::{LISTED_MAX, Recording, Row, verdict_name};
@@ -19,6 +22,10 @@ const GAP: usize = 10;
 const LANE_HEIGHT: usize = 36;
 const BAR_HEIGHT: usize = 26;
 const LINE_HEIGHT: usize = 18;
+const ASCII_CHAR_WIDTH: usize = 8;
+const WIDE_CHAR_WIDTH: usize = 14;
+/// From the middle of a line of text down to its baseline.
+const BASELINE_OFFSET: usize = 4;
 
 /// The operations that a drawing highlights.
 #[derive(Copy, Clone)]
@@ -34,10 +41,10 @@ pub enum Marks<'a> {
 pub(super) struct Marked<'a> {
     pub title: &'a str,
     pub order: &'a [usize],
-    /// Whether an excerpt is the beginning of that order.
+    /// Whether `order` is a witness. A long history then shows only its first operations.
     pub is_witness: bool,
     pub core: &'a [usize],
-    /// The operation whose surroundings an excerpt shows beside the core.
+    /// The operation at which the history fails. A long history shows only its neighbours and the core.
     pub stuck: Option<usize>,
 }
 
@@ -163,7 +170,8 @@ impl Bar {
         let [class, fill, stroke, thickness] = self.style;
         let [x, right] = self.edges;
         let (y, width) = (middle - BAR_HEIGHT / 2, right - x);
-        let dashes = self.row.returned_line.map_or("5 3", |_| "none");
+        let is_answered = self.row.returned_line.is_some();
+        let dashes = if is_answered { "none" } else { "5 3" };
         let name = escaped(&self.row.name(lang)).into_owned();
         let label = text(x + GAP, middle, &self.label);
         format!(
@@ -184,11 +192,14 @@ fn lay_out_bars(bars: &mut [Bar], mut x: usize) -> usize {
     for (event, index) in events {
         let bar = &mut bars[index];
         x += GAP;
-        if event == bar.events[0] {
-            bar.edges[0] = x;
+        let [call_event, _] = bar.events;
+        let [left, right] = &mut bar.edges;
+        if event == call_event {
+            *left = x;
         } else {
-            x = x.max(bar.edges[0] + text_width(&bar.label) + 2 * GAP);
-            bar.edges[1] = x;
+            // A bar ends no sooner than its label does.
+            x = x.max(*left + text_width(&bar.label) + 2 * GAP);
+            *right = x;
         }
     }
     x
@@ -196,9 +207,9 @@ fn lay_out_bars(bars: &mut [Bar], mut x: usize) -> usize {
 
 /// An upper estimate for a monospaced font of 13 pixels.
 fn text_width(text: &str) -> usize {
-    text.chars().map(|it| if it.is_ascii() { 8 } else { 14 }).sum()
+    text.chars().map(|it| if it.is_ascii() { ASCII_CHAR_WIDTH } else { WIDE_CHAR_WIDTH }).sum()
 }
 
 fn text(x: usize, middle: usize, words: &str) -> String {
-    format!("<text x='{x}' y='{}'>{}</text>", middle + 4, escaped(words))
+    format!("<text x='{x}' y='{}'>{}</text>", middle + BASELINE_OFFSET, escaped(words))
 }

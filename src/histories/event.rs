@@ -1,6 +1,9 @@
 //! The events of a history: invocations and completions, one per line.
 //!
 //! The names are Jepsen's: a `process` is a client, `f` is the operation, and the type `info` means an unknown outcome.
+//!
+//! The user can say with `--field` which field has a [`Role`], and `entry.fields.has(role)` is then true. Reading a
+//! field (`exactly`, `first`) removes it from its [`Entry`]. [`Unread`] checks that the fields left over are harmless.
 
 use super::datum::Datum;
 use super::edn::Wrong;
@@ -32,7 +35,8 @@ pub(super) struct Event {
 }
 
 impl Event {
-    /// The invocation that this event completes. A read asks with no value, or with only the key of `[key value]`.
+    /// Reconstructs the invocation that this event completes. A write keeps its value. A read's value is its answer, so
+    /// it becomes nil, and `[key value]` becomes `[key nil]`.
     pub fn invocation(&self) -> Self {
         let value = match &self.value {
             _ if !is_query(&self.f) => self.value.clone(),
@@ -89,12 +93,13 @@ pub(super) fn parse_entry(mut entry: Entry<'_>, object: Object, unread: &mut Unr
         Some(Datum::Number(number)) => Some(number),
         _ => None,
     });
-    let reply = (object == Object::VersionedKv).then(|| versioned::reply(&mut entry, TOP));
+    // `Some` only for `versioned-kv`, and then it holds the error code, if any, which that model takes as an answer.
+    let versioned_reply = (object == Object::VersionedKv).then(|| versioned::reply(&mut entry, TOP));
     let mut take = |role, name| match entry.fields.has(role) {
         true => entry.first(role, TOP, &[name]),
         false => entry.exactly(name),
     };
-    let [process, kind, f, key, mut given] = [
+    let [process, kind, f, key, mut value_field] = [
         (Role::Client, "process"),
         (Role::Status, "type"),
         (Role::Op, "f"),
@@ -104,17 +109,18 @@ pub(super) fn parse_entry(mut entry: Entry<'_>, object: Object, unread: &mut Unr
     .map(|(role, name)| take(role, name));
     let is_call = kind.as_ref().and_then(|it| it.value.name()) == Some("invoke");
     if entry.fields.has(Role::Output) && !is_call {
-        given = entry.first(Role::Output, TOP, &[]);
+        value_field = entry.first(Role::Output, TOP, &[]);
     }
-    let parts = [process, kind, f, given.clone()].map(|it| it.map(|it: Field| it.value));
+    let parts = [process, kind, f, value_field.clone()].map(|it| it.map(|it: Field| it.value));
     let mut event = parse_parts(line, parts)?;
     if let Some(event) = &mut event {
         event.key = key.map(|it| it.value);
-        if let Some(reply) = reply {
+        if let Some(error_code) = versioned_reply {
             let version = value_of(entry.first(Role::Version, TOP, &["version"]));
-            // An event has one value, which is the argument in a call and the answer otherwise.
+            // `merge_version` takes an argument and an answer, but an event has only one of the two. So its value is
+            // passed as both, and the result that applies is kept.
             let values = [(); 2].map(|()| Some(event.value.clone()));
-            let [argument, answer] = versioned::merge_version(is_query(&event.f), values, version, reply);
+            let [argument, answer] = versioned::merge_version(is_query(&event.f), values, version, error_code);
             event.value = if is_call { argument } else { answer }.unwrap_or(Datum::Nil);
         }
         // These fields only explain an outcome that `type` already gives.
@@ -125,7 +131,7 @@ pub(super) fn parse_entry(mut entry: Entry<'_>, object: Object, unread: &mut Unr
             is_request: is_call,
             is_done: event.kind == Kind::Ok,
             is_answered: object.is_answered(&event.f),
-            given: given.as_ref(),
+            given: value_field.as_ref(),
         };
         unread.note(entry, &understood);
     }

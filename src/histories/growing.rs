@@ -6,53 +6,61 @@
 //!
 //! Each operation greedily gets the earliest instant that the rules allow. If that is after its return, no order
 //! exists.
+//!
+//! An operation ([`Part`]) `is_needed` if the order must contain it. The others, such as those that timed out, may
+//! never have taken effect. Its `place` is its index in the history.
 
 use super::set::{Input, Members, SharedSet, added, read};
 use crate::checks::linearizable::Part;
 use std::collections::BTreeMap;
 
 /// `Ok` with a valid order, or `Err` with the index of the last operation to return if there is none. `None` if the
-/// history has a remove. Elements are numbers below `capacity`.
+/// history has a remove, or no needed operation. Elements are numbers below `capacity`.
 pub(super) fn decide(history: &[Part<'_, SharedSet>], capacity: usize) -> Option<Result<Vec<u32>, u32>> {
     if history.iter().any(|part| matches!(part.operation.input, Input::Remove(_))) {
         return None;
     }
-    // An operation `is_needed` if the order must contain it. The others may never have taken effect.
     let needed = history.iter().filter(|part| part.is_needed);
     let (_, last) = needed.map(|part| (deadline(part), part.place())).max()?;
     Some(greedy_order(history, capacity).ok_or(last))
 }
 
+/// The indices of the operations in a valid order, or `None` if there is none.
 fn greedy_order(history: &[Part<'_, SharedSet>], capacity: usize) -> Option<Vec<u32>> {
-    let mut adds: BTreeMap<usize, Vec<&Part<'_, SharedSet>>> = BTreeMap::new();
+    let mut unplaced_adds: BTreeMap<usize, Vec<&Part<'_, SharedSet>>> = BTreeMap::new();
     let mut reads: Vec<(&Members, &Part<'_, SharedSet>)> = Vec::new();
     for part in history {
-        if let Some(number) = added(part) {
-            adds.entry(number).or_default().push(part);
+        if let Some(element) = added(part) {
+            unplaced_adds.entry(element).or_default().push(part);
         } else if let Some((members, _)) = read(part) {
             reads.push((members, part));
         }
     }
     reads.sort_by_cached_key(|(members, part)| (members.count(capacity), part.operation.called));
+    // The operations placed so far, each with the instant at which it takes effect.
     let mut instants: Vec<(u64, &Part<'_, SharedSet>)> = Vec::new();
-    let (mut previous_members, mut clock) = (Members::default(), 0_u64);
+    let mut previous_members = Members::default();
+    let mut read_at = 0_u64;
     for (members, part) in reads {
-        let last_read = clock;
-        for number in previous_members.differences(members, capacity) {
-            // An element that has vanished has no adds left.
-            let element_adds = adds.remove(&number)?;
-            let in_time = element_adds.iter().filter(|add| deadline(add) >= last_read);
-            let first = in_time.min_by_key(|add| add.operation.called)?;
-            clock = clock.max(first.operation.called);
-            let taken = element_adds.iter().filter(|add| add.is_needed || add.place() == first.place());
-            instants.extend(taken.map(|add| (last_read.max(add.operation.called), *add)));
+        let previous_read_at = read_at;
+        // Each element that is new in this read must be added between the previous read and this one.
+        for element in previous_members.differences(members, capacity) {
+            // This fails if the element was never added, or has vanished: an earlier read then took its adds.
+            let adds = unplaced_adds.remove(&element)?;
+            let still_possible = adds.iter().filter(|add| deadline(add) >= previous_read_at);
+            let earliest = still_possible.min_by_key(|add| add.operation.called)?;
+            read_at = read_at.max(earliest.operation.called);
+            // One add explains the read. Other adds of the element are placed only if they must be.
+            let placed = adds.iter().filter(|add| add.is_needed || add.place() == earliest.place());
+            instants.extend(placed.map(|add| (previous_read_at.max(add.operation.called), *add)));
         }
-        clock = clock.max(part.operation.called);
-        instants.push((clock, part));
+        read_at = read_at.max(part.operation.called);
+        instants.push((read_at, part));
         previous_members = members.clone();
     }
-    let never_read = adds.into_values().flatten().filter(|add| add.is_needed);
-    instants.extend(never_read.map(|add| (clock.max(add.operation.called), add)));
+    // Elements that no read saw are added after the last read.
+    let never_read = unplaced_adds.into_values().flatten().filter(|add| add.is_needed);
+    instants.extend(never_read.map(|add| (read_at.max(add.operation.called), add)));
     // The sort is stable, so the rules also hold within one instant.
     instants.sort_by_key(|(at, _)| *at);
     instants.into_iter().map(|(at, part)| (at <= deadline(part)).then_some(part.place())).collect()

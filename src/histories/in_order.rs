@@ -6,6 +6,10 @@
 //! 1. Search without ranks. A failure is final, and an order that is found can usually be repaired.
 //! 2. Try two likely orders of the tied events.
 //! 3. Run a slower search whose states include each client's latest rank.
+//!
+//! An *order* is a list of operations, as indices into `Recording::calls`. *Repairing* one delays operations until it
+//! respects the ranks. Time is the index of an event (`nth`). `Recording::judge` is the ordinary search, which checks
+//! each key alone.
 
 use super::Recording;
 use super::touch::Rank;
@@ -24,11 +28,14 @@ impl Recording {
     /// Searches for an order in a history with ties.
     pub(super) fn check_in_order(&self, limits: &Limits<'_>) -> Report {
         let keys = self.judge.keys();
+        // Stage 1.
         let Report { verdict, mut explored } = self.judge.check(limits);
         let order = match verdict {
             Verdict::Linearizable(order) => order,
             Verdict::GaveUp(_) => return Report { verdict, explored },
             Verdict::Not(mut found) => {
+                // A counterexample shows the longest order that works up to the failure. If that order contradicts the
+                // ranks, it is no longer presented as such.
                 match self.repaired(&found.order, &keys) {
                     Ok(order) => found.order = order,
                     Err(_) => found.is_longest = false,
@@ -37,6 +44,7 @@ impl Recording {
             }
         };
         let mut valid_order = self.repaired(&order, &keys).ok();
+        // Stage 2. A guess that fails proves nothing, so its failure is neither announced nor explained.
         let verdict_only = Limits { effort: 0, on_failure: &|| (), ..*limits };
         for guess in &self.ties.guesses {
             if valid_order.is_none() {
@@ -62,6 +70,7 @@ impl Recording {
             input: Step { index, key: keys[index], rank: self.rank(index), is_answered: call.end.is_some() },
             answer: call.end.as_ref().map(|(end, _)| Answer { at: end.nth, output: true }),
         };
+        // The group of each operation.
         let mut groups = keys.to_vec();
         loop {
             let steps = self.judge.steps();
@@ -84,47 +93,57 @@ impl Recording {
 
     /// Delays operations of an order until every client's are in order. Real time and the order within each group are
     /// kept. If that is impossible, it gives the sets of groups that wait for each other.
+    ///
+    /// The operations pass through a queue, in order. One stays there while an earlier operation of its client is not
+    /// placed yet, or while one of its group is ahead of it in the queue.
     fn repaired(&self, order: &[usize], groups: &[usize]) -> Result<Vec<usize>, Vec<BTreeSet<usize>>> {
-        let end = |index: usize| self.calls[index].end.as_ref().map(|it| it.0.nth);
-        let ranked = |index: &usize| Some((self.rank(*index)?, *index));
-        let answered = order.iter().filter(|index| end(**index).is_some());
+        let returned_at = |index: usize| self.calls[index].end.as_ref().map(|(end, _)| end.nth);
+        let with_rank = |index: &usize| Some((self.rank(*index)?, *index));
+        let answered = order.iter().filter(|index| returned_at(**index).is_some());
         // The answered, ranked operations that have not been placed yet.
-        let mut unplaced: BTreeSet<(Rank, usize)> = answered.filter_map(ranked).collect();
-        let (mut repaired, mut waiting, mut conflicts) = (Vec::new(), Vec::new(), Vec::new());
+        let mut unplaced: BTreeSet<(Rank, usize)> = answered.filter_map(with_rank).collect();
+        let (mut placed, mut queue, mut conflicts) = (Vec::new(), Vec::new(), Vec::new());
+        // The final `None` stands for the end of the order.
         for next in order.iter().map(Some).chain([None]) {
-            let called = next.map(|next| self.calls[*next].called.nth);
+            let next_call = next.map(|next| self.calls[*next].called.nth);
             // An operation cannot be delayed past one that was called after it returned, or past the end.
-            let is_late = |index: &usize| called.is_none_or(|called| end(*index).is_some_and(|end| end < called));
-            if waiting.iter().any(is_late) {
-                conflicts.push(waiting.iter().map(|index| groups[*index]).collect());
-                for one in waiting.drain(..).filter_map(|index| ranked(&index)) {
-                    unplaced.remove(&one);
+            let cannot_wait =
+                |index: &usize| next_call.is_none_or(|call| returned_at(*index).is_some_and(|end| end < call));
+            if queue.iter().any(cannot_wait) {
+                // Record the conflict, and go on without its operations, to find the other conflicts too.
+                conflicts.push(queue.iter().map(|index| groups[*index]).collect());
+                for ranked in queue.drain(..).filter_map(|index| with_rank(&index)) {
+                    unplaced.remove(&ranked);
                 }
             }
-            waiting.extend(next);
-            // Place every waiting operation that nothing blocks, until no more can be placed.
-            let mut before = usize::MAX;
-            while waiting.len() < before {
-                before = waiting.len();
-                let mut blocked = BTreeSet::new();
-                waiting.retain(|index| {
-                    let earlier = |rank: Rank| (Rank { number: 0, ..rank }, 0)..(rank, 0);
-                    let awaits_predecessor =
-                        self.rank(*index).is_some_and(|it| unplaced.range(earlier(it)).next().is_some());
-                    if awaits_predecessor || blocked.contains(&groups[*index]) {
-                        blocked.insert(groups[*index]);
+            queue.extend(next);
+            // Placing one operation can unblock another, so repeat until the queue stops shrinking.
+            let mut previous_length = usize::MAX;
+            while queue.len() < previous_length {
+                previous_length = queue.len();
+                let mut blocked_groups = BTreeSet::new();
+                queue.retain(|index| {
+                    let awaits_own_client = self.rank(*index).is_some_and(|rank| has_earlier(&unplaced, rank));
+                    if awaits_own_client || blocked_groups.contains(&groups[*index]) {
+                        blocked_groups.insert(groups[*index]);
                         return true;
                     }
-                    if let Some(one) = ranked(index) {
-                        unplaced.remove(&one);
+                    if let Some(ranked) = with_rank(index) {
+                        unplaced.remove(&ranked);
                     }
-                    repaired.push(*index);
+                    placed.push(*index);
                     false
                 });
             }
         }
-        if conflicts.is_empty() { Ok(repaired) } else { Err(conflicts) }
+        if conflicts.is_empty() { Ok(placed) } else { Err(conflicts) }
     }
+}
+
+/// Whether one of the operations belongs to the same client as `rank`, and has a lower rank.
+fn has_earlier(operations: &BTreeSet<(Rank, usize)>, rank: Rank) -> bool {
+    let clients_lowest = Rank { number: 0, ..rank };
+    operations.range((clients_lowest, 0)..(rank, 0)).next().is_some()
 }
 
 /// Merges the groups in each set (union-find). A merged group keeps the smallest of their numbers.
@@ -148,7 +167,7 @@ fn merge_groups(groups: &mut [usize], sets: &[BTreeSet<usize>]) {
 pub(super) trait Steps {
     /// The state after the operation at `index`, and whether its answer fits; `None` if it cannot happen.
     fn step(&self, state: usize, index: usize) -> Option<(usize, bool)>;
-    /// See [`Model::observes`].
+    /// Whether the operation at `index` is read-only.
     fn observes(&self, index: usize) -> bool;
     /// The bytes of the states that were numbered since the last call.
     fn take_new_bytes(&self) -> usize;
@@ -157,7 +176,7 @@ pub(super) trait Steps {
 /// The approximate memory that an interned state needs beyond its own size.
 const OVERHEAD_BYTES: usize = 64;
 
-/// The [`Steps`] of any model.
+/// The [`Steps`] of any model. It interns states: each distinct state is stored once, and known by its number.
 pub(super) struct Numbered<'a, M: Model> {
     model: M,
     operations: &'a [Operation<M>],
@@ -170,11 +189,11 @@ impl<'a, M: Model> Numbered<'a, M> {
     pub fn new(model: M, operations: &'a [Operation<M>]) -> Self {
         let (states, numbers, bytes) = Default::default();
         let numbered = Self { model, operations, states, numbers, bytes };
-        numbered.number(numbered.model.start());
+        numbered.intern(numbered.model.start());
         numbered
     }
 
-    fn number(&self, state: M::State) -> usize {
+    fn intern(&self, state: M::State) -> usize {
         let mut numbers = self.numbers.borrow_mut();
         *numbers.entry(Rc::new(state)).or_insert_with_key(|state| {
             let bytes = size_of::<M::State>() + self.model.weight(state) + OVERHEAD_BYTES;
@@ -190,7 +209,7 @@ impl<M: Model> Steps for Numbered<'_, M> {
     fn step(&self, state: usize, index: usize) -> Option<(usize, bool)> {
         let Operation { input, answer, .. } = &self.operations[index];
         let (after, output) = self.model.apply(&self.states.borrow()[state], input)?;
-        Some((self.number(after), answer.as_ref().is_none_or(|it| it.output == output)))
+        Some((self.intern(after), answer.as_ref().is_none_or(|it| it.output == output)))
     }
 
     fn observes(&self, index: usize) -> bool {
@@ -255,6 +274,7 @@ impl Model for Ranked<'_> {
     fn apply(&self, [states, ranks]: &Self::State, step: &Step) -> Option<(Self::State, bool)> {
         let ranks = match step.rank {
             Some(Rank { client, number }) if number >= ranks.get(client) => ranks.with(client, number),
+            // A later operation of this client has taken effect already.
             Some(_) if step.is_answered => return None,
             _ => ranks.clone(),
         };
@@ -263,10 +283,12 @@ impl Model for Ranked<'_> {
         Some(([states.with(key, after), ranks], fits))
     }
 
+    /// A ranked operation is never read-only, since it can raise the rank of its client.
     fn observes(&self, step: &Step, _: &bool) -> bool {
         step.rank.is_none() && self.0.observes(step.index)
     }
 
+    /// The heap bytes of a search state, for the memory limit. Newly interned states are charged to it too.
     fn weight(&self, state: &Self::State) -> usize {
         let own = state.iter().map(|it| (it.0.capacity() + 1) * size_of::<(u64, usize)>());
         own.sum::<usize>() + self.0.take_new_bytes()

@@ -1,4 +1,6 @@
 //! Builds the model that the user chose, and hides its type behind the trait object [`Judge`].
+//!
+//! A `History` is a pair: the operations, and the key of each. `Object::Of` wraps every model but `versioned-kv`.
 
 use super::counter::{self, LazyCounter};
 use super::datum::Datum;
@@ -14,6 +16,12 @@ use crate::checks::linearizable::{
 };
 use crate::i18n::{Text, text};
 use std::collections::BTreeMap;
+
+// Whether a lock answers an acquire with a fencing token.
+const WITH_TOKENS: bool = true;
+const WITHOUT_TOKENS: bool = false;
+
+const DEFAULT_PERMITS: i64 = 1;
 
 /// A model together with the operations of one history.
 pub(super) trait Judge {
@@ -44,8 +52,8 @@ where
         let (model, (operations, keys)) = self;
         let mut operations = operations.clone();
         for Operation { called, answer, .. } in &mut operations {
-            for nth in answer.iter_mut().map(|it| &mut it.at).chain([called]) {
-                *nth = *moves.get(nth).unwrap_or(nth);
+            for index in answer.iter_mut().map(|it| &mut it.at).chain([called]) {
+                *index = *moves.get(index).unwrap_or(index);
             }
         }
         check(model, &operations, keys, limits)
@@ -67,6 +75,8 @@ where
     }
 }
 
+/// Searches each key separately. The checker offers its pending searches (`Turn`s) to `helper`, and itself runs those
+/// that come back without a result. In the browser, which has no threads, that is all of them.
 fn check<M: Described<Input: Sync, Output: Sync>>(
     model: &(dyn Fn() -> M + Sync),
     operations: &[Operation<M>],
@@ -83,32 +93,32 @@ fn check<M: Described<Input: Sync, Output: Sync>>(
 /// Gives each key the index of its first use.
 fn numbered(keys: &[Option<Datum>]) -> Vec<usize> {
     let mut numbers = BTreeMap::new();
-    let number = |(nth, key)| *numbers.entry(key).or_insert(nth);
+    let number = |(index, key)| *numbers.entry(key).or_insert(index);
     keys.iter().enumerate().map(number).collect()
 }
 
-/// Translates calls into the operations of a model. `first` is the initial value.
-pub(super) fn judge(object: Object, first: &Datum, calls: &mut [Call]) -> Result<Box<dyn Judge>, Refusal> {
+/// Translates calls into the operations of a model. `initial` is the initial value.
+pub(super) fn judge(object: Object, initial: &Datum, calls: &mut [Call]) -> Result<Box<dyn Judge>, Refusal> {
     let Object::Of(model) = object else {
         return Ok(boxed(versioned::Versioned::default, versioned::store_history(calls)?));
     };
-    let register = |first: Content, history| boxed(move || Register::holding(first.clone()), history);
+    let register = |initial: Content, history| boxed(move || Register::holding(initial.clone()), history);
     let lock = |lock: Lock, history| boxed(move || lock.clone(), history);
     Ok(match model {
         LinModel::Register | LinModel::CasRegister => {
             let history = operation::register_history(calls, model == LinModel::CasRegister)?;
-            register(content(first), history)
+            register(content(initial), history)
         }
         LinModel::Kv => {
-            let first = operation::not_empty(content(first));
-            register(first, operation::store_history(calls)?)
+            let initial = operation::not_empty(content(initial));
+            register(initial, operation::store_history(calls)?)
         }
-        LinModel::Lock => lock(Lock::default(), operation::lock_history(calls, false)?),
-        LinModel::FencedLock => lock(Lock::default(), operation::lock_history(calls, true)?),
-        LinModel::ReentrantLock => lock(Lock::reentrant(), operation::lock_history(calls, false)?),
+        LinModel::Lock => lock(Lock::default(), operation::lock_history(calls, WITHOUT_TOKENS)?),
+        LinModel::FencedLock => lock(Lock::default(), operation::lock_history(calls, WITH_TOKENS)?),
+        LinModel::ReentrantLock => lock(Lock::reentrant(), operation::lock_history(calls, WITHOUT_TOKENS)?),
         LinModel::Semaphore => {
-            let permits = usize::try_from(number(model, first, 1)?).unwrap_or(usize::MAX);
-            lock(Lock::semaphore(permits), operation::lock_history(calls, false)?)
+            let permits = usize::try_from(number(model, initial, DEFAULT_PERMITS)?).unwrap_or(usize::MAX);
+            lock(Lock::semaphore(permits), operation::lock_history(calls, WITHOUT_TOKENS)?)
         }
         LinModel::Queue => boxed(Queue::default, operation::queue_history(calls)?),
         LinModel::UnorderedQueue => boxed(|| Bag, several::bag_history(calls)?),
@@ -117,19 +127,20 @@ pub(super) fn judge(object: Object, first: &Datum, calls: &mut [Call]) -> Result
             boxed(move || set.clone(), history)
         }
         LinModel::Counter => {
-            let (counter, exists) = (Counter::from(number(model, first, 0)?), *first != Datum::Nil);
+            let (counter, exists) = (Counter::from(number(model, initial, 0)?), *initial != Datum::Nil);
+            // Only a history in which a read answers nil needs the model that tracks whether the counter exists.
             match calls.iter().any(counter::is_read_as_nil) {
                 true => {
-                    let created = LazyCounter { counter, exists };
-                    boxed(move || created.clone(), counter::lazy_counter_history(calls)?)
+                    let lazy = LazyCounter { counter, exists };
+                    boxed(move || lazy.clone(), counter::lazy_counter_history(calls)?)
                 }
                 false => boxed(move || counter.clone(), operation::counter_history(calls)?),
             }
         }
         LinModel::Bank => {
-            let first = several::first_balances(first).map_err(Refusal::Initial)?;
-            let history = several::bank_history(calls, &first)?;
-            let bank = Bank { first };
+            let initial = several::first_balances(initial).map_err(Refusal::Initial)?;
+            let history = several::bank_history(calls, &initial)?;
+            let bank = Bank { first: initial };
             boxed(move || bank.clone(), history)
         }
     })
@@ -173,8 +184,8 @@ pub(super) fn initial(model: Object, written: Option<&str>) -> Result<Datum, Ref
 }
 
 /// The number that an object begins with.
-fn number(model: LinModel, first: &Datum, otherwise: i64) -> Result<i64, Refusal> {
-    match first {
+fn number(model: LinModel, initial: &Datum, otherwise: i64) -> Result<i64, Refusal> {
+    match initial {
         Datum::Nil => Ok(otherwise),
         Datum::Number(number) if model == LinModel::Counter || *number > 0 => Ok(*number),
         other => Err(Refusal::Initial(text!(

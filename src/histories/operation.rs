@@ -1,4 +1,7 @@
 //! Translates a history's calls into a model's operations.
+//!
+//! A [`Call`] has the operation's name (`f`), its `argument`, and its `end`: the position and value of its answer, or
+//! `None` if the outcome is unknown. A call that does not fit the model gives a [`Wrong`], an error with its line.
 
 use super::datum::Datum;
 use super::edn::Wrong;
@@ -142,7 +145,7 @@ pub(super) fn counter_history(calls: &mut [Call]) -> Result<History<Counter>, Wr
     history(calls, |call| counter_operation(call))
 }
 
-/// One operation on a counter.
+/// One operation on a counter. The counter's output is itself an option: the count for a read, and `None` for an add.
 pub(super) fn counter_operation(call: &Call) -> Result<Translated<Counter>, Wrong> {
     match (&*call.f, &call.argument) {
         ("read", _) => match &call.end {
@@ -228,14 +231,15 @@ fn append_input(call: &Call) -> Result<register::Input, Wrong> {
 pub(super) fn split_keys(calls: &mut [Call]) -> Result<(), Wrong> {
     let is_keyed = |call: &Call| match &call.argument {
         _ if call.key.is_some() || is_transaction(&call.argument) => false,
+        // `[key [from to]]` or `[key from to]`.
         Datum::List(all) if call.f == "cas" => matches!(all[..], [_, Datum::List(_)] | [_, _, _]),
         argument => is_pair(argument),
     };
-    let takes_none = |call: &Call| {
+    let has_only_key = |call: &Call| {
         let is_nil = matches!(&call.argument, Datum::List(pair) if pair.last() == Some(&Datum::Nil));
         is_nil && (is_query(&call.f) || call.f == "acquire")
     };
-    match calls.iter().all(is_keyed) && calls.iter().any(takes_none) {
+    match calls.iter().all(is_keyed) && calls.iter().any(has_only_key) {
         true => calls.iter_mut().try_for_each(split_key),
         false => Ok(()),
     }
@@ -248,13 +252,13 @@ pub(super) fn is_pair(datum: &Datum) -> bool {
 /// Jepsen's independent keys: the key comes with the value, as `[key value]`.
 fn split_key(call: &mut Call) -> Result<(), Wrong> {
     let is_cas = call.f == "cas";
-    let part = |datum: &Datum| match datum {
+    let key_and_value = |datum: &Datum| match datum {
         Datum::List(pair) if pair.len() == 2 => Some((pair[0].clone(), pair[1].clone())),
         // A compare-and-set may have both of its values beside the key.
         Datum::List(all) if is_cas && all.len() == 3 => Some((all[0].clone(), Datum::List(all[1..].to_vec()))),
         _ => None,
     };
-    let Some((key, argument)) = part(&call.argument) else {
+    let Some((key, argument)) = key_and_value(&call.argument) else {
         let why = text!(
             "the event has no key; write `key`, or [KEY VALUE] as the value",
             "事件没有键；请写出 `key`，或把值写成 [键 值]"
@@ -262,7 +266,7 @@ fn split_key(call: &mut Call) -> Result<(), Wrong> {
         return Err(wrong(call, why));
     };
     if let Some((point, answer)) = &mut call.end {
-        match part(answer) {
+        match key_and_value(answer) {
             Some((answer_key, value)) if answer_key == key => *answer = value,
             // A bare acknowledgement of a `cas` need not repeat the key.
             None if is_cas && matches!(answer, Datum::Nil | Datum::Bool(_)) => {}

@@ -2,6 +2,9 @@
 //!
 //! An entry of EDN or JSON is either one event (`event.rs`), or a *record* of a whole operation with both of its times
 //! (`record.rs`). Records are turned into events once all have been read.
+//!
+//! An event is an operation's invocation or its completion. As in Jepsen, `process` is the client and `f` the
+//! operation.
 
 use super::Reading;
 use super::datum::Datum;
@@ -53,43 +56,37 @@ pub(super) fn events(text: &str, options: &Reading<'_>) -> Result<Parsed, Wrong>
     if text.contains('\r') {
         return events(&text.replace("\r\n", "\n").replace('\r', "\n"), options);
     }
-    // The first two characters after any `[` and comments decide the format.
-    let (skipped, body) = trim_comments(text);
-    let inside = body.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '[');
-    let mut letters = trim_comments(inside).1.trim_start().chars();
+    let mut parsed = parse_any_format(text, options)?;
+    let has_only_completions =
+        !parsed.events.is_empty() && parsed.events.iter().all(|event| event.kind != Kind::Invoke);
+    if has_only_completions && !options.needs_times {
+        let with_invocation = |completion: Event| [completion.invocation(), completion];
+        parsed.events = parsed.events.into_iter().flat_map(with_invocation).collect();
+        parsed.is_untimed = true;
+    }
+    parsed.convert_records()?;
+    Ok(parsed)
+}
+
+/// Chooses the format by the first two characters after any `[` and comments. Only JSON begins with `{"`.
+fn parse_any_format(text: &str, options: &Reading<'_>) -> Result<Parsed, Wrong> {
+    let (skipped_lines, body) = trim_comments(text);
+    let inside_list = body.trim_start_matches(|letter: char| letter.is_whitespace() || letter == '[');
+    let (_, entries) = trim_comments(inside_list);
+    let mut letters = entries.trim_start().chars();
     let first = letters.next();
     let second = letters.find(|letter| !letter.is_whitespace());
-    let mut parsed = match (first, second) {
+    match (first, second) {
         (Some('{'), Some('"')) if text.lines().any(is_comment) => {
+            // Comments become empty lines, which keeps the line numbers.
             let lines = text.lines().map(|line| if is_comment(line) { "" } else { line });
             json(&lines.collect::<Vec<_>>().join("\n"), options)
         }
         (Some('{'), Some('"')) => json(text, options),
-        (Some('{' | '(' | '#' | ';'), _) => edn(body, skipped + 1, options),
-        _ if body.trim_start().starts_with('[') => edn(body, skipped + 1, options),
+        (Some('{' | '(' | '#' | ';'), _) => edn(body, skipped_lines + 1, options),
+        _ if body.trim_start().starts_with('[') => edn(body, skipped_lines + 1, options),
         _ => log(text),
-    }?;
-    // In a history of completions only, each gets an invocation right before it.
-    if !parsed.events.is_empty() && parsed.events.iter().all(|event| event.kind != Kind::Invoke) && !options.needs_times
-    {
-        let invoked = |end: Event| [end.invocation(), end];
-        (parsed.events, parsed.is_untimed) = (parsed.events.into_iter().flat_map(invoked).collect(), true);
     }
-    let records = std::mem::take(&mut parsed.records);
-    if !records.is_empty() {
-        if records.iter().all(|record| record.is_open) {
-            parsed.fields.check_returns()?;
-        }
-        // Skip the first record: every field is new there, so a new field suggests nothing.
-        let open = records.iter().skip(1).filter(|record| record.is_open);
-        let lines = open.filter_map(|record| Some(record.events.first()?.1.line));
-        parsed.fields.check_open(&lines.collect::<Vec<_>>())?;
-        parsed.clients = records.iter().map(|it| it.client.unwrap_or(0)).collect();
-        let unnamed = records.iter().find(|it| it.client.is_none());
-        parsed.unnamed = unnamed.and_then(|it| Some(it.events.first()?.1.line));
-        (parsed.events, parsed.ties) = touch::events(records, &mut parsed.overlap);
-    }
-    Ok(parsed)
 }
 
 /// Whether a line is a comment as people add them to JSON, or a fence of Markdown.
@@ -113,6 +110,27 @@ fn trim_comments(text: &str) -> (u64, &str) {
 }
 
 impl Parsed {
+    /// Turns the records, if there are any, into events in the order of their times.
+    fn convert_records(&mut self) -> Result<(), Wrong> {
+        let records = std::mem::take(&mut self.records);
+        if records.is_empty() {
+            return Ok(());
+        }
+        let line_of = |record: &Record| record.events.first().map(|(_, call)| call.line);
+        // An open record has no time of return. The history is refused if that time may be in an unread field: in any
+        // such field if all records are open, or in one that first appears in an open record.
+        if records.iter().all(|record| record.is_open) {
+            self.fields.check_returns()?;
+        }
+        // In the first record every field appears for the first time, so it is exempt.
+        let open = records.iter().skip(1).filter(|record| record.is_open);
+        self.fields.check_open(&open.filter_map(line_of).collect::<Vec<_>>())?;
+        self.clients = records.iter().map(|it| it.client.unwrap_or(0)).collect();
+        self.unnamed = records.iter().find(|it| it.client.is_none()).and_then(line_of);
+        (self.events, self.ties) = touch::events(records, &mut self.overlap);
+        Ok(())
+    }
+
     /// Adds an entry of EDN or JSON. The first decides whether they are events or records.
     fn enter(&mut self, line: u64, datum: Datum, options: &Reading<'_>) -> Result<(), Wrong> {
         if self.records.is_empty() && !matches!(datum, Datum::Map(_)) {
@@ -120,14 +138,16 @@ impl Parsed {
             return Ok(());
         }
         let entry = Entry::new(line, datum, options.fields);
-        let is_first = self.events.is_empty() && self.others == 0;
-        if is_first && self.records.is_empty() && record::is_untimed(&entry) {
+        let has_no_events = self.events.is_empty() && self.others == 0;
+        if has_no_events && self.records.is_empty() && record::is_untimed(&entry) {
             self.is_untimed = !options.needs_times;
+            // An entry with `process` is more likely an event that lacks its type, and gets that error below.
             if options.needs_times && entry.rest.iter().all(|field| field.path != "process") {
                 return Err(record::lacks_times(line));
             }
         }
-        if !self.records.is_empty() || self.is_untimed || (is_first && record::is_record(&entry)) {
+        let is_record = !self.records.is_empty() || self.is_untimed || (has_no_events && record::is_record(&entry));
+        if is_record {
             let nth = self.records.len() as u64;
             self.records.push(record::parse_entry(entry, (nth, self.is_untimed), options.model, &mut self.fields)?);
         } else {
@@ -139,10 +159,11 @@ impl Parsed {
 
     fn add(&mut self, found: ParsedEntry) {
         let ParsedEntry { line, order, event } = found;
-        // The index decides where there is one: Jepsen's threads read the clock before they get their index.
-        let mut both = order.iter().zip(self.order);
-        let first = both.find_map(|(now, before)| now.zip(before));
-        if first.is_some_and(|(now, before)| now < before) {
+        // Compare with the previous event by index if both have one, and else by time. Times are less reliable, since
+        // Jepsen's threads read the clock before they get their index.
+        let mut index_then_time = order.iter().zip(self.order);
+        let comparable = index_then_time.find_map(|(current, previous)| current.zip(previous));
+        if comparable.is_some_and(|(current, previous)| current < previous) {
             self.out_of_order_line = self.out_of_order_line.or(Some(line));
         }
         self.order = order;
@@ -254,6 +275,7 @@ fn parse_log_line(line: u64, written: &str) -> Result<Option<ParsedEntry>, Wrong
     if is_number(process) && kind.starts_with(':') {
         return event(Some(parse_log_event(line, words)?));
     }
+    // A process such as `:nemesis` is no client, so its entry is only counted.
     if process.starts_with(':') && is_kind(kind) {
         return event(None);
     }

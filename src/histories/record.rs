@@ -3,6 +3,13 @@
 //!
 //! Fields are found by their usual names, at the top or in nested `input` and `output` maps. Each record becomes an
 //! invocation and, if its outcome is known, a completion. Fields that are left over go to [`Unread`].
+//!
+//! A field is looked up by its [`Role`], the maps that may hold it, and its usual names. The user can name another
+//! field with `--field`, and `entry.fields.has(role)` says so. `Entry::peek` only looks at a field, `first` consumes
+//! it, and `only` also fails if a second candidate disagrees.
+//!
+//! As in Jepsen, `f` is the operation's name, and `Kind::Info` means an unknown outcome. A *query* is an operation such
+//! as a read, which takes no value and answers with one.
 
 use super::datum::Datum;
 use super::edn::Wrong;
@@ -13,10 +20,12 @@ use super::unread::{Understood, Unread};
 use super::versioned;
 use crate::i18n::text;
 
+// The usual names of fields.
 const CLIENT: &[&str] = &["clientid", "client", "process"];
 const CALL: &[&str] = &["call", "calltime", "start", "starttime"];
 const RETURN: &[&str] = &["return", "returntime", "end", "endtime"];
 
+// The maps in which a field is looked for.
 const TOP: &[Within] = &[Within::Entry];
 const REQUEST: &[Within] = &[Within::Entry, Within::Input];
 const REPLY: &[Within] = &[Within::Entry, Within::Output];
@@ -44,16 +53,19 @@ pub(super) fn is_record(first: &Entry<'_>) -> bool {
 }
 
 /// Whether the first entry of a history is a whole operation of a client, without times. An entry with `process` and `type`
-/// is an event, and so is one that says anywhere that something begins.
+/// is an event, and so is one in which any field holds a word such as "invoke".
 pub(super) fn is_untimed(first: &Entry<'_>) -> bool {
     let has = |role, names| first.peek(role, TOP, names).is_some();
     let has_named = |name: &str| first.rest.iter().any(|it| it.path == name);
-    let mut fields = first.rest.iter().chain(first.named.iter().map(|it| &it.1));
-    let is_start = |word: &str| ["invoke", "call", "start", "begin", "request"].iter().any(|it| is_same_name(it, word));
+    let mut fields = first.rest.iter().chain(first.named.iter().map(|(_, field)| field));
+    let means_invoke =
+        |word: &str| ["invoke", "call", "start", "begin", "request"].iter().any(|it| is_same_name(it, word));
     let is_event = has_named("type") && (has_named("process") || first.fields.has(Role::Client));
+    let has_times = || has(Role::Call, CALL) || has(Role::Return, RETURN) || first.fields.has(Role::Call);
     has(Role::Client, CLIENT)
-        && !(is_event || has(Role::Call, CALL) || has(Role::Return, RETURN) || first.fields.has(Role::Call))
-        && !fields.any(|it| it.value.name().is_some_and(is_start))
+        && !is_event
+        && !has_times()
+        && !fields.any(|it| it.value.name().is_some_and(means_invoke))
 }
 
 pub(super) fn lacks_times(line: u64) -> Wrong {
@@ -76,18 +88,20 @@ pub(super) fn parse_entry(
     let client = value_of(entry.first(Role::Client, TOP, CLIENT));
     let client = client.map(|it| event::process(line, Some(&it)));
     let client = client.transpose()?;
+    // A process may be named but be no client, as the fault injector `:nemesis` is.
+    let is_from_non_client = client == Some(None);
     let (called, returned) = if is_untimed { sequential_times(&entry, nth)? } else { times(&mut entry)? };
     open_input(&mut entry);
     let key = value_of(entry.only(Role::Key, REQUEST, &["key"])?);
     let f = name(&mut entry, key.is_some())?;
     let is_query = event::is_query(&f);
-    let (argument, answer, is_bare) = values(&mut entry, &f, object)?;
+    let Values { argument, answer, may_be_status } = values(&mut entry, &f, object)?;
     let reply = (object == Object::VersionedKv).then(|| versioned::reply(&mut entry, REPLY));
     let status = outcome(&mut entry, answer.as_ref())?;
     // Without times, only its missing answer shows that a read never returned.
     let status = if is_untimed && is_query && answer.is_none() { Kind::Info } else { status };
     let is_done = status == Kind::Ok && returned.is_some();
-    if let Some(answer) = answer.as_ref().filter(|_| is_query && is_done && is_bare) {
+    if let Some(answer) = answer.as_ref().filter(|_| is_query && is_done && may_be_status) {
         unread.note_answer(line, answer);
     }
     let [request, response] = event_values(&mut entry, is_query, [&argument, &answer], reply)?;
@@ -108,8 +122,7 @@ pub(super) fn parse_entry(
     };
     let call = (called, event(Kind::Invoke, request));
     let events = match (status, returned) {
-        // The record's process is not a client, as with `:nemesis`.
-        _ if client == Some(None) => Vec::new(),
+        _ if is_from_non_client => Vec::new(),
         (Kind::Fail, _) => vec![call, (called, event(Kind::Fail, None))],
         (Kind::Ok, Some(at)) => vec![call, (at, event(Kind::Ok, response))],
         _ => vec![call],
@@ -150,6 +163,7 @@ fn event_values(
 fn name(entry: &mut Entry<'_>, has_key: bool) -> Result<String, Wrong> {
     let named = value_of(entry.only(Role::Op, REQUEST, &["f", "op"])?);
     let f = match &named {
+        // Key-value histories for Porcupine number their operations.
         Some(Datum::Number(code @ 0..3)) if has_key => Some(["get", "put", "append"][*code as usize]),
         named => named.as_ref().and_then(Datum::name),
     };
@@ -163,21 +177,28 @@ fn name(entry: &mut Entry<'_>, has_key: bool) -> Result<String, Wrong> {
     })
 }
 
-/// The fields of an operation's value and answer, and whether the answer is a whole `output` or `result`, which
-/// programs also use for other things.
-type Values = (Option<Field>, Option<Field>, bool);
+/// The fields that hold what an operation was given, and what it returned.
+struct Values {
+    argument: Option<Field>,
+    answer: Option<Field>,
+    /// Whether the answer was guessed to be the whole of `output` or `result`, where programs also put a mere status.
+    may_be_status: bool,
+}
 
 fn values(entry: &mut Entry<'_>, f: &str, object: Object) -> Result<Values, Wrong> {
-    let is_named = entry.fields.has(Role::Output);
-    let (mut answer, mut is_bare) = (entry.first(Role::Output, TOP, &["output", "result"]), false);
-    match answer.take_if(|it| !is_named && is_wrapper(&it.value, f)) {
+    let user_named_output = entry.fields.has(Role::Output);
+    let (mut answer, mut may_be_status) = (entry.first(Role::Output, TOP, &["output", "result"]), false);
+    match answer.take_if(|it| !user_named_output && is_wrapper(&it.value, f)) {
+        // As in `"output": {"value": 1}`.
         Some(output) => {
             entry.open(Within::Output, output);
             answer = entry.first(Role::Output, &[Within::Output], &["value"]);
         }
-        None if is_named || answer.as_ref().is_some_and(|it| it.value != Datum::Nil) => {
-            is_bare = !is_named && object != Object::Of(LinModel::Bank);
+        // As in `"output": 1`. A bank is exempt from the doubt, since nothing writes the map of balances that it reads.
+        None if user_named_output || answer.as_ref().is_some_and(|it| it.value != Datum::Nil) => {
+            may_be_status = !user_named_output && object != Object::Of(LinModel::Bank);
         }
+        // As in `"op": "read", "value": 1`, without an output.
         None if event::is_query(f) => {
             answer = entry.only(Role::Value, REQUEST, &["value", "input"])?.or(answer);
         }
@@ -186,17 +207,17 @@ fn values(entry: &mut Entry<'_>, f: &str, object: Object) -> Result<Values, Wron
     let argument = if event::is_query(f) {
         // A query takes no value, but Go writes every field of a struct.
         entry.remove(&[Within::Input], &["value"]);
-        if is_named {
+        if user_named_output {
             entry.remove(TOP, &["value"]);
         }
         None
     } else {
         entry.only(Role::Value, REQUEST, &["value", "input"])?
     };
-    Ok((argument, answer, is_bare))
+    Ok(Values { argument, answer, may_be_status })
 }
 
-/// Whether an output is a map around the answer. A `understood` may also answer with a map.
+/// Whether an output is a map around the answer. A `read` may return a map, so its wrapper must have a key `value`.
 fn is_wrapper(output: &Datum, f: &str) -> bool {
     let is_value = |pair: &(Datum, Datum)| pair.0.name().is_some_and(|it| is_same_name(it, "value"));
     matches!(output, Datum::Map(pairs) if f != "read" || pairs.iter().any(is_value))
@@ -206,6 +227,7 @@ fn is_wrapper(output: &Datum, f: &str) -> bool {
 fn times(entry: &mut Entry<'_>) -> Result<(i128, Option<i128>), Wrong> {
     let called = value_of(entry.only(Role::Call, TOP, CALL)?);
     let returned = value_of(entry.only(Role::Return, TOP, RETURN)?);
+    // The return is `None` if its field is missing, and `Some(None)` if that holds no number.
     let why = match (called.as_ref().and_then(time), returned.as_ref().map(time)) {
         (Some(called), None) => return Ok((called, None)),
         (Some(called), Some(Some(at))) if at >= called => return Ok((called, Some(at))),
@@ -240,6 +262,7 @@ fn time(datum: &Datum) -> Option<i128> {
     let written = datum.name().map_or_else(|| datum.to_string(), str::to_owned);
     let (whole, part) = written.split_once('.').unwrap_or((&written, ""));
     let is_decimal = !whole.is_empty() && part.bytes().all(|digit| digit.is_ascii_digit());
+    // Pad or cut the fraction to 18 digits, and drop the point.
     let digits = is_decimal.then(|| format!("{whole}{part:0<18.18}"));
     digits?.parse().ok()
 }

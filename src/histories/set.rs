@@ -3,6 +3,7 @@
 //!
 //! The history's values are numbered, and a state is a bit set stored as a binary tree. A change copies only the path
 //! to one leaf. The methods of [`Model`] after `apply` only prune the search or measure its memory.
+//! They get the history as [`Part`]s: operations with their index (`place`) and whether an order must contain them.
 
 use super::growing;
 use super::hand::{Described, listed, written};
@@ -34,6 +35,11 @@ impl Hash for Members {
     }
 }
 
+/// Which half of a subtree that covers `capacity` numbers holds `number`: 0 for the lower, 1 for the upper.
+fn half_index(number: usize, capacity: usize) -> usize {
+    number % capacity / (capacity / 2)
+}
+
 impl Members {
     fn word(&self) -> u64 {
         self.0.as_ref().map_or(0, |node| node.word)
@@ -49,6 +55,7 @@ impl Members {
     }
 
     fn branch(halves: [Self; 2]) -> Self {
+        // A multiplicative hash. Its constants only have to scatter the bits.
         let mixed = |word: u64| (word ^ word >> 31).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(27);
         let word = mixed(mixed(!halves[0].word()).wrapping_add(halves[1].word()));
         let is_empty = halves.iter().all(|half| half.0.is_none());
@@ -67,7 +74,7 @@ impl Members {
     fn has(&self, number: usize, capacity: usize) -> bool {
         self.0.as_ref().is_some_and(|node| match capacity {
             LEAF_BITS => node.word >> (number % LEAF_BITS) & 1 == 1,
-            _ => node.halves[number % capacity / (capacity / 2)].has(number, capacity / 2),
+            _ => node.halves[half_index(number, capacity)].has(number, capacity / 2),
         })
     }
 
@@ -77,7 +84,7 @@ impl Members {
             return Self::leaf(self.word() ^ 1 << (number % LEAF_BITS));
         }
         let mut halves = self.halves();
-        let half = &mut halves[number % capacity / (capacity / 2)];
+        let half = &mut halves[half_index(number, capacity)];
         *half = half.flipped(number, capacity / 2);
         Self::branch(halves)
     }
@@ -141,8 +148,8 @@ pub(super) struct SharedSet {
     /// Sorted. A value's index here is its number.
     values: Arc<[Value]>,
     capacity: usize,
-    first: Members,
-    /// The answers that have to be explained, once it is fitted to a history.
+    initial: Members,
+    /// What the history's reads returned. `None` until [`Model::fitted`] has seen the history.
     reads: Option<Vec<Members>>,
 }
 
@@ -173,12 +180,12 @@ pub(super) fn shared((operations, keys): History<Set>) -> (SharedSet, History<Sh
         }),
     };
     let operations = operations.into_iter().map(translated).collect();
-    let (first, reads) = Default::default();
-    (SharedSet { values, capacity, first, reads }, (operations, keys))
+    let (initial, reads) = Default::default();
+    (SharedSet { values, capacity, initial, reads }, (operations, keys))
 }
 
 impl SharedSet {
-    fn of(&self, numbers: impl Iterator<Item = usize>) -> Members {
+    fn members(&self, numbers: impl Iterator<Item = usize>) -> Members {
         let mut numbers: Vec<usize> = numbers.collect();
         numbers.sort_unstable();
         Members::of(&numbers, self.capacity)
@@ -204,7 +211,7 @@ impl Model for SharedSet {
     type State = Members;
 
     fn start(&self) -> Members {
-        self.first.clone()
+        self.initial.clone()
     }
 
     fn apply(&self, state: &Members, input: &Input) -> Option<(Members, Self::Output)> {
@@ -216,10 +223,12 @@ impl Model for SharedSet {
         })
     }
 
+    /// Whether an operation is read-only.
     fn observes(&self, input: &Input, _: &Self::Output) -> bool {
         *input == Input::Read
     }
 
+    /// Whether an optional operation is worth trying. An add is not, if no read saw its value.
     fn helps(&self, input: &Input, _: &Members) -> bool {
         match (input, &self.reads) {
             (Input::Add(number), Some(reads)) => reads.iter().any(|it| it.has(*number, self.capacity)),
@@ -232,54 +241,63 @@ impl Model for SharedSet {
         true
     }
 
+    /// Whether to try a waiting add or remove now, before the read that returned `output`. Changes of different values
+    /// commute, so only the smallest value in which the state differs from that read is tried.
     fn serves(&self, state: &Members, input: &Input, _: &Input, output: &Self::Output) -> bool {
         let (Input::Add(number) | Input::Remove(number), Some(read)) = (*input, output) else {
             return false;
         };
-        // The first test is the cheaper by far.
+        // The second test implies the first, which is only a quick way out.
         state.has(number, self.capacity) != read.has(number, self.capacity)
             && state.first_difference(read, self.capacity) == Some(number)
     }
 
     /// The bytes of a new state: one node on each level, each with two reference counts and the allocator's header.
     fn weight(&self, _: &Members) -> usize {
-        (1 + (self.capacity / LEAF_BITS).ilog2() as usize) * (size_of::<Node>() + 3 * size_of::<usize>())
+        let levels = 1 + (self.capacity / LEAF_BITS).ilog2() as usize;
+        let overhead = 3 * size_of::<usize>();
+        levels * (size_of::<Node>() + overhead)
     }
 
-    /// The first read of a value that was never added. Without removes, any other failure is found too.
+    /// The index of an operation that fails the history without a search, if any: the first read of a value that was
+    /// never added. In a history without removes, `growing` finds every other failure too.
     fn absurd(&self, history: &[Part<'_, Self>]) -> Vec<u32> {
-        let added = self.of(history.iter().filter_map(added));
+        let ever_added = self.members(history.iter().filter_map(added));
         let reads = history.iter().filter_map(|part| Some((read(part)?, part.place())));
-        let absurd = reads.filter(|((read, _), _)| !read.is_subset(&added, self.capacity));
-        let first = absurd.map(|((_, at), place)| (at, place)).min();
-        let other = || growing::decide(history, self.capacity)?.err();
-        first.map(|(_, place)| place).or_else(other).into_iter().collect()
+        let impossible = reads.filter(|((members, _), _)| !members.is_subset(&ever_added, self.capacity));
+        let earliest = impossible.map(|((_, returned_at), index)| (returned_at, index)).min();
+        let grow_only_failure = || growing::decide(history, self.capacity)?.err();
+        earliest.map(|(_, index)| index).or_else(grow_only_failure).into_iter().collect()
     }
 
+    /// A valid order that needs no search, which only a history without removes can have.
     fn evident(&self, history: &[Part<'_, Self>]) -> Option<Vec<u32>> {
         growing::decide(history, self.capacity)?.ok()
     }
 
+    /// The model specialised to one history, with its reads and a larger initial set.
+    ///
     /// A value may as well be there from the start if it is added before any read begins, is in every read, and is
     /// never removed.
     fn fitted(&self, history: &[Part<'_, Self>]) -> Self {
         let reading = history.iter().filter(|part| read(part).is_some());
         let first_read_call = reading.clone().map(|part| part.operation.called).min();
         let reads: Vec<Members> = reading.filter_map(|part| Some(read(part)?.0.clone())).collect();
-        let removed = self.of(history.iter().filter_map(|part| match part.operation.input {
+        let removed = self.members(history.iter().filter_map(|part| match part.operation.input {
             Input::Remove(number) => Some(number),
             _ => None,
         }));
-        let is_early = |part: &&Part<'_, Self>| {
+        let precedes_all_reads = |part: &&Part<'_, Self>| {
             let answer = part.operation.answer.as_ref();
             answer.is_some_and(|answer| {
                 first_read_call.is_none_or(|first_read_call| answer.at.max(part.operation.called) < first_read_call)
             })
         };
-        let stays =
+        let is_always_present =
             |it: &usize| !removed.has(*it, self.capacity) && reads.iter().all(|read| read.has(*it, self.capacity));
-        let first = self.of(history.iter().filter(is_early).filter_map(added).filter(stays));
-        Self { first, reads: Some(reads), ..self.clone() }
+        let initial =
+            self.members(history.iter().filter(precedes_all_reads).filter_map(added).filter(is_always_present));
+        Self { initial, reads: Some(reads), ..self.clone() }
     }
 }
 
@@ -303,6 +321,7 @@ mod tests {
         let (mut members, mut plain) = (Members::default(), BTreeSet::new());
         let mut random = Rand32::new(1);
         for _ in 0..2_000 {
+            // Few numbers, so that they recur, spread over all the leaves.
             let number = random.rand_range(0..12) as usize * 43;
             let before = members.clone();
             members = members.flipped(number, 512);
@@ -345,6 +364,7 @@ mod tests {
             let mut operation = |nth: u64| {
                 let value = Value::Number(below(3) as i64);
                 let read = (0..3).filter(|_| below(3) > 0).map(Value::Number).collect();
+                // Early operations are mostly adds, and later ones mostly reads.
                 let (input, output) = match below(6) + nth {
                     0..6 => (set::Input::Add(value), None),
                     6 => (set::Input::Remove(value), None),

@@ -1,4 +1,8 @@
 //! Translates a history's calls into operations on objects that hold several values.
+//!
+//! A [`Call`] has the operation's name (`f`), its `argument`, and its answer (`end`). It becomes an input and an
+//! optional output. For sets and banks, `None` means unanswered, `Some(None)` an acknowledged change, and
+//! `Some(Some(_))` the result of a read.
 
 use super::datum::Datum;
 use super::edn::Wrong;
@@ -16,7 +20,8 @@ pub(super) fn set_history(calls: &mut [Call]) -> Result<History<Set>, Wrong> {
     history(calls, |call| {
         if call.f == "read" {
             // A pair as the answer is just two members, but a pair as the argument suggests `[key value]`.
-            if is_pair(&call.argument) && call.end.as_ref().is_none_or(|end| end.1 != call.argument) {
+            let repeats_answer = || call.end.as_ref().is_some_and(|(_, answer)| *answer == call.argument);
+            if is_pair(&call.argument) && !repeats_answer() {
                 check_single_object(call)?;
             }
             let read = call.end.as_ref().map(|(_, answer)| members(call, answer));
@@ -70,7 +75,8 @@ pub(super) fn bag_history(calls: &mut [Call]) -> Result<History<Bag>, Wrong> {
                 Ok((bag::Input::Enqueue(value(call)?), end.as_ref().map(|_| ())))
             }
             (_, Some((_, taken))) => Ok((bag::Input::Dequeue(content(taken)), Some(()))),
-            // A dequeue with an unknown outcome can only have taken a value that no other returned.
+            // A dequeue with an unknown outcome can only have taken a value that no other returned. No answer depends
+            // on that, so it is treated as taking nothing.
             (_, None) if is_keyed_by_value => Ok((bag::Input::Dequeue(None), None)),
             (_, None) => {
                 let why = text!(
@@ -126,7 +132,8 @@ pub(super) fn bank_history(calls: &mut [Call], initial: &bank::Balances) -> Resu
             let Some((point, answer)) = &call.end else {
                 return Ok((bank::Input::Read, None));
             };
-            // Transfers keep the total: the right one fits every order, and a wrong one fits none.
+            // A read may give only the total, which transfers never change. The right total fits every order, so the
+            // read counts as unanswered. A wrong one becomes the balance of a made-up account, which fits no order.
             if let Datum::Number(total) = answer {
                 let expected: i128 = initial.values().map(|balance| i128::from(*balance)).sum();
                 let read = bank::Balances::from([(Value::Text("total".to_owned()), *total)]);

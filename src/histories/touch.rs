@@ -4,6 +4,9 @@
 //! unless they belong to one client. If only one client's operations touch at some time, the sequence can express that:
 //! other calls, its return, its call, other returns. With two such clients, every sequence would also order one
 //! client's operation before the other's. These [`Ties`] are left to `in_order.rs`.
+//!
+//! Here a *record* is one operation of a history, with the times of its call and its return. An *instant* is all the
+//! calls and returns that have the same time.
 
 use super::edn::Wrong;
 use super::event::{Event, Kind};
@@ -18,13 +21,13 @@ pub(super) struct Rank {
     pub number: usize,
 }
 
-/// The order of clients' operations, where the order of the events does not hold it.
+/// What is known of the operations whose order within their client the sequence of events cannot express.
 #[derive(Default, PartialEq, Debug)]
 pub(super) struct Ties {
-    /// By the index of the operation's first event.
+    /// The rank of each such operation, by the index of its call in the sequence.
     pub ranks: BTreeMap<u64, Rank>,
-    /// Two orders in which the tied events may have happened: if the records were written at their returns, and if at
-    /// their calls. Each gives the new index of every event that it moves.
+    /// Two likely orders of the tied events, as maps from old to new indices. The first assumes that the file lists
+    /// operations in the order of their returns, and the second in the order of their calls.
     pub guesses: [BTreeMap<u64, u64>; 2],
 }
 
@@ -41,35 +44,50 @@ struct Endpoint {
 pub(super) fn events(records: Vec<Record>, warning: &mut Option<Wrong>) -> (Vec<Event>, Ties) {
     let ranks = ranks(&records, warning);
     let mut endpoints = Vec::new();
-    for (record, (one, rank)) in records.iter().zip(ranks).enumerate() {
-        let ends = one.events.iter().zip([false, true]);
-        endpoints.extend(ends.map(|(&(time, _), is_end)| Endpoint { time, record, is_end, rank }));
+    for (index, (record, rank)) in records.iter().zip(ranks).enumerate() {
+        // A record's first event is its call, and its second, if any, is its end.
+        let events = record.events.iter().zip([false, true]);
+        endpoints.extend(events.map(|(&(time, _), is_end)| Endpoint { time, record: index, is_end, rank }));
     }
+    // Within an instant, calls come before returns, which makes touching operations overlap.
     endpoints.sort_by_key(|it| (it.time, it.is_end));
-    let (mut ties, mut tied, mut start) = (Ties::default(), BTreeMap::new(), 0);
-    for instant in endpoints.chunk_by_mut(|one, other| one.time == other.time) {
-        let clients = touching_clients(instant);
-        let rank = |it: &Endpoint| it.rank.filter(|it| clients.binary_search(&it.client).is_ok());
-        if clients.len() == 1 {
-            // Other clients' calls, then this client's events by rank, then other clients' returns.
-            instant.sort_by_key(|it| (it.is_end && rank(it).is_none(), rank(it), it.is_end));
-        } else if clients.len() > 1 {
-            tied.extend(instant.iter().filter_map(|it| Some((it.record, rank(it)?))));
-            for (guess, is_by_calls) in ties.guesses.iter_mut().zip([false, true]) {
-                let order = guess_order(instant, is_by_calls).into_iter();
-                guess.extend(order.map(|nth| start + nth as u64).zip(start..));
-            }
-        }
-        start += instant.len() as u64;
-    }
-    let calls = (0..).zip(&endpoints).filter(|(_, it)| !it.is_end);
-    ties.ranks = calls.filter_map(|(nth, it)| Some((nth, *tied.get(&it.record)?))).collect();
+    let ties = order_instants(&mut endpoints);
+    // Each endpoint takes the next event out of its record.
     let mut remaining: Vec<_> = records.into_iter().map(|it| it.events.into_iter()).collect();
     let events = endpoints.iter().filter_map(|it| remaining[it.record].next());
     (events.map(|(_, event)| event).collect(), ties)
 }
 
-/// The clients that end an operation at an instant and begin a later one, in order.
+/// Reorders each instant in which one client's operations touch. Those with several such clients become the ties.
+fn order_instants(endpoints: &mut [Endpoint]) -> Ties {
+    let mut ties = Ties::default();
+    let mut tied_ranks_by_record = BTreeMap::new();
+    let mut first_index = 0;
+    for instant in endpoints.chunk_by_mut(|one, other| one.time == other.time) {
+        let clients = touching_clients(instant);
+        let rank_if_touching = |it: &Endpoint| it.rank.filter(|rank| clients.binary_search(&rank.client).is_ok());
+        if clients.len() == 1 {
+            // Other clients' calls (whose `None` sorts first), this client's events by rank, other clients' returns.
+            instant.sort_by_key(|it| {
+                let is_others_return = it.is_end && rank_if_touching(it).is_none();
+                (is_others_return, rank_if_touching(it), it.is_end)
+            });
+        } else if clients.len() > 1 {
+            tied_ranks_by_record.extend(instant.iter().filter_map(|it| Some((it.record, rank_if_touching(it)?))));
+            for (guess, is_by_calls) in ties.guesses.iter_mut().zip([false, true]) {
+                let old_indices = guess_order(instant, is_by_calls).into_iter().map(|nth| first_index + nth as u64);
+                let new_indices = first_index..;
+                guess.extend(old_indices.zip(new_indices));
+            }
+        }
+        first_index += instant.len() as u64;
+    }
+    let calls = (0..).zip(endpoints.iter()).filter(|(_, it)| !it.is_end);
+    ties.ranks = calls.filter_map(|(index, call)| Some((index, *tied_ranks_by_record.get(&call.record)?))).collect();
+    ties
+}
+
+/// The clients that end one operation and begin the next at this instant, sorted.
 fn touching_clients(instant: &[Endpoint]) -> Vec<u64> {
     let mut all: Vec<_> = instant.iter().filter_map(|it| Some((it.rank?, it.is_end))).collect();
     all.sort_unstable();
@@ -83,16 +101,21 @@ fn touching_clients(instant: &[Endpoint]) -> Vec<u64> {
 }
 
 /// An order of the events of an instant. A client's return and its next call stay together, and such pairs are in the
-/// order of the file. Other calls come first, and other returns last.
+/// order of the file: that of the call's record if `is_by_calls`, and else that of the return's. Other calls come
+/// first, and other returns last. The result holds indices into `instant`.
 fn guess_order(instant: &[Endpoint], is_by_calls: bool) -> Vec<usize> {
+    const FIRST: usize = 0;
+    const LAST: usize = usize::MAX;
     let mut order: Vec<usize> = (0..instant.len()).collect();
+    // This puts each return right before its client's next call.
     order.sort_by_key(|nth| (instant[*nth].rank, instant[*nth].is_end));
-    let mut sort_keys: Vec<usize> = instant.iter().map(|it| if it.is_end { usize::MAX } else { 0 }).collect();
+    let mut sort_keys: Vec<usize> = instant.iter().map(|it| if it.is_end { LAST } else { FIRST }).collect();
     for pair in order.windows(2) {
         let [end, call] = [instant[pair[0]], instant[pair[1]]];
-        let clients = end.rank.zip(call.rank);
-        if clients.is_some_and(|(one, other)| one.client == other.client) && end.is_end && !call.is_end {
-            let sort_key = 1 + if is_by_calls { call.record } else { end.record };
+        let is_same_client = end.rank.zip(call.rank).is_some_and(|(one, other)| one.client == other.client);
+        if is_same_client && end.is_end && !call.is_end {
+            let position_in_file = if is_by_calls { call.record } else { end.record };
+            let sort_key = FIRST + 1 + position_in_file;
             (sort_keys[pair[0]], sort_keys[pair[1]]) = (sort_key, sort_key);
         }
     }
@@ -115,21 +138,23 @@ fn ranks(records: &[Record], warning: &mut Option<Wrong>) -> Vec<Option<Rank>> {
         let Some(client) = record.client else {
             continue;
         };
-        let (answered, unknown) = clients.entry(client).or_default();
+        let (answered, unanswered) = clients.entry(client).or_default();
         match &record.events[..] {
-            [call] => unknown.push((call.0, nth)),
-            [call, end] if end.1.kind == Kind::Ok => {
-                answered.push(Span { called: call.0, returned: end.0, record: nth })
+            [(called, _)] => unanswered.push((*called, nth)),
+            [(called, _), (returned, end)] if end.kind == Kind::Ok => {
+                answered.push(Span { called: *called, returned: *returned, record: nth })
             }
             _ => {}
         }
     }
     let mut ranks = vec![None; records.len()];
-    for (client, (mut answered, unknown)) in clients {
-        // Only the file can order operations that take no time, and only if it is in order.
-        let is_in_order = answered.is_sorted();
+    for (client, (mut answered, unanswered)) in clients {
+        // Times cannot order two operations that both begin and end at one instant. Their order in the file decides,
+        // provided that the file lists this client's operations chronologically. Otherwise they share a rank.
+        let trusts_file_order = answered.is_sorted();
         answered.sort_unstable();
         if let Some(pair) = answered.windows(2).find(|it| it[1].called < it[0].returned) {
+            // The client's operations overlap, so they get no ranks. That matters only if some of them also touch.
             let touches_another = |it: &Span| {
                 answered.binary_search_by_key(&it.returned, |next| next.called).is_ok_and(|at| answered[at] != *it)
             };
@@ -144,14 +169,14 @@ fn ranks(records: &[Record], warning: &mut Option<Wrong>) -> Vec<Option<Rank>> {
         for (at, span) in answered.iter().enumerate() {
             let has_same_times =
                 at > 0 && (answered[at - 1].called, answered[at - 1].returned) == (span.called, span.returned);
-            if is_in_order || !has_same_times {
+            if trusts_file_order || !has_same_times {
                 number = 2 * at + 1;
             }
             ranks[span.record] = Some(Rank { client, number });
         }
-        for (called, nth) in unknown {
+        for (called, nth) in unanswered {
             let is_before =
-                |it: &Span| it.returned <= called && (it.called < called || (is_in_order && it.record < nth));
+                |it: &Span| it.returned <= called && (it.called < called || (trusts_file_order && it.record < nth));
             let number = 2 * answered.partition_point(is_before);
             ranks[nth] = Some(Rank { client, number });
         }

@@ -4,6 +4,14 @@
 //! judged by its name and value (`vocabulary.rs`), first within its entry and then across the history. If it could
 //! change the verdict, the history is refused until `--field` says what it is. Other leftover fields only get a
 //! warning.
+//!
+//! The parser calls [`Unread::note`] for each entry, with what it has [`Understood`]. That updates a [`Tally`] for each
+//! leftover field. [`Unread::judge`] decides at the end.
+//!
+//! - A [`Role`] is what a field is read as. `Role::Value` is an operation's argument, and `Role::Output` its answer.
+//! - A [`Hint`] is what a field's name suggests: `ttl` is a `Lifetime`, and `host` a harmless `Circumstance`.
+//! - [`Within`] says whether a field is at the top of its entry, or in the nested `input` or `output`.
+//! - A [`Wrong`] is a refusal or a warning, with its line.
 
 use super::datum::Datum;
 use super::edn::Wrong;
@@ -22,6 +30,7 @@ const ANSWER: usize = 1;
 
 /// What was read from an entry.
 pub(super) struct Understood<'a> {
+    /// The operation's name.
     pub f: &'a str,
     pub has_key: bool,
     /// Whether the entry holds a request that may have taken effect.
@@ -35,7 +44,7 @@ pub(super) struct Understood<'a> {
 }
 
 impl Understood<'_> {
-    /// The role of `given`.
+    /// The role of `given`. `None` if the entry needs neither an answer nor an argument.
     fn role(&self) -> Option<Role> {
         match self.is_done && self.is_answered {
             true => Some(Role::Output),
@@ -60,6 +69,7 @@ impl Understood<'_> {
 #[derive(PartialEq, Debug)]
 struct Tally {
     hint: Hint,
+    /// The line on which the field first occurs, and its value there.
     line: u64,
     first: Datum,
     /// If the field may be a key: the first line where its value differs from `first`.
@@ -68,9 +78,18 @@ struct Tally {
     stands_in_at: [Option<u64>; 2],
     /// Whether some line has both this field and the `ARGUMENT` or `ANSWER`, which rules that out.
     occurs_beside: [bool; 2],
-    /// From the first entry where this field holds text beside an answer: the answer, the text, and a refusal. The
-    /// refusal applies if some request wrote the text and none wrote the answer.
-    other_answer: Option<(Datum, Datum, Wrong)>,
+    /// The first entry in which this field holds text beside an answer.
+    rival_answer: Option<RivalAnswer>,
+}
+
+/// An unread field that may be a read's true answer, as `body` is in `{"result": "hit", "body": "x"}`.
+#[derive(PartialEq, Debug)]
+struct RivalAnswer {
+    /// The value that was taken for the answer.
+    taken: Datum,
+    unread: Datum,
+    /// Applies if some request wrote `unread`, and none wrote `taken`.
+    refusal: Wrong,
 }
 
 /// The unread fields of a history.
@@ -81,7 +100,7 @@ pub(super) struct Unread {
     refusal: Option<Wrong>,
     /// Answers that look like a status, such as "ok". Each has a refusal that applies unless such a value was written.
     suspicious: BTreeMap<Datum, Wrong>,
-    /// The roles whose named field occurs.
+    /// The roles for which the user has named a field that does occur.
     found: Vec<Role>,
 }
 
@@ -94,6 +113,7 @@ impl Unread {
                 self.found.push(*role);
             }
         }
+        // No leftover field can compete for a role that the user has assigned.
         let role = understood.role().filter(|role| !entry.fields.has(*role));
         for field in entry.rest.iter().filter(|it| it.value != Datum::Nil) {
             let tally = self.tallies.entry(field.path.clone());
@@ -107,7 +127,8 @@ impl Unread {
 
     /// Notes a query's answer if it looks like a status or a wrapping map, instead of the value that was read.
     pub fn note_answer(&mut self, line: u64, Field { path, value, .. }: &Field) {
-        let (kind, inner) = match value {
+        // All maps share one entry, and so do both booleans: see `contains_similar`.
+        let (representative, suggested_path) = match value {
             Datum::Map(_) => (Datum::Map(Vec::new()), format!("{path}.NAME")),
             Datum::Bool(_) => (Datum::Bool(true), "NAME".to_owned()),
             _ if means_success(value) || means_failure(value) || means_absent(value) || is_report(value) => {
@@ -115,10 +136,10 @@ impl Unread {
             }
             _ => return,
         };
-        self.suspicious.entry(kind).or_insert_with(|| {
+        self.suspicious.entry(representative).or_insert_with(|| {
             let why = text!(
-                "`{path}` is {value}, which nothing wrote and which may not be the value that was read; write `--field output={path}` if it is, or else name the right field with `--field output={inner}`",
-                "`{path}` 是 {value}，没有操作写入过它，它也未必是读到的值；如果是，请写 `--field output={path}`，否则请用 `--field output={inner}` 指明正确的字段"
+                "`{path}` is {value}, which nothing wrote and which may not be the value that was read; write `--field output={path}` if it is, or else name the right field with `--field output={suggested_path}`",
+                "`{path}` 是 {value}，没有操作写入过它，它也未必是读到的值；如果是，请写 `--field output={path}`，否则请用 `--field output={suggested_path}` 指明正确的字段"
             );
             Wrong { line, why }
         });
@@ -126,8 +147,9 @@ impl Unread {
 
     /// `lines` hold records without a return time. Refuses one in which an unknown, time-like field first appears.
     pub fn check_open(&self, lines: &[u64]) -> Result<(), Wrong> {
-        let is_suspect =
-            |(_, it): &(&String, &Tally)| it.hint == Hint::None && is_time(&it.first) && lines.contains(&it.line);
+        let is_suspect = |(_, it): &(&String, &Tally)| {
+            it.hint == Hint::None && looks_like_time(&it.first) && lines.contains(&it.line)
+        };
         let suspect = self.tallies.iter().find(is_suspect);
         suspect.map_or(Ok(()), |(name, tally)| Err(possible_role_error(tally.line, Role::Return, name)))
     }
@@ -135,7 +157,7 @@ impl Unread {
     /// Refuses records without any return if one of their fields may be its time.
     pub fn check_returns(&self) -> Result<(), Wrong> {
         let mut all = self.tallies.values();
-        let Some(&Tally { line, .. }) = all.find(|it| is_time(&it.first)) else {
+        let Some(&Tally { line, .. }) = all.find(|it| looks_like_time(&it.first)) else {
             return Ok(());
         };
         let names = self.names();
@@ -157,19 +179,7 @@ impl Unread {
             let line = events.first().map_or(1, |first| first.line);
             return Err(Wrong { line, why });
         }
-        let is_unwritten = |suspicious: &Datum| {
-            let mut requests = events.iter().filter(|it| it.kind == Kind::Invoke);
-            !initial.contains(suspicious.name().unwrap_or("\0"))
-                && !requests.any(|it| contains_similar(&it.value, suspicious))
-        };
-        let mut tallied = self.tallies.iter();
-        let refusal = (self.refusal.clone())
-            .or_else(|| tallied.find_map(|(name, tally)| tally.objection(name)))
-            .or_else(|| {
-                let mut other_answers = self.tallies.values().filter_map(|tally| tally.other_answer.as_ref());
-                Some(other_answers.find(|(answer, text, _)| is_unwritten(answer) && !is_unwritten(text))?.2.clone())
-            })
-            .or_else(|| Some(self.suspicious.iter().find(|it| is_unwritten(it.0))?.1.clone()));
+        let refusal = self.first_refusal(events, initial);
         let names = self.names();
         match refusal {
             Some(Wrong { line, why }) if self.tallies.len() > 1 => {
@@ -190,6 +200,28 @@ impl Unread {
         }
     }
 
+    /// The first reason to refuse the history. `initial` is the object's initial value, as the user wrote it.
+    fn first_refusal(&self, events: &[Event], initial: &str) -> Option<Wrong> {
+        // Only a text or a keyword is looked for in `initial`.
+        const MATCHES_NOTHING: &str = "\0";
+        let was_written = |value: &Datum| {
+            let mut requests = events.iter().filter(|it| it.kind == Kind::Invoke);
+            initial.contains(value.name().unwrap_or(MATCHES_NOTHING))
+                || requests.any(|it| contains_similar(&it.value, value))
+        };
+        let field_may_have_role = || self.tallies.iter().find_map(|(name, tally)| tally.objection(name));
+        let rival_is_likelier = || {
+            let mut rivals = self.tallies.values().filter_map(|tally| tally.rival_answer.as_ref());
+            let rival = rivals.find(|it| !was_written(&it.taken) && was_written(&it.unread))?;
+            Some(rival.refusal.clone())
+        };
+        let answer_may_be_status = || {
+            let (_, refusal) = self.suspicious.iter().find(|(answer, _)| !was_written(answer))?;
+            Some(refusal.clone())
+        };
+        self.refusal.clone().or_else(field_may_have_role).or_else(rival_is_likelier).or_else(answer_may_be_status)
+    }
+
     fn names(&self) -> String {
         let shown = self.tallies.keys().take(NAMED_MAX);
         let mut names: Vec<_> = shown.map(|name| format!("`{name}`")).collect();
@@ -198,7 +230,7 @@ impl Unread {
     }
 }
 
-fn is_time(value: &Datum) -> bool {
+fn looks_like_time(value: &Datum) -> bool {
     value.to_string().trim_start_matches('"').starts_with(|it: char| it.is_ascii_digit())
 }
 
@@ -221,28 +253,30 @@ impl Tally {
             other_key: None,
             stands_in_at: [None; 2],
             occurs_beside: [false; 2],
-            other_answer: None,
+            rival_answer: None,
         }
     }
 
+    /// Records one occurrence of the field, as evidence that it holds the key, the argument or the answer.
     fn count(&mut self, line: u64, field: &Field, role: Option<Role>, understood: &Understood<'_>) {
         let may_be_key = self.hint == Hint::Scope || (self.hint == Hint::Key && !understood.has_key);
         if may_be_key && understood.is_request && field.value != self.first {
             self.other_key.get_or_insert(line);
         }
-        let takes_none = matches!(understood.f, "acquire" | "release" | "increment" | "decrement");
+        let needs_no_argument = matches!(understood.f, "acquire" | "release" | "increment" | "decrement");
         let slot = match role {
             Some(Role::Output) if field.within != Within::Input => ANSWER,
-            Some(Role::Value) if field.within != Within::Output && !takes_none => ARGUMENT,
+            Some(Role::Value) if field.within != Within::Output && !needs_no_argument => ARGUMENT,
             _ => return,
         };
         let is_metadata = matches!(self.hint, Hint::Circumstance | Hint::Success | Hint::Outcome | Hint::Error);
         let is_text = field.value.name().is_some_and(|text| !text.is_empty());
-        if let Some(given) =
-            understood.given.filter(|it| slot == ANSWER && is_text && !is_metadata && !is_blank(&it.value))
-        {
-            self.other_answer.get_or_insert_with(|| {
-                (given.value.clone(), field.value.clone(), ambiguity_error(line, Role::Output, given, field))
+        let may_be_answer = slot == ANSWER && is_text && !is_metadata;
+        if let Some(given) = understood.given.filter(|it| may_be_answer && !is_blank(&it.value)) {
+            self.rival_answer.get_or_insert_with(|| RivalAnswer {
+                taken: given.value.clone(),
+                unread: field.value.clone(),
+                refusal: ambiguity_error(line, Role::Output, given, field),
             });
         }
         if understood.given.is_some() {
@@ -262,13 +296,16 @@ impl Tally {
     }
 }
 
-/// The refusal that one field of one entry justifies. `role` is that of `read.given`, unless the user has named it.
+/// The refusal that one field of one entry justifies.
+/// The field may be a condition of a write, a sign of failure, the true argument or answer, or a further argument.
+/// `role` is that of `understood.given`, or `None` if the user has named the field for it.
 fn objection(line: u64, field: &Field, hint: Hint, role: Option<Role>, understood: &Understood<'_>) -> Option<Wrong> {
     let Field { within, path, value } = field;
     if hint == Hint::Circumstance || understood.repeats(value) {
         return None;
     }
     let is_write_argument = *within != Within::Output && understood.is_change();
+    // 0 usually means "not set", but "only at version 0" is a real condition.
     let is_set = !is_blank(value) || (hint == Hint::Condition && *value == Datum::Number(0));
     if matches!(hint, Hint::Condition | Hint::Lifetime) && is_write_argument && is_set {
         let why = text!(
@@ -286,9 +323,10 @@ fn objection(line: u64, field: &Field, hint: Hint, role: Option<Role>, understoo
         None => false,
     };
     let has_content = !is_blank(value) && !means_success(value) && !means_absent(value);
-    let is_nil = understood.given.is_none_or(|it| it.value == Datum::Nil);
+    // 0 counts as blank, but beside a nil it may be the true value.
+    let is_zero_beside_nil = || understood.given.is_none_or(|it| it.value == Datum::Nil) && *value == Datum::Number(0);
     match (role, understood.given) {
-        (Some(role), Some(given)) if competes_for_role && (has_content || (is_nil && *value == Datum::Number(0))) => {
+        (Some(role), Some(given)) if competes_for_role && (has_content || is_zero_beside_nil()) => {
             Some(ambiguity_error(line, role, given, field))
         }
         (Some(role), None) if competes_for_role && has_content => Some(possible_role_error(line, role, path)),

@@ -2,6 +2,8 @@
 //!
 //! The rules for puts are those of the course's `models1/kv.go`. That model does not look at the version that a get
 //! answers, and has no `ErrNoKey`. This one checks both.
+//!
+//! A `Content` is a value or nil. The methods of [`Model`] after `apply` only prune the search.
 
 use super::datum::Datum;
 use super::edn::Wrong;
@@ -22,7 +24,7 @@ pub(super) struct Versioned {
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Input {
-    /// The flag says whether the answer includes the version.
+    /// `Get(true)` answers with the value and the version, and `Get(false)` with the value alone.
     Get(bool),
     /// The value, the expected version, and the reply. One state allows several replies, so the model must know which
     /// to give. The effect does not depend on it.
@@ -60,32 +62,35 @@ impl Model for Versioned {
         Some(match input {
             Input::Get(has_version) => (state.clone(), Output::Holds(held.clone(), has_version.then_some(*version))),
             Input::Put(value, expected, recorded) => {
-                let fits = expected == version;
+                let version_matches = expected == version;
                 let reply = match recorded {
                     Reply::Maybe => Reply::Maybe,
-                    _ if fits => Reply::Stored,
+                    _ if version_matches => Reply::Stored,
                     Reply::NoKey if *version == 0 => Reply::NoKey,
                     _ => Reply::Version,
                 };
-                let after = if fits { (value.clone(), version + 1) } else { state.clone() };
+                let after = if version_matches { (value.clone(), version + 1) } else { state.clone() };
                 (after, Output::Put(reply))
             }
         })
     }
 
+    /// Whether an operation is read-only, as a get and a refused put are.
     fn observes(&self, _: &Input, output: &Output) -> bool {
         !matches!(output, Output::Put(Reply::Stored | Reply::Maybe))
     }
 
+    /// The latest time at which it is worth trying an unanswered operation. An unanswered get is never worth it.
     /// Versions only grow, so a put changes nothing once the key is past the version that it expects.
     fn useful_until(&self, input: &Input) -> u64 {
         let Input::Put(_, expected, _) = input else {
             return 0;
         };
-        let past = self.reached.partition_point(|(version, _)| version <= expected);
-        self.reached.get(past).map_or(u64::MAX, |(_, at)| *at)
+        let first_higher = self.reached.partition_point(|(version, _)| version <= expected);
+        self.reached.get(first_higher).map_or(u64::MAX, |(_, at)| *at)
     }
 
+    /// Fills `reached` from the answers in a history.
     fn fitted(&self, history: &[Part<'_, Self>]) -> Self {
         let observed_version = |part: &Part<'_, Self>| {
             let answer = part.operation.answer.as_ref().filter(|_| part.is_needed)?;
@@ -98,6 +103,7 @@ impl Model for Versioned {
         };
         let mut reached: Vec<(u64, u64)> = history.iter().filter_map(observed_version).collect();
         reached.sort_unstable();
+        // Reaching a version implies having reached all lower ones, so each gets the earliest time of any above it.
         let mut earliest = u64::MAX;
         for (_, at) in reached.iter_mut().rev() {
             earliest = earliest.min(*at);
@@ -130,6 +136,7 @@ pub(super) fn is_reply(value: &Datum) -> bool {
 
 /// Takes `ErrVersion`, `ErrNoKey` or `ErrMaybe` out of an entry, so that it counts as an answer and not as a failure.
 pub(super) fn reply(entry: &mut Entry<'_>, within: &[Within]) -> Option<Datum> {
+    // If the error is in the field that the user named as the status, that field then reads "ok".
     let mut named = entry.named.iter_mut();
     if let Some((_, status)) = named.find(|it| it.0 == Role::Status && is_reply(&it.1.value)) {
         return Some(std::mem::replace(&mut status.value, Datum::Text("ok".to_owned())));
@@ -256,6 +263,8 @@ mod tests {
             let answer = output.map(|output| Answer { at: called + 1, output });
             history.push(Operation { client: 0, called, input, answer });
         };
+        // In each round, either of two timed-out puts raised the version. A search that remembered which would face
+        // 2^50 cases before it could reject the last get.
         for round in 0..50 {
             call(put_at(2 * round, 1), None);
             call(put_at(2 * round, 2), None);

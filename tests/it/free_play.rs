@@ -46,7 +46,6 @@ pub fn act(run: &mut dyn Session, script: &str) {
                     let (.., timer) = timers.find(|(_, label, _)| *label == name).expect("the timer is set");
                     netsplit::sim::Input::FireTimer(node, timer)
                 }
-                _ => panic!("{line} is no input"),
             };
             run.inject(input).expect("it is possible");
         }

@@ -3,7 +3,7 @@
 
 use crate::scene::{Glance, Shape};
 use crate::session::ViewRow;
-use crate::{arc, blank, joined, row};
+use crate::{arc, blank, disk_row, joined, memory_row};
 use engine::i18n::{Lang, say};
 use engine::protocols::client::{Client, ClientNote};
 use engine::protocols::register::{Command, Key, Reply, Value};
@@ -122,7 +122,7 @@ pub fn client_rows(
     name: impl Fn(NodeId) -> String,
     lang: Lang,
 ) -> Vec<ViewRow> {
-    let mut rows = vec![row(lang.pick("sequence", "请求序号"), sequence.to_string(), true)];
+    let mut rows = vec![disk_row(lang.pick("sequence", "请求序号"), sequence.to_string())];
     if let Some(client) = client {
         let waiting = client.waiting.map(|waiting| format!("#{} {}", waiting.sequence, command(waiting.command)));
         rows.extend(request_rows(waiting, name(client.server), client.queue.count(), lang));
@@ -133,15 +133,15 @@ pub fn client_rows(
 /// The rows of any client that asks one server at a time: its pending request, that server, and its queue.
 pub fn request_rows(waiting: Option<String>, server: String, queued: usize, lang: Lang) -> [ViewRow; 3] {
     [
-        row(lang.pick("waiting", "等待中"), joined(waiting, ""), false),
-        row(lang.pick("asks", "询问"), server, false),
+        memory_row(lang.pick("waiting", "等待中"), joined(waiting, "")),
+        memory_row(lang.pick("asks", "询问"), server),
         queue_row(queued, lang),
     ]
 }
 
 /// The row with the number of requests in a client's queue.
 pub fn queue_row(queued: usize, lang: Lang) -> ViewRow {
-    row(lang.pick("queue", "队列"), queued.to_string(), false)
+    memory_row(lang.pick("queue", "队列"), queued.to_string())
 }
 
 /// The first write of a story.
@@ -162,6 +162,7 @@ fn commands(written: u64) -> [Command; 4] {
         Command::Put { key: Key(0), value },
         Command::Put { key: Key(1), value },
         Command::Get { key: Key(0) },
+        // A swap writes a value from 100 to 199, which tells it apart from an early put.
         Command::Cas { key: Key(0), expect: Some(1), value: 100 + value % 100 },
     ]
 }
@@ -217,6 +218,7 @@ fn number(word: &str) -> Option<Value> {
     word.parse().ok()
 }
 
+/// Each of the 26 keys is written as one letter: `Key(0)` is `x`.
 fn parse_key(word: &str) -> Option<Key> {
     (0..26).map(Key).find(|key| key.to_string() == word)
 }

@@ -1,4 +1,11 @@
 //! The question of the tab *Practice*, `broadcast/deliver`: a post reaches a member that already holds some back.
+//!
+//! The learner says whether the member shows the post, also releases held ones, holds it back, or discards it. `given`
+//! picks a suitable step of a recorded run, `answer` reads what the real handler did, and `explain` derives the same
+//! result from the rule.
+//!
+//! A post's *number* counts its author's posts. In causal order it also *needs* a count of each member's posts. In
+//! total order it has a *place* in the chat, from 1.
 
 use crate::protocol::{Broadcast, Message, Note, Post};
 use crate::words::colour;
@@ -10,11 +17,14 @@ use serde::Serialize;
 
 practice::kinds!(BroadcastLesson: Deliver);
 
+// The ids of the options.
 const SHOW: &str = "show";
 const RELEASE: &str = "show-and-release";
 const HOLD: &str = "hold";
 const IGNORE: &str = "ignore";
 
+/// A question needs a chat of this length: long enough to be interesting, with counts of one digit.
+const CHAT_LENGTHS: core::ops::RangeInclusive<usize> = 2..=9;
 /// The ids of the fields for held posts. A question has no more of them than this.
 const HELD: [&str; 2] = ["first-held", "second-held"];
 
@@ -67,7 +77,7 @@ impl GivenPost {
     }
 
     fn field(&self, id: &str, label: &str, lang: Lang) -> Field {
-        let added = match &self.order {
+        let ordering_label = match &self.order {
             GivenOrder::Fifo => None,
             GivenOrder::Causal { needs } => {
                 Some(say!(lang, "needs [{}]", "依赖 [{}]", kit::joined(needs.iter().map(u32::to_string), ",")))
@@ -77,12 +87,12 @@ impl GivenPost {
         Field::new(
             id,
             label,
-            [Value::chip(self.name(), colour(self.author))].into_iter().chain(added.map(Value::words)),
+            [Value::chip(self.name(), colour(self.author))].into_iter().chain(ordering_label.map(Value::words)),
         )
     }
 
     /// The name of a post that must be shown before this one; `None` if none is missing.
-    fn awaited(&self, shown: &[u32], lang: Lang) -> Option<String> {
+    fn missing(&self, shown: &[u32], lang: Lang) -> Option<String> {
         let first_missing =
             |id: NodeId, needed: u32| (shown[id.index()] < needed).then(|| post_name(id, shown[id.index()] + 1));
         match &self.order {
@@ -122,7 +132,7 @@ impl Kind for Deliver {
     fn given(view: &View<'_, Broadcast>) -> Option<Self> {
         let (_, Message::Post(post)) = view.message()? else { return None };
         let (disk, members) = (view.disk, usize::from(view.protocol.members));
-        let is_suitable_size = (1..=HELD.len()).contains(&disk.held.len()) && (2..=9).contains(&disk.chat.len());
+        let is_suitable_size = (1..=HELD.len()).contains(&disk.held.len()) && CHAT_LENGTHS.contains(&disk.chat.len());
         // For a copy of a held post, both holding back and discarding could be defended.
         let is_held = disk.held.iter().any(|it| it.id == post.id);
         (is_suitable_size && !is_held).then(|| Self {
@@ -160,7 +170,8 @@ impl Kind for Deliver {
     }
 
     fn answer(&self, outcome: &Outcome<'_, Broadcast>) -> Option<Answer> {
-        Some(Answer::one(match outcome.notes.iter().filter(|it| matches!(it, Note::Shown(_))).count() {
+        let newly_shown = outcome.notes.iter().filter(|it| matches!(it, Note::Shown(_))).count();
+        Some(Answer::one(match newly_shown {
             0 if outcome.disk.held.len() > self.held.len() => HOLD,
             0 => IGNORE,
             1 => SHOW,
@@ -168,6 +179,7 @@ impl Kind for Deliver {
         }))
     }
 
+    /// Tries the rules in turn: the post is a copy, it must wait, it releases a held post, or it is shown alone.
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         let Self { shown, held, post } = self;
         let (name, author, count) = (post.name(), post.author, shown[post.author.index()]);
@@ -191,11 +203,11 @@ impl Kind for Deliver {
                 ("next", "gap", say!(lang, "the {} posts placed before it", "位置在它之前的 {} 个帖子", place - 1))
             }
         };
-        if let Some(awaited) = post.awaited(shown, lang) {
+        if let Some(missing) = post.missing(shown, lang) {
             let reason = say!(
                 lang,
-                "{name} must follow {condition}, and you have not shown {awaited}. Since {name} is new to you, you keep it for later.",
-                "{name} 必须等待{condition}，而你还没有显示 {awaited}。{name} 是新帖子，所以要留到以后显示。"
+                "{name} must follow {condition}, and you have not shown {missing}. Since {name} is new to you, you keep it for later.",
+                "{name} 必须等待{condition}，而你还没有显示 {missing}。{name} 是新帖子，所以要留到以后显示。"
             );
             return explanation(waiting_case, reason);
         }
@@ -204,11 +216,11 @@ impl Kind for Deliver {
             "{name} is new. It only has to follow {condition}. None is missing, so you show it.",
             "{name} 是新帖子，只需等待{condition}，而这些一个也不缺，所以显示它。"
         );
-        let mut after = shown.clone();
-        after[author.index()] += 1;
+        let mut shown_after = shown.clone();
+        shown_after[author.index()] += 1;
         let mut waits = Vec::new();
         for (id, other) in HELD.into_iter().zip(held) {
-            let Some(awaited) = other.awaited(&after, lang) else {
+            let Some(missing) = other.missing(&shown_after, lang) else {
                 let reason = say!(
                     lang,
                     "{ready} That was the last post that {} waited for, so you show that one too.",
@@ -217,7 +229,7 @@ impl Kind for Deliver {
                 );
                 return explanation("releases", reason).outline(&[id]);
             };
-            waits.push(say!(lang, "{} still waits for {awaited}", "{} 仍在等待 {awaited}", other.name()));
+            waits.push(say!(lang, "{} still waits for {missing}", "{} 仍在等待 {missing}", other.name()));
         }
         explanation(ready_case, say!(lang, "{ready} {}.", "{ready}{}。", kit::joined(waits, lang.pick(", and ", "，"))))
     }

@@ -1,6 +1,10 @@
 //! The properties of broadcast: no duplicates; FIFO, causal and total order; no needless waiting; and agreement. The
 //! order monitors do not trust the numbers and vectors in posts. They record what each author had shown when it posted.
 //! `with_goal` keeps the released form of a monitor for grading tasks; that form ignores losses of data.
+//!
+//! An entry is the content of a post. A member shows (delivers) it by appending it to its chat, where its place is its
+//! position from 1. A `Vector` has a count for each member. A member whose disk has lost data may post or show the same
+//! entry again, so the monitors must allow for repeats.
 
 use crate::BroadcastLesson as This;
 use crate::chats::chat;
@@ -154,8 +158,8 @@ struct CausalHistory {
 
 /// The author of a post that must come before this entry in this order, and that is not among those shown.
 fn missing_author(shown: &Vector, entry: Entry, predecessors: &Vector, order: Order) -> Option<NodeId> {
-    let counts = |author: &NodeId| order >= Order::Causal || *author == entry.author;
-    let mut authors = (0..MEMBERS_MAX as u16).map(NodeId).filter(counts);
+    let is_relevant = |author: &NodeId| order >= Order::Causal || *author == entry.author;
+    let mut authors = (0..MEMBERS_MAX as u16).map(NodeId).filter(is_relevant);
     authors.find(|author| shown[author.index()] < predecessors[author.index()])
 }
 
@@ -170,6 +174,7 @@ impl CausalHistory {
                 predecessors = older;
             }
         }
+        // `predecessors[author] + 1` is the entry's number among its author's posts, so a repeat adds nothing.
         self.shown[id.index()][author] = match may_repeat {
             true => shown[author].max(predecessors[author] + 1),
             false => shown[author] + 1,
@@ -185,6 +190,7 @@ impl CausalHistory {
             match *note {
                 Note::Posted(entry) => {
                     let mut predecessors = self.shown[id.index()];
+                    // All of the author's own earlier posts precede this one, even those that it has not shown yet.
                     predecessors[id.index()] = if may_repeat { self.posted[id.index()] } else { entry.nth - 1 };
                     self.posted[id.index()] += 1;
                     if let Some(older) = self.predecessors.insert(entry, predecessors) {
@@ -218,6 +224,7 @@ fn out_of_causal_order(history: &mut CausalHistory, world: &World<Broadcast>, st
     history.record(step, Order::Causal, repeats_in(world))
 }
 
+/// Reports a post that the member of this step holds back, although it has shown all its predecessors.
 fn held_needlessly(history: &mut CausalHistory, world: &World<Broadcast>, step: Step) -> Option<Text> {
     let (order, (id, _)) = (world.protocol().order, notes(step).next()?);
     // The result is ignored: the order properties report a post that is shown too early.
@@ -261,13 +268,13 @@ fn out_of_total_order(places: &mut Places, world: &World<Broadcast>, step: Step)
     if world.last_data_loss().is_some() { chats_differ(world, step) } else { Some(text) }
 }
 
-fn at_another_place((first, counts): &mut Places, step: Step) -> Option<Text> {
+fn at_another_place((first_shown, shown_counts): &mut Places, step: Step) -> Option<Text> {
     for (id, note) in notes(step) {
         let Note::Shown(entry) = *note else { continue };
-        counts[id.index()] += 1;
-        let place = counts[id.index()];
-        match first.get(place as usize - 1) {
-            None => first.push(entry),
+        shown_counts[id.index()] += 1;
+        let place = shown_counts[id.index()];
+        match first_shown.get(place as usize - 1) {
+            None => first_shown.push(entry),
             Some(other) if *other == entry => {}
             Some(other) => {
                 return Some(both(|lang| {
@@ -284,6 +291,7 @@ fn at_another_place((first, counts): &mut Places, step: Step) -> Option<Text> {
     None
 }
 
+/// Whether all running members show the same posts, and await confirmations only from members that are down.
 fn agree(world: &World<Broadcast>) -> bool {
     let members = || running(world, world.ids());
     let is_done = |id| {

@@ -13,9 +13,12 @@ use kit::{disk_row, joined, layouts, row};
 /// The State tab lists this many of a chat's last entries.
 const LISTED_MAX: usize = 20;
 
-/// The lines of a chat that a plate has room for.
-fn lines(broadcast: &Broadcast) -> u8 {
-    if broadcast.members == 3 { 3 } else { 2 }
+/// A larger group has smaller plates, and also gets a table of its members.
+const SMALL_GROUP: u16 = 3;
+
+/// How many lines of a chat a plate has room for.
+fn lines_per_plate(broadcast: &Broadcast) -> u8 {
+    if broadcast.members == SMALL_GROUP { 3 } else { 2 }
 }
 
 const COLUMNS: &[Column] = &[
@@ -28,10 +31,10 @@ impl Picture for BroadcastLesson {
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let broadcast = Self::protocol(params);
-        layouts::ring(broadcast.ids(), lines(&broadcast))
+        layouts::ring(broadcast.ids(), lines_per_plate(&broadcast))
     }
     fn table(params: &Params) -> Option<&'static NodeTable> {
-        (Self::protocol(params).members > 3).then_some(&const { NodeTable::ring(Pictogram::Person, COLUMNS) })
+        (Self::protocol(params).members > SMALL_GROUP).then_some(&const { NodeTable::ring(Pictogram::Person, COLUMNS) })
     }
     fn kind(_: &World<Broadcast>, _: NodeId, lang: Lang) -> NodeKind {
         NodeKind::new(Pictogram::Person, lang.pick("Member", "成员"))
@@ -59,15 +62,17 @@ pub fn facts(world: &World<Broadcast>, id: NodeId, lang: Lang, facts: &mut NodeF
     } else if is_total && id == SEQUENCER {
         facts.role(lang.pick("sequencer", "定序者"));
     } else if is_total && disk.posted > disk.shown[id.index()] {
+        // The member has written a post that the sequencer has not sent back yet.
         facts.role(lang.pick("awaits a place", "等待定序"));
     }
-    for fact in chat_lines(disk, lines(broadcast).into(), lang) {
+    for fact in chat_lines(disk, lines_per_plate(broadcast).into(), lang) {
         facts.show(fact.on_disk());
     }
     facts.inspect(|| rows(world, id, disk, lang));
 }
 
-/// The last entries of the chat, and below them the posts that are held back.
+/// The last entries of the chat, and below them the posts that are held back. Held posts get the `room` first.
+/// Stories point at the lines by their ids: `earlier`, `last` and `held`.
 fn chat_lines(disk: &Disk, room: usize, lang: Lang) -> Vec<Fact> {
     let chip = |entry: Entry| Piece::Chip(label(entry, lang), colour(entry.author));
     let line = |id, pieces| Fact::new(id, "", pieces);
@@ -95,11 +100,12 @@ fn rows(world: &World<Broadcast>, id: NodeId, disk: &Disk, lang: Lang) -> [ViewR
     let held = disk.held.iter().map(|post| label(post.entry, lang));
     let last = disk.chat[disk.chat.len().saturating_sub(2)..].iter().map(|entry| label(*entry, lang));
     let repeated = unconfirmed(world, id).count().to_string();
+    let is_on_disk = broadcast.relays();
     [
         disk_row(lang.pick("chat", "聊天记录"), joined(chat, ", ")),
         disk_row(lang.pick("last two posts", "最后两个帖子"), joined(last, ", ")),
         disk_row(lang.pick("held back", "暂存"), joined(held, ", ")),
         disk_row(lang.pick("vector", "向量"), vector(&disk.shown, broadcast.members.into())),
-        row(lang.pick("unconfirmed posts", "未确认的帖子数"), repeated, broadcast.relays()),
+        row(lang.pick("unconfirmed posts", "未确认的帖子数"), repeated, is_on_disk),
     ]
 }

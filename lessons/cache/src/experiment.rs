@@ -1,4 +1,5 @@
-//! The experiment: how many queries one empty cache causes.
+//! The experiment: how many queries one empty cache causes. Without leases, the first read queries the database, and so
+//! do the λT reads that arrive before the cache is filled. With leases, only the first does, and the others wait.
 
 use crate::prices::queries;
 use crate::protocol::{LookAside, Request, Variant};
@@ -58,17 +59,19 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
 /// The first read finds the cache empty. Others follow at random, until well after the cache is filled.
 fn count_queries(params: &Params, series: usize, rate: f64, seed: u64) -> Option<f64> {
     let fill = params.ms(&FILL, "fill_ms");
+    let (beyond_the_trial, no_expiry) = (Micros::from_s(10), Micros::ZERO);
     let protocol = LookAside {
         apps: 4,
         is_read_only: true,
         database_deletes: false,
-        lease: Micros::from_s(10),
+        lease: beyond_the_trial,
         wait: fill,
-        resend: Micros::from_s(10),
-        lifetime: Micros::ZERO,
+        resend: beyond_the_trial,
+        lifetime: no_expiry,
         variants: (*[Variant::NoLease, Variant::None].get(series)?).into(),
     };
     let apps: Vec<_> = protocol.app_ids().collect();
+    // A fill takes four messages: the miss, the query, its answer, and the store.
     let link = LinkSettings::with_latency(Latency::Fixed(Micros(fill.0 / 4)));
     let mut world = World::new(protocol, WorldConfig { seed, link });
     let gaps = Latency::Exponential(Micros::ZERO, Micros((1e6 / rate) as u64));

@@ -1,6 +1,6 @@
 //! The sentence that says, after a fault, whether reads and writes still work, and which price a read gets.
 
-use crate::prices::{cache, is_delete_due, price, stale};
+use crate::prices::{cache, is_app, is_delete_due, price, stale};
 use crate::protocol::{CACHE, DATABASE, LookAside};
 use crate::words::number;
 use engine::i18n::Lang;
@@ -22,7 +22,8 @@ enum Situation {
 fn situation(world: &World<LookAside>) -> Situation {
     let reaches = |id, server| !is_awake(world, server) || talks(world, id, server);
     let mut apps = world.protocol().app_ids().filter(|id| is_awake(world, *id));
-    let is_permanent = !is_delete_due(world) && world.protocol().lifetime == Micros::ZERO;
+    let never_expires = world.protocol().lifetime == Micros::ZERO;
+    let is_permanent = !is_delete_due(world) && never_expires;
     if !is_awake(world, CACHE) {
         Situation::NoCache
     } else if let Some(old) = stale(world).filter(|_| is_permanent) {
@@ -57,7 +58,9 @@ pub fn outlook(world: &World<LookAside>, lang: Lang) -> Outlook {
 
 /// What the apps on one side of a partition can do.
 pub fn side(nodes: &[NodeId], lang: Lang) -> Option<&'static str> {
-    nodes.iter().find(|id| **id > DATABASE)?;
+    if !nodes.iter().any(|id| is_app(*id)) {
+        return None;
+    }
     Some(match (nodes.contains(&CACHE), nodes.contains(&DATABASE)) {
         (true, true) => lang.pick("reads and writes", "可读可写"),
         (true, false) => lang.pick("only hits", "只能读缓存"),

@@ -7,6 +7,11 @@ use litemap::LiteMap;
 pub const A1: NodeId = NodeId(2);
 pub const A2: NodeId = NodeId(3);
 
+/// The cache and the database have the first ids, and all other nodes are apps.
+pub fn is_app(id: NodeId) -> bool {
+    id > DATABASE
+}
+
 /// What the cache holds; nothing while it is down.
 pub fn cache(world: &World<LookAside>) -> Cache {
     match world.node(CACHE) {

@@ -1,5 +1,8 @@
 //! The cache's properties: reads see answered writes, one lease is valid at a time, a stale price gets deleted, and
 //! requests are answered. The cache is not linearizable, as the task `backwards` shows.
+//!
+//! Each monitor is a function that sees every step, and returns a description of the violation if it finds one. Under
+//! `remember`, its first argument is state that it keeps between steps.
 
 use crate::CacheLesson as This;
 use crate::prices::{Floors, is_delete_due, open, price, stale};
@@ -68,7 +71,8 @@ impl Claims for This {
     }
 }
 
-/// The writes in the database's order. After it has lost data, a later write may have a lower price.
+/// The writes in the database's order. They are compared by version, and not by price, because a database that has
+/// lost data starts again from a lower price.
 #[derive(Clone, Hash, Default)]
 struct Writes {
     prices: Vec<u32>,
@@ -85,6 +89,7 @@ impl Writes {
     }
 }
 
+/// Reports a read that returns an older version than the latest write that was answered before the read began.
 fn missed_a_write(writes: &mut Writes, _: &World<LookAside>, step: Step) -> Option<Text> {
     step.iter().find_map(|record| {
         match record.what {
@@ -106,7 +111,8 @@ fn missed_a_write(writes: &mut Writes, _: &World<LookAside>, step: Step) -> Opti
     })
 }
 
-/// The released form of `missed_a_write`, which still grades tasks. It assumes that a lower price is an older one.
+/// An earlier version of `missed_a_write`, which assumes that a lower price is an older one. Tasks still use it
+/// (`with_goal`), so that no student's mark changes. A read's floor is the lowest price that it may return.
 fn read_a_lower_price(floors: &mut Floors, _: &World<LookAside>, step: Step) -> Option<Text> {
     let written = |reply| match reply {
         Reply::Raised(price) => Some(price),
@@ -126,7 +132,8 @@ fn stale_read_text(app: NodeId, read: u32, required: u32) -> Text {
 
 /// Reports a lease that is granted while another is valid. `valid` tracks that one, and a crash of the cache ends it.
 fn second_lease(valid: &mut Option<u64>, world: &World<LookAside>, step: Step) -> Option<Text> {
-    valid.take_if(|_| world.node(CACHE).is_none());
+    let is_cache_down = || world.node(CACHE).is_none();
+    valid.take_if(|_| is_cache_down());
     for (_, note) in notes(step) {
         match (*note, *valid) {
             (Note::Granted(_, new), Some(old)) => {

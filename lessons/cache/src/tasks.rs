@@ -66,6 +66,7 @@ struct Progress {
     has_deleted_a_price: bool,
     /// The apps that have queried the database since the last delete of a price, as bits.
     querying: u8,
+    /// For each open read, the highest price that a read had returned when it began.
     floors: Floors,
     /// Whether a read has returned an older price than a read that ended before it began.
     has_gone_back: bool,
@@ -73,12 +74,12 @@ struct Progress {
 
 impl Memory<LookAside> for Progress {
     fn observe(&mut self, _: &World<LookAside>, step: &[Record<LookAside>]) {
-        let read = |reply| match reply {
+        let price_read = |reply| match reply {
             Reply::Read(price) => Some(price),
             Reply::Raised(_) => None,
         };
         for record in step {
-            self.has_gone_back |= self.floors.record(record, read).is_some();
+            self.has_gone_back |= self.floors.record(record, price_read).is_some();
             if let What::Noted { note, .. } = record.what {
                 self.note(note);
             }
@@ -91,6 +92,7 @@ impl Progress {
         self.querying.count_ones()
     }
 
+    /// The querying apps count as a herd only once a delete has emptied the cache.
     fn herd_size(&self) -> u32 {
         if self.has_deleted_a_price { self.querying_apps() } else { 0 }
     }

@@ -1,7 +1,8 @@
-//! The picture: the cache and the database above the apps.
+//! The picture: the cache and the database above the apps. They store one value, a price. A lease is the cache's
+//! permission for one app to fill it after a miss.
 
 use crate::CacheLesson;
-use crate::prices::{app, cache, stale};
+use crate::prices::{app, cache, is_app, stale};
 use crate::protocol::{App, CACHE, DATABASE, Disk, LookAside, Reply, Step, Timer, Variant};
 use crate::words::{colour, lease_chip, number, price_chip};
 use engine::i18n::{Lang, say};
@@ -15,7 +16,8 @@ impl Picture for CacheLesson {
     const OBSERVED: &'static [&'static str] = &["price", "价格"];
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
-        layouts::two_rows([CACHE, DATABASE], Self::protocol(params).app_ids(), 2)
+        let facts_per_plate = 2;
+        layouts::two_rows([CACHE, DATABASE], Self::protocol(params).app_ids(), facts_per_plate)
     }
     fn kind(_: &World<LookAside>, id: NodeId, lang: Lang) -> NodeKind {
         match id {
@@ -32,11 +34,11 @@ impl Picture for CacheLesson {
         }
     }
     fn is_server(_: &World<LookAside>, id: NodeId) -> bool {
-        id <= DATABASE
+        !is_app(id)
     }
     /// Apps talk to both servers. The database talks to the cache only if it sends deletes.
     fn is_linked(world: &World<LookAside>, a: NodeId, b: NodeId) -> bool {
-        a.min(b) <= DATABASE && (a.max(b) > DATABASE || world.protocol().database_deletes)
+        if is_app(a) { !is_app(b) } else { is_app(b) || world.protocol().database_deletes }
     }
     fn side(_: &World<LookAside>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         crate::outlook::side(nodes, lang).map(str::to_owned)

@@ -13,6 +13,12 @@ const PLAIN: Tint = Tint::NEUTRAL;
 /// The distance from the middle of a text to its baseline.
 const BASELINE: i32 = 6;
 
+/// The radius of a landmark that is only a point.
+const NO_RADIUS: f64 = 0.0;
+// The styles of a rectangle.
+const FILLED: bool = true;
+const OUTLINED: bool = false;
+
 /// Something that a card can point at. Processes and pages are numbered from zero.
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub enum Landmark {
@@ -63,16 +69,19 @@ fn point(x: i32, y: i32) -> Point {
 
 /// The part that is drawn on. A unit is about one pixel of a phone.
 pub fn area(mode: Mode) -> Area {
+    let width = 400;
     let height = if mode == Mode::Wal { 310 } else { 226 };
-    Area { at: point(200, height / 2), size: point(400, height) }
+    Area { at: point(width / 2, height / 2), size: point(width, height) }
 }
 
 impl Sketch {
-    fn add(&mut self, mark: Mark, numbers: [i32; 4], text: &str, tint: Tint) {
-        self.key = key_of(&(self.key, numbers, text, tint));
+    /// Adds a mark, and mixes its geometry (x, y, width, height), text and tint into `key`.
+    fn add(&mut self, mark: Mark, geometry: [i32; 4], text: &str, tint: Tint) {
+        self.key = key_of(&(self.key, geometry, text, tint));
         self.marks.push(mark);
     }
 
+    /// A text whose middle is at the height `y`.
     fn text(&mut self, x: i32, y: i32, align: Align, text: &str, tint: Tint) {
         let at = (x.into(), (y + BASELINE).into());
         let label = Mark::label(at, align, text.to_owned(), tint);

@@ -1,5 +1,6 @@
 //! Reads the bank's state from a world: its nodes, its money and its snapshots. The keeper is the node that collects
-//! snapshots and leads a recovery.
+//! snapshots and leads a recovery. A part is one process's share of a snapshot, and a line has a part of each process.
+//! The bank is either several processes that pay each other, or, in `Mode::Wal`, one database with two clients.
 
 use crate::protocol::{
     ACCOUNTS, Bank, DEPOSIT, Database, Disk, Keeper, Load, Mode, Node, Note, Part, Phase, Process, Stage, balances,
@@ -12,7 +13,10 @@ pub type Step = [Record<Bank>];
 
 pub const P1: NodeId = NodeId(0);
 pub const P2: NodeId = NodeId(1);
+// The nodes of `Mode::Wal`.
 pub const DATABASE: NodeId = NodeId(0);
+pub const C1: NodeId = NodeId(1);
+pub const C2: NodeId = NodeId(2);
 
 /// Whether a step has a matching note. It takes a function pointer, so that it is compiled only once.
 pub fn has_note(records: &Step, is: fn(&Note) -> bool) -> bool {
@@ -42,6 +46,15 @@ pub fn keeper(world: &Sim) -> Option<&Keeper> {
     }
 }
 
+/// The only client of the processes.
+pub fn only_client(bank: &Bank) -> NodeId {
+    NodeId(bank.keeper().0 + 1)
+}
+
+pub fn is_client(bank: &Bank, id: NodeId) -> bool {
+    id > bank.keeper()
+}
+
 pub fn database(world: &Sim) -> Option<&Database> {
     match world.node(DATABASE)? {
         Node::Database(db) => Some(db),
@@ -61,6 +74,7 @@ pub fn is_recovering(world: &Sim) -> bool {
 /// Whether every process, or the database, works normally.
 pub fn is_working(world: &Sim) -> bool {
     let runs = |id| process(world, id).is_some_and(|node| node.phase == Phase::Running);
+    // Where there is no database, its id is that of P1, which must run anyway.
     world.node(DATABASE).is_some() && !is_recovering(world) && world.protocol().process_ids().all(runs)
 }
 
@@ -110,6 +124,7 @@ pub fn latest_money(world: &Sim) -> i32 {
 
 /// The snapshot that this step completed.
 pub fn completed_snapshot<'a>(world: &'a Sim, records: &Step) -> Option<&'a [Part]> {
+    // A snapshot that is written in place may still have its contents only in the keeper's memory.
     let unwritten = &keeper(world)?.unwritten;
     let line = if unwritten.is_empty() { &store(world).line } else { unwritten };
     has!(records, Note::Complete(_)).then_some(line)

@@ -92,7 +92,8 @@ static LOST: [Param; 1] = [param!("rate", 1..=100, default: 20,
     label: ("Rate c", "速率 c"),
     help: ("Transfers per second.", "每秒的转账次数。"))];
 
-/// The probability of one more step back, and of going all the way back.
+/// The probability of one more step back, and of going all the way back. A step back is needed if some payment was both
+/// sent and received within one turn. Payments are a Poisson process with this rate.
 fn chances(params: &Params, rate: f64) -> (f64, f64) {
     let [count, turn, delay] = values(params, &DOMINO);
     let step = 1.0 - libm::exp(-rate * (turn - delay));
@@ -143,17 +144,20 @@ pub static EXPERIMENTS: [Experiment; 7] = [
             )
         },
         trial: |params, series, rate, seed| {
-            let (steps, forced) = trials::domino(series != STEPS_INDEPENDENT, rate, values(params, &DOMINO), seed);
+            let forces = series != STEPS_INDEPENDENT;
+            let (steps, forced) = trials::domino(forces, rate, values(params, &DOMINO), seed);
             Some(if series == FORCED_CHECKPOINTS { forced } else { steps })
         },
         summary: Summary::Mean,
         theory: &[
             theory(STEPS_INDEPENDENT, Text::new("theory: independent", "理论值：各自独立"), |params, rate| {
                 let (step, all) = chances(params, rate);
+                // The geometric sum step + step² + … + all.
                 Some(step * (1.0 - all) / (1.0 - step))
             }),
             theory(STEPS_BY_INDEX, Text::new("theory: by index", "理论值：按编号强制"), |params, rate| {
-                Some(chances(params, rate).0)
+                let (step, _) = chances(params, rate);
+                Some(step)
             }),
             wrong(Text::new("“The latest states fit”", "“最新的状态总是一致”"), |_, _| Some(0.0)),
         ],
@@ -175,7 +179,10 @@ pub static EXPERIMENTS: [Experiment; 7] = [
         },
         summary: Summary::Share,
         theory: &[
-            theory(MEASURED, THEORY, |params, rate| Some(chances(params, rate).1)),
+            theory(MEASURED, THEORY, |params, rate| {
+                let (_, to_the_start) = chances(params, rate);
+                Some(to_the_start)
+            }),
             wrong(Text::new("“Some checkpoint survives”", "“总有检查点可用”"), |_, _| Some(0.0)),
         ],
         trials: 1_000,
@@ -209,6 +216,7 @@ pub static EXPERIMENTS: [Experiment; 7] = [
                 Text::new("theory: into the initiator", "理论值：通向发起者"),
                 |params, ms| {
                     let [nodes, rate] = values(params, &TRANSIT);
+                    // The initiator records each incoming channel for a round trip: its marker out, and one back.
                     Some(2.0 * rate * ms / 1e3 * (nodes - 1.0))
                 },
             ),
@@ -254,7 +262,8 @@ pub static EXPERIMENTS: [Experiment; 7] = [
                 Some(rate * (interval / 2.0 + duration))
             }),
             wrong(Text::new("“A whole interval”", "“整个间隔”"), |params, interval| {
-                Some(values(params, &REDO)[0] * interval)
+                let [rate, _] = values(params, &REDO);
+                Some(rate * interval)
             }),
         ],
         trials: 1_000,
@@ -277,16 +286,20 @@ pub static EXPERIMENTS: [Experiment; 7] = [
         },
         trial: |params, series, ms, seed| {
             let variant = if series == EARLY_ANSWER { Variant::AckBeforeLog } else { Variant::None };
-            Some(trials::lost(variant, ms / 1e3, values(params, &LOST)[0], seed))
+            let [rate] = values(params, &LOST);
+            Some(trials::lost(variant, ms / 1e3, rate, seed))
         },
         summary: Summary::Mean,
         theory: &[
             theory(EARLY_ANSWER, Text::new("theory: early answer", "理论值：提前答复"), |params, ms| {
-                Some(values(params, &LOST)[0] * ms / 2e3)
+                let [rate] = values(params, &LOST);
+                // On average, a crash loses the transfers of half an interval.
+                Some(rate * ms / 2e3)
             }),
             theory(SAFE_ANSWER, Text::new("theory: safe answer", "理论值：刷盘后答复"), |_, _| Some(0.0)),
             wrong(Text::new("“A whole interval”", "“整个间隔”"), |params, ms| {
-                Some(values(params, &LOST)[0] * ms / 1e3)
+                let [rate] = values(params, &LOST);
+                Some(rate * ms / 1e3)
             }),
         ],
         trials: 4_000,

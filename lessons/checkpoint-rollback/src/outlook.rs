@@ -2,7 +2,7 @@
 //! the database.
 
 use crate::CheckpointLesson as This;
-use crate::bank::{DATABASE, Sim, is_recovering, latest_money, total};
+use crate::bank::{C1, C2, DATABASE, Sim, is_recovering, latest_money, total};
 use crate::protocol::{Disk, FAILING_WRITES, Mode, Variant};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Writes};
@@ -25,29 +25,27 @@ fn trouble(world: &Sim, id: NodeId, lang: Lang) -> Option<String> {
     Some(This::name(world, id) + lang.pick(en, zh))
 }
 
+/// A sentence on whom the database can serve.
+fn database_service(world: &Sim, lang: Lang) -> String {
+    let reachable = (C1.0..=C2.0).filter(|id| talks(world, DATABASE, NodeId(*id))).count();
+    if !is_awake(world, DATABASE) {
+        say!(lang, "No request can be answered.", "请求都得不到答复。")
+    } else if is_recovering(world) {
+        say!(lang, "D is recovering from its log, and takes no requests yet.", "D 正在从日志中恢复，暂不受理请求。")
+    } else {
+        say!(lang, "D can serve {reachable} of 2 clients.", "D 能为 2 个客户端中的 {reachable} 个服务。")
+    }
+}
+
+/// Names the trouble of one server, if any has some, and then what still works.
 pub fn outlook(world: &Sim, lang: Lang) -> Outlook {
     let (bank, keeper) = (world.protocol(), world.protocol().keeper());
-    let troubled = || (0..=keeper.0).map(NodeId).filter_map(|id| Some((id, trouble(world, id, lang)?)));
-    let (node, cause) = troubled().min_by_key(|(id, _)| is_awake(world, *id)).unwrap_or((keeper, String::new()));
+    let servers = (0..=keeper.0).map(NodeId);
+    let troubled = servers.filter_map(|id| Some((id, trouble(world, id, lang)?)));
+    // A server that is not running comes before one with a faulty disk. Without any trouble, `cause` is empty.
+    let (node, cause) = troubled.min_by_key(|(id, _)| is_awake(world, *id)).unwrap_or((keeper, String::new()));
     if bank.mode == Mode::Wal {
-        let reachable = (1..=2).filter(|id| talks(world, DATABASE, NodeId(*id))).count();
-        return Outlook::new(
-            Some(node),
-            cause
-                + &match is_awake(world, DATABASE) {
-                    false => say!(lang, "No request can be answered.", "请求都得不到答复。"),
-                    true if is_recovering(world) => say!(
-                        lang,
-                        "D is recovering from its log, and takes no requests yet.",
-                        "D 正在从日志中恢复，暂不受理请求。"
-                    ),
-                    true => say!(
-                        lang,
-                        "D can serve {reachable} of 2 clients.",
-                        "D 能为 2 个客户端中的 {reachable} 个服务。"
-                    ),
-                },
-        );
+        return Outlook::new(Some(node), cause + &database_service(world, lang));
     }
     let (mut open, mut all) = (0, 0);
     for from in bank.process_ids() {
@@ -69,9 +67,12 @@ pub fn outlook(world: &Sim, lang: Lang) -> Outlook {
             ),
         );
     }
+    // A snapshot needs every process's report to reach K, and a marker to cross every channel.
     let can_record =
         bank.process_ids().all(|id| hears(world, id, keeper)) && (open == all || bank.variants.has(Variant::NoMarkers));
-    let (en, zh) = match (reachable == count.into(), can_record || bank.mode == Mode::Checkpoints) {
+    let can_recover = reachable == usize::from(count);
+    let can_save = can_record || bank.mode == Mode::Checkpoints;
+    let (en, zh) = match (can_recover, can_save) {
         (true, true) => ("enough for a recovery", "足以完成恢复"),
         (true, false) => ("but no new snapshot can finish", "但新的快照无法完成"),
         (false, true) => ("so no new recovery can finish", "新的恢复无法完成"),

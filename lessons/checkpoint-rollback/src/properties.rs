@@ -1,5 +1,5 @@
 //! The properties of recovery: it restores a consistent state, conserves money, and keeps committed transfers. Their
-//! monitors are in `claims`.
+//! monitors are in `claims`. `with_goal` keeps the released form of a monitor for grading tasks.
 
 pub mod claims;
 #[cfg(test)]
@@ -17,6 +17,13 @@ use engine::sim::{Random, Record, Writes};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
 use kit::{Setting, flight_scan, given, progress, remember};
+
+// Rough rates for the limits on a run: how many items make one unit of work, or of weight in memory.
+const RECORDS_PER_WORK: usize = 8;
+const UNACKNOWLEDGED_PER_WORK: usize = 16;
+const STATES_PER_WEIGHT: usize = 24;
+const PAYMENTS_PER_WEIGHT: usize = 12;
+const RECORDS_PER_WEIGHT: usize = 6;
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -49,7 +56,8 @@ impl Claims for This {
 
     /// One plan in four has torn writes, and crashes clients too.
     fn further_faults(_: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
-        kit::torn_writes(setting, random, true)
+        let on_clients = true;
+        kit::torn_writes(setting, random, on_clients)
     }
 
     fn properties(params: &Params) -> Vec<Watch<Bank>> {
@@ -71,7 +79,7 @@ impl Claims for This {
         let mut work = 0;
         for (id, slot) in world.ids().zip(world.slots()) {
             let unacknowledged = process(world, id).map_or(0, |node| node.outbox.len());
-            work += slot.disk.log.len() / 8 + (unacknowledged / 16).pow(2);
+            work += slot.disk.log.len() / RECORDS_PER_WORK + (unacknowledged / UNACKNOWLEDGED_PER_WORK).pow(2);
             if !matches!(slot.writes, Writes::Durable) {
                 work += disk_weight(&slot.disk);
             }
@@ -86,7 +94,7 @@ impl Claims for This {
     fn weight(world: &Sim) -> usize {
         let reported: usize = keeper(world).map_or(0, |node| node.reports.iter().map(Vec::len).sum());
         let disks = world.slots().iter().map(|slot| disk_weight(&slot.disk));
-        disks.sum::<usize>() + reported / 24
+        disks.sum::<usize>() + reported / STATES_PER_WEIGHT
     }
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Bank>>, limit: u64) -> Option<Judged> {
         Some(history::judge(records, limit))
@@ -95,11 +103,16 @@ impl Claims for This {
 
 /// The size of a copy of a disk, in the units of [`Claims::weight`].
 fn disk_weight(disk: &Disk) -> usize {
-    disk.checkpoints.len() / 24 + disk.payments.len() / 12 + disk.log.len() / 6
+    disk.checkpoints.len() / STATES_PER_WEIGHT
+        + disk.payments.len() / PAYMENTS_PER_WEIGHT
+        + disk.log.len() / RECORDS_PER_WEIGHT
 }
 
 #[rustfmt::skip]
 fn properties() -> Vec<Watch<Bank>> {
+    const CHECKPOINTS_MIN: usize = 1;
+    const COINS_MIN: u32 = 1;
+    const CRASHES_MIN: u32 = 1;
     vec![
         Watch::always("snapshot-sums", Text::new("Snapshots add up", "快照总额正确"), Text::new(
             "The balances and channels of a complete snapshot hold all the money.", "完整快照中的余额与在途金额之和等于总额。",
@@ -131,10 +144,10 @@ fn properties() -> Vec<Watch<Bank>> {
         ), remember(claims::domino)),
         Watch::sometimes("to-the-start", Text::new("Back to the start", "回到起点"), Text::new(
             "Every process has checkpoints, but must discard them all.", "每个进程都有检查点，却必须全部丢弃。",
-        ), remember::<_, ()>(|_, world, records| claims::to_the_start(world, records, 1))),
+        ), remember::<_, ()>(|_, world, records| claims::to_the_start(world, records, CHECKPOINTS_MIN))),
         Watch::sometimes("channel-caught", Text::new("Money in transit", "在途金额"), Text::new(
             "A complete snapshot has a payment in a channel.", "完整快照的信道中有付款。",
-        ), remember::<_, ()>(|_, world, records| claims::caught(world, records, 1))),
+        ), remember::<_, ()>(|_, world, records| claims::caught(world, records, COINS_MIN))),
         Watch::sometimes("unreal", Text::new("A state that never occurred", "从未出现的状态"), Text::new(
             "The recorded balances never occurred together during the snapshot.", "记录的各个余额在快照期间从未同时出现。",
         ), remember(claims::stored_unreal)),
@@ -143,7 +156,7 @@ fn properties() -> Vec<Watch<Bank>> {
         ), remember(claims::undone)),
         Watch::sometimes("twice-redone", Text::new("Recovery is interrupted", "恢复被打断"), Text::new(
             "A server crashes during recovery, and recovery still finishes.", "服务器在恢复期间崩溃，恢复仍然完成。",
-        ), remember(|state, world, records| claims::interrupted(state, world, records, 1))),
+        ), remember(|state, world, records| claims::interrupted(state, world, records, CRASHES_MIN))),
         Watch::eventually("resumed", Text::new("Work resumes", "继续工作"), Text::new(
             "After the last fault, all servers work again.", "最后一次故障之后，所有服务器都会继续工作。",
         ), progress(|world, _| is_working(world).then_some(Text::new("All servers are running.", "所有服务器都在工作。")))),

@@ -5,7 +5,7 @@ mod snapshots;
 mod wal;
 
 use super::backdrop::{Landmark, sketch};
-use super::bank::{P1, Sim, is_working, process};
+use super::bank::{C1, C2, P1, Sim, is_working, only_client, process};
 use super::{CheckpointLesson as This, experiments, tasks};
 use crate::protocol::{Bank, Load, Message, Mode, Request, Transfer};
 use engine::i18n::Lang;
@@ -28,20 +28,19 @@ impl Teaching for This {
     fn requests(world: &Sim) -> Vec<(NodeId, Request)> {
         let bank = world.protocol();
         if bank.mode == Mode::Wal {
-            let order = |client, amount, from, to| (NodeId(client), Request::Move(transfer(amount, from, to)));
             return vec![
-                order(1, 10, 0, 2),
-                order(2, 30, 3, 4),
-                order(1, 60, 4, 3),
-                order(2, 10, 1, 0),
-                (NodeId(1), Request::Audit),
+                (C1, Request::Move(Transfer { amount: 10, from: 0, to: 2 })),
+                (C2, Request::Move(Transfer { amount: 30, from: 3, to: 4 })),
+                (C1, Request::Move(Transfer { amount: 60, from: 4, to: 3 })),
+                (C2, Request::Move(Transfer { amount: 10, from: 1, to: 0 })),
+                (C1, Request::Audit),
             ];
         }
-        let mut all = vec![(NodeId(bank.processes + 1), Request::Pay(transfer(1, 0, 1)))];
+        let mut all = vec![(only_client(bank), Request::Pay(Transfer { amount: 1, from: 0, to: 1 }))];
         for id in bank.process_ids() {
             let from = id.0 as u8;
             for to in bank.process_ids().filter(|to| bank.has_channel(id, *to)) {
-                all.push((id, Request::Pay(transfer(3, from, to.0 as u8))));
+                all.push((id, Request::Pay(Transfer { amount: 3, from, to: to.0 as u8 })));
             }
             let is_uncoordinated = bank.mode == Mode::Checkpoints;
             all.push((id, if is_uncoordinated { Request::Checkpoint(from) } else { Request::Snapshot(from) }));
@@ -50,6 +49,7 @@ impl Teaching for This {
     }
 }
 
+/// `from` and `to` are the indexes of two accounts or two processes.
 pub fn transfer(amount: u8, from: u8, to: u8) -> Transfer {
     Transfer { amount, from, to }
 }

@@ -1,5 +1,10 @@
 //! The tasks on recovery: cause a domino effect, catch money in a snapshot, interrupt a recovery, and break each faulty
 //! variant. Also the runs that refute common mistakes. K is the keeper, and D the database.
+//!
+//! A snapshot *catches* the money that is in transit. It is *unreal* if its balances never occurred at the same
+//! instant. `to_the_start`, `caught`, `unreal` and `interrupted` are monitors, which return `Some` in the step in which
+//! their event happens. A number as their last argument is the least count of checkpoints, coins or crashes. `store` is
+//! the disk of K or D.
 
 use super::CheckpointLesson as This;
 use super::bank::{DATABASE, P2, Sim, Step, has, is_confirmed_on_disk, is_recovering, money, process, store, total};
@@ -131,7 +136,8 @@ fn fewest_saved(world: &Sim) -> usize {
 fn most_caught(world: &Sim) -> u32 {
     let disk = store(world);
     let processes = world.protocol().process_ids().filter_map(|id| process(world, id));
+    // A process's part of a snapshot is either still being recorded, or stored by the keeper.
     let open = processes.flat_map(|node| &node.recordings).map(|it| &it.part);
-    let stored = disk.parts.iter().map(|it| &it.1).filter(|part| part.state.index >= disk.complete());
+    let stored = disk.parts.iter().map(|(_, part)| part).filter(|part| part.state.index >= disk.complete());
     open.chain(stored).map(fullest).fold(0, u32::max)
 }

@@ -1,8 +1,9 @@
-//! The trials of the experiments. Times are in seconds, and rates are per second.
+//! The trials of the experiments. Each public function simulates one run and returns what it measures. Times are in
+//! seconds, and rates are per second. In a `Bank`, `gap` is the time between a node's checkpoints, and `cost` the time
+//! to write one.
 
-use super::bank::{DATABASE, P1, P2, Sim, is_working, process, store};
-use super::story::transfer;
-use crate::protocol::{Bank, Entry, Mode, Note, PROCESSES_MAX, Request, Variant};
+use super::bank::{C1, DATABASE, P1, P2, Sim, is_working, process, store};
+use crate::protocol::{Bank, Entry, Mode, Note, PROCESSES_MAX, Request, Transfer, Variant};
 use engine::sim::{Input, Latency, LinkChange, LinkSettings, LinkTo, Micros, NodeFault, NodeId, Random, WorldConfig};
 use kit::{ask, notes};
 
@@ -10,6 +11,8 @@ use kit::{ask, notes};
 const INSTANT: Micros = Micros(1);
 /// A time longer than any trial.
 const NEVER: Micros = Micros::from_s(1_000_000);
+/// Seconds that are negligible too, but leave time for many events of one `INSTANT`.
+const BRIEF_S: f64 = 1e-4;
 /// The random stream of a trial. Nodes and links use lower numbers.
 const STREAM: u64 = 1 << 33;
 
@@ -65,15 +68,18 @@ impl Trial {
     fn transfer_until_crash(&mut self, rate: f64, from: f64, until: f64) {
         let (mut at, mut payer) = (from + self.random.unit() / rate, 0);
         while at < until {
-            self.act(from_seconds(at), &ask(NodeId(1), &Request::Move(transfer(1, payer, 1 - payer))));
-            (at, payer) = (at + 1.0 / rate, 1 - payer);
+            // One coin goes back and forth between accounts 0 and 1.
+            let payee = 1 - payer;
+            self.act(from_seconds(at), &ask(C1, &Request::Move(Transfer { amount: 1, from: payer, to: payee })));
+            (at, payer) = (at + 1.0 / rate, payee);
         }
         self.crash_and_recover(from_seconds(until), DATABASE);
     }
 }
 
 /// Two processes save `count` checkpoints in turn. The last one to save crashes just before the next turn. Returns the
-/// steps back and the forced checkpoints.
+/// steps back and the forced checkpoints. With `forces`, a payment from a process with a higher checkpoint index
+/// forces its receiver to save.
 pub fn domino(forces: bool, rate: f64, [count, turn, delay]: [f64; 3], seed: u64) -> (f64, f64) {
     let bank = Bank {
         forces,
@@ -86,7 +92,9 @@ pub fn domino(forces: bool, rate: f64, [count, turn, delay]: [f64; 3], seed: u64
     for link in [LinkTo::OneWay(P1, P2), LinkTo::OneWay(P2, P1)] {
         trial.act(Micros::ZERO, &Input::Link(link, LinkChange::Latency(Latency::Fixed(from_seconds(delay)))));
     }
-    trial.crash_and_recover(from_seconds((count + 1.0) * turn - 1e-4), NodeId((count as u16 + 1) % 2));
+    let (next_turn, last_to_save) = ((count + 1.0) * turn, NodeId((count as u16 + 1) % 2));
+    trial.crash_and_recover(from_seconds(next_turn - BRIEF_S), last_to_save);
+    // Each orphan, a payment that was received but not sent, costs one step back.
     (trial.count(|note| matches!(note, Note::Orphan(..))), trial.count(|note| *note == Note::Forced))
 }
 
@@ -112,6 +120,7 @@ pub fn slowdown(interval: f64, [cost, restart, uptime]: [f64; 3], seed: u64) -> 
     };
     let mut trial = Trial::new(bank, INSTANT, seed);
     loop {
+        // The time until the next crash is exponential, with the mean `uptime`.
         let crash_at = trial.world.now() + from_seconds(-uptime * libm::log(1.0 - trial.random.unit()));
         if trial.run(crash_at, |world| process(world, P1).is_some_and(|node| node.state.index == CHECKPOINTS)) {
             return Some(trial.world.now().0 as f64 / process(&trial.world, P1)?.state.work.0 as f64);
@@ -124,15 +133,17 @@ fn fast_database(flush: f64) -> Bank {
     Bank { step: INSTANT, flush: from_seconds(flush), gap: NEVER, ..Bank::new(Mode::Wal, 0) }
 }
 
-/// The number of transaction records that redo reads. A transfer has three records.
+/// The number of transaction records that redo reads, if `rate` records are logged per second.
 pub fn redone(interval: f64, rate: f64, duration: f64, seed: u64) -> f64 {
     let mut trial = Trial::new(
-        Bank { gap: from_seconds(interval), cost: from_seconds(duration), ..fast_database(1e-4) },
+        Bank { gap: from_seconds(interval), cost: from_seconds(duration), ..fast_database(BRIEF_S) },
         INSTANT,
         seed,
     );
+    // Transfers begin shortly before the first checkpoint. The crash comes within one interval of its completion.
+    let (records_per_transfer, warm_up) = (3.0, 0.2);
     let crash_at = interval + duration + interval * trial.random.unit();
-    trial.transfer_until_crash(rate / 3.0, interval - 0.2, crash_at);
+    trial.transfer_until_crash(rate / records_per_transfer, interval - warm_up, crash_at);
     let is_checkpoint = |lsn| matches!(store(&trial.world).log_from(lsn), [(_, Entry::Checkpoint(..)), ..]);
     trial.count(|note| matches!(note, Note::Redone(lsn, _) if !is_checkpoint(*lsn)))
 }
@@ -150,7 +161,7 @@ pub fn lost(variant: Variant, flush: f64, rate: f64, seed: u64) -> f64 {
 pub fn wait(flush: f64, seed: u64) -> f64 {
     let mut trial = Trial::new(fast_database(flush), INSTANT, seed);
     let asked_at = from_seconds(flush * trial.random.unit());
-    trial.act(asked_at, &ask(NodeId(1), &Request::Move(transfer(1, 0, 1))));
+    trial.act(asked_at, &ask(C1, &Request::Move(Transfer { amount: 1, from: 0, to: 1 })));
     trial.run(NEVER, |world| matches!(store(world).log.last(), Some((_, Entry::Commit(..)))));
     (trial.world.now() - asked_at).0 as f64 / 1e6
 }

@@ -1,10 +1,14 @@
 //! The picture: the nodes, beside their saved state.
+//!
+//! Ids run from the processes (P1, …) through the keeper (K), which leads recoveries, to the clients (C1, …). In
+//! `Mode::Wal` there are no processes, and `Bank::keeper` is the database (D). A part is one process's share of a
+//! snapshot or of a recovery line, the states to which a recovery returns.
 
 mod plates;
 
 pub use plates::coins;
 
-use super::bank::{Sim, is_recovering, process, store};
+use super::bank::{DATABASE, Sim, is_client, is_recovering, process, store};
 use super::words::{entry, numbered};
 use super::{CheckpointLesson as This, backdrop};
 use crate::protocol::{Entry, Lsn, Mode, Node, Page, Part, Phase, Process, Timer};
@@ -27,17 +31,19 @@ pub fn last<T>(list: &[T], count: usize) -> &[T] {
     &list[list.len().saturating_sub(count)..]
 }
 
+/// Joins the last of `count` items. `item` gives the text for an index.
 fn list_last(count: usize, item: &dyn Fn(usize) -> String) -> String {
     joined((count.saturating_sub(LISTED_MAX)..count).map(item), ", ")
 }
 
+/// The two accounts of a page, such as `A3=90 A4=110`.
 pub fn accounts(page_index: usize, page: &Page) -> String {
     let ([one, other], first) = (page.values, 2 * page_index + 1);
     format!("A{first}={one} A{}={other}", first + 1)
 }
 
 /// A recorded balance, with the first few payments in its channels.
-fn part(part: &Part) -> String {
+fn part_text(part: &Part) -> String {
     const SHOWN: usize = 3;
     let mut text = part.state.balance.to_string();
     for caught in part.caught.iter().take(SHOWN) {
@@ -88,7 +94,7 @@ pub fn facts(world: &Sim, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         }
         Some(_) => CONTROL,
     });
-    if id > bank.keeper() {
+    if is_client(bank, id) {
         facts.shape(Shape::Square);
     } else if id == bank.keeper() && bank.mode != Mode::Wal {
         facts.shape(Shape::Hexagon);
@@ -104,7 +110,7 @@ fn variables(world: &Sim, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     let mut add = |name, value: String, durable| rows.push(row(name, value, durable));
     let log = |log: &[(Lsn, Entry)]| list_last(log.len(), &|at| format!("{} {}", log[at].0, entry(&log[at].1, lang)));
     let pages = |pages: &[Page]| list_last(pages.len(), &|at| accounts(at, &pages[at]));
-    if id > bank.keeper() {
+    if is_client(bank, id) {
         add("op", disk.op.to_string(), ON_DISK);
     } else if bank.mode == Mode::Wal {
         add("pages", pages(&disk.pages), ON_DISK);
@@ -114,7 +120,7 @@ fn variables(world: &Sim, id: NodeId, lang: Lang) -> Vec<ViewRow> {
         add("epoch", disk.epoch.to_string(), ON_DISK);
         let (line, saved) = (&disk.line, &disk.checkpoints);
         match id == bank.keeper() {
-            true => add("line", list_last(line.len(), &|at| part(&line[at])), ON_DISK),
+            true => add("line", list_last(line.len(), &|at| part_text(&line[at])), ON_DISK),
             false => add(
                 "checkpoints",
                 list_last(saved.len(), &|at| numbered(&format!("#{}:", saved[at].index), saved[at].balance)),
@@ -160,13 +166,14 @@ impl Picture for This {
     fn kind(world: &Sim, id: NodeId, lang: Lang) -> NodeKind {
         let bank = world.protocol();
         let (pictogram, en, zh) = match id {
-            _ if id > bank.keeper() => (Pictogram::Laptop, "Client", "客户端"),
+            _ if is_client(bank, id) => (Pictogram::Laptop, "Client", "客户端"),
             _ if bank.mode == Mode::Wal => (Pictogram::Disk, "Database", "数据库"),
             _ if id == bank.keeper() => (Pictogram::Coordinator, "Keeper", "恢复协调者"),
             _ => (Pictogram::Worker, "Process", "进程"),
         };
         NodeKind::new(pictogram, lang.pick(en, zh))
     }
+    /// The lesson uses the engine's fault of a lying node for a disk that cannot write pages.
     fn lying(lang: Lang) -> &'static str {
         lang.pick("writes fail", "写入失败")
     }
@@ -184,9 +191,10 @@ impl Picture for This {
     /// Two processes are linked if they share a channel. Any other link has a process or the database at one end.
     fn is_linked(world: &Sim, a: NodeId, b: NodeId) -> bool {
         let bank = world.protocol();
-        match a.max(b) < bank.keeper() {
+        let (low, high, is_process) = (a.min(b), a.max(b), |id: NodeId| id < bank.keeper());
+        match is_process(high) {
             true => bank.has_channel(a, b) || bank.has_channel(b, a),
-            false => a.min(b).0 < bank.keeper().0.max(1),
+            false => is_process(low) || low == DATABASE,
         }
     }
     fn backdrop_key(world: &Sim) -> u64 {

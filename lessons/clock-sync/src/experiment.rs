@@ -1,4 +1,7 @@
 //! The experiment: how the commit wait of a write grows when its server synchronises less often.
+//!
+//! A server knows only an interval that contains true time. It stamps a write with the end of that interval, and
+//! answers once the whole interval has passed the stamp. That delay is the commit wait.
 
 use crate::protocol::{CLIENT, ClockSync, Note, Request, S1, Variant};
 use engine::i18n::Text;
@@ -45,6 +48,8 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
     trials: 300,
 }];
 
+/// The wait is about the interval's width. That is δ after a poll, and grows at the rate 2ρ for P/2 on average. The
+/// factors 1+ρ and 1−ρ allow for a fast or slow clock during the round trip and the wait.
 fn mean_wait_ms(params: &Params, poll_s: f64) -> Option<f64> {
     let (trip, rho) = (params.get(&SETTINGS, "trip_ms") as f64, params.get(&SETTINGS, "allowance_ppm") as f64 / 1e6);
     Some(((1.0 + rho) * trip + rho * poll_s * 1e3) / (1.0 - rho))
@@ -56,12 +61,15 @@ fn wait_ms(params: &Params, _: usize, poll_s: f64, seed: u64) -> Option<f64> {
     let protocol = ClockSync { has_writes: true, poll, allowance_ppm, variants: Variant::None.into() };
     let link = LinkSettings::with_latency(Latency::Fixed(Micros(params.ms(&SETTINGS, "trip_ms").0 / 2)));
     let mut world = World::new(protocol, WorldConfig { seed, link });
-    let at = Micros::from_s(1) + Micros(Random::stream(seed, WRITE_TIME_STREAM).below(poll.0));
+    let after_first_poll = Micros::from_s(1);
+    let at = after_first_poll + Micros(Random::stream(seed, WRITE_TIME_STREAM).below(poll.0));
     world.run_until(at, &mut ());
     world.apply(&ask(CLIENT, &Request::Write(S1)), at, &mut ());
     loop {
         let mut records = Vec::new();
-        world.step(&mut records).then_some(())?;
+        if !world.step(&mut records) {
+            return None;
+        }
         let waited = told(&records, |_, note| match note {
             Note::Committed { waited_us, .. } => Some(*waited_us as f64 / 1e3),
             _ => None,

@@ -55,6 +55,7 @@ impl Claims for This {
 
     fn properties(params: &Params) -> Vec<Watch<ClockSync>> {
         let all_have_one = Text::new("Every server has an interval.", "每台服务器都有区间。");
+        // `unless` changes only the verdict. The monitor itself must fall silent once an assumption was broken.
         let contains = remember(|was_broken: &mut bool, world, step| {
             *was_broken |= broken_assumption(world, step).is_some();
             misses_true_time(world, step).filter(|_| !*was_broken)
@@ -92,7 +93,7 @@ fn broken_assumption(world: &World<ClockSync>, _: Step) -> Option<Text> {
 fn misses_true_time(world: &World<ClockSync>, _: Step) -> Option<Text> {
     let id = world.protocol().server_ids().find(|id| is_outside(world, *id))?;
     let (it, now) = (interval(world, id)?, true_us(world));
-    // Rounded up, so that a miss is never one of zero.
+    // The distance in milliseconds is rounded up, so that the text never says "0 ms".
     let by = ((it.earliest_us - now).max(now - it.latest_us) + 999) / 1_000;
     Some(match now > it.latest_us {
         true => {

@@ -1,4 +1,7 @@
 //! The picture: plates show what each node knows, and the chart compares that with true time.
+//!
+//! T is the time server. A server's `sample` is its last measurement against T, from which it gets an estimate of the
+//! time and an interval around it. Positions are fractions of the stage, from its upper left corner.
 
 use crate::ClockSyncLesson;
 use crate::chart::{AREA, Chart};
@@ -18,6 +21,7 @@ impl Picture for ClockSyncLesson {
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let chart = Zone::of(Form::Backdrop(AREA), []).on_phone(Spot::on_stage().x(0.0..=1.0).y(0.66..=1.0));
         if !Self::protocol(params).has_writes {
+            // T is on the left and S1 on the right, above the chart. On a phone, S1 is also lower than T.
             return vec![
                 Zone::of(Form::Line, [TIME])
                     .on_laptop(Spot::on_stage().x(0.0).y(0.139).box_width_px(210.0).box_rows(1))
@@ -28,6 +32,7 @@ impl Picture for ClockSyncLesson {
                 chart.on_laptop(Spot::on_stage().x(0.1..=0.9).y(0.42..=1.0)),
             ];
         }
+        // Two rows of two nodes. The chart is to their right on a laptop, and below them on a phone.
         let laptop_row = Spot::on_stage().x(0.0..=0.4).box_width_px(200.0).box_rows(2);
         let phone_row = Spot::on_stage().x(0.0..=1.0).box_width_px(170.0).box_rows(2);
         vec![
@@ -55,6 +60,7 @@ impl Picture for ClockSyncLesson {
     fn is_server(_: &World<ClockSync>, id: NodeId) -> bool {
         matches!(id, S1 | S2)
     }
+    /// Servers talk to T and to the client, and no other pair talks.
     fn is_linked(world: &World<ClockSync>, a: NodeId, b: NodeId) -> bool {
         Self::is_server(world, a) != Self::is_server(world, b)
     }
@@ -77,20 +83,19 @@ fn in_ms(us: i64) -> String {
     format!("{} ms", ms(us)).replace('-', "−")
 }
 
+/// Fills a node's plate. `show_as` also lists a fact in the State tab, under the given name.
 pub fn facts(world: &World<ClockSync>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let clock = |us| Fact::words("clock", lang.pick("clock shows", "时钟读数"), in_ms(us));
     if let Some(server) = server(world, id) {
         let timer = world.slot(id).and_then(|slot| arc(slot, &Timer::Wait).or(arc(slot, &Timer::Poll)));
         facts.tint(colour(id)).timer(timer);
-        match world.protocol().has_writes {
-            true => write_facts(id, server, lang, facts),
-            false if server.sample.is_none() => {
-                _ = facts.show_as(lang.pick("clock", "时钟"), clock(wall_us(world, id)))
-            }
-            false => {
-                let label = lang.pick("estimate", "估计值");
-                facts.show_as(label, Fact::words("clock", label, in_ms(estimate_us(world, id))));
-            }
+        if world.protocol().has_writes {
+            write_facts(id, server, lang, facts);
+        } else if server.sample.is_none() {
+            facts.show_as(lang.pick("clock", "时钟"), clock(wall_us(world, id)));
+        } else {
+            let label = lang.pick("estimate", "估计值");
+            facts.show_as(label, Fact::words("clock", label, in_ms(estimate_us(world, id))));
         }
         sync_facts(world, id, server, lang, facts);
         if let Some(us) = waited_us(world.protocol(), server) {
@@ -137,12 +142,13 @@ fn write_facts(id: NodeId, server: &Server, lang: Lang, facts: &mut NodeFacts) {
     if server.write.is_some_and(|it| !it.is_committed) {
         facts.role(lang.pick("waits", "等待"));
     }
-    let stamped = server.write.and_then(|it| Some((id, it.stamped?.0)));
+    let stamped = server.write.and_then(|it| it.stamped.map(|(stamp_us, _)| (id, stamp_us)));
     facts.show_as(lang.pick("last stamp", "最近的时间戳"), stamp("stamp", "", stamped, lang));
 }
 
 fn client_facts(client: &Client, lang: Lang, facts: &mut NodeFacts) {
     let [earlier, later] = match client.stamps {
+        // A single answered write goes in the first row.
         [None, only] => [only, None],
         both => both,
     };

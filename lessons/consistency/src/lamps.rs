@@ -1,4 +1,8 @@
 //! The lamps, which judge the clients' history with the checkers of `netsplit lin`. They know nothing of the protocol.
+//!
+//! There is a lamp for each consistency level, which is lit until the history violates that level. Each has a property,
+//! such as `not-causal`, whose monitor records the history and checks it after every read. That property is `Pending`
+//! while no violation is found, and `Unclaimed` once the history can no longer be judged.
 
 use crate::protocol::{Level, Note, Store};
 use crate::store::{Step, copies_agree};
@@ -64,7 +68,9 @@ impl History {
                         matches!(command, Command::Put { .. }) && self.calls.iter().any(|it| it.command == command);
                     self.is_cut_short = is_repeat || self.calls.len() == OPERATIONS_MAX;
                     let call = Call { client, command, called: record.id.0, answer: None };
-                    self.calls.extend((!self.is_cut_short).then_some(call));
+                    if !self.is_cut_short {
+                        self.calls.push(call);
+                    }
                 }
                 What::Noted { node, note: Note::Finished(command, value) } => {
                     if let Some(call) = self.calls.iter_mut().rfind(|it| it.client == node) {
@@ -101,7 +107,8 @@ fn access(call: &Call) -> Option<Access> {
     let (kind, value) = match (call.command, call.answer) {
         (Command::Put { value, .. }, Some(_)) => (AccessKind::Write, value),
         (Command::Put { value, .. }, None) => (AccessKind::UnknownWrite, value),
-        (_, answer) => (AccessKind::Read, answer?.1.unwrap_or(INITIAL)),
+        (_, Some((_, found))) => (AccessKind::Read, found.unwrap_or(INITIAL)),
+        (_, None) => return None,
     };
     Some(Access { client: call.client.0.into(), key: call.command.key().0.into(), value, kind })
 }
@@ -111,7 +118,8 @@ fn operation(call: &Call) -> (Operation<Register>, Key) {
     let (key, input) = register_input(&call.command);
     let answer = call.answer.and_then(|(at, value)| {
         let is_read = matches!(call.command, Command::Get { .. });
-        match register_output(&if is_read { Reply::Value(value) } else { Reply::Written }) {
+        let reply = if is_read { Reply::Value(value) } else { Reply::Written };
+        match register_output(&reply) {
             Told::Answer(output) => Some(Answer { at: at.into(), output }),
             _ => None,
         }
@@ -147,9 +155,12 @@ pub fn properties() -> [Watch<Store>; 3] {
 
 /// A lamp is lit until a violation of its level is found. If the history is cut short first, its state is unknown.
 pub fn lamps(world: &World<Store>, properties: &[Watch<Store>], lang: Lang) -> Vec<Lamp> {
-    let is_lit = |lamp: usize| match properties.iter().find(|it| it.id == LAMPS[lamp].1)?.verdict {
-        Verdict::Unclaimed(..) => None,
-        ref verdict => Some(*verdict == Verdict::Pending),
+    let is_lit = |lamp: usize| {
+        let (_, property_id, ..) = &LAMPS[lamp];
+        match properties.iter().find(|it| it.id == *property_id)?.verdict {
+            Verdict::Unclaimed(..) => None,
+            ref verdict => Some(*verdict == Verdict::Pending),
+        }
     };
     vec![
         Lamp::new(lang.pick("linearizable", "可线性化"), is_lit(LINEARIZABLE)),

@@ -1,6 +1,11 @@
 //! The monitors of the levels and the session guarantees. Unlike the lamps they need no search, because they know the
 //! order in which the protocol puts the writes. They ignore its tokens and vectors.
 //!
+//! - `Causes` checks causal consistency, with vector clocks of its own.
+//! - `Sequence` checks sequential consistency and linearizability against the primary's order of the writes.
+//! - `Floors` checks a session guarantee by stamps, the timestamps by which replicas order writes.
+//!
+//! Each write normally has a value of its own, so the value of a read identifies its source. `None` is an empty key.
 //! After a loss of data, a value may be written again. A read is then taken to be of the write that explains it best.
 
 use crate::protocol::{Guarantee, KEYS, Note, Stamp, Store, Write};
@@ -52,19 +57,24 @@ impl Causes {
         let is_source = |it: &BegunWrite| Some(it.value) == value && (by_value || it.key == key);
         // The write that was read: its client, its clock, and its number among the writes of that client.
         let source = self.writes.iter_mut().enumerate().find_map(|(writer, writes)| {
+            // If several writes fit, be lenient: the reader inherits only the first one's past, and can miss only a
+            // write that follows the last one.
             let last = writes.iter().rposition(is_source)?;
             let first = if by_value { last } else { writes.iter().position(is_source)? };
             writes[first].is_known = true;
             Some((writer, writes[first].clock, writes[last].clock[writer]))
         });
-        for (own, count) in self.clocks[client].iter_mut().zip(source.unwrap_or_default().1) {
+        let (_, source_clock, _) = source.unwrap_or_default();
+        for (own, count) in self.clocks[client].iter_mut().zip(source_clock) {
             *own = count.max(*own);
         }
+        // Of each client's writes to this key in the reader's past, only the latest need be checked.
         let pasts = self.writes.iter().zip(self.clocks[client]);
         let mut latest = pasts
             .filter_map(|(writes, count)| writes[..count as usize].iter().rfind(|it| it.key == key && it.is_known));
-        let follows = |clock: &Clock| source.is_none_or(|(writer, _, nth)| clock[writer] >= nth);
-        latest.find(|it| Some(it.value) != value && follows(&it.clock)).map(|it| it.value)
+        // A read of an empty key has no source, and then any write was missed.
+        let follows_source = |clock: &Clock| source.is_none_or(|(writer, _, nth)| clock[writer] >= nth);
+        latest.find(|it| Some(it.value) != value && follows_source(&it.clock)).map(|it| it.value)
     }
 
     /// Checks the reads of a step. With `by_value`, a value stands for the last write that had it, and every write
@@ -92,12 +102,14 @@ impl Causes {
 }
 
 pub fn causal_violation(causes: &mut Causes, world: &World<Store>, step: Step) -> Option<Text> {
-    causes.record(false, world, step)
+    let by_value = false;
+    causes.record(by_value, world, step)
 }
 
 /// The released form of [`causal_violation`]. Tasks keep using it, so that no earlier result changes.
 pub fn causal_violation_by_value(causes: &mut Causes, world: &World<Store>, step: Step) -> Option<Text> {
-    causes.record(true, world, step)
+    let by_value = true;
+    causes.record(by_value, world, step)
 }
 
 /// The writes in the primary's order, and how many of them each client's next operation must follow.
@@ -159,14 +171,17 @@ impl Sequence {
 }
 
 pub fn sequential_violation(sequence: &mut Sequence, world: &World<Store>, step: Step) -> Option<Text> {
-    sequence.record(false, world, step)
+    let in_real_time = false;
+    sequence.record(in_real_time, world, step)
 }
 
 pub fn linearizable_violation(sequence: &mut Sequence, world: &World<Store>, step: Step) -> Option<Text> {
-    sequence.record(true, world, step)
+    let in_real_time = true;
+    sequence.record(in_real_time, world, step)
 }
 
 /// A lower bound for later operations: for each key, the write with the largest stamp that a client has made or read.
+/// Entries compare by stamp first, and `None` is below every write.
 type Floor = [Option<(Stamp, Value)>; KEYS.len()];
 
 /// A write that a replica has accepted, with its client's floor at that time.
@@ -226,16 +241,26 @@ impl Floors {
                         let writes = || self.accepted(key, value).map(move |it| (it.stamp, value));
                         writes().filter(|it| is_read && Some(*it) >= floor).min().or(writes().next())
                     });
-                    let expected = floor.filter(|expected| match own {
-                        // A replica that has lost data reuses stamps, so two writes may tie.
-                        Some(own) if has_lost_data && own.0 == expected.0 => !rises_with_reads && own != *expected,
+                    let missed_floor = floor.filter(|&(floor_stamp, floor_value)| match own {
+                        // A replica that has lost data reuses stamps, so two writes may tie. Another value then counts
+                        // as a miss only if the floor is the client's own write.
+                        Some((stamp, value)) if has_lost_data && stamp == floor_stamp => {
+                            !rises_with_reads && value != floor_value
+                        }
                         _ => own < floor,
                     });
                     // After a loss of data, a client's last write may have a smaller stamp than an earlier one.
                     let replaces_floor = has_lost_data && guarantee == ReadYourWrites && !is_read;
-                    self.clients[index(world, id)][usize::from(key.0)] =
-                        if replaces_floor { own } else { own.filter(|_| is_read == rises_with_reads).max(floor) };
-                    let (_, expected) = expected.filter(|_| is_read && constrains_reads)?;
+                    let raises_floor = is_read == rises_with_reads;
+                    let new_floor = if replaces_floor {
+                        own
+                    } else if raises_floor {
+                        own.max(floor)
+                    } else {
+                        floor
+                    };
+                    self.clients[index(world, id)][usize::from(key.0)] = new_floor;
+                    let (_, expected) = missed_floor.filter(|_| is_read && constrains_reads)?;
                     let why = match rises_with_reads {
                         true => Text::new("which it had read before", "而它此前已经读到过那个值"),
                         false => Text::new("which it had written itself", "而那个值是它自己写入的"),

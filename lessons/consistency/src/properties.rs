@@ -1,4 +1,5 @@
-//! The properties: one for each consistency level and session guarantee, and two on liveness.
+//! The properties: one for each consistency level and session guarantee, and two on liveness. A level also has the
+//! properties of the weaker levels. `with_goal` keeps the released form of a monitor for grading tasks.
 
 use crate::monitors::{
     Floors, causal_violation, causal_violation_by_value, linearizable_violation, sequential_violation,
@@ -79,6 +80,7 @@ impl Claims for This {
         if level >= Level::Sequential {
             all.push(always(SEQUENTIAL, remember_notes(sequential_violation)));
         }
+        // The four session guarantees together give causal consistency.
         if level >= Level::Causal || guarantees == [true; 4] {
             all.push(
                 always(CAUSAL, remember_notes(causal_violation)).with_goal(remember_notes(causal_violation_by_value)),
@@ -159,11 +161,16 @@ struct Answered {
 
 impl Monitor<Store> for Answered {
     fn observe(&mut self, world: &World<Store>, _: Step) -> Signal {
-        let is_new_fault = core::mem::replace(&mut self.last_fault, world.last_fault()) != self.last_fault;
+        let is_new_fault = self.last_fault != world.last_fault();
+        self.last_fault = world.last_fault();
         for id in world.protocol().client_ids() {
-            let (open_now, open_at_fault) =
-                (session(world, id).open.map(|it| it.1.op), &mut self.open[index(world, id)]);
-            *open_at_fault = open_now.filter(|_| is_new_fault || open_now == *open_at_fault);
+            let open_now = session(world, id).open.map(|(_, operation)| operation.op);
+            let awaited = &mut self.open[index(world, id)];
+            if is_new_fault {
+                *awaited = open_now;
+            } else if open_now != *awaited {
+                *awaited = None;
+            }
         }
         match self.open == [None; CLIENTS_MAX] {
             true => Signal::Hit(Text::new("No request is open.", "没有未完成的请求。")),

@@ -1,4 +1,5 @@
-//! The picture: the lamps, the replicas, below them the clients, and the clients' history.
+//! The picture: the lamps, the replicas, below them the clients, and the clients' history. A replica's vector counts
+//! the writes that it has from each replica. A client's token is such a vector of what it has written or read.
 
 use crate::protocol::{KEYS, Level, Note, PRIMARY, Store, Timer, Variant};
 use crate::store::{replica_of, session, stored};
@@ -18,7 +19,8 @@ impl Picture for ConsistencyLesson {
 
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let store = Self::protocol(params);
-        let rows = 1 + u8::from(uses_tokens(&store));
+        // A plate's second row shows the vector or the token.
+        let rows: u8 = if uses_tokens(&store) { 2 } else { 1 };
         let laptop_row = |count: u16| {
             Spot::on_stage().x(0.0..=0.39).box_width_px(if count > 2 { 140.0 } else { 180.0 }).box_rows(rows)
         };
@@ -47,6 +49,7 @@ impl Picture for ConsistencyLesson {
         }
     }
     fn name(world: &World<Store>, id: NodeId) -> String {
+        // Only clients have a number above zero.
         match world.protocol().number(id) {
             0 => format!("R{id}"),
             number => format!("C{number}"),
@@ -55,9 +58,12 @@ impl Picture for ConsistencyLesson {
     fn is_server(world: &World<Store>, id: NodeId) -> bool {
         id.0 < world.protocol().replicas
     }
+    /// Replicas are linked to each other, and a client to the replica that it uses.
     fn is_linked(world: &World<Store>, a: NodeId, b: NodeId) -> bool {
         let (low, high) = (a.min(b), a.max(b));
-        Self::is_server(world, high) || replica_of(world, high) == low
+        // Replicas have lower ids than clients.
+        let are_both_replicas = Self::is_server(world, high);
+        are_both_replicas || replica_of(world, high) == low
     }
     fn side(world: &World<Store>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         outlook::side(world, nodes, lang).map(str::to_owned)
@@ -65,14 +71,14 @@ impl Picture for ConsistencyLesson {
 }
 
 fn history(records: &mut dyn Iterator<Item = &Record<Store>>, lang: Lang) -> Vec<Operation> {
+    let tint = |key, value| chip(key, value).1;
+    // `answer` is `None` while the operation is open, and `Some(None)` if it has read an empty key.
     let label = |command: Command, answer: Option<Option<Value>>| match (command, answer) {
         (Command::Put { key, value }, _) => {
-            (say!(lang, "write {key}={value}", "写 {key}={value}"), chip(key, Some(value)).1)
+            (say!(lang, "write {key}={value}", "写 {key}={value}"), tint(key, Some(value)))
         }
         (read, None) => (say!(lang, "read {}", "读 {}", read.key()), Tint::NEUTRAL),
-        (read, Some(value)) => {
-            (say!(lang, "read {}", "读到 {}", content(read.key(), value)), chip(read.key(), value).1)
-        }
+        (read, Some(value)) => (say!(lang, "read {}", "读到 {}", content(read.key(), value)), tint(read.key(), value)),
     };
     let mut all: Vec<Operation> = Vec::new();
     for record in records {

@@ -1,6 +1,9 @@
 //! Draws the ring. From the outside in: a band whose thickness shows the density of 100,000 keys and whose colour shows
 //! their owners; a tick for each point of a node; a dot for each stored key; and a summary in the middle. Angles are in
 //! turns. The file also compares the placement schemes for the State tab. `idea` draws the first story's simpler ring.
+//!
+//! A point is one of a node's positions on the ring, and its stretch is the arc of keys that it owns. A `Change` has
+//! the members `now` and `next`. It is `real` while a join or leave is under way, and otherwise serves for comparison.
 
 use super::Ch;
 use super::census::{Census, Change, Count, KEYS, PARTS, Part};
@@ -29,6 +32,12 @@ const TICKS: (f64, f64) = (118.0, 127.0);
 const DOTS_AT: f64 = 109.0;
 /// How far lines of words are apart. Letters keep their size, so this is what they need on a phone.
 const LINE_GAP: f64 = 23.0;
+/// The distance from the middle of a text to its baseline.
+const BASELINE: f64 = 5.6;
+/// The width of the ring where it has no band.
+const BARE_WIDTH: f64 = 2.0;
+/// An arc cannot be a full circle, so a circle is drawn as two halves that begin at these angles.
+const HALVES: [f64; 2] = [0.0, 0.5];
 /// The words in the middle of the ring, for a card to point at.
 pub const MIDDLE: Subject = Subject::Circle(CENTRE, 75.0);
 
@@ -48,12 +57,14 @@ fn named_keys(world: &World<Ch>) -> Vec<Key> {
 
 /// Some ticks and stretches at an angle, for a card to point at.
 pub fn part_of_ring(at: f64) -> Subject {
-    Subject::Circle(on_circle(CENTRE, BAND_RADIUS + 2.0, at), 16.0)
+    let (from_centre, radius) = (BAND_RADIUS + 2.0, 16.0);
+    Subject::Circle(on_circle(CENTRE, from_centre, at), radius)
 }
 
 /// Whether a router is working on a request for the story's key.
 fn is_looked_up(world: &World<Ch>) -> bool {
-    idea::keys(world).contains(&(STORY_KEY, true))
+    let is_at_router = true;
+    idea::keys(world).contains(&(STORY_KEY, is_at_router))
 }
 
 fn member_down(world: &World<Ch>) -> Option<NodeId> {
@@ -85,8 +96,7 @@ pub fn circled(world: &World<Ch>, keys_at: f64, radius: f64) -> Vec<Mark> {
     for key in stored(world) {
         if first.owner(key) != ring_now(world).and_then(|ring| ring.owner(key)) {
             let centre = on_circle(CENTRE, keys_at, turns(key_hash(&key.to_string())));
-            // An arc cannot be a full circle, so two halves are drawn.
-            marks.extend([0.0, 0.5].map(|from| Mark::Arc {
+            marks.extend(HALVES.map(|from| Mark::Arc {
                 centre,
                 radius,
                 width: 3.0,
@@ -130,7 +140,7 @@ fn summary(world: &World<Ch>, census: &mut Census, change: &Change, lang: Lang) 
     }
     let last = last_change(config, change);
     if let Some(headline) = headline(&last, lang) {
-        let mut share = |scheme| (census.count(config, scheme, &last).moved * 100 + KEYS / 2) / KEYS;
+        let mut share = |scheme| whole_percent(census.count(config, scheme, &last).moved);
         let (own, modulo) = (share(scheme), share(Scheme::Modulo));
         let other = match scheme {
             Scheme::Ring => lang.pick("no ring:", "不用环则"),
@@ -143,16 +153,16 @@ fn summary(world: &World<Ch>, census: &mut Census, change: &Change, lang: Lang) 
         );
     }
     let copies = ring_now(world).map_or(0, |ring| ring.replicas(STORY_KEY).len());
-    let is_filled = named_keys(world).len() == usize::from(FOLLOWED);
+    let has_all_named_keys = named_keys(world).len() == usize::from(FOLLOWED);
     match (scheme, config.settings_used().vnodes) {
-        (Scheme::Ring, 2..) if is_filled && copies > 1 => say!(
+        (Scheme::Ring, 2..) if has_all_named_keys && copies > 1 => say!(
             lang,
             "each key is\nstored {copies} times;\nits hash says\nwhere, no table",
             "每个键存 {copies} 份，\n位置由哈希\n算出，\n不用查表"
         ),
         (Scheme::Ring | Scheme::Bounded, points @ 2..) => {
             let loads = census.count(config, scheme, change).loads;
-            let share = |load: Option<&u32>| (load.unwrap_or(&0) * 100 + KEYS / 2) / KEYS;
+            let share = |load: Option<&u32>| whole_percent(*load.unwrap_or(&0));
             let (least, most) = (share(loads.iter().min()), share(loads.iter().max()));
             say!(
                 lang,
@@ -182,7 +192,7 @@ fn points_and_moves(world: &World<Ch>, change: &Change, lang: Lang) -> String {
 
 /// A text that is centred on a point.
 pub fn label(at: Point, text: String, tint: Tint) -> Mark {
-    Mark::label((at.x, at.y + 5.6), Align::Middle, text, tint)
+    Mark::label((at.x, at.y + BASELINE), Align::Middle, text, tint)
 }
 
 /// Lines of words in the middle of the ring.
@@ -202,13 +212,13 @@ pub fn backdrop(world: &World<Ch>, census: &mut Census, lang: Lang) -> Backdrop 
         let half = |from| Mark::Arc {
             centre: CENTRE,
             radius: BAND_RADIUS,
-            width: 2.0,
+            width: BARE_WIDTH,
             from,
             to: from + 0.5,
             tint: Tint::NEUTRAL,
         };
         let words = in_the_middle(lang.pick("no ring yet", "环尚未建立"));
-        return Backdrop { marks: [0.0, 0.5].map(half).into_iter().chain(words).collect(), views: Vec::new() };
+        return Backdrop { marks: HALVES.map(half).into_iter().chain(words).collect(), views: Vec::new() };
     };
     let config = world.protocol();
     if is_idea(config) {
@@ -216,15 +226,16 @@ pub fn backdrop(world: &World<Ch>, census: &mut Census, lang: Lang) -> Backdrop 
     }
     let counts = census.counts(config, &change);
     let down = member_down(world);
-    let subject = if change.real { change.joiner_or_leaver().map(|(id, _)| id) } else { down };
-    let mut marks = match subject.filter(|_| goes_clockwise(config)) {
+    let highlighted = if change.real { change.joiner_or_leaver().map(|(id, _)| id) } else { down };
+    let mut marks = match highlighted.filter(|_| goes_clockwise(config)) {
         Some(id) => stretches(config, &change, id),
         None => [density(&census.parts(config, &change), &change), ticks(config, &change.now, None)].concat(),
     };
     marks.extend(key_dots(world));
     // The circles would suggest that the crash has moved these keys.
     if down.is_none() {
-        marks.extend(circled(world, DOTS_AT, 7.5));
+        let circle_radius = 7.5;
+        marks.extend(circled(world, DOTS_AT, circle_radius));
     }
     let middle = close_up(world, &change, lang);
     marks.extend(middle.unwrap_or_else(|| in_the_middle(&summary(world, census, &change, lang))));
@@ -245,8 +256,8 @@ fn goes_clockwise(config: &Ch) -> bool {
 fn stretches(config: &Ch, change: &Change, id: NodeId) -> Vec<Mark> {
     let members = if change.now.contains(&id) { &change.now } else { &change.next };
     let arc = |radius, width, from, to, tint| Mark::Arc { centre: CENTRE, radius, width, from, to, tint };
-    let bare = [0.0, 0.5].map(|from| arc(BAND_RADIUS, 2.0, from, from + 0.5, Tint::NEUTRAL));
-    let own = idea::arcs(config, members).into_iter().filter(|it| it.2 == id);
+    let bare = HALVES.map(|from| arc(BAND_RADIUS, BARE_WIDTH, from, from + 0.5, Tint::NEUTRAL));
+    let own = idea::arcs(config, members).into_iter().filter(|(_, _, owner)| *owner == id);
     let own = own.map(|(from, to, _)| arc(BAND_RADIUS + MEAN_THICKNESS / 2.0, MEAN_THICKNESS, from, to, tint(id)));
     bare.into_iter().chain(own).chain(ticks(config, members, Some(id))).collect()
 }
@@ -256,6 +267,18 @@ fn stretches(config: &Ch, change: &Change, id: NodeId) -> Vec<Mark> {
 /// replicas.
 fn close_up(world: &World<Ch>, change: &Change, lang: Lang) -> Option<Vec<Mark>> {
     const RADIUS: f64 = 240.0;
+    const POINTS: usize = 4;
+    // The piece is the top of a large circle. The key has its first slot, and each point one of the following.
+    const KEY_SLOT: usize = 0;
+    const MIDDLE_SLOT: usize = POINTS / 2;
+    const SLOT_TURNS: f64 = 0.018;
+    const HALF_TICK_TURNS: f64 = 0.0016;
+    const TICK_LENGTH: f64 = 20.0;
+    // The radius of each row, from the top.
+    const TITLE_AT: f64 = RADIUS + 46.0;
+    const NAMES_AT: f64 = RADIUS + 20.0;
+    const ARROW_AT: f64 = RADIUS - 19.0;
+    const CAPTION_AT: f64 = RADIUS - 44.0;
     let (config, leaver) = (world.protocol(), leaver(change));
     let owner = ring_now(world)?.owner(STORY_KEY)?;
     let is_relevant = match member_down(world) {
@@ -267,30 +290,31 @@ fn close_up(world: &World<Ch>, change: &Change, lang: Lang) -> Option<Vec<Mark>>
         return None;
     }
     let ring = ring_of(config, &change.now);
-    let next = ring.walk(key_hash(&STORY_KEY.to_string())).take(4);
+    let next = ring.walk(key_hash(&STORY_KEY.to_string())).take(POINTS);
     let next: Vec<NodeId> = next.map(|node| change.now[node as usize]).collect();
     let next_owner = next.iter().position(|id| Some(*id) != leaver)?;
     // A request may concern every replica, so its arrow passes them all.
-    let end = if is_looked_up(world) { next.len() } else { next_owner + 1 };
+    let tip_slot = if is_looked_up(world) { next.len() } else { next_owner + 1 };
     let centre = Point { x: CENTRE.x, y: CENTRE.y + RADIUS };
-    let angle = |place: usize| (place as f64 - 2.0) * 0.018;
-    let at = |above: f64, place| on_circle(centre, RADIUS + above, angle(place));
+    let angle = |slot: usize| (slot as f64 - MIDDLE_SLOT as f64) * SLOT_TURNS;
+    let at = |radius: f64, slot| on_circle(centre, radius, angle(slot));
     let arc = |width, from, to, tint| Mark::Arc { centre, radius: RADIUS, width, from, to, tint };
     let mut marks = vec![
-        label(at(46.0, 2), say!(lang, "close-up", "局部放大"), Tint::NEUTRAL),
-        arc(2.0, angle(0), angle(4), Tint::NEUTRAL),
-        Mark::Dot { at: at(0.0, 0), radius: 6.0, tint: tint(owner) },
-        label(at(20.0, 0), STORY_KEY.to_string(), Tint::NEUTRAL),
-        Mark::Way { centre, radius: RADIUS - 19.0, from: angle(0), to: angle(end), tint: Tint::NEUTRAL },
-        label(at(-44.0, 2), say!(lang, "clockwise", "顺时针"), Tint::NEUTRAL),
+        label(at(TITLE_AT, MIDDLE_SLOT), say!(lang, "close-up", "局部放大"), Tint::NEUTRAL),
+        arc(BARE_WIDTH, angle(KEY_SLOT), angle(POINTS), Tint::NEUTRAL),
+        Mark::Dot { at: at(RADIUS, KEY_SLOT), radius: 6.0, tint: tint(owner) },
+        label(at(NAMES_AT, KEY_SLOT), STORY_KEY.to_string(), Tint::NEUTRAL),
+        Mark::Way { centre, radius: ARROW_AT, from: angle(KEY_SLOT), to: angle(tip_slot), tint: Tint::NEUTRAL },
+        label(at(CAPTION_AT, MIDDLE_SLOT), say!(lang, "clockwise", "顺时针"), Tint::NEUTRAL),
     ];
-    for (place, id) in (1..).zip(next) {
-        marks.push(arc(20.0, angle(place) - 0.0016, angle(place) + 0.0016, tint(id)));
-        marks.push(label(at(20.0, place), node_label(id), tint(id)));
+    for (slot, id) in (1..).zip(next) {
+        marks.push(arc(TICK_LENGTH, angle(slot) - HALF_TICK_TURNS, angle(slot) + HALF_TICK_TURNS, tint(id)));
+        marks.push(label(at(NAMES_AT, slot), node_label(id), tint(id)));
     }
     Some(marks)
 }
 
+/// The band, as an arc for each equal part of the ring. An outer arc grows with the share of its keys that move.
 fn density(parts: &[Part], change: &Change) -> Vec<Mark> {
     let mut marks = Vec::new();
     let mean = f64::from(KEYS) / PARTS as f64;
@@ -304,7 +328,8 @@ fn density(parts: &[Part], change: &Change) -> Vec<Mark> {
         arc(BAND_RADIUS + width / 2.0, width, owner.map_or(Tint::NEUTRAL, tint));
         if change.real && part.moved > 0 {
             let moved = f64::from(part.moved) / f64::from(part.keys.max(1));
-            arc(MOVES_AT, 2.0 + 4.0 * moved, Tint::NEUTRAL);
+            let (width_min, width_range) = (2.0, 4.0);
+            arc(MOVES_AT, width_min + width_range * moved, Tint::NEUTRAL);
         }
     }
     marks
@@ -337,6 +362,12 @@ pub fn percent(keys: u32) -> String {
     format!("{} %", decimal(f64::from(keys) * 100.0 / f64::from(KEYS), 1))
 }
 
+/// Like [`percent`], but rounded to a whole number.
+fn whole_percent(keys: u32) -> u32 {
+    (keys * 100 + KEYS / 2) / KEYS
+}
+
+/// A tick for each point of the members, or `only` for those of one.
 fn ticks(config: &Ch, members: &[NodeId], only: Option<NodeId>) -> Vec<Mark> {
     if !matches!(config.scheme_used(), Scheme::Ring | Scheme::Bounded) {
         return Vec::new();
@@ -369,7 +400,8 @@ fn key_dots(world: &World<Ch>) -> Vec<Mark> {
             tint: owner.map_or(Tint::NEUTRAL, tint),
         });
         if key.0 < FOLLOWED {
-            let at = on_circle(CENTRE, DOTS_AT - 16.0, place);
+            let names_at = DOTS_AT - 16.0;
+            let at = on_circle(CENTRE, names_at, place);
             marks.push(label(at, key.to_string(), Tint::NEUTRAL));
         }
     }

@@ -52,11 +52,12 @@ impl Change {
 
     /// The node that joins or leaves, if there is only one: (node, joins).
     pub fn joiner_or_leaver(&self) -> Option<(NodeId, bool)> {
-        let only = |some: &[NodeId], others: &[NodeId]| {
+        // The node of `some` that is not in `others`, if there is exactly one.
+        let sole_extra = |some: &[NodeId], others: &[NodeId]| {
             let mut rest = some.iter().filter(|id| !others.contains(id));
             rest.next().filter(|_| rest.next().is_none()).copied()
         };
-        match (only(&self.next, &self.now), only(&self.now, &self.next)) {
+        match (sole_extra(&self.next, &self.now), sole_extra(&self.now, &self.next)) {
             (Some(joins), None) => Some((joins, true)),
             (None, Some(leaves)) => Some((leaves, false)),
             _ => None,
@@ -179,8 +180,10 @@ impl Census {
         let next = self.owners(config, scheme, &change.next);
         let members = change.now.len();
         let mut parts = vec![Part::default(); PARTS];
+        // A table of key counts, with a row for each part and a column for each member.
         let mut loads = vec![0_u32; PARTS * members];
         for (hash, (from, to)) in self.hashes().iter().zip(now.iter().zip(&*next)) {
+            // The top bits of a hash are the index of its part.
             let index = (hash >> (64 - PARTS.trailing_zeros())) as usize;
             let (from, to) = (usize::from(*from), usize::from(*to));
             parts[index].keys += 1;

@@ -1,5 +1,8 @@
 //! The chart under the stage: a bar for modulo, the ring and the scheme in use, which fills while keys change hands.
 //! The State tab compares all schemes.
+//!
+//! A bar is the share of 100,000 sample keys that the latest join or leave moves under its scheme, scaled by how far
+//! the actual handover has got. The keeper is the router that leads the change; `pending` is the ring being prepared.
 
 use super::Ch;
 use super::backdrop::{percent, scheme_name};
@@ -16,12 +19,14 @@ use kit::session::{Past, Sampling};
 
 /// The only column of a sample that is used.
 const MEMBERS: usize = 0;
+/// The mask of the members before there is a ring.
+const NO_RING: u32 = 0;
 
 /// The data sampled from a run: the membership, one bit per node. It rarely changes.
 pub const SAMPLING: Sampling<Ch> = Sampling {
     every: Micros(1),
     read: |world| {
-        let members = ring_now(world).map_or(0, |ring| mask(&ring.members.nodes));
+        let members = ring_now(world).map_or(NO_RING, |ring| mask(&ring.members.nodes));
         [members, 0, 0]
     },
 };
@@ -41,8 +46,8 @@ pub fn chart(world: &World<Ch>, past: &Past<'_>, census: &mut Census, lang: Lang
     if is_idea(config) || config.replicas == 1 && config.scheme == Scheme::Ring {
         return None;
     }
-    let latest = latest(world, past);
-    let moved: Vec<f64> = match &latest {
+    let latest_change = latest_change(world, past);
+    let moved: Vec<f64> = match &latest_change {
         Some((change, done)) => {
             let counts = census.counts(config, change);
             let moved = counts.iter().map(|count| f64::from(count.moved) * done);
@@ -58,7 +63,7 @@ pub fn chart(world: &World<Ch>, past: &Past<'_>, census: &mut Census, lang: Lang
     };
     let is_shown = |(it, _): &(Scheme, f64)| [Scheme::Modulo, Scheme::Ring, config.scheme_used()].contains(it);
     let bars: Vec<ChartBar> = Scheme::ALL.into_iter().zip(moved).filter(is_shown).map(bar).collect();
-    let title = title(latest.and_then(|(change, _)| change.joiner_or_leaver()), lang);
+    let title = title(latest_change.and_then(|(change, _)| change.joiner_or_leaver()), lang);
     let bar_texts = bars.iter().map(|bar| format!("{} {}", bar.label, bar.value));
     let bar_texts = bar_texts.collect::<Vec<_>>().join(lang.pick(", ", "，"));
     Some(Chart {
@@ -79,17 +84,17 @@ fn title(joiner_or_leaver: Option<(NodeId, bool)>, lang: Lang) -> String {
 }
 
 /// The change that is being prepared, or else the last that there was, and how much of it is done.
-fn latest(world: &World<Ch>, past: &Past<'_>) -> Option<(Change, f64)> {
+fn latest_change(world: &World<Ch>, past: &Past<'_>) -> Option<(Change, f64)> {
     let keeper = world.slot(world.protocol().keeper())?;
     let now = past.here()[MEMBERS];
     if let Some(pending) = &keeper.disk.pending
-        && now != 0
+        && now != NO_RING
     {
         let change = Change { now: members(now), next: pending.view.members.nodes.clone(), real: true };
         return Some((change, handed_over(world, pending)));
     }
     let mut before = past.changes().map(|sample| sample[MEMBERS]);
-    let before = before.find(|mask| *mask != now && *mask != 0)?;
+    let before = before.find(|mask| *mask != now && *mask != NO_RING)?;
     let change = Change { now: members(before), next: members(now), real: true };
     Some((change, 1.0))
 }

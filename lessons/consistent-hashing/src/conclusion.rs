@@ -1,5 +1,8 @@
 //! The last sentences of the explanation after a fault. If a ring change or a client is blocked, they say by which
 //! node. Otherwise they say how the system recovered, and how many keys can be read. R1 is the keeper of the ring.
+//!
+//! The keeper's disk has the current ring (`view`), and during a change the next one (`pending`). A change is committed
+//! once its new replicas have fetched their keys. Each helper returns `None` if its sentence does not apply.
 
 use crate::Ch;
 use crate::outlook::{has, sentence, talk};
@@ -28,7 +31,8 @@ fn blocked_client(world: &World<Ch>, lang: Lang) -> Option<String> {
     world.protocol().client_ids().filter(|id| talk(world, keeper, *id)).find_map(|id| {
         let Node::Client(client) = world.node(id)? else { return None };
         let key = client.waiting.filter(|_| !client.queue.is_empty())?.op.key();
-        let unreachable = *world.slot(keeper)?.disk.view.replicas(key).iter().find(|it| !talk(world, keeper, **it))?;
+        let replicas = world.slot(keeper)?.disk.view.replicas(key);
+        let unreachable = *replicas.iter().find(|it| !talk(world, keeper, **it))?;
         Some(say!(
             lang,
             "The client has no answer for {key}, whose node S{unreachable} is out of reach, and its further requests wait behind that one.",
@@ -40,11 +44,16 @@ fn blocked_client(world: &World<Ch>, lang: Lang) -> Option<String> {
 /// Describes a join or leave that was committed although a `Fetch` to some node was lost. If a `Read` to that node was
 /// lost too, and its key was served later, the sentence mentions the read.
 fn delayed_change(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
-    aftermath.notes().find(|(_, note)| matches!(note, Note::Joins(_) | Note::Leaves(_)))?;
-    let (mut lost_fetch_to, mut waited_for, mut lost_read, mut retried_read) = (None, None, None, None);
+    let _change = aftermath.notes().find(|(_, note)| matches!(note, Note::Joins(_) | Note::Leaves(_)))?;
+    // The node that a `Fetch` of the latest proposal failed to reach. It becomes `waited_for` at the commit.
+    let (mut lost_fetch_to, mut waited_for) = (None, None);
+    // The node and the key of the latest lost `Read`. It becomes `retried_read` when that key is served.
+    let mut lost_read: Option<(NodeId, Key)> = None;
+    let mut retried_read = None;
     for (at, record) in aftermath.records.iter().enumerate() {
         match &record.what {
             What::Lost { message: lost, to, .. } => {
+                // The record of a loss has only the message's id, so the payload comes from the record of its sending.
                 let sent = aftermath.records[..at].iter().rev().find_map(|it| match &it.what {
                     What::Sent { message, payload, .. } if message == lost => Some(&**payload),
                     _ => None,
@@ -59,14 +68,17 @@ fn delayed_change(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
                 Note::Proposes(_) => (lost_fetch_to, waited_for) = (None, None),
                 Note::Commits(_) => waited_for = lost_fetch_to,
                 Note::ClientGaveUp(_) => lost_read = None,
-                Note::Served(key, ..) if lost_read.is_some_and(|it: (_, Key)| it.1 == *key) => retried_read = lost_read,
+                Note::Served(key, ..) if lost_read.is_some_and(|(_, lost_key)| lost_key == *key) => {
+                    retried_read = lost_read
+                }
                 _ => {}
             },
             _ => {}
         }
     }
     let id = waited_for?;
-    let also = if retried_read.is_some_and(|it| it.0 == id) { lang.pick(" and the read", "和读请求") } else { "" };
+    let also =
+        if retried_read.is_some_and(|(node, _)| node == id) { lang.pick(" and the read", "和读请求") } else { "" };
     Some(say!(
         lang,
         "The change{also} waited for S{id}, and went through when tried again.",
@@ -80,7 +92,7 @@ fn blocked_change(world: &World<Ch>, lang: Lang) -> Option<String> {
     let keeper = &world.slot(config.keeper())?.disk;
     keeper.pending.as_ref()?.view.members.nodes.iter().find_map(|id| {
         let Node::Storage(storage) = world.node(*id)? else { return None };
-        let is_beyond_reach = |key: &&_| !keeper.view.replicas(**key).iter().any(|it| talk(world, *id, *it));
+        let is_beyond_reach = |key: &&Key| !keeper.view.replicas(**key).iter().any(|it| talk(world, *id, *it));
         let key = *storage.fetch.as_ref()?.missing.iter().find(is_beyond_reach)?;
         let owner = keeper.view.owner(key)?;
         let what = if has(world, owner, key) { lang.pick("has", "存有") } else { lang.pick("owns", "负责") };
@@ -98,7 +110,8 @@ fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
     let is_member = |id: &NodeId| keeper.view.contains(*id);
     let was_out =
         |id| aftermath.notes().any(|(_, note)| matches!(note, Note::Commits(ring) if !ring.nodes.contains(id)));
-    Some(match aftermath.notes().rfind(|(_, note)| matches!(note, Note::Suspects(_) | Note::Returns(_)))?.1 {
+    let (_, latest) = aftermath.notes().rfind(|(_, note)| matches!(note, Note::Suspects(_) | Note::Returns(_)))?;
+    Some(match latest {
         Note::Returns(id) if is_member(id) && was_out(id) => say!(
             lang,
             "S{id} was taken out for its silence. It has joined again, and its keys have moved back.",

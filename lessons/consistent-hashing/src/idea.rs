@@ -1,5 +1,7 @@
 //! The first part of the lesson, covering only the basic idea: one point per node, one copy per key, one router. Each
 //! point bears its node's name, so that a key's path can be followed by eye: clockwise to the first point.
+//!
+//! This file configures that system and draws its ring. Angles are in turns, from 0 to 1.
 
 use super::Ch;
 use super::backdrop::{circled, headline, in_the_middle, label, last_change, moved};
@@ -17,15 +19,15 @@ use kit::session::Place;
 /// The radius and thickness of the band that shows each node's range.
 const BAND: (f64, f64) = (133.0, 14.0);
 /// The tick of a node's point: its inner radius, its outer radius, and its width in turns.
-const POINT: (f64, f64, f64) = (108.0, 148.0, 0.009);
+const TICK: (f64, f64, f64) = (108.0, 148.0, 0.009);
 /// The radius of the keys' dots, and of the arrow from a key to its owner.
 const KEYS_AT: f64 = 115.0;
 /// The radius of the keys' names.
-const NAMES_AT: f64 = 95.0;
+const KEY_NAMES_AT: f64 = 95.0;
 /// The radius of the arc that a joining node will take over.
 const NEXT_AT: f64 = 145.0;
 /// The radius of the nodes' names.
-const POINTS_AT: f64 = 163.0;
+const NODE_NAMES_AT: f64 = 163.0;
 
 /// The minimal system of the first story.
 pub fn system(base: Ch) -> Ch {
@@ -54,26 +56,29 @@ pub fn is_idea(config: &Ch) -> bool {
 
 /// The positions of all nodes.
 pub fn places(config: &Ch) -> Vec<Place> {
-    let place = |at, radius| Place { at, radius };
-    let node = |id| {
-        let at = point(config, id);
-        place(on_circle(CENTRE, node_distance(at), at), 33.0)
+    let server = |at| Place { at, radius: 33.0 };
+    let storage_node = |id| {
+        let angle = point(config, id);
+        server(on_circle(CENTRE, node_distance(angle), angle))
     };
-    let mut places: Vec<Place> = config.storage_ids().map(node).collect();
-    places.push(place(CENTRE, 33.0));
-    places.push(place(Point { x: 690.0, y: 556.0 }, 30.0));
+    let router = server(CENTRE);
+    let client = Place { at: Point { x: 690.0, y: 556.0 }, radius: 30.0 };
+    let mut places: Vec<Place> = config.storage_ids().map(storage_node).collect();
+    places.push(router);
+    places.push(client);
     places
 }
 
-/// The distance from the centre of a node whose point is at this angle.
+/// The distance from the centre of a node whose point is at this angle. Nodes stand on an ellipse, whose half axes
+/// are `NODES_OUT`.
 fn node_distance(at: f64) -> f64 {
-    let way = on_circle(Point::default(), 1.0, at);
-    1.0 / libm::hypot(way.x / NODES_OUT.x, way.y / NODES_OUT.y)
+    let direction = on_circle(Point::default(), 1.0, at);
+    1.0 / libm::hypot(direction.x / NODES_OUT.x, direction.y / NODES_OUT.y)
 }
 
 /// A hash as an angle, in turns: its fraction of 2^64.
-pub fn turns(place: u64) -> f64 {
-    place as f64 / 18_446_744_073_709_551_616.0
+pub fn turns(hash: u64) -> f64 {
+    hash as f64 / 18_446_744_073_709_551_616.0
 }
 
 /// The angle of the one point of a node.
@@ -88,6 +93,7 @@ pub fn arcs(config: &Ch, members: &[NodeId]) -> Vec<(f64, f64, NodeId)> {
     let points = ring.points();
     let points = points.map(|point| (turns(point.at), members[point.node as usize]));
     let points: Vec<(f64, NodeId)> = points.collect();
+    // The first arc begins at the last point, one turn earlier.
     let Some(mut before) = points.last().map(|(at, _)| at - 1.0) else {
         return Vec::new();
     };
@@ -134,18 +140,21 @@ pub fn shares(world: &World<Ch>) -> Vec<(NodeId, u32)> {
 
 /// A node's point with its name, for a card to point at.
 pub fn point_of(config: &Ch, id: NodeId) -> Subject {
-    Subject::Circle(on_circle(CENTRE, 159.0, point(config, id)), 21.0)
+    let (from_centre, radius) = (159.0, 21.0);
+    Subject::Circle(on_circle(CENTRE, from_centre, point(config, id)), radius)
 }
 
 /// A larger circle than [`point_of`], which includes the whole tick. It suits a point with no key nearby.
 pub fn whole_point_of(config: &Ch, id: NodeId) -> Subject {
-    Subject::Circle(on_circle(CENTRE, 140.0, point(config, id)), 37.0)
+    let (from_centre, radius) = (140.0, 37.0);
+    Subject::Circle(on_circle(CENTRE, from_centre, point(config, id)), radius)
 }
 
 /// Where the story's key sets out, for a card to point at.
 pub fn walking_key_pin() -> Subject {
-    let place = turns(key_hash(&WALKING_KEY.to_string()));
-    Subject::Circle(on_circle(CENTRE, 105.0, place), 27.0)
+    let angle = turns(key_hash(&WALKING_KEY.to_string()));
+    let (from_centre, radius) = (105.0, 27.0);
+    Subject::Circle(on_circle(CENTRE, from_centre, angle), radius)
 }
 
 /// What the ring shows now, in a few short lines.
@@ -163,6 +172,7 @@ fn summary(world: &World<Ch>, change: &Change, lang: Lang) -> String {
                 "{joined}\n{all} 个键中\n移动了 {moved} 个\n（已圈出）"
             )
         }
+        // There are no shares where keys are placed without the ring.
         (_, None) => say!(lang, "hash modulo {}", "哈希值模 {}", change.now.len()),
         (_, Some(((least, poor), (most, rich)))) if change.now.len() > usize::from(config.members) => {
             say!(
@@ -188,13 +198,14 @@ pub fn marks(world: &World<Ch>, change: &Change, lang: Lang) -> Vec<Mark> {
         marks.extend(taken_over(config, change));
     }
     for (key, is_looked_up) in keys(world) {
-        let place = turns(key_hash(&key.to_string()));
+        let angle = turns(key_hash(&key.to_string()));
         if is_looked_up {
-            marks.extend(way(place, &arcs));
+            marks.extend(arrow(angle, &arcs));
         }
-        marks.extend(dot(world, key, place));
+        marks.extend(dot(world, key, angle));
     }
-    marks.extend(circled(world, KEYS_AT, 11.0));
+    let circle_radius = 11.0;
+    marks.extend(circled(world, KEYS_AT, circle_radius));
     marks.extend(in_the_middle(&summary(world, change, lang)));
     marks
 }
@@ -205,13 +216,13 @@ fn arc(radius: f64, width: f64, (from, to): (f64, f64), id: NodeId) -> Mark {
 
 /// The arc that a node owns, the point where it ends, and the node's name.
 fn arc_marks((from, to, id): (f64, f64, NodeId)) -> [Mark; 3] {
-    let (inner, outer, wide) = POINT;
-    let across = (to - wide / 2.0, to + wide / 2.0);
+    let (inner, outer, width) = TICK;
+    let across = (to - width / 2.0, to + width / 2.0);
     [arc(BAND.0, BAND.1, (from, to), id), arc((inner + outer) / 2.0, outer - inner, across, id), name(to, id)]
 }
 
 fn name(at: f64, id: NodeId) -> Mark {
-    label(on_circle(CENTRE, POINTS_AT, at), node_label(id), tint(id))
+    label(on_circle(CENTRE, NODE_NAMES_AT, at), node_label(id), tint(id))
 }
 
 /// The arcs that joining nodes will own, drawn outside the ring.
@@ -223,18 +234,18 @@ fn taken_over(config: &Ch, change: &Change) -> Vec<Mark> {
 }
 
 /// An arrow from a key's angle, clockwise to the first point.
-fn way(place: f64, arcs: &[(f64, f64, NodeId)]) -> Option<Mark> {
-    let next = arcs.iter().find(|(_, to, _)| *to >= place);
-    let first = arcs.first().map(|(_, to, id)| (to + 1.0, *id));
-    let (to, id) = next.map(|(_, to, id)| (*to, *id)).or(first)?;
-    Some(Mark::Way { centre: CENTRE, radius: KEYS_AT, from: place, to, tint: tint(id) })
+fn arrow(angle: f64, arcs: &[(f64, f64, NodeId)]) -> Option<Mark> {
+    let next = arcs.iter().find(|(_, to, _)| *to >= angle);
+    let wrapped_round = arcs.first().map(|(_, to, id)| (to + 1.0, *id));
+    let (to, id) = next.map(|(_, to, id)| (*to, *id)).or(wrapped_round)?;
+    Some(Mark::Way { centre: CENTRE, radius: KEYS_AT, from: angle, to, tint: tint(id) })
 }
 
-fn dot(world: &World<Ch>, key: Key, place: f64) -> [Mark; 2] {
+fn dot(world: &World<Ch>, key: Key, angle: f64) -> [Mark; 2] {
     let owner = ring_now(world).and_then(|ring| ring.owner(key));
     [
-        Mark::Dot { at: on_circle(CENTRE, KEYS_AT, place), radius: 8.0, tint: owner.map_or(Tint::NEUTRAL, tint) },
-        label(on_circle(CENTRE, NAMES_AT, place), key.to_string(), Tint::NEUTRAL),
+        Mark::Dot { at: on_circle(CENTRE, KEYS_AT, angle), radius: 8.0, tint: owner.map_or(Tint::NEUTRAL, tint) },
+        label(on_circle(CENTRE, KEY_NAMES_AT, angle), key.to_string(), Tint::NEUTRAL),
     ]
 }
 
@@ -250,7 +261,7 @@ mod tests {
         let arcs = arcs(&config, &members);
         for key in 0..200 {
             let hash = key_hash(&format!("k{key}"));
-            let Some(Mark::Way { from, to, tint: of, .. }) = way(turns(hash), &arcs) else {
+            let Some(Mark::Way { from, to, tint: of, .. }) = arrow(turns(hash), &arcs) else {
                 panic!("there are members");
             };
             assert!((from..from + 1.0).contains(&to), "clockwise, once at most");

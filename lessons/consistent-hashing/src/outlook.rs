@@ -1,4 +1,8 @@
 //! Which keys can still be read and written, given who runs and who reaches whom.
+//!
+//! A request goes from a client through a router to a key's replicas. Each node has its own `View` of the ring, with
+//! an epoch that rises at each change; epoch 0 means no ring yet. A read needs one replica that has the key and accepts
+//! the router's epoch. A write needs all replicas. R1, the keeper, is the router that changes the ring.
 
 use super::{Ch, HashingLesson as This};
 use crate::protocol::{Key, Variant, View};
@@ -21,6 +25,7 @@ pub fn stored(world: &World<Ch>) -> Vec<Key> {
 /// Whether both nodes run, and hear each other.
 pub fn talk(world: &World<Ch>, a: NodeId, b: NodeId) -> bool {
     let runs = |id: NodeId| matches!(world.slots()[id.index()].power, Power::Up);
+    // `reach` counts the listed nodes that `a` can talk with.
     runs(a) && runs(b) && kit::reach(world, a, [b].into_iter()) == 1
 }
 
@@ -30,11 +35,11 @@ fn routes(world: &World<Ch>) -> Vec<(NodeId, &View)> {
     let view = |id: NodeId| &world.slots()[id.index()].disk.view;
     for router in config.router_ids() {
         let talks = |id: &NodeId| talk(world, router, *id);
-        let learns = router != config.keeper() && !config.is_stale(router) && view(router).epoch() > 0;
-        let heard = config.storage_ids().filter(talks).map(view);
-        let latest = heard.max_by_key(|ring| ring.epoch());
+        let learns_from_storage = router != config.keeper() && !config.is_stale(router) && view(router).epoch() > 0;
+        let reachable_rings = config.storage_ids().filter(talks).map(view);
+        let latest = reachable_rings.max_by_key(|ring| ring.epoch());
         if let Some(latest) = latest.filter(|_| config.client_ids().any(|id| talks(&id))) {
-            let is_newer = learns && latest.epoch() > view(router).epoch();
+            let is_newer = learns_from_storage && latest.epoch() > view(router).epoch();
             routes.push((router, if is_newer { latest } else { view(router) }));
         }
     }
@@ -81,6 +86,7 @@ pub fn sentence(world: &World<Ch>, lang: Lang) -> String {
     let (readable, all) = (stored.iter().filter(|key| readable_copies(key) > 0).count(), stored.len());
     let count =
         say!(lang, "{readable} of {all} stored keys can be read", "已存的 {all} 个键中有 {readable} 个可以读取");
+    // The key with the fewest readable copies decides the wording.
     let mut words = match stored.iter().map(|key| (readable_copies(key), key)).min() {
         None if blocked == 0 => say!(
             lang,
@@ -126,10 +132,12 @@ fn a_key_can_be_read_until_its_last_replica_crashes() {
     use kit::session::{Lesson, Params};
     let (params, sink) = (Params::defaults(This::PARAMS), &mut Vec::new());
     let mut world = World::new(This::protocol(&params), This::config(&params, 1));
-    let write = kit::ask(NodeId(9), &Request::Do(Op::Put(Key(0), 1)));
+    let client = NodeId(9);
+    let write = kit::ask(client, &Request::Do(Op::Put(Key(0), 1)));
     world.run_until(Micros::from_ms(100), sink);
     world.apply(&write, Micros::from_ms(100), sink);
     world.run_until(Micros::from_ms(300), sink);
+    // Nodes 3, 1 and 4 are the key's replicas.
     for (id, expected) in [(3, "at least 2"), (1, "k1 from only one"), (4, "0 of 1")] {
         let crash = Input::node(NodeId(id), NodeFault::Crash);
         world.apply(&crash, Micros::from_ms(300), sink);

@@ -1,4 +1,8 @@
 //! Where the nodes stand, and what their plates say.
+//!
+//! Storage nodes are members of the ring from the start, or spares that may join. The keeper is the router that decides
+//! on the members, and an epoch numbers its rings. `is_idea` means the first story's minimal system. A spot's x and y
+//! are fractions of the stage.
 
 use super::Ch;
 use super::idea::{self, is_idea};
@@ -44,42 +48,51 @@ fn idea_zones(config: &Ch) -> Vec<Zone> {
     zones
 }
 
+/// A row of evenly spaced storage nodes, as a zone for its members and one for its spares. The spares come last in
+/// `ids`, and a card leaves them out unless it concerns them.
+fn storage_row(config: &Ch, ids: &[NodeId], y: f64) -> [Zone; 2] {
+    // On a laptop, the row is to the right of the ring.
+    const LAPTOP_LEFT: f64 = 0.54;
+    const LAPTOP_WIDTH: f64 = 0.46;
+    let members = ids.partition_point(|id| id.0 < config.members);
+    // With one copy, keys go from member to member. Two spares then stand between two members, to make room for arrows.
+    let has_spares_inside = config.replicas == 1 && members == 2 && ids.len() == 4;
+    let seat_x = |seat: usize| if ids.len() > 1 { seat as f64 / (ids.len() - 1) as f64 } else { 0.5 };
+    let zone = |indexes: Range<usize>| {
+        let (outer_seats, inner_seats) = ((0, 3), (1, 2));
+        let (first_seat, last_seat) = match indexes.start {
+            0 if has_spares_inside => outer_seats,
+            _ if has_spares_inside => inner_seats,
+            _ => (indexes.start, indexes.end.saturating_sub(1)),
+        };
+        let (from, to) = (seat_x(first_seat), seat_x(last_seat));
+        let laptop_x = LAPTOP_LEFT + LAPTOP_WIDTH * from..=LAPTOP_LEFT + LAPTOP_WIDTH * to;
+        Zone::of(Form::Line, ids[indexes].to_vec())
+            .on_laptop(Spot::on_stage().x(laptop_x).y(y).box_width_px(124.0).box_rows(2))
+            .on_phone(Spot::on_stage().x(from..=to).y(y).box_width_px(85.0).box_rows(1))
+    };
+    [zone(0..members), zone(members..ids.len()).aside()]
+}
+
 /// Except in the first story, the storage nodes stand in two rows, with the routers and clients between them.
 pub fn zones(config: &Ch) -> Vec<Zone> {
     if is_idea(config) {
         return idea_zones(config);
     }
     let keeper = config.keeper();
+    let second_router = NodeId(keeper.0 + 1);
     let storage: Vec<_> = config.storage_ids().collect();
-    let (upper, lower) =
-        storage.split_at(storage.len().div_ceil(2) - usize::from(config.replicas == 1 && storage.len() == 7));
-    // The spares come last, and a card leaves them out unless it concerns them.
-    let row = |ids: &[NodeId], y| {
-        let members = ids.partition_point(|id| id.0 < config.members);
-        let part = |indexes: Range<usize>| {
-            let x = |index: usize| if ids.len() > 1 { index as f64 / (ids.len() - 1) as f64 } else { 0.5 };
-            // With one copy, keys go from member to member: the spares stand between two, to leave room for an arrow.
-            let has_spares_inside = config.replicas == 1 && members == 2 && ids.len() == 4;
-            let (from, to) = match indexes.start {
-                0 if has_spares_inside => (x(0), x(3)),
-                _ if has_spares_inside => (x(1), x(2)),
-                _ => (x(indexes.start), x(indexes.end.saturating_sub(1))),
-            };
-            let wide = Spot::on_stage().x(0.54 + 0.46 * from..=0.54 + 0.46 * to).y(y).box_width_px(124.0).box_rows(2);
-            Zone::of(Form::Line, ids[indexes].to_vec())
-                .on_laptop(wide)
-                .on_phone(Spot::on_stage().x(from..=to).y(y).box_width_px(85.0).box_rows(1))
-        };
-        [part(0..members), part(members..ids.len()).aside()]
-    };
+    // The upper row gets the larger half. But with one copy, seven nodes leave four below, for `has_spares_inside`.
+    let upper_count = if config.replicas == 1 && storage.len() == 7 { 3 } else { storage.len().div_ceil(2) };
+    let (upper, lower) = storage.split_at(upper_count);
     let extra_clients = f64::from(config.clients - 1);
-    let mut zones = Vec::from([row(upper, 0.0), row(lower, 1.0)].as_flattened());
+    let mut zones = Vec::from([storage_row(config, upper, 0.0), storage_row(config, lower, 1.0)].as_flattened());
     zones.extend([
         Zone::of(Form::Line, [keeper])
             .on_laptop(Spot::on_stage().x(0.57).y(0.5).box_width_px(140.0).box_rows(2))
             .on_phone(Spot::on_stage().x(0.0).y(0.5).box_width_px(112.0).box_rows(1))
             .aside(),
-        Zone::of(Form::Line, [NodeId(keeper.0 + 1)])
+        Zone::of(Form::Line, [second_router])
             .on_laptop(Spot::on_stage().x(1.0).y(0.66).box_width_px(124.0))
             .on_phone(Spot::on_stage().x(0.0).y(0.715).box_width_px(112.0))
             .aside(),
@@ -142,7 +155,7 @@ pub fn node(world: &World<Ch>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         let (nodes, epoch) = (slot.disk.view.members.nodes.len(), slot.disk.view.epoch());
         let members = say!(lang, "{nodes} nodes", "{nodes} 个节点");
         facts.show(Fact::words("members", lang.pick("knows", "已知"), members));
-        // In the first part the router does no more than pass requests on.
+        // In the first story the router does no more than pass requests on.
         let shows_keeper = id == config.keeper() && !is_idea(config);
         if shows_keeper {
             facts.role(lang.pick("keeper", "管理者")).crowned(true);
@@ -177,7 +190,7 @@ fn keys(config: &Ch, slot: &Slot<Ch>, lang: Lang) -> Fact {
             let chips = stored.into_iter().map(chip).collect();
             Fact::new("keys", lang.pick("has", "存"), chips)
         }
-        // These plates are narrow, and cells give way where chips would be cut off.
+        // All the keys are among the few that the stage names. Cells fit a narrow plate, where chips would be cut off.
         [.., last] if last.0 < FOLLOWED => {
             let cells = Piece::Cells(stored.iter().map(cell).collect(), 0);
             Fact::new("keys", "", vec![cells])
@@ -189,10 +202,10 @@ fn keys(config: &Ch, slot: &Slot<Ch>, lang: Lang) -> Fact {
 fn storage(world: &World<Ch>, id: NodeId, slot: &Slot<Ch>, lang: Lang, facts: &mut NodeFacts) {
     let config = world.protocol();
     let keeper = world.slot(config.keeper());
-    let next = keeper.and_then(|keeper| keeper.disk.pending.as_ref());
+    let next_ring = keeper.and_then(|keeper| keeper.disk.pending.as_ref());
     if ring_now(world).is_some_and(|ring| ring.contains(id)) {
         facts.tint(view::tint(id));
-        if next.is_some_and(|next| !next.view.contains(id)) {
+        if next_ring.is_some_and(|next_ring| !next_ring.view.contains(id)) {
             facts.role(lang.pick("leaving", "正在离开"));
         } else if config.replicas == 1
             && let Some((_, share)) = idea::shares(world).into_iter().find(|it| it.0 == id)
@@ -200,7 +213,7 @@ fn storage(world: &World<Ch>, id: NodeId, slot: &Slot<Ch>, lang: Lang, facts: &m
             // On a phone the plate has no row to spare.
             facts.role(say!(lang, "{share}% of ring", "份额 {share}%"));
         }
-    } else if next.is_some_and(|next| next.view.contains(id)) {
+    } else if next_ring.is_some_and(|next_ring| next_ring.view.contains(id)) {
         facts.tint(view::tint(id));
         facts.role(lang.pick("joining", "正在加入"));
     } else {
@@ -221,21 +234,22 @@ fn storage(world: &World<Ch>, id: NodeId, slot: &Slot<Ch>, lang: Lang, facts: &m
         let count = say!(lang, "{count}", "{count} 个");
         facts.show(Fact::words("gained", lang.pick("gained", "新增"), count));
     }
+    // The last fact is this node's relation to one key. The first of the key's replicas is its owner.
     let key = key_in_focus(world);
-    let has = |slot: &Slot<Ch>| slot.disk.item(key).is_some();
-    let part = |en, zh| Fact::new("part", lang.pick(en, zh), vec![chip(key)]);
+    let has_key = |slot: &Slot<Ch>| slot.disk.item(key).is_some();
+    let key_fact = |en, zh| Fact::new("part", lang.pick(en, zh), vec![chip(key)]);
     let replicas = ring_now(world).map_or(&[][..], |ring| ring.replicas(key));
     if replicas.first() == Some(&id) {
         let owns = Piece::Words(say!(lang, "owns", "负责"));
         let mut fact = Fact::new("part", "", vec![owns, chip(key)]);
-        fact.durable = has(slot);
+        fact.durable = has_key(slot);
         facts.show(fact);
-    } else if has(slot) && next.is_none() && !replicas.is_empty() && !replicas.contains(&id) {
-        facts.show(part("extra", "多余").on_disk());
-    } else if has(slot) {
-        facts.show(part("copy", "副本").on_disk());
-    } else if replicas.contains(&id) && world.slots().iter().any(has) {
-        facts.show(part("awaits", "等待"));
+    } else if has_key(slot) && next_ring.is_none() && !replicas.is_empty() && !replicas.contains(&id) {
+        facts.show(key_fact("extra", "多余").on_disk());
+    } else if has_key(slot) {
+        facts.show(key_fact("copy", "副本").on_disk());
+    } else if replicas.contains(&id) && world.slots().iter().any(has_key) {
+        facts.show(key_fact("awaits", "等待"));
     }
 }
 

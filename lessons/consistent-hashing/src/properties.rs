@@ -1,5 +1,8 @@
 //! The properties of the ring: acknowledged writes stay readable, a change of members moves no key needlessly, and
 //! loads and shares stay within their bounds.
+//!
+//! The keeper is the router that commits each new ring, a `View`, under a higher number, its epoch. `unless` withdraws
+//! a guarantee once its assumption is broken, and `regardless` still reports the damage.
 
 use super::setup::BROKEN;
 use super::{Ch, HashingLesson};
@@ -53,6 +56,7 @@ impl Claims for HashingLesson {
     /// In every second plan, a storage node loses its disk, unless that holds the only copies.
     fn further_faults(params: &Params, setting: &Setting, random: &mut Random) -> Vec<Planned> {
         let config = Self::protocol(params);
+        // One draw decides both whether and where: half of these ids are not members.
         let id = NodeId(random.below(2 * u64::from(config.members)) as u16);
         if config.replicas == 1 || id.0 >= config.members {
             return Vec::new();
@@ -235,14 +239,14 @@ fn on_no_running_replica(acknowledged: &Acknowledged, world: &World<Ch>) -> Opti
             return None;
         }
         // A node that lost its disk is as good as down until it is up to date again.
-        let fails = |id: &&NodeId| {
+        let is_down_or_wiped = |id: &&NodeId| {
             let slot = world.slot(**id);
             slot.is_none_or(|slot| slot.node.is_none() || slot.disk.synced_epoch == 0)
         };
         let mut machines = replicas.to_vec();
         sort_few(&mut machines);
         machines.dedup();
-        let down = machines.iter().filter(fails).count();
+        let down = machines.iter().filter(is_down_or_wiped).count();
         (down < promised).then(|| {
             both(|lang| {
                 let names = machines.iter().map(|id| node_label(*id));
@@ -318,13 +322,15 @@ fn unbalanced(world: &World<Ch>, records: &[Record<Ch>]) -> Option<Text> {
     let members = &committed(world, records)?.members.nodes;
     let ring = ring_of(config, members);
     // The bound uses the configured number of points, even if a broken variant uses fewer.
-    let promised = 1.0 + 5.5 / libm::sqrt(f64::from(config.settings.vnodes));
-    let fair = 1e6 / members.len().max(1) as f64;
+    // A share's relative standard deviation is about 1/√V, for V points per node.
+    let deviations_max = 5.5;
+    let promised = 1.0 + deviations_max / libm::sqrt(f64::from(config.settings.vnodes));
+    let fair_ppm = 1e6 / members.len().max(1) as f64;
     let mut shares = members.iter().zip(ring.shares_ppm());
     shares.find_map(|(id, ppm)| {
-        let times = f64::from(ppm) / fair;
-        (times > promised).then(|| {
-            let (hundredths, most) = ((times * 100.0) as u32, (promised * 100.0) as u32);
+        let times_fair = f64::from(ppm) / fair_ppm;
+        (times_fair > promised).then(|| {
+            let (hundredths, most) = ((times_fair * 100.0) as u32, (promised * 100.0) as u32);
             text!(
                 "S{id} owns {hundredths} % of its fair share of the ring. At most {most} % was promised.",
                 "S{id} 在环上的份额是均等份额的 {hundredths} %，而承诺的上限是 {most} %。"

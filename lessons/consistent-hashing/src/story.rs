@@ -1,5 +1,9 @@
 //! Lists the stories on the basic ring, a replicated system and virtual nodes, and holds their shared pins, acts and
 //! questions.
+//!
+//! The keeper is the router that decides the membership. `ring_now` is its committed ring, and `wanted` lists the nodes
+//! that users have asked for. A ring's epoch is its version, and is zero before the first ring. The *idea* story is the
+//! first one, with three nodes and one point each.
 
 pub mod idea;
 mod system;
@@ -43,10 +47,10 @@ impl Teaching for HashingLesson {
         let keeper = config.keeper();
         let wanted = world.slot(keeper).map(|slot| &slot.disk.wanted);
         // Before the keeper has started, everybody can still become or cease to be a member.
-        let unknown = wanted.is_none_or(|wanted| wanted.is_empty());
+        let has_not_started = wanted.is_none_or(|wanted| wanted.is_empty());
         let is_wanted = |id: &NodeId| wanted.is_some_and(|wanted| wanted.contains(id));
-        let joins = config.storage_ids().filter(|id| unknown || !is_wanted(id));
-        let leaves = config.storage_ids().filter(|id| unknown || is_wanted(id));
+        let joins = config.storage_ids().filter(|id| has_not_started || !is_wanted(id));
+        let leaves = config.storage_ids().filter(|id| has_not_started || is_wanted(id));
         let mut all: Vec<_> = joins.map(|id| (keeper, Request::Join(id))).collect();
         all.extend(leaves.map(|id| (keeper, Request::Leave(id))));
         for client in config.client_ids() {
@@ -60,7 +64,7 @@ impl Teaching for HashingLesson {
             }
         }
         if is_idea(config) {
-            // The first request is the one that the lesson shows before its story begins.
+            // Autoplay makes the first request, so the story's write is moved to the front.
             let is_story_write = |(_, request): &(NodeId, Request)| idea::walks(*request);
             let index = all.iter().position(is_story_write).unwrap_or(0);
             all[..=index].rotate_right(1);
@@ -182,8 +186,8 @@ fn ring_before(world: &World<Ch>) -> Option<&View> {
 /// How many keys have another owner since the ring before.
 pub(super) fn moved(world: &World<Ch>) -> Option<usize> {
     let (before, now) = (ring_before(world)?, ring_now(world)?);
-    let other = |key: &Key| before.owner(*key) != now.owner(*key);
-    Some(world.protocol().key_ids().filter(other).count())
+    let has_moved = |key: &Key| before.owner(*key) != now.owner(*key);
+    Some(world.protocol().key_ids().filter(has_moved).count())
 }
 
 fn joins(world: &World<Ch>, records: &[Record<Ch>]) -> bool {
@@ -222,7 +226,7 @@ fn members_or_nobody(world: &World<Ch>) -> Vec<Text> {
     core::iter::once(nobody).chain(members.iter().map(name)).collect()
 }
 
-/// A playground's outcome while there is no settled ring to judge.
+/// A playground's outcome while there is no settled ring to judge. A change is `real` while the keeper prepares it.
 fn unsettled(world: &World<Ch>, lang: Lang) -> Option<Outcome> {
     Some(Outcome::neutral(match Change::of(world) {
         None => say!(lang, "the router knows no nodes", "路由器不知道任何节点"),

@@ -1,6 +1,10 @@
 //! The tasks on the ring: add a node, read past a crashed owner, take down all replicas of a key, and break each faulty
 //! variant. Also the runs that refute common mistakes. The `*_label` functions word a line of a task's checklist, with
 //! the present state in brackets.
+//!
+//! A *spare* is a storage node outside the first ring. Its id comes after those of the first `members`. Its *sources*
+//! are the nodes from which it has taken over keys. Under `when_remembered`, a function's first argument is state that
+//! it keeps between steps.
 
 use super::outlook::{has, stored};
 use super::properties::{committed, ring_now, written};
@@ -225,6 +229,7 @@ fn refused_then_written(was_refused: &mut bool, _: &World<Ch>, step: &[Record<Ch
 fn returns_before_ring_changes(crashed: &mut Option<NodeId>, _: &World<Ch>, step: &[Record<Ch>]) -> bool {
     for record in step {
         match &record.what {
+            // A node crashes by an input, or by a disk fault that spoils a write.
             What::Input { .. } | What::Spoiled { .. } => *crashed = record.crashed().or(*crashed),
             What::Noted { note: Note::Proposes(_), .. } => *crashed = None,
             What::Noted { node, note: Note::Served(_, _, Some(_)) } if *crashed == Some(*node) => return true,
@@ -236,6 +241,7 @@ fn returns_before_ring_changes(crashed: &mut Option<NodeId>, _: &World<Ch>, step
 
 /// At least eight keys were written, and one node owns them all.
 fn one_has_all(owners: &mut LiteMap<Key, NodeId>, _: &World<Ch>, step: &[Record<Ch>]) -> bool {
+    // A version names the node that numbered the write. Without faults, that is the owner.
     owners.extend(written(step).map(|(key, version)| (key, version.node)));
     owners.len() >= 8 && owners.first().is_some_and(|(_, only)| owners.values().all(|owner| owner == only))
 }

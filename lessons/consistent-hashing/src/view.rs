@@ -1,4 +1,5 @@
-//! The picture: the nodes on the stage and the data they store.
+//! The picture: the nodes on the stage and the data they store. Ids run from the storage nodes through the routers to
+//! the clients. The first router is the keeper, which decides on the ring's members.
 
 use super::census::Census;
 use super::idea::{self, is_idea};
@@ -33,17 +34,20 @@ impl Picture for HashingLesson {
         let corner = |side: f64| Point { x: CENTRE.x + side * NODES_OUT.x, y: CENTRE.y + side * NODES_OUT.y };
         let storage = scene::ring(storage_count, corner(-1.0), corner(1.0));
         // The keeper talks to every node; the other routers are placed clear of the traffic.
-        let others = (1..config.routers).map(|k| Point { x: 800.0 - 76.0 * f64::from(k), y: 556.0 });
-        // With equally many nodes on each side, one sits at the bottom centre, where its caption needs room.
+        let (right_edge, router_gap, routers_y, clients_y) = (800.0, 76.0, 556.0, 582.0);
+        let other_routers =
+            (1..config.routers).map(|k| Point { x: right_edge - router_gap * f64::from(k), y: routers_y });
+        // An even number of storage nodes puts one at the bottom centre. An empty seat keeps clients off its caption.
         let empty_seats = u16::from(storage_count.is_multiple_of(2) && !config.clients.is_multiple_of(2));
-        let clients = scene::row(config.clients + empty_seats, 582.0);
-        let place = |radius| move |at| Place { at, radius };
-        let small = if storage_count > 8 { 27.0 } else { 33.0 };
+        let clients = scene::row(config.clients + empty_seats, clients_y);
+        let (router_radius, client_radius) = (33.0, 30.0);
+        let with_radius = |radius| move |at| Place { at, radius };
+        let storage_radius = if storage_count > 8 { 27.0 } else { 33.0 };
         storage
             .into_iter()
-            .map(place(small))
-            .chain(core::iter::once(CENTRE).chain(others).map(place(33.0)))
-            .chain(clients.into_iter().take(config.clients.into()).map(place(30.0)))
+            .map(with_radius(storage_radius))
+            .chain(core::iter::once(CENTRE).chain(other_routers).map(with_radius(router_radius)))
+            .chain(clients.into_iter().take(config.clients.into()).map(with_radius(client_radius)))
             .collect()
     }
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
@@ -72,7 +76,9 @@ impl Picture for HashingLesson {
     fn is_linked(world: &World<Ch>, a: NodeId, b: NodeId) -> bool {
         let config = world.protocol();
         let (low, high) = (a.min(b), a.max(b));
-        high.0 < config.keeper().0 + config.routers || low >= config.keeper()
+        let has_client = high.0 >= config.keeper().0 + config.routers;
+        let has_storage_node = low < config.keeper();
+        !(has_client && has_storage_node)
     }
     fn backdrop_key(world: &World<Ch>) -> u64 {
         backdrop::key(world)

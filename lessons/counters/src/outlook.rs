@@ -10,16 +10,18 @@ use kit::{hears, is_awake, talks};
 /// Whether updates can go straight from one replica to another.
 fn passes_updates(world: &World, from: NodeId, to: NodeId) -> bool {
     let counters = world.protocol();
+    // The checksum exposes a sender that flips bits. A pull needs the way back too, for its request.
     let is_discarded =
         counters.checksum && counters.has_slots() && world.slot(from).is_some_and(|slot| slot.lie == FLIPS);
     let is_pulled = counters.mode == Mode::State && counters.gossip == Gossip::Pull;
     !is_discarded && hears(world, from, to) && (!is_pulled || hears(world, to, from))
 }
 
+/// Two sentences: how far updates can spread, and then what is wrong with a replica, or else which clients are served.
 pub fn outlook(world: &World, lang: Lang) -> Outlook {
     let counters = world.protocol();
     let awake: Vec<_> = counters.replica_ids().filter(|id| is_awake(world, *id)).collect();
-    // Operations are never passed on.
+    // A replica sends only its own operations, whereas states and deltas also travel through other replicas.
     let hops_max = if counters.mode == Mode::Op { 1 } else { awake.len() };
     // The first pair of running replicas between which an update cannot travel within `hops` messages.
     let unreachable_pair = |hops| {
@@ -35,25 +37,24 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
             Some((*from, *awake.iter().find(|to| !reached.contains(to))?))
         })
     };
-    let spread = match (
-        unreachable_pair(1).map(|direct| (direct, unreachable_pair(hops_max))),
-        awake.len(),
-        counters.replicas,
-    ) {
-        (Some((_, Some((from, to)))), ..) => {
+    let without_direct_link = unreachable_pair(1);
+    let without_any_path = without_direct_link.and_then(|_| unreachable_pair(hops_max));
+    let (up, all) = (awake.len(), counters.replicas);
+    let spread = match (without_any_path, without_direct_link) {
+        (Some((from, to)), _) => {
             say!(lang, "Updates cannot get from R{from} to R{to}.", "更新无法从 R{from} 传到 R{to}。")
         }
-        (Some(((from, to), _)), ..) => say!(
+        (None, Some((from, to))) => say!(
             lang,
             "Updates can get from R{from} to R{to} only through others.",
             "更新只能经其他副本从 R{from} 传到 R{to}。"
         ),
-        (None, up @ ..2, all) => say!(
+        (None, None) if up < 2 => say!(
             lang,
             "With {up} of {all} replicas running, updates cannot spread.",
             "{all} 个副本中有 {up} 个在运行，更新无法传播。"
         ),
-        (None, up, all) => say!(
+        (None, None) => say!(
             lang,
             "Updates can spread among {up} of {all} replicas.",
             "更新能在 {all} 个副本中的 {up} 个之间传播。"
@@ -62,7 +63,8 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
     let retries_elsewhere = counters.variants.has(Variant::RetriesElsewhere);
     let is_served =
         |id: &NodeId| awake.iter().any(|to| (retries_elsewhere || *to == counters.home(*id)) && talks(world, *id, *to));
-    let (served, all) = (world.ids().skip(counters.replicas.into()).filter(is_served).count(), counters.clients);
+    let clients = world.ids().skip(counters.replicas.into());
+    let (served, all) = (clients.filter(is_served).count(), counters.clients);
     let trouble =
         counters.replica_ids().find_map(|id| Some((id, trouble(world, id, served == usize::from(all), lang)?)));
     let end = match trouble {
@@ -81,12 +83,13 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
 fn trouble(world: &World, id: NodeId, are_served: bool, lang: Lang) -> Option<&'static str> {
     let (counters, Slot { disk, lie, clock, .. }) = (world.protocol(), world.slot(id)?);
     let lies = *lie != HONEST && counters.has_slots() && is_awake(world, id);
-    // Two signs that an empty disk was wiped: a client holds its confirmation, or a slot of an earlier disk exists.
-    let was_served = |it| {
+    // A disk without sessions is either unused or wiped. It was wiped if this replica has confirmed an addition to a
+    // client, or if some counter has a slot from another `life` of this replica, that is, from an earlier disk.
+    let holds_confirmation = |it| {
         client(world, it)
             .is_some_and(|it| it.replica == id && it.waiting.is_none() && matches!(it.last, Some(Reply::Counted(1..))))
     };
-    let had_slot = disks(world)
+    let has_slot_of_earlier_disk = disks(world)
         .any(|(_, other)| other.counter.slots().iter().any(|(owner, _)| owner.node == id && owner.life != disk.life));
     Some(match () {
         () if lies && *lie == FLIPS && counters.checksum => {
@@ -99,7 +102,7 @@ fn trouble(world: &World, id: NodeId, are_served: bool, lang: Lang) -> Option<&'
             lang.pick("is down with updates that no other replica has", "已宕机，它的一些更新别的副本都没有")
         }
         () if !are_served => return None,
-        () if disk.sessions.is_empty() && (had_slot || world.ids().any(was_served)) => lang
+        () if disk.sessions.is_empty() && (has_slot_of_earlier_disk || world.ids().any(holds_confirmation)) => lang
             .pick("has lost its disk, and any update that it had not passed on", "丢了磁盘，尚未传出的更新也随之丢失"),
         () if counters.is_lww() && clock.offset_us(world.now()) != 0 => {
             lang.pick("has a wrong clock, so an older value can win", "的时钟不准，较旧的值可能胜出")
@@ -108,6 +111,7 @@ fn trouble(world: &World, id: NodeId, are_served: bool, lang: Lang) -> Option<&'
     })
 }
 
+/// A label for one side of a partition, or `None` if no replica runs there.
 pub fn side(world: &World, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let count = nodes.iter().filter(|id| world.protocol().is_replica(**id) && is_awake(world, **id)).count();
     (count > 0)

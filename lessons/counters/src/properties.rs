@@ -1,4 +1,11 @@
 //! The claims: every update counts exactly once, and the replicas converge. Linearizability is not claimed.
+//!
+//! A `Count` is a pair of sums, of additions and of subtractions. `zip` combines two counts part by part, and one
+//! `covers` another if neither of its sums is smaller. A replica counts its clients' updates in its own *slot*.
+//!
+//! The monitors compare the disks with a `Ledger` of the run: the disks must hold at least what was confirmed, and at
+//! most what was requested. A wiped disk can destroy the only copy of an update. `unless` then withdraws the guarantee,
+//! and `regardless` still reports whether the update is really gone.
 
 #[cfg(test)]
 mod tests;
@@ -118,10 +125,12 @@ impl Claims for This {
     /// a retry after a wipe could count twice.
     fn further_faults(params: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
         let counters = Self::protocol(params);
-        let id = NodeId(counters.replicas - 1);
-        let wipes = counters.has_slots() && counters.clients <= id.0 && random.below(2) == 0;
+        let last_replica = NodeId(counters.replicas - 1);
+        // Client k uses replica k.
+        let has_no_client = counters.clients <= last_replica.0;
+        let wipes = counters.has_slots() && has_no_client && random.below(2) == 0;
         match wipes {
-            true => wiped(id, Micros(random.below(setting.faults_for.0))).into(),
+            true => wiped(last_replica, Micros(random.below(setting.faults_for.0))).into(),
             false => Vec::new(),
         }
     }
@@ -129,10 +138,15 @@ impl Claims for This {
     /// Estimates the cost of a step. It grows as wiped disks leave entries behind, and as outboxes fill up.
     fn step_work(world: &World) -> u64 {
         const USUAL_ENTRIES: u64 = 80;
+        const WORK_PER_ENTRY: u64 = 4;
+        const AMOUNTS_PER_ENTRY: usize = 64;
         let sizes = disks(world).map(|(_, disk)| {
-            disk.counter.slots().len() + disk.sessions.len() + disk.applied.len() + disk.outbox.amounts.len() / 64
+            disk.counter.slots().len()
+                + disk.sessions.len()
+                + disk.applied.len()
+                + disk.outbox.amounts.len() / AMOUNTS_PER_ENTRY
         });
-        4 * (sizes.sum::<usize>() as u64).saturating_sub(USUAL_ENTRIES) + flight_scan(world)
+        WORK_PER_ENTRY * (sizes.sum::<usize>() as u64).saturating_sub(USUAL_ENTRIES) + flight_scan(world)
     }
 
     fn linearizable(records: &mut dyn Iterator<Item = &Record>, limit: u64) -> Option<Judged> {
@@ -176,16 +190,17 @@ impl Ledger {
 
     /// Whether a confirmed update was lost with a wiped disk.
     fn has_losses(&self) -> bool {
-        !Count::default().covers(self.wiped)
+        self.wiped.p > 0 || self.wiped.n > 0
     }
 
-    /// The updates that must survive.
+    /// The updates that were confirmed or answered, less those lost with wiped disks.
     fn must_survive(&self) -> Count {
         self.confirmed.zip(self.answered, i64::max).zip(self.wiped, i64::saturating_sub)
     }
 }
 
-/// The updates that are on some disk. An operation that its origin has lost lives on in the totals of its peers.
+/// The updates that are on some disk: usually the merge of all slots. Replicas that exchange operations know only their
+/// own slots, so after a data loss an update may survive only in the running totals of the peers.
 fn on_disks(world: &World) -> Count {
     let (counters, in_slots) = (world.protocol(), surviving(world));
     let is_exactly_once = !counters.variants.has(Variant::SentOnce) && !counters.variants.has(Variant::OpsUndeduped);
@@ -196,7 +211,9 @@ fn on_disks(world: &World) -> Count {
     let totals = disks(world).map(|(id, disk)| {
         let waiting = disks(world).filter(|(peer, _)| *peer != id).flat_map(|(peer, origin)| {
             let applied = disk.applied.get(&origin.identity(peer)).copied().unwrap_or(0);
-            origin.outbox.amounts.iter().rev().zip(applied..origin.outbox.last)
+            // Takes as many of the newest amounts as there are unapplied operations.
+            let unapplied = applied..origin.outbox.last;
+            origin.outbox.amounts.iter().rev().zip(unapplied)
         });
         waiting.fold(disk.total, |sum, (amount, _)| sum.plus(Count::of(*amount)))
     });
@@ -250,7 +267,8 @@ fn lost_for_good((ledger, awaited): &mut (Ledger, Vec<MessageId>), world: &World
     only_copy_wiped(ledger, world, records)?;
     let flights = world.in_flight();
     if is_wipe(records) {
-        let gossip = flights.iter().filter(|(_, it)| it.from.max(it.to).0 < world.protocol().replicas);
+        let counters = world.protocol();
+        let gossip = flights.iter().filter(|(_, it)| counters.is_replica(it.from) && counters.is_replica(it.to));
         *awaited = gossip.map(|(id, _)| *id).collect();
     }
     awaited.retain(|id| flights.get(id).is_some());
@@ -337,14 +355,15 @@ struct Converge(Ledger);
 
 impl Monitor<Counters> for Converge {
     fn observe(&mut self, world: &World, records: &[Record]) -> Signal {
-        self.0.observe(world, records);
+        let Self(ledger) = self;
+        ledger.observe(world, records);
         let is_fault = inputs(records).any(|input| !matches!(input, Input::Request(..)));
         if is_fault || noted(records, |_, note| matches!(note, Note::Counted(_))) {
             return Signal::Reset;
         }
         let total = total(world, R1);
-        if total.covers(self.0.must_survive()) && self.0.begun.covers(total) && agree(world) {
-            Signal::Hit(match total.covers(self.0.confirmed) {
+        if total.covers(ledger.must_survive()) && ledger.begun.covers(total) && agree(world) {
+            Signal::Hit(match total.covers(ledger.confirmed) {
                 true => SAME,
                 false => Text::new(
                     "All replicas hold the same counter, but it lacks updates that were on a wiped disk.",

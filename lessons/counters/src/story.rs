@@ -1,4 +1,8 @@
 //! What the stories on states, deltas and operations share: actions, pins, and the questions on gossip.
+//!
+//! Each replica counts its own clients' updates, its *contribution*, in its own slot. `own` is that slot, `total` is
+//! the sum that one replica knows, and `merged` has the maximum of each slot over all disks. A question's `answer`
+//! returns `None` until the run has decided it.
 
 mod deltas;
 mod operations;
@@ -38,6 +42,7 @@ impl Teaching for CountersLesson {
 
 /// A request by the first client of a replica, if that client is idle.
 fn request(world: &World, replica: NodeId, request: Request) -> Option<Input> {
+    // The clients' ids follow the replicas', in the same order.
     let id = NodeId(world.protocol().replicas + replica.0);
     client(world, id)?.waiting.is_none().then(|| ask(id, &request))
 }
@@ -48,7 +53,8 @@ fn confirms(records: &[Record], amount: i64) -> bool {
 
 /// Whether R1 sends a matching message in this step.
 fn r1_sends(records: &[Record], is_match: fn(&Message) -> bool) -> bool {
-    records.first().and_then(Record::node) == Some(R1) && sent(records).any(|(_, message)| is_match(message))
+    let is_step_of_r1 = records.first().and_then(Record::node) == Some(R1);
+    is_step_of_r1 && sent(records).any(|(_, message)| is_match(message))
 }
 
 fn is_nonempty_delta(message: &Message) -> bool {
@@ -186,7 +192,8 @@ fn values(world: &World) -> [i64; 3] {
     [total(world, R1), total(world, R2), merged(world).total()].map(Count::value)
 }
 
-/// Whether the network heals while the options of [`merge_options`] all differ.
+/// Whether the network heals while the options of [`merge_options`] all differ. For example, if both sides knew of 2,
+/// and then added 3 and 4, they have 5 and 6. The exact sum is 9, and adding their values would give 11.
 fn reunites(world: &World, records: &[Record]) -> bool {
     inputs(records).any(|input| *input == Input::HealAll) && {
         let [one, other, sum] = values(world);
@@ -211,6 +218,7 @@ fn merge_options(world: &World) -> Vec<Text> {
 }
 
 fn merge_outcome(world: &World, _: &[Record]) -> Option<usize> {
+    // A copy of a slot is larger than its owner's only if something was counted twice.
     let exceeds_owner = disks(world).any(|(id, disk)| !own(world, id).covers(merged(world).get(disk.identity(id))));
     if exceeds_owner {
         return Some(COUNTED_TWICE);
@@ -218,7 +226,8 @@ fn merge_outcome(world: &World, _: &[Record]) -> Option<usize> {
     agree(world).then(|| if is_complete(world) { EXACT_SUM } else { ONE_SIDE_WINS })
 }
 
-/// Both lies raise a count to at least a million.
+/// Whether a false count is on some disk. A flipped bit and an invented count both raise the additions to a million
+/// or more.
 fn is_poisoned(world: &World) -> bool {
     merged(world).total().p >= 1_000_000
 }

@@ -1,5 +1,9 @@
 //! The tasks, in which the learner makes replicas disagree, lose an update or count it twice, and the runs that refute
 //! mistakes about merging.
+//!
+//! A *slot* is one replica's contribution to the counter, and it is *hidden* while only a crashed replica has it. Where
+//! the counter stands for a stock, a subtraction is a *sale*, which is *checked* if its client has just read that there
+//! is enough.
 
 use super::CountersLesson as This;
 use super::cluster::{R1, Record, World, agree, client, disks, is_down_with_only_copy, is_honest, own, total};
@@ -9,6 +13,11 @@ use engine::checks::Monitor;
 use engine::sim::{NodeId, What};
 use kit::session::{Refutation, Task};
 use kit::{Memory, answers, checklist, is_down, mistake, task, when_remembered};
+
+/// The total of the additions in the scripts `seven` and `lossy`.
+const SCRIPTED_TOTAL: i64 = 7;
+/// A count that exceeds all requested additions by more than this is taken for a lie.
+const LIE_MARGIN: i64 = 1_000;
 
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Counters>> {
@@ -118,9 +127,9 @@ impl Progress {
         totals(world).any(|count| count.value() < -self.unchecked_amount)
     }
 
-    /// Whether a count is far beyond all requests.
+    /// Whether a count has far more additions (`p`) than the clients have requested.
     fn is_false(&self, count: Count) -> bool {
-        count.p > self.ledger.begun.p.saturating_add(1_000)
+        count.p > self.ledger.begun.p.saturating_add(LIE_MARGIN)
     }
 }
 
@@ -146,7 +155,7 @@ fn only_r1_runs(world: &World) -> bool {
 }
 
 fn all_count_seven(world: &World) -> bool {
-    agree(world) && total(world, R1).value() == 7
+    agree(world) && total(world, R1).value() == SCRIPTED_TOTAL
 }
 
 fn seven_despite_losses(has_lost: &mut bool, world: &World, step: &[Record]) -> bool {

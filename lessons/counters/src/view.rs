@@ -1,4 +1,8 @@
 //! The picture: the replicas with their slots, and each client beside its replica.
+//!
+//! A counter has one *slot* for each replica, with the totals that this replica has added (P) and subtracted (N). A
+//! replica whose disk is wiped starts a new slot. The *surviving* count is what merging all disks would give now. The
+//! replicas have the lowest ids, and the clients follow.
 
 mod plates;
 
@@ -19,6 +23,15 @@ use litemap::LiteMap;
 /// The most slots of wiped disks that a replica shows.
 const FORMER_SLOTS_MAX: usize = 4;
 
+/// The longest label that fits into a slot's cell.
+const CELL_CHARS_MAX: usize = 5;
+/// The number of colours for replicas, including the neutral one at 0.
+const TINT_COUNT: u64 = 8;
+const SEVERAL_SLOTS_TINT: Tint = Tint(7);
+/// The `durable` flag of a row in the State tab whose value a crash loses.
+const IN_MEMORY: bool = false;
+
+// The columns of the table of replicas, for each kind of counter.
 const VALUE: Column = Column::fact("value", ("value", "值"));
 const SLOTS: &[Column] = &[Column::fact("slots", ("slots", "槽位")), VALUE];
 const OPERATIONS: &[Column] =
@@ -65,8 +78,9 @@ impl Picture for CountersLesson {
     }
 
     fn name(world: &World, id: NodeId) -> String {
-        let client = id.0.checked_sub(world.protocol().replicas);
-        client.map_or_else(|| format!("R{id}"), |k| format!("C{}", NodeId(k)))
+        // A `NodeId` prints counting from 1.
+        let client_index = id.0.checked_sub(world.protocol().replicas);
+        client_index.map_or_else(|| format!("R{id}"), |index| format!("C{}", NodeId(index)))
     }
 
     fn is_server(world: &World, id: NodeId) -> bool {
@@ -74,7 +88,10 @@ impl Picture for CountersLesson {
     }
 
     fn is_linked(world: &World, a: NodeId, b: NodeId) -> bool {
-        Self::is_server(world, a.max(b)) || world.protocol().home(a.max(b)) == a.min(b)
+        let (low, high) = (a.min(b), a.max(b));
+        let are_both_replicas = Self::is_server(world, high);
+        // Otherwise `high` is a client, which is linked only to the replica that serves it.
+        are_both_replicas || world.protocol().home(high) == low
     }
 
     /// A node's compact drawing. It is written by hand, because the default cannot frame a replica's own slot.
@@ -129,7 +146,7 @@ pub fn facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
 
 /// The colour of a replica and of its slot.
 pub fn tint(id: NodeId) -> Tint {
-    Tint::cycle(u64::from(id.0 + 1) % 8)
+    Tint::cycle(u64::from(id.0 + 1) % TINT_COUNT)
 }
 
 /// The colour of a message with no slot, one slot or several.
@@ -137,7 +154,7 @@ fn message_tint(counter: &Counter) -> Tint {
     match counter.slots() {
         [] => Tint::NEUTRAL,
         [(owner, _)] => tint(owner.node),
-        _ => Tint(7),
+        _ => SEVERAL_SLOTS_TINT,
     }
 }
 
@@ -156,12 +173,12 @@ pub fn short(mut value: i64) -> String {
 fn cells(world: &World, disk: &Disk) -> Vec<Cell> {
     let latest = merged(world);
     let current = || disks(world).map(|(id, disk)| disk.identity(id));
-    let known = disk.counter.slots().iter().map(|slot| slot.0);
+    let known = disk.counter.slots().iter().map(|(owner, _)| *owner);
     let former = known.filter(|owner| current().all(|other| other != *owner));
     let cell = |owner: Identity| {
         let held = disk.counter.get(owner);
         // A hyphen is narrower than a minus sign, and fits the cell on a phone.
-        let label = Some(count(held).replace('−', "-")).filter(|label| label.chars().count() <= 5);
+        let label = Some(count(held).replace('−', "-")).filter(|label| label.chars().count() <= CELL_CHARS_MAX);
         Cell {
             label: label.unwrap_or_else(|| short(held.value())),
             tint: tint(owner.node),
@@ -176,27 +193,29 @@ fn client_rows(client: &Client, lang: Lang) -> Vec<ViewRow> {
     let last = client.last.map(|reply| CountersLesson::reply(&reply, lang));
     let replica = format!("R{}", client.replica);
     let [waiting, replica, queue] = request_rows(waiting, replica, client.queue.count(), lang);
-    vec![waiting, replica, queue, row_if(lang.pick("last answer", "最近的答复"), last, false)]
+    vec![waiting, replica, queue, row_if(lang.pick("last answer", "最近的答复"), last, IN_MEMORY)]
 }
 
 fn replica_rows(world: &World, id: NodeId, disk: &Disk, lang: Lang) -> Vec<ViewRow> {
     let (counters, name) = (world.protocol(), |id| CountersLesson::name(world, id));
-    let numbers =
+    let last_numbers =
         |map: &LiteMap<Identity, u64>| joined(map.iter().map(|(of, last)| format!("{} #{last}", name(of.node))), ", ");
     let mut rows = vec![
         disk_row(lang.pick("value", "值"), counters.total(disk).value().to_string()),
         match counters.mode {
-            Mode::Op => disk_row(lang.pick("last operations", "最近的操作"), numbers(&disk.applied)),
+            Mode::Op => disk_row(lang.pick("last operations", "最近的操作"), last_numbers(&disk.applied)),
             _ if counters.is_lww() => {
-                disk_row(lang.pick("timestamp", "时间戳"), format!("{} ms", disk.stamp.0 / 1_000))
+                let written_us = disk.stamp.0;
+                disk_row(lang.pick("timestamp", "时间戳"), format!("{} ms", written_us / 1_000))
             }
             _ => disk_row(lang.pick("slots (P−N)", "槽位（P−N）"), slots(&disk.counter)),
         },
-        disk_row(lang.pick("last requests", "最近的请求"), numbers(&disk.sessions)),
+        disk_row(lang.pick("last requests", "最近的请求"), last_numbers(&disk.sessions)),
     ];
     if counters.mode != Mode::State {
         let peers = joined(unacked(world, id).map(name), ", ");
-        rows.push(row(lang.pick("unacknowledged by", "尚未确认的副本"), peers, counters.mode == Mode::Op));
+        let is_on_disk = counters.mode == Mode::Op;
+        rows.push(row(lang.pick("unacknowledged by", "尚未确认的副本"), peers, is_on_disk));
     }
     rows
 }

@@ -2,6 +2,10 @@
 //!
 //! A property is checked only if the design has the mechanism that guarantees it, such as an idempotency key. With the
 //! setting `strict`, a lost order or a double charge is a violation in any design.
+//!
+//! A monitor hits by returning a text. `unless` withdraws a guarantee once its assumption is broken, `regardless` still
+//! reports whether it was violated, and `with_goal` keeps an earlier monitor for grading tasks. The *acting primary* is
+//! the database whose table counts at present: D1, the promoted standby, or Raft's leader.
 
 use crate::DesignLesson as This;
 use crate::protocol::{
@@ -97,10 +101,13 @@ impl Monitor<Shop> for LostOrder {
         let is_new = confirmed_order(records).is_some_and(|order| self.confirmed.insert(order));
         let is_table_replaced = notes(records)
             .any(|(_, note)| matches!(note, Note::TakesOver | Note::Elected { .. } | Note::Deletes { .. }));
-        if self.is_assumption_broken || !(is_new || is_table_replaced || data_loss(world, records).is_some()) {
+        // The tables are compared only in steps that can lose an order.
+        let may_lose_order = || is_new || is_table_replaced || data_loss(world, records).is_some();
+        if self.is_assumption_broken || !may_lose_order() {
             return Signal::Quiet;
         }
-        // Databases that have forgotten their terms can elect a leader whose term is not the highest.
+        // Databases that have forgotten their terms can elect a leader whose term is not the highest. `state::kept`
+        // goes by terms, so after a data loss the new leader's table is read directly, with its whole log applied.
         let elected = told(records, |id, note| matches!(note, Note::Elected { .. }).then_some(id));
         let kept = match elected.filter(|_| world.last_data_loss().is_some()) {
             Some(leader) => table_to_be(state::disk(world, leader)),
@@ -144,8 +151,8 @@ fn placed_order(records: Records) -> Option<u32> {
         What::Sent { from, payload, .. } if *from == USERS => payload.call(),
         _ => None,
     })?;
-    let is_copy = kit::inputs(records).any(|input| matches!(input, Input::Message(..)));
-    (call.attempt == 1 && is_order(call.request) && !is_copy).then_some(call.request)
+    let is_network_duplicate = kit::inputs(records).any(|input| matches!(input, Input::Message(..)));
+    (call.attempt == 1 && is_order(call.request) && !is_network_duplicate).then_some(call.request)
 }
 
 /// Whether an order from before this step may still reach the provider.
@@ -158,7 +165,8 @@ fn is_under_way(world: &ShopWorld, records: Records, order: u32) -> bool {
                     || server.queue.iter().any(|(call, _)| call.request == order)
             })
     };
-    world.in_flight().values().any(|flight| flight.sent < records[0].id && is_about(&flight.payload))
+    let is_before_step = |sent| sent < records[0].id;
+    world.in_flight().values().any(|flight| is_before_step(flight.sent) && is_about(&flight.payload))
         || state::servers(world).into_iter().any(holds)
 }
 
@@ -200,11 +208,13 @@ fn charged_once(is_guaranteed: bool) -> Watch<Shop> {
     }
     let no_key =
         |_: &ShopWorld, _: Records| Some(Text::new("this design has no idempotency key.", "这个设计没有幂等键。"));
+    // Without a key, the guarantee is withdrawn from the first step, so its own monitor never hits.
     let watch = Watch::always("once", name, statement, sometimes(|_, _| None));
     watch.unless(sometimes(no_key)).regardless(kit::remember(charged_twice))
 }
 
 fn excessive_drift(world: &ShopWorld, records: Records) -> Option<Text> {
+    // Only an input can change the rate of a clock.
     kit::inputs(records).next()?;
     let mut clocks = [PRIMARY].into_iter().chain(world.protocol().design.monitor()).filter_map(|id| world.slot(id));
     let is_off = clocks.any(|slot| slot.clock.drift_ppm().abs() > DRIFT_MAX_PPM);
@@ -258,6 +268,7 @@ fn unpaid(confirmed: &mut Orders, world: &ShopWorld, records: Records) -> Option
     if let Some(order) = confirmed_order(records) {
         confirmed.insert(order);
     }
+    // `except_while` asks only whether this hits, so the text is empty.
     (!confirmed.is_within(state::charged(world))).then(|| Text::new("", ""))
 }
 

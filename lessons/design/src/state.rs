@@ -1,4 +1,8 @@
 //! Read-only queries on the state of all nodes: which database is the primary, and what has become of the orders.
+//!
+//! Every disk has a set `orders`, whose meaning depends on the node: confirmed for the users, charged for the provider,
+//! and stored for a database. `table_to_be` is a database's set once its whole Raft log is applied. `Users::latest` has
+//! a bit for each of the last 64 finished requests, which is set if it was served.
 
 use crate::protocol::{
     BALANCER, Database, Disk, Node, ORDER_EVERY, Orders, PRIMARY, PROVIDER, Part, STANDBY, Server, Shop, USERS, Users,
@@ -61,8 +65,8 @@ pub fn kept(world: &ShopWorld) -> Orders {
     let primary = acting_primary(world);
     let mut orders = table_to_be(disk(world, primary));
     let term = |id| disk(world, id).raft.current_term;
-    let leads = || serves(world, primary) && databases(world).all(|id| term(id) <= term(primary));
-    if world.protocol().design.has_raft() && world.last_data_loss().is_some() && !leads() {
+    let still_leads = || serves(world, primary) && databases(world).all(|id| term(id) <= term(primary));
+    if world.protocol().design.has_raft() && world.last_data_loss().is_some() && !still_leads() {
         for id in databases(world) {
             table_to_be(disk(world, id)).iter().for_each(|order| _ = orders.insert(order));
         }
@@ -128,8 +132,9 @@ pub fn serves_nobody(world: &ShopWorld) -> bool {
 
 /// The request whose messages the stage labels: the learner's latest order, or else the one that the settings name.
 pub fn followed(world: &ShopWorld) -> u32 {
+    const NO_ORDER: u32 = 0;
     match disk(world, USERS).by_hand {
-        0 => world.protocol().followed,
+        NO_ORDER => world.protocol().followed,
         order => order,
     }
 }
@@ -138,10 +143,12 @@ pub fn followed(world: &ShopWorld) -> u32 {
 pub fn final_percents(world: &ShopWorld) -> Option<[u32; 2]> {
     let disk = disk(world, USERS);
     let users = users(world).filter(|users| disk.is_open == Some(false) && users.ended == disk.last)?;
+    // Requests are numbered from 1 to `disk.last`. An order with a declined card counts as served.
     let orders = disk.last / ORDER_EVERY;
-    let answered = disk.orders.count() + users.declined;
-    let pages_percent = (users.served.checked_sub(answered)? * 100).checked_div(users.ended - orders)?;
-    Some([pages_percent, (answered * 100).checked_div(orders)?])
+    let orders_served = disk.orders.count() + users.declined;
+    let pages_served = users.served.checked_sub(orders_served)?;
+    let pages_percent = (pages_served * 100).checked_div(users.ended - orders)?;
+    Some([pages_percent, (orders_served * 100).checked_div(orders)?])
 }
 
 /// The lower of [`final_percents`].
@@ -163,9 +170,8 @@ pub fn zone(world: &ShopWorld, zone: u16) -> Vec<NodeId> {
 pub fn is_offline(world: &ShopWorld, id: NodeId) -> bool {
     let Some(own) = zone_of(world, id) else { return false };
     let is_inside = |id| zone_of(world, id) == Some(own);
-    world
-        .ids()
-        .all(|from| world.ids().all(|to| is_inside(from) == is_inside(to) || world.network().cut(from, to).is_some()))
+    let crosses_border = |from, to| is_inside(from) != is_inside(to);
+    world.ids().all(|from| world.ids().all(|to| !crosses_border(from, to) || world.network().cut(from, to).is_some()))
 }
 
 /// Whether the acting primary is down or offline, so that nobody can read the orders that it has.

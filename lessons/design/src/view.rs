@@ -27,6 +27,11 @@ const DATABASE: Tint = Tint(5);
 pub const FAILED: Tint = Tint(6);
 const PAYMENT: Tint = Tint(7);
 
+// The availability zones.
+const ZONE_A: u16 = 0;
+const ZONE_B: u16 = 1;
+const ZONES_MAX: u16 = 3;
+
 pub fn name(shop: &Shop, id: NodeId) -> String {
     let (letters, index) = match shop.design.part(id) {
         Part::Users => ("U", None),
@@ -71,14 +76,17 @@ impl Picture for This {
     /// Draws the links that a run without faults uses, and the monitor's. The stage shows a node without a working link
     /// as isolated, so during a partition between the databases, each is linked to every node that could use it.
     fn is_linked(world: &ShopWorld, a: NodeId, b: NodeId) -> bool {
+        // Ids ascend in this order: users, balancer, provider, databases, servers, caches, monitor, backup.
         let (design, low, high) = (&world.protocol().design, a.min(b), a.max(b));
         match (design.part(low), design.part(high)) {
             (Part::Users, Part::Balancer) | (Part::Database(_), Part::Database(_) | Part::Monitor) => true,
             (_, Part::Server(_)) if low == BALANCER || low == PROVIDER => true,
             (Part::Database(_), Part::Server(_) | Part::Backup) => {
-                state::disk(world, high).primary() == low
-                    || design.databases() > 1 && world.network().cut(PRIMARY, STANDBY).is_some()
+                let (database, client) = (low, high);
+                let are_databases_split = || design.databases() > 1 && world.network().cut(PRIMARY, STANDBY).is_some();
+                state::disk(world, client).primary() == database || are_databases_split()
             }
+            // A server uses the cache of its own availability zone, or the only one.
             (server @ Part::Server(_), Part::Cache(index)) => server.side().map(|it| it % design.caches) == Some(index),
             _ => false,
         }
@@ -87,9 +95,10 @@ impl Picture for This {
     fn lamps(world: &ShopWorld, _: &[Watch<Shop>], lang: Lang) -> Vec<Lamp> {
         let is_known = world.last_data_loss().is_none();
         let final_percent = state::final_percent(world);
-        let serves =
-            |percent| percent >= TARGET_PERCENT && (final_percent.is_some() || state::backlog(world).is_none());
-        let is_paid = final_percent.is_none() || state::confirmed(world).is_within(state::charged(world));
+        let is_run_over = final_percent.is_some();
+        // During the run, a backlog shows an overload before the percentage does, and a charge may still be to come.
+        let serves = |percent| percent >= TARGET_PERCENT && (is_run_over || state::backlog(world).is_none());
+        let is_paid = !is_run_over || state::confirmed(world).is_within(state::charged(world));
         vec![
             Lamp::new(lang.pick("served", "服务正常"), final_percent.or(state::served_percent(world)).map(serves)),
             Lamp::new(lang.pick("orders kept", "订单都在"), is_known.then(|| state::lost(world).count() == 0)),
@@ -99,22 +108,22 @@ impl Picture for This {
             ),
         ]
     }
-    /// A single zone is drawn only while it is offline.
+    /// Outlines the availability zones. If the design has only one, it is outlined only while it is offline.
     fn sites(world: &ShopWorld, lang: Lang) -> Vec<Site> {
         let site = |zone| {
             let nodes = state::zone(world, zone);
             let is_offline = state::is_offline(world, *nodes.first()?);
             let label = match (zone, is_offline) {
-                (0, false) => lang.pick("Zone A", "可用区 A"),
-                (0, true) => lang.pick("Zone A: offline", "可用区 A：掉线"),
-                (1, false) => lang.pick("Zone B", "可用区 B"),
-                (1, true) => lang.pick("Zone B: offline", "可用区 B：掉线"),
+                (ZONE_A, false) => lang.pick("Zone A", "可用区 A"),
+                (ZONE_A, true) => lang.pick("Zone A: offline", "可用区 A：掉线"),
+                (ZONE_B, false) => lang.pick("Zone B", "可用区 B"),
+                (ZONE_B, true) => lang.pick("Zone B: offline", "可用区 B：掉线"),
                 (_, false) => lang.pick("Zone C", "可用区 C"),
                 (_, true) => lang.pick("Zone C: offline", "可用区 C：掉线"),
             };
             (is_offline || world.protocol().design.zones > 1).then(|| Site::new(label, nodes, is_offline))
         };
-        (0..3).filter_map(site).collect()
+        (0..ZONES_MAX).filter_map(site).collect()
     }
     fn chart(_: &ShopWorld, past: &Past<'_>, (): &mut (), lang: Lang) -> Option<Chart> {
         Some(chart::chart(past, lang))

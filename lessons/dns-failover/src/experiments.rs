@@ -1,5 +1,8 @@
 //! The experiments: the failover time, how the old address leaves the caches, the hit rate, and layers of caches. The
 //! first runs the whole protocol, and the others only its cache.
+//!
+//! A failover has two waits. The checkers must detect that site A has crashed, which changes the record from A (`OLD`)
+//! to B (`NEW`). Then the cached old answer must expire. A *load* is a mean number of queries per TTL.
 
 use super::DnsLesson as This;
 use super::parts::resolver;
@@ -23,12 +26,17 @@ pub const MISSES: usize = 1;
 pub const RESTARTS_TTL: usize = 0;
 pub const KEEPS_REMAINDER: usize = 1;
 
+/// The last series of the failover time, which has no formula.
+const THREE_NAME_SERVERS: usize = 2;
+
 const TINTS: [Tint; 3] = [Tint(5), Tint(3), Tint(7)];
 /// A random stream that no node or link uses.
 const STREAM: u64 = 1 << 40;
 /// The TTL in the experiments on caches.
 const TTL_S: u32 = 60;
 const TTL_US: f64 = TTL_S as f64 * 1e6;
+const BUSY_LOAD: f64 = 60.0;
+const QUIET_LOAD: f64 = 2.0;
 const OLD: Answer = Answer::fresh(Data::One(Site::A), TTL_S);
 const NEW: Answer = Answer::fresh(Data::One(Site::B), TTL_S);
 
@@ -45,7 +53,8 @@ static FAILOVER: [Param; 5] = [
 
 fn configured(params: &Params, series: usize, ttl_s: f64) -> Dns {
     let chosen = params.of(&FAILOVER);
-    let (checkers, secondaries) = [(1, 0), (3, 0), (1, 2)][series];
+    let checkers = if series == THREE_CHECKERS { 3 } else { 1 };
+    let secondaries = if series == THREE_NAME_SERVERS { 2 } else { 0 };
     Dns {
         checkers,
         secondaries,
@@ -55,6 +64,7 @@ fn configured(params: &Params, series: usize, ttl_s: f64) -> Dns {
         fails: chosen.count("fails"),
         ttl_s: ttl_s as u32,
         refresh: Micros::from_s(DAY_S.into()),
+        // The user asks only when the trial says so.
         ask_every: Micros::ZERO,
         ..This::protocol(&Params::defaults(This::PARAMS))
     }
@@ -68,18 +78,19 @@ fn run(world: &mut World<Dns>, until: Micros) {
     world.run_until(until, &mut ());
 }
 
-/// The crash of A. The checkers start at random phases before it, and stop after the detection to save steps.
+/// The inputs of a trial, sorted by time. Besides A, they crash each checker: at first, so that its restart gives its
+/// probes a random phase, and again after the detection, to save steps.
 fn faults(dns: &Dns, crash_at: Micros, random: &mut Random) -> Vec<(Micros, Input)> {
-    let mut acts = vec![(crash_at, Input::node(Site::A.id(), NodeFault::Crash))];
+    let mut inputs = vec![(crash_at, Input::node(Site::A.id(), NodeFault::Crash))];
     let interval = dns.probe_every;
     for id in dns.ids(Job::Checker) {
         let start = crash_at - random.span(interval, interval + interval);
         let stop = crash_at + dns.detection() + interval;
         for (at, fault) in [(Micros::ZERO, NodeFault::Crash), (start, NodeFault::Restart), (stop, NodeFault::Crash)] {
-            acts.insert(acts.partition_point(|act| act.0 <= at), (at, Input::node(id, fault)));
+            inputs.insert(inputs.partition_point(|(due, _)| *due <= at), (at, Input::node(id, fault)));
         }
     }
-    acts
+    inputs
 }
 
 /// The seconds from the crash of A until a busy resolver answers with B.
@@ -87,27 +98,29 @@ fn failover_time(params: &Params, series: usize, ttl_s: f64, seed: u64) -> Optio
     let dns = configured(params, series, ttl_s);
     let mut random = Random::stream(seed, STREAM);
     // A cache hit changes nothing, so the trial sends only the first query after each expiry.
-    let gap = params.ms(&FAILOVER, "gap_ms").0;
-    let lookup = Micros::from_ms(10);
-    let period = Micros((Micros::from_s(dns.ttl_s.into()) + lookup).0.next_multiple_of(gap));
-    let crash_at = period + Micros(3 * dns.probe_every.0);
-    let give_up = crash_at + dns.detection() + period + period;
-    let mut acts = faults(&dns, crash_at, &mut random).into_iter().peekable();
+    let query_gap_us = params.ms(&FAILOVER, "gap_ms").0;
+    let lookup_time = Micros::from_ms(10);
+    let miss_every = Micros((Micros::from_s(dns.ttl_s.into()) + lookup_time).0.next_multiple_of(query_gap_us));
+    // Leaves time to fill the cache, and for the checkers, which start up to two probe intervals before the crash.
+    let crash_at = miss_every + Micros(3 * dns.probe_every.0);
+    let give_up = crash_at + dns.detection() + miss_every + miss_every;
+    let mut inputs = faults(&dns, crash_at, &mut random).into_iter().peekable();
     let (user, cache) = (dns.id(Job::User, 0), dns.id(Job::Resolver, 0));
     let mut world = World::new(dns, kit::world(seed, Micros::from_ms(1)));
-    let mut now = crash_at - random.span(Micros::ZERO, period);
+    // The first query fills the cache, so that the entry has a random age at the crash.
+    let mut now = crash_at - random.span(Micros::ZERO, miss_every);
     while now < give_up {
-        while let Some((at, input)) = acts.next_if(|act| act.0 <= now) {
+        while let Some((at, input)) = inputs.next_if(|(due, _)| *due <= now) {
             run(&mut world, at);
             world.apply(&input, at.max(world.now()), &mut ());
         }
         run(&mut world, now);
         world.apply(&ask(user, &Ask::Get(Name::Www)), now, &mut ());
-        run(&mut world, now + lookup);
+        run(&mut world, now + lookup_time);
         if resolver(&world, cache)?.entry?.answer.data == NEW.data {
             return Some(seconds(now - crash_at));
         }
-        now += period;
+        now += miss_every;
     }
     None
 }
@@ -115,6 +128,7 @@ fn failover_time(params: &Params, series: usize, ttl_s: f64, seed: u64) -> Optio
 /// The expected failover time: the last checker's detection, plus half of the TTL and of the gap between queries.
 fn mean_time(params: &Params, series: usize, ttl_s: f64) -> f64 {
     let dns = configured(params, series, ttl_s);
+    // `detection()` is the worst case. On average, the last of n random phases is 1/(n + 1) of an interval earlier.
     let detection = seconds(dns.detection()) - seconds(dns.probe_every) / f64::from(dns.checkers + 1);
     detection + (ttl_s + seconds(params.ms(&FAILOVER, "gap_ms"))) / 2.0
 }
@@ -135,14 +149,16 @@ fn wait_us(random: &mut Random, load: f64) -> i64 {
 fn holds_old(_: &Params, series: usize, fraction: f64, seed: u64) -> Option<f64> {
     // With one change per trial, a small share would need 100,000 trials to come within 2 %.
     const CHANGES: u32 = 1_000;
-    const QUERIES_PER_TTL: [f64; 2] = [60.0, 2.0];
+    const QUERIES_PER_TTL: [f64; 2] = [BUSY_LOAD, QUIET_LOAD];
     let mut random = Random::stream(seed, STREAM);
-    let (mut entry, mut miss_us, mut change_us, mut held) = (Entry::new(OLD, 0), 0, 0, 0_u32);
+    let (mut entry, mut next_miss_us, mut change_us, mut held) = (Entry::new(OLD, 0), 0, 0, 0_u32);
     for _ in 0..CHANGES {
+        // Changes are two to four TTLs apart, so each meets the cache at a random phase. Until then, every miss
+        // refills the cache, and the next miss is the first query after that entry expires.
         change_us += (TTL_US * (2.0 + 2.0 * random.unit())) as i64;
-        while miss_us < change_us {
-            entry = Entry::new(OLD, miss_us);
-            miss_us = entry.expires_us() + wait_us(&mut random, QUERIES_PER_TTL[series]);
+        while next_miss_us < change_us {
+            entry = Entry::new(OLD, next_miss_us);
+            next_miss_us = entry.expires_us() + wait_us(&mut random, QUERIES_PER_TTL[series]);
         }
         let answer = entry.fresh(change_us + (fraction * TTL_US) as i64);
         held += u32::from(answer.is_some());
@@ -168,12 +184,14 @@ fn hit_rate(load: f64, seed: u64) -> f64 {
 /// The seconds until a change has passed through a chain of busy caches, each started at a random time.
 fn through_layers(_: &Params, series: usize, layers: f64, seed: u64) -> Option<f64> {
     const TICK_US: usize = 250_000;
-    let policy = [AppCache::Anew, AppCache::Left][series];
+    let policy = if series == RESTARTS_TTL { AppCache::Anew } else { AppCache::Left };
     let mut random = Random::stream(seed, STREAM);
+    // A layer is its start time and its entry. Layer n starts empty during the nth TTL, and asks the layer before it.
     let start = |layer| (((f64::from(layer) + random.unit()) * TTL_US) as i64, None);
     let mut chain: Vec<(i64, Option<Entry>)> = (0..layers as u32).map(start).collect();
     let change_us = (layers * TTL_US) as i64;
-    for now_us in (0..3 * change_us).step_by(TICK_US) {
+    let give_up_us = 3 * change_us;
+    for now_us in (0..give_up_us).step_by(TICK_US) {
         let mut answer = if now_us <= change_us { OLD } else { NEW };
         for (_, entry) in chain.iter_mut().filter(|(start_us, _)| *start_us <= now_us) {
             match entry.and_then(|entry| entry.fresh(now_us)) {
@@ -234,10 +252,11 @@ pub static EXPERIMENTS: [Experiment; 4] = [
         trial: holds_old,
         summary: Summary::Mean,
         theory: &[
+            // The chance that the cache is filled at the change, times the chance that its entry lasts x TTLs more.
             formula(BUSY_CACHE, Text::new("expected for a busy cache", "繁忙缓存的理论值"),
-                |_, x| Some(60.0 / 61.0 * (1.0 - x).max(0.0))),
+                |_, x| Some(BUSY_LOAD / (BUSY_LOAD + 1.0) * (1.0 - x).max(0.0))),
             formula(QUIET_CACHE, Text::new("expected for a quiet cache", "清闲缓存的理论值"),
-                |_, x| Some(2.0 / 3.0 * (1.0 - x).max(0.0))),
+                |_, x| Some(QUIET_LOAD / (QUIET_LOAD + 1.0) * (1.0 - x).max(0.0))),
             wrong(Text::new("“It takes 24 to 48 hours”", "“传播需要 24 到 48 小时”"), |_, _| Some(1.0)),
         ],
         trials: 200,
@@ -252,7 +271,7 @@ pub static EXPERIMENTS: [Experiment; 4] = [
         series: |_| lines(&TINTS, [Text::new("answered from the cache", "由缓存应答"), Text::new("sent to a name server", "发往域名服务器")]),
         trial: |_, series, load, seed| {
             let hits = hit_rate(load, seed);
-            Some([hits, 1.0 - hits][series])
+            Some(if series == HITS { hits } else { 1.0 - hits })
         },
         summary: Summary::Mean,
         theory: &[

@@ -1,4 +1,8 @@
 //! The monitors of TTLs, serials and health verdicts. They keep their own expiry times instead of trusting the nodes.
+//!
+//! A *stale* answer is one that a resolver knowingly gives after its TTL, because no name server responds. A *serial*
+//! is the version number of a DNS zone. A *verdict* is a checker's numbered report on a site's health. A check's first
+//! parameter is its memory between steps, and its result describes a violation.
 
 use super::DnsLesson as This;
 use super::parts::{Step, fired, is_expired, local_us, response, zone};
@@ -11,6 +15,14 @@ use engine::sim::{NodeId, RecordId, World};
 use kit::session::Picture;
 use kit::{answers, data_loss, is_down, notes};
 
+const NAMES: usize = Name::ALL.len();
+const SITES: usize = 2;
+const RESOLVERS_MAX: usize = 3;
+const NAME_SERVERS_MAX: usize = 3;
+
+/// The highest number of a verdict that the primary has held, by site and checker.
+type NewestVerdicts = [[u64; CHECKERS_MAX]; SITES];
+
 /// The local deadlines of one resolver for one name.
 #[derive(Copy, Clone, Hash, Default)]
 struct Deadline {
@@ -21,11 +33,12 @@ struct Deadline {
 
 /// The deadlines, by resolver and name.
 #[derive(Clone, Hash, Default)]
-pub struct Deadlines([[Deadline; 2]; 3]);
+pub struct Deadlines([[Deadline; NAMES]; RESOLVERS_MAX]);
 
 impl Deadlines {
     fn deadline_mut(&mut self, dns: &Dns, id: NodeId, name: Name) -> &mut Deadline {
-        &mut self.0[usize::from(dns.job(id).1)][name as usize]
+        let (_, resolver_index) = dns.job(id);
+        &mut self.0[usize::from(resolver_index)][name as usize]
     }
 
     /// Updates the deadlines from a step. Returns whether a resolver fetched an answer in it.
@@ -48,7 +61,7 @@ impl Deadlines {
         false
     }
 
-    /// Finds a fresh answer of this kind that outlives its TTL.
+    /// Finds an answer that outlives its TTL without being marked stale. Only data that passes `is_kind` is checked.
     pub fn overrun(&mut self, world: &World<Dns>, step: &Step, is_kind: fn(Data) -> bool) -> Option<Text> {
         let has_just_fetched = self.update(world, step);
         let (id, name, answer) = response(world, step, Job::Resolver)?;
@@ -68,7 +81,8 @@ impl Deadlines {
         })
     }
 
-    /// Finds a stale answer that was not a last resort. The client timer must have fired, but its length is not checked.
+    /// Finds a stale answer that was not a last resort. The resolver must have let the user wait until
+    /// `Timer::Client` fired, however long that is, or have failed a lookup recently.
     pub fn needless_stale(&mut self, world: &World<Dns>, step: &Step) -> Option<Text> {
         self.update(world, step);
         let (id, name, answer) = response(world, step, Job::Resolver).filter(|(.., answer)| answer.is_stale)?;
@@ -88,14 +102,14 @@ impl Deadlines {
 }
 
 /// Finds a name server that withholds all addresses. `refreshed_us` keeps the time of each server's last refresh.
-pub fn empty_answer(refreshed_us: &mut [i64; 3], world: &World<Dns>, step: &Step) -> Option<Text> {
+pub fn empty_answer(refreshed_us: &mut [i64; NAME_SERVERS_MAX], world: &World<Dns>, step: &Step) -> Option<Text> {
     let dns = world.protocol();
-    let rank = |id| usize::from(dns.job(id).1);
+    let server_index = |id| usize::from(dns.job(id).1);
     for (id, _) in notes(step).filter(|(_, note)| matches!(note, Note::Refreshed)) {
-        refreshed_us[rank(id)] = local_us(world, id);
+        refreshed_us[server_index(id)] = local_us(world, id);
     }
     let (id, name, answer) = response(world, step, Job::NameServer)?;
-    let has_expired = id != PRIMARY && local_us(world, id) >= after(refreshed_us[rank(id)], dns.expire_s);
+    let has_expired = id != PRIMARY && local_us(world, id) >= after(refreshed_us[server_index(id)], dns.expire_s);
     let has_no_valid_zone = answer.data == Data::ServFail && (has_expired || zone(world, id).is_none());
     let is_empty = name == Name::Www && !answer.data.has_address() && !has_no_valid_zone;
     (is_empty && dns.ids(Job::Site).any(|site| !is_down(world, site))).then(|| {
@@ -115,7 +129,7 @@ pub fn empty_answer(refreshed_us: &mut [i64; 3], world: &World<Dns>, step: &Step
 }
 
 /// Finds a zone that changed without a newer serial, or two different zones with one serial.
-pub fn serial_misused(before: &mut [Option<Zone>; 3], world: &World<Dns>, _: &Step) -> Option<Text> {
+pub fn serial_misused(before: &mut [Option<Zone>; NAME_SERVERS_MAX], world: &World<Dns>, _: &Step) -> Option<Text> {
     for (id, before) in world.protocol().ids(Job::NameServer).zip(before) {
         // The last zone is remembered while a disk is empty, because an older one may follow.
         let Some(new) = zone(world, id) else { continue };
@@ -140,7 +154,7 @@ pub fn serial_misused(before: &mut [Option<Zone>; 3], world: &World<Dns>, _: &St
 }
 
 /// Finds a verdict that replaced a newer one.
-pub fn verdict_outdated(newest: &mut [[u64; CHECKERS_MAX]; 2], world: &World<Dns>, _: &Step) -> Option<Text> {
+pub fn verdict_outdated(newest: &mut NewestVerdicts, world: &World<Dns>, _: &Step) -> Option<Text> {
     let verdicts = world.slot(PRIMARY)?.disk.verdicts.as_flattened();
     for (newest, verdict) in newest.as_flattened_mut().iter_mut().zip(verdicts) {
         let seq = verdict.seq;
@@ -156,7 +170,7 @@ pub fn verdict_outdated(newest: &mut [[u64; CHECKERS_MAX]; 2], world: &World<Dns
 }
 
 /// Like [`verdict_outdated`], but starts afresh when the primary's disk loses data: a lost verdict was not replaced.
-pub fn verdict_replaced(newest: &mut [[u64; CHECKERS_MAX]; 2], world: &World<Dns>, step: &Step) -> Option<Text> {
+pub fn verdict_replaced(newest: &mut NewestVerdicts, world: &World<Dns>, step: &Step) -> Option<Text> {
     if data_loss(world, step).is_some_and(|loss| loss.node == PRIMARY) {
         *newest = Default::default();
     }

@@ -1,4 +1,7 @@
 //! What the users, the name servers and the checkers can still do.
+//!
+//! The outlook tests one ability after another, such as "users can reach site A". Each ability that some node lacks
+//! adds a sentence, such as "Only 2 of 3 users can reach A." Only the first sentences are shown.
 
 use crate::parts::{is_expired, local_us, resolver, user, zone};
 use crate::protocol::{Data, Dns, Job, PRIMARY, Site};
@@ -25,33 +28,33 @@ fn is_still_advertised(world: &World<Dns>, site: Site) -> bool {
 
 /// Tells the learner what the faults prevent, the worst first, and then what all users can still do.
 pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
-    let (dns, mut all) = (world.protocol(), Vec::new());
+    let (dns, mut sentences) = (world.protocol(), Vec::new());
     // Returns whether all nodes with a job pass the test `can`, and adds a sentence if not. Only running users count.
-    let mut check = |job, what: &str, can: &dyn Fn(NodeId) -> bool| {
+    let mut report_unless_all = |job, what: &str, can: &dyn Fn(NodeId) -> bool| {
         let ids = || dns.ids(job).filter(|id| job != Job::User || is_awake(world, *id));
-        let (some, most) = (ids().filter(|id| can(*id)).count(), ids().count());
+        let (able, total) = (ids().filter(|id| can(*id)).count(), ids().count());
         let (who, zh) = match job {
             Job::User => ("user", "用户"),
             Job::Checker => ("checker", "检查器"),
             _ => ("name server", "域名服务器"),
         };
         let who = lang.pick(who, zh);
-        match some {
-            _ if some == most => {}
-            0 => all.push(say!(lang, "No {who} can {what}.", "没有{who}能{what}。")),
-            _ => all.push(say!(
+        match able {
+            _ if able == total => {}
+            0 => sentences.push(say!(lang, "No {who} can {what}.", "没有{who}能{what}。")),
+            _ => sentences.push(say!(
                 lang,
-                "Only {some} of {most} {who}s can {what}.",
-                "{most} 个{who}中只有 {some} 个能{what}。"
+                "Only {able} of {total} {who}s can {what}.",
+                "{total} 个{who}中只有 {able} 个能{what}。"
             )),
         }
-        some == most
+        able == total
     };
     let reach = |site| say!(lang, "reach {}", "连上 {}", letter(site));
     let [all_reach_a, all_reach_b] =
-        Site::ALL.map(|site| check(Job::User, &reach(site), &|user| talks(world, user, site.id())));
+        Site::ALL.map(|site| report_unless_all(Job::User, &reach(site), &|user| talks(world, user, site.id())));
     let answers = |server, resolver| talks(world, resolver, server) && !is_expired(world, server);
-    let can_look_up = check(
+    let can_look_up = report_unless_all(
         Job::User,
         lang.pick("get a fresh address from a name server", "从域名服务器得到新地址"),
         &|user| {
@@ -61,23 +64,23 @@ pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
     );
     if can_look_up {
         let what = lang.pick("answer all running resolvers", "应答所有运行中的解析器");
-        check(Job::NameServer, what, &|id| {
-            is_awake(world, id) && dns.ids(Job::Resolver).all(|by| !is_awake(world, by) || answers(id, by))
+        report_unless_all(Job::NameServer, what, &|id| {
+            is_awake(world, id) && dns.ids(Job::Resolver).all(|asker| !is_awake(world, asker) || answers(id, asker))
         });
     }
-    check(Job::NameServer, lang.pick("get changes to the record", "得到记录的变更"), &|id| {
+    report_unless_all(Job::NameServer, lang.pick("get changes to the record", "得到记录的变更"), &|id| {
         talks(world, id, PRIMARY)
     });
     if is_awake(world, PRIMARY)
-        && check(Job::Checker, lang.pick("report to N1", "向 N1 报告"), &|id| hears(world, id, PRIMARY))
+        && report_unless_all(Job::Checker, lang.pick("report to N1", "向 N1 报告"), &|id| hears(world, id, PRIMARY))
     {
         for site in Site::ALL.into_iter().filter(|site| is_awake(world, site.id())) {
-            check(Job::Checker, &reach(site), &|id| talks(world, id, site.id()));
+            report_unless_all(Job::Checker, &reach(site), &|id| talks(world, id, site.id()));
         }
     }
     let cut_off = if all_reach_a { Site::B } else { Site::A };
     if can_look_up && all_reach_a != all_reach_b && is_still_advertised(world, cut_off) {
-        all.push(say!(
+        sentences.push(say!(
             lang,
             "{0} is ready, but users go to {1} for as long as the record or a cache sends them there.",
             "{0} 已就绪，但只要记录或缓存还把用户引向 {1}，他们就仍会访问 {1}。",
@@ -90,32 +93,37 @@ pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
         } else {
             letter(if all_reach_b { Site::B } else { Site::A })
         };
-        all.push(say!(
+        sentences.push(say!(
             lang,
             "All running users can look up www and reach {sites}.",
             "运行中的用户都能解析 www 并连上 {sites}。"
         ));
     }
-    all.truncate(SENTENCES_MAX);
-    Outlook::new(None, all.join(lang.pick(" ", "")))
+    sentences.truncate(SENTENCES_MAX);
+    Outlook::new(None, sentences.join(lang.pick(" ", "")))
 }
 
 /// A label for one side of a partition: the most important thing that its nodes cannot reach.
 pub fn side(world: &World<Dns>, nodes: &[NodeId], lang: Lang) -> Option<&'static str> {
     let dns = world.protocol();
-    let lacks = |job, wanted: &dyn Fn(NodeId) -> bool| {
+    // Whether this side has running nodes with the job, and none of them can talk to any `wanted` node.
+    let none_reaches = |job, wanted: &dyn Fn(NodeId) -> bool| {
         let here = || dns.ids(job).filter(|id| nodes.contains(id) && is_awake(world, *id));
         here().next().is_some() && !here().any(|id| world.ids().any(|other| wanted(other) && talks(world, id, other)))
     };
-    let is = |job| move |id| dns.job(id).0 == job;
+    let has_job = |job| move |id| dns.job(id).0 == job;
     Some(match () {
-        () if lacks(Job::User, &is(Job::Site)) => lang.pick("users reach no site", "用户连不上站点"),
-        () if lacks(Job::User, &is(Job::Resolver)) => lang.pick("users reach no resolver", "用户连不上解析器"),
-        () if lacks(Job::Resolver, &is(Job::NameServer)) => lang.pick("cached addresses only", "只剩缓存的地址"),
-        () if lacks(Job::NameServer, &|id| id == PRIMARY) => {
+        () if none_reaches(Job::User, &has_job(Job::Site)) => lang.pick("users reach no site", "用户连不上站点"),
+        () if none_reaches(Job::User, &has_job(Job::Resolver)) => {
+            lang.pick("users reach no resolver", "用户连不上解析器")
+        }
+        () if none_reaches(Job::Resolver, &has_job(Job::NameServer)) => {
+            lang.pick("cached addresses only", "只剩缓存的地址")
+        }
+        () if none_reaches(Job::NameServer, &|id| id == PRIMARY) => {
             lang.pick("no primary: no changes", "没有主服务器：无法更新")
         }
-        () if lacks(Job::Site, &is(Job::Checker)) && dns.checkers > 0 => {
+        () if none_reaches(Job::Site, &has_job(Job::Checker)) && dns.checkers > 0 => {
             lang.pick("no checker reaches here", "检查器探测不到这一侧")
         }
         () => return None,

@@ -1,4 +1,8 @@
 //! The layout of the stage, and the facts on the plate of each kind of node.
+//!
+//! Positions are fractions of the stage, from 0 at the left or top to 1 at the right or bottom. A *crowd* is so many
+//! users that they are drawn as dots. There are two domain names: `www`, and `new`, which can be added during a run.
+//! `Zone` is a group of nodes on the stage, whereas `disk.zone` holds a name server's DNS records.
 
 use super::parts::{is_expired, results};
 use super::view::{FAILED, SITES, SUSPECT, is_crowd, rows, tint, ttl_arc};
@@ -15,17 +19,17 @@ pub fn zones(dns: &Dns, lang: Lang) -> Vec<Zone> {
     let line = |job| Zone::of(Form::Line, dns.ids(job));
     let phone_row = |count: u16| Spot::on_stage().x(0.0..=1.0).box_width_px(if count > 2 { 116.0 } else { 170.0 });
     let (is_crowd, has_checkers) = (is_crowd(dns), dns.checkers > 0);
+    let last_user_y = if dns.users > 3 { 1.0 } else { 0.66 };
     let users = match is_crowd {
         true => Zone::of(Form::Grid, dns.ids(Job::User))
             .on_laptop(Spot::on_stage().x(0.01..=0.2).y(0.02..=0.62))
             .on_phone(Spot::on_stage().x(0.01..=0.99).y(0.27..=0.39))
             .captioned(lang.pick("Plan: move 30 users, stop A", "计划：迁走 30 个用户，关闭 A")),
         false => line(Job::User)
-            .on_laptop(
-                Spot::on_stage().x(0.0).y(0.0..=if dns.users > 3 { 1.0 } else { 0.66 }).box_width_px(150.0).box_rows(1),
-            )
+            .on_laptop(Spot::on_stage().x(0.0).y(0.0..=last_user_y).box_width_px(150.0).box_rows(1))
             .on_phone(phone_row(dns.users).y(0.175).box_rows(1)),
     };
+    // On a laptop, up to three checkers get plates. More are drawn as dots.
     let checkers = match dns.checkers {
         ..=3 => Spot::on_stage().x(0.7..=1.0).y(1.0).box_width_px(122.0).box_rows(1),
         _ => Spot::on_stage().x(0.8..=0.98).y(0.98),
@@ -37,9 +41,13 @@ pub fn zones(dns: &Dns, lang: Lang) -> Vec<Zone> {
         (_, true) => phone_row(dns.resolvers).y(0.592).box_rows(1),
         _ => phone_row(dns.resolvers).y(0.57).box_rows(1),
     };
+    // On a phone, the sites have a row for their number of users only with a crowd.
     let site_rows = u8::from(is_crowd);
-    let laptop_b_x = if has_checkers { 0.46 } else { 0.55 };
-    let phone_b_x = if has_checkers { 0.46 } else { 1.0 };
+    // The checkers take their room from the name servers and the sites.
+    let last_name_server_y = if has_checkers { 0.53 } else { 1.0 };
+    let name_server_rows = if has_checkers { 2 } else { 3 };
+    let laptop_site_b_x = if has_checkers { 0.46 } else { 0.55 };
+    let phone_site_b_x = if has_checkers { 0.46 } else { 1.0 };
     vec![
         users,
         line(Job::Resolver)
@@ -47,16 +55,12 @@ pub fn zones(dns: &Dns, lang: Lang) -> Vec<Zone> {
             .on_phone(phone_resolvers),
         line(Job::NameServer)
             .on_laptop(
-                Spot::on_stage()
-                    .x(1.0)
-                    .y(0.0..=if has_checkers { 0.53 } else { 1.0 })
-                    .box_width_px(200.0)
-                    .box_rows(if has_checkers { 2 } else { 3 }),
+                Spot::on_stage().x(1.0).y(0.0..=last_name_server_y).box_width_px(200.0).box_rows(name_server_rows),
             )
             .on_phone(phone_row(dns.secondaries + 1).y(1.0).box_rows(1)),
         line(Job::Site)
-            .on_laptop(Spot::on_stage().x(0.24..=laptop_b_x).y(1.0).box_width_px(140.0).box_rows(1))
-            .on_phone(Spot::on_stage().x(0.0..=phone_b_x).y(0.0).box_width_px(110.0).box_rows(site_rows)),
+            .on_laptop(Spot::on_stage().x(0.24..=laptop_site_b_x).y(1.0).box_width_px(140.0).box_rows(1))
+            .on_phone(Spot::on_stage().x(0.0..=phone_site_b_x).y(0.0).box_width_px(110.0).box_rows(site_rows)),
         line(Job::Checker)
             .on_laptop(checkers)
             .on_phone(Spot::on_stage().x(0.76..=0.98).y(0.0))
@@ -75,6 +79,7 @@ pub fn facts(world: &World<Dns>, id: NodeId, lang: Lang, facts: &mut NodeFacts) 
     match (dns.job(id).0, &slot.node) {
         (Job::NameServer, _) => name_server_facts(world, id, lang, facts),
         (Job::Site, node) => {
+            // Sites A and B are nodes 0 and 1.
             facts.tint(SITES[id.index()]);
             if is_crowd(dns) {
                 facts.role([lang.pick("old site", "旧站点"), lang.pick("new site", "新站点")][id.index()]);
@@ -98,12 +103,15 @@ pub fn facts(world: &World<Dns>, id: NodeId, lang: Lang, facts: &mut NodeFacts) 
         }
         (_, Some(Node::User(user))) => {
             match user.last {
-                None => facts,
-                Some(Outcome::Served(site)) => facts.tint(SITES[site as usize]),
-                Some(_) => facts.tint(FAILED).shape(Shape::Triangle),
+                None => {}
+                Some(Outcome::Served(site)) => _ = facts.tint(SITES[site as usize]),
+                Some(_) => _ = facts.tint(FAILED).shape(Shape::Triangle),
             }
-            .timer(ttl_arc(user.entry.filter(|_| !is_crowd(dns)), slot, world.now()))
-            .show(Fact::new("page", "", vec![page(world, user, slot, lang)]));
+            facts.timer(ttl_arc(user.entry.filter(|_| !is_crowd(dns)), slot, world.now())).show(Fact::new(
+                "page",
+                "",
+                vec![page(world, user, slot, lang)],
+            ));
         }
         _ => {}
     }
@@ -147,18 +155,21 @@ fn name_server_facts(world: &World<Dns>, id: NodeId, lang: Lang, facts: &mut Nod
 /// A checker's opinion: the unhealthy sites, or else the site with more failed probes in a row.
 fn verdict(dns: &Dns, checker: &Checker, slot: &Slot<Dns>, lang: Lang) -> (Piece, Tint) {
     let down = |sites| (Piece::Bad(say!(lang, "{sites} unhealthy", "{sites} 不健康")), FAILED);
+    // Both arrays hold site A, then site B.
     match (slot.disk.is_unhealthy, checker.streak) {
         ([true, true], _) => (Piece::Bad(say!(lang, "none healthy", "都不健康")), FAILED),
         ([true, _], _) => down("A"),
         ([_, true], _) => down("B"),
         (_, [0, 0]) => (Piece::Words(say!(lang, "saw both up", "上次都正常")), Tint::NEUTRAL),
-        (_, [a, b]) => {
-            let (site, count, most) = (if a < b { "B" } else { "A" }, a.max(b), dns.fails);
+        (_, [failures_of_a, failures_of_b]) => {
+            let (site, count, most) =
+                (if failures_of_a < failures_of_b { "B" } else { "A" }, failures_of_a.max(failures_of_b), dns.fails);
             (Piece::Bad(say!(lang, "{site} failed {count}/{most}", "{site} 失败 {count}/{most}")), SUSPECT)
         }
     }
 }
 
+/// A resolver's cached answers for both names, with the time that each has left.
 fn cache_facts(world: &World<Dns>, [www, new]: &[Resolver; 2], slot: &Slot<Dns>, lang: Lang) -> Vec<Fact> {
     let (dns, now) = (world.protocol(), slot.clock.read(world.now()));
     // Three resolvers on a phone have no room for the label.
@@ -186,7 +197,8 @@ fn cache_facts(world: &World<Dns>, [www, new]: &[Resolver; 2], slot: &Slot<Dns>,
             Data::NxDomain => Piece::Chip(say!(lang, "no “new”", "没有 new"), tint(answer.data)),
             data => chip(Name::New, data, lang),
         };
-        facts.insert(facts.len().min(1), Fact::new("new", label, vec![value, left]));
+        let after_www_address = facts.len().min(1);
+        facts.insert(after_www_address, Fact::new("new", label, vec![value, left]));
     }
     if facts.is_empty() {
         facts.push(Fact::words("cache", "", lang.pick("cache empty", "缓存为空")));

@@ -1,4 +1,8 @@
 //! The tasks, in which the learner delays, hides or provokes a failover, and the runs that refute mistakes about DNS.
+//!
+//! `www` points to the site A until the primary name server, N1, changes it to B. Each line of a task is a condition
+//! with its label. A `never` line must stay false for the whole run, and a `milestone` shows progress on the way. Under
+//! `when_remembered`, a function's first argument is state that it keeps between steps.
 
 use super::DnsLesson as This;
 use super::parts::{
@@ -37,7 +41,7 @@ pub fn tasks() -> Vec<Task<Dns>> {
             never matches!(outcome(step), Some(Outcome::TimedOut(_) | Outcome::NoAddress)) => ("no visit fails", "没有失败的访问");
             never it.has_other_fault || has_request_to(world, step, Job::Resolver)
                 => ("no fault but A's crash, and no request to a resolver", "除 A 崩溃外没有其他故障，也不操作解析器");
-            points_to_b(world) && it.crashed_at.is_some_and(|at| at - it.at_a_until <= MOVE_TIME)
+            points_to_b(world) && it.crashed_at.is_some_and(|at| at - it.named_a_until <= MOVE_TIME)
                 => ("www points to B, and A crashes within 10 s of that", "www 指向 B，此后 10 秒内 A 崩溃");
             waits MOVE_TIME, since it.crashed_at => ("10 s more pass", "再过 10 秒");
         }),
@@ -108,14 +112,14 @@ pub fn refutations() -> Vec<Refutation<Dns>> {
 struct Attempt {
     crashed_at: Option<Micros>,
     /// The last time at which the record still named A.
-    at_a_until: Micros,
+    named_a_until: Micros,
     has_other_fault: bool,
 }
 
 impl Memory<Dns> for Attempt {
     fn observe(&mut self, world: &World<Dns>, step: &Step) {
         if !points_to_b(world) {
-            self.at_a_until = world.now();
+            self.named_a_until = world.now();
         }
         for input in inputs(step) {
             match input {
@@ -134,9 +138,11 @@ impl Attempt {
         self.crashed_at.map_or(Micros::ZERO, |at| until - at)
     }
 
+    /// Whether a resolver has cached A until `NEARLY_WORST` after the crash, or longer.
     fn is_cached_until_late(&self, world: &World<Dns>) -> bool {
         world.protocol().ids(Job::Resolver).any(|id| {
             let entry = resolver(world, id).and_then(|it| it.entry).filter(|it| it.answer.data == Data::One(Site::A));
+            // The countdown that the stage draws gives the expiry in true time, as `fire_at`.
             let ttl = ttl_arc(entry, &world.slots()[id.index()], world.now());
             ttl.is_some_and(|ttl| self.since_crash(ttl.fire_at) >= NEARLY_WORST)
         })
@@ -169,12 +175,13 @@ fn left_behind(span: Micros) -> impl Monitor<Dns> {
     when_lasting::<Dns>(span, |world| all_say_b(world) && is_anyone_at_a(world))
 }
 
+/// Whether the name servers have answered ten queries.
 fn many_queries(count: &mut u32, world: &World<Dns>, step: &Step) -> bool {
     *count += u32::from(response(world, step, Job::NameServer).is_some());
     *count >= 10
 }
 
-/// Whether the user has visited B, A and B.
+/// Whether the user has been served by B, then A, then B. `matched` counts how many of the three have happened.
 fn back_and_forth(matched: &mut u32, _: &World<Dns>, step: &Step) -> bool {
     let next = if *matched == 1 { Site::A } else { Site::B };
     *matched += u32::from(outcome(step) == Some(Outcome::Served(next)));

@@ -1,4 +1,9 @@
 //! Scripted runs, and the known values of the experiments.
+//!
+//! A and B are the sites, N1 is the primary name server and N2 a secondary, H1 to H3 are health checkers, R1 is a
+//! resolver, and U1 and so on are users. By default, a checker probes every 10 s, waits 2 s for a reply, and needs
+//! three failures in a row. So detecting a crash takes 27 s on average, and at most 32 s. Caches then add half of the
+//! TTL on average, and at most all of it.
 
 use super::DnsLesson as This;
 use super::experiments::{EXPERIMENTS, HITS, KEEPS_REMAINDER, MISSES, ONE_CHECKER, RESTARTS_TTL, THREE_CHECKERS};
@@ -96,13 +101,15 @@ fn an_empty_disk_does_not_excuse_an_older_serial() {
     let first = world.clone();
     world.apply(&kit::ask(PRIMARY, &Ask::Point(Site::B)), second, &mut ());
     world.run_until(second + second, &mut ());
+    // The monitor's memory: the last zone that it saw at each name server, the primary first.
     let mut zones = [None; 3];
     assert_eq!(serial_misused(&mut zones, &world, &[]), None);
     for act in kit::wiped(secondary, world.now()) {
         world.apply(&act.input, act.at, &mut ());
     }
     assert_eq!(serial_misused(&mut zones, &world, &[]), None);
-    // The primary's zone is forgotten, so that only the secondary's goes back.
+    // Showing the monitor the earlier world makes the serials go back. It must notice that at the wiped secondary, so
+    // its memory of the primary is cleared.
     zones[0] = None;
     assert!(serial_misused(&mut zones, &first, &[]).is_some());
 }
@@ -120,6 +127,7 @@ fn random_plans_crash_every_user() {
 fn a_stale_answer_waits_for_the_client_timer_and_the_lookup_continues() {
     let settings = given!["mode" = "zone", "stale" = "on", "ttl_s" = 200, "ask_every_s" = 0, "latency_ms" = 1];
     let acts = "1s request U1 get www; 3600s crash N1; 3600s crash N2; 3601s request U3 get www";
+    // The stale answer comes 1.8 s after the first waiting query, also for a user who joins the wait later.
     check(settings, &format!("{acts}; 3602.79s end"), "U3", "wants www");
     check(settings, &format!("{acts}; 3602.82s end"), "U3", "page from A");
     let joins_late = acts.replace("U3", "U1") + "; 3602.5s request U3 get www";
@@ -131,6 +139,7 @@ fn a_stale_answer_waits_for_the_client_timer_and_the_lookup_continues() {
 
 #[test]
 fn the_strip_follows_thirty_users() {
+    // The counts are the users who were sent to A, who were sent to B, and who got no page.
     for (end, counts) in [(7, ["30", "0", "0"]), (42, ["30", "0", "30"]), (55, ["0", "30", "0"])] {
         let run = played(given!["mode" = "crowd"], &format!("7s crash A; {end}s end"));
         let table = run.chart(Lang::En).unwrap().table;
@@ -166,8 +175,9 @@ fn measured(id: &str, settings: &[Setting], series: usize, x: f64, mean: f64) ->
 /// The longest trial reaches this share of the bound. It may exceed the bound only by the gap between two queries.
 #[track_caller]
 fn assert_reaches(sample: Sample, share: f64, bound: f64) {
+    const QUERY_GAP_S: f64 = 0.26;
     let max = sample.max;
-    assert!((share * bound..bound + 0.26).contains(&max), "{max} for {bound}");
+    assert!((share * bound..bound + QUERY_GAP_S).contains(&max), "{max} for {bound}");
 }
 
 #[test]
@@ -221,8 +231,10 @@ fn only_layers_that_restart_the_ttl_add_time() {
 fn the_harmonic_formula_stays_below_the_detection_time() {
     mistakes_differ(&EXPERIMENTS);
     let experiment = &EXPERIMENTS[0];
+    // This misconception combines the detection time and the TTL as 1 / (1 / 30 + 1 / TTL), instead of adding them.
+    let harmonic = experiment.theory[2].value;
     for (ttl_s, expected) in [(30.0, 15.0), (60.0, 20.0), (300.0, 27.3), (3_600.0, 29.8)] {
-        let value = (experiment.theory[2].value)(&Params::defaults(experiment.params), ttl_s);
+        let value = harmonic(&Params::defaults(experiment.params), ttl_s);
         assert!((value.unwrap() - expected).abs() < 0.05);
     }
 }

@@ -1,4 +1,7 @@
 //! The stage. Each node has the colour of the address that it holds.
+//!
+//! Ids ascend by job: sites, name servers (the primary first), checkers, resolvers, users. `Dns::job` returns the job
+//! of a node, and its rank among the nodes with that job.
 
 use super::words::{answer_words, domain, health, letter};
 use super::{DnsLesson as This, chart, outlook, plates};
@@ -16,8 +19,16 @@ pub const FAILED: Tint = Tint(6);
 /// The colour of a stale answer, of failing probes, and of a record that lists both sites.
 pub const SUSPECT: Tint = Tint(1);
 
+/// The most users that get a plate each.
+const USER_PLATES_MAX: u16 = 6;
+
+// The `durable` flag of a row in the State tab.
+const ON_DISK: bool = true;
+const IN_MEMORY: bool = false;
+
+/// Whether there are so many users that they are drawn as a grid of dots.
 pub fn is_crowd(dns: &Dns) -> bool {
-    dns.users > 6
+    dns.users > USER_PLATES_MAX
 }
 
 pub fn tint(data: Data) -> Tint {
@@ -56,6 +67,7 @@ impl Picture for This {
             Job::Resolver => "R",
             Job::User => "U",
         };
+        // A `NodeId` prints counting from 1.
         format!("{prefix}{}", NodeId(rank))
     }
 
@@ -68,6 +80,7 @@ impl Picture for This {
         match (dns.job(low).0, dns.job(high).0) {
             (job, Job::User) => !is_crowd(dns) && (job == Job::Site || low == dns.resolver_of(high)),
             (Job::Site, Job::Checker) | (Job::NameServer, Job::Resolver) => true,
+            // The secondaries and the checkers talk to the primary.
             _ => low == PRIMARY,
         }
     }
@@ -85,7 +98,7 @@ impl Picture for This {
     }
 }
 
-/// The remaining TTL of an entry, in true time.
+/// A cache entry's TTL as a countdown, converted from the node's clock to true time. `None` once it has expired.
 pub fn ttl_arc(entry: Option<Entry>, slot: &Slot<Dns>, now: Micros) -> Option<TimerArc> {
     let entry = entry?;
     let left_us = u64::try_from(entry.expires_us().saturating_sub(slot.clock.read(now))).ok()?;
@@ -104,7 +117,7 @@ pub fn rows(world: &World<Dns>, slot: &Slot<Dns>, lang: Lang) -> Vec<ViewRow> {
     if let Some(zone) = disk.zone {
         rows.push(disk_row(lang.pick("serial", "序列号"), zone.serial.to_string()));
         for name in Name::ALL {
-            rows.push(record(name, Some(zone.look_up(name, dns.minimum_s)), true));
+            rows.push(record(name, Some(zone.look_up(name, dns.minimum_s)), ON_DISK));
         }
     }
     match &slot.node {
@@ -120,13 +133,13 @@ pub fn rows(world: &World<Dns>, slot: &Slot<Dns>, lang: Lang) -> Vec<ViewRow> {
         }
         Some(Node::Resolver(names)) => {
             for (name, state) in Name::ALL.into_iter().zip(names) {
-                rows.push(record(name, dns.cached(state, now).or(dns.stale(state, now)), false));
+                rows.push(record(name, dns.cached(state, now).or(dns.stale(state, now)), IN_MEMORY));
             }
         }
         Some(Node::User(user)) => {
             let last = user.last.map(|last| This::reply(&last, lang));
-            rows.push(row_if(lang.pick("last visit", "最近一次访问"), last, false));
-            rows.push(record(Name::Www, user.entry.and_then(|entry| entry.fresh(now)), false));
+            rows.push(row_if(lang.pick("last visit", "最近一次访问"), last, IN_MEMORY));
+            rows.push(record(Name::Www, user.entry.and_then(|entry| entry.fresh(now)), IN_MEMORY));
         }
         Some(Node::Site) | None => {}
     }

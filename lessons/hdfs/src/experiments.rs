@@ -16,8 +16,18 @@ pub const BASELINE: usize = 0;
 
 /// The random stream of a trial. Nodes and links use lower numbers.
 const STREAM: u64 = 1 << 33;
+/// A second stream, for a trial that both places blocks and times a crash.
+const PLACEMENT_STREAM: u64 = STREAM + 1;
 /// The node that crashes.
 const VICTIM: NodeId = NodeId(0);
+/// The seconds that the cluster gets to start before the victim may crash.
+const WARM_UP_S: u64 = 5;
+/// The number of replicas of each block.
+const REPLICAS: u16 = 3;
+// The cluster that suffers the power cut.
+const POWER_RACKS: u16 = 10;
+const POWER_PER_RACK: u16 = 10;
+const POWER_NODES: u16 = POWER_RACKS * POWER_PER_RACK;
 
 /// A new cluster that has run until `at`, and has then received the input `act`.
 fn cluster_after(hdfs: Hdfs, seed: u64, at: Micros, act: &Input) -> Cluster {
@@ -41,14 +51,16 @@ fn seconds_until(world: &mut Cluster, is_awaited: &mut dyn FnMut(&Records) -> bo
 
 /// Crashes a node at a random time, and runs until the name node declares it dead. Also returns that delay in seconds.
 fn until_dead(hdfs: Hdfs, seed: u64) -> Option<(Cluster, f64)> {
-    let at = Random::stream(seed, STREAM).span(hdfs.seconds(5), hdfs.seconds(5 + hdfs.recheck_s));
+    let at = Random::stream(seed, STREAM).span(hdfs.seconds(WARM_UP_S), hdfs.seconds(WARM_UP_S + hdfs.recheck_s));
     let mut world = cluster_after(hdfs, seed, at, &Input::node(VICTIM, NodeFault::Crash));
     let delay = seconds_until(&mut world, &mut |records| noted(records, |_, note| matches!(note, Note::Dead(_))))?;
     Some((world, delay))
 }
 
 fn time_until_dead(_: &Params, _: usize, recheck_s: f64, seed: u64) -> Option<f64> {
-    Some(until_dead(Hdfs { recheck_s: recheck_s as u64, ..Hdfs::new(1, 1) }, seed)?.1)
+    let single_node = Hdfs { recheck_s: recheck_s as u64, ..Hdfs::new(1, 1) };
+    let (_, delay_s) = until_dead(single_node, seed)?;
+    Some(delay_s)
 }
 
 #[rustfmt::skip]
@@ -72,9 +84,10 @@ static POWER: [Param; 2] = [FINE, param!("blocks", 100..=20_000, default: 10_000
 
 /// The seconds from a node's declared death until all its blocks are copied, with `live` nodes left.
 fn time_to_heal(params: &Params, _: usize, live: f64, seed: u64) -> Option<f64> {
-    let mut hdfs = Hdfs { recheck_s: 5, ..Hdfs::new((live as u16 + 1) / 3, 3) };
-    let (mut missing, mut random) = (params.count(&HEAL, "blocks"), Random::stream(seed, STREAM + 1));
-    // The victim may hold the first, the second or the third replica.
+    let (nodes_with_victim, per_rack) = (live as u16 + 1, 3);
+    let mut hdfs = Hdfs { recheck_s: 5, ..Hdfs::new(nodes_with_victim / per_rack, per_rack) };
+    let (mut missing, mut random) = (params.count(&HEAL, "blocks"), Random::stream(seed, PLACEMENT_STREAM));
+    // Places blocks from random nodes, and keeps those of which the victim holds any of the three replicas.
     while hdfs.initial.len() < missing.into() {
         hdfs.preload(hdfs.data_nodes().pick(&mut random)?, &mut random);
         hdfs.initial.pop_if(|holders| !holders.contains(&VICTIM));
@@ -87,7 +100,10 @@ fn time_to_heal(params: &Params, _: usize, live: f64, seed: u64) -> Option<f64> 
 
 /// The time to heal if all live nodes share the work evenly.
 fn healing_s(params: &Params, live: f64) -> f64 {
-    1.5 * f64::from(params.count(&HEAL, "blocks")) / live + 4.0
+    // Every three seconds, the name node orders two copies for each live node.
+    const SECONDS_PER_COPY: f64 = 1.5;
+    const WAITING_AND_COPYING_S: f64 = 4.0;
+    SECONDS_PER_COPY * f64::from(params.count(&HEAL, "blocks")) / live + WAITING_AND_COPYING_S
 }
 
 /// Places blocks with three replicas each. Returns 1 if one of them lies only on failed nodes, and else 0.
@@ -98,9 +114,10 @@ fn loses_a_block(mut hdfs: Hdfs, series: usize, blocks: u16, failed: &[NodeId], 
     let mut chosen = Vec::new();
     for _ in 0..blocks {
         chosen.clear();
-        while let Some(id) = hdfs.next_target(&chosen, 3, &|_| true, random).filter(|id| failed.contains(id)) {
+        // The first replica on a surviving node saves the block, so the rest need not be placed.
+        while let Some(id) = hdfs.next_target(&chosen, REPLICAS, &|_| true, random).filter(|id| failed.contains(id)) {
             chosen.push(id);
-            if chosen.len() == 3 {
+            if chosen.len() == usize::from(REPLICAS) {
                 return 1.0;
             }
         }
@@ -121,17 +138,25 @@ fn rack_loss(params: &Params, series: usize, blocks: f64, seed: u64) -> Option<f
 fn power_cut(params: &Params, series: usize, count: f64, seed: u64) -> Option<f64> {
     let (mut failed, mut random) = (Vec::new(), Random::stream(seed, STREAM));
     while failed.len() < count as usize {
-        kit::add_once(&mut failed, NodeId(random.below(100) as u16));
+        kit::add_once(&mut failed, NodeId(random.below(POWER_NODES.into()) as u16));
     }
-    Some(loses_a_block(Hdfs::new(10, 10), series, params.count(&POWER, "blocks"), &failed, &mut random))
+    Some(loses_a_block(
+        Hdfs::new(POWER_RACKS, POWER_PER_RACK),
+        series,
+        params.count(&POWER, "blocks"),
+        &failed,
+        &mut random,
+    ))
 }
 
 fn replicas_after_write(_: &Params, _: usize, nodes: f64, seed: u64) -> Option<f64> {
     let hdfs = Hdfs { safe_mode: false, ..Hdfs::new(3, nodes as u16 / 3) };
-    let put = ask(NodeId(hdfs.name_node().0 + 1), &Request::Put);
+    let first_client = NodeId(hdfs.name_node().0 + 1);
+    let put = ask(first_client, &Request::Put);
     let mut world = cluster_after(hdfs, seed, Micros::from_s(1), &put);
     seconds_until(&mut world, &mut |records| reply(records).is_some())?;
-    Some(holders(&world, 0).size().into())
+    let only_block = 0;
+    Some(holders(&world, only_block).size().into())
 }
 
 /// The probability that three random nodes are all among the failed ones. It is smooth between whole numbers.
@@ -170,6 +195,8 @@ pub static EXPERIMENTS: [Experiment; 5] = [
         params: &sweep::PARAMS, series: measured, trial: time_until_dead, summary: Summary::Mean, trials: 300,
         points: |params| points(params, &[5.0, 30.0, 60.0, 150.0, 300.0], &[15.0, 100.0, 200.0, 250.0]),
         theory: &[
+            // The limit is a silence of 2r + 30 s. On average, the silence begins 1.5 s before the crash, and the next
+            // check comes r/2 after the limit.
             formula(Text::new("expected", "理论值"), |_, r| Some(2.5 * r + 28.5)),
             wrong(Text::new("“Dead right at the limit”", "“一到时限就判死亡”"), |_, r| Some(2.0 * r + 30.0)),
         ],
@@ -181,6 +208,7 @@ pub static EXPERIMENTS: [Experiment; 5] = [
         points: |params| points(params, &[8.0, 11.0, 17.0, 26.0, 35.0], &[14.0, 20.0, 23.0, 29.0, 47.0]),
         theory: &[
             formula(Text::new("evenly shared work", "负担均匀时"), |params, live| Some(healing_s(params, live))),
+            // Expects the time of the smallest cluster, with eight live nodes, from every cluster.
             wrong(Text::new("“Size does not matter”", "“与集群大小无关”"), |params, _| Some(healing_s(params, 8.0))),
         ],
     },
@@ -191,7 +219,8 @@ pub static EXPERIMENTS: [Experiment; 5] = [
         points: |params| points(params, &[8.0, 24.0, 50.0, 100.0, 200.0], &[16.0, 75.0, 150.0, 500.0, 1_000.0]),
         theory: &[
             formula(Text::new("expected for any three", "任意三节点的理论值"), |params, blocks| {
-                any_block_lost(blocks, all_three_failed(racks(params).per_rack.into(), racks(params).name_node().0))
+                let hdfs = racks(params);
+                any_block_lost(blocks, all_three_failed(hdfs.per_rack.into(), hdfs.racks * hdfs.per_rack))
             }),
             wrong(Text::new("“Replicas fall independently”", "“各副本独立放置”"), |params, blocks| {
                 any_block_lost(blocks, 1.0 / f64::from(racks(params).racks.pow(3)))
@@ -205,8 +234,8 @@ pub static EXPERIMENTS: [Experiment; 5] = [
         points: |params| points(params, &[3.0, 4.0, 5.0, 7.0, 10.0], &[2.0, 6.0, 8.0, 9.0]),
         theory: &[
             formula(Text::new("expected for any three", "任意三节点的理论值"),
-                |params, lost| any_block_lost(params.count(&POWER, "blocks").into(), all_three_failed(lost, 100))),
-            wrong(Text::new("“The risk of one block”", "“单个数据块的风险”"), |_, lost| Some(all_three_failed(lost, 100))),
+                |params, lost| any_block_lost(params.count(&POWER, "blocks").into(), all_three_failed(lost, POWER_NODES))),
+            wrong(Text::new("“The risk of one block”", "“单个数据块的风险”"), |_, lost| Some(all_three_failed(lost, POWER_NODES))),
         ],
     },
     Experiment {

@@ -1,4 +1,7 @@
 //! Tells the learner which files can still be read or written under the present faults. NN is the name node.
+//!
+//! Each file is one block, and is *closed* once it has a length. A *healthy* data node is one whose network card does
+//! not damage data. `Nodes` is a bit set.
 
 use super::cluster::{Cluster, files, holders, letter, name_node};
 use crate::protocol::{BAD_NIC, Nodes};
@@ -20,25 +23,29 @@ fn awaits_death(world: &Cluster) -> bool {
     let hdfs = world.protocol();
     let is_silent = |id| !hears(world, id, hdfs.name_node());
     let silent = hdfs.data_nodes().only(&is_silent);
-    name_node(world).is_some_and(|name| silent.0 & !name.dead.0 != 0)
+    name_node(world).is_some_and(|memory| {
+        let not_yet_dead = silent.0 & !memory.dead.0;
+        not_yet_dead != 0
+    })
 }
 
 pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
-    let (name, all) = (world.protocol().name_node(), world.protocol().data_nodes());
+    let (nn, all) = (world.protocol().name_node(), world.protocol().data_nodes());
     // Whether some client reaches both the name node and this node. Clients have the ids after the name node.
-    let has_client =
-        |id| world.ids().any(|client| client > name && talks(world, client, name) && talks(world, client, id));
+    let is_usable_by_client =
+        |id| world.ids().any(|client| client > nn && talks(world, client, nn) && talks(world, client, id));
     let healthy = all.only(&|id| world.slots()[id.index()].lie != BAD_NIC);
-    if !is_awake(world, name) {
+    if !is_awake(world, nn) {
         let words = say!(
             lang,
             "Without NN, no read or write can start, and no new copy can be ordered.",
             "没有 NN，读写都无法开始，也无法下令复制副本。"
         );
-        return Outlook::new(Some(name), words);
+        return Outlook::new(Some(nn), words);
     }
-    let mut sentence = match replica_counts(world, healthy.only(&has_client)).into_iter().min() {
-        _ if !has_client(name) => say!(
+    let scarcest_file = replica_counts(world, healthy.only(&is_usable_by_client)).into_iter().min();
+    let mut sentence = match scarcest_file {
+        _ if !is_usable_by_client(nn) => say!(
             lang,
             "No running client reaches NN, so no read or write can start.",
             "运行中的客户端都联系不上 NN，读写无法开始。"
@@ -62,18 +69,18 @@ pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
             "客户端能访问到每个文件的至少 {count} 个有效副本。"
         ),
     };
-    let is_cut_off_client = |id: &NodeId| *id > name && is_awake(world, *id) && !talks(world, *id, name);
-    if has_client(name)
+    let is_cut_off_client = |id: &NodeId| *id > nn && is_awake(world, *id) && !talks(world, *id, nn);
+    if is_usable_by_client(nn)
         && let Some(id) = world.ids().find(is_cut_off_client)
     {
         sentence +=
-            &say!(lang, " That leaves out C{}, which cannot reach NN.", "C{} 除外，它联系不上 NN。", id.0 - name.0);
+            &say!(lang, " That leaves out C{}, which cannot reach NN.", "C{} 除外，它联系不上 NN。", id.0 - nn.0);
     }
-    let (near, all) = (healthy.only(&|id| talks(world, id, name)).size(), all.size());
+    let (reached, all) = (healthy.only(&|id| talks(world, id, nn)).size(), all.size());
     sentence += &say!(
         lang,
-        " NN reaches {near} healthy data nodes of {all}.",
-        "{all} 个数据节点中，NN 能联系到 {near} 个正常的。"
+        " NN reaches {reached} healthy data nodes of {all}.",
+        "{all} 个数据节点中，NN 能联系到 {reached} 个正常的。"
     );
     if name_node(world).is_some_and(|it| it.safe_mode) {
         sentence += lang.pick(" Safe mode forbids writes.", "安全模式下不能写入。");

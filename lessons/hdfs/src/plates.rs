@@ -1,5 +1,9 @@
 //! The layout of the stage, and the facts on the plates. The stage follows one file. Its holders are blue, and the tab
 //! of each (the role label on its plate) says how much of the file it has.
+//!
+//! Each file is one block, so a block's number also identifies its file. A file is *open* while it is being written,
+//! and has no `len` until it is closed. Its generation *stamp* rises when a write is recovered. `Nodes` is a bit set.
+//! Positions are fractions of the stage, from 0 at the left or top to 1 at the right or bottom.
 
 use super::cluster::{Cluster, counted, down_nodes, file, files, letter, name_node, names, writing};
 use crate::protocol::{Hdfs, NameNode, Node, Nodes, Order, State};
@@ -12,22 +16,31 @@ use kit::scene::{Cell, Fact, Form, Piece, Spot, Tint, Zone};
 pub const DATA: Tint = Tint(5);
 /// The colour of a fault.
 pub const FAULT: Tint = Tint(6);
+/// The colour of an excess replica, and of a node that is being decommissioned.
 const EXTRA: Tint = Tint(1);
 pub const STAMP: Tint = Tint(4);
+
+/// The generation stamp of a new file. Plates stress the stamp once it has risen.
+const FIRST_STAMP: u32 = 1;
+/// The most files that fit on a data node's plate.
+const CELLS_MAX: usize = 4;
+// The part of a laptop's stage that the racks take, to the right of the name node and the clients.
+const RACKS_LEFT: f64 = 0.36;
+const RACKS_WIDTH: f64 = 0.64;
 
 /// Each rack is a column. On a phone its plates have no room for facts, so their tabs must say enough.
 pub fn zones(hdfs: &Hdfs, lang: Lang) -> Vec<Zone> {
     let captions = [("Rack 1", "机架 1"), ("Rack 2", "机架 2"), ("Rack 3", "机架 3"), ("Rack 4", "机架 4")];
     let laptop_width_px = if hdfs.racks > 3 { 150.0 } else { 170.0 };
     let phone_width_px = if hdfs.racks > 3 { 76.0 } else { 108.0 };
-    let top = if hdfs.per_rack > 3 { 0.36 } else { 0.42 };
+    let phone_top = if hdfs.per_rack > 3 { 0.36 } else { 0.42 };
     let rack = |(rack, (en, zh))| {
         let x = f64::from(rack) / f64::from(hdfs.racks - 1);
-        let laptop_x = 0.36 + 0.64 * x;
+        let laptop_x = RACKS_LEFT + RACKS_WIDTH * x;
         let nodes = hdfs.data_nodes().only(&|id| hdfs.rack(id) == rack);
         Zone::of(Form::Line, nodes)
             .on_laptop(Spot::on_stage().x(laptop_x).y(0.02..=1.0).box_width_px(laptop_width_px).box_rows(1))
-            .on_phone(Spot::on_stage().x(x).y(top..=1.0).box_width_px(phone_width_px))
+            .on_phone(Spot::on_stage().x(x).y(phone_top..=1.0).box_width_px(phone_width_px))
             .captioned(lang.pick(en, zh))
     };
     let name = hdfs.name_node();
@@ -39,6 +52,7 @@ pub fn zones(hdfs: &Hdfs, lang: Lang) -> Vec<Zone> {
     );
     let laptop = Spot::on_stage().x(0.0).box_width_px(150.0);
     let phone = Spot::on_stage().x(0.0).box_width_px(104.0);
+    // The clients are at the left edge. Their ids follow the name node's.
     let client_spots = [(laptop.y(0.0), phone.y(0.16)), (laptop.y(1.0), phone.y(0.0))];
     for (number, (laptop, phone)) in (1..=hdfs.clients).zip(client_spots) {
         zones.push(Zone::of(Form::Line, [NodeId(name.0 + number)]).on_laptop(laptop).on_phone(phone));
@@ -101,6 +115,7 @@ pub fn client_tab(node: &Node, packets: u16, lang: Lang) -> String {
     let Some(packet) = node.writing() else {
         return String::new();
     };
+    // Packets are numbered from 1, and this one is not acknowledged yet.
     let done = packet.number - 1;
     say!(lang, "{done}/{packets} stored", "已存 {done}/{packets}")
 }
@@ -110,7 +125,7 @@ fn has_restarted(name: &NameNode) -> bool {
     name.blocks.iter().any(|block| block.since > Micros::ZERO)
 }
 
-/// The tab of the name node. Its first safe mode is only a start, which the stories need not explain.
+/// The tab of the name node. It is in safe mode after every boot, but the tab says so only after a restart.
 pub fn mode(name: &NameNode, lang: Lang) -> &'static str {
     match (name.safe_mode, has_restarted(name)) {
         (false, _) => "",
@@ -119,13 +134,13 @@ pub fn mode(name: &NameNode, lang: Lang) -> &'static str {
     }
 }
 
-/// What a data node stores.
+/// What a data node stores: the followed file with its stamp, if that is open or was recovered, or else all its files.
 pub fn stored(world: &Cluster, id: NodeId, lang: Lang) -> Fact {
     let (disk, block) = (&world.slots()[id.index()].disk, followed_block(world));
     let own = disk.replica(block);
     let is_open = writing(world).is_some_and(|packet| packet.block == block);
-    let is_changing = is_open || file(world, block).is_some_and(|file| file.stamp > 1);
-    if own.state != State::Absent && is_changing {
+    let does_stamp_matter = is_open || file(world, block).is_some_and(|file| file.stamp > FIRST_STAMP);
+    if own.state != State::Absent && does_stamp_matter {
         let value = vec![Piece::Words(file_words(block, lang)), Piece::Chip(stamp_words(own.stamp, lang), STAMP)];
         return Fact::new("replica", "", value).on_disk();
     }
@@ -142,10 +157,11 @@ pub fn stored(world: &Cluster, id: NodeId, lang: Lang) -> Fact {
     };
     let mut cells: Vec<Cell> = held.map(cell).collect();
     // A full plate hides its first cells. The tasks are about the first files, so those go last.
-    if cells.len() > 4 {
+    if cells.len() > CELLS_MAX {
         cells.reverse();
     }
-    let value = vec![Piece::Cells(cells, 0)];
+    let omitted_cells = 0;
+    let value = vec![Piece::Cells(cells, omitted_cells)];
     Fact::new("files", lang.pick("files", "文件"), value).on_disk()
 }
 
@@ -155,7 +171,7 @@ pub fn name_node_facts(world: &Cluster, lang: Lang) -> Vec<Fact> {
     if let (Some(name), Some(file)) = (name_node(world), file(world, block)) {
         let (live, pending_deletes) = (counted(world, block), pending_deletes(world, block));
         let extra = pending_deletes.only(&|id| !is_outdated(world, id, block));
-        // A name node that trusts an old report has a holder in both sets.
+        // A valid replica counts until its deletion is confirmed. After an old block report, the two sets can overlap.
         let holders = Nodes(live.0 | extra.0);
         let (count, wanted) = (holders.size(), file.wanted);
         let down = Nodes(live.0 & down_nodes(world).0);
@@ -176,7 +192,7 @@ pub fn name_node_facts(world: &Cluster, lang: Lang) -> Vec<Fact> {
             let label = lang.pick("to delete on", "待删除的副本");
             facts.push(Fact::words("delete", label, names(pending_deletes)));
         }
-        if file.stamp > 1 {
+        if file.stamp > FIRST_STAMP {
             let value = vec![Piece::Chip(stamp_words(file.stamp, lang), STAMP)];
             facts.push(Fact::new("stamp", lang.pick("current", "当前"), value).on_disk());
         }
@@ -219,7 +235,9 @@ fn silent_nodes_fact(world: &Cluster, name: &NameNode, lang: Lang) -> Option<Fac
         0 => (name.stale, lang.pick("stale", "失联")),
         _ => (name.dead, lang.pick("dead", "死亡")),
     };
-    let heard = name.entries[{ nodes }.next()?.index()].heard;
+    // `Nodes` is its own iterator, so taking the first member needs a copy.
+    let mut members = nodes;
+    let heard = name.entries[members.next()?.index()].heard;
     let now = world.slot(hdfs.name_node())?.clock.monotonic(world.now());
     let (who, seconds) = (names(nodes), (now - heard).0 / hdfs.second.0);
     let words = match seconds {

@@ -1,5 +1,10 @@
 //! The properties: no data is lost, replicas are placed well, and the cluster heals. The monitors compare the name
 //! node's decisions with the disks.
+//!
+//! A file has one block, which has the file's number. `file.len` is `None` while the file is open, and `file.wanted` is
+//! its replication factor, or zero once it is deleted. A *holder* is a node with a valid replica on its disk. The
+//! *journal* is the name node's durable list of files. `Nodes` is a bit set. A function that returns `Option<Text>`
+//! describes what it has found in this step, and a first `&mut` argument is its memory.
 
 use super::HdfsLesson as This;
 use super::cluster::{
@@ -23,6 +28,7 @@ fn hits_when(en: &'static str, zh: &'static str, is: fn(&Cluster, &Records) -> b
     seen(Text::new(en, zh), is)
 }
 
+/// A monitor that hits whenever `violation` returns a description.
 fn hits_on(violation: fn(&Cluster, &Records) -> Option<Text>) -> impl Monitor<Hdfs> {
     sometimes(violation)
 }
@@ -49,6 +55,7 @@ impl Claims for This {
         given!["racks" = 2, "per_rack" = 2, "replication" = 1, "files" = 1, "lease_s" = 5, "recheck_s" = 5],
     ];
 
+    /// A rough measure of memory: each node may keep a small entry for each file.
     fn weight(world: &Cluster) -> usize {
         files(world).len() * world.slots().len() / 12
     }
@@ -56,6 +63,7 @@ impl Claims for This {
     /// One plan in four takes a whole rack down.
     fn further_faults(params: &Params, setting: &Setting, random: &mut Random) -> Vec<Planned> {
         let hdfs = Self::protocol(params);
+        // Three draws in four name a rack that does not exist, and so crash nothing.
         let rack = random.below(4 * u64::from(hdfs.racks));
         let at = random.span(Micros::ZERO, setting.faults_for - setting.pace);
         let undo_after = Some(random.span(setting.pace, setting.faults_for - at));
@@ -241,9 +249,8 @@ impl Monitor<Hdfs> for Settles {
     fn observe(&mut self, world: &Cluster, records: &Records) -> Signal {
         let is_check = self.journal.loss(world, records).is_none() && is_replica_check(records);
         let has_active_fault = || world.network().cuts().next().is_some() || !world.ids().all(|id| is_well(world, id));
-        if world.last_fault() != self.last_fault
-            || is_check && self.was_good && has_active_fault() && !(self.is_good)(world)
-        {
+        let has_relapsed = || is_check && self.was_good && has_active_fault() && !(self.is_good)(world);
+        if world.last_fault() != self.last_fault || has_relapsed() {
             (self.last_fault, self.was_good) = (world.last_fault(), false);
             return Signal::Reset;
         }
@@ -274,6 +281,7 @@ fn unavailable(world: &Cluster) -> Option<u16> {
     find_block(world, &|block, file| file.len.is_some() && file.wanted > 0 && available(world, block).size() == 0)
 }
 
+/// Whether every closed file has enough running holders. Unlike [`is_healed`], this fails if a file has none.
 fn is_restored(world: &Cluster) -> bool {
     is_healed(world) && unavailable(world).is_none()
 }
@@ -309,6 +317,7 @@ fn own_last_deleted(world: &Cluster, records: &Records) -> Option<Text> {
     }
 }
 
+/// Reports the deletion of a file's last valid replica, on a node that `may_hold` accepts.
 fn last_deleted_among(world: &Cluster, records: &Records, may_hold: fn(&File, NodeId) -> bool) -> Option<Text> {
     told(records, |id, note| {
         let Note::Deleted(block, replica) = *note else {
@@ -327,7 +336,8 @@ fn last_deleted_among(world: &Cluster, records: &Records, may_hold: fn(&File, No
 }
 
 fn wrong_read_length(world: &Cluster, records: &Records) -> Option<Text> {
-    let Reply::Read(block, got) = *answers(records).next()?.2? else {
+    let (.., reply) = answers(records).next()?;
+    let Reply::Read(block, got) = *reply? else {
         return None;
     };
     let (len, name) = (file(world, block)?.len?, letter(block));
@@ -339,6 +349,8 @@ fn wrong_read_length(world: &Cluster, records: &Records) -> Option<Text> {
     })
 }
 
+/// Reports a file that is closed without an acknowledged packet, or a recovery that lengthens a replica. `acked`
+/// has the number of acknowledged packets of each block.
 fn acked_lost(acked: &mut [u16; FILES_MAX as usize], world: &Cluster, records: &Records) -> Option<Text> {
     notes(records).find_map(|(id, note)| {
         let block = match *note {
@@ -370,6 +382,7 @@ fn acked_lost(acked: &mut [u16; FILES_MAX as usize], world: &Cluster, records: &
     })
 }
 
+/// Whether the name node lists a node twice for a block, or orders a copy to a node that already counts.
 pub fn counts_twice(world: &Cluster, records: &Records) -> bool {
     records.iter().any(|record| match &record.what {
         What::Sent { payload, .. } => {
@@ -413,7 +426,8 @@ fn needless_copy(world: &Cluster, records: &Records) -> Option<Text> {
                 return false;
             };
             let entry = &name.entries[id.index()];
-            name.reported.has(id) && data.header == entry.known && !entry.orders.contains(&Order::Delete(block))
+            let is_up_to_date = name.reported.has(id) && data.header == entry.known;
+            is_up_to_date && !entry.orders.contains(&Order::Delete(block))
         });
         suffice(world, block, reported).then(|| {
             let (name, nodes) = (letter(block), names(reported));
@@ -428,11 +442,11 @@ fn needless_copy(world: &Cluster, records: &Records) -> Option<Text> {
 /// Reports a writer that drops only healthy nodes after a checksum error. `faulty` collects the senders of damaged
 /// packets.
 fn wrong_blame(faulty: &mut Nodes, _: &Cluster, records: &Records) -> Option<Text> {
-    if sent(records).any(|(_, message)| matches!(message, Message::Write(_, true))) {
+    if sent(records).any(|(_, message)| matches!(message, Message::Write(_, /* damaged */ true))) {
         faulty.set(records.last()?.node()?, true);
     }
     let nodes = told(records, |_, note| match *note {
-        Note::Dropped(nodes, true) if nodes.0 & faulty.0 == 0 => Some(names(nodes)),
+        Note::Dropped(nodes, damaged) if damaged && nodes.0 & faulty.0 == 0 => Some(names(nodes)),
         _ => None,
     })?;
     Some(text!(
@@ -441,6 +455,7 @@ fn wrong_blame(faulty: &mut Nodes, _: &Cluster, records: &Records) -> Option<Tex
     ))
 }
 
+/// Whether the name node sends file data, or sends anything to a node other than the one that has just asked.
 pub fn speaks_unasked(world: &Cluster, records: &Records) -> bool {
     let mut asker = None;
     // The network, not the name node, sends a duplicate.

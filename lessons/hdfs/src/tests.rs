@@ -1,4 +1,7 @@
 //! The known values of the experiments, scripted runs, and the monitors that no broken variant triggers.
+//!
+//! `gives` takes an experiment, its settings, `(series, trials)`, and points as `(x, expected, tolerance)`. The default
+//! cluster starts with eight files, in blocks 0 to 7, with three replicas each.
 
 use super::HdfsLesson as This;
 use super::cluster::{Cluster, holders};
@@ -87,8 +90,10 @@ fn requests_are_read_as_they_are_written() {
 #[test]
 fn an_unrequested_list_with_a_repeated_node_is_caught() {
     let world = Cluster::new(Hdfs::new(2, 2), kit::world(1, Micros(1)));
-    let payload = Message::Located(1, 0, 1, vec![NodeId(0); 2]).into();
-    let what = What::Sent { message: MessageId(0), from: NodeId(4), to: NodeId(5), due_at: Micros(1), payload };
+    let (name_node, client) = (NodeId(4), NodeId(5));
+    let (op, block, stamp) = (1, 0, 1);
+    let payload = Message::Located(op, block, stamp, vec![NodeId(0); 2]).into();
+    let what = What::Sent { message: MessageId(0), from: name_node, to: client, due_at: Micros(1), payload };
     let records = [Record { id: RecordId(0), step: 0, at: Micros::ZERO, cause: None, blame: None, what }];
     assert!(counts_twice(&world, &records));
     assert!(speaks_unasked(&world, &records));
@@ -98,6 +103,8 @@ fn an_unrequested_list_with_a_repeated_node_is_caught() {
 const NAME_NODE: NodeId = NodeId(9);
 const CLIENT: NodeId = NodeId(10);
 const SECOND_CLIENT: NodeId = NodeId(11);
+/// The block of the first file that a client writes.
+const NEW_BLOCK: u16 = 8;
 
 /// A cluster that has left safe mode.
 fn ready(settings: &[(&str, i64)]) -> Cluster {
@@ -167,7 +174,7 @@ fn decommissioned_nodes_hand_over_their_blocks() {
 #[test]
 fn latency_delays_a_write_and_the_copy_time_delays_a_copy() {
     for (key, slow, request, block, count) in
-        [("latency_ms", 6, Request::Put, 8, 3), ("copy_s", 20, Request::SetRep(0, 4), 0, 4)]
+        [("latency_ms", 6, Request::Put, NEW_BLOCK, 3), ("copy_s", 20, Request::SetRep(0, 4), 0, 4)]
     {
         for value in [1, slow] {
             let mut world = ready(&[(key, value)]);
@@ -194,10 +201,10 @@ fn a_paused_writer_cannot_write_after_its_empty_file_is_deleted() {
         let mut world = ready(&[("replication", replication)]);
         let acts = [kit::ask(CLIENT, &Request::Put), Input::node(CLIENT, NodeFault::Pause)];
         let notes = play(&mut world, &acts, 1_000);
-        assert!(notes.contains(&Note::Closed(8, 0)));
-        assert!(notes.iter().any(|note| matches!(note, Note::Deleted(8, _))));
+        assert!(notes.contains(&Note::Closed(NEW_BLOCK, 0)));
+        assert!(notes.iter().any(|note| matches!(note, Note::Deleted(NEW_BLOCK, _))));
         let notes = play(&mut world, &[Input::node(CLIENT, NodeFault::Resume)], 200);
         assert!(notes.iter().any(|note| matches!(note, Note::Dropped(..))));
-        assert!(!notes.contains(&Note::Acked(8, 1)));
+        assert!(!notes.contains(&Note::Acked(NEW_BLOCK, 1)));
     }
 }

@@ -1,4 +1,7 @@
 //! The picture: the name node and the clients beside the racks.
+//!
+//! The data nodes have the lowest ids. The name node comes next, and the clients follow it. Each file is one block, and
+//! is named by a letter.
 
 use super::cluster::{Cluster, counted, files, letter, names, writing};
 use super::{HdfsLesson, outlook, plates};
@@ -9,12 +12,18 @@ use kit::scene::{NodeKind, Pictogram, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow};
 use kit::{joined, row};
 
-/// One entry for each block that has a description.
+// The `durable` flag of a row in the State tab.
+const ON_DISK: bool = true;
+const IN_MEMORY: bool = false;
+
+/// Lists the first `count` blocks by letter, each with its description. A block without one is left out.
 fn by_block(count: usize, describe: &dyn Fn(u16) -> Option<String>) -> String {
     let entry = |block| Some(format!("{}: {}", letter(block), describe(block)?));
     joined((0..count as u16).filter_map(entry), "; ")
 }
 
+/// The priority queue in which a block waits to be copied. `None` if it needs no copy, or is still being written and so
+/// has no length.
 fn queue(world: &Cluster, block: u16) -> Option<u8> {
     let (hdfs, file) = (world.protocol(), &files(world)[usize::from(block)]);
     file.len.and(hdfs.queue(counted(world, block), file.wanted))
@@ -50,11 +59,11 @@ impl Picture for HdfsLesson {
     }
     /// Of the dozens of links between clients and data nodes, only those of the current pipeline are drawn.
     fn is_linked(world: &Cluster, a: NodeId, b: NodeId) -> bool {
-        let joins = |ends: &[NodeId]| ends == [a, b] || ends == [b, a];
+        let is_this_link = |ends: &[NodeId]| ends == [a, b] || ends == [b, a];
         [a, b].contains(&world.protocol().name_node())
-            || writing(world).is_some_and(|it| {
-                let head = it.pipeline.first().unwrap_or(&it.writer);
-                joins(&[it.writer, *head]) || it.pipeline.windows(2).any(joins)
+            || writing(world).is_some_and(|packet| {
+                let head = packet.pipeline.first().unwrap_or(&packet.writer);
+                is_this_link(&[packet.writer, *head]) || packet.pipeline.windows(2).any(is_this_link)
             })
     }
     fn side(world: &Cluster, nodes: &[NodeId], lang: Lang) -> Option<String> {
@@ -74,14 +83,15 @@ pub fn facts(world: &Cluster, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         }
     }
     match world.node(id) {
-        Some(Node::Name(name)) => facts.role(plates::mode(name, lang)),
-        Some(client @ Node::Client(_)) => facts.role(plates::client_tab(client, hdfs.packets, lang)),
-        _ => facts,
+        Some(Node::Name(name)) => _ = facts.role(plates::mode(name, lang)),
+        Some(client @ Node::Client(_)) => _ = facts.role(plates::client_tab(client, hdfs.packets, lang)),
+        _ => {}
     }
-    .inspect(|| variables(world, id));
+    facts.inspect(|| variables(world, id));
 }
 
-/// The rows of the State tab. `gs` is the generation stamp, and `R` the replication factor.
+/// The rows of the State tab. `gs` is the generation stamp, and `R` the replication factor. The states are HDFS's
+/// own: RBW is a replica being written, and RWR one waiting to be recovered.
 fn variables(world: &Cluster, id: NodeId) -> Vec<ViewRow> {
     let (mut rows, files, disk) = (Vec::new(), files(world), &world.slots()[id.index()].disk);
     let mut add = |name, value: String, durable| rows.push(row(name, value, durable));
@@ -91,7 +101,7 @@ fn variables(world: &Cluster, id: NodeId) -> Vec<ViewRow> {
             let len = file.len.map_or_else(|| "?".to_owned(), |len| len.to_string());
             Some(format!("gs {} len {len} R {}", file.stamp, file.wanted))
         });
-        add("journal", journal, true);
+        add("journal", journal, ON_DISK);
     } else if HdfsLesson::is_server(world, id) {
         let replicas = by_block(disk.replicas.len(), &|block| {
             let replica = disk.replica(block);
@@ -103,17 +113,19 @@ fn variables(world: &Cluster, id: NodeId) -> Vec<ViewRow> {
             };
             Some(format!("gs {} len {} {state}", replica.stamp, replica.len))
         });
-        add("replicas", replicas, true);
+        add("replicas", replicas, ON_DISK);
     }
     match world.node(id) {
         Some(Node::Name(name)) => {
-            add("locations", by_block(files.len(), &|block| Some(names(counted(world, block)))), false);
-            add("queues", by_block(files.len(), &|block| Some(queue(world, block)?.to_string())), false);
-            add("stale", names(name.stale), false);
-            add("dead", names(name.dead), false);
+            add("locations", by_block(files.len(), &|block| Some(names(counted(world, block)))), IN_MEMORY);
+            add("queues", by_block(files.len(), &|block| Some(queue(world, block)?.to_string())), IN_MEMORY);
+            add("stale", names(name.stale), IN_MEMORY);
+            add("dead", names(name.dead), IN_MEMORY);
         }
-        Some(Node::Data(data)) => add("registration", data.header.registration.to_string(), false),
-        Some(client) => add("pipeline", names(client.writing().map_or(Nodes(0), |it| Nodes::of(&it.pipeline))), false),
+        Some(Node::Data(data)) => add("registration", data.header.registration.to_string(), IN_MEMORY),
+        Some(client) => {
+            add("pipeline", names(client.writing().map_or(Nodes(0), |packet| Nodes::of(&packet.pipeline))), IN_MEMORY)
+        }
         None => {}
     }
     rows

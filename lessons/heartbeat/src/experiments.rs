@@ -1,5 +1,9 @@
 //! The experiments on a monitor: how long a crash goes unnoticed, how soon lost heartbeats raise a false alarm, and
 //! whether the φ detector keeps its promised rate of false alarms. `EXPERIMENTS` also lists those of the submodules.
+//!
+//! A series is one measured line of a plot. A `Theory` predicts the series that it is `about`; with `None`, it shows a
+//! common misconception. `missed` is the number of missing heartbeats after which the monitor suspects the server.
+//! The φ detector with threshold Φ promises that only one heartbeat in 10^Φ raises a false alarm.
 
 mod group;
 mod rare;
@@ -27,6 +31,9 @@ const DELAY: Micros = Micros::from_ms(12);
 const BEGIN: Micros = Micros::from_s(2);
 /// The random stream of the moment of a crash; nodes and links have the streams below it.
 const CRASH_STREAM: u64 = 1 << 33;
+
+/// Links take their loss in parts per million.
+const PPM_PER_PERCENT: u32 = 10_000;
 
 // The series of an experiment that has only one.
 const MEASURED: usize = 0;
@@ -122,9 +129,10 @@ fn interval(params: &Params) -> Micros {
 
 /// The milliseconds from a crash to the suspicion. The server crashes at a random time between two heartbeats.
 fn detect_time(params: &Params, missed: f64, seed: u64) -> Option<f64> {
+    const WARM_UP_HEARTBEATS: u64 = 10;
     let interval = interval(params);
     let after = Random::stream(seed, CRASH_STREAM).span(Micros::ZERO, interval);
-    let crash_at = Micros(interval.0 * 10) + after;
+    let crash_at = Micros(interval.0 * WARM_UP_HEARTBEATS) + after;
     let crash = Input::node(SERVER, NodeFault::Crash);
     let observed = until_suspected(waiting_for(missed, interval), &crash, crash_at, seed);
     Some((observed.suspected? - crash_at).0 as f64 / 1_000.0)
@@ -141,9 +149,10 @@ static DETECT_THEORY: [Theory; 2] = [
         about: Some(MEASURED),
         value: |params, missed| {
             let heartbeat = waiting_for(missed, interval(params));
-            let since_last = ms(heartbeat.interval) / 2.0;
-            let until_check = ms(heartbeat.look_every()) / 2.0;
-            Some(ms(heartbeat.timeout()) + ms(DELAY) - since_last + until_check)
+            // The timeout starts when the last heartbeat arrives, and is noticed at the monitor's next check.
+            let mean_since_heartbeat = ms(heartbeat.interval) / 2.0;
+            let mean_until_check = ms(heartbeat.look_every()) / 2.0;
+            Some(ms(heartbeat.timeout()) + ms(DELAY) - mean_since_heartbeat + mean_until_check)
         },
     },
     Theory {
@@ -169,7 +178,7 @@ fn false_alarm(params: &Params, series: usize, missed: f64, seed: u64) -> Option
     let (percent, _) = losses(params)[series];
     let heartbeat = waiting_for(missed, Micros::from_ms(100));
     let link = LinkTo::OneWay(SERVER, heartbeat.monitor());
-    let loss = Input::Link(link, LinkChange::Loss(percent * 10_000));
+    let loss = Input::Link(link, LinkChange::Loss(percent * PPM_PER_PERCENT));
     let observed = until_suspected(heartbeat, &loss, BEGIN, seed);
     Some(f64::from(observed.heartbeats))
 }
@@ -221,10 +230,11 @@ const DEVIATION: Micros = Micros::from_ms(4);
 const NORMAL: usize = 0;
 const EXPONENTIAL: usize = 1;
 
-/// Delays that vary equally much: symmetric, with a long tail, and bounded.
+/// Three distributions with the mean `DELAY` and the deviation `DEVIATION`: symmetric, with a long tail, and bounded.
 const DELAYS: [Latency; 3] = [
     Latency::Normal(DELAY, DEVIATION),
     Latency::Exponential(Micros::from_ms(8), DEVIATION),
+    // `DELAY` ± √3 · `DEVIATION`.
     Latency::Uniform(Micros(5_072), Micros(18_928)),
 ];
 
@@ -232,13 +242,15 @@ const DELAYS: [Latency; 3] = [
 const DETECTOR: Accrual =
     Accrual { threshold: 8, distribution: Distribution::Normal, window: WINDOW as u16, least_deviation: Micros::ZERO };
 
-/// The standard deviations at which φ reaches a threshold. Bisection also covers thresholds that the settings lack.
+/// By how many standard deviations an interval must exceed the mean for φ to reach `threshold`. It is found by
+/// bisection, because the protocol's table has only a few thresholds.
 fn deviations(threshold: f64) -> f64 {
     let promised = libm::pow(10.0, -threshold);
     let (mut low, mut high) = (-10.0, 10.0);
     for _ in 0..32 {
         let middle = f64::midpoint(low, high);
-        if DETECTOR.distribution.later(middle, 0.0, 1.0) > promised {
+        let standard_normal_tail = DETECTOR.distribution.later(middle, 0.0, 1.0);
+        if standard_normal_tail > promised {
             low = middle;
         } else {
             high = middle;
@@ -252,7 +264,7 @@ fn false_alarm_share(series: usize, threshold: f64, seed: u64) -> Option<f64> {
     if series == NORMAL && threshold > rare::COUNTED_MAX {
         return Some(rare::share(threshold, seed));
     }
-    let allowed = deviations(threshold);
+    let allowed_deviations = deviations(threshold);
     let mut random = Random::stream(seed, DELAY_STREAM);
     let mut delay = || DELAYS[series].draw(&mut random).0 as i64;
     let (mut intervals, mut previous_delay) = (Vec::with_capacity(WINDOW + 1), delay());
@@ -263,7 +275,7 @@ fn false_alarm_share(series: usize, threshold: f64, seed: u64) -> Option<f64> {
         previous_delay = next_delay;
         if intervals.len() == WINDOW {
             let (mean, deviation) = DETECTOR.usual(&intervals);
-            late += u32::from((interval - mean) as f64 > allowed * deviation as f64);
+            late += u32::from((interval - mean) as f64 > allowed_deviations * deviation as f64);
             intervals.remove(0);
         }
         intervals.push(interval);
@@ -282,6 +294,7 @@ static PROMISE_THEORY: [Theory; 2] = [
         label: Text::new("theory, exponential delays", "理论值，指数延迟"),
         tint: Tint(6),
         about: Some(EXPONENTIAL),
+        // The difference of two exponential delays has a Laplace distribution, whose tail this is.
         value: |_, threshold| Some(libm::exp(-core::f64::consts::SQRT_2 * deviations(threshold)) / 2.0),
     },
 ];
@@ -333,6 +346,7 @@ pub static EXPERIMENTS: [Experiment; 6] = [
         y: sweep::log_axis(Text::new("Share of heartbeats that raise a false alarm", "引起误报的心跳比例"), ""),
         params: &PROMISE_PARAMS,
         points: |params| {
+            // 1, 1.5, 2 and so on.
             (2..=2 * params.count(&PROMISE_PARAMS, "threshold")).map(|halves| f64::from(halves) / 2.0).collect()
         },
         series: |params| {

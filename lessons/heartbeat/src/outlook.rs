@@ -1,4 +1,6 @@
 //! The sentences that tell the learner what the detector can still notice under the current faults.
+//!
+//! `hears(world, from, to)` means that messages get through in that direction, and `talks` that they do in both.
 
 use crate::HeartbeatLesson;
 use crate::protocol::{Heartbeat, Node, Swim, Variant};
@@ -64,20 +66,22 @@ pub fn outlook(world: &World<Heartbeat>, lang: Lang) -> Outlook {
 /// Says how many members run, and names a pair that cannot probe each other, or else one that needs a helper.
 fn swim_outlook(world: &World<Heartbeat>, swim: &Swim, lang: Lang) -> Outlook {
     let awake = || world.ids().filter(|id| is_awake(world, *id));
-    let (count, all, has_helpers) = (awake().count(), swim.members, swim.helpers > 0 && swim.ack_timeout < swim.period);
-    let mut rest = say!(lang, " They can all probe each other.", "它们都能互相探测。")
+    let (count, all) = (awake().count(), swim.members);
+    // Helpers are asked when a ping times out, which must happen within the period.
+    let has_helpers = swim.helpers > 0 && swim.ack_timeout < swim.period;
+    let mut remark = say!(lang, " They can all probe each other.", "它们都能互相探测。")
         + &timing_remark(world, lang).unwrap_or_default();
     'pairs: for a in awake() {
         for b in awake().filter(|b| *b > a && !talks(world, a, *b)) {
             if !has_helpers || !awake().any(|helper| talks(world, a, helper) && talks(world, helper, b)) {
-                rest = say!(
+                remark = say!(
                     lang,
                     " S{a} and S{b} cannot probe each other, which looks to each like a crash.",
                     "S{a} 和 S{b} 无法互相探测，在彼此看来就像崩溃了。"
                 );
                 break 'pairs;
             }
-            rest = say!(
+            remark = say!(
                 lang,
                 " S{a} and S{b} can probe each other only through a helper.",
                 "S{a} 和 S{b} 只能通过协助者互相探测。"
@@ -85,7 +89,7 @@ fn swim_outlook(world: &World<Heartbeat>, swim: &Swim, lang: Lang) -> Outlook {
         }
     }
     let running = say!(lang, "{count} of {all} members can answer pings.", "{all} 个成员中有 {count} 个能答复探测。");
-    Outlook::new(None, if count > 1 { running + &rest } else { running })
+    Outlook::new(None, if count > 1 { running + &remark } else { running })
 }
 
 /// What the first slow node or wrong clock means for the timeouts.
@@ -108,10 +112,13 @@ fn timing_remark(world: &World<Heartbeat>, lang: Lang) -> Option<String> {
 
 /// The caption of one side of a partition, which consists of `nodes`.
 pub fn side(world: &World<Heartbeat>, nodes: &[NodeId], lang: Lang) -> Option<String> {
-    let (heartbeat, awake) = (world.protocol(), || nodes.iter().filter(|id| is_awake(world, **id)));
-    let (all, is_heard) =
-        (heartbeat.servers, |id: &NodeId| heartbeat.monitor_ids().any(|monitor| hears(world, *id, monitor)));
-    Some(match awake().find(|id| **id >= heartbeat.monitor()) {
+    let heartbeat = world.protocol();
+    let all = heartbeat.servers;
+    let awake = || nodes.iter().filter(|id| is_awake(world, **id));
+    let is_heard = |id: &NodeId| heartbeat.monitor_ids().any(|monitor| hears(world, *id, monitor));
+    // The monitors have the highest ids.
+    let monitor_on_this_side = awake().find(|id| **id >= heartbeat.monitor());
+    Some(match monitor_on_this_side {
         _ if heartbeat.swim.is_some() => {
             say!(lang, "{} of {all} members run here", "这一侧有 {}/{all} 个成员运行", awake().count())
         }

@@ -1,4 +1,7 @@
 //! `heartbeat/running`, the question of the tab *Practice*: what a monitor and a server can know about each other.
+//!
+//! The learner sees one node's view at one step of a run, and answers yes, no or "cannot tell". `given` picks the steps
+//! that make a question, `answer` says what was true in that run, and `explain` says what the node could know.
 
 use crate::protocol::{Heartbeat, LocalUs, Message, Node};
 use crate::view::{ALIVE, SUSPECTED};
@@ -66,18 +69,24 @@ impl Kind for Running {
 
     /// A question arises when a new heartbeat or acknowledgement arrives, or when a trusted node times out.
     fn given(view: &View<'_, Heartbeat>) -> Option<Self> {
-        let (all, first_id, is_server) = match view.node? {
+        let (peers, first_peer_id, is_server) = match view.node? {
             Node::Monitor(monitor) => (&monitor.servers, 0, false),
             Node::Server(server) => (&server.monitors, view.protocol.servers, true),
             Node::Member(_) => return None,
         };
-        let mut others = all.iter().zip((first_id..).map(NodeId));
+        let mut others = peers.iter().zip((first_peer_id..).map(NodeId));
+        // `watched` is what this node knows of the other. `arriving` is the sending time in the message that
+        // arrives now, or `None` at a timeout.
         let ((watched, other_id), arriving) = match view.message() {
             Some((from, Message::Heartbeat { sent_at } | Message::Ack { sent_at })) => {
-                (others.find(|(it, id)| *id == from && it.newest < Some(*sent_at))?, Some(*sent_at))
+                let sender_with_news = others.find(|(peer, id)| *id == from && peer.newest < Some(*sent_at))?;
+                (sender_with_news, Some(*sent_at))
             }
             Some(_) => return None,
-            None => (others.find(|(it, _)| it.trusted && true_time(it.fresh_until) <= view.now)?, None),
+            None => {
+                let timed_out = others.find(|(peer, _)| peer.trusted && true_time(peer.fresh_until) <= view.now)?;
+                (timed_out, None)
+            }
         };
         let (heard_at, ..) = view.received().find(|(_, from, _)| *from == other_id)?;
         let sent_at = true_time(arriving.or(watched.newest)?);
@@ -86,11 +95,12 @@ impl Kind for Running {
         let period_start = match period {
             Period::Now => view.now,
             Period::Sending if !is_server && !claims_down => sent_at,
-            // A period that begins with the heartbeat would hinge on rounding.
+            // If the period began exactly when the heartbeat was sent, rounding would decide the answer.
             Period::LastMs(ms) if ms < view.now.as_ms() && asked_ms != Some(ms) => view.now - Micros::from_ms(ms),
             _ => return None,
         };
-        // An overtaken message does not end a silence, which the question could not show.
+        // The detector ignores a message that a newer one has overtaken. If the last arrival was such a message, the
+        // silence shown would not be the detector's, so there is no question.
         (heard_at == true_time(watched.heard_at?)).then(|| Self {
             other: view.name(other_id),
             period,

@@ -1,6 +1,9 @@
 //! The properties of the failure detectors. Safety: no node is suspected without a fault, a crashed server is not
 //! trusted for long, and an isolated monitor stops no server. Liveness: after the last fault, exactly the crashed nodes
 //! are suspected. A *watcher* is any node that judges whether another is alive.
+//!
+//! The servers have the lowest node ids, and the monitors follow them. A monitor has either a fixed timeout, or an
+//! `accrual` detector that learns one from the intervals between heartbeats. A SWIM group has no monitor.
 
 mod claims;
 mod group;
@@ -51,6 +54,7 @@ impl Claims for HeartbeatLesson {
         given!["scheme" = "swim", "order" = "random", "helpers" = 0, "retransmit" = 1],
     ];
 
+    /// A rough cost of a step: the checks scan all members' lists, or the messages in flight for each monitor.
     fn step_work(world: &World<Self::P>) -> u64 {
         let heartbeat = world.protocol();
         let window = heartbeat.accrual.as_ref().map_or(0, |accrual| accrual.window);
@@ -86,21 +90,9 @@ pub fn properties(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
     // The configured timeout, ignoring any variant's effect on it.
     let correct = Heartbeat { variants: Variants::NONE, ..heartbeat.clone() };
     let (least, most) = delay_range(link);
-    let spread = most - least;
-    // A server checks once per interval, and does not treat half an interval more as a pause of its own. The delay
-    // varies on both legs of the round trip. After a start, the first answer must arrive within a timeout.
-    let needed = Micros(correct.interval.0 * 3 / 2) + spread + spread;
-    let timeout_suffices = correct.timeout() >= needed.max(most + most);
-    let learned_timeout_suffices = correct.accrual.as_ref().is_none_or(|accrual| {
-        // The monitor's margin over the mean once it has learned that intervals never vary. It does not treat an
-        // extra half check interval as a pause, and a window's mean is slightly inaccurate.
-        let jitter_us = (spread.0 + correct.look_every().0 * 3 / 2).cast_signed();
-        // Without a deviation to widen the margin, the mean of the first three intervals must be good enough.
-        let sample_size = if accrual.distribution == Distribution::Exponential { 3 } else { accrual.window };
-        let interval = correct.interval.0.cast_signed();
-        let mean = interval - jitter_us / i64::from(sample_size);
-        accrual.deadline(mean, accrual.least_deviation.0.cast_signed()) >= interval + jitter_us
-    });
+    let (spread, round_trip_max) = (most - least, most + most);
+    let timeout_suffices = fixed_timeout_suffices(&correct, spread, round_trip_max);
+    let learned_timeout_suffices = learned_timeout_suffices(&correct, spread);
     let swim = heartbeat.swim.as_ref();
     let mut all = swim.map_or_else(Vec::new, |_| group::properties());
     all.extend(every_property(&correct, link));
@@ -108,10 +100,36 @@ pub fn properties(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
         "calm" | "accurate" => swim.is_none() && timeout_suffices && learned_timeout_suffices,
         "in-time" => swim.is_none(),
         "no-order-in-doubt" => heartbeat.acts,
-        "views-agree" => swim.is_some_and(|swim| most + most < swim.period),
+        "views-agree" => swim.is_some_and(|swim| round_trip_max < swim.period),
         _ => true,
     });
     all
+}
+
+/// The longest gap between two periodic checks that a watcher does not take for a pause of its own.
+fn unnoticed_gap(check_interval: Micros) -> Micros {
+    Micros(check_interval.0 * 3 / 2)
+}
+
+/// Whether the fixed timeout outlasts every silence of a run without faults, in which delays vary by `spread`.
+fn fixed_timeout_suffices(heartbeat: &Heartbeat, spread: Micros, round_trip_max: Micros) -> bool {
+    // A server waits for answers, so the delay varies on both legs of the round trip.
+    let between_answers = unnoticed_gap(heartbeat.interval) + spread + spread;
+    // The first answer after a start takes a whole round trip.
+    heartbeat.timeout() >= between_answers.max(round_trip_max)
+}
+
+/// Whether the shortest timeout that the monitor can learn still outlasts the longest gap between two heartbeats.
+fn learned_timeout_suffices(heartbeat: &Heartbeat, spread: Micros) -> bool {
+    let Some(accrual) = &heartbeat.accrual else { return true };
+    let jitter_us = (spread.0 + unnoticed_gap(heartbeat.look_every()).0).cast_signed();
+    // The exponential model ignores the deviation, which keeps the others patient while they know few intervals. So
+    // its mean must be good enough after the first three.
+    let sample_size = if accrual.distribution == Distribution::Exponential { 3 } else { accrual.window };
+    let interval = heartbeat.interval.0.cast_signed();
+    let lowest_mean = interval - jitter_us / i64::from(sample_size);
+    let shortest_timeout = accrual.deadline(lowest_mean, accrual.least_deviation.0.cast_signed());
+    shortest_timeout >= interval + jitter_us
 }
 
 /// A span in seconds, rounded up to a tenth.
@@ -136,14 +154,15 @@ fn timely_detection_text(heartbeat: &Heartbeat) -> Text {
 }
 
 fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartbeat>> {
-    let (lately, long) = (rounded_up_seconds(fault_effect_span(heartbeat)), rounded_up_seconds(silence_max(heartbeat)));
+    let (fault_window, longest_silence) =
+        (rounded_up_seconds(fault_effect_span(heartbeat)), rounded_up_seconds(silence_max(heartbeat)));
     vec![
         Watch::always(
             "calm",
             Text::new("No suspicion without a reason", "没有无缘无故的怀疑"),
             text!(
-                "A node is suspected only if something was wrong with it, the link or a message in the last {lately} seconds, or if the watcher itself was down, slow or had a clock at the wrong rate. That the watcher was paused, or its clock was set, is no reason.",
-                "一个节点被怀疑，必定是最近 {lately} 秒内它、链路或某条消息出过问题，或者观察者自己宕过机、变慢或时钟快慢不准。观察者自己停顿过，或时钟被拨动过，都不是理由。"
+                "A node is suspected only if something was wrong with it, the link or a message in the last {fault_window} seconds, or if the watcher itself was down, slow or had a clock at the wrong rate. That the watcher was paused, or its clock was set, is no reason.",
+                "一个节点被怀疑，必定是最近 {fault_window} 秒内它、链路或某条消息出过问题，或者观察者自己宕过机、变慢或时钟快慢不准。观察者自己停顿过，或时钟被拨动过，都不是理由。"
             ),
             PerMonitor::new(JustifiedSuspicion::new(link)),
         ),
@@ -158,8 +177,8 @@ fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
             "no-order-in-doubt",
             Text::new("No orders in doubt", "有疑不下命令"),
             text!(
-                "A monitor that has been cut off from half of its servers or more for {long} seconds orders no server to stop.",
-                "如果监控器已有 {long} 秒听不到半数或更多的服务器，它就不会命令任何服务器停止。"
+                "A monitor that has been cut off from half of its servers or more for {longest_silence} seconds orders no server to stop.",
+                "如果监控器已有 {longest_silence} 秒听不到半数或更多的服务器，它就不会命令任何服务器停止。"
             ),
             PerMonitor::new(NoOrderInDoubt::default()),
         )
@@ -222,8 +241,9 @@ fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
 /// Describes a suspicion that begins in this step: of a crashed server if `down`, and otherwise of one that is up.
 fn suspected(world: &World<Heartbeat>, records: &[Record<Heartbeat>], down: bool) -> Option<Text> {
     let node = told(records, |id, note| {
+        let is_monitor = id >= world.protocol().monitor();
         let node = match note {
-            Note::Suspected { node } if id >= world.protocol().monitor() => *node,
+            Note::Suspected { node } if is_monitor => *node,
             Note::Listed(update) if update.entry.status == Status::Suspect => update.node,
             _ => return None,
         };
@@ -283,8 +303,8 @@ pub fn trusts(world: &World<Heartbeat>, watcher: NodeId, target: NodeId) -> Opti
 /// The first pair of a running watcher and a node that it suspects for which `holds(watcher, suspect)` is true.
 fn suspicion_where(world: &World<Heartbeat>, holds: &dyn Fn(NodeId, NodeId) -> bool) -> Option<(NodeId, NodeId)> {
     world.ids().zip(world.slots()).find_map(|(watcher, slot)| {
-        let first_suspect = |first: u16, all: &[Watched]| {
-            let mut all = (first..).map(NodeId).zip(all);
+        let first_suspect = |first_id: u16, all: &[Watched]| {
+            let mut all = (first_id..).map(NodeId).zip(all);
             all.find_map(|(target, watched)| (!watched.trusted && holds(watcher, target)).then_some(target))
         };
         let target = match slot.node.as_ref().filter(|_| slot.power == Power::Up)? {
@@ -304,10 +324,15 @@ fn is_trusted(world: &World<Heartbeat>, target: NodeId) -> bool {
     world.ids().any(|watcher| trusts(world, watcher, target) == Some(true))
 }
 
+/// Whether one watcher trusts a node that another suspects.
 fn disagree(world: &World<Heartbeat>) -> bool {
     // One bit a node, so that each suspect is looked up once.
     let checked = Cell::new(0_u64);
-    let is_new = |bit: u64| checked.replace(checked.get() | bit) & bit == 0;
+    let is_new = |bit: u64| {
+        let before = checked.get();
+        checked.set(before | bit);
+        before & bit == 0
+    };
     suspicion_where(world, &|_, target| is_new(1 << target.0) && is_trusted(world, target)).is_some()
 }
 

@@ -1,4 +1,7 @@
 //! The picture: the monitor above its servers, and their views of each other.
+//!
+//! The servers have the first ids, and the monitors follow. Under SWIM there is no monitor, and servers are called
+//! members. A `Watched` is what one node knows of another: it is trusted until `fresh_until`, and then suspected.
 
 mod chart;
 pub mod group;
@@ -23,6 +26,8 @@ const MONITOR: Tint = Tint(5);
 /// The colour of suspicion and its consequences.
 pub const SUSPECTED: Tint = Tint(6);
 
+/// With more servers than this, a narrow screen shows their facts as a table, with the columns below.
+const WITHOUT_TABLE_MAX: u16 = 3;
 const MEMBERS: &[Column] = &[
     Column::fact("list", ("list", "成员列表")),
     Column::fact("probe", ("probe", "探测")),
@@ -44,7 +49,7 @@ impl Picture for HeartbeatLesson {
     }
     fn table(params: &Params) -> Option<&'static NodeTable> {
         let heartbeat = Self::protocol(params);
-        (heartbeat.servers > 3).then_some(match heartbeat.swim {
+        (heartbeat.servers > WITHOUT_TABLE_MAX).then_some(match heartbeat.swim {
             Some(_) => &const { NodeTable::ring(Pictogram::Server, MEMBERS) },
             None => &const { NodeTable::row(Pictogram::Server, SERVERS) },
         })
@@ -61,9 +66,11 @@ impl Picture for HeartbeatLesson {
         match id.0.checked_sub(world.protocol().servers) {
             None => format!("S{id}"),
             Some(_) if world.protocol().monitors == 1 => "M".to_owned(),
+            // A `NodeId` is printed counting from one.
             Some(index) => format!("M{}", NodeId(index)),
         }
     }
+    /// Monitors count as servers here, so that random faults and partitions hit them too.
     fn is_server(_: &World<Heartbeat>, _: NodeId) -> bool {
         true
     }
@@ -71,13 +78,15 @@ impl Picture for HeartbeatLesson {
     /// own. So each server that is cut off from the monitor is linked to the next such server, to keep them together.
     fn is_linked(world: &World<Heartbeat>, a: NodeId, b: NodeId) -> bool {
         let heartbeat = world.protocol();
+        let is_monitor = |id: NodeId| id >= heartbeat.monitor();
         match heartbeat.swim {
             Some(_) => heartbeat.servers <= group::DETAILED_MAX,
-            None if a.max(b) >= heartbeat.monitor() => a.min(b) < heartbeat.monitor(),
+            None if is_monitor(a) || is_monitor(b) => is_monitor(a) != is_monitor(b),
             None => {
                 let is_cut = |id: &NodeId| world.network().cut(heartbeat.monitor(), *id).is_some();
-                let between = (a.0.min(b.0)..=a.0.max(b.0)).map(NodeId);
-                is_cut(&a) && is_cut(&b) && between.filter(is_cut).count() == 2
+                let from_a_to_b = (a.0.min(b.0)..=a.0.max(b.0)).map(NodeId);
+                // Both are cut off, and no server between them is.
+                is_cut(&a) && is_cut(&b) && from_a_to_b.filter(is_cut).count() == 2
             }
         }
     }

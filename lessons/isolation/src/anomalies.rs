@@ -1,4 +1,9 @@
 //! Finds anomalies from the versions that each commit read and wrote. It knows nothing of locks or levels.
+//!
+//! A *stamp* is the number of a commit, and identifies the versions that it wrote. `as_of(key, stamp)` is the version
+//! that was current just after that commit. An *unversioned* read returned an uncommitted value, or a version that the
+//! disk has lost since, so its stamp cannot be compared. Each check describes the first anomaly among a step's notes,
+//! which `told` searches like `find_map`.
 
 use crate::bank::{Step, World, stored};
 use crate::protocol::{Disk, Key, Note, Version};
@@ -22,7 +27,8 @@ pub fn dirty_read(_: &World, step: Step) -> Option<Text> {
 pub fn overwritten(disk: &Disk, note: &Note, key: Key) -> Option<[Version; 2]> {
     let Note::Committed { stamp, reads, writes, .. } = note else { return None };
     let (_, read_stamp) = reads.iter().rfind(|(read, _)| *read == key && writes.contains(&key))?;
-    Some([disk.as_of(key, *read_stamp), disk.as_of(key, stamp - 1)]).filter(|[read, replaced]| read != replaced)
+    let previous_commit = stamp - 1;
+    Some([disk.as_of(key, *read_stamp), disk.as_of(key, previous_commit)]).filter(|[read, replaced]| read != replaced)
 }
 
 /// Reports that the checks below may miss an anomaly: they compare versions, and a dirty read returns no version.
@@ -51,6 +57,7 @@ pub fn lost_update(unversioned: &mut UnversionedReads, world: &World, step: Step
                 "C{} 读到的 {key} 的版本被磁盘丢掉了，它提交时取代的是另一个版本。",
                 client.0
             )),
+            // The usual case: no unversioned read is involved.
             None => overwritten(stored(world), note, key).map(|[read, replaced]| {
                 text!(
                     "C{} read {key}={}, but overwrote the later {key}={}, which it never saw.",

@@ -1,4 +1,7 @@
 //! The experiment: how often two deposits overlap so that one is lost.
+//!
+//! Both start at random times within a window W. A deposit takes four message delays d from its read to its commit, so
+//! they overlap unless they start more than 4d apart, which has the probability (1 − 4d/W)².
 
 use crate::bank::{C1, C2, World, balance};
 use crate::protocol::{Isolation, Key, Level, Request, Variant};
@@ -13,6 +16,8 @@ use kit::{ask, param};
 // The indexes of the series.
 const READ_COMMITTED: usize = 0;
 const SNAPSHOT: usize = 1;
+
+const DELAYS_PER_DEPOSIT: f64 = 4.0;
 
 /// The random stream that chooses when the deposits start. Nodes and links use lower numbers.
 const START_TIMES: u64 = 1 << 40;
@@ -48,7 +53,7 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
 }];
 
 fn overlap_probability(params: &Params, window_ms: f64) -> Option<f64> {
-    let apart = (1.0 - 4.0 * params.get(&SETTINGS, "latency_ms") as f64 / window_ms).max(0.0);
+    let apart = (1.0 - DELAYS_PER_DEPOSIT * params.get(&SETTINGS, "latency_ms") as f64 / window_ms).max(0.0);
     Some(1.0 - apart * apart)
 }
 
@@ -66,7 +71,8 @@ fn loses_a_deposit(params: &Params, series: usize, window_ms: f64, seed: u64) ->
         World::new(protocol, WorldConfig { seed, link: LinkSettings::with_latency(Latency::Fixed(latency)) });
     let mut random = Random::stream(seed, START_TIMES);
     let [one, other] = [(); 2].map(|()| random.span(Micros::ZERO, Micros::from_ms(window_ms as u64)));
-    let expected = balance(&world, Key::X) + 20;
+    // Each of the two clients deposits 10.
+    let expected = balance(&world, Key::X) + 2 * 10;
     for (client, at) in [(C1, one.min(other)), (C2, one.max(other))] {
         world.run_until(at, &mut ());
         world.apply(&ask(client, &Request::Deposit(Key::X, 10)), at, &mut ());

@@ -1,4 +1,7 @@
 //! The properties that each isolation level guarantees, and the lamps, which show the anomalies at every level.
+//!
+//! Each anomaly is checked twice: as a guarantee, at the levels that rule it out, and as an event that may happen, at
+//! every level. The lamps read the events.
 
 use crate::IsolationLesson as This;
 use crate::anomalies::{
@@ -73,9 +76,9 @@ impl Claims for This {
         let mut all = watches(GUARANTEES, reads_dirty);
         // Each level gives a prefix of the guarantees.
         all.truncate(match protocol.level {
-            Level::ReadCommitted => 1,
-            Level::Snapshot => 3,
-            Level::Serializable => 4,
+            Level::ReadCommitted => DIRTY_READ_LAMP + 1,
+            Level::Snapshot => READ_SKEW_LAMP + 1,
+            Level::Serializable => SERIALIZABLE_LAMP + 1,
         });
         all.push(property(NO_DEADLOCK, sometimes(deadlock)));
         all.push(property(ANSWERED, settles(Text::new("No request is open.", "没有未答复的请求。"), is_settled)));
@@ -84,15 +87,17 @@ impl Claims for This {
     }
 }
 
+/// Attaches the four checks to their texts. The last three compare committed versions, so a dirty read can hide
+/// their anomalies.
 fn watches([dirty, lost, skew, cycle]: [PropertyRow; 4], reads_dirty: bool) -> Vec<Watch<Isolation>> {
     let version_checks = [
         property(lost, remember(lost_update)).with_goal(sometimes(lost_update_by_stamps)),
         property(skew, remember(read_skew)),
         property(cycle, remember(dependency_cycle)),
     ];
-    let qualified =
+    let unless_hidden =
         |watch: Watch<Isolation>| if reads_dirty { watch.unless(sometimes(hidden_by_dirty_read)) } else { watch };
-    [property(dirty, sometimes(dirty_read))].into_iter().chain(version_checks.map(qualified)).collect()
+    [property(dirty, sometimes(dirty_read))].into_iter().chain(version_checks.map(unless_hidden)).collect()
 }
 
 /// A lamp goes out when its anomaly is found. After a dirty read, the lamps that are still lit show "unknown", because
@@ -109,7 +114,11 @@ pub fn lamps(properties: &[Watch<Isolation>], lang: Lang) -> Vec<Lamp> {
     labels
         .into_iter()
         .zip(found)
-        .map(|(label, is_found)| Lamp::new(label, (is_found || !found[DIRTY_READ_LAMP]).then_some(!is_found)))
+        .map(|(label, is_found)| {
+            let is_known = is_found || !found[DIRTY_READ_LAMP];
+            let is_lit = !is_found;
+            Lamp::new(label, is_known.then_some(is_lit))
+        })
         .collect()
 }
 

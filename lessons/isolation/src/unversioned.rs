@@ -58,6 +58,8 @@ impl UnversionedReads {
     /// `reads` has the key and the stamp of each version that its transaction read.
     pub fn last_source(&self, client: NodeId, key: Key, reads: &[(Key, u32)]) -> Option<Source> {
         let last = reads.iter().rposition(|(read, _)| *read == key);
+        // An uncommitted read is not in `reads`: it came just before the one at its index, so it is the last if
+        // that index is beyond `last`. A read of a lost version is in `reads`, at its index.
         let is_last = |read: &&Read| match read.source {
             Source::Uncommitted => Some(read.index) > last,
             Source::LostVersion => Some(read.index) == last,

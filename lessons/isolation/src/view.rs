@@ -1,4 +1,7 @@
 //! The picture: the lamps, the database above its clients, and the history of the statements.
+//!
+//! A key is a bank account. The database keeps its versions, each with a *stamp*: the number of the commit that wrote
+//! it, or 0 for the opening balance. A *program* is a request that runs a whole transaction, such as a deposit.
 
 use crate::bank::{World, blockers, client, database, stored, transaction};
 use crate::protocol::{Answer, DB, Isolation, Key, Level, Lock, Note, Request, Statement, Timer, Transaction, Variant};
@@ -12,23 +15,26 @@ use kit::session::{Lesson, NodeFacts, Params, Picture, ReadHistory, Wording};
 use kit::{arc, disk_row, memory_row};
 
 const FAILURE_TINT: Tint = Tint(6);
+/// The reads or writes, by key, of a transaction that has made none.
+const NO_VALUES: [Option<i64>; 3] = [None; 3];
 
 impl Picture for This {
     type Memo = ();
     const OBSERVED: &'static [&'static str] = &["transaction", "事务"];
     const HISTORY: Option<ReadHistory<Isolation>> = Some(history);
 
+    /// The history is on the right on a laptop, and at the bottom on a phone. Positions are fractions of the stage.
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let protocol = Self::protocol(params);
         let laptop_width_px = if protocol.clients > 2 { 136.0 } else { 196.0 };
         let phone_width_px = if protocol.clients > 2 { 120.0 } else { 180.0 };
-        let right = if protocol.clients > 2 { 0.38 } else { 0.32 };
+        let last_client_x = if protocol.clients > 2 { 0.38 } else { 0.32 };
         vec![
             Zone::of(Form::Line, [DB])
                 .on_laptop(Spot::on_stage().x(0.11).y(0.04).box_width_px(290.0).box_rows(2))
                 .on_phone(Spot::on_stage().x(0.5).y(0.0).box_width_px(270.0).box_rows(2)),
             Zone::of(Form::Line, protocol.client_ids())
-                .on_laptop(Spot::on_stage().x(0.0..=right).y(1.0).box_width_px(laptop_width_px).box_rows(2))
+                .on_laptop(Spot::on_stage().x(0.0..=last_client_x).y(1.0).box_width_px(laptop_width_px).box_rows(2))
                 .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.7).box_width_px(phone_width_px).box_rows(2)),
             Zone::of(Form::History, [])
                 .on_laptop(Spot::on_stage().x(0.495..=0.995).y(0.1..=0.9))
@@ -51,7 +57,7 @@ impl Picture for This {
         id == DB
     }
     fn is_linked(_: &World, a: NodeId, b: NodeId) -> bool {
-        a.min(b) == DB
+        a == DB || b == DB
     }
 }
 
@@ -123,8 +129,9 @@ fn database_facts(world: &World, lang: Lang, facts: &mut NodeFacts) {
     });
     facts.timer(world.protocol().client_ids().find_map(|id| arc(world.slot(DB)?, &Timer::Idle(id))));
     let [x, mut y, z] = Key::ALL.map(|key| account(world, key, lang));
-    // Only scripts use z, so it has no row of its own.
-    if z.len() > 1 || stored(world).newest(Key::Z).stamp > 0 {
+    // Only scripts use z, so it has no row of its own. It joins the row of y once it is locked or has been written.
+    let has_z_more_than_value = z.len() > 1;
+    if has_z_more_than_value || stored(world).newest(Key::Z).stamp > 0 {
         y.extend(z);
     }
     facts.show_as("x", Fact::new("x", "", x).on_disk()).show_as("y", Fact::new("y", "", y).on_disk());
@@ -142,16 +149,19 @@ fn awaited(world: &World, id: NodeId) -> Option<(Key, i64)> {
 /// A transaction's uncommitted writes, or before the first of those, what it has read.
 fn progress(world: &World, transaction: &Transaction, lang: Lang) -> Option<Vec<Piece>> {
     let Transaction { writes, reads, .. } = transaction;
-    let read = Key::ALL
-        .map(|key| reads.iter().rfind(|it| it.0 == key).map(|(_, stamp)| stored(world).as_of(key, *stamp).value));
-    if let Some((key, value)) = awaited(world, transaction.client).filter(|_| *writes == [None; 3]) {
-        let others = Key::ALL.into_iter().zip(read).filter(|it| it.0 != key);
+    let read = Key::ALL.map(|key| {
+        let latest_read = reads.iter().rfind(|(read_key, _)| *read_key == key);
+        latest_read.map(|(_, stamp)| stored(world).as_of(key, *stamp).value)
+    });
+    // A value that is still on its way to the client is set apart: "x=50 awaits y=50".
+    if let Some((key, value)) = awaited(world, transaction.client).filter(|_| *writes == NO_VALUES) {
+        let others = Key::ALL.into_iter().zip(read).filter(|(other, _)| *other != key);
         let received = others.filter_map(|(key, value)| Some(chip(key, value?)));
         return Some(received.chain([Piece::Words(say!(lang, "awaits", "待收")), chip(key, value)]).collect());
     }
     let (verb, values) = [(lang.pick("wrote", "写了"), *writes), (lang.pick("read", "读到"), read)]
         .into_iter()
-        .find(|it| it.1 != [None; 3])?;
+        .find(|(_, values)| *values != NO_VALUES)?;
     let chips = Key::ALL.into_iter().zip(values).filter_map(|(key, value)| Some(chip(key, value?)));
     Some([Piece::Words(verb.to_owned())].into_iter().chain(chips).collect())
 }
@@ -164,9 +174,12 @@ fn client_facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let words = request.map_or_else(|| say!(lang, "no request yet", "还没有请求"), |it| This::request(&it, lang));
     facts.show_as(lang.pick("request", "请求"), Fact::words("request", "", words));
     let last_answer = database(world).and_then(|it| it.answers[id.index()]);
-    let has_failed =
-        client.sent.is_none_or(|(call, _)| last_answer.is_some_and(|it| it.0 == call && it.1.is_failure()));
-    let state = match (transaction(world, id), client.last_reply.filter(|_| current.is_none())) {
+    // An aborted client either pauses before its retry, with nothing sent, or has yet to receive the failure.
+    let has_failed = client
+        .sent
+        .is_none_or(|(call, _)| last_answer.is_some_and(|(answered, answer)| answered == call && answer.is_failure()));
+    let reply_if_idle = client.last_reply.filter(|_| current.is_none());
+    let state = match (transaction(world, id), reply_if_idle) {
         _ if !holders.is_empty() => Some(vec![Piece::Bad(say!(lang, "waits for {holders}", "等待 {holders}"))]),
         (Some(transaction), _) => progress(world, transaction, lang),
         (_, Some((Request::Audit, Answer::Value(sum)))) => {

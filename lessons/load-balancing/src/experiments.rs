@@ -1,5 +1,8 @@
 //! The experiments on load balancing. Three run the policies alone: the largest load, response times and stale load
 //! reports. Four run the whole protocol: quick errors, the cost of a crash, panic mode and the number of servers.
+//!
+//! A series is one measured line of a plot. `theory_of` gives its formula, and `wrong` a common misconception. `points`
+//! takes the usual x values, and those that the setting `FINE` adds. `load` is the utilisation, from 0 to 1.
 
 mod formulas;
 #[cfg(test)]
@@ -39,6 +42,7 @@ fn nodes(params: &Params) -> u16 {
     params.count(&BLACK_HOLE_PARAMS, "nodes")
 }
 
+/// A series for each of the first `count` of `POLICIES`.
 fn first_policies(count: usize) -> Vec<Series> {
     let mut all = lines(&TINTS, POLICIES.map(|it| policy_name(it).clone()));
     all.truncate(count);
@@ -65,6 +69,7 @@ const MAX_LOAD: Experiment = Experiment {
     theory: &[
         theory_of(RANDOM, Text::new("theory: one choice", "理论：只选一次"),
             |_, n| Some(formulas::max_of_one(n as u32))),
+        // The formula holds only for large n.
         theory_of(TWO_CHOICES, Text::new("theory: two choices", "理论：随机二选一"),
             |_, n| (n >= 100.0).then(|| formulas::max_of_two(n))),
         wrong(Text::new("growth only, one choice", "仅增长阶：只选一次"), |_, n| Some(log(n) / log(log(n)))),
@@ -74,6 +79,8 @@ const MAX_LOAD: Experiment = Experiment {
 
 /// The interval between load reports at which a policy always knows the true loads.
 const ALWAYS_FRESH: f64 = 0.0;
+/// The number of servers in `WAITING` and `STALE`.
+const SERVERS: usize = 10;
 
 #[rustfmt::skip]
 const WAITING: Experiment = Experiment {
@@ -86,16 +93,18 @@ const WAITING: Experiment = Experiment {
         first_policies(4).into_iter().chain(large).collect()
     },
     trial: |_, series, load, seed| match POLICIES.get(series) {
-        Some(policy) => queues::response(*policy, 10, load, ALWAYS_FRESH, seed),
+        Some(policy) => queues::response(*policy, SERVERS, load, ALWAYS_FRESH, seed),
+        // The series `TWO_OF_100`.
         None => queues::response(Policy::TwoChoices, 100, load, ALWAYS_FRESH, seed),
     },
     summary: Summary::Mean, trials: 24,
     theory: &[
         theory_of(RANDOM, Text::new("theory: random", "理论：随机"), |_, load| Some(1.0 / (1.0 - load))),
+        // The supermarket model: the sum of load^(2^i - 2), whose later terms are negligible.
         theory_of(TWO_OF_100, Text::new("theory: two choices", "理论：随机二选一"),
             |_, load| Some((1..12).map(|i| libm::pow(load, f64::from((1 << i) - 2))).sum())),
         theory_of(ROUND_ROBIN, Text::new("theory: round robin", "理论：轮询"),
-            |_, load| Some(formulas::round_robin_response(10.0, load))),
+            |_, load| Some(formulas::round_robin_response(SERVERS as f64, load))),
         wrong(Text::new("two choices halve the time", "随机二选一使时间减半"), |_, load| Some(0.5 / (1.0 - load))),
     ],
 };
@@ -118,6 +127,12 @@ const BLACK_HOLE: Experiment = Experiment {
     ],
 };
 
+const STALE_LOAD: f64 = 0.9;
+/// The response time of random choices at `STALE_LOAD`: 1 / (1 - 0.9).
+const RANDOM_RESPONSE: f64 = 10.0;
+/// The response time of least connections at `STALE_LOAD`, if it knows the true loads.
+const FRESH_LEAST_RESPONSE: f64 = 1.9;
+
 #[rustfmt::skip]
 const STALE: Experiment = Experiment {
     id: "lb-stale", title: Text::new("Old load reports", "过时的负载报告"),
@@ -125,11 +140,11 @@ const STALE: Experiment = Experiment {
     params: &sweep::PARAMS,
     points: |params| points(params, &[0.0, 1.0, 5.0, 10.0, 20.0, 50.0], &[2.0, 3.0, 15.0, 30.0, 40.0]),
     series: |_| first_policies(3),
-    trial: |_, series, period, seed| queues::response(POLICIES[series], 10, 0.9, period, seed),
+    trial: |_, series, period, seed| queues::response(POLICIES[series], SERVERS, STALE_LOAD, period, seed),
     summary: Summary::Mean, trials: 8,
     theory: &[
-        theory_of(RANDOM, Text::new("theory: random", "理论：随机"), |_, _| Some(10.0)),
-        wrong(Text::new("old reports are just as good", "旧报告与新报告一样好"), |_, _| Some(1.9)),
+        theory_of(RANDOM, Text::new("theory: random", "理论：随机"), |_, _| Some(RANDOM_RESPONSE)),
+        wrong(Text::new("old reports are just as good", "旧报告与新报告一样好"), |_, _| Some(FRESH_LEAST_RESPONSE)),
     ],
 };
 
@@ -157,6 +172,7 @@ const DETECT: Experiment = Experiment {
     summary: Summary::Mean, trials: 30,
     theory: &[
         // The server gets 4 requests a second. Three failed probes take 2.5 intervals on average, plus a 1 s timeout.
+        // About one more request is already at the server when it crashes.
         theory_of(PROBES_ONLY, Text::new("theory: round robin", "理论：轮询"),
             |_, interval_s| Some(4.0 * (2.5 * interval_s + 1.0) + 1.0)),
         wrong(Text::new("only one interval is lost", "只失败一个间隔"), |_, interval_s| Some(4.0 * interval_s)),
@@ -167,6 +183,8 @@ const DETECT: Experiment = Experiment {
 const NO_PANIC: usize = 0;
 const PANIC_WORKING: usize = 1;
 const PANIC_CRASHED: usize = 2;
+/// With more than this share of servers marked down, a balancer in panic mode ignores its checks and uses them all.
+const PANIC_ABOVE: f64 = 0.5;
 
 #[rustfmt::skip]
 const PANIC: Experiment = Experiment {
@@ -180,15 +198,15 @@ const PANIC: Experiment = Experiment {
         Text::new("panic mode, servers work", "恐慌模式，服务器正常"),
         Text::new("panic mode, servers crashed", "恐慌模式，服务器已崩溃"),
     ]),
-    trial: |_, series, down, seed| sites::successes(series > NO_PANIC, series == PANIC_CRASHED, down, seed),
+    trial: |_, series, down, seed| sites::successes(series != NO_PANIC, series == PANIC_CRASHED, down, seed),
     summary: Summary::Mean, trials: 20,
     theory: &[
         theory_of(NO_PANIC, Text::new("the rest carry all the load", "其余服务器承担全部负载"),
             |_, down| Some(formulas::admitted(down))),
         theory_of(PANIC_WORKING, Text::new("all servers share the load", "所有服务器分担负载"),
-            |_, down| (down > 0.5).then(|| formulas::admitted(0.0))),
+            |_, down| (down > PANIC_ABOVE).then(|| formulas::admitted(0.0))),
         theory_of(PANIC_CRASHED, Text::new("only running servers answer", "只有未崩溃的服务器答复"),
-            |_, down| (down > 0.5).then_some(1.0 - down)),
+            |_, down| (down > PANIC_ABOVE).then_some(1.0 - down)),
         wrong(Text::new("one healthy server is enough", "一台健康的服务器就够了"), |_, _| Some(1.0)),
     ],
 };

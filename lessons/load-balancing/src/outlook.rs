@@ -8,12 +8,15 @@ use kit::{is_awake, talks};
 
 /// A server that neither hangs nor answers with errors.
 const HONEST: Lie = Lie(0);
+const SECOND_US: u64 = 1_000_000;
 
 /// Compares the capacity of the working servers with the demand, in requests per second. Then it adds remarks on slow
 /// servers, the database and missing health checks.
 pub fn outlook(world: &Site, lang: Lang) -> String {
     let protocol = world.protocol();
+    // The users have the ids after the database's. Each group of users sends to one balancer.
     let users = world.ids().filter(|id| *id > protocol.database() && talks(world, *id, protocol.balancer_of(*id)));
+    // One item per connected group of users, so a balancer can appear several times.
     let reached_balancers: Vec<NodeId> = users.map(|id| protocol.balancer_of(id)).collect();
     if reached_balancers.is_empty() {
         return say!(
@@ -42,8 +45,12 @@ pub fn outlook(world: &Site, lang: Lang) -> String {
                 reached_balancers.iter().any(|balancer| is_undrained(balancer) && has_no_checks(balancer));
         }
     }
-    let (all, capacity) = (protocol.servers, (serving * 1_000_000 + protocol.work.0 / 2) / protocol.work.0);
-    let demand = (1_000_000 / protocol.gap.0 * reached_balancers.len() as u64).div_ceil(protocol.users.into());
+    let all = protocol.servers;
+    let (work_us, request_gap_us) = (protocol.work.0, protocol.gap.0);
+    // Rounded to the nearest whole request.
+    let capacity = (serving * SECOND_US + work_us / 2) / work_us;
+    let (full_demand, connected_users) = (SECOND_US / request_gap_us, reached_balancers.len() as u64);
+    let demand = (full_demand * connected_users).div_ceil(protocol.users.into());
     let mut sentence = match serving {
         0 => return say!(lang, "No server can serve requests.", "没有服务器能处理请求。"),
         _ => say!(

@@ -42,16 +42,18 @@ pub fn chosen(records: &Step) -> Option<NodeId> {
 
 /// The two servers that a sole balancer will compare next under two choices, the winner first.
 ///
-/// The balancer keeps no record of its draws, so two copies of the world run ahead. Weights do not change a draw: in
-/// the second copy they make the winner lose.
+/// The balancer keeps no record of its draws, so two copies of the world run ahead. The first reveals the winner. In
+/// the second, the winner gets a low weight: the same pair is drawn, but now the other server is chosen.
 pub fn next_pair(world: &Site) -> Option<[NodeId; 2]> {
+    let (low_weight, high_weight) = (1, 10);
     let protocol = world.protocol();
     balancer(world).filter(|it| it.settings.policy == Policy::TwoChoices && protocol.balancers == 1)?;
     let winner = next_choice(world.clone())?;
     let (mut rigged, mut records) = (world.clone(), Vec::new());
     for id in protocol.server_ids() {
-        let weight = Ask::Weight(id, if id == winner { 1 } else { 10 });
-        let input = ask(NodeId(protocol.servers), &weight);
+        let weight = Ask::Weight(id, if id == winner { low_weight } else { high_weight });
+        let balancer_id = NodeId(protocol.servers);
+        let input = ask(balancer_id, &weight);
         rigged.apply(&input, world.now(), &mut records);
     }
     let loser = next_choice(rigged).filter(|id| *id != winner)?;
@@ -63,7 +65,9 @@ fn next_choice(mut world: Site) -> Option<NodeId> {
     let (until, mut records) = (world.now() + Micros::from_s(1), Vec::new());
     while chosen(&records).is_none() {
         records.clear();
-        world.step_by(until, &mut records).then_some(())?;
+        if !world.step_by(until, &mut records) {
+            return None;
+        }
     }
     chosen(&records)
 }

@@ -1,5 +1,8 @@
 //! The properties of a load balancer: it spreads requests as its policy says, stops using broken servers, and lets
 //! failures become rare again. Every *always* holds for any random draws; none is a statistical threshold.
+//!
+//! A balancer has a memory only while it runs, so several properties hold only `unless` it restarts. In *panic mode*,
+//! too few servers are usable, and the balancer ignores its health checks.
 
 mod routing;
 #[cfg(test)]
@@ -42,7 +45,7 @@ impl Claims for This {
         given!["mode" = "health", "policy" = "two-choices", "balancers" = 2, "work" = "fixed", "rate" = 12, "fall" = 2],
     ];
 
-    /// Every open request has a timer.
+    /// Memory grows with the open requests. Each has a timer, so the timers are counted.
     fn weight(world: &World<Balancing>) -> usize {
         world.slots().iter().map(|slot| slot.timers.len()).sum()
     }
@@ -78,13 +81,19 @@ fn no_panic(world: &Site, _: &Step) -> Option<Text> {
     (world.protocol().panic_pct == 0).then(|| Text::new("the panic threshold is zero.", "恐慌阈值为零。"))
 }
 
+const QUEUE_MIN: u16 = 8;
+/// The timeout must allow for the work of this many requests, so that one at the end of a queue rarely times out.
+const TIMEOUT_MIN_REQUESTS: u64 = 15;
+
 /// Whether even random choices rarely fail. At 75 % utilisation, a queue of eight refuses 2.7 % of its requests.
 fn has_headroom(protocol: &Balancing) -> bool {
     let heaviest = u64::from(protocol.first_weight);
     let weights = heaviest + u64::from(protocol.servers) - 1;
-    4 * protocol.work.0 * heaviest <= 3 * protocol.gap.0 * weights
-        && protocol.queue >= 8
-        && protocol.work.0 * 15 <= protocol.timeout.0
+    // The first server gets `heaviest / weights` of the requests. One arrives every `gap`, and takes `work`.
+    let is_at_most_three_quarters_busy = 4 * protocol.work.0 * heaviest <= 3 * protocol.gap.0 * weights;
+    is_at_most_three_quarters_busy
+        && protocol.queue >= QUEUE_MIN
+        && protocol.work.0 * TIMEOUT_MIN_REQUESTS <= protocol.timeout.0
 }
 
 #[rustfmt::skip]

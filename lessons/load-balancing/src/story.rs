@@ -64,7 +64,7 @@ fn instruct(world: &Site, instruction: Ask) -> Option<Input> {
     (is_well(world, id) && !current.contains(&instruction)).then(|| ask(id, &instruction))
 }
 
-/// The first balancer.
+/// The first balancer. Nodes are numbered in this order: servers, balancers, the database, users.
 fn b1(seen: &Seen<'_, Balancing>) -> NodeId {
     NodeId(seen.world.protocol().servers)
 }
@@ -83,8 +83,10 @@ fn failures_text(world: &Site, lang: Lang) -> String {
     say!(lang, "{failed} of {ended} requests failed", "{ended} 个请求中 {failed} 个失败")
 }
 
-// The middle one of `share_options`.
+// Indexes into `share_options`.
+const WELL_BELOW: usize = 0;
 const ABOUT_AVERAGE: usize = 1;
+const WELL_ABOVE: usize = 2;
 
 fn share_options(_: &Site) -> Vec<Text> {
     vec![
@@ -97,6 +99,14 @@ fn share_options(_: &Site) -> Vec<Text> {
 /// The option of [`share_options`] that describes a server once the sample is complete. "About average" means more than
 /// 2/3 and at most 3/2 of an equal share.
 fn share_answer(world: &Site, id: NodeId) -> Option<usize> {
-    let scaled = backend(world, id)?.picked as usize * usize::from(world.protocol().servers);
-    (picks(world) >= SAMPLE).then(|| usize::from(3 * scaled > 2 * SAMPLE) + usize::from(2 * scaled > 3 * SAMPLE))
+    let picked = backend(world, id)?.picked as usize;
+    // This equals `SAMPLE` if the server has exactly an equal share.
+    let scaled = picked * usize::from(world.protocol().servers);
+    (picks(world) >= SAMPLE).then_some(if 2 * scaled > 3 * SAMPLE {
+        WELL_ABOVE
+    } else if 3 * scaled > 2 * SAMPLE {
+        ABOUT_AVERAGE
+    } else {
+        WELL_BELOW
+    })
 }

@@ -1,5 +1,8 @@
 //! The tasks on load balancing: let one server capture the traffic, hide a crash or maintenance from the users,
 //! overload the site, and break or build the balancer's rules. The refutations are stored runs against common mistakes.
+//!
+//! In a task, `it` is what the task remembers of the run. A server's *picks* are the requests that it got among the
+//! balancer's last `RECENT` choices.
 
 use super::BalancingLesson as This;
 use super::parts::{S3, Site, Step, backend, balancer, chosen, picks};
@@ -23,11 +26,11 @@ pub fn tasks() -> Vec<Task<Balancing>> {
     vec![
         task!("captured", settings: [PROBES_ONLY;], |world, step| {
             balancer(world).is_some() => ("a balancer runs", "有均衡器在运行");
-            balancer(world).is_some_and(are_equal) => ("all servers are usable, with equal weights", "所有服务器都可用，且权重相同");
-            milestone is_a_third(world, most_picks(world)) => (
+            balancer(world).is_some_and(are_usable_and_equal) => ("all servers are usable, with equal weights", "所有服务器都可用，且权重相同");
+            milestone has_third_of_picks(world, most_picks(world)) => (
                 "one gets 67 of the last 200 requests: {} of {} now", "一台得到最近 200 个请求中的 67 个：目前 {}/{}",
                 most_picks(world), picks(world));
-            chosen(step).and_then(|id| backend(world, id)).is_some_and(|it| is_a_third(world, it.picked))
+            chosen(step).and_then(|id| backend(world, id)).is_some_and(|it| has_third_of_picks(world, it.picked))
                 => ("it then gets the latest request too", "此时最新的请求也发给了它");
         }),
         task!("unseen",
@@ -35,14 +38,14 @@ pub fn tasks() -> Vec<Task<Balancing>> {
             has_round_robin_traffic(world) => ("the users run, and a balancer uses round robin", "用户在运行，且均衡器使用轮询");
             it.victim(world).is_none_or(|server| !it.contains(server))
                 => ("that stays so from before the crash, and the server is not drained", "从崩溃前起一直如此，且没有排空该服务器");
-            it.victim(world).is_some_and(is_given_up)
+            it.victim(world).is_some_and(is_down_and_idle)
                 => ("it has crashed, is marked down, and has no open request", "它已崩溃并下线，且没有未完成请求");
             it.victim(world).map_or(0, losses) <= LOST_MAX
                 => ("it loses at most 4 requests: {} so far", "它丢失的请求不超过 4 个：目前 {} 个", it.victim(world).map_or(0, losses));
         }),
         task!("maintenance", settings: [USUAL; "work" = "fixed", "cold" = 1], |world, step, it: Traffic| {
             never has_failure(step) => ("no request has failed in this run", "本次运行中没有请求失败");
-            it.outage.is_done() => (
+            it.outage.is_long_enough() => (
                 "S3 is off for 10 s, while 150 requests are served: {} s and {} so far", "S3 停机 10 秒，期间处理 150 个请求：目前 {} 秒，{} 个",
                 it.outage.length.as_ms() / 1_000, it.outage.served);
             it.outage.is_over(world) => ("S3 then runs and is usable again", "随后 S3 恢复运行，并重新可用");
@@ -113,21 +116,22 @@ fn most_picks(world: &Site) -> u32 {
     balancer(world).and_then(|state| state.backends.iter().map(|it| it.picked).max()).unwrap_or(0)
 }
 
-fn is_a_third(world: &Site, picked: u32) -> bool {
+fn has_third_of_picks(world: &Site, picked: u32) -> bool {
     picks(world) == RECENT && picked as usize * 3 >= RECENT
 }
 
-fn are_equal(state: &Balancer) -> bool {
+fn are_usable_and_equal(state: &Balancer) -> bool {
     state.count(|it| !it.is_usable() || it.weight > 1) == 0
 }
 
 fn has_round_robin_traffic(world: &Site) -> bool {
+    // The users' ids follow that of the database.
     let mut users = world.ids().filter(|id| *id > world.protocol().database());
     balancer(world).is_some_and(|state| state.settings.policy == Policy::RoundRobin)
         && users.all(|id| is_well(world, id))
 }
 
-fn is_given_up(server: &Backend) -> bool {
+fn is_down_and_idle(server: &Backend) -> bool {
     !server.up && server.open == 0
 }
 
@@ -158,7 +162,9 @@ fn has_failure(step: &Step) -> bool {
     noted(step, |_, note| matches!(note, Note::Ended(_, it) | Note::Closed(_, it) if *it != Outcome::Served))
 }
 
-/// A bit for each server that was shielded from traffic since it last ran and was marked up.
+/// The servers whose crash does not count for the task "unseen", with one bit each. A server is *shielded* once it is
+/// drained or round-robin traffic stops, since it then has no requests to lose. It stays so until it gets traffic again
+/// while it runs and is marked up.
 #[derive(Clone, Default, Hash)]
 struct Shielded(u32);
 
@@ -183,7 +189,7 @@ impl Shielded {
 
     /// The crashed server that the checklist describes: one that meets the goal, or else the one that lost least.
     fn victim<'a>(&self, world: &'a Site) -> Option<&'a Backend> {
-        let meets_goal = |it: &Backend| !self.contains(it) && is_given_up(it) && losses(it) <= LOST_MAX;
+        let meets_goal = |it: &Backend| !self.contains(it) && is_down_and_idle(it) && losses(it) <= LOST_MAX;
         let crashed = balancer(world)?.backends.iter().filter(|it| is_down(world, it.id));
         crashed.min_by_key(|it| (!meets_goal(it), losses(it)))
     }
@@ -201,7 +207,7 @@ struct Traffic {
 
 impl Memory<Balancing> for Traffic {
     fn observe(&mut self, world: &Site, step: &Step) {
-        if !self.outage.is_done() {
+        if !self.outage.is_long_enough() {
             self.outage.watch(world, step);
         }
         let Some(outcome) = ended(step) else { return };
@@ -233,12 +239,12 @@ impl Outage {
         }
     }
 
-    fn is_done(&self) -> bool {
+    fn is_long_enough(&self) -> bool {
         self.length >= Micros::from_s(10) && self.served >= 150
     }
 
     fn is_over(&self, world: &Site) -> bool {
-        self.is_done() && !is_down(world, S3) && backend(world, S3).is_some_and(Backend::is_usable)
+        self.is_long_enough() && !is_down(world, S3) && backend(world, S3).is_some_and(Backend::is_usable)
     }
 }
 

@@ -1,4 +1,7 @@
 //! The picture: users, balancers, servers and the database.
+//!
+//! Node ids run in this order: servers, balancers, the database, users. A `Backend` is the balancer's record of a
+//! server. During slow start, a returning server has only `ramp_pct` percent of its weight.
 
 mod plates;
 
@@ -72,13 +75,16 @@ impl Picture for BalancingLesson {
         id <= world.protocol().database()
     }
 
-    /// The links from a crowd of servers to the database appear only while they are in use.
+    /// Users are linked to their balancer, and servers to every balancer. Servers are linked to the database only if
+    /// they fit in one row; otherwise those links appear only while they are in use.
     fn is_linked(world: &Site, a: NodeId, b: NodeId) -> bool {
-        let (it, low, high) = (world.protocol(), a.min(b), a.max(b));
-        if high > it.database() {
-            return low == it.balancer_of(high);
+        let (protocol, low, high) = (world.protocol(), a.min(b), a.max(b));
+        let high_is_user = high > protocol.database();
+        if high_is_user {
+            return low == protocol.balancer_of(high);
         }
-        low.0 < it.servers && high.0 >= it.servers && (high < it.database() || it.servers <= ONE_ROW_MAX)
+        let only_low_is_server = low.0 < protocol.servers && high.0 >= protocol.servers;
+        only_low_is_server && (high != protocol.database() || protocol.servers <= ONE_ROW_MAX)
     }
 
     fn side(world: &Site, nodes: &[NodeId], lang: Lang) -> Option<String> {
@@ -111,13 +117,13 @@ pub fn facts(world: &Site, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     }
 }
 
-/// The colour and the tab of a server, as the balancer sees it.
+/// The colour and the role of a server, as the balancer sees it.
 fn verdict(it: &Backend, is_crowded: bool, lang: Lang) -> (Tint, String) {
     match it {
         Backend { drained: true, .. } => (Tint::NEUTRAL, say!(lang, "drained", "排空")),
         Backend { up: false, .. } => (FAILED, say!(lang, "down", "下线")),
         Backend { ejected: true, .. } => (FAILED, say!(lang, "ejected", "摘除")),
-        // The plates of a crowd have no room for facts on a phone.
+        // With two rows of servers, a phone has no room for facts, so the role shows the load.
         Backend { open, .. } if is_crowded => {
             (if it.ramp_pct < 100 { RAMPING } else { HEALTHY }, say!(lang, "{open} open", "未完成 {open}"))
         }
@@ -127,6 +133,7 @@ fn verdict(it: &Backend, is_crowded: bool, lang: Lang) -> (Tint, String) {
     }
 }
 
+/// The rows of the State tab: a node's own state, and for a server also the balancer's record of it.
 fn variables(world: &Site, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     let count = |name, count: u32| memory_row(name, count.to_string());
     let (open, failed) = (lang.pick("open requests", "未完成请求"), lang.pick("failures", "失败"));

@@ -1,4 +1,8 @@
 //! The experiments and their formulas: pauses, lock delay, drift, split attempts, and the herd effect.
+//!
+//! `ttl` is the length of a lease. A lock delay keeps the lock unavailable for a while after a lease has expired. An
+//! overlap is how long a holder still trusts a lease that the service has ended. `theory_of` gives the formula
+//! of a measured line, and `wrong` a common misconception.
 
 #[cfg(test)]
 mod tests;
@@ -32,6 +36,10 @@ static NOBODY_PARAMS: [Param; 1] = [param!("servers", one of [3, 5, 7], default:
     label: ("Servers N", "服务器数 N"),
     help: ("A worker needs more than half of them.", "工作节点需要得到其中半数以上的同意。"))];
 
+/// A holder trusts only this share of its lease, to allow for drift.
+const TRUSTED_SHARE: f64 = 0.99;
+const PPM_PER_PERCENT: f64 = 10_000.0;
+
 /// The colours of the first and second series.
 const TINTS: [Tint; 2] = [Tint(5), Tint(3)];
 
@@ -53,8 +61,11 @@ fn outlasts(share: f64) -> f64 {
     3.0 * share * (libm::exp(-2.0 / (3.0 * share)) - libm::exp(-1.0 / share))
 }
 
+/// The probability that no worker gets a majority, if each server grants its key to a random worker.
 /// At most one worker has a majority, so the workers' binomial chances add up.
 fn no_majority(servers: u16, workers: f64) -> f64 {
+    // `wins` counts the outcomes in which a given worker loses only a minority of the servers. There are `ways` to
+    // choose the `lost` servers, and each of them goes to any of the other workers.
     let (mut ways, mut wins) = (1.0, 0.0);
     for lost in (0..=servers / 2).map(f64::from) {
         wins += ways * libm::pow(workers - 1.0, lost);
@@ -78,7 +89,9 @@ const PAUSE: Experiment = Experiment {
     params: &PAUSE_PARAMS,
     points: |_| vec![0.1, 0.2, 0.25, 0.35, 0.5, 0.75, 1.0, 1.5, 2.0],
     series: one_line,
-    trial: |params, _, share, seed| trials::pause(params.ms(&PAUSE_PARAMS, "ttl_ms"), share, seed).map(f64::from),
+    trial: |params, _, share, seed| {
+        trials::pause_costs_lease(params.ms(&PAUSE_PARAMS, "ttl_ms"), share, seed).map(f64::from)
+    },
     summary: Summary::Share,
     theory: &PAUSE_THEORY,
     trials: 1_000,
@@ -87,6 +100,7 @@ const PAUSE: Experiment = Experiment {
 static DELAY_THEORY: [Theory; 2] = [
     theory_of(MEASURED, Text::new("theory", "理论值"), |params, delay_s| {
         let [ttl, mean] = ["ttl_ms", "write_ms"].map(|key| params.get(&DELAY_PARAMS, key) as f64);
+        // The write must outlast the lease and then the lock delay. Its delay is memoryless, so the chances multiply.
         Some(libm::exp(-1_000.0 * delay_s / mean) * outlasts(mean / ttl))
     }),
     wrong(Text::new("“A lock delay is safe”", "“有锁延迟就安全”"), |_, delay_s| {
@@ -104,7 +118,7 @@ const DELAY: Experiment = Experiment {
     series: one_line,
     trial: |params, _, delay_s, seed| {
         let [ttl, mean] = ["ttl_ms", "write_ms"].map(|key| params.ms(&DELAY_PARAMS, key));
-        trials::straggler(ttl, Micros((delay_s * 1e6) as u64), mean, seed).map(f64::from)
+        trials::write_is_late(ttl, Micros((delay_s * 1e6) as u64), mean, seed).map(f64::from)
     },
     summary: Summary::Share,
     theory: &DELAY_THEORY,
@@ -114,8 +128,8 @@ const DELAY: Experiment = Experiment {
 static DRIFT_THEORY: [Theory; 2] = [
     theory_of(MEASURED, Text::new("theory", "理论值"), |params, percent| {
         let [ttl, delay] = ["ttl_ms", "latency_ms"].map(|key| params.get(&DRIFT_PARAMS, key) as f64);
-        // The holder trusts 99 % of the lease. The service starts counting one delay later, on its fast clock.
-        Some(0.99 * ttl - delay - ttl / (1.0 + percent / 100.0))
+        // The service starts counting one delay after the holder, on its fast clock.
+        Some(TRUSTED_SHARE * ttl - delay - ttl / (1.0 + percent / 100.0))
     }),
     wrong(Text::new("“Any drift overlaps”", "“有漂移就重叠”"), |params, percent| {
         Some(params.get(&DRIFT_PARAMS, "ttl_ms") as f64 * percent / 100.0)
@@ -128,11 +142,12 @@ const DRIFT: Experiment = Experiment {
     x: axis(Text::new("Drift ρ of the service's clock", "锁服务的时钟漂移 ρ"), "%"),
     y: axis(Text::new("Overlap", "重叠时间"), "ms"),
     params: &DRIFT_PARAMS,
+    // With the default settings, the overlap begins between 1.21 % and 1.22 %.
     points: |_| vec![0.0, 0.5, 1.0, 1.21, 1.22, 1.5, 2.0, 3.0, 4.0, 5.0],
     series: one_line,
     trial: |params, _, percent, seed| {
         let [ttl, delay] = ["ttl_ms", "latency_ms"].map(|key| params.ms(&DRIFT_PARAMS, key));
-        trials::overlap(ttl, delay, libm::round(percent * 10_000.0) as i32, seed)
+        trials::overlap(ttl, delay, libm::round(percent * PPM_PER_PERCENT) as i32, seed)
     },
     summary: Summary::Mean,
     theory: &DRIFT_THEORY,
@@ -144,9 +159,10 @@ const LIMIT_TTL_MS: u16 = 10_000;
 static LIMIT_THEORY: [Theory; 2] = [
     theory_of(MEASURED, Text::new("theory", "理论值"), |_, delay_ms| {
         let ttl = f64::from(LIMIT_TTL_MS);
-        Some(libm::ceil(1e6 * (ttl / (0.99 * ttl - delay_ms) - 1.0)))
+        // The drift, in parts per million, at which the overlap of `DRIFT_THEORY` is zero.
+        Some(libm::ceil(1e6 * (ttl / (TRUSTED_SHARE * ttl - delay_ms) - 1.0)))
     }),
-    wrong(Text::new("“The limit is 1 %”", "“上限就是 1%”"), |_, _| Some(10_000.0)),
+    wrong(Text::new("“The limit is 1 %”", "“上限就是 1%”"), |_, _| Some(PPM_PER_PERCENT)),
 ];
 
 const LIMIT: Experiment = Experiment {
@@ -182,7 +198,7 @@ const NOBODY: Experiment = Experiment {
     points: |_| (1..=8).map(f64::from).collect(),
     series: one_line,
     trial: |params, _, workers, seed| {
-        trials::nobody(params.count(&NOBODY_PARAMS, "servers"), workers as u16, seed).map(f64::from)
+        trials::nobody_wins(params.count(&NOBODY_PARAMS, "servers"), workers as u16, seed).map(f64::from)
     },
     summary: Summary::Share,
     theory: &NOBODY_THEORY,
@@ -213,7 +229,7 @@ const HERD: Experiment = Experiment {
             [Text::new("watching the predecessor", "监视前驱"), Text::new("watching the holder", "监视持有者")],
         )
     },
-    trial: |_, series, workers, seed| Some(trials::events(series == WATCH_HOLDER, workers as u16, seed).into()),
+    trial: |_, series, workers, seed| Some(trials::watch_events(series == WATCH_HOLDER, workers as u16, seed).into()),
     summary: Summary::Mean,
     theory: &HERD_THEORY,
     trials: 1,

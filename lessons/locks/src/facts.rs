@@ -1,4 +1,6 @@
 //! Queries on a world and on a step's records, shared by the other files.
+//!
+//! Node ids run in this order: the lock service K or Redlock's five servers, then the storage S, then the workers.
 
 use crate::protocol::{Book, Claim, Entry, Locks, Mode, Node, Reply, Token, Worker};
 use engine::sim::{Input, NodeFault, NodeId, Record, What, World};
@@ -39,7 +41,7 @@ pub fn book(world: &World<Locks>) -> &Book {
     &world.slots()[Locks::SERVICE.index()].disk.book
 }
 
-/// The lock service's watches.
+/// The lock service's watches: each waiting entry, with the token of the entry whose deletion will wake it.
 pub fn watches(world: &World<Locks>) -> &[(Entry, Token)] {
     match world.node(Locks::SERVICE) {
         Some(Node::Service(watches)) => watches,
@@ -47,7 +49,8 @@ pub fn watches(world: &World<Locks>) -> &[(Entry, Token)] {
     }
 }
 
-/// The attempt that holds the lock according to this lock server.
+/// The attempt that holds the lock according to this node: the owner of a Redlock server's unexpired key, or of the
+/// lock service's first entry.
 pub fn owner(world: &World<Locks>, id: NodeId) -> Option<Claim> {
     let slot = world.slot(id)?;
     match &slot.node {

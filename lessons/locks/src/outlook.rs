@@ -1,4 +1,8 @@
 //! The sentences that tell the learner what threatens the lock under the current faults, and who can finish a job.
+//!
+//! Node ids run in this order: the lock service K or Redlock's five servers, then the storage S, then the workers.
+//! K's `book` lists the holder first, then any waiters. A worker is backed if a majority of the lock servers counts it
+//! as the holder. A threat is a sentence, with the node that it is about.
 
 use crate::facts::{book, is_backed, name, owner, worker, workers};
 use crate::protocol::{Locks, Mode, Worker};
@@ -9,6 +13,7 @@ use kit::{hears, is_awake, talks};
 
 /// A lease allows for clocks whose rates differ by this much.
 const ALLOWANCE_PPM: i32 = 10_000;
+const REDLOCK_SERVERS: usize = 5;
 
 fn reachable_servers(world: &World<Locks>, id: NodeId) -> usize {
     let servers = world.protocol().server_ids();
@@ -28,15 +33,11 @@ pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
         }
     };
     let threat = if is_redlock { redlock_status(world, lang) } else { lease_threat(world, lang) };
-    let (node, first) = match threat.or_else(|| clock_threat(world, lang)) {
+    let running_redlock_workers = || locks.worker_ids().filter(|id| is_redlock && is_awake(world, *id));
+    let (node, opening) = match threat.or_else(|| clock_threat(world, lang)) {
         Some((id, words)) => (Some(id), words),
-        None => match locks
-            .worker_ids()
-            .filter(|id| is_redlock && is_awake(world, *id))
-            .map(|id| reachable_servers(world, id))
-            .min()
-        {
-            Some(5) => (
+        None => match running_redlock_workers().map(|id| reachable_servers(world, id)).min() {
+            Some(REDLOCK_SERVERS) => (
                 None,
                 say!(lang, "Each running worker reaches all 5 servers.", "运行中的工作节点都能联系到全部 5 台服务器。"),
             ),
@@ -51,7 +52,7 @@ pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
             None => return Outlook::new(None, jobs),
         },
     };
-    Outlook::new(node, first + lang.pick(" ", "") + &jobs)
+    Outlook::new(node, opening + lang.pick(" ", "") + &jobs)
 }
 
 /// Says how many servers still have a Redlock holder's key. It prefers a holder that has lost its majority.
@@ -98,7 +99,9 @@ fn lease_threat(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
             ),
         ));
     }
-    if book(world).generation < world.slot(locks.storage())?.disk.store.highest {
+    let last_issued_token = book(world).generation;
+    let highest_token_at_storage = world.slot(locks.storage())?.disk.store.highest;
+    if last_issued_token < highest_token_at_storage {
         return Some((
             service,
             say!(
@@ -108,17 +111,19 @@ fn lease_threat(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
             ),
         ));
     }
+    // The first holder or waiter whose renewals cannot reach K.
     let index = entries.iter().position(|entry| !hears(world, entry.owner.worker, service))?;
     let (id, is_queue) = (entries[index].owner.worker, locks.mode == Mode::Queue);
-    let is_next = |other: &NodeId| {
+    let is_successor = |other: &NodeId| {
         talks(world, *other, service)
             && match entries.get(1) {
                 Some(next) => next.owner.worker == *other,
                 None => worker(world, *other).is_some_and(Worker::waits),
             }
     };
-    let then = match locks.worker_ids().find(is_next) {
-        _ if index > 0 => say!(lang, "its place in the queue is lost", "它就失去队列中的位置"),
+    let is_waiter = index > 0;
+    let consequence = match locks.worker_ids().find(is_successor) {
+        _ if is_waiter => say!(lang, "its place in the queue is lost", "它就失去队列中的位置"),
         Some(next) => say!(lang, "{} can get the lock", "{} 就能获得锁", name(world, next)),
         None => say!(lang, "it loses the lock", "它就失去锁"),
     };
@@ -128,8 +133,8 @@ fn lease_threat(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
         id,
         say!(
             lang,
-            "{who} cannot renew its {lease}. If that runs out, {then}.",
-            "{who} 无法续期；{lease}一到期，{then}。"
+            "{who} cannot renew its {lease}. If that runs out, {consequence}.",
+            "{who} 无法续期；{lease}一到期，{consequence}。"
         ),
     ))
 }
@@ -152,6 +157,7 @@ fn clock_threat(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
             (ppm, false) if ppm < -ALLOWANCE_PPM => {
                 ("runs slow, so its leases last longer", "走得慢，它授予的租约会持续更久")
             }
+            // The drift is within the allowance, or the clock is right. The later arms are clocks that have jumped.
             (ppm, _) if ppm != 0 || clock.offset_us(world.now()) == 0 => return None,
             (_, false) if locks.mode == Mode::Redlock => (
                 "is off, but only a jump during a lease moves a key's expiry",

@@ -65,7 +65,8 @@ fn jobs_are_manual(world: &World<Locks>) -> bool {
 /// How long a question waits for its answer.
 fn question_horizon(params: &Params) -> Micros {
     let two_leases_s = This::protocol(params).ttl.as_ms() / 500;
-    Micros::from_s(two_leases_s + 6)
+    let margin_s = 6;
+    Micros::from_s(two_leases_s + margin_s)
 }
 
 // Indexes into `yes_or_no`.
@@ -76,6 +77,7 @@ fn yes_or_no(_: &World<Locks>) -> Vec<Text> {
     vec![Text::new("yes", "会"), Text::new("no", "不会")]
 }
 
+/// The workers' ids follow those of the lock servers and the storage.
 fn first_worker(seen: &Seen<'_, Locks>) -> NodeId {
     NodeId(seen.world.protocol().servers + 1)
 }

@@ -1,4 +1,7 @@
 //! The picture: lock servers, the storage, and workers that each have their own colour.
+//!
+//! Node ids run in this order: the lock service K or Redlock's five servers, then the storage S, then the workers.
+//! Tokens and attempts are numbered so that zero means none.
 
 mod plates;
 
@@ -54,10 +57,12 @@ impl Picture for LocksLesson {
     }
     fn is_linked(world: &World<Locks>, a: NodeId, b: NodeId) -> bool {
         let storage = world.protocol().storage();
-        (a > storage) != (b > storage)
+        let is_worker = |id: NodeId| id > storage;
+        is_worker(a) != is_worker(b)
     }
 }
 
+/// A worker's colour, by its number among the workers.
 pub fn colour(world: &World<Locks>, worker: NodeId) -> Tint {
     Tint::cycle(worker.0.saturating_sub(world.protocol().servers).into())
 }
@@ -79,11 +84,13 @@ pub fn facts(world: &World<Locks>, id: NodeId, lang: Lang, facts: &mut NodeFacts
             false => "",
         });
     } else if let Some(owner) = owner(world, id) {
+        // A lock server that has granted the lock takes the holder's colour.
         facts.shape(Shape::Hexagon).tint(colour(world, owner.worker)).timer(arc(slot, &Timer::Key));
         if world.protocol().mode == Mode::Redlock {
             facts.role(lang.pick("granted", "已授予"));
         }
     } else {
+        // A free lock server, the storage, or a crashed worker.
         facts.shape(Shape::Square).timer(arc(slot, &Timer::Delay));
     }
     for fact in plates::facts(world, id, slot, lang) {
@@ -98,20 +105,20 @@ const IN_MEMORY: bool = false;
 
 fn rows(world: &World<Locks>, id: NodeId, slot: &Slot<Locks>, lang: Lang) -> Vec<ViewRow> {
     let (locks, disk) = (world.protocol(), &slot.disk);
-    let number = |label, value: u64, durable| row_if(label, (value > 0).then_some(value), durable);
+    let nonzero_row = |label, value: u64, durable| row_if(label, (value > 0).then_some(value), durable);
     let mut rows = Vec::new();
     if id == locks.storage() {
         rows.push(disk_row(lang.pick("value", "数值"), disk.store.value.to_string()));
-        rows.push(number(lang.pick("highest token", "最大令牌"), disk.store.highest, ON_DISK));
+        rows.push(nonzero_row(lang.pick("highest token", "最大令牌"), disk.store.highest, ON_DISK));
         rows.extend(disk.store.stamp.map(|stamp| disk_row(lang.pick("stamp", "标记"), name(world, stamp.worker))));
     } else if id > locks.storage() {
-        rows.push(number(lang.pick("attempt", "尝试编号"), disk.attempt, ON_DISK));
+        rows.push(nonzero_row(lang.pick("attempt", "尝试编号"), disk.attempt, ON_DISK));
     } else {
         let durable = locks.mode != Mode::Redlock;
         let holder = owner(world, id).map(|owner| name(world, owner.worker));
         rows.push(row_if(lang.pick("holder", "持有者"), holder, durable));
         if durable {
-            rows.push(number(lang.pick("highest token", "最大令牌"), disk.book.generation, ON_DISK));
+            rows.push(nonzero_row(lang.pick("highest token", "最大令牌"), disk.book.generation, ON_DISK));
         }
         if locks.mode == Mode::Queue {
             let entries = disk.book.entries.iter().map(|entry| entry_name(entry.token));
@@ -122,7 +129,7 @@ fn rows(world: &World<Locks>, id: NodeId, slot: &Slot<Locks>, lang: Lang) -> Vec
         let left = node.until - slot.clock.monotonic(world.now());
         let has_lease = node.phase >= Phase::Queued;
         rows.push(memory_row(lang.pick("job", "作业"), phase(node.phase, lang).to_owned()));
-        rows.push(number(lang.pick("token", "令牌"), node.token, IN_MEMORY));
+        rows.push(nonzero_row(lang.pick("token", "令牌"), node.token, IN_MEMORY));
         rows.push(row_if(lang.pick("lease left", "租约剩余"), has_lease.then(|| left.to_string()), IN_MEMORY));
     }
     rows

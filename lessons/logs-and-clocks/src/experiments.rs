@@ -1,5 +1,8 @@
 //! The experiments on skewed clocks: how often a log lists a receipt before its payment, how far a fast clock pulls
 //! other hybrid clocks ahead, and how often a backup counts money twice.
+//!
+//! Banks log their payments and receipts, which a collector merges. A `Theory` predicts the measured line that it
+//! is `about`; with `None`, it shows a common misconception. A yes-or-no trial returns 1 or 0.
 
 mod counts;
 #[cfg(test)]
@@ -54,6 +57,8 @@ fn has_early_receipt(banks: u16, pairs: &[(u16, u16)], deviation_ms: f64, seed: 
 
 /// How many banks write the log of the second experiment.
 const BANKS: u16 = 4;
+/// How many payments they make: one for each of `all_pairs`.
+const PAYMENTS: f64 = (BANKS * (BANKS - 1)) as f64;
 
 /// Every bank pays every other.
 fn all_pairs() -> Vec<(u16, u16)> {
@@ -71,7 +76,8 @@ fn delay_in_deviations(deviation_ms: f64) -> f64 {
     DELAY.0 as f64 / 1_000.0 / deviation_ms
 }
 
-/// One clock is ahead of another by more than the delay: their difference deviates by √2 times as much as one clock.
+/// The probability that the payer's clock leads the receiver's by more than the delay. The difference of two clocks has
+/// √2 times the standard deviation of one.
 fn reversal_chance(deviation_ms: f64) -> f64 {
     normal_tail(delay_in_deviations(deviation_ms) / core::f64::consts::SQRT_2)
 }
@@ -80,14 +86,16 @@ fn reversal_chance(deviation_ms: f64) -> f64 {
 /// be anywhere, and all the others lie between it and the end of the range.
 fn chance_within_range(count: u16, width: f64) -> f64 {
     const STEPS: u32 = 800;
-    let step = 16.0 / f64::from(STEPS);
-    let at = |k: u32| {
-        let least = f64::from(k) * step - 8.0;
+    /// The integral over the minimum runs from `-LIMIT` to `LIMIT`. Beyond that, the density is negligible.
+    const LIMIT: f64 = 8.0;
+    let step = 2.0 * LIMIT / f64::from(STEPS);
+    let integrand = |k: u32| {
+        let least = f64::from(k) * step - LIMIT;
         let density = libm::exp(-least * least / 2.0) / libm::sqrt(core::f64::consts::TAU);
-        let other = normal_tail(least) - normal_tail(least + width);
-        density * libm::pow(other, f64::from(count - 1))
+        let other_in_range = normal_tail(least) - normal_tail(least + width);
+        density * libm::pow(other_in_range, f64::from(count - 1))
     };
-    f64::from(count) * step * (0..=STEPS).map(at).sum::<f64>()
+    f64::from(count) * step * (0..=STEPS).map(integrand).sum::<f64>()
 }
 
 static PAIR_THEORY: [Theory; 2] = [
@@ -116,7 +124,7 @@ static LOG_THEORY: [Theory; 2] = [
         label: Text::new("“Payments are independent”", "“各次付款互相独立”"),
         tint: Tint(6),
         about: None,
-        value: |_, deviation| Some(1.0 - libm::pow(1.0 - reversal_chance(deviation), 12.0)),
+        value: |_, deviation| Some(1.0 - libm::pow(1.0 - reversal_chance(deviation), PAYMENTS)),
     },
 ];
 
@@ -183,11 +191,13 @@ fn is_doubled(series: usize, ahead_ms: f64, seed: u64) -> bool {
         world.apply(&ask(payer, &Request::Pay(receiver)), at, &mut ());
         at += pause.draw(&mut random);
     }
+    // Long enough for the last receipt to reach the collector.
     run(&mut world, BACKUP_TIME + DELAY + DELAY + DELAY);
     let log = &world.slots()[world.protocol().collector().index()].disk.log;
-    let is_in = |entry: &&Entry| [entry.clock_us, entry.stamp.hybrid.time_us][series] <= span_us(BACKUP_TIME);
-    let line = log.iter().filter(is_in).count() as u32;
-    Backup::of(log, [Order::Clock, Order::Hybrid][series], line, 2).too_much() > 0
+    let time_us = |entry: &Entry| [entry.clock_us, entry.stamp.hybrid.time_us][series];
+    let entries_in_backup = log.iter().filter(|entry| time_us(entry) <= span_us(BACKUP_TIME)).count() as u32;
+    let (order, banks) = ([Order::Clock, Order::Hybrid][series], 2);
+    Backup::of(log, order, entries_in_backup, banks).too_much() > 0
 }
 
 /// The probability that at least one payment falls within a span of `span_ms` milliseconds.
@@ -200,6 +210,7 @@ static DOUBLED_THEORY: [Theory; 2] = [
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
         about: Some(MEASURED),
+        // Money counts twice if its receipt is stamped before the backup's time, and its payment after it.
         value: |_, ahead| Some(some_payment(ahead - DELAY.0 as f64 / 1_000.0)),
     },
     Theory {

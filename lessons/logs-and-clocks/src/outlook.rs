@@ -1,5 +1,7 @@
 //! The sentences that tell the learner which payments and log entries can still travel, and how the banks' clocks can
 //! distort the log.
+//!
+//! In the texts, L is the collector, which merges the logs of the banks B1, B2 and so on.
 
 use crate::protocol::{Clocks, Order, Variant, span_us};
 use engine::i18n::{Lang, say};
@@ -10,29 +12,34 @@ use kit::{hears, is_awake};
 pub fn outlook(world: &World<Clocks>, lang: Lang) -> Outlook {
     let (clocks, collector) = (world.protocol(), world.protocol().collector());
     let last_number = |holder: NodeId, bank| world.slots()[holder.index()].disk.log.last_of(bank);
-    let names = |is: &dyn Fn(NodeId) -> bool| {
+    // The names of the banks that meet a condition; `None` if no bank does.
+    let banks_where = |is: &dyn Fn(NodeId) -> bool| {
         let names: Vec<String> = clocks.bank_ids().filter(|id| is(*id)).map(|id| format!("B{id}")).collect();
         (!names.is_empty()).then(|| names.join(lang.pick(", ", "、")))
     };
-    let open: usize =
+    let open_routes: usize =
         clocks.bank_ids().map(|a| clocks.bank_ids().filter(|b| a != *b && hears(world, a, *b)).count()).sum();
-    let all = usize::from(clocks.banks * (clocks.banks - 1));
-    let mut sentence = match open {
+    let all_routes = usize::from(clocks.banks * (clocks.banks - 1));
+    let mut sentence = match open_routes {
         0 => say!(lang, "No payment can get through. ", "任何付款都无法送达。"),
-        _ if open < all => {
-            say!(lang, "Only {open} of {all} payment routes are open. ", "{all} 条付款路线中只有 {open} 条畅通。")
+        _ if open_routes < all_routes => {
+            say!(
+                lang,
+                "Only {open_routes} of {all_routes} payment routes are open. ",
+                "{all_routes} 条付款路线中只有 {open_routes} 条畅通。"
+            )
         }
         _ => String::new(),
     };
-    let snapshot =
+    let snapshot_clause =
         if clocks.backs_up { lang.pick(", nor finish a new snapshot", "，也无法完成新的快照") } else { "" };
     sentence += &if !is_awake(world, collector) {
-        say!(lang, "L cannot collect entries{snapshot} now.", "L 现在无法收集条目{snapshot}。")
-    } else if let Some(who) = names(&|id| !hears(world, id, collector)) {
-        say!(lang, "L cannot get entries from {who}{snapshot}.", "L 收不到 {who} 的条目{snapshot}。")
-    } else if let Some(who) = names(&|id| !hears(world, collector, id)) {
-        say!(lang, "L cannot confirm entries to {who}{snapshot}.", "L 无法向 {who} 确认条目{snapshot}。")
-    } else if let Some(who) = names(&|id| last_number(collector, id) > last_number(id, id)) {
+        say!(lang, "L cannot collect entries{snapshot_clause} now.", "L 现在无法收集条目{snapshot_clause}。")
+    } else if let Some(who) = banks_where(&|id| !hears(world, id, collector)) {
+        say!(lang, "L cannot get entries from {who}{snapshot_clause}.", "L 收不到 {who} 的条目{snapshot_clause}。")
+    } else if let Some(who) = banks_where(&|id| !hears(world, collector, id)) {
+        say!(lang, "L cannot confirm entries to {who}{snapshot_clause}.", "L 无法向 {who} 确认条目{snapshot_clause}。")
+    } else if let Some(who) = banks_where(&|id| last_number(collector, id) > last_number(id, id)) {
         say!(
             lang,
             "{who} lost entries, so L can mistake new ones for old.",

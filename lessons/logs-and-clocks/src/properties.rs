@@ -1,5 +1,8 @@
 //! The properties of the clocks: Lamport and hybrid times grow from cause to effect, vectors count the causes exactly,
 //! snapshots are consistent, and the collector gets every entry in the end.
+//!
+//! An entry is identified by its bank and its number. `collected` is the collector's disk. Its backup is either the
+//! first `line` entries of its sorted log, or a `cut`: a number of entries for each bank.
 
 mod claims;
 #[cfg(test)]
@@ -17,6 +20,9 @@ use engine::sim::{NodeId, Power, Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
 use kit::{Setting, flight_scan, given, noted, notes, progress, remember, told};
+
+/// Copying an entry counts as this many times the work of reading one.
+const COPY_COST: usize = 4;
 
 impl Claims for ClocksLesson {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -50,7 +56,7 @@ impl Claims for ClocksLesson {
         });
         let copied = unconfirmed.chain(reports).max().unwrap_or(0);
         let read = if clocks.backs_up { entries_read(world) } else { 0 };
-        flight_scan(world) + (4 * copied + read) as u64
+        flight_scan(world) + (COPY_COST * copied + read) as u64
     }
 
     fn properties(params: &Params) -> Vec<Watch<Clocks>> {
@@ -61,8 +67,9 @@ impl Claims for ClocksLesson {
 /// How many entries a step may read: those in the backup, if the index knows them. Otherwise, and during a snapshot,
 /// it may read a whole log.
 fn entries_read(world: &World<Clocks>) -> usize {
-    let disk = collected(world).filter(|disk| disk.counts.is_empty());
-    let indexed = disk.and_then(|disk| match disk.cut.is_empty() {
+    // The collector has `counts` only during a snapshot.
+    let idle_collector = collected(world).filter(|disk| disk.counts.is_empty());
+    let indexed = idle_collector.and_then(|disk| match disk.cut.is_empty() {
         true => disk.log.top(disk.order, disk.line).map(<[usize]>::len),
         false => Some(disk.cut.iter().map(|count| *count as usize).sum()),
     });
@@ -205,7 +212,7 @@ fn effect_first(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Tex
 /// At each bank, the concurrent entries directly follow those that the new entry's vector counts. Their Lamport times
 /// increase, so fewer than `2 * apart` of them are too close. The bank's last entry is tried too, in case of a gap.
 pub fn concurrent_pair<'a>(world: &'a World<Clocks>, records: &[Record<Clocks>], apart: u32) -> Option<[&'a Entry; 2]> {
-    has_collected(records).then(|| newest_pair(world, apart))?
+    if has_collected(records) { newest_pair(world, apart) } else { None }
 }
 
 /// Like [`concurrent_pair`], but the collector's newest entry may have arrived in an earlier step.
@@ -214,7 +221,8 @@ pub(crate) fn newest_pair(world: &World<Clocks>, apart: u32) -> Option<[&Entry; 
     let newest = log.last()?;
     let known = world.protocol().bank_ids().zip(&newest.stamp.vector);
     let mut candidates = known.flat_map(|(bank, known)| {
-        let numbers = (known + 1..=known + 1 + 2 * apart).chain([log.last_of(bank)]);
+        let first_unknown = known + 1;
+        let numbers = (first_unknown..=first_unknown + 2 * apart).chain([log.last_of(bank)]);
         numbers.filter_map(move |number| log.find((bank, number)))
     });
     let other = candidates.find(|other| {
@@ -254,13 +262,16 @@ fn refused(_: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
 }
 
 fn backup_has_excess(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
-    let is_new = noted(records, |_, note| {
+    let may_have_changed = noted(records, |_, note| {
         matches!(
             note,
             Note::Collected { .. } | Note::BackedUp(_) | Note::Sorts(_) | Note::SnapshotTaken | Note::CutMoved
         )
     });
-    let too_much = is_new.then(|| backup(world))??.too_much();
+    if !may_have_changed {
+        return None;
+    }
+    let too_much = backup(world)?.too_much();
     (too_much > 0).then(|| text!("The backup has {too_much} too much.", "备份中多出了 {too_much}。"))
 }
 

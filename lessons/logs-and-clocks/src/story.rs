@@ -32,7 +32,7 @@ const B3: NodeId = NodeId(2);
 /// How far the story sets that clock back, in microseconds.
 const BEHIND_US: i64 = 1_000_000;
 /// The largest backup that is offered, in entries.
-const LINES_MAX: usize = 7;
+const BACKUP_ENTRIES_MAX: usize = 7;
 
 impl Teaching for This {
     kit::teaching!([causes, lamport_and_vector, hybrid, backup], tasks);
@@ -61,10 +61,10 @@ impl Teaching for This {
         let orders = Order::ALL.into_iter();
         let orders = orders.filter(|order| suits_mode(*order) && !sorts_by(world, *order));
         let sorts = orders.map(|order| (clocks.collector(), Request::Sort(order)));
-        let lines = collected(world).filter(|_| clocks.backs_up);
-        let lines = lines.map_or(0, |disk| disk.log.len().min(LINES_MAX));
-        let lines = (0..).take(lines + 1).filter(|_| clocks.backs_up);
-        let backups = lines.map(|line| (clocks.collector(), Request::BackUp(line)));
+        let backup_source = collected(world).filter(|_| clocks.backs_up);
+        let largest_backup = backup_source.map_or(0, |disk| disk.log.len().min(BACKUP_ENTRIES_MAX));
+        let sizes = (0..).take(largest_backup + 1).filter(|_| clocks.backs_up);
+        let backups = sizes.map(|size| (clocks.collector(), Request::BackUp(size)));
         pays.chain(checks).chain(sorts).chain(backups).chain(cuts(world)).chain(comparisons(world)).collect()
     }
 }
@@ -74,10 +74,12 @@ fn comparisons(world: &World<Clocks>) -> Vec<(NodeId, Request)> {
     let disk = collected(world).filter(|disk| disk.order == Order::Vector);
     let newest = |age| disk?.log.iter().nth_back(age).map(|entry| (entry.bank, entry.number));
     let request = |(one, other)| Some((world.protocol().collector(), Request::Compare([newest(one)?, newest(other)?])));
-    [(1, 0), (2, 0), (2, 1)].into_iter().filter_map(request).collect()
+    let pairs_of_ages = [(1, 0), (2, 0), (2, 1)];
+    pairs_of_ages.into_iter().filter_map(request).collect()
 }
 
-/// The requests that set a cut: a snapshot, or one more entry of a bank. After its last entry, the count restarts at zero.
+/// The requests that set the *cut*, which says how many entries of each bank the backup includes: a snapshot, or one
+/// more entry of a bank. After its last entry, the count restarts at zero.
 fn cuts(world: &World<Clocks>) -> Vec<(NodeId, Request)> {
     let clocks = world.protocol();
     let Some(disk) = collected(world).filter(|_| clocks.backs_up) else {
@@ -235,6 +237,7 @@ fn next_vector(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<usiz
         return None;
     };
     let log = &world.slot(receipt.bank)?.disk.log;
+    // The receipt is the last entry, so the one before it has the bank's earlier vector.
     let before = log.len().checked_sub(2).and_then(|index| log.get(index));
     let own = before.map_or_else(|| Stamp::zero(world.protocol().banks), |entry| entry.stamp.clone());
     let payment = entry_of(world, (by, entry))?;

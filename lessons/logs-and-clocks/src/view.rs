@@ -39,16 +39,16 @@ impl Picture for ClocksLesson {
         true
     }
     fn side(world: &World<Clocks>, nodes: &[NodeId], lang: Lang) -> Option<String> {
-        let (clocks, log) = (world.protocol(), world.protocol().collector());
-        let heard = clocks.bank_ids().filter(|id| kit::hears(world, *id, log));
+        let (clocks, collector) = (world.protocol(), world.protocol().collector());
+        let heard = clocks.bank_ids().filter(|id| kit::hears(world, *id, collector));
         let (n, all) = (heard.count(), clocks.banks);
-        Some(match nodes.contains(&log) {
+        Some(match nodes.contains(&collector) {
             true => say!(lang, "L hears {n} of {all} banks", "L 收到 {n}/{all} 家"),
             false => say!(lang, "no collector on this side", "这一侧没有收集器"),
         })
     }
     fn backdrop_key(world: &World<Clocks>) -> u64 {
-        // A log only grows, unless its disk is wiped.
+        // The key must change with the table. A log only grows or is wiped, so its length and last entry identify it.
         let shown = collected(world)
             .map(|disk| (number(disk.log.len()), disk.log.last(), disk.order, disk.line, &disk.cut, disk.compared));
         key_of(&shown)
@@ -71,6 +71,7 @@ pub fn collected(world: &World<Clocks>) -> Option<&Disk> {
 }
 
 /// The collector's backup, if the run has backups.
+/// It holds the first `cut[bank]` entries of each bank or, without a cut, the first `line` entries of the sorted log.
 pub fn backup(world: &World<Clocks>) -> Option<Backup> {
     let clocks = world.protocol();
     let disk = collected(world).filter(|_| clocks.backs_up)?;

@@ -1,4 +1,9 @@
 //! The picture: the coordinator and the file store above the workers.
+//!
+//! The job counts three distinct words. A map reads one line and leaves its output on its worker's disk, split into a
+//! share for each of the two reduces. A reduce fetches its shares and writes a final file to the store.
+//!
+//! In the layout, `x` and `y` run from 0 at the stage's left and top to 1, and `box_rows` is the room for facts.
 
 use crate::MapReduceLesson;
 use crate::job::{disk, final_lines, job, worker, wrong_lines};
@@ -15,6 +20,11 @@ const COLUMNS: &[Column] = &[
     Column::fact("detail", ("works on", "正在处理")),
     Column::fact("outputs", ("output", "输出")),
 ];
+
+/// The workers' ids follow those of the coordinator and the store.
+fn is_worker(id: NodeId) -> bool {
+    id > STORE
+}
 
 impl Picture for MapReduceLesson {
     type Memo = ();
@@ -53,13 +63,14 @@ impl Picture for MapReduceLesson {
         true
     }
     fn is_linked(_: &World<MapReduce>, a: NodeId, b: NodeId) -> bool {
-        a.max(b) > STORE
+        is_worker(a) || is_worker(b)
     }
+    /// The label of the fault `Lie`, which in this lesson makes a worker a straggler.
     fn lying(lang: Lang) -> &'static str {
         lang.pick("10× slower", "慢 10 倍")
     }
     fn side(world: &World<MapReduce>, nodes: &[NodeId], lang: Lang) -> Option<String> {
-        let worker = nodes.iter().find(|id| **id > STORE)?;
+        let worker = nodes.iter().find(|id| is_worker(**id))?;
         Some(match talks(world, *worker, COORDINATOR) {
             true => say!(lang, "gets tasks", "能领到任务"),
             false => say!(lang, "gets no tasks", "领不到任务"),
@@ -116,6 +127,8 @@ fn progress(id: NodeId, task: Task, running: Running, lang: Lang) -> Vec<Piece> 
     vec![Piece::Chip(words, tint), Piece::Dots(dots.collect())]
 }
 
+/// A worker's task, the maps whose output it holds, a detail, and the counts of its latest output. If it runs a map and
+/// a reduce at once, the reduce takes the row of the detail.
 fn worker_facts(world: &World<MapReduce>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let idle = Worker::default();
     let worker = worker(world, id).unwrap_or(&idle);
@@ -128,8 +141,8 @@ fn worker_facts(world: &World<MapReduce>, id: NodeId, lang: Lang, facts: &mut No
         (None, None) => String::new(),
     };
     let mut tasks = map.into_iter().chain(reduce);
-    let first = tasks.next().unwrap_or_else(|| vec![Piece::Words(say!(lang, "no task", "没有任务"))]);
-    facts.show_as(lang.pick("task", "任务"), Fact::new("task", "", first));
+    let first_task = tasks.next().unwrap_or_else(|| vec![Piece::Words(say!(lang, "no task", "没有任务"))]);
+    facts.show_as(lang.pick("task", "任务"), Fact::new("task", "", first_task));
     let mut maps: Vec<u8> = disk(world, id).outputs.iter().map(|it| it.map).collect();
     maps.sort_unstable();
     maps.dedup();
@@ -139,14 +152,16 @@ fn worker_facts(world: &World<MapReduce>, id: NodeId, lang: Lang, facts: &mut No
         _ => Piece::Chip(say!(lang, "output {numbers}", "输出 {numbers}"), colour(Task::Map(0))),
     };
     facts.show_as(lang.pick("outputs of maps", "Map 的输出"), Fact::new("outputs", "", vec![outputs]).on_disk());
-    if let Some(second) = tasks.next().or((!detail.is_empty()).then(|| vec![Piece::Words(detail)])) {
-        facts.show(Fact::new("detail", "", second));
+    if let Some(reduce_or_detail) = tasks.next().or((!detail.is_empty()).then(|| vec![Piece::Words(detail)])) {
+        facts.show(Fact::new("detail", "", reduce_or_detail));
     }
-    // A busy worker's plate is full, so there the latest output is seen only if a card points at it.
-    if let Some(output) = disk(world, id).outputs.last().filter(|_| maps.len() == 1 || worker.reduce.is_some()) {
-        let [first, second] = output.shares;
-        let words = counts([0, 1, 2].map(|word: usize| first[word] + second[word]), lang);
-        let words = if maps.len() == 1 { words } else { say!(lang, "{}: {words}", "{}：{words}", output.map + 1) };
+    // The counts come last, so a full plate shows them only when a story's card points at them.
+    let has_one_output = maps.len() == 1;
+    if let Some(output) = disk(world, id).outputs.last().filter(|_| has_one_output || worker.reduce.is_some()) {
+        let [first_share, second_share] = output.shares;
+        let total_per_word = [0, 1, 2].map(|word: usize| first_share[word] + second_share[word]);
+        let words = counts(total_per_word, lang);
+        let words = if has_one_output { words } else { say!(lang, "{}: {words}", "{}：{words}", output.map + 1) };
         facts.show(Fact::words("counts", "", words));
     }
 }

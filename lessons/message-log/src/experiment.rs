@@ -15,6 +15,11 @@ const SEND_TIME_STREAM: u64 = 1 << 40;
 /// The time between two fetches of a follower.
 const BEAT_MS: u64 = 200;
 const LATENCY: Micros = Micros::from_ms(10);
+/// The protocol derives its beat from its timeout, by this ratio.
+const BEATS_PER_TIMEOUT: u64 = 5;
+const FIRST_EPOCH: u32 = 1;
+/// The number of the only record that a trial sends.
+const RECORD: u32 = 1;
 
 // The series, by when the leader confirms a record.
 const AT_ONCE: usize = 0;
@@ -49,12 +54,14 @@ fn is_confirmed_and_lost(_: &Params, series: usize, crash_after_ms: f64, seed: u
         brokers: 3,
         consumers: 0,
         min_in_sync: 2,
-        timeout: Micros::from_ms(5 * BEAT_MS),
+        timeout: Micros::from_ms(BEATS_PER_TIMEOUT * BEAT_MS),
         variants: if series == AT_ONCE { Variant::AcksOne } else { Variant::None }.into(),
     };
     let send = ask(protocol.producer(), &Request::Send);
+    // After a beat for the cluster to start, every time between two fetches is equally likely.
     let sent_at = protocol.beat() + Random::stream(seed, SEND_TIME_STREAM).span(LATENCY, LATENCY + protocol.beat());
-    let crash_at = sent_at + LATENCY + Micros::from_ms(crash_after_ms as u64);
+    let appended_at = sent_at + LATENCY;
+    let crash_at = appended_at + Micros::from_ms(crash_after_ms as u64);
     let mut world =
         World::new(protocol, WorldConfig { seed, link: LinkSettings::with_latency(Latency::Fixed(LATENCY)) });
     for (at, input) in [(sent_at, send), (crash_at, Input::node(B1, NodeFault::Crash))] {
@@ -62,6 +69,6 @@ fn is_confirmed_and_lost(_: &Params, series: usize, crash_after_ms: f64, seed: u
         world.apply(&input, at, &mut ());
     }
     // Run until a new leader is elected.
-    while view(&world).epoch == 1 && world.step(&mut ()) {}
-    Some(f64::from(producer(&world)?.confirmed == [1] && !is_kept(&world, 1)))
+    while view(&world).epoch == FIRST_EPOCH && world.step(&mut ()) {}
+    Some(f64::from(producer(&world)?.confirmed == [RECORD] && !is_kept(&world, RECORD)))
 }

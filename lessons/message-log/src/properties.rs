@@ -1,5 +1,8 @@
 //! The message log's properties: a confirmed record is never lost, is stored and applied only once, and eventually
 //! reaches the database.
+//!
+//! A record has a `number`, which the producer counts up and by which the leader recognises a retry, and an `offset`,
+//! its position in the log. It is *confirmed* to the producer and *delivered* to a consumer.
 
 use crate::MessageLogLesson as This;
 use crate::cluster::{B1, Step, World, database, disk, logs_agree, occurrences, producer, view};
@@ -96,7 +99,7 @@ fn taken_for_repeat(unappended: &mut Vec<u32>, world: &World, step: Step) -> Opt
 /// Checks the property `kept`. The logs are searched only after a confirmation, a delivery, a new leader or a loss
 /// of data.
 fn lost_record(exposed: &mut Exposed, world: &World, step: Step) -> Option<Text> {
-    let mut has_changed = data_loss(world, step).is_some();
+    let mut needs_search = data_loss(world, step).is_some();
     for (broker, note) in notes(step) {
         match *note {
             Note::Leads { epoch } => exposed.newest_leader = exposed.newest_leader.max(Some((epoch, broker))),
@@ -106,10 +109,13 @@ fn lost_record(exposed: &mut Exposed, world: &World, step: Step) -> Option<Text>
             }
             _ => continue,
         }
-        has_changed = true;
+        needs_search = true;
     }
     let repeat = taken_for_repeat(&mut exposed.unappended, world, step);
-    repeat.or_else(|| missing_record(&exposed.records, world, exposed.newest_leader.filter(|_| has_changed)?))
+    if repeat.is_some() || !needs_search {
+        return repeat;
+    }
+    missing_record(&exposed.records, world, exposed.newest_leader?)
 }
 
 /// Describes the first of the `(offset, number)` records that the newest leader lacks.
@@ -119,12 +125,14 @@ fn missing_record(records: &[(Option<u32>, u32)], world: &World, (epoch, leader)
     let may_be_replaced = is_down(world, leader) && world.last_data_loss().is_some();
     let still_leads = disk(world, leader).view.epoch == epoch && !may_be_replaced;
     let &(offset, number) = records.iter().find(|(offset, number)| {
-        let has = |id| match offset {
+        let has_record = |id| match offset {
             Some(offset) => disk(world, id).entry(*offset).is_some_and(|entry| entry.number == *number),
             None => occurrences(world, id, *number) > 0,
         };
-        !world.protocol().broker_ids().filter(|id| !still_leads || *id == leader).any(has)
+        let mut possible_holders = world.protocol().broker_ids().filter(|id| !still_leads || *id == leader);
+        !possible_holders.any(has_record)
     })?;
+    // Names count from B1, and ids from 0.
     let leader = leader.0 + 1;
     Some(match (offset, still_leads) {
         (Some(offset), true) => text!(
@@ -157,6 +165,7 @@ impl SequenceNumbers {
         }
     }
 
+    /// How many different records have this number, and so how often it may rightly occur.
     fn records_with(&self, number: u32) -> usize {
         1 + self.reused.iter().filter(|other| **other == number).count()
     }
@@ -204,7 +213,7 @@ fn is_settled(world: &World) -> bool {
 /// before it applies, or a new record may get an offset that is already committed.
 fn is_log_applied(world: &World) -> bool {
     let applied = &database(world).applied;
-    // Both lists are usually in the same order, so one pass suffices.
+    // Both lists are usually in the same order, so `rest` finds each record in one pass. `contains` is the fallback.
     let mut rest = applied.iter();
     disk(world, B1)
         .log

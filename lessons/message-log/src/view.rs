@@ -1,4 +1,8 @@
 //! The picture: records flow from the producer through the brokers to the consumers and the database.
+//!
+//! Node ids run in this order: the brokers, the controller, the database, the producer, the consumers. The controller's
+//! `view` names the leading broker, the brokers in sync with it, and the *reader*, the one consumer that may read. A
+//! broker's *watermark* is the offset up to which it knows that all in-sync brokers have the log.
 
 use crate::MessageLogLesson;
 use crate::cluster::{World, disk, leads, view};
@@ -15,6 +19,10 @@ use kit::{disk_row, memory_row};
 
 /// How many of its last records a plate shows.
 const RECORDS_SHOWN: usize = 4;
+const RECORDS_SHOWN_IF_NARROW: usize = 2;
+const IN_SYNC_TINT: Tint = Tint(3);
+/// The controller, the database and the producer.
+const FIXED_NODES: u16 = 3;
 
 /// Where a node stands, as fractions of the stage's width and height.
 #[derive(Copy, Clone)]
@@ -59,6 +67,7 @@ impl Picture for MessageLogLesson {
         let protocol = Self::protocol(params);
         let positions = match usize::from(protocol.brokers) {
             1 => SINGLE.to_vec(),
+            // Leave out the positions of the brokers that this run lacks.
             count => [&REPLICATED[..count], &REPLICATED[BROKERS_MAX..]].concat(),
         };
         let zone = |(id, Position { laptop, phone }): (NodeId, Position)| {
@@ -68,7 +77,7 @@ impl Picture for MessageLogLesson {
                 .on_laptop(Spot::on_stage().x(laptop.x).y(laptop.y).box_width_px(laptop_px).box_rows(2))
                 .on_phone(Spot::on_stage().x(phone.x).y(phone.y).box_width_px(phone_px).box_rows(2))
         };
-        (0..protocol.brokers + 3 + protocol.consumers).map(NodeId).zip(positions).map(zone).collect()
+        (0..protocol.brokers + FIXED_NODES + protocol.consumers).map(NodeId).zip(positions).map(zone).collect()
     }
     fn table(params: &Params) -> Option<&'static NodeTable> {
         (Self::protocol(params).brokers > 1).then_some(&const { NodeTable::ring(Pictogram::Server, COLUMNS) })
@@ -81,28 +90,32 @@ impl Picture for MessageLogLesson {
             }
             _ if id == protocol.database() => NodeKind::new(Pictogram::Disk, lang.pick("Database", "数据库")),
             _ if id == protocol.producer() => NodeKind::new(Pictogram::Megaphone, lang.pick("Producer", "生产者")),
-            _ if id > protocol.producer() => NodeKind::new(Pictogram::Worker, lang.pick("Consumer", "消费者")),
+            _ if is_consumer(protocol, id) => NodeKind::new(Pictogram::Worker, lang.pick("Consumer", "消费者")),
             _ => NodeKind::new(Pictogram::Server, lang.pick("Broker", "代理")),
         }
     }
     fn name(world: &World, id: NodeId) -> String {
         words::name(world, id)
     }
-    /// With several brokers the database stays out of their partitions, and out of cards that do not name it.
+    /// The brokers and the controller are servers. So is the database if there is one broker; with several, the run is
+    /// about replication, in which the database has no part.
     fn is_server(world: &World, id: NodeId) -> bool {
         let protocol = world.protocol();
-        id <= if protocol.brokers == 1 { protocol.database() } else { protocol.controller() }
+        let last_server = if protocol.brokers == 1 { protocol.database() } else { protocol.controller() };
+        id <= last_server
     }
+    /// The database is linked only to consumers. Every other link has a server at one end.
     fn is_linked(world: &World, a: NodeId, b: NodeId) -> bool {
-        match [a, b].contains(&world.protocol().database()) {
-            true => a.max(b) > world.protocol().producer(),
-            false => Self::is_server(world, a.min(b)),
+        let protocol = world.protocol();
+        match [a, b].contains(&protocol.database()) {
+            true => is_consumer(protocol, a) || is_consumer(protocol, b),
+            false => Self::is_server(world, a) || Self::is_server(world, b),
         }
     }
     fn sets(world: &World, lang: Lang) -> Vec<SceneSet> {
         let in_sync = view(world).in_sync;
         let label = say!(lang, "in sync: {}", "同步集合：{}", brokers(in_sync));
-        let set = SceneSet { nodes: in_sync.ids().collect(), tint: Tint(3), label };
+        let set = SceneSet { nodes: in_sync.ids().collect(), tint: IN_SYNC_TINT, label };
         Vec::from_iter((world.protocol().brokers > 1 && in_sync.count() > 0).then_some(set))
     }
     fn logs(params: &Params) -> Option<Logs<MessageLog>> {
@@ -114,6 +127,14 @@ impl Picture for MessageLogLesson {
         let logs = Logs::new(words, log_rows, |it| matches!(it.what, What::Noted { note: Note::Truncated { .. }, .. }));
         Some(logs.open(Self::protocol(params).brokers > 1))
     }
+}
+
+fn is_broker(protocol: &MessageLog, id: NodeId) -> bool {
+    id < protocol.controller()
+}
+
+fn is_consumer(protocol: &MessageLog, id: NodeId) -> bool {
+    id > protocol.producer()
 }
 
 fn log_rows(world: &World, offsets: Range<u64>, lang: Lang) -> Vec<LogRow> {
@@ -142,7 +163,7 @@ fn log_rows(world: &World, offsets: Range<u64>, lang: Lang) -> Vec<LogRow> {
 pub fn facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let protocol = world.protocol();
     match world.node(id) {
-        _ if id < protocol.controller() => broker_facts(world, id, lang, facts),
+        _ if is_broker(protocol, id) => broker_facts(world, id, lang, facts),
         _ if id == protocol.controller() => controller_facts(world, lang, facts),
         _ if id == protocol.database() => database_facts(disk(world, id), protocol.brokers == 1, lang, facts),
         Some(Node::Producer(producer)) => producer_facts(producer, lang, facts),
@@ -151,12 +172,12 @@ pub fn facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     }
 }
 
-/// The last of these records, as chips.
+/// The last `count` of these records as chips, after "…" if there are more. A dash stands for no records.
 fn chips(numbers: &[u32], count: usize) -> Vec<Piece> {
     let hidden = numbers.len().saturating_sub(count);
-    let rest = if numbers.is_empty() { Some(kit::NOBODY) } else { (hidden > 0).then_some("…") };
+    let prefix = if numbers.is_empty() { Some(kit::NOBODY) } else { (hidden > 0).then_some("…") };
     let shown = numbers[hidden..].iter().map(|number| Piece::Chip(record(*number), RECORD_TINT));
-    rest.map(|it| Piece::Words(it.to_owned())).into_iter().chain(shown).collect()
+    prefix.map(|it| Piece::Words(it.to_owned())).into_iter().chain(shown).collect()
 }
 
 fn broker_facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
@@ -215,7 +236,7 @@ fn controller_facts(world: &World, lang: Lang, facts: &mut NodeFacts) {
 }
 
 fn database_facts(disk: &Disk, is_wide: bool, lang: Lang, facts: &mut NodeFacts) {
-    let applied = chips(&disk.applied, if is_wide { RECORDS_SHOWN } else { 2 });
+    let applied = chips(&disk.applied, if is_wide { RECORDS_SHOWN } else { RECORDS_SHOWN_IF_NARROW });
     facts.show_as(lang.pick("applied", "已应用"), Fact::new("applied", "", applied).on_disk());
     let label = lang.pick("offset", "偏移量");
     facts.show_as(label, Fact::words("offset", label, disk.applied_offset.to_string()).on_disk());

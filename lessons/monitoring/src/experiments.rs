@@ -1,5 +1,11 @@
 //! Experiments on the monitor: which short outages it detects, how quickly error budget alerts fire and clear, and
 //! how early it warns of a full disk.
+//!
+//! The monitor samples each node once a *round* (`SCRAPE_EVERY`). A *burn alert* fires while the share of failed
+//! requests exceeds a limit in both a long and a short window. There are two: a fast one, and a slow one with longer
+//! windows and a lower limit. The *lead* of a disk warning is the time from the warning until the disk is full.
+//!
+//! A `Theory` is a formula that is drawn beside the series it is `about`. One about no series is a common mistake.
 
 #[cfg(test)]
 mod known;
@@ -28,6 +34,15 @@ const DELAY: Micros = Micros::from_ms(12);
 const BEGIN: Micros = Micros::from_s(3);
 /// The id of the random stream that chooses when the fault starts. Nodes and links use lower ids.
 const BEGIN_STREAM: u64 = 1 << 33;
+/// How long after an outage a trial still waits for an alert.
+const ALERT_WAIT: Micros = Micros::from_s(3);
+const PPM_PER_PERCENT: f64 = 1e4;
+/// How much of a disk is free when the fixed limit warns.
+const FREE_AT_LIMIT_PERCENT: f64 = 10.0;
+
+// Indexes into `Monitoring::rules`.
+const FAST_RULE: usize = 0;
+const SLOW_RULE: usize = 1;
 
 // The series of the experiment on short outages, by what detects the outage.
 const BY_PROBES: usize = 0;
@@ -90,14 +105,14 @@ impl Trial {
         }
     }
 
-    fn act(&mut self, fault: NodeFault, at: Micros) {
+    fn inject(&mut self, fault: NodeFault, at: Micros) {
         self.run(at, |_| false);
         self.world.apply(&Input::node(SERVER, fault), at, &mut self.times);
     }
 }
 
 /// A random moment between two rounds of the monitor.
-fn begin(seed: u64) -> Micros {
+fn fault_start(seed: u64) -> Micros {
     BEGIN + Random::stream(seed, BEGIN_STREAM).span(Micros::ZERO, SCRAPE_EVERY)
 }
 
@@ -107,11 +122,11 @@ fn notices(series: usize, down_ms: f64, seed: u64) -> Option<f64> {
         BY_PROBES => Alert::Silent { node: SERVER },
         _ => Alert::Errors,
     };
-    let (from, down) = (begin(seed), Micros::from_ms(down_ms as u64));
+    let (from, down) = (fault_start(seed), Micros::from_ms(down_ms as u64));
     let mut trial = Trial::new(Monitoring::new(1), alert, seed);
-    trial.act(NodeFault::Crash, from);
-    trial.act(NodeFault::Restart, from + down);
-    trial.run(from + down + BEGIN, |times| times.fires_at.is_some());
+    trial.inject(NodeFault::Crash, from);
+    trial.inject(NodeFault::Restart, from + down);
+    trial.run(from + down + ALERT_WAIT, |times| times.fires_at.is_some());
     Some(f64::from(u8::from(trial.times.fires_at.is_some())))
 }
 
@@ -124,6 +139,7 @@ static NOTICED_THEORY: [Theory; 3] = [
         label: Text::new("theory: health checks", "理论：健康检查"),
         tint: Tint(5),
         about: Some(BY_PROBES),
+        // Three probes must fail: an outage of two rounds is never noticed, and one of three always.
         value: |_, down_ms| Some((down_ms / ms(SCRAPE_EVERY) - 2.0).clamp(0.0, 1.0)),
     },
     Theory {
@@ -131,6 +147,7 @@ static NOTICED_THEORY: [Theory; 3] = [
         tint: Tint(3),
         about: Some(BY_USERS),
         value: |_, down_ms| {
+            // Two requests must fail: the chance rises from 0 to 1 between one and two gaps between requests.
             let every = ms(Monitoring::new(1).ask_every);
             Some((down_ms / every - 1.0).clamp(0.0, 1.0))
         },
@@ -173,10 +190,11 @@ const LONGEST: Micros = Micros(HOUR.0 * 6);
 /// From a certain moment, the given percentage of requests fail until an alert fires. Returns how many seconds
 /// that takes, and the trial at that point.
 fn until_alert(params: &Params, variant: Variant, percent: f64, seed: u64) -> Option<(f64, Trial)> {
-    let from = begin(seed);
+    let from = fault_start(seed);
     let monitoring = Monitoring { is_eager: is_eager(params), ..service_with_budget(variant) };
     let mut trial = Trial::new(monitoring, first_rule(percent).alert, seed);
-    trial.act(NodeFault::Lie(Lie(percent as u16)), from);
+    // `Lie(n)` makes a server fail n % of its requests.
+    trial.inject(NodeFault::Lie(Lie(percent as u16)), from);
     trial.run(from + LONGEST, |times| times.fires_at.is_some());
     let took = trial.times.fires_at? - from;
     Some((took.0 as f64 / 1e6, trial))
@@ -187,19 +205,20 @@ fn until_cleared(params: &Params, series: usize, percent: f64, seed: u64) -> Opt
     let variant = if series == LONG_WINDOW { Variant::OneWindow } else { Variant::None };
     let (_, mut trial) = until_alert(params, variant, percent, seed)?;
     let repaired_at = trial.times.fires_at?;
-    trial.act(NodeFault::Lie(HONEST), repaired_at);
+    trial.inject(NodeFault::Lie(HONEST), repaired_at);
     trial.run(repaired_at + LONGEST, |times| times.ends_at.is_some());
     Some((trial.times.ends_at? - repaired_at).0 as f64 / 1e6)
 }
 
 /// The rule that fires first at this failure rate: the slow one, if the fast one's limit is never reached.
 fn first_rule(percent: f64) -> Rule {
-    service_with_budget(Variant::None).rules()[usize::from(percent * 1e4 <= fast().limit_ppm as f64)]
+    let is_within_fast_limit = percent * PPM_PER_PERCENT <= fast_rule().limit_ppm as f64;
+    service_with_budget(Variant::None).rules()[if is_within_fast_limit { SLOW_RULE } else { FAST_RULE }]
 }
 
 /// The rule of the fast alert.
-fn fast() -> Rule {
-    service_with_budget(Variant::None).rules()[0]
+fn fast_rule() -> Rule {
+    service_with_budget(Variant::None).rules()[FAST_RULE]
 }
 
 fn seconds(span: Micros) -> f64 {
@@ -208,7 +227,7 @@ fn seconds(span: Micros) -> f64 {
 
 /// For how many seconds `percent` of the requests must fail until a window reaches its rule's limit.
 fn until_limit(window: Micros, percent: f64) -> f64 {
-    seconds(window) * (first_rule(percent).limit_ppm as f64 / 1e4) / percent
+    seconds(window) * (first_rule(percent).limit_ppm as f64 / PPM_PER_PERCENT) / percent
 }
 
 /// The monitor's mean delay in seconds: half a round until it takes a sample, and a round until it evaluates it.
@@ -241,7 +260,7 @@ static BEGIN_THEORY: [Theory; 2] = [
 
 /// How long the fast alert goes on after failures that have just reached its limit; `None` if it never fires.
 fn alert_lingers_for(window: Micros, percent: f64) -> Option<f64> {
-    (first_rule(percent).alert == fast().alert).then(|| seconds(window) - until_limit(window, percent))
+    (first_rule(percent).alert == fast_rule().alert).then(|| seconds(window) - until_limit(window, percent))
 }
 
 static END_THEORY: [Theory; 3] = [
@@ -249,13 +268,13 @@ static END_THEORY: [Theory; 3] = [
         label: Text::new("theory: long window", "理论：长窗口"),
         tint: Tint(5),
         about: Some(LONG_WINDOW),
-        value: |params, percent| Some(alert_lingers_for(fast().long, percent)? + burn_lag(params)),
+        value: |params, percent| Some(alert_lingers_for(fast_rule().long, percent)? + burn_lag(params)),
     },
     Theory {
         label: Text::new("theory: both windows", "理论：长短窗口"),
         tint: Tint(3),
         about: Some(BOTH_WINDOWS),
-        value: |params, percent| Some(alert_lingers_for(fast().short, percent)? + burn_lag(params)),
+        value: |params, percent| Some(alert_lingers_for(fast_rule().short, percent)? + burn_lag(params)),
     },
     Theory {
         label: Text::new("“It ends with the failures”", "“故障一结束，告警就解除”"),
@@ -285,7 +304,7 @@ static LEAD_PARAMS: [Param; 4] = [
 fn lead(params: &Params, series: usize, percent: f64, seed: u64) -> f64 {
     let chosen = params.of(&LEAD_PARAMS);
     let mut monitoring = Monitoring::new(1);
-    let ppm_per_request = percent * 1e4 * seconds(monitoring.ask_every);
+    let ppm_per_request = percent * PPM_PER_PERCENT * seconds(monitoring.ask_every);
     monitoring.disks = Some(Disks {
         ahead: chosen.ms("ahead_ms"),
         is_guarded: chosen.is_on("guard"),
@@ -296,11 +315,11 @@ fn lead(params: &Params, series: usize, percent: f64, seed: u64) -> f64 {
     let latency = Latency::Uniform(Micros(DELAY.0 / 2), Micros(DELAY.0 * 3 / 2));
     let change = Input::Link(LinkTo::All, LinkChange::Latency(latency));
     trial.world.apply(&change, Micros::ZERO, &mut trial.times);
-    let has_failed = |world: &World<Monitoring>| {
+    let last_answer = |world: &World<Monitoring>| {
         let users = world.node(world.protocol().users());
         users.and_then(|node| node.users())?.log.last().copied()
     };
-    while has_failed(&trial.world).is_none_or(|(_, ok)| ok) {
+    while last_answer(&trial.world).is_none_or(|(_, succeeded)| succeeded) {
         trial.world.step(&mut trial.times);
     }
     trial.times.fires_at.map_or(0.0, |at| seconds(trial.world.now() - at))
@@ -309,15 +328,17 @@ fn lead(params: &Params, series: usize, percent: f64, seed: u64) -> f64 {
 /// The seconds of warning that the trend gives in theory. No warning comes before the samples span `TREND`.
 fn lead_by_trend(params: &Params, percent: f64) -> f64 {
     let chosen = params.of(&LEAD_PARAMS);
-    let lead = seconds(chosen.ms("ahead_ms")).min(100.0 / percent - seconds(TREND));
+    let seconds_to_fill = 100.0 / percent;
+    let lead = seconds(chosen.ms("ahead_ms")).min(seconds_to_fill - seconds(TREND));
     match chosen.is_on("guard") {
-        true => lead.min(f64::from(GUARD_PPM) / 1e4 / percent),
+        // The guard holds the warning back until less than `GUARD_PPM` is free.
+        true => lead.min(f64::from(GUARD_PPM) / PPM_PER_PERCENT / percent),
         false => lead,
     }
 }
 
 /// The lead that remains after the monitor has noticed the condition and waited.
-fn remaining(params: &Params, lead: f64) -> f64 {
+fn lead_after_delays(params: &Params, lead: f64) -> f64 {
     (lead - lag() - seconds(params.ms(&LEAD_PARAMS, "for_ms"))).max(0.0)
 }
 
@@ -326,13 +347,13 @@ static LEAD_THEORY: [Theory; 3] = [
         label: Text::new("theory: trend", "理论：趋势"),
         tint: Tint(5),
         about: Some(BY_TREND),
-        value: |params, percent| Some(remaining(params, lead_by_trend(params, percent))),
+        value: |params, percent| Some(lead_after_delays(params, lead_by_trend(params, percent))),
     },
     Theory {
         label: Text::new("theory: fixed limit", "理论：固定上限"),
         tint: Tint(3),
         about: Some(BY_LIMIT),
-        value: |params, percent| Some(remaining(params, 10.0 / percent)),
+        value: |params, percent| Some(lead_after_delays(params, FREE_AT_LIMIT_PERCENT / percent)),
     },
     Theory {
         label: Text::new("“Always five seconds left”", "“总能留出五秒”"),
@@ -442,7 +463,7 @@ mod tests {
         testkit::Trials::of(experiment, &[]).measured(trials)
     }
 
-    /// How far each point of a line is from a formula.
+    /// How far each point of a series is from a formula. A series and its own formula have the same index.
     fn errors(run: &Measurement, series: usize, theory: usize) -> Vec<f64> {
         let points = 0..run.xs().len();
         let error = |point| {

@@ -26,6 +26,7 @@ pub fn outlook(world: &World<Monitoring>, lang: Lang) -> Outlook {
         ),
         false => say!(lang, "Users cannot send requests", "用户无法发出请求"),
     };
+    // Add the first fault among the servers that the users reach.
     sentence += &monitoring
         .server_ids()
         .filter(|id| talks(world, users, *id))
@@ -45,7 +46,8 @@ pub fn outlook(world: &World<Monitoring>, lang: Lang) -> Outlook {
         })
         .unwrap_or_default();
     let (checked, can_alert) = (reached(world, monitor), hears(world, monitor, monitoring.operator()));
-    let monitor_status = match talks(world, monitor, users) {
+    let reaches_users = talks(world, monitor, users);
+    let monitor_status = match reaches_users {
         _ if !is_awake(world, monitor) => {
             say!(lang, "is not running, so no alert can fire or end", "没有运行，无法发出或解除告警")
         }
@@ -74,14 +76,17 @@ pub fn outlook(world: &World<Monitoring>, lang: Lang) -> Outlook {
 /// The label for one side of a partition: what the users, the monitor or the operator can still do there.
 pub fn side(world: &World<Monitoring>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let (monitoring, all) = (world.protocol(), world.protocol().servers);
-    Some(match *nodes.iter().filter(|id| **id >= monitoring.users() && is_awake(world, **id)).min()? {
+    // Ids run: servers, users, monitor, operator. The label is about the first running node here that is no server.
+    let is_server = |id: NodeId| id < monitoring.users();
+    let subject = *nodes.iter().filter(|id| !is_server(**id) && is_awake(world, **id)).min()?;
+    Some(match subject {
         id if id == monitoring.users() => {
             say!(lang, "users reach {} of {all}", "用户能联系 {}/{all} 台", reached(world, id))
         }
         id if id == monitoring.monitor() => {
             say!(lang, "monitor checks {} of {all}", "监控器能检查 {}/{all} 台", reached(world, id))
         }
-        id if hears(world, monitoring.monitor(), id) => return None,
+        operator if hears(world, monitoring.monitor(), operator) => return None,
         _ => say!(lang, "no alert can arrive", "收不到告警"),
     })
 }

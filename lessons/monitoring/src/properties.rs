@@ -64,8 +64,8 @@ impl Claims for MonitoringLesson {
     }
 }
 
-/// The properties that the configuration guarantees, in their initial state. With a weak promise to users, half of
-/// their requests can fail for a long time before anyone is paged.
+/// The properties that the configuration guarantees, in their initial state. "noticed" is left out if the error budget
+/// is so generous that half of the requests can fail for a long time before anyone is paged.
 pub fn properties(monitoring: &Monitoring, link: LinkSettings) -> Vec<Watch<Monitoring>> {
     let mut all = common_properties(link);
     if let Some(within) = noticed_within(monitoring) {
@@ -83,7 +83,8 @@ pub fn properties(monitoring: &Monitoring, link: LinkSettings) -> Vec<Watch<Moni
     if guard_delays(monitoring) || noise_delays(monitoring) {
         all.retain(|watch| watch.id != "foreseen");
     }
-    allow_for_noise(&mut all, noise_margin_ppm(monitoring) / 10_000);
+    let margin_percent = noise_margin_ppm(monitoring) / 10_000;
+    allow_for_noise(&mut all, margin_percent);
     if monitoring.at_servers {
         // These claims depend on the users' counters.
         all.retain(|watch| !matches!(watch.id, "noticed" | "no-false-all-clear" | "no-stale-alert"));
@@ -93,7 +94,10 @@ pub fn properties(monitoring: &Monitoring, link: LinkSettings) -> Vec<Watch<Moni
 
 /// Restates the claims that noise weakens. The margin is a percentage of the disk.
 fn allow_for_noise(all: &mut [Watch<Monitoring>], margin: u64) {
-    for watch in all.iter_mut().filter(|_| margin > 0) {
+    if margin == 0 {
+        return;
+    }
+    for watch in all {
         watch.claim = match watch.id {
             "no-false-warning" => text!(
                 "The monitor warns of a disk that fills steadily only if at most {margin} % will be free in fifteen seconds. This margin allows for noise.",

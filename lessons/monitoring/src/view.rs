@@ -1,4 +1,7 @@
 //! The picture: the users, the servers, the monitor and the operator, and their views of each other.
+//!
+//! Node ids run in this order: the servers, one node for all users, the monitor, the operator. A `target` is what the
+//! monitor knows of a node from its samples.
 
 pub mod chart;
 pub mod plates;
@@ -63,7 +66,7 @@ impl Picture for MonitoringLesson {
             _ => format!("S{id}"),
         }
     }
-    /// Users and operators are no machines that crash.
+    /// Only machines count as servers: the users and the operator are people.
     fn is_server(world: &World<Monitoring>, id: NodeId) -> bool {
         let monitoring = world.protocol();
         id != monitoring.users() && id != monitoring.operator()
@@ -72,10 +75,11 @@ impl Picture for MonitoringLesson {
     fn is_linked(world: &World<Monitoring>, a: NodeId, b: NodeId) -> bool {
         let monitoring = world.protocol();
         let (low, high) = (a.min(b), a.max(b));
-        let is_cleaned = low < monitoring.users() && monitoring.disks.is_some();
+        let is_server = |id: NodeId| id < monitoring.users();
+        let needs_clean_ups = is_server(low) && monitoring.disks.is_some();
         match high == monitoring.operator() {
-            true => low == monitoring.monitor() || is_cleaned,
-            false => high >= monitoring.users(),
+            true => low == monitoring.monitor() || needs_clean_ups,
+            false => !(is_server(low) && is_server(high)),
         }
     }
     fn side(world: &World<Monitoring>, nodes: &[NodeId], lang: Lang) -> Option<String> {
@@ -87,14 +91,15 @@ impl Picture for MonitoringLesson {
     /// Routine traffic, except for the first few messages.
     fn is_background(world: &World<Monitoring>, message: &InFlight<Monitoring>) -> bool {
         let users = super::parts::users(world);
-        let is_known = |id| {
+        let is_past_first_samples = |id| {
             let samples = target(world, id).map_or(0, |target| target.samples.len());
             samples >= FIRST_SAMPLES
         };
         match &*message.payload {
             Message::Request { .. } | Message::Answer { .. } => users.is_some_and(|users| users.asked > FIRST_REQUESTS),
-            Message::Scrape { .. } => is_known(message.to),
-            Message::Sample { .. } => is_known(message.from),
+            Message::Scrape { .. } => is_past_first_samples(message.to),
+            Message::Sample { .. } => is_past_first_samples(message.from),
+            // A report is routine if the operator already knows its alerts.
             Message::Report { firing, .. } => operator(world).is_some_and(|operator| operator.firing == *firing),
             Message::CleanUp => false,
         }
@@ -108,12 +113,12 @@ pub fn facts(world: &World<Monitoring>, id: NodeId, lang: Lang, facts: &mut Node
     let Some(node) = world.node(id) else { return };
     let (monitoring, alerts) = (world.protocol(), lang.pick("alerts", "告警"));
     // The monitor's verdict shows only where the story is about health checks.
-    let is_checked = monitoring.disks.is_none() && monitoring.budget_ppm.is_none();
-    let passes = target(world, id).is_some_and(|it| !it.samples.is_empty() && is_healthy(it));
+    let shows_health = monitoring.disks.is_none() && monitoring.budget_ppm.is_none();
+    let passes_check = target(world, id).is_some_and(|it| !it.samples.is_empty() && is_healthy(it));
     let is_woken = |operator: &Operator| operator.firing.iter().any(|alert| monitoring.is_urgent(*alert));
     let (tint, role) = match node {
         Node::Server(_) if is_full(world, id) => (FAILED, ""),
-        Node::Server(_) if is_checked && passes => (WELL, lang.pick("healthy", "健康")),
+        Node::Server(_) if shows_health && passes_check => (WELL, lang.pick("healthy", "健康")),
         Node::Server(_) => (WELL, ""),
         Node::Monitor(_) => (MONITOR, ""),
         Node::Operator(it) if it.misses => (FAILED, lang.pick("no reports", "没有报告")),
@@ -163,15 +168,15 @@ pub fn describe_alerts(world: &World<Monitoring>, firing: &[Alert], lang: Lang) 
     joined(words, lang.pick(", ", "，"))
 }
 
-/// The firing alerts, the measured requests per second, and the failure ratio in each of its windows.
+/// The firing alerts, the measured requests per second, and the failure ratio in each window of the rules.
 fn monitor_rows(world: &World<Monitoring>, lang: Lang) -> Vec<ViewRow> {
     let monitoring = world.protocol();
-    let grown = |id, window| {
+    let counter_increase = |id, window| {
         let samples = target(world, id).map_or(&[][..], |target| target.samples.as_slice());
         monitoring.increase(samples, window)
     };
     let traffic = monitoring.server_ids().map(|id| {
-        let growth = grown(id, WINDOW);
+        let growth = counter_increase(id, WINDOW);
         let seconds = growth.over.0.max(1) as f64 / 1e6;
         let rate = growth.requests as f64 / seconds;
         format!("{} {}", MonitoringLesson::name(world, id), decimal(rate, 1))
@@ -181,7 +186,7 @@ fn monitor_rows(world: &World<Monitoring>, lang: Lang) -> Vec<ViewRow> {
     let mut windows: Vec<Micros> = windows.collect();
     windows.dedup();
     let failures = windows.into_iter().map(|window| {
-        let growth = grown(monitoring.users(), window);
+        let growth = counter_increase(monitoring.users(), window);
         let percent = 100.0 * growth.failed as f64 / growth.requests.max(1) as f64;
         format!("{} s: {} %", window.0 / 1_000_000, decimal(percent, 1))
     });

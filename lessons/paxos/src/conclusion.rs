@@ -1,7 +1,10 @@
 //! The sentence that sums up a run after a fault: why a value was chosen anyway, or what a proposer still waits
 //! for.
+//!
+//! A decree is a proposed value, and a vote is a decree with the ballot in which an acceptor accepted it. In
+//! `Note::Proposed`, `reported` means that the proposer adopted the decree from a vote that a promise reported.
 
-use crate::outlook::{count_acceptors, outlook, quorums};
+use crate::outlook::{count_acceptors, outlook, quorums, votes_needed};
 use crate::protocol::{FIRST_INSTANCE, Message, Mode, Note, Paxos, Phase, Vote};
 use crate::story::chosen;
 use crate::view::{name, value_words};
@@ -11,36 +14,47 @@ use engine::sim::{NodeId, World};
 use kit::session::Aftermath;
 use kit::{is_awake, talks};
 
+/// The state of a proposer that is still trying.
+struct Attempt {
+    /// What it waits for.
+    sentence: String,
+    reaches_quorum: bool,
+}
+
 pub fn conclusion(aftermath: &Aftermath<Paxos>, lang: Lang) -> String {
     let world = aftermath.world;
     let choice = chosen(world).map(|vote| why_chosen(aftermath, vote, lang));
-    match (world.protocol().mode, choice, trying(world, lang)) {
+    match (world.protocol().mode, choice, best_attempt(world, lang)) {
         (Mode::Multi, ..) | (_, None, None) => outlook(world, lang).sentence,
-        // A value is chosen, but the proposer that is still trying reaches no quorum.
-        (_, Some(choice), Some((trying, false))) => choice + " " + &trying,
+        (_, Some(choice), Some(Attempt { sentence, reaches_quorum: false })) => choice + " " + &sentence,
         (_, Some(choice), _) => {
             already_chosen(aftermath, lang).or_else(|| after_retry(aftermath, lang)).unwrap_or(choice)
         }
-        (_, None, Some((words, _))) => words,
+        (_, None, Some(Attempt { sentence, .. })) => sentence,
     }
 }
 
 /// Explains that a rival's earlier ballot had chosen the value, so a later ballot had to adopt it. `None` if that
 /// did not happen.
 fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
-    let (paxos, last) = (aftermath.world.protocol(), chosen(aftermath.world)?);
-    let (mut votes, mut first) = (Vec::new(), None);
+    let (paxos, last_chosen) = (aftermath.world.protocol(), chosen(aftermath.world)?);
+    // Replay the votes to find the first that won a quorum.
+    let (mut votes, mut first_chosen) = (Vec::new(), None);
     for (id, note) in aftermath.notes() {
         match *note {
-            Note::Accepted { vote, .. } if first.is_none() && !votes.contains(&(id, vote)) => {
+            Note::Accepted { vote, .. } if first_chosen.is_none() && !votes.contains(&(id, vote)) => {
                 votes.push((id, vote));
-                first = (count_acceptors(paxos, &|it| votes.contains(&(it, vote))) >= quorums(paxos).1).then_some(vote);
+                let voters = count_acceptors(paxos, &|acceptor| votes.contains(&(acceptor, vote)));
+                first_chosen = (voters >= votes_needed(paxos)).then_some(vote);
             }
-            Note::Proposed { ballot, reported: true, .. } if ballot == last.ballot => {
-                let won = first.filter(|it| it.decree == last.decree && it.ballot.proposer != ballot.proposer)?.ballot;
+            Note::Proposed { ballot, reported: true, .. } if ballot == last_chosen.ballot => {
+                let is_same_value_by_rival =
+                    |vote: &Vote| vote.decree == last_chosen.decree && vote.ballot.proposer != ballot.proposer;
+                let won = first_chosen.filter(is_same_value_by_rival)?.ballot;
+                // Ballots number their proposers from 1, and node ids start at 0.
                 let winner = name(paxos, NodeId(won.proposer.checked_sub(1)?));
-                let (who, value) = (name(paxos, id), value_words(last.decree, lang));
-                let need = quorums(paxos).1;
+                let (who, value) = (name(paxos, id), value_words(last_chosen.decree, lang));
+                let need = votes_needed(paxos);
                 return Some(say!(
                     lang,
                     "{winner}'s ballot {won} had already chosen {value}, since {need} votes are enough. {who} therefore had to adopt it in ballot {ballot}.",
@@ -56,7 +70,7 @@ fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
 /// Explains why the winning proposer had to give up an earlier ballot. `None` if it gave up none.
 fn after_retry(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
     let (world, paxos, vote) = (aftermath.world, aftermath.world.protocol(), chosen(aftermath.world)?);
-    let (mut failed, mut source) = (None, "");
+    let (mut first_failure, mut source) = (None, "");
     for (id, note) in aftermath.notes() {
         let (ballot, why) = match *note {
             Note::TimedOut { ballot } => (ballot, lang.pick("too few answered in time", "没能及时收到足够的答复")),
@@ -68,10 +82,10 @@ fn after_retry(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
             _ => continue,
         };
         if ballot.proposer == vote.ballot.proposer && ballot < vote.ballot {
-            failed = failed.or(Some((id, ballot, why)));
+            first_failure = first_failure.or(Some((id, ballot, why)));
         }
     }
-    let (id, first, why) = failed?;
+    let (id, first, why) = first_failure?;
     let (who, value, later) = (name(paxos, id), value_words(vote.decree, lang), vote.ballot);
     let count =
         count_acceptors(paxos, &|id: NodeId| world.slots()[id.index()].disk.votes.get(&FIRST_INSTANCE) == Some(&vote));
@@ -88,11 +102,12 @@ fn after_retry(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
 fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
     let (paxos, disk) = (aftermath.world.protocol(), |id: NodeId| &aftermath.world.slots()[id.index()].disk);
     let (value, (promises, votes)) = (value_words(vote.decree, lang), quorums(paxos));
-    if let Some((_, silent, Message::Prepare { ballot, .. }) | (silent, _, Message::Promise { ballot, .. })) =
+    // `dropped` is (sender, receiver, message). Losing either message of phase 1 leaves one acceptor unheard.
+    if let Some((_, unheard, Message::Prepare { ballot, .. }) | (unheard, _, Message::Promise { ballot, .. })) =
         aftermath.dropped
     {
-        // A vote raises a promise too, so those who voted in this ballot are bound by it.
-        let others = count_acceptors(paxos, &|id| id != silent && disk(id).promised == *ballot);
+        // A vote raises a promise too, so this count includes acceptors that only voted in the ballot.
+        let others = count_acceptors(paxos, &|id| id != unheard && disk(id).promised == *ballot);
         if *ballot == vote.ballot && others >= promises {
             return say!(
                 lang,
@@ -101,11 +116,12 @@ fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
             );
         }
     }
-    let is_own = |note: &Note| matches!(note, Note::Proposed { ballot, reported: false, .. } if *ballot == vote.ballot);
-    if let Some((winner, _)) = aftermath.notes().find(|(_, note)| is_own(note))
+    let proposes_own_value =
+        |note: &Note| matches!(note, Note::Proposed { ballot, reported: false, .. } if *ballot == vote.ballot);
+    let stopped_after_trying = |id: NodeId| !is_awake(aftermath.world, id) && disk(id).tried > 0;
+    if let Some((winner, _)) = aftermath.notes().find(|(_, note)| proposes_own_value(note))
         && paxos.variants == Variants::NONE
-        && let Some(gone) =
-            paxos.proposers().find(|id| *id != winner && !is_awake(aftermath.world, *id) && disk(*id).tried > 0)
+        && let Some(gone) = paxos.proposers().find(|id| *id != winner && stopped_after_trying(*id))
     {
         let (gone, winner) = (name(paxos, gone), name(paxos, winner));
         return say!(
@@ -123,9 +139,8 @@ fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
     )
 }
 
-/// Of the proposers still trying, takes the one that reaches the most acceptors. Returns what it waits for, and
-/// whether it reaches a quorum.
-fn trying(world: &World<Paxos>, lang: Lang) -> Option<(String, bool)> {
+/// Of the proposers still trying, describes the one that reaches the most acceptors.
+fn best_attempt(world: &World<Paxos>, lang: Lang) -> Option<Attempt> {
     let (paxos, machine) = (world.protocol(), |id| world.node(id)?.machine());
     let is_trying =
         |id: &NodeId| is_awake(world, *id) && machine(*id).is_some_and(|it| it.proposer.phase != Phase::Idle);
@@ -133,7 +148,7 @@ fn trying(world: &World<Paxos>, lang: Lang) -> Option<(String, bool)> {
         paxos.proposers().filter(is_trying).map(|id| (count_acceptors(paxos, &|other| talks(world, id, other)), id));
     let ((reach, id), (promises, votes)) = (reaches.max()?, quorums(paxos));
     let (who, need) = (name(paxos, id), promises.max(votes));
-    let words = match reach >= need {
+    let sentence = match reach >= need {
         true => say!(
             lang,
             "{who} is still trying. It reaches {reach} acceptors, and needs answers from {need}.",
@@ -145,5 +160,5 @@ fn trying(world: &World<Paxos>, lang: Lang) -> Option<(String, bool)> {
             "{who} 需要 {need} 个接受者，却只能联系上 {reach} 个，只好等更多接受者恢复。"
         ),
     };
-    Some((words, reach >= need))
+    Some(Attempt { sentence, reaches_quorum: reach >= need })
 }

@@ -37,7 +37,7 @@ static DUEL_PARAMS: [Param; 3] = [
     },
 ];
 
-static ALONE_PARAMS: [Param; 2] = [
+static UNDISTURBED_PARAMS: [Param; 2] = [
     Param {
         key: "latency_ms",
         label: Text::new("Message delay", "消息延迟"),
@@ -57,6 +57,10 @@ static ALONE_PARAMS: [Param; 2] = [
 /// A run in which nothing is chosen is given up after this long.
 const GIVE_UP: Micros = Micros::from_s(20);
 const ACCEPTORS: u16 = 5;
+const LEARNERS: u16 = 1;
+const FIRST_PROPOSER: NodeId = NodeId(0);
+/// A ballot's timeout, in mean message delays: long enough that no phase times out for delays alone.
+const TIMEOUT_IN_DELAYS: u64 = 8;
 /// The random stream that times are drawn from; worlds use lower-numbered streams.
 const START_TIME_STREAM: u64 = 1 << 50;
 
@@ -101,7 +105,7 @@ pub static EXPERIMENTS: [Experiment; 3] = [
         y: Axis {
             label: Text::new("The first ballot gets through", "首个提案成功的比例"), unit: "", log: false
         },
-        params: &ALONE_PARAMS,
+        params: &UNDISTURBED_PARAMS,
         points: one_to_eight,
         series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(1) }],
         trial: undisturbed,
@@ -112,8 +116,9 @@ pub static EXPERIMENTS: [Experiment; 3] = [
             about: Some(MEASURED),
             value: |params, x| {
                 let (delay, within) = delay_and_span(params);
-                let clear = 1.0 - (2 * delay.0) as f64 / within.0 as f64;
-                Some(libm::pow(clear.max(0.0), x - 1.0))
+                // Each of the x − 1 rivals must begin at least two delays after the first proposer.
+                let chance_late = 1.0 - (2 * delay.0) as f64 / within.0 as f64;
+                Some(libm::pow(chance_late.max(0.0), x - 1.0))
             },
         }],
         trials: 400,
@@ -159,9 +164,11 @@ fn run(paxos: Paxos, latency: Latency, seed: u64, mut start_times: Vec<(Micros, 
     loop {
         records.clear();
         let next = world.next_at().unwrap_or(Micros::MAX);
+        // Take whichever is due first: a proposer's request, or the world's next event.
         match start_times.next_if(|(at, _)| *at < next) {
             Some((at, id)) => {
-                let request = Payload::of(&Request::Propose(u32::from(id.0) + 1));
+                let own_value = u32::from(id.0) + 1;
+                let request = Payload::of(&Request::Propose(own_value));
                 world.apply(&Input::Request(id, request), at, &mut records);
             }
             None if next <= GIVE_UP && world.step(&mut records) => {}
@@ -175,7 +182,7 @@ fn run(paxos: Paxos, latency: Latency, seed: u64, mut start_times: Vec<(Micros, 
         for (id, note) in notes {
             match note {
                 Note::Prepared { .. } => ballots += 1,
-                Note::Preempted { .. } => first_failed |= id == NodeId(0),
+                Note::Preempted { .. } => first_failed |= id == FIRST_PROPOSER,
                 Note::Learned { .. } => learned = true,
                 _ => {}
             }
@@ -201,14 +208,13 @@ struct DuelCost {
 /// Lets `x` proposers compete, each from a random time on.
 fn duel(params: &Params, series: usize, x: f64, seed: u64) -> DuelCost {
     let within = ms(params, &DUEL_PARAMS, "within_ms");
-    let mut paxos = Paxos::single(proposers(x), ACCEPTORS, 1);
+    let mut paxos = Paxos::single(proposers(x), ACCEPTORS, LEARNERS);
     paxos.backoff = match series {
         NO_BACKOFF => Micros::ZERO,
         _ => ms(params, &DUEL_PARAMS, "backoff_ms"),
     };
     let mean = ms(params, &DUEL_PARAMS, "latency_ms").0;
-    // Long enough that no phase times out for delays alone.
-    paxos.ballot_timeout = Micros(mean * 8);
+    paxos.ballot_timeout = Micros(mean * TIMEOUT_IN_DELAYS);
     let latency = Latency::Uniform(Micros(mean / 2), Micros(mean + mean / 2));
     let mut random = Random::stream(seed, START_TIME_STREAM);
     let start_times = paxos.proposers().map(|id| (random.span(Micros::ZERO, within), id));
@@ -218,7 +224,7 @@ fn duel(params: &Params, series: usize, x: f64, seed: u64) -> DuelCost {
 }
 
 fn delay_and_span(params: &Params) -> (Micros, Micros) {
-    (ms(params, &ALONE_PARAMS, "latency_ms"), ms(params, &ALONE_PARAMS, "within_ms"))
+    (ms(params, &UNDISTURBED_PARAMS, "latency_ms"), ms(params, &UNDISTURBED_PARAMS, "within_ms"))
 }
 
 /// Whether the ballot of the first proposer, whose ballots are the lowest, gets through when each
@@ -226,11 +232,11 @@ fn delay_and_span(params: &Params) -> (Micros, Micros) {
 /// come before its own accept requests, which are two delays behind its prepare requests.
 fn undisturbed(params: &Params, _: usize, x: f64, seed: u64) -> Option<f64> {
     let (delay, within) = delay_and_span(params);
-    let mut paxos = Paxos::single(proposers(x), ACCEPTORS, 1);
-    paxos.ballot_timeout = Micros(delay.0 * 8);
+    let mut paxos = Paxos::single(proposers(x), ACCEPTORS, LEARNERS);
+    paxos.ballot_timeout = Micros(delay.0 * TIMEOUT_IN_DELAYS);
     let mut random = Random::stream(seed, START_TIME_STREAM);
-    let start_time = |id: NodeId| match id.0 {
-        0 => (Micros::ZERO, id),
+    let start_time = |id: NodeId| match id {
+        FIRST_PROPOSER => (Micros::ZERO, id),
         _ => (random.span(Micros(1), within), id),
     };
     let start_times = paxos.proposers().map(start_time).collect();
@@ -284,7 +290,7 @@ mod tests {
         assert!(with_backoff.high < at_once.low, "{with_backoff:?} {at_once:?}");
         let alone = sample(ballots, NO_BACKOFF, 1.0, 50);
         assert_eq!((alone.min, alone.max), (1.0, 1.0));
-        // Prepare, promise, accept, accepted: four delays, of 6 to 18 ms each.
+        // Prepare, promise, accept, accepted: four delays, of 6 to 18 ms each, after a start within 20 ms.
         let alone = sample(time, NO_BACKOFF, 1.0, 50);
         assert!(alone.min >= 24.0 && alone.max <= 72.0 + 20.0, "{alone:?}");
     }

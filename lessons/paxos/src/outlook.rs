@@ -1,4 +1,7 @@
 //! What Paxos can still do, given who runs and who reaches whom.
+//!
+//! `Mode::Single` chooses one value; `Mode::Multi` has a leader and chooses a sequence of commands. `hears` tests a
+//! link in one direction, and `talks` in both.
 
 use crate::protocol::{FIRST_INSTANCE, Message, Mode, Paxos, Roles, Variant, Vote};
 use crate::story::{chosen, leads};
@@ -9,15 +12,20 @@ use kit::session::Outlook;
 use kit::{hears, is_awake, talks};
 
 /// How many acceptors pass a test.
-pub fn count_acceptors(paxos: &Paxos, is: &dyn Fn(NodeId) -> bool) -> usize {
-    paxos.acceptors().filter(|id| is(*id)).count()
+pub fn count_acceptors(paxos: &Paxos, passes: &dyn Fn(NodeId) -> bool) -> usize {
+    paxos.acceptors().filter(|id| passes(*id)).count()
 }
 
 /// The promises that phase 1 needs and the votes that phase 2 needs, also in a broken variant.
 pub fn quorums(paxos: &Paxos) -> (usize, usize) {
     let is_one_enough = paxos.variants.has(Variant::OnePromiseEnough);
     let promises = if is_one_enough { 1 } else { paxos.quorums.phase_1 };
-    (promises.into(), paxos.phase_2_quorum().into())
+    (promises.into(), votes_needed(paxos))
+}
+
+/// How many votes in one ballot choose a value.
+pub fn votes_needed(paxos: &Paxos) -> usize {
+    paxos.phase_2_quorum().into()
 }
 
 /// Whether a leader reaches a quorum of acceptors that would still accept in its ballot.
@@ -25,11 +33,14 @@ fn has_quorum(world: &World<Paxos>, id: NodeId) -> bool {
     let paxos = world.protocol();
     let machine = |id| world.node(id).and_then(|node| node.machine());
     let ballot = machine(id).map(|leader| leader.proposer.ballot);
-    let obeys =
+    let would_accept =
         |other| paxos.variants.has(Variant::LowerBallotObeyed) || machine(other).map(|it| it.promised) <= ballot;
-    leads(world, id) && count_acceptors(paxos, &|other| talks(world, id, other) && obeys(other)) >= quorums(paxos).1
+    leads(world, id)
+        && count_acceptors(paxos, &|other| talks(world, id, other) && would_accept(other)) >= votes_needed(paxos)
 }
 
+/// Names the leader if it has a quorum. Otherwise says which proposers could complete a ballot, and names a separate
+/// learner that would miss the result.
 pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
     let paxos = world.protocol();
     let (all, (promises, votes)) = (paxos.acceptors().count(), quorums(paxos));
@@ -50,9 +61,9 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
         return Outlook::new(Some(id), sentence);
     }
     let need = promises.max(votes);
-    let able: Vec<NodeId> = paxos.proposers().filter(|id| reach(*id) >= need).collect();
-    let who = names(paxos, &able, lang);
-    let mut sentence = match (able.iter().map(|id| reach(*id)).min(), paxos.mode) {
+    let with_quorum: Vec<NodeId> = paxos.proposers().filter(|id| reach(*id) >= need).collect();
+    let who = names(paxos, &with_quorum, lang);
+    let mut sentence = match (with_quorum.iter().map(|id| reach(*id)).min(), paxos.mode) {
         (Some(least), Mode::Single) if least == all => say!(
             lang,
             "A ballot needs {need} of {all} acceptors. {who} can reach them all.",
@@ -87,7 +98,7 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
     };
     let hears_no_quorum =
         |id: &NodeId| paxos.roles(*id) != Roles::ALL && count_acceptors(paxos, &|from| hears(world, from, *id)) < votes;
-    if !able.is_empty()
+    if !with_quorum.is_empty()
         && let Some(id) = paxos.learners().find(hears_no_quorum)
     {
         sentence += &match is_awake(world, id) {
@@ -103,7 +114,8 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
     Outlook::new(None, choice_without_proposer(world, lang).unwrap_or_default() + &sentence)
 }
 
-/// What becomes of a single value whose proposer has stopped: the acceptors choose it, not the proposer.
+/// With a single value and a stopped proposer, says that a value is chosen, or can still be chosen by the accept
+/// requests in flight. `None` if neither holds.
 fn choice_without_proposer(world: &World<Paxos>, lang: Lang) -> Option<String> {
     let paxos = world.protocol();
     if paxos.mode == Mode::Multi || paxos.proposers().all(|id| is_awake(world, id)) {
@@ -113,22 +125,23 @@ fn choice_without_proposer(world: &World<Paxos>, lang: Lang) -> Option<String> {
         let value = value_words(vote.decree, lang);
         return Some(say!(lang, "The acceptors have already chosen {value}. ", "接受者已经选定了{value}。"));
     }
-    let requests = || {
+    let accepts_in_flight = || {
         world.in_flight().values().filter_map(|flight| match *flight.payload {
             Message::Accept { ballot, decree, .. } => Some((flight.from, flight.to, Vote { ballot, decree })),
             _ => None,
         })
     };
-    let (from, _, vote) = requests().find(|(from, ..)| !is_awake(world, *from))?;
+    let (from, _, vote) = accepts_in_flight().find(|(from, ..)| !is_awake(world, *from))?;
     let has_voted_or_will = |id| {
         world.slot(id).is_some_and(|slot| {
             let is_willing = is_awake(world, id) && slot.disk.promised <= vote.ballot;
-            let is_asked = world.network().cut(from, id).is_none() && requests().any(|it| it == (from, id, vote));
+            let is_asked =
+                world.network().cut(from, id).is_none() && accepts_in_flight().any(|it| it == (from, id, vote));
             slot.disk.votes.get(&FIRST_INSTANCE) == Some(&vote) || is_willing && is_asked
         })
     };
     let (who, value) = (name(paxos, from), value_words(vote.decree, lang));
-    (count_acceptors(paxos, &has_voted_or_will) >= quorums(paxos).1).then(|| {
+    (count_acceptors(paxos, &has_voted_or_will) >= votes_needed(paxos)).then(|| {
         say!(
             lang,
             "{who} has already sent {value}, so it can be chosen without {who}. ",

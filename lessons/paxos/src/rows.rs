@@ -1,4 +1,9 @@
-//! The rows of Paxos's messages and notes.
+//! The text and appearance of each Paxos message and note. A *row* is one entry of these two tables.
+//!
+//! A message has a `label` for its capsule, `letters` as its short form, a longer `description`, and the name of
+//! the `handler` that receives it. A note has a `rank` (its importance), a `text` that follows its node's name, and
+//! perhaps marks in the history strip. In `text_if_repeated`, `#` stands for the count. Pairs of strings are
+//! English and Chinese. A *decree* is a proposed value.
 
 use crate::protocol::{Ballot, Decree, Instance, Message, Note, Paxos, Vote};
 use crate::view::{asked, name, tint, value_tint, value_words};
@@ -9,7 +14,11 @@ use kit::register;
 use kit::scene::Tint;
 use kit::session::{MessageRow, NoteRow, Phase, Wanted};
 
-/// Phase 1, phase 2 and learning are of three kinds, so that they differ at a glance.
+// The colours of a proposer's bands in the history strip.
+const PHASE_1_TINT: Tint = Tint(7);
+const PHASE_2_TINT: Tint = Tint(3);
+
+/// The row of a message. Phase 1, phase 2 and learning each have their own `kind`, so that they look different.
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     let lang = wanted.lang();
@@ -31,7 +40,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         Promise { ballot, votes } => {
             kind: Vote, exchange: Answers, letters: "1b", handler: "on_promise",
             label: ("promise {ballot} · has", "承诺 {ballot} · 接受过"), chip: chip(votes[votes.len() - 1].1.decree),
-            description: {reporting(*ballot, votes[votes.len() - 1], lang)},
+            description: {describe_promise(*ballot, votes[votes.len() - 1], lang)},
         }
         Reject { ballot, promised } => {
             kind: Vote, exchange: Answers, letters: "no", handler: "on_reject",
@@ -59,7 +68,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         Chosen { decrees } => {
             kind: Control, exchange: Asks, letters: "ok", handler: "learn",
             label: ("chosen", "已选定"), chip: chip(decrees.last().map_or(Decree::NoOp, |(_, decree)| *decree)),
-            description: {chosen(decrees, lang)},
+            description: {describe_chosen(decrees, lang)},
         }
         Learn { from } => {
             kind: Control, exchange: Asks, letters: "?", handler: "on_learn",
@@ -98,13 +107,13 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
 }
 
 #[rustfmt::skip]
-fn reporting(ballot: Ballot, (instance, vote): (Instance, Vote), lang: Lang) -> String {
+fn describe_promise(ballot: Ballot, (instance, vote): (Instance, Vote), lang: Lang) -> String {
     say!(lang, "1b promise for ballot {ballot}; accepted {} in ballot {of} (instance {instance})",
         "1b 承诺编号 {ballot}；已接受编号 {of} 的 {}（实例 {instance}）", brief(vote.decree), of = vote.ballot)
 }
 
 #[rustfmt::skip]
-fn chosen(decrees: &[(Instance, Decree)], lang: Lang) -> String {
+fn describe_chosen(decrees: &[(Instance, Decree)], lang: Lang) -> String {
     match decrees {
         [(instance, value)] => say!(lang, "chosen in instance {instance}: {}", "实例 {instance} 选定 {}", brief(*value)),
         more => say!(lang, "{} chosen values", "{} 个选定的值", more.len()),
@@ -122,7 +131,7 @@ pub fn note(note: &Note, world: Option<&World<Paxos>>, lang: Lang) -> NoteRow {
                 "asks for promises in # ballots, the last being {ballot}",
                 "先后以 # 个编号请求承诺，最后一个是 {ballot}",
             ),
-            timeline_mark: Role, begins_state: ("asks for promises", "请求承诺"), tint: Tint(7),
+            timeline_mark: Role, begins_state: ("asks for promises", "请求承诺"), tint: PHASE_1_TINT,
         }
         Promised { ballot } => {
             rank: Detail,
@@ -227,7 +236,7 @@ pub fn note(note: &Note, world: Option<&World<Paxos>>, lang: Lang) -> NoteRow {
     }};
     match note {
         Proposed { decree: Decree::Value(_), .. } => {
-            row.phase = Some(Phase::Begins(say!(lang, "asks for votes", "请求投票"), Tint(3)));
+            row.phase = Some(Phase::Begins(say!(lang, "asks for votes", "请求投票"), PHASE_2_TINT));
         }
         Learned { decree: Decree::Value(_), .. } => row.phase = Some(Phase::Ends),
         _ => {}

@@ -1,4 +1,7 @@
 //! Lists the Paxos stories (one value, many values, a duel), and has the conditions and pins that they share.
+//!
+//! A function from `Seen` (the world, with the notes and messages since the last card) to a `Subject` picks what a pin
+//! points at, or `None` if there is nothing to point at yet.
 
 mod duel;
 mod many_values;
@@ -96,9 +99,9 @@ fn learner(seen: &Seen<'_, Paxos>) -> Option<NodeId> {
 
 /// Pins one matching message as an example. It prefers the one to the second acceptor, whose arrow crosses no
 /// plate.
-fn one_message(seen: &Seen<'_, Paxos>, is: &dyn Fn(&SeenMessage<'_, Paxos>) -> bool) -> Option<Subject> {
+fn one_message(seen: &Seen<'_, Paxos>, is_wanted: &dyn Fn(&SeenMessage<'_, Paxos>) -> bool) -> Option<Subject> {
     let target = seen.world.protocol().acceptors().nth(1);
-    seen.message(|it| is(it) && Some(it.to) == target).or_else(|| seen.message(is))
+    seen.message(|it| is_wanted(it) && Some(it.to) == target).or_else(|| seen.message(is_wanted))
 }
 
 fn prepare(seen: &Seen<'_, Paxos>) -> Option<Subject> {
@@ -135,6 +138,7 @@ fn learned(seen: &Seen<'_, Paxos>, name: &'static str) -> Option<Subject> {
     Some(Subject::Facts([id].into_iter().chain(others).collect(), name))
 }
 
+/// Sums up which values the machines have learned: none, one or, in violation of safety, two.
 fn chosen_values(world: &World<Paxos>, lang: Lang) -> String {
     let paxos = world.protocol();
     if let Some(ballot) = fruitless(world) {
@@ -158,12 +162,13 @@ fn choices<'a>(played: &Played<'a, Paxos>) -> Vec<(&'a Record<Paxos>, NodeId, Vo
     let mut tallies: Vec<(Vote, u32)> = Vec::new();
     let mut chosen = Vec::new();
     for (record, id, note) in played.notes() {
-        let Note::Accepted { instance: 1, vote } = *note else {
+        let Note::Accepted { instance: FIRST_INSTANCE, vote } = *note else {
             continue;
         };
-        // After a wiped disk, one ballot may have two values.
-        let is_before = |(other, _): &(Vote, u32)| *other == vote || other.ballot < vote.ballot;
-        let index = match tallies.iter().rposition(is_before) {
+        // Find this vote's tally, or insert one after the lower ballots. Whole votes are compared because one ballot
+        // may have two values after a wiped disk.
+        let is_same_or_lower = |(other, _): &(Vote, u32)| *other == vote || other.ballot < vote.ballot;
+        let index = match tallies.iter().rposition(is_same_or_lower) {
             Some(index) if tallies[index].0 == vote => index,
             before => {
                 let index = before.map_or(0, |index| index + 1);
@@ -172,9 +177,9 @@ fn choices<'a>(played: &Played<'a, Paxos>) -> Vec<(&'a Record<Paxos>, NodeId, Vo
             }
         };
         let voters = &mut tallies[index].1;
-        let was_short = voters.count_ones() < need;
+        let lacked_quorum = voters.count_ones() < need;
         *voters |= 1 << id.0;
-        if was_short && voters.count_ones() == need {
+        if lacked_quorum && voters.count_ones() == need {
             chosen.push((record, id, vote));
         }
     }

@@ -1,4 +1,9 @@
 //! The picture: nodes on the stage, and their variables in the State tab.
+//!
+//! A *machine* is any node but a client. Either each machine has one role (proposer, acceptor or learner), or all have
+//! every role. `Mode::Single` chooses one value, or *decree*; `Mode::Multi` chooses one for each *instance*, a position
+//! in the log. A machine's `ledger` holds the decrees that it knows to be chosen. The *duel* is the story in which
+//! proposers keep outbidding each other.
 
 mod ballots;
 mod logs;
@@ -24,6 +29,21 @@ use kit::{NOBODY, arc, disk_row, joined, memory_row, placed, row};
 const CELLS_MAX: usize = 5;
 /// How many instances the State tab shows: the last.
 const ROWS_MAX: usize = 8;
+/// How many characters fit in a cell.
+const CELL_CHARS: usize = 4;
+
+// The geometry of `places`, in stage units. The margins leave room for the labels on each node's outer side.
+const RING_TOP_LEFT: Point = Point { x: 96.0, y: 132.0 };
+const RING_BOTTOM_RIGHT: Point = Point { x: 704.0, y: 446.0 };
+const RING_CLIENTS_Y: f64 = 574.0;
+const PROPOSERS_Y: f64 = 120.0;
+const ACCEPTORS_Y: f64 = 318.0;
+const LEARNER_Y: f64 = 505.0;
+const FIRST_CLIENT: Point = Point { x: 60.0, y: 550.0 };
+const CLIENT_SPACING: f64 = 100.0;
+const ROW_NODE_RADIUS: f64 = 36.0;
+const LEARNER_RADIUS: f64 = 32.0;
+const CLIENT_RADIUS: f64 = 30.0;
 
 const PROMISED: Column = Column::fact("promised", ("promised", "已承诺"));
 const VOTES: &[Column] =
@@ -38,23 +58,22 @@ impl Picture for PaxosLesson {
     /// Machines that play every role form a ring, with the clients below. Separate roles form rows: proposers,
     /// acceptors, and the learner with the clients beside it.
     fn places(params: &Params) -> Vec<Place> {
-        let chosen = params.of(&PARAMS);
+        let settings = params.of(&PARAMS);
         let paxos = Self::protocol(params);
         if paxos.machines.iter().all(|roles| *roles == Roles::ALL) {
             let machines = paxos.machine_count();
             let radius = if machines > 5 { 35.0 } else { 46.0 };
-            let (from, to) = (Point { x: 96.0, y: 132.0 }, Point { x: 704.0, y: 446.0 });
-            return placed(scene::ring(machines, from, to), radius)
-                .chain(placed(scene::row(paxos.clients, 574.0), 30.0))
+            return placed(scene::ring(machines, RING_TOP_LEFT, RING_BOTTOM_RIGHT), radius)
+                .chain(placed(scene::row(paxos.clients, RING_CLIENTS_Y), CLIENT_RADIUS))
                 .collect();
         }
-        // Far enough from the edges to fit the labels on each node's outer side.
         let in_row = |count, y, radius| placed(scene::row(count, y), radius);
-        let clients = (0..paxos.clients).map(|ordinal| Point { x: 60.0 + 100.0 * f64::from(ordinal), y: 550.0 });
-        in_row(chosen.count("proposers"), 120.0, 36.0)
-            .chain(in_row(chosen.count("nodes"), 318.0, 36.0))
-            .chain(in_row(1, 505.0, 32.0))
-            .chain(placed(clients.collect(), 30.0))
+        let clients = (0..paxos.clients)
+            .map(|ordinal| Point { x: FIRST_CLIENT.x + CLIENT_SPACING * f64::from(ordinal), y: FIRST_CLIENT.y });
+        in_row(settings.count("proposers"), PROPOSERS_Y, ROW_NODE_RADIUS)
+            .chain(in_row(settings.count("nodes"), ACCEPTORS_Y, ROW_NODE_RADIUS))
+            .chain(in_row(1, LEARNER_Y, LEARNER_RADIUS))
+            .chain(placed(clients.collect(), CLIENT_RADIUS))
             .collect()
     }
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
@@ -63,7 +82,7 @@ impl Picture for PaxosLesson {
         zones.extend(is_duel(params).then(|| ballots::zones(&paxos)).into_iter().flatten());
         zones
     }
-    /// The duel keeps its plates, which stand round its history of ballots.
+    /// The duel has no table: it shows plates around its history of ballots.
     fn table(params: &Params) -> Option<&'static NodeTable> {
         let has_all_roles = Self::protocol(params).roles(NodeId(0)) == Roles::ALL;
         (!is_duel(params)).then_some(match (mode(params), has_all_roles) {
@@ -86,7 +105,7 @@ impl Picture for PaxosLesson {
     fn is_server(world: &World<Paxos>, id: NodeId) -> bool {
         world.protocol().is_machine(id)
     }
-    /// Where the roles are apart, everything goes through acceptors.
+    /// Machines with one role each are linked only if exactly one of the two is an acceptor.
     fn is_linked(world: &World<Paxos>, a: NodeId, b: NodeId) -> bool {
         let paxos = world.protocol();
         let (one, other) = (paxos.roles(a), paxos.roles(b));
@@ -174,14 +193,15 @@ fn newer_leader(world: &World<Paxos>, id: NodeId, machine: &Machine) -> Option<N
     let leader = world.player(LEADER_ROLE)?;
     let proposer = &world.node(leader)?.machine()?.proposer;
     let is_ahead = proposer.phase == Phase::Two && proposer.ballot > machine.promised;
-    (is_ahead && kit::reach(world, id, [leader].into_iter()) == 1).then_some(leader)
+    let is_reachable = || kit::reach(world, id, [leader].into_iter()) == 1;
+    (is_ahead && is_reachable()).then_some(leader)
 }
 
 /// The label for what a machine is doing, such as "phase 1" or "follows S2". It may be empty.
 fn phase(world: &World<Paxos>, id: NodeId, machine: &Machine, disk: &Disk, lang: Lang) -> String {
     let paxos = world.protocol();
-    let known = paxos.mode == Mode::Single && !disk.ledger.is_empty();
-    let is_promise = |it: &InFlight<Paxos>| {
+    let knows_result = paxos.mode == Mode::Single && !disk.ledger.is_empty();
+    let is_awaited_promise = |it: &InFlight<Paxos>| {
         let asker = world.node(it.to).and_then(|node| node.machine());
         it.from == id
             && matches!(*it.payload, Message::Promise { .. })
@@ -193,8 +213,9 @@ fn phase(world: &World<Paxos>, id: NodeId, machine: &Machine, disk: &Disk, lang:
         (Phase::Two, Mode::Single) => lang.pick("phase 2", "第二阶段"),
         (Phase::Two, Mode::Multi) => lang.pick("leader", "领导者"),
         (Phase::Backoff, _) => lang.pick("backing off", "退避中"),
-        (Phase::Idle, _) if known && !machine.roles.acceptor => lang.pick("knows", "已知结果"),
+        (Phase::Idle, _) if knows_result && !machine.roles.acceptor => lang.pick("knows", "已知结果"),
         (Phase::Idle, Mode::Multi) if machine.roles.proposer => match machine.leader {
+            // It names its leader only while it has promised nothing above the highest ballot that it heard of.
             Some(id) if machine.promised <= machine.heard => {
                 return say!(lang, "follows {}", "跟随 {}", name(paxos, id));
             }
@@ -208,7 +229,7 @@ fn phase(world: &World<Paxos>, id: NodeId, machine: &Machine, disk: &Disk, lang:
             None if machine.promised.number == 0 => lang.pick("no leader", "没有领导者"),
             _ => "",
         },
-        (Phase::Idle, _) if disk.votes.is_empty() && world.in_flight().values().any(is_promise) => {
+        (Phase::Idle, _) if disk.votes.is_empty() && world.in_flight().values().any(is_awaited_promise) => {
             lang.pick("promises", "作出承诺")
         }
         (Phase::Idle, _) => "",
@@ -226,7 +247,7 @@ fn node_tint(machine: &Machine) -> Tint {
     }
 }
 
-/// A ballot, unless there was none yet.
+/// A ballot as text. `None` before the first ballot, which `joined` shows as a dash.
 fn ballot(ballot: Ballot) -> Option<String> {
     (ballot != Ballot::default()).then(|| ballot.to_string())
 }
@@ -272,7 +293,9 @@ fn short(mode: Mode, value: Decree) -> String {
     let words = decree(value);
     match (mode, value) {
         (_, Decree::NoOp) => NOBODY.to_owned(),
-        (Mode::Multi, _) if words.chars().count() > 4 => words.chars().take(3).chain(['…']).collect(),
+        (Mode::Multi, _) if words.chars().count() > CELL_CHARS => {
+            words.chars().take(CELL_CHARS - 1).chain(['…']).collect()
+        }
         _ => words,
     }
 }
@@ -293,16 +316,17 @@ fn instance_label(instance: &Instance, value: Decree) -> String {
     format!("{instance}: {}", decree(value))
 }
 
-fn voted((instance, vote): (&Instance, &Vote)) -> String {
+fn vote_label((instance, vote): (&Instance, &Vote)) -> String {
     format!("{} ({})", instance_label(instance, vote.decree), vote.ballot)
 }
 
 fn machine_rows(paxos: &Paxos, roles: Roles, disk: &Disk, machine: Option<&Machine>) -> Vec<ViewRow> {
     let mut rows = Vec::new();
     if roles.acceptor {
-        let votes = disk.votes.iter().map(voted);
+        let votes = disk.votes.iter().map(vote_label);
         let promised = machine.map_or(disk.promised, |machine| machine.promised);
-        rows.push(row("promised", joined(ballot(promised), ""), promised == disk.promised));
+        let is_on_disk = promised == disk.promised;
+        rows.push(row("promised", joined(ballot(promised), ""), is_on_disk));
         rows.push(disk_row("accepted[]", listed(votes)));
     }
     if roles.proposer {
@@ -320,7 +344,7 @@ fn machine_rows(paxos: &Paxos, roles: Roles, disk: &Disk, machine: Option<&Machi
         let names = proposer.promises.iter().map(|id| name(paxos, *id));
         let open = proposer.open.iter();
         let open = open.map(|(i, open)| instance_label(i, open.decree));
-        let reported = proposer.reported.iter().map(voted);
+        let reported = proposer.reported.iter().map(vote_label);
         rows.extend([
             memory_row("ballot", joined(ballot(proposer.ballot), "")),
             memory_row("promises", listed(names)),

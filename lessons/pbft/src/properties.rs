@@ -1,5 +1,8 @@
 //! PBFT's properties: honest replicas agree, and the client gets a result. Both are guaranteed only while at most f
 //! replicas have ever lied or lost data.
+//!
+//! Three monitors check agreement. `disagreement` finds violations within that limit. `too_many_faulty` reports that
+//! the limit is exceeded, and `disagreement_regardless` then lets the verdict say whether replicas did disagree.
 
 use crate::PbftLesson as This;
 use crate::protocol::lies;
@@ -55,18 +58,21 @@ impl Claims for This {
         const UNHEARD_HALF_TIMEOUTS: u64 = 12;
         const CUT_HALF_TIMEOUTS: u64 = 1;
         let pbft = Self::protocol(params);
+        // A fault is undone after so many halves of a timeout; with `None`, no end is planned.
         let at_once = |input, half_timeouts: Option<u64>| Planned {
             at: Micros::ZERO,
             input,
             undo_after: half_timeouts.map(|halves| Micros(pbft.timeout.0 * halves / 2)),
         };
         let random_replica = |random: &mut Random| NodeId(1 + random.below(pbft.replicas.into()) as u16);
+        let three_times_in_four = |random: &mut Random| random.below(4) > 0;
+        let may_lie = |id: &NodeId| pbft.liars & bit(*id) != 0;
         let mut plan = Vec::new();
-        for id in pbft.replica_ids().filter(|id| pbft.liars & (1 << id.0) != 0) {
+        for id in pbft.replica_ids().filter(may_lie) {
             let lie = lies::ALL[random.below(lies::ALL.len() as u64) as usize];
-            plan.extend((random.below(4) > 0).then(|| at_once(Input::node(id, NodeFault::Lie(lie)), None)));
+            plan.extend(three_times_in_four(random).then(|| at_once(Input::node(id, NodeFault::Lie(lie)), None)));
         }
-        if random.below(4) > 0 {
+        if three_times_in_four(random) {
             let unheard = random_replica(random);
             plan.extend(
                 pbft.replica_ids()
@@ -84,8 +90,13 @@ impl Claims for This {
     }
 }
 
-/// The replica that lies in this record. Two lies show only in a view change, and until then their replica is honest. The
-/// others change nearly all that a replica does, so any event that it handles counts.
+/// A replica's bit in a set of replicas.
+fn bit(id: NodeId) -> u32 {
+    1 << id.0
+}
+
+/// The replica that lies in this record. One set to `HIDES_PROOF` or `AGAINST_PROOFS` is honest until it sends a false
+/// message in a view change. The other lies change nearly all that a replica does, so any event that it handles counts.
 fn liar(world: &World<Pbft>, record: &Record<Pbft>) -> Option<NodeId> {
     let id = record.node()?;
     let is_lie = match (world.slot(id)?.lie, &record.what) {
@@ -106,15 +117,21 @@ fn liar(world: &World<Pbft>, record: &Record<Pbft>) -> Option<NodeId> {
 pub struct Faulty(u32);
 
 impl Faulty {
+    fn contains(&self, id: NodeId) -> bool {
+        self.0 & bit(id) != 0
+    }
+
     fn update(&mut self, world: &World<Pbft>, step: Step) {
         let lost_data = data_loss(world, step).map(|loss| loss.node);
         for id in lost_data.into_iter().chain(step.iter().filter_map(|record| liar(world, record))) {
-            self.0 |= u32::from(id != CLIENT) << id.0;
+            if id != CLIENT {
+                self.0 |= bit(id);
+            }
         }
     }
 
     fn disagreement(&self, world: &World<Pbft>, step: Step) -> Option<Text> {
-        let honest = world.protocol().replica_ids().filter(|id| self.0 & (1 << id.0) == 0);
+        let honest = world.protocol().replica_ids().filter(|id| !self.contains(*id));
         let executor_of = |value| honest.clone().find(|id| executed(world, *id) == Some(value));
         if let Some((a, b)) = executor_of(Value::A).zip(executor_of(Value::B)) {
             return Some(text!(
@@ -145,35 +162,38 @@ fn disagreement_regardless(
     step: Step,
 ) -> Option<Text> {
     for id in step.iter().filter_map(|record| liar(world, record)) {
-        liars.0 |= 1 << id.0;
+        liars.0 |= bit(id);
     }
     for (id, note) in notes(step) {
         if let Note::Executed(_, value) = note
-            && liars.0 & (1 << id.0) == 0
+            && !liars.contains(id)
         {
             add_once(executed_values, *value);
         }
     }
-    let is_backed = answers(step).all(|(.., reply)| reply.is_none_or(|value| executed_values.contains(value)));
-    let forgotten = (executed_values.len() > 1 && world.last_data_loss().is_some()).then_some(Text::new(
+    let results_were_executed =
+        answers(step).all(|(.., reply)| reply.is_none_or(|value| executed_values.contains(value)));
+    let both_executed = (executed_values.len() > 1 && world.last_data_loss().is_some()).then_some(Text::new(
         "Both A and B were executed, each by a replica that had not lied.",
         "A 和 B 都被执行过，而执行它们的副本当时都没有说过谎。",
     ));
-    liars.disagreement(world, if is_backed { &[] } else { step }).or(forgotten)
+    // A result that was once executed is valid even if no disk shows it any more, so it is not checked again.
+    let results_to_check: Step = if results_were_executed { &[] } else { step };
+    liars.disagreement(world, results_to_check).or(both_executed)
 }
 
 /// Hits once more than f replicas have been set to lie or have lost data. `suspects` remembers them, as a bit set.
 fn too_many_faulty(suspects: &mut u32, world: &World<Pbft>, step: Step) -> Option<Text> {
     let lost_data = data_loss(world, step).map(|loss| loss.node);
     for id in world.protocol().replica_ids().filter(|id| lies(world, *id) || lost_data == Some(*id)) {
-        *suspects |= 1 << id.0;
+        *suspects |= bit(id);
     }
     let count = suspects.count_ones();
     let all = world.protocol().replicas;
     let f = world.protocol().f();
     (count > f).then(|| {
         both(|lang| {
-            let ids = world.protocol().replica_ids().filter(|id| *suspects & (1 << id.0) != 0);
+            let ids = world.protocol().replica_ids().filter(|id| *suspects & bit(*id) != 0);
             let who = strung(ids.map(|id| format!("R{}", id.0)), lang.pick(", ", "、"));
             say!(
                 lang,

@@ -59,14 +59,17 @@ fn disagreement() -> impl Monitor<Pbft> {
     })
 }
 
+/// The client and up to five replicas, which is the most that a task has.
+const NODES_MAX: usize = 6;
+
 /// What the tasks need to know of a run.
 #[derive(Clone, Hash, Default)]
 struct Progress {
     /// The replicas that were ever set to lie, as bits.
     liars: u32,
     highest_proposed_view: u32,
-    /// The view and the request of each replica's execution.
-    executed: [Option<Proof>; 6],
+    /// The view and the request of each replica's execution, by node id.
+    executed: [Option<Proof>; NODES_MAX],
     is_answered: bool,
 }
 
@@ -95,9 +98,14 @@ impl Memory<Pbft> for Progress {
 }
 
 impl Progress {
-    fn has_honestly_executed(&self, is: impl Fn(Proof) -> bool) -> bool {
-        let honest = (0..).zip(self.executed).filter(|(id, _)| self.liars & (1 << id) == 0);
-        honest.filter_map(|(_, proof)| proof).any(is)
+    fn is_honest(&self, id: u16) -> bool {
+        self.liars & (1 << id) == 0
+    }
+
+    /// Whether an honest replica's execution passes a test.
+    fn has_honestly_executed(&self, passes: impl Fn(Proof) -> bool) -> bool {
+        let honest = (0..).zip(self.executed).filter(|(id, _)| self.is_honest(*id));
+        honest.filter_map(|(_, proof)| proof).any(passes)
     }
 
     fn has_two_views(&self) -> bool {
@@ -113,7 +121,7 @@ impl Progress {
 /// its plate. The task then looks solved although it is not, so the label explains why.
 fn second_view_words(progress: &Progress, world: &World<Pbft>, lang: Lang) -> String {
     let goal = lang.pick("another executes by the commits of another view", "另一个凭另一视图的提交票执行");
-    let mut honest = world.protocol().replica_ids().filter(|id| progress.liars & (1 << id.0) == 0);
+    let mut honest = world.protocol().replica_ids().filter(|id| progress.is_honest(id.0));
     let near_miss = honest.find_map(|id| {
         let state = replica(world, id);
         let used = state.executed?.view;

@@ -1,4 +1,8 @@
 //! The picture: the replicas with their votes, and the client.
+//!
+//! The replicas decide between two requests, A and B. A replica *accepts* the primary's proposal, is *prepared* once it
+//! has enough prepare votes, and *executes* after a quorum of commit votes. Its prepare votes are a *proof*, which it
+//! takes into a view change. With `pbft.votes` off, replicas simply trust the primary.
 
 use crate::PbftLesson;
 use crate::protocol::{CLIENT, Client, Pbft, Timer, Value, required};
@@ -27,6 +31,7 @@ impl Picture for PbftLesson {
         if replicas > 4 {
             return layouts::ring((0..=replicas).map(NodeId), PLATE_ROWS);
         }
+        // Up to four replicas stand in two rows. `x` and `y` are fractions of the stage.
         let laptop_row = Spot::on_stage().x(0.24..=1.0).box_width_px(220.0).box_rows(PLATE_ROWS);
         let phone_row = Spot::on_stage().x(0.0..=1.0).box_width_px(142.0).box_rows(PLATE_ROWS);
         let row = |ids: &[NodeId]| Zone::of(Form::Line, ids.iter().copied());
@@ -56,8 +61,12 @@ impl Picture for PbftLesson {
     fn is_server(_: &World<Pbft>, id: NodeId) -> bool {
         id != CLIENT
     }
+    /// All replicas are linked. Of the client's links, only the one to the first primary is drawn.
     fn is_linked(_: &World<Pbft>, a: NodeId, b: NodeId) -> bool {
-        a.min(b) != CLIENT || a.max(b) == R1
+        match (a, b) {
+            (CLIENT, other) | (other, CLIENT) => other == R1,
+            _ => true,
+        }
     }
     fn side(world: &World<Pbft>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         let count = nodes.iter().filter(|id| **id != CLIENT).count() as u32;
@@ -113,6 +122,7 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
     let pbft = world.protocol();
     let replica = replica(world, id);
     let is_primary = pbft.primary(replica.view) == id && !replica.is_changing();
+    // The furthest stage that the replica has reached, and with which request.
     let (label, value) = match (replica.executed, replica.accepted, replica.prepared) {
         (Some(it), ..) => (lang.pick("executed", "已执行"), Some(it.value)),
         (_, Some(value), _) if replica.is_prepared() => (lang.pick("prepared", "已准备好"), Some(value)),
@@ -123,7 +133,8 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
     };
     let request = value.map_or(Fact::words("request", label, "–"), |value| with_chip("request", label, value));
     facts.inspect(|| [row_if(lang.pick("progress", "进度"), value.map(|it| format!("{label} {it:?}")), ON_DISK)]);
-    let (label, count, needed) = match replica.accepted {
+    // The votes that it is collecting. The proposal stands for the primary's prepare, so one prepare fewer is needed.
+    let (vote_kind, count, needed) = match replica.accepted {
         Some(value) if replica.is_prepared() => {
             (lang.pick("commits", "提交票"), replica.commits.count(value), pbft.quorum())
         }
@@ -133,18 +144,19 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
         }
         value => (lang.pick("prepares", "准备票"), value.map_or(0, |it| replica.prepares.count(it)), pbft.quorum() - 1),
     };
-    let view =
+    let view_label =
         if replica.is_changing() { lang.pick("wants view", "要求视图") } else { lang.pick("view", "视图") };
     facts
         .role(if is_primary { lang.pick("primary", "主节点") } else { lang.pick("backup", "备份节点") })
         .crowned(is_primary)
         .tint(value.map_or(Tint::NEUTRAL, colour))
         .show_as(lang.pick("request", "请求"), request.on_disk())
-        .show_as(lang.pick("view", "视图"), Fact::words("view", view, replica.view.to_string()).on_disk());
+        .show_as(lang.pick("view", "视图"), Fact::words("view", view_label, replica.view.to_string()).on_disk());
     let count = count.min(needed);
+    // A liar shows its lie in place of its tally.
     let lie = short_lie(world.slots()[id.index()].lie, lang);
     facts.inspect(|| {
-        let subject = if replica.is_changing() { lang.pick("new view", "新视图") } else { label };
+        let subject = if replica.is_changing() { lang.pick("new view", "新视图") } else { vote_kind };
         let tally = pbft.votes.then(|| format!("{subject} {count}/{needed}"));
         [row_if(lang.pick("tally", "计票"), lie.map(str::to_owned).or(tally), ON_DISK)]
     });
@@ -155,8 +167,8 @@ fn replica_facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFa
         }
     } else if pbft.votes {
         facts.show_as(
-            label,
-            Fact::words("votes", label, say!(lang, "{count} of {needed}", "{count}/{needed}")).on_disk(),
+            vote_kind,
+            Fact::words("votes", vote_kind, say!(lang, "{count} of {needed}", "{count}/{needed}")).on_disk(),
         );
         details(world, id, lang, facts);
     }
@@ -178,6 +190,7 @@ fn details(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         let words = say!(lang, "{needed} of {needed}", "{needed}/{needed}");
         facts.show(Fact::words("prepares", lang.pick("prepares", "准备票"), words).on_disk());
     }
+    // A primary shows the newest proof among the view changes that it received, or else its own.
     let received = required(&replica.changes).filter(|_| id == primary);
     let proof = match received.or(replica.prepared.map(|it| it.value)) {
         Some(value) => with_chip("proof", lang.pick("has proof for", "有证明"), value),
@@ -189,5 +202,6 @@ fn details(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         false => say!(lang, "any {quorum}", "{quorum} 个"),
     };
     facts.show(proof.on_disk()).show(Fact::words("quorum", lang.pick("quorum", "法定人数"), members));
+    // Shown for an honest replica too: the others cannot tell that it is honest.
     facts.show(Fact::new("trust", "", vec![Piece::Bad(say!(lang, "may lie", "可能说谎"))]));
 }

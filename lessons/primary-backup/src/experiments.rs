@@ -1,5 +1,9 @@
 //! The lesson's experiments on its own code: how much a fail-over loses without waiting for the backups, the cost of
 //! waiting, and how long the service is unavailable.
+//!
+//! A primary that does not wait answers a write at once, and sends new records to its backup in periodic *shipments*.
+//! A crash loses the writes since the last one. Each `Theory` is a formula to compare with; a `wrong` one is a common
+//! mistake.
 
 use super::store::{book, disk, find_server_note};
 use crate::protocol::{Mode, Note, PrimaryBackup, Store, Timer, Wait};
@@ -30,12 +34,14 @@ const WITHOUT_WAITING: usize = 2;
 const MEASURED: usize = 0;
 
 /// A world with one client, which has run until all servers are members of a confirmed view.
-struct Trial(World<Store>);
+struct Trial {
+    world: World<Store>,
+}
 
 impl Trial {
     fn new(server: PrimaryBackup, latency: Latency, seed: u64) -> Self {
         let link = LinkSettings::with_latency(latency);
-        let mut trial = Self(World::new(Served::new(server, 1), WorldConfig { seed, link }));
+        let mut trial = Self { world: World::new(Served::new(server, 1), WorldConfig { seed, link }) };
         trial.until(|world, _| {
             let wanted = usize::from(world.protocol().server.members);
             book(world).is_some_and(|book| book.confirmed && book.view.members.len() == wanted)
@@ -43,24 +49,24 @@ impl Trial {
         trial
     }
 
-    /// Runs until `shows` holds for a step, and returns that time. `None` if it takes longer than `LIMIT`.
-    fn until(&mut self, shows: impl Fn(&World<Store>, &[Record<Store>]) -> bool) -> Option<Micros> {
-        let until = self.0.now() + LIMIT;
-        while self.0.next_at().is_some_and(|at| at <= until) {
+    /// Runs until `is_done` holds for a step, and returns that time. `None` if it takes longer than `LIMIT`.
+    fn until(&mut self, is_done: impl Fn(&World<Store>, &[Record<Store>]) -> bool) -> Option<Micros> {
+        let until = self.world.now() + LIMIT;
+        while self.world.next_at().is_some_and(|at| at <= until) {
             let mut records = Vec::new();
-            self.0.step(&mut records);
-            if shows(&self.0, &records) {
-                return Some(self.0.now());
+            self.world.step(&mut records);
+            if is_done(&self.world, &records) {
+                return Some(self.world.now());
             }
         }
         None
     }
 
     /// Runs until `at`, and applies the input. Returns how many replies clients got meanwhile.
-    fn at(&mut self, at: Micros, input: &Input) -> usize {
+    fn apply_at(&mut self, at: Micros, input: &Input) -> usize {
         let mut records = Vec::new();
-        self.0.run_until(at, &mut records);
-        self.0.apply(input, at, &mut records);
+        self.world.run_until(at, &mut records);
+        self.world.apply(input, at, &mut records);
         answers(&records).count()
     }
 
@@ -103,8 +109,8 @@ fn lost(params: &Params, ship_ms: f64, seed: u64) -> Option<f64> {
     let server =
         PrimaryBackup { wait: Wait::None, ship_interval: from_ms(ship_ms), ..PrimaryBackup::new(Mode::Pair, 2) };
     let mut trial = Trial::new(server, Latency::Fixed(Micros(1)), seed);
-    let client = trial.0.protocol().client_ids().next()?;
-    let timers = &trial.0.slot(PRIMARY)?.timers;
+    let client = trial.world.protocol().client_ids().next()?;
+    let timers = &trial.world.slot(PRIMARY)?.timers;
     let shipment = timers.get(&AnyTimer::Server(Timer::Ship))?.fire_at;
     let mut random = Random::stream(seed, STREAM);
     let crash_at = shipment + random.span(Micros::ZERO, from_ms(ship_ms));
@@ -117,11 +123,12 @@ fn lost(params: &Params, ship_ms: f64, seed: u64) -> Option<f64> {
         if at >= crash_at {
             break;
         }
-        answered += trial.at(at, &ask(client, &FIRST_WRITE));
+        answered += trial.apply_at(at, &ask(client, &FIRST_WRITE));
     }
-    answered += trial.at(crash_at, &crash());
+    answered += trial.apply_at(crash_at, &crash());
     trial.taken_over()?;
-    Some(answered as f64 - disk(&trial.0, BACKUP)?.last() as f64)
+    let records_at_backup = disk(&trial.world, BACKUP)?.last();
+    Some(answered as f64 - records_at_backup as f64)
 }
 
 static LOST_THEORY: [Theory; 2] = [
@@ -136,13 +143,14 @@ static LOST_THEORY: [Theory; 2] = [
     }),
 ];
 
-static SPARED_THEORY: [Theory; 2] = [
+static NONE_LOST_THEORY: [Theory; 2] = [
     Theory {
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
         about: Some(MEASURED),
         value: |params, ship_ms| {
             let writes = writes_per_shipment(params, ship_ms);
+            // No write comes in a fraction u of the interval with chance exp(−writes × u). This is the mean over u.
             (writes > 0.0).then(|| (1.0 - libm::exp(-writes)) / writes)
         },
     },
@@ -165,9 +173,9 @@ fn latency(series: usize, backups: f64, seed: u64) -> Option<f64> {
     let server = PrimaryBackup { wait, ..PrimaryBackup::new(mode, backups as u16 + 1) };
     let delays = Latency::Uniform(from_ms(MEAN_MS - SPREAD_MS), from_ms(MEAN_MS + SPREAD_MS));
     let mut trial = Trial::new(server, delays, seed);
-    let client = trial.0.protocol().client_ids().next()?;
-    let asked_at = trial.0.now() + Micros::from_ms(100);
-    trial.at(asked_at, &ask(client, &FIRST_WRITE));
+    let client = trial.world.protocol().client_ids().next()?;
+    let asked_at = trial.world.now() + Micros::from_ms(100);
+    trial.apply_at(asked_at, &ask(client, &FIRST_WRITE));
     let answered_at = trial.until(|_, records| answers(records).next().is_some())?;
     Some(ms(answered_at - asked_at))
 }
@@ -198,6 +206,7 @@ static LATENCY_THEORY: [Theory; 4] = [
         label: Text::new("theory: chain", "理论值：链式"),
         tint: Tint(3),
         about: Some(CHAIN),
+        // One hop for each backup, plus the request and the reply.
         value: |_, backups| Some((backups + 2.0) * MEAN_MS),
     },
     Theory {
@@ -227,13 +236,17 @@ fn ping(params: &Params) -> Micros {
 }
 
 /// How long it takes from the crash of the primary until the backup serves.
-fn failover(params: &Params, missing: f64, seed: u64) -> Option<f64> {
-    let server =
-        PrimaryBackup { ping_interval: ping(params), dead_pings: missing as u32, ..PrimaryBackup::new(Mode::Pair, 2) };
+fn failover(params: &Params, missed_pings: f64, seed: u64) -> Option<f64> {
+    let server = PrimaryBackup {
+        ping_interval: ping(params),
+        dead_pings: missed_pings as u32,
+        ..PrimaryBackup::new(Mode::Pair, 2)
+    };
     let mut trial = Trial::new(server, Latency::Fixed(DELAY), seed);
     let after = Random::stream(seed, STREAM).span(Micros::ZERO, ping(params));
-    let crash_at = trial.0.now() + ping(params) + ping(params) + after;
-    trial.at(crash_at, &crash());
+    // After two undisturbed heartbeats, the crash falls at a random point between two more.
+    let crash_at = trial.world.now() + ping(params) + ping(params) + after;
+    trial.apply_at(crash_at, &crash());
     Some(ms(trial.taken_over()? - crash_at))
 }
 
@@ -242,10 +255,12 @@ static FAILOVER_THEORY: [Theory; 2] = [
         label: Text::new("theory", "理论值"),
         tint: Tint(5),
         about: Some(MEASURED),
-        value: |params, missing| Some((missing - 0.5) * ms(ping(params)) + 2.0 * ms(DELAY)),
+        // The timeout runs from the last heartbeat, on average half an interval before the crash. That heartbeat and
+        // the new view each take one delay.
+        value: |params, missed_pings| Some((missed_pings - 0.5) * ms(ping(params)) + 2.0 * ms(DELAY)),
     },
-    wrong(Text::new("“Count from the crash”", "“从崩溃时算起”"), |params, missing| {
-        Some(missing * ms(ping(params)))
+    wrong(Text::new("“Count from the crash”", "“从崩溃时算起”"), |params, missed_pings| {
+        Some(missed_pings * ms(ping(params)))
     }),
 ];
 
@@ -255,7 +270,7 @@ fn measured() -> Vec<Series> {
     vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }]
 }
 
-fn ships(_: &Params) -> Vec<f64> {
+fn shipment_intervals(_: &Params) -> Vec<f64> {
     vec![25.0, 50.0, 75.0, 100.0, 150.0, 200.0, 300.0, 400.0]
 }
 
@@ -265,7 +280,7 @@ const LOST: Experiment = Experiment {
     x: SHIP,
     y: axis(Text::new("Lost writes", "丢失的写入数"), ""),
     params: &RATE,
-    points: ships,
+    points: shipment_intervals,
     series: |_| measured(),
     trial: |params, _, ship_ms, seed| lost(params, ship_ms, seed),
     summary: Summary::Mean,
@@ -279,14 +294,14 @@ const SPARED: Experiment = Experiment {
     x: SHIP,
     y: axis(Text::new("Share of crashes", "占全部崩溃的比例"), ""),
     params: &RATE,
-    points: ships,
+    points: shipment_intervals,
     series: |_| measured(),
     trial: |params, _, ship_ms, seed| {
         let lost = lost(params, ship_ms, seed)?;
         Some(if lost > 0.0 { 0.0 } else { 1.0 })
     },
     summary: Summary::Share,
-    theory: &SPARED_THEORY,
+    theory: &NONE_LOST_THEORY,
     trials: 400,
 };
 
@@ -318,7 +333,7 @@ const FAILOVER: Experiment = Experiment {
     params: &PING,
     points: |_| (2..=8).map(f64::from).collect(),
     series: |_| measured(),
-    trial: |params, _, missing, seed| failover(params, missing, seed),
+    trial: |params, _, missed_pings, seed| failover(params, missed_pings, seed),
     summary: Summary::Mean,
     theory: &FAILOVER_THEORY,
     trials: 400,

@@ -1,5 +1,10 @@
 //! The sentences on what the servers and the view service can still do, given who runs and who reaches whom. The
 //! view service is the `keeper` node, and its `Book` holds the current view.
+//!
+//! A *view* is a numbered list of servers, whose first is the primary or the head of the chain. On a server's disk,
+//! `seen` is the newest view that it knows, and `sync` the number of the view whose log it holds, or 0 for none.
+//! A view is `confirmed` once all its members hold its log; only then is a backup a safe successor. A *spare* is a
+//! server outside the view.
 
 use crate::PrimaryBackupLesson as This;
 use crate::protocol::{Book, Mode, Store, Variant, View, Wait};
@@ -20,8 +25,8 @@ fn is_wiped(world: &World<Store>, book: &Book, id: NodeId) -> bool {
 /// The first server of the view that cannot get records confirmed, and the one that it waits for.
 fn blocked_hop(world: &World<Store>, book: &Book) -> Option<(NodeId, NodeId)> {
     book.view.members.iter().find_map(|from| {
-        let mut below = world.protocol().server.below(&book.view, *from).into_iter();
-        Some((*from, below.find(|to| !talks(world, *from, *to) || is_wiped(world, book, *to))?))
+        let mut downstream = world.protocol().server.below(&book.view, *from).into_iter();
+        Some((*from, downstream.find(|to| !talks(world, *from, *to) || is_wiped(world, book, *to))?))
     })
 }
 
@@ -29,23 +34,24 @@ fn blocked_hop(world: &World<Store>, book: &Book) -> Option<(NodeId, NodeId)> {
 fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> String {
     let (server, View { number, members }) = (&world.protocol().server, &book.view);
     let is_chain = server.mode == Mode::Chain;
-    let last = members.last().copied().filter(|_| is_chain).unwrap_or(first);
-    let is_served = |client| hears(world, client, first) && (hears(world, first, client) || hears(world, last, client));
+    let replier = members.last().copied().filter(|_| is_chain).unwrap_or(first);
+    let is_served =
+        |client| hears(world, client, first) && (hears(world, first, client) || hears(world, replier, client));
+    let has_old_view = || disk(world, first).is_some_and(|disk| disk.seen.number < *number);
     let status = if !is_awake(world, first) {
         say!(lang, "is not running", "没有在运行")
     } else if is_wiped(world, book, first) {
         say!(lang, "has lost its disk", "丢失了磁盘")
-    } else if disk(world, first).is_some_and(|disk| disk.seen.number < *number) && !hears(world, server.keeper(), first)
-    {
+    } else if has_old_view() && !hears(world, server.keeper(), first) {
         say!(lang, "cannot get view {number} from the view service", "无法从视图服务得到视图 {number}")
     } else if let Some((from, to)) = blocked_hop(world, book) {
         let answers_early = server.wait != Wait::All
             || server.variants.has(Variant::AckEarly)
             || server.variants.has(Variant::MajorityEnough);
-        // The tail answers by itself, so a chain needs only the way down.
+        // A chain's tail answers the client directly, so writes go on even if acknowledgements cannot travel back.
         let is_stuck = !answers_early && (!is_chain || !hears(world, from, to));
-        let (to, end) =
-            (This::name(world, to), if is_stuck { lang.pick(", so they have to wait", "，写入只能等待") } else { "" });
+        let to = This::name(world, to);
+        let end = if is_stuck { lang.pick(", so they have to wait", "，写入只能等待") } else { "" };
         return say!(
             lang,
             "S{from} cannot get writes confirmed by {to}{end}.",
@@ -67,23 +73,25 @@ fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Strin
 fn remedy(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Option<String> {
     let (server, members) = (&world.protocol().server, &book.view.members);
     let is_heard = |id| hears(world, id, server.keeper());
-    let is_fit = |id: &NodeId| is_heard(*id) && !is_wiped(world, book, *id);
+    let is_healthy = |id: &NodeId| is_heard(*id) && !is_wiped(world, book, *id);
     let spares: Vec<NodeId> =
         server.replica_ids().filter(|id| !members.contains(id) && talks(world, *id, server.keeper())).collect();
     let status = if !is_awake(world, server.keeper()) {
         say!(lang, "is not running, and can replace nobody", "没有在运行，无法替换任何服务器")
-    } else if let Some(lost) = members.iter().find(|id| !is_fit(id)) {
-        let can = match members.iter().find(|id| is_fit(id)) {
-            _ if *lost != first => say!(lang, "can drop it", "可以将它移出视图"),
+    } else if let Some(failed) = members.iter().find(|id| !is_healthy(id)) {
+        let action = match members.iter().find(|id| is_healthy(id)) {
+            _ if *failed != first => say!(lang, "can drop it", "可以将它移出视图"),
             Some(next) if book.confirmed => say!(lang, "can promote S{next}", "可以让 S{next} 接替"),
             _ if server.restores && book.confirmed && members.len() == 1 && !spares.is_empty() => {
                 say!(lang, "can restore a spare", "可以恢复一台备用服务器")
             }
             _ => say!(lang, "has no safe successor", "没有可靠的接替者"),
         };
-        match is_heard(*lost) {
-            true => say!(lang, "hears of S{lost}'s empty disk, and {can}", "能得知 S{lost} 的磁盘已空，{can}"),
-            false => say!(lang, "does not hear S{lost}, and {can}", "听不到 S{lost}，{can}"),
+        match is_heard(*failed) {
+            true => {
+                say!(lang, "hears of S{failed}'s empty disk, and {action}", "能得知 S{failed} 的磁盘已空，{action}")
+            }
+            false => say!(lang, "does not hear S{failed}, and {action}", "听不到 S{failed}，{action}"),
         }
     } else if blocked_hop(world, book).is_some_and(|(_, to)| to != server.keeper()) {
         say!(lang, "hears both, so it drops neither", "两者都听得到，不会移出任何一个")
@@ -116,7 +124,9 @@ pub fn side(world: &World<Store>, nodes: &[NodeId], lang: Lang) -> Option<String
     let (is_here, number) = (|id: &NodeId| nodes.contains(id) && is_awake(world, *id), book.view.number);
     let can_lead =
         |id: &NodeId| is_here(id) && !is_wiped(world, book, *id) && (book.confirmed || book.view.first() == Some(*id));
-    Some(match (is_here(&server.keeper()), book.view.members.iter().any(can_lead)) {
+    let has_view_service = is_here(&server.keeper());
+    let has_possible_primary = book.view.members.iter().any(can_lead);
+    Some(match (has_view_service, has_possible_primary) {
         (_, true) if book.view.members.iter().all(is_here) => {
             say!(lang, "has all of view {number}", "视图 {number} 的成员都在")
         }

@@ -1,4 +1,8 @@
 //! The lesson's claims: acknowledged writes survive, in a single history, and clients get replies again after faults.
+//!
+//! A *view* is a numbered list of the primary and its backups. `remember` makes a monitor from a function with
+//! state. `unless` names a broken assumption, such as too many lost disks, after which a property is no longer
+//! claimed. `regardless` still detects a violation then, so that the page can mention it.
 
 mod claims;
 #[cfg(test)]
@@ -49,7 +53,8 @@ impl Claims for This {
 
     /// Automatic and repeated writes lengthen the logs, and the monitors keep copies.
     fn weight(world: &World<Store>) -> usize {
-        records_stored(world) / 3
+        const RECORDS_PER_MEMORY_UNIT: usize = 3;
+        records_stored(world) / RECORDS_PER_MEMORY_UNIT
     }
 
     fn properties(params: &Params) -> Vec<Watch<Store>> {
@@ -66,6 +71,7 @@ impl Claims for This {
     /// In every other plan, one server loses its disk. The view service keeps its own.
     fn further_faults(params: &Params, setting: &Setting, random: &mut Random) -> Vec<Planned> {
         let replicas = Self::protocol(params).server.replicas;
+        // Half of the numbers drawn name no server, and then no disk is lost.
         let id = random.below(2 * u64::from(replicas));
         let at = Micros(random.below(setting.faults_for.0));
         let id = u16::try_from(id).ok().filter(|id| *id < replicas);

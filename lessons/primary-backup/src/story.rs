@@ -1,5 +1,9 @@
 //! Lists the two stories (a backup takes over, a chain mends itself), and has the questions, actions and pins that
 //! they share. The view service is the `keeper` node, and its `Book` holds the current view.
+//!
+//! The *first* server of a view is the primary or the head of the chain. A function from `Seen` to a `Subject` picks
+//! what a pin points at. One that returns `Option<usize>` settles a question: it gives the index of the right option,
+//! or `None` while the question is open.
 
 mod chain;
 mod takeover;
@@ -142,7 +146,7 @@ const BEHIND_FIRST: usize = 1;
 fn questions(_: &Params) -> Vec<Prediction<Store>> {
     vec![
         Question::<Store>::new("when-answered")
-            .asked_when(backups_lack_it)
+            .asked_when(has_unreplicated_write)
             .options(|_| {
                 vec![
                     Text::new("when the first server has written it down", "第一台服务器写下之后"),
@@ -183,7 +187,7 @@ fn questions(_: &Params) -> Vec<Prediction<Store>> {
             .answer(returns_as)
             .within(Micros::from_s(5))
             .otherwise(BEHIND_FIRST),
-        // A server that replies without waiting has already done so.
+        // Not asked if the deposed server answers in the same step, which leaves nothing to predict.
         Question::<Store>::new("zombie-write")
             .asked_when(|world, records| deposed_asked(world, records) && deposed_answers(world, records).is_none())
             .options(no_or_yes)
@@ -216,7 +220,7 @@ fn is_confirmed(world: &World<Store>) -> bool {
 }
 
 /// Whether a first server has written something down that another member still lacks, and has yet to answer.
-fn backups_lack_it(world: &World<Store>, records: &[Record<Store>]) -> bool {
+fn has_unreplicated_write(world: &World<Store>, records: &[Record<Store>]) -> bool {
     let is_first = |id: &NodeId| serving(world).contains(id) && !is_deposed(world, *id);
     let members = book(world).map_or(0, |book| book.view.members.len());
     let appended = |(id, note): (NodeId, &Note)| matches!(note, Note::Appended(_)) && is_first(&id);
@@ -250,14 +254,14 @@ fn outsider_restarted(world: &World<Store>, records: &[Record<Store>]) -> bool {
         && book.view.first().is_some_and(is_in_charge)
 }
 
-/// The place of a server that comes back from outside the view, which lists the newest member last.
+/// Whether the server that came back is in charge once the view is full again. As the newest member, it is last.
 fn returns_as(world: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
     let members = &book(world)?.view.members;
-    let grown = members.len() == usize::from(world.protocol().server.members);
+    let is_full = members.len() == usize::from(world.protocol().server.members);
     let confirmed = server_notes(records).any(|(_, note)| matches!(note, Note::Confirmed(_)));
     let last = *members.last()?;
     let is_serving = serving(world).contains(&last);
-    (grown && confirmed).then_some(if is_serving { AS_FIRST } else { BEHIND_FIRST })
+    (is_full && confirmed).then_some(if is_serving { AS_FIRST } else { BEHIND_FIRST })
 }
 
 /// Whether a server takes itself for first in a view that is over.
@@ -273,7 +277,7 @@ fn deposed_asked(world: &World<Store>, records: &[Record<Store>]) -> bool {
     server_notes(records).any(|(id, note)| matches!(note, Note::Appended(_)) && is_deposed(world, id))
 }
 
-/// Decided with "yes" when a server answers that is deposed.
+/// Resolves to "yes" when a deposed server answers a client.
 fn deposed_answers(world: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
     find_server_note(records, |id, note| {
         let answers = matches!(note, Note::Answered { .. }) && is_deposed(world, id);

@@ -33,6 +33,7 @@ fn synchronous_histories_under_faults_are_linearizable() {
     let script = "0s loss all 10%\n0s duplication all 20%\n0s reordering all 50%\n\
         0s every 2s undo 900ms: crash primary\n0s every 2700ms undo 800ms: cut S3>L\n9s end";
     for seed in 0..16 {
+        // The seed's three lowest bits go through all combinations of three settings with two options each.
         let settings = [
             ("mode", seed % 2),
             ("reads", seed / 2 % 2),
@@ -81,10 +82,10 @@ fn random_plans_wipe_a_disk_and_so_catch_the_first_edition() {
         violation.is_some_and(|it| it.property == "nothing-lost")
     });
     for settings in [
-        &[("spares", 1)][..],
-        &[("log_keeps", 2)],
-        &[("log_keeps", 2), ("reads", 1), ("spares", 1)],
-        &[("mode", 1), ("servers", 3), ("reads", 1), ("catch_up", 1)],
+        &given!["spares" = 1][..],
+        given!["log_keeps" = "restores"],
+        given!["log_keeps" = "restores", "reads" = "lease", "spares" = 1],
+        given!["mode" = "chain", "servers" = 3, "reads" = "lease", "catch_up" = "suffix"],
     ] {
         all_hold("a wiped disk", 100, |seed| {
             let outcome = run(settings, seed);

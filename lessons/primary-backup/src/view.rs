@@ -1,4 +1,9 @@
 //! The picture: the view service, the servers with their logs, and the clients.
+//!
+//! A *view* is a numbered list of servers, whose first is the primary or the head of the chain. On a server's disk,
+//! `seen` is the newest view that it knows, and `sync` the number of the view whose log it holds, or 0 for none.
+//! The view service is the `keeper` node, shown as L for "log node", and its `book` holds the current view. Node ids
+//! run in this order: the servers, the view service, the clients.
 
 mod logs;
 mod plates;
@@ -9,6 +14,7 @@ use super::store::disk;
 use super::words::{described, first_role};
 use super::{PrimaryBackupLesson, outlook};
 use crate::protocol::{Disk, Event, Happened, Message, Mode, Record, Replica, Store, View};
+use core::cmp::Ordering;
 use engine::i18n::{Lang, say};
 use engine::protocols::served::Message as Sent;
 use engine::sim::{InFlight, NodeId, Slot, World};
@@ -20,21 +26,19 @@ use kit::{disk_row, joined, memory_row};
 /// How many records or events the State tab shows: the last.
 const ROWS_MAX: usize = 8;
 
-const COLUMNS: &[Column] = &[
-    Column::fact("view", ("view", "视图")),
-    Column::variable("committed", ("committed", "已提交")),
-    Column::log(("log", "日志")),
-];
-const LEASES: &[Column] = &[COLUMNS[0], Column::fact("lease", ("lease", "租约")), COLUMNS[2]];
+const VIEW_COLUMN: Column = Column::fact("view", ("view", "视图"));
+const LOG_COLUMN: Column = Column::log(("log", "日志"));
+const COLUMNS: &[Column] = &[VIEW_COLUMN, Column::variable("committed", ("committed", "已提交")), LOG_COLUMN];
+const LEASE_COLUMNS: &[Column] = &[VIEW_COLUMN, Column::fact("lease", ("lease", "租约")), LOG_COLUMN];
 
 impl Picture for PrimaryBackupLesson {
     type Memo = ();
 
     fn kind(world: &World<Store>, id: NodeId, lang: Lang) -> NodeKind {
-        let (pictogram, en, zh) = match id.0.checked_sub(world.protocol().server.keeper().0) {
-            None => (Pictogram::Server, "Server", "服务器"),
-            Some(0) => (Pictogram::Book, "View service", "视图服务"),
-            Some(_) => (Pictogram::Laptop, "Client", "客户端"),
+        let (pictogram, en, zh) = match id.cmp(&world.protocol().server.keeper()) {
+            Ordering::Less => (Pictogram::Server, "Server", "服务器"),
+            Ordering::Equal => (Pictogram::Book, "View service", "视图服务"),
+            Ordering::Greater => (Pictogram::Laptop, "Client", "客户端"),
         };
         NodeKind::new(pictogram, lang.pick(en, zh))
     }
@@ -44,7 +48,7 @@ impl Picture for PrimaryBackupLesson {
     fn table(params: &Params) -> Option<&'static NodeTable> {
         let server = Self::protocol(params).server;
         (server.replicas > 2).then_some(match server.leases {
-            true => &const { NodeTable::ring(Pictogram::Server, LEASES) },
+            true => &const { NodeTable::ring(Pictogram::Server, LEASE_COLUMNS) },
             false => &const { NodeTable::ring(Pictogram::Server, COLUMNS) },
         })
     }
@@ -54,9 +58,9 @@ impl Picture for PrimaryBackupLesson {
     fn name(world: &World<Store>, id: NodeId) -> String {
         let keeper = world.protocol().server.keeper();
         match id.cmp(&keeper) {
-            core::cmp::Ordering::Less => format!("S{id}"),
-            core::cmp::Ordering::Equal => "L".to_owned(),
-            core::cmp::Ordering::Greater => format!("C{}", id.0 - keeper.0),
+            Ordering::Less => format!("S{id}"),
+            Ordering::Equal => "L".to_owned(),
+            Ordering::Greater => format!("C{}", id.0 - keeper.0),
         }
     }
     fn is_server(world: &World<Store>, id: NodeId) -> bool {
@@ -64,12 +68,13 @@ impl Picture for PrimaryBackupLesson {
     }
     /// Clients talk neither with the view service nor with each other.
     fn is_linked(world: &World<Store>, a: NodeId, b: NodeId) -> bool {
-        a.min(b) < world.protocol().server.keeper()
+        let is_replica = |id: NodeId| id < world.protocol().server.keeper();
+        is_replica(a) || is_replica(b)
     }
     fn side(world: &World<Store>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         outlook::side(world, nodes, lang)
     }
-    /// A ping that tells the view service nothing new.
+    /// Heartbeats and lease messages are background, except the one with which a primary confirms a new view.
     fn is_background(world: &World<Store>, message: &InFlight<Store>) -> bool {
         match &*message.payload {
             Sent::Server(Message::Ping { sync, .. } | Message::Renew(_, sync, _)) => {

@@ -11,8 +11,11 @@ use kit::session::Outlook;
 use kit::{is_awake, strung, talks};
 
 /// The length beyond which no second warning is added, so that the text fits on a phone.
-const LETTERS_MAX: usize = 135;
+const CHARS_MAX: usize = 135;
+/// The smallest difference between two clocks that gets a warning.
+const SKEW_MIN_US: i64 = 1_000;
 
+/// Whether a server has a new disk and still awaits copies from others. It takes writes, but answers no reads.
 fn is_refilling(world: &World<Quorums>, id: NodeId) -> bool {
     let slot = world.slot(id);
     slot.is_some_and(|slot| slot.disk.parts().any(|part| !part.missing.is_empty()))
@@ -25,47 +28,56 @@ const WRITE: usize = 1;
 /// Whether the coordinator `me` can finish `[a read, a write]` with the servers that it reaches.
 pub fn has_quorums(world: &World<Quorums>, me: NodeId, is_reachable: &dyn Fn(NodeId) -> bool) -> [bool; 2] {
     let quorums = world.protocol();
-    let count = |is_write: bool| {
-        let homes =
-            quorums.home_ids().filter(|id| is_reachable(*id) && (is_write || !is_refilling(world, *id))).count();
-        // One stand-in is asked for each silent home, in a fixed order.
-        let asked = if is_write || quorums.sloppy { usize::from(quorums.homes) - homes } else { 0 };
+    let copies_for = |kind: usize| {
+        let is_write = kind == WRITE;
+        let answers = |id: &NodeId| is_reachable(*id) && (is_write || !is_refilling(world, *id));
+        let homes = quorums.home_ids().filter(answers).count();
+        // One spare is asked for each silent home, in a fixed order.
+        let spares_asked = if is_write || quorums.sloppy { usize::from(quorums.homes) - homes } else { 0 };
+        // A coordinator that is a spare counts itself, but for a read only if it keeps a copy for some home.
         let own_copy_counts = is_write || world.slot(me).is_some_and(|slot| !slot.disk.kept_for.is_empty());
-        let spares = quorums.spare_ids().filter(|id| *id != me).take(asked).filter(|id| is_reachable(*id));
+        let spares = quorums.spare_ids().filter(|id| *id != me).take(spares_asked).filter(|id| is_reachable(*id));
         homes + spares.count() + usize::from(!quorums.is_home(me) && own_copy_counts)
     };
-    let (reads, writes) = (count(false) >= quorums.r.into(), count(true) >= quorums.w.into());
-    [reads && (writes || quorums.repair != Repair::Before), writes || quorums.variants.has(Variant::AnswersAtOnce)]
+    let has_read_quorum = copies_for(READ) >= quorums.r.into();
+    let has_write_quorum = copies_for(WRITE) >= quorums.w.into();
+    // A read that repairs the copies before it answers must also write.
+    let can_read = has_read_quorum && (has_write_quorum || quorums.repair != Repair::Before);
+    let can_write = has_write_quorum || quorums.variants.has(Variant::AnswersAtOnce);
+    [can_read, can_write]
 }
 
 /// A warning for each kind of fault that is present, the most important first.
 fn warnings(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
     let (quorums, all) = (world.protocol(), world.protocol().homes);
-    let awake = || quorums.home_ids().filter(|id| is_awake(world, *id));
-    let reach = |me| quorums.home_ids().filter(|id| talks(world, me, *id)).count();
-    let clock = |id: &NodeId| world.slot(*id).map_or(0, |slot| slot.clock.offset_us(world.now()));
+    let awake_homes = || quorums.home_ids().filter(|id| is_awake(world, *id));
+    let homes_reached = |me| quorums.home_ids().filter(|id| talks(world, me, *id)).count();
+    let offset_us = |id: &NodeId| world.slot(*id).map_or(0, |slot| slot.clock.offset_us(world.now()));
     let uses_clocks = quorums.variants.has(Variant::LatestWins);
-    let ahead =
-        awake().max_by_key(clock).filter(|id| uses_clocks && awake().any(|other| clock(id) - clock(&other) >= 1_000));
-    let weakest = awake().min_by_key(|id| reach(*id)).filter(|id| reach(*id) < all.into());
+    let is_ahead = |id: &NodeId| awake_homes().any(|other| offset_us(id) - offset_us(&other) >= SKEW_MIN_US);
+    let furthest_ahead = awake_homes().max_by_key(offset_us).filter(|id| uses_clocks && is_ahead(id));
+    let worst_connected =
+        awake_homes().min_by_key(|id| homes_reached(*id)).filter(|id| homes_reached(*id) < all.into());
+    // The first running client that cannot talk with some running home, and that home.
     let mut clients = quorums.client_ids().filter(|id| is_awake(world, *id));
-    let cut_off_client = clients.find_map(|client| Some((client, awake().find(|id| !talks(world, client, *id))?)));
+    let cut_off_client =
+        clients.find_map(|client| Some((client, awake_homes().find(|id| !talks(world, client, *id))?)));
     [
         quorums.client_ids().find(|id| !is_awake(world, *id)).map(|id| {
             say!(lang, " {} is not running, and sends no requests.", "{} 没有在运行，不会发出请求。", name(quorums, id))
         }),
-        awake()
+        awake_homes()
             .find(|id| is_refilling(world, *id))
             .map(|id| say!(lang, " S{id}'s new disk does not count for reads yet.", "S{id} 的新磁盘还不参与读取。")),
-        ahead.map(|id| {
+        furthest_ahead.map(|id| {
             say!(
                 lang,
                 " S{id}'s clock is ahead, so its writes can beat later ones.",
                 "S{id} 的时钟偏快，它的写入可能盖过更晚的写入。"
             )
         }),
-        weakest.map(|id| match reach(id) {
-            reached if reached == awake().count() => {
+        worst_connected.map(|id| match homes_reached(id) {
+            reached if reached == awake_homes().count() => {
                 say!(lang, " Replicas that run: {reached} of {all}.", "{all} 个副本中有 {reached} 个在运行。")
             }
             reached => say!(
@@ -127,7 +139,7 @@ pub fn outlook(world: &World<Quorums>, lang: Lang) -> Outlook {
         sentence.insert_str(0, lang.pick("With stand-ins, ", "算上替补，"));
     }
     for (index, warning) in warnings(world, lang).iter().flatten().enumerate() {
-        if index == 0 || sentence.chars().count() + warning.chars().count() <= LETTERS_MAX {
+        if index == 0 || sentence.chars().count() + warning.chars().count() <= CHARS_MAX {
             sentence += warning;
         }
     }
@@ -139,7 +151,8 @@ pub fn side(world: &World<Quorums>, nodes: &[NodeId], lang: Lang) -> Option<Stri
     let (quorums, is_here) = (world.protocol(), |id| nodes.contains(&id) && is_awake(world, id));
     let me = (0..quorums.coordinators()).map(NodeId).find(|id| is_here(*id))?;
     let (reached, all) = (quorums.home_ids().filter(|id| is_here(*id)).count(), quorums.homes);
-    let verdict = match has_quorums(world, me, &is_here) {
+    let [can_read, can_write] = has_quorums(world, me, &is_here);
+    let verdict = match [can_read, can_write] {
         [true, true] if reached < quorums.r.max(quorums.w).into() => lang.pick("needs stand-ins", "靠替补凑齐"),
         [true, true] => lang.pick("reads and writes", "可读可写"),
         [true, false] => lang.pick("reads only", "只能读"),

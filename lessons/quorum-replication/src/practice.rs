@@ -1,4 +1,10 @@
 //! The question of the tab *Practice*, `quorum-replication/merge`: a server merges another's copy into its own.
+//!
+//! A copy has its values and a version vector, which counts the writes it knows from each server. The learner
+//! compares the two vectors, and says whose values stay.
+//!
+//! `given` takes the question from a step of a recorded run, `answer` reads the solution from what that step did,
+//! and `explain` names the case and outlines the fields that decide it.
 
 use crate::protocol::{self, Message, Quorums, Register};
 use crate::{OPENING, QuorumReplicationLesson, words};
@@ -22,7 +28,7 @@ struct Merge {
     arriving: Version,
 }
 
-/// A copy without its dots. The questions leave out merges that keep only part of a copy, so the vectors decide.
+/// A copy as the learner sees it. Questions leave out merges that keep only part of a copy, so the vectors decide.
 #[derive(Serialize)]
 struct Version {
     /// `None` is a tombstone.
@@ -61,6 +67,10 @@ impl Version {
         Field::new(id, lang.pick("version vector", "版本向量"), counts)
     }
 }
+
+// Every value in a question has its own colour.
+const OWN_TINTS: [Tint; SIBLINGS_MAX] = [Tint(2), Tint(3)];
+const ARRIVING_TINTS: [Tint; SIBLINGS_MAX] = [Tint(1), Tint(7)];
 
 impl Kind for Merge {
     type P = Quorums;
@@ -103,9 +113,9 @@ impl Kind for Merge {
             false => lang.pick("What do you do with the values?", "你如何处理这些值？"),
         };
         Prompt::new(say!(lang, "{from}'s copy of x arrives.", "{from} 发来了它的 x 副本。"), question)
-            .state(self.own.values_field("own-values", [Tint(2), Tint(3)], lang))
+            .state(self.own.values_field("own-values", OWN_TINTS, lang))
             .state(self.own.vector_field("own", lang))
-            .event(self.arriving.values_field("arriving-values", [Tint(1), Tint(7)], lang))
+            .event(self.arriving.values_field("arriving-values", ARRIVING_TINTS, lang))
             .event(self.arriving.vector_field("arriving", lang))
             .option(REPLACE, say!(lang, "Replace yours with {from}'s", "用 {from} 的值替换自己的"))
             .option(IGNORE, say!(lang, "Keep yours, and ignore {from}'s", "保留自己的，忽略 {from} 的"))
@@ -113,6 +123,7 @@ impl Kind for Merge {
     }
 
     fn answer(&self, outcome: &Outcome<'_, Quorums>) -> Option<Answer> {
+        // Whether all of a copy's values stay, or none. If only some do, no option fits, and `None` drops the question.
         let is_kept = |copy: &Version| {
             let left = outcome.disk.register.siblings.iter().filter(|it| copy.values.contains(&it.value)).count();
             (left == 0 || left == copy.values.len()).then_some(left > 0)
@@ -126,7 +137,7 @@ impl Kind for Merge {
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         let Self { own, from, arriving } = self;
-        let lead = |ahead: &Version, behind: &Version| {
+        let describe_lead = |ahead: &Version, behind: &Version| {
             let index = ahead.ahead_at(behind)?;
             let (server, more, fewer) = (index + 1, ahead.vector[index], behind.vector[index]);
             Some(say!(
@@ -135,7 +146,7 @@ impl Kind for Merge {
                 "在 S{server} 一项上领先（{more}\u{a0}>\u{a0}{fewer}）"
             ))
         };
-        let (case, reason) = match (lead(own, arriving), lead(arriving, own)) {
+        let (case, reason) = match (describe_lead(own, arriving), describe_lead(arriving, own)) {
             (Some(yours), Some(theirs)) => (
                 "concurrent",
                 say!(
@@ -173,8 +184,8 @@ impl Kind for Merge {
             ),
             _ => (case, reason),
         };
-        let leads = own.ahead_at(arriving).into_iter().chain(arriving.ahead_at(own));
-        leads.fold(Explanation::new(case, reason), |it, index| {
+        let deciding_servers = own.ahead_at(arriving).into_iter().chain(arriving.ahead_at(own));
+        deciding_servers.fold(Explanation::new(case, reason), |it, index| {
             it.outline_value("own", index).outline_value("arriving", index)
         })
     }

@@ -1,5 +1,10 @@
 //! The properties of quorum replication: reads are fresh if R + W > N, no acknowledged write is lost, and the copies
 //! converge.
+//!
+//! A *home* is one of the N replicas, and *siblings* are concurrent values of one key. `remember` makes a monitor
+//! from a function with state. `unless` names a broken assumption, after which a property is no longer claimed.
+//! `regardless` still detects a violation then, so that the page can mention it. `with_goal` keeps an earlier
+//! release's monitor for tasks, so that no mark changes.
 
 mod promises;
 #[cfg(test)]
@@ -50,7 +55,10 @@ impl Claims for This {
     /// Merges and monitors compare every sibling with every other, and messages carry all of them.
     fn step_work(world: &World<Quorums>) -> u64 {
         let counts = promises::parts(world).map(|part| part.register.siblings.len() as u64);
-        counts.map(|count| count * (count + 16) / 128).sum()
+        // Costs are counted in comparisons of two siblings.
+        const COST_OF_CARRYING: u64 = 16;
+        const COST_PER_WORK_UNIT: u64 = 128;
+        counts.map(|count| count * (count + COST_OF_CARRYING) / COST_PER_WORK_UNIT).sum()
     }
     fn properties(params: &Params) -> Vec<Watch<Quorums>> {
         properties(&Self::protocol(params))
@@ -58,13 +66,13 @@ impl Claims for This {
     /// An ordinary register never holds several values. So a read that returns several is recorded as a read of −1,
     /// which no client can write.
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Quorums>>, limit: u64) -> Option<Judged> {
-        let holds = |value: Option<u32>| value.map(|value| Value::Number(i64::from(value)));
+        let as_value = |value: Option<u32>| value.map(|value| Value::Number(i64::from(value)));
         let asked = |request: &Request| {
             let (key, command, _) = request.asked()?;
             Some((
                 Key(key),
                 match command {
-                    Command::Put(value) => Called::Write(holds(Some(value))),
+                    Command::Put(value) => Called::Write(as_value(Some(value))),
                     Command::Delete => Called::Write(None),
                     Command::Get => Called::Read,
                 },
@@ -75,7 +83,7 @@ impl Claims for This {
             Reply::Found(register) if register.values().count() > 1 => {
                 Told::Answer(Output::Holds(Some(Value::Number(-1))))
             }
-            Reply::Found(register) => Told::Answer(Output::Holds(holds(register.values().next()))),
+            Reply::Found(register) => Told::Answer(Output::Holds(as_value(register.values().next()))),
         };
         let history = recorded(records, asked, answered);
         Some(judged(&Register::default(), &history, limit))

@@ -2,6 +2,9 @@
 //!
 //! The sentence is shown after the learner has caused a fault. `Aftermath` holds the records since then, and the
 //! resulting world.
+//!
+//! Each `explain_*` function looks in the records for one course of events, and returns `None` if it did not happen. A
+//! request is identified by its client and its sequence number.
 
 use crate::outlook::{Reach, best_connected, can_talk, outlook};
 use crate::protocol::{Message, Note, Raft, Reply};
@@ -65,19 +68,25 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
     }
 }
 
+/// The number in a client's name, counted from one. The clients' ids follow those of the servers.
+fn client_number(raft: &Raft, client: NodeId) -> u16 {
+    client.0 - raft.servers + 1
+}
+
 /// Why a request that the leader's log has more than once does no harm.
 fn explain_repeated_request(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<String> {
     let log = &aftermath.world.slot(leader)?.disk.log;
     aftermath.notes().find_map(|(_, note)| {
         let Note::DuplicateIgnored { client, sequence } = *note else { return None };
-        log.entries().iter().filter(|it| (it.client, it.sequence) == (client, sequence)).nth(1)?;
-        aftermath.notes().find(|(id, note)| match **note {
-            Note::ClientRetried { sequence: it, .. } | Note::ClientRedirected { sequence: it, .. } => {
-                (*id, it) == (client, sequence)
+        let mut copies = log.entries().iter().filter(|entry| (entry.client, entry.sequence) == (client, sequence));
+        let _second_copy = copies.nth(1)?;
+        let _retry = aftermath.notes().find(|(id, note)| match **note {
+            Note::ClientRetried { sequence: resent, .. } | Note::ClientRedirected { sequence: resent, .. } => {
+                (*id, resent) == (client, sequence)
             }
             _ => false,
         })?;
-        let client = client.0 - aftermath.world.protocol().servers + 1;
+        let client = client_number(aftermath.world.protocol(), client);
         Some(say!(
             lang,
             "C{client} sent its request again, so the log repeats it, but it is applied only once.",
@@ -101,7 +110,7 @@ fn explain_replaced_entry(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lan
             continue;
         }
         if let Some(client) = resender(aftermath, id, from, leader) {
-            let client = client.0 - world.protocol().servers + 1;
+            let client = client_number(world.protocol(), client);
             return Some(say!(
                 lang,
                 "S{id}'s copy of the write was never committed, which takes a majority, so a new leader replaced it. The write took effect because C{client} sent it again.",
@@ -124,11 +133,13 @@ fn resender(aftermath: &Aftermath<Raft>, old: NodeId, index: u64, leader: NodeId
     let lost = records.find_map(|record| {
         let What::Sent { from, payload, .. } = &record.what else { return None };
         let Message::AppendEntries(append) = &**payload else { return None };
-        append.entries.get(index.checked_sub(append.prev_log_index + 1)? as usize).filter(|_| *from == old)
+        let offset = index.checked_sub(append.prev_log_index + 1)?;
+        append.entries.get(offset as usize).filter(|_| *from == old)
     })?;
     let (request, mut is_resent) = ((lost.client, lost.sequence), false);
     let log = &aftermath.world.slot(leader)?.disk.log;
     let kept = log.entries().iter().find(|it| (it.client, it.sequence) == request)?;
+    // In the records after that message, a retry must come before the client's answer.
     for record in records {
         match &record.what {
             What::Noted {
@@ -156,22 +167,30 @@ fn deposed(aftermath: &Aftermath<Raft>, term: u64) -> Option<NodeId> {
 
 /// A server that raised its term in failed elections while it was cut off, and whose term made the leader step down
 /// after the network healed.
+///
+/// The records must show, in order: candidates before the heal; a server that was no candidate (the old leader)
+/// stepping down for the highest term of a candidate; and only then a won election.
 fn disrupter(aftermath: &Aftermath<Raft>) -> Option<NodeId> {
-    let (mut highest, mut is_healed, mut has_deposed_leader) = (None, false, false);
+    let (mut highest_candidacy, mut is_healed, mut has_deposed_leader) = (None, false, false);
     let mut candidates = Vec::new();
     for record in &aftermath.records {
         match &record.what {
             What::Input { input, .. } => is_healed |= matches!(**input, Input::Heal(..) | Input::HealAll),
             What::Noted { node, note: Note::BecameCandidate { term } } => {
+                // After the heal, only a server that stands again counts.
                 if !has_deposed_leader && (!is_healed || candidates.contains(node)) {
-                    highest = highest.max(Some((*term, *node)));
+                    highest_candidacy = highest_candidacy.max(Some((*term, *node)));
                 }
                 candidates.push(*node);
             }
             What::Noted { node, note: Note::SteppedDown { term } } if is_healed && !candidates.contains(node) => {
-                has_deposed_leader |= *term == highest?.0;
+                let (highest_term, _) = highest_candidacy?;
+                has_deposed_leader |= *term == highest_term;
             }
-            What::Noted { note: Note::BecameLeader { .. }, .. } => return has_deposed_leader.then_some(highest?.1),
+            What::Noted { note: Note::BecameLeader { .. }, .. } => {
+                let (_, candidate) = highest_candidacy?;
+                return has_deposed_leader.then_some(candidate);
+            }
             _ => {}
         }
     }
@@ -186,8 +205,8 @@ fn explain_dropped_message(
     lang: Lang,
 ) -> Option<String> {
     let (from, to, message) = aftermath.dropped?;
-    let has = |is: fn(&Note) -> bool| aftermath.notes().any(|(_, note)| is(note));
-    if has(|note| matches!(note, Note::BecameCandidate { .. })) {
+    let has_new_election = aftermath.notes().any(|(_, note)| matches!(note, Note::BecameCandidate { .. }));
+    if has_new_election {
         return None;
     }
     let mut records = aftermath.records.iter();

@@ -3,6 +3,9 @@
 //! A trial prepares a cluster with ordinary requests and faults on links that take next to no
 //! time, lets the leader send one heartbeat to all at once, gives the links their delay, and
 //! crashes the leader (section 9.3 of the Raft paper).
+//!
+//! Both experiments vary the *width* of the range from which election timeouts are drawn. One counts split votes, and
+//! the other measures the time until there is a new leader.
 
 use crate::protocol::{Command, Key, Message, Note, Raft, Role, Term, Timer};
 use engine::i18n::Text;
@@ -15,9 +18,9 @@ use kit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
 use kit::session::{Param, ParamKind, Params, span, span_ends};
 
 /// The message latency while a trial is being prepared.
-const PREPARING: Latency = Latency::Fixed(Micros(1));
+const SETUP_LATENCY: Latency = Latency::Fixed(Micros(1));
 /// The latency of the last heartbeat before the time without a leader is measured: the timers start almost together.
-const TOGETHER: Latency = Latency::Uniform(Micros::ZERO, Micros(600));
+const LAST_HEARTBEAT_LATENCY: Latency = Latency::Uniform(Micros::ZERO, Micros(600));
 const NO_TIME: Latency = Latency::Fixed(Micros::ZERO);
 /// The random streams of the moment of the crash and of the disks; nodes and links have the streams below them.
 const CRASH_STREAM: u64 = 1 << 33;
@@ -32,7 +35,7 @@ struct Observations {
     first: Option<Term>,
     /// The latest election.
     latest: Option<Term>,
-    /// The first to be won after the crash, and when.
+    /// The first election that was won after the crash, and when.
     won: Option<(Term, Micros)>,
     /// Answers to candidates that have just been sent.
     votes: Vec<MessageId>,
@@ -44,7 +47,8 @@ impl Sink<Raft> for Observations {
             What::Noted { note, .. } => note,
             What::Sent { message, payload, .. } => {
                 let is_vote = matches!(*payload, Message::RequestVoteReply(..));
-                return self.votes.extend(is_vote.then_some(message));
+                self.votes.extend(is_vote.then_some(message));
+                return;
             }
             _ => return,
         };
@@ -88,7 +92,7 @@ struct Cluster(World<Raft>);
 
 impl Cluster {
     fn new(raft: Raft, seed: u64) -> Self {
-        let link = LinkSettings::with_latency(PREPARING);
+        let link = LinkSettings::with_latency(SETUP_LATENCY);
         let mut cluster = Self(World::new(raft, WorldConfig { seed, link }));
         cluster.settle();
         cluster.elect();
@@ -124,7 +128,9 @@ impl Cluster {
     fn shorten_logs(&mut self, count: u16) {
         let servers = self.0.protocol().servers;
         let short: Vec<NodeId> = (servers - count..servers).map(NodeId).collect();
-        let client = NodeId(servers);
+        let client = NodeId(servers); // Its id follows those of the servers.
+
+        // Each write reaches one server fewer than the write before it.
         for &server in &short {
             self.act(&Input::Cut(LEADER, server));
             let (key, value) = (Key(0), 1);
@@ -149,7 +155,7 @@ impl Cluster {
     }
 
     /// Broadcasts a heartbeat, crashes the leader after the given delay, and runs until `done` or the limit. Returns
-    /// the observations since the crash.
+    /// the time of the crash and the observations.
     fn crash(
         &mut self,
         mut delays: Delays,
@@ -166,6 +172,7 @@ impl Cluster {
         self.0.apply(&Input::node(LEADER, NodeFault::Crash), crash_at, &mut observed);
         while !done(&observed) && self.0.next_at().is_some_and(|at| at <= crash_at + limit) {
             self.0.step(&mut observed);
+            // A slow disk is modelled by delaying each vote that has just been sent.
             for vote in core::mem::take(&mut observed.votes) {
                 if delays.write != NO_TIME {
                     let writing = MessageFault::Delay(delays.writing());
@@ -244,10 +251,14 @@ static ELECTION_TIME_PARAMS: [Param; 5] = [
 /// The mean message latency in microseconds, given that it takes `broadcast_ms` to ask the four other servers and
 /// receive the last reply (the paper's broadcastTime, section 5.6).
 ///
-/// With delays uniform in m(1 - s) to m(1 + s) a round trip is 2m plus s m times a number that is
-/// triangular on -2 to 2; the largest of four such numbers has the mean 0.8484.
+/// Each delay is uniform within `mean * (1 ± spread)`. The slowest of four round trips then takes
+/// `mean * (2 + 0.8484 * spread)` on average, which this function solves for `mean`. The constant is the expected
+/// maximum of four sums, each of two numbers that are uniform from -1 to 1.
 fn mean_delay_us(broadcast_ms: u64, spread_percent: u64) -> u64 {
-    broadcast_ms * 1_000 * 1_000_000 / (2_000_000 + 8_484 * spread_percent)
+    const MILLION: u64 = 1_000_000;
+    let broadcast_us = broadcast_ms * 1_000;
+    let factor_in_millionths = 2 * MILLION + 8_484 * spread_percent;
+    broadcast_us * MILLION / factor_in_millionths
 }
 
 fn delays(broadcast_ms: u64, spread_percent: u64) -> Latency {
@@ -256,7 +267,7 @@ fn delays(broadcast_ms: u64, spread_percent: u64) -> Latency {
     Latency::Uniform(Micros(mean_us - spread_us), Micros(mean_us + spread_us))
 }
 
-/// The shortest and longest timeout at a width of the sweep, or those that were chosen.
+/// The shortest and longest timeout that the user chose. The choice 0-0 asks for the sweep, here at `width_ms`.
 fn timeouts(params: &Params, width_ms: f64) -> (Micros, Micros) {
     let (low_ms, high_ms) = span_ends(params.get(&ELECTION_TIME_PARAMS, "timeout_ms"));
     let us = |ms: f64| Micros(libm::round(ms * 1_000.0) as u64);
@@ -272,6 +283,7 @@ fn chosen(params: &Params, key: &str) -> u64 {
     params.get(&ELECTION_TIME_PARAMS, key).unsigned_abs()
 }
 
+/// The milliseconds from a crash, at a random time between two heartbeats, until a new leader is elected.
 fn election_time(params: &Params, width_ms: f64, seed: u64) -> Option<f64> {
     let (election_timeout_min, election_timeout_max) = timeouts(params, width_ms);
     let raft = Raft { election_timeout_min, election_timeout_max, ..Raft::new(SERVERS, 1) };
@@ -280,9 +292,10 @@ fn election_time(params: &Params, width_ms: f64, seed: u64) -> Option<f64> {
     if let Ok(count @ 1..) = u16::try_from(chosen(params, "ineligible")) {
         cluster.shorten_logs(count);
     }
-    let mean_us = chosen(params, "disk_ms") * 1_000 / 2;
+    let writes_per_vote = 2;
+    let mean_us = chosen(params, "disk_ms") * 1_000 / writes_per_vote;
     let delays = Delays {
-        heartbeat: TOGETHER,
+        heartbeat: LAST_HEARTBEAT_LATENCY,
         message: delays(chosen(params, "broadcast_ms"), chosen(params, "spread_percent")),
         write: Latency::Uniform(Micros(mean_us / 2), Micros(mean_us * 3 / 2)),
         disk: Random::stream(seed, DISK_STREAM),
@@ -297,7 +310,7 @@ fn election_time(params: &Params, width_ms: f64, seed: u64) -> Option<f64> {
 
 /// How many servers the lines of the split-vote experiment have.
 const SIZES: [u16; 3] = [3, 5, 9];
-const SPLIT_MIN: Micros = Micros::from_ms(150);
+const SPLIT_TIMEOUT_MIN: Micros = Micros::from_ms(150);
 
 static SPLIT_VOTE_PARAMS: [Param; 1] = [Param {
     key: "latency_ms",
@@ -317,8 +330,8 @@ fn split_latency_ms(params: &Params) -> u64 {
 /// 1 when the first election after the crash has no winner, else 0.
 fn split_vote(params: &Params, servers: u16, width_ms: f64, seed: u64) -> Option<f64> {
     let raft = Raft {
-        election_timeout_min: SPLIT_MIN,
-        election_timeout_max: SPLIT_MIN + Micros(libm::round(width_ms * 1_000.0) as u64),
+        election_timeout_min: SPLIT_TIMEOUT_MIN,
+        election_timeout_max: SPLIT_TIMEOUT_MIN + Micros(libm::round(width_ms * 1_000.0) as u64),
         ..Raft::new(servers, 0)
     };
     let latency = Latency::Fixed(Micros::from_ms(split_latency_ms(params)));
@@ -332,22 +345,21 @@ fn split_vote(params: &Params, servers: u16, width_ms: f64, seed: u64) -> Option
 /// The probability that a vote is split when `servers` had a leader that crashed, by how long a
 /// message takes as a share of the width of the timeout range.
 ///
-/// Of the s = servers - 1 remaining servers, those that time out less than one message delay after the first also
-/// become candidates; all others vote for the first. So the first fails to win if there are at least c = s -
-/// floor(servers / 2) other candidates. The distance from the smallest to the (c + 1)th of s uniform numbers is
-/// distributed as Beta(c, s - c + 1), whose distribution function is a sum of binomial probabilities (David and
-/// Nagaraja 2003, section 2.3).
+/// The survivors that time out less than one message delay after the first become its rivals, and all others vote for
+/// it. So the vote is split if there are enough rivals to deny it a majority. With uniform timeouts, that is as likely
+/// as that many successes or more in one try per survivor, each of probability `share` (David and Nagaraja 2003,
+/// section 2.3).
 fn split_probability(servers: u16, share: f64) -> f64 {
-    let others = f64::from(servers - 1);
-    let enough = servers - 1 - servers / 2;
+    let survivors = f64::from(servers - 1);
+    let rivals_to_split = servers - 1 - servers / 2;
     let share = share.clamp(0.0, 1.0);
-    // The probability that fewer than `enough` of s independent tries succeed.
-    let (mut fewer, mut ways) = (0.0, 1.0);
-    for rivals in (0..enough).map(f64::from) {
-        fewer += ways * libm::pow(share, rivals) * libm::pow(1.0 - share, others - rivals);
-        ways *= (others - rivals) / (rivals + 1.0);
+    // Sums binomial probabilities. `ways` is the binomial coefficient of `survivors` and `rivals`.
+    let (mut too_few_rivals, mut ways) = (0.0, 1.0);
+    for rivals in (0..rivals_to_split).map(f64::from) {
+        too_few_rivals += ways * libm::pow(share, rivals) * libm::pow(1.0 - share, survivors - rivals);
+        ways *= (survivors - rivals) / (rivals + 1.0);
     }
-    1.0 - fewer
+    1.0 - too_few_rivals
 }
 
 /// The share of the range that a message takes; all of it when the range has no width.
@@ -383,6 +395,7 @@ static SPLIT_VOTE_THEORY: [Theory; 4] = [
         label: Text::new("“Two of 5 always split it”", "“5 台中两台参选必瓜分”"),
         tint: Tint(6),
         about: None,
+        // The probability of at least one rival among four survivors.
         value: |params, x| Some(1.0 - libm::pow(1.0 - share(params, x).min(1.0), 4.0)),
     },
 ];

@@ -32,6 +32,10 @@ impl Reach {
     }
 }
 
+/// A loss rate of 100 %, in parts per million.
+const TOTAL_LOSS_PPM: u32 = 1_000_000;
+
+/// `Power::Off` counts too: such a node has not crashed, but has yet to boot.
 fn runs(world: &World<Raft>, id: NodeId) -> bool {
     world.slot(id).is_some_and(|slot| matches!(slot.power, Power::Up | Power::Off))
 }
@@ -40,7 +44,7 @@ fn runs(world: &World<Raft>, id: NodeId) -> bool {
 /// node, and no link that loses every message.
 pub fn can_talk(world: &World<Raft>, id: NodeId, other: NodeId) -> bool {
     let network = world.network();
-    let is_open = |from, to| network.cut(from, to).is_none() && network.settings(from, to).loss_ppm < 1_000_000;
+    let is_open = |from, to| network.cut(from, to).is_none() && network.settings(from, to).loss_ppm < TOTAL_LOSS_PPM;
     runs(world, other) && is_open(id, other) && is_open(other, id)
 }
 
@@ -52,6 +56,8 @@ pub fn best_connected(world: &World<Raft>, is_eligible: &dyn Fn(NodeId) -> bool)
     reaches.max_by_key(|(id, reach)| (reach.is_majority(), world.player(LEADER_ROLE) == Some(*id), reach.reached))
 }
 
+/// Says whether the best connected leader can commit. If it reaches no majority, adds whether an election can
+/// succeed.
 pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
     let raft = world.protocol();
     let count = |Reach { reached, all }| match raft.membership {
@@ -94,7 +100,8 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
     Outlook::new(leader.map(|(id, _)| id), sentence)
 }
 
-/// Counts the members that run on one side. Where logs disagree about the members, that of a leader counts.
+/// The label of one side of a partition: how many members run there. If the side has a leader, its log says who the
+/// members are.
 pub fn side(world: &World<Raft>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let servers = nodes.iter().filter(|id| world.protocol().is_server(**id));
     let reference_server = *servers.max_by_key(|id| leads(world, **id))?;

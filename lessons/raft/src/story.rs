@@ -39,17 +39,18 @@ impl Teaching for RaftLesson {
     }
     fn requests(world: &World<Raft>) -> Vec<(NodeId, Command)> {
         let queued = |id| Some(world.node(id)?.client()?.queue.count() as u64);
-        let written = |id| world.slot(id).map_or(0, |slot| slot.disk.sequence) + queued(id).unwrap_or(0);
+        let requests_made = |id| world.slot(id).map_or(0, |slot| slot.disk.sequence) + queued(id).unwrap_or(0);
         let raft = world.protocol();
         let changes = changes(world);
-        // Each client starts at a different offset, so that random schedules ask for different changes at once.
-        let changes = (0..changes.len()).flat_map(|offset| {
-            let from_there = changes.iter().cycle().skip(offset).step_by(3);
-            let clients = raft.client_ids().zip(from_there);
-            clients.map(|(client, change)| (client, change.command()))
+        // Every client offers every change. Their lists are rotated against each other, so that random schedules ask
+        // for different changes at once.
+        const ROTATION_PER_CLIENT: usize = 3;
+        let change_requests = (0..changes.len()).flat_map(|offset| {
+            let one_for_each_client = changes.iter().cycle().skip(offset).step_by(ROTATION_PER_CLIENT);
+            raft.client_ids().zip(one_for_each_client).map(|(client, change)| (client, change.command()))
         });
-        let asked = register::asks(raft.client_ids(), written);
-        asked.chain(changes).collect()
+        let reads_and_writes = register::asks(raft.client_ids(), requests_made);
+        reads_and_writes.chain(change_requests).collect()
     }
 }
 
@@ -59,10 +60,11 @@ fn changes(world: &World<Raft>) -> Vec<Change> {
     let raft = world.protocol();
     let log = |id| Some(&world.slot(id)?.disk.log);
     let members = world.player(LEADER_ROLE).and_then(log).map(|log| raft.members(log));
-    let is_new = world.steps() == 0;
+    let is_before_first_step = world.steps() == 0;
     let is_possible = |change: &Change| match &members {
+        // Only a non-member can join, and only a member can leave.
         Some(members) => members.contains(&change.server) != change.joins,
-        None => is_new,
+        None => is_before_first_step,
     };
     let leave_and_join = |server| [false, true].map(|joins| Change { server, joins });
     let servers = raft.server_ids().filter(|_| raft.membership);

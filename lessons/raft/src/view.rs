@@ -36,9 +36,12 @@ impl Picture for RaftLesson {
     fn places(params: &Params) -> Vec<Place> {
         let chosen = params.of(&PARAMS);
         let (servers, clients) = (chosen.count("nodes"), chosen.count("clients"));
-        let radius = if servers > 5 { 35.0 } else { 46.0 };
-        let (from, to) = (Point { x: 96.0, y: 132.0 }, Point { x: 704.0, y: 446.0 });
-        placed(scene::ring(servers, from, to), radius).chain(placed(scene::row(clients, 574.0), 30.0)).collect()
+        // Sizes and positions are in stage coordinates.
+        let server_radius = if servers > 5 { 35.0 } else { 46.0 };
+        let (top_left, bottom_right) = (Point { x: 96.0, y: 132.0 }, Point { x: 704.0, y: 446.0 });
+        let (client_radius, client_y) = (30.0, 574.0);
+        let ring = placed(scene::ring(servers, top_left, bottom_right), server_radius);
+        ring.chain(placed(scene::row(clients, client_y), client_radius)).collect()
     }
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let chosen = params.of(&PARAMS);
@@ -58,18 +61,23 @@ impl Picture for RaftLesson {
         let is_about_elections = matches!(Story::of(params), Story::Usual | Story::PreVote);
         Some(logs::logs().open(!is_about_elections))
     }
-    /// With several clients, each is linked only to the server whose answer it waits for.
+    /// Servers are always linked, and so is a single client. With several clients, each is linked only to the server
+    /// whose answer it waits for.
     fn is_linked(world: &World<Raft>, a: NodeId, b: NodeId) -> bool {
+        // Clients have higher ids than servers.
         let (raft, low, high) = (world.protocol(), a.min(b), a.max(b));
-        if raft.clients == 1 || raft.is_server(high) {
+        let are_both_servers = raft.is_server(high);
+        if raft.clients == 1 || are_both_servers {
             return true;
         }
-        // Links decide on which side of a partition a client is drawn. One that reaches everybody takes no side.
+        let (client_id, peer) = (high, low);
+        // During a partition, links decide on which side a client is drawn. So a client with a cut link is linked to
+        // all servers, and any other client to none.
         if world.network().cuts().next().is_some() {
-            return raft.is_server(low) && world.network().cuts().any(|(from, _)| from == high);
+            return raft.is_server(peer) && world.network().cuts().any(|(from, _)| from == client_id);
         }
-        let client = world.node(high).and_then(|node| node.client());
-        client.is_some_and(|it| it.waiting.is_some() && it.server == low)
+        let client = world.node(client_id).and_then(|node| node.client());
+        client.is_some_and(|client| client.waiting.is_some() && client.server == peer)
     }
     fn sets(world: &World<Raft>, lang: Lang) -> Vec<SceneSet> {
         plates::majorities(world, lang).unwrap_or_default()
@@ -98,7 +106,8 @@ impl Picture for RaftLesson {
     }
 }
 
-/// The last cells of a log, each in the colour of its term.
+/// The last cells of a log, each in the colour of its term, and the number of cells hidden before them. A snapshot
+/// takes the first cell, so it is the first to be hidden.
 fn strip(disk: &Disk, commit_index: Index) -> (Vec<Cell>, u32) {
     let snapshot = disk.log.snapshot().map(|snapshot| Cell {
         label: format!("≤{}", snapshot.last_index),
@@ -111,12 +120,15 @@ fn strip(disk: &Disk, commit_index: Index) -> (Vec<Cell>, u32) {
         solid: index <= commit_index,
     };
     let entries = disk.log.numbered();
-    let hidden = (entries.len() + snapshot.iter().len()).saturating_sub(CELLS_MAX);
-    let shown = entries.skip(hidden.saturating_sub(snapshot.iter().len())).map(cell);
-    let cells = snapshot.filter(|_| hidden == 0).into_iter().chain(shown);
-    (cells.collect(), number(hidden))
+    let snapshot_cells = usize::from(snapshot.is_some());
+    let hidden_cells = (snapshot_cells + entries.len()).saturating_sub(CELLS_MAX);
+    let hidden_entries = hidden_cells.saturating_sub(snapshot_cells);
+    let shown_entries = entries.skip(hidden_entries).map(cell);
+    let shown_snapshot = snapshot.filter(|_| hidden_cells == 0);
+    (shown_snapshot.into_iter().chain(shown_entries).collect(), number(hidden_cells))
 }
 
+/// The variables of the State tab. `server` is `None` while the server is down, and only its disk is shown.
 fn server_rows(world: &World<Raft>, disk: &Disk, server: Option<&Server>, lang: Lang) -> Vec<ViewRow> {
     let named = |id: Option<NodeId>| id.map_or(NOBODY.to_owned(), |id| RaftLesson::name(world, id));
     let mut rows = vec![
@@ -163,7 +175,8 @@ fn log(disk: &Disk) -> String {
         };
         format!("{index}:{} {asked}", entry.term)
     };
-    let is_whole = hidden == 0 && disk.log.covered() == 0;
+    let entries_in_snapshot = disk.log.covered();
+    let is_whole = hidden == 0 && entries_in_snapshot == 0;
     let more = if is_whole { "" } else { "… " };
     format!("{more}{}", joined(shown.map(words), ", "))
 }

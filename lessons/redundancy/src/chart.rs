@@ -1,4 +1,7 @@
 //! The live strip under the stage: the sound modules, the number needed, and the outages.
+//!
+//! `Plant` is this lesson's `World`, and `plant` its configuration. A module is *sound* if it runs and can deliver
+//! results. Both coordinates of the chart run from 0 to 1.
 
 use super::parts::{Plant, count, front, is_available, is_sound, unavailability};
 use super::view::{BAD, GOOD};
@@ -32,8 +35,10 @@ fn outage(past: &Past<'_>, lang: Lang) -> String {
         return say!(lang, "yes", "是");
     }
     let every = SAMPLING.every.0;
-    let earlier = (0..LOOKBACK_SAMPLES).map(|back| past.at(past.now - Micros(back * every))[IN_OUTAGE]);
-    match earlier.skip_while(|out| *out == 0).position(|out| out == 0) {
+    let newest_first = (0..LOOKBACK_SAMPLES).map(|back| past.at(past.now - Micros(back * every))[IN_OUTAGE]);
+    // Going back in time, skip to the end of the last outage, and count the samples up to its beginning.
+    let outage_samples = newest_first.skip_while(|in_outage| *in_outage == 0).position(|in_outage| in_outage == 0);
+    match outage_samples {
         Some(count) => say!(lang, "lasted {} s", "持续了 {} 秒", decimal(count as f64 * every as f64 / 1e6, 1)),
         None => say!(lang, "no", "否"),
     }
@@ -66,13 +71,16 @@ fn title(world: &Plant, lang: Lang) -> String {
 
 pub fn chart(world: &Plant, past: &Past<'_>, lang: Lang) -> Chart {
     let plant = world.protocol();
-    let span = Micros::from_s(if plant.wear.is_some() { 45 } else { 15 }).min(past.now);
-    let points = |column: usize, top: f64| past.points(span, &|at| f64::from(past.at(at)[column]) / top);
+    // Random failures and repairs (`wear`) need a longer window to show.
+    let window_s = if plant.wear.is_some() { 45 } else { 15 };
+    let span = Micros::from_s(window_s).min(past.now);
+    let points = |column: usize, y_max: f64| past.points(span, &|at| f64::from(past.at(at)[column]) / y_max);
     let line =
         |en, zh, value, tint, stroke, points| ChartLine { label: lang.pick(en, zh), value, tint, stroke, points };
     let ([sound, ..], needed) = (past.here(), plant.needed);
-    let top = f64::from(plant.modules) * 1.1;
-    let level = f64::from(needed) / top;
+    let headroom = 1.1;
+    let y_max = f64::from(plant.modules) * headroom;
+    let needed_y = f64::from(needed) / y_max;
     let title = title(world, lang);
     Chart {
         words: say!(
@@ -83,8 +91,15 @@ pub fn chart(world: &Plant, past: &Past<'_>, lang: Lang) -> Chart {
         title,
         plot: ChartPlot::Lines(vec![
             line("outage", "中断", outage(past, lang), BAD, Stroke::Filled, points(IN_OUTAGE, 1.0)),
-            line("needed", "需要", needed.to_string(), Tint::NEUTRAL, Stroke::Dashed, vec![(0.0, level), (1.0, level)]),
-            line("sound modules", "完好模块", sound.to_string(), GOOD, Stroke::Plain, points(SOUND_MODULES, top)),
+            line(
+                "needed",
+                "需要",
+                needed.to_string(),
+                Tint::NEUTRAL,
+                Stroke::Dashed,
+                vec![(0.0, needed_y), (1.0, needed_y)],
+            ),
+            line("sound modules", "完好模块", sound.to_string(), GOOD, Stroke::Plain, points(SOUND_MODULES, y_max)),
         ]),
         table: Vec::new(),
     }

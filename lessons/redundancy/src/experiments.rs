@@ -1,5 +1,11 @@
 //! The experiments on redundancy, with their formulas: the availability and lifetime of k of n modules, and the effect
 //! of repair crews, common causes, takeovers and drills.
+//!
+//! A service of *k of n* works while k of its n modules do; a `Size` is that pair. MTTF and MTTR are a module's mean
+//! times to failure and to repair. A *drill* is a test of the spare.
+//!
+//! In the closures, `x` is the value on the horizontal axis. `points` takes the usual values of `x`, and those that a
+//! finer sweep adds. `formula` draws the right prediction for a series, and `wrong` a common misconception.
 
 use super::parts::unavailability;
 use super::trials::{self, MTTF, RATIO, Size, TAKEOVER};
@@ -11,7 +17,9 @@ use kit::sweep::{self, FINE, Formula, axis, lines, points, wrong};
 use kit::{at_least, param};
 
 const TINTS: [Tint; 3] = [Tint(5), Tint(3), Tint(2)];
+/// The size in each series of "red-k-of-n".
 const MAJORITIES: [Size; 3] = [(1, 2), (2, 3), (3, 5)];
+/// The size in each series of "red-common".
 const COPIES: [Size; 3] = [(1, 3), (1, 2), (2, 3)];
 /// The repair crews in each series of "red-repair". Seven are enough for any number of modules.
 const CREWS: [u16; 2] = [1, 7];
@@ -95,20 +103,38 @@ pub fn available((k, n): Size, each: f64) -> f64 {
     at_least(n.into(), k.into(), each)
 }
 
-/// The unavailability in the beta-factor model.
+/// The unavailability in the beta-factor model: each module is down with probability `down`, and the share `beta` of
+/// that has a cause which stops all modules at once.
 pub fn with_common(size: Size, down: f64, beta: f64) -> f64 {
     1.0 - (1.0 - beta * down) * available(size, 1.0 - (1.0 - beta) * down)
 }
 
-/// The mean lifetime of k of n without repair.
+/// The mean lifetime of k of n without repair, in MTTFs. With `left` modules, the next failure takes 1 / `left`.
 fn mean_life(k: u16, n: f64) -> Option<f64> {
     (k <= n as u16).then(|| (k..=n as u16).map(|left| 1.0 / f64::from(left)).sum())
 }
 
-/// The mean lifetime of a pair whose takeovers may fail.
+/// The mean lifetime of a pair whose takeovers succeed with probability `coverage`, in MTTFs. The pair goes through
+/// cycles of one failure and one repair, until a takeover fails or the second module fails during the repair.
 fn covered_life(coverage: f64, repair: f64) -> f64 {
-    let survives = 0.5 + coverage / 2.0;
-    (0.5 + survives / (1.0 + repair)) / (1.0 - survives * repair / (1.0 + repair))
+    let time_to_first_failure = 0.5;
+    // Half of the first failures strike the spare, and need no takeover.
+    let survives_failure = 0.5 + coverage / 2.0;
+    let cycle_time = time_to_first_failure + survives_failure / (1.0 + repair);
+    let survives_cycle = survives_failure * repair / (1.0 + repair);
+    cycle_time / (1.0 - survives_cycle)
+}
+
+/// The share of time in which both modules of a pair are down.
+fn double_failure_share() -> f64 {
+    let (one_of_two, crews) = ((1, 2), 2);
+    unavailability(one_of_two, crews, RATIO)
+}
+
+/// The share of time spent on takeovers, with one after each lifetime of the active module.
+fn takeover_share(takeover_s: f64) -> f64 {
+    let mttf_s = MTTF.0 as f64 / 1e6;
+    takeover_s / (mttf_s + takeover_s)
 }
 
 #[rustfmt::skip]
@@ -149,7 +175,7 @@ pub static EXPERIMENTS: [Experiment; 8] = [
         series: |_| lines(&TINTS, [Text::new("1 of n", "n 中取 1"), Text::new("2 of n", "n 中取 2")]),
         trial: |_, series, x, seed| {
             let (k, n) = (series as u16 + 1, x as u16);
-            let (crews, repair_ratio) = (0, 100.0);
+            let (crews, repair_ratio) = (0, 100.0); // Without a crew, nothing is repaired.
             (k <= n).then(|| trials::lifetime((k, n), crews, repair_ratio, seed))
         },
         summary: Summary::Mean,
@@ -218,6 +244,7 @@ pub static EXPERIMENTS: [Experiment; 8] = [
         summary: Summary::Mean,
         theory: &[
             formula(MEASURED, Text::new("the rest of the timeout", "剩余的超时"), |_, x| Some(TAKEOVER * x)),
+            // `TAKEOVER` leaves out the half interval that has passed at the crash, on average.
             wrong(Text::new("“The whole timeout”", "“完整的超时”"), |_, x| Some((TAKEOVER + 0.5) * x)),
         ],
         trials: 200,
@@ -234,9 +261,9 @@ pub static EXPERIMENTS: [Experiment; 8] = [
         summary: Summary::Mean,
         theory: &[
             formula(MEASURED, Text::new("takeovers and double failures", "接管与双重故障"),
-                |_, x| Some(x / (MTTF.0 as f64 / 1e6 + x) + unavailability((1, 2), 2, RATIO))),
+                |_, x| Some(takeover_share(x) + double_failure_share())),
             wrong(Text::new("double failures alone", "只算双重故障"),
-                |_, _| Some(unavailability((1, 2), 2, RATIO))),
+                |_, _| Some(double_failure_share())),
         ],
         trials: 60,
     },

@@ -3,6 +3,11 @@
 //!
 //! The time bounds assume accurate clocks and fast, reliable links. [`Timing`] tracks that premise, and the monitors
 //! restart their measurements while it does not hold.
+//!
+//! F is the front end, which turns requests into jobs for the modules. In standby mode, the active module sends
+//! heartbeats (*advertisements*), and a spare that misses them takes over, as in VRRP. An outage has two bounds: one on
+//! each *stage*, between faults or changes of role, and one on the whole outage, which grows with each attempted
+//! takeover.
 
 use super::parts::{
     NO_DEFECT, Plant, Step, can_serve, count, front, front_time, is_active, is_ready, is_sound, is_up, lie, module,
@@ -19,6 +24,10 @@ type PerModule<T> = [Option<T>; MODULES_MAX];
 
 /// The longest message delay for which the time bounds are claimed.
 const DELAY: Micros = Micros::from_ms(75);
+/// The time allowed for F to notice that the active module gives no results.
+const DETECTION_MAX: Micros = Micros::from_s(6);
+/// How much older than one round of drills (tests of the spares) the last result of a ready module may be.
+const DRILL_SLACK: Micros = Micros::from_s(5);
 
 fn has_fault(step: &Step) -> bool {
     inputs(step).any(|input| !matches!(input, Input::Request(..))) || crashed(step)
@@ -102,6 +111,7 @@ pub struct Timing {
 
 impl Timing {
     /// Whether the premise holds after this step. From the first breach on, each new fault interrupts it.
+    /// It holds again once nothing is disturbed, and the messages and timers that may have been delayed are past.
     fn holds(&mut self, world: &Plant, is_breach: bool, is_fault: bool) -> bool {
         self.is_breached |= is_breach;
         if !is_fault || !self.is_breached {
@@ -118,6 +128,7 @@ impl Timing {
             self.slowest = self.slowest.max(slot.slow);
             is_disturbed |= slot.slow > Micros::ZERO || slot.clock.drift_ppm() != 0;
             for (timer, armed) in slot.timers.iter() {
+                // `self.is_disturbed` still describes the time before this fault, in which the timer was armed.
                 if self.is_disturbed && !matches!(timer, Timer::Drill | Timer::Restart) {
                     due = due.max(armed.fire_at);
                 }
@@ -143,11 +154,11 @@ fn is_link_good(link: LinkSettings) -> bool {
 pub fn true_count(results: &mut Vec<(NodeId, u64)>, world: &Plant, step: &Step) -> Option<Text> {
     let needed = usize::from(world.protocol().needed);
     let is_open = |id| front(world).is_some_and(|front| front.open.iter().any(|open| open.job.id == id));
-    if let Some(new) = result(step)
-        && is_open(new.1)
-        && !results.contains(&new)
+    if let Some((sender, job)) = result(step)
+        && is_open(job)
+        && !results.contains(&(sender, job))
     {
-        results.push(new);
+        results.push((sender, job));
     }
     if let (_, Note::Served(id)) = notes(step).last()? {
         let found = results.iter().filter(|(_, job)| job == id).count();
@@ -180,7 +191,10 @@ pub fn all_at_once(causes: &mut PerModule<Cause>, world: &Plant, step: &Step) ->
 }
 
 /// The memory of both bounds on an outage.
-type Outage = ((Timing, PerModule<Micros>), (Timing, PerModule<Wait>));
+type Outage = (StageMemory, WholeOutageMemory);
+/// The premise, and since when each spare has waited in this stage.
+type StageMemory = (Timing, PerModule<Micros>);
+type WholeOutageMemory = (Timing, PerModule<Wait>);
 
 /// Bounds each stage of an outage, and the outage as a whole.
 pub fn promoted((stage, whole): &mut Outage, world: &Plant, step: &Step) -> Option<Text> {
@@ -198,14 +212,16 @@ fn can_take_over(world: &Plant, id: NodeId) -> bool {
 /// The longest time that a spare may need to take over. It does not use the protocol's `skew`, which a variant gets
 /// wrong.
 fn takeover_limit(plant: &Redundancy, id: NodeId) -> Micros {
+    // VRRP's skew time: the lower a spare's priority, out of 256, the longer it waits.
     let skew = Micros(plant.interval.0 * (256 - u64::from(priority(id))) / 256);
     plant.takeover_max() + skew + DELAY + DELAY
 }
 
+/// Whether all nodes but the modules are up, so that requests keep coming.
 /// Only unanswered requests reveal a module that advertises but does not work.
 fn has_traffic(world: &Plant) -> bool {
-    let mut others = world.ids().skip(world.protocol().modules.into());
-    others.all(|id| is_up(world, id))
+    let mut non_modules = world.ids().skip(world.protocol().modules.into());
+    non_modules.all(|id| is_up(world, id))
 }
 
 /// A sound spare's wait for the end of an outage.
@@ -220,11 +236,7 @@ pub struct Wait {
 
 /// A spare that has waited too long since the outage began. Crashes and changes of role do not restart this time, so
 /// sound modules that displace each other forever are caught.
-fn long_outage(
-    (timing, waits): &mut (Timing, PerModule<Wait>),
-    world: &Plant,
-    step: &Step,
-) -> Option<(NodeId, Micros)> {
+fn long_outage((timing, waits): &mut WholeOutageMemory, world: &Plant, step: &Step) -> Option<(NodeId, Micros)> {
     let (plant, now) = (world.protocol(), world.now());
     let is_breach = outage_unbounded(world, step).is_some();
     if !timing.holds(world, is_breach, has_timing_fault(step))
@@ -235,9 +247,11 @@ fn long_outage(
         *waits = PerModule::default();
         return None;
     }
+    // The modules that advertise in this step, and those that fail in it, one bit each.
     let (mut advertising, mut failed) = (0_u8, 0_u8);
     for record in step {
-        let Some(id) = record.node().filter(|id| *id < plant.front()) else {
+        let is_module = |id: &NodeId| *id < plant.front();
+        let Some(id) = record.node().filter(is_module) else {
             continue;
         };
         let bit = 1 << id.0;
@@ -248,26 +262,25 @@ fn long_outage(
             _ => {}
         }
     }
-    // An attempt may undo another module's start. Each client asks once in two gaps, so F misses a third job within
-    // four gaps and a deadline.
-    let extra = plant.start + Micros(4 * plant.ask_every.unwrap_or_default().0) + DEADLINE;
+    // An attempt by a defective module costs another start, and the time until F has missed three of its jobs. Each
+    // client asks once in two periods of `ask_every`, so that takes at most four periods and a deadline.
+    let start_and_detection = plant.start + Micros(4 * plant.ask_every.unwrap_or_default().0) + DEADLINE;
     plant.module_ids().zip(waits).find_map(|(id, wait)| {
         let fresh = Wait { since: now, ..Wait::default() };
         *wait = can_take_over(world, id).then(|| wait.unwrap_or(fresh));
         let wait = wait.as_mut()?;
-        wait.attempts += u64::from((advertising & !wait.counted & !(1 << id.0)).count_ones());
+        let own_bit = 1_u8 << id.0;
+        let new_attempts = advertising & !wait.counted & !own_bit;
+        wait.attempts += u64::from(new_attempts.count_ones());
         wait.counted = (wait.counted | advertising) & !failed;
         let (takeover_limit, waited) = (takeover_limit(plant, id), now - wait.since);
-        (waited.0 > takeover_limit.0 + wait.attempts * (takeover_limit + extra + DELAY).0).then_some((id, waited))
+        let per_attempt = takeover_limit + start_and_detection + DELAY;
+        (waited.0 > takeover_limit.0 + wait.attempts * per_attempt.0).then_some((id, waited))
     })
 }
 
 /// A spare that has waited too long since the last fault or change of role. This bound also holds across cuts.
-fn long_stage(
-    (timing, since): &mut (Timing, PerModule<Micros>),
-    world: &Plant,
-    step: &Step,
-) -> Option<(NodeId, Micros)> {
+fn long_stage((timing, since): &mut StageMemory, world: &Plant, step: &Step) -> Option<(NodeId, Micros)> {
     let (plant, now) = (world.protocol(), world.now());
     let is_breach = true; // Every fault restarts this bound.
     if !timing.holds(world, is_breach, has_fault(step)) || can_serve(world) {
@@ -277,17 +290,17 @@ fn long_stage(
     if noted(step, |_, note| matches!(note, Note::Starts | Note::TookOver | Note::Yields | Note::Halted(_))) {
         *since = PerModule::default();
     }
-    let mut extra = Micros::ZERO;
+    let mut detection = Micros::ZERO;
     if count(world, is_active) > 0 {
         if world.network().cuts().next().is_some() || !has_traffic(world) {
             return None;
         }
-        extra = Micros::from_s(6);
+        detection = DETECTION_MAX;
     }
     plant.module_ids().zip(since).find_map(|(id, since)| {
         *since = can_take_over(world, id).then(|| since.unwrap_or(now));
         let waited = now - (*since)?;
-        (waited > takeover_limit(plant, id) + extra).then_some((id, waited))
+        (waited > takeover_limit(plant, id) + detection).then_some((id, waited))
     })
 }
 
@@ -297,10 +310,13 @@ type Rivals = (NodeId, NodeId);
 fn rivals(world: &Plant) -> Option<Rivals> {
     let active = || world.protocol().module_ids().filter(|id| is_active(world, *id));
     let is_open = |from, to| world.network().cut(from, to).is_none();
-    active().find_map(|low| {
-        let hidden = module(world, low)?.hides_from;
-        let hears = |high: &NodeId| *high < low && hidden != Some(*high) && is_open(low, *high) && is_open(*high, low);
-        Some((active().find(hears)?, low))
+    active().find_map(|junior| {
+        // A smaller id has the higher priority. During a drill, a module hides its heartbeats from one spare.
+        let hidden = module(world, junior)?.hides_from;
+        let hears = |senior: &NodeId| {
+            *senior < junior && hidden != Some(*senior) && is_open(junior, *senior) && is_open(*senior, junior)
+        };
+        Some((active().find(hears)?, junior))
     })
 }
 
@@ -312,6 +328,7 @@ pub fn one_active(
 ) -> Option<Text> {
     let pair =
         timing.holds(world, disturbance(world, step).is_some(), has_fault(step)).then(|| rivals(world)).flatten();
+    // `known` holds the rivals and when they were first seen. The time restarts when the pair changes.
     known.take_if(|(old, _)| Some(*old) != pair);
     let ((one, other), since) = *known.get_or_insert((pair?, world.now()));
     (world.now() - since > world.protocol().interval + DELAY + DELAY).then(|| {
@@ -329,7 +346,7 @@ pub fn ready_proved(worked: &mut PerModule<Micros>, world: &Plant, step: &Step) 
     if let Some((id, _)) = result(step) {
         worked[id.index()] = Some(now);
     }
-    let limit = plant.round_of_drills() + Micros::from_s(5);
+    let limit = plant.round_of_drills() + DRILL_SLACK;
     let is_idle = |id: NodeId| worked[id.index()].is_none_or(|at| now - at > limit);
     let id = plant.module_ids().find(|id| is_idle(*id) && is_ready(world, *id))?;
     Some(text!(
@@ -345,6 +362,7 @@ pub fn carries((timing, arrivals): &mut (Timing, PerModule<Micros>), world: &Pla
         *arrivals = PerModule::default();
         return None;
     }
+    // Only a message from F to a module counts. The modules have the ids below F.
     let to = match step.first()?.what {
         What::Delivered { from, to, .. } if from == world.protocol().front() && to < from => to,
         _ => return None,

@@ -16,6 +16,8 @@ fn is_useful(world: &Plant, id: NodeId) -> bool {
     works && !matches!(lie(world, id), HOLLOW | STUCK) && talks(world, id, world.protocol().front())
 }
 
+/// Says whether the front end, F, gets enough results. Then adds any client that is cut off and, if modules wear
+/// out, any module that cannot reach the repair workshop.
 pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
     let (plant, front) = (world.protocol(), world.protocol().front());
     let (useful, all, needed) = (count(world, is_useful), plant.modules, plant.needed);
@@ -45,7 +47,10 @@ pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
     match plant.clients().map(|id| talks(world, id, front)) {
         [true, true] => {}
         [false, false] => sentence += lang.pick(" No client can get an answer.", "客户端都得不到答复。"),
-        [first, _] => sentence += &say!(lang, " C{} cannot get an answer.", "C{} 得不到答复。", 1 + u8::from(first)),
+        [is_c1_connected, _] => {
+            let cut_off: u8 = if is_c1_connected { 2 } else { 1 };
+            sentence += &say!(lang, " C{} cannot get an answer.", "C{} 得不到答复。", cut_off);
+        }
     }
     if plant.wear.is_some()
         && let Some(id) = plant.module_ids().find(|id| is_awake(world, *id) && !talks(world, *id, plant.workshop()))
@@ -58,6 +63,7 @@ pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
     Outlook::new(Some(front), sentence)
 }
 
+/// Says who is active, how many spares could take over, and who misses the heartbeats.
 fn standby(world: &Plant, lang: Lang) -> String {
     let plant = world.protocol();
     let active = plant.module_ids().find(|id| is_active(world, *id));
@@ -90,6 +96,7 @@ fn standby(world: &Plant, lang: Lang) -> String {
     sentence
 }
 
+/// The label of one side of a partition; `None` for a side that lacks the front end, but still reaches it.
 pub fn side(world: &Plant, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let (plant, useful) = (world.protocol(), count(world, is_useful));
     match nodes.contains(&plant.front()) {

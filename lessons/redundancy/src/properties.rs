@@ -1,5 +1,9 @@
 //! The properties of a redundant service: enough results for each answer, no common cause of failure, timely takeovers,
 //! tested spares, and recovery. Each is checked only under the settings that guarantee it.
+//!
+//! `Plant` is this lesson's `World`, and `plant` its configuration. Each module runs one program *version*, and
+//! shares the power of one *room*. `Poison` triggers a version's bug, and `Trip` cuts a room's power. A plant is
+//! *spread* if it survives the loss of any one version or room.
 
 use super::RedundancyLesson as This;
 use super::monitors::{
@@ -16,6 +20,12 @@ use engine::sim::{Micros, Random, What};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service, Traffic};
 use kit::{Setting, ask, flight_scan, given, noted, on_note, progress, remember, seen};
+
+/// A search waits only for some minutes. So recovery is claimed only if repairing all modules, one after another, takes
+/// at most this long on average.
+const ALL_REPAIRS_MAX_MS: u64 = 30_000;
+/// Service is claimed to resume only if at least half of all starts succeed.
+const START_OK_MIN_PPM: u32 = 500_000;
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -49,19 +59,19 @@ impl Claims for This {
 
     fn properties(params: &Params) -> Vec<Watch<Redundancy>> {
         let plant = Self::protocol(params);
-        let [counted, spread, repaired, served, back] = general_properties();
-        let mut all = vec![counted];
-        all.extend(plant.is_spread().then_some(spread));
+        let [enough_results, fail_separately, repaired, served, all_return] = general_properties();
+        let mut all = vec![enough_results];
+        all.extend(plant.is_spread().then_some(fail_separately));
         if plant.is_standby {
             all.extend(standby_properties());
         }
         all.push(repaired);
-        // A search waits only for some minutes, so recovery is claimed only where repairs are quick.
-        let is_quick =
-            plant.wear.is_none_or(|wear| wear.crews > 0 && wear.mttr.as_ms() * u64::from(plant.modules) <= 30_000);
-        if plant.restart.is_some() && is_quick {
-            all.extend((plant.is_spread() && plant.start_ok_ppm >= 500_000).then_some(served));
-            all.push(back);
+        let are_repairs_quick = plant
+            .wear
+            .is_none_or(|wear| wear.crews > 0 && wear.mttr.as_ms() * u64::from(plant.modules) <= ALL_REPAIRS_MAX_MS);
+        if plant.restart.is_some() && are_repairs_quick {
+            all.extend((plant.is_spread() && plant.start_ok_ppm >= START_OK_MIN_PPM).then_some(served));
+            all.push(all_return);
         }
         all
     }
@@ -69,10 +79,10 @@ impl Claims for This {
     /// The usual requests hit only version A and room 1. Half of the random plans also hit another version or room.
     fn further_faults(params: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
         let plant = Self::protocol(params);
-        let other = 1 + random.below(2) as u16;
+        let second_or_third = 1 + random.below(2) as u16;
         let input = match random.below(4) {
-            0 => ask(plant.clients()[0], &Ask::Poison(other)),
-            1 => ask(plant.front(), &Ask::Trip(other)),
+            0 => ask(plant.clients()[0], &Ask::Poison(second_or_third)),
+            1 => ask(plant.front(), &Ask::Trip(second_or_third)),
             _ => return Vec::new(),
         };
         vec![Planned::once(random.span(Micros::ZERO, setting.faults_for), input)]
@@ -89,7 +99,7 @@ fn traffic(world: &Plant, step: &Step) -> Option<Traffic> {
     step.iter().find_map(|record| match &record.what {
         What::Sent { payload, .. } if matches!(**payload, Message::Request(_)) => Some(Traffic::Asked),
         What::Delivered { to, from, .. } if *from == world.protocol().front() => match world.node(*to)? {
-            Node::Client(last) => last.map(Traffic::ended),
+            Node::Client(was_served) => was_served.map(Traffic::ended),
             _ => None,
         },
         _ => None,

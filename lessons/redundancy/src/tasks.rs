@@ -1,6 +1,10 @@
 //! The tasks on redundancy, in which the learner defeats the spares by partitions, hidden defects and common causes,
 //! and the runs that refute common mistakes. `Plant` is this lesson's `World`, and `plant` its configuration. A module
 //! is *sound* if it runs and can deliver results.
+//!
+//! `lie` gives a module's hidden defect: `HOLLOW` and `STUCK` stop its results, and `OFF` disables its takeover. A
+//! *drill* tests a spare, which the front end F then shows as *ready*. A *poison* request halts the modules of one
+//! program version.
 
 use super::RedundancyLesson as This;
 use super::parts::{M1, M2, Plant, Step, can_serve, count, is_active, is_ready, is_sound, lie, module, runs, stopped};
@@ -10,7 +14,9 @@ use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::session::{Refutation, Task};
 use kit::{Memory, inputs, is_down, mistake, noted, task, told, when, when_lasting};
 
+/// How long the outage of the task "silent" must last.
 const OUTAGE: Micros = Micros::from_s(20);
+/// How soon a spare must take over in the task "quick".
 const HANDOVER: Micros = Micros::from_ms(500);
 
 /// The tasks; their words are in the prose under `task.<id>`.
@@ -114,7 +120,8 @@ struct Progress {
 impl Memory<Redundancy> for Progress {
     fn observe(&mut self, world: &Plant, step: &Step) {
         self.m1_left_at = (!is_active(world, M1)).then(|| self.m1_left_at.unwrap_or(world.now()));
-        if step.iter().filter_map(|record| record.crashed()).any(|id| id < world.protocol().front()) {
+        let is_module = |id: NodeId| id < world.protocol().front();
+        if step.iter().filter_map(|record| record.crashed()).any(is_module) {
             self.outage_since =
                 (count(world, is_falsely_ready) > 0 && count(world, is_active) == 0).then(|| world.now());
         }
@@ -142,7 +149,7 @@ fn takes_over(step: &Step) -> bool {
     noted(step, |_, note| *note == Note::TookOver)
 }
 
-/// Whether a request halts a module in this step, and keeps another halted already.
+/// Whether a request halts a module in this step, while another is still halted by the same request.
 fn poisons_another(world: &Plant, step: &Step) -> bool {
     let halt = told(step, |_, note| match note {
         Note::Halted(cause @ Cause::Poison(_)) => Some(State::Halted(*cause)),

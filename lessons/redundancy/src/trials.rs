@@ -1,6 +1,10 @@
 //! The trials of the experiments. Each runs the lesson's protocol, with instant messages and no routine requests.
 //!
 //! `Plant` is this lesson's `World`, and `plant` its configuration.
+//!
+//! A service of *k of n* works while k of its n modules do. A *pair* is an active module, M1, with a spare, M2, which
+//! takes over as in VRRP. MTTF and MTTR are a module's mean times to failure and to repair, and `ratio` is MTTR / MTTF.
+//! A *lifetime* is one MTTF, and rates are events per lifetime.
 
 use super::RedundancyLesson as This;
 use super::parts::{M1, M2, Plant, can_serve, front, is_active, runs, unavailability};
@@ -21,7 +25,8 @@ pub const RATIO: f64 = 0.05;
 pub type Size = (u16, u16);
 
 fn trial_random(seed: u64) -> Random {
-    Random::stream(seed, 1 << 34)
+    const STREAM: u64 = 1 << 34; // Above the streams of nodes and links.
+    Random::stream(seed, STREAM)
 }
 
 fn scaled(span: Micros, factor: f64) -> Micros {
@@ -47,7 +52,8 @@ fn pair() -> Redundancy {
 }
 
 fn booted(plant: Redundancy, seed: u64) -> Plant {
-    let mut world = Plant::new(plant, kit::world(seed, Micros(2)));
+    let mean_latency = Micros(2);
+    let mut world = Plant::new(plant, kit::world(seed, mean_latency));
     run_to(&mut world, Micros::ZERO);
     world
 }
@@ -65,7 +71,8 @@ fn act(world: &mut Plant, at: Micros, input: &Input) {
 fn serves(mut world: Plant, at: Micros) -> bool {
     let request = ask(world.protocol().clients()[0], &Ask::Work);
     act(&mut world, at, &request);
-    run_to(&mut world, at + Micros::from_ms(200));
+    let time_to_answer = Micros::from_ms(200);
+    run_to(&mut world, at + time_to_answer);
     front(&world).is_some_and(|front| front.served > 0)
 }
 
@@ -77,6 +84,7 @@ fn serves(mut world: Plant, at: Micros) -> bool {
 pub fn failures(size: Size, own: f64, common: f64, least: f64, seed: u64) -> f64 {
     const DRAWS: u32 = 2_000;
     let (plant, mut random) = (plant(size), trial_random(seed));
+    // Caches `fails` for each set of crashed modules, which has one bit per module.
     let mut outcomes = [None; 1 << MODULES_MAX];
     let fails = |crashed_bits: usize| {
         let mut world = booted(plant.clone(), seed);
@@ -88,14 +96,18 @@ pub fn failures(size: Size, own: f64, common: f64, least: f64, seed: u64) -> f64
     let mut failed = 0.0;
     for _ in 0..DRAWS {
         let mut weight = 1.0;
-        let mut strikes = |real: f64| {
-            let drawn = real.max(least);
-            let is_hit = random.unit() < drawn;
-            weight *= if is_hit { real / drawn } else { (1.0 - real) / (1.0 - drawn) };
+        let mut draw_fault = |real: f64| {
+            let boosted = real.max(least);
+            let is_hit = random.unit() < boosted;
+            weight *= if is_hit { real / boosted } else { (1.0 - real) / (1.0 - boosted) };
             is_hit
         };
-        let all = strikes(common);
-        let crashed_bits = (0..size.1).fold(0, |crashed_bits, _| 2 * crashed_bits + usize::from(all || strikes(own)));
+        let has_common_fault = draw_fault(common);
+        let mut crashed_bits = 0_usize;
+        for _ in 0..plant.modules {
+            let is_crashed = has_common_fault || draw_fault(own);
+            crashed_bits = (crashed_bits << 1) | usize::from(is_crashed);
+        }
         if *outcomes[crashed_bits].get_or_insert_with(|| fails(crashed_bits)) {
             failed += weight;
         }
@@ -112,11 +124,15 @@ fn world_with_wear(size: Size, crews: u16, ratio: f64, seed: u64) -> Plant {
 /// where even that run would almost never meet one: a measured zero would be false.
 pub fn downtime(size: Size, crews: u16, ratio: f64, seed: u64) -> Option<f64> {
     let lifetimes = 20.0 + 2.0 / ratio;
-    if unavailability(size, crews, ratio) * lifetimes < ratio / 20.0 {
+    // Both of these times are in lifetimes.
+    let expected_downtime = unavailability(size, crews, ratio) * lifetimes;
+    let twentieth_of_a_repair = ratio / 20.0;
+    if expected_downtime < twentieth_of_a_repair {
         return None;
     }
-    // All modules work at first. That advantage fades by a factor of e or more in each lifetime.
-    let (start, span) = (scaled(MTTF, 8.0), scaled(MTTF, lifetimes));
+    // All modules work at first, which would bias the result. The bias shrinks by a factor of e or more per lifetime.
+    const WARM_UP_LIFETIMES: f64 = 8.0;
+    let (start, span) = (scaled(MTTF, WARM_UP_LIFETIMES), scaled(MTTF, lifetimes));
     let mut world = world_with_wear(size, crews, ratio, seed);
     run_to(&mut world, start);
     let (end, mut down) = (start + span, Micros::ZERO);
@@ -148,25 +164,29 @@ fn takeover(plant: Redundancy, seed: u64) -> Option<Micros> {
 /// The time of one takeover, in seconds.
 pub fn switch_time(interval_s: f64, seed: u64) -> Option<f64> {
     let second = Micros::from_s(1);
-    let interval = scaled(second, interval_s).max(Micros(10));
+    let shortest_interval = Micros(10); // Stands in for an interval of zero.
+    let interval = scaled(second, interval_s).max(shortest_interval);
     Some(share(takeover(Redundancy { interval, ..pair() }, seed)?, second))
 }
 
 /// The unavailability of a pair with two crews. The protocol gives the time of a takeover. Failures and repairs are
 /// drawn here, because simulating the heartbeats between them would take millions of steps.
 pub fn pair_downtime(takeover_s: f64, seed: u64) -> Option<f64> {
-    let gap = scaled(Micros::from_s(1), switch_time(takeover_s / TAKEOVER, seed)?);
-    let mut random = trial_random(!seed);
+    const EVENTS: i32 = 2_000;
+    let takeover_time = scaled(Micros::from_s(1), switch_time(takeover_s / TAKEOVER, seed)?);
+    let mut random = trial_random(!seed); // Independent of the draws in `switch_time`.
     let (mut failed, mut up, mut down) = (0, Micros::ZERO, Micros::ZERO);
-    for _ in 0..2_000 {
+    for _ in 0..EVENTS {
         let working = f64::from(2 - failed);
+        // Each working module fails at rate 1, and each failed one is repaired at rate 1 / RATIO.
         let rate = working + f64::from(failed) / RATIO;
         let total = if failed == 2 { &mut down } else { &mut up };
         *total += exponential(scaled(MTTF, 1.0 / rate), &mut random);
         // Below 1 the active module fails, below `working` the spare fails, and otherwise a repair ends.
         let event = random.unit() * rate;
-        if event < working.min(1.0) {
-            down += gap;
+        let active_fails = event < working.min(1.0);
+        if active_fails {
+            down += takeover_time;
         }
         failed += if event < working { 1 } else { -1 };
     }
@@ -181,25 +201,30 @@ pub fn spare_works(defects: f64, has_drills: bool, seed: u64) -> bool {
     let spoils_at = exponential(scaled(period, 1.0 / defects), &mut random);
     let mut world = booted(pair(), seed);
     if spoils_at < needed_at {
+        // `HOLLOW` is a hidden defect: the spare looks alive, but delivers no results.
         act(&mut world, spoils_at, &Input::node(M2, NodeFault::Lie(HOLLOW)));
     }
     act(&mut world, needed_at, &Input::node(M1, NodeFault::Crash));
-    serves(world, needed_at + Micros::from_ms(3_500))
+    let time_to_take_over = Micros::from_ms(3_500);
+    serves(world, needed_at + time_to_take_over)
 }
 
 /// The time until a pair has no module left, in mean lifetimes. The protocol runs each takeover. `repair` is the
-/// repair rate, in multiples of the failure rate.
+/// repair rate, in multiples of the failure rate. `coverage` is the probability that a spare starts.
 pub fn pair_lifetime(coverage: f64, repair: f64, seed: u64) -> f64 {
     let plant = Redundancy { start_ok_ppm: (coverage * 1e6) as u32, ..pair() };
     let (mut random, mut time) = (trial_random(seed), Micros::ZERO);
     loop {
+        // Both modules work, until either fails.
         time += exponential(scaled(MTTF, 0.5), &mut random);
         let strikes_active = random.below(2) == 0;
         if strikes_active && takeover(plant.clone(), random.below(u64::MAX)).is_none() {
             break;
         }
+        // One module works, until it fails too or the other is repaired.
         time += exponential(scaled(MTTF, 1.0 / (1.0 + repair)), &mut random);
-        if random.unit() * (1.0 + repair) < 1.0 {
+        let fails_before_repair = random.unit() * (1.0 + repair) < 1.0;
+        if fails_before_repair {
             break;
         }
     }

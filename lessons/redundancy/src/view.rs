@@ -1,4 +1,7 @@
 //! The picture: clients and the front end above a row of modules in their rooms.
+//!
+//! `Plant` is this lesson's `World`, and `plant` its configuration. Node ids run in this order: the modules, the front
+//! end, two clients, and the workshop, which repairs modules that fail at random (`wear`).
 
 pub mod plates;
 
@@ -18,7 +21,7 @@ pub const GOOD: Tint = Tint(3);
 pub const BAD: Tint = Tint(6);
 /// The colours of the versions.
 const VERSIONS: [Tint; 3] = [Tint(5), Tint(3), Tint(7)];
-// The positions of nodes after the modules. The two clients lie between.
+// Ids, counted from the first node after the modules. The clients are 1 and 2.
 const FRONT_END: u16 = 0;
 const WORKSHOP: u16 = 3;
 
@@ -27,12 +30,16 @@ const MESH_MAX: u16 = 5;
 /// Routine messages are worth following only at the start.
 const ROUTINE_FROM: Micros = Micros::from_ms(550);
 
+// Where the value of a row in the State tab is kept.
+const ON_DISK: bool = true;
+const IN_MEMORY: bool = false;
+
 const STATE: Column = Column::fact("state", ("state", "状态"));
-const WEARING: &[Column] =
+const WEARING_COLUMNS: &[Column] =
     &[STATE, Column::fact("life", ("mean life", "平均寿命")), Column::fact("share", ("uptime", "可用度"))];
-const STANDBY: &[Column] =
+const STANDBY_COLUMNS: &[Column] =
     &[STATE, Column::fact("timer", ("countdown", "倒计时")), Column::fact("priority", ("priority", "优先级"))];
-const ACTIVE: &[Column] =
+const ACTIVE_COLUMNS: &[Column] =
     &[STATE, Column::fact("version", ("version", "版本")), Column::fact("room", ("room", "机房"))];
 
 impl Picture for This {
@@ -54,10 +61,11 @@ impl Picture for This {
     }
     fn table(params: &Params) -> Option<&'static NodeTable> {
         let plant = Self::protocol(params);
-        (plant.modules > 3 || plant.modules == 3 && plant.is_standby).then_some(match plant.wear {
-            Some(_) => &const { NodeTable::ring(Pictogram::Processor, WEARING) },
-            None if plant.is_standby => &const { NodeTable::ring(Pictogram::Processor, STANDBY) },
-            None => &const { NodeTable::ring(Pictogram::Processor, ACTIVE) },
+        let is_crowded = plant.modules > 3 || (plant.modules == 3 && plant.is_standby);
+        is_crowded.then_some(match plant.wear {
+            Some(_) => &const { NodeTable::ring(Pictogram::Processor, WEARING_COLUMNS) },
+            None if plant.is_standby => &const { NodeTable::ring(Pictogram::Processor, STANDBY_COLUMNS) },
+            None => &const { NodeTable::ring(Pictogram::Processor, ACTIVE_COLUMNS) },
         })
     }
     fn sets(world: &Plant, lang: Lang) -> Vec<SceneSet> {
@@ -77,15 +85,21 @@ impl Picture for This {
             Some(client) => format!("C{client}"),
         }
     }
+    /// The modules and the front end.
     fn is_server(world: &Plant, id: NodeId) -> bool {
         id <= world.protocol().front()
     }
     fn is_linked(world: &Plant, a: NodeId, b: NodeId) -> bool {
         let (plant, low, high) = (world.protocol(), a.min(b), a.max(b));
-        match high {
-            _ if high < plant.front() => plant.is_standby && plant.modules <= MESH_MAX,
-            _ if high == plant.workshop() => low < plant.front(),
-            _ => high == plant.front() || low == plant.front(),
+        let is_module = |id: NodeId| id < plant.front();
+        let are_both_modules = is_module(high);
+        if are_both_modules {
+            // Only standby modules exchange heartbeats.
+            plant.is_standby && plant.modules <= MESH_MAX
+        } else if high == plant.workshop() {
+            is_module(low)
+        } else {
+            high == plant.front() || low == plant.front()
         }
     }
     fn chart(world: &Plant, past: &Past<'_>, (): &mut (), lang: Lang) -> Option<Chart> {
@@ -120,13 +134,17 @@ fn rows(world: &Plant, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     let number = |en, zh, value: usize| memory_row(lang.pick(en, zh), value.to_string());
     match world.node(id) {
         Some(Node::Module(module)) => {
-            let proved = front(world).and_then(|front| front.proved[id.index()]);
+            let last_job_at = front(world).and_then(|front| front.proved[id.index()]);
             vec![
                 disk_row(lang.pick("version", "版本"), letter(plant.version(id))),
                 disk_row(lang.pick("room", "机房"), (plant.room(id) + 1).to_string()),
-                row_if(lang.pick("priority", "优先级"), plant.is_standby.then(|| priority(id)), true),
+                row_if(lang.pick("priority", "优先级"), plant.is_standby.then(|| priority(id)), ON_DISK),
                 number("jobs in the queue", "队列中的任务", module.queue.len()),
-                row_if(lang.pick("age of last job", "距上次任务"), proved.map(|at| front_time(world) - at), false),
+                row_if(
+                    lang.pick("age of last job", "距上次任务"),
+                    last_job_at.map(|at| front_time(world) - at),
+                    IN_MEMORY,
+                ),
             ]
         }
         Some(Node::Front(front)) => vec![
@@ -141,7 +159,7 @@ fn rows(world: &Plant, id: NodeId, lang: Lang) -> Vec<ViewRow> {
             vec![row_if(
                 lang.pick("last answer", "最近的答复"),
                 last.map(|ok| This::message(&Message::Answer(ok), lang)),
-                false,
+                IN_MEMORY,
             )]
         }
         None => Vec::new(),

@@ -16,6 +16,7 @@ pub fn conclusion(aftermath: &Aftermath<Retry>, lang: Lang) -> String {
 
 /// What has become of the only client's latest request that needed a retry or failed. The present state comes first;
 /// otherwise the records since the fault are read in order, and a later outcome replaces an earlier one.
+/// `None` if there is nothing to report.
 fn request_outcome(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<&'static str> {
     let world = aftermath.world;
     if runs(world, BACKUP) && !world.slot(BACKUP)?.disk.kept.is_empty() {
@@ -31,10 +32,17 @@ fn request_outcome(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<&'static 
             "最近的调用失败太多，所以客户端的断路器断开了，要等一段时间才会再试。",
         ));
     }
-    let (mut has_retried, mut was_key_known, mut previous_failed, mut sentence) = (false, false, false, None);
+    // Since the last reply to the user: whether the client has retried, and the service has recognised a duplicate.
+    let (mut has_retried, mut was_key_known) = (false, false);
+    let mut previous_failed = false;
+    let mut sentence = None;
     for record in &aftermath.records {
         match &record.what {
-            What::Noted { note: Note::WillRetry { .. }, .. } => (has_retried, sentence) = (true, None),
+            What::Noted { note: Note::WillRetry { .. }, .. } => {
+                has_retried = true;
+                // A newer request is in trouble, so the earlier outcome no longer matters.
+                sentence = None;
+            }
             What::Noted { note: Note::KnownKey { .. }, .. } => was_key_known = true,
             What::Noted { note: Note::Settled { .. }, .. } => {
                 sentence = Some(lang.pick(
@@ -60,8 +68,8 @@ fn request_outcome(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<&'static 
                     )),
                     _ => None,
                 };
-                (has_retried, was_key_known, previous_failed) =
-                    (false, false, matches!(reply, Some(Reply::Failed { .. })));
+                (has_retried, was_key_known) = (false, false);
+                previous_failed = matches!(reply, Some(Reply::Failed { .. }));
             }
             _ => {}
         }

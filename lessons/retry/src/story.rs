@@ -40,12 +40,12 @@ fn all_clients(seen: &Seen<'_, Retry>) -> Subject {
     Subject::Nodes(seen.world.protocol().client_ids().collect())
 }
 
-/// Whether this step has a fault or a repair of the service, after which its state satisfies `power`.
-fn done_to_service(world: &World<Retry>, records: &[Record<Retry>], power: fn(&Power) -> bool) -> bool {
-    let mut records = records.iter();
-    records.any(|record| {
+/// Whether this step has a fault or a repair of the service, which leaves it in the wanted state: up, paused or down.
+fn done_to_service(world: &World<Retry>, records: &[Record<Retry>], is_wanted: fn(&Power) -> bool) -> bool {
+    let affects_service = |record: &Record<Retry>| {
         matches!(record.what, What::Input { node: Some(SERVICE), .. }) || record.crashed() == Some(SERVICE)
-    }) && world.slot(SERVICE).is_some_and(|slot| power(&slot.power))
+    };
+    records.iter().any(affects_service) && world.slot(SERVICE).is_some_and(|slot| is_wanted(&slot.power))
 }
 
 fn somebody_asks(_: &World<Retry>, records: &[Record<Retry>]) -> bool {
@@ -73,6 +73,10 @@ pub(super) fn goodput_percent(world: &World<Retry>) -> u64 {
 
 /// The `good` answers of one second, as a share of the requests that clients make per second.
 fn percent_of_load(retry: &Retry, good: u64) -> u64 {
-    let requests_per_1000_s = u64::from(retry.clients) * 1_000_000_000 / retry.client_period.0.max(1);
-    (good * 100_000).checked_div(requests_per_1000_s).unwrap_or(0)
+    // Both rates are taken over a long span, so that integer division loses little.
+    const SPAN_S: u64 = 1_000;
+    const SPAN_US: u64 = SPAN_S * 1_000_000;
+    let requests_in_span = u64::from(retry.clients) * SPAN_US / retry.client_period.0.max(1);
+    let answers_in_span = good * SPAN_S;
+    (answers_in_span * 100).checked_div(requests_in_span).unwrap_or(0)
 }

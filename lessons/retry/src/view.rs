@@ -41,6 +41,8 @@ pub mod tints {
 
 /// How many of the backup's payments the State tab lists.
 const LISTED_MAX: usize = 7;
+/// How many log entries, or open requests of a client, the State tab lists.
+const ENTRIES_MAX: usize = 3;
 /// With more clients than this, each is drawn as just a coloured dot.
 const DETAILED_MAX: u16 = 8;
 /// The State tab shows at most this many clients.
@@ -54,7 +56,8 @@ const LINKED_TO_SERVICE_MAX: u16 = 40;
 
 impl Picture for RetryLesson {
     type Memo = ();
-    /// The State tab's rows that sum over all clients, and that no single node can know.
+    /// The State tab's rows that no single node can know, since they sum over all clients. Each is named in both
+    /// languages.
     const OBSERVED: &'static [&'static str] = &[
         "requests",
         "请求",
@@ -77,17 +80,17 @@ impl Picture for RetryLesson {
 
     /// The service is at the top, between the backup and the operator. The clients are below, in a row or a grid.
     fn places(params: &Params) -> Vec<Place> {
-        let at_top = |x| Point { x, y: 120.0 };
-        let service = Place { at: at_top(400.0), radius: 54.0 };
-        let backup = Place { at: at_top(130.0), radius: 40.0 };
-        let operator = Place { at: at_top(670.0), radius: 40.0 };
+        let (servers_y, clients_y) = (120.0, 500.0);
+        let service = Place { at: Point { x: 400.0, y: servers_y }, radius: 54.0 };
+        let backup = Place { at: Point { x: 130.0, y: servers_y }, radius: 40.0 };
+        let operator = Place { at: Point { x: 670.0, y: servers_y }, radius: 40.0 };
         let mut all = vec![service, backup, operator];
         let clients = params.count(&PARAMS, "clients");
         if clients > ROW_MAX {
             all.extend(client_grid(clients));
         } else {
             let radius = if clients <= 4 { 38.0 } else { 30.0 };
-            let row = scene::row(clients, 500.0).into_iter();
+            let row = scene::row(clients, clients_y).into_iter();
             all.extend(row.map(|at| Place { at, radius }));
         }
         all
@@ -106,12 +109,13 @@ impl Picture for RetryLesson {
     }
     /// Links to the service are drawn. With few clients, so are their links to the backup and the operator.
     fn is_linked(world: &World<Retry>, a: NodeId, b: NodeId) -> bool {
+        // The ids run: the service, the backup, the operator, then the clients.
         let (retry, low, high) = (world.protocol(), a.min(b), a.max(b));
         if low == SERVICE {
             return high == BACKUP || retry.clients <= LINKED_TO_SERVICE_MAX;
         }
-        let to_others = (low == BACKUP && retry.backup) || low == OPERATOR;
-        to_others && retry.is_client(high) && retry.clients <= LINKED_MAX
+        let is_backup_or_operator = (low == BACKUP && retry.backup) || low == OPERATOR;
+        is_backup_or_operator && retry.is_client(high) && retry.clients <= LINKED_MAX
     }
     fn side(world: &World<Retry>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         outlook::side(world, nodes, lang).map(str::to_owned)
@@ -127,6 +131,7 @@ impl Picture for RetryLesson {
     }
 }
 
+/// Many clients as dots, in rows that span the stage and are centred on `MIDDLE_Y`.
 fn client_grid(clients: u16) -> Vec<Place> {
     const MARGIN: f64 = 30.0;
     const HEIGHT_MAX: f64 = 300.0;
@@ -266,7 +271,7 @@ fn operator_rows(world: &World<Retry>, disk: &Disk, lang: Lang) -> Vec<ViewRow> 
         let outcome = words::outcome(*outcome, lang);
         format!("{} #{}: {outcome}", name(id.client), id.sequence)
     };
-    let latest = disk.log.iter().rev().take(3).map(entry);
+    let latest = disk.log.iter().rev().take(ENTRIES_MAX).map(entry);
     let count = disk.log.len().to_string();
     let mut rows = vec![
         disk_row(lang.pick("log entries", "日志条目"), count),
@@ -281,12 +286,13 @@ fn client_rows(client: &Client, disk: &Disk, lang: Lang) -> Vec<ViewRow> {
         let stage = words::stage(op.stage, lang);
         format!("#{} ({}): {stage}", op.sequence, op.attempts)
     };
-    let under_way = joined(client.ops.iter().take(3).map(op), ", ");
+    let under_way = joined(client.ops.iter().take(ENTRIES_MAX).map(op), ", ");
     let budget = match &client.budget {
         Budget::None => say!(lang, "none", "无"),
         Budget::Tokens(bucket) => {
             let milli = bucket.tokens_milli();
-            format!("{}.{}", milli / 1_000, milli / 100 % 10)
+            let (tokens, tenths) = (milli / 1_000, milli / 100 % 10);
+            format!("{tokens}.{tenths}")
         }
         Budget::Percent(_) => say!(lang, "percent", "百分比"),
     };

@@ -1,5 +1,11 @@
 //! Experiments on restart storms, wrongly killed workers, backoff and the restart limits of supervisors. Most draw the
 //! right formula and a common mistake beside the measurements. `trials.rs` has the runs.
+//!
+//! The kubelet kills a worker that misses `threshold` probes in a row, or its startup deadline. Each start needs one
+//! job of a database, which runs `lanes` jobs at a time, so many simultaneous starts can make each other late. A
+//! supervisor gives up when it would exceed `max_r` restarts within its window.
+//!
+//! A `trial` takes the parameters, the index of the series, the value on the horizontal axis, and a seed.
 
 use super::trials::{self, seconds};
 use crate::protocol::Healing;
@@ -92,7 +98,10 @@ fn measured(_: &Params) -> Vec<Series> {
 fn pause_odds(params: &Params, mean_s: f64) -> (f64, f64, f64) {
     let chosen = params.of(&PAUSE);
     let ratio = seconds(chosen.ms("period_ms")) / mean_s;
-    (chosen.count("threshold").into(), (1.0 - exp(-ratio)) / ratio, exp(-ratio))
+    // Pauses are exponential, and begin at a random point between two probes.
+    let outlasts_period = exp(-ratio);
+    let meets_probe = (1.0 - outlasts_period) / ratio;
+    (chosen.count("threshold").into(), meets_probe, outlasts_period)
 }
 
 /// The chance that `threshold` given probes all fail.
@@ -104,18 +113,21 @@ fn all_fail(params: &Params, percent: f64) -> f64 {
 fn restarts(params: &Params, until_s: f64) -> Option<f64> {
     let chosen = params.of(&BACKOFF);
     let (mut pause, cap) = (chosen.ms("base_ms"), chosen.ms("cap_ms"));
-    let (mut count, mut at) = (0.0, Micros::from_s(1));
+    let running_time = Micros::from_s(1);
+    let (mut count, mut at) = (0.0, running_time);
     while seconds(at) <= until_s {
         count += 1.0;
-        at += Micros::from_s(1) + pause.min(cap);
+        at += running_time + pause.min(cap);
         pause += pause;
     }
     Some(count)
 }
 
 /// The mean time until two exits fall within one window, if exits come at random, `mean_s` apart on average.
-fn lifetime(window_s: f64, mean_s: f64) -> Option<f64> {
-    Some(mean_s * (1.0 + 1.0 / (1.0 - exp(-window_s / mean_s))))
+fn give_up_s(window_s: f64, mean_s: f64) -> Option<f64> {
+    let short_gap_chance = 1.0 - exp(-window_s / mean_s);
+    let mean_exits = 1.0 + 1.0 / short_gap_chance;
+    Some(mean_s * mean_exits)
 }
 
 /// A kubelet that restarts at once, with backoff, or with backoff and as many concurrent starts as can meet the
@@ -128,11 +140,11 @@ fn herd(params: &Params, series: usize, workers: u16) -> Healing {
     probing.work = chosen.ms("work_ms");
     probing.lanes = chosen.count("lanes") as u8;
     // A job that ends exactly at the deadline is too late.
-    let fitting = u64::from(probing.lanes) * ((probing.startup.0 - 1) / probing.work.0);
+    let starts_in_time = u64::from(probing.lanes) * ((probing.startup.0 - 1) / probing.work.0);
     match series {
         IMMEDIATE_RESTARTS => probing.backoff.base = Micros::ZERO,
         WITH_BACKOFF => {}
-        _ => probing.max_starting = fitting.min(WORKERS_MAX) as u8,
+        _ => probing.max_starting = starts_in_time.min(WORKERS_MAX) as u8,
     }
     healing
 }
@@ -213,12 +225,12 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         summary: Summary::Share,
         theory: &[
             right(MEASURED, "theory", "理论值", |params, mean_s| {
-                let (k, q, lasts) = pause_odds(params, mean_s);
-                Some(q * pow(lasts, k - 1.0))
+                let (threshold, first_miss, next_miss) = pause_odds(params, mean_s);
+                Some(first_miss * pow(next_miss, threshold - 1.0))
             }),
             wrong(Text::new("“Misses are independent”", "“各次失败相互独立”"), |params, mean_s| {
-                let (k, q, _) = pause_odds(params, mean_s);
-                Some(pow(q, k))
+                let (threshold, first_miss, _) = pause_odds(params, mean_s);
+                Some(pow(first_miss, threshold))
             }),
         ],
         trials: 1_000,
@@ -237,6 +249,7 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         summary: Summary::Mean,
         theory: &[
             right(MEASURED, "theory", "理论值", |params, percent| {
+                // The expected number of tries until `threshold` failures in a row.
                 Some((1.0 / all_fail(params, percent) - 1.0) / (1.0 - percent / 100.0))
             }),
             wrong(Text::new("“A broken streak is free”", "“中断的连败不算数”"), |params, percent| {
@@ -254,7 +267,7 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         points: |_| vec![2.0, 5.0, 10.0, 20.0, 40.0, 60.0, 120.0, 300.0],
         series: |_| lines(&TINTS, [Text::new("backoff", "退避"), Text::new("immediate restarts", "立即重启")]),
         trial: |params, series, until_s, _| {
-            let base = [params.ms(&BACKOFF, "base_ms"), Micros::ZERO][series];
+            let base = if series == MEASURED { params.ms(&BACKOFF, "base_ms") } else { Micros::ZERO };
             Some(trials::restarts_within(base, params.ms(&BACKOFF, "cap_ms"), Micros::from_s(until_s as u64)).into())
         },
         summary: Summary::Mean,
@@ -306,7 +319,7 @@ pub static EXPERIMENTS: [Experiment; 9] = [
         summary: Summary::Mean,
         theory: &[
             right(MEASURED, "theory", "理论值", |params, mean_s| {
-                lifetime(params.count(&WINDOW, "max_t_s").into(), mean_s)
+                give_up_s(params.count(&WINDOW, "max_t_s").into(), mean_s)
             }),
             wrong(Text::new("“At the second exit”", "“第二次退出时”"), |_, mean_s| Some(2.0 * mean_s)),
         ],
@@ -325,7 +338,8 @@ pub static EXPERIMENTS: [Experiment; 9] = [
             Some(trials::time_to_give_up(max_r as u16, window, mean_s, seed))
         },
         summary: Summary::Mean,
-        theory: &[wrong(Text::new("“Only the ratio counts”", "“只有比值重要”"), |_, _| lifetime(6.0, 6.0))],
+        // The mistake takes the result for one restart in 6 s to hold for every R.
+        theory: &[wrong(Text::new("“Only the ratio counts”", "“只有比值重要”"), |_, _| give_up_s(6.0, 6.0))],
         trials: 1_000,
     },
     Experiment {

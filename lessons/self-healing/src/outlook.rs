@@ -1,4 +1,10 @@
 //! What can still be repaired, given who runs and who reaches whom.
+//!
+//! The designs (`Mode`) are a supervision tree; a kubelet that probes and restarts workers, which need a database and
+//! serve behind a balancer; and reconciliation, where controllers write a plan to a store and hosts read it through
+//! caches. Workers and hosts have the lowest ids. `System` is this lesson's `World`, and `healing` its configuration.
+//!
+//! In the sentences, K is the kubelet and B the balancer. `hears` needs a link in one direction, and `talks` in both.
 
 use crate::parts::{FIRST, NO_BUG, ROOT, SECOND, System, hosts, in_service, is_in, is_root_down, name};
 use crate::protocol::{CACHES, CONTROLLERS, Mode, Phase, STORE};
@@ -14,17 +20,17 @@ const NAMES_MAX: usize = 6;
 
 /// Lists what cannot be repaired now, worst first, or says that everything can be.
 pub fn outlook(world: &System, lang: Lang) -> Outlook {
-    let (healing, mut all, mut pin) = (world.protocol(), Vec::new(), None);
-    // Adds the sentence if any node satisfies `is`. The names of those nodes replace the `@`.
-    let mut report = |en, zh, is: &dyn Fn(NodeId) -> bool| {
-        let ids: Vec<NodeId> = world.ids().filter(|id| is(*id)).collect();
+    let (healing, mut found, mut pin) = (world.protocol(), Vec::new(), None);
+    // Adds the sentence if any node satisfies `is_affected`. The names of those nodes replace the `@`.
+    let mut report = |en, zh, is_affected: &dyn Fn(NodeId) -> bool| {
+        let ids: Vec<NodeId> = world.ids().filter(|id| is_affected(*id)).collect();
         let names = match ids.len() {
             0 => return,
             1..=NAMES_MAX => joined(ids.iter().map(|id| name(world, *id)), lang.pick(", ", "、")),
             count => count.to_string() + lang.pick(" nodes", " 个节点"),
         };
         pin = pin.or(Some(ids[0]));
-        all.push(str::replace(lang.pick(en, zh), '@', &names));
+        found.push(str::replace(lang.pick(en, zh), '@', &names));
     };
     let is_orphan = |id| healing.parent(id).is_some_and(|parent| !talks(world, parent, id));
     let worker_cannot_reach =
@@ -103,25 +109,25 @@ pub fn outlook(world: &System, lang: Lang) -> Outlook {
     report("No restart can remove the bug in @.", "重启无法消除 @ 的缺陷。", &|id| {
         world.slots()[id.index()].lie != NO_BUG
     });
-    all.truncate(SENTENCES_MAX);
-    Outlook::new(pin, if all.is_empty() { lang.pick(en, zh).to_owned() } else { all.join(lang.pick(" ", "")) })
+    found.truncate(SENTENCES_MAX);
+    Outlook::new(pin, if found.is_empty() { lang.pick(en, zh).to_owned() } else { found.join(lang.pick(" ", "")) })
 }
 
 /// The label of one side of a partition: the most important node that it cannot reach.
 pub fn side(world: &System, nodes: &[NodeId], lang: Lang) -> Option<&'static str> {
     let healing = world.protocol();
-    let lacks = |other| !nodes.iter().any(|id| talks(world, *id, other));
+    let cannot_reach = |other| !nodes.iter().any(|id| talks(world, *id, other));
     let has_worker = nodes.iter().any(|id| id.0 < healing.workers);
     Some(match healing.mode {
-        Mode::Reconcile if lacks(STORE) => lang.pick("no store: no new plans", "没有存储：没有新计划"),
+        Mode::Reconcile if cannot_reach(STORE) => lang.pick("no store: no new plans", "没有存储：没有新计划"),
         Mode::Supervisor | Mode::Probes
-            if nodes.iter().all(|id| healing.parent(*id).is_none_or(lacks)) && has_worker =>
+            if nodes.iter().all(|id| healing.parent(*id).is_none_or(cannot_reach)) && has_worker =>
         {
             lang.pick("nobody can restart workers", "无人能重启工作进程")
         }
         Mode::Supervisor if !is_awake(world, ROOT) => lang.pick("the root is not running", "根监督者未运行"),
-        Mode::Supervisor if lacks(ROOT) => lang.pick("cut off from the root", "联系不上根监督者"),
-        Mode::Probes if has_worker && lacks(healing.database()) => {
+        Mode::Supervisor if cannot_reach(ROOT) => lang.pick("cut off from the root", "联系不上根监督者"),
+        Mode::Probes if has_worker && cannot_reach(healing.database()) => {
             lang.pick("no database: none is ready", "没有数据库：无法就绪")
         }
         _ => return None,

@@ -1,4 +1,10 @@
 //! Queries on a world, shared by the picture, the properties and the story. Each is safe in every mode.
+//!
+//! Workers or hosts have the lowest ids. What the nodes do depends on the mode:
+//! - Supervisors: The root R supervises S1 and S2. S1 supervises the workers W1 to W3 (`FIRST` to `THIRD`), and S2
+//!   supervises W4. W2 keeps calling one *incarnation* (one start) of W1.
+//! - Probes: a kubelet restarts workers, which need a database, and get requests from a balancer.
+//! - Reconciliation: a store holds a plan of which host runs which replica, and with which *image* (release).
 
 use crate::protocol::{
     Child, Disk, Healing, Host, Kubelet, Mode, NAMES, Node, Phase, Process, STORE, Snapshot, Status,
@@ -21,6 +27,8 @@ pub const FOURTH: NodeId = NodeId(3);
 pub const S1: NodeId = NodeId(4);
 pub const S2: NodeId = NodeId(5);
 pub const ROOT: NodeId = NodeId(6);
+/// The hosts are the nodes before the store.
+const HOST_COUNT: u16 = STORE.0;
 /// The names of the replicas.
 pub const REPLICAS: [&str; NAMES] = ["x", "y", "z"];
 /// The index of replica x.
@@ -39,12 +47,12 @@ pub fn once(text: Text, holds: fn(&System, &Records) -> bool) -> impl Monitor<He
 /// database and the balancer; or the store, its caches and the controllers.
 pub fn name(world: &System, id: NodeId) -> String {
     let healing = world.protocol();
-    let (letter, count, others): (_, _, &[&str]) = match healing.mode {
+    let (letter, numbered_count, other_names): (_, _, &[&str]) = match healing.mode {
         Mode::Supervisor => ("W", healing.workers, &["S1", "S2", "R"]),
         Mode::Probes => ("P", healing.workers, &["K", "D", "B"]),
-        Mode::Reconcile => ("H", STORE.0, &["A", "A1", "A2", "R1", "R2"]),
+        Mode::Reconcile => ("H", HOST_COUNT, &["A", "A1", "A2", "R1", "R2"]),
     };
-    let other = id.0.checked_sub(count).and_then(|index| others.get(usize::from(index)));
+    let other = id.0.checked_sub(numbered_count).and_then(|index| other_names.get(usize::from(index)));
     other.map_or_else(|| format!("{letter}{id}"), |name| (*name).to_owned())
 }
 
@@ -118,20 +126,21 @@ pub fn store(world: &System) -> &Snapshot {
 
 /// The hosts that are not down.
 pub fn hosts(world: &System) -> impl Iterator<Item = (NodeId, &Host)> {
-    (0..STORE.0).map(NodeId).filter_map(|id| match world.node(id)? {
+    (0..HOST_COUNT).map(NodeId).filter_map(|id| match world.node(id)? {
         Node::Host(host) => Some((id, host)),
         _ => None,
     })
 }
 
 /// The images with which a replica runs, one for each host that runs it.
-pub fn images(world: &System, name: usize) -> impl Iterator<Item = u8> {
-    hosts(world).filter_map(move |(_, host)| host.running[name])
+pub fn images(world: &System, replica: usize) -> impl Iterator<Item = u8> {
+    hosts(world).filter_map(move |(_, host)| host.running[replica])
 }
 
 /// Whether the hosts run exactly the desired replicas.
 pub fn is_reconciled(world: &System) -> bool {
     let wanted = store(world).wanted;
-    let expected = |name| (name < usize::from(wanted.replicas)).then_some(wanted.image);
-    (0..NAMES).all(|name| images(world, name).eq(expected(name)))
+    // A wanted replica runs once, with the wanted image. Any other does not run at all.
+    let expected_images = |replica| (replica < usize::from(wanted.replicas)).then_some(wanted.image);
+    (0..NAMES).all(|replica| images(world, replica).eq(expected_images(replica)))
 }

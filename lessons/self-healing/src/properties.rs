@@ -66,6 +66,7 @@ impl Claims for This {
             return vec![crash(healing.balancer())];
         }
         let host = random.below(HOSTS as u64) as u8;
+        // Requests number the hosts from one.
         let forget = ask(STORE, &Request::Forget(host + 1));
         vec![crash(NodeId(host.into())), Planned::once(at, forget)]
     }

@@ -1,5 +1,8 @@
 //! Tasks that make a supervisor give up, get healthy workers killed, cause or avoid a restart storm, and run a replica
 //! twice; and the stored runs that refute common mistakes about automatic repair.
+//!
+//! In the texts, R is the root supervisor, and K the kubelet, which probes the workers. K kills a worker after as many
+//! missed probes in a row as its *threshold* says.
 
 use super::SelfHealingLesson as This;
 use super::parts::{
@@ -27,7 +30,8 @@ pub fn tasks() -> Vec<Task<Healing>> {
         }),
         task!("kill-the-healthy", settings: [PROBES;], breaks "slow-killed"),
         task!("outlast", settings: [PROBES;], |world, _| {
-            // Not a milestone: it would then be ticked together with the next line, even at a threshold of four.
+            // A `milestone` line is also ticked whenever the next line holds, which would be wrong here at a threshold
+            // of four. So this hint is also ticked only by the goal itself.
             threshold(world) > 4 || has_outlasted(world)
                 => ("K's threshold is above four: {} now", "K 的失败阈值大于四：目前为 {}", threshold(world));
             milestone misses(world) >= 4
@@ -127,7 +131,8 @@ fn has_outlasted(world: &System) -> bool {
     })
 }
 
-/// The most probes that a worker has just missed in a row.
+/// The most probes that a worker has just missed in a row. It stays at four when the answer that follows arrives,
+/// so that the checklist's line stays ticked.
 fn misses(world: &System) -> usize {
     let streaks = histories(world).map(|it| it.iter().rev().take_while(|it| **it == Outcome::Missed).count());
     if has_outlasted(world) { 4 } else { streaks.max().unwrap_or(0) }

@@ -27,10 +27,10 @@ fn params(settings: &[Setting]) -> Params {
 
 /// Plays a script whose acts are separated by semicolons.
 fn played(settings: &[Setting], script: &str) -> Played {
-    played_by(This::protocol(&params(settings)), settings, script)
+    played_with_protocol(This::protocol(&params(settings)), settings, script)
 }
 
-fn played_by(healing: Healing, settings: &[Setting], script: &str) -> Played {
+fn played_with_protocol(healing: Healing, settings: &[Setting], script: &str) -> Played {
     let params = params(settings);
     let names = Run::<This>::new(params.clone(), 1).unwrap();
     let script = parse(&script.replace("; ", "\n"), &NamesOf(&names)).unwrap();
@@ -110,6 +110,7 @@ fn a_rebooted_kubelet_adopts_running_workers() {
 
 #[test]
 fn a_long_run_resets_the_backoff() {
+    // P1 exits twice, runs until `at` seconds, and exits twice more. This gives its last pause, in milliseconds.
     let pause = |at: u32| {
         let script = format!(
             "1s request P1 exit; 3s request P1 exit; {at}s request P1 exit; {}s request P1 exit; {}s end",
@@ -128,6 +129,7 @@ fn the_kubelet_counts_and_forgets_failures_as_client_go_does() {
     let settings = given![PROBES; "base_ms" = 1, "cap_ms" = 1000, "reset_s" = 5];
     let times = [1, 3, 5, 7, 9, 11, 20, 22];
     let exits = times.map(|at| format!("{at}s request P1 exit; "));
+    // The failures in a row and the pause in milliseconds, a second after this many exits.
     let after = |count: usize| {
         let script = format!("{}{}s end", exits[..count].concat(), times[count - 1] + 1);
         let run = played(settings, &script);
@@ -141,8 +143,9 @@ fn the_kubelet_counts_and_forgets_failures_as_client_go_does() {
 fn a_startup_time_of_thirty_periods_allows_five_minutes() {
     let mut healing = This::protocol(&params(PROBES));
     (healing.probing.period, healing.probing.startup) = (Micros::from_s(10), Micros::from_s(30 * 10));
-    let until =
-        |end| played_by(healing.clone(), PROBES, &format!("1s crash D; 1s request P1 exit; {end}s end")).commands();
+    let until = |end| {
+        played_with_protocol(healing.clone(), PROBES, &format!("1s crash D; 1s request P1 exit; {end}s end")).commands()
+    };
     assert_eq!([301, 302].map(until), ["+1", "+1 -1"]);
 }
 

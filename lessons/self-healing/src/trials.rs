@@ -1,4 +1,7 @@
 //! The trials of the experiments. Each runs the protocol on links without delay, as the formulas assume.
+//!
+//! `System` is this lesson's `World`, `Healing` its configuration, and `FIRST` the first worker. A supervisor allows
+//! `max_r` restarts within `max_t`, and then gives up.
 
 use super::SelfHealingLesson;
 use super::parts::{FIRST, System, disk, is_in};
@@ -75,13 +78,14 @@ pub fn probed(workers: u16) -> Healing {
     let mut healing = SelfHealingLesson::protocol(&Params::defaults(&PARAMS));
     (healing.mode, healing.workers) = (Mode::Probes, workers);
     healing.probing.backoff.jitter = false;
-    healing.probing.max_starting = 0;
+    healing.probing.max_starting = 0; // Zero means no limit.
     healing
 }
 
 /// One worker below a chain of supervisors.
 fn chain(levels: u16, max_r: u16, max_t: Micros) -> Trial {
     let mut healing = Healing { mode: Mode::Supervisor, ..probed(1) };
+    // The worker is node 0, and the parent of each node is the next one.
     healing.tree.parents = (1..=levels).map(NodeId).collect();
     (healing.tree.max_r, healing.tree.max_t) = (max_r, max_t);
     Trial::new(healing, 0)
@@ -91,6 +95,7 @@ fn chain(levels: u16, max_r: u16, max_t: Micros) -> Trial {
 pub fn pause_kills(threshold: u8, period: Micros, mean_s: f64, seed: u64) -> bool {
     let mut healing = probed(1);
     let probing = &mut healing.probing;
+    // With next to no timeout, a probe fails exactly if it is sent during the pause.
     (probing.threshold, probing.period, probing.timeout) = (threshold, period, Micros(1));
     let (mut trial, mut random) = (Trial::new(healing, seed), Random::stream(seed, STREAM));
     let from = random.span(Micros::ZERO, period);
@@ -141,7 +146,8 @@ pub fn restart_time(run: Micros, restart: u32) -> f64 {
 /// The seconds until a supervisor gives up, if exits form a Poisson process.
 pub fn time_to_give_up(max_r: u16, max_t: Micros, mean_s: f64, seed: u64) -> f64 {
     let (mut trial, mut random) = (chain(1, max_r, max_t), Random::stream(seed, STREAM));
-    while !is_in(&trial.world, NodeId(1), Phase::Stopped) {
+    let supervisor = NodeId(1);
+    while !is_in(&trial.world, supervisor, Phase::Stopped) {
         trial.act(trial.world.now() + exponential(&mut random, mean_s), &ask(FIRST, &Request::Exit));
     }
     seconds(trial.world.now())
@@ -161,7 +167,8 @@ pub fn redeploy(mut healing: Healing) -> (Micros, u32, u32) {
     healing.probing.period = HORIZON;
     let (workers, kubelet) = (healing.workers, healing.kubelet());
     let mut trial = Trial::new(healing, 0);
-    trial.act(Micros::ZERO, &ask(kubelet, &Request::Redeploy(u8::MAX)));
+    let all_workers = u8::MAX;
+    trial.act(Micros::ZERO, &ask(kubelet, &Request::Redeploy(all_workers)));
     trial.run_until(HORIZON, |counts| counts.ups == u32::from(workers));
     (trial.world.now(), trial.counts.kills, trial.counts.ups)
 }

@@ -1,5 +1,9 @@
 //! How the three designs are drawn: each node's icon, status, colour, countdown and links. Nodes that repair stand
 //! above nodes that work.
+//!
+//! The designs (`Mode`) are a supervision tree; a kubelet that probes and restarts workers, which need a database and
+//! serve behind a balancer; and reconciliation, where controllers write a plan to a store and hosts read it through
+//! caches. Workers and hosts have the lowest ids. `System` is this lesson's `World`, and `healing` its configuration.
 
 pub mod plates;
 mod zones;
@@ -61,19 +65,19 @@ impl Picture for SelfHealingLesson {
     fn name(world: &System, id: NodeId) -> String {
         name(world, id)
     }
-    /// The balancer stands for the users.
+    /// Every node is a server except the balancer, which plays the part of the clients.
     fn is_server(world: &System, id: NodeId) -> bool {
         world.protocol().mode != Mode::Probes || id != world.protocol().balancer()
     }
     fn is_linked(world: &System, a: NodeId, b: NodeId) -> bool {
+        // Ids rise from child to parent; from workers to kubelet, database and balancer; and from hosts to store,
+        // caches and controllers.
         let (healing, low, high) = (world.protocol(), a.min(b), a.max(b));
         match healing.mode {
             _ if healing.parent(low) == Some(high) => true,
-            // W2 calls W1.
+            // W2 calls W1, which is the only node with a lower id.
             Mode::Supervisor => high == SECOND,
-            Mode::Probes if high == healing.balancer() => {
-                low == healing.kubelet() || u64::from(in_service(world)) >> low.0 & 1 == 1
-            }
+            Mode::Probes if high == healing.balancer() => low == healing.kubelet() || is_in_service(world, low),
             Mode::Probes => high == healing.database() && low != healing.kubelet(),
             Mode::Reconcile => {
                 let is_cache_and_its_controller = CACHES.contains(&low) && high.0 == low.0 + CACHES.len() as u16;
@@ -94,6 +98,11 @@ impl Picture for SelfHealingLesson {
     }
 }
 
+/// Whether the balancer sends requests to this node. `in_service` has one bit for each worker.
+fn is_in_service(world: &System, id: NodeId) -> bool {
+    u64::from(in_service(world)) >> id.0 & 1 == 1
+}
+
 pub fn facts(world: &System, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let (workers, slot) = (world.protocol().workers, &world.slots()[id.index()]);
     let ((role, tint), timer) = match &slot.node {
@@ -102,7 +111,10 @@ pub fn facts(world: &System, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
             process_countdown(world, id, process).filter(|_| workers <= NAMED_MAX),
         ),
         Some(Node::Kubelet(_)) => (("", CONTROL), arc(slot, &Timer::Probe)),
-        Some(Node::Database(_)) => (("", DATA), arc(slot, &Timer::Job(0))),
+        Some(Node::Database(_)) => {
+            let first_lane = 0;
+            (("", DATA), arc(slot, &Timer::Job(first_lane)))
+        }
         Some(Node::Cache(_)) if world.network().cut(STORE, id).is_some() => {
             ((lang.pick("cut off", "已被切断"), WAITING), None)
         }
@@ -128,7 +140,8 @@ pub fn facts(world: &System, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
 fn process_status(world: &System, id: NodeId, process: &Process, lang: Lang) -> (&'static str, Tint) {
     let healing = world.protocol();
     let is_supervisor = id.0 >= healing.workers;
-    // A running root stops no child. So a supervisor below it that has ended with no restarts left has given up.
+    // A supervisor stops because the root stops it, or because it gives up. It must have given up if it had been
+    // started, has used all its restarts, and the root still runs.
     let gave_up = is_supervisor
         && disk(world, id).incarnation > 0
         && process.restarts.len() >= healing.tree.max_r.into()
@@ -145,7 +158,7 @@ fn process_status(world: &System, id: NodeId, process: &Process, lang: Lang) -> 
         Phase::Running if is_supervisor => ("", CONTROL),
         Phase::Running if process.refused => (lang.pick("calls refused", "调用被拒绝"), FAILED),
         Phase::Running if healing.mode == Mode::Supervisor => (lang.pick("running", "运行中"), WELL),
-        Phase::Running if in_service(world) >> id.0 & 1 == 1 => (lang.pick("ready", "就绪"), WELL),
+        Phase::Running if is_in_service(world, id) => (lang.pick("ready", "就绪"), WELL),
         Phase::Running => (lang.pick("unready", "未就绪"), WITHDRAWN),
     }
 }

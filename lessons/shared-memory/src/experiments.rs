@@ -1,4 +1,8 @@
 //! The experiments: how often reads would go back in time, the cost of the write-back, and the latency of a quorum.
+//!
+//! In the ABD protocol, each value has a *stamp* that orders the writes. A write stores its value on a majority. A read
+//! queries a majority, and *writes back* the newest value before it returns. A *fast* read skips the write-back if all
+//! answers agree. With `asks_few`, a read queries one random majority instead of all servers.
 
 use super::memory::{READ, returned};
 use crate::protocol::{Abd, Variant, Writers};
@@ -94,7 +98,7 @@ fn inverts(params: &Params, series: usize, after_ms: f64, seed: u64) -> Option<f
     Some(f64::from(first && !perform(&mut world, SECOND_READER, READ, now)?))
 }
 
-/// A read has written back if it took longer than one round trip.
+/// 1 if a fast read writes back, which shows in its taking longer than one round trip, else 0.
 fn writes_back(params: &Params, _: usize, after_ms: f64, seed: u64) -> Option<f64> {
     let fast_reads = true;
     let mut world = race(params, Variant::None, fast_reads, seed);
@@ -105,8 +109,8 @@ fn writes_back(params: &Params, _: usize, after_ms: f64, seed: u64) -> Option<f6
 
 fn latency_ms(params: &Params, series: usize, servers: f64, seed: u64) -> Option<f64> {
     let plain = Abd::new(Writers::One, servers as u16);
-    let setups = [(plain.quorum, FIRST_WRITE), (plain.servers, FIRST_WRITE), (plain.quorum, READ)];
-    let (quorum, command) = *setups.get(series)?;
+    let by_series = [(plain.quorum, FIRST_WRITE), (plain.servers, FIRST_WRITE), (plain.quorum, READ)];
+    let (quorum, command) = *by_series.get(series)?;
     let delays = Latency::Exponential(Micros::ZERO, params.ms(&DELAYS, "mean_ms"));
     let mut world = start(Abd { quorum, ..plain }, delays, seed);
     perform(&mut world, WRITER, command, Micros::ZERO)?;
@@ -119,35 +123,49 @@ fn lacks(params: &Params, after_ms: f64, delays: f64) -> f64 {
     exp(-(after_ms + delays * ms("delay_ms")) / ms("mean_ms"))
 }
 
-/// The probability of new, then old: no server of the second read's quorum has the write, but one of the `j` servers
-/// that are only in the first read's quorum had it. The two queries arrive after one and three message delays.
+// When the query of each read reaches the servers, in message delays after the first read began.
+const FIRST_QUERY: f64 = 1.0;
+const SECOND_QUERY: f64 = 3.0;
+
+/// The probability of new, then old: no server of the second read's quorum has the write, but a server that is only in
+/// the first read's quorum had it. Each quorum is a random `q` of the `n` servers.
 fn inversion(params: &Params, after_ms: f64) -> Option<f64> {
     let n = u32::from(params.count(&RACE, "nodes"));
     let q = n / 2 + 1;
-    let missed =
-        |j: u32| choose(q, q - j) * choose(n - q, j) / choose(n, q) * pow(lacks(params, after_ms, 1.0), j.into());
-    Some(pow(lacks(params, after_ms, 3.0), q.into()) * (1.0 - (0..=n - q).map(missed).sum::<f64>()))
+    // The probability that exactly `unshared` servers are only in the first quorum, and that all lack the write.
+    let unshared_lack_it = |unshared: u32| {
+        let share_of_quorums = choose(q, q - unshared) * choose(n - q, unshared) / choose(n, q);
+        share_of_quorums * pow(lacks(params, after_ms, FIRST_QUERY), unshared.into())
+    };
+    let second_is_old = pow(lacks(params, after_ms, SECOND_QUERY), q.into());
+    let first_is_old_too = (0..=n - q).map(unshared_lack_it).sum::<f64>();
+    Some(second_is_old * (1.0 - first_is_old_too))
 }
 
 /// The probability that some servers of a quorum have the write and others do not.
 fn disagreement(params: &Params, after_ms: f64) -> Option<f64> {
     let q = f64::from(params.count(&RACE, "nodes") / 2 + 1);
-    let old = lacks(params, after_ms, 1.0);
+    let old = lacks(params, after_ms, FIRST_QUERY);
     Some(1.0 - pow(old, q) - pow(1.0 - old, q))
 }
 
 /// The mean time until `q` of `n` round trips have ended: the integral of the probability of still waiting.
 fn wait_ms(params: &Params, n: u32, q: u32) -> f64 {
+    // The midpoint rule, with time in mean message delays.
     const STEP: f64 = 0.1;
-    let waiting = (0..200).map(|k| {
-        let x = (f64::from(k) + 0.5) * STEP;
-        1.0 - at_least(n, q, 1.0 - exp(-x) * (1.0 + x))
+    const STEPS: i32 = 200;
+    let waiting = (0..STEPS).map(|step| {
+        let time = (f64::from(step) + 0.5) * STEP;
+        // A round trip is the sum of two exponential delays, which has the Erlang distribution.
+        let round_trip_ended = 1.0 - exp(-time) * (1.0 + time);
+        1.0 - at_least(n, q, round_trip_ended)
     });
     waiting.sum::<f64>() * STEP * params.get(&DELAYS, "mean_ms") as f64
 }
 
 /// Joins the waits of odd numbers of servers with straight lines. `quorum` gives the answers needed from that number.
 fn wait_curve(params: &Params, servers: f64, quorum: fn(u32) -> u32) -> Option<f64> {
+    // The largest odd number that is not above `servers`.
     let odd = (servers as u32).checked_sub(1)? | 1;
     let [from, to] = [odd, odd + 2].map(|n| wait_ms(params, n, quorum(n)));
     Some(from + (to - from) * (servers - f64::from(odd)) / 2.0)

@@ -11,24 +11,24 @@ use kit::{is_awake, joined, talks};
 /// Two sentences: how many servers the worst connected clients reach, and what follows for reads and writes.
 pub fn outlook(world: &World<Abd>, lang: Lang) -> Outlook {
     let (abd, needed) = (world.protocol(), usize::from(world.protocol().quorum));
-    let reach = |id| abd.server_ids().filter(|server| talks(world, id, *server)).count();
-    let awake = || abd.client_ids().filter(|id| is_awake(world, *id));
-    let Some(least) = awake().map(reach).min() else {
+    let servers_reached = |id| abd.server_ids().filter(|server| talks(world, id, *server)).count();
+    let awake_clients = || abd.client_ids().filter(|id| is_awake(world, *id));
+    let Some(least) = awake_clients().map(servers_reached).min() else {
         return Outlook::new(None, say!(lang, "No client is running.", "没有客户端在运行。"));
     };
-    let who = joined(
-        awake().filter(|id| reach(*id) == least).map(|id| format!("C{}", abd.number(id))),
+    let worst_connected = joined(
+        awake_clients().filter(|id| servers_reached(*id) == least).map(|id| format!("C{}", abd.number(id))),
         lang.pick(", ", "、"),
     );
-    let with_quorum = || awake().filter(|id| reach(*id) >= needed);
+    let with_quorum = || awake_clients().filter(|id| servers_reached(*id) >= needed);
+    // A read can miss a version if the servers that lack it form a quorum.
     let can_be_missed = |(key, version): &(_, Version)| behind(world, *key, version.stamp) >= needed;
     let has_wrong_clock = |id| {
         abd.variants.has(Variant::OwnClock) && world.slot(id).is_some_and(|slot| slot.clock.offset_us(world.now()) != 0)
     };
-    let consequence = match (
-        with_quorum().count(),
-        abd.client_ids().find_map(|id| client(world, id)?.result.filter(can_be_missed)),
-    ) {
+    let working_clients = with_quorum().count();
+    let missable_result = abd.client_ids().find_map(|id| client(world, id)?.result.filter(can_be_missed));
+    let consequence = match (working_clients, missable_result) {
         (0, _) => say!(lang, "That is too few for any read or write.", "这不足以完成任何读写。"),
         (_, Some((key, version))) => say!(
             lang,
@@ -36,7 +36,7 @@ pub fn outlook(world: &World<Abd>, lang: Lang) -> Outlook {
             "存有 {} 的服务器太少，之后的读取可能读不到它。",
             content(key, version)
         ),
-        _ if awake().any(has_wrong_clock) => say!(
+        _ if awake_clients().any(has_wrong_clock) => say!(
             lang,
             "A clock is wrong, so a later write can get a smaller stamp.",
             "有时钟不准，较晚的写入可能得到较小的版本戳。"
@@ -53,14 +53,15 @@ pub fn outlook(world: &World<Abd>, lang: Lang) -> Outlook {
         None,
         say!(
             lang,
-            "{who} can reach {least} of {} servers, and {needed} must answer. {consequence}",
-            "{who} 能联系到 {} 台服务器中的 {least} 台，读写需要 {needed} 台应答。{consequence}",
+            "{worst_connected} can reach {least} of {} servers, and {needed} must answer. {consequence}",
+            "{worst_connected} 能联系到 {} 台服务器中的 {least} 台，读写需要 {needed} 台应答。{consequence}",
             abd.servers
         ),
     )
 }
 
-/// Servers never talk to each other, so a side without a client has no verdict.
+/// The label of one side of a partition: whether it has enough servers. `None` for a side without a client, since
+/// servers do nothing on their own.
 pub fn side(world: &World<Abd>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let abd = world.protocol();
     abd.client_ids().find(|id| nodes.contains(id))?;

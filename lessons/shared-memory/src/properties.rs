@@ -1,5 +1,9 @@
 //! The properties of the ABD register, stated in terms of *stamps*, the version numbers that order its writes.
 //! Together, `order`, `one-value` and `written` imply linearizability.
+//!
+//! A monitor is called after each step, and returns a text when it hits. A `&mut` first argument is its memory between
+//! steps. An operation's *floor* is the largest stamp that had been returned when it began. A read must reach its
+//! floor, and a write must exceed it.
 
 use super::SharedMemoryLesson as This;
 use super::memory::{begun, operation, read, returned, version};
@@ -84,8 +88,8 @@ impl Claims for This {
 struct Floors {
     /// For each register, the largest stamp of a returned operation.
     largest: LiteMap<Key, Stamp>,
-    /// For each client, that stamp at the start of its operation.
-    due: LiteMap<NodeId, Stamp>,
+    /// For each client, the floor of its running operation.
+    at_start: LiteMap<NodeId, Stamp>,
 }
 
 impl Floors {
@@ -95,12 +99,12 @@ impl Floors {
         // The return comes first, because the same step may begin the client's next operation.
         if let Some((id, command, version)) = returned(records) {
             let is_write = matches!(command, Command::Put { .. });
-            let due = self.due.remove(&id).unwrap_or_default();
-            let is_behind = if is_write { is_atomic && version.stamp <= due } else { version.stamp < due };
+            let floor = self.at_start.remove(&id).unwrap_or_default();
+            let is_behind = if is_write { is_atomic && version.stamp <= floor } else { version.stamp < floor };
             if is_behind {
                 let (name, value) = (This::name(world, id), content(command.key(), version));
-                let is_reused = version.stamp == due && world.last_data_loss().is_some();
-                let (own, due) = (stamp(version.stamp), stamp(due));
+                let is_reused = version.stamp == floor && world.last_data_loss().is_some();
+                let (own, floor) = (stamp(version.stamp), stamp(floor));
                 if is_reused {
                     return Some(text!(
                         "{name} wrote {value} with stamp {own}, but needed a larger one: an operation that returned before this write began already had that stamp.",
@@ -108,8 +112,8 @@ impl Floors {
                     ));
                 }
                 return Some(text!(
-                    "{name} finished with {value} and stamp {own}. An operation with stamp {due} had returned before {name} began.",
-                    "{name} 的操作以 {value}、版本戳 {own} 结束，而在 {name} 开始之前，版本戳为 {due} 的操作已经返回。"
+                    "{name} finished with {value} and stamp {own}. An operation with stamp {floor} had returned before {name} began.",
+                    "{name} 的操作以 {value}、版本戳 {own} 结束，而在 {name} 开始之前，版本戳为 {floor} 的操作已经返回。"
                 ));
             }
             if is_write || is_atomic {
@@ -118,7 +122,7 @@ impl Floors {
             }
         }
         let (id, command) = begun(records)?;
-        self.due.insert(id, self.floor(command));
+        self.at_start.insert(id, self.floor(command));
         None
     }
 
@@ -137,6 +141,8 @@ fn regular(floors: &mut Floors, world: &World<Abd>, records: &[Record<Abd>]) -> 
     floors.observe(is_atomic, world, records)
 }
 
+/// Hits when one stamp gets two values.
+///
 /// Every version reaches the servers in a `Store`, so these messages cover all copies and all answers.
 fn one_value(
     values: &mut LiteMap<(Stamp, Key), Option<Value>>,
@@ -169,9 +175,11 @@ fn fallen_stamp(
     world: &World<Abd>,
     records: &[Record<Abd>],
 ) -> Option<(NodeId, Stamp, Stamp)> {
+    // A step's first record tells at which node it ran, and what triggered it.
     let first = records.first()?;
     let id = first.node().filter(|id| This::is_server(world, *id))?;
-    let counts = by_message == matches!(first.what, What::Delivered { .. });
+    let is_delivery = matches!(first.what, What::Delivered { .. });
+    let counts = is_delivery == by_message;
     world.protocol().registers().find_map(|key| {
         let now = version(world, id, key).stamp;
         let before = stamps.insert((id, key), now)?;
@@ -179,6 +187,7 @@ fn fallen_stamp(
     })
 }
 
+/// Hits when a message makes a server's stamp fall.
 fn grows(stamps: &mut Stamps, world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
     let by_message = true;
     let (id, before, now) = fallen_stamp(stamps, by_message, world, records)?;
@@ -186,12 +195,14 @@ fn grows(stamps: &mut Stamps, world: &World<Abd>, records: &[Record<Abd>]) -> Op
     Some(text!("The stamp of S{id} fell from {before} to {now}.", "S{id} 的版本戳从 {before} 退回到 {now}。"))
 }
 
+/// Hits when a disk fault makes a server's stamp fall, which suspends the property `grows`.
 fn forgot(stamps: &mut Stamps, world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
     let by_message = false;
     let (id, ..) = fallen_stamp(stamps, by_message, world, records)?;
     Some(text!("the disk of S{id} lost a value.", "S{id} 的磁盘丢失了一个值。"))
 }
 
+/// Hits when a read returns a value that is not in `values`, the set of all writes that have begun.
 pub fn written(values: &mut LiteMap<(Value, Key), ()>, _: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
     if let Some((_, Command::Put { key, value })) = begun(records) {
         values.insert((value, key), ());
@@ -208,16 +219,18 @@ pub fn written(values: &mut LiteMap<(Value, Key), ()>, _: &World<Abd>, records: 
     Some(text!("A read returned {value}, which no client has written.", "读到了 {value}，但没有客户端写过它。"))
 }
 
-/// A server takes a version from a client that is reading it, or that is not its writer.
+/// Hits when a read's write-back changes a server.
 pub fn wrote_back(world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
     told(records, |id, note| {
-        let Note::Replaced(by, key, new) = *note else {
+        let Note::Replaced(sender, key, new) = *note else {
             return None;
         };
-        let reads = operation(world, by).is_some_and(|it| it.is_read() && it.phase == Phase::Store(new));
-        let is_foreign = version(world, by, key).stamp < new.stamp;
-        (reads || is_foreign).then(|| {
-            let name = This::name(world, by);
+        let is_writing_back = operation(world, sender).is_some_and(|it| it.is_read() && it.phase == Phase::Store(new));
+        // The read may have returned already. But a client's disk has its own last write, so a larger stamp can
+        // only be another client's.
+        let is_others_write = version(world, sender, key).stamp < new.stamp;
+        (is_writing_back || is_others_write).then(|| {
+            let name = This::name(world, sender);
             text!("A read by {name} changed S{id}.", "{name} 的读取改变了 S{id}。")
         })
     })

@@ -1,5 +1,9 @@
 //! The tasks on the ABD register, in which the learner provokes write-backs, half-finished writes and lost updates and
 //! breaks each variant, and the runs that refute common mistakes.
+//!
+//! An *orphan* is an unfinished write whose writer is down. A client *increments* when it reads a version, its *base*,
+//! and then writes that value plus one. Two increments of one base lose an update. `behind` counts the servers whose
+//! stamp is older than a given one.
 
 use super::SharedMemoryLesson as This;
 use super::memory::{X, behind, is_majority, newest, operation, read, returned, servers_down, stamped, version};
@@ -15,7 +19,10 @@ use litemap::LiteMap;
 /// One version for each client.
 type ByClient = LiteMap<NodeId, (Key, Version)>;
 
+/// How long all clients must wait at once in the task `stand-still`.
 const STANDSTILL: Micros = Micros::from_s(5);
+/// An operation on seven servers need not wait for this many.
+const MINORITY_OF_SEVEN: usize = 3;
 
 /// Where a task's first condition has `||`, its left side is only a hint. The right side repeats the goal, so that a
 /// solution which skips the hint still counts.
@@ -67,8 +74,9 @@ pub fn refutations() -> Vec<Refutation<Abd>> {
         mistake!("leader", script: "no-leader", settings: [], when_remembered(finished_without_timeout)),
         mistake!("counting", script: "lost-count", settings: ["mode" = "several"], solves "lost-count"),
         mistake!("slower", script: "stragglers", settings: ["nodes" = 7],
-            |world, step| returned(step).is_some_and(|(.., it)| behind(world, X, it.stamp) == 3)),
+            |world, step| returned(step).is_some_and(|(.., it)| behind(world, X, it.stamp) == MINORITY_OF_SEVEN)),
         mistake!("most-frequent", script: "outnumbered", settings: ["nodes" = 5], when::<Abd>(chooses_a_minority_value)),
+        // A read finds that all servers agree, after the first value was overwritten.
         mistake!("equal-data", script: "overwrite", settings: [],
             |world, step| read(step).is_some_and(|(key, it)| it.stamp.counter > 1 && behind(world, key, it.stamp) == 0)),
         mistake!("local-lock", script: "build-read", settings: [], when::<Abd>(read_outlives_its_server)),
@@ -113,7 +121,8 @@ impl Memory<Abd> for Progress {
             self.reads.insert(id, result);
             self.has_read_orphan |= self.unfinished.iter().any(|(by, write)| *write == result && is_down(world, *by));
         }
-        if self.still_since.is_none_or(|since| world.now() - since < STANDSTILL) {
+        let has_stood_still = self.still_since.is_some_and(|since| world.now() - since >= STANDSTILL);
+        if !has_stood_still {
             let is_still = ended.is_none() && waiting(world) == usize::from(world.protocol().clients);
             self.still_since = is_still.then(|| self.still_since.unwrap_or(world.now()));
         }
@@ -164,6 +173,7 @@ fn chooses_a_minority_value(world: &World<Abd>, step: &[Record<Abd>]) -> bool {
     noted(step, |_, note| matches!(note, Note::Found(key, it) if is_majority(world, behind(world, *key, it.stamp))))
 }
 
+/// Whether a read returns a value that a crashed server also holds.
 fn read_outlives_its_server(world: &World<Abd>, step: &[Record<Abd>]) -> bool {
     let mut down = world.protocol().server_ids().filter(|id| is_down(world, *id));
     read(step).is_some_and(|(key, it)| it.value.is_some() && down.any(|id| version(world, id, key) == it))

@@ -20,6 +20,8 @@ use testkit::{failures, ids, measures, mistakes_differ, watched};
 /// The second series of "sm-inversion".
 const WITH_WRITE_BACK: usize = 1;
 const NONE: [&str; 0] = [];
+/// The clients follow the three servers.
+const FIRST_CLIENT: NodeId = NodeId(3);
 
 #[test]
 fn without_the_write_back_the_register_is_only_regular() {
@@ -39,7 +41,7 @@ fn a_wiped_disk_loses_a_finished_write() {
 fn growing_stamps_are_not_claimed_once_a_disk_has_lost_one() {
     let unclaimed = |restart| {
         let acts = [
-            (0, ask(NodeId(3), &FIRST_WRITE)),
+            (0, ask(FIRST_CLIENT, &FIRST_WRITE)),
             (100, Input::node(NodeId(0), NodeFault::Crash)),
             (200, Input::node(NodeId(0), restart)),
         ];
@@ -74,8 +76,9 @@ fn quiet_world() -> World<Abd> {
 #[test]
 fn a_value_without_a_write_is_caught() {
     let (mut world, mut records) = (quiet_world(), Vec::new());
-    let acts = [(1, FIRST_WRITE), (2, READ)].map(|(s, it)| (Micros::from_s(s), ask(NodeId(3), &it)));
+    let acts = [(1, FIRST_WRITE), (2, READ)].map(|(s, it)| (Micros::from_s(s), ask(FIRST_CLIENT, &it)));
     drive(&mut world, &mut [], &acts, Micros::from_s(3), &mut records);
+    // The monitor sees the read, but not the write.
     records.retain(|record| record.at >= Micros::from_s(2));
     assert!(written(&mut LiteMap::new(), &world, &records).is_some());
 }
@@ -85,7 +88,7 @@ fn a_value_without_a_write_is_caught() {
 fn classify(write_returns: Option<u32>, reads: &[(u32, u32, u32)]) -> (bool, bool) {
     let reads = reads.iter().map(|&(value, call, end)| (READ, value, call, Some(end)));
     let mut events = Vec::new();
-    for ((request, value, call, end), id) in reads.chain([(FIRST_WRITE, 1, 0, write_returns)]).zip(3..) {
+    for ((request, value, call, end), id) in reads.chain([(FIRST_WRITE, 1, 0, write_returns)]).zip(FIRST_CLIENT.0..) {
         let (node, op) = (NodeId(id), 1);
         let version =
             Version { stamp: Stamp { counter: value.into(), writer: 0 }, value: (value > 0).then_some(value) };
@@ -107,6 +110,7 @@ fn classify(write_returns: Option<u32>, reads: &[(u32, u32, u32)]) -> (bool, boo
         for step in records.chunks(1) {
             watch.observe(&quiet_world(), step);
         }
+        // Only a violation settles a safety property.
         !watch.is_settled()
     };
     let judged = This::linearizable(&mut records.iter(), 1_000).expect("the lesson has a register");
@@ -116,10 +120,14 @@ fn classify(write_returns: Option<u32>, reads: &[(u32, u32, u32)]) -> (bool, boo
 
 #[test]
 fn monitors_and_checker_classify_the_known_histories() {
-    assert_eq!(classify(Some(10), &[(1, 2, 4), (0, 5, 7)]), (true, false));
-    assert_eq!(classify(Some(10), &[(0, 2, 4), (1, 5, 7)]), (true, true));
-    assert_eq!(classify(Some(1), &[(0, 2, 3)]), (false, false));
-    assert_eq!(classify(None, &[(0, 2, 3), (1, 100, 101)]), (true, true));
+    let (linearizable, only_regular, neither) = ((true, true), (true, false), (false, false));
+    // Two reads during the write: new and then old, or old and then new.
+    assert_eq!(classify(Some(10), &[(1, 2, 4), (0, 5, 7)]), only_regular);
+    assert_eq!(classify(Some(10), &[(0, 2, 4), (1, 5, 7)]), linearizable);
+    // A read misses a finished write.
+    assert_eq!(classify(Some(1), &[(0, 2, 3)]), neither);
+    // A write that never returns may take effect at any time.
+    assert_eq!(classify(None, &[(0, 2, 3), (1, 100, 101)]), linearizable);
 }
 
 #[test]

@@ -1,4 +1,8 @@
 //! The picture: the servers with their copies, the clients below them, and the majorities that answered.
+//!
+//! In the ABD protocol, each value has a *stamp* that orders the writes. A write stores its value on a majority. A read
+//! queries a majority, and *writes back* the newest value before it returns. A `Version` is a value with its stamp.
+//! `version` reads it from a node's disk: a server's copy, or a client's own last write. `X` is the first register.
 
 mod plates;
 
@@ -18,6 +22,10 @@ use kit::{arc, disk_row, is_down, joined, memory_row, row_if};
 /// The stage has room for this many quorums.
 const SETS_MAX: usize = 3;
 
+// Where the value of a row in the State tab is kept.
+const ON_DISK: bool = true;
+const IN_MEMORY: bool = false;
+
 const COLUMNS: &[Column] =
     &[Column::variable("value", ("value", "值")), Column::variable("stamp", ("stamp", "版本戳"))];
 
@@ -35,6 +43,7 @@ impl Picture for SharedMemoryLesson {
         crate::outlook::side(world, nodes, lang)
     }
     fn name(world: &World<Abd>, id: NodeId) -> String {
+        // Clients are numbered from one, and every server has the number zero.
         match world.protocol().number(id) {
             0 => format!("S{id}"),
             number => format!("C{number}"),
@@ -51,6 +60,7 @@ impl Picture for SharedMemoryLesson {
         let set = |(id, heard): (NodeId, &[NodeId])| {
             let (name, mut nodes) = (Self::name(world, id), heard.to_vec());
             let names = joined(nodes.iter().map(|id| format!("S{id}")), " ");
+            // A server that was counted twice is named twice, but counts once towards a majority.
             nodes.dedup();
             let label = match is_majority(world, nodes.len()) {
                 true => say!(lang, "{name}'s majority", "{name} 的多数派"),
@@ -76,35 +86,44 @@ pub fn facts(world: &World<Abd>, id: NodeId, lang: Lang, facts: &mut NodeFacts) 
         .shape(Shape::Square)
         .tint(client_colour(world.protocol(), id))
         .timer(world.slot(id).and_then(|slot| arc(slot, &Timer::Resend)));
-    facts.role(match (operation(world, id), client(world, id).and_then(|client| client.result)) {
-        (Some(running), _) => activity(running, lang),
-        (None, None) => "",
-        // A read of the client's own last write leaves the same state as that write.
-        (None, Some((key, it))) if it.value.is_none() || it != version(world, id, key) => {
-            lang.pick("has read", "已读到")
-        }
-        (None, Some((key, it))) if it.stamp < newest(world, key) => lang.pick("overwritten", "已被覆盖"),
-        (None, Some(_)) => lang.pick("has written", "已写入"),
-    });
+    facts.role(client_status(world, id, lang));
 }
 
+/// What a client is doing, or what it did last. A client keeps only the result of its last operation, so that counts as
+/// a write if the result is the client's own last write, and as a read otherwise.
+fn client_status(world: &World<Abd>, id: NodeId, lang: Lang) -> &'static str {
+    if let Some(running) = operation(world, id) {
+        return activity(running, lang);
+    }
+    let Some((key, result)) = client(world, id).and_then(|client| client.result) else { return "" };
+    let is_own_write = result.value.is_some() && result == version(world, id, key);
+    if !is_own_write {
+        lang.pick("has read", "已读到")
+    } else if result.stamp < newest(world, key) {
+        lang.pick("overwritten", "已被覆盖")
+    } else {
+        lang.pick("has written", "已写入")
+    }
+}
+
+/// The variables of the State tab.
 fn rows(world: &World<Abd>, id: NodeId, lang: Lang) -> Vec<ViewRow> {
-    let kept = if SharedMemoryLesson::is_server(world, id) {
+    let value_label = if SharedMemoryLesson::is_server(world, id) {
         lang.pick("value", "值")
     } else {
         lang.pick("last write", "上次写入")
     };
     let held = || world.protocol().registers().map(|key| (key, version(world, id, key)));
     let mut rows = vec![
-        disk_row(kept, joined(held().map(|(key, it)| content(key, it)), ", ")),
+        disk_row(value_label, joined(held().map(|(key, it)| content(key, it)), ", ")),
         disk_row(lang.pick("stamp", "版本戳"), joined(held().map(|(_, it)| stamp(it.stamp)), ", ")),
     ];
     if let Some(client) = client(world, id) {
         let running = client.running.as_ref();
         let heard = running.iter().flat_map(|it| &it.heard).map(|(id, it)| format!("S{id}: {}", stamp(it.stamp)));
         rows.extend([
-            row_if(lang.pick("sequence", "请求序号"), world.slot(id).map(|slot| slot.disk.sequence), true),
-            row_if(lang.pick("phase", "阶段"), running.map(|it| activity(it, lang)), false),
+            row_if(lang.pick("sequence", "请求序号"), world.slot(id).map(|slot| slot.disk.sequence), ON_DISK),
+            row_if(lang.pick("phase", "阶段"), running.map(|it| activity(it, lang)), IN_MEMORY),
             memory_row(lang.pick("answers", "应答"), joined(heard, ", ")),
             queue_row(client.queue.count(), lang),
         ]);
@@ -130,11 +149,14 @@ fn quorums(world: &World<Abd>) -> Vec<(NodeId, &[NodeId])> {
 
 /// Neighbouring stamps get different colours.
 pub fn colour(stamp: Stamp) -> Tint {
-    Tint::cycle(stamp.counter + 2 * u64::from(stamp.writer.saturating_sub(1)))
+    // Each further writer is two colours on, since one colour on is the next counter.
+    let writer_offset = 2 * u64::from(stamp.writer.saturating_sub(1));
+    Tint::cycle(stamp.counter + writer_offset)
 }
 
 fn client_colour(abd: &Abd, id: NodeId) -> Tint {
-    Tint::cycle(4 + u64::from(abd.number(id)))
+    const COLOURS_OF_FIRST_STAMPS: u64 = 4;
+    Tint::cycle(COLOURS_OF_FIRST_STAMPS + u64::from(abd.number(id)))
 }
 
 fn activity(running: &Operation, lang: Lang) -> &'static str {

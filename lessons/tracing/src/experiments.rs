@@ -56,9 +56,11 @@ fn ms(span: Micros) -> f64 {
 /// The mean span duration of a database at the given utilisation, in percent.
 fn mean_span_ms(series: usize, percent: f64, seed: u64) -> Option<f64> {
     let mut tracing = Tracing::new();
+    // Every request asks for a report, and only the database's work on it takes time.
     tracing.work = [Micros::ZERO; 5];
     tracing.report = WORK;
-    tracing.variants = [Variant::None, Variant::QueueUntraced][series].into();
+    let variant = if series == FROM_WORK { Variant::QueueUntraced } else { Variant::None };
+    tracing.variants = variant.into();
     let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(1)));
     let mut world = World::new(tracing, WorldConfig { seed, link });
     let mut random = Random::stream(seed, TIMES_STREAM);
@@ -74,7 +76,7 @@ fn mean_span_ms(series: usize, percent: f64, seed: u64) -> Option<f64> {
     Some(ms(totals.sum) / f64::from(counted))
 }
 
-/// How many times as long as the work a request waits on average (Pollaczek and Khinchine, for work of one length).
+/// The mean wait in the queue, as a multiple of the work (the Pollaczek-Khinchine formula for an M/D/1 queue).
 fn wait_factor(percent: f64) -> f64 {
     let load = percent / 100.0;
     load / (2.0 * (1.0 - load))
@@ -155,7 +157,7 @@ mod tests {
         let from_arrival = errors(&run, FROM_ARRIVAL, FROM_ARRIVAL);
         let from_work = errors(&run, FROM_WORK, FROM_WORK);
         let mistake = errors(&run, FROM_ARRIVAL, MISTAKE);
-        // The last point is at 133 ms.
+        // The errors are in milliseconds. At the highest load, the formula gives 77 ms.
         assert!(from_arrival.iter().all(|error| *error < 9.0), "{from_arrival:?}");
         assert!(from_work.iter().all(|error| *error < 1e-6), "{from_work:?}");
         assert!(mistake.iter().any(|error| *error > 25.0), "{mistake:?}");

@@ -1,4 +1,6 @@
 //! Whether orders can succeed, and what a collector can learn of them.
+//!
+//! In the texts, F is the front service, W the worker and C the collector. `SECOND` is the optional second collector.
 
 use crate::parts::{adjusts, disk, offset_us};
 use crate::protocol::{COLLECTOR, DATABASE, FRONT, ORDERS, SECOND, STOCK, Tracing, USER, WORKER};
@@ -12,18 +14,40 @@ use kit::{hears, is_awake, talks};
 pub const CALLS: [(NodeId, NodeId); 5] =
     [(FRONT, USER), (FRONT, ORDERS), (ORDERS, STOCK), (STOCK, DATABASE), (ORDERS, DATABASE)];
 
-/// Describes the worst fault that affects new orders, and then whatever can lose or misplace their spans.
-///
-/// The services have the ids up to `WORKER`, and an order waits for all but that one. A `lie` is an error rate.
-pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
+/// The services have the lowest ids, and the worker is the last of them.
+fn is_service(id: NodeId) -> bool {
+    id <= WORKER
+}
+
+/// Whether an order waits for this service. It waits for all but the worker.
+fn is_awaited_service(id: NodeId) -> bool {
+    id < WORKER
+}
+
+/// Whether a service fails some of its requests. This lesson uses a node's `lie` as its error rate in percent.
+fn makes_errors(world: &World<Tracing>, id: NodeId) -> bool {
+    world.slots()[id.index()].lie.0 > 0
+}
+
+/// The names of the nodes that pass the test, as a list; `None` if no node does.
+fn names_where(world: &World<Tracing>, lang: Lang, test: &dyn Fn(NodeId) -> bool) -> Option<String> {
+    let names: Vec<&str> = world.ids().filter(|id| test(*id)).map(name).collect();
+    (!names.is_empty()).then(|| names.join(lang.pick(", ", "、")))
+}
+
+/// The first of [`CALLS`] that passes the test in either direction.
+fn link_where(test: &dyn Fn(NodeId, NodeId) -> bool) -> Option<(NodeId, NodeId)> {
+    CALLS.into_iter().find(|(a, b)| test(*a, *b) || test(*b, *a))
+}
+
+/// Describes the worst fault that affects new orders.
+fn about_orders(world: &World<Tracing>, lang: Lang) -> String {
     let (slot, network) = (|id: NodeId| &world.slots()[id.index()], world.network());
-    let names_where = |test: &dyn Fn(NodeId) -> bool| {
-        let names: Vec<&str> = world.ids().filter(|id| test(*id)).map(name).collect();
-        (!names.is_empty()).then(|| names.join(lang.pick(", ", "、")))
+    let is_missing = |id: NodeId| (is_awaited_service(id) || id == USER) && !is_awake(world, id);
+    let is_delayed = |a: NodeId, b: NodeId| {
+        b != USER && a != USER && network.settings(a, b).latency != network.default_settings().latency
     };
-    let link_where =
-        |test: &dyn Fn(NodeId, NodeId) -> bool| CALLS.into_iter().find(|(a, b)| test(*a, *b) || test(*b, *a));
-    let mut sentence = if let Some(who) = names_where(&|id| (id < WORKER || id == USER) && !is_awake(world, id)) {
+    if let Some(who) = names_where(world, lang, &is_missing) {
         say!(lang, "Without {who}, new orders cannot succeed.", "没有 {who}，新订单无法成功。")
     } else if let Some((a, b)) = link_where(&|a, b| !talks(world, a, b)) {
         say!(
@@ -33,9 +57,9 @@ pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
             name(a),
             name(b)
         )
-    } else if let Some(who) = names_where(&|id| id < WORKER && slot(id).lie.0 > 0) {
+    } else if let Some(who) = names_where(world, lang, &|id| is_awaited_service(id) && makes_errors(world, id)) {
         say!(lang, "Errors at {who} can make orders fail.", "{who} 的错误可能让订单失败。")
-    } else if let Some(id) = world.ids().find(|id| *id <= WORKER && slot(*id).slow > Micros::ZERO) {
+    } else if let Some(id) = world.ids().find(|id| is_service(*id) && slot(*id).slow > Micros::ZERO) {
         say!(
             lang,
             "{} reacts {} late, which can lengthen traces.",
@@ -43,9 +67,7 @@ pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
             name(id),
             time(slot(id).slow)
         )
-    } else if let Some((a, b)) = link_where(&|a, b| {
-        b != USER && a != USER && network.settings(a, b).latency != network.default_settings().latency
-    }) {
+    } else if let Some((a, b)) = link_where(&is_delayed) {
         say!(
             lang,
             "The delay between {0} and {1} can show in {0}'s span, but not in {1}'s.",
@@ -55,27 +77,35 @@ pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
         )
     } else {
         say!(lang, "Orders can succeed.", "订单可以成功。")
-    };
-    if is_awake(world, ORDERS) && (!hears(world, ORDERS, WORKER) || slot(WORKER).lie.0 > 0) {
+    }
+}
+
+/// Describes what becomes of new orders, and then whatever can lose or misplace their spans.
+pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
+    let mut sentence = about_orders(world, lang);
+    if is_awake(world, ORDERS) && (!hears(world, ORDERS, WORKER) || makes_errors(world, WORKER)) {
         sentence += lang.pick(" W's jobs may never be done.", "W 的后台任务可能完不成。");
     }
     let length_about_orders = sentence.len();
-    for to in world.ids().filter(|id| matches!(*id, COLLECTOR | SECOND)) {
-        if !is_awake(world, to) {
-            sentence += &say!(lang, " {} cannot collect spans now.", "{} 现在无法收集跨度。", name(to));
-        } else if let Some(who) = names_where(&|id| id <= WORKER && is_awake(world, id) && !hears(world, id, to)) {
-            sentence += &say!(lang, " Spans from {who} cannot reach {}.", "{who} 的跨度到不了 {}。", name(to));
+    for collector in world.ids().filter(|id| matches!(*id, COLLECTOR | SECOND)) {
+        let is_cut_off = |id: NodeId| is_service(id) && is_awake(world, id) && !hears(world, id, collector);
+        if !is_awake(world, collector) {
+            sentence += &say!(lang, " {} cannot collect spans now.", "{} 现在无法收集跨度。", name(collector));
+        } else if let Some(who) = names_where(world, lang, &is_cut_off) {
+            sentence += &say!(lang, " Spans from {who} cannot reach {}.", "{who} 的跨度到不了 {}。", name(collector));
         }
     }
-    if let Some(who) = names_where(&|id| id <= WORKER && (offset_us(world, id) != 0 || slot(id).clock.drift_ppm() != 0))
-    {
+    let has_wrong_clock =
+        |id: NodeId| is_service(id) && (offset_us(world, id) != 0 || world.slots()[id.index()].clock.drift_ppm() != 0);
+    if let Some(who) = names_where(world, lang, &has_wrong_clock) {
         sentence += &say!(lang, " The wrong time at {who} can misplace spans.", "{who} 的时钟不准，跨度可能错位。");
     }
+    let mentions_spans = sentence.len() != length_about_orders;
     if adjusts(world) {
         sentence += lang.pick(" C can move spans that stick out.", "C 可以移动超出范围的跨度。");
-    } else if sentence.len() == length_about_orders && is_awake(world, FRONT) && world.protocol().percent.is_some() {
-        sentence += &match world.protocol().percent.filter(|_| disk(world, FRONT).is_some_and(|disk| !disk.records_all))
-        {
+    } else if !mentions_spans && is_awake(world, FRONT) && world.protocol().percent.is_some() {
+        let front_samples = || disk(world, FRONT).is_some_and(|disk| !disk.records_all);
+        sentence += &match world.protocol().percent.filter(|_| front_samples()) {
             Some(percent @ ..100) => say!(
                 lang,
                 " F records {percent} % of the traces, so an error can go unseen.",
@@ -89,11 +119,16 @@ pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
 
 /// The label of one side of a partition: how many services can reach its collector.
 pub fn side(world: &World<Tracing>, nodes: &[NodeId], lang: Lang) -> Option<String> {
-    let services_heard_by = |to| world.protocol().service_ids().filter(|id| hears(world, *id, to)).count();
+    let services_heard_by =
+        |collector| world.protocol().service_ids().filter(|id| hears(world, *id, collector)).count();
     match nodes.iter().find(|id| matches!(**id, COLLECTOR | SECOND)) {
-        Some(to) => {
-            Some(say!(lang, "{} hears {} of 5 services", "{} 能收到 {}/5 个服务", name(*to), services_heard_by(*to)))
-        }
+        Some(collector) => Some(say!(
+            lang,
+            "{} hears {} of 5 services",
+            "{} 能收到 {}/5 个服务",
+            name(*collector),
+            services_heard_by(*collector)
+        )),
         None => nodes.iter().any(|id| *id != USER).then(|| say!(lang, "no collector on this side", "这一侧没有收集器")),
     }
 }

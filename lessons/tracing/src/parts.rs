@@ -1,4 +1,7 @@
 //! Queries shared across the lesson: the trace shown on the stage, and each node's pending requests.
+//!
+//! A call has two spans: the caller's (`call`), and below it the callee's (`work`). Services send ended spans to the
+//! collector. A *hole* is a span that the collector lacks, although a stored span names it as its parent.
 
 use crate::protocol::{
     Ask, COLLECTOR, Context, DATABASE, Disk, Kind, Message, Part, Service, Span, Stage, Task, Tracing, USER, User,
@@ -90,7 +93,8 @@ fn contains_span(spans: &[Span], id: u64) -> bool {
 fn missing_parents(stored: &[Span]) -> impl Iterator<Item = u64> {
     stored.iter().enumerate().filter_map(|(at, span)| {
         // A parent is usually stored within a few places of its child, so the search begins there.
-        let (far, near) = stored.split_at(at.saturating_sub(8));
+        const NEARBY: usize = 8;
+        let (far, near) = stored.split_at(at.saturating_sub(NEARBY));
         span.parent.filter(|id| !contains_span(near, *id) && !contains_span(far, *id))
     })
 }
@@ -99,7 +103,7 @@ fn missing_parents(stored: &[Span]) -> impl Iterator<Item = u64> {
 #[derive(Clone, Hash, Default)]
 pub struct Holes {
     /// The number of spans, and the ids of the oldest and the newest.
-    version: (usize, [Option<u64>; 2]),
+    fingerprint: (usize, [Option<u64>; 2]),
     pub missing: Vec<u64>,
 }
 
@@ -107,8 +111,8 @@ impl Memory<Tracing> for Holes {
     fn observe(&mut self, world: &World<Tracing>, _: &[Record<Tracing>]) {
         let stored = stored(world);
         let ends = [stored.first(), stored.last()].map(|span| Some(span?.id));
-        if self.version != (stored.len(), ends) {
-            self.version = (stored.len(), ends);
+        if self.fingerprint != (stored.len(), ends) {
+            self.fingerprint = (stored.len(), ends);
             self.missing = missing_parents(stored).collect();
         }
     }
@@ -157,8 +161,9 @@ pub fn headers(world: &World<Tracing>) -> Vec<Header> {
     for id in world.protocol().service_ids() {
         let tasks = service(world, id).map_or(&[][..], |service| service.tasks.as_slice());
         for task in tasks {
-            let last = usize::from(task.calls).checked_sub(1);
-            let to = last.and_then(|last| callees(id, task.span.ask).get(last));
+            // A task calls its callees in order, and waits for the latest one.
+            let latest_call = usize::from(task.calls).checked_sub(1);
+            let to = latest_call.and_then(|index| callees(id, task.span.ask).get(index));
             if let (Stage::Calling(call), Some(to)) = (&task.stage, to) {
                 headers.push((id, *to, world.protocol().named(&task.span, call)));
             }

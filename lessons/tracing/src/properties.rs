@@ -38,7 +38,9 @@ impl Claims for TracingLesson {
     ];
 
     fn step_work(world: &World<Self::P>) -> u64 {
-        flight_scan(world) + Self::weight(world) as u64 / 16
+        // The monitors scan the messages in flight and the services' tasks, which `weight` counts.
+        const TASKS_PER_WORK_UNIT: u64 = 16;
+        flight_scan(world) + Self::weight(world) as u64 / TASKS_PER_WORK_UNIT
     }
 
     /// Automatic orders can make the queues grow without limit.
@@ -90,8 +92,8 @@ pub fn collects(records: &[Record<Tracing>]) -> bool {
     records.iter().any(|record| matches!(record.what, What::Delivered { to: COLLECTOR, .. }))
 }
 
-/// The guaranteed properties, in their initial state. When traces are sampled, a collector may have to wait a long
-/// time for the next one.
+/// The guaranteed properties, in their initial state. With sampling, `whole` is left out, because it may take
+/// arbitrarily long until an order is recorded.
 pub fn properties(is_sampled: bool) -> Vec<Watch<Tracing>> {
     let mut all = common_properties();
     all.extend(match is_sampled {

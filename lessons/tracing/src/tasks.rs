@@ -1,5 +1,8 @@
 //! The tasks, in which a learner makes a trace slow, incomplete or misleading, and the runs that refute common
 //! mistakes in reading traces.
+//!
+//! Nodes are called by their letters: F(ront), O(rders), S(tock), D(atabase) and C(ollector). A *bar* is a span on the
+//! stage. `known_slowest` gives the longest part of the latest trace, and is `None` until C has all its spans.
 
 use crate::TracingLesson as This;
 use crate::parts::{

@@ -72,12 +72,15 @@ impl Picture for TracingLesson {
     /// The call graph, and the links on which services send their spans.
     fn is_linked(_: &World<Tracing>, a: NodeId, b: NodeId) -> bool {
         let (a, b) = (a.min(b), a.max(b));
-        let is_export = a <= WORKER && matches!(b, COLLECTOR | SECOND);
+        // The services have the lowest ids, and the worker is the last of them.
+        let is_from_service = a <= WORKER;
+        let is_export = is_from_service && matches!(b, COLLECTOR | SECOND);
         is_export || (a, b) == (ORDERS, WORKER) || outlook::CALLS.contains(&(a, b))
     }
     fn side(world: &World<Tracing>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         outlook::side(world, nodes, lang)
     }
+    /// A hash of what the backdrop shows. It is drawn again only when this changes.
     fn backdrop_key(world: &World<Tracing>) -> u64 {
         let remark = remark::remark(world, &remark::drawn_spans(world), Lang::En);
         // A wiped service repeats its IDs, so the key includes the whole of the newest span.
@@ -93,12 +96,14 @@ impl Picture for TracingLesson {
         tree::backdrop(world, lang)
     }
     fn chart(world: &World<Tracing>, _: &Past<'_>, (): &mut (), lang: Lang) -> Option<Chart> {
-        world.protocol().percent.map(|_| chart::chart(world, lang))
+        let is_sampled = world.protocol().percent.is_some();
+        is_sampled.then(|| chart::chart(world, lang))
     }
-    /// Where there are many requests, only the first is followed.
+    /// A run with sampling has many requests. From the second on, all messages count as background traffic.
     fn is_background(world: &World<Tracing>, _: &InFlight<Tracing>) -> bool {
-        let asked = disk(world, USER).map_or(0, |disk| disk.asked);
-        world.protocol().percent.is_some() && asked > 1
+        let requests = disk(world, USER).map_or(0, |disk| disk.asked);
+        let is_sampled = world.protocol().percent.is_some();
+        is_sampled && requests > 1
     }
     fn spans() -> Option<ReadSpans<Tracing>> {
         Some(spans::read)

@@ -1,8 +1,16 @@
 //! The lesson's experiments: the cost of a transaction, the time in doubt, blocking, splits and compensations.
+//!
+//! - A bank is *in doubt*, and its account locked, from its yes vote until it learns the outcome. It is *blocked* if
+//!   nobody can tell it. With *help*, it asks the other banks as well as the coordinator.
+//! - In a *split*, one bank commits a transaction and another aborts it.
+//! - The coordinator crashes just after the votes arrive or, in an *early* crash, just before.
+//!
+//! A trial function takes the parameters, the index of a series, the x value and a seed, and returns one y value.
+//! Beside the measured series, `law` draws the predicted curve, and `wrong` a common misconception.
 
 use super::queries::{Record, World, all_locked, bank_in_state, banks, coordinator, locks};
 use super::story::SHARE;
-use crate::protocol::{Body, Mode, Note, Request, State, Transactions};
+use crate::protocol::{Body, Mode, Note, Request, State, Transactions, Tx};
 use engine::explore::drive;
 use engine::i18n::Text;
 use engine::sim::{
@@ -17,9 +25,12 @@ use libm::{exp, pow, round};
 
 /// The random stream of a trial's faults; nodes and links use lower-numbered streams.
 const STREAM: u64 = 1 << 33;
-const FIXED: Latency = Latency::Fixed(Micros::from_ms(20));
+const FIXED_LATENCY: Latency = Latency::Fixed(Micros::from_ms(20));
+// With that latency, the banks vote after two hops (request, prepare), and their votes arrive after a third.
 const BANKS_VOTE_MS: u64 = 40;
 const VOTES_ARRIVE_MS: u64 = 60;
+/// The number of a trial's only transaction.
+const ONLY_TX: Tx = 1;
 
 // The series of `tx-cost` and `tx-records`.
 const COMMIT_2PC: usize = 0;
@@ -57,7 +68,7 @@ impl Trial {
         let (client, link) = (protocol.client(0), LinkSettings::with_latency(latency));
         let world = World::new(protocol, WorldConfig { seed, link });
         let mut trial = Self { world, records: Vec::new(), random: Random::stream(seed, STREAM) };
-        trial.run_until(0);
+        trial.run_until_ms(0);
         trial.act(&ask(client, &request));
         trial
     }
@@ -66,15 +77,15 @@ impl Trial {
         self.world.apply(input, self.world.now(), &mut self.records);
     }
 
-    fn run_until(&mut self, ms: u64) {
+    fn run_until_ms(&mut self, ms: u64) {
         drive(&mut self.world, &mut [], &[], Micros::from_ms(ms), &mut self.records);
     }
 
     /// Crashes the coordinator once all banks are prepared: either before or just after it receives their votes. Each
     /// message in flight is lost with probability `loss`.
     fn with_crashed_coordinator(protocol: Transactions, after_votes: bool, loss: f64, seed: u64) -> Self {
-        let mut trial = Self::new(protocol, FIXED, SHARE, seed);
-        trial.run_until(if after_votes { VOTES_ARRIVE_MS } else { BANKS_VOTE_MS });
+        let mut trial = Self::new(protocol, FIXED_LATENCY, SHARE, seed);
+        trial.run_until_ms(if after_votes { VOTES_ARRIVE_MS } else { BANKS_VOTE_MS });
         debug_assert!(all_locked(&trial.world));
         trial.act(&Input::node(coordinator(&trial.world), NodeFault::Crash));
         let flights: Vec<MessageId> = trial.world.in_flight().keys().copied().collect();
@@ -86,7 +97,7 @@ impl Trial {
         trial
     }
 
-    fn written(&self, counts: impl Fn(State) -> bool) -> f64 {
+    fn count_log_records(&self, counts: impl Fn(State) -> bool) -> f64 {
         notes(&self.records).filter(|(_, note)| matches!(note, Note::Wrote(_, state) if counts(*state))).count() as f64
     }
 }
@@ -104,12 +115,12 @@ fn cost(series: usize, count: f64, seed: u64) -> Cost {
     // The payer has only 100, so it votes no to 120.
     let amount = if matches!(series, PRESUMED_ABORT | ACKNOWLEDGED_ABORT) { 120 } else { 12 };
     let protocol = Transactions { presumes_abort, ..Transactions::new(mode, count as u16) };
-    let mut trial = Trial::new(protocol, FIXED, Request::Share(amount, NodeId(0)), seed);
-    trial.run_until(1_000);
+    let mut trial = Trial::new(protocol, FIXED_LATENCY, Request::Share(amount, NodeId(0)), seed);
+    trial.run_until_ms(1_000);
     let messages = sent(&trial.records).filter(|(_, message)| !matches!(message.body, Body::Ask(_) | Body::Answer(_)));
     Cost {
         messages: messages.count() as f64,
-        records: trial.written(|state| state != State::Aborted || !presumes_abort),
+        records: trial.count_log_records(|state| state != State::Aborted || !presumes_abort),
     }
 }
 
@@ -118,8 +129,9 @@ fn in_doubt(params: &Params, _: usize, count: f64, seed: u64) -> Option<f64> {
     let never = Micros::from_s(600);
     let protocol = Transactions { delay_max: never, doubt: never, ..Transactions::new(Mode::TwoPhase, count as u16) };
     let latency = Latency::Exponential(Micros::ZERO, params.ms(&DELAY, "latency_ms"));
+    // An audit locks every bank, and needs no second bank as a transfer does.
     let mut trial = Trial::new(protocol, latency, Request::Audit, seed);
-    trial.run_until(never.as_ms());
+    trial.run_until_ms(never.as_ms());
     // The sum of all release times, minus the sum of all vote times.
     let signed_us = trial.records.iter().map(|record| match record.what {
         What::Noted { note: Note::Wrote(_, State::Prepared), .. } => -(record.at.0 as f64),
@@ -132,8 +144,15 @@ fn in_doubt(params: &Params, _: usize, count: f64, seed: u64) -> Option<f64> {
 /// The expected maximum of `count` round trips, in units of the mean of an exponential one-way delay.
 fn slowest_round_trip(count: f64) -> f64 {
     const STEP: f64 = 0.01;
-    let times = (0..3_000).map(|at| (f64::from(at) + 0.5) * STEP);
-    times.map(|t| STEP * (1.0 - pow(1.0 - exp(-t) * (1.0 + t), count))).sum()
+    const STEPS_SUMMED: i32 = 3_000;
+    // The mean is the integral over `t` of the chance that not all round trips are over by `t`.
+    let times = (0..STEPS_SUMMED).map(|step| (f64::from(step) + 0.5) * STEP);
+    let slices = times.map(|t| {
+        // The sum of two exponential delays has an Erlang distribution.
+        let one_is_over = 1.0 - exp(-t) * (1.0 + t);
+        STEP * (1.0 - pow(one_is_over, count))
+    });
+    slices.sum()
 }
 
 /// 1 if a bank stays locked after the coordinator's crash, and otherwise 0.
@@ -142,8 +161,9 @@ fn blocked(params: &Params, series: usize, loss: f64, seed: u64) -> Option<f64> 
         help: matches!(series, HELP | EARLY_CRASH_HELP),
         ..Transactions::new(Mode::TwoPhase, n(params) as u16)
     };
-    let mut trial = Trial::with_crashed_coordinator(protocol, matches!(series, NO_HELP | HELP), loss, seed);
-    trial.run_until(600);
+    let after_votes = matches!(series, NO_HELP | HELP);
+    let mut trial = Trial::with_crashed_coordinator(protocol, after_votes, loss, seed);
+    trial.run_until_ms(600);
     Some(f64::from(locks(&trial.world) > 0))
 }
 
@@ -151,19 +171,16 @@ fn blocked(params: &Params, series: usize, loss: f64, seed: u64) -> Option<f64> 
 /// stay locked.
 fn split(params: &Params, series: usize, loss: f64, seed: u64) -> Option<f64> {
     let mode = if series == SPLIT_3PC { Mode::ThreePhase } else { Mode::TwoPhase };
-    let mut trial = Trial::with_crashed_coordinator(
-        Transactions::new(mode, n(params) as u16),
-        matches!(series, SPLIT_3PC | SPLIT_2PC),
-        loss,
-        seed,
-    );
+    let protocol = Transactions::new(mode, n(params) as u16);
+    let after_votes = matches!(series, SPLIT_3PC | SPLIT_2PC);
+    let mut trial = Trial::with_crashed_coordinator(protocol, after_votes, loss, seed);
     let (left, right) = banks(&trial.world).partition(|_| trial.random.below(2) == 0);
     trial.act(&Input::Partition(vec![left, right]));
-    trial.run_until(1_200);
+    trial.run_until_ms(1_200);
     if series == BLOCKED_2PC {
         return Some(f64::from(all_locked(&trial.world)));
     }
-    let has = |state| bank_in_state(&trial.world, 1, state).is_some();
+    let has = |state| bank_in_state(&trial.world, ONLY_TX, state).is_some();
     Some(f64::from(has(State::Committed) && has(State::Aborted)))
 }
 
@@ -175,21 +192,28 @@ fn any_loss(params: &Params, loss: f64) -> Option<f64> {
 /// The probability that both sides of the partition have banks, and only one side has received a pre-commit.
 fn split_chance(params: &Params, loss: f64) -> Option<f64> {
     let all = |chance| pow(chance, n(params));
-    Some(2.0 * (all((1.0 + loss) / 2.0) - all(0.5) - all(loss) + all(loss / 2.0)))
+    // By inclusion and exclusion, for the case that the left side has no pre-commit. The right side doubles it.
+    let none_received_left = all((1.0 + loss) / 2.0);
+    let left_is_empty = all(0.5);
+    let none_received = all(loss);
+    let empty_and_none_received = all(loss / 2.0);
+    Some(2.0 * (none_received_left - left_is_empty - none_received + empty_and_none_received))
 }
 
+/// Runs a saga in which each bank refuses its step with probability `refusal`, because its account is frozen.
 fn saga(params: &Params, series: usize, refusal: f64, seed: u64) -> Option<f64> {
-    let mut trial = Trial::new(Transactions::new(Mode::Saga, n(params) as u16), FIXED, SHARE, seed);
+    let mut trial = Trial::new(Transactions::new(Mode::Saga, n(params) as u16), FIXED_LATENCY, SHARE, seed);
     for bank in banks(&trial.world) {
         let frozen = trial.random.unit() < refusal;
         trial.act(&ask(bank, &Request::Freeze(frozen)));
     }
-    trial.run_until(1_000);
+    trial.run_until_ms(1_000);
     let counted = if series == COMPENSATIONS { State::Undone } else { State::Committed };
-    Some(trial.written(|state| state == counted))
+    Some(trial.count_log_records(|state| state == counted))
 }
 
 /// The expected number of steps to undo, if each step is refused with probability `p`.
+/// Exactly k steps are undone with probability qᵏp, so this is the sum of k·qᵏp over all k below n.
 fn compensations(params: &Params, p: f64) -> Option<f64> {
     let (n, q) = (n(params), 1.0 - p);
     Some(q * (1.0 - n * pow(q, n - 1.0) + (n - 1.0) * pow(q, n)) / p)
@@ -223,7 +247,7 @@ fn chances(_: &Params) -> Vec<f64> {
 
 const TINTS: [Tint; 4] = [Tint(5), Tint(3), Tint(1), Tint(7)];
 
-fn cases(_: &Params) -> Vec<Series> {
+fn cost_series(_: &Params) -> Vec<Series> {
     lines(
         &TINTS,
         [
@@ -254,7 +278,7 @@ pub static EXPERIMENTS: [Experiment; 6] = [
     Experiment {
         id: "tx-cost", title: Text::new("Messages per transaction", "每个事务的消息数"),
         x: BY_BANKS, y: axis(Text::new("Messages", "消息数"), ""),
-        params: &[], points: |_| vec![2.0, 3.0, 4.0, 5.0], series: cases,
+        params: &[], points: |_| vec![2.0, 3.0, 4.0, 5.0], series: cost_series,
         trial: |_, series, count, seed| Some(cost(series, count, seed).messages),
         summary: Summary::Mean, trials: 10,
         theory: &[
@@ -269,7 +293,7 @@ pub static EXPERIMENTS: [Experiment; 6] = [
     Experiment {
         id: "tx-records", title: Text::new("Forced records per transaction", "每个事务的强制写盘次数"),
         x: BY_BANKS, y: axis(Text::new("Forced records", "强制写盘次数"), ""),
-        params: &[], points: |_| vec![2.0, 3.0, 4.0, 5.0], series: cases,
+        params: &[], points: |_| vec![2.0, 3.0, 4.0, 5.0], series: cost_series,
         trial: |_, series, count, seed| Some(cost(series, count, seed).records), summary: Summary::Mean, trials: 10,
         theory: &[
             law(COMMIT_2PC, Text::new("two-phase commit", "两阶段提交"), |_, n| whole(n).map(|n| 2.0 * n + 1.0)),

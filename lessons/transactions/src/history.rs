@@ -16,12 +16,13 @@ impl Model for Accounts {
     type State = Amounts;
 
     fn start(&self) -> Amounts {
-        core::array::from_fn(|bank| OPENING_BALANCE * i32::from(bank < self.0.into()))
+        core::array::from_fn(|bank| if bank < usize::from(self.0) { OPENING_BALANCE } else { 0 })
     }
 
     fn apply(&self, before: &Amounts, changes: &Amounts) -> Option<(Amounts, Option<i32>)> {
         let after: Amounts = core::array::from_fn(|bank| before[bank] + changes[bank]);
-        let sum = (after == *before).then(|| after.iter().sum());
+        let is_audit = after == *before;
+        let sum = is_audit.then(|| after.iter().sum());
         after.iter().all(|balance| *balance >= 0).then_some((after, sum))
     }
 
@@ -38,7 +39,11 @@ pub fn judge(records: &mut dyn Iterator<Item = &Record>, limit: u64) -> Judged {
         What::Sent { to, .. } => Some(to.0),
         _ => None,
     });
-    let to_input = |request: &Request| Some(((), request.legs(bank_count?)?.1));
+    let to_input = |request: &Request| {
+        let (_participants, changes) = request.legs(bank_count?)?;
+        // The checker judges each key separately. Transactions span accounts, so all share the key `()`.
+        Some(((), changes))
+    };
     let to_output = |reply: &Reply| match *reply {
         Reply::Committed => Told::Answer(None),
         Reply::Sum(sum) => Told::Answer(Some(sum)),

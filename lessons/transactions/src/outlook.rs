@@ -8,8 +8,8 @@ use kit::session::Outlook;
 use kit::{is_awake, joined, talks};
 
 pub fn outlook(world: &World, lang: Lang) -> Outlook {
-    let (protocol, hub) = (world.protocol(), coordinator(world));
-    if !is_awake(world, hub) {
+    let (protocol, coordinator_id) = (world.protocol(), coordinator(world));
+    if !is_awake(world, coordinator_id) {
         let state =
             if coordinator_is_down(world) { lang.pick("down", "已宕机") } else { lang.pick("paused", "已暂停") };
         let effect = match protocol.mode {
@@ -24,28 +24,30 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
             Mode::Saga => lang.pick("An unfinished saga has to wait for it.", "未结束的 Saga 只能等它。"),
         };
         return Outlook::new(
-            Some(hub),
+            Some(coordinator_id),
             say!(lang, "T is {state}, so no transfer can begin. {effect}", "T {state}，无法开始转账。{effect}"),
         );
     }
     let names_of_banks = |is: &dyn Fn(NodeId) -> bool| {
         joined(banks(world).filter(|id| is(*id)).map(|id| format!("B{id}")), lang.pick(", ", "、"))
     };
-    let (banks_reached, all) = (banks(world).filter(|id| talks(world, hub, *id)).count(), protocol.banks);
-    let (clients_reached, clients) =
-        ((0..protocol.clients).filter(|index| talks(world, hub, protocol.client(*index))).count(), protocol.clients);
-    let (away, is_frozen) = (names_of_banks(&|id| !talks(world, hub, id)), |id| disk(world, id).frozen);
+    let (all, clients) = (protocol.banks, protocol.clients);
+    let banks_reached = banks(world).filter(|id| talks(world, coordinator_id, *id)).count();
+    let clients_reached = (0..clients).filter(|index| talks(world, coordinator_id, protocol.client(*index))).count();
+    let unreachable = names_of_banks(&|id| !talks(world, coordinator_id, id));
+    let is_frozen = |id| disk(world, id).frozen;
     let banks_ask = protocol.mode == Mode::ThreePhase || (protocol.mode == Mode::TwoPhase && protocol.help);
-    let effect = match banks_reached < all.into() {
+    let misses_a_bank = banks_reached < usize::from(all);
+    let effect = match misses_a_bank {
         true if protocol.mode == Mode::Saga => say!(
             lang,
-            "It cannot complete a new step or compensation at {away}.",
-            "它无法在 {away} 完成新的步骤或补偿。"
+            "It cannot complete a new step or compensation at {unreachable}.",
+            "它无法在 {unreachable} 完成新的步骤或补偿。"
         ),
         true => say!(
             lang,
-            "It cannot collect all votes for a new transfer involving {away}.",
-            "涉及 {away} 的新转账无法收齐投票。"
+            "It cannot collect all votes for a new transfer involving {unreachable}.",
+            "涉及 {unreachable} 的新转账无法收齐投票。"
         ),
         false if clients_reached == 0 => {
             say!(lang, "No client can get a new transfer confirmed.", "客户端的新转账都无法得到确认。")
@@ -64,7 +66,7 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
         false => say!(lang, "Transfers can commit.", "转账可以提交。"),
     };
     Outlook::new(
-        Some(hub),
+        Some(coordinator_id),
         say!(
             lang,
             "T is in touch with {banks_reached} of {all} banks and {clients_reached} of {clients} clients. {effect}",

@@ -5,6 +5,15 @@
 //!
 //! A coordinator that loses data reuses transaction numbers, so monitors identify transactions through [`Transfers`].
 //! Tasks use the `_by_number` monitors, which go by the number alone, so that students' marks do not change.
+//!
+//! Each property has a main monitor, and up to four more:
+//! - `unless` hits when its assumption is broken, so that the page no longer promises it.
+//! - `regardless` reports a violation even in an exempt transaction.
+//! - `with_goal` replaces the main monitor in tasks.
+//! - `except_while` keeps a liveness property from counting as fulfilled.
+//!
+//! A *split* transaction has committed at one node and aborted at another. *Pending* money is owed to an account, but
+//! not yet booked. A saga's *legs* are its planned bookings.
 
 use super::queries::{
     Record, World, balances, bank_in_state, bank_wrote, banks, coordinator, coordinator_is_down, disk, locks,
@@ -170,7 +179,7 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
             Text::new("After the last fault is repaired, every saga ends.", "故障全部恢复之后，每个 Saga 都会结束。"),
             progress(at_rest),
         )
-        .except_while(remember(forgotten)),
+        .except_while(remember(forgotten_saga)),
     ]
 }
 
@@ -204,8 +213,10 @@ fn non_crash_fault(world: &World, records: &[Record]) -> Option<Text> {
     if world.protocol().mode != Mode::ThreePhase {
         return None;
     }
-    let last = coordinator(world);
-    let lag = world.slots()[..=last.index()].iter().find_map(|slot| {
+    // The servers are the banks and then the coordinator. All higher ids are clients.
+    let last_server = coordinator(world);
+    let are_servers = |from: &NodeId, to: &NodeId| *from.max(to) <= last_server;
+    let lag = world.slots()[..=last_server.index()].iter().find_map(|slot| {
         if matches!(slot.power, Power::Paused(_)) || slot.slow > Micros::ZERO {
             return Some(("a server was paused or slow.", "有服务器暂停或变慢。"));
         }
@@ -214,11 +225,11 @@ fn non_crash_fault(world: &World, records: &[Record]) -> Option<Text> {
     let late = ("a message was delayed.", "有消息被延迟。");
     let fault = |record: &Record| match &record.what {
         What::Sent { from, to, due_at, .. }
-            if *from.max(to) <= last && *due_at - record.at >= world.protocol().delay_max =>
+            if are_servers(from, to) && *due_at - record.at >= world.protocol().delay_max =>
         {
             Some(late)
         }
-        What::Lost { from, to, reason, .. } if *from.max(to) <= last && *reason != LossReason::ReceiverDown => {
+        What::Lost { from, to, reason, .. } if are_servers(from, to) && *reason != LossReason::ReceiverDown => {
             Some(("a message between servers was lost.", "服务器之间丢了一条消息。"))
         }
         What::Input { input, .. } => match **input {
@@ -234,7 +245,12 @@ fn non_crash_fault(world: &World, records: &[Record]) -> Option<Text> {
 
 /// A fault exempts only the transactions that have begun.
 fn broken_assumption(world: &World, records: &[Record]) -> Option<Text> {
-    non_crash_fault(world, records).filter(|_| disk(world, coordinator(world)).last > 0)
+    non_crash_fault(world, records).filter(|_| has_any_begun(world))
+}
+
+fn has_any_begun(world: &World) -> bool {
+    let last_tx = disk(world, coordinator(world)).last;
+    last_tx > 0
 }
 
 fn atomic(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
@@ -264,11 +280,14 @@ fn contradiction(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> 
             _ => continue,
         };
         let own = outcomes.transfers.at(id, tx);
-        for transfer in core::iter::once(own).chain(outcomes.transfers.tied(id, own).filter(|_| !commits)) {
+        // With reused numbers, one promise or request can cover several transactions. An abort ends them all.
+        let also_aborted = outcomes.transfers.tied(id, own).filter(|_| !commits);
+        for transfer in core::iter::once(own).chain(also_aborted) {
             let first = outcomes.decided.entry(transfer).or_insert(Decision { node: id, commits, is_split: false });
             let (other, differs) = (first.node, first.commits != commits);
-            first.is_split |= differs && transfer <= outcomes.exempt_through;
-            if differs && transfer > outcomes.exempt_through {
+            let is_exempt = transfer <= outcomes.exempt_through;
+            first.is_split |= differs && is_exempt;
+            if differs && !is_exempt {
                 return Some(describe_disagreement(
                     world,
                     transfer.tx,
@@ -280,6 +299,7 @@ fn contradiction(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> 
     None
 }
 
+/// `pair` is the node that committed, and then the node that aborted.
 fn describe_disagreement(world: &World, tx: Tx, pair: [NodeId; 2]) -> Text {
     let [one, other] = pair.map(|id| This::name(world, id));
     if pair[0] == pair[1] && world.last_data_loss().is_some() {
@@ -291,9 +311,11 @@ fn describe_disagreement(world: &World, tx: Tx, pair: [NodeId; 2]) -> Text {
     text!("{one} committed transaction {tx}, but {other} aborted it.", "{one} 提交了事务 {tx}，{other} 却中止了它。")
 }
 
-/// The correct total. Only the records of a split transaction may change it, so all other steps remain under test.
+/// The money that there should be. An exempt transaction that splits creates or destroys some. So whenever a node
+/// writes a record of one, the actual total becomes the expected total, and later steps are checked against it.
 fn expected_total(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> i32 {
     if world.protocol().mode == Mode::ThreePhase {
+        // Called only to update `outcomes`.
         atomic(outcomes, world, records);
         let is_split =
             |id, tx| outcomes.decided.get(&outcomes.transfers.at(id, tx)).is_some_and(|first| first.is_split);
@@ -307,8 +329,8 @@ fn expected_total(outcomes: &mut Outcomes, world: &World, records: &[Record]) ->
 }
 
 fn money(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
-    let due = expected_total(outcomes, world, records);
-    wrong_total(&outcomes.transfers, world, due)
+    let expected = expected_total(outcomes, world, records);
+    wrong_total(&outcomes.transfers, world, expected)
 }
 
 fn money_by_number(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
@@ -322,38 +344,39 @@ fn money_without_exemptions(transfers: &mut Transfers, world: &World, records: &
 }
 
 /// A saga that the coordinator has lost with its disk stays half done, so the money does not add up.
-fn forgotten(transfers: &mut Transfers, world: &World, records: &[Record]) -> Option<Text> {
+fn forgotten_saga(transfers: &mut Transfers, world: &World, records: &[Record]) -> Option<Text> {
     transfers.follow(world, records);
     if transfers.may_repeat { wrong_total(transfers, world, opening_total(world)) } else { None }
 }
 
-fn wrong_total(transfers: &Transfers, world: &World, due: i32) -> Option<Text> {
-    // The nodes go by numbers, so they can finish one transaction with the records of another, and lose no money.
-    if balances(world) + pending(world) == due {
+fn wrong_total(transfers: &Transfers, world: &World, expected: i32) -> Option<Text> {
+    // Pending money is counted in two ways, and either may add up: by number, as the nodes will settle it, and then
+    // with reused numbers told apart.
+    if balances(world) + pending(world) == expected {
         return None;
     }
     let total = balances(world) + transfers.pending(world);
-    (total != due).then(|| {
+    (total != expected).then(|| {
         text!(
-            "The balances and the pending bookings add up to {total} instead of {due}.",
-            "余额与在途金额之和是 {total}，而不是 {due}。"
+            "The balances and the pending bookings add up to {total} instead of {expected}.",
+            "余额与在途金额之和是 {total}，而不是 {expected}。"
         )
     })
 }
 
 fn audit(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
-    let due = expected_total(outcomes, world, records);
-    wrong_sum(records, due, &|tx| outcomes.transfers.at(coordinator(world), tx) > outcomes.exempt_through)
+    let expected = expected_total(outcomes, world, records);
+    wrong_sum(records, expected, &|tx| outcomes.transfers.at(coordinator(world), tx) > outcomes.exempt_through)
 }
 
 pub fn wrong_audit(world: &World, records: &[Record]) -> Option<Text> {
     wrong_sum(records, opening_total(world), &|tx| tx > 0)
 }
 
-fn wrong_sum(records: &[Record], due: i32, counts: &dyn Fn(Tx) -> bool) -> Option<Text> {
+fn wrong_sum(records: &[Record], expected: i32, is_checked: &dyn Fn(Tx) -> bool) -> Option<Text> {
     told(records, |_, note| match *note {
-        Note::Told(tx, Reply::Sum(sum)) if sum != due && counts(tx) => {
-            Some(text!("An audit found {sum} instead of {due}.", "对账得到 {sum}，而不是 {due}。"))
+        Note::Told(tx, Reply::Sum(sum)) if sum != expected && is_checked(tx) => {
+            Some(text!("An audit found {sum} instead of {expected}.", "对账得到 {sum}，而不是 {expected}。"))
         }
         _ => None,
     })
@@ -375,6 +398,7 @@ fn all_yes((transfers, missing): &mut (Transfers, Missing), world: &World, recor
             }
             Note::Wrote(tx, State::Committed) => {
                 let transfer = transfers.at(id, tx);
+                // A bank has also voted yes if it answered from an older promise with the same number.
                 let bank = missing.get(&transfer)?.ids().find(|bank| !transfers.has_borrowed(*bank, transfer))?;
                 return Some(text!(
                     "Transaction {tx} committed without a yes from B{bank}.",
@@ -398,9 +422,10 @@ struct Saga {
 /// Hits when a saga ends with bookings that do not match its outcome, or when a bank books after the end.
 fn settled((transfers, open): &mut (Transfers, Vec<Saga>), world: &World, records: &[Record]) -> Option<Text> {
     transfers.follow(world, records);
-    let wrong = notes(records).find_map(|(id, note)| {
+    let mismatched_saga = notes(records).find_map(|(id, note)| {
         let index_of = |transfer| open.iter().position(|saga| saga.transfer == transfer);
         match *note {
+            // An audit has no legs, and a resumed saga has been seen before.
             Note::Began(tx, _, legs) if legs != Amounts::default() && !transfers.is_resumed => {
                 open.push(Saga { transfer: transfers.at(id, tx), legs, booked: Amounts::default() });
             }
@@ -410,27 +435,29 @@ fn settled((transfers, open): &mut (Transfers, Vec<Saga>), world: &World, record
             },
             Note::Wrote(tx, end @ (State::Committed | State::Aborted)) => {
                 let Saga { legs, booked, .. } = open.remove(index_of(transfers.at(id, tx))?);
-                let due = if end == State::Committed { legs } else { Amounts::default() };
-                return (booked != due).then_some(tx);
+                let expected = if end == State::Committed { legs } else { Amounts::default() };
+                return (booked != expected).then_some(tx);
             }
             _ => {}
         }
         None
     });
+    let is_bank = |id: &NodeId| *id < coordinator(world);
     // A booking that a bank's disk has lost does not count.
-    if let Some(bank) = data_loss(world, records).map(|loss| loss.node).filter(|id| *id < coordinator(world)) {
+    if let Some(bank) = data_loss(world, records).map(|loss| loss.node).filter(is_bank) {
         for Saga { transfer, legs, booked } in open.iter_mut() {
             let is_done = disk(world, bank).state(transfer.tx) == Some(State::Done);
             booked[bank.index()] = if is_done { legs[bank.index()] } else { 0 };
         }
     }
-    let tx = wrong?;
+    let tx = mismatched_saga?;
     Some(text!(
         "Saga {tx} has ended, but its bookings do not match its outcome.",
         "Saga {tx} 已经结束，账目却与它的结果不符。"
     ))
 }
 
+/// Hits when the coordinator is down, and all banks of some bank's promise are prepared for that same transaction.
 fn blocked(transfers: &mut Transfers, world: &World, records: &[Record]) -> Option<Text> {
     transfers.follow(world, records);
     let waits = |id, with, tx| disk(world, id).state(tx) == Some(State::Prepared) && transfers.shares(id, with, tx);
@@ -462,7 +489,7 @@ fn two_outcomes(transfers: &mut Transfers, world: &World, records: &[Record]) ->
 }
 
 fn at_rest(world: &World, _: &[Record]) -> Option<Text> {
-    let has_begun = disk(world, coordinator(world)).last > 0;
+    let has_begun = has_any_begun(world);
     let is_over = match world.protocol().mode {
         Mode::Saga => !coordinator_is_down(world) && rounds(world).is_empty(),
         _ => locks(world) == 0 && rounds(world).is_empty(),

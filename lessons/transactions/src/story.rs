@@ -45,10 +45,12 @@ impl Teaching for This {
             (other, Request::Audit),
             (one, MOVE),
             (other, Request::Move(20, B2, B1)),
+            // More than the opening balance, so that the payer refuses.
             (one, Request::Share(120, last)),
         ];
         if world.protocol().mode == Mode::Saga {
-            requests.insert(3, (last, Request::Freeze(false)));
+            let after_first_move = 3;
+            requests.insert(after_first_move, (last, Request::Freeze(false)));
             requests.push((last, Request::Freeze(true)));
         }
         requests
@@ -65,6 +67,7 @@ fn last_client(world: &World) -> NodeId {
 
 /// The first client's request, once all earlier work is over and every node runs.
 fn when_idle(world: &World, request: Request) -> Option<Input> {
+    // No message or timer is pending.
     let is_idle = world.next_at().is_none() && everybody_runs(world, &[]);
     is_idle.then(|| ask(world.protocol().client(0), &request))
 }
@@ -76,6 +79,7 @@ fn start_transfer(world: &World) -> Option<Input> {
 /// Starts a transfer, and crashes the coordinator in this phase while all banks are prepared.
 fn crash_in(world: &World, phase: Phase) -> Option<Input> {
     if all_locked(world) && rounds(world).iter().any(|round| round.job.phase == phase) {
+        // The coordinator is the lesson's only role.
         return crash_role(world);
     }
     start_transfer(world)

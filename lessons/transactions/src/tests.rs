@@ -196,6 +196,7 @@ fn a_commit_costs_what_gray_and_lamport_count() {
             }
         }
         assert_eq!(links.len() as i64 - 1, 3 * n - 1);
+        // If the coordinator shares a machine with B1, their messages are free.
         let remote = links.iter().filter(|link| !link.contains(&NodeId(0)));
         assert_eq!(remote.count() as i64, 3 * n - 3);
         let last_ms = |is: fn(&Note) -> bool| {
@@ -240,28 +241,31 @@ fn only_a_saga_shows_half_a_transfer() {
 
 #[test]
 fn the_question_on_recovery_comes_while_the_coordinator_is_down() {
+    let frame_us = 16_667;
+    let (coordinator, all_abort) = (3, 1);
     for seed in 1..30 {
         let params = Params::defaults(This::PARAMS);
         let run: &mut dyn Session = &mut Run::<This>::new(params, seed).unwrap();
         let mut answers = Vec::new();
         while let Some(mut drive) = Drive::begin_unwatched(run) {
-            let mut frames = (0..2_000).map(|_| drive.frame(run, 16_667));
+            let mut frames = (0..2_000).map(|_| drive.frame(run, frame_us));
             match frames.find(|it| *it != Driven::Going).unwrap() {
                 Driven::Question if run.prediction().unwrap().id == "recovery" => {
                     let scene = run.scene(Micros::ZERO, Lang::En);
-                    assert_eq!(scene.nodes[3].vital, kit::scene::Vital::Down);
+                    assert_eq!(scene.nodes[coordinator].vital, kit::scene::Vital::Down);
                     answers.push(run.answer(0).unwrap().right);
                 }
                 Driven::Question => run.pass_question(),
                 driven => assert_eq!(driven, Driven::Arrived),
             }
         }
-        assert_eq!(answers, [1], "seed {seed}: all banks abort");
+        assert_eq!(answers, [all_abort], "seed {seed}: all banks abort");
     }
 }
 
 #[test]
 fn the_saga_story_omits_only_the_steps_that_cannot_happen() {
+    let frame_us = 16_667;
     let cases: [(&[Setting], usize); 9] = [
         (given![SAGA; "step_ms" = 80], 8),
         (given![SAGA; "order" = "credits-first"], 8),
@@ -278,7 +282,7 @@ fn the_saga_story_omits_only_the_steps_that_cannot_happen() {
         let run: &mut dyn Session = &mut Run::<This>::new(params.unwrap(), 1).unwrap();
         run.set_questions(false);
         while let Some(mut drive) = Drive::begin_unwatched(run) {
-            let end = (0..2_000).map(|_| drive.frame(run, 16_667)).find(|it| *it != Driven::Going);
+            let end = (0..2_000).map(|_| drive.frame(run, frame_us)).find(|it| *it != Driven::Going);
             assert_eq!(end, Some(Driven::Arrived), "{settings:?}: {drive:?}");
         }
         assert_eq!(run.story().len(), steps, "{settings:?}");
@@ -323,11 +327,13 @@ fn all_protocols_survive_crashes_and_torn_writes() {
     }
 }
 
-/// Whether every transaction is a behaviour of Gray and Lamport's TwoPhase.
+/// Whether every transaction is a behaviour of Gray and Lamport's TwoPhase. Each note is mapped to actions of that
+/// model, which must be enabled. Its TM is the coordinator, and an RM is a bank.
 fn refines(records: &[Record]) -> bool {
     const COORDINATOR: u8 = 3;
     let model = TwoPhase::new(3).unwrap();
     let mut states = [model.initial()[0]; 100];
+    // Applies an action to a transaction's own copy of the model, and returns whether it was enabled.
     let mut take = |tx: u32, action| {
         let (state, mut enabled) = (&mut states[tx as usize], Vec::new());
         model.actions(state, &mut enabled);
@@ -368,7 +374,7 @@ fn assert_measures(id: &str, settings: &[Setting], series: usize, points: &[(f64
     let trials = testkit::Trials::named(&EXPERIMENTS, id, settings);
     let testkit::Trials { experiment, params } = &trials;
     let mut is_refuted = false;
-    let myth = experiment.theory.iter().find(|it| it.about.is_none());
+    let mistaken_formula = experiment.theory.iter().find(|it| it.about.is_none());
     for &(x, expect) in points {
         let formula = (experiment.theory[series].value)(params, x).unwrap();
         assert!((formula - expect).abs() <= 0.001 * expect, "{id} at {x}: {formula}");
@@ -376,10 +382,12 @@ fn assert_measures(id: &str, settings: &[Setting], series: usize, points: &[(f64
         let Sample { mean, high, .. } = Sample::of(Summary::Mean, &values).unwrap();
         let error = match experiment.summary {
             Summary::Share => (expect * (1.0 - expect) / values.len() as f64).sqrt(),
+            // A 95 % confidence interval reaches 1.96 standard errors above the mean.
             _ => (high - mean) / 1.96,
         };
         assert!((mean - expect).abs() <= 3.0 * error, "{id} at {x}: {mean}");
-        is_refuted |= myth.is_some_and(|myth| (mean - (myth.value)(params, x).unwrap()).abs() > 3.0 * error);
+        is_refuted |= mistaken_formula
+            .is_some_and(|mistaken_formula| (mean - (mistaken_formula.value)(params, x).unwrap()).abs() > 3.0 * error);
     }
     assert!(is_refuted, "{id}");
 }

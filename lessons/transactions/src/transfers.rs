@@ -12,7 +12,7 @@ use engine::sim::{NodeId, RecordId, What};
 /// One transaction of one request. Later ones are greater.
 #[derive(Copy, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Transfer {
-    /// Zero while numbers are unique. From then on it counts the transactions.
+    /// Zero until the coordinator loses data. Transactions that begin after that get rising serials.
     serial: u32,
     pub tx: Tx,
 }
@@ -55,8 +55,9 @@ pub struct Transfers {
     serial: u32,
     meanings: Vec<Meaning>,
     ties: Vec<Tie>,
-    /// The promise of each bank before this step.
+    /// For each of up to five banks, the number on which it had an undecided yes vote (a promise) before this step.
     promised: [Option<Tx>; 5],
+    /// The request of each of up to two clients.
     open_requests: [OpenRequest; 2],
 }
 
@@ -96,9 +97,13 @@ impl Transfers {
                         self.open_requests[index] = OpenRequest { since: records[0].id.0, runs: Vec::new() };
                     }
                 }
-                What::Noted { note: Note::Began(tx, ..), .. } => self.begin(world, records, tx, true),
+                What::Noted { note: Note::Began(tx, ..), .. } => {
+                    let is_accepted = true;
+                    self.begin(world, records, tx, is_accepted);
+                }
                 What::Noted { note: Note::Told(tx, Reply::Aborted(Reason::Busy)), .. } => {
-                    self.begin(world, records, tx, false);
+                    let is_accepted = false;
+                    self.begin(world, records, tx, is_accepted);
                 }
                 _ if self.may_repeat => self.follow_bank(world, records, record),
                 _ => {}
@@ -115,19 +120,25 @@ impl Transfers {
     fn begin(&mut self, world: &World, records: &[Record], tx: Tx, is_accepted: bool) {
         let Some((from, sent)) = arrival(records) else { return };
         let Some(index) = client_index(world, from) else { return };
+        // A late message of a request that has ended must not count for the open one, so it gets a throwaway entry.
         let mut ended = OpenRequest::default();
-        let asked = if sent.0 >= self.open_requests[index].since { &mut self.open_requests[index] } else { &mut ended };
+        let is_open = sent.0 >= self.open_requests[index].since;
+        let request = if is_open { &mut self.open_requests[index] } else { &mut ended };
         let mut transfer = Transfer { serial: 0, tx };
         if self.may_repeat {
-            let resumed = asked.runs.iter().find(|run| run.tx == tx).copied();
+            let resumed = request.runs.iter().find(|run| run.tx == tx).copied();
             self.is_resumed = resumed.is_some();
             self.serial += 1;
             transfer = resumed.unwrap_or(Transfer { serial: self.serial, tx });
             self.meanings.push(Meaning { node: coordinator(world), since: records[0].id, transfer });
-            self.ties.extend(asked.runs.iter().map(|run| Tie { node: coordinator(world), own: transfer, other: *run }));
+            self.ties.extend(request.runs.iter().map(|run| Tie {
+                node: coordinator(world),
+                own: transfer,
+                other: *run,
+            }));
         }
         if is_accepted && !self.is_resumed {
-            asked.runs.push(transfer);
+            request.runs.push(transfer);
         }
     }
 
@@ -142,6 +153,7 @@ impl Transfers {
                 }
             }
             What::Sent { from, ref payload, .. } if matches!(payload.body, Body::Yes(_)) => {
+                // A bank that takes a new transaction for an old one of the same number repeats its old yes vote.
                 let (own, asked) = (self.at(from, payload.number), self.received(records, payload.number));
                 if own != asked && arrival(records).is_some() {
                     self.ties.push(Tie { node: from, own, other: asked });
@@ -151,6 +163,7 @@ impl Transfers {
         }
     }
 
+    /// The transaction that a node meant by a number at the time of the record `when`.
     fn meant(&self, node: NodeId, tx: Tx, when: RecordId) -> Transfer {
         let found = self.meanings.iter().rfind(|it| it.node == node && it.transfer.tx == tx && it.since <= when);
         found.map_or(Transfer { serial: 0, tx }, |meaning| meaning.transfer)

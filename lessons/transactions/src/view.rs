@@ -1,4 +1,6 @@
 //! The picture: the coordinator between its clients, the banks in a row below, and the money under the stage.
+//!
+//! Node ids run in this order: the banks, the coordinator, the clients.
 
 mod plates;
 
@@ -13,6 +15,7 @@ use kit::scene::{Chart, ChartBar, ChartPlot, Column, NodeKind, NodeTable, Pictog
 use kit::session::{Lesson, Params, Past, Picture, Place, Sampling};
 use kit::spot;
 
+// The colours of a transaction's states, and of a wrong total.
 pub const PROMISED: Tint = Tint(1);
 pub const PRE_COMMITTED: Tint = Tint(2);
 pub const BOOKED: Tint = Tint(3);
@@ -26,9 +29,26 @@ const COLUMNS: &[Column] = &[
     Column::fact("lock", ("account", "账户")),
 ];
 
+enum Role {
+    Bank,
+    Coordinator,
+    /// A client with its number, counted from 1.
+    Client(u16),
+}
+
+fn role(world: &World, id: NodeId) -> Role {
+    match id.0.checked_sub(coordinator(world).0) {
+        None => Role::Bank,
+        Some(0) => Role::Coordinator,
+        Some(number) => Role::Client(number),
+    }
+}
+
 impl Picture for This {
     type Memo = ();
 
+    /// The chart reads only the present sample, so past ones can be rare. Samples are unsigned, and it casts them back.
+    /// `pending` is money that unfinished transfers still owe to the accounts.
     const SAMPLING: Option<Sampling<Transactions>> = Some(Sampling {
         every: Micros::from_s(60),
         read: |world| [balances(world), pending(world), opening_total(world)].map(i32::cast_unsigned),
@@ -39,7 +59,8 @@ impl Picture for This {
         let (stage_width, top_y, bottom_y) = (800.0_f64, 140.0, 460.0);
         let (server_radius, client_radius) = (46.0, 36.0);
         let bank_x = |bank: u16| stage_width / f64::from(banks) * (f64::from(bank) + 0.5);
-        let client_x = |client: u16| 95.0 + 610.0 * f64::from(client);
+        let (first_client_x, client_spacing) = (95.0_f64, 610.0_f64);
+        let client_x = |client: u16| first_client_x + client_spacing * f64::from(client);
         let mut places: Vec<Place> = (0..banks).map(|bank| spot(bank_x(bank), bottom_y, server_radius)).collect();
         places.push(spot(stage_width / 2.0, top_y, server_radius));
         places.extend((0..clients).map(|client| spot(client_x(client), top_y, client_radius)));
@@ -47,10 +68,10 @@ impl Picture for This {
     }
 
     fn kind(world: &World, id: NodeId, lang: Lang) -> NodeKind {
-        let (pictogram, en, zh) = match id.0.checked_sub(coordinator(world).0) {
-            None => (Pictogram::Bank, "Bank", "银行"),
-            Some(0) => (Pictogram::Coordinator, "Coordinator", "协调者"),
-            Some(_) => (Pictogram::Laptop, "Client", "客户端"),
+        let (pictogram, en, zh) = match role(world, id) {
+            Role::Bank => (Pictogram::Bank, "Bank", "银行"),
+            Role::Coordinator => (Pictogram::Coordinator, "Coordinator", "协调者"),
+            Role::Client(_) => (Pictogram::Laptop, "Client", "客户端"),
         };
         NodeKind::new(pictogram, lang.pick(en, zh))
     }
@@ -74,10 +95,10 @@ impl Picture for This {
     }
 
     fn name(world: &World, id: NodeId) -> String {
-        match id.0.checked_sub(coordinator(world).0) {
-            None => format!("B{id}"),
-            Some(0) => "T".to_owned(),
-            Some(client) => format!("C{client}"),
+        match role(world, id) {
+            Role::Bank => format!("B{id}"),
+            Role::Coordinator => "T".to_owned(),
+            Role::Client(client) => format!("C{client}"),
         }
     }
 
@@ -87,12 +108,15 @@ impl Picture for This {
 
     /// Clients talk only to the coordinator.
     fn is_linked(world: &World, a: NodeId, b: NodeId) -> bool {
-        Self::is_server(world, a.max(b)) || a.min(b) == coordinator(world)
+        let (lower, higher) = (a.min(b), a.max(b));
+        let are_both_servers = Self::is_server(world, higher);
+        are_both_servers || lower == coordinator(world)
     }
 
     fn chart(_: &World, past: &Past<'_>, (): &mut (), lang: Lang) -> Option<Chart> {
         let [balances, pending, opening_total] = past.here().map(u32::cast_signed);
         let total = balances + pending;
+        // Each bar has a label, an amount, and whether it is the total.
         let amounts = [
             (lang.pick("balances", "余额之和"), balances, false),
             (lang.pick("pending", "在途"), pending, false),

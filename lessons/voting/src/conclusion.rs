@@ -16,11 +16,18 @@ pub fn conclusion(aftermath: &Aftermath<Voting>, lang: Lang) -> String {
     reason.unwrap_or_else(|| outlook(aftermath.world, lang).sentence)
 }
 
-/// The reason for the client's latest result, unless something has been repaired since.
+/// How a request ended for the client.
+enum Ending {
+    RightOutput,
+    OtherOutput,
+    GaveUp,
+}
+
+/// The reason for the client's latest result, or for its wait. `None` if a fault or a repair has come after the
+/// result, or if no sentence here fits it.
 fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang: Lang) -> Option<String> {
     let (need, all) = (needed(majority), majority.modules);
-    // `vote` is the voter's latest note. When a request ends, `ending` gets that note, and whether the result was
-    // right (`None` if the client gave up).
+    // `vote` is the voter's note on the open request. When that request ends, the note moves into `ending`.
     let (mut vote, mut ending) = (None, None);
     for record in &aftermath.records {
         match &record.what {
@@ -29,10 +36,13 @@ fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang:
                 Some(note @ (Note::Voted { .. } | Note::NoMajority { .. } | Note::VoterFailed { .. })) => {
                     vote = Some(note)
                 }
-                Some(Note::Used { right, .. }) => ending = Some((vote.take(), Some(*right))),
+                Some(Note::Used { right, .. }) => {
+                    let how = if *right { Ending::RightOutput } else { Ending::OtherOutput };
+                    ending = Some((vote.take(), how));
+                }
                 _ => {}
             },
-            What::Replied { reply: None, .. } => ending = Some((vote.take(), None)),
+            What::Replied { reply: None, .. } => ending = Some((vote.take(), Ending::GaveUp)),
             _ => {}
         }
     }
@@ -40,7 +50,9 @@ fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang:
     let waits = matches!(client, Some(Node::Client(client)) if client.waiting.is_some());
     if waits && ending.is_none() && aftermath.dropped.is_some() {
         let round = aftermath.world.slot(majority.client_id())?.disk.majority.rounds;
-        let voter = Majority::node(aftermath.world, NodeId(all));
+        // The voter's id follows those of the modules.
+        let voter_id = NodeId(majority.modules);
+        let voter = Majority::node(aftermath.world, voter_id);
         if matches!(voter, Some(Node::Voter(voter)) if voter.round == round && voter.output.is_some()) {
             return Some(say!(
                 lang,
@@ -55,17 +67,17 @@ fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang:
         ));
     }
     Some(match ending? {
-        (Some(Note::Voted { votes, .. }), Some(true)) => say!(
+        (Some(Note::Voted { votes, .. }), Ending::RightOutput) => say!(
             lang,
             "The result is right: the voter got it from {votes} of {all} modules, which is all that it needs.",
             "结果正确：{all} 个模块中有 {votes} 个把它送到了表决器，这就够了。"
         ),
-        (Some(Note::NoMajority { .. }), Some(_)) => say!(
+        (Some(Note::NoMajority { .. }), Ending::RightOutput | Ending::OtherOutput) => say!(
             lang,
             "There is no result, because the voter did not get {need} equal answers in time.",
             "没有结果，因为表决器没能及时收到 {need} 个相同的答案。"
         ),
-        (_, None) => say!(
+        (_, Ending::GaveUp) => say!(
             lang,
             "There is no result: nothing came from the only voter in time, and nothing is sent twice.",
             "没有结果：唯一的表决器没有及时送来消息，而消息都不会重发。"

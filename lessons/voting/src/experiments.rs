@@ -1,5 +1,8 @@
 //! The lesson's experiments: the reliability of redundant modules and voters, the availability of quorums, and the
 //! number of messages that the Byzantine generals send.
+//!
+//! A part's *reliability*, `r`, is the probability that it is right. OM(m) is the generals' algorithm for m traitors,
+//! and a *battle* is one run of it. A `Theory` is a predicted curve; one with `about: None` is a common misconception.
 
 use crate::protocol::byzantine::{Byzantine, Command, Order, lies};
 use crate::protocol::majority::figures::{at_least, reliability};
@@ -51,7 +54,7 @@ fn number(params: &Params, specs: &[Param], key: &str) -> u16 {
     u16::try_from(params.get(specs, key)).unwrap_or(1)
 }
 
-const fn share(label: Text) -> Axis {
+const fn share_axis(label: Text) -> Axis {
     Axis { label, unit: "", log: false }
 }
 
@@ -75,9 +78,17 @@ impl Sink<Majority> for RightOutput {
 /// majority, so no such number is right by accident.
 const INPUT: Number = Number(100);
 
+struct Redundancy {
+    modules: u16,
+    voters: u16,
+}
+
+/// The reliability of a part that never fails.
+const PERFECT: f64 = 1.0;
+
 /// One input, with modules and voters that are right with these probabilities: 1 when the output
 /// is right.
-fn one_input((modules, voters): (u16, u16), r: f64, voter: f64, seed: u64) -> f64 {
+fn one_input(Redundancy { modules, voters }: Redundancy, r: f64, voter: f64, seed: u64) -> f64 {
     let protocol = Majority {
         voters,
         module_fault_ppm: ppm(1.0 - r),
@@ -150,8 +161,8 @@ static RELIABILITY_THEORY: [Theory; 5] = [
 const RELIABILITY: Experiment = Experiment {
     id: "voting-nmr",
     title: Text::new("What redundancy is worth", "冗余值多少"),
-    x: share(Text::new("Reliability of a module, R", "单个模块的可靠度 R")),
-    y: share(Text::new("Share of right outputs", "输出正确的比例")),
+    x: share_axis(Text::new("Reliability of a module, R", "单个模块的可靠度 R")),
+    y: share_axis(Text::new("Share of right outputs", "输出正确的比例")),
     params: &RELIABILITY_PARAMS,
     points: probabilities,
     series: |_| {
@@ -163,7 +174,9 @@ const RELIABILITY: Experiment = Experiment {
         ];
         labels.map(|(label, tint)| Series { label, tint }).into()
     },
-    trial: |params, series, r, seed| Some(one_input((SIZES[series], 1), r, voter_reliability(params), seed)),
+    trial: |params, series, r, seed| {
+        Some(one_input(Redundancy { modules: SIZES[series], voters: 1 }, r, voter_reliability(params), seed))
+    },
     summary: Summary::Share,
     theory: &RELIABILITY_THEORY,
     trials: 400,
@@ -191,15 +204,18 @@ static VOTERS_THEORY: [Theory; 3] = [
         label: Text::new("2 of 3 voters must work", "3 个表决器须有 2 个正常"),
         tint: Tint(6),
         about: Some(THREE_VOTERS),
-        value: |_, r| Some(reliability(3, r, reliability(3, r, 1.0))),
+        value: |_, r| {
+            let two_of_three_voters = reliability(3, r, PERFECT);
+            Some(reliability(3, r, two_of_three_voters))
+        },
     },
 ];
 
 const VOTERS: Experiment = Experiment {
     id: "voting-voters",
     title: Text::new("The voter counts too", "表决器也算在内"),
-    x: share(Text::new("Reliability of a module and of a voter, R", "模块与表决器各自的可靠度 R")),
-    y: share(Text::new("Share of right outputs", "输出正确的比例")),
+    x: share_axis(Text::new("Reliability of a module and of a voter, R", "模块与表决器各自的可靠度 R")),
+    y: share_axis(Text::new("Share of right outputs", "输出正确的比例")),
     params: &[],
     points: probabilities,
     series: |_| {
@@ -212,9 +228,9 @@ const VOTERS: Experiment = Experiment {
     },
     trial: |_, series, r, seed| {
         Some(match series {
-            NO_REDUNDANCY => one_input((1, 1), r, 1.0, seed),
-            ONE_VOTER => one_input((3, 1), r, r, seed),
-            _ => one_input((3, 3), r, r, seed),
+            NO_REDUNDANCY => one_input(Redundancy { modules: 1, voters: 1 }, r, PERFECT, seed),
+            ONE_VOTER => one_input(Redundancy { modules: 3, voters: 1 }, r, r, seed),
+            _ => one_input(Redundancy { modules: 3, voters: 3 }, r, r, seed),
         })
     },
     summary: Summary::Share,
@@ -276,7 +292,9 @@ fn one_request(params: &Params, asked: Request, p: f64, seed: u64) -> f64 {
         world.apply(&Input::node(id, NodeFault::Crash), world.now(), &mut ());
     }
     let mut done = Done::default();
-    settle(&mut world, &request(NodeId(all), &asked), &mut done);
+    // The client's id follows those of the representatives.
+    let client = NodeId(all);
+    settle(&mut world, &request(client, &asked), &mut done);
     f64::from(u8::from(done.0))
 }
 
@@ -300,6 +318,7 @@ static AVAILABILITY_THEORY: [Theory; 2] = [
         about: Some(UPDATES),
         value: |params, p| {
             let (all, r, w) = votes(params);
+            // An update begins with a read, so it needs both quorums.
             Some(at_least(r.max(w).into(), all.into(), 1.0 - p))
         },
     },
@@ -308,8 +327,8 @@ static AVAILABILITY_THEORY: [Theory; 2] = [
 const AVAILABILITY: Experiment = Experiment {
     id: "voting-availability",
     title: Text::new("What a quorum costs in availability", "法定人数与可用性"),
-    x: share(Text::new("Probability that a representative is down, p", "单个副本宕机的概率 p")),
-    y: share(Text::new("Share of requests that succeed", "请求成功的比例")),
+    x: share_axis(Text::new("Probability that a representative is down, p", "单个副本宕机的概率 p")),
+    y: share_axis(Text::new("Share of requests that succeed", "请求成功的比例")),
     params: &AVAILABILITY_PARAMS,
     points: probabilities,
     series: |_| {
@@ -343,7 +362,8 @@ fn one_battle(n: u16, m: u16, silent: u16, seed: u64) -> f64 {
         world.apply(&fault, world.now(), &mut ());
     }
     let mut sent = Sent::default();
-    let command = request(NodeId(0), &Command(Order::Attack));
+    let commander = NodeId(0);
+    let command = request(commander, &Command(Order::Attack));
     settle(&mut world, &command, &mut sent);
     f64::from(sent.0)
 }
@@ -357,7 +377,7 @@ fn random_silent_count(seed: u64) -> u16 {
     }
 }
 
-/// (n - 1) + (n - 1)(n - 2) + ..., with m + 1 terms.
+/// The messages of OM(m) among n generals: (n - 1) + (n - 1)(n - 2) + ..., with m + 1 terms.
 fn messages(m: u16, n: f64) -> Option<f64> {
     let mut term = 1.0;
     let next = |k: u16| {

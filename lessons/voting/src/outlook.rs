@@ -1,4 +1,8 @@
 //! What each mode can still do, given who runs, who lies and who reaches whom.
+//!
+//! - Majority: modules compute an answer, and one or three voters pass the majority's answer to the client.
+//! - Quorum: a client collects votes from copies (representatives), `r` to read and `w` to update.
+//! - Byzantine: generals agree on an order by the oral-messages algorithm OM(m), which takes m + 1 rounds.
 
 use super::quorum::plates::disk;
 use super::{ModePicture, VotingLesson, World, lies};
@@ -13,7 +17,7 @@ use kit::session::{Outlook, Picture};
 /// A fault that is certain, in parts per million.
 const ALWAYS: u32 = 1_000_000;
 
-/// Neither down nor paused.
+/// Whether a node is neither down nor paused. `Off` means that it has yet to boot at the start of the run.
 fn runs(world: &World, id: NodeId) -> bool {
     let power = world.slot(id).map(|slot| &slot.power);
     matches!(power, Some(Power::Up | Power::Off))
@@ -32,7 +36,7 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
     Outlook::new(node, sentence)
 }
 
-/// How many answers a voter needs at least.
+/// How many answers a voter needs at least. The broken variant takes the majority of however few have arrived.
 pub fn needed(protocol: &Majority) -> usize {
     match protocol.variants.has(majority::Variant::OfThoseThatCame) {
         true => 1,
@@ -51,7 +55,8 @@ fn majority_outlook(protocol: &Majority, world: &World, lang: Lang) -> String {
         if reaches(world, voter, client) && !lies(world, voter) && protocol.voter_fault_ppm < ALWAYS {
             // Under the lie `SPLIT`, a module still gives the first voter the right answer.
             let is_honest = |id| {
-                !lies(world, id) || voter.0 == protocol.modules && world.slot(id).is_some_and(|slot| slot.lie == SPLIT)
+                let is_first_voter = voter.0 == protocol.modules;
+                !lies(world, id) || (is_first_voter && world.slot(id).is_some_and(|slot| slot.lie == SPLIT))
             };
             let answers = |id: &NodeId| reaches(world, client, *id) && reaches(world, *id, voter) && is_honest(*id);
             let right = protocol.module_ids().filter(|id| protocol.module_fault_ppm < ALWAYS && answers(id)).count();
@@ -59,7 +64,8 @@ fn majority_outlook(protocol: &Majority, world: &World, lang: Lang) -> String {
             voters += u16::from(right >= need);
         }
     }
-    let verdict = match voters * 2 > protocol.voters {
+    let most_voters_succeed = voters * 2 > protocol.voters;
+    let verdict = match most_voters_succeed {
         true => lang.pick("can get", "可以得到"),
         false => lang.pick("cannot count on", "不能指望得到"),
     };
@@ -80,10 +86,21 @@ fn majority_outlook(protocol: &Majority, world: &World, lang: Lang) -> String {
     say!(lang, "{why}, so the client {verdict} the right result.", "{why}，所以客户端{verdict}正确结果。")
 }
 
-/// Whether these votes suffice for a read, and for an update, which begins with a read.
-fn suffice(protocol: &Quorum, votes: u16) -> (bool, bool) {
-    let passes = votes >= protocol.w() || protocol.variants.has(quorum::Variant::SilenceAgrees);
-    (votes >= protocol.r(), passes)
+/// What a number of votes suffices for. An update begins with a read, so it needs both quorums.
+enum Access {
+    Nothing,
+    ReadOnly,
+    ReadAndUpdate,
+}
+
+fn access(protocol: &Quorum, votes: u16) -> Access {
+    if votes < protocol.r() {
+        Access::Nothing
+    } else if votes >= protocol.w() || protocol.variants.has(quorum::Variant::SilenceAgrees) {
+        Access::ReadAndUpdate
+    } else {
+        Access::ReadOnly
+    }
 }
 
 /// Describes the client that can get the fewest votes, and the one that can get the most if they differ.
@@ -91,28 +108,30 @@ fn quorum_outlook(protocol: &Quorum, world: &World, lang: Lang) -> (Option<NodeI
     let talk = |a, b| reaches(world, a, b) && reaches(world, b, a);
     // A copy gives no vote while it cannot learn the outcome of the update that locks it.
     let is_stuck = |id| {
-        disk(world, id).and_then(|disk| disk.intention).is_some_and(|held| {
-            let is_coming = world.in_flight().values().any(|flight| (flight.from, flight.to) == (held.client, id));
+        disk(world, id).and_then(|disk| disk.intention).is_some_and(|update| {
+            let is_message_coming =
+                world.in_flight().values().any(|flight| (flight.from, flight.to) == (update.client, id));
             runs(world, id)
-                && !talk(held.client, id)
-                && !is_coming
+                && !talk(update.client, id)
+                && !is_message_coming
                 && !protocol.variants.has(quorum::Variant::DoubtAbandons)
         })
     };
     let available_copies = |client| protocol.representative_ids().filter(move |id| talk(client, *id) && !is_stuck(*id));
     let votes = |client| runs(world, client).then(|| protocol.votes_of(available_copies(client)));
-    let first = NodeId(protocol.representatives());
-    let (mut worst, mut best) = ((votes(first), first), (None, first));
+    let first_client = NodeId(protocol.representatives());
+    // Pairs of (votes, client). A client that does not run has `None`, which orders below any number of votes.
+    let (mut worst, mut best) = ((votes(first_client), first_client), (None, first_client));
     for client in protocol.client_ids() {
         let own = (votes(client), client);
         (worst, best) = (worst.min(own), best.max(own));
     }
     let describe = |who: &str, votes: Option<u16>| {
         let Some(votes) = votes else { return say!(lang, "{who}is not running. ", "{who}没有运行。") };
-        let verdict = match suffice(protocol, votes) {
-            (true, true) => lang.pick("enough to read and update", "足够读取和更新"),
-            (true, false) => lang.pick("enough to read but not to update", "足够读取，但不够更新"),
-            (false, _) => lang.pick("too few to read or update", "不够读取或更新"),
+        let verdict = match access(protocol, votes) {
+            Access::ReadAndUpdate => lang.pick("enough to read and update", "足够读取和更新"),
+            Access::ReadOnly => lang.pick("enough to read but not to update", "足够读取，但不够更新"),
+            Access::Nothing => lang.pick("too few to read or update", "不够读取或更新"),
         };
         say!(
             lang,
@@ -137,7 +156,8 @@ fn quorum_outlook(protocol: &Quorum, world: &World, lang: Lang) -> (Option<NodeI
     (Some(worst_off), words.trim_end().to_owned())
 }
 
-/// How many faulty generals the rounds withstand: OM(m) needs more than 2k + m generals against k (Lemma 1).
+/// How many faulty generals OM(m) withstands: at most m, and k of them only if there are more than 2k + m generals
+/// (Lamport, Shostak and Pease 1982, Lemma 1).
 fn faults_tolerated(protocol: &Byzantine) -> u16 {
     let m = protocol.rounds() - 1;
     m.min(protocol.generals.saturating_sub(m + 1) / 2)
@@ -168,7 +188,7 @@ fn byzantine_outlook(protocol: &Byzantine, world: &World, lang: Lang) -> String 
     )
 }
 
-/// The verdict on the nodes that run on one side of a partition.
+/// The verdict on the nodes that run on one side of a partition; `None` if no server runs there.
 pub fn side(world: &World, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let servers_here = || nodes.iter().copied().filter(|id| runs(world, *id) && VotingLesson::is_server(world, *id));
     servers_here().next()?;
@@ -176,7 +196,9 @@ pub fn side(world: &World, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let (count, all, unit, verdict) = match world.protocol() {
         Voting::Majority(protocol) => {
             let modules = servers_here().filter(|id| protocol.is_module(*id)).count();
-            let verdict = match modules < servers_here().count() {
+            // Every server that is not a module is a voter.
+            let has_voter = modules < servers_here().count();
+            let verdict = match has_voter {
                 false => lang.pick("no voter", "没有表决器"),
                 true if modules < needed(protocol) => too_few,
                 true => enough,
@@ -185,18 +207,21 @@ pub fn side(world: &World, nodes: &[NodeId], lang: Lang) -> Option<String> {
         }
         Voting::Quorum(protocol) => {
             let votes = protocol.votes_of(servers_here());
-            let verdict = match suffice(protocol, votes) {
-                (true, true) => enough,
-                (true, false) => lang.pick("reads only", "只够读取"),
-                (false, _) => too_few,
+            let verdict = match access(protocol, votes) {
+                Access::ReadAndUpdate => enough,
+                Access::ReadOnly => lang.pick("reads only", "只够读取"),
+                Access::Nothing => too_few,
             };
             (votes.into(), protocol.votes_all(), lang.pick(" votes", " 票"), verdict)
         }
         Voting::Byzantine(protocol) => {
             let loyal = servers_here().filter(|id| !lies(world, *id)).count();
-            let can = loyal >= (protocol.generals - faults_tolerated(protocol)).into();
-            let verdict =
-                if can { lang.pick("can agree", "可以一致") } else { lang.pick("no guarantee", "没有保证") };
+            let can_agree = loyal >= (protocol.generals - faults_tolerated(protocol)).into();
+            let verdict = if can_agree {
+                lang.pick("can agree", "可以一致")
+            } else {
+                lang.pick("no guarantee", "没有保证")
+            };
             (servers_here().count(), protocol.generals, "", verdict)
         }
     };

@@ -38,7 +38,7 @@ pub trait ModeWording: Mode {
     fn parse_lie(words: &str) -> Option<Lie> {
         Self::LIES.named(words)
     }
-    /// The text that [`Worded::parse_lie`] reads as this lie.
+    /// The text that [`Self::parse_lie`] reads as this lie.
     fn print_lie(&self, lie: Lie) -> Option<String> {
         let (name, _) = Self::LIES.describe(lie)?;
         Some(name.to_owned())

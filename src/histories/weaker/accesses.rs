@@ -1,4 +1,7 @@
 //! Turns calls into reads and writes in their clients' order, or says why that cannot be done.
+//!
+//! The checkers of sequential and causal consistency take a list of [`Access`]es, whose keys and values are numbers.
+//! They ignore time, so only the order among each client's accesses matters.
 
 use super::super::operation::{self, content};
 use super::super::pair::Call;
@@ -17,11 +20,15 @@ fn number<T: Ord>(numbers: &mut BTreeMap<T, u32>, name: T) -> u32 {
 impl Recording {
     /// The reads and writes, each with the index of its call. A read without an answer says nothing, and is left out.
     pub(super) fn accesses(&self) -> Result<Vec<(Access, usize)>, Wrong> {
-        let (mut calls, first) = (self.calls.clone(), content(&self.initial));
-        let ((operations, keys), first) = match self.model {
+        let (mut calls, initial) = (self.calls.clone(), content(&self.initial));
+        let ((operations, keys), initial) = match self.model {
             other if !self.has_weaker_levels() => return Err(unsupported_model(other)),
-            Object::Of(LinModel::Kv) => (operation::store_history(&mut calls)?, operation::not_empty(first)),
-            _ => (operation::register_history(&mut calls, true)?, first),
+            Object::Of(LinModel::Kv) => (operation::store_history(&mut calls)?, operation::not_empty(initial)),
+            _ => {
+                // A `cas` is accepted here, so that the loop below refuses it with the right reason.
+                let has_cas = true;
+                (operation::register_history(&mut calls, has_cas)?, initial)
+            }
         };
         if let Some(line) = self.unnamed {
             let why = text!(
@@ -30,7 +37,7 @@ impl Recording {
             );
             return Err(Wrong { line, why });
         }
-        let (mut key_numbers, mut values) = (BTreeMap::new(), BTreeMap::from([(&first, INITIAL)]));
+        let (mut key_numbers, mut value_numbers) = (BTreeMap::new(), BTreeMap::from([(&initial, INITIAL)]));
         let mut all = Vec::new();
         for (call_index, (operation, key)) in operations.iter().zip(&keys).enumerate() {
             let answer = operation.answer.as_ref().map(|it| &it.output);
@@ -44,7 +51,7 @@ impl Recording {
             let access = Access {
                 client: calls[call_index].process,
                 key: number(&mut key_numbers, key),
-                value: number(&mut values, value),
+                value: number(&mut value_numbers, value),
                 kind,
             };
             all.push((access, call_index));
@@ -52,31 +59,40 @@ impl Recording {
         self.in_clients_order(&all)
     }
 
-    /// Sorts each client's accesses with equal timestamps by their rank (see `touch.rs`), within the slots that the
-    /// client already has. Fails if two of a client's operations overlap and ranks do not order them.
+    /// Puts each client's accesses in the order in which it made them. Fails if two of them overlap.
+    ///
+    /// `all` is in the order of the calls, which is right except where timestamps are equal. Such *tied* operations
+    /// have a rank within their client, and are sorted by it. They only swap positions among themselves.
     fn in_clients_order(&self, all: &[(Access, usize)]) -> Result<Vec<(Access, usize)>, Wrong> {
         let call = |index: &usize| &self.calls[all[*index].1];
         let rank = |index: &usize| self.ties.ranks.get(&call(index).called.nth);
-        let mut clients: BTreeMap<u64, Vec<usize>> = BTreeMap::new();
+        let overlaps = |earlier: &usize, later: &usize| {
+            call(earlier).end.as_ref().is_some_and(|(returned, _)| *returned > call(later).called)
+        };
+        let is_ranked_before =
+            |earlier: &usize, later: &usize| rank(earlier).zip(rank(later)).is_some_and(|(one, other)| one < other);
+        let mut positions_by_client: BTreeMap<u64, Vec<usize>> = BTreeMap::new();
         for (index, (access, _)) in all.iter().enumerate() {
-            clients.entry(access.client).or_default().push(index);
+            positions_by_client.entry(access.client).or_default().push(index);
         }
         let mut ordered = all.to_vec();
-        for slots in clients.into_values() {
-            let mut sorted = slots.clone();
-            for tied in sorted.chunk_by_mut(|one, other| rank(one).and(rank(other)).is_some()) {
+        for positions in positions_by_client.into_values() {
+            let mut sorted = positions.clone();
+            for tied in sorted.chunk_by_mut(|one, other| rank(one).is_some() && rank(other).is_some()) {
                 tied.sort_by_key(rank);
             }
             let mut last_answered: Option<&usize> = None;
-            for (slot, index) in slots.into_iter().zip(&sorted) {
+            for (position, index) in positions.into_iter().zip(&sorted) {
                 if let Some(before) = last_answered
-                    && call(before).end.as_ref().is_some_and(|end| end.0 > call(index).called)
-                    && rank(before).zip(rank(index)).is_none_or(|(one, other)| one >= other)
+                    && overlaps(before, index)
+                    && !is_ranked_before(before, index)
                 {
                     return Err(overlap(call(before), call(index)));
                 }
-                last_answered = call(index).end.as_ref().map(|_| index).or(last_answered);
-                ordered[slot] = all[*index];
+                if call(index).end.is_some() {
+                    last_answered = Some(index);
+                }
+                ordered[position] = all[*index];
             }
         }
         Ok(ordered)

@@ -2,12 +2,15 @@
 //!
 //! To discourage copying, a course can give each student their own seeds. They derive from the course's key (`own=` in
 //! its query) and the student's ID.
+//!
+//! A course is stored entirely in a URL query. A SCORM package is a copy of the site with one course, which a learning
+//! platform hosts.
 
 use super::{site_url, storage};
 use crate::homework::course::Part;
 use crate::homework::query::value;
 use crate::homework::seat::Seat;
-use crate::ui::model::route::{Page, Route, asks_designer, asks_playground};
+use crate::ui::model::route::{LessonRoute, Page, Route, asks_designer, asks_playground};
 
 /// The query of the course that the address is in.
 pub fn course() -> Option<String> {
@@ -47,6 +50,7 @@ pub fn seed(usual_seed: u64) -> u64 {
 
 /// A suffix for storage keys, which keeps progress apart by course and student. Empty without per-student seeds.
 pub fn scope() -> String {
+    // The student's replacement for seed 0 serves as a fingerprint of their ID.
     let suffix = key().map(|key| format!(".{key}.{}", seed(0)));
     suffix.unwrap_or_default()
 }
@@ -60,20 +64,29 @@ pub fn detour(route: &Route) -> Option<String> {
     match (route, &package_query) {
         (Route::Page(Page::Course, query), _) if package_query.as_ref().is_none_or(|it| it == query) => None,
         _ if key().is_some() && id().is_none() => to_course(&course()?),
+        // Outside a package, every other route is allowed.
         (_, None) => None,
         // A teacher's story in the packaged course. `Route` has no variant for *My story*.
         (Route::NotFound, Some(query)) if site_url::asked().ends_with(query) => None,
         (Route::Lesson(lesson), Some(query)) if Part::of(query, &lesson.id).is_some() => {
-            let mut in_course = lesson.clone();
-            let hash = site_url::asked();
-            if asks_designer(&hash) && lesson.course.is_none() {
-                return Some(format!("{hash}{}course={query}", if hash.contains('?') { '&' } else { '?' }));
-            }
-            let query_start = if asks_playground(&hash) { "?play=1&" } else { "?" };
-            (in_course.course.replace(query.clone()) != package_query)
-                .then(|| in_course.hash().replacen('?', query_start, 1))
+            redirect_into_course(lesson, query)
         }
-        (Route::Page(Page::Tasks, query), Some(own)) if query == own => None,
+        (Route::Page(Page::Tasks, query), Some(packaged)) if query == packaged => None,
         (_, Some(query)) => to_course(query),
     }
+}
+
+/// The current lesson's hash with the course `query` added, or `None` if it has that course already.
+///
+/// A `LessonRoute` represents neither *Design a system* nor the playground, so both are read from the current hash.
+fn redirect_into_course(lesson: &LessonRoute, query: &str) -> Option<String> {
+    let mut in_course = lesson.clone();
+    let hash = site_url::asked();
+    if asks_designer(&hash) && lesson.course.is_none() {
+        let separator = if hash.contains('?') { '&' } else { '?' };
+        return Some(format!("{hash}{separator}course={query}"));
+    }
+    let query_start = if asks_playground(&hash) { "?play=1&" } else { "?" };
+    let previous_course = in_course.course.replace(query.to_owned());
+    (previous_course.as_deref() != Some(query)).then(|| in_course.hash().replacen('?', query_start, 1))
 }

@@ -31,17 +31,21 @@ pub struct Props {
 #[component]
 pub fn Account(props: &Props) -> Html {
     let (report, strings) = (&*props.report, PlayStrings::of(use_prefs().lang()));
-    let (wants_lines, listed) = (use_state_eq(|| false), use_state_eq(|| PAGE_SIZE));
+    let wants_every_event = use_state_eq(|| false);
+    let listed_count = use_state_eq(|| PAGE_SIZE);
+    // Arrow keys move between the lines.
     let (list, onkeydown) = use_roving();
-    let (set_wants_lines, is_summary) = (wants_lines.setter(), report.is_suggested && !*wants_lines);
-    let (set_listed, more) = (listed.setter(), *listed + PAGE_SIZE);
-    let with_lines = props.chapters.iter().rev().filter(|chapter| !chapter.lines.is_empty());
-    let open_from = with_lines.take(EXPANDED_MAX).last().map_or(0, |chapter| chapter.step);
-    let first = props.chapters.len().saturating_sub(*listed);
-    let chapters = props.chapters.iter().enumerate().skip(first).map(|(index, chapter)| {
+    let set_wants_every_event = wants_every_event.setter();
+    let is_summary = report.is_suggested && !*wants_every_event;
+    let set_listed_count = listed_count.setter();
+    let larger_count = *listed_count + PAGE_SIZE;
+    let non_empty_newest_first = props.chapters.iter().rev().filter(|chapter| !chapter.lines.is_empty());
+    let first_expanded_step = non_empty_newest_first.take(EXPANDED_MAX).last().map_or(0, |chapter| chapter.step);
+    let hidden_count = props.chapters.len().saturating_sub(*listed_count);
+    let chapters = props.chapters.iter().enumerate().skip(hidden_count).map(|(index, chapter)| {
         let footer = (index + 1 == props.chapters.len()).then(|| footer(props, chapter, strings));
         html! {
-            <ChapterView key={chapter.step} chapter={chapter.clone()} is_recent={chapter.step >= open_from} {footer}
+            <ChapterView key={chapter.step} chapter={chapter.clone()} is_recent={chapter.step >= first_expanded_step} {footer}
                 marked_step={props.marked_step} on={&props.on} />
         }
     });
@@ -54,15 +58,15 @@ pub fn Account(props: &Props) -> Html {
             } else {
                 <div class="account" ref={list} {onkeydown} role="group" aria-label={strings.followed} tabindex="0">
                     <div>
-                        if first > 0 {
-                            <button type="button" class="account__more" onclick={move |_| set_listed.set(more)}>{ strings.show_earlier }</button>
+                        if hidden_count > 0 {
+                            <button type="button" class="account__more" onclick={move |_| set_listed_count.set(larger_count)}>{ strings.show_earlier }</button>
                         }
                         <>{ for chapters }</>
                     </div>
                 </div>
             }
             if report.is_suggested {
-                <button type="button" class="account__more" data-role="every-step" onclick={move |_| set_wants_lines.set(is_summary)}>
+                <button type="button" class="account__more" data-role="every-step" onclick={move |_| set_wants_every_event.set(is_summary)}>
                     { if is_summary { strings.every_event } else { strings.only_summary } }
                 </button>
             }
@@ -110,6 +114,7 @@ fn ChapterView(props: &ChapterProps) -> Html {
     let is_opened = use_state_eq(|| false);
     let (set_opened, opens) = (is_opened.setter(), !*is_opened);
     let line = |line: &Rc<AccountLine>| {
+        // Go to just after the line's step, so that its effect is on the stage.
         let seek = Command::SeekStep(line.step + 1);
         html! {
             <li class={classes!("account__line", line.is_major.then_some("account__line--major"))}>

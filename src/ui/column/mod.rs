@@ -1,6 +1,8 @@
 //! The text column beside the stage, with its tabs: story, free play, practice, tasks, experiments and reading.
 //!
 //! A `Slot` holds code from a chunk, and is empty until that chunk has loaded.
+//!
+//! A lesson can have several stories, which are called tracks. A course includes a [`Part`] of each of its lessons.
 
 pub(in crate::ui) mod account;
 pub(super) mod conditions;
@@ -49,6 +51,11 @@ thread_local! {
 pub const VARIANTS_TAB: &str = "variants";
 /// The tab with the parameters.
 pub const SETUP_TAB: &str = "setup";
+
+// Positions in the bar of tabs.
+const STORY_INDEX: usize = 0;
+const PLAY_INDEX: usize = 1;
+const PRACTICE_INDEX: usize = 2;
 
 /// Draws a tab other than *Story* and *Play*, given its id.
 pub(in crate::ui) type DrawTab = fn(&Prefs, &Props, &str) -> Html;
@@ -128,30 +135,33 @@ pub fn StoryColumn(props: &Props) -> Html {
     let prefs = use_prefs();
     let strings = prefs.strings();
     use_save_solved(props);
-    let parts = tabs(props.lesson, prefs.lang());
-    let ids = Vec::from_iter(parts.iter().map(|part| part.id));
-    let part = match props.tab {
+    let bar = tabs(props.lesson, prefs.lang());
+    let ids = Vec::from_iter(bar.iter().map(|tab| tab.id));
+    // A sub-tab selects its parent in the bar.
+    let tab_in_bar = match props.tab {
         BUILD_TAB => TASKS_TAB,
         SETUP_TAB => VARIANTS_TAB,
         tab => tab,
     };
-    let index = ids.iter().position(|id| *id == part).unwrap_or(ids.len() - 1);
+    let reading_index = ids.len() - 1;
+    let index = ids.iter().position(|id| *id == tab_in_bar).unwrap_or(reading_index);
     let on_select = props.on.reform(move |index: usize| Command::ShowTab(ids[index]));
-    let is_story_or_play = index < 2;
+    let is_story_or_play = matches!(index, STORY_INDEX | PLAY_INDEX);
     let placeholder = use_chunks(if is_story_or_play { &[] } else { &[Chunk::Panels] });
     let content = match (index, TABS_SLOT.get()) {
-        (0, _) => story(props),
-        (1, _) => props.play.clone().unwrap_or_default(),
+        (STORY_INDEX, _) => story(props),
+        (PLAY_INDEX, _) => props.play.clone().unwrap_or_default(),
         (_, Some(draw)) => draw(&prefs, props, props.tab),
         (_, None) => placeholder.unwrap_or_default(),
     };
+    // A question that does not replace the story's card is shown above the tabs.
     let question = CARDS_SLOT.get().zip(props.prediction.as_ref().filter(|_| !question_replaces_card(props)));
     html! {
         <div class="story-column" data-tab={props.tab}>
             if let Some(course) = &props.course { { course_line(strings, course) } }
             <h1 class="unseen">{ &props.title }</h1>
             { question.map(|(cards, asked)| (cards.question)(prefs.lang(), asked, props.prose, &props.on)) }
-            <Tabs label={strings.story} tabs={parts} selected={index} {on_select}>
+            <Tabs label={strings.story} tabs={bar} selected={index} {on_select}>
                 { content }
             </Tabs>
         </div>
@@ -160,20 +170,21 @@ pub fn StoryColumn(props: &Props) -> Html {
 
 /// Whether a question takes the place of the story's card.
 fn question_replaces_card(props: &Props) -> bool {
-    props.tab == STORY_TAB && props.watched.is_none() && props.way != Way::Alive
+    let is_autoplay = props.way == Way::Alive;
+    props.tab == STORY_TAB && props.watched.is_none() && !is_autoplay
 }
 
 /// The tabs in a lesson's bar.
 pub(in crate::ui) fn tabs(lesson: &str, lang: Lang) -> Vec<Tab> {
     let mut tabs = Vec::from(parts(lang));
-    tabs.insert(1, Tab::new(PLAY_TAB, PLAY.get(lang)));
+    tabs.insert(PLAY_INDEX, Tab::new(PLAY_TAB, PLAY.get(lang)));
     if crate::lessons::practice::IDS.contains(&lesson) {
-        tabs.insert(2, Tab::new(PRACTICE_TAB, PRACTICE.get(lang)));
+        tabs.insert(PRACTICE_INDEX, Tab::new(PRACTICE_TAB, PRACTICE.get(lang)));
     }
     tabs
 }
 
-/// The parts of a lesson other than free play and practice, each by the name of its first tab.
+/// The tabs other than *Play* and *Practice*. One that has sub-tabs has the id of the first.
 pub fn parts(lang: Lang) -> [Tab; 4] {
     [
         Tab::new(STORY_TAB, Strings::of(lang).part_story),
@@ -209,10 +220,10 @@ pub(crate) static PROGRESS: Progress = Progress { save_solved, after };
 #[hook]
 fn use_save_solved(props: &Props) {
     let (strings, props) = (use_prefs().strings(), props.clone());
-    let watched = (props.tasks.clone(), tasks::counts(&props));
-    use_effect_with(watched, move |(_, own)| {
+    let earns_credit = tasks::counts(&props);
+    use_effect_with((props.tasks.clone(), earns_credit), move |(_, earns_credit)| {
         // Watching a solution solves nothing.
-        if let Some(progress) = PROGRESS_SLOT.get().filter(|_| *own) {
+        if let Some(progress) = PROGRESS_SLOT.get().filter(|_| *earns_credit) {
             (progress.save_solved)(strings, &props);
         }
     });
@@ -249,6 +260,7 @@ fn after(props: &Props) -> After {
     let mut choices = choices(props.specs).unwrap_or_default().iter();
     let entry = chunks::opening(props.lesson);
     let is_offered = |value| entry.is_none_or(|entry| (entry.offers)(&props.params, "variant", value));
+    // The first broken variant that the run and the course allow. Value 0 is the correct protocol.
     let variant =
         choices.find(|choice| choice.value != 0 && is_offered(choice.value) && is_taken(&props.course, choice));
     After {

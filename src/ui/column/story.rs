@@ -2,6 +2,17 @@
 //!
 //! Each card (a `StoryView`, also called a step) is tied to an event of the run. [`Showing`] says which card to show,
 //! and [`Way`] is the state of playback: `Alive` is autoplay, and `Driven` means that *Continue* is playing the run.
+//!
+//! The other states of playback:
+//!
+//! - `Plays`, `Played`: the reader has pressed *Run*, and the run is playing or has ended.
+//! - `Asks`: the run is paused at a question.
+//! - `Stuck`: the next card cannot be reached from here.
+//!
+//! `Showing::Coming` is a card that the run is approaching, and `Turned` one that the reader turned to. `HeldBack`
+//! hides a card that would answer a question.
+//!
+//! Only the introduction is in the first download. Everything else is called through the function table [`Cards`].
 
 use super::predict::prediction_card;
 use super::question::question;
@@ -77,9 +88,11 @@ pub struct After {
 pub fn StoryPanel(props: &Props) -> Html {
     let lang = use_prefs().lang();
     let strings = Strings::of(lang);
-    let reached = props.story.iter().rposition(|step| step.reached.is_some());
-    let latest = use_card(props, reached.map_or(0, |card| card + 1)).saturating_sub(1);
-    let is_introduction = props.way == Way::Alive || reached.is_none() && props.showing == Showing::Latest;
+    let last_reached = props.story.iter().rposition(|step| step.reached.is_some());
+    let reached_number = last_reached.map_or(0, |index| index + 1);
+    let latest = use_paced_card(props, reached_number).saturating_sub(1);
+    let is_before_first_card = last_reached.is_none() && props.showing == Showing::Latest;
+    let is_introduction = props.way == Way::Alive || is_before_first_card;
     let shown = match props.showing {
         Showing::Coming(card, _) | Showing::Turned(card) => card,
         _ => latest,
@@ -189,36 +202,35 @@ fn incident(strings: &Strings, props: &Props) -> Html {
     }
 }
 
-/// The card to show: normally the latest step's, but during playback each card stays long enough to be read.
-/// Cards count from 1 here, so that the time spent on the introduction is not taken from the first.
+/// The number of the card to show, where 0 is the introduction and 1 the first card. It is normally `latest`, but
+/// during continuous playback it lags behind, so that each card stays long enough to be read.
 #[hook]
-fn use_card(props: &Props, latest: usize) -> usize {
+fn use_paced_card(props: &Props, latest: usize) -> usize {
     let card = use_state(|| (latest, Date::now()));
-    let (index, shown_since_ms) = *card;
-    let read_ms = CARDS_SLOT.get().map_or(0.0, |cards| (cards.reading_ms)(props, index));
+    let (shown, shown_since_ms) = *card;
+    let read_ms = CARDS_SLOT.get().map_or(0.0, |cards| (cards.reading_ms)(props, shown));
     let setter = card.setter();
-    use_effect_with(
-        (latest, index, matches!(props.way, Way::Plays | Way::Played)),
-        move |&(latest, index, is_playing)| {
-            let left_ms = shown_since_ms + read_ms - Date::now();
-            let turn_to = |to: usize| move || setter.set((to, Date::now()));
-            let timeout = match next_card(index, latest, is_playing, left_ms) {
-                Some((next, 0.0)) => {
-                    turn_to(next)();
-                    None
-                }
-                later => later.map(|(next, wait_ms)| Timeout::new(wait_ms as u32, turn_to(next))),
-            };
-            move || drop(timeout)
-        },
-    );
-    // The card lags behind the run only during continuous playback.
-    if matches!(props.way, Way::Plays | Way::Played) { index.min(latest) } else { latest }
+    let is_playing = matches!(props.way, Way::Plays | Way::Played);
+    use_effect_with((latest, shown, is_playing), move |&(latest, shown, is_playing)| {
+        let left_ms = shown_since_ms + read_ms - Date::now();
+        let turn_to = |number: usize| move || setter.set((number, Date::now()));
+        let timeout = match next_card(shown, latest, is_playing, left_ms) {
+            None => None,
+            // With no time left to wait, turn at once.
+            Some((next, 0.0)) => {
+                turn_to(next)();
+                None
+            }
+            Some((next, wait_ms)) => Some(Timeout::new(wait_ms as u32, turn_to(next))),
+        };
+        move || drop(timeout)
+    });
+    if is_playing { shown.min(latest) } else { latest }
 }
 
 /// How long it takes to read the card with this number, counted from 1.
-fn card_reading_ms(props: &Props, index: usize) -> f64 {
-    let step = index.checked_sub(1).and_then(|card| props.story.get(card));
+fn card_reading_ms(props: &Props, number: usize) -> f64 {
+    let step = number.checked_sub(1).and_then(|index| props.story.get(index));
     let step = step.map_or("", |step| step.id);
     let words = props.prose.get(&format!("story.{step}"));
     words.map_or(0.0, |(title, html)| reading_ms(title) + reading_ms(html))
@@ -300,6 +312,7 @@ fn navigation_buttons(lang: Lang, props: &Props, is_introduction: bool) -> Html 
         _ if is_introduction => (strings.story_begin, Sign::Onward, Command::Continue),
         _ => (strings.story_continue, Sign::Onward, Command::Continue),
     };
+    // At the summary, links to what comes next replace *Continue*.
     let next = CARDS_SLOT.get().filter(|_| props.showing == Showing::Summary && !matches!(props.way, Way::Driven(_)));
     let reached = props.story.iter().filter(|step| step.reached.is_some()).count();
     let is_first = reached < 2 && props.showing == Showing::Latest && props.asked.is_none();

@@ -1,4 +1,7 @@
 //! The tab *Tasks*: the current task with its conditions, and the list of all tasks.
+//!
+//! A task counts as solved if this run solves it (`TaskView::solved` has the step), or if the browser has stored an
+//! earlier solution. A course can give each student their own seeds, and then only runs with one of those count.
 
 use super::Props;
 use super::conditions::Conditions;
@@ -19,7 +22,7 @@ use crate::ui::model::route::{LessonRoute, Page, is_level};
 
 use crate::ui::model::warm_ups::warm_up_suffix;
 use crate::ui::site::map::page_link;
-use crate::ui::site::progress;
+use crate::ui::site::progress::{self, may_go as storage_warning};
 use yew::prelude::*;
 
 static OPEN_LEVEL: Text = Text::new("Open this level", "打开这一关");
@@ -46,11 +49,16 @@ fn use_scroll_to_task(props: &Props) {
 
 /// Whether the run solves tasks for the reader: it is theirs, and has their seed if the course asks for that.
 pub(super) fn counts(props: &Props) -> bool {
-    props.own && enrolment::seed(props.seed) == props.seed
+    props.own && is_own_seed(props.seed)
 }
 
-/// Every task and its status, except rule-building tasks, which have their own tab. The reader's own is shown alone,
-/// with what followed their last act.
+/// `enrolment::seed` maps any seed to one of the student's, and leaves those unchanged.
+fn is_own_seed(seed: u64) -> bool {
+    enrolment::seed(seed) == seed
+}
+
+/// Every task and its status, except rule-building tasks, which have their own tab. If the reader is working on a
+/// task, it is shown with the account of their last act, and the others are folded away.
 #[component]
 pub fn TasksPanel(props: &Props) -> Html {
     let lang = use_prefs().lang();
@@ -64,6 +72,7 @@ pub fn TasksPanel(props: &Props) -> Html {
     let course = props.course.as_ref();
     let course = course.map_or_else(String::new, |course| "?".to_owned() + course.query());
     let mut tasks: Vec<&TaskView> = (props.tasks.iter()).filter(|task| asked_rule(task.id).is_none()).collect();
+    // A story in which no task can be solved recommends some instead. They come first, after only the current task.
     let recommended = recommended(props);
     for id in recommended.unwrap_or_default().iter().rev() {
         put_first(&mut tasks, Some(*id));
@@ -77,7 +86,7 @@ pub fn TasksPanel(props: &Props) -> Html {
     let (current_task, others) = tasks.split_at(usize::from(has_current));
     let list = html! {
         <>
-            if solved > 0 { { progress::may_go(lang) } }
+            if solved > 0 { { storage_warning(lang) } }
             <ol>{ for others.iter().map(card) }</ol>
             if props.course.is_none() { { assignments(lang, props.lesson) } }
             { page_link(strings, Page::Tasks, &course) }
@@ -87,7 +96,7 @@ pub fn TasksPanel(props: &Props) -> Html {
         <div class="tasks">
             if current_task.is_empty() { <p class="quiet">{ &count }</p> }
             if recommended.is_some() && !tasks.is_empty() { <p class="notice" data-role="taskless">{ TASKLESS.get(lang) }</p> }
-            if enrolment::seed(props.seed) != props.seed {
+            if !is_own_seed(props.seed) {
                 <p class="notice" data-role="foreign-seed">
                     { FOREIGN_SEED.get(lang) }{ " " }
                     <button type="button" class="btn btn--link" onclick={props.on.reform(|_| Command::RestartWithNewSeed)}>{ strings.actions().new_seed }</button>
@@ -132,6 +141,7 @@ fn assignments(lang: Lang, lesson: &str) -> Html {
 fn task_card(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (bool, bool)) -> Html {
     let (strings, id) = (Strings::of(lang), task.id);
     let (title, html) = props.prose.get(&format!("task.{id}")).unwrap_or_default();
+    // In a task's prose, the hints begin at the first `<details>`.
     let (goal, hint) = html.split_at(html.find("<details").unwrap_or(html.len()));
     let hint = html! { if !hint.is_empty() { <div class="task__hint">{ prose_text(hint) }</div> } };
     // A task `fits` if the run has the parameters that it needs. A level of *Design a system* has its own page.

@@ -1,5 +1,7 @@
 //! The client history in the Checks tab: a bar for each request, from invocation to outcome, arranged by client and
 //! time with the faults in the background, plus the same data as a table.
+//!
+//! Each client has a horizontal *lane*. Time runs from the first request shown, on the left, to the present.
 
 use crate::i18n::{Lang, fill};
 use crate::session::{FaultSpan, Operation, Outcome};
@@ -15,13 +17,21 @@ pub const OPERATIONS_MAX: usize = 40;
 /// The maximum number of past faults drawn behind them.
 pub const FAULTS_MAX: usize = 100;
 
-/// The size of the diagram in its own units.
+/// The width of the diagram and the height of a lane, in SVG units.
 const WIDTH: f64 = 340.0;
 const LANE: f64 = 22.0;
 /// Where time begins, beside the clients' names.
 const LEFT: f64 = 40.0;
 /// Room below the lanes for the times.
 const FOOT: f64 = 18.0;
+/// From a lane's top to the baseline of its client's name.
+const NAME_BASELINE: f64 = 15.0;
+/// From the baseline of the times to the diagram's bottom.
+const TIME_MARGIN: f64 = 3.0;
+/// The space above and below a bar in its lane.
+const BAR_MARGIN: f64 = 4.0;
+const BAR_WIDTH_MIN: f64 = 3.0;
+const FAULT_WIDTH_MIN: f64 = 1.5;
 
 /// The client requests and their outcomes up to `now`, and the faults in that period.
 pub fn history(
@@ -33,6 +43,7 @@ pub fn history(
     let Some(first) = operations.first() else {
         return html! {};
     };
+    // Each client is represented by its first operation, which has its id and name.
     let mut clients: Vec<&Operation> = Vec::new();
     for operation in operations {
         if clients.iter().all(|known| known.client != operation.client) {
@@ -45,7 +56,7 @@ pub fn history(
         let own = operations.iter().filter(|o| o.client == client.client);
         html! {
             <g key={client.client.0}>
-                <text x="0" y={px(y + 15.0)}>{ &client.name }</text>
+                <text x="0" y={px(y + NAME_BASELINE)}>{ &client.name }</text>
                 { for own.map(|operation| view.bar(operation, y)) }
             </g>
         }
@@ -59,8 +70,8 @@ pub fn history(
                 aria-label={DiagramStrings::of(lang).history_name}>
                 { for faults.iter().filter_map(|fault| view.fault(fault)) }
                 { for lanes }
-                <text x={px(LEFT)} y={px(height - 3.0)}>{ view.from.to_string() }</text>
-                <text class="history__now" x={px(WIDTH)} y={px(height - 3.0)}>
+                <text x={px(LEFT)} y={px(height - TIME_MARGIN)}>{ view.from.to_string() }</text>
+                <text class="history__now" x={px(WIDTH)} y={px(height - TIME_MARGIN)}>
                     { now.to_string() }
                 </text>
             </svg>
@@ -72,7 +83,7 @@ pub fn history(
     }
 }
 
-/// How times turn into places.
+/// Draws bars and faults on the time axis from `from` to `until`.
 struct View<'a> {
     from: Micros,
     until: Micros,
@@ -93,12 +104,12 @@ impl View<'_> {
             Outcome::Pending => "op op--pending",
         };
         let (x, end) = (self.x(operation.invoked.at), operation.ended);
-        // One that still waits runs past the edge, so that it shows no end.
+        // A pending request runs past the edge, so that it shows no end.
         let until = end.map_or(WIDTH + LANE, |end| self.x(end.at));
         let id = end.unwrap_or(operation.invoked).record;
         html! {
-            <rect key={operation.invoked.record.0} {class} x={px(x)} y={px(y + 4.0)} rx="3"
-                width={px((until - x).max(3.0))} height={px(LANE - 8.0)}
+            <rect key={operation.invoked.record.0} {class} x={px(x)} y={px(y + BAR_MARGIN)} rx="3"
+                width={px((until - x).max(BAR_WIDTH_MIN))} height={px(LANE - 2.0 * BAR_MARGIN)}
                 onclick={self.on.reform(move |_| Command::ShowCauses(id))} />
         }
     }
@@ -111,7 +122,7 @@ impl View<'_> {
         }
         let x = self.x(fault.at.max(self.from));
         // An instantaneous fault is drawn as a line; one at the current moment sits at the edge.
-        let width = (self.x(until) - x).max(1.5);
+        let width = (self.x(until) - x).max(FAULT_WIDTH_MIN);
         let x = x.min(WIDTH - width);
         Some(html! {
             <rect key={format!("f{}", fault.record.0)} class="history__fault" x={px(x)} y="0"
@@ -123,6 +134,7 @@ impl View<'_> {
 fn table(lang: Lang, operations: &[Operation], on: &Callback<Command>) -> Html {
     let strings = Strings::of(lang);
     let row = |operation: &Operation| {
+        // `SeekStep` takes a count of completed steps, so add one to include the request's own.
         let (step, at) = (operation.invoked.step + 1, operation.invoked.at.to_string());
         let id = operation.ended.unwrap_or(operation.invoked).record;
         let outcome = match &operation.outcome {

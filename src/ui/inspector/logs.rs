@@ -1,4 +1,7 @@
 //! The table of logs: a row for each server, and a column for each index. Part of the chunk `actions`.
+//!
+//! Log indexes count from 1. A slider scrolls through logs that do not fit. A row may mark two indexes that a Raft
+//! leader keeps for that server: the next entry to send (`nextIndex`), and the last known to be stored (`matchIndex`).
 
 use crate::i18n::{Lang, fill};
 use crate::strings::PlayStrings;
@@ -27,6 +30,10 @@ const PRESENTER_SCALE: f64 = 1.3;
 const MAIN_COLUMN_RATIO: f64 = 0.26;
 const MAIN_COLUMNS_MIN: u64 = 4;
 const MAIN_COLUMNS_MAX: u64 = 6;
+/// The fewest columns of any other table.
+const COLUMNS_MIN: f64 = 3.0;
+/// A first column beyond every log, which makes the table show the newest entries.
+const FOLLOW_NEWEST: u64 = u64::MAX;
 
 /// Where a table stands.
 #[derive(Copy, Clone, PartialEq)]
@@ -65,11 +72,14 @@ pub fn LogsPanel(props: &Props) -> Html {
     let scrolled_start = use_state(|| None::<u64>);
     let (is_narrow, is_main) = (width < WIDE_PX, matches!(props.setting, Setting::Main { .. }));
     let column_px = if is_narrow { NARROW_COLUMN_PX } else { WIDE_COLUMN_PX };
-    let column_count = match is_main {
-        true => (((width - HEADING_PX) / (size.y * MAIN_COLUMN_RATIO).max(NARROW_COLUMN_PX)) as u64)
-            .clamp(MAIN_COLUMNS_MIN, MAIN_COLUMNS_MAX),
-        false => ((width - HEADING_PX) / column_px).max(3.0) as u64,
+    let column_count = if is_main {
+        let main_column_px = (size.y * MAIN_COLUMN_RATIO).max(NARROW_COLUMN_PX);
+        let fitting = (width - HEADING_PX) / main_column_px;
+        (fitting as u64).clamp(MAIN_COLUMNS_MIN, MAIN_COLUMNS_MAX)
+    } else {
+        ((width - HEADING_PX) / column_px).max(COLUMNS_MIN) as u64
     };
+    // Until the reader scrolls, show the entries that the story's card points at.
     let pinned_start = props.staging.card.as_ref().and_then(|card| card.first_column(column_count));
     let run = props.run.0.borrow();
     let table = reader.borrow_mut().read(&**run, scrolled_start.or(pinned_start), column_count, lang);
@@ -82,16 +92,18 @@ pub fn LogsPanel(props: &Props) -> Html {
             table.columns = 1..1 + MAIN_COLUMNS_MIN;
         }
         for row in &mut table.rows {
-            (row.next_index, row.match_index) = (row.next_index.filter(|_| next), row.match_index.filter(|_| matched));
+            row.next_index = row.next_index.filter(|_| next);
+            row.match_index = row.match_index.filter(|_| matched);
         }
     }
     let strings = PlayStrings::of(lang);
     let drawing = Drawing { table: &table, words: &words, staging: &props.staging, lang };
+    // The first column when the table is scrolled all the way to the right.
     let last_start = table.last_start;
     let scroll = move |event: InputEvent| {
         let first = event.target_unchecked_into::<HtmlInputElement>().value().parse().ok();
         // A slider at its end keeps following the newest entries as the logs grow.
-        scrolled_start.set(first.map(|first| if first < last_start { first } else { u64::MAX }));
+        scrolled_start.set(first.map(|first| if first < last_start { first } else { FOLLOW_NEWEST }));
     };
     html! {
         <div class={classes!("logs", is_narrow.then_some("logs--narrow"), is_main.then_some("logs--main"))} data-role="logs" translate="no">
@@ -118,8 +130,8 @@ pub fn LogsPanel(props: &Props) -> Html {
 /// The log entries that the card's sentences so far refer to, as (sentence number, node index, log index). Only the
 /// first entry of each sentence carries the number.
 fn pins(staging: &Staging) -> impl Iterator<Item = (Option<usize>, usize, u64)> {
-    let told = staging.card.iter().flat_map(|card| &card.pins[..card.told()]);
-    (1..).zip(told).flat_map(|(number, pin)| {
+    let shown_pins = staging.card.iter().flat_map(|card| &card.pins[..card.told()]);
+    (1..).zip(shown_pins).flat_map(|(number, pin)| {
         let cells = match pin {
             Some(Subject::Cells(cells)) => &cells[..],
             _ => &[],
@@ -137,14 +149,17 @@ struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
+    /// A server's row: its name, one wide cell for the indexes that its snapshot covers, and a cell for each
+    /// later index.
     fn row(&self, row: &LogRow) -> Option<Html> {
         let (node, strings) = (self.staging.scene.nodes.get(row.node.index())?, PlayStrings::of(self.lang));
         let (columns, is_down) = (&self.table.columns, node.vital == Vital::Down);
         let marks = [("nextIndex", row.next_index), ("matchIndex", row.match_index)];
         let marks: String = marks.iter().filter_map(|(name, index)| Some(format!(" {name} {}", (*index)?))).collect();
+        // A snapshot is given by the last entry that it covers.
         let snapshot = row.snapshot.as_ref().filter(|last| last.index >= columns.start);
         let after_snapshot = snapshot.map_or(columns.start, |last| columns.end.min(last.index + 1));
-        let is_behind = columns.start > 1 && row.last_index < columns.start;
+        let ends_before_columns = columns.start > 1 && row.last_index < columns.start;
         Some(html! {
             <tr>
                 <th scope="row" class={is_down.then_some("logs__down")} title={marks.clone()}>
@@ -154,7 +169,7 @@ impl Drawing<'_> {
                 if let Some(last) = snapshot {
                     { self.table_cell(row, columns.start..after_snapshot, self.snapshot(last)) }
                 }
-                if is_behind {
+                if ends_before_columns {
                     <td colspan={(columns.end - after_snapshot).to_string()}>{ fill(strings.logs_ends, &[&row.last_index.to_string()]) }</td>
                 } else {
                     { for (after_snapshot..columns.end).map(|index| self.table_cell(row, index..index + 1, self.entries(row, index))) }
@@ -167,6 +182,7 @@ impl Drawing<'_> {
     fn table_cell(&self, row: &LogRow, indexes: core::ops::Range<u64>, content: Html) -> Html {
         let pins_here =
             || pins(self.staging).filter(|(_, node, index)| *node == row.node.index() && indexes.contains(index));
+        // The last cell also marks a `nextIndex` that lies just beyond the table.
         let is_last = indexes.end == self.table.columns.end;
         let class = classes!(
             "logs__cell",

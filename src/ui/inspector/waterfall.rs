@@ -1,5 +1,7 @@
 //! The Waterfall tab, as in distributed tracing: a bar for each span of work, indented below its parent span. A table
 //! repeats the data.
+//!
+//! Positions on the time axis (`ppm`) are in millionths of its length.
 
 use super::zoom::{self, zoom_buttons};
 use crate::i18n::{Lang, fill};
@@ -28,6 +30,16 @@ const INDENT: f64 = 10.0;
 const INDENTS_MAX: usize = 4;
 /// Beyond this point of the axis, in parts per million, a tick's label is right-aligned so that it fits.
 const NEAR_END_PPM: u32 = 850_000;
+/// Vertical lines begin a little above the first row.
+const LINE_TOP: f64 = TOP - 4.0;
+/// Labels are cut off a little before the time axis.
+const LABEL_WIDTH: f64 = LEFT - 4.0;
+/// From a row's top to the baseline of its label.
+const BASELINE: f64 = 15.0;
+/// The space above and below a bar in its row.
+const BAR_MARGIN: f64 = 5.0;
+const BAR_WIDTH_MIN: f64 = 2.0;
+const CROSS_ARM: f64 = 4.0;
 
 /// The properties of [`WaterfallPanel`].
 #[derive(Properties, PartialEq)]
@@ -48,7 +60,7 @@ pub fn WaterfallPanel(props: &Props) -> Html {
     let prefs = use_prefs();
     let (lang, strings) = (prefs.lang(), DiagramStrings::of(prefs.lang()));
     let zoom = use_state(|| zoom::WIDE);
-    let at = use_state(|| None::<SpanId>);
+    let focused = use_state(|| None::<SpanId>);
     let axis = axis(props.now, zoom::span(*zoom));
     let spans = props.query.emit(Window { from: axis.from, until: axis.until, count_max: SPANS_MAX, branch: None });
     let rows = span_rows(&spans, axis, props.now);
@@ -57,11 +69,11 @@ pub fn WaterfallPanel(props: &Props) -> Html {
         strings,
         spans: &spans,
         rows: &rows,
-        at: (*at).filter(|id| spans.iter().any(|span| span.id == *id)),
+        focused: (*focused).filter(|id| spans.iter().any(|span| span.id == *id)),
         on: &props.on,
-        set: Callback::from({
-            let at = at.setter();
-            move |id| at.set(Some(id))
+        on_focus: Callback::from({
+            let focused = focused.setter();
+            move |id| focused.set(Some(id))
         }),
     };
     let height = TOP + ROW * rows.len() as f64;
@@ -77,7 +89,7 @@ pub fn WaterfallPanel(props: &Props) -> Html {
                 <svg class="waterfall__svg" viewBox={format!("0 0 {} {}", px(WIDTH), px(height))}
                     role="group" aria-label={strings.waterfall_name}>
                     <clipPath id="waterfall-words">
-                        <rect x="0" y="0" width={px(LEFT - 4.0)} height={px(height)} />
+                        <rect x="0" y="0" width={px(LABEL_WIDTH)} height={px(height)} />
                     </clipPath>
                     { ticks(axis, height) }
                     { now_line(axis, props.now, height) }
@@ -111,7 +123,7 @@ fn ticks(axis: Axis, height: f64) -> Html {
         };
         html! {
             <g key={at.0}>
-                <line class="waterfall__tick" x1={px(x(ppm))} x2={px(x(ppm))} y1={px(TOP - 4.0)}
+                <line class="waterfall__tick" x1={px(x(ppm))} x2={px(x(ppm))} y1={px(LINE_TOP)}
                     y2={px(height)} />
                 <text {class} x={px(x(ppm))} y="10">{ at.to_string() }</text>
             </g>
@@ -122,7 +134,7 @@ fn ticks(axis: Axis, height: f64) -> Html {
 
 fn now_line(axis: Axis, now: Micros, height: f64) -> Html {
     let x = px(x(axis.ppm(now)));
-    html! { <line class="waterfall__now" x1={x.clone()} x2={x} y1={px(TOP - 4.0)} y2={px(height)} /> }
+    html! { <line class="waterfall__now" x1={x.clone()} x2={x} y1={px(LINE_TOP)} y2={px(height)} /> }
 }
 
 /// The span's duration as text, or a note that it is still open.
@@ -139,17 +151,18 @@ struct View<'a> {
     spans: &'a [Span],
     rows: &'a [SpanRow],
     /// The row that the Tab key reaches, when it is not the first.
-    at: Option<SpanId>,
+    focused: Option<SpanId>,
     on: &'a Callback<Command>,
-    set: Callback<SpanId>,
+    on_focus: Callback<SpanId>,
 }
 
 impl View<'_> {
     fn row(&self, index: usize, row: &SpanRow) -> Html {
         let span = &self.spans[row.index];
         let top = TOP + ROW * index as f64;
-        let is_tab_stop = self.at.map_or(index == 0, |id| id == span.id);
+        let is_tab_stop = self.focused.map_or(index == 0, |id| id == span.id);
         let indent = INDENT * row.depth.min(INDENTS_MAX) as f64;
+        // `span.name` is the node's name. Do not repeat it below a parent on the same node.
         let is_local_parent = |other: &Span| Some(other.id) == span.parent && other.node == span.node;
         let words = match self.spans.iter().any(is_local_parent) {
             false => format!("{} {}", span.name, span.words),
@@ -157,7 +170,7 @@ impl View<'_> {
         };
         let class = classes!("span-row", format!("tint-{}", span.tint.0));
         let (start, id) = (span.start, span.id);
-        let focus = self.set.reform(move |_: FocusEvent| id);
+        let focus = self.on_focus.reform(move |_: FocusEvent| id);
         html! {
             <g key={id.0} id={format!("span-{}", id.0)} {class} role="button"
                 tabindex={if is_tab_stop { "0" } else { "-1" }} aria-label={self.words(span)}
@@ -166,7 +179,7 @@ impl View<'_> {
                 <rect class="span-row__ground" x="0" y={px(top)} width={px(WIDTH)} height={px(ROW)}>
                     <title>{ self.words(span) }</title>
                 </rect>
-                <text x={px(indent)} y={px(top + 15.0)} clip-path="url(#waterfall-words)">{ words }</text>
+                <text x={px(indent)} y={px(top + BASELINE)} clip-path="url(#waterfall-words)">{ words }</text>
                 { bar(span, row, top) }
             </g>
         }
@@ -194,7 +207,7 @@ impl View<'_> {
         let ids: Vec<SpanId> = self.rows.iter().map(id_of).collect();
         Callback::from(move |event: KeyboardEvent| {
             let last = ids.len().saturating_sub(1);
-            let wanted = match event.key().as_str() {
+            let row_to_focus = match event.key().as_str() {
                 "Enter" | " " => None,
                 "ArrowDown" => Some((index + 1).min(last)),
                 "ArrowUp" => Some(index.saturating_sub(1)),
@@ -204,7 +217,7 @@ impl View<'_> {
             };
             event.prevent_default();
             event.stop_propagation();
-            match wanted.and_then(|index| ids.get(index)) {
+            match row_to_focus.and_then(|index| ids.get(index)) {
                 Some(id) => focus_row(*id),
                 None => on.emit(Command::SeekTime(start)),
             }
@@ -253,13 +266,14 @@ fn bar(span: &Span, row: &SpanRow, top: f64) -> Html {
         span.failed.then_some("span-bar--failed"),
         span.end.is_none().then_some("span-bar--open"),
     );
-    let (left, right) = (until - 4.0, until + 4.0);
-    let (up, down) = (top + ROW / 2.0 - 4.0, top + ROW / 2.0 + 4.0);
+    let middle = top + ROW / 2.0;
+    let (left, right) = (until - CROSS_ARM, until + CROSS_ARM);
+    let (up, down) = (middle - CROSS_ARM, middle + CROSS_ARM);
     let [left, right, up, down] = [left, right, up, down].map(px);
     html! {
         <>
-            <rect {class} x={px(from)} y={px(top + 5.0)} width={px((until - from).max(2.0))}
-                height={px(ROW - 10.0)} rx="2" />
+            <rect {class} x={px(from)} y={px(top + BAR_MARGIN)} width={px((until - from).max(BAR_WIDTH_MIN))}
+                height={px(ROW - 2.0 * BAR_MARGIN)} rx="2" />
             if span.failed {
                 <path class="span-row__cross" d={format!("M{left} {up}L{right} {down}M{right} {up}L{left} {down}")} />
             }

@@ -67,6 +67,8 @@ struct ExperimentState {
 
 const TRIALS_KEY: &str = "trials";
 const SEED_KEY: &str = "seed";
+/// The key for a reset that no field has caused.
+const NO_FIELD: &str = "";
 
 impl ExperimentState {
     fn new(experiment: &'static Experiment) -> Self {
@@ -201,7 +203,7 @@ impl Component for MeasurePanel {
             }
             Msg::Run => {
                 if state.run.is_done() {
-                    state.change("", Some((params, seed, trials)));
+                    state.change(NO_FIELD, Some((params, seed, trials)));
                 }
                 state.running = true;
                 self.start(ctx, state);
@@ -217,6 +219,7 @@ impl Component for MeasurePanel {
                 return false;
             }
         }
+        // Every message that gets here has stopped or reset the trials.
         self.stop();
         true
     }

@@ -2,6 +2,9 @@
 //!
 //! An *order* is an encoded request from the page, and a *hunt* is a failure search. A `Slot` holds a function from
 //! another chunk, once that chunk has loaded.
+//!
+//! Several workers can share a hunt. Each first *scouts*: it makes its share of the random runs. One of them then does
+//! the rest of the search, skipping the runs that were *cleared*, which are those that found nothing.
 
 use super::background::{DONE, End, Explored, FAILED, Hunt, Said, Task, Trials, Way};
 use super::thread::{OF_CLASS, OF_DESIGNER, OF_WORKSHOP, Part, Word};
@@ -20,6 +23,9 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::MessageEvent;
+
+/// The column of a submission that has the run's link.
+const LINK_COLUMN: usize = 2;
 
 /// The interval between progress reports, in milliseconds.
 const REPORT_INTERVAL_MS: f64 = 200.0;
@@ -86,9 +92,8 @@ async fn delegate(owner: u8, order: &[u8]) {
 /// Fetches the lesson of a task, and does it.
 async fn carry_out(task: Task, part: Part) {
     let lesson = match &task {
-        // Grading involves many lessons, and fetches each when it is needed.
-        Task::Grade(..) => "",
-        Task::History(..) => "",
+        // No lesson is called "", so none is fetched here. Grading fetches its own, and a history needs none.
+        Task::Grade(..) | Task::History(..) => "",
         Task::Trials(trials) => &*trials.lesson,
         Task::Hunt(hunt) => &hunt.lesson,
         Task::Linear(lesson, ..) => lesson,
@@ -147,7 +152,7 @@ impl ReportTimer {
         is_due
     }
 
-    fn has_run(&self, seconds: u32) -> bool {
+    fn has_lasted(&self, seconds: u32) -> bool {
         Date::now() - self.began_ms >= f64::from(seconds) * 1_000.0
     }
 }
@@ -224,7 +229,8 @@ async fn search_for_failure(hunt: &Hunt, part: Part) {
         }
         // Returns whether to continue. The first run after the cleared ones is made even past the time limit, because a
         // worker may already have found a failure in it.
-        progress == HuntProgress::Random(cleared.runs, cleared.steps) || !timer.has_run(hunt.seconds_max)
+        let is_first_run = progress == HuntProgress::Random(cleared.runs, cleared.steps);
+        is_first_run || !timer.has_lasted(hunt.seconds_max)
     });
     reply(Said::Hunted(Some(report)));
 }
@@ -238,7 +244,7 @@ fn scout(hunter: &Hunter, hunt: &Hunt, first: u32, stride: u32) {
         }
         let report = hunter.scout(run);
         reports.push(report);
-        if !report.is_clear() || timer.has_run(hunt.seconds_max) {
+        if !report.is_clear() || timer.has_lasted(hunt.seconds_max) {
             break;
         }
     }
@@ -254,7 +260,7 @@ fn search_exhaustively(hunt: &Hunt) -> Option<Explored> {
             let (states, depth) = (progress.distinct, progress.depth);
             reply(Said::Hunting(HuntProgress::Every(states, depth)));
         }
-        timer.has_run(hunt.seconds_max).then_some(Stopped::Time)
+        timer.has_lasted(hunt.seconds_max).then_some(Stopped::Time)
     });
     let outcome = outcome.ok()?;
     let property = |(id, kind, find): (&'static str, Kind, Option<ExploreFind>)| {
@@ -280,12 +286,12 @@ fn way(find: ExploreFind) -> Way {
 }
 
 /// Grades the submissions, fetching each lesson when a run first needs it. The page grades in the chunk `class`
-/// instead, but [`Task::Grade`] is released.
+/// instead, but [`Task::Grade`] is part of the released API.
 async fn grade_all(rows: &[Row], lang: &str) {
     let lang = Lang::from_tag(lang).unwrap_or_default();
     let (mut grades, mut timer) = (Vec::new(), ReportTimer::new());
     for row in rows {
-        let lesson = lesson_of(link_value(&row.cells[2])).ok();
+        let lesson = lesson_of(link_value(&row.cells[LINK_COLUMN])).ok();
         let lesson = lesson.and_then(|lesson| chunks::known_id(&lesson));
         if let Some(lesson) = lesson
             && Chunk::Whole(lesson).fetch().await.is_err()

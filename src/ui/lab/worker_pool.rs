@@ -2,6 +2,9 @@
 //!
 //! First the workers divide the random runs among them, and [`Scouting`] collects the results. Then one worker is kept
 //! for the sequential rest, which is shrinking a failure or searching exhaustively. The others are terminated.
+//!
+//! *Scouting* is making random runs, and a run is *cleared* if it found nothing. Of `stride` workers, the one with the
+//! index `first` makes the runs `first`, `first + stride`, and so on.
 
 use super::background::{Hunt, Said, Task};
 use super::thread::{Part, Thread, Word};
@@ -14,7 +17,7 @@ const THREADS_MAX: u32 = 8;
 
 type Threads = RefCell<Vec<Thread>>;
 
-/// How many threads share a hunt: one for each core.
+/// How many threads share a hunt: one for each core, or just one if it is only exhaustive (`is_every`).
 pub fn size(hunt: &Hunt) -> u32 {
     let cores = web_sys::window().map_or(1.0, |window| window.navigator().hardware_concurrency());
     match hunt.is_every {
@@ -34,7 +37,7 @@ struct WorkerPool {
 
 impl WorkerPool {
     /// Records a worker's results. Once the random runs are over, gives the rest of the search to one idle worker.
-    /// `began_ms` comes only with a worker's last results.
+    /// `began_ms` comes only with a worker's last results. The returned `Option` only serves `?`.
     fn record(&mut self, thread: usize, reports: &[Scouted], began_ms: Option<f64>) -> Option<()> {
         for report in reports {
             self.scouting.take(*report);
@@ -44,9 +47,11 @@ impl WorkerPool {
         let mut threads = threads.borrow_mut();
         // The time limit can make all workers idle before the random runs are over.
         if self.scouting.is_over() || self.idle.len() == threads.len() {
-            let (kept, began_ms) = *self.idle.first()?;
-            let (kept, cleared) = (threads.swap_remove(kept), self.scouting.cleared());
-            kept.order(&self.task.order(Part::Rest { cleared, began_ms })?);
+            let (kept_index, began_ms) = *self.idle.first()?;
+            let kept = threads.swap_remove(kept_index);
+            let rest = Part::Rest { cleared: self.scouting.cleared(), began_ms };
+            kept.order(&self.task.order(rest)?);
+            // Dropping the other threads terminates them.
             *threads = vec![kept];
         }
         Some(())

@@ -7,10 +7,13 @@
 pub fn on_any_layout(key: String, code: &str, is_shifted: bool) -> String {
     // Unicode's blocks up to Latin Extended-B, and Latin Extended Additional.
     let is_latin = |letter: char| letter < '\u{250}' || ('\u{1e00}'..'\u{1f00}').contains(&letter);
-    // Hebrew and Greek have punctuation on these keys, and Turkish has a capital of its own.
+    // Hebrew and Greek have punctuation on these letter keys.
     let is_punctuation_on_letter = matches!((&*key, code), ("/" | ";", "KeyQ") | ("'", "KeyW"));
+    // In Turkish, the capital of "i" is "İ".
     let key = if key == "İ" { "i".to_owned() } else { key };
+    // Browsers report "Process" for a key that an input method has taken.
     let is_foreign = is_punctuation_on_letter || key == "Process" || !key.chars().all(is_latin);
+    // The character at this position on a US keyboard. `code` is a name such as `Digit2` or `KeyP`.
     let us_key = match (code.as_bytes(), is_shifted) {
         ([b'D', b'i', b'g', b'i', b't', digit], false) => Some(*digit),
         _ if !is_foreign => None,
@@ -19,6 +22,7 @@ pub fn on_any_layout(key: String, code: &str, is_shifted: bool) -> String {
         (b"Slash", true) => Some(b'?'),
         _ => None,
     };
+    // A single ASCII character is lowered. Anything else, such as `PageDown`, stays as it is.
     match (us_key, key.as_bytes()) {
         (Some(letter), _) | (None, &[letter]) => char::from(letter.to_ascii_lowercase()).into(),
         _ => key,

@@ -39,7 +39,9 @@ impl PartitionDraft {
     /// Moves a node to the other side. A client that was on neither goes to the chosen one.
     pub fn toggle(&mut self, id: NodeId, nodes: &Nodes) {
         let [chosen, others] = self.sides(nodes);
-        self.options.spares_clients &= chosen.contains(&id) || others.contains(&id);
+        // Pressing a spared client ends the sparing of all clients.
+        let has_side = chosen.contains(&id) || others.contains(&id);
+        self.options.spares_clients &= has_side;
         self.side.retain(|other| *other != id);
         self.side.extend((!chosen.contains(&id)).then_some(id));
     }
@@ -53,23 +55,25 @@ impl PartitionDraft {
 
     /// The inputs that create the partition; none if a side is empty.
     pub fn inputs(&self, nodes: &Nodes, links: &[SceneLink]) -> Vec<Input> {
-        let ([chosen, others], Options { spares_clients, is_one_way, keeps_cuts }) = (self.sides(nodes), self.options);
+        let [chosen, others] = self.sides(nodes);
+        let Options { spares_clients, is_one_way, keeps_cuts } = self.options;
         if chosen.is_empty() || others.is_empty() {
             return Vec::new();
         }
-        // `Input::Partition` heals the links within its groups, and no others.
+        // `Input::Partition` replaces the earlier cuts among the nodes that it lists. If clients are left out, or
+        // the cut is one-way, the earlier cuts must be healed first.
         let has_cuts = links.iter().any(|link| link.cut_ab || link.cut_ba);
         let heal = (has_cuts && !keeps_cuts && (spares_clients || is_one_way)).then_some(Input::HealAll);
         if !is_one_way && !keeps_cuts {
             return heal.into_iter().chain([Input::Partition(vec![chosen, others])]).collect();
         }
         // `Input::Partition` can neither cut one way nor keep earlier cuts, so cut each direction by itself.
-        let needs_cut = |(from, to): &(NodeId, NodeId)| match links
-            .iter()
-            .find(|it| (it.a, it.b) == (*from.min(to), *from.max(to)))
-        {
-            Some(link) => !(keeps_cuts && if link.a == *from { link.cut_ab } else { link.cut_ba }),
-            None => chosen.len() * others.len() <= PAIRS_MAX,
+        let needs_cut = |(from, to): &(NodeId, NodeId)| {
+            // A link has the lower id as `a`.
+            let link = links.iter().find(|it| (it.a, it.b) == (*from.min(to), *from.max(to)));
+            let Some(link) = link else { return chosen.len() * others.len() <= PAIRS_MAX };
+            let is_cut_already = if link.a == *from { link.cut_ab } else { link.cut_ba };
+            !(keeps_cuts && is_cut_already)
         };
         let inward = others.iter().flat_map(|from| chosen.iter().map(move |to| (*from, *to)));
         let directions =
@@ -81,7 +85,7 @@ impl PartitionDraft {
 /// The nodes that a drawn stroke selects. A loop selects those inside it. An open stroke is extended at both ends to
 /// divide the stage, and selects the side with fewer nodes.
 pub fn side_of_stroke(stroke: &[Point], centres: &[(NodeId, Point)]) -> Vec<NodeId> {
-    let (&[first, .., last], Some((_, origin))) = (stroke, centres.first()) else {
+    let (&[first, .., last], Some((_, any_centre))) = (stroke, centres.first()) else {
         return Vec::new();
     };
     // Ray casting: a node is beyond the path if the line to it from `reference` crosses the path an odd number of
@@ -98,12 +102,15 @@ pub fn side_of_stroke(stroke: &[Point], centres: &[(NodeId, Point)]) -> Vec<Node
     };
     let length: f64 = stroke.windows(2).map(|ends| ends[0].distance(ends[1])).sum();
     if first.distance(last) <= LOOP_GAP * length {
-        return split_by_path(Point { x: -FAR_PX, y: -FAR_PX }, &[stroke, &[first]].concat()).0;
+        let far_outside = Point { x: -FAR_PX, y: -FAR_PX };
+        let closed_loop = [stroke, &[first]].concat();
+        let (inside, _) = split_by_path(far_outside, &closed_loop);
+        return inside;
     }
     let extend = |end: Point, inner: Point| inner.toward(end, FAR_PX / inner.distance(end));
     let before = extend(first, *stroke.iter().find(|at| at.distance(first) > END_PX).unwrap_or(&last));
     let after = extend(last, *stroke.iter().rfind(|at| at.distance(last) > END_PX).unwrap_or(&first));
-    let (one, other) = split_by_path(*origin, &[&[before], stroke, &[after]].concat());
+    let (one, other) = split_by_path(*any_centre, &[&[before], stroke, &[after]].concat());
     if one.len() < other.len() { one } else { other }
 }
 

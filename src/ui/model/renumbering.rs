@@ -11,27 +11,32 @@ impl Renumbering {
     pub fn new(old: &str, new: &str) -> Self {
         let [old, new] = [old, new].map(|text| text.lines().map(str::trim).collect::<Vec<_>>());
         let is_same = |(one, other): &(&&str, &&str)| one == other;
-        let head = old.iter().zip(&new).take_while(is_same).count();
-        let from_end = old[head..].iter().rev().zip(new[head..].iter().rev());
-        let tail = from_end.take_while(is_same).count();
-        let mut expected = head;
+        let head_len = old.iter().zip(&new).take_while(is_same).count();
+        let from_end = old[head_len..].iter().rev().zip(new[head_len..].iter().rev());
+        let tail_len = from_end.take_while(is_same).count();
+        // The new index just after the previous match.
+        let mut expected = head_len;
         let new_index = |(index, text): (usize, &&str)| {
-            if index < head {
+            if index < head_len {
                 return index;
-            } else if old.len() - index <= tail {
+            } else if old.len() - index <= tail_len {
                 return index + new.len() - old.len();
             }
-            let candidates = (head..new.len() - tail).filter(|it| !text.is_empty() && new[*it] == *text);
-            let found = candidates.min_by_key(|it| (*it < expected, it.abs_diff(expected)));
-            let found = found.unwrap_or(expected);
+            let candidates = (head_len..new.len() - tail_len).filter(|it| !text.is_empty() && new[*it] == *text);
+            let nearest = candidates.min_by_key(|candidate| {
+                let goes_backwards = *candidate < expected;
+                (goes_backwards, candidate.abs_diff(expected))
+            });
+            let found = nearest.unwrap_or(expected);
             // Advance only past a real match, or a deleted line would shift the lines after it.
-            expected = found + usize::from(new.get(found) == Some(text));
+            let is_match = new.get(found) == Some(text);
+            expected = if is_match { found + 1 } else { found };
             found.min(new.len().saturating_sub(1))
         };
         Self(old.iter().enumerate().map(new_index).map(|it| it as u32 + 1).collect())
     }
 
-    /// The new number of an old line. Both count from one.
+    /// The new number of an old line. Both count from one. A number that no old line has is returned unchanged.
     pub fn of(&self, line: u32) -> u32 {
         let index = (line as usize).wrapping_sub(1);
         self.0.get(index).copied().unwrap_or(line)

@@ -4,6 +4,8 @@ use crate::session::{RequestChoice, Session};
 
 /// The clients' requests, each to be sent to the server of this name. None if the lesson's clients choose for themselves.
 pub fn addressed_to(run: &dyn Session, server: &str) -> Vec<RequestChoice> {
+    // Requests are opaque here, so append the server to a request's text form: `get x at S2`. The lesson
+    // supports that if the text parses, and prints back the same.
     let addressed = |choice: RequestChoice| {
         let words = format!("{} at {server}", run.request_words(&choice.request)?);
         let request = run.parse_request(&words).filter(|it| run.request_words(it).as_ref() == Some(&words))?;
@@ -16,7 +18,8 @@ pub fn addressed_to(run: &dyn Session, server: &str) -> Vec<RequestChoice> {
 pub fn around_number(label: &str) -> Option<[&str; 3]> {
     let end = label.rfind(|it: char| it.is_ascii_digit())? + 1;
     let before = label[..end].trim_end_matches(|it: char| it.is_ascii_digit() || it == '.');
-    (!before.ends_with(|it: char| it.is_ascii_alphabetic())).then(|| [before, &label[before.len()..end], &label[end..]])
+    let is_part_of_name = before.ends_with(|it: char| it.is_ascii_alphabetic());
+    (!is_part_of_name).then(|| [before, &label[before.len()..end], &label[end..]])
 }
 
 #[cfg(all(test, not(feature = "split")))]

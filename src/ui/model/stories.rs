@@ -1,6 +1,9 @@
 //! Maps between a lesson's stories and a run's parameters, and decides which stories a course offers.
 //!
-//! A `Track` lists the parameters that one story sets. A `Part` is what a course includes of one lesson.
+//! Two parallel lists describe a lesson's stories. A [`Story`] is the catalogue's entry, with the name. The [`Track`]
+//! at the same index has the parameters that the story sets. An [`Opening`] is the lesson itself, with its tracks and
+//! the definitions of its parameters. A [`Syllabus`] is a teacher's course, and a [`Part`] what it includes of one
+//! lesson.
 
 use crate::homework::course::Part;
 use crate::homework::syllabus::Syllabus;
@@ -31,6 +34,7 @@ pub fn running_demonstration(lesson: &Opening, params: &Params) -> Option<(Demon
     let mut all = stories(lesson.about.id).iter().zip((lesson.tracks)());
     all.find_map(|(story, track)| {
         let found = Demonstration::of(story)?;
+        // The parameter `STORY` selects the story.
         let choice = (STORY, params.get(lesson.params, STORY));
         track.params.contains(&choice).then_some((found, track))
     })
@@ -77,10 +81,15 @@ impl Demonstration {
 
     /// Whether a course hides this story: it gives away a hidden solution, and the teacher has not listed it by name.
     pub fn is_withheld(&self, course: &Part) -> bool {
-        // `has_story` is true for any name, even "", if the course lists no stories.
-        let is_named = course.has_story(self.name) && !course.has_story("");
+        let is_named = course.has_story(self.name) && lists_stories(course);
         self.spoils(course) && !is_named
     }
+}
+
+/// Whether a course picks some of the lesson's stories by name. One that does not accepts every name.
+fn lists_stories(course: &Part) -> bool {
+    const NO_SUCH_STORY: &str = "";
+    !course.has_story(NO_SUCH_STORY)
 }
 
 /// Whether a course keeps a story from its students; see [`Demonstration::is_withheld`].
@@ -159,7 +168,8 @@ mod tests {
                 }
             }
         }
-        assert_eq!(count, 9);
+        let known_demonstrations = 9;
+        assert_eq!(count, known_demonstrations);
     }
 
     #[test]

@@ -29,7 +29,7 @@ impl StoryId {
         let Some(query) = course else { return Self::all().collect() };
         // A course lists its lessons as `l=raft:two-terms;retry`, each optionally with tasks after a colon.
         let lessons = value(query, "l").unwrap_or_default().split(';');
-        let lessons = lessons.filter_map(|part| Some(abouts()[position(part.split(':').next()?)?].id));
+        let lessons = lessons.filter_map(|part| known_lesson(part.split(':').next()?));
         let is_offered = |story: &Self| {
             Part::of(query, story.lesson).is_some_and(|it| is_offered_in(&it, story.lesson, story.name()))
         };
@@ -40,7 +40,9 @@ impl StoryId {
     pub fn running(lesson: &Opening, params: &Params) -> Option<Self> {
         let (tracks, track) = ((lesson.tracks)(), running(lesson, params));
         let place = tracks.iter().position(|it| track.is_some_and(|track| core::ptr::eq(it, track)));
-        Some(Self { lesson: lesson.about.id, place: place.or(tracks.is_empty().then_some(0))? })
+        // A track holds the parameters of one story. A lesson with a single story may have no tracks.
+        let only_story = tracks.is_empty().then_some(0);
+        Some(Self { lesson: lesson.about.id, place: place.or(only_story)? })
     }
 
     pub fn title(self, lang: crate::i18n::Lang) -> &'static str {
@@ -51,6 +53,11 @@ impl StoryId {
     pub fn name(self) -> &'static str {
         stories(self.lesson).get(self.place).map_or("", |story| story.name)
     }
+}
+
+/// The catalogue's own copy of a lesson's id. `None` if this release has no such lesson.
+fn known_lesson(id: &str) -> Option<&'static str> {
+    Some(abouts()[position(id)?].id)
 }
 
 /// The card at which a story was left.
@@ -85,7 +92,7 @@ impl Standing {
     /// `raft,repair,0,0,conflict,4,9`.
     fn read(entry: &str) -> Option<Self> {
         let mut fields = entry.split(',');
-        let (lesson, name) = (abouts()[position(fields.next()?)?].id, fields.next()?);
+        let (lesson, name) = (known_lesson(fields.next()?)?, fields.next()?);
         let story = StoryId::of(lesson).find(|story| story.name() == name)?;
         let (is_finished, is_in_course) = (fields.next()? == "1", fields.next()? == "1");
         let mut bookmark = || {

@@ -42,8 +42,10 @@ impl Walk {
         }
         for _ in 0..FRAMES_MAX {
             if let Some(ahead) = run.story().iter().skip(self.cards_passed).position(|card| card.reached.is_some()) {
-                (self.cards_passed, self.drive) = (self.cards_passed + ahead + 1, None);
-                return Some(Stop::Card(self.cards_passed - 1));
+                let index = self.cards_passed + ahead;
+                self.cards_passed = index + 1;
+                self.drive = None;
+                return Some(Stop::Card(index));
             }
             if run.question_waits() {
                 self.is_at_question = true;
@@ -60,15 +62,17 @@ impl Walk {
     /// run advances. Questions are off in an act frame, or the drive would search far ahead for one after each act,
     /// which is slow.
     fn frame(&mut self, run: &mut dyn Session) -> Option<Driven> {
+        // A new drive always begins with an act frame.
         self.is_act_frame = !self.is_act_frame || self.drive.is_none();
         run.set_questions(!self.is_act_frame);
-        let (drive, next) = (self.drive.take().or_else(|| Drive::begin_unwatched(run)), run.status().step + 1);
-        let driven =
-            drive.map(|drive| self.drive.insert(drive).frame(run, if self.is_act_frame { 0 } else { FRAME_US }));
+        let drive = self.drive.take().or_else(|| Drive::begin_unwatched(run));
+        let step_after_act = run.status().step + 1;
+        let elapsed_us = if self.is_act_frame { 0 } else { FRAME_US };
+        let driven = drive.map(|drive| self.drive.insert(drive).frame(run, elapsed_us));
         run.set_questions(true);
         // Steps after the act ran with questions off and may have skipped one, so rewind to just after the act.
-        if self.is_act_frame && run.status().step > next {
-            run.seek(next);
+        if self.is_act_frame && run.status().step > step_after_act {
+            run.seek(step_after_act);
         }
         driven
     }
@@ -76,6 +80,7 @@ impl Walk {
 
 /// The index of the card with this id in a run's story.
 pub fn place_of(run: &dyn Session, card: &str) -> Option<usize> {
+    // `LAST_CARD` matches every card, and the search begins at the end.
     run.story().iter().rposition(|it| it.id == card || card == LAST_CARD)
 }
 

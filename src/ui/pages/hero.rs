@@ -1,5 +1,8 @@
 //! The first screen of the home page: a real run of the retry lesson without an idempotency key. The visitor loses
 //! the reply to a payment, and sees the customer charged twice.
+//!
+//! The payment plays until its reply is half way back, and waits. Once the reply is dropped, the client times out and
+//! retries. [`Phase`] tracks this. The lesson's usual picture is cut down to the client and the service.
 
 use crate::checks::Verdict;
 use crate::i18n::Lang;
@@ -34,6 +37,11 @@ const SPEED_MILLI: u32 = 80;
 const HALF_WAY: u32 = 500_000;
 /// How long the run goes on after an act: enough for a timeout, the first backoff and a second attempt.
 const AFTERMATH: Micros = Micros::from_ms(400);
+
+const SEED: u64 = 1;
+/// The width of a node's plate in pixels, in the layouts for wide and for tall stages.
+const WIDE_PLATE_PX: f64 = 176.0;
+const TALL_PLATE_PX: f64 = 220.0;
 
 /// The properties of [`Hero`].
 #[derive(Properties)]
@@ -75,7 +83,7 @@ enum Phase {
 }
 
 impl Phase {
-    fn moves(self) -> bool {
+    fn is_playing(self) -> bool {
         matches!(self, Self::Paying | Self::ReplyLost | Self::OtherFault)
     }
 
@@ -83,7 +91,7 @@ impl Phase {
         matches!(self, Self::ChargedTwice | Self::NotChargedTwice)
     }
 
-    fn can_lose(self) -> bool {
+    fn can_lose_reply(self) -> bool {
         matches!(self, Self::Paying | Self::ReplyPaused)
     }
 }
@@ -130,13 +138,13 @@ impl Component for Hero {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let Props { opening, lang } = *ctx.props();
         match msg {
-            Msg::Frame(_) if is_beginning() || !self.phase.moves() => return false,
+            Msg::Frame(_) if is_beginning() || !self.phase.is_playing() => return false,
             Msg::Frame(frame_ms) => {
                 let due = self.pace.due(frame_ms, SPEED_MILLI);
                 return self.play(due, lang);
             }
             Msg::Pick(pick) => self.pick(pick, lang),
-            Msg::Press if self.phase.can_lose() => {
+            Msg::Press if self.phase.can_lose_reply() => {
                 self.skip(lang);
                 if let Some(reply) = self.reply() {
                     self.pick(Pick::Message(reply.id), lang);
@@ -156,9 +164,10 @@ impl Component for Hero {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let lang = ctx.props().lang;
+        // The waiting reply is highlighted (`Named`), to invite a click.
         let offered = self.reply().filter(|_| self.phase == Phase::ReplyPaused);
         let named = Named { messages: offered.iter().map(|reply| reply.id).collect(), ..Named::default() };
-        let resting = (!self.phase.moves()).then(|| self.run.status().now);
+        let resting = (!self.phase.is_playing()).then(|| self.run.status().now);
         let is_broken = self.phase == Phase::ChargedTwice;
         html! {
             <figure class={classes!("glimpse", is_broken.then_some("glimpse--broken"))}>
@@ -189,7 +198,7 @@ impl Hero {
 
     /// Goes at once to where the run stops.
     fn skip(&mut self, lang: Lang) {
-        while self.phase.moves() {
+        while self.phase.is_playing() {
             self.play(Micros::from_ms(1), lang);
         }
     }
@@ -247,7 +256,7 @@ impl Hero {
             Pick::Node(_) => false,
         };
         let (pick, phase) = match self.reply().filter(is_meant) {
-            Some(reply) if self.phase.can_lose() => (Pick::Message(reply.id), Phase::ReplyLost),
+            Some(reply) if self.phase.can_lose_reply() => (Pick::Message(reply.id), Phase::ReplyLost),
             _ => (pick, Phase::OtherFault),
         };
         for input in toggled(&self.staging.scene, pick) {
@@ -273,7 +282,7 @@ impl Hero {
             true => ("btn--quiet", Sign::Restart, strings.hero_again),
             false => ("hero__lose", Sign::Close, strings.hero_lose),
         };
-        let is_waiting = !is_over && !self.phase.can_lose();
+        let is_waiting = !is_over && !self.phase.can_lose_reply();
         html! {
             <p class="hero__start">
                 <button ref={&self.button} type="button" class={classes!("btn", class)}
@@ -298,7 +307,7 @@ fn payment(opening: &Opening) -> Box<dyn Session> {
         let variant = choices.find(|choice| choice.name == VARIANT)?.value;
         let params = opening.first_params();
         let params = params.with(opening.params, spec.key, variant).ok()?;
-        let mut run = (opening.open)(params, 1).ok()?;
+        let mut run = (opening.open)(params, SEED).ok()?;
         run.set_questions(false);
         run.set_violation_stops(true);
         run.advance(opening.snapshot_at.0, STEPS_PER_FRAME);
@@ -312,6 +321,7 @@ fn payment(opening: &Opening) -> Box<dyn Session> {
 /// Leaves the client and the service, each with one fact. The other nodes are dots, and are drawn only while a message is on
 /// its way to or from them.
 fn pare_down(staging: &mut Staging) {
+    // An empty card makes the stage draw as it does in a story, but without pins.
     staging.card = Some(Card::default());
     for plate in &mut staging.plates {
         plate.facts.retain(|fact| [WISH, CHARGES].contains(&fact.id));
@@ -320,8 +330,14 @@ fn pare_down(staging: &mut Staging) {
     }
     for zone in &mut staging.zones {
         let is_service = zone.nodes.iter().all(|node| staging.servers.contains(node));
-        for (spot, width_px, large) in [(&mut zone.wide, 176.0, true), (&mut zone.tall, 220.0, is_service)] {
-            (spot.width_px, spot.rows, spot.large) = if zone.aside { (0.0, 0, false) } else { (width_px, 1, large) };
+        // Both plates are large on a wide stage, but only the service's is on a tall one.
+        let layouts = [(&mut zone.wide, WIDE_PLATE_PX, true), (&mut zone.tall, TALL_PLATE_PX, is_service)];
+        // The other nodes' zones are `aside`. Without a width, a node is drawn as a dot.
+        let has_plates = !zone.aside;
+        for (layout, width_px, is_large) in layouts {
+            layout.width_px = if has_plates { width_px } else { 0.0 };
+            layout.rows = if has_plates { 1 } else { 0 };
+            layout.large = has_plates && is_large;
         }
     }
 }
@@ -329,6 +345,7 @@ fn pare_down(staging: &mut Staging) {
 /// Hides all messages but the lost ones. The run stops just as the second reply is sent, which would be drawn beside
 /// the lost reply without room for its label.
 fn keep_only_lost(staging: &mut Staging) {
+    // There is one capsule for each message, in the same order.
     let mut messages = staging.scene.messages.iter();
     staging.capsules.retain(|_| messages.next().is_some_and(|message| message.lost.is_some()));
     staging.scene.messages.retain(|message| message.lost.is_some());

@@ -1,4 +1,7 @@
 //! Stores the reader's progress through the stories, and shows the *Continue* button that resumes the latest.
+//!
+//! A [`Standing`] is the reader's state in one story: whether it is finished, and a bookmark at the card where they
+//! left. `StoryProgress::onward` chooses which of some stories to continue. A course is identified by its URL query.
 
 use super::map::LAST_COURSE;
 use crate::i18n::{Lang, fill};
@@ -57,16 +60,7 @@ pub fn Resume(props: &Props) -> Html {
     // The stored text from before it was cleared, for *Undo*.
     let cleared = use_state(|| None::<String>);
     let stories = StoryId::offered(props.course.as_deref());
-    // Tasks count only in their course, so a story that was left in one goes on there.
-    let last_course = || {
-        let latest = progress.latest().filter(|it| it.is_in_course)?;
-        storage::get(LAST_COURSE).filter(|query| StoryId::offered(Some(query)).contains(&latest.story))
-    };
-    let course_query = props.course.as_deref().map(str::to_owned).or_else(last_course);
-    let in_course =
-        course_query.and_then(|query| Some((progress.onward(&StoryId::offered(Some(&query)))?, Some(query))));
-    // The story to continue, with its course. Only outside a course's page does it fall back to any story.
-    let onward = in_course.or_else(|| Some((progress.onward(&stories).filter(|_| props.course.is_none())?, None)));
+    let onward = story_to_continue(props, &stories);
     let counts = [progress.finished(stories.iter().copied()), stories.len()].map(|count| count.to_string());
     let is_begun = stories.iter().any(|story| progress.of(*story) != Standing::new(*story));
     let can_undo = cleared.is_some() && !is_begun;
@@ -74,7 +68,8 @@ pub fn Resume(props: &Props) -> Html {
         let (cleared, on_change) = (cleared.clone(), props.on_change.clone());
         move |_: MouseEvent| {
             let before = stored();
-            storage::set(KEY, cleared.as_deref().filter(|_| can_undo).unwrap_or_default());
+            let after = if can_undo { cleared.as_deref().unwrap_or_default() } else { "" };
+            storage::set(KEY, after);
             cleared.set((!can_undo).then_some(before));
             on_change.emit(());
         }
@@ -96,6 +91,24 @@ pub fn Resume(props: &Props) -> Html {
             </p>
         </div>
     }
+}
+
+/// The story that *Continue* opens, and the course to open it in. Tasks earn credit only within their course, so a
+/// reader who left off in a course returns to it, even from the home page.
+fn story_to_continue(props: &Props, offered: &[StoryId]) -> Option<(Standing, Option<String>)> {
+    let progress = &props.progress;
+    let course_of_latest_story = || {
+        let latest = progress.latest().filter(|it| it.is_in_course)?;
+        storage::get(LAST_COURSE).filter(|query| StoryId::offered(Some(query)).contains(&latest.story))
+    };
+    if let Some(course) = props.course.as_deref().map(str::to_owned).or_else(course_of_latest_story)
+        && let Some(standing) = progress.onward(&StoryId::offered(Some(&course)))
+    {
+        return Some((standing, Some(course)));
+    }
+    // A course's own page never leads out of the course.
+    let standing = progress.onward(offered).filter(|_| props.course.is_none())?;
+    Some((standing, None))
 }
 
 fn link(standing: &Standing, course: Option<&str>, lang: Lang) -> Html {

@@ -2,7 +2,12 @@
 //! partitions the nodes. Also draws the overlay of free play. Part of the chunk `actions`.
 //!
 //! A [`Pick`] is a node, a link or a message. `StageTool::Look` means that no tool is selected.
+//!
+//! A press is interpreted when the pointer goes down. It may *catch* a message at once, which applies the tool's fault.
+//! It may *aim* at a nearby message or link, which the following click selects. And it may begin a *stroke*. While a
+//! partition is being chosen, `props.meant` holds its two sides.
 
+use super::painter::sort_key;
 use super::{Pick, Stage, StageProps, keys, parts, px};
 use crate::scene::Point;
 use crate::ui::browser::chunks::Slot;
@@ -28,6 +33,12 @@ const DRAG_PX: f64 = 20.0;
 const TARGETED_LINKS_MAX: usize = 60;
 /// The distance from a link's end to its target.
 const END_TARGET_OFFSET_PX: f64 = 14.0;
+/// On a short link, that distance is at most this fraction of its length.
+const END_TARGET_FRACTION_MAX: f64 = 0.3;
+/// While a partition is being chosen: the gap between a node and its box, and the inset of the box's tick.
+const BOX_PADDING: f64 = 3.0;
+const TICK_INSET: f64 = 4.0;
+const LEFT_BUTTON: i16 = 0;
 
 /// The parts of the stage that come with the chunk `actions`.
 pub struct Gestures {
@@ -44,16 +55,16 @@ pub static GESTURES: Gestures = Gestures { pointer: Stage::pointer, board, overl
 /// Builds the board. On a narrow, paused stage without a message list, a message may be drawn away from its link. So
 /// while messages can be caught, each label also names the recipient.
 fn board(staging: &Staging, marks: &Marks, layout: &Layout, showing: Showing) -> (Board, DrawnMarks) {
-    let addressed =
-        (staging.is_catching && !staging.has_list && showing.resting && layout.size.x < NARROW_PX).then(|| {
-            let mut addressed = staging.clone();
-            for (message, capsule) in staging.scene.messages.iter().zip(&mut addressed.capsules) {
-                if let Some((capsule, to)) = capsule.as_mut().zip(staging.scene.nodes.get(message.to.index())) {
-                    capsule.verb = format!("→{} {}", to.name, capsule.verb);
-                }
+    let may_leave_links = !staging.has_list && showing.resting && layout.size.x < NARROW_PX;
+    let addressed = (staging.is_catching && may_leave_links).then(|| {
+        let mut addressed = staging.clone();
+        for (message, capsule) in staging.scene.messages.iter().zip(&mut addressed.capsules) {
+            if let Some((capsule, to)) = capsule.as_mut().zip(staging.scene.nodes.get(message.to.index())) {
+                capsule.verb = format!("→{} {}", to.name, capsule.verb);
             }
-            addressed
-        });
+        }
+        addressed
+    });
     Board::marked(addressed.as_ref().unwrap_or(staging), marks, layout, showing)
 }
 
@@ -80,7 +91,9 @@ impl Stage {
             y: (f64::from(event.client_y()) - area.top()) / zoom,
         };
         match (event.type_().as_str(), self.press.stroke.first()) {
-            ("pointerdown", _) if event.button() == 0 => self.press = self.begin_press(props, tool, at, event),
+            ("pointerdown", _) if event.button() == LEFT_BUTTON => {
+                self.press = self.begin_press(props, tool, at, event)
+            }
             ("pointermove", Some(from)) if self.press.is_spent || from.distance(at) > DRAG_PX => {
                 // Capture fails if the pointer is already gone, which is harmless.
                 let _ = svg.set_pointer_capture(event.pointer_id());
@@ -108,22 +121,26 @@ impl Stage {
         }
         // Browsers move a finger's press to a nearby node or button, so its stroke may begin on anything.
         let is_finger_stroke = event.pointer_type() == "touch" && matches!(tool, StageTool::Look | StageTool::Cut);
+        // Repair buttons and the hint handle their own clicks.
         if keys::is_within(event, ".remedy, .coach") {
             return Press { stroke: Vec::from_iter(is_finger_stroke.then_some(at)), ..Press::default() };
         }
         let hit = event.target().and_then(keys::picked);
         let is_catching = tool.fault().is_some();
         // A message is caught when the pointer goes down: by the click it may have arrived.
-        let caught = || props.painter.message_near(at, REACH_PX, LAG, true).map(Pick::Message);
+        let with_dots = true;
+        let caught = || props.painter.message_near(at, REACH_PX, LAG, with_dots).map(Pick::Message);
         if let Some(pick) = is_catching.then(|| caught().or_else(|| self.link_end_near(at))).flatten() {
             props.on_pick.emit(pick);
             return Press { is_spent: true, ..Press::default() };
         }
         let is_on_background = !matches!(hit, Some(Pick::Node(_) | Pick::Message(_)));
-        let aimed = props.painter.message_near(at, LOOK_REACH_PX, LAG, false).map(Pick::Message);
+        // Messages that are drawn as mere dots must not attract a click.
+        let with_dots = false;
+        let aimed = props.painter.message_near(at, LOOK_REACH_PX, LAG, with_dots).map(Pick::Message);
         let is_on_link = matches!(hit, Some(Pick::Link(..)));
         let link = || is_on_link.then(|| self.nearest_link(props, at)).flatten();
-        let begins_stroke = is_finger_stroke || tool == StageTool::Cut || tool == StageTool::Look && is_on_background;
+        let begins_stroke = is_finger_stroke || tool == StageTool::Cut || (tool == StageTool::Look && is_on_background);
         Press {
             stroke: Vec::from_iter(begins_stroke.then_some(at)),
             aimed: aimed.filter(|_| is_on_background && tool == StageTool::Look).or_else(link),
@@ -136,7 +153,7 @@ impl Stage {
         let samples = parts::drawn_links(&self.board, props).flat_map(|(link, _)| {
             (0..=LINK_SEGMENTS).map(move |k| (link, link.way.at(f64::from(k) / f64::from(LINK_SEGMENTS))))
         });
-        let (link, _) = samples.min_by_key(|(_, point)| (point.distance(at) * 10.0) as u32)?;
+        let (link, _) = samples.min_by_key(|(_, point)| sort_key(point.distance(at)))?;
         Some(Pick::Link(link.a, link.b))
     }
 
@@ -144,7 +161,8 @@ impl Stage {
     fn link_ends(&self) -> impl Iterator<Item = (Pick, Point)> {
         let links = self.board.scene.links.iter().filter(|link| !(link.cut_ab && link.cut_ba));
         links.filter(|_| self.board.scene.links.len() <= TARGETED_LINKS_MAX).flat_map(|link| {
-            let fraction = f64::min(END_TARGET_OFFSET_PX / link.way.from.distance(link.way.to).max(1.0), 0.3);
+            let fraction =
+                f64::min(END_TARGET_OFFSET_PX / link.way.from.distance(link.way.to).max(1.0), END_TARGET_FRACTION_MAX);
             [
                 (Pick::Link(link.a, link.b), link.way.at(fraction)),
                 (Pick::Link(link.b, link.a), link.way.at(1.0 - fraction)),
@@ -154,7 +172,7 @@ impl Stage {
 
     fn link_end_near(&self, at: Point) -> Option<Pick> {
         let near = self.link_ends().filter(|(_, end)| end.distance(at) <= REACH_PX / 2.0);
-        near.min_by_key(|(_, end)| (end.distance(at) * 10.0) as u32).map(|(pick, _)| pick)
+        near.min_by_key(|(_, end)| sort_key(end.distance(at))).map(|(pick, _)| pick)
     }
 
     /// The line between the sides that are being chosen, and a box on each node, which is ticked on the chosen side.
@@ -162,10 +180,13 @@ impl Stage {
         let (board, chosen) = (&self.board, props.meant.first()?);
         let boxes = board.scene.nodes.iter().zip(&board.figures).map(|(node, figure)| {
             let (Point { x, y }, size) = (figure.area.at, figure.area.size);
-            let corner = format!("translate({} {})", px(x + size.x / 2.0 - 4.0), px(y + size.y / 2.0 - 4.0));
+            let (tick_x, tick_y) = (x + size.x / 2.0 - TICK_INSET, y + size.y / 2.0 - TICK_INSET);
+            let corner = format!("translate({} {})", px(tick_x), px(tick_y));
+            let (left, top) = (x - size.x / 2.0 - BOX_PADDING, y - size.y / 2.0 - BOX_PADDING);
+            let (width, height) = (size.x + 2.0 * BOX_PADDING, size.y + 2.0 * BOX_PADDING);
             html! {
                 <g class={classes!("side-box", chosen.contains(&node.id).then_some("side-box--chosen"))}>
-                    <rect x={px(x - size.x / 2.0 - 3.0)} y={px(y - size.y / 2.0 - 3.0)} width={px(size.x + 6.0)} height={px(size.y + 6.0)} rx="13" />
+                    <rect x={px(left)} y={px(top)} width={px(width)} height={px(height)} rx="13" />
                     if !figure.is_dot { <g transform={corner}><circle r="11" /><path d="M-5 0l3.5 4L5-4" /></g> }
                 </g>
             }

@@ -1,4 +1,6 @@
 //! The list of the messages in flight, at the foot of the stage. Its height is fixed, and a button shows all of it.
+//!
+//! A *row* is the button for one group of messages. Rows flow like words into one or two *lines*.
 
 use crate::i18n::{Lang, fill};
 use crate::scene::{Point, Shape, width};
@@ -34,7 +36,9 @@ pub struct Props {
 #[component]
 pub fn InFlight(props: &Props) -> Html {
     let strings = PlayStrings::of(props.lang);
-    let (element, size, open_override) = (use_node_ref(), use_state_eq(Point::default), use_state_eq(|| None));
+    let (element, size) = (use_node_ref(), use_state_eq(Point::default));
+    // Whether the reader has opened or closed the list; `None` until they press its button.
+    let open_override = use_state_eq(|| None);
     let set_override = open_override.setter();
     use_effect_with(props.unfolds, move |_| set_override.set(None));
     let set_size = size.setter();
@@ -47,7 +51,8 @@ pub fn InFlight(props: &Props) -> Html {
     let width_em = size.x / size.y.max(1.0) * f64::from(lines) * LINE_EM;
     let (fitting, is_truncated) = fit(&props.rows, width_em, lines);
     let hidden: usize = props.rows[fitting..].iter().map(|row| row.messages.len()).sum();
-    let overflows = size.x > 0.0 && (hidden > 0 || is_truncated);
+    let is_measured = size.x > 0.0;
+    let overflows = is_measured && (hidden > 0 || is_truncated);
     let is_open = open_override.unwrap_or(props.unfolds && overflows && props.rows.len() <= UNFOLDED_MAX);
     let shown = if is_open { &props.rows[..] } else { &props.rows[..fitting] };
 
@@ -84,6 +89,7 @@ fn fit(rows: &[FlightRow], width_em: f64, lines: u8) -> (usize, bool) {
     let width_em = width_em - MORE_EM;
     let (mut line, mut used_em, mut is_truncated) = (1, 0.0, false);
     for (count, row) in rows.iter().enumerate() {
+        // At a font size of 1, widths are in em.
         let row_em = width(&row.label, 1.0) + width(&row.routes, 1.0) + ROW_PADDING_EM;
         if count > 0 && used_em + row_em > width_em {
             (line, used_em) = (line + 1, 0.0);

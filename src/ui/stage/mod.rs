@@ -48,6 +48,8 @@ const LAPTOP_SIZE: Point = Point { x: 1006.0, y: 470.0 };
 const PRESENTER_SIZE: Point = Point { x: 900.0, y: 375.0 };
 /// Free play leaves a presenter's stage less space. This reference size keeps the magnification the same.
 const PRESENTER_PLAY_SIZE: Point = Point { x: 870.0, y: 362.0 };
+/// A narrower window is taken for a phone's.
+const PHONE_WIDTH_LIMIT: f64 = 600.0;
 /// The stage of a phone.
 const PHONE_SIZE: Point = Point { x: 390.0, y: 412.0 };
 /// The reference size in presenter mode beside a large chart or table of logs.
@@ -155,6 +157,7 @@ pub struct Stage {
     hinted: Option<NodeId>,
     /// When a partition moves the plates, each glides in from its old position. These are the offsets to start from.
     glide_offsets: Vec<Point>,
+    /// How many glides there have been. Its parity alternates between two identical CSS animations.
     glide_count: u32,
 }
 
@@ -165,7 +168,7 @@ impl Component for Stage {
     fn create(ctx: &Context<Self>) -> Self {
         // The first render is off-screen, where nothing can be measured, so guess the size from the window.
         let width = web_sys::window().and_then(|window| window.inner_width().ok()?.as_f64());
-        let is_narrow = width.is_some_and(|width| width < 600.0);
+        let is_narrow = width.is_some_and(|width| width < PHONE_WIDTH_LIMIT);
         let mut stage = Self {
             svg: NodeRef::default(),
             watch: None,
@@ -288,8 +291,9 @@ impl Stage {
     /// smaller than `MIN_SIZE`.
     fn zoom(&self, props: &StageProps) -> f64 {
         let scale_to_fit = |size: Point| f64::min(self.size.x / size.x, self.size.y / size.y);
-        let far = if props.marks.is_some() { PRESENTER_PLAY_SIZE } else { PRESENTER_SIZE };
+        let presenter_size = if props.marks.is_some() { PRESENTER_PLAY_SIZE } else { PRESENTER_SIZE };
         let min_size = if props.is_compact || props.staging.has_discs(self.size.x) {
+            // These layouts adapt to any height, so only the width can shrink them.
             Point { y: 0.0, ..MIN_SIZE }
         } else {
             MIN_SIZE
@@ -297,7 +301,7 @@ impl Stage {
         let reference_size = match (props.staging.is_beside_main_picture(), props.far) {
             (true, true) => PRESENTER_SIDE_SIZE,
             (true, false) => PHONE_SIZE,
-            (false, true) => far,
+            (false, true) => presenter_size,
             (false, false) => LAPTOP_SIZE,
         };
         scale_to_fit(reference_size).max(1.0).min(scale_to_fit(min_size))
@@ -321,18 +325,25 @@ impl Stage {
             Some(gestures) => (gestures.board)(staging, &marks, &self.layout, showing),
             None => (Board::moving(staging, &self.layout, showing), DrawnMarks::default()),
         };
-        let leader = board.scene.nodes.iter().find(|node| node.glance.crowned).map(|node| node.id);
-        // The hint for a node in the top row would cover the lamps.
-        let has_room_for_hint = |id: &&NodeId| {
-            let own = board.scene.nodes.iter().find(|node| node.id == **id);
-            staging.lamps.is_empty() || own.is_some_and(|own| board.scene.nodes.iter().any(|it| it.at.y < own.at.y))
-        };
-        let first = staging.servers.iter().find(has_room_for_hint).or(staging.servers.first());
-        self.hinted = leader.or(first.copied()).filter(|_| props.coach);
+        self.hinted = node_for_hint(&board, staging).filter(|_| props.coach);
         if let Some(server) = self.hinted {
             board.hint(&self.layout, server, hint().get(props.lang));
         }
         self.marks = marks;
         self.board = Rc::new(board);
     }
+}
+
+/// The node for the hint "Click to break it": the leader, or else a server, preferably one with room above
+/// it.
+fn node_for_hint(board: &Board, staging: &Staging) -> Option<NodeId> {
+    let nodes = &board.scene.nodes;
+    let leader = nodes.iter().find(|node| node.glance.crowned).map(|node| node.id);
+    let is_below_top_row = |id: NodeId| {
+        let node = nodes.iter().find(|node| node.id == id);
+        node.is_some_and(|node| nodes.iter().any(|other| other.at.y < node.at.y))
+    };
+    // The hint for a node in the top row would cover the lamps.
+    let with_room = staging.servers.iter().find(|id| staging.lamps.is_empty() || is_below_top_row(**id));
+    leader.or(with_room.or(staging.servers.first()).copied())
 }

@@ -5,6 +5,9 @@
 //! write it as text, and have the browser read that, takes six times as long.
 //!
 //! Only new messages are asked for their elements: asking all of them would take a fifth of a frame's script.
+//!
+//! Three parallel lists describe the messages. A [`SceneMessage`] has the timing and the path (`way`). Its [`Sprite`]
+//! has the look, and while the run is paused a position (`rest`). Its `MovingMessage` has what the painter remembers.
 
 use crate::scene::{Point, SceneMessage, Way, decimal};
 use crate::sim::{MessageId, Micros, NodeId};
@@ -17,6 +20,10 @@ use web_sys::{Element, SvgGraphicsElement, SvgTransform};
 /// In `message_near`, the path behind a message is divided into this many segments, and counts as this much further.
 const TRAIL_SEGMENTS: i32 = 8;
 const TRAIL_PENALTY: f64 = 8.0;
+/// The distance to a message's centre is divided by this, so that it only breaks ties.
+const TIE_BREAK_DIVISOR: f64 = 20.0;
+/// The `last_pause` of a new message.
+const NEVER_PAUSED: (f64, f64) = (0.0, 0.0);
 
 /// The moving parts of a stage; clones paint the same one.
 #[derive(Clone, Default)]
@@ -67,19 +74,23 @@ impl Painter {
         }
         let (elements, now) = (layer.as_ref().map(Element::children), parts.now);
         // The messages are in nearly the same order as before, so each search starts after the previous match.
-        let mut next = 0;
+        let mut search_from = 0;
         let track_message = |((index, message), sprite): ((u32, &SceneMessage), &Sprite)| {
             let is_same = |moving: &MovingMessage| moving.id == message.id;
-            let after = previous[next..].iter().position(is_same).map(|old_index| next + old_index);
-            let old_index = after.or_else(|| previous[..next].iter().position(is_same));
-            let (old, last_pause, is_hidden) = old_index.map_or((None, (0.0, 0.0), false), |old_index| {
-                next = old_index + 1;
-                (previous[old_index].transform.take(), previous[old_index].last_pause, previous[old_index].is_hidden)
-            });
-            let new = || elements.as_ref()?.item(index).as_ref().and_then(transform);
+            let found_ahead = previous[search_from..].iter().position(is_same).map(|offset| search_from + offset);
+            let old_index = found_ahead.or_else(|| previous[..search_from].iter().position(is_same));
+            let (known_transform, last_pause, is_hidden) = match old_index {
+                Some(old_index) => {
+                    search_from = old_index + 1;
+                    let old = &mut previous[old_index];
+                    (old.transform.take(), old.last_pause, old.is_hidden)
+                }
+                None => (None, NEVER_PAUSED, false),
+            };
+            let look_up_transform = || elements.as_ref()?.item(index).as_ref().and_then(transform);
             MovingMessage {
                 id: message.id,
-                transform: old.or_else(new),
+                transform: known_transform.or_else(look_up_transform),
                 last_pause: sprite.rest.map_or(last_pause, |(fraction, _)| (Sprite::progress(message, now), fraction)),
                 is_hidden,
                 at: Point::default(),
@@ -107,6 +118,7 @@ impl Painter {
         let link = parts.board.scene.links.iter().find(|link| (link.a, link.b) == (from.min(to), from.max(to)));
         let middle = |id: NodeId| parts.board.figures.get(id.index()).map_or(Point::default(), |figure| figure.area.at);
         let way = link.map_or(Way::line(middle(from), middle(to)), |link| link.way);
+        // A link may be curved, so measure it through its midpoint.
         way.from.distance(way.at(0.5)) + way.at(0.5).distance(way.to)
     }
 
@@ -118,7 +130,7 @@ impl Painter {
         let all = all.filter(|((message, sprite), _)| message.lost.is_none() && (with_dots || !sprite.look.is_dot()));
         let distances = all.map(|((message, sprite), moving)| {
             let (here, size) = (moving.at, sprite.look.size());
-            let outside = Point {
+            let gap_to_capsule = Point {
                 x: ((at.x - here.x).abs() - size.x / 2.0).max(0.0),
                 y: ((at.y - here.y).abs() - size.y / 2.0).max(0.0),
             };
@@ -126,12 +138,12 @@ impl Painter {
             let trail_point =
                 |k: i32| message.way.at((progress - lag * f64::from(k) / f64::from(TRAIL_SEGMENTS)).max(0.0));
             let trail_distances = (0..=TRAIL_SEGMENTS).map(|k| trail_point(k).distance(at) + TRAIL_PENALTY);
-            let distance = trail_distances.fold(outside.distance(Point::default()), f64::min);
+            let distance = trail_distances.fold(gap_to_capsule.distance(Point::default()), f64::min);
             // The distance to the centre breaks ties between overlapping messages.
-            (message.id, distance, distance + here.distance(at) / 20.0)
+            (message.id, distance, distance + here.distance(at) / TIE_BREAK_DIVISOR)
         });
         let near = distances.filter(|(_, distance, _)| *distance <= reach);
-        near.min_by_key(|(.., cost)| (cost * 10.0) as u32).map(|(id, ..)| id)
+        near.min_by_key(|(.., cost)| sort_key(*cost)).map(|(id, ..)| id)
     }
 
     /// The time at which the next [`Painter::attach`] paints.
@@ -172,6 +184,7 @@ impl Parts {
             }
         }
         for (arc, element) in board.arcs.iter().zip(&self.arcs) {
+            // A timer's arc has the length 1. Draw one dash for the time left, and then a gap that covers the rest.
             set(element, "stroke-dasharray", &format!("{} 2", decimal(arc.left(self.now), 4)));
         }
         for (timer, element) in board.countdowns.iter().zip(&self.countdowns) {
@@ -189,10 +202,12 @@ impl MovingMessage {
     /// at a speed that still makes it arrive on time.
     fn position(&self, message: &SceneMessage, sprite: &Sprite, now: Micros) -> (f64, Point) {
         let (progress, (paused_at, drawn_at)) = (Sprite::progress(message, now), self.last_pause);
+        // The progress at which the message will stop, converted from millionths.
         let end = f64::from(message.leg.until_ppm) / 1e6;
         let is_after_pause = progress >= paused_at && paused_at < end;
         let fraction = if is_after_pause {
-            drawn_at + (progress - paused_at) / (end - paused_at) * (end - drawn_at)
+            let share_of_rest = (progress - paused_at) / (end - paused_at);
+            drawn_at + share_of_rest * (end - drawn_at)
         } else {
             progress
         };
@@ -205,6 +220,11 @@ fn all(svg: &Element, selector: &str) -> Vec<Element> {
         return Vec::new();
     };
     (0..list.length()).filter_map(|k| list.item(k)?.dyn_into().ok()).collect()
+}
+
+/// A distance in whole tenths of a unit, which unlike a float can be the key of `min_by_key`.
+pub(super) fn sort_key(distance: f64) -> u32 {
+    (distance * 10.0) as u32
 }
 
 /// A position rounded to a tenth of a unit: smaller movements are invisible and not worth an update.

@@ -1,4 +1,7 @@
 //! The nodes and links of a board, as buttons.
+//!
+//! The board has already drawn them as SVG text. A [`Figure`] is one node's drawing, which in a large system may be a
+//! mere dot.
 
 use super::pick::{Pick, tag};
 use super::{StageProps, px, words};
@@ -7,6 +10,9 @@ use crate::sim::NodeId;
 use kit::board::{Board, Figure};
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// How much wider and higher a node's click target is than its drawing.
+const HIT_EXTRA: f64 = 10.0;
 
 /// SVG from the board, which has escaped all words in it.
 pub fn markup(svg: &Rc<str>) -> Html {
@@ -18,7 +24,7 @@ pub fn layer(class: &'static str, svg: &Rc<str>) -> Html {
     html! { <g {class} aria-hidden="true">if !svg.is_empty() { { markup(svg) } }</g> }
 }
 
-/// The nodes. Each glides to its place from as far away as `glide` says.
+/// The nodes. `glide` has the offset from which each slides into place, after a partition has moved it.
 pub fn nodes(board: &Board, glide: &[Point], props: &StageProps) -> Html {
     let all = board.scene.nodes.iter().zip(&board.figures);
     all.map(|(one, figure)| node(one, figure, glide.get(one.id.index()), props)).collect()
@@ -34,7 +40,7 @@ fn node(node: &SceneNode, figure: &Figure, glide: Option<&Point>, props: &StageP
         props.guilty.contains(&node.id).then_some("node--guilty"),
         props.named.nodes.contains(&node.id).then_some("named"),
     );
-    let (width, height) = (figure.area.size.x + 10.0, figure.area.size.y + 10.0);
+    let (width, height) = (figure.area.size.x + HIT_EXTRA, figure.area.size.y + HIT_EXTRA);
     html! {
         <g key={node.id.0} {class} ~style={style} data-role={node.glance.crowned.then_some("crowned")}>
             // Nobody wants to tab through two hundred dots; the arrow keys reach them from any node.
@@ -73,7 +79,7 @@ pub fn drawn_links<'a>(
     props: &'a StageProps,
 ) -> impl Iterator<Item = (&'a SceneLink, &'a (String, Rc<str>))> {
     let is_server = |id: NodeId| props.staging.servers.contains(&id);
-    // Links between two clients exist, but are never used.
+    // A link between two clients matters only once it is used or cut. The board marks those that it hides as absent.
     board.scene.links.iter().zip(&board.links).filter(move |(link, (class, _))| {
         let matters = is_server(link.a) || is_server(link.b) || link.used || link.cut_ab || link.cut_ba;
         matters && !class.ends_with("link--absent")

@@ -6,13 +6,21 @@ use yew::prelude::*;
 
 /// The outline of that shape round the origin, about as large as a circle of radius `r`.
 pub fn outline(shape: Shape, r: f64, class: &'static str) -> Html {
+    // The factors make up for the different areas of the shapes, so that all look equally large.
+    let (corner_up, edge_up) = (0.0, 0.5);
     match shape {
         Shape::Circle => html! { <circle class={class} r={px(r)} /> },
-        Shape::Square => rect(class, r * 0.9, r * 0.9, r * 0.16),
-        Shape::Pill => rect(class, r * 1.25, r * 0.8, r * 0.8),
-        Shape::Diamond => polygon(class, r * 1.18, 4, 0.0),
-        Shape::Triangle => polygon(class, r * 1.25, 3, 0.0),
-        Shape::Hexagon => polygon(class, r * 1.06, 6, 0.5),
+        Shape::Square => {
+            let (half_side, corner) = (r * 0.9, r * 0.16);
+            rect(class, half_side, half_side, corner)
+        }
+        Shape::Pill => {
+            let (half_width, half_height) = (r * 1.25, r * 0.8);
+            rect(class, half_width, half_height, half_height)
+        }
+        Shape::Diamond => polygon(class, r * 1.18, 4, corner_up),
+        Shape::Triangle => polygon(class, r * 1.25, 3, corner_up),
+        Shape::Hexagon => polygon(class, r * 1.06, 6, edge_up),
     }
 }
 

@@ -11,6 +11,13 @@ use crate::ui::widgets::icons::{Sign, icon};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+/// Disables a button without giving a reason.
+const NO_REASON: &str = "";
+const NO_HOTKEY: &str = "";
+/// The fast presets, as multiples of the lesson's default speed.
+const FAST_FACTOR: u32 = 8;
+const FASTEST_FACTOR: u32 = 100;
+
 /// Why a run cannot go on.
 fn end_reason(strings: &Strings, status: &Status) -> Option<&'static str> {
     match status.next_at {
@@ -32,7 +39,7 @@ pub fn play_button(strings: &Strings, status: &Status, playing: bool, on: &Callb
 /// How fast a run is played, in thousandths of real time.
 #[derive(Copy, Clone)]
 pub(in crate::ui) struct Speeds {
-    /// The steady speed that was chosen; `None` at reading speed.
+    /// The steady speed that was chosen; `None` at reading speed, which slows down for each message.
     pub chosen_milli: Option<u32>,
     /// The lesson's default speed.
     pub usual_milli: u32,
@@ -49,6 +56,7 @@ pub(in crate::ui) fn steps(
 ) -> Html {
     let strings = Strings::of(lang);
     let end_reason = end_reason(strings, status);
+    let at_start = (status.step == 0).then_some(NO_REASON);
     // Show the total only if there are steps ahead: the run keeps growing for as long as it is played.
     let step_template = if status.step < status.steps_known { strings.step_of } else { strings.actions().step_at };
     let button = |sign, name, hotkey, command, disabled_reason, class| {
@@ -57,7 +65,7 @@ pub(in crate::ui) fn steps(
     html! {
         <div class="transport" role="group" aria-label={strings.actions().transport} onclick={leave_after_pointer}>
             <div class="transport__buttons">
-                { button(Sign::StepBack, strings.actions().step_back, "←", Command::StepBack, (status.step == 0).then_some(""), "btn--quiet") }
+                { button(Sign::StepBack, strings.actions().step_back, "←", Command::StepBack, at_start, "btn--quiet") }
                 { button(Sign::Step, strings.actions().step, "→", Command::Step, end_reason, "btn--quiet") }
                 { skip.unwrap_or_else(|| button(Sign::Next, strings.actions().next_interesting, ".", Command::GoToNextEvent, end_reason, "btn--quiet")) }
             </div>
@@ -78,7 +86,7 @@ pub(in crate::ui) fn steps(
 /// The controls in the top bar's menu: the speed slider and the restart buttons.
 pub(in crate::ui) fn transport_more(strings: &Strings, speeds: Speeds, on: &Callback<Command>) -> Html {
     let button =
-        |sign, name, command| icon_button(sign, (name, ""), (command, None), "btn--quiet transport__named", on);
+        |sign, name, command| icon_button(sign, (name, NO_HOTKEY), (command, None), "btn--quiet transport__named", on);
     html! {
         <div class="transport-more">
             <div data-stays=""><Speed speed_milli={speeds.chosen_milli.unwrap_or(speeds.usual_milli)} {on} /></div>
@@ -118,8 +126,8 @@ pub(in crate::ui) fn paces(lang: Lang, speeds: Speeds, on: &Callback<Command>) -
     let times = |factor: u32, limit| Some((speeds.usual_milli * factor).min(limit));
     let paces = [
         (names.reading, None),
-        (names.fast, times(8, SPEED_MILLI_MAX / 2)),
-        (names.fastest, times(100, SPEED_MILLI_MAX)),
+        (names.fast, times(FAST_FACTOR, SPEED_MILLI_MAX / 2)),
+        (names.fastest, times(FASTEST_FACTOR, SPEED_MILLI_MAX)),
     ];
     let choose = on.reform(move |event: Event| {
         let field = event.target_dyn_into::<HtmlSelectElement>();

@@ -39,8 +39,10 @@ impl Gradebook {
             .filter(is_constant);
         let is_points = |cells: &&Vec<String>| cells.first().is_some_and(|it| it.trim() == POINTS_POSSIBLE);
         let points_row = self.sheet.records.iter().skip(self.header).take(POINTS_ROWS_SEARCHED).find(is_points);
-        let cell =
-            points_row.map_or_else(|| self.sheet.records[listed.record].get(maximum_column?), |it| it.get(column));
+        let cell = match points_row {
+            Some(row) => row.get(column),
+            None => maximum_column.and_then(|at| self.sheet.records[listed.record].get(at)),
+        };
         let from_title = self.columns().get(column).and_then(|title| in_title(title)).filter(|_| points_row.is_none());
         from_title.or(cell.cloned())
     }
@@ -51,6 +53,7 @@ impl Gradebook {
         let scale = self.own_scale(column);
         let title = self.columns().get(column).map_or("", |title| title);
         let cells = self.student_rows().filter_map(|it| self.sheet.records[it.record].get(column));
+        // A total is at most the number of tasks, so a higher grade shows that the column has another scale.
         let exceeds_task_count =
             cells.filter_map(|cell| Scale::parse(cell)).any(|grade| grade > marks.tasks.len() as f64);
         if let Some(steps) = self.scale_of_words(column) {
@@ -89,6 +92,7 @@ impl Gradebook {
     fn expects_scale(&self, column: usize) -> bool {
         let (titles, first) = (self.columns(), self.student_rows().next().map_or(0, |it| it.record));
         let title = titles.get(column).map_or("", |title| title.trim());
+        // Blackboard ends a title with `|12345`, and Canvas has columns such as "SIS User ID".
         let is_blackboards = title.rsplit_once('|').is_some_and(|(_, number)| number.parse::<u64>().is_ok());
         let is_canvas = titles.iter().any(|title| title.starts_with("SIS "));
         let above = self.sheet.records.get(self.header + 1..first).unwrap_or_default();
@@ -124,8 +128,8 @@ impl Gradebook {
         (is_titled || is_listed).then(|| steps.lines().collect::<Vec<_>>().join(", "))
     }
 
-    /// The maximum as text. An ambiguous one is rewritten if the platform is known: "10,000" becomes "10,0000" (ten)
-    /// for Moodle, and "10,000.0" (ten thousand) for Blackboard.
+    /// The maximum as text. "10,000" may mean ten or ten thousand, so it is rewritten if the platform is known. For
+    /// Moodle it becomes "10,0000", whose four digits can only be decimals. For Blackboard it becomes "10,000.0".
     fn disambiguated_maximum(&self, column: usize) -> Option<String> {
         let (written, title) = (self.maximum(column)?, self.columns().get(column)?);
         Some(match written.trim() {
@@ -144,8 +148,8 @@ impl Gradebook {
     pub(super) fn own_scale(&self, column: usize) -> Scale {
         let written = self.disambiguated_maximum(column).unwrap_or_default();
         let rows = || self.student_rows().map(|it| &self.sheet.records[it.record]);
-        let grades =
-            rows().filter_map(|row| row.get(column)).chain(rows().flatten().filter(|_| self.sheet.separator != ','));
+        let other_cells = rows().flatten().filter(|_| self.sheet.separator != ',');
+        let grades = rows().filter_map(|row| row.get(column)).chain(other_cells);
         let is_decimal = |cell: &&String| {
             cell.contains(['.', ',']) && !is_ambiguous(cell) && crate::marks::scale::number(cell).is_some()
         };

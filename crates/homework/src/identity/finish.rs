@@ -1,4 +1,8 @@
 //! Ends an intake: gives each file its student, and notes whose work may be missing.
+//!
+//! The intake has three lists: `files` that were read, files that were `skipped`, and `unread` links, which were seen
+//! in a file but led to no hand-in. A student (`Who`) may be named by a file's path or by its content, and `Basis` says
+//! by what evidence. A note with `is_loss` warns the teacher that work may have gone ungraded.
 
 use super::students::{self, Sorting};
 use crate::hand_in::who::{Basis, Who};
@@ -23,18 +27,21 @@ impl Intake<'_> {
             .chain(self.unread.iter().map(|it| &it.path));
         let mut path_students = paths::students(&paths.map(String::as_str).collect::<Vec<_>>());
         path_students.iter_mut().flatten().for_each(|who| students::mend_user_name(who, &self.receipts));
+        // Split the result into the three lists again. Those of `files` remain.
         let unread_students = path_students.split_off(self.files.len() + self.skipped.len());
         let skipped_students = path_students.split_off(self.files.len());
-        let is_confirmed = paths::is_canvas(path_students.iter().chain(&skipped_students).flatten());
+        let is_from_canvas = paths::is_canvas(path_students.iter().chain(&skipped_students).flatten());
         for raw in &mut self.raw_hand_ins {
             let from_path = path_students.get(raw.file).cloned().flatten();
-            if from_path.as_ref().is_some_and(|who| is_confirmed || !who.basis.is_guess()) {
+            // A file that is certainly one student's is theirs, whatever a table inside it says.
+            if from_path.as_ref().is_some_and(|who| is_from_canvas || !who.basis.is_guess()) {
                 raw.source.doubt = None;
                 raw.who.take_if(|who| who.basis == Basis::Columns);
             }
             raw.who = more_reliable(from_path, raw.who.take());
         }
-        let counts = (self.files.len() + self.skipped.len(), self.skipped.len());
+        let all_files = self.files.len() + self.skipped.len();
+        let counts = (all_files, self.skipped.len());
         self.note_skipped(skipped_students);
         self.note_unread(unread_students);
         let mut pile = Pile { files: self.files, notes: self.notes, doubts: self.doubts, counts, ..Pile::default() };
@@ -70,7 +77,7 @@ impl Intake<'_> {
         }
     }
 
-    /// Names the files that were skipped. A student who handed in nothing else is in the marks all the same.
+    /// Reports the skipped files. A student without other work gets a placeholder, and so still appears in the marks.
     fn note_skipped(&mut self, path_students: Vec<Option<Who>>) {
         let students_with_work =
             self.raw_hand_ins.iter().filter(|raw| raw.is_work()).filter_map(|raw| raw.who.as_ref());
@@ -86,10 +93,11 @@ impl Intake<'_> {
             let has_other_work = who.as_ref().is_some_and(|who| students_with_work.contains(&identity(who)));
             let is_receipt = skipped.who.as_ref().is_some_and(|who| who.basis == Basis::Blackboard);
             let file = paths::parts(path).next_back().unwrap_or_default();
-            // The platform's own files say nothing of a student's work.
-            if is_receipt && has_other_work && *kind <= SkipKind::Empty
-                || is_brightspace && file == "index.html" && who.is_none()
-            {
+            let may_hold_work = matches!(kind, SkipKind::Unread | SkipKind::Lost);
+            // Files that the platform itself added are not worth a note.
+            let is_mere_receipt = is_receipt && has_other_work && !may_hold_work;
+            let is_brightspace_index = is_brightspace && file == "index.html" && who.is_none();
+            if is_mere_receipt || is_brightspace_index {
                 continue;
             }
             let words = say!(self.lang, "{path}: {why}", "{path}：{why}").replace(char::is_control, "");
@@ -98,15 +106,14 @@ impl Intake<'_> {
                 _ => self.notes.push(Note { words, is_loss: !has_other_work || *kind == SkipKind::Lost }),
             }
             let lack = say!(self.lang, "{file}: {why}", "{file}：{why}");
-            self.raw_hand_ins.extend(
-                who.filter(|_| !has_other_work || *kind > SkipKind::Empty).map(|who| RawHandIn::lacking(who, lack)),
-            );
+            self.raw_hand_ins
+                .extend(who.filter(|_| !has_other_work || may_hold_work).map(|who| RawHandIn::lacking(who, lack)));
         }
         if side_files.len() > SIDE_FILES_NAMED {
             let more = side_files.split_off(SIDE_FILES_NAMED).len();
             side_files.push(say!(self.lang, "Further texts without a link: {more}", "另有 {more} 个文本不含链接"));
         }
-        // With no work at all, these were meant as work.
+        // If no work was found at all, the texts without a link were probably meant as work.
         let is_loss = !self.raw_hand_ins.iter().any(RawHandIn::is_work);
         self.notes.extend(side_files.into_iter().map(|words| Note { words, is_loss }));
     }

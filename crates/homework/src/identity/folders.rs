@@ -3,6 +3,9 @@
 //! If two rows have `48213` under "Submission ID", the folder `submission_48213` is the work of both students. If they
 //! have `Tuesday` under "Section", the folder `Tuesday` merely collects individual work. The column's title decides
 //! which case applies, or else the folders' contents do. If neither does, a `Doubt` asks the teacher.
+//!
+//! A `part` is one component of a path. `Rows` is a set of the roster's rows, and so of students. A `Fit` says which
+//! rows a piece of work has been matched to so far.
 
 use super::roster::{By, Fit, Roster, Rows, hits, is_distinctive};
 use crate::hand_in::columns::{Column, column};
@@ -36,10 +39,10 @@ pub struct Work<'a> {
 /// What the title of a column says that it holds.
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Title {
-    /// Groups, beyond doubt.
+    /// A known title for working groups, such as "Group".
     Group,
     Submission,
-    /// Groups, which may be a tutor's.
+    /// A title that only contains a word of `TEAM`. It may also mean a tutor's class.
     Team,
     /// Those who meet, as in a lab. They may be a team or a section.
     Meeting,
@@ -68,7 +71,7 @@ impl Title {
 
     /// Whether `cell`, which occurs in the path component `part`, identifies it and is no coincidence. `is_common` says
     /// that all rows have the cell, or that all paths have the component.
-    fn names(self, cell: &str, part: &str, is_common: bool) -> bool {
+    fn identifies(self, cell: &str, part: &str, is_common: bool) -> bool {
         if is_common {
             return self == Self::Submission && is_serial(cell);
         }
@@ -125,7 +128,8 @@ impl Folder<'_> {
         self.work.iter().any(|(at, _)| matches!(&work[*at].fit, Fit::Found(rows, _) if rows.is_disjoint(&self.rows)))
     }
 
-    /// Whether more than a typed name gives some of it to one student. *Hand in* types a name into joint work too.
+    /// Whether a platform, a table, a sender or a path attributes some of its work to one student. A typed name does
+    /// not count, since joint work bears one too.
     fn is_personal(&self, roster: &Roster<'_>, work: &[Work<'_>]) -> bool {
         self.work.iter().map(|(at, _)| &work[*at]).any(|one| {
             !one.student.basis.is_students_own()
@@ -143,11 +147,12 @@ type Folders<'a> = BTreeMap<&'a str, Folder<'a>>;
 pub fn share<'a>(roster: &Roster<'_>, work: &mut [Work<'a>], lang: Lang) -> (Vec<Doubt>, BTreeMap<usize, &'a str>) {
     let columns = columns(roster, work);
     let authorships: Vec<Authorship> = columns.iter().map(|(title, it)| authorship(title, it, roster, work)).collect();
-    for (folders, _) in columns.values().zip(&authorships).filter(|it| *it.1 == Authorship::Joint) {
+    for (folders, _) in columns.values().zip(&authorships).filter(|(_, kind)| **kind == Authorship::Joint) {
         for folder in folders.values() {
             folder.work.iter().for_each(|(at, _)| credit_to(&mut work[*at], &folder.rows));
         }
     }
+    // An unclear folder needs a doubt only if one of its students would otherwise have no work.
     let mut credited_rows = Rows::new();
     for one in work.iter() {
         if let Fit::Found(rows, _) = &one.fit {
@@ -155,7 +160,7 @@ pub fn share<'a>(roster: &Roster<'_>, work: &mut [Work<'a>], lang: Lang) -> (Vec
         }
     }
     let mut doubts = Vec::new();
-    for ((title, folders), _) in columns.iter().zip(&authorships).filter(|it| *it.1 == Authorship::Unclear) {
+    for ((title, folders), _) in columns.iter().zip(&authorships).filter(|(_, kind)| **kind == Authorship::Unclear) {
         let unresolved = folders.values().find(|it| it.rows.len() > 1 && !it.rows.is_subset(&credited_rows));
         doubts.extend(unresolved.map(|folder| doubt(title, folder, lang)));
     }
@@ -179,6 +184,7 @@ pub fn share<'a>(roster: &Roster<'_>, work: &mut [Work<'a>], lang: Lang) -> (Vec
 
 /// The folders that the repeated cells of a list name, by the titles of their columns.
 fn columns<'a>(roster: &Roster<'a>, work: &[Work<'a>]) -> BTreeMap<&'a str, Folders<'a>> {
+    // The rows that have each cell, by the cell and then by the title of its column.
     let mut cells = BTreeMap::<&'a str, BTreeMap<&'a str, Rows>>::new();
     let mut titles = BTreeMap::<&str, Title>::new();
     for (row, one) in roster.listed.iter().enumerate() {
@@ -192,12 +198,12 @@ fn columns<'a>(roster: &Roster<'a>, work: &[Work<'a>]) -> BTreeMap<&'a str, Fold
         let parts: Vec<&'a str> = path_parts(&one.source.path).collect();
         let (common, own) = parts.split_at(roster.shared.min(parts.len()));
         // Each column takes its outermost matching component. Components that all paths share are tried last.
-        let mut found = BTreeSet::new();
+        let mut matched_titles = BTreeSet::new();
         for (part, is_common) in own.iter().map(|it| (*it, false)).chain(common.iter().map(|it| (*it, true))) {
-            for (&cell, titled) in hits(part, |exact, _| cells.get_key_value(exact)) {
-                for (&title, rows) in titled {
+            for (&cell, rows_by_title) in hits(part, |exact, _| cells.get_key_value(exact)) {
+                for (&title, rows) in rows_by_title {
                     let is_common = is_common || rows.len() == roster.listed.len();
-                    if titles[title].names(cell, part, is_common) && found.insert(title) {
+                    if titles[title].identifies(cell, part, is_common) && matched_titles.insert(title) {
                         let folder = columns.entry(title).or_default().entry(cell);
                         folder.or_insert_with(|| Folder { rows: rows.clone(), work: Vec::new() }).work.push((at, part));
                     }
@@ -225,16 +231,19 @@ fn authorship(title: &str, folders: &Folders<'_>, roster: &Roster<'_>, work: &[W
     let multi_author_count = shared.iter().filter(|it| it.has_several_authors(roster, work)).count();
     let is_personal = multi_author_count > 0 || shared.iter().any(|it| it.is_personal(roster, work));
     let covers_half_of_work = folders.values().map(|it| it.work.len()).sum::<usize>() * 2 >= work.len();
+    let often_has_several_authors = multi_author_count > 0 && multi_author_count * 2 >= shared.len();
     match title {
+        // An explicit column of groups is believed, unless files name single students.
         Title::Group if is_personal => Authorship::Separate,
         Title::Group => Authorship::Joint,
-        _ if !covers_half_of_work || multi_author_count > 0 && multi_author_count * 2 >= shared.len() => {
-            Authorship::Separate
-        }
+        // Any other column must explain how the work is laid out.
+        _ if !covers_half_of_work || often_has_several_authors => Authorship::Separate,
+        // Weak evidence of groups never shares marks without asking.
         Title::Meeting if is_personal => Authorship::Separate,
         Title::Meeting => Authorship::Unclear,
         Title::Unknown if !are_serial && is_personal => Authorship::Separate,
         Title::Unknown if !are_serial => Authorship::Unclear,
+        // Teams, submissions and serial numbers are strong evidence, so only a contrary sign needs asking.
         _ if is_personal || shared.iter().any(|it| it.rows.len() > MEMBERS_MAX) => Authorship::Unclear,
         _ => Authorship::Joint,
     }
@@ -242,12 +251,14 @@ fn authorship(title: &str, folders: &Folders<'_>, roster: &Roster<'_>, work: &[W
 
 /// Whether a cell looks like a platform's running number or key, and not like a year, a day or a room.
 fn is_serial(cell: &str) -> bool {
+    const SERIAL_DIGITS_MIN: usize = 5;
+    const HEX_KEY_CHARS_MIN: usize = 8;
     let longest_number = cell.split(|it: char| !it.is_ascii_digit()).max_by_key(|it| it.len()).unwrap_or_default();
-    let is_day = longest_number.len() == 8 && longest_number.starts_with("20");
-    let is_key = cell.len() >= 8
+    let is_day = longest_number.len() == "YYYYMMDD".len() && longest_number.starts_with("20");
+    let is_key = cell.len() >= HEX_KEY_CHARS_MIN
         && cell.chars().all(|it| it.is_ascii_hexdigit() || it == '-')
         && cell.contains(char::is_alphabetic);
-    longest_number.len() >= 5 && !is_day || is_key
+    longest_number.len() >= SERIAL_DIGITS_MIN && !is_day || is_key
 }
 
 /// Credits `work` to `members`. That overrides a match by typed name, but a conflicting match by ID or by platform

@@ -63,18 +63,20 @@ impl Listed {
 /// The students in the records from `first` on. Without titles, each column is told by its cells.
 pub fn students(titles: &[String], records: &[Vec<String>], first: usize) -> Vec<Listed> {
     let kinds = kinds(titles, &records[first.min(records.len())..]);
-    let all = |is_moodle| -> Vec<Listed> {
+    let parse_rows = |is_moodle| -> Vec<Listed> {
         let rows = (first..records.len()).filter(|at| records[*at] != titles);
         rows.filter_map(|at| parse_row(&kinds, &records[at], at, is_moodle)).collect()
     };
-    let mut students = all(true);
+    let mut students = parse_rows(true);
     // The rows were read as Moodle's worksheet. Read them again as a plain list if numbers are missing or repeat:
     // "Group 3" looks like "Participant 3".
     let numbers: BTreeSet<&String> = students.iter().flat_map(|it| &it.number).collect();
-    if numbers.len() < students.iter().filter(|it| it.is_participant).count().max(1)
+    let participants = students.iter().filter(|it| it.is_participant).count();
+    if numbers.is_empty()
+        || numbers.len() < participants
         || students.iter().any(|it| it.number.is_none() && !it.ids.is_empty())
     {
-        students = all(false);
+        students = parse_rows(false);
     }
     students.retain(|it| !SUMS.contains(&&*it.name.to_lowercase()));
     let with_id_count = students.iter().filter(|it| it.id().is_some()).count();
@@ -105,22 +107,22 @@ fn keep_cells<'a>(
     kind: Option<Column>,
     cell: impl Fn(usize) -> Option<&'a String>,
 ) {
-    let filled = |it: &Listed| {
+    let usable_cell = |it: &Listed| {
         cell(it.record)
             .filter(|it| it.len() <= PATH_CELL_BYTES_MAX)
             .map(|it| plain_id(it.trim()))
             .filter(|it| !it.is_empty())
     };
     let mut seen = BTreeSet::new();
-    let is_unique = students.iter().filter_map(filled).all(|cell| seen.insert(cell));
+    let is_unique = students.iter().filter_map(usable_cell).all(|cell| seen.insert(cell));
     // In a list without IDs, a column of submission numbers may have been classified as IDs.
     let may_name_folders =
         matches!(kind, None | Some(Column::Number)) || kind == Some(Column::Id) && may_title_groups(title);
     // Every row gets a copy of the title.
     let title = &title[..title.floor_char_boundary(TITLE_BYTES_MAX)];
     for student in students {
-        let Some(own) = filled(student) else { continue };
-        // A group with a longer name is found by that name.
+        let Some(own) = usable_cell(student) else { continue };
+        // Groups with real names are looked up through `groups`. Only codes such as "7" need to be kept here.
         let is_code = !is_distinctive(&own) || own.bytes().all(|it| it.is_ascii_digit());
         let is_numbered_group = kind == Some(Column::Group) && is_code;
         if is_unique && kind.is_none() {
@@ -145,6 +147,7 @@ fn mark_merged(students: &mut [Listed]) {
 }
 
 /// The groups in a cell of Moodle's list of participants, which joins them with commas. A name may have a comma too.
+/// So the candidates are each piece, each pair of adjacent pieces, and the whole cell.
 fn groups_in(cell: &str) -> Vec<String> {
     let parts: Vec<&str> = cell.split(", ").collect();
     let lengths = BTreeSet::from([2, parts.len()]).into_iter();
@@ -163,18 +166,26 @@ pub fn group_parts(list: &str) -> impl Iterator<Item = &str> {
 fn kinds(titles: &[String], rows: &[Vec<String>]) -> Vec<Option<Column>> {
     let mut kinds: Vec<Option<Column>> = titles.iter().map(|title| column(title)).collect();
     kinds.resize(rows.iter().map(Vec::len).max().unwrap_or(0).max(titles.len()), None);
-    // Whether the column's distinct matching cells number more than `2 / denominator` of the rows.
-    let holds = |at: usize, is: fn(&str) -> bool, denominator: usize| {
-        let cells: BTreeSet<&str> =
-            rows.iter().filter_map(|row| row.get(at)).map(|cell| cell.trim()).filter(|cell| is(cell)).collect();
-        cells.len() * denominator > rows.len() * 2
+    // The shares of the rows that make a column one of a kind, as (numerator, denominator).
+    const MOST: (usize, usize) = (2, 3);
+    // First names and last names repeat, so fewer distinct ones suffice.
+    const MANY: (usize, usize) = (2, 5);
+    // Whether the column's distinct matching cells number more than this share of the rows.
+    let holds = |at: usize, looks_right: fn(&str) -> bool, (numerator, denominator): (usize, usize)| {
+        let cells: BTreeSet<&str> = rows
+            .iter()
+            .filter_map(|row| row.get(at))
+            .map(|cell| cell.trim())
+            .filter(|cell| looks_right(cell))
+            .collect();
+        cells.len() * denominator > rows.len() * numerator
     };
     for (at, kind) in kinds.iter_mut().enumerate() {
         let is_empty = rows.iter().filter_map(|row| row.get(at)).all(|cell| cell.trim().is_empty());
         match kind {
             Some(Column::Name) if is_empty && at > 0 => *kind = None,
             // GitHub Classroom's "identifier" is whatever the teacher entered, and its "name" what the student did.
-            Some(Column::Number) if holds(at, |cell| is_like_name(cell) && cell.contains(' '), 3) => {
+            Some(Column::Number) if holds(at, |cell| is_like_name(cell) && cell.contains(' '), MOST) => {
                 *kind = Some(Column::Name)
             }
             _ => {}
@@ -182,12 +193,16 @@ fn kinds(titles: &[String], rows: &[Vec<String>]) -> Vec<Option<Column>> {
     }
     let unknown = |kinds: &[Option<Column>]| (0..kinds.len()).filter(|at| kinds[*at].is_none()).collect::<Vec<_>>();
     if !kinds.contains(&Some(Column::Id)) && !kinds.contains(&Some(Column::Number)) {
-        let found = unknown(&kinds).into_iter().find(|at| holds(*at, is_like_id, 3));
-        found.into_iter().for_each(|at| kinds[at] = Some(Column::Id));
+        let found = unknown(&kinds).into_iter().find(|at| holds(*at, is_like_id, MOST));
+        if let Some(at) = found {
+            kinds[at] = Some(Column::Id);
+        }
     }
     let has_names = [Column::Name, Column::FirstName, Column::LastName].iter().any(|kind| kinds.contains(&Some(*kind)));
     if !has_names && (titles.is_empty() || kinds.contains(&Some(Column::Id))) {
-        let found: Vec<usize> = unknown(&kinds).into_iter().filter(|at| holds(*at, is_like_name, 5)).take(2).collect();
+        let found: Vec<usize> =
+            unknown(&kinds).into_iter().filter(|at| holds(*at, is_like_name, MANY)).take(2).collect();
+        // A name may span two adjacent columns. Both count as first names, which are joined in their order.
         found.iter().filter(|at| **at <= found[0] + 1).for_each(|at| kinds[*at] = Some(Column::FirstName));
     }
     kinds
@@ -202,7 +217,8 @@ fn participant(cell: &str) -> Option<&str> {
         .filter(|number| is_word && !number.is_empty() && (word.contains([' ', '/']) || !word.is_ascii()))
 }
 
-/// The name is in the worksheet's second cell. With anonymous marking that is the status, and the number stands for it.
+/// The name in the second cell of a row of Moodle's worksheet. With anonymous marking, that cell has a status such as
+/// "Submitted - Graded" instead, and "Participant 7001" serves as the name.
 fn participants_name(cells: &[String], has_ids: bool) -> String {
     let name = cells.get(1).cloned().unwrap_or_default();
     let is_anonymous = !has_ids && (name.contains(" - ") || name.is_empty());
@@ -222,7 +238,8 @@ fn parse_row(kinds: &[Option<Column>], cells: &[String], record: usize, is_moodl
     let mut ids: Vec<String> = cells_of_kind(Some(Column::Id)).chain(mails).map(id).collect();
     ids.dedup();
     let number = participant.or(cells_of_kind(Some(Column::Number)).next()).map(id);
-    // A table of the teacher's own has the IDs that students know under "ID".
+    // "ID" is an internal number in Canvas's export, which begins with the name. In a teacher's own table without
+    // other IDs, it is the ID that students know.
     if ids.is_empty() && participant.is_none() && kinds[0] != Some(Column::Name) {
         ids.extend(number.clone());
     }
@@ -271,19 +288,20 @@ pub fn enrich(students: &mut [Listed], roster: &[Listed]) {
         rows.iter().for_each(|row| match_counts[*row] += 1);
     }
     for (own, rows) in students.iter_mut().zip(candidates) {
-        let is_other = |id: &String| own.ids.iter().any(|other| contradict(id, other));
-        let is_clear =
-            |row: &usize| rows.len() == 1 && match_counts[*row] == 1 && !roster[*row].ids.iter().any(is_other);
+        let contradicts_own_id = |id: &String| own.ids.iter().any(|other| contradict(id, other));
+        let is_sole_match = |row: &usize| {
+            rows.len() == 1 && match_counts[*row] == 1 && !roster[*row].ids.iter().any(contradicts_own_id)
+        };
         let has_id = by_id(own).is_some();
-        if let Some(row) = by_id(own).or(rows.first().copied().filter(is_clear)) {
+        if let Some(row) = by_id(own).or(rows.first().copied().filter(is_sole_match)) {
             own.ids.extend_from_slice(&roster[row].ids);
             own.unique_cells.extend_from_slice(&roster[row].unique_cells);
             own.repeated_cells.extend_from_slice(&roster[row].repeated_cells);
             own.groups.extend_from_slice(&roster[row].groups);
             own.may_be_merged |= roster[row].may_be_merged;
             let (words, others) = (words_of(&own.name), words_of(&roster[row].name));
-            let is_shortened = |one: &[String], all: &[String]| one.iter().any(|it| !all.contains(it));
-            let is_guess = !has_id && is_shortened(&words, &others) && is_shortened(&others, &words);
+            let has_extra_word = |one: &[String], all: &[String]| one.iter().any(|it| !all.contains(it));
+            let is_guess = !has_id && has_extra_word(&words, &others) && has_extra_word(&others, &words);
             own.taken_for = is_guess.then(|| roster[row].name.clone());
         }
     }

@@ -2,6 +2,9 @@
 //!
 //! Texts are searched for runs of words that equal an ID, a name or a group's name. A search gives the matching rows,
 //! and what they matched by: `hw2_s101.txt` gives the row with the ID `s101`, and `By::Id`. `clues` ranks the results.
+//!
+//! An *ID* is one that students know, such as a user name. A *number* is a platform's internal key. A `Source` is the
+//! file or table row that held a hand-in, and a *part* is one component of its path.
 
 use super::groups::{Groups, TITLES};
 use super::listed::Listed;
@@ -49,7 +52,7 @@ pub struct Roster<'a> {
     ids: Index,
     pub names: NameIndex,
     groups: Groups,
-    /// See [`Listed::others`].
+    /// Possible groups: the cells under unknown titles in Moodle's grading worksheet.
     others: Groups,
     /// How many parts all paths begin with. Those are the teacher's own folders.
     pub shared: usize,
@@ -112,28 +115,32 @@ impl<'a> Roster<'a> {
 
     /// Whether a group's files are one piece of work, and not each member's own.
     pub fn works_jointly(&self, members: &Rows) -> bool {
-        self.authors.get(members).is_none_or(|all| all.len() < 2)
+        self.authors.get(members).is_none_or(|authors| authors.len() < 2)
     }
 
     /// Matches by the group that a platform names, or by its internal number for the student. `None` leaves the
     /// decision to other clues, as when the roster comes from another platform.
     pub fn by_number(&self, student: &Student, source: &Source, name: &str) -> Option<Fit> {
+        // Moodle's numbers appear only in its grading worksheet, whose rows are called participants.
         let is_worksheet = self.listed.iter().find(|it| !it.may_be_remark).is_some_and(|it| it.is_participant);
-        let other = || {
+        let possible_group = || {
             let may_be_group = student.basis == Basis::Moodle && self.names.with_name(name).is_empty();
             may_be_group.then(|| self.others.named(name)).flatten()
         };
         // For a group, Moodle's number is the group's own.
         if student.basis.is_platform()
-            && let Some(group) = self.groups.named(name).or_else(other)
+            && let Some(group) = self.groups.named(name).or_else(possible_group)
         {
             return Some(group);
         }
-        let rows = self.numbers.get(student.ids.first().filter(|_| student.has_number)?).cloned().unwrap_or_default();
+        let number = student.ids.first().filter(|_| student.has_number)?;
+        let rows = self.numbers.get(number).cloned().unwrap_or_default();
         let is_alike = rows.iter().any(|row| are_alike(&self.listed[*row].name, name));
         match (student.basis, is_worksheet) {
+            // With a different name, the number may be an unlisted group's that equals a student's by chance.
             (Basis::Moodle, true) if !is_alike && !self.groups.is_empty() => Some(Fit::Nobody),
             (Basis::Moodle, true) => Some(self.checked(rows, name).unwrap_or(Fit::Nobody)),
+            // The name differs and the path names somebody else, so the file may only look like Canvas's.
             (Basis::Canvas, false) if !is_alike && !self.in_path(source).0.is_subset(&rows) => None,
             (Basis::Canvas | Basis::Columns, false) => self.checked(rows, name),
             _ => None,
@@ -143,15 +150,18 @@ impl<'a> Roster<'a> {
     /// Cross-checks `rows`, which were found by ID, against the name beside that ID. `None` if there are no rows.
     pub fn checked(&self, rows: Rows, name: &str) -> Option<Fit> {
         let first = *rows.first()?;
-        let named = Some(self.names.with_name(name)).filter(|named| !named.is_empty());
-        let is_alike = named.is_none() && are_alike(&self.listed[first].name, name);
-        let named = named.unwrap_or_else(|| self.names.with_words(name));
-        let both: Rows = rows.intersection(&named).copied().collect();
-        Some(match (rows.len(), both.len()) {
-            (_, 1) => Fit::Found(both, By::Id),
-            (1, _) if named.is_empty() || is_alike => Fit::Found(rows, By::Id),
-            (1, _) => Fit::Mixed(&rows | &named),
-            _ => Fit::Several(rows),
+        let by_full_name = Some(self.names.with_name(name)).filter(|rows| !rows.is_empty());
+        let is_other_spelling = by_full_name.is_none() && are_alike(&self.listed[first].name, name);
+        let by_name = by_full_name.unwrap_or_else(|| self.names.with_words(name));
+        let by_both: Rows = rows.intersection(&by_name).copied().collect();
+        Some(if by_both.len() == 1 {
+            Fit::Found(by_both, By::Id)
+        } else if rows.len() > 1 {
+            Fit::Several(rows)
+        } else if by_name.is_empty() || is_other_spelling {
+            Fit::Found(rows, By::Id)
+        } else {
+            Fit::Mixed(&rows | &by_name)
         })
     }
 
@@ -164,14 +174,15 @@ impl<'a> Roster<'a> {
         rows
     }
 
+    /// The rows that have one of `ids`, or failing that, the part of one before its `@`.
     pub fn with_ids(&self, ids: &[String]) -> Rows {
         let whole: Rows = ids.iter().filter_map(|id| self.ids.get(&plain(id))).flatten().copied().collect();
         // What stands before the `@` of a private address may be anybody's user name, unless it has digits.
         let local = ids
             .iter()
             .filter_map(|id| id.split_once('@'))
-            .filter(|it| whole.is_empty() && it.0.contains(char::is_numeric));
-        &whole | &local.filter_map(|it| self.ids.get(it.0)).flatten().copied().collect()
+            .filter(|(user, _)| whole.is_empty() && user.contains(char::is_numeric));
+        &whole | &local.filter_map(|(user, _)| self.ids.get(user)).flatten().copied().collect()
     }
 
     /// The parts of a path that can name its student, the innermost first.
@@ -184,7 +195,7 @@ impl<'a> Roster<'a> {
 
     /// The rows whose IDs or names appear in a source's path.
     pub fn in_path(&self, source: &Source) -> (Rows, By) {
-        // Moodle's number stands before this, and is no student's ID.
+        // In `Ada_7001_assignsubmission_file`, 7001 is Moodle's number. It is removed, lest it match somebody's ID.
         let own = |part: &str| match part.split_once("_assignsubmission_") {
             Some((before, after)) => self.search(&format!("{} {after}", before.trim_end_matches(char::is_numeric))),
             None => match self.search(part) {
@@ -216,11 +227,11 @@ impl<'a> Roster<'a> {
             hits(text, |_, words| {
                 let joined = words.concat();
                 let is_distinctive = joined.chars().count() > 2 && !joined.chars().all(char::is_numeric);
-                let titled = || {
+                let after_group_word = || {
                     let rest = TITLES.iter().find_map(|title| words[0].strip_prefix(title))?;
                     self.groups.in_text(&[&[rest], &words[1..]].concat(), text)
                 };
-                self.groups.in_text(words, text).filter(|_| is_distinctive).or_else(titled)
+                self.groups.in_text(words, text).filter(|_| is_distinctive).or_else(after_group_word)
             })
         };
         let texts =
@@ -228,7 +239,7 @@ impl<'a> Roster<'a> {
         texts
             .filter(|_| !self.groups.is_empty())
             .map(found)
-            .find_map(|mut all| all.pop().filter(|_| all.is_empty()))
+            .find_map(|mut all| if all.len() == 1 { all.pop() } else { None })
             .filter(|fit| !matches!(fit, Fit::Found(members, _) if self.is_section(members)))
     }
 
@@ -236,29 +247,30 @@ impl<'a> Roster<'a> {
     fn is_section(&self, members: &Rows) -> bool {
         const SAMPLED_MEMBERS: usize = 12;
         let names = members.iter().take(SAMPLED_MEMBERS).flat_map(|row| &self.listed[*row].groups);
-        let is_within = |name: &&String| {
-            !name.contains(", ")
+        let is_subgroup = |name: &&String| {
+            let lists_several = name.contains(", ");
+            !lists_several
                 && matches!(self.groups.named(name), Some(Fit::Found(rows, _)) if rows != *members && rows.is_subset(members))
         };
-        names.collect::<BTreeSet<_>>().into_iter().filter(is_within).count() > 1
+        names.collect::<BTreeSet<_>>().into_iter().filter(is_subgroup).count() > 1
     }
 
-    /// The students whose IDs or whole names stand in a text.
+    /// The students whose IDs or whole names stand in a text. If some rows fit every match, only those are returned.
+    /// The `By` is the strongest among the matches.
     pub fn search(&self, text: &str) -> (Rows, By) {
         let found = hits(text, |exact, words| {
             let number =
                 self.numbers.get(exact).filter(|rows| rows.iter().all(|row| !self.listed[*row].is_participant));
-            match (
-                self.ids.get(exact).or(number).filter(|_| is_distinctive(exact)),
-                Some(self.names.spelled(&Spelling::of(words))).filter(|rows| !rows.is_empty()),
-            ) {
+            let by_id = self.ids.get(exact).or(number).filter(|_| is_distinctive(exact));
+            let by_name = Some(self.names.spelled(&Spelling::of(words))).filter(|rows| !rows.is_empty());
+            match (by_id, by_name) {
                 (Some(ids), Some(names)) => Some((ids | &names, By::Name)),
                 (Some(ids), None) => Some((ids.clone(), By::Id)),
                 (None, names) => Some((names?, By::Name)),
             }
         });
-        let by = found.iter().map(|it| it.1).min().unwrap_or(By::Id);
-        let all = || found.iter().map(|it| it.0.clone());
+        let by = found.iter().map(|(_, by)| *by).min().unwrap_or(By::Id);
+        let all = || found.iter().map(|(rows, _)| rows.clone());
         let common = all().reduce(|one, other| &one & &other).filter(|rows| !rows.is_empty());
         (common.unwrap_or_else(|| all().flatten().collect()), by)
     }
@@ -281,16 +293,17 @@ fn numbers_in(part: &str) -> Vec<String> {
 /// results for the longest matching runs; a run within another match does not count.
 pub fn hits<T>(text: &str, look_up: impl Fn(&str, &[&str]) -> Option<T>) -> Vec<T> {
     let text = searchable(text);
-    let (words, mut found, mut covered) = (words(&text), Vec::new(), 0);
+    let (words, mut found, mut words_matched) = (words(&text), Vec::new(), 0);
     for (first, word) in words.iter().enumerate() {
+        // The year in `2026-03-02` is no ID.
         let is_date = word.len() == 4 && matches!(text.as_bytes()[word.end..], [b'-', _, _, b'-', ..]);
         let mut run = Vec::new();
         let runs = words.iter().enumerate().skip(first).take(WORDS_MAX).filter_map(|(last, end)| {
             run.push(&text[end.clone()]);
             Some((last + 1, look_up(&text[word.start..end.end], &run)?))
         });
-        if let Some((end, hit)) = runs.last().filter(|(end, _)| *end > covered && !is_date) {
-            covered = end;
+        if let Some((end, hit)) = runs.last().filter(|(end, _)| *end > words_matched && !is_date) {
+            words_matched = end;
             found.push(hit);
         }
     }

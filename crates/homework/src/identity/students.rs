@@ -3,6 +3,9 @@
 //! A hand-in may have a `who` (from a platform, a table or a mail's sender) and a `name` that the student typed. A
 //! `who` from a sender or from a Canvas-like file name is only a guess. Several passes drop wrong guesses, fill in
 //! missing names, and record doubts for the teacher. Hand-ins with the same [`key`] then become one student's.
+//!
+//! Here a `group` is a list of indexes into the hand-ins, not a team. A *signed* name includes an ID, as `Ada (s101)`
+//! does, and `unsigned` splits it into (name, ID).
 
 use super::owners;
 use crate::hand_in::columns::{is_rounded, rounded_words};
@@ -47,14 +50,17 @@ impl Sorting<'_> {
             self.add_to_student(raw, student_index);
         }
         tell_namesakes_apart(&mut self.pile.students);
-        for (hand_in, _) in self.pile.hand_ins.iter_mut().zip(has_who).filter(|it| it.1) {
-            hand_in.row.cells[0].clone_from(&self.pile.students[hand_in.student].name);
+        // Where a `who` is known, the name of its student replaces the typed one.
+        for (hand_in, _) in self.pile.hand_ins.iter_mut().zip(has_who).filter(|(_, has_who)| *has_who) {
+            let [name, _task, _link] = &mut hand_in.row.cells;
+            name.clone_from(&self.pile.students[hand_in.student].name);
         }
     }
 
     fn add_to_student(&mut self, raw: RawHandIn, student_index: usize) {
         let (student, is_work) = (&mut self.pile.students[student_index], raw.is_work());
         if let Some(id) = unsigned(&raw.name).1.map(plain_id).filter(|_| raw.basis == Basis::Typed) {
+            // Remember each typed ID, and whether it ever came with this student's own name.
             *student.signed.entry(id).or_default() |= agrees(&raw.name, &student.name);
         }
         let source = Source {
@@ -84,7 +90,7 @@ impl Sorting<'_> {
     /// The indexes of the hand-ins, grouped by the key that `by` gives. Those without a key are left out.
     fn grouped<K: Ord>(&self, by: impl Fn(&RawHandIn) -> Option<K>) -> Vec<Vec<usize>> {
         let mut groups = BTreeMap::<K, Vec<usize>>::new();
-        for (at, raw) in self.raw_hand_ins.iter().enumerate().filter(|it| it.1.is_work()) {
+        for (at, raw) in self.raw_hand_ins.iter().enumerate().filter(|(_, raw)| raw.is_work()) {
             if let Some(key) = by(raw) {
                 groups.entry(key).or_default().push(at);
             }
@@ -94,10 +100,10 @@ impl Sorting<'_> {
 
     /// Attaches one new doubt to those hand-ins at the indexes `about` that have none yet.
     fn doubt(&mut self, about: &[usize], why: &str, remedy: Remedy) {
-        let mut open = about.iter().filter(|at| self.raw_hand_ins[**at].source.doubt.is_none()).peekable();
-        let Some(first) = open.peek() else { return };
+        let mut undoubted = about.iter().filter(|at| self.raw_hand_ins[**at].source.doubt.is_none()).peekable();
+        let Some(first) = undoubted.peek() else { return };
         let path = &self.pile.files[self.raw_hand_ins[**first].file];
-        for at in open.copied().collect::<Vec<_>>() {
+        for at in undoubted.copied().collect::<Vec<_>>() {
             self.raw_hand_ins[at].source.doubt = Some(self.pile.doubts.len());
         }
         self.pile.doubts.push(Doubt::new(&say!(self.lang, "{path}: {why}", "{path}：{why}"), remedy));
@@ -141,7 +147,7 @@ impl Sorting<'_> {
     /// Handles a guessed student whose files for one task seem, by their names, to be several people's. A Canvas guess
     /// is dropped, unless other students' files confirm the naming pattern. A mail's sender gets a doubt.
     fn check_guessed_owners(&mut self) {
-        let is_confirmed = paths::is_canvas(self.raw_hand_ins.iter().flat_map(|raw| &raw.who));
+        let is_from_canvas = paths::is_canvas(self.raw_hand_ins.iter().flat_map(|raw| &raw.who));
         for group in self.grouped(|raw| (raw.is_guessed() && raw.name.is_empty()).then(|| (key(raw), raw.task.clone())))
         {
             let Some(who) = self.raw_hand_ins[group[0]].who.clone() else {
@@ -158,7 +164,8 @@ impl Sorting<'_> {
             let files: BTreeSet<usize> = group.iter().map(|at| self.raw_hand_ins[*at].file).collect();
             let has_duplicate_names =
                 who.basis == Basis::Canvas && paths.iter().collect::<BTreeSet<_>>().len() < files.len();
-            if names.len() < 2 && !has_duplicate_names || who.basis == Basis::Canvas && is_confirmed {
+            let seems_one_student = names.len() < 2 && !has_duplicate_names;
+            if seems_one_student || who.basis == Basis::Canvas && is_from_canvas {
                 continue;
             }
             if who.basis == Basis::Canvas {
@@ -205,22 +212,23 @@ impl Sorting<'_> {
         let is_named = |raw: &&RawHandIn| raw.who.as_ref().is_some_and(|who| who.basis == Basis::Columns);
         let named_tables: BTreeSet<usize> = self.raw_hand_ins.iter().filter(is_named).map(|raw| raw.file).collect();
         for group in self.grouped(|raw| (raw.who.is_none() && raw.program.is_none()).then_some(raw.file)) {
-            let (names, file) = (self.typed_names(&group).len(), self.raw_hand_ins[group[0]].file);
+            let (typed_name_count, file) = (self.typed_names(&group).len(), self.raw_hand_ins[group[0]].file);
             let (nameless, named): (Vec<usize>, Vec<usize>) =
                 group.iter().partition(|at| self.raw_hand_ins[**at].name.is_empty());
             let is_table = group.iter().any(|at| !self.raw_hand_ins[*at].source.cells.is_empty());
-            let (name, basis) = match names {
+            let (name, basis) = match typed_name_count {
                 1 if !is_table => (self.raw_hand_ins[named[0]].name.clone(), Basis::Typed),
                 _ => (self.pile.files[file].clone(), Basis::File),
             };
             let work: BTreeSet<_> =
                 nameless.iter().map(|at| (&self.raw_hand_ins[*at].task, &self.raw_hand_ins[*at].link)).collect();
-            let tasks: BTreeSet<_> = work.iter().map(|it| it.0).collect();
+            let tasks: BTreeSet<_> = work.iter().map(|(task, _)| *task).collect();
             let rows: BTreeSet<_> = nameless.iter().map(|at| &self.raw_hand_ins[*at].source.cells).collect();
-            let has_repeats =
-                work.iter().filter(|it| it.0.is_some()).count() > tasks.iter().filter(|it| it.is_some()).count();
+            let has_task_with_several_links =
+                work.iter().filter(|(task, _)| task.is_some()).count() > tasks.iter().filter(|it| it.is_some()).count();
             let has_named_rows = named_tables.contains(&file);
-            if basis == Basis::File && (names > 0 || has_named_rows || has_repeats || rows.len() > 1) {
+            let seems_shared = typed_name_count > 0 || has_named_rows || has_task_with_several_links || rows.len() > 1;
+            if basis == Basis::File && seems_shared {
                 let count = nameless.len();
                 let why = say!(
                     self.lang,
@@ -231,7 +239,7 @@ impl Sorting<'_> {
             }
             for at in group {
                 let raw = &mut self.raw_hand_ins[at];
-                raw.source.is_shared |= names > 1;
+                raw.source.is_shared |= typed_name_count > 1;
                 if raw.name.is_empty() {
                     (raw.name, raw.basis) = (name.clone(), basis);
                 }
@@ -251,9 +259,11 @@ impl Sorting<'_> {
         let mut doubts = Vec::new();
         // An ID that was typed too tells namesakes apart.
         for group in self.grouped(|raw| (is_typed(raw) && unsigned(&raw.name).1.is_none()).then(|| key(raw))) {
-            let own: BTreeSet<&str> = group.iter().map(|at| folders[self.raw_hand_ins[*at].file]).collect();
-            let own: Vec<&str> = own.into_iter().filter(|folder| typed[folder].len() == 1).collect();
-            if let Some([one, other]) = own.windows(2).find(|pair| owners::are_of_two(pair[0], pair[1])) {
+            let folders_with_name: BTreeSet<&str> =
+                group.iter().map(|at| folders[self.raw_hand_ins[*at].file]).collect();
+            // A folder is personal if only one name was typed in it.
+            let personal: Vec<&str> = folders_with_name.into_iter().filter(|folder| typed[folder].len() == 1).collect();
+            if let Some([one, other]) = personal.windows(2).find(|pair| owners::are_of_two(pair[0], pair[1])) {
                 let name = &self.raw_hand_ins[group[0]].name;
                 let why = say!(
                     self.lang,
@@ -313,7 +323,9 @@ fn quoted<'a>(names: impl Iterator<Item = &'a String>) -> String {
 fn original_file_name(path: &str, who: &Who) -> String {
     let file = paths::parts(path).next_back().unwrap_or(path);
     match who.basis {
+        // `NAME_USER_UPLOAD_original.py`, with `LATE` after the name if it was late.
         Basis::Canvas => file.replace("_LATE_", "_").splitn(4, '_').last().unwrap_or(file).to_owned(),
+        // In an attached archive, the folders may name students, so they are kept.
         _ if path.contains(".zip/") && path.rfind(".zip/") > path.rfind(".eml/") => {
             path.rsplit(".zip/").next().unwrap_or(file).to_owned()
         }
@@ -330,6 +342,7 @@ fn key(raw: &RawHandIn) -> String {
             return format!("moodle {} {}", who.ids[0], who.name);
         }
         Some(who) if who.has_id() => {
+            // 0 is an ID that students know, 1 a number from Canvas or a table, and 2 a number from Brightspace.
             let kind = if who.basis == Basis::Brightspace { 2 } else { u8::from(who.has_number) };
             return format!("id {kind} {}", who.ids[0]);
         }

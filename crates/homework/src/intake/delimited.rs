@@ -26,6 +26,7 @@ pub fn read(text: &str, table: &mut Table<'_>) {
     }
     let text = unwrapped(text);
     let (separator, columns) = match header_of(&text) {
+        // A header without name, task and link is that of a platform's export.
         Some((at, separator, None)) => return table.rows(csv_rows(&text[at..], separator)),
         Some((_, separator, Some(columns))) => (separator, columns),
         None => (separator(&text[..text.floor_char_boundary(SAMPLE_BYTES)]), DEFAULT_COLUMNS),
@@ -39,15 +40,15 @@ pub fn read(text: &str, table: &mut Table<'_>) {
         let is_broken = links(line).is_empty()
             && (line.contains("#/") || line.contains("http") || line.trim_end().ends_with(separator));
         let next_line = &rest[..rest.find(ENDS).unwrap_or(rest.len())];
-        if is_broken
-            && links(next_line).first().is_some_and(|it| it.address.start == 0)
-            && !next_line.contains(separator)
-        {
+        let is_rest_of_address =
+            |line: &str| links(line).first().is_some_and(|it| it.address.start == 0) && !line.contains(separator);
+        if is_broken && is_rest_of_address(next_line) {
             line.trim_end().clone_into(&mut broken_start);
         } else if broken_start.is_empty() {
             table.row(cells, is_damaged);
         } else {
-            table.row(line_cells(&(std::mem::take(&mut broken_start) + line), separator), false);
+            let (rejoined, is_damaged) = (std::mem::take(&mut broken_start) + line, false);
+            table.row(line_cells(&rejoined, separator), is_damaged);
         }
     }
 }
@@ -64,6 +65,7 @@ fn csv_rows(text: &str, separator: char) -> impl Iterator<Item = Vec<String>> {
 fn header_of(text: &str) -> Option<(usize, char, Option<[usize; 3]>)> {
     let (mut at, mut fallback) = (0, None);
     for line in text.split(ENDS).take(HEADER_LINES_MAX).take_while(|line| links(line).is_empty()) {
+        // Reversed, so that the likeliest separator wins a tie in `max_by_key`.
         let splits = SEPARATORS.into_iter().rev().map(|it| (it, line_cells(line, it)));
         let (separator, cells) = splits.max_by_key(|(_, cells)| cells.len())?;
         if let Some(header) = Header::of(&cells) {
@@ -71,19 +73,21 @@ fn header_of(text: &str) -> Option<(usize, char, Option<[usize; 3]>)> {
         }
         // A line of unknown titles is taken for the header if the rows below it all have its width.
         let is_regular = || csv_rows(&text[at..], separator).take(HEADER_LINES_MAX).all(|row| row.len() == cells.len());
-        fallback = fallback.or_else(|| (cells.len() > 3 && is_regular()).then_some((at, separator, None)));
+        fallback =
+            fallback.or_else(|| (cells.len() > DEFAULT_COLUMNS.len() && is_regular()).then_some((at, separator, None)));
         at += line.len() + 1;
     }
     fallback
 }
 
-/// Gives a table the rows of a list of objects, if the text is one and has links.
+/// Gives a table the rows of a JSON list of objects. Returns whether the text was taken for such a list.
 pub fn read_json(text: &str, table: &mut Table<'_>) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim_start();
     if !text.starts_with('[') || serde_json::from_str::<IgnoredAny>(text).is_err() {
         return false;
     }
-    // Parsed JSON can take a hundred times the memory of its text, so check the limits first.
+    // Parsed JSON can take a hundred times the memory of its text, so check the limits first. Opening brackets
+    // stand in for rows, and commas for cells.
     let limits = [(&b"{["[..], ROWS_MAX, Excess::Rows), (b",", CELLS_MAX, Excess::Cells)];
     if let Some((.., excess)) = limits.iter().find(|(marks, most, _)| count(text.as_bytes(), marks) > *most) {
         table.excess = Some(*excess);
@@ -97,6 +101,7 @@ pub fn read_json(text: &str, table: &mut Table<'_>) -> bool {
         .iter()
         .flat_map(|it| it.as_array().map_or(std::slice::from_ref(it), Vec::as_slice))
         .filter_map(Value::as_object);
+    // The key "netsplit" marks the site's own homework file, which is no table.
     let Some(first) = rows.clone().next().filter(|first| !first.contains_key("netsplit")) else {
         return false;
     };

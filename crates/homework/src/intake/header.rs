@@ -2,6 +2,9 @@
 //!
 //! The teacher's choice comes first, and then known titles such as "Student ID". Other columns are guessed from their
 //! cells: one in which over two thirds of the rows look like mail addresses, IDs or names is taken to hold those.
+//!
+//! An *ID* is one that students know, such as a user name. A *number* is a platform's internal key. A form may also
+//! number its answers, so a doubtful column is checked against the names: a student must keep one ID in all rows.
 
 use super::links::links;
 use crate::hand_in::Columns;
@@ -31,7 +34,7 @@ pub struct Header {
     /// How many of its titles are known.
     pub known: usize,
     /// How many rows have counted 1, 2, 3 under "ID": those are no students' numbers.
-    counted: usize,
+    row_numbers_seen: usize,
     task: Option<usize>,
     link: Option<usize>,
     pub score: Option<usize>,
@@ -50,8 +53,8 @@ impl Header {
         Self::with_kinds(cells, &cells.iter().map(|cell| column(cell)).collect::<Vec<_>>())
     }
 
-    /// The same header, if it has a column of names that is empty in all these rows, without that column. A form's own
-    /// "Name" is empty if nobody had to sign in.
+    /// This header without the columns of names and IDs that are empty in all `rows`; `None` if no column of names is.
+    /// A form's own "Name" is empty if nobody had to sign in.
     pub fn without_empty_names(&self, rows: &[&[String]]) -> Option<Self> {
         let is_empty = |at: usize| rows.iter().all(|row| filled(row, &[at]).is_empty());
         let kind = |(at, title): (usize, &String)| {
@@ -67,10 +70,10 @@ impl Header {
         let columns = |kind| (0..cells.len()).filter(|at| kinds[*at] == Some(kind)).collect::<Vec<_>>();
         let first = |kind| columns(kind).first().copied();
         // Beside a column of first names, "Name" means the last name, and vice versa.
-        let parts = [Column::FirstName, Column::LastName].map(|kind| first(kind).or(first(Column::Name)));
-        let whole =
+        let name_parts = [Column::FirstName, Column::LastName].map(|kind| first(kind).or(first(Column::Name)));
+        let full_name =
             first(Column::Name).filter(|_| first(Column::FirstName).is_some() == first(Column::LastName).is_some());
-        // Microsoft Forms numbers its answers under "ID".
+        // Microsoft Forms, which is recognised by its "Start time", numbers its answers under "ID".
         let numbers = columns(Column::Number).into_iter().filter(|_| first(Column::StartTime).is_none());
         let is_quiz = cells.iter().any(|it| it.starts_with("Response "));
         let is_teachers =
@@ -78,7 +81,7 @@ impl Header {
         Self {
             teachers: (0..cells.len()).filter(is_teachers).collect(),
             titles: cells.to_vec(),
-            names: whole.map_or_else(|| parts.into_iter().flatten().collect(), |at| vec![at]),
+            names: full_name.map_or_else(|| name_parts.into_iter().flatten().collect(), |at| vec![at]),
             numbers: numbers.collect(),
             ids: columns(Column::Id),
             known: kinds
@@ -86,7 +89,7 @@ impl Header {
                 .flatten()
                 .filter(|kind| ![Column::Score, Column::Group, Column::Groups].contains(kind))
                 .count(),
-            counted: 0,
+            row_numbers_seen: 0,
             task: first(Column::Task),
             link: first(Column::Link),
             score: first(Column::Score),
@@ -95,10 +98,11 @@ impl Header {
 
     /// Takes the teacher's choice, if there is one and the table has those columns.
     pub fn choose(&mut self, chosen: &Columns) -> bool {
+        if *chosen == Columns::default() {
+            return false;
+        }
         let columns = |asked: &[String]| asked.iter().map(|it| place(&self.titles, it)).collect::<Option<Vec<_>>>();
-        let (Some(names), Some(ids), false) =
-            (columns(&chosen.names), columns(chosen.id.as_slice()), *chosen == Columns::default())
-        else {
+        let (Some(names), Some(ids)) = (columns(&chosen.names), columns(chosen.id.as_slice())) else {
             return false;
         };
         if !names.is_empty() {
@@ -131,10 +135,9 @@ impl Header {
         };
         let (mails, ids, mut names) = (columns_like(is_mail), columns_like(is_like_id), columns_like(is_like_name));
         names.retain(|at| !NAMES_OF_THINGS.contains(&&*self.titles[*at].trim().to_lowercase()));
-        if self.names.is_empty()
-            && may_guess_names
-            && (matches!(names[..], [_]) || matches!(names[..], [first, last] if last == first + 1))
-        {
+        let is_one_or_adjacent_pair =
+            matches!(names[..], [_]) || matches!(names[..], [first, last] if last == first + 1);
+        if self.names.is_empty() && may_guess_names && is_one_or_adjacent_pair {
             if !self.has_titled_students() && self.has_likelier_id_column(rows, &names) {
                 return false;
             }
@@ -142,11 +145,10 @@ impl Header {
         }
         // If one student's ID or address appears with several numbers, those number the answers and not the students.
         if let Some((&number, &id)) = self.numbers.first().zip(self.ids.first().or(mails.first())) {
-            let all: BTreeSet<_> =
+            let ids_with_numbers: BTreeSet<_> =
                 rows.iter().filter_map(|row| Some((filled(row, &[id]).pop()?, row.get(number)?))).collect();
-            if all.iter().map(|pair| &pair.0).collect::<BTreeSet<_>>().len() < all.len()
-                && self.pairs(rows, id)[NAMES_BY_ID].values().all(|names| names.len() == 1)
-            {
+            let id_count = ids_with_numbers.iter().map(|(id, _)| id).collect::<BTreeSet<_>>().len();
+            if id_count < ids_with_numbers.len() && self.has_one_name_per_id(rows, id) {
                 self.numbers.clear();
             }
         }
@@ -156,15 +158,13 @@ impl Header {
         // A column that only looks like one of IDs may number the answers. It is taken where the names bear it out.
         let id = mails.first().or(ids.first().filter(|_| !self.names.is_empty())).copied();
         let is_one_to_one = |id: usize| self.pairs(rows, id).iter().all(|by| by.values().all(|all| all.len() == 1));
-        match id {
-            Some(id)
-                if mails.len() == 1 && self.pairs(rows, id)[NAMES_BY_ID].values().all(|all| all.len() == 1)
-                    || is_one_to_one(id) =>
-            {
-                self.ids.push(id)
+        if let Some(id) = id {
+            // Namesakes may differ in their addresses, so a sole column of addresses need not be one-to-one.
+            let is_confirmed = mails.len() == 1 && self.has_one_name_per_id(rows, id) || is_one_to_one(id);
+            if !is_confirmed {
+                return false;
             }
-            Some(_) => return false,
-            None => {}
+            self.ids.push(id);
         }
         !self.names.is_empty() || !self.ids.is_empty()
     }
@@ -174,19 +174,17 @@ impl Header {
     fn has_likelier_id_column(&self, rows: &[&[String]], names: &[usize]) -> bool {
         let distinct_values =
             |columns: &[usize]| -> BTreeSet<Vec<String>> { rows.iter().map(|row| filled(row, columns)).collect() };
-        // This excludes dates, which have two separators, and row numbers, which are short.
-        let is_user_name = |cells: &Vec<String>| {
-            let separators = |cell: &String| cell.chars().filter(|it| !it.is_alphanumeric()).count();
-            matches!(&cells[..], [cell] if cell.chars().all(|it| it.is_alphanumeric() || "._-".contains(it))
-                && (cell.starts_with(char::is_alphabetic) && !cell.contains('-')
-                    || cell.len() >= 4 && separators(cell) <= 1 && cell.starts_with(char::is_numeric)))
-        };
+        let is_user_name = |cells: &Vec<String>| matches!(&cells[..], [cell] if is_like_user_name(cell));
         let mut others = (0..self.titles.len()).filter(|at| !names.contains(at) && column(&self.titles[*at]).is_none());
         distinct_values(names).len() < rows.len()
             && others.any(|at| {
                 let cells = distinct_values(&[at]);
                 cells.len() == rows.len() && cells.iter().all(is_user_name)
             })
+    }
+
+    fn has_one_name_per_id(&self, rows: &[&[String]], id: usize) -> bool {
+        self.pairs(rows, id)[NAMES_BY_ID].values().all(|names| names.len() == 1)
     }
 
     /// Two maps for the ID column `id`: each name's IDs at [`IDS_BY_NAME`], and each ID's names at [`NAMES_BY_ID`].
@@ -215,8 +213,8 @@ impl Header {
     /// The student whom a row names. Call it on the rows in order, so that it notices row numbers under "ID".
     pub fn who(&mut self, cells: &[String]) -> Option<Who> {
         let mut numbers = filled(cells, &self.numbers);
-        if numbers == [(self.counted + 1).to_string()] {
-            self.counted += 1;
+        if numbers == [(self.row_numbers_seen + 1).to_string()] {
+            self.row_numbers_seen += 1;
             numbers.clear();
         }
         let has_number = !numbers.is_empty();
@@ -227,6 +225,15 @@ impl Header {
         )?;
         Some(Who { has_number, ..who })
     }
+}
+
+/// Whether a cell looks like `ada.e` or `2026-117`. Dates have two separators and row numbers are short, so both fail.
+fn is_like_user_name(cell: &str) -> bool {
+    const NUMBER_CHARS_MIN: usize = 4;
+    let separators = cell.chars().filter(|it| !it.is_alphanumeric()).count();
+    let is_login = cell.starts_with(char::is_alphabetic) && !cell.contains('-');
+    let is_number = cell.len() >= NUMBER_CHARS_MIN && separators <= 1 && cell.starts_with(char::is_numeric);
+    cell.chars().all(|it| it.is_alphanumeric() || "._-".contains(it)) && (is_login || is_number)
 }
 
 /// The cells in `columns`, without blanks, spreadsheet errors and links.

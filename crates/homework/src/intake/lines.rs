@@ -2,6 +2,9 @@
 //!
 //! The page writes `Ada,raft/two-terms,LINK`, but people retype and rewrap that. So each link is found first, and the
 //! text before it is then searched for a known task. Whatever precedes the task is the name.
+//!
+//! Each link also gets a *label*: the words that introduce it, such as "Model answer". A `Labeller` is given the text
+//! between the links, and remembers its last phrase.
 
 use super::links::{links, unwrapped};
 use super::markup::{is_markup, shown};
@@ -26,7 +29,7 @@ impl Tasks<'_> {
     /// The task that these words name by its ID or its title, as `grade` takes it. Several lessons may have a task
     /// of one title; the link tells which is meant.
     pub fn named(self, words: &str, link: &str) -> Option<String> {
-        // Beside a run, `raft` or `counter` is just a word.
+        // `raft` or `counter` names a programming assignment only if the link carries a program.
         if let Some(id) = programs::named(words).filter(|_| carries_code(link)) {
             return Some(format!("{}/{id}", workshop::ID));
         }
@@ -35,6 +38,7 @@ impl Tasks<'_> {
             task.id.eq_ignore_ascii_case(id.trim())
                 && (lesson.is_empty() || task.lesson.eq_ignore_ascii_case(lesson.trim()))
         };
+        // Design briefs and quizzes are tasks too, but are not in the list.
         let is_brief =
             lesson.trim().eq_ignore_ascii_case(briefs::LESSON) && briefs::is_brief(&id.trim().to_ascii_lowercase());
         let is_quiz = is_quiz(&id.trim().to_ascii_lowercase())
@@ -65,7 +69,7 @@ impl Tasks<'_> {
         }
         let is_set_apart = is_set_apart(before);
         match trim_punctuation(before).rsplit_once(SEPARATORS) {
-            // A task that is misspelt is named in the grade.
+            // This looks like a misspelt task. It is kept, so that the grade can quote it.
             Some((first, last)) if is_set_apart && last.contains(['/', '-']) => {
                 (name(first), Some(trim_punctuation(last).to_owned()))
             }
@@ -106,24 +110,23 @@ pub fn find_hand_ins_after(labeller: &mut Labeller, text: &str, tasks: Tasks<'_>
     // A mail program may have broken the line before the address, or within it.
     let mut previous_line = "";
     for line in text.split(['\n', '\r']).filter(|it| !trim_punctuation(it).is_empty()) {
-        let (mut from, first) = (0, raw_hand_ins.len());
+        let (mut read_until, first_of_line) = (0, raw_hand_ins.len());
         for found in links(line) {
-            let before = &line[from..found.address.start];
-            let prefix = match (from, trim_punctuation(before)) {
-                (0, "") => previous_line.split("http").next().unwrap_or(previous_line),
-                _ => before,
-            };
+            let before = &line[read_until..found.address.start];
+            let begins_line = read_until == 0 && trim_punctuation(before).is_empty();
+            let prefix = if begins_line { previous_line.split("http").next().unwrap_or(previous_line) } else { before };
             let (mut name, task) = tasks.name_and_task(prefix, found.link);
             // `found.address` includes any word that directly precedes "http", but that word belongs to the label.
             let http_offset = line[found.address.clone()].find("http").unwrap_or(0);
-            let words = &line[from..found.address.start + http_offset];
-            from = found.address.end;
+            let words = &line[read_until..found.address.start + http_offset];
+            read_until = found.address.end;
             // A mail program writes a link as `URL<URL>`. Another link without a name is of the same student.
-            let last = raw_hand_ins[first..].last().filter(|_| name.is_empty());
+            let last = raw_hand_ins[first_of_line..].last().filter(|_| name.is_empty());
             if last.is_some_and(|last| last.link == found.link && task.is_none()) {
                 continue;
             }
-            let label = if task.is_some() && (name.is_empty() || is_set_apart(prefix)) {
+            let is_in_page_format = task.is_some() && (name.is_empty() || is_set_apart(prefix));
+            let label = if is_in_page_format {
                 labeller.of_signed_line(&name)
             } else {
                 labeller.read(words);
@@ -134,8 +137,9 @@ pub fn find_hand_ins_after(labeller: &mut Labeller, text: &str, tasks: Tasks<'_>
             }
             raw_hand_ins.push(RawHandIn { label, ..RawHandIn::new(name, task, found.link) });
         }
-        labeller.read(&line[from..]);
-        previous_line = if from == 0 { line } else { "" };
+        labeller.read(&line[read_until..]);
+        let had_link = read_until > 0;
+        previous_line = if had_link { "" } else { line };
     }
     raw_hand_ins
 }

@@ -20,8 +20,12 @@ const INVISIBLE: [char; 4] = ['\u{ad}', '\u{200b}', '\u{2060}', '\u{feff}'];
 const SMILEYS: [&str; 2] = ["8-o", "xx-P"];
 /// The most smileys that are restored in one link.
 const SMILEYS_MAX: usize = 4;
-/// The most characters of the next line that are tried as excess at a link's end, where a line break was lost.
+/// Where a line break was lost, the next line sticks to a link's end. Up to so many characters are cut off to find it.
 const STUCK_MAX: usize = 40;
+/// The limit for a link outside an address. It suffices for Markdown's `__`.
+const STUCK_BARE_MAX: usize = 2;
+/// The last pieces joined to a wrapped link may be the words that follow it, so this many ends are tried.
+const ENDS_TRIED: usize = 3;
 
 /// A link in a text.
 #[derive(PartialEq, Eq, Debug)]
@@ -73,12 +77,15 @@ pub fn links(text: &str) -> Vec<Found<'_>> {
         let before = &text[previous_end..range.start];
         let has_run_prefix = RUN_PREFIXES.iter().any(|mark| before.ends_with(mark));
         let mut shorter = (BODY_MIN..written.len()).rev().take(STUCK_MAX).map(|end| &written[..end]);
-        let trimmed = (whole.is_none() && has_run_prefix).then(|| shorter.find(|it| is_whole(it))).flatten();
-        let whole = whole.or(trimmed);
+        let unstuck = (whole.is_none() && has_run_prefix).then(|| shorter.find(|it| is_whole(it))).flatten();
+        let whole = whole.or(unstuck);
         if whole.is_some() || has_run_prefix {
             let start = previous_end + before.trim_end_matches(is_address_char).len();
-            from = trimmed
-                .map_or(from + prefix_while(&text[from..], is_address_char).len(), |link| range.start + link.len());
+            from = match unstuck {
+                Some(link) => range.start + link.len(),
+                // The address may go on, as in `&lang=zh`.
+                None => from + prefix_while(&text[from..], is_address_char).len(),
+            };
             previous_end = from;
             found.push(Found { address: start..from, link: whole.unwrap_or(written), is_whole: whole.is_some() });
         }
@@ -100,7 +107,7 @@ pub fn whole_besides<'a>(text: &'a str, known: &BTreeSet<&str>) -> impl Iterator
         let start = text[..dot].strip_suffix(|it: char| it.is_ascii_digit())?.len();
         let written = &text[start..dot + 1 + prefix_while(&text[dot + 1..], is_body_char).len()];
         let has_run_prefix = RUN_PREFIXES.iter().any(|mark| text[..start].ends_with(mark));
-        let stuck = if has_run_prefix { STUCK_MAX } else { 2 };
+        let stuck = if has_run_prefix { STUCK_MAX } else { STUCK_BARE_MAX };
         let mut forms = (BODY_MIN..=written.len()).rev().take(stuck + 1).map(|end| &written[..end]);
         let is_known = |link: &&str| known.contains(body(link));
         forms.find(|link| is_known(link) || is_whole(link)).filter(|link| !is_known(link))
@@ -120,22 +127,24 @@ pub fn unwrapped(text: &str) -> Cow<'_, str> {
     if text.contains(INVISIBLE) {
         return unwrapped(&text.replace(INVISIBLE, "")).into_owned().into();
     }
-    let (mut mended, mut copied, mut from) = (String::new(), 0, 0);
+    let (mut mended, mut copied_until, mut from) = (String::new(), 0, 0);
     while let Some(range) = next_candidate(text, from) {
         let (written, rest) = (&text[range.clone()], &text[range.end..]);
         let restored = with_smileys(written, rest, SMILEYS_MAX).or_else(|| Some((unescaped(written)?, rest)));
-        let (link, end) =
-            restored.map_or_else(|| join_wrapped(text, &range), |(link, rest)| (Some(link), text.len() - rest.len()));
+        let (link, end) = match restored {
+            Some((link, rest)) => (Some(link), text.len() - rest.len()),
+            None => join_wrapped(text, &range),
+        };
         from = end;
         if let Some(link) = link {
-            mended += &text[copied..range.start];
+            mended += &text[copied_until..range.start];
             mended += &link;
-            copied = end;
+            copied_until = end;
         }
     }
-    match copied {
+    match copied_until {
         0 => text.into(),
-        _ => (mended + &text[copied..]).into(),
+        _ => (mended + &text[copied_until..]).into(),
     }
 }
 
@@ -146,13 +155,13 @@ fn unescaped(written: &str) -> Option<String> {
 }
 
 /// The whole link that `start` becomes when the smileys after it are put back, and the text after that.
-fn with_smileys<'a>(start: &str, rest: &'a str, most: usize) -> Option<(String, &'a str)> {
-    let inside = rest.strip_prefix('[').filter(|_| most > 0)?;
+fn with_smileys<'a>(start: &str, rest: &'a str, smileys_left: usize) -> Option<(String, &'a str)> {
+    let inside = rest.strip_prefix('[').filter(|_| smileys_left > 0)?;
     let rest = inside[prefix_while(inside, |it| it.is_alphabetic() || it == ' ').len()..].strip_prefix(']')?;
     let piece = prefix_while(rest, is_body_char);
     SMILEYS.iter().find_map(|smiley| {
         let (link, rest) = ([start, smiley, piece].concat(), &rest[piece.len()..]);
-        with_smileys(&link, rest, most - 1).or_else(|| is_whole(&link).then_some((link, rest)))
+        with_smileys(&link, rest, smileys_left - 1).or_else(|| is_whole(&link).then_some((link, rest)))
     })
 }
 
@@ -162,6 +171,7 @@ fn join_wrapped(text: &str, range: &Range<usize>) -> (Option<String>, usize) {
     // A quoted mail begins its lines with `>`, and quoted-printable ends them with `=`.
     let is_gap = |letter: char| letter.is_whitespace() || matches!(letter, '>' | '=');
     let mut link = text[range.clone()].to_owned();
+    // `ends` has, after each joined piece, the length of the link and the offset in the text.
     let (mut end, mut ends) = (range.end, Vec::new());
     while link.len() <= LINK_CHARS_MAX {
         let rest = text[end..].trim_start_matches(is_gap);
@@ -172,15 +182,16 @@ fn join_wrapped(text: &str, range: &Range<usize>) -> (Option<String>, usize) {
         link += piece;
         end = text.len() - rest.len() + piece.len();
         ends.push((link.len(), end));
+        // A short piece did not fill its line, so the link cannot go on.
         if piece.len() < BODY_MIN {
             break;
         }
     }
-    // The last pieces may be the first words of what follows.
-    let mut last = ends.iter().rev().take(3);
+    let mut last = ends.iter().rev().take(ENDS_TRIED);
     match last.find(|(length, _)| is_whole(&link[..*length])) {
         Some(&(length, end)) => (Some(link[..length].to_owned()), end),
-        None => (None, ends.iter().rev().nth(1).map_or(range.end, |it| it.1)),
+        // Continue before the last piece, which may be the version of another link.
+        None => (None, ends.iter().rev().nth(1).map_or(range.end, |(_, offset)| *offset)),
     }
 }
 

@@ -1,7 +1,8 @@
 //! The students in the paths of a platform's download.
 //!
 //! Each platform names its files in its own pattern, and has a parser here whose comment shows an example. Canvas's
-//! pattern is loose enough to match ordinary names, so its matches are only guesses.
+//! pattern is loose enough to match ordinary names, so its matches are only guesses. A match is a `Who`, whose
+//! `ids[0]` is the platform's number or user name for the student. A `part` is one component of a path.
 
 use crate::hand_in::names::is_plain;
 use crate::hand_in::who::{Basis, Who};
@@ -11,12 +12,20 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The folders in which Teams keeps a folder for each student.
 const TEAMS: [&str; 4] = ["Submitted files", "Working files", "已提交的文件", "Eingereichte Dateien"];
 
+/// The shortest keys that are taken for a platform's. Shorter ones may count sheets or copies.
+const BRIGHTSPACE_FOLDER_DIGITS_MIN: usize = 3;
+const SAKAI_ID_CHARS_MIN: usize = 3;
+const CANVAS_UPLOAD_DIGITS_MIN: usize = 4;
+/// Year, month, day, hour and minute.
+const TIME_FIELDS: usize = 5;
+
 /// The student of each of these files, where a platform has named one.
 pub fn students(paths: &[&str]) -> Vec<Option<Who>> {
     let guesses: Vec<Vec<Who>> = paths.iter().map(|path| parts(path).filter_map(canvas).collect()).collect();
     let mut nested_names = BTreeMap::<&String, BTreeSet<&String>>::new();
     for pair in guesses.iter().flat_map(|chain| chain.windows(2)) {
-        nested_names.entry(&pair[0].ids[0]).or_default().insert(&pair[1].name);
+        let (outer, inner) = (&pair[0], &pair[1]);
+        nested_names.entry(&outer.ids[0]).or_default().insert(&inner.name);
     }
     // A folder that matches Canvas's pattern is no student's if it contains several students' files, or contains one
     // student's and has a year as its number.
@@ -74,7 +83,8 @@ fn is_year(number: &str) -> bool {
 
 /// `2026-03-02-09-15-00`, and whatever follows.
 fn is_time(text: &str) -> bool {
-    text.split('-').take(5).filter(|it| is_number(it)).count() == 5 && text.split('-').next().is_some_and(is_year)
+    text.split('-').take(TIME_FIELDS).filter(|it| is_number(it)).count() == TIME_FIELDS
+        && text.split('-').next().is_some_and(is_year)
 }
 
 /// `Ada Example_7001_assignsubmission_file`
@@ -90,7 +100,8 @@ fn blackboard(part: &str) -> Option<Who> {
     // Any program may add the time to a name, so of the words in Latin letters only Blackboard's own count.
     let is_attempt = ["attempt", "Versuch", "tentative", "intento", "poging", "tentativa"].contains(&word)
         || ["尝试", "嘗試", "試行", "시도", "محاولة", "попытка"].contains(&word);
-    Who::new("", &[before.split_once('_')?.1], Basis::Blackboard).filter(|_| is_attempt)
+    let (_title, user_name) = before.split_once('_')?;
+    Who::new("", &[user_name], Basis::Blackboard).filter(|_| is_attempt)
 }
 
 /// `397063-2557369 - Ada Example - Sep 24, 2026 926 PM`
@@ -98,15 +109,24 @@ fn brightspace(part: &str) -> Option<Who> {
     let mut fields = part.split(" - ");
     let ((user, folder), name) = (fields.next()?.split_once('-')?, fields.next()?);
     let has_date = fields.any(|field| field.split(|it: char| !it.is_ascii_digit()).any(is_year));
-    let fits_pattern = is_number(user) && is_number(folder) && folder.len() > 2 && !is_year(folder) && has_date;
+    let fits_pattern = is_number(user)
+        && is_number(folder)
+        && folder.len() >= BRIGHTSPACE_FOLDER_DIGITS_MIN
+        && !is_year(folder)
+        && has_date;
     Who::new(name, &[user], Basis::Brightspace).filter(|_| fits_pattern)
 }
 
 /// `Submitted files/Ada Example/Lab 2/Version 1/raft.py`
 fn teams(path: &str) -> Option<Who> {
     let mut below = parts(path).skip_while(|part| !TEAMS.contains(part)).skip(1);
-    let name = below.next().filter(|name| below.nth(1).is_some() && !name.contains(char::is_numeric))?;
-    Who::new(name, &[""; 0], Basis::Teams)
+    let name = below.next()?;
+    // A student's folder has at least two levels below it: an assignment and a file.
+    if below.nth(1).is_none() || name.contains(char::is_numeric) {
+        return None;
+    }
+    let no_ids: [&str; 0] = [];
+    Who::new(name, &no_ids, Basis::Teams)
 }
 
 /// `Example, Ada(aexample)/Submission attachment(s)/raft.py`
@@ -114,8 +134,8 @@ fn sakai(path: &str) -> Option<Who> {
     parts(path).rev().skip(1).find_map(|folder| {
         let (name, id) = folder.strip_suffix(')')?.rsplit_once('(')?;
         let (last, first) = name.split_once(", ")?;
-        // A second download is numbered, after a space or not.
-        let is_id = !name.ends_with(' ') && !id.contains(' ') && id.len() > 2;
+        // The `(1)` that a browser appends to a second download is no ID.
+        let is_id = !name.ends_with(' ') && !id.contains(' ') && id.len() >= SAKAI_ID_CHARS_MIN;
         Who::new(&format!("{first} {last}"), &[id], Basis::Sakai).filter(|_| is_id)
     })
 }
@@ -131,8 +151,10 @@ fn canvas(part: &str) -> Option<Who> {
     }
     let mut fields = part.split('_').filter(|field| *field != "LATE");
     let (name, number, next) = (fields.next()?, fields.next()?, fields.next()?);
-    let is_upload = is_number(next) && next.len() >= 4 && fields.next().is_some() && part.contains('.');
+    let is_upload =
+        is_number(next) && next.len() >= CANVAS_UPLOAD_DIGITS_MIN && fields.next().is_some() && part.contains('.');
     let fits_pattern = is_number(number) && (is_upload || ["text.html", "link.html"].contains(&next));
+    // Canvas writes names in lower case. A generic word, such as `hw`, is no name.
     let is_name = !name.contains(char::is_uppercase) && (name.is_empty() || !is_plain(name));
     Who::new(name, &[number], Basis::Canvas).filter(|_| fits_pattern && is_name)
 }

@@ -3,6 +3,9 @@
 //! Rows are buffered until their sheet ends. The sheet is then split into *parts*, each a header with the rows below
 //! it. For each part, `Header` finds the columns that identify students, and each row is searched for links. If the
 //! students cannot be told apart, the part's hand-ins get a doubt, which the teacher must settle.
+//!
+//! A *list* is a table of name, task and link. Its names are *typed*: the students wrote them, so they are trusted less
+//! than a `Who`, the student whom a platform's columns identify.
 
 use super::bounds::{Excess, ROWS_MAX, Size};
 use super::cover;
@@ -27,6 +30,17 @@ const CLUES_MAX: usize = 16;
 const CLUE_BYTES_MAX: usize = 128;
 /// How many rows are searched for the author on a report's cover page.
 const COVER_ROWS_MAX: usize = 20;
+/// The columns of name, task and link in a list without a header.
+const LIST_COLUMNS: [usize; 3] = [0, 1, 2];
+const LIST_WIDTH: usize = LIST_COLUMNS.len();
+/// A text of this length is not taken for the names of attachments.
+const ATTACHMENTS_BYTES_MAX: usize = 512;
+
+struct BufferedRow {
+    cells: Vec<String>,
+    /// Whether a quote in the row is not closed.
+    is_damaged: bool,
+}
 
 /// Takes in a table row by row.
 pub struct Table<'a> {
@@ -34,10 +48,10 @@ pub struct Table<'a> {
     chosen: Columns,
     lang: Lang,
     /// The rows of the present sheet. They are read once it has ended, so that a refusal is quick.
-    sheet: Vec<(Vec<String>, bool)>,
+    sheet: Vec<BufferedRow>,
     header: Option<Header>,
-    /// The rows below the header, each with whether a quote in it is not closed.
-    pending: Vec<(Vec<String>, bool)>,
+    /// The rows below the header.
+    pending: Vec<BufferedRow>,
     size: Size,
     /// The limit that it is past. It then takes no more rows.
     pub excess: Option<Excess>,
@@ -102,15 +116,15 @@ impl<'a> Table<'a> {
     pub fn row(&mut self, mut cells: Vec<String>, is_damaged: bool) {
         self.excess = self.excess.or_else(|| self.size.add(&mut cells).err());
         if !cells.is_empty() && !self.is_too_large() {
-            self.sheet.push((cells, is_damaged));
+            self.sheet.push(BufferedRow { cells, is_damaged });
         }
     }
 
     /// Begins a new part at a header, or adds the row to the present one.
     fn assign_to_part(&mut self, mut cells: Vec<String>, is_damaged: bool) {
         // A second header needs two known titles, since a lone cell such as "Student" is more likely an answer.
-        let is_top = self.header.is_none();
-        if let Some(header) = Header::of(&cells).filter(|it| is_top || it.known > 1) {
+        let is_first_header = self.header.is_none();
+        if let Some(header) = Header::of(&cells).filter(|it| is_first_header || it.known > 1) {
             self.end_part();
             self.header = Some(header);
             return;
@@ -123,7 +137,7 @@ impl<'a> Table<'a> {
                 self.teachers_links.extend(links(&take(cell)).iter().map(|it| it.link.to_owned()));
             }
         }
-        self.pending.push((cells, is_damaged));
+        self.pending.push(BufferedRow { cells, is_damaged });
     }
 
     /// Takes in the text between two tables.
@@ -150,7 +164,7 @@ impl<'a> Table<'a> {
         if self.is_too_large() {
             return;
         }
-        for (cells, is_damaged) in take(&mut self.sheet) {
+        for BufferedRow { cells, is_damaged } in take(&mut self.sheet) {
             self.assign_to_part(cells, is_damaged);
         }
         self.end_part();
@@ -160,19 +174,22 @@ impl<'a> Table<'a> {
     fn end_part(&mut self) {
         let (mut rows, mut header) = (take(&mut self.pending), self.header.take());
         if let (Some(header), None) = (&header, &self.author) {
-            let all = [&header.titles[..]].into_iter().chain(rows.iter().take(COVER_ROWS_MAX).map(|row| &row.0[..]));
-            self.author =
-                cover::author(all.clone(), self.is_in_document && all.filter(|row| has_link(row)).count() <= 1);
+            let all =
+                [&header.titles[..]].into_iter().chain(rows.iter().take(COVER_ROWS_MAX).map(|row| &row.cells[..]));
+            let may_lack_id = self.is_in_document && all.clone().filter(|row| has_link(row)).count() <= 1;
+            self.author = cover::author(all, may_lack_id);
         }
         if header.is_none() {
             header = self.unknown_header(&mut rows);
         }
-        let mut is_clear = true;
+        let mut identifies_students = true;
         if let Some(header) = &mut header {
-            let linked: Vec<&[String]> = rows.iter().map(|row| &row.0[..]).filter(|cells| has_link(cells)).collect();
+            let linked: Vec<&[String]> =
+                rows.iter().map(|row| &row.cells[..]).filter(|cells| has_link(cells)).collect();
             let is_chosen = header.choose(&self.chosen);
-            is_clear =
-                is_chosen || header.is_plain_list() && header.titles.len() == 3 || self.recognise(header, &linked);
+            identifies_students = is_chosen
+                || header.is_plain_list() && header.titles.len() == LIST_WIDTH
+                || self.recognise(header, &linked);
             self.has_chosen |= is_chosen;
             self.has_scores |= header.score.is_some();
             if !linked.is_empty() {
@@ -180,14 +197,14 @@ impl<'a> Table<'a> {
             }
         }
         let first = self.raw_hand_ins.len();
-        for (cells, is_damaged) in rows {
+        for BufferedRow { cells, is_damaged } in rows {
             if self.raw_hand_ins.len() <= ROWS_MAX {
-                self.read_row(header.as_mut(), &cells, is_damaged, is_clear);
+                self.read_row(header.as_mut(), &cells, is_damaged, identifies_students);
             }
         }
         // Unclear columns do not matter if they name nobody, and every link has a typed name.
         let is_typed = self.raw_hand_ins[first..].iter().all(|raw| !raw.name.is_empty() && raw.who.is_none());
-        if !is_clear && !is_typed {
+        if !identifies_students && !is_typed {
             self.raw_hand_ins[first..].iter_mut().for_each(|raw| raw.source.doubt = Some(self.doubts.len()));
             let why =
                 say!(self.lang, "it is not clear which columns tell the students apart", "无法确定哪些列用来区分学生");
@@ -195,15 +212,16 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// Whether the columns tell who is who. A name that was typed before each link is surer than a column that looks like
-    /// one of names, and in a document such a column may as well name the exercises.
+    /// Completes `header` from the rows with links, and returns whether it identifies the students. Unless titles show
+    /// students, no column of names is guessed if every link has a typed name, which is surer, or in a document, where
+    /// such a column may name the exercises.
     fn recognise(&self, header: &mut Header, linked: &[&[String]]) -> bool {
         let is_typed = |cells: &&[String]| {
             self.search_cells(Some(header), cells).iter().all(|raw| !unsigned(&raw.name).0.is_empty())
         };
         let may_guess_names = header.has_titled_students() || !self.is_in_document && !linked.iter().all(is_typed);
         if let Some(mut other) = header.without_empty_names(linked).filter(|_| !linked.is_empty())
-            // A column that only looks like one of names is trusted no more than without the empty one.
+            // The title of an empty column is no reason to guess names.
             && other.recognise(linked, !self.is_in_document && !linked.iter().all(is_typed))
         {
             *header = other;
@@ -215,29 +233,36 @@ impl<'a> Table<'a> {
     /// Guesses the header when no title is known, and removes it and all above it from `rows`. It is the first row
     /// above the first link that is about as wide as that link's row. A list of names, tasks and links needs none. If
     /// no row fits but the teacher chose columns, a blank header lets them be found by number.
-    fn unknown_header(&self, rows: &mut Vec<(Vec<String>, bool)>) -> Option<Header> {
-        let first = rows.iter().position(|row| has_link(&row.0))?;
-        let cells = &rows[first].0;
+    fn unknown_header(&self, rows: &mut Vec<BufferedRow>) -> Option<Header> {
+        let first = rows.iter().position(|row| has_link(&row.cells))?;
+        let cells = &rows[first].cells;
         let filled = |cells: &[String]| cells.iter().filter(|cell| !cell.is_empty()).count();
-        let is_list =
-            filled(cells) <= 3 && (self.read_list_row(None, cells).is_some() || self.unordered(cells).is_some());
-        let is_title = |row: &(Vec<String>, bool)| {
-            row.0.len().abs_diff(cells.len()) <= 1 + cells.len() / 2 && filled(&row.0) >= filled(cells)
+        let is_list = filled(cells) <= LIST_WIDTH
+            && (self.read_list_row(None, cells).is_some() || self.read_unordered_row(cells).is_some());
+        let is_title = |row: &BufferedRow| {
+            let width_tolerance = 1 + cells.len() / 2;
+            row.cells.len().abs_diff(cells.len()) <= width_tolerance && filled(&row.cells) >= filled(cells)
         };
         let title = rows[..first].iter().position(is_title);
         // Under titles, three columns are a list only if one of them has tasks.
         let is_task = |cell: &String| self.tasks.named(cell, "").is_some();
-        let is_list =
-            is_list && (title.is_none() || filled(cells) < 3 || rows.iter().flat_map(|row| &row.0).any(is_task));
+        let is_list = is_list
+            && (title.is_none() || filled(cells) < LIST_WIDTH || rows.iter().flat_map(|row| &row.cells).any(is_task));
         match title {
             _ if is_list || filled(cells) < 2 => None,
-            Some(at) => rows.drain(..=at).next_back().map(|row| Header::titled(&row.0)),
+            Some(at) => rows.drain(..=at).next_back().map(|row| Header::titled(&row.cells)),
             None => (self.chosen != Columns::default()).then(|| Header::titled(&vec![String::new(); cells.len()])),
         }
     }
 
-    /// Adds the hand-ins of one row. `is_clear` says whether the header's columns identify the students.
-    fn read_row(&mut self, mut header: Option<&mut Header>, cells: &[String], is_damaged: bool, is_clear: bool) {
+    /// Adds the hand-ins of one row. `identifies_students` says whether the header's columns identify the students.
+    fn read_row(
+        &mut self,
+        mut header: Option<&mut Header>,
+        cells: &[String],
+        is_damaged: bool,
+        identifies_students: bool,
+    ) {
         let mut found = match self.read_list_row(header.as_deref(), cells) {
             Some(raw) => self.with_further_links(raw, cells),
             None => self.search_cells(header.as_deref(), cells),
@@ -247,18 +272,15 @@ impl<'a> Table<'a> {
         let is_list = header.as_ref().is_none_or(|it| it.is_plain_list());
         let score = header.as_ref().and_then(|it| cells.get(it.score?)?.replace(',', ".").parse::<f32>().ok());
         let is_clue = |cell: &&String| !cell.is_empty() && cell.len() <= CLUE_BYTES_MAX && links(cell).is_empty();
+        // If the columns name nobody for sure, the cells are kept, to be looked up in a roster.
+        let needs_clues = !identifies_students || header.is_some() && who.is_none();
+        // The course's SCORM package writes `(ID),TASK,?run=…`.
+        let is_package_line = |cell: &String| cell.starts_with('(') && cell.contains("),") && cell.contains(",?run=");
+        let in_hundredths = |percent: f32| (percent * 100.0).round() as u32;
         let source = Source {
-            cells: cells
-                .iter()
-                .filter(|_| !is_clear || header.is_some() && who.is_none())
-                .filter(is_clue)
-                .take(CLUES_MAX)
-                .cloned()
-                .collect(),
-            is_of_package: cells
-                .iter()
-                .any(|cell| cell.starts_with('(') && cell.contains("),") && cell.contains(",?run=")),
-            score: score.filter(|it| (0.0..=100.0).contains(it)).map(|it| (it * 100.0).round() as u32),
+            cells: cells.iter().filter(|_| needs_clues).filter(is_clue).take(CLUES_MAX).cloned().collect(),
+            is_of_package: cells.iter().any(is_package_line),
+            score: score.filter(|it| (0.0..=100.0).contains(it)).map(in_hundredths),
             ..Source::default()
         };
         for raw in &mut found {
@@ -280,8 +302,8 @@ impl<'a> Table<'a> {
         self.raw_hand_ins.extend(found);
     }
 
-    /// Gives the hand-ins of a row their labels. Titles count only above three or more columns: of two, the first
-    /// may say what the second holds.
+    /// Gives the hand-ins of a row their labels. A label is the text that introduces a link: with three or more
+    /// columns, it includes the column's title. A narrower row is read as a line, as in `Model answer | LINK`.
     fn label(&mut self, found: &mut [RawHandIn], header: Option<&Header>, cells: &[String]) {
         let mut labels = BTreeMap::<String, VecDeque<Label>>::new();
         if let Some(header) = header.filter(|it| it.titles.len() > 2 && cells.len() > 1) {
@@ -302,7 +324,7 @@ impl<'a> Table<'a> {
 
     /// The hand-in of a row whose name, task and link are in their own columns.
     fn read_list_row(&self, header: Option<&Header>, cells: &[String]) -> Option<RawHandIn> {
-        let columns = header.map_or(Some([0, 1, 2]), Header::list)?;
+        let columns = header.map_or(Some(LIST_COLUMNS), Header::list)?;
         let [name, task, link] = columns.map(|at| cells.get(at).map_or("", |cell| cell));
         let is_like_task = task.is_empty() || task.contains(['-', '/']) && !task.contains(' ');
         let link = match &links(link)[..] {
@@ -310,7 +332,9 @@ impl<'a> Table<'a> {
             [_] if header.is_none() && !is_like_task && self.tasks.named(task, link_value(link)).is_none() => {
                 return None;
             }
+            // The address begins the cell, perhaps after a bracket or a quote.
             [one] if one.address.start <= 1 => one.link,
+            // A missing or broken link still makes a hand-in, so that its grade can say what is wrong.
             [] if cells.iter().all(|cell| links(cell).is_empty()) => {
                 let is_handed_in = link.contains("run=") || self.tasks.named(task, "").is_some();
                 is_handed_in.then_some(link)?
@@ -322,7 +346,7 @@ impl<'a> Table<'a> {
     }
 
     /// The hand-in of a row that has a link in one cell and a task in another. The rest is the name.
-    fn unordered(&self, cells: &[String]) -> Option<RawHandIn> {
+    fn read_unordered_row(&self, cells: &[String]) -> Option<RawHandIn> {
         let (linked, rest): (Vec<_>, Vec<_>) = cells.iter().partition(|it| !links(it).is_empty());
         let [cell] = linked[..] else { return None };
         let link = links(cell).into_iter().find(|it| it.address == (0..cell.len()))?.link;
@@ -345,9 +369,9 @@ impl<'a> Table<'a> {
     /// The hand-ins in any cells of a row.
     fn search_cells(&self, header: Option<&Header>, cells: &[String]) -> Vec<RawHandIn> {
         if header.is_none_or(|it| it.list().is_some()) {
-            let unordered = self.unordered(cells);
+            let hand_in = self.read_unordered_row(cells);
             let line = || cells.iter().filter(|it| !is_like_time(it)).cloned().collect::<Vec<_>>().join(", ");
-            return unordered.map_or_else(|| find_hand_ins(&line(), self.tasks), |it| vec![it]);
+            return hand_in.map_or_else(|| find_hand_ins(&line(), self.tasks), |it| vec![it]);
         }
         let mut joined: Vec<String> = Vec::new();
         for cell in cells {
@@ -377,7 +401,7 @@ fn attachment_warning(cell: &str, lang: Lang) -> Option<String> {
         name.trim().rsplit_once('.').is_some_and(|(_, ending)| ending.bytes().all(|it| it.is_ascii_alphanumeric()));
     let is_size = size.starts_with(|it: char| it.is_ascii_digit()) && size.ends_with(char::is_alphabetic);
     let files = files.trim();
-    (has_ending && is_size && files.len() < 4 * CLUE_BYTES_MAX).then(|| {
+    (has_ending && is_size && files.len() < ATTACHMENTS_BYTES_MAX).then(|| {
         say!(
             lang,
             "the attachment {files} is only named in the table, and was not graded; download it, and grade it with the table",

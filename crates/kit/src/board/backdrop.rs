@@ -4,6 +4,17 @@ use super::svg::{Font, Svg, area, at, coordinates, px, segment, tinted};
 use crate::scene::{Align, Area, Mark, Point, STAGE, on_circle};
 use std::rc::Rc;
 
+/// An arrowhead is about 10 pixels long, which is 10 / 2π turns of a circle of radius 1.
+const ARROWHEAD_TURNS_AT_UNIT_RADIUS: f64 = 1.6;
+const ARROWHEAD_HALF_WIDTH: f64 = 7.0;
+/// Keeps a bar of no duration visible.
+const BAR_WIDTH_MIN: f64 = 2.0;
+const BAR_CORNER_RADIUS: f64 = 2.0;
+/// A lesson gives a label's baseline, for a font of size 16. The middle of such text is this much higher.
+const BASELINE_TO_MIDDLE: f64 = 5.6;
+/// The smallest gap between a label and the stage's left or right edge.
+const LABEL_MARGIN: f64 = 2.0;
+
 /// The transform from a lesson's own coordinates to pixels.
 #[derive(Copy, Clone, Default)]
 pub struct Fit {
@@ -29,10 +40,12 @@ impl Fit {
         }
     }
 
+    /// Converts a point to pixels.
     pub fn place(self, place: Point) -> Point {
         at(self.origin.x + place.x * self.scale.x, self.origin.y + place.y * self.scale.y)
     }
 
+    /// Converts a radius or a line width to pixels.
     pub fn length(self, length: f64) -> f64 {
         length * self.scale.x.min(self.scale.y)
     }
@@ -58,8 +71,8 @@ impl Drawn {
 /// SVG path data for a clockwise arc. The angles are in turns.
 fn arc_path(centre: Point, radius: f64, from: f64, to: f64) -> String {
     let [start, end] = [from, to].map(|turns| coordinates(on_circle(centre, radius, turns)));
-    let (large, radius) = (u8::from(to - from > 0.5), px(radius));
-    format!("M{start}A{radius} {radius} 0 {large} 1 {end}")
+    let (large_arc_flag, radius) = (u8::from(to - from > 0.5), px(radius));
+    format!("M{start}A{radius} {radius} 0 {large_arc_flag} 1 {end}")
 }
 
 fn draw(svg: &mut Svg, mark: &Mark, fit: Fit, font: Font) {
@@ -69,12 +82,14 @@ fn draw(svg: &mut Svg, mark: &Mark, fit: Fit, font: Font) {
             let (class, width) = (tinted("backdrop__arc", *tint), px(fit.length(*width)));
             svg.text += &format!("<path class=\"{class}\" d=\"{data}\" stroke-width=\"{width}\"/>");
         }
+        // An arrow along a circle.
         Mark::Way { centre, radius, from, to, tint } => {
             let (centre, radius) = (fit.place(*centre), fit.length(*radius));
-            // The arrowhead is about 10 pixels long, which is 1.6 / radius in turns.
-            let head_base = to - 1.6 / radius;
-            let corner = |away: f64, turns| format!("L{}", coordinates(on_circle(centre, radius + away, turns)));
-            let head = [corner(-7.0, head_base), corner(0.0, *to), corner(7.0, head_base)].concat();
+            let head_base = to - ARROWHEAD_TURNS_AT_UNIT_RADIUS / radius;
+            let corner = |outward: f64, turns| format!("L{}", coordinates(on_circle(centre, radius + outward, turns)));
+            let head =
+                [corner(-ARROWHEAD_HALF_WIDTH, head_base), corner(0.0, *to), corner(ARROWHEAD_HALF_WIDTH, head_base)]
+                    .concat();
             svg.path(&tinted("backdrop__way", *tint), &(arc_path(centre, radius, *from, *to) + &head));
         }
         Mark::Ticks { centre, from_radius, to_radius, at, tint } => {
@@ -87,9 +102,12 @@ fn draw(svg: &mut Svg, mark: &Mark, fit: Fit, font: Font) {
         }
         Mark::Bar(bar) => {
             let class = if bar.filled { "backdrop__bar" } else { "backdrop__bar backdrop__bar--frame" };
-            // A bar of no duration stays visible.
-            let (begin, width) = (fit.place(bar.at), f64::max(bar.size.x * fit.scale.x, 2.0));
-            svg.rect(&tinted(class, bar.tint), area(begin.x, begin.y, width, bar.size.y * fit.scale.y), 2.0);
+            let (begin, width) = (fit.place(bar.at), f64::max(bar.size.x * fit.scale.x, BAR_WIDTH_MIN));
+            svg.rect(
+                &tinted(class, bar.tint),
+                area(begin.x, begin.y, width, bar.size.y * fit.scale.y),
+                BAR_CORNER_RADIUS,
+            );
         }
         Mark::Label { at: place, align, text, tint } => {
             let left_of_anchor = match align {
@@ -97,10 +115,9 @@ fn draw(svg: &mut Svg, mark: &Mark, fit: Fit, font: Font) {
                 Align::Middle => font.width(text) / 2.0,
                 Align::End => font.width(text),
             };
-            // The lesson gives the baseline for a font of size 16. The middle of such text is 5.6 units higher.
-            let middle = fit.place(at(place.x, place.y - 5.6));
-            let left_max = fit.edge.map_or(f64::MAX, |edge| edge - 2.0 - font.width(text));
-            let begin = at((middle.x - left_of_anchor).min(left_max).max(2.0), middle.y);
+            let middle = fit.place(at(place.x, place.y - BASELINE_TO_MIDDLE));
+            let left_max = fit.edge.map_or(f64::MAX, |edge| edge - LABEL_MARGIN - font.width(text));
+            let begin = at((middle.x - left_of_anchor).min(left_max).max(LABEL_MARGIN), middle.y);
             svg.words(&tinted("backdrop__label", *tint), begin, font, text);
         }
     }

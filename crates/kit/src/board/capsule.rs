@@ -11,6 +11,21 @@ const TAP_TARGET: f64 = 44.0;
 /// The font size on a wide stage. Capsules are more compact where it is smaller, as on a phone.
 const REGULAR_FONT_SIZE: f64 = 14.0;
 
+/// How far the base of the tip lies inside the capsule's outline.
+const TIP_OVERLAP: f64 = 3.0;
+/// The gap between a label's verb and its chip.
+const CHIP_GAP: f64 = 6.0;
+const TAP_CORNER_RADIUS: f64 = 12.0;
+/// How far above the outline the middle of a delay's text is.
+const DELAY_OFFSET: f64 = 10.0;
+/// The height reserved for a delay's text. As much is added below, since a bounding box is centred on its message.
+const DELAY_SPACE: f64 = 18.0;
+const CROSS_RADIUS: f64 = 6.0;
+/// How far ahead of a lost message's outline the centre of its cross is.
+const CROSS_GAP: f64 = 2.0;
+/// Prevents division by zero.
+const DIVISOR_MIN: f64 = 0.01;
+
 /// How much of a message is shown.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Face {
@@ -30,6 +45,7 @@ pub enum Face {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Look {
     pub(super) face: Face,
+    /// The shape, colour and abbreviation of its kind.
     pub(super) glyph: Glyph,
     /// Its direction, as a unit vector.
     pub(super) heading: Point,
@@ -39,19 +55,21 @@ pub struct Look {
     pub(super) is_answer: bool,
     /// How much it was delayed.
     pub(super) delay: Option<String>,
+    /// Whether it is held back in mid-flight.
     pub(super) held: bool,
     /// Why it was lost.
     pub(super) lost: Option<&'static str>,
 }
 
+/// The unit vector from a path's start to its end.
 pub fn heading(way: Way) -> Point {
-    let length = way.from.distance(way.to).max(0.01);
+    let length = way.from.distance(way.to).max(DIVISOR_MIN);
     at((way.to.x - way.from.x) / length, (way.to.y - way.from.y) / length)
 }
 
 /// The distance from the centre of a rectangle of `size` to its edge, in the direction `toward`.
 pub fn reach_px(toward: Point, size: Point) -> f64 {
-    f64::min(size.x / toward.x.abs().max(0.01), size.y / toward.y.abs().max(0.01)) / 2.0
+    f64::min(size.x / toward.x.abs().max(DIVISOR_MIN), size.y / toward.y.abs().max(DIVISOR_MIN)) / 2.0
 }
 
 impl Look {
@@ -90,26 +108,36 @@ impl Look {
         let size = self.size();
         let size = at(size.x.max(TAP_TARGET), size.y.max(TAP_TARGET));
         if self.lost.is_none() {
-            svg.rect("message__hit", Area { at: middle, size }, 12.0);
+            svg.rect("message__hit", Area { at: middle, size }, TAP_CORNER_RADIUS);
         }
         self.draw(&mut svg, middle);
         if let Some(delay) = &self.delay {
-            svg.centred("message__why", at(0.0, -self.body_size().y / 2.0 - 10.0), Font::bold(self.font_size), delay);
+            svg.centred(
+                "message__why",
+                at(0.0, -self.body_size().y / 2.0 - DELAY_OFFSET),
+                Font::bold(self.font_size),
+                delay,
+            );
         }
         if let Some(place) = self.cross_at() {
-            svg.path("message__cross", &cross(place, 6.0));
+            svg.path("message__cross", &cross(place, CROSS_RADIUS));
         }
         svg.text
     }
 
     /// The offset from its centre to the cross that marks it as lost; `None` unless it was lost.
     pub(super) fn cross_at(&self) -> Option<Point> {
-        let ahead = if self.is_dot() { 0.0 } else { reach_px(self.heading, self.body_size()) + 2.0 };
+        let ahead = if self.is_dot() { 0.0 } else { reach_px(self.heading, self.body_size()) + CROSS_GAP };
         self.lost.map(|_| at(self.heading.x * ahead, self.heading.y * ahead))
     }
 
+    fn is_compact(&self) -> bool {
+        self.font_size < REGULAR_FONT_SIZE
+    }
+
+    /// The font of a label's verb.
     fn font(&self) -> Font {
-        Font::bold(if self.font_size < REGULAR_FONT_SIZE { 14.0 } else { 16.0 })
+        Font::bold(if self.is_compact() { 14.0 } else { 16.0 })
     }
 
     fn is_horizontal(&self) -> bool {
@@ -118,7 +146,7 @@ impl Look {
 
     /// The room on each side of its words. Pointed and round ends need more.
     fn padding(&self) -> f64 {
-        if self.glyph.shape == Shape::Square || self.font_size < REGULAR_FONT_SIZE { 8.0 } else { 11.0 }
+        if self.glyph.shape == Shape::Square || self.is_compact() { 8.0 } else { 11.0 }
     }
 
     /// The size of its outline, without the tip.
@@ -126,9 +154,10 @@ impl Look {
         match &self.face {
             Face::Words(capsule) => {
                 let chip = capsule.chip.as_ref();
-                let chip = chip.map_or(0.0, |(words, _)| chip_width(Font::bold(self.font_size), words) + 6.0);
+                let chip = chip.map_or(0.0, |(words, _)| chip_width(Font::bold(self.font_size), words) + CHIP_GAP);
                 let width = self.font().width(&capsule.verb) + chip + 2.0 * self.padding();
-                at(width, if self.font_size < REGULAR_FONT_SIZE { 28.0 } else { 32.0 })
+                let height = if self.is_compact() { 28.0 } else { 32.0 };
+                at(width, height)
             }
             Face::Letters => at(28.0, 28.0),
             Face::Symbol => at(18.0, 18.0),
@@ -141,7 +170,7 @@ impl Look {
     pub fn size(&self) -> Point {
         let body_size = self.body_size();
         match self.face {
-            Face::Words(_) if self.is_horizontal() => at(body_size.x + 2.0 * TIP - 6.0, body_size.y),
+            Face::Words(_) if self.is_horizontal() => at(body_size.x + 2.0 * TIP - 2.0 * TIP_OVERLAP, body_size.y),
             Face::Words(_) => at(body_size.x, body_size.y + TIP),
             _ => body_size,
         }
@@ -151,23 +180,23 @@ impl Look {
     pub(super) fn size_at_rest(&self) -> Point {
         let (size, font) = (self.size(), Font::bold(self.font_size));
         let delay = self.delay.as_ref();
-        delay.map_or(size, |words| at(size.x.max(font.width(words)), self.body_size().y + 36.0))
+        delay.map_or(size, |words| at(size.x.max(font.width(words)), self.body_size().y + 2.0 * DELAY_SPACE))
     }
 
     pub(super) fn draw(&self, svg: &mut Svg, middle: Point) {
-        let small = Font::bold(self.font_size);
+        let small_font = Font::bold(self.font_size);
         match &self.face {
             Face::Words(capsule) => {
                 self.outline(svg, middle);
                 let mut x = middle.x - self.body_size().x / 2.0 + self.padding();
-                x += svg.words("message__words", at(x, middle.y), self.font(), &capsule.verb) + 6.0;
+                x += svg.words("message__words", at(x, middle.y), self.font(), &capsule.verb) + CHIP_GAP;
                 if let Some((words, tint)) = &capsule.chip {
-                    svg.chip(&tinted("chip", *tint), at(x, middle.y), small, words);
+                    svg.chip(&tinted("chip", *tint), at(x, middle.y), small_font, words);
                 }
             }
             Face::Letters => {
                 shape(svg, self.glyph.shape, middle, 14.0);
-                svg.centred("message__words message__letters", middle, small, self.glyph.letters);
+                svg.centred("message__words message__letters", middle, small_font, self.glyph.letters);
             }
             Face::Symbol => shape(svg, self.glyph.shape, middle, 8.5),
             Face::Dot => svg.circle("message__shape", middle, 5.5),
@@ -178,10 +207,10 @@ impl Look {
     /// Draws the shape round the label, and the tip.
     fn outline(&self, svg: &mut Svg, middle: Point) {
         let body_size = self.body_size();
-        let (x, y) = (body_size.x / 2.0, body_size.y / 2.0);
+        let (half_width, half_height) = (body_size.x / 2.0, body_size.y / 2.0);
         let ahead = match self.is_horizontal() {
-            true => at((x + TIP - 3.0).copysign(self.heading.x), 0.0),
-            false => at(0.0, (y + TIP - 3.0).copysign(self.heading.y)),
+            true => at((half_width + TIP - TIP_OVERLAP).copysign(self.heading.x), 0.0),
+            false => at(0.0, (half_height + TIP - TIP_OVERLAP).copysign(self.heading.y)),
         };
         if self.has_tip {
             svg.path("message__tip", &arrowhead(middle, at(middle.x + ahead.x, middle.y + ahead.y), TIP));
@@ -192,14 +221,21 @@ impl Look {
                 return svg.rect("message__shape", Area { at: middle, size: body_size }, 2.0);
             }
             Shape::Pill | Shape::Circle => {
-                return svg.rect("message__shape", Area { at: middle, size: body_size }, y);
+                return svg.rect("message__shape", Area { at: middle, size: body_size }, half_height);
             }
-            Shape::Hexagon => (self.padding(), y),
+            Shape::Hexagon => (self.padding(), half_height),
             Shape::Diamond | Shape::Triangle => (8.0, 8.0),
         };
-        let half = [(cut_x - x, -y), (x - cut_x, -y), (x, cut_y - y), (x, y - cut_y)];
-        let corners = [1.0, -1.0]
-            .map(|side| half.map(|(x, y)| coordinates(at(middle.x + side * x, middle.y + side * y))).join("L"));
+        // The ends of the top and right edges. Negating them gives those of the bottom and left edges.
+        let top_and_right = [
+            (cut_x - half_width, -half_height),
+            (half_width - cut_x, -half_height),
+            (half_width, cut_y - half_height),
+            (half_width, half_height - cut_y),
+        ];
+        let corners = [1.0, -1.0].map(|sign| {
+            top_and_right.map(|(x, y)| coordinates(at(middle.x + sign * x, middle.y + sign * y))).join("L")
+        });
         svg.path("message__shape", &format!("M{}Z", corners.join("L")));
     }
 }

@@ -1,17 +1,23 @@
 //! Inspects a finished board. Tests use this to find overlapping or clipped text, and the tab *Reading* to render
 //! static figures.
+//!
+//! The board's `room` records what was drawn: each text with its box (`text_boxes`), other occupied areas (`taken`),
+//! and the items that found no space (`missing`).
 
 use super::Board;
 use super::svg::{Svg, coordinates, grown, joined, px};
 use crate::scene::Area;
 use engine::sim::Micros;
 
+/// Two boxes may overlap by this many pixels without counting as a flaw.
+const TOLERANCE: f64 = 1.0;
+
 impl Board {
     /// Describes each layout problem: items that did not fit, text beyond the edge, and overlapping text.
     pub fn flaws(&self) -> Vec<String> {
         let (room, mut flaws) = (&self.room, self.room.missing.clone());
         for (k, (area, words)) in room.text_boxes.iter().enumerate() {
-            let area = grown(*area, -1.0);
+            let area = grown(*area, -TOLERANCE);
             if !room.is_on_stage(area) {
                 flaws.push(format!("“{words}” is beyond the edge"));
             }
@@ -25,11 +31,13 @@ impl Board {
     pub fn covered_words(&self, now: Micros) -> Vec<&str> {
         let mut covered = Vec::new();
         for (at, sprite) in self.places(now).into_iter().zip(&self.sprites) {
-            let (area, mut own) = (Area { at, size: sprite.look.size() }, Svg::default());
+            let area = grown(Area { at, size: sprite.look.size() }, -TOLERANCE);
+            // The message is drawn here only to find out which texts are its own.
+            let mut own = Svg::default();
             sprite.look.draw(&mut own, at);
-            let overlapping = self.room.text_boxes.iter().filter(|text_box| text_box.0.meets(&grown(area, -1.0)));
-            covered
-                .extend(overlapping.filter(|text_box| !own.text_boxes.contains(text_box)).map(|text_box| &*text_box.1));
+            let overlapping = self.room.text_boxes.iter().filter(|(text_area, _)| text_area.meets(&area));
+            let of_others = overlapping.filter(|text_box| !own.text_boxes.contains(text_box));
+            covered.extend(of_others.map(|(_, text)| text.as_str()));
         }
         covered
     }

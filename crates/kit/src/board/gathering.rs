@@ -21,14 +21,19 @@ const MOVE_COST: f64 = 400.0;
 /// The cost of each step to a looser rule about which nodes may swap. It outweighs all moves.
 const LOOSER_RULE_COST: f64 = 1e6;
 
+/// Turns each direction slightly, so that the nodes of one row or column do not tie when they are sorted.
+const TIE_BREAK_TURNS: f64 = 0.001;
+const NODE_GAP_MIN: f64 = 2.0;
+
 /// Applies the cheapest arrangement that allows a wall, and returns that wall. Moves nothing if there is none.
 pub(super) fn gather(partition: &Partition, staging: &Staging, layout: &mut Layout) -> Option<Wall> {
     let original: Vec<Area> = layout.node_boxes.iter().map(|node_box| node_box.area).collect();
+    // Each arrangement as (cost, every node's area), the cheapest first.
     let mut candidates = vec![(0.0, original.clone())];
     // Nodes must stay where a backdrop or a data centre's box gives their positions a meaning. Under a caption such as
     // "Clients", only nodes of one kind may swap.
     let may_move = staging.scene.backdrop.is_empty() && staging.sites.is_empty();
-    let may_mix = layout.has_discs || staging.zones.iter().all(|zone| zone.caption.is_empty());
+    let may_mix_kinds = layout.has_discs || staging.zones.iter().all(|zone| zone.caption.is_empty());
     let is_alike = |a: NodeId, b: NodeId| {
         staging.plates[a.index()].kind == staging.plates[b.index()].kind
             && original[a.index()].size == original[b.index()].size
@@ -40,28 +45,29 @@ pub(super) fn gather(partition: &Partition, staging: &Staging, layout: &mut Layo
     // Which nodes may swap, from the strictest rule to the loosest. Rows show who talks to whom, so they are mixed
     // last.
     let rules: [&dyn Fn(NodeId, NodeId) -> bool; 3] = [&is_alike, &is_in_same_row, &|_, _| true];
-    for direction in (0..DIRECTIONS).filter(|k| may_move && (original.len() <= ALL_DIRECTIONS_NODES_MAX || k % 3 == 0))
-    {
-        // A little off the axes, so that no two places tie.
-        let toward = on_circle(Point::default(), 1.0, f64::from(direction) / f64::from(DIRECTIONS) + 0.001);
-        for (rank, may_swap) in (0..).zip(rules).filter(|(rank, _)| may_mix || *rank == 0) {
+    let is_tried =
+        |direction: &u8| may_move && (original.len() <= ALL_DIRECTIONS_NODES_MAX || direction.is_multiple_of(3));
+    for direction in (0..DIRECTIONS).filter(is_tried) {
+        let toward = on_circle(Point::default(), 1.0, f64::from(direction) / f64::from(DIRECTIONS) + TIE_BREAK_TURNS);
+        for (looseness, may_swap) in (0..).zip(rules).filter(|(looseness, _)| may_mix_kinds || *looseness == 0) {
             let areas = lined_up(partition, &original, toward, may_swap);
             let moves = areas.iter().zip(&original).filter(|(new, old)| new != old);
             let cost: f64 = moves.map(|(new, old)| MOVE_COST + new.at.distance(old.at)).sum();
-            let cost = cost + LOOSER_RULE_COST * f64::from(rank);
-            let is_new = candidates.iter().all(|(known_cost, known)| *known != areas || cost < *known_cost);
-            if is_new && !has_overlap(&areas, &original) && !swaps_pair(staging, &areas, &original) {
+            let cost = cost + LOOSER_RULE_COST * f64::from(looseness);
+            let is_new_or_cheaper = candidates.iter().all(|(known_cost, known)| *known != areas || cost < *known_cost);
+            if is_new_or_cheaper && !has_overlap(&areas, &original) && !swaps_pair(staging, &areas, &original) {
                 candidates.insert(candidates.partition_point(|(other, _)| *other <= cost), (cost, areas));
             }
         }
     }
-    let mut try_out = |areas: &[Area]| {
+    let mut apply_and_find_wall = |areas: &[Area]| {
         for (node_box, area) in layout.node_boxes.iter_mut().zip(areas) {
             node_box.area = *area;
         }
         partition.find_wall(staging, layout)
     };
-    candidates.iter().find_map(|(_, areas)| try_out(areas)).or_else(|| try_out(&original))
+    // If all fail, the last call puts the nodes back.
+    candidates.iter().find_map(|(_, areas)| apply_and_find_wall(areas)).or_else(|| apply_and_find_wall(&original))
 }
 
 /// The nodes' areas after ordering the sides along the direction `toward`, the smallest side first. Only nodes that
@@ -74,26 +80,31 @@ fn lined_up(
 ) -> Vec<Area> {
     let mut areas = original.to_vec();
     let Some(bounds) = original.iter().copied().reduce(joined) else { return areas };
+    // How far along `toward` a node stands.
     let projection = |id: &NodeId| {
         let place = original[id.index()].at;
         place.x / bounds.size.x * toward.x + place.y / bounds.size.y * toward.y
     };
-    let mut rest: Vec<NodeId> = partition.sides.iter().flat_map(|side| side.nodes.iter().copied()).collect();
-    while let Some(&first) = rest.first() {
-        let peers = Vec::from_iter(rest.iter().copied().filter(|id| may_swap(first, *id)));
-        rest.retain(|id| !peers.contains(id));
+    let mut unassigned: Vec<NodeId> = partition.sides.iter().flat_map(|side| side.nodes.iter().copied()).collect();
+    // Each round takes one set of nodes that may swap with each other. They stay grouped by side.
+    while let Some(&first) = unassigned.first() {
+        let peers = Vec::from_iter(unassigned.iter().copied().filter(|id| may_swap(first, *id)));
+        unassigned.retain(|id| !peers.contains(id));
+        // A slot is a position, named by the node that originally stands there. They are sorted along `toward`.
         let mut slots: Vec<NodeId> = Vec::new();
         for id in &peers {
             slots.insert(slots.partition_point(|other| projection(other) < projection(id)), *id);
         }
-        let mut slots = &slots[..];
+        let mut free_slots = &slots[..];
         for side in peers.chunk_by(|a, b| partition.side_of(*a) == partition.side_of(*b)) {
-            let side_slots;
-            (side_slots, slots) = slots.split_at(side.len());
+            let (side_slots, later_slots) = free_slots.split_at(side.len());
+            free_slots = later_slots;
+            // Members that stand outside their side's slots take those in which other sides' nodes stood.
             let vacated = side_slots.iter().filter(|id| !side.contains(id));
-            for (id, place) in side.iter().filter(|id| !side_slots.contains(id)).zip(vacated) {
-                areas[id.index()].at =
-                    clamped_centre(bounds, Area { at: original[place.index()].at, ..original[id.index()] });
+            let movers = side.iter().filter(|id| !side_slots.contains(id));
+            for (mover, slot) in movers.zip(vacated) {
+                let moved = Area { at: original[slot.index()].at, ..original[mover.index()] };
+                areas[mover.index()].at = clamped_centre(bounds, moved);
             }
         }
     }
@@ -109,7 +120,7 @@ fn clamped_centre(bounds: Area, area: Area) -> Point {
 /// Whether a node that has moved meets another.
 fn has_overlap(areas: &[Area], original: &[Area]) -> bool {
     let mut moved = (0..areas.len()).filter(|k| areas[*k] != original[*k]);
-    moved.any(|k| (0..areas.len()).any(|other| other != k && grown(areas[k], 2.0).meets(&areas[other])))
+    moved.any(|k| (0..areas.len()).any(|other| other != k && grown(areas[k], NODE_GAP_MIN).meets(&areas[other])))
 }
 
 /// Whether one of exactly two servers of a kind takes the other's position. That is avoided, because readers tell such

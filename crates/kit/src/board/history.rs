@@ -1,5 +1,10 @@
 //! The clients' history: a row for each client, with its operations from left to right. The order is exact, but lengths are
 //! not to scale: one operation is left of another only if it ended before the other began.
+//!
+//! Time is divided into *columns*, and each operation is a bar over a *span* of them. Normally all columns are equally
+//! wide. If they do not fit, the history is *crowded*: labels take two lines, each column is only as wide as its
+//! labels, and the time axis may be dropped. If they still do not fit, the oldest columns are left out.
+//! All lengths are in pixels.
 
 use super::layout::Layout;
 use super::room::Occupancy;
@@ -12,6 +17,28 @@ use engine::sim::NodeId;
 /// The width of the clients' names.
 const NAMES_WIDTH: f64 = 30.0;
 const ROW_HEIGHT_MAX: f64 = 64.0;
+
+const PANEL_CORNER_RADIUS: f64 = 11.0;
+const BORDER_INSET: f64 = 1.0;
+const SIDE_PADDING: f64 = 6.0;
+const TOP_PADDING: f64 = 3.0;
+const BOTTOM_PADDING: f64 = 6.0;
+const TEXT_INDENT: f64 = 4.0;
+const HEADING_HEIGHT: f64 = 30.0;
+/// How far above the rows the middle of the heading is.
+const HEADING_RISE: f64 = 12.0;
+
+const LARGE_FONT_SIZE: f64 = 16.0;
+const LABEL_WIDTH_MIN: f64 = 40.0;
+const LABEL_GAP: f64 = 5.0;
+const TWO_LINE_PADDING: f64 = 3.0;
+const BAR_SHARE_OF_ROW: f64 = 0.8;
+const BAR_GAP: f64 = 2.0;
+const BAR_CORNER_RADIUS: f64 = 5.0;
+
+const AXIS_HEIGHT: f64 = 22.0;
+const AXIS_LABEL_GAP: f64 = 6.0;
+const ARROWHEAD_LENGTH: f64 = 8.0;
 
 /// Returns the SVG, and a description for screen readers.
 type Draw = fn(&History, &Scene, &Layout, &mut Occupancy, Lang) -> (String, String);
@@ -43,23 +70,28 @@ impl History {
     }
 }
 
-/// The columns of each operation. A new column begins with the first call after an answer.
+/// The span of each operation. A new column begins with the first call after an answer.
 fn columns(operations: &[Operation]) -> Vec<RangeInclusive<usize>> {
-    let (mut all, mut column): (Vec<RangeInclusive<usize>>, usize) = (Vec::new(), 0);
+    let mut spans: Vec<RangeInclusive<usize>> = Vec::new();
+    let mut column = 0_usize;
     for (index, next) in operations.iter().enumerate() {
-        // A client that crashed has given its operation up.
-        let is_over = |it: &Operation| it.answered.map_or(it.client == next.client, |end| end < next.called);
-        let mut earlier = operations[..index].iter().zip(&all);
-        let previous_column = column;
-        column += usize::from(earlier.any(|(it, span)| *span.end() == previous_column && is_over(it)));
-        for (_, span) in
-            operations.iter().zip(&mut all).filter(|(it, span)| *span.end() == previous_column && !is_over(it))
-        {
-            *span = *span.start()..=column;
+        // An unanswered operation ends when its client makes another call, as it does after a crash.
+        let has_ended =
+            |earlier: &Operation| earlier.answered.map_or(earlier.client == next.client, |end| end < next.called);
+        let last_column = column;
+        let mut placed = operations[..index].iter().zip(&spans);
+        if placed.any(|(earlier, span)| *span.end() == last_column && has_ended(earlier)) {
+            column += 1;
         }
-        all.push(column..=column);
+        // Operations that are still open extend into the column of `next`.
+        for (earlier, span) in operations.iter().zip(&mut spans) {
+            if *span.end() == last_column && !has_ended(earlier) {
+                *span = *span.start()..=column;
+            }
+        }
+        spans.push(column..=column);
     }
-    all
+    spans
 }
 
 /// Splits a bar's label for a crowded history: "put x=70" becomes "put" above "x=70".
@@ -72,83 +104,135 @@ fn narrow_edges(operations: &[Operation], spans: &[RangeInclusive<usize>], font:
     let mut edges: Vec<f64> = vec![0.0];
     for (operation, span) in operations.iter().zip(spans) {
         let ((verb, rest), column) = (two_lines(&operation.words), *span.start());
-        let end = edges[column] + f64::max(font.width(verb), font.width(rest)) + 5.0;
+        let end = edges[column] + f64::max(font.width(verb), font.width(rest)) + LABEL_GAP;
         edges.resize(column + 2, 0.0);
         edges[column + 1] = f64::max(edges[column + 1], end);
     }
     edges
 }
 
-/// Draws each operation as a bar over its columns. If the columns do not fit, labels take two lines, for which the time
-/// axis may be dropped. If they still do not fit, the oldest columns are left out.
+/// How a history is fitted into its zone.
+struct Grid {
+    font: Font,
+    /// Zero if there is no heading.
+    heading_height: f64,
+    row_height: f64,
+    bar_height: f64,
+    footer_height: f64,
+    /// How many columns of equal width fit.
+    column_capacity: usize,
+    column_count: usize,
+    is_crowded: bool,
+    has_axis: bool,
+}
+
+impl Grid {
+    fn new(history: &History, spans: &[RangeInclusive<usize>], zone: Area, layout: &Layout) -> Self {
+        let capacity_with = |font: Font| {
+            let label_widths = history.operations.iter().map(|operation| font.width(&operation.words));
+            let column_width = label_widths.fold(LABEL_WIDTH_MIN, f64::max) + LABEL_GAP;
+            (((zone.size.x - 2.0 * SIDE_PADDING - NAMES_WIDTH) / column_width) as usize).max(1)
+        };
+        let has_large_font =
+            !layout.is_tall() && spans.iter().all(|span| *span.end() < capacity_with(Font::bold(LARGE_FONT_SIZE)));
+        let font = Font::bold(if has_large_font { LARGE_FONT_SIZE } else { layout.font_size });
+        let column_capacity = capacity_with(font);
+        let column_count = spans.last().map_or(0, |span| span.end() + 1);
+
+        let heading_height = if layout.is_tall() { 0.0 } else { HEADING_HEIGHT };
+        let row_height_with_footer = |footer_height: f64| {
+            f64::min((zone.size.y - heading_height - footer_height) / history.clients.len() as f64, ROW_HEIGHT_MAX)
+        };
+        let two_line_height = 2.0 * font.size + TWO_LINE_PADDING;
+        // Early operations explain the later ones, so narrow columns are better than leaving some out.
+        let is_crowded = column_count > column_capacity && row_height_with_footer(0.0) >= two_line_height;
+        let has_axis = !is_crowded || row_height_with_footer(AXIS_HEIGHT) >= two_line_height;
+        let footer_height = if has_axis { AXIS_HEIGHT } else { BOTTOM_PADDING };
+        let row_height = row_height_with_footer(footer_height);
+        let bar_height = f64::max(row_height * BAR_SHARE_OF_ROW, if is_crowded { two_line_height } else { 0.0 });
+        Self {
+            font,
+            heading_height,
+            row_height,
+            bar_height,
+            footer_height,
+            column_capacity,
+            column_count,
+            is_crowded,
+            has_axis,
+        }
+    }
+}
+
 fn draw(history: &History, scene: &Scene, layout: &Layout, room: &mut Occupancy, lang: Lang) -> (String, String) {
     let Some(zone) = layout.history.filter(|zone| zone.size.x > 0.0 && !history.clients.is_empty()) else {
         return Default::default();
     };
     let (mut svg, mut screen_reader_text) = (Svg::default(), String::new());
     let spans = columns(&history.operations);
-    let columns_that_fit = |font: Font| {
-        let widest = history.operations.iter().map(|it| font.width(&it.words)).fold(40.0, f64::max);
-        (((zone.size.x - 12.0 - NAMES_WIDTH) / (widest + 5.0)) as usize).max(1)
-    };
-    let is_roomy = !layout.is_tall() && spans.iter().all(|span| *span.end() < columns_that_fit(Font::bold(16.0)));
-    let font = Font::bold(if is_roomy { 16.0 } else { layout.font_size });
-    let (count, heading) = (columns_that_fit(font), if layout.is_tall() { 0.0 } else { 30.0 });
-    let row_height_with =
-        |footer: f64| f64::min((zone.size.y - heading - footer) / history.clients.len() as f64, ROW_HEIGHT_MAX);
-    // Early operations explain the later ones, so narrow columns are better than leaving some out.
-    let (used, two_line_height) = (spans.last().map_or(0, |span| span.end() + 1), 2.0 * font.size + 3.0);
-    let is_crowded = used > count && row_height_with(0.0) >= two_line_height;
-    let has_axis = !is_crowded || row_height_with(22.0) >= two_line_height;
-    let footer = if has_axis { 22.0 } else { 6.0 };
-    let (row, small) = (row_height_with(footer), Font::plain(layout.font_size));
-    let panel = Area { size: at(zone.size.x, heading + row * history.clients.len() as f64 + footer), ..zone };
-    let (left, top, right) = (corner(panel).x + 6.0, corner(panel).y + heading, corner(panel).x + panel.size.x - 6.0);
-    svg.rect("history", grown(panel, -1.0), 11.0);
-    if heading > 0.0 {
-        svg.words("", at(left + 4.0, top - 12.0), font, lang.pick("History", "历史"));
+    let grid = Grid::new(history, &spans, zone, layout);
+    let small_font = Font::plain(layout.font_size);
+
+    let panel_height = grid.heading_height + grid.row_height * history.clients.len() as f64 + grid.footer_height;
+    let panel = Area { size: at(zone.size.x, panel_height), ..zone };
+    let (left, right) = (corner(panel).x + SIDE_PADDING, corner(panel).x + panel.size.x - SIDE_PADDING);
+    let (top, bars_left) = (corner(panel).y + grid.heading_height, left + NAMES_WIDTH);
+    svg.rect("history", grown(panel, -BORDER_INSET), PANEL_CORNER_RADIUS);
+    if grid.heading_height > 0.0 {
+        svg.words("", at(left + TEXT_INDENT, top - HEADING_RISE), grid.font, lang.pick("History", "历史"));
     }
     let row_y = |client| {
         let index = history.clients.iter().position(|id| *id == client).unwrap_or(0);
-        top + 3.0 + row * (index as f64 + 0.5)
+        top + TOP_PADDING + grid.row_height * (index as f64 + 0.5)
     };
     for id in &history.clients {
-        svg.words("", at(left + 4.0, row_y(*id)), font, &scene.nodes[id.index()].name);
-        svg.path("lane__line", &segment(at(left + NAMES_WIDTH, row_y(*id)), at(right, row_y(*id))));
+        svg.words("", at(left + TEXT_INDENT, row_y(*id)), grid.font, &scene.nodes[id.index()].name);
+        svg.path("lane__line", &segment(at(bars_left, row_y(*id)), at(right, row_y(*id))));
     }
-    let width = (right - left - NAMES_WIDTH) / count as f64;
-    let narrow = narrow_edges(&history.operations, &spans, small);
-    let edge = |column: usize| if is_crowded { narrow[column] } else { column as f64 * width };
-    let first_shown =
-        (0..used).take_while(|column| edge(used) - edge(*column) > right - left - NAMES_WIDTH + 2.0).count();
-    let height = f64::max(row * 0.8, if is_crowded { two_line_height } else { 0.0 });
+
+    let bars_width = right - left - NAMES_WIDTH;
+    let equal_width = bars_width / grid.column_capacity as f64;
+    let crowded_edges = narrow_edges(&history.operations, &spans, small_font);
+    let left_edge = |column: usize| if grid.is_crowded { crowded_edges[column] } else { column as f64 * equal_width };
+    let overflows_from = |column: &usize| left_edge(grid.column_count) - left_edge(*column) > bars_width + BAR_GAP;
+    let first_shown = (0..grid.column_count).take_while(overflows_from).count();
     for (operation, span) in history.operations.iter().zip(&spans).filter(|(_, span)| *span.end() >= first_shown) {
-        let (from, to) = (edge(first_shown.max(*span.start())), edge(span.end() + 1));
-        let bar = area(left + NAMES_WIDTH + from - edge(first_shown), row_y(operation.client), to - from - 2.0, height);
-        svg.open(&tinted(if operation.answered.is_some() { "chip" } else { "chip chip--open" }, operation.tint));
-        svg.rect("", bar, 5.0);
-        let (verb, rest) = two_lines(&operation.words);
-        if is_crowded && !rest.is_empty() {
-            svg.centred("", at(bar.at.x, bar.at.y - small.size / 2.0), small, verb);
-            svg.centred("", at(bar.at.x, bar.at.y + small.size / 2.0), small, rest);
-        } else {
-            svg.centred("", bar.at, if is_crowded { small } else { font }, &operation.words);
-        }
-        svg.close();
+        let (from, to) = (left_edge(first_shown.max(*span.start())), left_edge(span.end() + 1));
+        let bar_left = bars_left + from - left_edge(first_shown);
+        let bar = area(bar_left, row_y(operation.client), to - from - BAR_GAP, grid.bar_height);
+        draw_bar(&mut svg, operation, bar, &grid, small_font);
         let name = &scene.nodes[operation.client.index()].name;
         screen_reader_text += &[name.as_str(), " ", &operation.words, lang.pick(". ", "。")].concat();
     }
-    if has_axis {
-        let y = corner(panel).y + panel.size.y - 11.0;
-        let axis = if first_shown > 0 { lang.pick("… time", "… 时间") } else { lang.pick("time", "时间") };
-        let begin = at(left + NAMES_WIDTH + svg.words("lane__name", at(left + NAMES_WIDTH, y), small, axis) + 6.0, y);
-        svg.path("history__axis", &(segment(begin, at(right - 4.0, y)) + &arrowhead(begin, at(right - 2.0, y), 8.0)));
+
+    // An ellipsis shows that columns were left out.
+    if grid.has_axis {
+        let y = corner(panel).y + panel.size.y - AXIS_HEIGHT / 2.0;
+        let label = if first_shown > 0 { lang.pick("… time", "… 时间") } else { lang.pick("time", "时间") };
+        let label_width = svg.words("lane__name", at(bars_left, y), small_font, label);
+        let begin = at(bars_left + label_width + AXIS_LABEL_GAP, y);
+        let (line_end, tip) = (at(right - 4.0, y), at(right - 2.0, y));
+        svg.path("history__axis", &(segment(begin, line_end) + &arrowhead(begin, tip, ARROWHEAD_LENGTH)));
     } else if first_shown > 0 {
-        svg.words("lane__name", at(left + 14.0, top + 3.0 + row), small, "…");
+        let below_first_name = at(left + 14.0, top + TOP_PADDING + grid.row_height);
+        svg.words("lane__name", below_first_name, small_font, "…");
     }
     room.taken.push(panel);
     room.record_text(&mut svg);
     (svg.text, screen_reader_text)
+}
+
+fn draw_bar(svg: &mut Svg, operation: &Operation, bar: Area, grid: &Grid, small_font: Font) {
+    svg.open(&tinted(if operation.answered.is_some() { "chip" } else { "chip chip--open" }, operation.tint));
+    svg.rect("", bar, BAR_CORNER_RADIUS);
+    let (verb, rest) = two_lines(&operation.words);
+    if grid.is_crowded && !rest.is_empty() {
+        svg.centred("", at(bar.at.x, bar.at.y - small_font.size / 2.0), small_font, verb);
+        svg.centred("", at(bar.at.x, bar.at.y + small_font.size / 2.0), small_font, rest);
+    } else {
+        svg.centred("", bar.at, if grid.is_crowded { small_font } else { grid.font }, &operation.words);
+    }
+    svg.close();
 }
 
 #[cfg(test)]
@@ -171,7 +255,8 @@ mod tests {
         let words = ["get x=50", "get x=50", "put x=70", "commit", "conflict", "get x=70", "put x=80", "commit"];
         let operations = words.map(|it| Operation::new(NodeId(0), RecordId(0), (it.to_owned(), Tint::NEUTRAL)));
         let edges = narrow_edges(&operations, &columns(&operations), Font::plain(13.0));
-        assert!(edges[8] <= 0.96 * 375.0 - 12.0 - NAMES_WIDTH, "{edges:?}");
+        let (phone_width, zone_share) = (375.0, 0.96);
+        assert!(edges[8] <= zone_share * phone_width - 2.0 * SIDE_PADDING - NAMES_WIDTH, "{edges:?}");
     }
 
     #[test]

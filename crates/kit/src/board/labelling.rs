@@ -22,6 +22,18 @@ const SIDES: [f64; 5] = [0.0, 0.5, -0.5, 1.0, -1.0];
 const OVERLAP_COST: f64 = 4.0;
 const COVERING_COST: f64 = 1.0;
 
+/// The cost of the largest sideways offset.
+const SIDE_COST: f64 = 2.0;
+/// The width of a label's two ends, which may be round or pointed, and so do not count as touching the arrow.
+const ENDS_WIDTH: f64 = 20.0;
+/// How many pixels of fixed text a label may cover at no cost.
+const TEXT_OVERLAP_MAX: f64 = 2.0;
+/// Prevents division by zero.
+const DIVISOR_MIN: f64 = 0.01;
+
+/// The shape of clients' messages.
+const CLIENT_SHAPE: Shape = Shape::Pill;
+
 /// A message that could get a label.
 pub struct Candidate<'a> {
     pub message: &'a SceneMessage,
@@ -59,13 +71,13 @@ impl Candidate<'_> {
     }
 
     /// Whether one label can stand for both messages. Numbers are ignored, so "vote 3" is like "vote 4". The messages
-    /// of clients (`Shape::Pill`) must match exactly.
+    /// of clients must match exactly.
     pub fn is_like(&self, other: &Self) -> bool {
         let (one, two) = (self.message, other.message);
-        let is_letter = |byte: &u8| !byte.is_ascii_digit();
+        let is_not_digit = |byte: &u8| !byte.is_ascii_digit();
         let says_same = match one.glyph.shape {
-            Shape::Pill => self.capsule == other.capsule && (one.from == two.from || one.to == two.to),
-            _ => self.capsule.verb.bytes().filter(is_letter).eq(other.capsule.verb.bytes().filter(is_letter)),
+            CLIENT_SHAPE => self.capsule == other.capsule && (one.from == two.from || one.to == two.to),
+            _ => self.capsule.verb.bytes().filter(is_not_digit).eq(other.capsule.verb.bytes().filter(is_not_digit)),
         };
         says_same && one.glyph == two.glyph && one.lost.is_some() == two.lost.is_some()
     }
@@ -80,7 +92,10 @@ impl Label<'_> {
     /// How far to the right of its arrow it is.
     fn offset(self) -> f64 {
         let (toward, size) = (heading(self.candidate.message.way), self.candidate.size);
-        self.side * f64::min((size.x - 20.0) / toward.y.abs().max(0.01), size.y / toward.x.abs().max(0.01)) / 2.0
+        // The label's extent at right angles to the arrow is limited by either its width or its height.
+        let extent_by_width = (size.x - ENDS_WIDTH) / toward.y.abs().max(DIVISOR_MIN);
+        let extent_by_height = size.y / toward.x.abs().max(DIVISOR_MIN);
+        self.side * f64::min(extent_by_width, extent_by_height) / 2.0
     }
 
     fn area(self, time: Micros) -> Area {
@@ -90,16 +105,17 @@ impl Label<'_> {
 
     /// Returns the number of samples from `now` on in which it overlaps one of `others`, and its total cost.
     fn cost(self, others: &[Label], room: &Occupancy, now: Micros) -> (u32, f64) {
-        let end = |label: &Label| label.candidate.message.leg.until_at;
-        let until = others.iter().filter(|_| self.candidate.stays()).map(end).fold(end(&self), Micros::max);
-        let (mut overlaps, mut cost) = (0, 2.0 * self.side.abs());
+        let stop_time = |label: &Label| label.candidate.message.leg.until_at;
+        // A label that stays on the stage can be overlapped until the last of the others has stopped.
+        let until = others.iter().filter(|_| self.candidate.stays()).map(stop_time).fold(stop_time(&self), Micros::max);
+        let (mut overlaps, mut cost) = (0, SIDE_COST * self.side.abs());
         for sample in 0..=SAMPLES {
             let time = now + Micros((until - now).0 / u64::from(SAMPLES) * u64::from(sample));
             let area = self.area(time);
             let is_overlapping =
-                |other: &Label| (time <= end(other) || other.candidate.stays()) && other.area(time).meets(&area);
+                |other: &Label| (time <= stop_time(other) || other.candidate.stays()) && other.area(time).meets(&area);
             overlaps += u32::from(others.iter().any(is_overlapping));
-            if room.covers_text(grown(area, -2.0)) || !room.is_on_stage(area) {
+            if room.covers_text(grown(area, -TEXT_OVERLAP_MAX)) || !room.is_on_stage(area) {
                 cost += COVERING_COST;
             }
         }
@@ -110,6 +126,7 @@ impl Label<'_> {
 /// The cheapest label for any one message of `group`, and whether it avoids all `others`. The message with the most
 /// flight time left is preferred, because on its arrival another message has to be labelled.
 fn best<'a>(group: &[&'a Candidate<'a>], others: &[Label], room: &Occupancy, now: Micros) -> Option<(Label<'a>, bool)> {
+    // The extra microsecond keeps `longest_us` above zero.
     let remaining_us = |candidate: &Candidate| (candidate.message.leg.until_at - now).0 as f64 + 1.0;
     let longest_us = group.iter().map(|candidate| remaining_us(candidate)).fold(0.0, f64::max);
     let (mut best, mut lowest_cost) = (None, f64::MAX);
@@ -117,7 +134,8 @@ fn best<'a>(group: &[&'a Candidate<'a>], others: &[Label], room: &Occupancy, now
         for side in SIDES {
             let label = Label { candidate, side };
             let (overlaps, cost) = label.cost(others, room, now);
-            let cost = cost + f64::from(SAMPLES) * (1.0 - remaining_us(candidate) / longest_us);
+            let early_arrival_cost = f64::from(SAMPLES) * (1.0 - remaining_us(candidate) / longest_us);
+            let cost = cost + early_arrival_cost;
             if cost < lowest_cost {
                 (best, lowest_cost) = (Some((label, overlaps == 0)), cost);
             }
@@ -132,22 +150,24 @@ impl Layout {
     /// message.
     pub(super) fn labelled(&self, candidates: &[Candidate], room: &Occupancy, now: Micros) -> Vec<(MessageId, f64)> {
         let mut decided = self.labels.borrow_mut();
+        // `None` for a new message, and `Some(None)` for a message that was left without a label.
         let earlier_decision =
-            |candidate: &Candidate| decided.iter().find(|(key, _)| *key == candidate.key()).map(|it| it.1);
+            |candidate: &Candidate| decided.iter().find(|(key, _)| *key == candidate.key()).map(|(_, side)| *side);
         let mut labels: Vec<Label> = candidates
             .iter()
-            .filter_map(|candidate| Some(Label { candidate, side: earlier_decision(candidate)?? }))
+            .filter_map(|candidate| Some(Label { candidate, side: earlier_decision(candidate).flatten()? }))
             .collect();
         for is_required in [true, false] {
-            for new in candidates.iter().filter(|it| !it.is_periodic) {
-                let shares_label = |other: &Candidate| match (is_required, new.message.glyph.shape) {
-                    (true, _) => new.is_like(other),
-                    (false, Shape::Pill) => new.key() == other.key(),
-                    (false, _) => new.is_broadcast_with(other),
+            for candidate in candidates.iter().filter(|it| !it.is_periodic) {
+                // Whether a label on `other` would make a label on `candidate` unnecessary in this pass.
+                let shares_label = |other: &Candidate| match candidate.message.glyph.shape {
+                    _ if is_required => candidate.is_like(other),
+                    CLIENT_SHAPE => candidate.key() == other.key(),
+                    _ => candidate.is_broadcast_with(other),
                 };
                 let is_eligible = match is_required {
-                    true => new.message.lost.is_none(),
-                    false => earlier_decision(new).is_none() && labels.len() < LABELS_MAX,
+                    true => candidate.message.lost.is_none(),
+                    false => earlier_decision(candidate).is_none() && labels.len() < LABELS_MAX,
                 };
                 if is_eligible && !labels.iter().any(|label| shares_label(label.candidate)) {
                     let group: Vec<_> = candidates.iter().filter(|it| !it.is_periodic && shares_label(it)).collect();

@@ -1,6 +1,9 @@
 //! Draws the history strip, a space-time diagram in which time runs to the right. Each node has a horizontal lane. Its
 //! states are coloured bands on that lane, messages are arrows between lanes, and the reader's acts are flags above
 //! them.
+//!
+//! There are two layers: `svg` holds the shapes, and `words` the text on top. Text is placed before the arrows are
+//! drawn, so that they can leave gaps for it. All lengths are in pixels.
 
 use super::staging::Ending;
 use super::svg::{Font, Svg, area, arrowhead, at, contains_point, cross, grown, segment, tinted, within};
@@ -10,6 +13,40 @@ use engine::sim::Micros;
 
 /// The height of the row of flags, and the minimum height of a lane, in pixels.
 const ROW_HEIGHT: f64 = 17.0;
+
+const LANES_MIN: f64 = 2.0;
+const LANES_MAX: f64 = 6.0;
+/// The gap between a lane and its name.
+const NAME_GAP: f64 = 8.0;
+const CORNER_RADIUS: f64 = 3.0;
+
+const FLAG_ROW_GAP: f64 = 2.0;
+const FLAG_EXTRA_WIDTH: f64 = 10.0;
+/// How many positions a pin tries, and how far apart they are.
+const PIN_POSITIONS: i32 = 24;
+const PIN_STEP: f64 = 5.0;
+
+/// The band of a node that is cut off is higher than the others, so that it shows behind them.
+const CUT_OFF_HEIGHT_MAX: f64 = 26.0;
+const BAND_HEIGHT_MAX: f64 = 18.0;
+const BAND_GAP: f64 = 4.0;
+const BAND_WIDTH_MIN: f64 = 3.0;
+const BAND_NAME_EXTRA_WIDTH: f64 = 8.0;
+/// The distance between the positions that a band's name tries.
+const BAND_NAME_STEP: f64 = 12.0;
+/// A position is tested with a box this flat, which meets only bands of the same lane.
+const BAND_NAME_PROBE_HEIGHT: f64 = 4.0;
+
+const LABEL_EXTRA_WIDTH: f64 = 4.0;
+/// How far an event's label is from its point: beside it, straight above or below it, and diagonally.
+const LABEL_GAP_X: f64 = 7.0;
+const LABEL_OFFSET_Y: f64 = 13.0;
+const LABEL_DIAGONAL_Y: f64 = 11.0;
+const EVENT_DOT_RADIUS: f64 = 3.5;
+/// Arrows count as dense if the strip has less than this width for each.
+const DENSE_SPACING: f64 = 12.0;
+/// A cross is left out within this distance of text.
+const CROSS_CLEARANCE: f64 = 6.0;
 
 /// A message between two lanes.
 #[derive(Clone, PartialEq, Debug)]
@@ -117,11 +154,11 @@ pub struct Strip<'a> {
 impl Strip<'_> {
     /// How many lanes it has room for.
     pub fn room(&self) -> usize {
-        within((self.size.y - self.top()) / ROW_HEIGHT, 2.0, 6.0) as usize
+        within((self.size.y - self.top()) / ROW_HEIGHT, LANES_MIN, LANES_MAX) as usize
     }
 
     fn top(&self) -> f64 {
-        if self.flags.is_empty() { 0.0 } else { ROW_HEIGHT + 2.0 }
+        if self.flags.is_empty() { 0.0 } else { ROW_HEIGHT + FLAG_ROW_GAP }
     }
 
     fn x(&self, time: Micros) -> f64 {
@@ -138,20 +175,21 @@ impl Strip<'_> {
         let (font, mut taken) = (Font::bold(13.0), Vec::<Area>::new());
         for flag in self.flags.iter().filter(|flag| flag.at >= self.stretch.from) {
             let (class, width) = match flag.kind {
-                FlagKind::Fault => ("flag flag--fault", font.width(&flag.words) + 10.0),
-                FlagKind::Other => ("flag", font.width(&flag.words) + 10.0),
+                FlagKind::Fault => ("flag flag--fault", font.width(&flag.words) + FLAG_EXTRA_WIDTH),
+                FlagKind::Other => ("flag", font.width(&flag.words) + FLAG_EXTRA_WIDTH),
                 FlagKind::Pin => ("flag", ROW_HEIGHT),
             };
             let (x, is_pin) = (self.x(flag.at.min(self.now)), flag.kind == FlagKind::Pin);
             let left = f64::min(if is_pin { x - ROW_HEIGHT / 2.0 } else { x }, self.size.x - width);
-            let mut candidates = (0..if is_pin { 24 } else { 1 })
-                .map(|k| area(left + 5.0 * f64::from(k), ROW_HEIGHT / 2.0, width, ROW_HEIGHT));
+            let position_count = if is_pin { PIN_POSITIONS } else { 1 };
+            let mut candidates =
+                (0..position_count).map(|k| area(left + PIN_STEP * f64::from(k), ROW_HEIGHT / 2.0, width, ROW_HEIGHT));
             svg.open(class);
             if !is_pin {
                 svg.path("", &segment(at(x, 0.0), at(x, self.size.y)));
             }
             if let Some(place) = candidates.find(|place| !taken.iter().any(|other| other.meets(place))) {
-                svg.rect("", place, if is_pin { ROW_HEIGHT / 2.0 } else { 3.0 });
+                svg.rect("", place, if is_pin { ROW_HEIGHT / 2.0 } else { CORNER_RADIUS });
                 svg.centred("", place.at, font, &flag.words);
                 taken.push(grown(place, 1.0));
             }
@@ -168,7 +206,7 @@ impl Lanes {
         let y = |lane: usize| strip.top() + lane_height * (lane as f64 + 0.5);
         for (lane, name) in self.names.iter().enumerate() {
             let plain = Font::plain(font.size);
-            words.words("lane__name", at(-plain.width(name) - 8.0, y(lane)), plain, name);
+            words.words("lane__name", at(-plain.width(name) - NAME_GAP, y(lane)), plain, name);
             svg.path("lane__line", &segment(at(0.0, y(lane)), at(strip.size.x, y(lane))));
         }
         self.draw_bands(strip, (lane_height, &y), (&mut svg, &mut words));
@@ -189,9 +227,12 @@ impl Lanes {
         let font = strip.font();
         let outline = |band: &Band| {
             let (left, right) = (strip.x(band.from).max(0.0), strip.x(band.until.min(strip.now)).min(strip.size.x));
-            let height =
-                if band.kind == BandKind::CutOff { lane_height.min(26.0) } else { (lane_height - 4.0).min(18.0) };
-            area(left, y(band.lane), f64::max(right - left, 3.0), height)
+            let height = if band.kind == BandKind::CutOff {
+                lane_height.min(CUT_OFF_HEIGHT_MAX)
+            } else {
+                (lane_height - BAND_GAP).min(BAND_HEIGHT_MAX)
+            };
+            area(left, y(band.lane), f64::max(right - left, BAND_WIDTH_MIN), height)
         };
         for band in &self.bands {
             let class = match band.kind {
@@ -200,21 +241,23 @@ impl Lanes {
                 BandKind::Down => "band band--down".to_owned(),
                 BandKind::State(tint) => tinted("band", tint),
             };
-            svg.rect(&class, outline(band), 3.0);
+            svg.rect(&class, outline(band), CORNER_RADIUS);
         }
         for (k, band) in self.bands.iter().enumerate().rev() {
-            let (bounds, width) = (outline(band), font.width(&band.words) + 8.0);
-            let candidates = (0..((bounds.size.x - width) / 12.0 + 1.0) as u32)
-                .map(|k| area(bounds.at.x - bounds.size.x / 2.0 + 12.0 * f64::from(k), bounds.at.y, width, 4.0));
-            let mut candidates =
-                candidates.filter(|place| !self.bands[k + 1..].iter().any(|over| outline(over).meets(place)));
-            let is_flagged = |place: &Area| {
+            let (bounds, width) = (outline(band), font.width(&band.words) + BAND_NAME_EXTRA_WIDTH);
+            let left = bounds.at.x - bounds.size.x / 2.0;
+            let position_count = ((bounds.size.x - width) / BAND_NAME_STEP + 1.0) as u32;
+            let name_area =
+                |step: u32| area(left + BAND_NAME_STEP * f64::from(step), bounds.at.y, width, BAND_NAME_PROBE_HEIGHT);
+            let is_uncovered = |place: &Area| !self.bands[k + 1..].iter().any(|later| outline(later).meets(place));
+            let mut candidates = (0..position_count).map(name_area).filter(is_uncovered);
+            let is_on_flag_line = |place: &Area| {
                 strip
                     .flags
                     .iter()
                     .any(|flag| flag.kind != FlagKind::Pin && (strip.x(flag.at) - place.at.x).abs() < width / 2.0 - 1.0)
             };
-            if let Some(place) = candidates.find(|place| !is_flagged(place)) {
+            if let Some(place) = candidates.find(|place| !is_on_flag_line(place)) {
                 words.centred("band__words", place.at, font, &band.words);
             }
         }
@@ -225,18 +268,19 @@ impl Lanes {
     fn arrow_lines(&self, strip: Strip, y: &dyn Fn(usize) -> f64) -> Vec<(&Arrow, Point, Point)> {
         let mut arrow_lines = Vec::new();
         // The losses of periodic messages are counted apart, or they would crowd out the arrows.
-        let mut counts = [0.0; 2];
+        let (mut periodic_count, mut other_count) = (0.0, 0.0);
         for arrow in &self.arrows {
-            let count = &mut counts[usize::from(arrow.is_periodic)];
+            let count = if arrow.is_periodic { &mut periodic_count } else { &mut other_count };
             *count += 1.0;
             if *count > strip.size.x / 2.0 {
                 continue;
             }
-            let from = at(strip.x(arrow.times.0), y(arrow.lanes.0));
-            let to = at(strip.x(arrow.times.1), from.y + (y(arrow.lanes.1) - from.y) * f64::from(arrow.end_ppm) / 1e6);
-            // One that was sent before the strip begins comes in at its edge.
-            let hidden = if from.x < 0.0 { from.x / (from.x - to.x.max(0.0)) } else { 0.0 };
-            arrow_lines.push((arrow, from.toward(to, hidden), to));
+            let ((sender, receiver), (sent_at, ended_at)) = (arrow.lanes, arrow.times);
+            let from = at(strip.x(sent_at), y(sender));
+            let to = at(strip.x(ended_at), from.y + (y(receiver) - from.y) * f64::from(arrow.end_ppm) / 1e6);
+            // A message that was sent before the strip begins comes in at its edge.
+            let hidden_fraction = if from.x < 0.0 { from.x / (from.x - to.x.max(0.0)) } else { 0.0 };
+            arrow_lines.push((arrow, from.toward(to, hidden_fraction), to));
         }
         arrow_lines
     }
@@ -260,8 +304,8 @@ impl Lanes {
         for (class, place, label) in
             lost.chain(moments.map(|(lane, time, label)| ("lane__label", at(strip.x(*time), y(*lane)), *label)))
         {
-            let size = at(strip.font().width(label) + 4.0, strip.font().size);
-            let beside = size.x / 2.0 + 7.0;
+            let size = at(strip.font().width(label) + LABEL_EXTRA_WIDTH, strip.font().size);
+            let beside = size.x / 2.0 + LABEL_GAP_X;
             let bounds = area(0.0, (strip.size.y + strip.top()) / 2.0, strip.size.x, strip.size.y - strip.top());
             let is_free = |area: &Area| {
                 contains_point(Area { size: at(bounds.size.x - size.x, bounds.size.y - size.y), ..bounds }, area.at)
@@ -270,20 +314,21 @@ impl Lanes {
             };
             let candidates = [
                 (beside, 0.0),
-                (0.0, -13.0),
-                (0.0, 13.0),
+                (0.0, -LABEL_OFFSET_Y),
+                (0.0, LABEL_OFFSET_Y),
                 (-beside, 0.0),
-                (beside, -11.0),
-                (beside, 11.0),
-                (-beside, -11.0),
-                (-beside, 11.0),
+                (beside, -LABEL_DIAGONAL_Y),
+                (beside, LABEL_DIAGONAL_Y),
+                (-beside, -LABEL_DIAGONAL_Y),
+                (-beside, LABEL_DIAGONAL_Y),
             ];
             if let Some(area) =
                 candidates.into_iter().map(|(x, y)| Area { at: at(place.x + x, place.y + y), size }).find(is_free)
             {
                 words.centred(class, area.at, strip.font(), label);
+                // An event gets a dot. A loss has its cross instead.
                 if class == "lane__label" {
-                    svg.circle("lane__moment", place, 3.5);
+                    svg.circle("lane__moment", place, EVENT_DOT_RADIUS);
                 }
             }
         }
@@ -292,7 +337,8 @@ impl Lanes {
 
 fn draw_arrows(strip: Strip, arrow_lines: Vec<(&Arrow, Point, Point)>, svg: &mut Svg, words: &Svg) {
     // Dense arrows get thinner lines, so that they stay distinct.
-    let is_dense = arrow_lines.iter().filter(|(arrow, ..)| !arrow.is_periodic).count() as f64 > strip.size.x / 12.0;
+    let is_dense =
+        arrow_lines.iter().filter(|(arrow, ..)| !arrow.is_periodic).count() as f64 > strip.size.x / DENSE_SPACING;
     // Dense arrows of one colour share an SVG element, since hundreds are redrawn several times a second.
     let (mut paths, mut crosses) = (Vec::<((&str, Tint), String)>::new(), String::new());
     for (arrow, from, to) in arrow_lines {
@@ -301,7 +347,8 @@ fn draw_arrows(strip: Strip, arrow_lines: Vec<(&Arrow, Point, Point)>, svg: &mut
                 if is_dense { (segment(from, to), true) } else { line_avoiding_text(words, from, to) };
             // A message in flight ends between the lanes, where a head would point at a bystander.
             if is_tip_free && arrow.ending == Ending::Arrived {
-                line += &arrowhead(from, to, if is_dense { 4.0 } else { 7.0 });
+                let head_length = if is_dense { 4.0 } else { 7.0 };
+                line += &arrowhead(from, to, head_length);
             }
             let class = match arrow.ending {
                 _ if is_dense => "lane__arrow lane__arrow--fine",
@@ -314,8 +361,11 @@ fn draw_arrows(strip: Strip, arrow_lines: Vec<(&Arrow, Point, Point)>, svg: &mut
                 None => paths.push(((class, arrow.tint), line)),
             }
         }
-        if arrow.is_lost() && !words.text_boxes.iter().any(|(text_box, _)| contains_point(grown(*text_box, 6.0), to)) {
-            crosses += &cross(to, if arrow.is_periodic || is_dense { 2.5 } else { 4.5 });
+        if arrow.is_lost()
+            && !words.text_boxes.iter().any(|(text_box, _)| contains_point(grown(*text_box, CROSS_CLEARANCE), to))
+        {
+            let half_size = if arrow.is_periodic || is_dense { 2.5 } else { 4.5 };
+            crosses += &cross(to, half_size);
         }
     }
     for ((class, tint), data) in paths {
@@ -328,19 +378,19 @@ fn draw_arrows(strip: Strip, arrow_lines: Vec<(&Arrow, Point, Point)>, svg: &mut
 
 /// Path data for a line with a gap wherever it would cross text, and whether its end is visible.
 fn line_avoiding_text(words: &Svg, from: Point, to: Point) -> (String, bool) {
-    let (mut line, mut done) = (String::new(), 0.0);
-    while done < 1.0 {
+    let (mut line, mut drawn_until) = (String::new(), 0.0);
+    while drawn_until < 1.0 {
         let gaps = words.text_boxes.iter();
         let gaps = gaps.filter_map(|(text_box, _)| overlap(grown(*text_box, 1.0), from, to));
-        let next = gaps.filter(|gap| gap.1 > done).min_by(|a, b| a.0.total_cmp(&b.0));
+        let next = gaps.filter(|(_, leaves)| *leaves > drawn_until).min_by(|(a, _), (b, _)| a.total_cmp(b));
         let (enters, leaves) = next.unwrap_or((1.0, 1.0));
-        if enters > done {
-            line += &segment(from.toward(to, done), from.toward(to, enters));
+        if enters > drawn_until {
+            line += &segment(from.toward(to, drawn_until), from.toward(to, enters));
         }
         if next.is_none() {
             return (line, true);
         }
-        done = leaves;
+        drawn_until = leaves;
     }
     (line, false)
 }
@@ -350,7 +400,8 @@ pub(super) fn passes(area: Area, from: Point, to: Point) -> bool {
     overlap(area, from, to).is_some()
 }
 
-/// Where a line enters an area and leaves it, as parts of its length.
+/// Where a line enters an area and leaves it, as fractions of its length. The line is clipped on each axis in turn;
+/// the 1e-9 avoids a division by zero if it is horizontal or vertical.
 fn overlap(area: Area, from: Point, to: Point) -> Option<(f64, f64)> {
     let (mut enters, mut leaves) = (0.0_f64, 1.0_f64);
     for (start, end, middle, half) in

@@ -3,6 +3,8 @@
 //! A node starts at its position in the lesson's scene, scaled to the stage, unless a zone places it. Plates that
 //! overlap then shrink step by step, losing width or rows of facts, and become dots if nothing else helps. The result
 //! also caches what depends on it, such as the paths between nodes.
+//!
+//! A node takes one of three forms: a plate; a *disc*, which is a circle with its name, for narrow screens; or a *dot*.
 
 use super::backdrop::{Drawn, Fit};
 use super::flights::SharedArrowCache;
@@ -30,6 +32,30 @@ const SMALL_RADIUS: f64 = 30.0;
 
 /// The diameter of a disc.
 const DISC_DIAMETER: f64 = 38.0;
+
+/// A stage narrower than this has a smaller font, and counts as tall.
+const PHONE_WIDTH: f64 = 560.0;
+/// A stage also counts as tall below this ratio of width to height.
+const WIDE_ASPECT_MIN: f64 = 1.2;
+/// How far a plate in no zone may reach into the left or right margin.
+const SIDE_OVERHANG: f64 = 9.0;
+const UNZONED_ROWS_MAX: usize = 3;
+const UNZONED_WIDTH_MAX: f64 = 180.0;
+const UNZONED_DOT_SIZE_MIN: f64 = 8.0;
+/// On a backdrop, a plate may be this much wider than its node's diameter, in the lesson's units.
+const BACKDROP_EXTRA_WIDTH: f64 = 48.0;
+const BACKDROP_WIDTH_MIN: f64 = 72.0;
+
+/// The gaps that a plate keeps from other nodes.
+const GAP_X: f64 = 3.0;
+const GAP_Y: f64 = 10.0;
+const SHRINK_STEP: f64 = 6.0;
+const SHRUNK_DOT_SIZE: f64 = 20.0;
+const ZONE_PADDING: f64 = 8.0;
+/// The size of a zone's dots, as a share of their spacing.
+const ZONE_DOT_SHARE: f64 = 0.62;
+const ZONE_DOT_SIZE_MIN: f64 = 7.0;
+const ZONE_DOT_SIZE_MAX: f64 = 28.0;
 
 /// The place and the size of a node.
 #[derive(Copy, Clone, PartialEq, Debug)]
@@ -88,39 +114,42 @@ impl NodeBox {
         if is_disc && !self.is_dot() {
             self.area.size = at(DISC_DIAMETER, DISC_DIAMETER);
         } else if !self.is_dot() {
-            let foot = if self.rows > 0 { 9.0 } else { 2.0 };
-            let height = self.header_height() + self.row_height() * f64::from(self.rows) + foot;
+            let bottom_padding = if self.rows > 0 { 9.0 } else { 2.0 };
+            let height = self.header_height() + self.row_height() * f64::from(self.rows) + bottom_padding;
             self.area.size = at(self.width.min(stage.x - 2.0 * MARGIN), height);
         }
         let size = self.area.size;
-        let least = at(MARGIN + size.x / 2.0, MARGIN + size.y / 2.0);
-        let most = at(stage.x - least.x, stage.y - least.y);
+        let centre_min = at(MARGIN + size.x / 2.0, MARGIN + size.y / 2.0);
+        let centre_max = at(stage.x - centre_min.x, stage.y - centre_min.y);
         self.area.at = match self.anchor {
-            Anchor::Aligned(part, above) => {
-                at(least.x + part.x * (most.x - least.x), least.y + above + part.y * (most.y - least.y - above))
-            }
+            Anchor::Aligned(part, top_space) => at(
+                centre_min.x + part.x * (centre_max.x - centre_min.x),
+                centre_min.y + top_space + part.y * (centre_max.y - centre_min.y - top_space),
+            ),
             Anchor::Middle(middle) if self.is_dot() => middle,
-            Anchor::Middle(middle) => {
-                at(middle.x.max(least.x - 9.0).min(most.x + 9.0), middle.y.max(least.y).min(most.y))
-            }
+            Anchor::Middle(middle) => at(
+                middle.x.max(centre_min.x - SIDE_OVERHANG).min(centre_max.x + SIDE_OVERHANG),
+                middle.y.max(centre_min.y).min(centre_max.y),
+            ),
         };
     }
 
     /// Its area, plus the gap that other nodes must keep.
     fn padded_area(&self) -> Area {
-        let size = at(self.area.size.x + 6.0, self.area.size.y + 20.0);
+        let size = at(self.area.size.x + 2.0 * GAP_X, self.area.size.y + 2.0 * GAP_Y);
         Area { size, ..self.area }
     }
 
+    /// Takes one step: drops the large style, else a row or some width, and as a last resort becomes a dot.
     fn shrink(&mut self, horizontal: bool) {
         if self.large {
             self.large = false;
         } else if self.rows > 0 && (!horizontal || self.width <= WIDTH_MIN) {
             self.rows -= 1;
         } else if self.width > WIDTH_MIN {
-            self.width = f64::max(self.width - 6.0, WIDTH_MIN);
+            self.width = f64::max(self.width - SHRINK_STEP, WIDTH_MIN);
         } else {
-            (self.width, self.area.size) = (0.0, at(20.0, 20.0));
+            (self.width, self.area.size) = (0.0, at(SHRUNK_DOT_SIZE, SHRUNK_DOT_SIZE));
         }
     }
 }
@@ -141,12 +170,15 @@ pub struct Layout {
     pub(super) node_boxes: Vec<NodeBox>,
     /// The zones that have a caption, and the area of each.
     pub(super) captions: Vec<(&'static str, Area)>,
+    /// Converts the backdrop's coordinates to pixels.
     pub(super) fit: Fit,
     /// Where the clients' history is drawn.
     pub(super) history: Option<Area>,
+    /// Caches the path between each pair of nodes, the lower id first.
     pub(super) ways: RefCell<Vec<(NodeId, NodeId, Way)>>,
     pub(super) labels: RefCell<Vec<LabelDecision>>,
     pub(super) shared_arrows: RefCell<SharedArrowCache>,
+    /// Caches the backdrop.
     drawn: RefCell<Option<Drawn>>,
     pub(super) partition: Option<Partition>,
     zones: Vec<Zone>,
@@ -162,12 +194,12 @@ impl Layout {
 
     /// Lays the stage out anew if its size, its nodes or their partition have changed. Otherwise no plate moves.
     pub fn update(&mut self, staging: &Staging, size: Point) {
-        let font_size = if size.x < 560.0 { 13.0 } else { 14.0 };
+        let font_size = if size.x < PHONE_WIDTH { 13.0 } else { 14.0 };
         let nodes = staging.scene.nodes.iter().zip(&staging.plates);
         let places = nodes.enumerate().map(|(k, (node, plate))| {
             let known = self.places.get(k).filter(|(at, ..)| *at == node.at);
-            let rows = plate.facts.len().min(3) as u8;
-            (node.at, known.map_or(rows, |known| rows.max(known.1)))
+            let rows = plate.facts.len().min(UNZONED_ROWS_MAX) as u8;
+            (node.at, known.map_or(rows, |(_, earlier_rows)| rows.max(*earlier_rows)))
         });
         let places: Vec<_> = places.collect();
         let has_discs = staging.has_discs(size.x);
@@ -179,12 +211,12 @@ impl Layout {
             return;
         }
         // The nodes are laid out without the row of lamps, and then moved below it.
-        let above = match staging.lamps.is_empty() {
+        let top_space = match staging.lamps.is_empty() {
             true => 0.0,
             false => lamps::HEIGHT,
         };
         *self = Self {
-            size: at(size.x, size.y - above),
+            size: at(size.x, size.y - top_space),
             is_compact: self.is_compact,
             font_size,
             fit: Fit::stretched(size),
@@ -204,7 +236,7 @@ impl Layout {
 
         self.size = size;
         for area in self.node_boxes.iter_mut().map(|node_box| &mut node_box.area).chain(&mut self.history) {
-            area.at.y += above;
+            area.at.y += top_space;
         }
         if let Some(partition) = &staging.partition {
             let wall = (partition.gather)(partition, staging, self);
@@ -212,7 +244,7 @@ impl Layout {
         }
         for zone in zones.iter().filter(|zone| !zone.caption.is_empty()) {
             let areas = zone.nodes.iter().map(|id| self.node_box(*id).area);
-            if let Some(mut area) = areas.reduce(joined).map(|area| grown(area, 8.0)) {
+            if let Some(mut area) = areas.reduce(joined).map(|area| grown(area, ZONE_PADDING)) {
                 (area.at.y, area.size.y) = (area.at.y - CAPTION_HEIGHT / 2.0, area.size.y + CAPTION_HEIGHT);
                 self.captions.push((zone.caption, area));
             }
@@ -229,7 +261,7 @@ impl Layout {
     }
 
     pub(super) fn is_tall(&self) -> bool {
-        self.size.x < 560.0 || self.size.x < 1.2 * self.size.y
+        self.size.x < PHONE_WIDTH || self.size.x < WIDE_ASPECT_MIN * self.size.y
     }
 
     pub(super) fn node_box(&self, id: NodeId) -> NodeBox {
@@ -239,22 +271,23 @@ impl Layout {
     /// Gives every node a box at its position in the scene, scaled to the stage.
     fn place_from_scene(&mut self, staging: &Staging) {
         let plates = &staging.plates;
-        let group = |k: usize| plates.iter().position(|plate| plate.kind == plates[k].kind);
+        // Each zone is a group. Other nodes are grouped by kind, and those groups are numbered after the zones.
+        let first_of_kind = |k: usize| plates.iter().position(|plate| plate.kind == plates[k].kind);
         let scale = at(self.size.x / STAGE.x, self.size.y / STAGE.y);
         for (k, node) in staging.scene.nodes.iter().enumerate() {
             let is_dot = node.radius <= DOT_RADIUS;
             let is_same_kind = |other: &usize| plates[*other].kind == plates[k].kind;
             let same_kind = (0..plates.len()).filter(|_| !is_dot).filter(is_same_kind);
-            let side = f64::max(2.0 * node.radius * scale.x.min(scale.y), 8.0);
+            let dot_size = f64::max(2.0 * node.radius * scale.x.min(scale.y), UNZONED_DOT_SIZE_MIN);
             // A backdrop leaves room for a node by its radius.
-            let available_width = (2.0 * node.radius + 48.0) * scale.x;
+            let available_width = (2.0 * node.radius + BACKDROP_EXTRA_WIDTH) * scale.x;
             let width = match staging.scene.backdrop.is_empty() {
-                true => f64::min(self.size.x / 3.0, 180.0),
+                true => f64::min(self.size.x / 3.0, UNZONED_WIDTH_MAX),
                 false if node.radius <= SMALL_RADIUS => available_width,
-                false => available_width.max(72.0),
+                false => available_width.max(BACKDROP_WIDTH_MIN),
             };
             self.node_boxes.push(NodeBox {
-                area: Area { at: node.at, size: at(side, side) },
+                area: Area { at: node.at, size: at(dot_size, dot_size) },
                 rows: same_kind.map(|other| self.places[other].1).max().unwrap_or(0),
                 large: false,
                 stacked: false,
@@ -262,7 +295,7 @@ impl Layout {
                 stage_width_if_unzoned: Some(self.size.x),
                 width: if is_dot { 0.0 } else { width },
                 anchor: Anchor::Middle(self.fit.place(node.at)),
-                group: staging.zones.len() + group(k).unwrap_or(k),
+                group: staging.zones.len() + first_of_kind(k).unwrap_or(k),
             });
         }
     }
@@ -273,26 +306,26 @@ impl Layout {
         let span = at(spot.to.x - spot.from.x, spot.to.y - spot.from.y);
         let room = at(span.x * self.size.x, span.y * self.size.y);
         let middle = spot.from.toward(spot.to, 0.5);
-        let whole = Area { at: at(middle.x * self.size.x, middle.y * self.size.y), size: room };
+        let zone_area = Area { at: at(middle.x * self.size.x, middle.y * self.size.y), size: room };
         match zone.form {
-            Form::Backdrop(part) => self.fit = Fit::within(part, whole),
-            Form::History => self.history = Some(whole),
+            Form::Backdrop(part) => self.fit = Fit::within(part, zone_area),
+            Form::History => self.history = Some(zone_area),
             _ => {}
         }
         let count = zone.nodes.len();
         // A grid gets as many columns as give its cells this ratio of width to height.
-        let cell = if spot.width_px > 0.0 { 2.5 } else { 1.0 };
-        let aspect = (room.x.abs() + 1.0) / (room.y.abs() + 1.0) / cell;
+        let cell_aspect = if spot.width_px > 0.0 { 2.5 } else { 1.0 };
+        let aspect = (room.x.abs() + 1.0) / (room.y.abs() + 1.0) / cell_aspect;
         let columns = (libm::ceil(libm::sqrt(count as f64 * aspect)) as usize).clamp(1, count.max(1));
         let spacing = f64::max(room.x.abs() / columns as f64, room.y.abs() / count.div_ceil(columns).max(1) as f64);
-        let side = within(spacing * 0.62, 7.0, 28.0);
-        let above = if zone.caption.is_empty() { 0.0 } else { CAPTION_HEIGHT };
+        let dot_size = within(spacing * ZONE_DOT_SHARE, ZONE_DOT_SIZE_MIN, ZONE_DOT_SIZE_MAX);
+        let top_space = if zone.caption.is_empty() { 0.0 } else { CAPTION_HEIGHT };
         for (id, part) in zone.nodes.iter().zip(unit_positions(zone.form, count, columns)) {
             let Some(node_box) = self.node_boxes.get_mut(id.index()) else {
                 continue;
             };
             let part = at(spot.from.x + part.x * span.x, spot.from.y + part.y * span.y);
-            node_box.area.size = at(side, side);
+            node_box.area.size = at(dot_size, dot_size);
             *node_box = NodeBox {
                 rows: spot.rows,
                 large: spot.large,
@@ -300,7 +333,7 @@ impl Layout {
                 aside: zone.aside,
                 stage_width_if_unzoned: None,
                 width: spot.width_px,
-                anchor: Anchor::Aligned(part, above),
+                anchor: Anchor::Aligned(part, top_space),
                 group,
                 ..*node_box
             };
@@ -331,14 +364,16 @@ impl Layout {
             let mut others = node_boxes.clone().filter(|(other, _)| *other != k);
             if let Some((_, other)) = others.find(|(_, other)| padded_area.meets(&other.area)) {
                 let (one, two) = (node_box.area, other.area);
-                let horizontal = (one.at.x - two.at.x).abs() / (padded_area.size.x + two.size.x);
-                let vertical = (one.at.y - two.at.y).abs() / (padded_area.size.y + two.size.y);
-                let is_larger = match horizontal > vertical {
+                // They shrink along the axis on which they are closer to being apart. The larger on that axis gives way.
+                let separation_x = (one.at.x - two.at.x).abs() / (padded_area.size.x + two.size.x);
+                let separation_y = (one.at.y - two.at.y).abs() / (padded_area.size.y + two.size.y);
+                let horizontal = separation_x > separation_y;
+                let other_is_larger = match horizontal {
                     true => two.size.x > one.size.x,
                     false => other.rows > node_box.rows,
                 };
-                let larger = if is_larger && !other.is_dot() { other } else { node_box };
-                return Some((larger.group, horizontal > vertical));
+                let larger = if other_is_larger && !other.is_dot() { other } else { node_box };
+                return Some((larger.group, horizontal));
             }
         }
         None
@@ -411,8 +446,8 @@ impl Layout {
 
 /// The positions of `count` nodes in a unit square, spread out to its edges.
 fn unit_positions(form: Form, count: usize, columns: usize) -> Vec<Point> {
-    let part = |k: usize, of: usize| {
-        if of > 1 { k as f64 / (of - 1) as f64 } else { 0.5 }
+    let part = |k: usize, total: usize| {
+        if total > 1 { k as f64 / (total - 1) as f64 } else { 0.5 }
     };
     let place = |k: usize| match form {
         Form::Grid => at(part(k % columns, columns), part(k / columns, count.div_ceil(columns))),
@@ -421,8 +456,10 @@ fn unit_positions(form: Form, count: usize, columns: usize) -> Vec<Point> {
     };
     let mut places: Vec<Point> = (0..count).map(place).collect();
     if form == Form::Ring && count > 1 {
-        let most = |of: fn(&Point) -> f64| places.iter().map(of).fold(0.01, f64::max);
-        let (right, bottom) = (most(|place| place.x), most(|place| place.y));
+        // Stretches the ring to fill the square. Its top is at -1, and it is symmetric about x = 0. The minimum of
+        // 0.01 avoids a division by zero for two nodes.
+        let largest = |coordinate: fn(&Point) -> f64| places.iter().map(coordinate).fold(0.01, f64::max);
+        let (right, bottom) = (largest(|place| place.x), largest(|place| place.y));
         for place in &mut places {
             *place = at(0.5 + place.x / right / 2.0, (place.y + 1.0) / (bottom + 1.0));
         }

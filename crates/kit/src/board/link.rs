@@ -15,6 +15,17 @@ const ONE_WAY_OFFSET: f64 = 7.0;
 /// are discs, or no wall is drawn.
 const STUBBED_LINKS_MAX: usize = 12;
 
+/// How many pixels before the wall a stub ends.
+const STUB_GAP: f64 = 14.0;
+const STUB_END_RADIUS: f64 = 3.5;
+/// Half the gap in a cut link, in pixels, and at most as a fraction of the link.
+const CUT_HALF_GAP: f64 = 7.0;
+const CUT_HALF_GAP_FRACTION_MAX: f64 = 0.2;
+/// Half a crossbar's length, relative to an arrowhead's.
+const CROSSBAR_SCALE: f64 = 0.6;
+/// The dot that marks a link with its own network settings.
+const SPECIAL_DOT_RADIUS: f64 = 5.0;
+
 /// Returns the CSS classes and the SVG of each link.
 ///
 /// `focus` holds the nodes that the story's current card is about, if there is such a card. Stubs are then left out,
@@ -64,38 +75,45 @@ pub fn draw(
 /// Draws one link. If it crosses a wall, `crossings` says where, as a fraction of its length from each end.
 fn markup(link: &SceneLink, crossings: Option<(f64, f64)>, has_stubs: bool, mark_size: f64) -> String {
     let (mut svg, whole) = (Svg::default(), curve(link.way));
+    // An invisible line that receives clicks.
     svg.path("link__hit", &whole);
     match (link.cut_ab, link.cut_ba, crossings) {
         (false, false, _) => svg.path("link__wire", &whole),
+        // Cut by a partition.
         (true, true, Some(_)) if !has_stubs => {}
         (true, true, Some((from_a, from_b))) => {
-            let gap = 14.0 / link.way.from.distance(link.way.to).max(1.0);
+            let gap = STUB_GAP / link.way.from.distance(link.way.to).max(1.0);
             for (way, end) in
                 [(link.way, from_a - gap), (link.way.back(), from_b - gap)].into_iter().filter(|(_, end)| *end > 0.0)
             {
                 svg.path("link__wire link__wire--parted", &curve(way.piece(0.0, end)));
-                svg.circle("link__end", way.at(end), 3.5);
+                svg.circle("link__end", way.at(end), STUB_END_RADIUS);
             }
         }
-        (true, true, None) => draw_cut(&mut svg, link.way, mark_size * 0.6),
+        // Cut both ways, but not by a partition.
+        (true, true, None) => draw_cut(&mut svg, link.way, mark_size * CROSSBAR_SCALE),
+        // Cut one way.
         (is_cut_from_a, ..) => {
             let way = if is_cut_from_a { link.way } else { link.way.back() };
             let (open, cut) = (way.back().beside(ONE_WAY_OFFSET), way.beside(ONE_WAY_OFFSET));
             svg.path("link__wire", &curve(open));
-            svg.path("link__head", &arrowhead(open.at(0.6), open.at(0.66), mark_size));
-            draw_cut(&mut svg, cut, mark_size * 0.6);
-            svg.path("link__head link__head--stopped", &arrowhead(cut.at(0.28), cut.at(0.34), mark_size));
+            // The working direction has its arrowhead past the middle, and the cut direction before its gap.
+            let (base, tip) = (open.at(0.6), open.at(0.66));
+            svg.path("link__head", &arrowhead(base, tip, mark_size));
+            draw_cut(&mut svg, cut, mark_size * CROSSBAR_SCALE);
+            let (base, tip) = (cut.at(0.28), cut.at(0.34));
+            svg.path("link__head link__head--stopped", &arrowhead(base, tip, mark_size));
         }
     }
     if link.special {
-        svg.circle("link__mark", link.way.at(0.5), 5.0);
+        svg.circle("link__mark", link.way.at(0.5), SPECIAL_DOT_RADIUS);
     }
     svg.text
 }
 
 /// Draws a line with a gap in the middle, and a crossbar on each side of the gap.
 fn draw_cut(svg: &mut Svg, way: Way, mark_size: f64) {
-    let gap = f64::min(7.0 / way.from.distance(way.to).max(1.0), 0.2);
+    let gap = f64::min(CUT_HALF_GAP / way.from.distance(way.to).max(1.0), CUT_HALF_GAP_FRACTION_MAX);
     let bar = |part: f64| segment(way.beside(-mark_size).at(part), way.beside(mark_size).at(part));
     svg.path("link__wire link__wire--stopped", &curve(way.piece(0.0, 0.5 - gap)));
     svg.path("link__wire link__wire--gone", &curve(way.piece(0.5 + gap, 1.0)));

@@ -16,6 +16,15 @@ const BUTTONS_MAX: usize = 6;
 const BUTTON_HEIGHT: f64 = 28.0;
 const TAP_TARGET: f64 = 44.0;
 
+/// How much wider a button is than its text.
+const BUTTON_EXTRA_WIDTH: f64 = 20.0;
+const TAP_CORNER_RADIUS: f64 = 8.0;
+const CHIP_EXTRA_HEIGHT: f64 = 7.0;
+/// How far outside a plate's edge the centre of its button is.
+const EDGE_OFFSET: f64 = 5.0;
+/// The distance between the positions that are tried along that edge.
+const EDGE_STEP: f64 = 8.0;
+
 /// Where a fault is.
 #[derive(Copy, Clone, PartialEq, Debug)]
 pub enum RemedyPlace {
@@ -45,7 +54,7 @@ pub struct Remedy {
 /// What is marked on a stage.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Marks {
-    /// The node of each consequence, in order.
+    /// The node of each consequence, in order. One without a node uses up its number, but gets no pin.
     pub pins: Vec<Option<NodeId>>,
     /// The repairs.
     pub remedies: Vec<Remedy>,
@@ -68,7 +77,7 @@ impl Marks {
         let (mut svg, font) = (Svg::default(), Font::bold(layout.font_size));
         let mut buttons = Vec::new();
         for remedy in self.remedies.iter().filter(|_| self.remedies.len() <= BUTTONS_MAX) {
-            let size = at(f64::max(font.width(remedy.label) + 20.0, TAP_TARGET), BUTTON_HEIGHT);
+            let size = at(f64::max(font.width(remedy.label) + BUTTON_EXTRA_WIDTH, TAP_TARGET), BUTTON_HEIGHT);
             let on_edge = match remedy.place {
                 RemedyPlace::Node(id) if !layout.node_box(id).is_dot() && !layout.has_discs => {
                     reserve_on_edge(room, layout.node_box(id).area, size)
@@ -81,7 +90,7 @@ impl Marks {
                 continue;
             };
             let mut button = Svg::default();
-            button.rect("remedy__hit", Area { at: place, size: at(size.x, TAP_TARGET) }, 8.0);
+            button.rect("remedy__hit", Area { at: place, size: at(size.x, TAP_TARGET) }, TAP_CORNER_RADIUS);
             button.rect("remedy__shape", Area { at: place, size }, BUTTON_HEIGHT / 2.0);
             button.centred("", place, font, remedy.label);
             room.record_text(&mut button);
@@ -89,13 +98,14 @@ impl Marks {
             buttons.push((remedy.clone(), button.text.into()));
         }
         if let Some((from, to, words)) = self.armed {
-            let size = at(chip_width(font, words), font.size + 7.0);
+            let size = at(chip_width(font, words), font.size + CHIP_EXTRA_HEIGHT);
             let lane = layout.lane(from, to);
             svg.path("armed__way", &curve(lane.piece(0.0, 0.5)));
             if let Some(place) = reserve_near(room, lane.at(0.5), size) {
                 svg.chip("armed", at(place.x - size.x / 2.0, place.y), font, words);
             }
         }
+        // `pins::draw` takes a story's card, so the consequences become a card that has only pins.
         let subject = |node: &Option<NodeId>| Some(Subject::Nodes(node.iter().copied().collect()));
         let card = Card { pins: self.pins.iter().map(subject).collect(), ..Card::default() };
         pins::draw(&card, staging, layout, room, &mut svg);
@@ -110,11 +120,13 @@ impl Marks {
                 let outward = at(disc.x - layout.size.x / 2.0, disc.y - layout.size.y / 2.0);
                 at(disc.x + TAP_TARGET.copysign(outward.x), disc.y + BUTTON_HEIGHT.copysign(outward.y))
             }
+            // On the left half of a plate's lower edge.
             RemedyPlace::Node(id) => {
                 let plate = layout.node_box(id).area;
                 at(plate.at.x - plate.size.x / 4.0, plate.at.y + plate.size.y / 2.0)
             }
             RemedyPlace::Link(a, b) => layout.wire(a, b).beside(BUTTON_HEIGHT).at(0.5),
+            // At the lower end of the wall between the sides.
             RemedyPlace::Rift => staging.partition.as_ref()?.foot(&staging.scene, layout.size)?,
             RemedyPlace::Network => at(layout.size.x / 2.0, layout.size.y / 2.0),
         })
@@ -123,10 +135,13 @@ impl Marks {
 
 /// Reserves a position on the lower or upper edge of a plate, at which a button covers no text and no other node.
 fn reserve_on_edge(room: &mut Occupancy, plate: Area, size: Point) -> Option<Point> {
-    let (left, edge) = (plate.at.x - (plate.size.x - size.x) / 2.0, plate.size.y / 2.0 + 5.0);
-    let x_candidates = || (-1..=((plate.size.x - size.x) / 8.0) as i32 + 1).map(|k| left + 8.0 * f64::from(k));
+    // Positions run from flush left to flush right, and one step further at each end.
+    let flush_left = plate.at.x - (plate.size.x - size.x) / 2.0;
+    let steps = ((plate.size.x - size.x) / EDGE_STEP) as i32;
+    let x_candidates = || (-1..=steps + 1).map(|step| flush_left + EDGE_STEP * f64::from(step));
+    let below = plate.size.y / 2.0 + EDGE_OFFSET;
     let mut places =
-        [edge, -edge].into_iter().flat_map(|y| x_candidates().map(move |x| Area { at: at(x, plate.at.y + y), size }));
+        [below, -below].into_iter().flat_map(|y| x_candidates().map(move |x| Area { at: at(x, plate.at.y + y), size }));
     let area = places.find(|area| {
         room.is_on_stage(*area)
             && !room.covers_text(*area)

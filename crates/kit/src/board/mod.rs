@@ -3,6 +3,9 @@
 //! `Board::draw` draws the lamps, the nodes, the ground below them, the links, the messages and the pins, in that
 //! order. Each step records the areas that it occupies, so that later labels avoid them.
 //!
+//! That record is an `Occupancy`, called `room`. A `Figure` is a drawn node, and a `Sprite` a drawn message. A node is
+//! a plate, a *disc* on a narrow stage above a table of nodes, or a *dot* where there are many.
+//!
 //! Nothing here needs a browser, so native tests measure what the page shows. The page adds input handling and
 //! animation. This module is no part of the released interface.
 
@@ -155,8 +158,8 @@ impl Board {
     /// Draws a scene with repair buttons and other [`Marks`]. They are placed before the messages, so they never move.
     pub fn marked(staging: &Staging, marks: &Marks, layout: &Layout, showing: Showing<'_>) -> (Self, DrawnMarks) {
         let mut drawn = DrawnMarks::default();
-        let mut mark = |placed: &Staging, room: &mut Occupancy| drawn = marks.draw(placed, layout, room);
-        (Self::draw(staging, layout, showing, Some(&LAZY_DRAWING), &mut mark), drawn)
+        let mut draw_marks = |placed: &Staging, room: &mut Occupancy| drawn = marks.draw(placed, layout, room);
+        (Self::draw(staging, layout, showing, Some(&LAZY_DRAWING), &mut draw_marks), drawn)
     }
 
     /// Draws a running scene: without a card's trails and pins, and with each message at its true position.
@@ -164,12 +167,14 @@ impl Board {
         Self::draw(staging, layout, showing, None, &mut |_, _| ())
     }
 
+    /// `lazy` is `None` for [`Self::moving`]. `draw_marks` is called after the links are drawn, and before the
+    /// messages.
     fn draw(
         source: &Staging,
         layout: &Layout,
         showing: Showing<'_>,
         lazy: Option<&LazyDrawing>,
-        mark: &mut dyn FnMut(&Staging, &mut Occupancy),
+        draw_marks: &mut dyn FnMut(&Staging, &mut Occupancy),
     ) -> Self {
         let mut board = Self {
             size: layout.size,
@@ -179,7 +184,7 @@ impl Board {
         };
         let mut staging = source.placed(layout);
         staging.plates = lazy.map_or_else(Vec::new, |lazy| (lazy.plates)(&source.plates));
-        let concerned = source.card.as_ref().map(|card| card.concerned(&staging.scene));
+        let nodes_of_card = source.card.as_ref().map(|card| card.concerned(&staging.scene));
         let relabelled_card = lazy.zip(source.card.as_ref()).map(|(lazy, card)| (lazy.choose_labels)(card, layout));
         let no_card = Card::default();
         let card = relabelled_card.as_ref().or(source.card.as_ref()).unwrap_or(&no_card);
@@ -192,14 +197,15 @@ impl Board {
             (lamps_markup, board.lamp_words) = (lamps_markup + &markup, board.lamp_words + &words);
         }
         board.lamps = lamps_markup.into();
-        board.draw_nodes((&staging, &source.plates), layout, card, concerned.as_deref(), lazy, showing);
+        board.draw_nodes((&staging, &source.plates), layout, card, nodes_of_card.as_deref(), lazy, showing);
         board.ground = ground::draw(&staging, card, layout, &mut board.room, &mut notes, showing.lang);
+        // While a card highlights its own subjects, no link is drawn as busy.
         for link in staging.scene.links.iter_mut().filter(|_| card.dims_others()) {
             link.used = false;
         }
-        board.links =
-            link::draw(&staging, card, concerned.as_deref().filter(|_| card.dims_others()), &board.room, layout);
-        mark(&staging, &mut board.room);
+        let highlighted = nodes_of_card.as_deref().filter(|_| card.dims_others());
+        board.links = link::draw(&staging, card, highlighted, &board.room, layout);
+        draw_marks(&staging, &mut board.room);
         let mut traffic = Traffic { layout, card, showing, room: &mut board.room };
         if let Some(lazy) = lazy {
             board.trails = (lazy.trails)(&mut traffic, &staging, &mut notes);
@@ -216,50 +222,58 @@ impl Board {
 
     /// Writes a hint beside a node, where no plate is and, if there is room, no message passes.
     pub fn hint(&mut self, layout: &Layout, node: NodeId, words: &str) {
+        const HEIGHT: f64 = 28.0;
+        const PADDING: f64 = 10.0;
+        const PLATE_CLEARANCE: f64 = 10.0;
+        const LINK_CLEARANCE: f64 = 18.0;
         let (font, node) = (svg::Font::bold(layout.font_size), layout.node_box(node).area);
-        let size = svg::at(font.width(words) + 20.0, 28.0);
+        let size = svg::at(font.width(words) + 2.0 * PADDING, HEIGHT);
         let mut room = Occupancy::new(self.size);
-        let plates = self.figures.iter().map(|figure| svg::grown(figure.area, 10.0));
+        let plates = self.figures.iter().map(|figure| svg::grown(figure.area, PLATE_CLEARANCE));
         room.taken = plates.collect();
         room.text_boxes = layout.backdrop_text_boxes();
+        // The search for space starts a little beyond the node, as seen from the centre of the stage.
         let outward = svg::at(self.size.x / 2.0, self.size.y / 2.0).toward(node.at, 1.1);
         let is_off_links = |at: Point| {
-            let area = svg::grown(Area { at, size }, 18.0);
+            let area = svg::grown(Area { at, size }, LINK_CLEARANCE);
+            // A curved link is approximated by two straight halves.
             !self.scene.links.iter().any(|link| {
                 lanes::passes(area, link.way.from, link.way.at(0.5))
                     || lanes::passes(area, link.way.at(0.5), link.way.to)
             })
         };
-        let clear = room
+        let near_and_off_links = room
             .nearest_free_where(outward, size, &is_off_links)
             .filter(|at| at.distance(node.at) < node.size.x + size.x);
-        if let Some(at) = clear.or_else(|| room.nearest_free(outward, size)) {
+        if let Some(at) = near_and_off_links.or_else(|| room.nearest_free(outward, size)) {
             let mut hint = Svg::default();
+            // A line joins the hint to the nearest point of the node's outline.
             let clamp_to_side = |middle: f64, side: f64, to: f64| within(to, middle - side / 2.0, middle + side / 2.0);
             let edge =
                 svg::at(clamp_to_side(node.at.x, node.size.x, at.x), clamp_to_side(node.at.y, node.size.y, at.y));
             hint.open("coach");
             hint.path("", &segment(at, edge));
-            hint.rect("", Area { at, size }, 14.0);
+            hint.rect("", Area { at, size }, HEIGHT / 2.0);
             hint.centred("", at, font, words);
             hint.close();
             self.notes = format!("{}{}", self.notes, hint.text).into();
         }
     }
 
+    /// Draws each node. During a story, those outside `nodes_of_card` may be dimmed or hidden.
     fn draw_nodes(
         &mut self,
         (staging, plates): (&Staging, &[Plate]),
         layout: &Layout,
         card: &Card,
-        concerned: Option<&[NodeId]>,
+        nodes_of_card: Option<&[NodeId]>,
         lazy: Option<&LazyDrawing>,
         showing: Showing<'_>,
     ) {
         let is_small = layout.is_compact || layout.is_tall();
         for (node, plate) in staging.scene.nodes.iter().zip(plates) {
             let node_box = layout.node_box(node.id);
-            let is_unrelated = concerned.is_some_and(|nodes| !nodes.contains(&node.id));
+            let is_unrelated = nodes_of_card.is_some_and(|nodes| !nodes.contains(&node.id));
             let pinned = |fact: &str| card.points_at(node.id, fact);
             let mut drawn = match lazy.filter(|_| layout.has_discs && !node_box.is_dot()) {
                 Some(lazy) => (lazy.disc)(node, plate, layout, showing),
@@ -268,6 +282,8 @@ impl Board {
             let mut class = plate::class(node, node_box);
             class += if Site::is_dark(&staging.sites, node.id) { " node--offline" } else { "" };
             class += if card.actor == Some(node.id) { " node--actor" } else { "" };
+            // A lesson sets `aside` on minor nodes. A card without pins hides those only on a small stage. A card with
+            // pins always does, and also hides the plates of nodes that are not servers.
             let may_be_hidden = match card.pins.is_empty() {
                 true => node_box.aside && is_small,
                 false => node_box.aside || !node_box.is_dot() && !staging.servers.contains(&node.id),
@@ -278,11 +294,8 @@ impl Board {
             } else {
                 class += if is_unrelated && card.dims_others() { " node--dim" } else { "" };
                 // A pin lies across a node's edge, where it would cover a disc's name.
-                self.room.add_node(
-                    node.id,
-                    svg::grown(node_box.area, if layout.has_discs { 5.0 } else { 0.0 }),
-                    &mut drawn,
-                );
+                let pin_margin = if layout.has_discs { 5.0 } else { 0.0 };
+                self.room.add_node(node.id, svg::grown(node_box.area, pin_margin), &mut drawn);
             }
             self.arcs.append(&mut drawn.arcs);
             self.countdowns.append(&mut drawn.countdowns);

@@ -31,6 +31,18 @@ const CLEARANCE: f64 = 14.0;
 /// The width of a halo.
 const HALO: f64 = 6.0;
 
+const PLATE_CORNER_RADIUS: f64 = 11.0;
+/// The number of straight pieces that stand in for a link where the wall is opened for it.
+const LINK_PIECES: i32 = 20;
+/// A little more than 1 / `LINK_PIECES`, so that the pieces overlap.
+const LINK_PIECE_FRACTION: f64 = 0.051;
+/// A side's label is ideally this many times as far from the stage's centre as the middle of its nodes.
+const LABEL_OUTWARD_FACTOR: f64 = 1.4;
+const LABEL_EXTRA_HEIGHT: f64 = 8.0;
+/// The size of a tooth of the zigzag.
+const TOOTH_LENGTH: f64 = 20.0;
+const TOOTH_HEIGHT: f64 = 5.0;
+
 /// Nodes that no cut keeps apart.
 #[derive(Clone, PartialEq, Debug)]
 #[allow(missing_docs)]
@@ -48,7 +60,7 @@ pub(super) type Wall = Vec<(Point, usize)>;
 pub struct Partition {
     /// There are two or more.
     pub sides: Vec<Side>,
-    /// `None` if the layout has found no places between which a wall would cross only cut links.
+    /// `None` if the layout found no arrangement of the nodes that allows a wall.
     pub(super) wall: Option<Wall>,
     pub(super) gather: fn(&Self, &Staging, &mut Layout) -> Option<Wall>,
     pub(super) draw: fn(&Self, &Staging, &Layout, (&mut Occupancy, &mut Svg), Lang) -> String,
@@ -65,11 +77,13 @@ impl PartialEq for Partition {
 /// joins a group if it reaches only that one.
 pub fn sides(scene: &Scene, servers: &[NodeId], is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Option<Vec<Vec<NodeId>>> {
     let links = |is_cut: bool| scene.links.iter().filter(move |link| (link.cut_ab && link.cut_ba) == is_cut);
-    links(true).next()?;
+    let (cut_links, open_links) = (|| links(true), || links(false));
+    // Without a cut link there is no partition.
+    cut_links().next()?;
     let mut sides = groups(scene, servers);
-    // Servers that were never linked are not parted.
+    // A group is a side only if a cut link leads from it to another server. Merely having no link is no partition.
     sides.retain(|side| {
-        links(true).any(|link| {
+        cut_links().any(|link| {
             side.contains(&link.a) != side.contains(&link.b) && [link.a, link.b].iter().all(|id| servers.contains(id))
         })
     });
@@ -78,18 +92,19 @@ pub fn sides(scene: &Scene, servers: &[NodeId], is_cut: &dyn Fn(NodeId, NodeId) 
         return None;
     }
     for id in scene.nodes.iter().map(|node| node.id).filter(|id| !servers.contains(id)) {
-        let peers =
-            links(false).filter_map(|link| [(link.a, link.b), (link.b, link.a)].into_iter().find(|ends| ends.0 == id));
+        let peers = open_links()
+            .filter_map(|link| [(link.a, link.b), (link.b, link.a)].into_iter().find(|(own_end, _)| *own_end == id));
         let mut reached = peers
             .filter(|(_, peer)| servers.contains(peer))
             .map(|(_, peer)| sides.iter().position(|side| side.contains(&peer)));
-        if let Some(side) = reached.next().filter(|first| reached.all(|side| side == *first)).flatten() {
+        let only_side = reached.next().filter(|first| reached.all(|side| side == *first)).flatten();
+        if let Some(side) = only_side {
             sides[side].push(id);
         }
     }
     // The smallest side has the same colour in every partition.
-    if let Some(least) = (0..sides.len()).min_by_key(|side| sides[*side].len()) {
-        sides.swap(0, least);
+    if let Some(smallest) = (0..sides.len()).min_by_key(|side| sides[*side].len()) {
+        sides.swap(0, smallest);
     }
     Some(sides)
 }
@@ -120,11 +135,13 @@ fn sites(scene: &Scene, groups: &[&[NodeId]]) -> Vec<(Point, usize)> {
     sites
 }
 
+/// The group of the site nearest to `place`. Distances are compared in whole hundredths of a pixel.
 fn group_at(sites: &[(Point, usize)], place: Point) -> usize {
-    let nearest = sites.iter().min_by_key(|site| (place.distance(site.0) * 100.0) as u64);
-    nearest.map_or(0, |site| site.1)
+    let nearest = sites.iter().min_by_key(|(site, _)| (place.distance(*site) * 100.0) as u64);
+    nearest.map_or(0, |(_, group)| *group)
 }
 
+/// The line segments of the wall, on a stage of `size`.
 fn lines(sites: &[(Point, usize)], size: Point) -> Vec<(Point, Point)> {
     // `borders` clips to the size `STAGE`, so the sites are scaled into that, and the result is scaled back.
     let scale = f64::min(STAGE.x / size.x, STAGE.y / size.y);
@@ -142,14 +159,17 @@ fn with_gaps(
 ) -> Vec<(Point, Point)> {
     let is_drawn = |link: &SceneLink| link.used || servers.contains(&link.a) || servers.contains(&link.b);
     for link in scene.links.iter().filter(|link| is_drawn(link) && is_open(link)) {
-        let parts = || (0..20).map(|k| f64::from(k) / 20.0);
-        // In a symmetric layout a line may run along a link, end on it, or pass exactly between two of its pieces.
+        let parts = || (0..LINK_PIECES).map(|k| f64::from(k) / f64::from(LINK_PIECES));
+        // In a symmetric layout a line may run along the link. Such a line is removed whole.
         let is_on_link = |place: Point| parts().any(|part| link.way.at(part).distance(place) < GAP / 2.0);
         lines.retain(|(from, to)| !is_on_link(from.toward(*to, 0.25)) || !is_on_link(from.toward(*to, 0.75)));
-        for piece in parts().map(|part| (link.way.at(part), link.way.at(part + 0.051))) {
+        for piece in parts().map(|part| (link.way.at(part), link.way.at(part + LINK_PIECE_FRACTION))) {
             for k in (0..lines.len()).rev() {
-                let longer = (lines[k].0.toward(lines[k].1, -0.01), lines[k].0.toward(lines[k].1, 1.01));
+                // The line is extended by 1 % at each end, in case it ends exactly on the link.
+                let (start, end) = lines[k];
+                let longer = (start.toward(end, -0.01), start.toward(end, 1.01));
                 let Some(part) = intersection(longer, piece) else { continue };
+                // Replaces the line by what is left of it before and after the opening.
                 let (from, to) = lines.swap_remove(k);
                 let gap = GAP / from.distance(to);
                 lines.extend((part > gap).then(|| (from, from.toward(to, part - gap))));
@@ -171,9 +191,9 @@ pub fn intersection((a, b): (Point, Point), (c, d): (Point, Point)) -> Option<f6
 /// The line that would part these groups on a stage of this size, as the data of a path.
 pub fn fence(scene: &Scene, servers: &[NodeId], groups: &[Vec<NodeId>], size: Point) -> String {
     let group_of = |id: NodeId| groups.iter().position(|group| group.contains(&id));
-    let stays = |link: &SceneLink| group_of(link.a).zip(group_of(link.b)).is_none_or(|(a, b)| a == b);
+    let stays_open = |link: &SceneLink| group_of(link.a).zip(group_of(link.b)).is_none_or(|(a, b)| a == b);
     let groups: Vec<&[NodeId]> = groups.iter().map(Vec::as_slice).collect();
-    let lines = with_gaps(lines(&sites(scene, &groups), size), scene, servers, &stays);
+    let lines = with_gaps(lines(&sites(scene, &groups), size), scene, servers, &stays_open);
     lines.into_iter().map(|(from, to)| segment(from, to)).collect()
 }
 
@@ -211,7 +231,7 @@ impl Partition {
         sites
     }
 
-    /// The end of the wall that is lowest, or else furthest to the right.
+    /// The wall's lower right end, among points sampled along it. Being low counts four times as much as being right.
     pub(super) fn foot(&self, scene: &Scene, size: Point) -> Option<Point> {
         let lines = lines(&self.sites(scene), size).into_iter();
         let places = lines.flat_map(|(from, to)| (0..=20).map(move |k| from.toward(to, f64::from(k) / 20.0)));
@@ -235,21 +255,21 @@ impl Partition {
     fn draw_with_wall(&self, staging: &Staging, size: Point, room: &Occupancy, lang: Lang) -> Svg {
         let (mut svg, sites) = (Svg::default(), self.sites(&staging.scene));
         for side in 0..self.sides.len() {
-            let cells = sites.iter().filter(|site| site.1 == side).map(|site| voronoi_cell(site.0, &sites, size));
+            let cells =
+                sites.iter().filter(|(_, owner)| *owner == side).map(|(site, _)| voronoi_cell(*site, &sites, size));
             let outline = |corners: Vec<Point>| {
                 format!("M{}Z", corners.into_iter().map(coordinates).collect::<Vec<_>>().join("L"))
             };
             svg.path(
-                &format!("side tint-{}", side % 7 + 1),
+                &format!("side tint-{}", side_tint(side)),
                 &cells.filter(|corners| !corners.is_empty()).map(outline).collect::<String>(),
             );
         }
         let is_open = |link: &SceneLink| {
             let is_inner = self.side_of(link.a).is_some_and(|side| Some(side) == self.side_of(link.b));
-            !(is_inner && !link.used
-                || link.cut_ab && link.cut_ba
-                || room.absent.contains(&link.a)
-                || room.absent.contains(&link.b))
+            let is_unused_inner = is_inner && !link.used;
+            let is_cut = link.cut_ab && link.cut_ba;
+            !(is_unused_inner || is_cut || room.absent.contains(&link.a) || room.absent.contains(&link.b))
         };
         let lines = with_gaps(lines(&sites, size), &staging.scene, &staging.servers, &is_open);
         svg.path("rift", &lines.iter().map(|(from, to)| segment(*from, *to)).collect::<String>());
@@ -265,8 +285,8 @@ impl Partition {
         for (k, side) in self.sides.iter().enumerate() {
             for id in side.nodes.iter().filter(|id| !room.absent.contains(id)) {
                 let area = grown(layout.node_box(*id).area, HALO);
-                let radius = if layout.has_discs { area.size.x / 2.0 } else { 11.0 + HALO };
-                svg.rect(&format!("tint-{}", k % 7 + 1), area, radius);
+                let radius = if layout.has_discs { area.size.x / 2.0 } else { PLATE_CORNER_RADIUS + HALO };
+                svg.rect(&format!("tint-{}", side_tint(k)), area, radius);
             }
         }
         svg.close();
@@ -290,14 +310,16 @@ impl Partition {
         for (k, side) in self.sides.iter().enumerate() {
             let Some(words) = &side.verdict else { continue };
             let middle = mean(side.nodes.iter().map(|id| layout.node_box(*id).area.at));
-            let (wanted, label_size) =
-                (at(size.x / 2.0, size.y / 2.0).toward(middle, 1.4), at(chip_width(font, words), font.size + 8.0));
-            let is_own = |place: Point| {
+            let (wanted, label_size) = (
+                at(size.x / 2.0, size.y / 2.0).toward(middle, LABEL_OUTWARD_FACTOR),
+                at(chip_width(font, words), font.size + LABEL_EXTRA_HEIGHT),
+            );
+            let has_both_ends_in_side = |place: Point| {
                 [-0.5, 0.5].iter().all(|end| group_at(&sites, at(place.x + end * label_size.x, place.y)) == k)
             };
-            if let Some(place) = room.nearest_free_where(wanted, label_size, &is_own) {
+            if let Some(place) = room.nearest_free_where(wanted, label_size, &has_both_ends_in_side) {
                 overlay.chip(
-                    &format!("key tint-{}", k % 7 + 1),
+                    &format!("key tint-{}", side_tint(k)),
                     at(place.x - label_size.x / 2.0, place.y),
                     font,
                     words,
@@ -312,6 +334,7 @@ impl Partition {
     /// Adds sites until the wall crosses no path within a side. `None` if that fails for this layout.
     pub(super) fn find_wall(&self, staging: &Staging, layout: &Layout) -> Option<Wall> {
         let mut scene = staging.scene.clone();
+        // The nodes may have moved, so the cached paths are dropped.
         layout.ways.take();
         layout.place(&mut scene);
         let mut sites = self.sites(&scene);
@@ -326,10 +349,11 @@ impl Partition {
             let Some((place, side)) = ways.iter().find_map(wrong_side_point) else {
                 return Some(sites.split_off(node_site_count));
             };
-            // The wall will pass halfway between this place and the other side's nearest.
+            // With a site here, the wall would pass halfway to the other sides' nodes. Give up if it would then run
+            // through one of them, or too close to the new site.
             let mut others = scene.nodes.iter().filter(|node| self.side_of(node.id).is_some_and(|own| own != side));
             if others.any(|node| contains_point(layout.node_box(node.id).area, place.toward(node.at, 0.5)))
-                || sites.iter().any(|site| site.1 != side && site.0.distance(place) < 2.0 * CLEARANCE)
+                || sites.iter().any(|(site, owner)| *owner != side && site.distance(place) < 2.0 * CLEARANCE)
             {
                 break;
             }
@@ -358,14 +382,21 @@ impl Partition {
     }
 }
 
+/// The number of a side's colour. The sides cycle through the tints 1 to 7.
+fn side_tint(side: usize) -> usize {
+    side % 7 + 1
+}
+
 fn mean(places: impl Iterator<Item = Point>) -> Point {
     places.zip(1..).fold(Point::default(), |mean, (place, count)| mean.toward(place, 1.0 / f64::from(count)))
 }
 
 fn zigzag((from, to): (Point, Point)) -> String {
-    let (way, teeth) = (Way::line(from, to), (from.distance(to) / 20.0) as u32 + 1);
-    let tooth =
-        |k: u32| way.beside(if k.is_multiple_of(2) { 5.0 } else { -5.0 }).at((f64::from(k) + 0.5) / f64::from(teeth));
+    let (way, teeth) = (Way::line(from, to), (from.distance(to) / TOOTH_LENGTH) as u32 + 1);
+    let tooth = |k: u32| {
+        way.beside(if k.is_multiple_of(2) { TOOTH_HEIGHT } else { -TOOTH_HEIGHT })
+            .at((f64::from(k) + 0.5) / f64::from(teeth))
+    };
     let corners: Vec<String> = (0..teeth).map(tooth).chain([to]).map(coordinates).collect();
     format!("M{}L{}", coordinates(from), corners.join("L"))
 }

@@ -24,6 +24,18 @@ const ENDS: &[(f64, f64)] = EDGES.split_at(8).1;
 /// The maximum width of an unlabelled message. A callout may cover such messages if the stage is full.
 const SYMBOL_WIDTH_MAX: f64 = 40.0;
 
+const NUMBER_FONT_SIZE: f64 = 15.0;
+const OUTLINE_CORNER_RADIUS: f64 = 7.0;
+/// How far outside its subject a pin's centre may be, the best first: for `ENDS`, and for `EDGES`.
+const END_DISTANCES: &[f64] = &[12.0, 9.0];
+const EDGE_DISTANCES: &[f64] = &[2.0, 7.0, 12.0, 17.0];
+/// How far a pin's bounding square may reach into text.
+const TEXT_OVERLAP_MAX: f64 = 1.5;
+/// How much of the stage's width a callout's text must leave free.
+const CALLOUT_MARGINS: f64 = 60.0;
+const CALLOUT_EXTRA_WIDTH: f64 = 24.0;
+const CALLOUT_HEIGHT: f64 = 32.0;
+
 impl Card {
     /// Whether the message that the record `sent` sent has a pin.
     pub(super) fn is_pinned(&self, sent: RecordId) -> bool {
@@ -32,10 +44,12 @@ impl Card {
     }
 }
 
+/// Draws the pins of the sentences that the card has shown so far.
 pub fn draw(card: &Card, staging: &Staging, layout: &Layout, room: &mut Occupancy, overlay: &mut Svg) {
     let mut placed_pins: Vec<Area> = Vec::new();
     let mut numbers = Svg::default();
     for (number, pin) in (1..).zip(card.pins.iter().flatten().take(card.told())) {
+        // Charts and tables of logs are outside the stage.
         if staging.is_beside_logs && matches!(pin, Subject::Cells(_)) || matches!(pin, Subject::Chart(_)) {
             continue;
         }
@@ -45,41 +59,14 @@ pub fn draw(card: &Card, staging: &Staging, layout: &Layout, room: &mut Occupanc
             draw_callout((*id, fact), staging, layout, room, overlay);
         }
         let mut areas = subject_areas(pin, &staging.scene, layout, room);
-        let is_fact = matches!(pin, Subject::Facts(..) | Subject::Lamp(_));
         if let Subject::Circle(..) = pin {
             overlay.circle("outline", areas[0].at, areas[0].size.x / 2.0);
             // Shrinks the bounding square until its corners lie just outside the circle: 0.146 is (1 - 1/√2) / 2.
             areas[0] = grown(areas[0], RADIUS / 2.0 - 0.146 * areas[0].size.x);
-        } else if is_fact {
-            areas.iter().for_each(|area| overlay.rect("outline", *area, 7.0));
+        } else if is_fact_or_lamp(pin) {
+            areas.iter().for_each(|area| overlay.rect("outline", *area, OUTLINE_CORNER_RADIUS));
         }
-        // A pin must avoid the other lamps, which are close together on a narrow stage.
-        let lamps = (room.targets.iter()).filter(|it| matches!(it.0, Target::Lamp(_)) && !areas.contains(&it.1));
-        let obstacles: Vec<Area> = lamps.map(|it| it.1).chain(placed_pins.iter().copied()).collect();
-        let place = |edges| areas.iter().find_map(|area| place_on_edge(*area, edges, room, &obstacles));
-        // Between two plates or two labels, a pin would be read as the neighbour's.
-        let clear_of_neighbours = || {
-            let is_whole =
-                matches!(pin, Subject::Nodes(_) | Subject::Cells(_) | Subject::Messages(_) | Subject::Set(_));
-            let own = areas.first().filter(|_| is_whole)?;
-            let is_neighbour =
-                |it: &&(Target, Area)| matches!(it.0, Target::Node(_) | Target::Message(_)) && it.1 != *own;
-            let plates = room.targets.iter().filter(is_neighbour);
-            let cuts = staging.scene.links.iter().filter(|link| link.cut_ab || link.cut_ba).map(middle);
-            let obstacles: Vec<Area> = plates
-                .map(|it| it.1)
-                .chain(cuts.filter(|_| staging.partition.is_none()))
-                .chain(placed_pins.iter().chain(&room.tips).copied())
-                .collect();
-            place_on_edge(*own, &EDGES, room, &obstacles)
-        };
-        let clear_of_arrowheads =
-            || place_on_edge(*areas.first()?, ENDS, room, &[&obstacles[..], &room.tips[..]].concat());
-        let found = is_fact
-            .then(|| clear_of_arrowheads().or_else(|| place(ENDS)))
-            .flatten()
-            .or_else(clear_of_neighbours)
-            .or_else(|| place(&EDGES));
+        let found = place_on_subject(pin, &areas, &placed_pins, staging, room);
         if found.is_none() {
             room.missing.push(format!("pin {number} has no place"));
         }
@@ -90,11 +77,55 @@ pub fn draw(card: &Card, staging: &Staging, layout: &Layout, room: &mut Occupanc
         placed_pins.push(pin_area);
         numbers.open("pin");
         numbers.circle("", pin_area.at, RADIUS);
-        numbers.centred("", pin_area.at, Font::bold(15.0), &number.to_string());
+        numbers.centred("", pin_area.at, Font::bold(NUMBER_FONT_SIZE), &number.to_string());
         numbers.close();
     }
     room.record_text(&mut numbers);
     overlay.text += &numbers.text;
+}
+
+fn is_fact_or_lamp(subject: &Subject) -> bool {
+    matches!(subject, Subject::Facts(..) | Subject::Lamp(_))
+}
+
+/// The best position for a pin on the edge of one of its subject's `areas`.
+fn place_on_subject(
+    subject: &Subject,
+    areas: &[Area],
+    placed_pins: &[Area],
+    staging: &Staging,
+    room: &Occupancy,
+) -> Option<Area> {
+    // A pin must avoid the other lamps, which are close together on a narrow stage.
+    let other_lamps =
+        room.targets.iter().filter(|(target, area)| matches!(target, Target::Lamp(_)) && !areas.contains(area));
+    let obstacles: Vec<Area> = other_lamps.map(|(_, area)| *area).chain(placed_pins.iter().copied()).collect();
+    let on_any_area = |edges| areas.iter().find_map(|area| place_on_edge(*area, edges, room, &obstacles));
+    let first_area = *areas.first()?;
+    let preferred = if is_fact_or_lamp(subject) {
+        let with_arrowheads = [&obstacles[..], &room.tips[..]].concat();
+        place_on_edge(first_area, ENDS, room, &with_arrowheads).or_else(|| on_any_area(ENDS))
+    } else if matches!(subject, Subject::Nodes(_) | Subject::Cells(_) | Subject::Messages(_) | Subject::Set(_)) {
+        place_on_edge(first_area, &EDGES, room, &neighbours(first_area, placed_pins, staging, room))
+    } else {
+        None
+    };
+    preferred.or_else(|| on_any_area(&EDGES))
+}
+
+/// What a pin on the area `own` should not touch, or it would seem to point there: other nodes and messages, the marks
+/// of cut links, other pins, and arrowheads.
+fn neighbours(own: Area, placed_pins: &[Area], staging: &Staging, room: &Occupancy) -> Vec<Area> {
+    let nodes_and_messages = room
+        .targets
+        .iter()
+        .filter(|(target, area)| matches!(target, Target::Node(_) | Target::Message(_)) && *area != own);
+    let cuts = staging.scene.links.iter().filter(|link| link.cut_ab || link.cut_ba).map(middle);
+    nodes_and_messages
+        .map(|(_, area)| *area)
+        .chain(cuts.filter(|_| staging.partition.is_none()))
+        .chain(placed_pins.iter().chain(&room.tips).copied())
+        .collect()
 }
 
 /// The fallback: the free position nearest to where the subject is, or would be if it had fitted.
@@ -124,17 +155,18 @@ fn draw_callout(
     let found = plate.facts.iter().find(|other| other.id == fact)?;
     let (name, font) = (&staging.scene.nodes[id.index()].name, Font::bold(layout.font_size + 1.0));
     let words = format!("{} {name} · {}", plate.kind.noun, found.line());
-    let words = overlay.truncate_to_fit(&words, font, layout.size.x - 60.0);
-    let (dot, size) = (layout.node_box(id).area, at(font.width(&words) + 24.0, 32.0));
-    let with_pin = at(size.x + 30.0, size.y + 10.0);
+    let words = overlay.truncate_to_fit(&words, font, layout.size.x - CALLOUT_MARGINS);
+    let (dot, size) = (layout.node_box(id).area, at(font.width(&words) + CALLOUT_EXTRA_WIDTH, CALLOUT_HEIGHT));
+    let size_with_pin = at(size.x + 30.0, size.y + 10.0);
     let over_symbols = || {
         let mut room = room.clone();
-        room.taken.retain(|area| area.size.x > SYMBOL_WIDTH_MAX || room.targets.iter().any(|target| target.1 == *area));
-        room.nearest_free(dot.at, with_pin)
+        room.taken
+            .retain(|area| area.size.x > SYMBOL_WIDTH_MAX || room.targets.iter().any(|(_, target)| target == area));
+        room.nearest_free(dot.at, size_with_pin)
     };
-    let area = Area { at: room.nearest_free(dot.at, with_pin).or_else(over_symbols)?, size };
+    let area = Area { at: room.nearest_free(dot.at, size_with_pin).or_else(over_symbols)?, size };
     overlay.path("outline", &segment(dot.at, area.at));
-    overlay.rect("node__shape", area, 7.0);
+    overlay.rect("node__shape", area, OUTLINE_CORNER_RADIUS);
     overlay.centred("", area.at, font, &words);
     room.taken.push(area);
     room.targets.push((Target::Fact(id, fact), area));
@@ -177,13 +209,13 @@ fn subject_areas(pin: &Subject, scene: &Scene, layout: &Layout, room: &Occupancy
 /// A place on the edge of an area where a pin covers no words and no other pin.
 fn place_on_edge(area: Area, edges: &[(f64, f64)], room: &Occupancy, obstacles: &[Area]) -> Option<Area> {
     let size = at(2.0 * RADIUS, 2.0 * RADIUS);
-    let distances: &[f64] = if edges == ENDS { &[12.0, 9.0] } else { &[2.0, 7.0, 12.0, 17.0] };
+    let distances = if edges == ENDS { END_DISTANCES } else { EDGE_DISTANCES };
     for distance in distances {
         for (x, y) in edges {
             let half = at(area.size.x / 2.0 + distance, area.size.y / 2.0 + distance);
             let pin_area = Area { at: at(area.at.x + x * half.x, area.at.y + y * half.y), size };
             if room.is_on_stage(pin_area)
-                && !room.covers_text(grown(pin_area, -1.5))
+                && !room.covers_text(grown(pin_area, -TEXT_OVERLAP_MAX))
                 && !obstacles.iter().any(|other| other.meets(&pin_area))
             {
                 return Some(pin_area);

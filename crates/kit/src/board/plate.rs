@@ -2,11 +2,16 @@
 //! Small badges, called tabs, show its role on the top edge and its faults on the bottom edge.
 //!
 //! The header and the rows each have a few arrangements, chosen by the plate's size. All lengths are in pixels.
+//!
+//! A fact's value is a list of *pieces*: text, chips, log cells, dots or a timer. A *large* plate has bigger letters,
+//! and a *stacked* one has each value below its label. A node is *unzoned* if its lesson put it in no zone.
 
 use super::layout::NodeBox;
 use super::pictogram::{crown, strokes};
 use super::staging::Plate;
-use super::svg::{Font, Svg, area, arrowhead, at, chip_width, coordinates, corner, cross, px, segment, tinted};
+use super::svg::{
+    CHIP_PADDING, Font, Svg, area, arrowhead, at, chip_width, coordinates, corner, cross, px, segment, tinted,
+};
 use super::{Showing, time_left};
 use crate::scene::{Area, Cell, Fact, Pictogram, Piece, Point, SceneNode, Shape, TimerArc, Vital, decimal};
 use engine::i18n::Lang;
@@ -19,6 +24,17 @@ const DOT_SPACING: f64 = 15.0;
 const BAR_MIN: f64 = 24.0;
 /// How wide a tab may be on a narrower plate without a zone.
 const TAB_MAX: f64 = 130.0;
+
+const CORNER_RADIUS: f64 = 11.0;
+/// From this width on, a plate has more padding, and a server's header is larger.
+const WIDE_MIN: f64 = 160.0;
+/// From the top of a plate to the middle of the line with its name.
+const NAME_Y: f64 = 22.0;
+const DOT_SPACING_MIN: f64 = 9.0;
+const CELL_WIDTH_MIN: f64 = 20.0;
+/// How much wider and higher a log's cell is than its text.
+const CELL_PADDING: f64 = 7.0;
+const CELL_GAP: f64 = 2.0;
 
 /// A queue is drawn as a pile of bricks of this size. It must match the dashes of `.pile` in the style sheet.
 const BRICK: Point = Point { x: 16.0, y: 9.0 };
@@ -38,6 +54,7 @@ impl Drawn {
     /// A timer as a circle that runs out.
     pub fn ring(&mut self, middle: Point, radius: f64, timer: TimerArc, showing: Showing<'_>) {
         let (top, size) = (at(middle.x, middle.y - radius), px(radius));
+        // An SVG arc cannot end where it begins, so the circle has a tiny gap.
         let end = coordinates(at(top.x - 0.1, top.y));
         self.arc("arc", &format!("M{}A{size} {size} 0 1 1 {end}", coordinates(top)), timer, showing);
     }
@@ -85,7 +102,7 @@ pub fn screen_reader_text(node: &SceneNode, plate: &Plate, lang: Lang) -> String
 fn padding(width: f64) -> f64 {
     match width {
         ..100.0 => 4.0,
-        ..160.0 => 7.0,
+        ..WIDE_MIN => 7.0,
         _ => 10.0,
     }
 }
@@ -96,13 +113,13 @@ fn min_width(piece: &Piece, font: Font, font_size: f64) -> f64 {
         Piece::Words(words) | Piece::Good(words) | Piece::Bad(words) => font.width(words),
         Piece::Chip(words, _) => chip_width(font, words),
         Piece::Cells(cells, _) => cells.last().map_or(0.0, |cell| cell_width(cell, font_size)),
-        Piece::Dots(dots) => 9.0 * dots.len() as f64,
+        Piece::Dots(dots) => DOT_SPACING_MIN * dots.len() as f64,
         Piece::Timer(_) => BAR_MIN + GAP + font.width("000 ms"),
     }
 }
 
 fn cell_width(cell: &Cell, font_size: f64) -> f64 {
-    f64::max(Font::bold(font_size).width(&cell.label) + 7.0, 20.0)
+    f64::max(Font::bold(font_size).width(&cell.label) + CELL_PADDING, CELL_WIDTH_MIN)
 }
 
 pub fn draw(
@@ -119,7 +136,7 @@ pub fn draw(
         pen.dot();
         return pen.drawn;
     }
-    pen.drawn.svg.rect("node__shape", node_box.area, 11.0);
+    pen.drawn.svg.rect("node__shape", node_box.area, CORNER_RADIUS);
     pen.pile(plate.facts.iter().map(|fact| f64::from(fact.pile)).sum());
     if node.glance.crowned && node.vital != Vital::Down {
         pen.fill_header();
@@ -131,10 +148,8 @@ pub fn draw(
     // A fact that a card points at takes the place of one that it does not.
     let pinned = plate.facts.iter().filter(|fact| is_pinned(fact.id)).count();
     let mut spare_rows = usize::from(node_box.rows).saturating_sub(pinned);
-    let shown = plate
-        .facts
-        .iter()
-        .filter(|fact| is_pinned(fact.id) || spare_rows.checked_sub(1).map(|rest| spare_rows = rest).is_some());
+    let mut take_spare_row = || spare_rows.checked_sub(1).map(|rest| spare_rows = rest).is_some();
+    let shown = plate.facts.iter().filter(|fact| is_pinned(fact.id) || take_spare_row());
     for (row, fact) in (0..node_box.rows).zip(shown) {
         pen.fact(fact, row);
     }
@@ -162,9 +177,11 @@ impl Pen<'_> {
     /// Draws a queue behind the text: one brick for each waiting item, from the bottom up, until the plate is full.
     fn pile(&mut self, mut bricks: f64) {
         let plate = self.node_box.area;
-        let in_row = f64::from(((plate.size.x - 8.0) / BRICK.x) as u8);
-        let mut begin = at(plate.at.x - in_row * BRICK.x / 2.0 + 1.0, corner(plate).y + plate.size.y - 7.0);
-        while bricks > 0.0 && begin.y > corner(plate).y + 6.0 {
+        let (side_margins, top_margin, bottom_margin) = (8.0, 6.0, 7.0);
+        // Each row of bricks is one dashed line.
+        let in_row = f64::from(((plate.size.x - side_margins) / BRICK.x) as u8);
+        let mut begin = at(plate.at.x - in_row * BRICK.x / 2.0 + 1.0, corner(plate).y + plate.size.y - bottom_margin);
+        while bricks > 0.0 && begin.y > corner(plate).y + top_margin {
             let end = at(begin.x + bricks.min(in_row) * BRICK.x - 1.0, begin.y);
             self.drawn.svg.path("pile", &segment(begin, end));
             bricks -= in_row;
@@ -202,7 +219,8 @@ impl Pen<'_> {
     fn fill_header(&mut self) {
         let (plate, height) = (self.node_box.area, self.node_box.header_height().min(self.node_box.area.size.y));
         let (left, top) = (corner(plate).x, corner(plate).y);
-        self.drawn.svg.rect("node__head", area(left, top + height / 2.0, plate.size.x, height), 11.0);
+        self.drawn.svg.rect("node__head", area(left, top + height / 2.0, plate.size.x, height), CORNER_RADIUS);
+        // If rows follow, a second rectangle squares off the header's lower corners.
         if self.node_box.rows > 0 {
             self.drawn.svg.rect("node__head", area(left, top + height - 6.0, plate.size.x, 12.0), 0.0);
         }
@@ -211,15 +229,15 @@ impl Pen<'_> {
     /// Draws a header such as "S1 leader" for a plain server. Returns false, and draws nothing, for other kinds of node
     /// or if it does not fit.
     fn name_and_role(&mut self, plate: &Plate) -> bool {
-        let ((left, right), y) = (self.content_edges(), corner(self.node_box.area).y + 22.0);
+        let ((left, right), y) = (self.content_edges(), corner(self.node_box.area).y + NAME_Y);
         let (name, role) = (&self.node.name, &self.node.glance.role);
-        let roomy = if self.node_box.area.size.x < 160.0 { 0.0 } else { 1.0 };
-        let (radius, bold, plain) =
-            (10.0 + 4.0 * roomy, Font::bold(self.font_size + 1.0 + 2.0 * roomy), Font::plain(self.font_size + roomy));
+        let growth = if self.node_box.area.size.x < WIDE_MIN { 0.0 } else { 1.0 };
+        let icon_radius = 10.0 + 4.0 * growth;
+        let (bold, plain) = (Font::bold(self.font_size + 1.0 + 2.0 * growth), Font::plain(self.font_size + growth));
         let is_server = plate.kind.noun == self.showing.lang.pick("Server", "服务器")
             && (!role.is_empty() || self.node.vital == Vital::Down);
         let role = if self.node.vital == Vital::Down { "" } else { role };
-        let begin = left + 2.0 * radius + GAP;
+        let begin = left + 2.0 * icon_radius + GAP;
         if !is_server
             || self.node_box.large
             || self.node_box.is_narrow()
@@ -227,7 +245,7 @@ impl Pen<'_> {
         {
             return false;
         }
-        self.draw_icon(plate, at(left + radius, y), radius);
+        self.draw_icon(plate, at(left + icon_radius, y), icon_radius);
         let after = begin + self.drawn.svg.words("node__noun", at(begin, y), bold, name) + GAP;
         self.drawn.svg.words("node__name node__role", at(after, y), plain, role);
         true
@@ -240,27 +258,35 @@ impl Pen<'_> {
         let (bold, plain) = (Font::bold(self.font_size + 1.0), Font::plain(self.font_size + 1.0));
         let line_width = bold.width(noun) + GAP + plain.width(name);
         if self.node_box.large {
-            self.draw_icon(plate, at(left + 21.0, top + 36.0), 21.0);
+            // The icon is on the left, and beside it the noun is above the name.
+            let (icon_radius, indent, noun_font) = (21.0, 54.0, Font::bold(20.0));
+            let (noun_y, icon_y, name_y) = (top + 26.0, top + 36.0, top + 48.0);
+            self.draw_icon(plate, at(left + icon_radius, icon_y), icon_radius);
             let svg = &mut self.drawn.svg;
-            let noun = svg.truncate_to_fit(noun, Font::bold(20.0), right - left - 54.0);
-            svg.words("node__noun", at(left + 54.0, top + 26.0), Font::bold(20.0), &noun);
-            svg.words("node__name", at(left + 54.0, top + 48.0), plain, name);
+            let noun = svg.truncate_to_fit(noun, noun_font, right - left - indent);
+            svg.words("node__noun", at(left + indent, noun_y), noun_font, &noun);
+            svg.words("node__name", at(left + indent, name_y), plain, name);
         } else if self.node_box.is_narrow() {
+            // The icon and the name are centred, above the noun.
+            let (icon_radius, icon_with_gap) = (11.0, 26.0);
+            let (name_y, noun_y) = (top + NAME_Y, top + 42.0);
             let (bold, plain) = (Font::bold(self.font_size), Font::plain(self.font_size));
-            let has_icon = 26.0 + bold.width(name) <= right - left || self.node_box.stage_width_if_unzoned.is_some();
-            let before = if has_icon { 26.0 } else { 0.0 };
-            let begin = self.node_box.area.at.x - (before + bold.width(name)) / 2.0;
+            let has_icon =
+                icon_with_gap + bold.width(name) <= right - left || self.node_box.stage_width_if_unzoned.is_some();
+            let indent = if has_icon { icon_with_gap } else { 0.0 };
+            let begin = self.node_box.area.at.x - (indent + bold.width(name)) / 2.0;
             if has_icon {
-                self.draw_icon(plate, at(begin + 11.0, top + 22.0), 11.0);
+                self.draw_icon(plate, at(begin + icon_radius, name_y), icon_radius);
             }
             let svg = &mut self.drawn.svg;
-            svg.words("node__name node__name--alone", at(begin + before, top + 22.0), bold, name);
+            svg.words("node__name node__name--alone", at(begin + indent, name_y), bold, name);
             let noun = svg.truncate_to_fit(noun, plain, right - left + 4.0);
-            svg.centred("node__noun", at(self.node_box.area.at.x, top + 42.0), plain, &noun);
+            svg.centred("node__noun", at(self.node_box.area.at.x, noun_y), plain, &noun);
         } else {
-            let radius = [14.0, 10.0, 0.0].into_iter();
-            let mut radius = radius.filter(|radius| 2.0 * radius + GAP + line_width <= right - left);
-            let (radius, y) = (radius.next().unwrap_or(0.0), top + 24.0);
+            // One line, with the largest icon that fits. Radius zero means no icon.
+            let icon_radii = [14.0, 10.0, 0.0].into_iter();
+            let mut fitting = icon_radii.filter(|radius| 2.0 * radius + GAP + line_width <= right - left);
+            let (radius, y) = (fitting.next().unwrap_or(0.0), top + 24.0);
             let mut x = left;
             if radius > 0.0 {
                 self.draw_icon(plate, at(left + radius, y), radius);
@@ -292,21 +318,24 @@ impl Pen<'_> {
     /// Draws a row: a disk icon if the fact is durable, its label, and its value. Large and stacked plates put the
     /// value below the label. Others use one line, and drop the label if both do not fit.
     fn fact(&mut self, fact: &Fact, row: u8) {
+        // From the top of the row to the middle of each of its two lines.
+        let (large_label_y, large_value_y) = (14.0, 38.0);
+        let (stacked_label_y, stacked_value_y) = (9.0, 27.0);
         let ((left, right), height) = (self.content_edges(), self.node_box.row_height());
         let top = corner(self.node_box.area).y + self.node_box.header_height() + height * f64::from(row);
-        let whole = area(left - 3.0, top + height / 2.0, right - left + 6.0, height - 1.0);
-        self.drawn.facts.push((fact.id, whole));
+        let row_area = area(left - 3.0, top + height / 2.0, right - left + 6.0, height - 1.0);
+        self.drawn.facts.push((fact.id, row_area));
         let plain = Font::plain(self.font_size);
         let mut label = fact.label.to_owned();
-        let (mut x, mut y) = (left, whole.at.y);
+        let (mut x, mut y) = (left, row_area.at.y);
         let disk_width = if fact.durable { self.font_size + 4.0 } else { 0.0 };
         let font = Font::bold(self.font_size + if self.node_box.large { 3.0 } else { 0.0 });
         let value_width: f64 = fact.value.iter().map(|piece| min_width(piece, font, self.font_size) + GAP).sum();
         if self.node_box.large {
-            y = top + 14.0;
+            y = top + large_label_y;
             label += if fact.durable { self.showing.lang.pick(" · on disk", " · 已存盘") } else { "" };
         } else if self.node_box.stacked {
-            (x, y) = (left.max(whole.at.x - plain.width(&label) / 2.0), top + 9.0);
+            (x, y) = (left.max(row_area.at.x - plain.width(&label) / 2.0), top + stacked_label_y);
         } else if !label.is_empty() && disk_width + plain.width(&label) + value_width > right - left + 0.5 {
             self.drawn.svg.cut.push(core::mem::take(&mut label));
         }
@@ -324,19 +353,21 @@ impl Pen<'_> {
             let label = svg.truncate_to_fit(&label, plain, right - x);
             x += svg.words("fact__label", at(x, y), plain, &label) + GAP;
         }
-        let grows = |piece: &Piece| matches!(piece, Piece::Timer(_) | Piece::Cells(..) | Piece::Dots(_));
+        let fills_row = |piece: &Piece| matches!(piece, Piece::Timer(_) | Piece::Cells(..) | Piece::Dots(_));
         if self.node_box.large {
-            (x, y) = (left, top + 38.0);
+            (x, y) = (left, top + large_value_y);
         } else if self.node_box.stacked {
-            (x, y) = (left.max(whole.at.x - (value_width - GAP) / 2.0), top + 27.0);
-        } else if !fact.label.is_empty() && !fact.value.iter().any(grows) {
+            (x, y) = (left.max(row_area.at.x - (value_width - GAP) / 2.0), top + stacked_value_y);
+        } else if !fact.label.is_empty() && !fact.value.iter().any(fills_row) {
+            // A labelled value of fixed width is right-aligned.
             x = x.max(right - value_width + GAP);
         }
-        let mut after = value_width;
+        // Each piece may use all the width that the later pieces do not need.
+        let mut later_width = value_width;
         for piece in &fact.value {
             let piece_width = min_width(piece, font, self.font_size);
-            after -= piece_width + GAP;
-            let room = f64::max(right - x - after, piece_width.min(right - x));
+            later_width -= piece_width + GAP;
+            let room = f64::max(right - x - later_width, piece_width.min(right - x));
             x += self.piece(piece, at(x, y), font, room) + GAP;
         }
         self.drawn.svg.close();
@@ -354,7 +385,7 @@ impl Pen<'_> {
             Piece::Good(words) => draw_text("fact__good", words),
             Piece::Bad(words) => draw_text("fact__bad", words),
             Piece::Chip(words, tint) => {
-                let words = svg.truncate_to_fit(words, font, room - 10.0);
+                let words = svg.truncate_to_fit(words, font, room - CHIP_PADDING.x);
                 svg.chip(&tinted("chip", *tint), begin, font, &words)
             }
             Piece::Cells(cells, before) => self.cells(cells, *before, begin, room),
@@ -389,8 +420,8 @@ impl Pen<'_> {
             count => format!("+{count} "),
         };
         let width =
-            |first: usize| cells[first..].iter().map(|cell| cell_width(cell, self.font_size) + 2.0).sum::<f64>();
-        let fits = |first: &usize| plain.width(&more(*first)) + width(*first) <= room + 2.0;
+            |first: usize| cells[first..].iter().map(|cell| cell_width(cell, self.font_size) + CELL_GAP).sum::<f64>();
+        let fits = |first: &usize| plain.width(&more(*first)) + width(*first) <= room + CELL_GAP;
         let first = (0..cells.len()).find(fits);
         let mut x = begin.x;
         if let Some(more) = first.map(more).filter(|more| !more.is_empty()) {
@@ -402,14 +433,14 @@ impl Pen<'_> {
             if self.node.glance.strip_framed.map(usize::from) == Some(k) {
                 class += " cell--framed";
             }
-            let frame = area(x, begin.y, cell_width(cell, self.font_size).min(room), self.font_size + 7.0);
+            let frame = area(x, begin.y, cell_width(cell, self.font_size).min(room), self.font_size + CELL_PADDING);
             let svg = &mut self.drawn.svg;
             let label = svg.truncate_to_fit(&cell.label, bold, room);
             svg.open(&class);
             svg.rect("", frame, 3.0);
             svg.centred("", frame.at, bold, &label);
             svg.close();
-            x += frame.size.x + 2.0;
+            x += frame.size.x + CELL_GAP;
         }
         x - begin.x
     }
@@ -432,15 +463,13 @@ impl Pen<'_> {
         }
         if !signs.is_empty() {
             let class = if is_down { "sign sign--down" } else { "sign" };
-            self.tab(
-                class,
-                top + plate.size.y + if is_unzoned && self.node_box.rows == 0 { 6.0 } else { 2.0 },
-                font,
-                &signs.join(" · "),
-            );
+            let overhang = if is_unzoned && self.node_box.rows == 0 { 6.0 } else { 2.0 };
+            self.tab(class, top + plate.size.y + overhang, font, &signs.join(" · "));
         }
     }
 
+    /// Draws a badge near the plate's right end, or centred if it is too wide for that. On an unzoned plate it may be
+    /// wider than the plate, and is kept within the stage.
     fn tab(&mut self, class: &str, y: f64, font: Font, words: &str) {
         let (plate, svg) = (self.node_box.area, &mut self.drawn.svg);
 

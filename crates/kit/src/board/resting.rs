@@ -2,7 +2,11 @@
 //! and more of them get a label.
 //!
 //! Messages choose in order of importance. One whose label fits nowhere is drawn without it. The result is stored in
-//! each sprite's `rest`.
+//! each sprite's `rest`, as (progress, position).
+//!
+//! A *sprite* is a message as it is drawn, and its *progress* is the fraction of its path that lies behind it. A *trail*
+//! is the highlighted path of a message that the story's card is about. A *required* label is placed early, and may
+//! leave its path to find room.
 
 use super::capsule::Face;
 use super::labelling::Candidate;
@@ -24,9 +28,32 @@ const PROGRESS_MIN: f64 = 0.35;
 /// The extra progress of a message that another one follows on the same path.
 const LEAD_PROGRESS: f64 = 0.35;
 
+/// The order in which messages choose their positions.
+#[derive(Copy, Clone, PartialEq)]
+enum Priority {
+    HasTrail,
+    RequiredLabel,
+    Other,
+}
+
+/// The progress at which a message will stop: 1, unless it is stopped on the way.
+fn final_progress(message: &SceneMessage) -> f64 {
+    f64::from(message.leg.until_ppm) / 1e6
+}
+
+/// The least progress at which `message` is drawn at a card. Of two messages on one path, the first to arrive is ahead.
+fn least_progress(message: &SceneMessage, messages: &[SceneMessage]) -> f64 {
+    let follows = |other: &SceneMessage| {
+        (other.from, other.to) == (message.from, message.to)
+            && (other.leg.until_at, other.id) > (message.leg.until_at, message.id)
+    };
+    if messages.iter().any(follows) { PROGRESS_MIN + LEAD_PROGRESS } else { PROGRESS_MIN }
+}
+
 /// Adds more messages to `labelled`. Returns those whose label is required.
 pub(super) fn add_labels(candidates: &[Candidate], staging: &Staging, labelled: &mut Vec<MessageId>) -> Vec<MessageId> {
     let mut required_labels = label_each_kind(candidates, labelled);
+    // Messages that the reader could intercept need labels; periodic ones only if there are no others.
     let catchable = || candidates.iter().filter(|it| staging.is_catching && it.message.lost.is_none());
     let all_are_periodic = catchable().all(|it| it.is_periodic);
     let wanted = catchable().filter(|it| all_are_periodic || !it.is_periodic);
@@ -39,28 +66,28 @@ pub(super) fn add_labels(candidates: &[Candidate], staging: &Staging, labelled: 
 /// Labels each non-periodic message that repeats no other, and the first message of each kind. Returns those first
 /// messages. Messages that already have a label are considered first.
 fn label_each_kind(candidates: &[Candidate], labelled: &mut Vec<MessageId>) -> Vec<MessageId> {
-    let (mut named, mut required_labels) = (Vec::<&Candidate>::new(), Vec::new());
+    let (mut chosen, mut required_labels) = (Vec::<&Candidate>::new(), Vec::new());
     for had_label in [true, false] {
         for candidate in candidates.iter().filter(|it| it.message.lost.is_none()) {
             let (id, glyph) = (candidate.message.id, &candidate.message.glyph);
-            let is_first = !named.iter().any(|other| match candidate.is_periodic {
+            let is_first_of_kind = !chosen.iter().any(|other| match candidate.is_periodic {
                 true => other.message.glyph == *glyph,
                 false => other.is_like(candidate),
             });
-            let is_new = !candidate.is_periodic && !named.iter().any(|other| other.repeats(candidate));
-            if labelled.contains(&id) == had_label && (had_label || is_first || is_new) {
-                required_labels.extend(is_first.then_some(id));
-                named.push(candidate);
+            let is_distinct = !candidate.is_periodic && !chosen.iter().any(|other| other.repeats(candidate));
+            let is_in_this_pass = labelled.contains(&id) == had_label;
+            if is_in_this_pass && (had_label || is_first_of_kind || is_distinct) {
+                required_labels.extend(is_first_of_kind.then_some(id));
+                chosen.push(candidate);
             }
         }
     }
-    labelled.extend(named.iter().map(|candidate| candidate.message.id));
+    labelled.extend(chosen.iter().map(|candidate| candidate.message.id));
     required_labels
 }
 
 impl Traffic<'_> {
-    /// Places the messages in three passes: those that the card is about (which have a trail), those with a required
-    /// label, and the rest.
+    /// Places the messages, in one pass for each [`Priority`].
     pub(super) fn place_while_paused(
         &mut self,
         (messages, capsules): (&[SceneMessage], &[Option<Capsule>]),
@@ -70,23 +97,23 @@ impl Traffic<'_> {
     ) {
         let card = self.card;
         let trail = |message: &SceneMessage| card.trails.iter().find(|trail| trail.id == message.id);
-        for pass in 0..3 {
+        for pass in [Priority::HasTrail, Priority::RequiredLabel, Priority::Other] {
             for ((message, sprite), capsule) in messages.iter().zip(&mut *sprites).zip(capsules) {
                 let (trail, must_have_label) = (trail(message), required_labels.contains(&message.id));
-                let own_pass = if trail.is_some() { 0 } else { 2 - usize::from(must_have_label) };
-                if own_pass == pass && (pass < 2 || messages.len() <= PLACED_MAX) {
+                let priority = match trail {
+                    Some(_) => Priority::HasTrail,
+                    None if must_have_label => Priority::RequiredLabel,
+                    None => Priority::Other,
+                };
+                if priority == pass && (pass != Priority::Other || messages.len() <= PLACED_MAX) {
                     let must_have_label = must_have_label || trail.is_some_and(|trail| self.must_have_label(trail));
                     let unlabelled_face = self.unlabelled_face(message, capsule.as_ref(), staging);
                     if trail.is_some_and(|trail| !self.has_words(trail)) {
                         // Its trail already shows this message, so a dot is enough.
                         sprite.look.face = Face::Dot;
                     }
-                    // Of two messages on one path, the one that arrives first stays ahead.
-                    let follows = |it: &SceneMessage| {
-                        (it.from, it.to) == (message.from, message.to)
-                            && (it.leg.until_at, it.id) > (message.leg.until_at, message.id)
-                    };
-                    let progress_min = PROGRESS_MIN + LEAD_PROGRESS * f64::from(u8::from(messages.iter().any(follows)));
+                    let progress_min = least_progress(message, messages);
+                    // Where a list below the stage names the messages, staying on the arrow matters more than a label.
                     if staging.has_list && trail.is_none() {
                         self.place_on_arrow(message, unlabelled_face, sprite);
                     } else {
@@ -117,31 +144,32 @@ impl Traffic<'_> {
         (unlabelled_face, must_have_label, progress_min): (Face, bool, f64),
         sprite: &mut Sprite,
     ) {
-        let progress_max = f64::from(message.leg.until_ppm) / 1e6;
+        let progress_max = final_progress(message);
         let progress_min = if self.card.is_reached { progress_min.min(progress_max) } else { 0.0 };
-        let wanted = (Sprite::progress(message, self.showing.now).max(progress_min), progress_max);
+        let progress = Sprite::progress(message, self.showing.now).max(progress_min);
         let (way, look) = (message.way, &mut sprite.look);
-        let beside = |size| Some((wanted.0, self.room.nearest_free(way.at(wanted.0), size)?));
-        sprite.rest = self.room.free_along(way, wanted, look.size_at_rest());
+        let on_path = |size| self.room.free_along(way, (progress, progress_max), size);
+        let off_path = |size| Some((progress, self.room.nearest_free(way.at(progress), size)?));
+        sprite.rest = on_path(look.size_at_rest());
         if sprite.rest.is_none() && must_have_label {
-            sprite.rest = beside(look.size_at_rest());
+            sprite.rest = off_path(look.size_at_rest());
         }
         if sprite.rest.is_none() {
             look.face = unlabelled_face;
-            // A lost message stays on its path, or it might appear beyond the cut that stopped it.
-            sprite.rest = self
-                .room
-                .free_along(way, wanted, look.size_at_rest())
-                .or_else(|| message.lost.is_none().then(|| beside(look.size_at_rest()))?);
+            sprite.rest = on_path(look.size_at_rest());
+        }
+        // A lost message stays on its path, or it might appear beyond the cut that stopped it.
+        if sprite.rest.is_none() && message.lost.is_none() {
+            sprite.rest = off_path(look.size_at_rest());
         }
     }
 
     /// Finds a free position at which the message touches its arrow, dropping its label if necessary.
     fn place_on_arrow(&self, message: &SceneMessage, unlabelled_face: Face, sprite: &mut Sprite) {
-        let wanted = (Sprite::progress(message, self.showing.now), f64::from(message.leg.until_ppm) / 1e6);
+        let (progress, progress_max) = (Sprite::progress(message, self.showing.now), final_progress(message));
         let way = sprite.lane.piece(sprite.span.0, sprite.span.1);
         let place = |size| {
-            let found = self.room.free_along(way, wanted, size);
+            let found = self.room.free_along(way, (progress, progress_max), size);
             found.filter(|&(fraction, at)| contains_point(grown(Area { at, size }, 1.0), way.at(fraction)))
         };
         sprite.rest = place(sprite.look.size_at_rest());
@@ -154,6 +182,7 @@ impl Traffic<'_> {
     fn reserve_area(&mut self, trail: Option<&Trail>, Sprite { look, rest, .. }: &Sprite) {
         if let Some((_, at)) = *rest {
             let (area, mut svg) = (Area { at, size: look.size_at_rest() }, Svg::default());
+            // The drawing is discarded: it only measures the text.
             look.draw(&mut svg, at);
             self.room.record_text(&mut svg);
             self.room.taken.push(area);

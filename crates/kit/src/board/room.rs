@@ -5,6 +5,15 @@ use super::svg::{Svg, at, grown};
 use crate::scene::{Area, Point, Way, on_circle};
 use engine::sim::{NodeId, RecordId};
 
+/// The clearance that a free area needs on every side, in pixels.
+const GAP_MIN: f64 = 2.0;
+/// The distances from a path at which positions are tried.
+const SIDEWAYS_OFFSETS: [f64; 5] = [0.0, 14.0, -14.0, 28.0, -28.0];
+/// A pixel sideways costs as much as this many pixels along the path.
+const SIDEWAYS_COST: f64 = 6.0;
+/// The number of intervals in which a path is searched.
+const PATH_STEPS: i32 = 20;
+
 /// Something that a pin can point at.
 #[derive(Copy, Clone, PartialEq, Debug)]
 pub enum Target {
@@ -26,6 +35,7 @@ pub struct Occupancy {
     pub buttons: Vec<Area>,
     /// Every text, with its bounding box.
     pub text_boxes: Vec<(Area, String)>,
+    /// Where each thing that a pin can point at was drawn.
     pub targets: Vec<(Target, Area)>,
     /// The nodes that are left out.
     pub absent: Vec<NodeId>,
@@ -38,6 +48,7 @@ impl Occupancy {
         Self { size, ..Self::default() }
     }
 
+    /// Records a node's box, the badges that stick out of it (`tabs`), its facts and its text.
     pub fn add_node(&mut self, id: NodeId, area: Area, drawn: &mut Drawn) {
         self.taken.push(area);
         self.taken.append(&mut drawn.tabs);
@@ -71,7 +82,7 @@ impl Occupancy {
     }
 
     pub fn is_free(&self, area: Area) -> bool {
-        let area = grown(area, 2.0);
+        let area = grown(area, GAP_MIN);
         self.is_on_stage(area) && !self.taken.iter().any(|other| other.meets(&area)) && !self.covers_text(area)
     }
 
@@ -79,13 +90,13 @@ impl Occupancy {
     /// fraction `wanted` of the path; other fractions are tried up to `limit`. Returns the fraction and the position.
     pub fn free_along(&self, way: Way, (wanted, limit): (f64, f64), size: Point) -> Option<(f64, Point)> {
         let length = way.from.distance(way.to);
+        // (cost, fraction, position)
         let mut best: Option<(f64, f64, Point)> = None;
-        for sideways in [0.0_f64, 14.0, -14.0, 28.0, -28.0] {
+        for sideways in SIDEWAYS_OFFSETS {
             let lane = way.beside(sideways);
-            let fractions = (1..20).map(|k| f64::from(k) / 20.0 * limit);
+            let fractions = (1..PATH_STEPS).map(|k| f64::from(k) / f64::from(PATH_STEPS) * limit);
             for fraction in [wanted].into_iter().chain(fractions) {
-                // A pixel sideways costs as much as six pixels along the path.
-                let cost = (fraction - wanted).abs() * length + 6.0 * sideways.abs();
+                let cost = (fraction - wanted).abs() * length + SIDEWAYS_COST * sideways.abs();
                 let at = lane.at(fraction);
                 if best.is_none_or(|(lowest, ..)| cost < lowest) && self.is_free(Area { at, size }) {
                     best = Some((cost, fraction, at));
@@ -97,8 +108,14 @@ impl Occupancy {
 
     /// A position near `wanted` at which a box of `size` covers no text. It may lie on a plate.
     pub fn nearest_off_text(&self, wanted: Point, size: Point) -> Option<Point> {
-        // `wanted` itself (k = 7), then 8 directions on each of 11 circles, which are 8 pixels apart.
-        let mut around = (7..96).map(|k| on_circle(wanted, f64::from(k / 8) * 8.0, f64::from(k % 8) / 8.0));
+        const DIRECTIONS: i32 = 8;
+        const CIRCLES: i32 = 12;
+        const CIRCLE_SPACING: f64 = 8.0;
+        // Goes round ever larger circles. All points of circle 0 are `wanted` itself, so only its last is tried.
+        let mut around = (DIRECTIONS - 1..CIRCLES * DIRECTIONS).map(|index| {
+            let (circle, direction) = (index / DIRECTIONS, index % DIRECTIONS);
+            on_circle(wanted, f64::from(circle) * CIRCLE_SPACING, f64::from(direction) / f64::from(DIRECTIONS))
+        });
         around.find(|&at| self.is_on_stage(Area { at, size }) && !self.covers_text(Area { at, size }))
     }
 
@@ -110,16 +127,19 @@ impl Occupancy {
     /// Searches a grid for the position nearest to `wanted` that is both free and `allowed`.
     pub fn nearest_free_where(&self, wanted: Point, size: Point, allowed: &dyn Fn(Point) -> bool) -> Option<Point> {
         const STEP: f64 = 8.0;
+        const NEARBY: f64 = 80.0;
+        const WHOLE_STAGE: f64 = 1e4;
         let mut best = None;
         // A small radius usually succeeds, which saves testing the whole stage.
-        for radius in [80.0_f64, 1e4] {
+        for radius in [NEARBY, WHOLE_STAGE] {
             let mut lowest = radius * radius;
             for row in 0..(self.size.y / STEP) as u32 {
                 for column in 0..(self.size.x / STEP) as u32 {
                     let at = at(f64::from(column) * STEP, f64::from(row) * STEP);
                     let (x, y) = (at.x - wanted.x, at.y - wanted.y);
-                    if x * x + y * y < lowest && self.is_free(Area { at, size }) && allowed(at) {
-                        (lowest, best) = (x * x + y * y, Some(at));
+                    let distance_squared = x * x + y * y;
+                    if distance_squared < lowest && self.is_free(Area { at, size }) && allowed(at) {
+                        (lowest, best) = (distance_squared, Some(at));
                     }
                 }
             }

@@ -19,6 +19,22 @@ const WIDE_LANES_NODES_MAX: usize = 4;
 /// The distance of a lane from its wire, if the usual distance would lead it through a node.
 const NEAR_LANE: f64 = 22.0;
 
+/// A lane's usual distance from its wire, as a share of the smaller node's extent across the path.
+const LANE_OFFSET_SHARE: f64 = 0.24;
+/// Capsules are wider than high, so they need more distance to pass each other on vertical lanes.
+const VERTICAL_LANE_OFFSET_MAX: f64 = 84.0;
+const HORIZONTAL_LANE_OFFSET_MAX: f64 = 36.0;
+const CROWDED_LANE_OFFSET_MAX: f64 = 11.0;
+/// The gap between the end of a lane and its node.
+const LANE_END_GAP: f64 = 3.0;
+
+/// A path counts as hidden within this distance of another node or of the stage's edge.
+const CLEARANCE: f64 = 8.0;
+/// The cost of each hidden pixel and each pixel of bend. A missing pixel of visible length costs 1.
+const HIDDEN_COST: f64 = 4.0;
+const BEND_COST: f64 = 0.5;
+const BISECTION_STEPS: i32 = 9;
+
 impl Layout {
     /// From the edge of one node to that of the other.
     pub(super) fn wire(&self, from: NodeId, to: NodeId) -> Way {
@@ -29,24 +45,26 @@ impl Layout {
     pub(super) fn lane(&self, from: NodeId, to: NodeId) -> Way {
         let (one, other) = (self.node_box(from).area, self.node_box(to).area);
         if from == to {
-            let over = at(one.at.x, one.at.y - one.size.y / 2.0);
-            return Way::line(over, over);
+            let top_centre = at(one.at.x, one.at.y - one.size.y / 2.0);
+            return Way::line(top_centre, top_centre);
         }
         let is_vertical = (one.at.x - other.at.x).abs() < (one.at.y - other.at.y).abs() / 2.0;
         let (breadth, offset_max) = match is_vertical {
-            true => (one.size.x.min(other.size.x), 84.0),
-            false => (one.size.y.min(other.size.y), 36.0),
+            true => (one.size.x.min(other.size.x), VERTICAL_LANE_OFFSET_MAX),
+            false => (one.size.y.min(other.size.y), HORIZONTAL_LANE_OFFSET_MAX),
         };
-        let offset_max = if self.node_boxes.len() <= WIDE_LANES_NODES_MAX { offset_max } else { 11.0 };
-        let (wire, mut offset) = (self.between(from, to), f64::min(breadth * 0.24, offset_max));
-        // The wire passes between other nodes, but a lane far from it may not.
+        let offset_max =
+            if self.node_boxes.len() <= WIDE_LANES_NODES_MAX { offset_max } else { CROWDED_LANE_OFFSET_MAX };
+        let (wire, mut offset) = (self.between(from, to), f64::min(breadth * LANE_OFFSET_SHARE, offset_max));
+        // The wire passes between other nodes, but a lane far from it may run through one. This is corrected only on
+        // a stage with a list of messages (`has_list`), where no node is ever hidden.
         if self.has_list
             && offset > NEAR_LANE
             && self.node_boxes.iter().any(|node_box| contains_point(node_box.area, wire.beside(offset).at(0.5)))
         {
             offset = NEAR_LANE;
         }
-        self.trimmed(wire.beside(offset), from, to, 3.0)
+        self.trimmed(wire.beside(offset), from, to, LANE_END_GAP)
     }
 
     /// The path between two nodes' centres. Both directions use the same curve, which is cached.
@@ -56,11 +74,11 @@ impl Layout {
         if one.is_dot() || other.is_dot() {
             return Way::line(self.node_box(from).area.at, self.node_box(to).area.at);
         }
-        let mut known = self.ways.borrow_mut();
-        let found = known.iter().find(|known| (known.0, known.1) == (a, b));
-        let way = found.map(|known| known.2).unwrap_or_else(|| {
+        let mut cache = self.ways.borrow_mut();
+        let found = cache.iter().find(|(low, high, _)| (*low, *high) == (a, b));
+        let way = found.map(|(.., way)| *way).unwrap_or_else(|| {
             let way = self.cheapest_path(one.area, other.area);
-            known.push((a, b, way));
+            cache.push((a, b, way));
             way
         });
         if from == a { way } else { way.back() }
@@ -71,34 +89,37 @@ impl Layout {
     fn cheapest_path(&self, one: Area, other: Area) -> Way {
         let line = Way::line(one.at, other.at);
         let length = one.at.distance(other.at);
-        let stage =
-            Area { at: at(self.size.x / 2.0, self.size.y / 2.0), size: at(self.size.x - 16.0, self.size.y - 16.0) };
-        let mut best = (f64::MAX, line);
+        let stage = Area {
+            at: at(self.size.x / 2.0, self.size.y / 2.0),
+            size: at(self.size.x - 2.0 * CLEARANCE, self.size.y - 2.0 * CLEARANCE),
+        };
+        let (mut lowest_cost, mut best) = (f64::MAX, line);
         let visible_min = if self.has_discs { VISIBLE_MIN / 2.0 } else { VISIBLE_MIN };
         for bend in BENDS {
+            // A quadratic Bézier curve bends half as far as its control point, `via`, is moved.
             let via = line.beside(2.0 * bend * length).via;
             let way = Way { via, ..line };
             let (mut visible, mut hidden, mut last) = (0.0, 0.0, way.from);
             for point in sample_points(way) {
-                let step = point.distance(core::mem::replace(&mut last, point));
+                let step = point.distance(last);
+                last = point;
                 if contains_point(one, point) || contains_point(other, point) {
                     continue;
                 }
                 let mut node_boxes =
                     self.node_boxes.iter().filter(|node_box| node_box.area != one && node_box.area != other);
-                match node_boxes.any(|node_box| contains_point(grown(node_box.area, 8.0), point))
-                    || !contains_point(stage, point)
-                {
+                let is_behind_node = node_boxes.any(|node_box| contains_point(grown(node_box.area, CLEARANCE), point));
+                match is_behind_node || !contains_point(stage, point) {
                     true => hidden += step,
                     false => visible += step,
                 }
             }
-            let cost = 4.0 * hidden + f64::max(visible_min - visible, 0.0) + 0.5 * bend.abs() * length;
-            if cost < best.0 {
-                best = (cost, way);
+            let cost = HIDDEN_COST * hidden + f64::max(visible_min - visible, 0.0) + BEND_COST * bend.abs() * length;
+            if cost < lowest_cost {
+                (lowest_cost, best) = (cost, way);
             }
         }
-        best.1
+        best
     }
 
     /// The part of a way that is outside the nodes at its ends.
@@ -107,12 +128,16 @@ impl Layout {
         let exit_fraction = |way: Way, id| {
             let area = grown(self.node_box(id).area, margin);
             let (mut inside, mut outside) = (0.0, 1.0);
-            for _ in 0..9 {
+            for _ in 0..BISECTION_STEPS {
                 let middle = (inside + outside) / 2.0;
                 let point = way.at(middle);
                 let is_inside =
                     contains_point(area, point) && !(self.has_discs && point.distance(area.at) > area.size.x / 2.0);
-                *(if is_inside { &mut inside } else { &mut outside }) = middle;
+                if is_inside {
+                    inside = middle;
+                } else {
+                    outside = middle;
+                }
             }
             outside
         };

@@ -1,10 +1,16 @@
 //! The input of drawing: a scene, the lesson's labels and layout for it, and what the story's current card highlights.
+//!
+//! A card is *reached* once its event has happened. While *Continue* plays towards it, its sentences appear one by one.
+//! Each has a pin, which points at a `Subject` such as a node or a message.
 
 use super::history::History;
 use super::layout::Layout;
 use super::partition::Partition;
 use crate::scene::{Capsule, Fact, Glyph, Lamp, NodeKind, Piece, Scene, Site, Subject, Way, Zone};
 use engine::sim::{LossReason, MessageId, Micros, NodeId, RecordId};
+
+/// A stage that is narrower than this draws discs, if the lesson has a table of nodes.
+const PLATES_WIDTH_MIN_PX: f64 = 560.0;
 
 /// A scene with all that a lesson says about it.
 #[derive(Clone, Default, PartialEq)]
@@ -25,9 +31,9 @@ pub struct Staging {
     pub delayed: Vec<(MessageId, String)>,
     /// The partition, if the servers are parted.
     pub partition: Option<Partition>,
-    /// The lesson's zones. Without any, the places of the scene are stretched.
+    /// The lesson's zones. Without any, the scene's own node positions are scaled to the stage.
     pub zones: Vec<Zone>,
-    /// The zones of a narrow stage, if that draws discs above a table of nodes.
+    /// The zones to use instead on a narrow stage, where nodes are small discs and their facts go into a table.
     pub discs: Vec<Zone>,
     /// The data centres, each drawn as a box round its nodes.
     pub sites: Vec<Site>,
@@ -57,6 +63,7 @@ impl Staging {
 
         for (node, plate) in self.scene.nodes.iter().zip(&mut self.plates) {
             plate.facts.retain(|fact| !has(fact, |piece| matches!(piece, Piece::Cells(..))));
+            // The main fact is the first that has a chip, or else simply the first.
             let main = plate.facts.iter().find(|fact| has(fact, |piece| matches!(piece, Piece::Chip(..))));
             let main = main.or(plate.facts.first()).map(|fact| fact.id);
             let is_pinned = |fact| self.card.as_ref().is_some_and(|card| card.points_at(node.id, fact));
@@ -72,7 +79,7 @@ impl Staging {
 
     /// Whether a stage of this width draws the nodes as discs.
     pub fn has_discs(&self, width: f64) -> bool {
-        width < 560.0 && !self.discs.is_empty()
+        width < PLATES_WIDTH_MIN_PX && !self.discs.is_empty()
     }
 
     /// Whether the nodes have only a part of the stage, beside the table of logs or the chart.
@@ -111,7 +118,7 @@ impl Staging {
         (shown.len() < self.scene.nodes.len()).then_some(shown)
     }
 
-    /// Whether autoplay hides this node.
+    /// Whether autoplay hides this node: its zone is introduced later, and it has no message on the stage.
     pub(super) fn introduces_later(&self, id: NodeId) -> bool {
         self.is_opening
             && self.zones.iter().any(|zone| zone.comes_later && zone.nodes.contains(&id))
@@ -148,7 +155,7 @@ pub struct Card {
     pub actor: Option<NodeId>,
     /// The messages that it concerns.
     pub trails: Vec<Trail>,
-    /// Further nodes that it concerns: those that its text names, and on the way to it those that have taken part.
+    /// Further nodes that it concerns: those that its text names, and until it is reached, those with messages.
     pub others: Vec<NodeId>,
 }
 
@@ -185,6 +192,7 @@ pub enum Ending {
 impl Card {
     /// How many of the card's sentences are shown so far. They appear in order, each once its event has happened.
     pub fn told(&self) -> usize {
+        // A chart's pin is set from the start, to make the chart large. Its sentence waits for the card.
         let has_happened = |pin: &Subject| self.is_reached || !matches!(pin, Subject::Chart(_));
         self.pins.iter().take_while(|pin| pin.as_ref().is_some_and(has_happened)).count()
     }
@@ -242,8 +250,11 @@ impl Card {
         });
         let indexes = cells.map(|(_, index)| *index);
         let (first, last) = (indexes.clone().min()?, indexes.max()?);
-        // One column after them shows where the logs end.
-        Some((last + 2).saturating_sub(count).min(first).max(1))
+        // The table ends one column after `last`, to show where the logs end, unless that would hide `first`.
+        let last_column = last + 1;
+        let start = (last_column + 1).saturating_sub(count);
+        // Log indexes begin at 1.
+        Some(start.min(first).max(1))
     }
 
     /// Whether sets of nodes, such as quorums, are drawn. A card with pins shows all sets if it points at any, and
@@ -262,7 +273,7 @@ impl Card {
         self.is_reached && !self.pins.is_empty()
     }
 
-    /// The nodes that the stage is about: on the way to the card, also those that send or are sent to.
+    /// The nodes to keep visible: the actors and, unless the card dims the rest, both ends of every message.
     pub(super) fn concerned(&self, scene: &Scene) -> Vec<NodeId> {
         let mut all = self.actors(scene);
         for message in scene.messages.iter().filter(|_| !self.dims_others()) {

@@ -3,6 +3,10 @@
 
 use crate::scene::{Area, Point, Tint, Way, decimal};
 
+/// How much wider and higher a chip is than its text.
+pub(super) const CHIP_PADDING: Point = at(10.0, 7.0);
+const CHIP_RADIUS: f64 = 5.0;
+
 /// Formats a length for an attribute, with at most one decimal.
 pub fn px(length: f64) -> String {
     decimal(length, 1)
@@ -67,8 +71,11 @@ pub fn cross(middle: Point, half_size: f64) -> String {
 
 /// Path data for a triangular arrowhead at `tip`, pointing away from `from`.
 pub fn arrowhead(from: Point, tip: Point, length: f64) -> String {
+    const HALF_WIDTH_PER_LENGTH: f64 = 0.55;
+    // The lower bound avoids a division by zero.
     let base = tip.toward(from, length / from.distance(tip).max(0.01));
-    let (x, y) = ((tip.y - base.y) * 0.55, (base.x - tip.x) * 0.55);
+    // From the middle of the base to one corner, at a right angle to the arrow.
+    let (x, y) = ((tip.y - base.y) * HALF_WIDTH_PER_LENGTH, (base.x - tip.x) * HALF_WIDTH_PER_LENGTH);
     let (one, other) = (at(base.x + x, base.y + y), at(base.x - x, base.y - y));
     format!("{}L{}Z", segment(one, tip), coordinates(other))
 }
@@ -172,7 +179,9 @@ impl Svg {
     }
 
     fn write(&mut self, class: &str, place: Point, font: Font, attributes: &str, words: &str) {
-        let [x, y, size] = [place.x, place.y + font.size * 0.35, font.size].map(px);
+        // SVG positions text by its baseline, which lies below its visual centre.
+        let baseline = place.y + font.size * 0.35;
+        let [x, y, size] = [place.x, baseline, font.size].map(px);
         let weight = if font.bold { " font-weight=\"700\"" } else { "" };
         let words = html_escape::encode_text_minimal(words);
         self.text += &format!(
@@ -187,15 +196,16 @@ impl Svg {
         }
         self.cut.push(words.to_owned());
         let mut kept = words.to_owned();
-        while font.width(&kept) + font.size > width_max && kept.pop().is_some() {}
+        let ellipsis_width = font.size;
+        while font.width(&kept) + ellipsis_width > width_max && kept.pop().is_some() {}
         if kept.is_empty() { kept } else { kept + "…" }
     }
 
     /// Draws a chip: text on a rounded, coloured background. Returns its width.
     pub fn chip(&mut self, class: &str, begin: Point, font: Font, words: &str) -> f64 {
-        let chip = area(begin.x, begin.y, chip_width(font, words), font.size + 7.0);
+        let chip = area(begin.x, begin.y, chip_width(font, words), font.size + CHIP_PADDING.y);
         self.open(class);
-        self.rect("", chip, 5.0);
+        self.rect("", chip, CHIP_RADIUS);
         self.centred("", chip.at, font, words);
         self.close();
         chip.size.x
@@ -203,7 +213,7 @@ impl Svg {
 }
 
 pub fn chip_width(font: Font, words: &str) -> f64 {
-    font.width(words) + 10.0
+    font.width(words) + CHIP_PADDING.x
 }
 
 #[cfg(test)]

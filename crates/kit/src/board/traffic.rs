@@ -25,6 +25,9 @@ const HALFWAY_PPM: u32 = 500_000;
 /// The largest fraction of a path that is trimmed at each end, to keep a message clear of the nodes.
 const TRIM_MAX: f64 = 0.3;
 
+/// The gap between a stopped message and the cut, as a fraction of the path.
+const CUT_GAP_FRACTION: f64 = 0.02;
+
 /// A message as it is drawn.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Sprite {
@@ -62,12 +65,12 @@ impl Traffic<'_> {
     }
 
     pub fn look(&self, glyph: &Glyph, capsule: Option<&Capsule>, way: Way, has_label: bool) -> Look {
-        // The cards of a lesson without capsules name messages by their letters.
-        let named = || {
+        // If the lesson gives no capsule, the label is the kind's name and its abbreviation, which the story's text uses.
+        let default_capsule = || {
             let name = (self.showing.name_of)(glyph)?;
             Some(Capsule::new(name).carrying(glyph.letters.to_owned(), Tint::NEUTRAL))
         };
-        let words = has_label.then(|| capsule.cloned().or_else(named)).flatten();
+        let words = has_label.then(|| capsule.cloned().or_else(default_capsule)).flatten();
         let face = match words {
             Some(words) => Face::Words(words),
             None if self.has_many_nodes() => Face::TinyDot,
@@ -94,8 +97,8 @@ impl Traffic<'_> {
     pub(super) fn sprites(&mut self, staging: &mut Staging, lazy: Option<&LazyDrawing>) -> Vec<Sprite> {
         let (card, capsules) = (self.card, core::mem::take(&mut staging.capsules));
         let trail = |message: &SceneMessage| card.trails.iter().find(|trail| trail.id == message.id);
-        let is_heavy_traffic =
-            staging.scene.messages.len() > if self.has_many_nodes() { LIGHT_TRAFFIC_MAX } else { DETAILED_MAX };
+        let light_traffic_max = if self.has_many_nodes() { LIGHT_TRAFFIC_MAX } else { DETAILED_MAX };
+        let is_heavy_traffic = staging.scene.messages.len() > light_traffic_max;
         let all = core::mem::take(&mut staging.scene.messages).into_iter().zip(capsules);
         let is_absent = |id| self.room.absent.contains(&id);
         let (mut messages, capsules): (Vec<_>, Vec<_>) = all
@@ -103,6 +106,8 @@ impl Traffic<'_> {
             .filter(|(message, _)| is_heavy_traffic || !card.dims_others() || trail(message).is_some())
             .filter(|(message, _)| !is_absent(message.from) && !is_absent(message.to))
             .unzip();
+
+        // Every message starts with its label, since choosing among the labels needs their sizes.
         let (mut sprites, are_too_many) = (Vec::new(), messages.len() > DETAILED_MAX);
         for (message, capsule) in messages.iter_mut().zip(&capsules) {
             let has_label = !are_too_many || trail(message).is_some();
@@ -110,11 +115,14 @@ impl Traffic<'_> {
             let span = trim_path(message, &look, staging);
             sprites.push(Sprite { look, rest: None, has_arrow: false, lane, span });
         }
-        let lazy = lazy.filter(|_| self.showing.resting);
+
+        // Chooses the labels that stay. A paused run gets more, by code that is downloaded later (`lazy`).
+        let if_paused = lazy.filter(|_| self.showing.resting);
         let candidates = self.candidates(&messages, &sprites, staging);
         let offsets = self.layout.labelled(&candidates, self.room, staging.stepped_at);
         let mut labelled = offsets.iter().map(|(id, _)| *id).collect();
-        let required_labels = lazy.map_or_else(Vec::new, |lazy| (lazy.add_labels)(&candidates, staging, &mut labelled));
+        let required_labels =
+            if_paused.map_or_else(Vec::new, |lazy| (lazy.add_labels)(&candidates, staging, &mut labelled));
         for ((message, capsule), Sprite { look, .. }) in messages.iter_mut().zip(&capsules).zip(&mut sprites) {
             let has_trail = trail(message).is_some();
             if are_too_many && !has_trail {
@@ -129,7 +137,7 @@ impl Traffic<'_> {
             look.delay = staging.delayed.iter().find(|(id, _)| *id == message.id).map(|(_, words)| words.clone());
             look.lost = message.lost.map(|reason| loss_words(reason, self.showing.lang));
         }
-        if let Some(lazy) = lazy {
+        if let Some(lazy) = if_paused {
             (lazy.place_while_paused)(self, (&messages, &capsules), &required_labels, staging, &mut sprites);
         }
         staging.scene.messages = messages;
@@ -138,7 +146,8 @@ impl Traffic<'_> {
 
     /// How a message looks without its label.
     pub fn unlabelled_face(&self, message: &SceneMessage, capsule: Option<&Capsule>, staging: &Staging) -> Face {
-        match self.look(&message.glyph, capsule, message.way, false).face {
+        let has_label = false;
+        match self.look(&message.glyph, capsule, message.way, has_label).face {
             Face::Symbol | Face::Letters if staging.periodic.contains(&message.id) => Face::Dot,
             face => face,
         }
@@ -153,7 +162,10 @@ impl Traffic<'_> {
     ) -> Vec<Candidate<'m>> {
         let mut candidates = Vec::new();
         for (message, Sprite { look, .. }) in messages.iter().zip(sprites) {
-            if let (Face::Words(capsule), true) = (&look.face, !self.has_many_nodes() && !self.card.dims_others()) {
+            if let Face::Words(capsule) = &look.face
+                && !self.has_many_nodes()
+                && !self.card.dims_others()
+            {
                 candidates.push(Candidate {
                     message,
                     capsule: capsule.clone(),
@@ -176,13 +188,15 @@ impl Traffic<'_> {
 fn trim_path(message: &mut SceneMessage, look: &Look, staging: &Staging) -> (f64, f64) {
     let (lane, length) = (message.way, message.way.from.distance(message.way.to).max(1.0));
     let is_periodic = staging.periodic.contains(&message.id);
-    let (reach, head) = if is_periodic { (0.0, 0.0) } else { (reach_px(look.heading, look.size()), ARROWHEAD_LENGTH) };
-    let start = f64::min(reach / length, TRIM_MAX);
-    let mut end = 1.0 - f64::min((reach + head) / length, TRIM_MAX);
+    let (half_extent, head_length) =
+        if is_periodic { (0.0, 0.0) } else { (reach_px(look.heading, look.size()), ARROWHEAD_LENGTH) };
+    let start = f64::min(half_extent / length, TRIM_MAX);
+    let mut end = 1.0 - f64::min((half_extent + head_length) / length, TRIM_MAX);
     if is_stopped_by_cut(message, staging) {
         // The engine stops such a message at half its path, so the path is scaled to put its midpoint just before the
-        // cut.
-        let stop = staging.wall_crossing((message.from, message.to), lane).unwrap_or(0.5) - reach / length - 0.02;
+        // cut, which is at a partition's wall or else in the middle of the link.
+        let cut = staging.wall_crossing((message.from, message.to), lane).unwrap_or(0.5);
+        let stop = cut - half_extent / length - CUT_GAP_FRACTION;
         end = start + 2.0 * f64::max(stop - start, 0.0);
         message.leg.until_ppm = message.leg.until_ppm.min(HALFWAY_PPM);
     }

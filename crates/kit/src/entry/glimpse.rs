@@ -16,6 +16,8 @@ const STEPS_MAX: u32 = 1_000;
 const REQUEST_INTERVAL_MS: u64 = 4_000;
 /// How many different values autoplay writes. Each needs a `Schedule`, which lengthens a shared link.
 const WRITES: u64 = 12;
+/// The `Schedule::times` of a schedule that never ends.
+const FOR_EVER: u16 = 0;
 
 /// Runs a lesson to its snapshot time; `None` if it cannot be opened with its defaults.
 pub fn first_run(entry: &Opening) -> Option<Box<dyn Session>> {
@@ -52,18 +54,21 @@ pub fn living_run_with(entry: &Opening, params: Params, seed: u64, again: bool) 
     let servers = run.nodes().into_iter().filter(|(_, _, server)| *server);
     let servers: Vec<NodeId> = servers.map(|(id, ..)| id).collect();
     let mut requests = run.requests().into_iter();
+    // Autoplay repeats the first request that a client can send, with a new value each time if it is a write.
     let Some(choice) = requests.find(|choice| !servers.contains(&choice.node)) else {
         return Some(run);
     };
     let writes = first.and_then(|first| next_writes(&*run, &first, &choice.request));
     let requests = writes.unwrap_or_else(|| vec![choice.request]);
     // A schedule first fires after one period. Giving the nth request a period of n intervals therefore sends them in
-    // order. The first half are sent once. The second half repeat for ever (`times` is 0), and roughly take turns.
+    // order. The first half are sent once. The second half repeat for ever, and roughly take turns.
     let one_off_count = requests.len() as u64 / 2;
     for (nth, request) in (1..).zip(requests) {
+        // The speed is in thousandths, so multiplying by it turns real milliseconds into virtual microseconds.
+        let interval_us = u64::from(run.speed_milli()) * REQUEST_INTERVAL_MS;
         let schedule = Schedule {
-            every: Micros(u64::from(run.speed_milli()) * REQUEST_INTERVAL_MS * nth),
-            times: u16::from(nth <= one_off_count),
+            every: Micros(interval_us * nth),
+            times: if nth <= one_off_count { 1 } else { FOR_EVER },
             input: Input::Request(choice.node, request),
             undo_after: None,
         };

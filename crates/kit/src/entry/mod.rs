@@ -2,6 +2,9 @@
 //!
 //! Two searches appear here: *explore* visits reachable states systematically, and a *hunt* tries faults to find a
 //! failure. An `…Ask` holds a search's options. A *link* is a run encoded for a URL.
+//!
+//! `Opening` is the small table that showing a lesson needs, and `Entry` adds the rest. A `Track` is the title and the
+//! settings of one story. A `Breakage` says how a broken variant is caught.
 
 mod building;
 mod glimpse;
@@ -57,7 +60,7 @@ pub struct Opening {
 /// algorithm.
 #[derive(Clone, Copy)]
 pub struct Entry {
-    /// Its entry point.
+    /// The part that opens and shows a run.
     pub opening: &'static Opening,
     /// Its experiments, which measure the protocol over many runs.
     pub experiments: fn() -> &'static [Experiment],
@@ -203,7 +206,7 @@ impl Entry {
 }
 
 impl Opening {
-    /// The parameters that a visitor starts with: those of the first short lesson it contains.
+    /// The parameters that a visitor starts with: those of the first story.
     pub fn first_params(&self) -> Params {
         let defaults = Params::defaults(self.params);
         let first = (self.tracks)().first();
@@ -245,8 +248,9 @@ impl Entry {
             hunt: |link, options, on_progress| hunt::<L>(link, options, on_progress),
             linearity: linearity::<L>,
             keeps: || {
-                let mut nothing = core::iter::empty();
-                L::linearizable(&mut nothing, 1).is_some()
+                // A lesson with such data judges even an empty history, and any other returns `None`.
+                let mut empty_history = core::iter::empty();
+                L::linearizable(&mut empty_history, 1).is_some()
             },
             has_disks: engine::sim::has_disks::<L::P>(),
             #[cfg(not(target_arch = "wasm32"))]

@@ -1,7 +1,14 @@
 //! Ready layouts for [`crate::session::Picture::zones`]. `facts` is the number of facts that a plate has room for.
+//!
+//! Each has two versions: *wide* for a laptop, and *tall* for a phone. Positions are fractions of the stage, from 0 at
+//! its left or top edge to 1 at the opposite edge.
 
 use crate::scene::{Form, Spot, Zone};
 use engine::sim::NodeId;
+
+/// The y of the topmost plates, and of the lowest.
+const TOP: f64 = 0.02;
+const BOTTOM: f64 = 1.0;
 
 /// The width of a plate on a wide stage and on a tall one, if so many stand side by side. Messages pass between them.
 fn widths_px(abreast: usize) -> (f64, f64) {
@@ -20,20 +27,22 @@ pub fn two_rows(
 ) -> Vec<Zone> {
     let row = |nodes: Vec<NodeId>, y| {
         let (wide_px, tall_px) = widths_px(nodes.len());
-        let edge = if nodes.len() > 2 { 0.0 } else { 0.03 };
-        let wide = Spot::on_stage().x(edge..=1.0 - edge).y(y).box_width_px(wide_px).box_rows(facts);
+        let side_margin = if nodes.len() > 2 { 0.0 } else { 0.03 };
+        let wide = Spot::on_stage().x(side_margin..=1.0 - side_margin).y(y).box_width_px(wide_px).box_rows(facts);
         let tall = Spot::on_stage().x(0.0..=1.0).y(y).box_width_px(tall_px).box_rows(facts);
         Zone::of(Form::Line, nodes).on_laptop(wide).on_phone(tall)
     };
-    vec![row(top.into_iter().collect(), 0.02), row(bottom.into_iter().collect(), 1.0)]
+    vec![row(top.into_iter().collect(), TOP), row(bottom.into_iter().collect(), BOTTOM)]
 }
 
 /// Three to seven equal nodes, the first at the top, clockwise.
 pub fn ring(nodes: impl IntoIterator<Item = NodeId>, facts: u8) -> Vec<Zone> {
     let nodes: Vec<NodeId> = nodes.into_iter().collect();
-    let (wide_px, tall_px) = widths_px(nodes.len().div_ceil(2) + usize::from(nodes.len() == 4));
-    let wide = Spot::on_stage().x(0.03..=0.97).y(0.02..=1.0).box_width_px(wide_px).box_rows(facts);
-    let tall = Spot::on_stage().x(0.0..=1.0).y(0.02..=1.0).box_width_px(tall_px).box_rows(facts);
+    // A ring is about half its nodes wide. Four nodes form a diamond, which is three wide.
+    let abreast = nodes.len().div_ceil(2) + usize::from(nodes.len() == 4);
+    let (wide_px, tall_px) = widths_px(abreast);
+    let wide = Spot::on_stage().x(0.03..=0.97).y(TOP..=BOTTOM).box_width_px(wide_px).box_rows(facts);
+    let tall = Spot::on_stage().x(0.0..=1.0).y(TOP..=BOTTOM).box_width_px(tall_px).box_rows(facts);
     vec![Zone::of(Form::Ring, nodes).on_laptop(wide).on_phone(tall)]
 }
 

@@ -3,25 +3,26 @@
 use super::{Point, STAGE, Scene};
 use engine::sim::NodeId;
 
-/// The groups of `among` that no open way joins, each in order, the one with the smallest node
-/// first. One group means no partition.
+/// The connected components of `among`, where a link connects unless it is cut both ways. Groups and their members
+/// keep the order of `among`. One group means no partition.
 pub fn groups(scene: &Scene, among: &[NodeId]) -> Vec<Vec<NodeId>> {
     let open = scene.links.iter().filter(|link| !(link.cut_ab && link.cut_ba)).map(|link| (link.a, link.b));
     joined(among, open)
 }
 
+/// The connected components of `among`, given the `open` links.
 pub(crate) fn joined(among: &[NodeId], open: impl Iterator<Item = (NodeId, NodeId)>) -> Vec<Vec<NodeId>> {
     let mut groups: Vec<Vec<NodeId>> = among.iter().map(|id| vec![*id]).collect();
     for (a, b) in open {
-        let of = |id| groups.iter().position(|group| group.contains(&id));
-        if let (Some(one), Some(other)) = (of(a), of(b))
+        let group_of = |id| groups.iter().position(|group| group.contains(&id));
+        if let (Some(one), Some(other)) = (group_of(a), group_of(b))
             && one != other
         {
             let moved = groups.remove(one.max(other));
             groups[one.min(other)].extend(moved);
         }
     }
-    // Groups are in the order of their first members already; members are put in theirs.
+    // Merging kept the groups in order, but not their members.
     let in_order = |group: Vec<NodeId>| {
         let members = among.iter().filter(|id| group.contains(id));
         members.copied().collect()
@@ -29,8 +30,8 @@ pub(crate) fn joined(among: &[NodeId], open: impl Iterator<Item = (NodeId, NodeI
     groups.into_iter().map(in_order).collect()
 }
 
-/// The lines that part the stage between groups: the edges, between sites of different groups, of
-/// the Voronoi diagram of all sites, within the stage.
+/// The line segments that separate the groups. A site is a point with the index of its group. The segments are those
+/// edges of the sites' Voronoi diagram that lie between different groups, clipped to the stage.
 pub fn borders(sites: &[(Point, usize)]) -> Vec<(Point, Point)> {
     let mut lines = Vec::new();
     for (i, (p, group)) in sites.iter().enumerate() {
@@ -45,33 +46,38 @@ pub fn borders(sites: &[(Point, usize)]) -> Vec<(Point, Point)> {
 
 /// The part of the line half way between `p` and `q` that is nearer to no other site.
 fn border(p: Point, q: Point, sites: &[(Point, usize)]) -> Option<(Point, Point)> {
+    const UNBOUNDED: f64 = 1e9;
+    const SLOPE_MIN: f64 = 1e-9;
+    const RANGE_MIN: f64 = 1e-6;
     let middle = p.toward(q, 0.5);
     let along = Point { x: -(q.y - p.y), y: q.x - p.x };
     // Points of the line are middle + t * along; every half-plane bounds t on one side.
-    let (mut low, mut high) = (-1e9, 1e9);
-    let mut keep = |slope: f64, room: f64| {
-        // slope * t <= room
-        if slope > 1e-9 {
-            high = f64::min(high, room / slope);
-        } else if slope < -1e-9 {
-            low = f64::max(low, room / slope);
-        } else if room < 0.0 {
+    let (mut low, mut high) = (-UNBOUNDED, UNBOUNDED);
+    // Narrows low..high to the values of t for which slope * t <= limit.
+    let mut clip = |slope: f64, limit: f64| {
+        if slope > SLOPE_MIN {
+            high = f64::min(high, limit / slope);
+        } else if slope < -SLOPE_MIN {
+            low = f64::max(low, limit / slope);
+        } else if limit < 0.0 {
+            // The line runs parallel to the half-plane's edge, and outside it, so the range becomes empty.
             high = low - 1.0;
         }
     };
-    keep(along.x, STAGE.x - middle.x);
-    keep(-along.x, middle.x);
-    keep(along.y, STAGE.y - middle.y);
-    keep(-along.y, middle.y);
-    for (k, _) in sites.iter().filter(|(k, _)| *k != p && *k != q) {
-        // |m + t a - p|^2 <= |m + t a - k|^2
-        let slope = 2.0 * (along.x * (k.x - p.x) + along.y * (k.y - p.y));
-        let far = (middle.x - k.x).powi(2) + (middle.y - k.y).powi(2);
-        let near = (middle.x - p.x).powi(2) + (middle.y - p.y).powi(2);
-        keep(slope, far - near);
+    // The stage's right, left, bottom and top edges.
+    clip(along.x, STAGE.x - middle.x);
+    clip(-along.x, middle.x);
+    clip(along.y, STAGE.y - middle.y);
+    clip(-along.y, middle.y);
+    for (rival, _) in sites.iter().filter(|(site, _)| *site != p && *site != q) {
+        // A point must be no further from `p` than from `rival`. In squared distances the t² terms cancel.
+        let slope = 2.0 * (along.x * (rival.x - p.x) + along.y * (rival.y - p.y));
+        let to_rival_squared = (middle.x - rival.x).powi(2) + (middle.y - rival.y).powi(2);
+        let to_p_squared = (middle.x - p.x).powi(2) + (middle.y - p.y).powi(2);
+        clip(slope, to_rival_squared - to_p_squared);
     }
     let at = |t: f64| Point { x: middle.x + along.x * t, y: middle.y + along.y * t };
-    (high - low > 1e-6).then(|| (at(low), at(high)))
+    (high - low > RANGE_MIN).then(|| (at(low), at(high)))
 }
 
 #[cfg(test)]
@@ -79,6 +85,7 @@ mod tests {
     use super::*;
     use crate::scene::{SceneLink, Way};
 
+    /// Four fully linked nodes, numbered clockwise from the top left.
     fn square(cut: &[(u16, u16)]) -> Scene {
         let at =
             |k: u16| Point { x: if k == 0 || k == 3 { 300.0 } else { 700.0 }, y: if k < 2 { 200.0 } else { 400.0 } };

@@ -25,6 +25,7 @@ impl Stretch {
         let shows_now = from <= now && now <= from + span;
         let from = match shows_now {
             true => from,
+            // Put `now` a quarter of the way into the stretch.
             false => now - Micros(span.0 / 4).min(now),
         };
         Self { from: from.min(until - span), span }
@@ -34,11 +35,13 @@ impl Stretch {
     /// minimum, the interval fills at least 70 % of it. It grows in steps of 20 %, so that the timeline is seldom
     /// rescaled.
     pub fn fitted(since: Micros, now: Micros, span_min: Micros) -> Self {
-        let mut span = span_min.0.max(1_000);
-        while span - span / 8 < (now - since).0 {
+        let mut span = span_min.0.max(Micros::from_ms(1).0);
+        let without_margins = |span: u64| span - span / 8;
+        while without_margins(span) < (now - since).0 {
             span += span / 5;
         }
-        Self { from: since - Micros(span / 12), span: Micros(span) }
+        let left_margin = Micros(span / 12);
+        Self { from: since - left_margin, span: Micros(span) }
     }
 
     /// Whether it can be zoomed in further.

@@ -40,6 +40,7 @@ impl Way {
     /// one end.
     fn bent(from: Point, to: Point, offset: f64, lean: f64) -> Self {
         let line = Self { from, via: from.toward(to, 0.5 + lean), to };
+        // A quadratic curve reaches only halfway to its control point.
         Self { via: line.beside(2.0 * offset).via, ..line }
     }
 
@@ -50,14 +51,17 @@ impl Way {
         // Labels are on the outer side of the nodes, so try bending inward first.
         let middle = STAGE.toward(Point::default(), 0.5);
         let (x, y) = (middle.x - from.x, middle.y - from.y);
-        let inward = if (to.x - from.x) * y > (to.y - from.y) * x { 1.0 } else { -1.0 };
+        // The sign of the cross product tells on which side of the line the middle of the stage is.
+        let is_middle_on_right = (to.x - from.x) * y > (to.y - from.y) * x;
+        let inward = if is_middle_on_right { 1.0 } else { -1.0 };
         let (mut best_score, mut best_way) = (f64::MIN, Self::line(from, to));
         for bend in 0..=BEND_MAX {
             let offset = f64::from(bend) / 64.0 * length;
-            if best_score >= CLEARANCE - BEND_PENALTY * offset {
+            let best_possible = CLEARANCE - BEND_PENALTY * offset;
+            if best_score >= best_possible {
                 break;
             }
-            // A line leans nowhere.
+            // Shifting the control point does not change a straight line.
             let leans = if bend == 0 { &LEANS[..1] } else { &LEANS[..] };
             for side in [inward, -inward] {
                 for lean in leans {
@@ -77,13 +81,15 @@ impl Way {
         let mut clearance = CLEARANCE;
         for k in 1..SAMPLES {
             let at = self.at(f64::from(k) / f64::from(SAMPLES));
-            for (other, radius) in obstacles {
-                let away = |above: f64| {
-                    let (x, y) = (other.x - at.x, other.y - above - at.y);
+            for (centre, radius) in obstacles {
+                let distance = |above_centre: f64| {
+                    let (x, y) = (centre.x - at.x, centre.y - above_centre - at.y);
                     (x * x + y * y).sqrt()
                 };
-                let to_name = f64::min(away(NAME_OFFSET) - NAME_CLEARANCE, 0.0);
-                clearance = clearance.min(away(0.0) - radius).min(CLEARANCE + NAME_WEIGHT * to_name);
+                // Negative if the path is too near the name, and otherwise zero.
+                let name_shortfall = f64::min(distance(NAME_OFFSET) - NAME_CLEARANCE, 0.0);
+                let to_outline = distance(0.0) - radius;
+                clearance = clearance.min(to_outline).min(CLEARANCE + NAME_WEIGHT * name_shortfall);
             }
         }
         clearance
@@ -95,7 +101,7 @@ impl Way {
         near.toward(far, part)
     }
 
-    /// The piece from one fraction of the way to another.
+    /// The part of the path between two fractions of it, by De Casteljau's subdivision.
     pub fn piece(self, start: f64, end: f64) -> Self {
         let via = self.from.toward(self.via, start);
         Self { from: self.at(start), via: via.toward(self.via.toward(self.to, start), end), to: self.at(end) }

@@ -3,6 +3,8 @@
 //! A *pool* is the recorded questions of one kind. Each is a `Moment`: a step of a stored run. Replaying it gives a
 //! `Marked`, which has what the learner is given and the right answer. A *case* is one situation that a kind
 //! distinguishes.
+//!
+//! A question of the form `Know` asks whether a node can know that a claim is true.
 #![allow(missing_docs)]
 
 use super::record::{CASE_MIN, POOL_MAX, POOL_MIN, Recorder};
@@ -21,6 +23,8 @@ const FILE: &str = "recorded/practice.txt";
 const RANDOM_MOMENTS: u64 = 2_000;
 /// The largest share of a pool that one way of guessing may get right.
 const GUESSED_PERCENT_MAX: usize = 60;
+/// How many edited runs are tried in the search for a twin that should not exist.
+const TWIN_TRIES: u64 = 40;
 
 /// A lesson's pools, read from its folder.
 pub struct Pools {
@@ -79,6 +83,7 @@ impl Pools {
 pub fn every_id_means_the_question_that_was_recorded(pools: &Pools) {
     let (prose, stories) = (pools.lesson.read("en.md"), pools.lesson.rows("index.txt"));
     for (index, kind) in pools.practice.kinds.iter().enumerate() {
+        // A kind names a story's card as `STORY.CARD`, while the prose's heading is `{#story.CARD}`.
         let section = match kind.section.split_once('.') {
             Some((story, card)) if stories.iter().any(|row| row.split(' ').next() == Some(story)) => {
                 format!("story.{card}")
@@ -116,7 +121,8 @@ pub fn every_question_can_be_answered(pools: &Pools) {
         pools.pool(index).for_each(|it| check(&pools.replay(it, it.link).1));
         let (generators, random, mut count) = (pools.generators(index), &mut Random::stream(1, 0), 0);
         let wanted = runs(RANDOM_MOMENTS);
-        for (seed, generator) in (0..wanted * 5).zip(generators.iter().cycle()) {
+        let (runs_min, runs_max) = (wanted / 20, wanted * 5);
+        for (seed, generator) in (0..runs_max).zip(generators.iter().cycle()) {
             generator.play(pools.practice, Plan { seed, ..generator.opening.clone() }, random, &mut |run| {
                 for marked in (0..kind.variations).filter_map(|it| run.simulation.mark(index, it, Lang::En)) {
                     check(&marked);
@@ -124,7 +130,7 @@ pub fn every_question_can_be_answered(pools: &Pools) {
                 }
             });
             // A few runs can give thousands of moments that are much alike.
-            if count >= wanted && seed >= wanted / 20 {
+            if count >= wanted && seed >= runs_min {
                 break;
             }
         }
@@ -180,7 +186,7 @@ pub fn no_answer_can_be_guessed(pools: &Pools) {
     assert!(flaws.is_empty(), "{}", flaws.join("\n"));
 }
 
-/// The ways to get a question right without reading it.
+/// The names of the blind strategies, such as "the last option", that get this question right.
 fn winning_guesses(marked: &Marked, answer: &Answer, number: u32) -> BTreeSet<String> {
     let mut guesses = BTreeSet::from([format!("the answer {:?}", answer.ids)]);
     for lang in Lang::ALL {
@@ -215,7 +221,7 @@ pub fn twins_are_the_same_to_the_node_and_rules_have_none(pools: &Pools) {
             } else {
                 let plan = Plan::of_link(practice, moment.link);
                 let claim = Claim { practice, run: &*run, plan, kind, variation: moment.variation };
-                let twin = claim.find_twin(&generators, runs(40));
+                let twin = claim.find_twin(&generators, runs(TWIN_TRIES));
                 assert_eq!(twin.map(|it| it.link(practice)), None, "a twin refutes the rule of {id}");
             }
         }

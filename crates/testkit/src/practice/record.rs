@@ -2,6 +2,9 @@
 //!
 //! Random runs yield candidates. The one that best balances the pool's cases and answers is shrunk and appended, until
 //! no more is needed. Stored questions never change, so an id keeps its meaning.
+//!
+//! A `Marked` is a question with its right answer. A *case* is one situation that a kind distinguishes, and a
+//! *variation* is one of the questions that a kind can ask about the same step.
 
 use super::run::{Plan, Run, classify, digest};
 use super::search::{Generator, pick};
@@ -39,8 +42,10 @@ struct Traits {
 impl Traits {
     fn of(kind: &KindInfo, marked: &Marked) -> Self {
         let (json, (case, answer), prompt) = (marked.given.json(), classify(kind, marked), marked.given.ask(Lang::En));
-        let letters = json.chars().zip(json.chars().skip(1));
-        let shape = letters.filter(|(before, it)| !(before.is_uppercase() && it.is_numeric())).map(|it| it.1).collect();
+        let pairs = json.chars().zip(json.chars().skip(1));
+        let is_node_number = |before: char, letter: char| before.is_uppercase() && letter.is_numeric();
+        let shape =
+            pairs.filter(|&(before, letter)| !is_node_number(before, letter)).map(|(_, letter)| letter).collect();
         let position = prompt.options.iter().position(|it| prompt.is_ordered && answer.ids == [it.id.clone()]);
         Self { json, shape, case, answer, position }
     }
@@ -98,6 +103,7 @@ impl Recorder<'_> {
             let group = pick(&Vec::from_iter(groups.values()), random).filter(|_| seed % 2 == 1);
             if let Some(earlier) = group.and_then(|group| pick(group, random)) {
                 (generator, start) = (earlier.generator, earlier.plan);
+                // Keep at least half of that run, and all of its scripted opening.
                 start.end.0 = random.between(start.end.0 / 2, start.end.0);
                 start.end = start.end.max(self.generators[generator].opening.end);
                 start.acts.retain(|(at, _)| *at <= start.end);
@@ -141,21 +147,23 @@ impl Recorder<'_> {
 /// The candidate that a pool lacks most: of a case with too few moments, or else with the rarest answer.
 fn most_needed(pool: &[Traits], candidates: &[Candidate]) -> Option<usize> {
     let count = |is_alike: &dyn Fn(&Traits) -> bool| pool.iter().filter(|it| is_alike(it)).count();
+    // How many questions of the pool one gets right by always choosing this answer, or this position.
     let same_guess_count = |of: &Traits| {
         count(&|it| it.answer == of.answer).max(count(&|it| of.position.is_some() && it.position == of.position))
     };
+    // The lowest rank wins: an unfilled case, then the rarest answer, the rarest case and the rarest shape.
     let rank = |of: &Traits| {
         let in_case = count(&|it| it.case == of.case);
         (in_case >= CASE_MIN, same_guess_count(of), in_case, count(&|it| it.shape == of.shape))
     };
-    let ((is_case_filled, alike, ..), index) = candidates.iter().map(|it| rank(&it.traits)).zip(0..).min()?;
+    let ((is_case_filled, same_guesses, ..), index) = candidates.iter().map(|it| rank(&it.traits)).zip(0..).min()?;
     let commonest = pool.iter().map(same_guess_count).max().unwrap_or(0);
     // Below `POOL_FULL`, add an answer that at most half of the pool has. From there on, add only rarer answers, and
     // only while one guess would get over a third right.
     let is_needed = match pool.len() {
         ..POOL_MIN => true,
-        size @ POOL_MIN..POOL_FULL => alike * 2 <= size,
-        size => alike < commonest && commonest * 3 > size,
+        size @ POOL_MIN..POOL_FULL => same_guesses * 2 <= size,
+        size => same_guesses < commonest && commonest * 3 > size,
     };
     (pool.len() < POOL_MAX && (!is_case_filled || is_needed)).then_some(index)
 }

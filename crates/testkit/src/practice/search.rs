@@ -6,6 +6,10 @@ use kit::session::words::{self, NamesOf};
 use kit::session::{Params, Session};
 use practice::Practice;
 
+/// The longest delay of a message, and the time after the last act, as multiples of the longest gap between acts.
+const DELAY_GAPS: u64 = 4;
+const FINAL_GAPS: u64 = 4;
+
 /// A random act. Its target is drawn from those that it can hit.
 #[derive(Copy, Clone, Debug)]
 #[non_exhaustive]
@@ -138,6 +142,7 @@ impl Generator {
             play_for(&mut run, self.gap(random));
             let Some(act) = pick(acts, random) else { break };
             let mut input = self.draw(act, &run, random);
+            // With no message in flight, try once more after the next event.
             if let (None, Act::Drop | Act::Duplicate | Act::Delay, Some(at)) = (&input, act, run.simulation.next_at()) {
                 let wait = at - run.plan.end.min(at);
                 play_for(&mut run, wait);
@@ -145,13 +150,15 @@ impl Generator {
             }
             run.plan.acts.extend(input.map(|input| (run.plan.end, input)));
         }
-        play_for(&mut run, Micros(gap_max.0 * 4));
+        play_for(&mut run, Micros(gap_max.0 * FINAL_GAPS));
     }
 
     /// A random wait before the next act, in whole milliseconds. Short waits are favoured, since they interrupt an
     /// exchange of messages.
     fn gap(&self, random: &mut Random) -> Micros {
-        let most_ms = self.search.gap_max.0 / 1_000 / [1, 1, 4, 12][random.below(4) as usize];
+        const DIVISORS: [u64; 4] = [1, 1, 4, 12];
+        let divisor = DIVISORS[random.below(DIVISORS.len() as u64) as usize];
+        let most_ms = self.search.gap_max.0 / 1_000 / divisor;
         Micros::from_ms(random.between(1, most_ms))
     }
 
@@ -160,6 +167,7 @@ impl Generator {
         self.draw(pick(self.search.acts, random)?, run, random)
     }
 
+    /// A random input of this kind that is possible now; `None` if there is none.
     fn draw(&self, act: Act, run: &Run, random: &mut Random) -> Option<Input> {
         let on_nodes = |nodes: &[NodeId], fault| Vec::from_iter(nodes.iter().map(|id| Input::node(*id, fault)));
         let offered =
@@ -171,6 +179,7 @@ impl Generator {
         let mut inputs = match act {
             Act::Request => offered(|it| matches!(it, Input::Request(..))),
             Act::Fire => offered(|it| matches!(it, Input::FireTimer(..))),
+            // Lies are the only node faults among the offers.
             Act::Lie => offered(|it| matches!(it, Input::Node(..))),
             Act::Line(line) => self.parse(line),
             Act::Crash => on_nodes(&self.servers, NodeFault::Crash),
@@ -186,7 +195,7 @@ impl Generator {
             Act::Heal => vec![Input::HealAll],
             Act::Drop => on_messages(MessageFault::Drop),
             Act::Duplicate => on_messages(MessageFault::Duplicate),
-            Act::Delay => on_messages(MessageFault::Delay(Micros(self.gap(random).0 * 4))),
+            Act::Delay => on_messages(MessageFault::Delay(Micros(self.gap(random).0 * DELAY_GAPS))),
         };
         inputs.retain(|input| run.simulation.allows(input));
         pick(&inputs, random)

@@ -1,4 +1,7 @@
 //! Searches for a twin: a run that is the same to one node, in which a claim's truth differs. Finding none proves nothing.
+//!
+//! That node is `me`. `mark` gives the question at a run's last step, with its true answer, and `inputs_digest` hashes
+//! all that a node has received. `losses` lists, for each message, its sending time and the act that would drop it.
 
 use super::run::{Plan, Run};
 use super::search::{Generator, pick};
@@ -9,6 +12,7 @@ use practice::{Practice, Simulation};
 /// How many of a run's last messages a twin may lose.
 const RECENT_MESSAGES: usize = 16;
 const TWINS_COMPARED: usize = 8;
+const EDITS_MAX: u64 = 4;
 
 /// A question that asks whether a node can know a statement to be true, at the last step of `run`.
 pub struct Claim<'a> {
@@ -36,7 +40,7 @@ impl Claim<'_> {
         let random = &mut Random::stream(self.plan.seed, 1);
         let twins = (0..tries).filter_map(|attempt| {
             let mut plan = self.plan.clone();
-            for _ in 0..=attempt * 4 / tries {
+            for _ in 0..=attempt * EDITS_MAX / tries {
                 self.edit(&mut plan, own.me, generator, random);
             }
             Some(Run::new(self.practice, plan).find(&is_twin)?.shrunk(self.practice, &is_twin))
@@ -59,18 +63,22 @@ impl Claim<'_> {
         let others = Vec::from_iter(generator.nodes.iter().copied().filter(|id| *id != me));
         let (other, losses) = (pick(&others, random)?, self.run.losses());
         let recent_loss = pick(&losses[losses.len().saturating_sub(RECENT_MESSAGES)..], random);
+        let recent_send_at = recent_loss.as_ref().map(|(sent_at, _)| *sent_at);
         // The edit happens when a recent message was sent, some time after that, or with an existing act.
         let at = match random.below(4) {
-            0 => recent_loss.as_ref()?.0,
-            1 => random.span(recent_loss.as_ref()?.0, plan.end),
+            0 => recent_send_at?,
+            1 => random.span(recent_send_at?, plan.end),
             2 => pick(&plan.acts, random)?.0,
             // The new act replaces an old one.
             _ => {
                 let index = random.below(plan.acts.len() as u64) as usize;
-                plan.acts.get(index)?;
+                if plan.acts.is_empty() {
+                    return None;
+                }
                 plan.acts.remove(index).0
             }
         };
+        // The more numbers an arm has, the likelier its edit.
         match random.below(11) {
             0 | 1 => recent_loss.map(|(sent, loss)| plan.insert(sent, loss))?,
             2 => plan.insert(at, Input::node(other, NodeFault::Crash)),
@@ -79,6 +87,7 @@ impl Claim<'_> {
             5 => plan.insert(at, Input::Partition(vec![vec![me], others])),
             6 => others.iter().for_each(|id| plan.insert(at, Input::Cut(*id, me))),
             7..=9 => plan.insert(at, generator.draw_any(&self.played_until(plan, at), random)?),
+            // Nothing is added, so the edit at most removes an act.
             _ => {}
         }
         Some(())

@@ -7,10 +7,10 @@ use kit::session::words::{NamesOf, parse, play};
 use kit::session::{Params, Session};
 use std::collections::BTreeSet;
 
-/// Every handler of a lesson that its tasks' scripts and a run without any reach.
+/// The handlers that run in the solutions of a lesson's tasks, or in a run without acts.
 pub fn handlers(entry: &Entry) -> BTreeSet<&'static str> {
     let mut found = BTreeSet::new();
-    let mut watch = |session: &mut dyn Session| {
+    let mut collect_handlers = |session: &mut dyn Session| {
         let end = session.status().step;
         for step in 0..=end {
             session.seek(step);
@@ -24,18 +24,18 @@ pub fn handlers(entry: &Entry) -> BTreeSet<&'static str> {
     };
     let mut idle = open(Params::defaults(entry.params));
     idle.advance(engine::sim::Micros::from_s(2), 5_000);
-    watch(&mut *idle);
+    collect_handlers(&mut *idle);
     for task in (entry.task_scripts)() {
         let params = Params::defaults(entry.params).with_each(entry.params, task.params);
         let mut session = open(params.expect("a task's own"));
         let script = parse(task.solution, &NamesOf(&*session)).expect("it is well formed");
         play(&mut *session, &script).expect("it plays");
-        watch(&mut *session);
+        collect_handlers(&mut *session);
     }
     found
 }
 
-/// What a lesson's rules write as code is a name in its protocol.
+/// Asserts that each `<code>` span in the prose's sections on rules is an identifier in the protocol's `source`.
 fn assert_rules_use_its_names(entry: &Tested, source: &str) {
     let known = BTreeSet::from_iter(source.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_'));
     for (id, _, html) in
@@ -54,11 +54,11 @@ pub fn every_handler_that_a_lesson_names_is_in_its_source(entry: &Tested) {
     assert!(handlers.len() >= 3, "{id}: {handlers:?}");
     let function = |handler| source.function(handler).unwrap_or_else(|| panic!("{id}: no function `{handler}`"));
     let functions: Vec<_> = handlers.into_iter().map(function).collect();
-    // Only a handler that follows a source cites it. One in `mod.rs` may pass on to the functions that do.
-    let passes_on = functions.iter().any(|function| function.file == "mod");
-    let candidates = if passes_on { source.functions.iter().collect() } else { functions };
-    let is_sourced = candidates.iter().any(|function| !function.cites.is_empty());
+    // Some handler must cite a paper. A handler in `mod.rs` may only dispatch, and then any function may cite it.
+    let has_dispatcher = functions.iter().any(|function| function.file == "mod");
+    let candidates = if has_dispatcher { source.functions.iter().collect() } else { functions };
+    let has_citation = candidates.iter().any(|function| !function.cites.is_empty());
     // The templates cite nothing, and a lesson that was made from one must keep passing.
-    let is_exempt = passes_on && !super::released::is_released(entry);
-    assert!(is_sourced || is_exempt, "{id}: no handler follows a source");
+    let is_exempt = has_dispatcher && !super::released::is_released(entry);
+    assert!(has_citation || is_exempt, "{id}: no handler follows a source");
 }

@@ -16,6 +16,11 @@ const RETRY_FACTOR: u32 = 12;
 /// points are compared.
 const HALF_WIDTHS: f64 = 2.05;
 
+/// The relative tolerance of a curve without a row in `curves.txt`.
+const DEFAULT_TOLERANCE: f64 = 0.01;
+/// Slack for floating-point rounding.
+const ROUNDING: f64 = 1e-9;
+
 /// How measurements must relate to a curve: within a relative tolerance, or bounded by it.
 #[derive(Copy, Clone)]
 enum Fit {
@@ -27,7 +32,7 @@ enum Fit {
 fn fit(rows: &[String], experiment: &Experiment, curve: usize) -> Fit {
     let start = format!("{} {curve} ", experiment.id);
     match rows.iter().find_map(|row| row.strip_prefix(&start)) {
-        None => Fit::Within(0.01),
+        None => Fit::Within(DEFAULT_TOLERANCE),
         Some("at-most") => Fit::AtMost,
         Some("at-least") => Fit::AtLeast,
         Some(percent) => Fit::Within(percent.parse::<f64>().expect("a percentage") / 100.0),
@@ -67,7 +72,7 @@ fn settings(specs: &'static [Param]) -> Vec<Params> {
 
 /// The margins of error below and above a sample's value, scaled by `half_widths`.
 fn error_margins(summary: Summary, sample: &Sample, half_widths: f64) -> (f64, f64) {
-    // A median has its spread instead of an interval.
+    // For a median, `low` and `high` are percentiles. Its error is estimated as their distance over √n.
     let median_margin = (sample.high - sample.low) / f64::from(sample.trials).sqrt();
     let (below, above) = match summary {
         Summary::Median => (median_margin, median_margin),
@@ -88,29 +93,31 @@ fn misses(experiment: &Experiment, params: &Params, rows: &[String]) -> Vec<Stri
         let mut points: Vec<_> = (0..xs.len()).filter_map(predicted).collect();
         points.retain(|(_, predicted)| predicted.is_finite());
         // A difference of a thousandth of a linear axis cannot be seen.
-        let top = points.iter().fold(0.0, |top, (_, y)| y.abs().max(top));
-        let negligible = if experiment.y.log { 0.0 } else { top / 1e3 + 1e-9 };
+        let largest = points.iter().fold(0.0, |largest, (_, y)| y.abs().max(largest));
+        let negligible = if experiment.y.log { 0.0 } else { largest / 1e3 + ROUNDING };
         if points.len() > 2 {
             points.drain(1..points.len() - 1);
         }
         for (point, predicted) in points {
+            // The measured value, if it misses the curve by more than its error and the tolerance together.
             let miss = |trials: u32, half_widths: f64| {
                 let seed = |trial| trial_seed(1, series, point, trial);
                 let run = |trial| (experiment.trial)(params, series, xs[point], seed(trial));
                 let values: Vec<f64> = (0..trials).filter_map(run).collect();
                 let sample = Sample::of(experiment.summary, &values)?;
                 let (below, mut above) = error_margins(experiment.summary, &sample, half_widths);
-                // An event that no trial saw has an interval without width; the rule of three gives it one.
+                // If every trial gave zero, the interval has no width. By the rule of three, an event that n
+                // trials did not see may still have a probability of 3/n.
                 if sample.max == 0.0 && experiment.summary == Summary::Mean {
-                    above = half_widths * 3.0 * top.max(1.0) / f64::from(trials);
+                    above = half_widths * 3.0 * largest.max(1.0) / f64::from(trials);
                 }
-                let (under, over) = match fit(rows, experiment, curve) {
+                let (allowed_below, allowed_above) = match fit(rows, experiment, curve) {
                     Fit::Within(share) => (share * predicted.abs(), share * predicted.abs()),
-                    Fit::AtMost => (f64::INFINITY, 1e-9 * predicted.abs()),
-                    Fit::AtLeast => (1e-9 * predicted.abs(), f64::INFINITY),
+                    Fit::AtMost => (f64::INFINITY, ROUNDING * predicted.abs()),
+                    Fit::AtLeast => (ROUNDING * predicted.abs(), f64::INFINITY),
                 };
-                let is_low = sample.value + above < predicted - under - negligible;
-                let is_high = sample.value - below > predicted + over + negligible;
+                let is_low = sample.value + above < predicted - allowed_below - negligible;
+                let is_high = sample.value - below > predicted + allowed_above + negligible;
                 (is_low || is_high).then_some(sample.value)
             };
             let trials = TRIALS.min(experiment.trials);

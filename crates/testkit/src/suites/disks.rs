@@ -23,6 +23,10 @@ fn look_at(run: &dyn Session) {
 /// Strikes servers and clients at random with disk faults, crashes and pauses, while clients send requests.
 fn mistreat(entry: &Entry, params: &Params, seed: u64) {
     const STEPS_MAX: u32 = 20_000;
+    const ROUNDS: u32 = 150;
+    const LOOK_EVERY: u32 = 15;
+    const WAITS_MS: [u64; 4] = [3, 15, 60, 400];
+    // A fault that is listed twice is twice as likely.
     const FAULTS: [NodeFault; 7] = [
         NodeFault::Disk(DiskFault::Lies),
         NodeFault::Disk(DiskFault::Loses),
@@ -39,24 +43,25 @@ fn mistreat(entry: &Entry, params: &Params, seed: u64) {
     let mut below = |count: usize| random.below(count as u64) as usize;
     let nodes = run.nodes();
     let mut has_struck_a_disk = false;
-    for round in 1..=150 {
+    for round in 1..=ROUNDS {
+        // Each round strikes one node, revives about a third of the nodes, and sends one request.
         let mut acts = vec![Input::node(nodes[below(nodes.len())].0, FAULTS[below(FAULTS.len())])];
         for (id, ..) in nodes.iter().filter(|_| below(3) == 0) {
             acts.extend([NodeFault::Restart, NodeFault::Resume].map(|cure| Input::node(*id, cure)));
         }
         let requests = run.requests();
-        let ask = requests.get(below(requests.len().max(1)));
-        acts.extend(ask.map(|ask| Input::Request(ask.node, ask.request.clone())));
+        let choice = requests.get(below(requests.len().max(1)));
+        acts.extend(choice.map(|choice| Input::Request(choice.node, choice.request.clone())));
         for act in acts {
             let is_of_disk = matches!(act, Input::Node(_, NodeFault::Disk(_)));
             // Some acts are refused, such as the restart of a running node.
             has_struck_a_disk |= run.inject(act).is_ok() && is_of_disk;
         }
         let before = run.status();
-        let pause = Micros::from_ms([3, 15, 60, 400][below(4)]);
-        run.advance(before.now + pause, STEPS_MAX);
-        assert_eq!(run.status().now, before.now + pause, "the run hangs");
-        if round % 15 == 0 {
+        let wait = Micros::from_ms(WAITS_MS[below(WAITS_MS.len())]);
+        run.advance(before.now + wait, STEPS_MAX);
+        assert_eq!(run.status().now, before.now + wait, "the run hangs");
+        if round.is_multiple_of(LOOK_EVERY) {
             look_at(&*run);
         }
     }
@@ -71,9 +76,9 @@ pub fn it_neither_panics_nor_hangs_on_faulty_disks(entry: &Tested) {
     const RUNS: u64 = 2;
     let mut failed = Vec::new();
     let entry: &Entry = entry;
-    for (place, params) in entry.fuzzed().iter().enumerate() {
+    for (setting, params) in entry.fuzzed().iter().enumerate() {
         let fails = |seed: &u64| catch_unwind(|| mistreat(entry, params, *seed)).is_err();
-        failed.extend((0..seeds(RUNS)).find(fails).map(|seed| (entry.about.id, place, seed)));
+        failed.extend((0..seeds(RUNS)).find(fails).map(|seed| (entry.about.id, setting, seed)));
     }
     assert_eq!(failed, [], "lesson, setting and seed");
 }

@@ -59,7 +59,9 @@ impl<'a> Evidence<'a> {
         let has_count = rows.len() == 1
             || rows.len() == 2 && has_word(sentence, "twice")
             || has_word(sentence, &rows.len().to_string());
+        // A long list of names is shortened to a count, as in "7 nodes".
         let names_all = rows.iter().all(names_node) || sentence.contains(" nodes");
+        // Several notes read "Each of S1 and S2 …" if they are equal, and "… the last of 3 such events" if not.
         match last.kind {
             EventKind::Note if sentence.starts_with("Each of ") => names_all && rows.iter().all(quotes_row),
             EventKind::Note if rows.len() == 1 || sentence.contains(" the last of ") => {
@@ -68,12 +70,14 @@ impl<'a> Evidence<'a> {
             EventKind::Client if last.words.contains(" is answered: ") => has_count && names_all && quotes_row(&last),
             EventKind::Message => {
                 // A message's label may name other nodes than its row does.
+                // Splitting at the quotation marks and taking every second part leaves the label out.
                 let unquoted: String = sentence.split(['“', '”']).step_by(2).collect();
                 let mut named = nodes.iter().filter(|(_, name, _)| has_word(&unquoted, name));
-                has_count
-                    && (named.clone().next().is_some() || names_all)
-                    && named.all(|(_, name, _)| rows.iter().any(|row| has_word(&row.words, name)))
-                    && rows.iter().all(|row| row.words.starts_with("lost ") == unquoted.contains(" lost"))
+                let names_some = named.clone().next().is_some() || names_all;
+                let names_no_other = named.all(|(_, name, _)| rows.iter().any(|row| has_word(&row.words, name)));
+                let agrees_on_loss =
+                    rows.iter().all(|row| row.words.starts_with("lost ") == unquoted.contains(" lost"));
+                has_count && names_some && names_no_other && agrees_on_loss
             }
             _ => has_count && names_all,
         }

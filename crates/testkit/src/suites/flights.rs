@@ -13,11 +13,12 @@ const MESSAGES_MAX: usize = 40;
 const ARROWS_MAX: usize = 100;
 
 /// Asserts that no unlabelled message covers a label, that each message has an arrow unless it is periodic, and that it
-/// or a message like it is labelled. `board.couriers[i]` says how message `i` is drawn.
+/// or a message like it is labelled. `board.sprites[i]` says how message `i` is drawn.
 pub(super) fn assert_flights_can_be_read(staging: &Staging, board: &Board, now: Micros) {
     let (messages, places, arrows) =
         (&board.scene.messages, board.places(now), [&*board.flights.shared, &board.flights.own].concat());
     let is_crowd = board.figures.len() > NODES_MAX || messages.len() > MESSAGES_MAX;
+    // The label that the lesson gives to the board's message with this index.
     let capsule = |index: usize| {
         let place = staging.scene.messages.iter().position(|it| it.id == messages[index].id)?;
         staging.capsules[place].as_ref()
@@ -30,8 +31,9 @@ pub(super) fn assert_flights_can_be_read(staging: &Staging, board: &Board, now: 
         }
         if !is_crowd && !sprite.look.has_words() && !board.is_under_words(index, &places) {
             let middle = Area { at: places[index], size: Point::default() };
-            let size = |other: usize| board.sprites[other].look.size().toward(Point::default(), 0.1);
-            let covered = labelled().find(|other| Area { at: places[*other], size: size(*other) }.meets(&middle));
+            // A label may be touched at its edge, so it counts as 10 % smaller.
+            let inner_size = |other: usize| board.sprites[other].look.size().toward(Point::default(), 0.1);
+            let covered = labelled().find(|other| Area { at: places[*other], size: inner_size(*other) }.meets(&middle));
             assert_eq!(covered, None, "“{name}” lies on words");
         }
         if staging.periodic.contains(&message.id) {
@@ -40,6 +42,7 @@ pub(super) fn assert_flights_can_be_read(staging: &Staging, board: &Board, now: 
         }
         let has_arrow = arrows.contains(&format!("data-from=\"{}\" data-to=\"{}\"", message.from.0, message.to.0));
         assert!(has_arrow && (is_crowd || sprite.has_arrow) || messages.len() > ARROWS_MAX, "“{name}” has no arrow");
+        // All messages of clients have the same shape, a pill, so their labels must be equal too.
         let is_same_kind = |other: usize| {
             messages[other].glyph == message.glyph
                 && (message.glyph.shape != Shape::Pill || capsule(other) == capsule(index))

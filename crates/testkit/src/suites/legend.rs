@@ -13,7 +13,14 @@ use std::path::{Path, PathBuf};
 /// How many steps of a run are looked at.
 const STEPS: u32 = 2_500;
 
-/// The rows of a section that the build made of the glossary.
+/// The columns of the table `legend`, which has a row for each kind of message.
+const LETTERS: usize = 0;
+const SHAPE: usize = 1;
+/// The columns of the table `named`, which has a row for each term that names something on the stage.
+const ELEMENT: usize = 1;
+const SPELLINGS: usize = 2;
+
+/// The rows of a tab-separated table that the build generates from the glossary, as a section of the prose.
 fn rows(entry: &Tested, lang: Lang, section: &str) -> Vec<Vec<&'static str>> {
     let sections = entry.prose(lang);
     let found = sections.iter().find(|(name, ..)| *name == section);
@@ -45,7 +52,7 @@ fn shape_name(shape: Shape) -> String {
 /// The legend's rows that match a glyph. A row begins with the letters and the shape; an empty shape matches any.
 fn kinds<'a>(legend: &'a [Vec<&'static str>], glyph: &Glyph) -> Vec<&'a Vec<&'static str>> {
     let shape = shape_name(glyph.shape);
-    let is_match = |row: &&Vec<&str>| row[0] == glyph.letters && (row[1].is_empty() || row[1] == shape);
+    let is_match = |row: &&Vec<&str>| row[LETTERS] == glyph.letters && (row[SHAPE].is_empty() || row[SHAPE] == shape);
     legend.iter().filter(is_match).collect()
 }
 
@@ -70,7 +77,7 @@ pub fn every_message_is_in_the_legend_once_and_every_line_is_of_a_message(entry:
     let (id, source) = (entry.about.id, source(entry));
     let legend = rows(entry, Lang::En, "legend");
     let mut unmatched = legend.clone();
-    unmatched.retain(|row| !source.contains(&format!("\"{}\"", row[0])));
+    unmatched.retain(|row| !source.contains(&format!("\"{}\"", row[LETTERS])));
     let (stored, mut has_messages) = (entry.rows("runs.txt"), false);
     for (index, line) in (0..).zip(&stored) {
         // After its quota of stored runs, the test continues only while some row is unmatched or no message has
@@ -101,14 +108,14 @@ pub fn what_words_name_is_on_the_stage_in_both_languages(entry: &Tested) {
         entry.assert_has(Lack::StageTerms, !unmatched.is_empty());
         for line in entry.rows("runs.txt") {
             let is_any_left = scenes_of(entry, &line, lang, |run, scene| {
-                unmatched.retain(|row| !is_on_stage(entry, run, scene, row[1], row[2]));
+                unmatched.retain(|row| !is_on_stage(entry, run, scene, row[ELEMENT], row[SPELLINGS]));
                 !unmatched.is_empty()
             });
             if !is_any_left {
                 break;
             }
         }
-        assert_eq!(unmatched, [[""; 0]; 0], "{id} in {lang:?}: named nowhere on the stage");
+        assert_eq!(unmatched, Vec::<Vec<&str>>::new(), "{id} in {lang:?}: named nowhere on the stage");
     }
 }
 

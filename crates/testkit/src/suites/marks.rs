@@ -5,8 +5,8 @@
 //! | `run LINK TASK=STEP …` | a task's script or a released link, with each task that has its settings |
 //! | `varied LINK TASK STEP …` | the random variations of a task's script, one for each seed from 0 |
 //!
-//! The step `-` means that the task is not solved. Wholly random runs would solve almost none, whereas variations of a
-//! solution lie on both sides of its goal.
+//! The step `-` means that the task is not solved. Wholly random runs would solve almost none, whereas some variations
+//! of a solution still solve the task, and others narrowly fail.
 
 use crate::Tested;
 use crate::seeds::sample;
@@ -61,7 +61,7 @@ fn check_conditions(run: &dyn Session, task: &str, was_lost: bool) -> bool {
     is_lost
 }
 
-/// The run with one to three changes to its acts, and half as long again. Changing this would void every record.
+/// The run with one to three changes to its acts, and half as long again. `solved.txt` depends on these draws.
 /// `visit` sees it before and after each act, and at its end.
 fn varied(entry: &Tested, original: &dyn Session, seed: u64, visit: &mut dyn FnMut(&dyn Session)) -> Box<dyn Session> {
     let (mut random, end) = (Random::stream(seed, original.digest()), original.status());
@@ -70,6 +70,7 @@ fn varied(entry: &Tested, original: &dyn Session, seed: u64, visit: &mut dyn FnM
         change(&mut acts, original, &mut random);
     }
     acts.sort_by_key(|(at, _)| *at);
+    // Two variations in three also get another seed for their world.
     let mut run = (entry.open)(original.params().clone(), original.seed() + seed % 3).expect("its link has opened");
     run.set_questions(false);
     run.set_violation_stops(false);
@@ -92,6 +93,7 @@ fn change(acts: &mut Vec<(Micros, Input)>, original: &dyn Session, random: &mut 
     let index = random.below(acts.len().max(1) as u64) as usize;
     let [one, other] = [(); 2].map(|()| nodes[random.below(nodes.len() as u64) as usize].0);
     let at = random.span(Micros::ZERO, end);
+    // From the whole run's length down to 1/128 of it.
     let duration = Micros(end.0 >> random.below(8));
     let fault_and_cure = |fault, cure| [(at, Input::node(one, fault)), (at + duration, Input::node(one, cure))];
     match (random.below(10), acts.get(index).cloned()) {

@@ -20,11 +20,19 @@ use std::rc::Rc;
 
 /// The stage beside the tools, on a screen of 1366 by 768 and on one of 390 by 844.
 const STAGES: [Point; 2] = [Point { x: 922.0, y: 450.0 }, Point { x: 390.0, y: 392.0 }];
+const PHONE_STAGE: Point = STAGES[1];
 /// The height of that phone's stage above a table of nodes.
 const DISCS_HEIGHT: f64 = 219.0;
 const FRAME_S: f64 = 0.05;
 /// How many kinds of act `choose` knows. Each seed begins with a different kind.
 const KINDS: u64 = 13;
+/// The kind that restarts a node if one is down, and otherwise crashes one.
+const CRASH_OR_RESTART: u64 = KINDS - 1;
+/// From this many nodes on, playback keeps a steady speed and messages have no labels, so nothing is measured.
+const CROWD_NODES_MIN: usize = 20;
+/// The share of labels that may be too brief, too fast or overlapping.
+const FLAWED_PERCENT_MAX: u32 = 5;
+const STILL_S_MAX: f64 = 2.0;
 /// A label that moves faster, in pixels a second, cannot be read.
 const LABEL_SPEED_MAX: f64 = 350.0;
 /// How long a label must be visible, in seconds.
@@ -76,7 +84,7 @@ impl StagedRun {
         let mut staging =
             self.run.staging(self.clock.linger(self.run.status().now).unwrap_or_default(), None, Lang::En);
         staging.has_list = true;
-        let has_table = self.size == STAGES[1] && TableView::read(&*self.run, &mut staging, Lang::En).is_some();
+        let has_table = self.size == PHONE_STAGE && TableView::read(&*self.run, &mut staging, Lang::En).is_some();
         (staging, if has_table { Point { y: DISCS_HEIGHT, ..self.size } } else { self.size })
     }
 
@@ -169,7 +177,7 @@ impl StagedRun {
     fn choose(&self, kind: u64, random: &mut Random) -> Option<Vec<Input>> {
         let mut pick = |count: usize| (count > 0).then(|| random.below(count as u64) as usize);
         let (scene, nodes) = (&self.board.scene, self.run.nodes());
-        let servers: Vec<NodeId> = nodes.iter().filter(|node| node.2).map(|node| node.0).collect();
+        let servers: Vec<NodeId> = nodes.iter().filter(|(.., is_server)| *is_server).map(|(id, ..)| *id).collect();
         let flying: Vec<&SceneMessage> = scene.messages.iter().filter(|message| message.lost.is_none()).collect();
         let mut node_fault = |fault| Some(vec![Input::node(servers[pick(servers.len())?], fault)]);
         Some(match kind % KINDS {
@@ -186,7 +194,7 @@ impl StagedRun {
                 vec![Input::node(node, NodeFault::Lie(lies[pick(lies.len())?].lie))]
             }
             0 => node_fault(NodeFault::Crash)?,
-            12 => match scene.nodes.iter().find(|node| node.vital == Vital::Down) {
+            CRASH_OR_RESTART => match scene.nodes.iter().find(|node| node.vital == Vital::Down) {
                 Some(down) => vec![Input::node(down.id, NodeFault::Restart)],
                 None => node_fault(NodeFault::Crash)?,
             },
@@ -205,6 +213,7 @@ impl StagedRun {
                 let choice = self.run.requests().into_iter().next()?;
                 vec![Input::Request(choice.node, choice.request)]
             }
+            // The kinds 4 to 6 are the faults of a message.
             nth => {
                 let faults = [MessageFault::Drop, MessageFault::Delay(Micros::from_ms(200)), MessageFault::Duplicate];
                 vec![Input::Message(flying[pick(flying.len())?].id, faults[nth as usize - 4])]
@@ -212,7 +221,8 @@ impl StagedRun {
         })
     }
 
-    /// Does an act of this kind, or of the next that is possible. Returns the account 5 s later.
+    /// Does an act of this kind, or of the next that is possible. Returns the account 5 s later. Asserts on the
+    /// way that the account only grows, and that *Undo* restores both the run and the account.
     fn act(&mut self, kind: u64, random: &mut Random) -> Vec<Rc<Chapter>> {
         let is_possible = |inputs: &Vec<Input>| self.run.check(&inputs[0]).is_ok();
         let inputs = (kind..kind + 2 * KINDS).find_map(|kind| self.choose(kind, random).filter(is_possible));
@@ -292,8 +302,7 @@ pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
         let (params, name) = (settings[seed as usize % settings.len()].clone(), format!("{id}, seed {seed}"));
         let mut run = living_run_with(entry, params, seed, true).expect("the lesson opens");
         run.set_questions(false);
-        // A crowd keeps a steady clock, and its messages have no words.
-        let is_crowd = run.nodes().len() >= 20;
+        let is_crowd = run.nodes().len() >= CROWD_NODES_MIN;
         let (clock, layout, board, size) =
             (ReadingClock::default(), Layout::default(), Board::default(), STAGES[seed as usize / 2 % 2]);
         let counted = if is_crowd { Figures::default() } else { core::mem::take(&mut figures) };
@@ -313,8 +322,8 @@ pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
         staged.draw();
         staged.reset_tracking();
         staged.play(0.5 + random.below(4) as f64);
-        // The last kind crashes a node, and then restarts it.
-        let second = if seed % KINDS == KINDS - 1 { seed } else { random.below(KINDS) };
+        // `CRASH_OR_RESTART` is done twice, so that the second act is a restart.
+        let second = if seed % KINDS == CRASH_OR_RESTART { seed } else { random.below(KINDS) };
         let [_, account] = [seed, second].map(|kind| {
             let account = staged.act(kind, &mut random);
             staged.assert_legible_at_rest(&name);
@@ -331,7 +340,8 @@ pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
         std::fs::write(file, format!("{reported}{figures:?}\n")).expect("the folder is there");
     }
     for (all, flawed) in [figures.too_brief, figures.too_fast, figures.overlapping] {
-        assert!(flawed * 20 <= all, "{id}: {figures:?}");
+        assert!(flawed * 100 <= all * FLAWED_PERCENT_MAX, "{id}: {figures:?}");
     }
-    assert!(figures.silenced.1 == 0 && figures.longest_still_s <= 2.0, "{id}: {figures:?}");
+    let (_, labels_lost) = figures.silenced;
+    assert!(labels_lost == 0 && figures.longest_still_s <= STILL_S_MAX, "{id}: {figures:?}");
 }

@@ -16,6 +16,11 @@ use std::io::Write;
 
 const RECORD: &str = "playground.txt";
 const FRAME_S: f64 = 0.05;
+/// The two sides: with the safeguard, and without it.
+const WITH: usize = 0;
+const WITHOUT: usize = 1;
+/// The assumed length of every link on the stage, which sets the playback speed.
+const LINK_PX: f64 = 400.0;
 /// The most seconds of animation from the first press to the outcomes. Of 30 s in all, it leaves 5 for the presses.
 const WATCHED_S_MAX: f64 = 25.0;
 
@@ -35,7 +40,7 @@ impl Trial {
         let story_run = (entry.open)(story.clone(), 1).expect("the lesson opens");
         let started = Player::start(&*story_run, entry.open);
         let (mut player, mut run) = started.expect("each move of the start is possible, on both sides");
-        if side == 1 {
+        if side == WITHOUT {
             player.switch(&mut *run);
         }
         Self { player, run, watched_s: 0.0 }
@@ -65,7 +70,7 @@ impl Trial {
             let viewing = Viewing {
                 is_catching: false,
                 until: self.player.next_at(&*self.run).unwrap_or(Micros::MAX),
-                length_px: &|_, _| 400.0,
+                length_px: &|_, _| LINK_PX,
                 advance: |run, until| run.advance(until, u32::MAX),
             };
             let frame_s = FRAME_S * self.player.haste(&*self.run);
@@ -147,7 +152,8 @@ impl Trial {
         for consequence in report.unwrap_or_default().consequences {
             words += &format!("    {} {}\n", consequence.at, consequence.sentence);
         }
-        for title in view.missing.1.iter().filter(|_| view.missing.0 == view.side) {
+        let (missing_on, missing_titles) = &view.missing;
+        for title in missing_titles.iter().filter(|_| *missing_on == view.side) {
             words += &format!("    no counterpart: {title}\n");
         }
         words
@@ -203,10 +209,12 @@ pub fn every_order_of_presses_is_told_as_recorded(entry: &Tested) {
     }
 }
 
+/// The page's text after the intended presses in each language, after every possible order of presses, and after a
+/// crash of each of the first eight nodes.
 fn record(entry: &Tested, story: &Params) -> String {
     let mut transcript = String::new();
     for lang in Lang::ALL {
-        let mut trial = Trial::for_story(entry, story, 0);
+        let mut trial = Trial::for_story(entry, story, WITH);
         let promise = promise(&*trial.run, Some(&trial.player), lang).expect("it has a property");
         let view = trial.player.view(&*trial.run, lang);
         transcript.extend(view.question.map(|question| format!("== {question}\n")));
@@ -215,12 +223,12 @@ fn record(entry: &Tested, story: &Params) -> String {
         let (labels, both) = (labels.join(" | "), trial.text_of_both_sides(lang));
         transcript += &format!("{}\n{}\n{labels}\n{both}\n", view.scene, promise.words);
     }
-    let start = Trial::for_story(entry, story, 0);
+    let start = Trial::for_story(entry, story, WITH);
     let suggestions = start.view().suggestions;
     // A suggestion that starts the run over discards earlier presses, so it is tested only in first position.
     let is_new = |order: &Vec<usize>| order[1..].iter().all(|it| !suggestions[*it].starts_over);
     for order in orders(suggestions.len()).into_iter().filter(is_new) {
-        let mut trial = Trial::for_story(entry, story, 0);
+        let mut trial = Trial::for_story(entry, story, WITH);
         let is_possible = order.iter().all(|place| {
             let is_pressed = trial.press(*place);
             trial.watch();
@@ -232,7 +240,7 @@ fn record(entry: &Tested, story: &Params) -> String {
         }
     }
     for (id, name, _) in start.run.nodes().into_iter().take(8) {
-        let mut trial = Trial::for_story(entry, story, 0);
+        let mut trial = Trial::for_story(entry, story, WITH);
         trial.act(Input::node(id, NodeFault::Crash));
         trial.follow(&Trial::watch);
         transcript += &format!("After a crash of {name}\n{}", trial.text_of_both_sides(Lang::En));
@@ -242,15 +250,17 @@ fn record(entry: &Tested, story: &Params) -> String {
 
 pub fn the_presses_give_two_outcomes_at_any_pace_and_from_either_side(entry: &Tested) {
     for story in stories(entry) {
-        println!("{:?}", Trial::for_story(entry, &story, 0).view().question);
+        println!("{:?}", Trial::for_story(entry, &story, WITH).view().question);
         assert_two_outcomes(entry, &story);
     }
 }
 
+/// Asserts that the sides still differ as intended if the buttons are pressed at once, or with short gaps. A `pace`
+/// is the time that the system takes to recover from a fault.
 fn assert_two_outcomes(entry: &Tested, story: &Params) {
     let expected = assert_explained(entry, story);
     let verdicts = |both: &[Outcome; 2]| both.each_ref().map(|it| it.is_good);
-    for side in [0, 1] {
+    for side in [WITH, WITHOUT] {
         let mut hasty = Trial::for_story(entry, story, side);
         hasty.follow(&|_| ());
         assert_eq!(hasty.view().outcomes.as_ref(), Some(&expected), "pressed at once, on side {side}");
@@ -261,7 +271,8 @@ fn assert_two_outcomes(entry: &Tested, story: &Params) {
         late.wait(Micros(late.run.pace().0 * 6));
         late.follow(&Trial::watch);
         let kept = promise(&*late.run, Some(&late.player), Lang::En).and_then(|it| it.verdict);
-        assert!(side == 1 || !matches!(kept, Some(Verdict::Violated(..))), "after a long wait: {kept:?}");
+        assert!(side == WITHOUT || !matches!(kept, Some(Verdict::Violated(..))), "after a long wait: {kept:?}");
+        // This must not panic.
         late.player.explanation(&*late.run, Lang::En);
         for percent in [1, 10, 50] {
             let mut trial = Trial::for_story(entry, story, side);
@@ -273,7 +284,7 @@ fn assert_two_outcomes(entry: &Tested, story: &Params) {
                 }
             });
             let found = trial.outcomes().expect("there are acts");
-            assert_ne!(found[0].words, found[1].words, "{gap} between presses, on side {side}");
+            assert_ne!(found[WITH].words, found[WITHOUT].words, "{gap} between presses, on side {side}");
             assert_eq!(verdicts(&found), verdicts(&expected), "{gap} between presses, on side {side}: {found:?}");
         }
     }
@@ -281,15 +292,15 @@ fn assert_two_outcomes(entry: &Tested, story: &Params) {
 
 /// The outcomes of the suggested presses, which each side explains in its own way.
 fn assert_explained(entry: &Tested, story: &Params) -> [Outcome; 2] {
-    let mut trial = Trial::for_story(entry, story, 0);
+    let mut trial = Trial::for_story(entry, story, WITH);
     assert!((1..=3).contains(&trial.view().suggestions.iter().filter(|it| !it.starts_over).count()));
-    assert_eq!(trial.run.nodes(), Trial::for_story(entry, story, 1).run.nodes());
+    assert_eq!(trial.run.nodes(), Trial::for_story(entry, story, WITHOUT).run.nodes());
     trial.follow(&Trial::watch);
     assert!(trial.watched_s <= WATCHED_S_MAX, "{} s", trial.watched_s);
     let (view, digest) = (trial.view(), trial.run.digest());
     assert!(view.is_settled && !view.has_own_acts && view.missing.1.is_empty(), "{view:?}");
     let outcomes = view.outcomes.expect("they are known when the run rests");
-    let [without, with] = [1, 0].map(|_| {
+    let [without, with] = [WITHOUT, WITH].map(|_| {
         trial.player.switch(&mut *trial.run);
         trial.watch();
         let report = trial.player.explanation(&*trial.run, Lang::En);
@@ -330,7 +341,7 @@ pub fn every_story_has_a_promise_of_at_most_fifteen_words(entry: &Tested) {
     }
     let stories = super::story::tracks(entry).into_iter();
     let runs = stories.map(|params| (entry.open)(params, 1).expect("the story opens"));
-    for run in runs.chain([Trial::new(entry, 0).run]) {
+    for run in runs.chain([Trial::new(entry, WITH).run]) {
         match promise(&*run, None, Lang::En) {
             Some(promise) => assert!(promise.words.split(' ').count() <= 15, "{}", promise.words),
             None => assert!(run.properties().iter().all(|it| it.kind != Kind::Always)),
@@ -362,19 +373,20 @@ fn random_action(trial: &mut Trial, random: &mut Random) {
 
 pub fn after_any_acts_an_outcome_is_that_of_the_runs_link(entry: &Tested) {
     for story in stories(entry) {
-        println!("{:?}", Trial::for_story(entry, &story, 0).view().question);
+        println!("{:?}", Trial::for_story(entry, &story, WITH).view().question);
         assert_links_agree(entry, &story);
     }
 }
 
 fn assert_links_agree(entry: &Tested, story: &Params) {
     for seed in 0..seeds(20).max(4) {
-        let (mut trial, mut random) = (Trial::for_story(entry, story, 0), Random::stream(seed, 0));
+        let (mut trial, mut random) = (Trial::for_story(entry, story, WITH), Random::stream(seed, 0));
         for _ in 0..8 {
             random_action(&mut trial, &mut random);
             let report = trial.player.explanation(&*trial.run, Lang::En);
             assert!(report.is_none_or(|it| it.consequences.len() <= 3), "seed {seed}");
         }
+        // Outcomes need at least one act. Moving a clock by a microsecond is always possible.
         assert!(trial.act(Input::node(NodeId(0), NodeFault::Skew(1))), "seed {seed}");
         let outcomes = trial.outcomes().expect("there is an act");
         assert_eq!(trial.reopened(entry).outcomes(), Some(outcomes), "seed {seed}");

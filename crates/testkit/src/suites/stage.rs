@@ -59,6 +59,7 @@ fn staging(entry: &Tested, run: &dyn Session, card: Option<usize>, lang: Lang) -
 }
 
 fn board(entry: &Tested, run: &dyn Session, card: Option<usize>, lang: Lang, size: Point) -> Board {
+    // A row of the legend begins with a message's letters, and ends with its name.
     let name_of = |glyph: &Glyph| {
         let mut legend = section(entry, lang, "legend").1.lines();
         let row = legend.find(|row| row.split('\t').next() == Some(glyph.letters));
@@ -77,6 +78,7 @@ fn has_zones(run: &dyn Session) -> bool {
 
 /// Describes each chip (a value in a coloured box) that is in a card's text, but not in the stage's SVG.
 fn missing_chips(html: &str, svg: &str) -> Vec<String> {
+    // A chip is `<b class="chip TINT">TEXT</b>` in the prose, and a group with that tint and text in the SVG.
     let chips = html.split("<b class=\"chip ").skip(1);
     let chips = chips.filter_map(|rest| rest.split_once("</b>")?.0.split_once("\">"));
     let is_drawn = |(tint, words): &(&str, &str)| {
@@ -126,7 +128,7 @@ impl ScreenReport {
             let found = board.flaws().into_iter().chain(missing_chips(html, &still)).chain(unseen);
             let placed = |flaw| format!("{id}, {screen}, {}: {flaw}", lang.tag());
             self.flaws.extend(found.map(placed));
-            // A node that the card leaves out keeps its place.
+            // The drawing's bounding box includes the nodes that the card hides.
             let places = board.figures.iter().map(|it| it.area).chain(board.drawing());
             let size = places.reduce(joined).filter(|_| !is_beside).map(|area| area.size.x * area.size.y);
             self.shares.extend(size.map(|size| size / SCREEN_AREAS[self.screen]));
@@ -154,18 +156,20 @@ pub fn every_story_can_be_followed_and_read(entry: &Tested) {
         Lang::ALL.map(|lang| ScreenReport { screen, lang, shares: Vec::new(), shots: String::new(), flaws: Vec::new() })
     };
     let mut all: Vec<ScreenReport> = (0..SCREENS.len()).flat_map(on_screen).collect();
-    let (id, mut watched) = (entry.about.id, 0);
+    // `followed` counts the cards that were played message by message, instead of fast-forwarded.
+    let (id, mut followed) = (entry.about.id, 0);
     let (mut replayed, mut offered, mut is_laid_out) = (0, 0, false);
     for seed in share(SEEDS.into()) {
         for params in tracks(entry) {
             let name = format!("{id}, seed {seed}");
-            watched += walk(&name, &mut *open(entry, &params, seed), |run| {
+            followed += walk(&name, &mut *open(entry, &params, seed), |run| {
                 let story = run.story();
                 let Some(card) = story.iter().rposition(|step| step.reached.is_some()) else {
                     return;
                 };
                 let id = story[card].id;
                 assert_sentences_have_subjects(entry, run, card, id);
+                // Drawings and replays are checked only with the seed that a visitor gets.
                 if seed == kit::entry::SEED {
                     for report in &mut all {
                         report.add_card(entry, run, card, id);
@@ -176,7 +180,7 @@ pub fn every_story_can_be_followed_and_read(entry: &Tested) {
             });
         }
     }
-    assert!(watched > 0, "{id}: every step of every story skims");
+    assert!(followed > 0, "{id}: every step of every story skims");
     assert_eq!(replayed, offered, "each replay is offered by a card");
     assert!(replayed > 0 || !is_laid_out, "a lesson with zones offers a replay");
     let flaws: Vec<String> = all.into_iter().flat_map(|it| it.finish(id)).collect();
@@ -214,7 +218,7 @@ pub fn no_plates_meet_in_any_stored_run(entry: &Tested) {
     for line in entry.read("runs.txt").lines() {
         let (name, link) = line.split_once(' ').expect("a name and a link");
         let run = (entry.open_link)(link).expect("a stored run opens");
-        // A reader may have broken anything on the way to a card.
+        // Drawing a card must not panic, whatever faults the reader has caused.
         for card in 0..run.story().len() {
             board(entry, &*run, Some(card), Lang::Zh, PHONE_STAGE);
         }

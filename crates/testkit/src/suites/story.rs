@@ -7,6 +7,10 @@ use engine::sim::Micros;
 use kit::entry::Entry;
 use kit::session::{Advance, Drive, Driven, Params, Session, Track};
 
+/// The length of a frame, and the most frames that one press of *Continue* may take.
+const FRAME_US: u64 = 50_000;
+const FRAMES_MAX: u32 = 2_000;
+
 /// The parameters of each of a lesson's stories (`Track`s), or the defaults if it declares none.
 pub fn tracks(entry: &Entry) -> Vec<Params> {
     let defaults = Params::defaults(entry.params);
@@ -55,8 +59,8 @@ fn demonstrate(session: &mut dyn Session) -> Vec<&'static str> {
     let mut asked = Vec::new();
     while let Some(mut drive) = Drive::begin_unwatched(session) {
         for frame in 0.. {
-            match drive.frame(session, 50_000) {
-                Driven::Going if frame < 2_000 => {}
+            match drive.frame(session, FRAME_US) {
+                Driven::Going if frame < FRAMES_MAX => {}
                 Driven::Arrived => break,
                 Driven::Question => {
                     let question = session.prediction().expect("the run stopped for one");
@@ -75,6 +79,7 @@ pub fn stories_come_to_their_end(entry: &Tested) {
     for params in tracks(entry) {
         for seed in 1..=seeds(29) {
             let mut session = (entry.open)(params.clone(), seed).expect("a track can be opened");
+            // A demonstration is a story that the parameter `story` selects, and in which no task counts.
             let is_demonstration =
                 entry.params.iter().any(|it| it.key == "story") && session.tasks().iter().all(|task| !task.fits);
             let asked = match is_demonstration {

@@ -1,4 +1,7 @@
 //! A lesson's teaching aids: quizzes, prompts and summaries.
+//!
+//! Sections of the prose have ids such as `mistake.NAME`, and `named` lists the names after one prefix. A summary is a
+//! section `end.NAME`.
 
 use super::prose::{named, steps};
 use crate::Tested;
@@ -14,8 +17,9 @@ pub fn every_mistake_has_a_quiz_with_the_same_answer_in_both_languages(entry: &T
     for mistake in named(entry.prose(Lang::En), "mistake") {
         let [en, zh] = Lang::ALL.map(|lang| {
             let quiz = section(entry, lang, &format!("quiz.{mistake}"));
+            // A quiz lists its options, and then has an `<hr />`. The first digit after that is the right option.
             let (question, answer) = quiz.split_once("<hr />").expect("a quiz has an answer");
-            let right = plain(answer).chars().find_map(|sign| sign.to_digit(10));
+            let right = plain(answer).chars().find_map(|letter| letter.to_digit(10));
             (question.matches("<li>").count(), right.unwrap_or(0) as usize)
         });
         assert_eq!(en, zh, "{} {mistake}", about.id);
@@ -46,6 +50,7 @@ pub fn every_summary_has_three_sentences(entry: &Tested) {
 }
 
 fn section(entry: &Tested, lang: Lang, id: &str) -> &'static str {
-    let found = entry.prose(lang).iter().find(|told| told.0 == id);
-    found.unwrap_or_else(|| panic!("{} lacks {id}", entry.about.id)).2
+    let found = entry.prose(lang).iter().find(|(section_id, ..)| *section_id == id);
+    let (_, _, html) = found.unwrap_or_else(|| panic!("{} lacks {id}", entry.about.id));
+    html
 }

@@ -1,7 +1,7 @@
 //! Checks that monitors report no false success in runs whose faults are never repaired.
 //!
 //! An *eventually* property is `Witnessed` once its monitor has seen it come true. Times are in *paces*: multiples of
-//! `Session::pace`, the time that the lesson's system takes to recover from a fault.
+//! `Playable::pace`, the time that the lesson's system takes to recover from a fault.
 
 use crate::Tested;
 use crate::seeds::seeds;
@@ -68,10 +68,13 @@ fn faulty_run(entry: &Tested, params: &Params, seed: u64, faults: Faults) -> Box
 }
 
 /// The *eventually* properties that are witnessed after one more step, and whether that step had no note and no reply.
+/// `None` if no step comes within a minute.
 fn witnessed_after_a_step(run: &mut dyn Session) -> Option<(BTreeSet<&'static str>, bool)> {
     let (steps, records) = (run.status().step, run.record_count());
     run.advance(run.status().now + Micros::from_s(60), 1);
-    (run.status().step > steps).then_some(())?;
+    if run.status().step <= steps {
+        return None;
+    }
     let events = run.events(None, (run.record_count() - records) as usize, None, &[], Lang::En);
     let is_idle = events.iter().all(|row| !matches!(row.kind, EventKind::Note | EventKind::Client));
     let views = run.properties().into_iter();
@@ -87,7 +90,8 @@ pub fn each_good_verdict_is_true_of_the_final_state(entry: &Tested) {
         let (mut state_properties, mut stale) = (BTreeSet::new(), BTreeMap::new());
         for seed in 0..seeds(RUNS).max(RUNS_MIN) {
             let [mut run, mut reset_run] = [(); 2].map(|()| faulty_run(entry, &params, seed, lasting_faults));
-            reset_run.inject(Input::node(NodeId(0), NodeFault::Skew(0))).expect("a clock can always be set");
+            let no_op = Input::node(NodeId(0), NodeFault::Skew(0));
+            reset_run.inject(no_op).expect("a clock can always be set");
             if let Some(((witnessed, _), (witnessed_after_reset, is_idle))) =
                 witnessed_after_a_step(&mut *run).zip(witnessed_after_a_step(&mut *reset_run))
             {
@@ -119,7 +123,7 @@ fn faults_after_request(run: &mut dyn Session, random: &mut Random) -> Vec<Input
     let _ = run.inject(Input::Request(choice.node, choice.request.clone()));
     run.advance(run.status().now + run.pace(), random.below(24) as u32);
     let others = || nodes.iter().copied().filter(|id| *id != choice.node);
-    // An answer that is on its way still arrives.
+    // Only the client's outgoing links are cut, so a reply in flight still arrives, and might fool a monitor.
     let outgoing_cuts = others().map(|id| Input::Cut(choice.node, id));
     match random.below(6) {
         0 | 1 => outgoing_cuts.collect(),
@@ -135,7 +139,9 @@ fn service_failure(run: &dyn Session, promise: &PropertyView, crashed: &[NodeId]
     let overdue_before = run.status().now - Micros(run.pace().0 * PATIENCE_PACES);
     let is_open = |it: &Operation| it.outcome == Outcome::Pending;
     let mut history = run.history(usize::MAX, Lang::En);
-    history.retain(|it| !(promise.name.en.starts_with("Writes") && it.request.starts_with("read")));
+    let is_only_about_writes = promise.name.en.starts_with("Writes");
+    history.retain(|it| !(is_only_about_writes && it.request.starts_with("read")));
+    // An open request counts only once it is overdue.
     history.retain(|it| !is_open(it) || it.invoked.at < overdue_before);
     if let Some(it) = history.iter().find(|it| is_open(it) && !crashed.contains(&it.client)) {
         return Some(format!("{} has waited since {} for `{}`", it.name, it.invoked.at, it.request));

@@ -1,4 +1,5 @@
-//! Whether the picture of a card has each node and each value that its sentences name.
+//! Checks that the stage shows each node and each value that a story's card names. If the card says "S2 is in term 3",
+//! then "S2" and "term 3" must be among the texts of the stage or of the table of logs.
 
 use engine::i18n::Lang;
 use kit::board::{Board, mentions, plain_text};
@@ -10,7 +11,7 @@ const NOUNS: [&str; 10] = ["term", "ballot", "view", "epoch", "version", "token"
 /// The fewest columns that the table of logs has in a story.
 const COLUMNS: u64 = 4;
 
-/// The words of the table of logs.
+/// All text of the table of logs, as prose would write it: "term 2 x=1 index 3".
 pub(super) struct Table(String);
 
 impl Table {
@@ -28,19 +29,21 @@ impl Table {
 
 /// The chips of a text, what it writes as `x=1`, and each number that follows one of [`NOUNS`].
 fn values(html: &str) -> Vec<String> {
+    // A chip is written `<b class="chip TINT">TEXT</b>`.
     let chips = html.split("<b class=\"chip ").skip(1);
     let chips = chips.filter_map(|rest| Some(rest.split_once("</b>")?.0.split_once("\">")?.1.to_owned()));
     let text = plain_text(html).to_ascii_lowercase().replace('\u{a0}', " ").replace(" = ", "=");
     let words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && !"=.".contains(letter));
     let words: Vec<&str> = words.map(|word| word.trim_end_matches('.')).collect();
     let is_number = |word: &str| word.starts_with(|first: char| first.is_ascii_digit());
-    let assigned = words.iter().filter(|word| word.split_once('=').is_some_and(|(_, value)| is_number(value)));
-    let counted = words.windows(2).filter(|two| NOUNS.contains(&two[0]) && is_number(two[1]));
-    let counted = counted.map(|two| two.join(" ")).filter(|value| text.contains(value));
-    chips.chain(assigned.map(|word| (*word).to_owned())).chain(counted).collect()
+    let assignments = words.iter().filter(|word| word.split_once('=').is_some_and(|(_, value)| is_number(value)));
+    let numbered = words.windows(2).filter(|two| NOUNS.contains(&two[0]) && is_number(two[1]));
+    // The two words must be separated by a space, and not by punctuation.
+    let numbered = numbered.map(|two| two.join(" ")).filter(|value| text.contains(value));
+    chips.chain(assignments.map(|word| (*word).to_owned())).chain(numbered).collect()
 }
 
-/// What the text names, and the `shown` words lack.
+/// A complaint for each of the node `names` and each value that is in `html`, but not in the text `shown`.
 pub fn missing(html: &str, names: &[&str], shown: &str) -> Vec<String> {
     let (text, shown) = (plain_text(html), shown.to_ascii_lowercase().replace(" = ", "="));
     let names = names.iter().filter(|name| mentions(&text, name)).map(|name| (*name).to_owned());

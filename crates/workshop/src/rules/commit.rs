@@ -11,6 +11,8 @@ use engine::sim::Micros;
 
 const YES: &str = "true";
 const NO: &str = "false";
+/// The participants have this id and all higher ids of servers. Names count from 1, so this is S2.
+const FIRST_PARTICIPANT: u16 = 1;
 
 /// The step's announcements of this type about requested transactions: the event, the transaction, and the boolean
 /// `field` as `YES` or `NO`.
@@ -100,7 +102,7 @@ pub static EVERY_YES: Rule = Rule {
         keep_votes(votes, step)?;
         for (event, txn, yes_or_no) in decisions(step)? {
             let vote = |id: u16| votes.get(&(txn, id)).map(|kept| &*kept.text);
-            let mut participants = 1..step.world.protocol().assignment.servers;
+            let mut participants = FIRST_PARTICIPANT..step.world.protocol().assignment.servers;
             let name = step.name(event.node);
             if yes_or_no == YES
                 && let Some(other) = participants.find(|id| vote(*id) != Some(YES))
@@ -115,10 +117,8 @@ pub static EVERY_YES: Rule = Rule {
                 let decision = decision_side(step, event, txn, yes_or_no);
                 return Err(Violation::between(why, no.into_iter().chain([decision])));
             }
-            if yes_or_no == NO
-                && step.healthy_since == Some(Micros::ZERO)
-                && participants.all(|id| vote(id) != Some(NO))
-            {
+            let has_never_failed = step.healthy_since == Some(Micros::ZERO);
+            if yes_or_no == NO && has_never_failed && participants.all(|id| vote(id) != Some(NO)) {
                 return Err(text!(
                     "Transaction {txn} is aborted for {name}, although nothing failed and no participant said no.",
                     "事务 {txn} 在 {name} 看来已中止，但既没有故障，也没有参与者拒绝。"

@@ -1,4 +1,7 @@
 //! The properties that a program runs without errors, and that it answers requests in time.
+//!
+//! A rule's `judge` runs after every step, with a `Memory` of its own. An `Exchange` is a client's request with its
+//! answer, if any. `healthy_since` is when the last fault ended, and `None` while one lasts.
 
 use super::{Event, Exchange, Memory, Rule, Step, Violation};
 use crate::protocol::{Message, Node, Note, PATIENCE};
@@ -73,10 +76,12 @@ fn answers(_: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
         );
         Violation::between(why, [step.exchange_side(exchange)])
     };
+    let has_never_failed = healthy_since == Micros::ZERO;
+    let asked_at = |exchange: &Exchange| exchange.asked.0;
     let is_up = |server| step.world.slots()[usize::from(server)].power == Power::Up;
     // A client gave up, although its server is up and it asked after all delayed messages had arrived.
     if let Some(ended) = step.ended.filter(|ended| ended.answer.is_none())
-        && (healthy_since == Micros::ZERO || healthy_since + Micros::from_ms(DELAY_MAX_MS - 1) <= ended.asked.0)
+        && (has_never_failed || healthy_since + Micros::from_ms(DELAY_MAX_MS - 1) <= asked_at(ended))
         && is_up(ended.ask.server)
     {
         return Err(overdue(ended, PATIENCE));
@@ -86,7 +91,7 @@ fn answers(_: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
     for (client, slot) in clients.skip(step.world.protocol().assignment.servers.into()) {
         if matches!(&slot.node, Some(Node::Client(it)) if it.open.is_some())
             && let Some(open) = step.history.iter().rfind(|it| it.client == client)
-            && step.deadline(open.asked.0).is_some_and(|at| step.world.now() > at)
+            && step.deadline(asked_at(open)).is_some_and(|at| step.world.now() > at)
         {
             return Err(overdue(open, step.settle()));
         }
@@ -112,6 +117,7 @@ fn answers_alone(owed: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
         What::Input { node: Some(node), .. } => owed.retain(|_, kept| kept.event.node != node),
         What::Delivered { from, to, .. } if !step.world.protocol().is_server(from) => {
             let (asker, slot) = (&step.world.slots()[from.index()], &step.world.slots()[to.index()]);
+            // An answer is owed for the client's open request, unless this is a duplicate or the server is slowed.
             let is_copy = kit::noted(step.records, |_, note| *note == Note::Copy);
             if let Some(Node::Client(client)) = &asker.node
                 && let Some((number, ask)) = client.open
@@ -126,7 +132,8 @@ fn answers_alone(owed: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
         _ => {}
     }
     for (_, to, message) in step.sent() {
-        // The answer may be to an earlier request, whose copy was taken for the open one.
+        // Any answer clears all that its client is owed. A delivery is filed under the client's open request, although
+        // it may have been a late copy of an earlier one, so the numbers need not match.
         if let Message::Answer(..) = message {
             owed.retain(|(_, client), _| *client != to.0);
         }

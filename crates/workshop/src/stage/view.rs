@@ -15,8 +15,25 @@ use kit::{NOBODY, blank, placed, row};
 
 /// With this many servers or more, they are drawn as dots.
 const CROWD: u16 = 10;
+/// Texts on a plate are cut to so many characters.
 const NAME_CHARS: usize = 24;
 const VALUE_CHARS: usize = 14;
+const ROLE_CHARS: usize = 16;
+const ANSWER_CHARS: usize = 20;
+/// Texts on a capsule are cut to so many characters. A message's first field goes on a chip beside its type.
+const TYPE_CHARS: usize = 20;
+const TYPE_BESIDE_CHIP_CHARS: usize = 12;
+const FIELD_NAME_CHARS: usize = 8;
+const FIELD_VALUE_CHARS: usize = 9;
+const REPLY_CHARS: usize = 10;
+/// The most facts that a server gets from `show()`, or else from its variables.
+const SHOWN_FACTS_MAX: usize = 3;
+const VARIABLES_MAX: usize = 6;
+/// The corners of the area that the ring of nodes fills, and the radius of a node.
+const TOP_LEFT: Point = Point { x: 60.0, y: 50.0 };
+const BOTTOM_RIGHT: Point = Point { x: 740.0, y: 570.0 };
+const RADIUS: f64 = 40.0;
+const CROWDED_RADIUS: f64 = 16.0;
 const NAMES_MAX: usize = 2_000;
 
 /// Interns a name, because the stage takes only `&'static str`. `NAMES_MAX` bounds the leak at 600 KB.
@@ -53,12 +70,14 @@ fn look(world: &World<Workshop>, id: NodeId) -> &Look {
 fn client_facts(world: &World<Workshop>, id: NodeId, lang: Lang) -> Vec<Fact> {
     let workshop = world.protocol();
     if workshop.assignment.ops.is_empty() {
-        let leader = world.player(0).map_or(NOBODY.to_owned(), |id| workshop.name(id));
+        // Without requests to make, the client only observes who leads.
+        let leader_role = 0;
+        let leader = world.player(leader_role).map_or(NOBODY.to_owned(), |id| workshop.name(id));
         return vec![Fact::words("leader", lang.pick("leader", "领导者"), leader)];
     }
     let fact = client(world, id).and_then(|client| match (&client.open, &client.last) {
         (Some((_, ask)), _) => Some(format!("{ask} → …")),
-        (_, Some((ask, answer))) => Some(format!("{ask} → {}", shown(answer.as_deref().unwrap_or("?"), 20))),
+        (_, Some((ask, answer))) => Some(format!("{ask} → {}", shown(answer.as_deref().unwrap_or("?"), ANSWER_CHARS))),
         _ => None,
     });
     vec![Fact::words("request", "", fact.unwrap_or(NOBODY.to_owned()))]
@@ -70,19 +89,20 @@ fn server_facts(look: &Look) -> Vec<Fact> {
         let name = interned(&cut(name, NAME_CHARS));
         Fact::words(name, name, cut(value, VALUE_CHARS))
     };
-    let mut facts: Vec<Fact> = look.facts.iter().take(3).map(fact).collect();
+    let mut facts: Vec<Fact> = look.facts.iter().take(SHOWN_FACTS_MAX).map(fact).collect();
     if !look.strip.is_empty() {
         let cell = |label: &String| Cell { label: label.clone(), tint: tint(label), solid: true };
-        facts.truncate(2);
+        // The strip, a row of cells such as a log, takes the room of one fact.
+        facts.truncate(SHOWN_FACTS_MAX - 1);
         facts.push(Fact::new("strip", "", vec![Piece::Cells(look.strip.iter().map(cell).collect(), 0)]));
     }
     if facts.is_empty() {
         let on_disk = look.disk.iter().map(|it| (it, true));
-        let in_memory = look.memory.iter().filter(|it| it.0 != "role");
+        let in_memory = look.memory.iter().filter(|(name, _)| name != "role");
         let all = on_disk.chain(in_memory.map(|it| (it, false)));
         // Values that can be read whole come first.
-        let (short, long): (Vec<_>, Vec<_>) = all.partition(|(it, _)| it.1.len() <= VALUE_CHARS);
-        for (variable, is_on_disk) in short.into_iter().chain(long).take(6) {
+        let (short, long): (Vec<_>, Vec<_>) = all.partition(|((_, value), _)| value.len() <= VALUE_CHARS);
+        for (variable, is_on_disk) in short.into_iter().chain(long).take(VARIABLES_MAX) {
             let mut fact = fact(variable);
             fact.durable = is_on_disk;
             facts.push(fact);
@@ -96,9 +116,10 @@ impl Picture for Bench {
 
     fn places(params: &Params) -> Vec<Place> {
         let count = assignment(params).servers + assignment(params).clients;
-        let points = ring(count, Point { x: 60.0, y: 50.0 }, Point { x: 740.0, y: 570.0 });
-        placed(points, if count > CROWD { 16.0 } else { 40.0 }).collect()
+        let points = ring(count, TOP_LEFT, BOTTOM_RIGHT);
+        placed(points, if count > CROWD { CROWDED_RADIUS } else { RADIUS }).collect()
     }
+    /// Clients are left of the servers on a laptop, and below them on a phone. Positions are fractions of the stage.
     fn zones(params: &Params, lang: Lang) -> Vec<Zone> {
         let (count, clients) = (assignment(params).servers, assignment(params).clients);
         let server_ids = (0..count).map(NodeId);
@@ -141,10 +162,10 @@ impl Picture for Bench {
         Some(match message {
             Message::Peer(kind, fields) => match json::fields(fields).first().filter(|it| it.0 != "type") {
                 Some((name, value)) => {
-                    let chip = format!("{} {}", cut(name, 8), shown(value, 9));
-                    Capsule::new(cut(kind, 12)).carrying(chip, tint(kind))
+                    let chip = format!("{} {}", cut(name, FIELD_NAME_CHARS), shown(value, FIELD_VALUE_CHARS));
+                    Capsule::new(cut(kind, TYPE_BESIDE_CHIP_CHARS)).carrying(chip, tint(kind))
                 }
-                None => Capsule::new(cut(kind, 20)),
+                None => Capsule::new(cut(kind, TYPE_CHARS)),
             },
             Message::Ask(number, ask) => {
                 Capsule::new(ask.to_string()).carrying(format!("#{number}"), Tint::cycle((*number).into()))
@@ -152,7 +173,7 @@ impl Picture for Bench {
             Message::Answer(number, value) => {
                 let words = match &**value {
                     "null" => say!(lang, "reply", "回答"),
-                    value => say!(lang, "reply {}", "回答 {}", shown(value, 10)),
+                    value => say!(lang, "reply {}", "回答 {}", shown(value, REPLY_CHARS)),
                 };
                 Capsule::new(words).carrying(format!("#{number}"), Tint::cycle((*number).into()))
             }
@@ -173,23 +194,25 @@ impl Picture for Bench {
     }
     fn is_linked(world: &World<Workshop>, a: NodeId, b: NodeId) -> bool {
         let servers = world.protocol().assignment.servers;
+        let is_server = |id: NodeId| id.0 < servers;
+        // Links to clients are drawn only for a single server.
         match servers {
-            1 => a.0.min(b.0) == 0,
-            _ => servers < CROWD && a.0.max(b.0) < servers,
+            1 => is_server(a) || is_server(b),
+            _ => servers < CROWD && is_server(a) && is_server(b),
         }
     }
     fn glance(world: &World<Workshop>, id: NodeId, lang: Lang) -> Glance {
         let Some(Node::Server(server)) = world.node(id) else {
             return blank(if Self::is_server(world, id) { Shape::Circle } else { Shape::Square });
         };
-        let is_drawn = world.protocol().assignment.servers < CROWD;
-        let own = is_drawn.then(|| look(world, id).role.as_ref()).flatten();
+        let has_plate = world.protocol().assignment.servers < CROWD;
+        let role_from_show = has_plate.then(|| look(world, id).role.as_ref()).flatten();
         let role = match server.has_failed {
             true => lang.pick("error", "出错"),
-            false => own.unwrap_or(&server.role),
+            false => role_from_show.unwrap_or(&server.role),
         };
         Glance {
-            role: cut(role, 16),
+            role: cut(role, ROLE_CHARS),
             crowned: is_leader(&server.role),
             tint: if role.is_empty() { Tint::NEUTRAL } else { tint(role) },
             ..blank(Shape::Circle)
@@ -205,11 +228,12 @@ impl Picture for Bench {
         };
         let all = on_disk.chain(in_memory.filter(|_| is_up));
         let mut rows: Vec<_> = all.map(variable).collect();
+        let durable = false;
         if let Some(error) = look.error.as_ref().filter(|_| is_up) {
-            rows.push(row("show()", error.words(&name, world.protocol().program.source()).get(lang), false));
+            rows.push(row("show()", error.words(&name, world.protocol().program.source()).get(lang), durable));
         }
         if let Some((number, ask)) = client(world, id).and_then(|client| client.open) {
-            rows.push(row("request", format!("#{number}: {ask}"), false));
+            rows.push(row("request", format!("#{number}: {ask}"), durable));
         }
         let role = if is_up { Self::glance(world, id, lang).role } else { kit::down(lang).to_owned() };
         NodeView { name, role, rows }

@@ -5,7 +5,8 @@
 //! third vote to `node.votes`, the sending of that vote is at distance 1, and the counting of the second vote at 2.
 //!
 //! Here a fact is one of the events that violate the property, such as "S3 leads term 7". A round is a series of steps
-//! that add to a variable since it was last reset. A `place` is an index into the steps.
+//! that add to a variable since it was last reset. A `place` is an index into the steps. A `Difference` is the
+//! change of one part of a variable; if it only adds something, `grown` names the collection or counter that grew.
 
 use super::difference::{Difference, Parts};
 use super::{Change, EffectKind, Event, Origin, Step};
@@ -20,6 +21,11 @@ const ROUND_DISTANCE: u32 = 2;
 const LEADERSHIP_DISTANCE: u32 = 2;
 /// To the previous change of the same variable, or to the step that set the timer that fired.
 const PREVIOUS_DISTANCE: u32 = 7;
+/// From a step that overwrites a variable to the steps of the round that it thereby ends.
+const ENDED_ROUND_DISTANCE: u32 = 2 * ROUND_DISTANCE;
+/// To the reset that began a round. It is far because it may belong to an earlier round: a reset to the value that
+/// the variable already has leaves no trace.
+const RESET_DISTANCE: u32 = PREVIOUS_DISTANCE - 1;
 /// From a step that changed nothing to its server's last change, which it presumably read.
 const READ_DISTANCE: u32 = 2;
 /// To one of the last requests. It is also the limit for steps that followed from a fact.
@@ -30,6 +36,8 @@ const ROUND_STEPS_MAX: usize = 6;
 /// The search looks at this many steps of a server, and at `CHANGES_MAX` changes of each.
 const STEPS_MAX: usize = 400;
 const CHANGES_MAX: usize = 12;
+/// A log entry is looked for in so many of the last steps of all servers.
+const LOG_STEPS_MAX: usize = 10 * STEPS_MAX;
 
 /// A position in the trace: the index of a step, and optionally of one of its effects.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -64,6 +72,7 @@ impl Causes<'_> {
         let mut found = vec![(0, fact)];
         let effect = fact.effect.map(|at| &self.0[fact.place].effects[at].kind);
         let text = effect.and_then(announced).unwrap_or_default();
+        // A log entry is identified by its request's client and number.
         match (field(text, "client"), field(text, "number")) {
             (Some(client), Some(number)) => found.extend(self.log_entry_moves(client, number)),
             _ => found.extend(self.undoings(fact.place)),
@@ -116,11 +125,12 @@ impl Causes<'_> {
     /// The changes that put a request on a disk, or took it off.
     fn log_entry_moves(&self, client: &str, number: &str) -> Vec<(u32, Position)> {
         let is_wanted = |it: &&str| (field(it, "client"), field(it, "number")) == (Some(client), Some(number));
-        let holds = |value: Option<&str>| value.and_then(Parts::of).is_some_and(|it| it.items.iter().any(is_wanted));
+        let has_entry =
+            |value: Option<&str>| value.and_then(Parts::of).is_some_and(|it| it.items.iter().any(is_wanted));
         let moves = |kind: &EffectKind| {
-            disk_change(kind).is_some_and(|it| holds(it.before.as_deref()) != holds(it.after.as_deref()))
+            disk_change(kind).is_some_and(|it| has_entry(it.before.as_deref()) != has_entry(it.after.as_deref()))
         };
-        let last_ones = (0..self.0.len()).rev().take(10 * STEPS_MAX);
+        let last_ones = (0..self.0.len()).rev().take(LOG_STEPS_MAX);
         let all = last_ones.map(|place| self.effects(place, moves).collect::<Vec<_>>());
         // An entry that is taken off and put back by one handler has not moved.
         let moved = all.filter(|positions| positions.len() % 2 == 1).flatten();
@@ -130,42 +140,46 @@ impl Causes<'_> {
     /// The later changes that took away what a step had added.
     fn undoings(&self, place: usize) -> Vec<(u32, Position)> {
         let later = (place + 1..self.0.len()).filter(|at| self.0[*at].server == self.0[place].server);
-        let later: Vec<_> = later.take(STEPS_MAX).flat_map(|at| self.parts(at)).collect();
+        let later: Vec<_> = later.take(STEPS_MAX).flat_map(|at| self.changed_parts(at)).collect();
         let undoing = |(_, added): (Position, Difference)| {
             let item = added.after.as_deref().filter(|_| added.grown.is_some())?;
             let removes = |it: &Difference| {
                 let was = it.before.as_deref().filter(|_| it.after.is_none());
                 it.path == added.path && was.is_some_and(|was| was.contains(item))
             };
-            Some((ROUND_DISTANCE, later.iter().find(|it| removes(&it.1))?.0))
+            let (removal, _) = later.iter().find(|(_, difference)| removes(difference))?;
+            Some((ROUND_DISTANCE, *removal))
         };
-        self.parts(place).into_iter().filter_map(undoing).collect()
+        self.changed_parts(place).into_iter().filter_map(undoing).collect()
     }
 
     /// The direct causes of a step. A start, a restart and a crash have none.
     pub fn direct_causes(&self, place: usize) -> Vec<(u32, Position)> {
         let (step, mut found) = (&self.0[place], Vec::new());
         let is_boot = |at: &usize| matches!(self.0[*at].event, Event::Start | Event::Restart);
-        if is_boot(&place) || step.handler().is_none() {
+        if is_boot(&place) || is_crash(step) {
             return found;
         }
-        let distance = step.delivery().map_or(PREVIOUS_DISTANCE, |_| MESSAGE_DISTANCE);
+        // The origin is the effect that sent the handled message, or set the timer that fired.
+        let distance = if step.delivery().is_some() { MESSAGE_DISTANCE } else { PREVIOUS_DISTANCE };
         let origin = step.origin().filter(|it| !is_boot(&it.place));
         found.extend(origin.map(|it| (distance, Position::of(it))));
         found.extend(self.first_delivery(place).map(|at| (MESSAGE_DISTANCE, Position::step(at))));
         found.extend(self.leadership(place).map(|it| (LEADERSHIP_DISTANCE, it)));
-        let is_own = |it: &Step| it.server == step.server && it.handler().is_some() && it.changes().next().is_some();
-        let own = (0..place).rev().filter(|at| is_own(&self.0[*at]));
-        let own: Vec<_> = own.take(STEPS_MAX).collect();
-        let parts = self.parts(place);
-        if parts.is_empty() {
+        let changes_same_server =
+            |it: &Step| it.server == step.server && !is_crash(it) && it.changes().next().is_some();
+        let earlier_writes = (0..place).rev().filter(|at| changes_same_server(&self.0[*at]));
+        let earlier_writes: Vec<_> = earlier_writes.take(STEPS_MAX).collect();
+        let changed_parts = self.changed_parts(place);
+        if changed_parts.is_empty() {
+            // The step only read, presumably its server's last write to disk or its last change of any kind.
             let on_disk = |at: &usize| self.effects(*at, |it| disk_change(it).is_some()).last();
-            let last = [own.iter().find_map(on_disk), own.first().copied().map(Position::step)];
+            let last = [earlier_writes.iter().find_map(on_disk), earlier_writes.first().copied().map(Position::step)];
             let last = last.into_iter().flatten().filter(|it| !is_boot(&it.place));
             found.extend(last.map(|it| (READ_DISTANCE, it)));
         }
-        let earlier: Vec<_> = own.iter().flat_map(|at| self.parts(*at).into_iter().rev()).collect();
-        for (_, part) in parts {
+        let earlier: Vec<_> = earlier_writes.iter().flat_map(|at| self.changed_parts(*at).into_iter().rev()).collect();
+        for (_, part) in changed_parts {
             found.extend(earlier_changes(&part, &earlier, |it| is_boot(&it.place)));
         }
         found
@@ -179,7 +193,7 @@ impl Causes<'_> {
                 return Some(position);
             }
             let step = &self.0[at];
-            if step.handler().is_none() || step.changes().any(|it| &*it.0.name == "node.role") {
+            if is_crash(step) || step.changes().any(|(change, _)| &*change.name == "node.role") {
                 break;
             }
         }
@@ -192,17 +206,17 @@ impl Causes<'_> {
     }
 
     /// The smallest parts of variables that a step changed.
-    fn parts(&self, place: usize) -> Vec<(Position, Difference)> {
+    fn changed_parts(&self, place: usize) -> Vec<(Position, Difference)> {
         let all = self.0[place].effects.iter().enumerate();
         let changes = all.filter_map(|(at, effect)| match &effect.kind {
             EffectKind::Change(change) => Some((Position::effect(place, at), change)),
             _ => None,
         });
-        let mut parts = Vec::new();
+        let mut changed_parts = Vec::new();
         for (position, change) in changes.take(CHANGES_MAX) {
-            parts.extend(change.smallest_differences().into_iter().map(|it| (position, it)));
+            changed_parts.extend(change.smallest_differences().into_iter().map(|it| (position, it)));
         }
-        parts
+        changed_parts
     }
 }
 
@@ -214,30 +228,41 @@ fn earlier_changes(
     is_boot: impl Fn(&Position) -> bool,
 ) -> Vec<(u32, Position)> {
     let path = part.grown.as_ref().unwrap_or(&part.path);
-    let (mut steps, mut is_round) = (Vec::new(), false);
+    // Walk back through the changes of `path`, up to one that replaced it as a whole.
+    let (mut steps, mut found_reset) = (Vec::new(), false);
     for (position, other) in earlier {
         let grows = other.grown.as_ref().is_some_and(|it| is_within(it, path));
-        if grows || is_within(path, &other.path) || is_within(&other.path, path) {
-            is_round = !grows && is_within(path, &other.path);
+        found_reset = !grows && is_within(path, &other.path);
+        if grows || found_reset || is_within(&other.path, path) {
             steps.push(*position);
-            if is_round || steps.len() > ROUND_STEPS_MAX {
+            if found_reset || steps.len() > ROUND_STEPS_MAX {
                 break;
             }
         }
     }
-    // What is on a disk is kept from round to round.
-    let is_round = is_round && !path.starts_with("disk.") && !steps.iter().any(&is_boot);
-    let is_round = is_round && (part.grown.is_some() || steps.len() > 1);
+    // A variable has no rounds if it is on disk, or if only a start of the server has reset it.
+    let has_rounds = found_reset && !path.starts_with("disk.") && !steps.iter().any(&is_boot);
+    let adds = part.grown.is_some();
+    let is_round = has_rounds && (adds || steps.len() > 1);
     steps.retain(|it| !is_boot(it));
-    // The beginning may be that of an earlier round, since setting a variable to the value that it has is no change.
-    let distance = |at: usize| match part.grown {
-        _ if !is_round => PREVIOUS_DISTANCE,
-        Some(_) if at + 1 < steps.len() => ROUND_DISTANCE,
-        _ if at + 1 < steps.len() => 2 * ROUND_DISTANCE,
-        _ => PREVIOUS_DISTANCE - 1,
+    let distance = |index: usize| {
+        let is_reset = index + 1 == steps.len();
+        if !is_round {
+            PREVIOUS_DISTANCE
+        } else if is_reset {
+            RESET_DISTANCE
+        } else if adds {
+            ROUND_DISTANCE
+        } else {
+            ENDED_ROUND_DISTANCE
+        }
     };
     let kept = steps.iter().take(if is_round { steps.len() } else { 1 });
     kept.enumerate().map(|(at, it)| (distance(at), *it)).collect()
+}
+
+pub fn is_crash(step: &Step) -> bool {
+    matches!(step.event, Event::Crash)
 }
 
 fn announced(effect: &EffectKind) -> Option<&str> {

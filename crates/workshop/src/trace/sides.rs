@@ -3,8 +3,9 @@
 //! A violation usually consists of two conflicting events, here called facts, such as "S1 leads term 7" and "S3 leads
 //! term 7". Each gets a `Side`: its nearest probable causes, plus the last crashes and restarts of the servers
 //! involved, with each step trimmed to its relevant effects. A `place` is an index into the trace's steps.
+//! A `Position` is a place and, optionally, one effect of that step. A step's `number` is the one shown to the reader.
 
-use super::causes::{Causes, Position};
+use super::causes::{Causes, Position, is_crash};
 use super::{EffectKind, Event, Fate, Step, Trace};
 use crate::rules;
 use engine::i18n::Text;
@@ -39,28 +40,33 @@ impl Trace {
     /// The sides of the first violation up to the present moment, the earlier one first. A failure that is not a
     /// contradiction, such as an error or a missing answer, has one side. Keep the result: finding it takes a search.
     pub fn sides(&self) -> Vec<Side> {
-        let violation = self.replay.as_ref().and_then(|it| it.violation.as_ref());
-        let Some((number, facts)) = violation.filter(|it| it.0 <= self.present) else {
+        let violation = self.replay.as_ref().and_then(|replay| replay.violation.as_ref());
+        let Some((failing_step, facts)) = violation.filter(|(step, _)| *step <= self.present) else {
             return Vec::new();
         };
         let steps = self.steps();
-        let steps = &steps[..steps.partition_point(|it| it.number <= *number)];
-        let positions = facts.iter().filter_map(|it| Some((it, self.position(it, steps)?)));
+        let steps = &steps[..steps.partition_point(|step| step.number <= *failing_step)];
         let is_only_side = facts.len() == 1;
-        let side = |(fact, position)| (fact, position, nearest(steps, position, is_only_side));
-        let found: Vec<_> = positions.map(side).collect();
-        let first = found.iter().filter_map(|(_, _, chosen)| chosen.keys().next()).min();
-        let since = first.copied().filter(|_| !is_only_side).unwrap_or(0);
-        let (mut sides, mut shown) = (Vec::new(), BTreeSet::new());
-        // A crash that bears on both sides is shown in the later.
+        let mut found = Vec::new();
+        for fact in facts.iter() {
+            if let Some(position) = self.position(fact, steps) {
+                found.push((fact, position, nearest(steps, position, is_only_side)));
+            }
+        }
+        // Of a contradiction, crashes before the earliest cause are left out.
+        let earliest_cause = found.iter().filter_map(|(_, _, chosen)| chosen.keys().next()).min();
+        let crashes_since = earliest_cause.copied().filter(|_| !is_only_side).unwrap_or(0);
+        let (mut sides, mut shown_crashes) = (Vec::new(), BTreeSet::new());
+        // Backwards, so that a crash that bears on both sides is shown in the later.
         for (fact, position, mut chosen) in found.into_iter().rev() {
             let servers: BTreeSet<_> = chosen.keys().map(|at| steps[*at].server).collect();
             let is_involved = |at: &usize| is_only_side || servers.contains(&steps[*at].server);
-            let crashes = (since..steps.len()).rev().filter(|at| steps[*at].handler().is_none());
-            let crashes = crashes.filter(is_involved).filter(|at| shown.insert(*at));
-            for crash in crashes.take(CRASHES_MAX) {
-                let is_restart = |at: &usize| steps[*at].server == steps[crash].server;
-                for place in (crash + 1..steps.len()).find(is_restart).into_iter().chain([crash]) {
+            let crashes = (crashes_since..steps.len()).rev().filter(|at| is_crash(&steps[*at]));
+            let new_crashes = crashes.filter(is_involved).filter(|at| shown_crashes.insert(*at));
+            for crash in new_crashes.take(CRASHES_MAX) {
+                // The next step of a crashed server can only be its restart.
+                let restart = (crash + 1..steps.len()).find(|at| steps[*at].server == steps[crash].server);
+                for place in restart.into_iter().chain([crash]) {
                     chosen.entry(place).or_default();
                 }
             }
@@ -77,13 +83,14 @@ impl Trace {
 
     /// Where a fact came about. For a client that got no answer, that is where its request last arrived.
     fn position(&self, fact: &rules::Side, steps: &[Step]) -> Option<Position> {
-        let made = self.replay.as_ref()?.positions.get(&fact.record).copied();
+        let recorded = self.replay.as_ref()?.positions.get(&fact.record).copied();
         let involves_node = |it: &Step| it.server == fact.node || it.delivery().is_some_and(|it| it.from == fact.node);
         let last = || steps.iter().rposition(involves_node).or(steps.len().checked_sub(1));
-        made.or_else(|| last().map(Position::step))
+        recorded.or_else(|| last().map(Position::step))
     }
 
-    /// A copy of a step with only the effects in `links`, and the most informative of the others.
+    /// A copy of a step with only the effects in `links`, and the most informative of the others. `is_fact` says that
+    /// the fact came about in this step.
     fn trimmed(&self, place: usize, links: &BTreeSet<usize>, is_fact: bool) -> Step {
         let mut step = self.steps()[place].clone();
         let matters = |kind: &EffectKind| match (kind, &step.event) {
@@ -100,6 +107,7 @@ impl Trace {
         let mut others: Vec<_> = others.collect();
         let kind = |at: usize| core::mem::discriminant(&step.effects[at].kind);
         let is_first_of_kind = |at| (0..at).all(|earlier| kind(earlier) != kind(at));
+        // The lower its rank, the more informative an effect is.
         others.sort_by_cached_key(|at| match &step.effects[*at].kind {
             EffectKind::Error(_) => 0,
             EffectKind::Announce(_) | EffectKind::Reply(_) if is_first_of_kind(*at) => 0,
@@ -109,9 +117,12 @@ impl Trace {
             _ => 4,
         });
         others.truncate(EFFECTS_MAX.saturating_sub(links.len()).max(1));
-        let mut places = 0..;
-        let mut is_kept = || places.next().is_some_and(|at| links.contains(&at) || others.contains(&at));
-        step.effects.retain(|_| is_kept());
+        let mut index = 0;
+        step.effects.retain(|_| {
+            let is_kept = links.contains(&index) || others.contains(&index);
+            index += 1;
+            is_kept
+        });
         step
     }
 
@@ -120,31 +131,33 @@ impl Trace {
         let (steps, server) = (&self.steps()[..place], self.steps()[place].server);
         let own = steps.iter().rev().filter(|it| it.server == server);
         let mut own = own.take_while(|it| !matches!(it.event, Event::Start | Event::Restart));
-        own.any(|it| it.handler().is_some() && it.changes().any(|(it, _)| *it.name == *name))
+        own.any(|it| !is_crash(it) && it.changes().any(|(it, _)| *it.name == *name))
     }
 }
 
 /// The steps nearest to a fact in the graph of causes, by Dijkstra's algorithm. A tie goes to the later step.
 fn nearest(steps: &[Step], fact: Position, is_only_side: bool) -> Chosen {
-    let order = |(distance, position): (u32, Position)| (distance, usize::MAX - position.place, position);
+    // The queue is sorted by distance, and then by descending place.
+    let queue_key = |(distance, position): (u32, Position)| (distance, usize::MAX - position.place, position);
     let (causes, mut chosen) = (Causes(steps), Chosen::new());
     let requests = causes.last_requests().filter(|_| is_only_side);
-    let about = causes.related_to_fact(fact).into_iter().chain(requests);
-    let mut queue: BTreeSet<_> = about.map(order).collect();
+    let starts = causes.related_to_fact(fact).into_iter().chain(requests);
+    let mut queue: BTreeSet<_> = starts.map(queue_key).collect();
     while let Some((distance, _, position)) = queue.pop_first() {
         if !chosen.contains_key(&position.place) {
-            let alike = chosen.keys().filter(|at| is_echo(&steps[**at], &steps[position.place]));
-            if chosen.len() == STEPS_MAX || distance > DISTANCE_MAX || alike.count() == ECHOES_MAX {
+            let echoes = chosen.keys().filter(|at| is_echo(&steps[**at], &steps[position.place]));
+            if chosen.len() == STEPS_MAX || distance > DISTANCE_MAX || echoes.count() == ECHOES_MAX {
                 continue;
             }
             // What led to a later step belongs to the other side.
             if position.place <= fact.place {
                 let further = causes.direct_causes(position.place).into_iter();
-                queue.extend(further.map(|(more, it)| order((distance + more, it))));
+                queue.extend(further.map(|(more, it)| queue_key((distance + more, it))));
             }
         }
         chosen.entry(position.place).or_default().extend(position.effect);
     }
+    // Where one chosen step triggered another, show the send or the timer that links them.
     let origins: Vec<_> = chosen.keys().filter_map(|at| steps[*at].origin()).collect();
     for origin in origins {
         if let Some(links) = chosen.get_mut(&origin.place) {

@@ -16,6 +16,22 @@ use std::collections::VecDeque;
 
 /// The first random stream for plans, far from the streams that a world uses.
 const STREAM: u64 = 1 << 49;
+const HUNTER_STREAM: u64 = STREAM + 1;
+const OUTAGE_STREAM: u64 = STREAM + 2;
+const FIRST_CLIENT: u16 = 0;
+const FIRST_REQUEST_MS: u64 = 10;
+/// The time between requests in a run without faults.
+const CALM_GAP_MS: u64 = 25;
+/// The time between the adds that keep a leader busy.
+const ADD_GAP_MS: u64 = 20;
+/// The longest time between the first requests of two clients.
+const OPENING_GAP_MAX_MS: u64 = 40;
+/// Extra time after the faults, in which clients work off their queued requests.
+const CATCH_UP_MS: u64 = 1_000;
+/// In one run of so many, a minority stays down after the faults, if the program must tolerate that.
+const MINORITY_DOWN_ONE_IN: u64 = 3;
+/// Whichever server leads when the fault strikes.
+const CURRENT_LEADER: Target = Target::Role(0);
 const LAG: Latency = Latency::Uniform(Micros::from_ms(200), Micros::from_ms(DELAY_MAX_MS));
 /// A run whose clients still wait goes on for so long at most.
 const OVERTIME: Micros = Micros::from_s(10);
@@ -30,7 +46,10 @@ const REIGNS_REQUESTS: u16 = 18;
 const AWAKE_MS: u64 = 700;
 /// Every other long outage lasts at least so long, for a program that compares times instead of setting a timer.
 const OUTAGE_MS: u64 = 600_000;
+/// How often clocks jump in a run, and how far at most.
 const CLOCK_JUMPS: u32 = 6;
+const JUMP_BACK_MS: u64 = 600;
+const JUMP_AHEAD_MS: u64 = 400;
 /// Links take their probabilities in parts per million.
 const PPM_PER_PERCENT: u32 = 10_000;
 
@@ -64,7 +83,7 @@ impl Plan {
     /// One request, and no faults.
     pub(super) fn one_request(assignment: &'static Assignment, until: Micros) -> Self {
         let mut planner = Planner::new(assignment, 0);
-        planner.request(10, 0);
+        planner.request(FIRST_REQUEST_MS, FIRST_CLIENT);
         Self { until, ..planner.plan }
     }
 
@@ -72,11 +91,12 @@ impl Plan {
     pub(super) fn two_lives(assignment: &'static Assignment) -> Self {
         let mut planner = Planner::new(assignment, 0);
         let (op, value, server) = (Op::Id, 0, 0);
-        planner.ask(10, 0, Ask { op, value, server });
-        planner.schedule(400, Input::node(NodeId(server), NodeFault::Crash));
-        planner.schedule(401, Input::node(NodeId(server), NodeFault::Restart));
-        planner.ask(410, 0, Ask { op, value, server });
-        planner.stop(800)
+        let life_ms = 400;
+        planner.ask(FIRST_REQUEST_MS, FIRST_CLIENT, Ask { op, value, server });
+        planner.schedule(life_ms, Input::node(NodeId(server), NodeFault::Crash));
+        planner.schedule(life_ms + 1, Input::node(NodeId(server), NodeFault::Restart));
+        planner.ask(life_ms + FIRST_REQUEST_MS, FIRST_CLIENT, Ask { op, value, server });
+        planner.stop_at(2 * life_ms)
     }
 
     /// Adds an act after all that are no later.
@@ -101,12 +121,12 @@ pub fn calm(assignment: &'static Assignment, seed: u64) -> Plan {
     let count = assignment.trial.calm_requests;
     for index in 0..count {
         let client = index as u16 % assignment.clients;
-        planner.request(10 + u64::from(index) * 25, client);
+        planner.request(FIRST_REQUEST_MS + u64::from(index) * CALM_GAP_MS, client);
     }
-    planner.end(u64::from(count) * 25)
+    planner.end_after_progress(u64::from(count) * CALM_GAP_MS)
 }
 
-/// The climates of a seed's run, and of its second if it has one.
+/// A seed gives up to three runs with a climate: a main, a second and a short one. These are the first two climates.
 pub fn climates_of(assignment: &Assignment, seed: u64) -> (&'static Climate, Option<&'static Climate>) {
     let (first, second) = (assignment.trial.climates, assignment.trial.second_climates);
     let index = |count: usize| (seed % count as u64) as usize;
@@ -125,7 +145,7 @@ pub fn harsh(assignment: &'static Assignment, climate: &Climate, seed: u64) -> P
     planner.degrade_links(climate);
     planner.blows(climate);
     if let Some(aim) = climate.aim {
-        let (random, until) = (Random::stream(seed, STREAM + 1), trial.faults_ms);
+        let (random, until) = (Random::stream(seed, HUNTER_STREAM), trial.faults_ms);
         let hunter = aim.hunter(random, assignment.servers, Micros::from_ms(until));
         planner.plan.hunter = Some(hunter);
         match aim {
@@ -139,23 +159,24 @@ pub fn harsh(assignment: &'static Assignment, climate: &Climate, seed: u64) -> P
             Aim::Takeover | Aim::Lives(_) | Aim::SecondVote | Aim::OldVotes | Aim::TiedWrites => {
                 // The hunter makes the requests.
                 planner.schedule(0, Input::Link(LinkTo::All, LinkChange::Latency(Latency::Fixed(HOP))));
-                return planner.stop(SHORT_MS);
+                return planner.stop_at(SHORT_MS);
             }
+            // The other hunters join a typical run, and may leave links cut.
             _ => planner.schedule(until, Input::HealAll),
         }
     }
     let jumps = trial.clocks_jump && !matches!(climate.aim, Some(Aim::Clock));
     for _ in 0..if jumps { CLOCK_JUMPS } else { 0 } {
         let (at_ms, server) = (planner.random.below(trial.faults_ms), planner.server());
-        let jump_ms = planner.random.below(1_000) as i64 - 600;
+        let jump_ms = planner.random.below(JUMP_BACK_MS + JUMP_AHEAD_MS) as i64 - JUMP_BACK_MS as i64;
         planner.schedule(at_ms, Input::node(server, NodeFault::Skew(jump_ms * 1_000)));
     }
     planner.requests(trial.requests);
     // Progress is not judged on five servers.
     if climate.twist == Some(Twist::FiveServers) {
-        return planner.stop(trial.faults_ms);
+        return planner.stop_at(trial.faults_ms);
     }
-    if trial.minority_fails && planner.random.below(3) == 0 {
+    if trial.minority_fails && planner.random.below(MINORITY_DOWN_ONE_IN) == 0 {
         let first = planner.server().0;
         for next in 0..(assignment.servers - 1) / 2 {
             let server = NodeId((first + next) % assignment.servers);
@@ -165,7 +186,7 @@ pub fn harsh(assignment: &'static Assignment, climate: &Climate, seed: u64) -> P
     for client in (0..assignment.clients).filter(|_| trial.ending == Ending::Requests) {
         planner.request(trial.faults_ms + 1 + DELAY_MAX_MS, client);
     }
-    planner.end(trial.faults_ms + 1)
+    planner.end_after_progress(trial.faults_ms + 1)
 }
 
 /// A run with one outage that outlasts a timer of this length.
@@ -174,13 +195,15 @@ pub fn harsh(assignment: &'static Assignment, climate: &Climate, seed: u64) -> P
 /// that a program that retries ever more slowly has no timer left to wait for when its progress is due.
 pub fn long_outage(assignment: &'static Assignment, seed: u64, timer: Micros) -> Plan {
     let (mut planner, trial) = (Planner::new(assignment, seed), assignment.trial);
-    let random = Random::stream(seed, STREAM + 2);
+    let random = Random::stream(seed, OUTAGE_STREAM);
     planner.plan.hunter = Some(Box::new(Outage::new(random, Micros::from_ms(trial.faults_ms), assignment.servers > 1)));
     planner.requests(trial.requests);
-    let pause_ms = (timer.as_ms() + AWAKE_MS).max(planner.random.below(2) * OUTAGE_MS);
+    let pause_min_ms = if planner.random.below(2) == 0 { 0 } else { OUTAGE_MS };
+    let pause_ms = (timer.as_ms() + AWAKE_MS).max(pause_min_ms);
     let resumed_ms = planner.pause_all(trial.faults_ms + 1, pause_ms);
     (0..assignment.clients).for_each(|client| planner.request(resumed_ms + 1, client));
     let healed_ms = resumed_ms + AWAKE_MS;
+    // The hunter has isolated a node or crashed a server. Repair both.
     planner.schedule(healed_ms, Input::HealAll);
     (0..assignment.servers)
         .for_each(|server| planner.schedule(healed_ms, Input::node(NodeId(server), NodeFault::Restart)));
@@ -190,8 +213,8 @@ pub fn long_outage(assignment: &'static Assignment, seed: u64, timer: Micros) ->
     }
     match trial.minority_fails {
         // All timers fire at once then, and a correct program can lose that race. So progress is not judged.
-        true => planner.stop(healthy_ms + DELAY_MAX_MS + AWAKE_MS),
-        false => planner.end(healthy_ms),
+        true => planner.stop_at(healthy_ms + DELAY_MAX_MS + AWAKE_MS),
+        false => planner.end_after_progress(healthy_ms),
     }
 }
 
@@ -226,7 +249,8 @@ impl Planner {
         let mut at_ms = 0;
         for index in 0..count {
             let (client, gap_ms) = match index as u16 {
-                first if first < clients => (first, 40),
+                first if first < clients => (first, OPENING_GAP_MAX_MS),
+                // A gap averages half of its maximum, so the requests spread over the period of faults.
                 _ => (self.random.below(clients.into()) as u16, 2 * trial.faults_ms / u64::from(trial.requests)),
             };
             at_ms = (at_ms + self.random.between(1, gap_ms)).min(trial.faults_ms);
@@ -237,20 +261,20 @@ impl Planner {
     /// Each client makes one request.
     fn one_request_per_client(mut self, until_ms: u64) -> Plan {
         self.requests(self.assignment.clients.into());
-        self.stop(until_ms)
+        self.stop_at(until_ms)
     }
 
-    /// Each of so many clients always has an add to make, since a read may leave no entry in a log.
+    /// Keeps the first `clients` clients busy with adds. Reads would not do, since they may leave no entry in a log.
     fn adds(mut self, clients: u16, until_ms: u64) -> Plan {
         for index in 0..REIGNS_REQUESTS {
             let ask = self.assignment.ask(0, &mut self.random);
-            self.ask(10 + 20 * u64::from(index), index % clients, ask);
+            self.ask(FIRST_REQUEST_MS + ADD_GAP_MS * u64::from(index), index % clients, ask);
         }
-        self.stop(until_ms)
+        self.stop_at(until_ms)
     }
 
     /// Finishes a plan that ends at this time, with no period in which progress is checked.
-    fn stop(mut self, until_ms: u64) -> Plan {
+    fn stop_at(mut self, until_ms: u64) -> Plan {
         self.plan.until = Micros::from_ms(until_ms);
         self.plan
     }
@@ -277,9 +301,9 @@ impl Planner {
         NodeId(self.random.below(self.assignment.servers.into()) as u16)
     }
 
-    /// A random node among the first `count`, other than `one`.
-    fn other(&mut self, one: NodeId, count: u16) -> NodeId {
-        NodeId((one.0 + 1 + self.random.below(u64::from(count) - 1) as u16) % count)
+    /// A random node among the first `count`, other than `victim`.
+    fn other(&mut self, victim: NodeId, count: u16) -> NodeId {
+        NodeId((victim.0 + 1 + self.random.below(u64::from(count) - 1) as u16) % count)
     }
 
     /// Sets what all links do for the whole time of faults.
@@ -309,15 +333,15 @@ impl Planner {
         while at_ms < self.assignment.trial.faults_ms && !climate.blows.is_empty() {
             let lasting_ms = self.random.between(1, climate.lasting_ms);
             let blow = climate.blows[self.random.below(climate.blows.len() as u64) as usize];
-            let one = self.server();
-            self.add_temporary_fault(at_ms, lasting_ms, blow, one);
+            let victim = self.server();
+            self.add_temporary_fault(at_ms, lasting_ms, blow, victim);
             at_ms += self.random.between(1, climate.gap_ms);
         }
     }
 
-    fn add_temporary_fault(&mut self, at_ms: u64, lasting_ms: u64, blow: Blow, one: NodeId) {
+    fn add_temporary_fault(&mut self, at_ms: u64, lasting_ms: u64, blow: Blow, victim: NodeId) {
         let lasting_ms = lasting_ms.min(self.assignment.trial.faults_ms - at_ms);
-        let input = self.fault(blow, one);
+        let input = self.fault(blow, victim);
         // The engine knows no undoing of a delay.
         if let Input::Link(link, _) = input {
             let undo = Input::Link(link, LinkChange::Latency(LATENCY));
@@ -326,41 +350,41 @@ impl Planner {
         self.plan.add(Planned { at: Micros::from_ms(at_ms), input, undo_after: Some(Micros::from_ms(lasting_ms)) });
     }
 
-    fn fault(&mut self, blow: Blow, one: NodeId) -> Input {
+    fn fault(&mut self, blow: Blow, victim: NodeId) -> Input {
         let servers = self.assignment.servers;
-        let after = |count: u16| NodeId((one.0 + count) % servers);
-        // Counting from `one`, splits the servers at `second`. Those before `first` stay connected to both groups.
-        let groups = |first: u16, second: u16| {
-            let groups = [first..second, second..servers];
+        let after = |count: u16| NodeId((victim.0 + count) % servers);
+        // Counts the servers from `victim`. The first `bridges` stay connected to all, and the rest split at `boundary`.
+        let groups = |bridges: u16, boundary: u16| {
+            let groups = [bridges..boundary, boundary..servers];
             Input::Partition(groups.map(|it| it.map(after).collect()).into())
         };
         match blow {
-            Blow::CrashLeader if self.assignment.has_leader() => Input::Node(Target::Role(0), NodeFault::Crash),
-            Blow::Crash | Blow::CrashLeader => Input::node(one, NodeFault::Crash),
-            Blow::Pause => Input::node(one, NodeFault::Pause),
+            Blow::CrashLeader if self.assignment.has_leader() => Input::Node(CURRENT_LEADER, NodeFault::Crash),
+            Blow::Crash | Blow::CrashLeader => Input::node(victim, NodeFault::Crash),
+            Blow::Pause => Input::node(victim, NodeFault::Pause),
             Blow::Isolate if servers > 1 => groups(0, 1),
             Blow::Split if servers > 1 => groups(0, servers / 2),
             Blow::Bridge if servers > 2 => groups(1, servers.div_ceil(2)),
             Blow::Hide => {
                 let clients = (servers..servers + self.assignment.clients).map(NodeId);
-                Input::Partition(vec![vec![one], clients.collect()])
+                Input::Partition(vec![vec![victim], clients.collect()])
             }
             Blow::Lag if servers > 1 => {
-                let link = LinkTo::OneWay(one, self.other(one, servers));
+                let link = LinkTo::OneWay(victim, self.other(victim, servers));
                 Input::Link(link, LinkChange::Latency(LAG))
             }
-            _ => match self.other(one, servers + self.assignment.clients) {
-                other if self.random.below(2) == 0 => Input::Cut(one, other),
-                other => Input::Cut(other, one),
+            // A one-way cut, which also replaces any fault for which there are too few servers.
+            _ => match self.other(victim, servers + self.assignment.clients) {
+                other if self.random.below(2) == 0 => Input::Cut(victim, other),
+                other => Input::Cut(other, victim),
             },
         }
     }
 
     /// Finishes a plan whose faults end at `healthy_ms`, adding the time and the requests that show progress.
-    fn end(mut self, healthy_ms: u64) -> Plan {
+    fn end_after_progress(mut self, healthy_ms: u64) -> Plan {
         let (assignment, ending) = (self.assignment, self.assignment.trial.ending);
-        // Clients may still have requests to catch up with.
-        let settled_ms = healthy_ms + self.assignment.trial.settle().as_ms() + 1_000;
+        let settled_ms = healthy_ms + self.assignment.trial.settle().as_ms() + CATCH_UP_MS;
         match ending {
             Ending::Reads => {
                 for server in 0..assignment.servers {
@@ -368,7 +392,7 @@ impl Planner {
                     self.ask(settled_ms, client, Ask { op, value, server });
                 }
             }
-            Ending::LateRequest => self.request(settled_ms, 0),
+            Ending::LateRequest => self.request(settled_ms, FIRST_CLIENT),
             Ending::Requests | Ending::Wait => {}
         }
         self.plan.overtime = OVERTIME;

@@ -43,17 +43,17 @@ pub fn ballots_collide(workshop: &Workshop, seed: u64, plan: Plan) -> bool {
     }
     // Who has sent each number in each field of the first kind of broadcast.
     let mut senders = BTreeMap::<String, BTreeSet<NodeId>>::new();
-    let mut prepare = None;
+    let mut prepare_kind = None;
     follow(workshop, seed, plan, |step| {
         let Some(sent) = step.broadcast() else { return };
-        if *prepare.get_or_insert_with(|| sent.kind.to_owned()) == sent.kind {
+        if *prepare_kind.get_or_insert_with(|| sent.kind.to_owned()) == sent.kind {
             // A prepare may also carry the value, which several servers can want.
-            let is_number = |field: &&str| {
+            let may_be_ballot = |field: &&str| {
                 field.split_once(':').is_some_and(|(name, value)| {
                     !name.contains("val") && name != "\"v\"" && value.trim().parse::<i64>().is_ok()
                 })
             };
-            for field in sent.json.split([',', '{', '}']).filter(is_number) {
+            for field in sent.json.split([',', '{', '}']).filter(may_be_ballot) {
                 senders.entry(field.to_owned()).or_default().insert(sent.from);
             }
         }
@@ -61,7 +61,8 @@ pub fn ballots_collide(workshop: &Workshop, seed: u64, plan: Plan) -> bool {
     senders.values().any(|by| by.len() > 1)
 }
 
-/// Whether code without spaces has a factor or a constant that leaves room for only three or four servers.
+/// Whether code without spaces has a factor or a constant that leaves room for only three or four servers, as in
+/// `round<<2`, `3*round` or `N=3`. A digit within a name or a longer number does not count.
 fn has_constant_for_three(code: &str) -> bool {
     code.contains("<<2")
         || code.match_indices(['3', '4']).any(|(at, _)| {
@@ -78,17 +79,20 @@ pub fn two_suffice(workshop: &Workshop) -> bool {
     (1..=ROUNDS_MAX).any(|round| {
         let mut plan = Plan::one_request(workshop.assignment, PROBE);
         plan.hunter = Some(Box::new(CrashAllButTwo { round, rounds: Rounds::default() }));
-        let (mut rounds, mut answered_early, mut has_progressed) = (Rounds::default(), false, false);
-        let mut has_heard = false;
+        let mut rounds = Rounds::default();
+        let (mut survivor_got_message, mut answered_early, mut has_progressed) = (false, false, false);
         follow(workshop, 0, plan, |step| {
-            let (only_two_up, is_new) = (rounds.0.len() >= round, rounds.begins(step).is_some());
-            let hears = step.heard().is_some_and(|(_, from, to)| from != to);
-            let (starts_next_round, answers) = (is_new && hears, step.answerer().is_some());
-            has_heard |= only_two_up && hears;
-            // An answer that comes before any message of the round but a server's own does not rest on the round.
-            answered_early |= answers && !has_heard;
+            let only_two_up = rounds.0.len() >= round;
+            let begins_round = rounds.begins(step).is_some();
+            let got_peer_message = step.heard().is_some_and(|(_, from, to)| from != to);
+            let answers = step.answerer().is_some();
+            survivor_got_message |= only_two_up && got_peer_message;
+            // An answer proves nothing if it comes before either survivor has got a message from another server.
+            answered_early |= answers && !survivor_got_message;
+            // A round that a timer begins does not rest on replies.
+            let advances_round = begins_round && got_peer_message;
             has_progressed |=
-                only_two_up && !answered_early && (starts_next_round || answers || step.new_leader().is_some());
+                only_two_up && !answered_early && (advances_round || answers || step.new_leader().is_some());
         });
         has_progressed
     })
@@ -103,7 +107,10 @@ impl Rounds {
     fn begins(&mut self, step: &Step<'_>) -> Option<NodeId> {
         let sent = step.broadcast()?;
         let is_new = self.0.iter().all(|(server, kind)| *server == sent.from && kind != sent.kind);
-        is_new.then(|| self.0.push((sent.from, sent.kind.to_owned())))?;
+        if !is_new {
+            return None;
+        }
+        self.0.push((sent.from, sent.kind.to_owned()));
         Some(sent.from)
     }
 }
@@ -119,6 +126,7 @@ impl Hunter for CrashAllButTwo {
         let Some(server) = self.rounds.begins(step).filter(|_| self.rounds.0.len() == self.round) else {
             return Vec::new();
         };
+        // The broadcaster and the first other server survive.
         let others = step.servers().filter(|it| *it != server).skip(1);
         step.at_once(others.map(|it| Input::node(it, NodeFault::Crash)).collect())
     }

@@ -38,7 +38,12 @@ fn three_posts_have_six_orders_three_in_fifo_order_and_two_in_causal_order() {
                 "0s latency all fixed 50ms; 0s request P1 post; 0s hold 1; 60ms request P2 post; 60ms hold 3; \
                  70ms request P1 post; 70ms hold 5; 1s release {first}; 2s release {second}; 3s release {third}; 4s end"
             );
-            let name = |post| ["1", "2", "3"][[(1, 1), (2, 1), (1, 2)].iter().position(|it| *it == post).unwrap()];
+            let name = |author_and_number: (u16, u32)| match author_and_number {
+                (1, 1) => "1",
+                (2, 1) => "2",
+                (1, 2) => "3",
+                other => panic!("nobody posted {other:?}"),
+            };
             chat(&played::<This>(&settings, 1, &script), 3).into_iter().map(name).collect()
         };
         let arrivals = [[1, 3, 5], [1, 5, 3], [3, 1, 5], [3, 5, 1], [5, 1, 3], [5, 3, 1]];
@@ -51,6 +56,7 @@ fn three_posts_have_six_orders_three_in_fifo_order_and_two_in_causal_order() {
 
 #[test]
 fn in_total_order_an_author_waits_two_delays_and_for_ever_without_the_sequencer() {
+    // Returns the number of messages, and the time at which P2's request is answered.
     let post = |order: &[Setting], fault: &str| {
         let script = format!("0s latency all fixed 50ms; {fault}0s request P2 post; 9s end");
         let played = played::<This>(&[order, given!["spread" = "once", "nodes" = 4]].concat(), 1, &script);
@@ -85,6 +91,7 @@ fn relay_on_ordered_links_keeps_an_answer_behind_its_question() {
 #[test]
 fn the_answer_overtakes_as_often_as_the_formula_says() {
     let (fifo_order, causal_order) = (0, 1);
+    // Pairs of the time to answer in ms, and the share of answers that are shown first.
     let known = [(0.0, 0.2047), (50.0, 0.0753)];
     testkit::measures(&This::EXPERIMENTS[0], &[], fifo_order, &known);
     testkit::measures(&This::EXPERIMENTS[0], &[], causal_order, &[(0.0, 0.0)]);

@@ -1,4 +1,8 @@
 //! The apps, which read through the cache and write to the database (section 2).
+//!
+//! A read takes the steps `Get`, and after a miss `Query` and `Store`. If another reader has the lease, it takes
+//! `Wait`, and then `Get` again. A write takes `Write` and `Delete`. Each step but `Wait` repeats its message until it
+//! is answered.
 
 use super::{App, CACHE, DATABASE, Disk, LookAside, Message, Note, Operation, Reply, Request, Step, Timer, Variant};
 use engine::sim::Cx;
@@ -52,6 +56,7 @@ impl LookAside {
             // A reader whose store is refused still returns its price, which was the true one during its read.
             (Step::Store, Stored { .. } | Refused { .. }) | (Step::Delete, Deleted { .. }) => match operation.price {
                 Some(price) => return finish(app, op, operation.request, price, cx),
+                // Only `DeleteFirst` gets here without a price: its write is still to come.
                 None => operation.step = Step::Write,
             },
             _ => return,

@@ -1,4 +1,7 @@
 //! A paused reader offers the cache an old price, and its lease is void by then.
+//!
+//! The app A1 misses, gets a lease (permission to fill the cache), queries the database, and pauses. A2 raises the
+//! price and sends the cache a delete, which voids the lease. So the cache refuses A1's price when A1 resumes.
 
 use super::{Card, Script, Step, cached, nth_request, prices};
 use crate::CacheLesson as This;
@@ -121,12 +124,13 @@ fn playground() -> Playground<LookAside> {
         "A1 found the cache empty, asked the database, and paused. The answer, 10, waits for it. A lease is the cache's permission to store, and a delete cancels it.",
         "A1 发现缓存是空的，查询了数据库，随后暂停了。答复是 10，正等着它处理。租约是缓存发出的回填许可，删除会让它作废。",
     );
+    let (until_query_sent, until_answer_waits) = (WaitMs(140), WaitMs(120));
     let paused_reader = [
         WaitMs(10),
         Do(|_| Some(ask(A1, &Request::Read))),
-        WaitMs(140),
+        until_query_sent,
         Do(|_| Some(Input::node(A1, NodeFault::Pause))),
-        WaitMs(120),
+        until_answer_waits,
     ];
     let (raise, read) = (Do(|_| Some(ask(A2, &Request::Raise))), Do(|_| Some(ask(A2, &Request::Read))));
     Playground::new(leases, Micros::from_ms(MISS_MS), outcome, explain)
@@ -175,6 +179,7 @@ fn explain(played: &Played<LookAside>, lang: Lang) -> Vec<Sentence> {
         } };
         sentences.push(Sentence::new(record, CACHE, words));
     }
-    sentences.truncate(3);
+    let sentences_max = 3;
+    sentences.truncate(sentences_max);
     sentences
 }

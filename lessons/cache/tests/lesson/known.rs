@@ -7,12 +7,13 @@ use lesson_cache::CacheLesson as This;
 use lesson_cache::protocol::{CACHE, DATABASE, LookAside, Message, Node, Reply, Request, Timer};
 use testkit::played;
 
+/// A world in which each app has just begun one of these requests.
 fn started(settings: &[Setting], requests: &[Request]) -> World<LookAside> {
     let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, settings).unwrap();
     let mut world = World::new(This::protocol(&params), This::config(&params, 1));
     while world.step(&mut ()) {}
-    for (app, request) in (2..).zip(requests) {
-        world.apply(&ask(NodeId(app), request), Micros::ZERO, &mut ());
+    for (app, request) in world.protocol().app_ids().zip(requests) {
+        world.apply(&ask(app, request), Micros::ZERO, &mut ());
     }
     world
 }
@@ -21,8 +22,8 @@ fn started(settings: &[Setting], requests: &[Request]) -> World<LookAside> {
 fn after_step(world: &World<LookAside>, app: NodeId) -> Option<World<LookAside>> {
     let mut world = world.clone();
     for is_request in [true, false] {
-        let end = |it: &InFlight<LookAside>| if is_request { it.from } else { it.to };
-        let id = *world.in_flight().iter().find(|it| end(it.1) == app)?.0;
+        let is_next = |flight: &InFlight<LookAside>| if is_request { flight.from == app } else { flight.to == app };
+        let (&id, _) = world.in_flight().iter().find(|(_, flight)| is_next(flight))?;
         world.apply(&Input::Message(id, MessageFault::DeliverNow), Micros::ZERO, &mut ());
         world.run_until(Micros::ZERO, &mut ());
     }
@@ -48,25 +49,28 @@ fn answer(world: &World<LookAside>, app: NodeId) -> Option<Reply> {
 /// With `may_expire`, a lease may also expire once. The write raises the price from 10 to 12.
 fn interleavings(world: &World<LookAside>, may_expire: bool, late_readers: &[NodeId]) -> [u32; 3] {
     let is_written = world.ids().any(|id| answer(world, id) == Some(Reply::Raised(12)));
-    let is_get =
+    let asks_cache_next =
         |app| world.in_flight().values().any(|it| it.from == app && matches!(*it.payload, Message::Get { .. }));
-    let mut next: Vec<[u32; 3]> = Vec::new();
+    // The counts of each possible continuation.
+    let mut branches: Vec<[u32; 3]> = Vec::new();
     for app in world.protocol().app_ids() {
         let late_readers: Vec<NodeId> =
-            late_readers.iter().copied().chain((is_written && is_get(app)).then_some(app)).collect();
-        next.extend(after_step(world, app).map(|world| interleavings(&world, may_expire, &late_readers)));
+            late_readers.iter().copied().chain((is_written && asks_cache_next(app)).then_some(app)).collect();
+        branches.extend(after_step(world, app).map(|world| interleavings(&world, may_expire, &late_readers)));
     }
     if may_expire && world.slots()[CACHE.index()].timers.contains_key(&Timer::Lease) {
         let mut world = world.clone();
         world.apply(&Input::FireTimer(CACHE, Payload::of(&Timer::Lease)), Micros::ZERO, &mut ());
         world.run_until(Micros::ZERO, &mut ());
-        next.push(interleavings(&world, false, late_readers));
+        branches.push(interleavings(&world, false, late_readers));
     }
     let price = world.slots()[DATABASE.index()].disk.price();
     let is_stale = cached(world).is_some_and(|cached| cached != price);
     let has_missed = late_readers.iter().any(|app| answer(world, *app) == Some(Reply::Read(10)));
     let sum = |one: [u32; 3], other: [u32; 3]| [0, 1, 2].map(|k| one[k] + other[k]);
-    next.into_iter().reduce(sum).unwrap_or([1, is_stale.into(), has_missed.into()])
+    // Without a continuation, this world is the end of one order.
+    let this_order = [1, is_stale.into(), has_missed.into()];
+    branches.into_iter().reduce(sum).unwrap_or(this_order)
 }
 
 #[test]
@@ -134,7 +138,8 @@ fn requests_are_read_as_they_are_written() {
 
 #[test]
 fn a_replay_loses_the_same_message_although_it_has_another_number() {
-    // The database's delete takes a number that the replay gives to a later message.
+    // Messages are numbered as they are sent. The replay lacks the database's delete, so message 6 has a lower number
+    // there, and its `drop` must be renumbered.
     let script = "0s request A2 raise; 1s request A1 read; 1001ms drop 6; 1002ms end";
     let run = played::<This>(given!["database_deletes" = "on"], 1, script).run;
     let replay = Without::new("", given!["database_deletes" = "off"], Micros::ZERO);

@@ -1,4 +1,6 @@
 //! Measurements and formulas agree with independently computed numbers.
+//!
+//! Each experiment has a correct formula for some of its series, and one wrong formula that shows a misconception.
 
 use super::*;
 use kit::session::experiment::Sample;
@@ -20,7 +22,8 @@ fn check(id: &str, settings: &[(&str, i64)], series: usize, points: &[(f64, f64)
         last = Some((x, sample));
     }
     let (x, sample) = last.unwrap();
-    assert!(!is_near(&sample, formula(None, x).unwrap()), "{id}: the mistake fits");
+    let misconception = formula(None, x).unwrap();
+    assert!(!is_near(&sample, misconception), "{id}: the mistake fits");
     sample
 }
 
@@ -73,7 +76,8 @@ fn short_and_long_intervals_both_waste_time() {
     );
 }
 
-/// The last case is the example of Daly 2006, in minutes.
+/// Young's approximation of the best interval is √(2 · cost · uptime). `given` is the cost of a checkpoint, the time
+/// to restart and the mean uptime. The last case is the example of Daly 2006, in minutes.
 #[test]
 fn the_best_interval_is_a_little_shorter_than_youngs() {
     for (given, best, young) in

@@ -1,10 +1,13 @@
 //! The monitors of the bank's properties. Each runs after every step, and returns a text when it hits: an *always*
 //! property is violated, or the event of a *sometimes* property has occurred. A first `&mut` argument is the monitor's
 //! memory between steps.
+//!
+//! A line has one part, a saved state, for each process: it is a snapshot, or what a recovery returns to. `store` is
+//! the disk of the node that leads recoveries. An LSN is a log record's number; a page has that of its last change.
 
 use crate::bank::{
-    Sim, Step, completed_snapshot, database, has, is_recovering, money, newest_snapshot, process, recorded, store,
-    total,
+    C1, Sim, Step, completed_snapshot, database, has, is_client, is_recovering, money, newest_snapshot, process,
+    recorded, store, total,
 };
 use crate::protocol::{
     ACCOUNTS, Counts, DEPOSIT, Disk, Entry, Lsn, Mode, Note, PAGES, PROCESSES_MAX, Page, Part, Reply, balances, page_of,
@@ -89,13 +92,14 @@ pub fn durable((ops, txns): &mut ([u32; 2], [Lsn; PAGES]), world: &Sim, records:
     let db = database(world)?;
     for (_, note) in notes(records) {
         if let Note::Confirmed(client, op, txn, order) = *note {
-            ops[client.index() - 1] = op;
+            ops[client.index() - C1.index()] = op;
             for page in [page_of(order.from), page_of(order.to)] {
                 txns[page] = txns[page].max(txn);
             }
         }
     }
-    let is_lost = (0..ops.len()).any(|client| db.sessions[client].0 < ops[client])
+    let last_decided_op = |client: usize| db.sessions[client].0;
+    let is_lost = (0..ops.len()).any(|client| last_decided_op(client) < ops[client])
         || (0..PAGES).any(|page| db.buffer[page].lsn < txns[page]);
     (is_lost && db.recovery.is_none())
         .then_some(Text::new("D has lost a confirmed transfer.", "D 丢失了一笔已确认的转账。"))
@@ -137,6 +141,7 @@ impl Ledger {
     }
 }
 
+/// A recovery ends with other balances than the committed transfers give.
 pub fn recovered_exactly(ledger: &mut Ledger, world: &Sim, records: &Step) -> Option<Text> {
     ledger.follow(store(world));
     let db = database(world).filter(|_| has!(records, Note::Resumed))?;
@@ -200,7 +205,8 @@ pub fn unreal(occurred: &mut Vec<Counts>, world: &Sim, records: &Step) -> Option
     for id in world.protocol().process_ids() {
         balances[id.index()] = process(world, id)?.state.balance;
     }
-    if newest_snapshot(world) == store(world).complete() {
+    let is_between_snapshots = newest_snapshot(world) == store(world).complete();
+    if is_between_snapshots {
         occurred.clear();
     }
     if occurred.len() < OCCURRED_MAX {
@@ -236,8 +242,8 @@ pub struct Interruptions {
 
 /// A recovery finishes after at least `least` further crashes.
 pub fn interrupted(state: &mut Interruptions, world: &Sim, records: &Step, least: u32) -> Option<Text> {
-    let has_crashed = records.iter().filter_map(Record::crashed).any(|id| id <= world.protocol().keeper());
-    state.crashes += u32::from(state.was_recovering && has_crashed);
+    let server_has_crashed = records.iter().filter_map(Record::crashed).any(|id| !is_client(world.protocol(), id));
+    state.crashes += u32::from(state.was_recovering && server_has_crashed);
     state.was_recovering = is_recovering(world);
     (has!(records, Note::Resumed) && core::mem::take(&mut state.crashes) >= least)
         .then_some(Text::new("The interrupted recovery has finished.", "被打断的恢复已经完成。"))

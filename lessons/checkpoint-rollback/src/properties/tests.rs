@@ -1,4 +1,8 @@
 //! Each monitor can fire, and faulty disks break only the stated assumptions.
+//!
+//! In the scripts, P1 to P3 are processes, K is the keeper that leads their recovery, D is the database, and C1 and C2
+//! are clients. `pay 3 1>2` sends 3 coins from P1 to P2, `move 60 1>3` moves 60 between two accounts, and `drop 0`
+//! loses the run's first message. A hit of an `Always` property is a violation, and any other hit is a success.
 
 use super::*;
 use engine::checks::{Kind, Verdict};
@@ -87,12 +91,15 @@ fn all_methods_survive_torn_writes() {
         for seed in 0..8 {
             let mut script = "0s every 310ms: request 2 move 1 1>3; 0s every 430ms: request 3 move 1 4>5; ".to_owned();
             for id in 1..=servers {
+                // Each server and each seed has its own period, so that different writes are torn.
                 let ms = 900 * id + 170 * seed;
                 script += &format!("0s every {ms}ms x3: disk {id} tears; 0s every 250ms: restart {id}; ");
             }
             let run = played(&[("mode", mode), ("rate", 3), ("gap_ms", 500)], &(script + "15s end"), seed);
             assert_eq!(hits(&run, Kind::Always), [""; 0], "mode {mode}, seed {seed}");
-            assert!(!run.space_time(engine::sim::Micros::ZERO, run.status().now, usize::MAX).down.is_empty());
+            // A torn write crashes its node, so an outage proves that one happened.
+            let outages = run.space_time(engine::sim::Micros::ZERO, run.status().now, usize::MAX).down;
+            assert!(!outages.is_empty());
         }
     }
 }
@@ -126,7 +133,8 @@ fn the_explorer_breaks_the_log_only_with_a_faulty_disk() {
 fn a_restart_during_undo_asks_whether_undo_starts_again() {
     let mut run = played(WAL, "10ms request C1 move 10 1>3; 250ms crash D; 300ms restart D; 475ms crash D", 1);
     run.set_questions(true);
-    run.inject(kit::session::repairs(&run).remove(0)).unwrap();
+    let restart = kit::session::repairs(&run).remove(0);
+    run.inject(restart).unwrap();
     assert_eq!(run.prediction().unwrap().id, "again");
     assert_eq!(run.answer(kit::YES).unwrap().right, kit::NO);
 }
@@ -147,6 +155,7 @@ fn a_growing_disk_counts_as_memory_and_its_copies_count_as_work() {
         world.step(&mut records);
     }
     let bytes: usize = world.slots().iter().map(|slot| size_of_val(&slot.disk.checkpoints[..])).sum();
+    // A unit of weight stands for about 200 bytes.
     assert!((150..250).contains(&(bytes / This::weight(&world))));
     assert_eq!(This::step_work(&world), 0);
     for fault in [DiskFault::Tears, DiskFault::Lies] {

@@ -1,4 +1,9 @@
 //! Payments over reliable, ordered channels, as Chandy and Lamport 1985 assume them.
+//!
+//! A channel carries *items*: payments and snapshot markers. The sender numbers them (`next_out`), and resends them
+//! from its `outbox` until a cumulative acknowledgement covers them. The receiver parks arrivals in `early`, and takes
+//! them out in sequence (`next_in`). An ordered channel delivers an item when it is taken out. An unordered one
+//! delivers it on arrival, and parks it only to recognise duplicates.
 
 use super::state::Item;
 use super::{Bank, Context, Disk, Load, Message, Mode, Note, Payment, Process, Reply, Request, State, Timer, Variant};
@@ -34,6 +39,7 @@ impl Process {
 }
 
 impl Bank {
+    /// Only snapshots can do without order: rightly with the colours of Lai and Yang, and wrongly in one variant.
     fn is_ordered(&self) -> bool {
         self.mode != Mode::Snapshots || !(self.colours || self.has(Variant::Unordered))
     }
@@ -52,7 +58,8 @@ impl Bank {
         (op, request): (u32, Request),
         cx: &mut Context,
     ) {
-        if op > node.state.session.0 {
+        let (last_op, _) = node.state.session;
+        if op > last_op {
             node.state.session = (op, self.execute(node, disk, request, cx));
         }
         cx.send(client, Message::Answer(node.state.session));
@@ -65,6 +72,7 @@ impl Bank {
                 return self.pay(node, NodeId(order.to.into()), order.amount.into(), cx);
             }
             Request::Checkpoint(_) => self.save(node, disk, node.state.index + 1, cx),
+            // The only other valid request is for a snapshot. The keeper ignores the index 0, and picks its own.
             _ if self.has(Variant::NoMarkers) => cx.send(self.keeper(), Message::Begin(node.epoch, 0)),
             _ => self.record(node, cx),
         }

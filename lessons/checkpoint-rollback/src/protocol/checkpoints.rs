@@ -1,4 +1,11 @@
 //! Uncoordinated checkpoints and the recovery line (Elnozahy et al. 2002).
+//!
+//! Each process saves its state on its own timer. After a crash, all report their saved states to the keeper, the node
+//! that leads recovery. It looks for the *recovery line*: the latest choice of one state per process in which no
+//! payment is received without having been sent.
+//!
+//! The faulty variant `InPlace` writes a checkpoint in two steps: `save` leaves an empty file, and `fill` completes it
+//! later. A crash in between leaves a checkpoint without money.
 
 use super::{Bank, Context, Disk, Keeper, Mode, Note, Part, Process, State, Timer, Variant};
 use engine::sim::{Micros, NodeId};
@@ -10,6 +17,8 @@ pub(super) const FILL: Micros = Micros::from_ms(50);
 pub(super) const SEARCH_STEP: Micros = Micros::from_ms(25);
 
 impl Process {
+    /// Adds the time since `working_since` to the useful work. While a checkpoint is being written, `working_since` is
+    /// in the future, and the subtraction saturates at zero.
     pub(super) fn count_work(&mut self, now: Micros) {
         self.state.work += now - self.working_since;
         self.working_since = self.working_since.max(now);

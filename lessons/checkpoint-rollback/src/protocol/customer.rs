@@ -3,6 +3,8 @@
 use super::{ACCOUNTS, Bank, Context, Disk, Message, Mode, Note, Request, Session, Timer, Transfer};
 use engine::sim::{Micros, NodeId};
 
+/// The node number of the database.
+const DATABASE: u8 = 0;
 const QUEUE_MAX: usize = 16;
 const ATTEMPTS_MAX: u32 = 8;
 
@@ -11,7 +13,9 @@ const ATTEMPTS_MAX: u32 = 8;
 pub struct Client {
     /// The unanswered requests. Only the first one has been sent.
     pub queue: Vec<Request>,
+    /// The number of the current request.
     op: u32,
+    /// How often it has been sent; zero while no request is open.
     attempts: u32,
 }
 
@@ -24,12 +28,14 @@ impl Bank {
                 (from, amount > 0 && self.has_channel(node(from), node(to)))
             }
             (Mode::Checkpoints, Request::Checkpoint(at)) | (Mode::Snapshots, Request::Snapshot(at)) => {
-                (at, node(at) < self.keeper())
+                // The processes have the ids below the keeper's.
+                let is_process = node(at) < self.keeper();
+                (at, is_process)
             }
             (Mode::Wal, Request::Move(Transfer { from, to, .. })) => {
-                (0, from != to && usize::from(from.max(to)) < ACCOUNTS)
+                (DATABASE, from != to && usize::from(from.max(to)) < ACCOUNTS)
             }
-            (Mode::Wal, Request::Audit) => (0, true),
+            (Mode::Wal, Request::Audit) => (DATABASE, true),
             _ => return None,
         };
         is_valid.then_some(node(server))
@@ -77,6 +83,7 @@ impl Bank {
         if let Some(server) = self.server_of(request) {
             cx.send(server, Message::Ask(node.op, request));
         }
+        // A transfer takes three steps and a flush, and may first have to wait for the other client's transfer.
         let service = match self.mode {
             Mode::Wal => Micros(6 * self.step.0 + 2 * self.flush.0),
             _ => Micros::ZERO,

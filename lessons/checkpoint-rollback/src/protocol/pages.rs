@@ -1,4 +1,11 @@
 //! Page writes and database checkpoints, with steal and no-force (Mohan et al. 1992).
+//!
+//! A changed page moves from the database's `buffer` to the operating system's `cache`, and from there to the disk. It
+//! may do so before its transaction commits (*steal*), and need not do so at the commit (*no-force*). An LSN is the
+//! sequence number of a log record.
+//!
+//! A checkpoint gets all dirty pages to the disk, so that the log can be truncated. It takes one step per timer, so
+//! that a crash can fall between any two. The *master* pointer tells recovery which checkpoint record to use.
 
 use super::{Bank, Context, Database, Disk, Entry, Lsn, Note, Timer, Variant};
 use engine::sim::{Lie, Micros};
@@ -21,6 +28,7 @@ const WRITE_BACK: Micros = Micros::from_ms(20);
 const SYNC: u8 = PAGES as u8;
 const RECORD: u8 = SYNC + 1;
 const MASTER: u8 = RECORD + 1;
+const TRUNCATE: u8 = MASTER + 1;
 
 /// Two accounts, which reach the disk together.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
@@ -71,7 +79,7 @@ impl Database {
 
 impl Disk {
     fn truncate_before(&mut self, lsn: Lsn) {
-        self.log.retain(|record| record.0 >= lsn);
+        self.log.retain(|(record_lsn, _)| *record_lsn >= lsn);
     }
 }
 
@@ -124,7 +132,9 @@ impl Bank {
 
     fn plan_step(&self, db: &mut Database, checkpoint: Checkpoint, cx: &mut Context) {
         db.checkpoint = Some(checkpoint);
-        cx.arm(Timer::Saving, self.step + Micros(self.cost.0 / u64::from(MASTER + 1)));
+        // The steps before the truncation share the cost of the checkpoint.
+        let share = Micros(self.cost.0 / u64::from(TRUNCATE));
+        cx.arm(Timer::Saving, self.step + share);
     }
 
     /// The order of a checkpoint: dirty pages, sync, checkpoint record, master pointer, truncation.
@@ -153,7 +163,9 @@ impl Bank {
                     if self.has(Variant::SyncRetried) {
                         return self.plan_step(db, checkpoint, cx);
                     }
-                    *db = self.boot_database(disk, false, cx);
+                    // Only the log still has the lost changes, so the database recovers as after a crash.
+                    let is_first_boot = false;
+                    *db = self.boot_database(disk, is_first_boot, cx);
                     return;
                 }
             }
@@ -169,7 +181,7 @@ impl Bank {
                 disk.master = checkpoint.record;
                 cx.note(Note::MasterMoved(disk.master));
             }
-            _ => return disk.truncate_before(checkpoint.keep),
+            TRUNCATE.. => return disk.truncate_before(checkpoint.keep),
         }
         checkpoint.step += 1;
         self.plan_step(db, checkpoint, cx);

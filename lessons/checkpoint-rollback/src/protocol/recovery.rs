@@ -1,5 +1,10 @@
 //! Rollback in three rounds: stop, restore and resume (Elnozahy et al. 2002). A further crash starts them again
 //! with a new epoch.
+//!
+//! The *keeper* is the node that leads a recovery, and the *epoch* numbers the recoveries. A restarted process sends it
+//! `Recover`. The keeper sends `Stop`, and each process reports the states that it could return to. The keeper picks a
+//! consistent state for each, the *line*, and sends it in `Restore`. Once all have answered `Restored`, it sends
+//! `Resume`.
 
 use super::checkpoints::SEARCH_STEP;
 use super::{Bank, Context, Disk, Keeper, Load, Message, Mode, Note, Part, Phase, Process, State, Timer, Variant};
@@ -51,7 +56,8 @@ impl Bank {
 
     /// Begins a recovery, unless the sender can still join the current one.
     pub(super) fn on_recover(&self, node: &mut Keeper, disk: &mut Disk, from: NodeId, epoch: u32, cx: &mut Context) {
-        if epoch >= disk.epoch || !node.awaits_report(from) {
+        let can_join = epoch < disk.epoch && node.awaits_report(from);
+        if !can_join {
             disk.epoch = disk.epoch.max(epoch);
             self.begin_recovery(node, disk, cx);
         }
@@ -120,13 +126,16 @@ impl Bank {
         let Some(&Part { state, ref caught }) = line.get(me) else {
             return;
         };
+        // If the line has the process's present state, it keeps its memory, and so its unsaved payments.
         let kept = node.has_state && node.state == state;
-        let valid = disk.checkpoints.partition_point(|saved| saved.index <= state.index);
-        let lost = (disk.checkpoints.len() - valid) as u32;
-        disk.checkpoints.truncate(valid);
-        disk.payments.truncate(state.sent.iter().sum::<u32>() as usize);
+        let up_to_line = disk.checkpoints.partition_point(|saved| saved.index <= state.index);
+        let lost = (disk.checkpoints.len() - up_to_line) as u32;
+        disk.checkpoints.truncate(up_to_line);
+        let sent_before_line: u32 = state.sent.iter().sum();
+        disk.payments.truncate(sent_before_line as usize);
         let unsaved = if kept { core::mem::take(&mut node.unsaved) } else { Vec::new() };
         *node = Process { epoch: node.epoch, phase: Phase::Restored, has_state: true, state, ..Process::default() };
+        // A snapshot has recorded the payments that were on their way to this process.
         for payment in caught {
             node.state.credit(payment);
         }

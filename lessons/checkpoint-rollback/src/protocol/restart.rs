@@ -1,7 +1,16 @@
 //! Recovery from the log: analysis, redo and undo (Mohan et al. 1992, section 6).
+//!
+//! Analysis finds the *losers*: transactions that were unfinished at the crash. Redo repeats every logged change that
+//! its page lacks. Undo reverses the losers' updates, newest first. It logs each reversal as a compensation record
+//! (`Clr`), so that a second crash undoes nothing twice.
+//!
+//! An LSN numbers a log record, from one. A transaction is named by the LSN of its first record.
 
 use super::pages::PAGE_WRITE;
 use super::{ACCOUNTS, Bank, Change, Context, Database, Disk, Entry, Lsn, Note, Timer, Variant, balances, page_of};
+
+/// An LSN before every record.
+const NO_RECORD: Lsn = 0;
 
 /// The remaining work of a recovery.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -31,13 +40,14 @@ impl Database {
             match entry {
                 Entry::Update(change) => {
                     work.undo.push((lsn, change));
-                    if change.txn == lsn {
+                    let begins_transaction = change.txn == lsn;
+                    if begins_transaction {
                         work.losers.push(lsn);
                     }
                 }
                 Entry::Clr(change, undo_next) => work.settle(change.txn, undo_next),
                 Entry::Commit(txn, ..) | Entry::End(txn) => {
-                    work.settle(txn, 0);
+                    work.settle(txn, NO_RECORD);
                     work.losers.retain(|loser| *loser != txn);
                 }
                 Entry::Checkpoint(redo, _) if lsn == disk.master => work.next = redo,
@@ -48,7 +58,8 @@ impl Database {
         db
     }
 
-    /// Redoes or undoes one record. Returns `None` when no work is left.
+    /// Redoes or undoes one record. Returns `None` when no work is left. `is_blind` is the faulty variant that redoes a
+    /// change without checking whether the page has it.
     fn recover(&mut self, disk: &Disk, is_blind: bool) -> Option<Note> {
         let work = self.recovery.as_mut()?;
         if let Some(&(lsn, entry)) = disk.log_from(work.next).first() {
@@ -60,7 +71,7 @@ impl Database {
             Some((_, change)) => {
                 let earlier = work.undo.iter().rfind(|(_, other)| other.txn == change.txn);
                 let reverse = Change { before: change.after, after: change.before, ..change };
-                Entry::Clr(reverse, earlier.map_or(0, |update| update.0))
+                Entry::Clr(reverse, earlier.map_or(NO_RECORD, |(lsn, _)| *lsn))
             }
             None => Entry::End(work.losers.pop()?),
         };
@@ -88,7 +99,8 @@ impl Disk {
     /// The balances after a correct recovery from this disk.
     pub fn recovered(&self) -> [i32; ACCOUNTS] {
         let mut db = Database::analyse(self);
-        while db.recover(self, false).is_some() {}
+        let is_blind = false;
+        while db.recover(self, is_blind).is_some() {}
         balances(&db.buffer)
     }
 }

@@ -1,5 +1,12 @@
 //! Snapshots by markers (Chandy and Lamport 1985, section 3). The colours of Lai and Yang are an alternative for channels
 //! without order: a payment is red for all snapshots up to its index, and white for later ones.
+//!
+//! Snapshots are numbered by an *index*, and several can be in progress. For each, a process records its *part*: its
+//! state, and the payments that it *catches* in transit on its incoming channels. It sends the finished part to the
+//! keeper, the node that leads recovery. The parts of all processes form the *line* to which a recovery returns.
+//!
+//! A white payment was sent before its sender recorded, and a red one afterwards. With colours, a red payment makes its
+//! receiver record first, and a marker only says how many white payments to expect.
 
 use super::checkpoints::FILL;
 use super::state::Recording;
@@ -12,7 +19,7 @@ const OPEN_MAX: u32 = 48;
 impl Process {
     /// Forgets a part that the keeper has stored.
     pub(super) fn on_stored(&mut self, index: u32) {
-        self.recordings.retain(|open| open.part.state.index != index);
+        self.recordings.retain(|recording| recording.part.state.index != index);
     }
 }
 
@@ -35,6 +42,7 @@ impl Bank {
         if !self.has(Variant::NoMarkers) {
             self.record(node, cx);
         } else if index > node.state.index {
+            // `record` raises the index by one, to the one that the keeper asked for.
             node.state.index = index - 1;
             self.record(node, cx);
             self.send_parts(node, cx);
@@ -70,9 +78,9 @@ impl Bank {
         while node.state.index < index {
             self.record(node, cx);
         }
-        for open in &mut node.recordings {
-            if open.part.state.index == index {
-                open.markers[from.index()] = Some(count);
+        for recording in &mut node.recordings {
+            if recording.part.state.index == index {
+                recording.markers[from.index()] = Some(count);
             }
         }
         self.send_parts(node, cx);
@@ -83,13 +91,13 @@ impl Bank {
         while self.colours && node.state.index < payment.index {
             self.record(node, cx);
         }
-        for open in &mut node.recordings {
+        for recording in &mut node.recordings {
             let was_sent_before = match self.colours {
-                true => payment.index < open.part.state.index,
-                false => open.markers[payment.from.index()].is_none(),
+                true => payment.index < recording.part.state.index,
+                false => recording.markers[payment.from.index()].is_none(),
             };
-            if was_sent_before && !open.is_finished && !self.has(Variant::ChannelsIgnored) {
-                open.part.caught.push(payment);
+            if was_sent_before && !recording.is_finished && !self.has(Variant::ChannelsIgnored) {
+                recording.part.caught.push(payment);
                 cx.note(Note::Caught(payment));
             }
         }
@@ -97,20 +105,21 @@ impl Bank {
     }
 
     /// Whether a channel is fully recorded: its marker has arrived and, with colours, so has every white payment.
-    fn is_recorded(&self, open: &Recording, from: NodeId) -> bool {
-        let caught = open.part.caught.iter().filter(|payment| payment.from == from);
-        let white = open.part.state.received[from.index()] + caught.count() as u32;
-        self.has(Variant::NoMarkers) || open.markers[from.index()].is_some_and(|count| !self.colours || white == count)
+    fn is_recorded(&self, recording: &Recording, from: NodeId) -> bool {
+        let caught = recording.part.caught.iter().filter(|payment| payment.from == from);
+        let white = recording.part.state.received[from.index()] + caught.count() as u32;
+        self.has(Variant::NoMarkers)
+            || recording.markers[from.index()].is_some_and(|count| !self.colours || white == count)
     }
 
     /// Sends each newly finished part to the keeper.
     fn send_parts(&self, node: &mut Process, cx: &mut Context) {
         let me = cx.me();
-        for open in &mut node.recordings {
-            let is_done = |from| !self.has_channel(from, me) || self.is_recorded(open, from);
-            if !open.is_finished && self.process_ids().all(is_done) {
-                open.is_finished = true;
-                cx.send(self.keeper(), Message::Part(node.epoch, open.part.clone()));
+        for recording in &mut node.recordings {
+            let is_done = |from| !self.has_channel(from, me) || self.is_recorded(recording, from);
+            if !recording.is_finished && self.process_ids().all(is_done) {
+                recording.is_finished = true;
+                cx.send(self.keeper(), Message::Part(node.epoch, recording.part.clone()));
                 cx.arm(Timer::Retry, self.resend);
             }
         }
@@ -123,8 +132,8 @@ impl Bank {
         if index <= complete || disk.part(from, index).is_some() {
             return;
         }
-        let oldest = complete.max(index.saturating_sub(OPEN_MAX));
-        disk.parts.retain(|(_, part)| part.state.index > oldest);
+        let last_obsolete = complete.max(index.saturating_sub(OPEN_MAX));
+        disk.parts.retain(|(_, part)| part.state.index > last_obsolete);
         disk.parts.push((from, part.clone()));
         let mut line = Vec::new();
         for id in self.process_ids() {

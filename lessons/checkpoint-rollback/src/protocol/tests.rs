@@ -16,7 +16,9 @@ fn line(bank: Bank, acts: &[(u64, Input)]) -> Vec<Part> {
     let keeper = bank.keeper();
     let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(30)));
     let mut world = World::new(Bank { gap: Micros::from_s(60), ..bank }, WorldConfig { seed: 1, link });
-    for (ms, act) in acts.iter().chain(&[(2_000, Input::HealAll)]) {
+    // Nothing is cut, so this act only makes the run last for two seconds.
+    let end = (2_000, Input::HealAll);
+    for (ms, act) in acts.iter().chain(&[end]) {
         let at = Micros::from_ms(*ms);
         world.run_until(at, &mut ());
         world.apply(act, at, &mut ());
@@ -61,10 +63,11 @@ fn a_zigzag_rolls_back_to_the_start_unless_checkpoints_are_forced() {
         let line = line(Bank { forces, ..Bank::new(Mode::Checkpoints, 2) }, &acts);
         assert_eq!([0, 1].map(|id| (line[id].state.index, line[id].state.balance)), expect);
     };
-    check(false, 0, [(0, 10), (0, 10)]);
-    check(false, 1, [(0, 10), (0, 10)]);
-    check(true, 0, [(2, 11), (2, 9)]);
-    check(true, 1, [(2, 7), (2, 9)]);
+    let (independent, forced) = (false, true);
+    check(independent, 0, [(0, 10), (0, 10)]);
+    check(independent, 1, [(0, 10), (0, 10)]);
+    check(forced, 0, [(2, 11), (2, 9)]);
+    check(forced, 1, [(2, 7), (2, 9)]);
 }
 
 fn change(txn: Lsn, account: u8, before: i32, after: i32) -> Change {
@@ -79,6 +82,7 @@ fn crashed_disk() -> Disk {
         Entry::Update(change(1, 1, 100, 110)),
         Entry::Commit(1, NodeId(1), 1, Transfer { amount: 10, from: 0, to: 1 }),
     ];
+    // For each page: its last applied record, and the balance of its first account.
     let pages = [(1, 90), (2, 50), (0, 100)].map(|(lsn, first)| Page { lsn, values: [first, 100] });
     Disk { log: (1..).zip(log).collect(), pages, ..Disk::default() }
 }
@@ -88,7 +92,8 @@ fn redone(disk: &mut Disk, steps: u32) -> Vec<Lsn> {
     let (bank, mut random, mut effects) = (Bank::new(Mode::Wal, 0), Random::stream(1, 1), Effects::new());
     let sound_disk = Lie(0);
     let cx = &mut Cx::new(NodeId(0), 0, sound_disk, &mut random, &mut effects);
-    let mut db = bank.boot_database(disk, false, cx);
+    let is_first_boot = false;
+    let mut db = bank.boot_database(disk, is_first_boot, cx);
     for _ in 0..steps {
         bank.on_recovery_step(&mut db, disk, cx);
     }
@@ -101,6 +106,8 @@ fn redone(disk: &mut Disk, steps: u32) -> Vec<Lsn> {
 
 #[test]
 fn recovery_compensates_a_loser_once_wherever_it_is_interrupted() {
+    // Steps 1 to 4 read the four records, of which only record 3 is missing from its page. Step 5 undoes transaction 2,
+    // and logs that as record 5, which a second recovery must redo too. Nine steps finish any of these recoveries.
     for steps in 0..8 {
         let mut disk = crashed_disk();
         redone(&mut disk, steps);

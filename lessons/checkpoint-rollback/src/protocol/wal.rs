@@ -1,5 +1,9 @@
 //! Transactions with a write-ahead log (Mohan et al. 1992, section 5). Each step has its own timer, so a crash can fall
 //! between any two.
+//!
+//! A transfer debits one account, credits another, and commits. Each step appends a record to the *tail*, the part of
+//! the log that is still in memory. The client is answered once a flush has put the tail on disk. A *session* is the
+//! number and the reply of a client's latest transfer, from which a repeated request is answered.
 
 use super::pages::{Checkpoint, PAGE_WRITE};
 use super::restart::Recovery;
@@ -12,6 +16,11 @@ use serde::Serialize;
 
 /// A log sequence number, from one. A transaction is named by the LSN of its first record.
 pub type Lsn = u32;
+
+/// The node id of the client with the first session. The database is node 0.
+const FIRST_CLIENT: usize = 1;
+/// An audit locks every account.
+const ALL_ACCOUNTS: u8 = u8::MAX;
 
 /// A change to one account.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
@@ -72,7 +81,7 @@ pub struct Transaction {
 impl Transaction {
     /// One bit for each account that it locks.
     fn locks(&self) -> u8 {
-        self.transfer.map_or(u8::MAX, |order| 1 << order.from | 1 << order.to)
+        self.transfer.map_or(ALL_ACCOUNTS, |order| 1 << order.from | 1 << order.to)
     }
 }
 
@@ -93,6 +102,7 @@ pub struct Database {
     pub sessions: [Session; 2],
     /// The remaining work of recovery; `None` while the database is open.
     pub recovery: Option<Recovery>,
+    /// The latest log record, in the tail or on disk.
     pub(super) last: Lsn,
     pub(super) checkpoint: Option<Checkpoint>,
     /// Whether a page write has failed since the last sync.
@@ -124,8 +134,8 @@ impl Database {
 
     pub(super) fn update_sessions(&mut self, entry: Entry) {
         match entry {
-            Entry::Commit(_, client, op, _) => self.sessions[client.index() - 1] = (op, Reply::Done),
-            Entry::Abort(client, op) => self.sessions[client.index() - 1] = (op, Reply::Refused),
+            Entry::Commit(_, client, op, _) => self.sessions[client.index() - FIRST_CLIENT] = (op, Reply::Done),
+            Entry::Abort(client, op) => self.sessions[client.index() - FIRST_CLIENT] = (op, Reply::Refused),
             Entry::Checkpoint(_, sessions) => self.sessions = sessions,
             _ => {}
         }
@@ -147,8 +157,8 @@ impl Database {
     fn answer(&mut self, cx: &mut Context) {
         while let Some(index) = self.active.iter().position(|txn| txn.stage == Stage::Decided) {
             let txn = self.active.remove(index);
-            let session = self.sessions[txn.client.index() - 1];
-            if let (Reply::Done, Some(transfer)) = (session.1, txn.transfer) {
+            let session @ (_, reply) = self.sessions[txn.client.index() - FIRST_CLIENT];
+            if let (Reply::Done, Some(transfer)) = (reply, txn.transfer) {
                 cx.note(Note::Confirmed(txn.client, txn.op, txn.first, transfer));
             }
             cx.send(txn.client, Message::Answer(session));
@@ -162,8 +172,8 @@ impl Bank {
         if db.recovery.is_some() || db.active.iter().any(|txn| txn.client == client) {
             return;
         }
-        let session = db.sessions[client.index() - 1];
-        if op <= session.0 {
+        let session @ (last_op, _) = db.sessions[client.index() - FIRST_CLIENT];
+        if op <= last_op {
             return cx.send(client, Message::Answer(session));
         }
         if db.runnable().is_none() {
@@ -181,7 +191,9 @@ impl Bank {
         let Some(index) = db.runnable() else { return };
         let Transaction { first, transfer, stage, client, op } = db.active[index];
         if let Some(order) = transfer {
-            let (txn, amount) = (first.min(db.last + 1), i32::from(order.amount));
+            // A new transaction has `Lsn::MAX`, and takes its name from the record that is about to be appended.
+            let txn = first.min(db.last + 1);
+            let amount = i32::from(order.amount);
             let update = |account, by| {
                 let before = db.balance(account);
                 Entry::Update(Change { txn, account, before, after: before + by })
@@ -208,7 +220,7 @@ impl Bank {
         }
     }
 
-    /// Flushes follow a fixed beat. The timers run only while there is something to write.
+    /// Flushes happen at multiples of their interval. The timers run only while there is something to write.
     fn plan_writes(&self, db: &Database, cx: &mut Context) {
         if db.tail.is_empty() {
             cx.arm(Timer::Flush, Micros(self.flush.0 - cx.monotonic_us() % self.flush.0));

@@ -1,6 +1,12 @@
 //! Processes save checkpoints on their own, and one crash rolls them back one after another.
+//!
+//! P2 pays P1 after its own checkpoint, and crashes. That payment is now an *orphan*: received, but in P2's checkpoint
+//! never sent. So P1 must roll back too, which makes an orphan of its own payment to P2.
+//!
+//! A `Landmark` is a part of the diagram behind the nodes, which has a lane for each process. Transfers and requests
+//! number the processes from zero, so `from: 1` is P2.
 
-use super::{Card, Script, fact_of_all, keeper, landmark, pay_once, payment_from, transfer};
+use super::{Card, Script, fact_of_all, keeper, landmark, pay_once, payment_from};
 use crate::CheckpointLesson as This;
 use crate::backdrop::Landmark;
 use crate::bank::{P1, P2, Sim, Step, has, is_working, money, process, total};
@@ -18,28 +24,38 @@ pub const SCRIPT: Script =
     Script::new("domino", track!("The domino effect", "多米诺效应", ["mode" = "checkpoints"]), CARDS, questions)
         .playground(playground);
 
+const P3: NodeId = NodeId(2);
+
+const P1_LANE: usize = 0;
+const P2_LANE: usize = 1;
+const P3_LANE: usize = 2;
+
 const CARDS: &[Card] = &[
     Card::new("bank", everybody_runs)
         .pins(|seen| vec![Some(fact_of_all(seen, "balance")), landmark(seen, Landmark::Headline)]),
     Card::new("saved", |_, records| has!(records, Note::Saved(_)))
         .act(|world| pay_once(world, Transfer { amount: 3, from: 1, to: 0 }))
-        .pins(|seen| vec![payment_from(seen, P2), landmark(seen, Landmark::Checkpoint(0))]),
+        .pins(|seen| vec![payment_from(seen, P2), landmark(seen, Landmark::Checkpoint(P1_LANE))]),
     Card::new("three", all_saved)
         .act(|world| pay_once(world, Transfer { amount: 2, from: 0, to: 1 }))
-        .pins(|seen| vec![payment_from(seen, P1), landmark(seen, Landmark::Checkpoint(1))]),
+        .pins(|seen| vec![payment_from(seen, P1), landmark(seen, Landmark::Checkpoint(P2_LANE))]),
     Card::new("unsaved", |_, records| has!(records, Note::Received(_)))
         .act(|world| pay_once(world, Transfer { amount: 4, from: 1, to: 0 }))
-        .pins(|seen| vec![payment_from(seen, P2), landmark(seen, Landmark::Arrow(1, 0))]),
-    Card::new("crash", |world, _| is_down(world, P2))
-        .act(|world| crash(world, P2))
-        .pins(|seen| vec![seen.node(P2), landmark(seen, Landmark::Checkpoint(1)), landmark(seen, Landmark::Headline)]),
+        .pins(|seen| vec![payment_from(seen, P2), landmark(seen, Landmark::Arrow(P2_LANE, P1_LANE))]),
+    Card::new("crash", |world, _| is_down(world, P2)).act(|world| crash(world, P2)).pins(|seen| {
+        vec![seen.node(P2), landmark(seen, Landmark::Checkpoint(P2_LANE)), landmark(seen, Landmark::Headline)]
+    }),
     Card::new("orphan", |_, records| has!(records, Note::Orphan(..))).act(restart_somebody::<This>).pins(|seen| {
-        vec![seen.node(keeper(seen)), landmark(seen, Landmark::Arrow(1, 0)), landmark(seen, Landmark::Work(0))]
+        vec![
+            seen.node(keeper(seen)),
+            landmark(seen, Landmark::Arrow(P2_LANE, P1_LANE)),
+            landmark(seen, Landmark::Work(P1_LANE)),
+        ]
     }),
     Card::new("domino", |_, records| has!(records, Note::Line)).pins(|seen| {
         vec![
-            landmark(seen, Landmark::Arrow(0, 1)),
-            landmark(seen, Landmark::Checkpoint(1)),
+            landmark(seen, Landmark::Arrow(P1_LANE, P2_LANE)),
+            landmark(seen, Landmark::Checkpoint(P2_LANE)),
             landmark(seen, Landmark::Line),
         ]
     }),
@@ -47,8 +63,8 @@ const CARDS: &[Card] = &[
         .pins(|seen| {
             vec![
                 landmark(seen, Landmark::Headline),
-                landmark(seen, Landmark::Work(0)),
-                landmark(seen, Landmark::Work(2)),
+                landmark(seen, Landmark::Work(P1_LANE)),
+                landmark(seen, Landmark::Work(P3_LANE)),
             ]
         })
         .offer_replay(given!["policy" = "index"], surviving_payments),
@@ -81,7 +97,7 @@ fn questions(_: &Params) -> Vec<Prediction<Bank>> {
         Question::<Bank>::new("bystander")
             .asked_when(|world, records| world.protocol().processes > 2 && has!(records, Note::Orphan(..)))
             .options(no_or_yes)
-            .answer(|_, records| restored(records, NodeId(2)).map(|(_, kept)| if kept { NO } else { YES }))
+            .answer(|_, records| restored(records, P3).map(|(_, kept)| if kept { NO } else { YES }))
             .within(Micros::from_s(30))
             .otherwise(NO),
     ]
@@ -95,9 +111,10 @@ fn restored(records: &Step, id: NodeId) -> Option<(u32, bool)> {
     }
 }
 
-/// Turns off the search for orphans. No named variant does that, so this builds a rule of `setup::RULES`: rule 0
-/// ("line"), with only its fifth line ("whole") in the bit mask.
-const NO_SEARCH: &[Setting] = &[(RULE, Rule::value(0, 1 << 4))];
+/// The index in `setup::RULES` of the rule for the recovery line, which a learner can assemble from clauses.
+const LINE_RULE: usize = 0;
+/// Turns off the search for orphans, which no named variant does. The mask keeps only the rule's clause "whole".
+const NO_SEARCH: &[Setting] = &[(RULE, Rule::value(LINE_RULE, 1 << 4))];
 
 /// A payer returns to a checkpoint from before its payment, with the payee or alone.
 fn playground() -> Playground<Bank> {
@@ -121,7 +138,7 @@ fn playground() -> Playground<Bank> {
         Do(|_| Some(ask(P2, &Request::Checkpoint(1)))),
         WaitMs(50),
     ];
-    let pay = Do(|_| Some(ask(P2, &Request::Pay(transfer(3, 1, 0)))));
+    let pay = Do(|_| Some(ask(P2, &Request::Pay(Transfer { amount: 3, from: 1, to: 0 }))));
     let fail =
         [Do(|world| crash(world, P2)), WaitMs(100), Do(|_| Some(Input::node(P2, NodeFault::Restart))), WaitMs(360)];
     Playground::new(search, Micros::from_ms(400), outcome, explain)

@@ -1,6 +1,12 @@
 //! A database loses power, and its log redoes the committed transfer and undoes the unfinished one.
+//!
+//! Accounts are numbered from zero, two to a page. C1's transfer from account 2 to account 4 commits, but the credited
+//! page does not reach the disk, so recovery must redo it. C2's transfer from account 0 never commits, but the debited
+//! page does reach the disk, so recovery must undo it. Undo logs a compensation record (`Clr`).
+//!
+//! A `Landmark` is a part of the drawing of the memory and the disk, and `store` is the database's disk.
 
-use super::{Card, Script, landmark, transfer};
+use super::{Card, Script, landmark};
 use crate::CheckpointLesson as This;
 use crate::backdrop::{Landmark, Status};
 use crate::bank::{DATABASE, Sim, Step, database, has, is_confirmed_on_disk, is_working, money, store};
@@ -16,32 +22,63 @@ use kit::{
 pub const SCRIPT: Script =
     Script::new("wal", track!("Write-ahead log", "预写日志", ["mode" = "wal"]), CARDS, questions);
 
+const C1: NodeId = NodeId(1);
+const C2: NodeId = NodeId(2);
+
+const COMMITTED: Transfer = Transfer { amount: 10, from: 2, to: 4 };
+const DEBITED_PAGE: usize = 1;
+const CREDITED_PAGE: usize = 2;
+
+const UNFINISHED: Transfer = Transfer { amount: 30, from: 0, to: 5 };
+/// The page that `UNFINISHED` debits.
+const STOLEN_PAGE: usize = 0;
+
 const CARDS: &[Card] = &[
     Card::new("pages", everybody_runs).pins(|seen| {
-        vec![seen.node(DATABASE), landmark(seen, Landmark::InMemory(0)), landmark(seen, Landmark::OnDisk(2))]
+        vec![
+            seen.node(DATABASE),
+            landmark(seen, Landmark::InMemory(STOLEN_PAGE)),
+            landmark(seen, Landmark::OnDisk(CREDITED_PAGE)),
+        ]
     }),
     Card::new("update", updates)
-        .act(|world| order(world, NodeId(1), transfer(10, 2, 4)))
-        .pins(|seen| vec![landmark(seen, Landmark::InMemory(1)), landmark(seen, Landmark::Tail)]),
+        .act(|world| order(world, C1, COMMITTED))
+        .pins(|seen| vec![landmark(seen, Landmark::InMemory(DEBITED_PAGE)), landmark(seen, Landmark::Tail)]),
     Card::new("commit", |_, records| has!(records, Note::Confirmed(..))).pins(|seen| {
         let reply = seen.message(|it| it.from == DATABASE).or(seen.node(DATABASE));
-        vec![record(seen, Status::Commit), reply, landmark(seen, Landmark::OnDisk(2))]
+        vec![record(seen, Status::Commit), reply, landmark(seen, Landmark::OnDisk(CREDITED_PAGE))]
     }),
     Card::new("steal", is_stolen).act(steal).pins(|seen| {
-        vec![landmark(seen, Landmark::OnDisk(0)), landmark(seen, Landmark::Tail), record(seen, Status::Uncommitted)]
+        vec![
+            landmark(seen, Landmark::OnDisk(STOLEN_PAGE)),
+            landmark(seen, Landmark::Tail),
+            record(seen, Status::Uncommitted),
+        ]
     }),
     Card::new("power", |_, records| crashed(records)).act(|world| crash(world, DATABASE)).pins(|seen| {
-        vec![seen.node(DATABASE), landmark(seen, Landmark::OnDisk(2)), landmark(seen, Landmark::OnDisk(0))]
+        vec![
+            seen.node(DATABASE),
+            landmark(seen, Landmark::OnDisk(CREDITED_PAGE)),
+            landmark(seen, Landmark::OnDisk(STOLEN_PAGE)),
+        ]
     }),
-    Card::new("redo", |_, records| has!(records, Note::Redone(_, Some(_))))
-        .act(restart_somebody::<This>)
-        .pins(|seen| vec![seen.node(DATABASE), record(seen, Status::Redo), landmark(seen, Landmark::InMemory(2))]),
+    Card::new("redo", |_, records| has!(records, Note::Redone(_, Some(_)))).act(restart_somebody::<This>).pins(
+        |seen| vec![seen.node(DATABASE), record(seen, Status::Redo), landmark(seen, Landmark::InMemory(CREDITED_PAGE))],
+    ),
     Card::new("undo", |_, records| has!(records, Note::Logged(_, Entry::End(_)))).pins(|seen| {
-        vec![record(seen, Status::Uncommitted), landmark(seen, Landmark::InMemory(0)), record(seen, Status::Clr)]
+        vec![
+            record(seen, Status::Uncommitted),
+            landmark(seen, Landmark::InMemory(STOLEN_PAGE)),
+            record(seen, Status::Clr),
+        ]
     }),
     Card::new("open", |world, _| is_working(world))
         .pins(|seen| {
-            vec![landmark(seen, Landmark::InMemory(0)), landmark(seen, Landmark::InMemory(1)), seen.node(NodeId(2))]
+            vec![
+                landmark(seen, Landmark::InMemory(STOLEN_PAGE)),
+                landmark(seen, Landmark::InMemory(DEBITED_PAGE)),
+                seen.node(C2),
+            ]
         })
         .offer_replay(given!["variant" = "redo-blind"], sum_of_accounts),
 ];
@@ -68,9 +105,9 @@ fn order(world: &Sim, client: NodeId, transfer: Transfer) -> Option<Input> {
 fn steal(world: &Sim) -> Option<Input> {
     let db = database(world)?;
     if db.active.is_empty() {
-        return order(world, NodeId(2), transfer(30, 0, 5));
+        return order(world, C2, UNFINISHED);
     }
-    let is_due = db.dirty[0] && db.buffer[0].lsn <= store(world).flushed();
+    let is_due = db.dirty[STOLEN_PAGE] && db.buffer[STOLEN_PAGE].lsn <= store(world).flushed();
     is_due.then(|| Input::FireTimer(DATABASE, Payload::of(&Timer::PageWrite)))
 }
 
@@ -80,6 +117,7 @@ fn is_stolen(world: &Sim, _: &Step) -> bool {
     txn.is_some_and(|txn| txn.transfer.is_some_and(|order| store(world).pages[page_of(order.from)].lsn >= txn.first))
 }
 
+/// The third option of `in-or-out`, after "no" and "yes".
 const STILL_RECOVERING: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Bank>> {

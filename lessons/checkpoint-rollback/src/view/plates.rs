@@ -1,7 +1,11 @@
-//! Where the nodes stand in each of the three modes, and the facts on their plates.
+//! Where the nodes stand in each of the three modes, and the facts on their plates. A spot's x and y are fractions of
+//! the stage. The keeper collects snapshots: each process sends it a part, with the balance that it has recorded and
+//! the payments that were in transit to it. The parts of a complete snapshot are the keeper's `line`.
 
 use super::MONEY;
-use crate::bank::{DATABASE, P1, P2, Sim, money, newest_snapshot, process, recorded, store, total};
+use crate::bank::{
+    C1, C2, DATABASE, P1, P2, Sim, money, newest_snapshot, only_client, process, recorded, store, total,
+};
 use crate::protocol::{Bank, Mode, Node, Part};
 use crate::{CheckpointLesson as This, backdrop};
 use engine::i18n::{Lang, say};
@@ -22,7 +26,7 @@ pub fn zones(bank: &Bank) -> Vec<Zone> {
 }
 
 fn database_zones(bank: &Bank) -> Vec<Zone> {
-    let clients = [NodeId(1), NodeId(2)];
+    let clients = [C1, C2];
     vec![
         Zone::of(Form::Backdrop(backdrop::area(bank.mode)), [])
             .on_laptop(Spot::on_stage().x(0.4..=0.99).y(0.02..=0.98))
@@ -37,7 +41,7 @@ fn database_zones(bank: &Bank) -> Vec<Zone> {
 }
 
 fn checkpoint_zones(bank: &Bank) -> Vec<Zone> {
-    let (keeper, client) = (bank.keeper(), NodeId(bank.keeper().0 + 1));
+    let (keeper, client) = (bank.keeper(), only_client(bank));
     let phone_y = if bank.processes < 4 { 0.4 } else { 0.0 };
     let mut zones = vec![
         Zone::of(Form::Backdrop(backdrop::area(bank.mode)), [])
@@ -70,7 +74,7 @@ fn checkpoint_zones(bank: &Bank) -> Vec<Zone> {
 }
 
 fn snapshot_zones(bank: &Bank) -> Vec<Zone> {
-    let (keeper, client) = (bank.keeper(), NodeId(bank.keeper().0 + 1));
+    let (keeper, client) = (bank.keeper(), only_client(bank));
     if !matches!(bank.processes, 2 | 3) {
         return vec![
             Zone::of(Form::Ring, bank.process_ids())
@@ -113,9 +117,10 @@ pub fn coins(amount: u32, lang: Lang) -> String {
 }
 
 /// The payments that these parts have recorded in their channels.
-fn in_transit_fact(parts: &[Part], otherwise: &str, lang: Lang) -> Fact {
-    let value = match recorded(parts).1.unsigned_abs() {
-        0 => Piece::Words(otherwise.to_owned()),
+fn in_transit_fact(parts: &[Part], text_if_none: &str, lang: Lang) -> Fact {
+    let (_, moving) = recorded(parts);
+    let value = match moving.unsigned_abs() {
+        0 => Piece::Words(text_if_none.to_owned()),
         amount => Piece::Chip(coins(amount, lang), MONEY),
     };
     Fact::new("transit", lang.pick("in transit", "在途"), vec![value])
@@ -164,6 +169,7 @@ pub fn show(world: &Sim, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
 /// What a process has put into the latest snapshot.
 fn recording_facts(world: &Sim, id: NodeId, lang: Lang) -> Vec<Fact> {
     let (disk, index) = (store(world), newest_snapshot(world));
+    // The part is still with the process, or has reached the keeper, or is in its line. Snapshots count from 1.
     let open = process(world, id).and_then(|node| node.recordings.last());
     let stored = disk.line.get(id.index()).or(disk.part(id, index));
     let mut parts = [open.map(|open| &open.part), disk.part(id, index), stored].into_iter().flatten();
@@ -171,13 +177,13 @@ fn recording_facts(world: &Sim, id: NodeId, lang: Lang) -> Vec<Fact> {
     let Some(part) = parts.find(|part| index > 0 && part.state.index == index) else {
         return vec![Fact::words("recorded", label, lang.pick("not yet", "尚无"))];
     };
-    let otherwise = match open {
+    let text_if_none = match open {
         Some(open) if !open.is_finished => lang.pick("recording", "记录中"),
         _ => lang.pick("none", "无"),
     };
     vec![
         Fact::words("recorded", label, part.state.balance.to_string()),
-        in_transit_fact(core::slice::from_ref(part), otherwise, lang),
+        in_transit_fact(core::slice::from_ref(part), text_if_none, lang),
     ]
 }
 
@@ -192,15 +198,16 @@ fn snapshot_facts(world: &Sim, lang: Lang) -> Vec<Fact> {
             Fact::words("transit", lang.pick("and", "以及"), moving),
         ];
     }
+    let (held, moving) = recorded(line);
     let balances = match line.len() {
         ..=3 => joined(line.iter().map(|part| part.state.balance.to_string()), "+"),
-        _ => recorded(line).0.to_string(),
+        _ => held.to_string(),
     };
+    // An orphan is a payment that the snapshot has as received, but not as sent.
     let has_orphan = line.iter().enumerate().any(|(from, sender)| {
         let mut pairs = line.iter().zip(sender.state.sent);
         pairs.any(|(receiver, sent)| receiver.state.received[from] > sent)
     });
-    let (held, moving) = recorded(line);
     let mut verdict = total_fact(world, (held, moving), lang);
     if !has_orphan && held + moving == total(world) {
         let words = say!(lang, "{}, consistent", "{}，一致", held + moving);

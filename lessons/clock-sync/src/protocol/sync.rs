@@ -1,4 +1,9 @@
 //! Measuring the time, and the interval that follows from a measurement.
+//!
+//! The time server read its clock at some instant between the question and the reply. So true time is now at least that
+//! reading plus the time since the reply, and at most that reading plus the time since the question. Both durations are
+//! measured on a clock that may drift by the *allowance*, so the interval widens. The estimate assumes that the reply
+//! took half of the round trip.
 
 use super::{ClockSync, Interval, Message, Note, RESEND, Sample, Server, TIME, Timer, Variant};
 use engine::sim::{Cx, NodeId};
@@ -28,6 +33,7 @@ impl ClockSync {
     /// Takes the reply to the open question as the new measurement (RFC 5905 section 8).
     pub(super) fn on_time(&self, server: &mut Server, echoed_us: i64, time_us: i64, cx: &mut Cx<Self>) {
         let answered_us = self.local_us(cx);
+        // A reply echoes the time of its question, which identifies that question.
         let asked = server.asked_us.filter(|open| *open == echoed_us || self.variants.has(Variant::AnyReply));
         let asked = asked.filter(|it| *it <= answered_us || !self.variants.has(Variant::RefusesNegativeTrip));
         let Some(mut asked_us) = asked else {
@@ -37,10 +43,10 @@ impl ClockSync {
         if self.variants.has(Variant::IgnoresTrip) {
             asked_us = answered_us;
         }
-        let before_us = self.now(server, cx).map_or(cx.now_us(), |it| it.estimate_us);
+        let old_estimate_us = self.now(server, cx).map_or(cx.now_us(), |it| it.estimate_us);
         let sample = Sample { asked_us, time_us, answered_us };
         let estimate_us = self.interval(sample, answered_us).estimate_us;
-        (server.asked_us, server.sample, server.offset_us) = (None, Some(sample), estimate_us - before_us);
+        (server.asked_us, server.sample, server.offset_us) = (None, Some(sample), estimate_us - old_estimate_us);
         cx.disarm(Timer::Resend);
         cx.note(Note::Synchronised { offset_us: server.offset_us, trip_us, estimate_us });
         self.try_commit(server, cx);
@@ -67,11 +73,12 @@ impl ClockSync {
         }
         let allowance = if self.variants.has(Variant::IgnoresDrift) { 0 } else { i128::from(self.allowance_ppm) };
         // Less time has passed if the clock is fast, and more if it is slow.
-        let true_us = |local_us: i64, ppm: i128| (i128::from(local_us) * MILLION / (MILLION + ppm)) as i64;
+        let true_duration_us = |local_us: i64, ppm: i128| (i128::from(local_us) * MILLION / (MILLION + ppm)) as i64;
         Interval {
-            earliest_us: time_us + true_us(since_answer, allowance) - ROUNDING_US,
+            earliest_us: time_us + true_duration_us(since_answer, allowance) - ROUNDING_US,
             estimate_us,
-            latest_us: time_us + true_us(since_question, -allowance) + 1 + ROUNDING_US,
+            // The division rounds down, and the 1 makes up for that.
+            latest_us: time_us + true_duration_us(since_question, -allowance) + 1 + ROUNDING_US,
         }
     }
 

@@ -1,4 +1,7 @@
 //! A server waits out its uncertainty, so that a later write gets a larger stamp.
+//!
+//! The client writes at S1, whose interval around true time is wide, and then at S2, whose interval is narrow. S1
+//! stamps its write with the end of its interval. Without S1's wait, S2's stamp would be the smaller one.
 
 use super::{Card, Script, chart_pin, set_delay_ms, synchronise};
 use crate::ClockSyncLesson as This;
@@ -12,6 +15,8 @@ use kit::{Question, answers, ask, everybody_runs, given, noted, on_note, told, t
 
 pub const SCRIPT: Script =
     Script::new("commit-wait", track!("Commit wait", "提交等待", ["mode" = "commit"]), CARDS, questions);
+
+const SLOW_QUESTION_MS: u64 = 70;
 
 const CARDS: &[Card] = &[
     Card::new("stamps", everybody_runs).pins(|seen| vec![seen.node(CLIENT), seen.nodes(&[S1, S2]), seen.node(TIME)]),
@@ -32,11 +37,12 @@ const CARDS: &[Card] = &[
 
 /// S1's question is slow, which leaves its clock ahead and its interval wide.
 fn synchronise_both(world: &World<ClockSync>) -> Option<Input> {
-    let first = |id| synchronise(world, id).filter(|_| interval(world, id).is_none());
-    set_delay_ms(world, S1, TIME, 70).or_else(|| first(S1)).or_else(|| first(S2))
+    let sync_once = |id| synchronise(world, id).filter(|_| interval(world, id).is_none());
+    set_delay_ms(world, S1, TIME, SLOW_QUESTION_MS).or_else(|| sync_once(S1)).or_else(|| sync_once(S2))
 }
 
-/// The client begins the second write by itself, so that a replay without the wait begins it sooner.
+/// Queues one write per call: at S1, and then at S2. The client begins the second as soon as the first is answered,
+/// which is sooner in a replay without the wait.
 fn write_twice(world: &World<ClockSync>) -> Option<Input> {
     let at = [S1, S2].get(client(world)?.queue.len()).copied()?;
     Some(ask(CLIENT, &Request::Write(at)))
@@ -79,24 +85,25 @@ fn questions(_: &Params) -> Vec<Prediction<ClockSync>> {
         Question::<ClockSync>::new("wait")
             .asked_when(begins_first_write)
             .options(|_| WAITS.to_vec())
-            .answer(wait)
+            .answer(wait_option)
             .within(Micros::from_s(5))
             .otherwise(LONG_WAIT),
         Question::<ClockSync>::new("order")
             .asked_when(writes_again)
             .options(|_| ORDERS.to_vec())
-            .answer(order)
+            .answer(order_option)
             .within(Micros::from_s(5))
             .otherwise(NO_STAMP),
     ]
 }
 
 fn begins_first_write(world: &World<ClockSync>, _: Step) -> bool {
+    // `stamps` holds the last two answers, the latest at index 1.
     let has_first_write = client(world).is_some_and(|it| !it.queue.is_empty() && it.stamps[1].is_none());
     has_first_write && interval(world, S1).and(interval(world, S2)).is_some()
 }
 
-fn wait(_: &World<ClockSync>, step: Step) -> Option<usize> {
+fn wait_option(_: &World<ClockSync>, step: Step) -> Option<usize> {
     told(step, |_, note| match note {
         Note::Committed { waited_us, .. } => Some(match *waited_us {
             ..=0 => NO_WAIT,
@@ -111,8 +118,10 @@ fn writes_again(world: &World<ClockSync>, step: Step) -> bool {
     answers(step).next().is_some() && client(world).is_some_and(|it| !it.queue.is_empty())
 }
 
-fn order(world: &World<ClockSync>, step: Step) -> Option<usize> {
-    let [earlier, later] = answers(step).next().and(client(world))?.stamps;
+fn order_option(world: &World<ClockSync>, step: Step) -> Option<usize> {
+    // The question is decided in the step in which the client gets its next answer.
+    answers(step).next()?;
+    let [earlier, later] = client(world)?.stamps;
     let ((_, later_us), (_, earlier_us)) = (later?, earlier?);
     Some(if later_us <= earlier_us { NOT_LARGER } else { LARGER })
 }

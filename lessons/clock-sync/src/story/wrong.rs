@@ -1,4 +1,7 @@
 //! A clock that has just been synchronised is still wrong, and only an interval is an honest answer.
+//!
+//! S1 asks the time server T, and assumes that the reply took half of the round trip. The story slows only the reply,
+//! so S1 ends up behind. A second measurement has the same error, and therefore finds nothing to correct.
 
 use super::{Card, Script, chart_pin, set_delay_ms, synchronise};
 use crate::ClockSyncLesson as This;
@@ -24,7 +27,7 @@ const CARDS: &[Card] = &[
         .act(|world| (!is_set_back(world)).then(|| Input::node(S1, NodeFault::Skew(-BEHIND_US))))
         .pins(|seen| vec![chart_pin(seen, Chart::estimate, S1), seen.fact(S1, "bound")]),
     Card::new("asked", on_note!(Note::Answered { .. }))
-        .act(|world| set_delay_ms(world, TIME, S1, 70).or_else(|| synchronise(world, S1)))
+        .act(|world| set_delay_ms(world, TIME, S1, SLOW_REPLY_MS).or_else(|| synchronise(world, S1)))
         .pins(|seen| vec![seen.timed(seen.between(S1, TIME)), seen.timed(seen.between(TIME, S1))]),
     Card::new("corrected", on_note!(Note::Synchronised { .. }))
         .pins(|seen| vec![seen.fact(S1, "trip"), seen.fact(S1, "clock"), seen.timed(seen.between(TIME, S1))]),
@@ -43,6 +46,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.links(&[S1], &[TIME]), chart_pin(seen, Chart::estimate, S1), seen.fact(S1, "bound")]),
 ];
 
+const SLOW_REPLY_MS: u64 = 70;
 const BEHIND_US: i64 = 500_000;
 const DRIFT_PPM: i32 = -8_000;
 
@@ -50,6 +54,7 @@ fn is_set_back(world: &World<ClockSync>) -> bool {
     wall_us(world, S1) <= world.now().0 as i64 - BEHIND_US
 }
 
+/// Two acts, one per call: slows S1's clock, and then cuts S1 off from T.
 fn cut_and_drift(world: &World<ClockSync>) -> Option<Input> {
     match world.network().cut(S1, TIME) {
         None if world.slot(S1)?.clock.drift_ppm() == 0 => Some(Input::node(S1, NodeFault::Drift(DRIFT_PPM))),
@@ -128,7 +133,11 @@ fn correction(_: &World<ClockSync>, step: Step) -> Option<usize> {
     })
 }
 
+/// The delay of a slowed link in the playground.
 const SLOW_MS: u64 = 190;
+/// Long enough for a round trip that is slow in both directions.
+const SYNCED_MS: u64 = 2 * SLOW_MS + 20;
+const SENTENCES_MAX: usize = 3;
 
 fn playground() -> Playground<ClockSync> {
     let bound = Safeguard::new(
@@ -140,16 +149,16 @@ fn playground() -> Playground<ClockSync> {
         "S1 刚问过时间服务器 T，它的时钟是准的。消息每个方向用时 10 ms。S1 可以只报一个时间，即估计值；也可以报一个必定包含真实时间的区间。",
     );
     let sync = || Do(|_| Some(ask(S1, &Request::Sync)));
-    Playground::new(bound, Micros::from_ms(2 * SLOW_MS + 20), outcome, explain)
+    Playground::new(bound, Micros::from_ms(SYNCED_MS), outcome, explain)
         .start(scene, &[WaitMs(10), sync(), WaitMs(40)])
         .suggest(
             Text::new("Slow T's replies", "让 T 的回复变慢"),
             &[Do(|world| set_delay_ms(world, TIME, S1, SLOW_MS)), WaitMs(10)],
         )
-        .suggest(Text::new("Synchronise again", "再同步一次"), &[sync(), WaitMs(2 * SLOW_MS + 20)])
+        .suggest(Text::new("Synchronise again", "再同步一次"), &[sync(), WaitMs(SYNCED_MS)])
         .offer(
             Text::new("Slow the question too", "让询问也变慢"),
-            &[Do(|world| set_delay_ms(world, S1, TIME, SLOW_MS)), sync(), WaitMs(2 * SLOW_MS + 20)],
+            &[Do(|world| set_delay_ms(world, S1, TIME, SLOW_MS)), sync(), WaitMs(SYNCED_MS)],
         )
 }
 
@@ -165,6 +174,7 @@ fn explain(played: &Played<ClockSync>, lang: Lang) -> Vec<Sentence> {
     for (record, node, note) in played.notes() {
         let Note::Synchronised { trip_us, estimate_us, .. } = *note else { continue };
         let error_us = estimate_us - record.at.0 as i64;
+        // The estimate is behind by as much as the reply took longer than half of the trip.
         let (trip, half, reply) = (ms(trip_us), ms(trip_us / 2), ms(trip_us / 2 - error_us));
         let error = error(ms(error_us), lang);
         let words = say!(
@@ -173,7 +183,8 @@ fn explain(played: &Played<ClockSync>, lang: Lang) -> Vec<Sentence> {
             "S1 测得往返 {trip} ms，便假定回复用了 {half} ms。实际用了 {reply} ms，所以 S1 的时钟{error}。"
         );
         sentences.push(Sentence::new(record, node, words));
-        if sentences.len() == 1 {
+        let is_first_measurement = sentences.len() == 1;
+        if is_first_measurement {
             let words = match played.world.protocol().variants.has(Variant::TrustsEstimate) {
                 true => say!(
                     lang,
@@ -189,6 +200,6 @@ fn explain(played: &Played<ClockSync>, lang: Lang) -> Vec<Sentence> {
             sentences.push(Sentence::new(record, node, words));
         }
     }
-    sentences.truncate(3);
+    sentences.truncate(SENTENCES_MAX);
     sentences
 }

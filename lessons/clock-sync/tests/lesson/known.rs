@@ -1,4 +1,7 @@
 //! Answers that are known from the literature, or from working the cases out by hand.
+//!
+//! T is the time server, S1 and S2 synchronise with it, and C is the client. By default, a message takes 10 ms, a
+//! server polls T every 10 s, and its interval allows for a drift of 1 %.
 
 use engine::checks::Verdict;
 use kit::session::Session;
@@ -37,6 +40,7 @@ fn unequal_delays_leave_half_their_difference_and_no_second_measurement_shows_it
         Note::Synchronised { offset_us, trip_us, estimate_us } => Some([offset_us, trip_us, estimate_us].map(ms)),
         _ => None,
     });
+    // The replies arrive at 80 and 180 ms. Both leave S1 behind by (70 − 10) / 2 = 30 ms.
     assert_eq!(measured, [[470, 80, 80 - 30], [0, 80, 180 - 30]]);
 }
 
@@ -47,6 +51,7 @@ fn a_clock_that_is_slow_by_the_whole_allowance_stays_inside() {
     let [earliest, latest] = numbers(&[], script, interval).pop().unwrap();
     // Its clock shows 9.9 s. One per cent more than that would be 1 ms too little.
     assert!((10_000_000..10_000_010).contains(&latest), "{latest}");
+    // The clock might instead have been fast: 9.9 s / 1.01.
     assert_eq!(ms(earliest), 9_802);
     assert!(played::<This>(&[], 1, script).failed().is_empty());
 }
@@ -55,7 +60,8 @@ fn a_clock_that_is_slow_by_the_whole_allowance_stays_inside() {
 fn with_spanners_figures_the_uncertainty_runs_from_one_to_seven_milliseconds() {
     let spanner = given!["allowance_ppm" = 200, "poll_ms" = 30_000, "latency_ms" = 1];
     let script = "0s request S1 sync; 2001us request S1 time; 29999ms request S1 time; 30s end";
-    let mut bounds: Vec<i64> = numbers(spanner, script, interval).iter().map(|it| (it[1] - it[0]) / 2).collect();
+    let mut bounds: Vec<i64> =
+        numbers(spanner, script, interval).iter().map(|[earliest, latest]| (latest - earliest) / 2).collect();
     bounds.sort_unstable();
     let mean = bounds.iter().sum::<i64>() / bounds.len() as i64;
     assert_eq!([bounds[0], mean, bounds[bounds.len() - 1]].map(ms), [1, 4, 7]);
@@ -74,13 +80,15 @@ fn the_wait_puts_two_stamps_in_order() {
 fn halfway_between_two_polls_a_commit_waits_the_mean() {
     let script = "0s request S1 sync; 5010ms request C write S1; 6s end";
     let [_, waited_us] = numbers(given!["mode" = "commit"], script, commit)[0];
+    // The interval's width is a round trip of 20 ms plus about 2 % of 5 s, and the wait is 1 % longer.
     assert!((waited_us - 121_410).abs() < 20, "{waited_us}");
 }
 
 #[test]
 fn a_timer_that_fires_early_does_not_end_the_wait() {
     let script = "0s request S1 sync; 5010ms request C write S1; 5030ms fire S1 commit wait timer; 6s end";
-    assert_eq!(ms(numbers(given!["mode" = "commit"], script, commit)[0][1]), 121);
+    let [_, waited_us] = numbers(given!["mode" = "commit"], script, commit)[0];
+    assert_eq!(ms(waited_us), 121);
 }
 
 #[test]
@@ -93,7 +101,8 @@ fn only_a_broken_assumption_ends_the_claim() {
         ("drift T -1%", false),
     ] {
         let run = played::<This>(&[], 1, &format!("1s {fault}; 25s end")).run;
-        assert_eq!(run.properties()[0].verdict == Verdict::Holding, is_claimed, "{fault}");
+        let contains_true_time = &run.properties()[0];
+        assert_eq!(contains_true_time.verdict == Verdict::Holding, is_claimed, "{fault}");
     }
 }
 

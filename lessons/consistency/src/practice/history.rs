@@ -9,6 +9,9 @@ use engine::protocols::register::{Command, Key};
 use practice::{Field, Value};
 use serde::{Serialize, Serializer};
 
+/// The `end` of an operation that has not finished yet.
+const OPEN: u16 = 0;
+
 /// A finished read or write.
 #[derive(Copy, Clone, PartialEq, Serialize)]
 pub struct Operation {
@@ -54,9 +57,12 @@ pub fn operations(store: &Store, trace: Step) -> Option<Vec<Operation>> {
         let client = store.number(node);
         match *note {
             Note::Began(command) => {
-                column += u16::from(all.iter().any(|it| it.end == column));
+                // An operation must not share a column with one that has already ended.
+                if all.iter().any(|it| it.end == column) {
+                    column += 1;
+                }
                 let is_write = matches!(command, Command::Put { .. });
-                all.push(Operation { client, is_write, key: command.key(), value: None, start: column, end: 0 });
+                all.push(Operation { client, is_write, key: command.key(), value: None, start: column, end: OPEN });
             }
             Note::Finished(_, value) => {
                 let open = all.iter_mut().rfind(|it| it.client == client)?;
@@ -65,7 +71,7 @@ pub fn operations(store: &Store, trace: Step) -> Option<Vec<Operation>> {
             _ => {}
         }
     }
-    all.iter().all(|it| it.end > 0).then_some(all)
+    all.iter().all(|it| it.end != OPEN).then_some(all)
 }
 
 /// The cells of a client's row: its operations, and `None` for each idle column before one.

@@ -1,4 +1,7 @@
 //! The practice question `consistency/model`: which is the strongest model that allows a given history?
+//!
+//! The engine's checkers give the answer. A history is asked about only if it also has `Evidence`: a few operations
+//! that show the learner why.
 
 use super::history::{Operation, cells, operations, row};
 use crate::lamps::History;
@@ -60,26 +63,32 @@ impl Evidence {
         }
         let accesses = Vec::from_iter(history.iter().map(Operation::access));
         if let Verdict::Violated(anomaly, chain) = causal(&accesses, &LIMITS).ok()?.verdict {
+            // Unless the read found an overwritten value, the chain begins with the write that it missed.
             let missed = if let Anomaly::Overwritten(write) = anomaly { write } else { chain[0] };
             return Some(Self::Chain { chain, missed });
         }
         let mut with_writes = pairs(history).filter(|&(_, write)| history[write].is_write);
         match sequential(&accesses, &LIMITS).verdict {
             Verdict::Holds(order) => {
+                // The index of the write whose value an operation has. Writes to one key do not overlap here, so a
+                // larger index is a newer value, and `None`, the empty key, is the oldest.
                 let source = |of: usize| history.iter().position(|it| it.is_write && it.value == history[of].value);
                 let stale = pairs(history)
                     .find(|&(read, newer)| history[newer].end < history[read].start && source(newer) > source(read));
-                Some(match (stale, with_writes.find(|&(read, write)| history[read].overlaps(&history[write]))) {
+                let overlap = with_writes.find(|&(read, write)| history[read].overlaps(&history[write]));
+                Some(match (stale, overlap) {
                     (Some((read, newer)), _) => Self::Stale { read, newer, order },
                     (None, Some((read, write))) => Self::Overlap { read, write },
                     (None, None) => Self::Fresh,
                 })
             }
             Verdict::Violated(_, proof) => {
+                // Among the operations that fit no order, pair each read of an empty key with a write to that key.
                 let misses = with_writes.filter(|(read, write)| {
                     history[*read].value.is_none() && proof.contains(read) && proof.contains(write)
                 });
-                Vec::from_iter(misses).try_into().ok().map(Self::Crossed)
+                let exactly_two: [(usize, usize); 2] = Vec::from_iter(misses).try_into().ok()?;
+                Some(Self::Crossed(exactly_two))
             }
             Verdict::GaveUp(_) => None,
         }
@@ -116,7 +125,8 @@ impl Kind for Model {
         if answer.client != view.me || !matches!(answer.command, Command::Get { .. }) {
             return None;
         }
-        let history = operations(view.protocol, view.everything()?.1)?;
+        let (_, trace) = view.everything()?;
+        let history = operations(view.protocol, trace)?;
         let writes = history.iter().filter(|it| it.is_write).count();
         let is_small = history.len() <= OPERATIONS_MAX && history.iter().all(|it| it.end <= COLUMNS_MAX);
         let is_shared = pairs(&history).any(|(read, write)| {

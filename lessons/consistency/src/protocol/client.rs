@@ -1,4 +1,8 @@
 //! The client, which keeps a token for its session.
+//!
+//! The token has two halves, `written` and `read`. Each is a version vector, which counts the writes of each replica
+//! that the client has made or seen. A request carries the halves that its guarantees demand as its `needs`, and the
+//! replica serves it only once it has those writes.
 
 use super::state::merged;
 use super::{Answer, Guarantee, KEYS, Message, Node, Note, Operation, Request, Session, Store, Timer, Variant, Vector};
@@ -36,6 +40,7 @@ impl Store {
                 }
                 Request::Read(key) => (Command::Get { key }, Request::Read(key)),
                 Request::Write(key, _) => {
+                    // No two writes have the same value. Of two clients, C1 writes 1, 3, 5 and so on, and C2 2, 4, 6.
                     let value = session.writes * u32::from(self.clients) + u32::from(self.number(client));
                     session.writes += 1;
                     (Command::Put { key, value }, Request::Write(key, Some(value)))
@@ -58,15 +63,15 @@ impl Store {
 
     /// Each session guarantee makes one kind of operation need one half of the token.
     fn needs(&self, session: &Session, command: Command) -> Vector {
-        let [of_writes, of_reads] = match command {
+        let [needs_written, needs_read] = match command {
             Command::Get { .. } => [Guarantee::ReadYourWrites, Guarantee::MonotonicReads],
             _ => [Guarantee::MonotonicWrites, Guarantee::WritesFollowReads],
         };
-        let half = |guarantee, half| match self.gives(guarantee) && !self.variants.has(Variant::StickyTimer) {
+        let if_given = |guarantee, half| match self.gives(guarantee) && !self.variants.has(Variant::StickyTimer) {
             true => half,
             false => Vector::default(),
         };
-        merged(half(of_writes, session.written), half(of_reads, session.read))
+        merged(if_given(needs_written, session.written), if_given(needs_read, session.read))
     }
 
     /// Raises the token by what the answer covers, and goes on to the next request.
@@ -94,6 +99,7 @@ impl Store {
         session.last = Some(answer);
         cx.disarm(Timer::Resend);
         cx.note(Note::Finished(answer.command, answer.value));
+        // After a restart, the operation is finished, but its user no longer waits for the reply.
         if core::mem::take(&mut node.is_awaited) {
             cx.reply(answer.op, reply);
         }
@@ -113,7 +119,7 @@ impl Store {
         cx.arm(Timer::Resend, self.resend);
     }
 
-    /// Makes a random request, if the client is idle.
+    /// Makes a random request, if the client is idle. A quarter are moves, a quarter writes, and half are reads.
     pub(super) fn on_next(&self, node: &mut Node, session: &mut Session, cx: &mut Cx<Self>) {
         if session.open.is_none() {
             let key = KEYS[cx.random().below(2) as usize];

@@ -1,4 +1,7 @@
 //! The replica, which serves requests and applies copies once it has what they need.
+//!
+//! A *copy* is a write that another replica accepted. The replica's `vector` counts the applied writes of each replica.
+//! Requests and copies carry such a vector as their `needs`, and wait until the replica's vector `covers` it.
 
 use super::state::covers;
 use super::{
@@ -18,12 +21,14 @@ impl Store {
         cx: &mut Cx<Self>,
     ) {
         let is_read = matches!(operation.command, Command::Get { .. });
-        let is_unchecked = is_read && self.level == Level::Linearizable && self.variants.has(Variant::LocalRead);
-        let needs_primary = self.level >= if is_read { Level::Linearizable } else { Level::Sequential };
-        if needs_primary && cx.me() != PRIMARY && !is_unchecked {
+        let is_faulty_local_read =
+            is_read && self.level == Level::Linearizable && self.variants.has(Variant::LocalRead);
+        let primary_from_level = if is_read { Level::Linearizable } else { Level::Sequential };
+        let needs_primary = self.level >= primary_from_level;
+        if needs_primary && cx.me() != PRIMARY && !is_faulty_local_read {
             cx.note(Note::Forwarded(operation.client));
             cx.send(PRIMARY, Message::Ask(operation));
-        } else if is_unchecked || covers(&stored.vector, &operation.needs) {
+        } else if is_faulty_local_read || covers(&stored.vector, &operation.needs) {
             self.serve(stored, from, operation, cx);
         } else if !node.waiting.contains(&(from, operation)) {
             node.waiting.push((from, operation));
@@ -33,17 +38,18 @@ impl Store {
 
     fn serve(&self, stored: &mut Stored, from: NodeId, operation: Operation, cx: &mut Cx<Self>) {
         let Operation { client, op, command, .. } = operation;
-        let answer = |value, vector| Answer { client, op, command, value, vector };
+        let answer_with = |value, vector| Answer { client, op, command, value, vector };
         let answer = match (command, stored.answered.get(&client)) {
+            // A repeated write is answered again, but not applied again.
             (Command::Put { .. }, Some(last)) if op <= last.op => *last,
             (Command::Put { key, value }, _) => {
-                let answer = answer(Some(value), self.accept(stored, operation, key, value, cx));
+                let answer = answer_with(Some(value), self.accept(stored, operation, key, value, cx));
                 stored.answered.insert(client, answer);
                 answer
             }
             _ => {
                 let latest = stored.latest[usize::from(command.key().0)];
-                answer(latest.map(|write| write.value), stored.vector)
+                answer_with(latest.map(|write| write.value), stored.vector)
             }
         };
         cx.send(from, Message::Answer(answer));
@@ -72,7 +78,7 @@ impl Store {
 
     /// Sends a write to the replicas that have not confirmed it.
     pub(super) fn send_copies(&self, stored: &Stored, number: u32, cx: &mut Cx<Self>) {
-        if let Some((write, awaited)) = stored.unconfirmed.iter().find(|it| it.0.number == number) {
+        if let Some((write, awaited)) = stored.unconfirmed.iter().find(|(write, _)| write.number == number) {
             awaited.iter().for_each(|to| cx.send(*to, Message::Copy(*write)));
             cx.arm(Timer::Copy(number), self.resend);
         }
@@ -81,7 +87,8 @@ impl Store {
     /// Stops repeating a copy to a replica that has it.
     pub(super) fn on_got(&self, stored: &mut Stored, from: NodeId, number: u32, cx: &mut Cx<Self>) {
         stored.unconfirmed.retain_mut(|(write, awaited)| {
-            awaited.retain(|other| (write.number, *other) != (number, from));
+            let is_confirmed_by = |other: NodeId| write.number == number && other == from;
+            awaited.retain(|other| !is_confirmed_by(*other));
             if awaited.is_empty() {
                 cx.disarm(Timer::Copy(number));
             }

@@ -1,4 +1,6 @@
 //! The network splits, and a replica that is cut off must choose between an old answer and none.
+//!
+//! C1 writes x at R1. Across the split, C2 finds x empty at R2, and writes y. The copies merge once the network heals.
 
 use super::{
     CAUSAL, Card, LINEARIZABLE, Requests, Script, c1, c2, describe_read, finds_nothing, is_done, next_request,
@@ -18,6 +20,8 @@ pub const SCRIPT: Script =
     Script::new("cap", track!("The price: CAP", "代价：CAP", [NONE; "mode" = "causal"]), CARDS, questions)
         .chosen_if(|params| This::protocol(params).level > Level::Eventual);
 
+/// Each request has the number of its client, which chooses the value of a write. A card plays a prefix of them, and
+/// the number in its condition is the length of that prefix.
 const REQUESTS: &Requests = &[(1, Write(X, None)), (2, Read(X)), (2, Write(Y, None))];
 
 const CARDS: &[Card] = &[

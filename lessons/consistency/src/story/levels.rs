@@ -1,4 +1,8 @@
 //! An eventually consistent store gives ever older answers, and the lamps of the stronger levels go out.
+//!
+//! C1 uses R1, C2 uses R2, and copies between the replicas are slow. Each client writes one key. Then C2 misses C1's
+//! write, which is not linearizable. C1 misses C2's too, which is not sequential. Finally C1 moves to R2 and misses its
+//! own write, which is not causal.
 
 use super::{
     AGREE, CAUSAL, COPY_MS, Card, LINEARIZABLE, Requests, SEQUENTIAL, Script, c1, c2, describe_read, finds_nothing,
@@ -23,6 +27,8 @@ pub const SCRIPT: Script =
     Script::new("levels", track!("The lamps go out", "灯一盏盏熄灭", [NONE; "mode" = "eventual"]), CARDS, questions)
         .playground(playground);
 
+/// Each request has the number of its client, which chooses the value of a write. A card plays the requests up to the
+/// end of a row, and its condition names the count so far: 2, 3, 4 and 6.
 #[rustfmt::skip]
 const REQUESTS: &Requests = &[
     (1, Write(X, None)), (2, Write(Y, None)),
@@ -67,6 +73,8 @@ fn questions(_: &Params) -> Vec<Prediction<Store>> {
 
 const C1: NodeId = NodeId(2);
 const C2: NodeId = NodeId(3);
+/// The value of C1's first write.
+const C1_VALUE: u32 = 1;
 /// The latency of a copy in the playground: long enough for a learner who lets time pass between two actions.
 const SLOW_COPY_MS: u64 = 1_700;
 /// A request and its answer take at most this long.
@@ -96,7 +104,7 @@ fn playground() -> Playground<Store> {
         .suggest(Text::new("Let C1 move to R2 and read x", "让 C1 改用 R2 并读取 x"), &c1_moves_and_reads)
 }
 
-/// Reports the first read in which C1 missed its own x, or else its last read of x.
+/// Reports the first read in which C1 missed its own x, or else its last read of x. A read of an empty key is `None`.
 fn outcome(played: &Played<Store>, lang: Lang) -> Outcome {
     let reads = || {
         played.notes().filter_map(|(_, id, note)| match note {
@@ -106,7 +114,7 @@ fn outcome(played: &Played<Store>, lang: Lang) -> Outcome {
     };
     match reads().find(Option::is_none).or(reads().next_back()) {
         Some(None) => Outcome::new(false, say!(lang, "C1 misses its own write", "C1 读不到自己的写入")),
-        Some(Some(1)) => Outcome::new(true, say!(lang, "C1 reads its own write", "C1 读到自己的写入")),
+        Some(Some(C1_VALUE)) => Outcome::new(true, say!(lang, "C1 reads its own write", "C1 读到自己的写入")),
         Some(value) => Outcome::neutral(say!(lang, "C1 reads {}", "C1 读到 {}", content(X, value))),
         None => Outcome::neutral(say!(lang, "no read of x by C1 has ended", "C1 没有完成对 x 的读取")),
     }

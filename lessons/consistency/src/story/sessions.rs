@@ -1,4 +1,7 @@
 //! A client's token gives it four guarantees, whichever replica it moves to.
+//!
+//! The token records which writes the client has made or seen. Copies between R1 and R2 are slow. Four times, a client
+//! moves to the replica that is behind, which makes its next request wait.
 
 use super::{
     CAUSAL, Card, LINEARIZABLE, Requests, Script, c1, c2, describe_read, next_request, read_question, reads_x_at_r2,
@@ -18,6 +21,7 @@ pub const SCRIPT: Script =
     Script::new("sessions", track!("Session guarantees", "会话保证", [ALL; "mode" = "eventual"]), CARDS, questions)
         .chosen_if(|params| This::protocol(params).guarantees.contains(&true));
 
+/// Each request has the number of its client. A write has no value, since the client chooses it.
 #[rustfmt::skip]
 const REQUESTS: &Requests = &[
     (1, Write(X, None)), (1, Move(R2)), (1, Read(X)),
@@ -26,23 +30,29 @@ const REQUESTS: &Requests = &[
     (2, Read(Y)), (2, Move(R2)), (2, Write(X, None)),
 ];
 
+// Each row of `REQUESTS` shows one guarantee. These count the requests up to the end of each row.
+const OWN_WRITES: usize = 3;
+const MONOTONIC_READS: usize = 7;
+const MONOTONIC_WRITES: usize = 10;
+const FOLLOW_READS: usize = 13;
+
 const CARDS: &[Card] = &[
     Card::new("token", everybody_runs)
         .pins(|seen| vec![seen.fact(R1, "vector"), seen.fact(c1(seen), "token"), seen.once_card_reached(LINEARIZABLE)]),
-    Card::new("own-writes", |world, step| must_wait(world, step, 3))
-        .act(|world| with_slow_copies(world, &REQUESTS[..3]))
+    Card::new("own-writes", |world, step| must_wait(world, step, OWN_WRITES))
+        .act(|world| with_slow_copies(world, &REQUESTS[..OWN_WRITES]))
         .pins(|seen| vec![seen.fact(c1(seen), "token"), seen.fact(R2, "vector"), seen.between(c1(seen), R2)]),
     Card::new("caught-up", on_note!(Note::Applied(_)))
         .pins(|seen| vec![seen.fact(R2, "vector"), seen.between(R2, c1(seen))])
         .offer_replay(given!["own_writes" = "off"], |world, lang| describe_read(world, 1, lang))
         .compare_outcomes_after(Micros::from_ms(100)),
-    Card::new("monotonic-reads", |world, step| must_wait(world, step, 7))
-        .act(|world| next_request(world, &REQUESTS[..7]))
+    Card::new("monotonic-reads", |world, step| must_wait(world, step, MONOTONIC_READS))
+        .act(|world| next_request(world, &REQUESTS[..MONOTONIC_READS]))
         .pins(|seen| vec![seen.fact(c2(seen), "token"), seen.fact(R1, "values"), seen.between(c2(seen), R1)]),
-    Card::new("monotonic-writes", |world, step| must_wait(world, step, 10))
-        .act(|world| next_request(world, &REQUESTS[..10]))
+    Card::new("monotonic-writes", |world, step| must_wait(world, step, MONOTONIC_WRITES))
+        .act(|world| next_request(world, &REQUESTS[..MONOTONIC_WRITES]))
         .pins(|seen| vec![seen.fact(c1(seen), "last"), seen.fact(R1, "values"), seen.between(c1(seen), R1)]),
-    Card::new("follow-reads", |world, step| must_wait(world, step, 13))
+    Card::new("follow-reads", |world, step| must_wait(world, step, FOLLOW_READS))
         .act(|world| next_request(world, REQUESTS))
         .pins(|seen| vec![seen.fact(c2(seen), "last"), seen.fact(R2, "values"), seen.between(c2(seen), R2)]),
     Card::new("all-four", |world, _| is_idle(world) && copies_agree(world))
@@ -50,8 +60,8 @@ const CARDS: &[Card] = &[
 ];
 
 /// Whether a replica makes request number `count` wait in this step.
-fn must_wait(world: &World<Store>, step: Step, count: u64) -> bool {
-    requests(world) == count && noted(step, |_, note| matches!(note, Note::Waits(..)))
+fn must_wait(world: &World<Store>, step: Step, count: usize) -> bool {
+    requests(world) == count as u64 && noted(step, |_, note| matches!(note, Note::Waits(..)))
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Store>> {

@@ -1,4 +1,7 @@
 //! Answers that are known from the literature, or from working the cases out by hand.
+//!
+//! A lamp stays lit while the clients' history meets its level. C1 begins at the replica R1, and C2 at R2. A client's
+//! token has two version vectors, its halves: one for its writes, and one for what it has read.
 
 use engine::checks::Verdict;
 use engine::protocols::register::Reply;
@@ -62,6 +65,7 @@ fn each_level_keeps_its_own_lamp_lit_and_can_put_out_the_one_above() {
     for (own_lamp, level) in levels.into_iter().enumerate() {
         let settings =
             [&level[..], given!["nodes" = 3, "clients" = 3, "ask_every_ms" = 300, "resend_ms" = 300]].concat();
+        // The lamps are in the order of `levels`, so the strongest level has none above it.
         let mut is_above_out = own_lamp == 0;
         for seed in 0..testkit::seeds::seeds(400).max(60) {
             let played = played::<This>(
@@ -91,7 +95,8 @@ fn the_causal_monitor_and_the_causal_lamp_agree_on_a_broken_token() {
     assert!((1..60).contains(&verdicts.filter(|is_broken| *is_broken).count()));
 }
 
-/// The textbook's causal memory rejects this run, although the store is correct.
+/// The lamp checks causal consistency for a store whose replicas converge. The textbook's *causal memory* is a
+/// different model, which rejects this correct run.
 #[test]
 fn a_convergent_run_that_is_not_causal_memory_keeps_the_causal_lamp_lit() {
     let script = "0s cut R1-R2; 0s request C1 write y; 0s request C1 write x; 0s request C1 write y; \
@@ -117,7 +122,7 @@ fn without_a_token_a_quarter_of_the_reads_miss_and_with_one_they_wait_25_ms_on_a
         let reply = records.iter().rfind(|it| matches!(it.what, What::Replied { .. }));
         reply.unwrap().at.0 - 100_000
     };
-    // The standard error is 0.85 ms.
+    // Of the reads, 24.53 % find the copy missing, and wait 100 ms on average. The standard error is 0.85 ms.
     let mean_us = (0..6_000).map(wait_us).sum::<u64>() / 6_000;
     assert!(mean_us.abs_diff(24_530) < 2_500, "{mean_us}");
 }
@@ -133,6 +138,7 @@ fn each_session_guarantee_makes_one_kind_of_request_need_one_half_of_the_token()
             Message::Ask(operation) => Some([operation.needs[0], operation.needs[1]]),
             _ => None,
         });
+        // What C1's last three requests need (a write, a read and a write), as counts of R1's and R2's writes.
         asks.skip(2).collect::<Vec<_>>()
     };
     assert_eq!(needs(given!["own_writes" = "on"]), [[0, 0], [1, 0], [0, 0]]);

@@ -1,4 +1,8 @@
 //! `consistent-hashing/moves`: which keys move when a node joins or leaves.
+//!
+//! The learner sees the ring's points and five keys, all at positions from 0 to 99. A point's *stretch* is the arc from
+//! the previous point up to it. Exactly the keys in the stretches of the joining or leaving node move. `given` picks a
+//! suitable request of a recorded run, and `answer` compares the real rings before and after.
 
 use super::{PlacedKey, Point, scale};
 use crate::Ch;
@@ -26,7 +30,7 @@ impl Kind for Moves {
     type P = Ch;
     const ID: &str = "moves";
     const FORM: Form = Form::WorkOut;
-    /// Each takes its keys from a different part of the catalogue.
+    /// One request yields this many questions, each about other keys.
     const VARIATIONS: u8 = 4;
     const CASES: &[Case] = &[
         Case::new("join", "A node joins", "节点加入"),
@@ -54,8 +58,8 @@ impl Kind for Moves {
             return None;
         }
         let ring = Point::all(view.protocol, &nodes, POINTS_MAX)?;
-        let part = view.protocol.key_ids().skip(usize::from(view.variation) * KEYS);
-        let keys = Vec::from_iter(part.filter_map(|key| PlacedKey::new(key, &ring)).take(KEYS));
+        let candidates = view.protocol.key_ids().skip(usize::from(view.variation) * KEYS);
+        let keys = Vec::from_iter(candidates.filter_map(|key| PlacedKey::new(key, &ring)).take(KEYS));
         (keys.len() == KEYS).then(|| Self { node: node_label(id), joins, ring, keys })
     }
 
@@ -76,7 +80,8 @@ impl Kind for Moves {
             .event(Field::new("keys", lang.pick("keys' positions", "键的位置"), keys))
             .ordered()
             .choose_all();
-        // A pool is balanced by its answers' ids. With indexes as ids, no place in the list is favoured.
+        // Questions are chosen so that the options' ids are right about equally often. With the index as the id, the
+        // position of an option gives no hint.
         for (index, key) in self.keys.iter().enumerate() {
             prompt = prompt.option(index, &key.name);
         }
@@ -129,6 +134,7 @@ impl Kind for Moves {
             ),
         };
         let mut explanation = Explanation::new(case, reason);
+        // Highlights the node's points. A point's field has its position as the id, and its chip as the first value.
         for (_, to) in &stretches {
             explanation = explanation.outline_value(&to.to_string(), 0);
         }

@@ -1,5 +1,10 @@
 //! The keeper: the router that decides the membership (compare Dynamo, section 4.8, where nodes
 //! gossip).
+//!
+//! Users say which nodes are `wanted`. The keeper pings them, counts each one's unanswered pings in `silent`, and lists
+//! those that have lost their disks in `blank`. Whenever the healthy wanted nodes differ from the ring (`view`), it
+//! proposes a `pending` ring with the next epoch. It commits that ring once all its members are `prepared`, which means
+//! that they have fetched their keys. R is the number of replicas of a key.
 
 use super::{ConsistentHashing, Disk, Members, Message, Note, Pending, Router, Timer, Variant, View};
 use engine::sim::{Cx, NodeId, sort_few};
@@ -27,8 +32,8 @@ impl ConsistentHashing {
     /// The target membership: the wanted nodes that respond and have not lost their disks. If that
     /// leaves fewer than R, the ring stays unchanged.
     fn goal(&self, router: &Router, disk: &Disk) -> Vec<NodeId> {
-        let fit = |id: &&NodeId| self.answers(router, **id) && !router.blank.contains(id);
-        let goal: Vec<NodeId> = disk.wanted.iter().filter(fit).copied().collect();
+        let is_healthy = |id: &&NodeId| self.answers(router, **id) && !router.blank.contains(id);
+        let goal: Vec<NodeId> = disk.wanted.iter().filter(is_healthy).copied().collect();
         if goal.len() >= disk.wanted.len().min(usize::from(self.replicas)) {
             return goal;
         }
@@ -93,6 +98,7 @@ impl ConsistentHashing {
         router.prepared.clear();
         router.blank.clear();
         cx.note(Note::Commits(members.clone()));
+        // The first router is the keeper itself.
         let others = self.router_ids().skip(1);
         for id in self.storage_ids().chain(others) {
             cx.send(id, Message::Ring(members.clone()));
@@ -120,7 +126,7 @@ impl ConsistentHashing {
         }
         let proposed = disk.pending.as_ref().map(|pending| pending.view.epoch());
         self.consider(router, disk, cx);
-        // Repeat an older proposal. `consider` has already sent a new one.
+        // If `consider` made a new proposal, it has just sent it. An unchanged one is sent again here.
         if proposed.is_some() && disk.pending.as_ref().map(|next| next.view.epoch()) == proposed {
             self.send_prepare(router, disk, cx);
         }
@@ -140,10 +146,10 @@ impl ConsistentHashing {
         if let Some(pings) = router.silent.get_mut(from.index()) {
             *pings = 0;
         }
-        let now = disk.view.epoch();
-        if epoch < now {
+        let current_epoch = disk.view.epoch();
+        if epoch < current_epoch {
             cx.send(from, Message::Ring(disk.view.members.clone()));
-        } else if epoch == now && now > 0 && disk.view.contains(from) && !in_service {
+        } else if epoch == current_epoch && current_epoch > 0 && disk.view.contains(from) && !in_service {
             // This member has lost its disk. It is left out of the ring, and fetches its keys when it joins again.
             if !router.blank.contains(&from) {
                 router.blank.push(from);

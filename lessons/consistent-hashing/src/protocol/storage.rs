@@ -1,5 +1,13 @@
 //! Storage nodes: reads, writes to every replica, and keys that change hands (compare Dynamo,
 //! sections 4.5 and 4.9).
+//!
+//! A ring assigns keys to replicas, and its *epoch* is its version. `disk.view` is the committed ring. The keeper, the
+//! router that decides the membership, announces the next one, which becomes `disk.pending`. From then on, keys whose
+//! replicas change are *fenced*: writes to them are refused. The node fetches the keys that it gains, and tells the
+//! keeper that it is `prepared`. After the commit, it drops the keys that it has lost.
+//!
+//! A node is *in service* if it is a member of the committed ring, and has all its keys. A `call` is a router's
+//! request.
 
 use super::{
     ConsistentHashing, Disk, Fetch, Item, Key, Members, Message, Note, Pending, Refusal, Reply, Storage, Timer, Value,
@@ -109,13 +117,13 @@ impl ConsistentHashing {
         &self,
         storage: &mut Storage,
         disk: &mut Disk,
-        call: (NodeId, u64),
+        (router, call): (NodeId, u64),
         (epoch, key, value): (u64, Key, Value),
         replicas: &[NodeId],
         cx: &mut Cx<Self>,
     ) {
         if let Err(refusal) = self.admit(disk, epoch, Some(key), cx) {
-            cx.send(call.0, Message::Refused(call.1, refusal));
+            cx.send(router, Message::Refused(call, refusal));
             return;
         }
         let version = Version { counter: disk.item(key).map_or(0, |item| item.version.counter) + 1, node: cx.me() };
@@ -126,18 +134,17 @@ impl ConsistentHashing {
         waiting.dedup();
         waiting.retain(|id| *id != cx.me());
         if waiting.is_empty() {
-            cx.send(call.0, Message::Done(call.1, Reply::Written(key, version)));
+            cx.send(router, Message::Done(call, Reply::Written(key, version)));
             return;
         }
         let number = disk.number();
         for id in &waiting {
-            let write = number;
-            cx.send(*id, Message::Store { write, epoch, key, item });
+            cx.send(*id, Message::Store { write: number, epoch, key, item });
         }
         if storage.writes.len() >= WRITES_MAX {
             storage.writes.remove(0);
         }
-        storage.writes.push(Write { number, call, key, version, waiting });
+        storage.writes.push(Write { number, call: (router, call), key, version, waiting });
     }
 
     /// Switches to the pending ring, if it has the committed `epoch` and this node is prepared for it.
@@ -180,7 +187,8 @@ impl ConsistentHashing {
         }
     }
 
-    /// Remembers the next ring on disk; false when it is not the next any more.
+    /// Adopts `old` as the committed ring, and stores `new` as the pending one. Returns false if the node already
+    /// knows a later ring than either.
     fn take_note(
         &self,
         storage: &mut Storage,
@@ -239,19 +247,19 @@ impl ConsistentHashing {
             return;
         }
         let me = cx.me();
-        let mut from: Vec<(NodeId, Vec<Key>)> = Vec::new();
+        let mut by_source: Vec<(NodeId, Vec<Key>)> = Vec::new();
         for key in &fetch.missing {
             let others = || disk.view.replicas(*key).iter().filter(|id| **id != me);
             let turn = usize::from(fetch.attempts) % others().count().max(1);
             let Some(source) = others().nth(turn) else {
                 continue;
             };
-            match from.iter_mut().find(|(id, _)| id == source) {
+            match by_source.iter_mut().find(|(id, _)| id == source) {
                 Some((_, keys)) => keys.push(*key),
-                None => from.push((*source, vec![*key])),
+                None => by_source.push((*source, vec![*key])),
             }
         }
-        for (source, keys) in from {
+        for (source, keys) in by_source {
             let (old, new) = (disk.view.members.clone(), pending.view.members.clone());
             cx.send(source, Message::Fetch { old, new, keys });
         }

@@ -1,4 +1,8 @@
 //! Three nodes, a key that walks clockwise to the first point, and nodes that join.
+//!
+//! A key belongs to the first node's point clockwise from its hash. So a node that joins takes keys from only one
+//! neighbour, whereas placing keys by a remainder moves most of them. The keeper is the router that decides the
+//! membership, and `ring_now` is its committed ring.
 
 use super::{
     Card, FIRST_MEMBER, HANDED_OVER, NOBODY, Script, all_members, changed_owners, client_asks, everything_answered,
@@ -151,15 +155,20 @@ fn outcome(played: &Played<Ch>, lang: Lang) -> Outcome {
     }
 }
 
+/// Explains a join in three sentences. Without a ring, the second shows a needless move between two old members.
 fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
+    const JOIN: usize = 0;
+    const HANDOVER: usize = 1;
+    const COMMIT: usize = 2;
+
     let config = played.world.protocol();
     let is_ring = config.scheme_used() == Scheme::Ring;
     let (old, new) = (config.members, config.members + 1);
     let mut sentences = Vec::new();
     for (record, node, note) in played.notes() {
-        // Three sentences, in order: the join, one handover, and the commit. The count so far selects the next.
+        let is_old_member = node.0 < old;
         let (node, words) = match (note, sentences.len()) {
-            (Note::Joins(id), 0) if is_ring => (
+            (Note::Joins(id), JOIN) if is_ring => (
                 *id,
                 say!(
                     lang,
@@ -167,7 +176,7 @@ fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
                     "S{id} 加入，在环上占一个点。其他节点的点都不动。"
                 ),
             ),
-            (Note::Joins(id), 0) => (
+            (Note::Joins(id), JOIN) => (
                 *id,
                 say!(
                     lang,
@@ -175,10 +184,10 @@ fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
                     "按余数放置时，键起初的位置就与用环时不同。S{id} 加入，哈希值从除以 {old} 改为除以 {new}。"
                 ),
             ),
-            (Note::TookOver(from, keys), 1) if is_ring || node.0 < old => {
+            (Note::TookOver(from, keys), HANDOVER) if is_ring || is_old_member => {
                 (node, handed_over(keys, [*from, node], is_ring, lang))
             }
-            (Note::Commits(_), 2) if is_ring => (
+            (Note::Commits(_), COMMIT) if is_ring => (
                 node,
                 say!(
                     lang,
@@ -186,7 +195,7 @@ fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
                     "其余的键遇到的仍是原来的节点。平均每 {new} 个键只移动 1 个。"
                 ),
             ),
-            (Note::Commits(_), 2) => (
+            (Note::Commits(_), COMMIT) => (
                 node,
                 say!(
                     lang,

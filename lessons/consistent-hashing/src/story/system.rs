@@ -1,4 +1,7 @@
 //! A whole system: keys have replicas, a node joins, and a read survives the crash of its key's owner.
+//!
+//! A key is stored by its owner and by the next nodes clockwise. The story follows one key, k1. A node's fact `part`
+//! shows its role for that key, and `middle` pins the summary inside the ring.
 
 use super::{
     Card, FIRST_MEMBER, HANDED_OVER, NOBODY, STORY_KEY, Script, changed_owners, client_asks, every_key_stored,
@@ -28,17 +31,14 @@ pub const SCRIPT: Script = Script::new(
 .playground(playground)
 .fallback_pin(middle);
 
-/// Where the ring has long stretches of the newcomer, and of the owner of the story's key, in turns.
+// Where pins point on the ring, as fractions of a full turn: at a long arc of the newcomer, and at one of k1's owner.
 const NEWCOMER_ANGLE: f64 = 0.048;
 const OWNER_ANGLE: f64 = 0.914;
 
 const CARDS: &[Card] = &[
     Card::new("ring", on_note!(Note::Commits(_))).pins(|seen| {
-        vec![
-            seen.once_card_reached(part_of_ring(OWNER_ANGLE)),
-            middle(seen),
-            seen.facts(owner_and_copies(seen.world).0, "part"),
-        ]
+        let (owner, _) = owner_and_copies(seen.world);
+        vec![seen.once_card_reached(part_of_ring(OWNER_ANGLE)), middle(seen), seen.facts(owner, "part")]
     }),
     Card::new("write", is_passed_on)
         .act(|world| client_asks(world, Request::Do(Op::Put(STORY_KEY, 1))))
@@ -68,7 +68,8 @@ const CARDS: &[Card] = &[
     }),
     Card::new("failover", on_note!(Note::FailsOver(..))).act(read_the_key).pins(|seen| {
         let (_, copies) = owner_and_copies(seen.world);
-        vec![lost_read(seen), middle(seen), seen.facts(&copies[..copies.len().min(1)], "part")]
+        let next_replica = &copies[..copies.len().min(1)];
+        vec![lost_read(seen), middle(seen), seen.facts(next_replica, "part")]
     }),
 ];
 
@@ -81,6 +82,7 @@ fn key_replicas(world: &World<Ch>) -> &[NodeId] {
     ring_now(world).map_or(&[][..], |ring| ring.replicas(STORY_KEY))
 }
 
+/// Splits k1's replicas into the owner and the others. Both are empty before the first ring.
 fn owner_and_copies(world: &World<Ch>) -> (&[NodeId], &[NodeId]) {
     let replicas = key_replicas(world);
     replicas.split_at(replicas.len().min(1))
@@ -93,7 +95,9 @@ fn holders(seen: &Seen<'_, Ch>) -> Vec<NodeId> {
 
 /// The transfers from the two ends of the upper row. The labels of all five would hide their arrows.
 fn outer_transfers(seen: &Seen<'_, Ch>) -> Option<Subject> {
-    let outer = seen.messages(|it| matches!((it.from.0, it.payload), (0 | 3, Message::Transfer(..))));
+    const UPPER_LEFT: NodeId = NodeId(0);
+    const UPPER_RIGHT: NodeId = NodeId(3);
+    let outer = seen.messages(|it| matches!((it.from, it.payload), (UPPER_LEFT | UPPER_RIGHT, Message::Transfer(..))));
     outer.or_else(|| transfers(seen))
 }
 
@@ -215,6 +219,10 @@ fn outcome(played: &Played<Ch>, lang: Lang) -> Outcome {
     }
 }
 
+const SENTENCES_MAX: usize = 3;
+
+/// Describes the crash, the router's second attempt at the read, and the answer if one comes. A router notes a failover
+/// before it sends the next read, so only one read has been sent by then.
 fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
     let start = played.start;
     let Some(owner) = ring_now(start).and_then(|ring| ring.owner(STORY_KEY)) else {
@@ -227,6 +235,7 @@ fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
         let this_record = core::slice::from_ref(record);
         let is_read = sent(this_record).any(|(_, it)| matches!(it, Message::Read { .. }));
         reads += usize::from(is_read);
+        let is_second_attempt = is_read && reads == 2;
         let (node, words) = match &record.what {
             _ if crashed(this_record) && others.is_empty() => (
                 owner,
@@ -240,7 +249,7 @@ fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
                     "S{owner} 崩溃了，但 {others} 存有 k1 的副本。"
                 ),
             ),
-            _ if is_read && reads == 2 && others.is_empty() => (
+            _ if is_second_attempt && others.is_empty() => (
                 owner,
                 say!(
                     lang,
@@ -271,6 +280,6 @@ fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
         };
         sentences.push(Sentence::new(record, node, words));
     }
-    sentences.truncate(3);
+    sentences.truncate(SENTENCES_MAX);
     sentences
 }

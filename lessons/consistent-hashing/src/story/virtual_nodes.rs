@@ -1,4 +1,8 @@
 //! Two nodes leave, and with many points each, all the others share their keys.
+//!
+//! A key belongs to the next point clockwise. With one point, a node that leaves hands all its keys to one neighbour.
+//! With many points, its *virtual nodes*, it has many neighbours. Of five nodes, S4 leaves first, and then S2. A
+//! *taker* is a node that takes over some of their keys.
 
 use super::{
     Card, STORY_KEY, Script, all_members, client_asks, everything_answered, fill_when_idle, is_idea_story,
@@ -35,9 +39,12 @@ pub const SCRIPT: Script = Script::new(
 /// The nodes that leave, in order: the fullest, and the one that would get all its keys without virtual nodes.
 const LEAVERS: [NodeId; 2] = [NodeId(3), NodeId(1)];
 
+/// Where the first card points on the ring, as a fraction of a full turn.
+const POINTS_ANGLE: f64 = 0.38;
+
 const CARDS: &[Card] = &[
     Card::new("points", |world, _| has_left(world, 0))
-        .pins(|seen| vec![seen.once_card_reached(part_of_ring(0.38)), all_members(seen)]),
+        .pins(|seen| vec![seen.once_card_reached(part_of_ring(POINTS_ANGLE)), all_members(seen)]),
     Card::new("luck", everything_answered)
         .act(fill_when_idle)
         .fast_forward()
@@ -73,6 +80,7 @@ fn largest_share(world: &World<Ch>, lang: Lang) -> String {
     say!(lang, "fullest node owns {most} of {all} keys", "{all} 个键中，单个节点最多负责 {most} 个")
 }
 
+/// Asks a node to leave; `None` if it has already been asked.
 fn take_out(world: &World<Ch>, id: NodeId) -> Option<Input> {
     let keeper = world.protocol().keeper();
     let is_member = world.slot(keeper)?.disk.wanted.contains(&id);
@@ -86,15 +94,16 @@ fn has_left(world: &World<Ch>, count: usize) -> bool {
 }
 
 fn all_have_their_keys(world: &World<Ch>, _: &[Record<Ch>]) -> bool {
-    let next = |id| world.slot(id)?.disk.pending.as_ref();
-    let is_prepared = |id: &NodeId| next(*id).is_some_and(|next| next.prepared);
-    next(world.protocol().keeper()).is_none_or(|it| it.view.members.nodes.iter().all(is_prepared))
+    let next_ring = |id| world.slot(id)?.disk.pending.as_ref();
+    let is_prepared = |id: &NodeId| next_ring(*id).is_some_and(|next_ring| next_ring.prepared);
+    next_ring(world.protocol().keeper()).is_none_or(|it| it.view.members.nodes.iter().all(is_prepared))
 }
 
 /// How many keys a node stores that the first ring gave to another.
 pub fn gained(world: &World<Ch>, id: NodeId) -> usize {
     let (config, disk) = (world.protocol(), &world.slots()[id.index()].disk);
-    if disk.view.epoch() <= 1 && disk.pending.is_none() {
+    let knows_only_first_ring = disk.view.epoch() <= 1 && disk.pending.is_none();
+    if knows_only_first_ring {
         return 0;
     }
     let first = first_ring(config);
@@ -154,6 +163,7 @@ fn questions(_: &Params) -> Vec<Prediction<Ch>> {
             .answer(|world, records| {
                 committed(world, records)?;
                 let most = shares(world).into_iter().map(|(_, percent)| percent).max()?;
+                // The boundaries lie halfway between 33, 50 and 67 per cent.
                 Some(match most {
                     ..=41 => A_THIRD,
                     42..=58 => A_HALF,
@@ -167,7 +177,7 @@ fn questions(_: &Params) -> Vec<Prediction<Ch>> {
 
 /// Whether this step asks one node to leave, so that `count` will remain.
 fn shrinks_to(world: &World<Ch>, records: &[Record<Ch>], count: usize) -> bool {
-    let is_next = |_, note: &Note| matches!(note, Note::Proposes(next) if next.nodes.len() == count);
+    let is_next = |_, note: &Note| matches!(note, Note::Proposes(next_ring) if next_ring.nodes.len() == count);
     noted(records, |_, note| matches!(note, Note::Leaves(_)))
         && noted(records, is_next)
         && shares(world).len() == count + 1
@@ -197,7 +207,8 @@ pub fn playground() -> Playground<Ch> {
 }
 
 fn take_second_out(world: &World<Ch>) -> Option<Input> {
-    take_out(world, LEAVERS[1]).filter(|_| take_out(world, LEAVERS[0]).is_none())
+    let is_first_out = || take_out(world, LEAVERS[0]).is_none();
+    take_out(world, LEAVERS[1]).filter(|_| is_first_out())
 }
 
 fn outcome(played: &Played<Ch>, lang: Lang) -> Outcome {
@@ -216,10 +227,11 @@ fn outcome(played: &Played<Ch>, lang: Lang) -> Outcome {
         let is_fair = fullest(world) * members < 2 * usize::from(world.protocol().keys);
         return Outcome::new(is_fair, words);
     }
-    // While the ring is the same, so is the one node that has the key.
+    // The ring is unchanged, so the node that answered the last read of k1 answered them all.
     let notes = played.notes();
     let reads = notes.filter(|(.., note)| matches!(note, Note::Served(STORY_KEY, ..)));
-    Outcome::neutral(match reads.zip(1..).last() {
+    let last_read_and_count = reads.zip(1..).last();
+    Outcome::neutral(match last_read_and_count {
         Some(((_, id, _), count @ 2..)) => {
             say!(lang, "S{id} alone answered {count} reads of k1", "k1 的 {count} 次读取全由 S{id} 应答")
         }
@@ -229,18 +241,19 @@ fn outcome(played: &Played<Ch>, lang: Lang) -> Outcome {
 
 fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
     let has_one_point = played.world.protocol().settings_used().vnodes == 1;
-    let (mut sentences, mut takers, mut readers) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut sentences, mut takers, mut read_from) = (Vec::new(), Vec::new(), Vec::new());
     for (record, node, note) in played.notes() {
         match note {
             Note::TookOver(..) => takers.push(node),
+            // The leaver drops its keys last, when all takers have them.
             Note::Dropped(keys) => {
                 let words = shared_out(node, keys.len(), &takers, has_one_point, lang);
                 sentences.push(Sentence::new(record, node, words));
                 takers.clear();
             }
             Note::Served(..) => {
-                readers.push(node);
-                if readers == [node; READS] {
+                read_from.push(node);
+                if read_from == [node; READS] {
                     let words = say!(
                         lang,
                         "All {READS} reads hit S{node}. A popular key has one owner, however many points there are.",

@@ -23,7 +23,7 @@ fn start(counters: Counters, seed: u64) -> World {
     world
 }
 
-/// Runs the next event and the exchange that it starts.
+/// Runs the next event and the exchange that it starts. With no message in flight, that is one round of gossip.
 fn settle(world: &mut World) {
     let until = world.next_at().map(|at| at + EXCHANGE);
     while world.next_at() <= until && world.step(&mut ()) {}
@@ -44,6 +44,7 @@ fn round_with_late_pushes(world: &mut World) {
 }
 
 fn add_one(world: &mut World, replica: NodeId) {
+    // The clients' ids follow the replicas', in the same order.
     let client = NodeId(world.protocol().replicas + replica.0);
     world.apply(&ask(client, &Request::Add(1)), world.now(), &mut ());
     settle(world);
@@ -59,18 +60,22 @@ fn rounds_until(world: &mut World, round: fn(&mut World), is_done: fn(&World) ->
     None
 }
 
-/// The lost share in the round of a randomly chosen addition. That round holds the addition itself and a Poisson
-/// number of others, so the mean over all trials equals the lost share of a long run.
+/// The share of additions that one round loses, at a mean of `load` additions per round.
+///
+/// Busy rounds hold more of a long run's additions, so they must weigh more. The trial therefore plays the round around
+/// a randomly chosen addition, which holds that addition and a Poisson number of others.
 pub fn lost_share(is_lww: bool, replicas: u16, load: f64, seed: u64) -> f64 {
     let variant = if is_lww { Variant::PlainLww } else { Variant::None };
     let counters = Counters { to_all: true, variants: variant.into(), ..Counters::new(Mode::State, replicas) };
     let mut world = start(counters, seed);
     let mut random = Random::stream(seed, WORKLOAD);
     let (mut additions, mut elapsed) = (0.0, 0.0);
+    // Time is measured in mean gaps between additions, so the round lasts for `load`.
     while elapsed <= load {
         add_one(&mut world, NodeId(random.below(replicas.into()) as u16));
         additions += 1.0;
-        elapsed -= libm::log(1.0 - random.unit());
+        let exponential_gap = -libm::log(1.0 - random.unit());
+        elapsed += exponential_gap;
     }
     settle(&mut world);
     1.0 - total(&world, R1).value() as f64 / additions
@@ -78,6 +83,7 @@ pub fn lost_share(is_lww: bool, replicas: u16, load: f64, seed: u64) -> f64 {
 
 /// The number of rounds until one addition has reached every replica.
 pub fn rounds(series: usize, replicas: u16, seed: u64) -> Option<f64> {
+    // There is one series for each direction of gossip, and a last one for "push and pull, pulls first".
     let (gossip, round): (_, fn(&mut World)) = match Gossip::ALL.get(series) {
         Some(gossip) => (*gossip, settle),
         None => (Gossip::Both, round_with_late_pushes),

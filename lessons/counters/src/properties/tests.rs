@@ -1,4 +1,8 @@
 //! The monitors under wiped disks and lies, and the verdicts on histories.
+//!
+//! In the scripts, the client C1 uses the replica R1, and C2 uses R2. `wipe` restarts a node with an empty disk, and
+//! `lie R3 0` ends a lie. A property is `Unclaimed` once a wipe has broken its assumption. The modes 0 to 2 exchange
+//! states, deltas and operations.
 
 use super::This;
 use engine::checks::Verdict;
@@ -49,6 +53,7 @@ fn what_a_wipe_excuses_is_not_claimed() {
     assert_eq!(unclaimed("5s crash R1; 6s wipe R1"), ["grows"]);
     assert_eq!(unclaimed(early), ["no-lost-add", "grows"]);
     let converge = run(early).properties().pop().unwrap().verdict;
+    // The replicas converge, and the verdict says that an update is missing.
     assert!(matches!(converge, Verdict::Witnessed(_, text) if text != super::SAME));
 }
 
@@ -85,6 +90,7 @@ fn a_checksum_stops_a_flipped_bit_but_not_an_invented_count() {
 
 #[test]
 fn a_g_counter_refuses_to_subtract() {
+    // No count changes, so the two properties that wait for a disagreement stay pending.
     check(given!["kind" = "g"], "0s request C1 sub 1; 1s end", &["apart", "together-again"]);
 }
 
@@ -133,6 +139,7 @@ fn final_reads_obey_the_rule_of_maelstrom() {
 fn known_histories_get_their_known_verdicts() {
     use super::{Call, Model, judged};
     use engine::checks::linearizable::{Answer, Operation, Verdict};
+    // The calls run in sequence. An output is `None` without an answer, and `Some(None)` for a confirmed addition.
     let accepts = |calls: &[(Call, Option<Option<i128>>)]| {
         let history = (0..).zip(calls).map(|(k, (input, output))| Operation::<Model> {
             client: k,
@@ -140,7 +147,8 @@ fn known_histories_get_their_known_verdicts() {
             input: input.clone(),
             answer: output.map(|output| Answer { at: 2 * k + 1, output }),
         });
-        let judged = judged(&Model::default(), &(history.collect(), vec![0; calls.len()]), 1_000);
+        let same_key = vec![0; calls.len()];
+        let judged = judged(&Model::default(), &(history.collect(), same_key), 1_000);
         matches!(judged.report.verdict, Verdict::Linearizable(_))
     };
     let add = |amount| (Call::Add(amount), Some(None));

@@ -56,6 +56,7 @@ impl Buffer {
         let since = self.acked.get(&peer).map(|(_, upto)| *upto);
         let mut delta = Counter::default();
         for (owner, count) in counter.slots() {
+            // A slot without a change since the boot has `None`, which is less than any `Some`.
             if since.is_none() || self.changed.get(owner).copied() > since {
                 delta.set(*owner, *count);
             }
@@ -68,10 +69,12 @@ impl Buffer {
         if interval.boot != self.boot {
             return;
         }
-        // Acknowledgements from another disk say nothing about this one.
-        let known = self.acked.remove(&peer).filter(|known| known.0 == life);
+        // If the peer's disk was wiped, it has a new `life`, and its earlier progress is void.
+        let known = self.acked.remove(&peer).filter(|(known_life, _)| *known_life == life);
         let mut progress = known.map(|(_, upto)| upto);
-        if interval.since <= progress {
+        // `None` is less than any `Some`, so the whole state never leaves a gap.
+        let leaves_no_gap = interval.since <= progress;
+        if leaves_no_gap {
             progress = progress.max(Some(interval.upto));
         }
         if let Some(upto) = progress {

@@ -1,4 +1,8 @@
 //! The operation-based counter (Shapiro et al. 2011), and the exactly-once delivery that it needs.
+//!
+//! A replica numbers its updates, and resends them from its outbox. A receiver applies only the next number of each
+//! sender, and acknowledges the last that it has applied. A `Ticket` is a sender with such a number. The sender's
+//! `life` identifies its disk, since a wiped replica numbers from one again.
 
 use super::{Count, Counters, Disk, Message, Note, Ticket, Variant};
 use engine::sim::{Cx, NodeId};
@@ -22,6 +26,7 @@ impl Outbox {
     pub fn unacked(&self, peer: NodeId) -> &[i64] {
         let acked = self.acked.get(&peer).copied().unwrap_or(0);
         let count = self.last.saturating_sub(acked).try_into();
+        // They are the last `count` amounts, or all of them if `count` does not fit a `usize`.
         count.map_or(&self.amounts, |count| &self.amounts[self.amounts.len().saturating_sub(count)..])
     }
 }
@@ -54,6 +59,7 @@ impl Counters {
     /// The receiver's half of reliable delivery: every operation is applied at most once (Shapiro et al. 2011).
     pub(super) fn on_operations(&self, disk: &mut Disk, first: Ticket, amounts: &[i64], cx: &mut Cx<Self>) {
         let mut last = disk.applied.get(&first.issuer).copied().unwrap_or(0);
+        // This note stands only if no operation of the batch is applied.
         let mut note = if first.sequence > last { Note::Gap } else { Note::Duplicate };
         for (sequence, amount) in (first.sequence..).zip(amounts) {
             if sequence == last + 1 || self.variants.has(Variant::OpsUndeduped) {
@@ -70,7 +76,8 @@ impl Counters {
     /// Discards the operations that have reached every replica (Shapiro et al. 2011).
     pub(super) fn on_operation_ack(&self, disk: &mut Disk, peer: NodeId, last: Ticket) {
         let outbox = &mut disk.outbox;
-        if last.issuer.life != disk.life || outbox.acked.get(&peer) >= Some(&last.sequence) {
+        let is_for_wiped_disk = last.issuer.life != disk.life;
+        if is_for_wiped_disk || outbox.acked.get(&peer) >= Some(&last.sequence) {
             return;
         }
         outbox.acked.insert(peer, last.sequence);

@@ -1,4 +1,7 @@
 //! Both sides of a split network count in their own slots, and merging whole states loses nothing.
+//!
+//! A slot holds one replica's own additions, and a merge keeps the maximum of each slot. R1 adds 2 before the split and
+//! 3 during it, while R2 adds 4. `confirms` waits for the answer to the update by that amount.
 
 use super::{
     Card, Script, arrived_count, client_request, confirms, fact_of_all, fact_of_updated, gossip_questions,
@@ -39,16 +42,14 @@ const CARDS: &[Card] = &[
     }),
     Card::new("split", |world, _| is_split(world)).act(split).pins(|seen| {
         let counters = seen.world.protocol();
+        // The clients' ids follow the replicas'.
         let clients = Subject::Nodes((0..counters.clients).map(|k| NodeId(counters.replicas + k)).collect());
         vec![seen.once_card_reached(Subject::Link(R1, R2)), seen.once_card_reached(clients)]
     }),
     Card::new("left", |_, records| confirms(records, 3)).act(|world| request(world, R1, Request::Add(3))).pins(
         |seen| {
-            vec![
-                client_request(seen),
-                fact_of_updated(seen, "slots"),
-                seen.node(NodeId(seen.world.protocol().replicas)),
-            ]
+            let first_client = NodeId(seen.world.protocol().replicas);
+            vec![client_request(seen), fact_of_updated(seen, "slots"), seen.node(first_client)]
         },
     ),
     Card::new("apart", |_, records| confirms(records, 4)).act(|world| request(world, R2, Request::Add(4))).pins(
@@ -64,7 +65,7 @@ const CARDS: &[Card] = &[
         .act(|world| is_split(world).then_some(Input::HealAll))
         .pins(|seen| {
             vec![
-                arrived_count(seen, &|from, to| from.0 % 2 != to.0 % 2),
+                arrived_count(seen, &|from, to| is_on_right(from) != is_on_right(to)),
                 fact_of_all(seen, "value"),
                 seen.fact(R2, "slots"),
             ]
@@ -81,9 +82,14 @@ fn r1_gossips(_: &World, records: &[Record]) -> bool {
     r1_sends(records, |message| matches!(message, Message::State(_) | Message::Latest(..)))
 }
 
+/// The stage puts the replicas on its left and its right in turn.
+fn is_on_right(replica: NodeId) -> bool {
+    replica.0 % 2 == 1
+}
+
 /// Separates the left half of the stage from the right half.
 fn split(world: &World) -> Option<Input> {
-    let (right, left) = world.protocol().replica_ids().partition(|id| id.0 % 2 == 1);
+    let (right, left) = world.protocol().replica_ids().partition(|id| is_on_right(*id));
     (!is_split(world)).then(|| Input::Partition(vec![left, right]))
 }
 
@@ -122,9 +128,9 @@ fn outcome(played: &Played<Counters>, lang: Lang) -> Outcome {
         return Outcome::neutral(say!(lang, "nothing was added", "没有计入任何数"));
     };
     let [left, right] = [R1, R2].map(|id| total(played.world, id).value());
-    // Equal totals on the two sides of a cut may stem from different updates.
-    let [one, other] = [R1, R2].map(|id| played.world.slot(id).map(|slot| slot.disk.stamp));
-    if !agree(played.world) || one != other {
+    // Equal totals on the two sides of a cut may stem from different updates, which their timestamps tell apart.
+    let [left_stamp, right_stamp] = [R1, R2].map(|id| played.world.slot(id).map(|slot| slot.disk.stamp));
+    if !agree(played.world) || left_stamp != right_stamp {
         return Outcome::neutral(say!(lang, "not merged yet: {left} and {right}", "尚未合并：{left} 和 {right}"));
     }
     let words = match left == sum {
@@ -136,18 +142,20 @@ fn outcome(played: &Played<Counters>, lang: Lang) -> Outcome {
 
 fn explain(played: &Played<Counters>, lang: Lang) -> Vec<Sentence> {
     let has_slots = played.world.protocol().has_slots();
-    let (mut sentences, mut added) = (Vec::new(), [0; 2]);
+    let mut sentences = Vec::new();
+    // The latest addition at R1, and at R2.
+    let mut added = [0; 2];
     // The explanation has room for only one merge: the first after the latest addition.
-    let (mut merge, mut has_news) = (None, false);
+    let (mut merge, mut awaits_merge) = (None, false);
     for (record, id, note) in played.notes() {
         match *note {
             Note::Counted(amount) => {
-                (added[usize::from(id == R2)], has_news) = (amount, true);
+                (added[usize::from(id == R2)], awaits_merge) = (amount, true);
                 sentences.push(Sentence::new(record, id, describe_addition(id, amount, has_slots, lang)));
             }
-            Note::Learned(value) if has_news => {
+            Note::Learned(value) if awaits_merge => {
                 let words = describe_merge(id, value, added, has_slots, lang);
-                (merge, has_news) = (Some(Sentence::new(record, id, words)), false);
+                (merge, awaits_merge) = (Some(Sentence::new(record, id, words)), false);
             }
             _ => {}
         }
@@ -178,7 +186,8 @@ fn describe_addition(id: NodeId, amount: i64, has_slots: bool, lang: Lang) -> St
 
 fn describe_merge(id: NodeId, value: i64, [left, right]: [i64; 2], has_slots: bool, lang: Lang) -> String {
     let peer = peer(id);
-    match (has_slots, left + right - value) {
+    let missing = left + right - value;
+    match (has_slots, missing) {
         (true, _) => say!(
             lang,
             "R{id} hears from R{peer}, and keeps each slot's larger number: {left} + {right} = {value}.",

@@ -1,4 +1,8 @@
 //! The layout of the stage, the facts on the plates, and the counts that messages show.
+//!
+//! A counter has one *slot* for each replica, with the totals that this replica has added (`p`) and subtracted (`n`).
+//! The engine's `Slot` is something else: a node with its disk and timers. Positions are fractions of the stage, from 0
+//! at the left or top to 1 at the right or bottom.
 
 use super::{cells, message_tint, short, tint};
 use crate::cluster::{World, client, unacked};
@@ -11,6 +15,10 @@ use kit::{arc, joined};
 
 /// The most names or terms that a line lists.
 const LISTED_MAX: usize = 3;
+/// From this total on, a sum is too long to be written out.
+const LONG_SUM: i64 = 100;
+/// More cells than this leave no room for their label.
+const LABELLED_CELLS_MAX: usize = 4;
 
 /// The story's partition runs down the middle: R1, R3 and their clients are on the left, the others on the right.
 pub fn zones(counters: &Counters) -> Vec<Zone> {
@@ -18,18 +26,25 @@ pub fn zones(counters: &Counters) -> Vec<Zone> {
     for side in 0..2 {
         let is_left = side == 0;
         let mirrored = |x: f64| if is_left { x } else { 1.0 - x };
+        // The replicas alternate between the two sides, and form a column on each.
         let replicas = (side..count).step_by(2).map(NodeId);
-        let laptop = Spot::on_stage().x(mirrored(0.2)).box_width_px(if count > 4 { 250.0 } else { 210.0 }).box_rows(3);
-        let phone = Spot::on_stage().x(mirrored(0.0)).box_width_px(if count > 4 { 174.0 } else { 158.0 }).box_rows(2);
+        // A plate has a cell for each replica, so many replicas need wider plates.
+        let laptop_width_px = if count > 4 { 250.0 } else { 210.0 };
+        let phone_width_px = if count > 4 { 174.0 } else { 158.0 };
+        let laptop = Spot::on_stage().x(mirrored(0.2)).box_width_px(laptop_width_px).box_rows(3);
+        let phone = Spot::on_stage().x(mirrored(0.0)).box_width_px(phone_width_px).box_rows(2);
+        let phone_upper_row = 0.44;
         let (laptop, phone) = match count {
             2 => (laptop.y(0.2), phone.y(0.7)),
-            3 if !is_left => (laptop.y(0.0), phone.y(0.44)),
-            3 | 4 => (laptop.y(0.0..=1.0), phone.y(0.44..=1.0)),
+            // R2 is alone on its side, level with R1.
+            3 if !is_left => (laptop.y(0.0), phone.y(phone_upper_row)),
+            3 | 4 => (laptop.y(0.0..=1.0), phone.y(phone_upper_row..=1.0)),
             _ => (laptop.y(0.0..=1.0), phone.y(0.25..=1.0)),
         };
         zones.push(Zone::of(Form::Line, replicas).on_laptop(laptop).on_phone(phone));
 
-        let clients = (side..counters.clients).step_by(2).map(|k| NodeId(count + k));
+        // The clients, whose ids follow the replicas', are at the edge on a laptop, and at the top on a phone.
+        let clients = (side..counters.clients).step_by(2).map(|index| NodeId(count + index));
         let laptop = Spot::on_stage().x(mirrored(0.0)).box_width_px(120.0).box_rows(1);
         let phone = Spot::on_stage().y(0.05).box_width_px(110.0);
         let (laptop, phone) = match counters.clients > 2 {
@@ -84,22 +99,23 @@ fn request_fact(client: &Client, lang: Lang) -> Fact {
     Fact::words("errand", lang.pick(en, zh), value)
 }
 
-/// The slots, and their sum written out.
+/// The slots, and their sum, which is written out if it is short: "3 + 4 − 1 = 6".
 fn slot_facts(world: &World, disk: &Disk, lang: Lang) -> Vec<Fact> {
     let (cells, total) = (cells(world, disk), disk.counter.total());
     let known = disk.counter.slots();
-    let mut sum = joined(known.iter().map(|slot| short(slot.1.p)), " + ");
+    let mut sum = joined(known.iter().map(|(_, count)| short(count.p)), " + ");
     if total.n != 0 {
         sum = format!("{sum} − {}", short(total.n));
     }
-    let value = match known.len() + usize::from(total.n != 0) {
-        2..=LISTED_MAX if total.p < 100 => format!("{sum} = {}", short(total.value())),
+    let terms = known.len() + usize::from(total.n != 0);
+    let value = match terms {
+        2..=LISTED_MAX if total.p < LONG_SUM => format!("{sum} = {}", short(total.value())),
         _ => short(total.value()),
     };
-    // More than four cells leave no room for the label.
-    let label = if cells.len() > 4 { "" } else { lang.pick("slots", "槽位") };
+    let omitted_cells = 0;
+    let label = if cells.len() > LABELLED_CELLS_MAX { "" } else { lang.pick("slots", "槽位") };
     vec![
-        Fact::new("slots", label, vec![Piece::Cells(cells, 0)]).on_disk(),
+        Fact::new("slots", label, vec![Piece::Cells(cells, omitted_cells)]).on_disk(),
         Fact::words("value", lang.pick("value", "值"), value),
     ]
 }
@@ -114,8 +130,8 @@ fn gossip_facts(counters: &Counters, (id, slot): (NodeId, &Slot<Counters>), lang
         Fact::words("p", lang.pick("added (P)", "累计加 (P)"), short(own.p)),
         Fact::words("n", lang.pick("subtracted (N)", "累计减 (N)"), short(own.n)),
     ];
-    let others = [PlainLww, MergeAdds, KnownKept, Overwrites, Averages];
-    if !others.into_iter().any(|variant| counters.variants.has(variant)) {
+    let other_merge_rules = [PlainLww, MergeAdds, KnownKept, Overwrites, Averages];
+    if !other_merge_rules.into_iter().any(|variant| counters.variants.has(variant)) {
         let keeps = lang.pick("the larger", "较大的数");
         facts.push(Fact::words("merge", lang.pick("merge keeps", "合并时保留"), keeps));
     }
@@ -126,11 +142,12 @@ fn gossip_facts(counters: &Counters, (id, slot): (NodeId, &Slot<Counters>), lang
 fn delta_facts(world: &World, id: NodeId, lang: Lang) -> [Fact; 4] {
     let peers = world.protocol().peers(id);
     let acked: Vec<_> = peers.filter(|peer| unacked(world, id).all(|it| it != *peer)).collect();
-    let sends_all = world
+    let is_sending_whole_state = world
         .in_flight()
         .values()
         .any(|it| it.from == id && matches!(&*it.payload, Message::Delta(interval, _) if interval.since.is_none()));
-    let acks = match acked.is_empty() && sends_all {
+    let knows_nothing_of_peers = acked.is_empty() && is_sending_whole_state;
+    let acks = match knows_nothing_of_peers {
         // The fact has no label, so that it stays on the plate of a crashed replica.
         _ if world.node(id).is_none() => {
             Fact::new("acks", "", vec![Piece::Bad(say!(lang, "acks forgotten", "确认记录丢失"))])
@@ -154,7 +171,8 @@ fn numbered(issuer: NodeId, sequence: u64) -> Piece {
 /// What a replica has sent, and what it has received.
 fn operation_facts(world: &World, (id, disk): (NodeId, &Disk), lang: Lang) -> Vec<Fact> {
     let mut facts = Vec::new();
-    if disk.outbox.last > 0 {
+    let has_issued_operations = disk.outbox.last > 0;
+    if has_issued_operations {
         let value = match disk.outbox.amounts[..] {
             [] => vec![Piece::Good(say!(lang, "empty", "已清空"))],
             [amount] => vec![Piece::Words(signed(amount)), numbered(id, disk.outbox.last)],
@@ -171,13 +189,14 @@ fn operation_facts(world: &World, (id, disk): (NodeId, &Disk), lang: Lang) -> Ve
         let last = last.take(LISTED_MAX).collect();
         facts.push(Fact::new("applied", lang.pick("has applied", "已执行"), last).on_disk());
     }
-    let fate = match world.protocol().variants.has(Variant::OpsUndeduped) {
+    let fate_of_duplicates = match world.protocol().variants.has(Variant::OpsUndeduped) {
         true => Piece::Bad(say!(lang, "count again", "再次计入")),
         false => Piece::Words(say!(lang, "are ignored", "一律忽略")),
     };
-    facts.push(match facts.is_empty() {
+    let is_before_first_operation = facts.is_empty();
+    facts.push(match is_before_first_operation {
         true => Fact::words("sends", lang.pick("sends", "发送"), lang.pick("each operation", "每个操作")),
-        false => Fact::new("duplicates", lang.pick("duplicates", "重复的操作"), vec![fate]),
+        false => Fact::new("duplicates", lang.pick("duplicates", "重复的操作"), vec![fate_of_duplicates]),
     });
     facts
 }

@@ -3,6 +3,13 @@
 //! It does one piece of work at a time. Like MySQL's, a semi-synchronous primary stops waiting for a standby that does not
 //! answer, and waits again once that has caught up.
 //!
+//! Queries and shipments queue in `work`, while probes, leases and acknowledgements are handled at once. The primary
+//! stores an order, sends its new log entries in `Ship`, and learns from `Holds` how many the standby has. Until then,
+//! a synchronous primary keeps the order `uncommitted`. It is *alone* while it has stopped waiting.
+//!
+//! With failover, the primary sends a `Beat` to the monitor, whose answer renews its lease. `disk.is_promoted` means
+//! that this node knows that the standby has taken over. With Raft, `replica` replaces all of this but the queue.
+//!
 //! [paper]: https://dev.mysql.com/doc/refman/9.5/en/replication-semisync-interface.html
 
 use super::monitor::{AFTER_LEASE, LEASE};
@@ -128,6 +135,7 @@ impl Database {
         match *message {
             Message::Probe if self.serves(shop, disk, cx.me(), cx.monotonic()) => cx.send(from, Message::Healthy),
             Message::Probe => {}
+            // Of Raft's messages, only appends with new entries queue, and a repeat of a queued one is dropped.
             Message::Raft(_) if !replica::is_work(disk, message) => {
                 self.carry_out(shop, disk, from, message.clone(), cx)
             }
@@ -175,6 +183,7 @@ impl Database {
             (Timer::Raft(timer), _) => {
                 self.replica.iter_mut().for_each(|replica| replica.on_timer(shop, disk, timer, cx))
             }
+            // A primary that has been replaced stops beating and shipping.
             _ if disk.is_promoted => {}
             (Timer::Beat, Some(monitor)) => {
                 cx.send(monitor, Message::Beat(cx.monotonic()));
@@ -187,6 +196,7 @@ impl Database {
                 }
                 self.commit(shop, disk, cx);
             }
+            // `Timer::Tick`.
             _ => {
                 self.ship(disk, cx);
                 cx.arm(Timer::Tick, SHIP_EVERY);
@@ -251,7 +261,8 @@ impl Database {
         cx.disarm(Timer::Alone);
         while let Some(&order) = self.uncommitted.front() {
             if waits && order.end > self.held {
-                // A primary that is also cut off from the monitor has lost its lease by then.
+                // The wait outlasts a lease. So a fenced primary that has lost the monitor too stops serving, and
+                // does not go on alone.
                 if shop.design.standby == Standby::Semi {
                     cx.arm(Timer::Alone, order.since + AFTER_LEASE - cx.monotonic());
                 }

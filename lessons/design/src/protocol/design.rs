@@ -2,7 +2,7 @@
 //!
 //! It also numbers the nodes, in this order: users, balancer, provider, databases, servers, caches, monitor, backup.
 
-use super::PRIMARY;
+use super::{BALANCER, PRIMARY, PROVIDER, USERS};
 use engine::sim::NodeId;
 
 /// How the balancer checks its servers.
@@ -98,6 +98,7 @@ impl Part {
     pub fn side(self) -> Option<u16> {
         match self {
             Self::Database(side) | Self::Cache(side) => Some(side),
+            // The four servers are in B, A, A and B. The primary is in A.
             Self::Server(1 | 2) => Some(0),
             Self::Server(_) => Some(1),
             _ => None,
@@ -132,6 +133,7 @@ impl Design {
     }
 
     pub fn cache(&self, index: u16) -> NodeId {
+        // The ids of the caches continue those of the servers.
         self.server(self.servers + index)
     }
 
@@ -141,7 +143,8 @@ impl Design {
     }
 
     pub fn monitor(&self) -> Option<NodeId> {
-        self.has_failover.then(|| self.cache(self.caches))
+        let after_caches = self.cache(self.caches);
+        self.has_failover.then_some(after_caches)
     }
 
     pub fn backup(&self) -> Option<NodeId> {
@@ -149,7 +152,8 @@ impl Design {
     }
 
     pub fn node_count(&self) -> u16 {
-        self.cache(self.caches).0 + u16::from(self.has_failover) + u16::from(self.backup != Backup::Off)
+        let after_caches = self.cache(self.caches);
+        after_caches.0 + u16::from(self.has_failover) + u16::from(self.backup != Backup::Off)
     }
 
     /// The ids of the parts that pass a test.
@@ -158,13 +162,13 @@ impl Design {
     }
 
     pub fn part(&self, id: NodeId) -> Part {
-        match id.0 {
-            0 => Part::Users,
-            1 => Part::Balancer,
-            2 => Part::Provider,
-            k if id < self.server(0) => Part::Database(k - PRIMARY.0),
-            k if id < self.cache(0) => Part::Server(k - self.server(0).0),
-            k if id < self.cache(self.caches) => Part::Cache(k - self.cache(0).0),
+        match id {
+            USERS => Part::Users,
+            BALANCER => Part::Balancer,
+            PROVIDER => Part::Provider,
+            _ if id < self.server(0) => Part::Database(id.0 - PRIMARY.0),
+            _ if id < self.cache(0) => Part::Server(id.0 - self.server(0).0),
+            _ if id < self.cache(self.caches) => Part::Cache(id.0 - self.cache(0).0),
             _ if Some(id) == self.monitor() => Part::Monitor,
             _ => Part::Backup,
         }

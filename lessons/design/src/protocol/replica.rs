@@ -2,6 +2,9 @@
 //!
 //! Each change of the table is an entry of Raft's log. A database makes it once the entry is committed (section 5.3).
 //!
+//! Each method runs a handler of Raft into a buffer of `Effects`. `pass_on` then turns those into the shop's messages,
+//! timers and notes. A Raft server is a database here, and `Waiting::server` is the shop's server that sent an order.
+//!
 //! [paper]: https://raft.github.io/raft.pdf
 
 use super::database::{append, store};
@@ -10,18 +13,19 @@ use ::raft::protocol::{self as raft, Command, Index, Key, Raft, Role};
 use engine::sim::{Cx, Effects, Micros, NodeId, Protocol, TimerOp};
 use std::collections::VecDeque;
 
-/// Raft's commands write registers. A write of the first stands for an order, and one of the second for the deletion.
+// Raft's commands put a value under a key. Here the key says which change is meant, and the value is an order's number.
 const ORDER: Key = Key(0);
 const DELETION: Key = Key(1);
 
 fn settings() -> Raft {
+    let (servers, clients) = (3, 0);
     Raft {
         election_timeout_min: Micros::from_ms(300),
         election_timeout_max: Micros::from_ms(600),
         pre_vote: true,
         check_quorum: true,
         no_op: true,
-        ..Raft::new(3, 0)
+        ..Raft::new(servers, clients)
     }
 }
 
@@ -56,7 +60,7 @@ fn span(message: &Message) -> Option<(raft::Term, core::ops::Range<Index>)> {
     Some((append.term, first..first + append.entries.len() as Index))
 }
 
-/// Only an append that makes the log longer is work for a database, as a shipment is for a standby.
+/// Whether a message must wait in the database's work queue. Only an append that makes the log longer does.
 pub fn is_work(disk: &Disk, message: &Message) -> bool {
     span(message).is_some_and(|(_, indexes)| !indexes.is_empty() && indexes.end > disk.raft.log.last_index() + 1)
 }
@@ -137,7 +141,8 @@ impl Replica {
         self.propose(shop, disk, &[Entry::Order(call.request)], cx);
     }
 
-    /// The leader is its own client. Raft ignores a client's older numbers, so each request has that of its index.
+    /// Appends changes to the log, by sending this leader a client's request for each. Raft ignores a request whose
+    /// sequence number is not new, so the entry's log index serves as that number.
     pub(super) fn propose(&mut self, shop: &Shop, disk: &mut Disk, changes: &[Entry], cx: &mut Cx<Shop>) {
         let mut effects = Effects::new();
         for change in changes {
@@ -146,7 +151,7 @@ impl Replica {
                 Entry::DeleteAll => Command::Put { key: DELETION, value: 0 },
             };
             let request = raft::Message::ClientRequest { sequence: disk.raft.log.last_index() + 1, command };
-            // The appends for this change repeat the earlier ones.
+            // An append carries the unacknowledged entries, so only the last change's messages need to be sent.
             effects.sends.clear();
             run(cx, &mut effects, |raft, cx| raft.on_message(&mut self.node, &mut disk.raft, cx.me(), &request, cx));
         }
@@ -181,7 +186,8 @@ impl Replica {
         self.apply(disk, cx);
     }
 
-    /// If it no longer leads, the orders that wait fail, although a later leader may still commit them.
+    /// Applies the committed entries, and answers their orders. If this database no longer leads, all waiting orders
+    /// fail, although a later leader may still commit them.
     fn apply(&mut self, disk: &mut Disk, cx: &mut Cx<Shop>) {
         let commit_index = self.node.server().map_or(0, |server| server.commit_index);
         while disk.applied < commit_index {

@@ -2,6 +2,12 @@
 //!
 //! A worker keeps its request until it is answered. An order is first stored, and then charged.
 //!
+//! A page is read from the cache, or after a miss from the database. A `Call` is one attempt at a request. The boolean
+//! in `Got`, `Queried` and `Answer` says whether it succeeded.
+//!
+//! After several payment timeouts, the circuit *breaker* opens, and the server stops calling the provider. The
+//! *fallback* confirms an unpaid order anyway, and keeps it in `disk.orders` to be charged later.
+//!
 //! [paper]: https://sigops.org/s/conferences/hotos/2021/papers/hotos21-s11-bronson.pdf
 
 use super::{BALANCER, Call, Checks, Disk, Message, Note, PROVIDER, Payment, Shop, Timer, Wait, is_order};
@@ -21,6 +27,10 @@ const BREAKER_OPEN: Micros = Micros::from_s(2);
 /// Orders that were put off are charged so often, and so many at a time.
 const COLLECT_EVERY: Micros = Micros::from_s(1);
 const COLLECT_MAX: usize = 20;
+/// The attempt number of such a charge. The attempts of users count from 1.
+const DEFERRED_ATTEMPT: u8 = 0;
+/// A placeholder, since an order reads no page.
+const NO_PAGE: u8 = 0;
 
 /// The work of a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -56,6 +66,7 @@ impl Server {
         let work = message.call().and_then(|call| self.workers.get(&call)).copied();
         match (message, work) {
             (&Message::Ask(call, page), _) => self.admit(shop, disk, call, page, cx),
+            // A deep check goes on to the database, whose `Healthy` is passed back to the balancer.
             (Message::Probe, _) if shop.design.checks == Checks::Deep => cx.send(disk.primary(), Message::Probe),
             (Message::Probe | Message::Healthy, _) => cx.send(BALANCER, Message::Healthy),
             (&Message::Leads(term), _) => disk.hear_of_leader(term, from),
@@ -66,8 +77,10 @@ impl Server {
                 self.charge(shop, disk, call, cx);
             }
             (&Message::Queried(call, is_done), Some((page, Wait::Database))) => {
-                for index in (0..shop.design.caches).filter(|_| is_done) {
-                    cx.send(shop.design.cache(index), Message::Put(page));
+                if is_done {
+                    for index in 0..shop.design.caches {
+                        cx.send(shop.design.cache(index), Message::Put(page));
+                    }
                 }
                 self.answer(shop, disk, call, is_done, cx);
             }
@@ -113,6 +126,7 @@ impl Server {
         if self.workers.len() < WORKERS {
             return self.begin(shop, disk, call, page, cx);
         }
+        // The notes name the bottleneck: the part that most workers wait for.
         let count = |wait: &Wait| self.workers.values().filter(|(_, awaited)| awaited == wait).count();
         let wait = [Wait::Cache, Wait::Provider, Wait::Database].into_iter().max_by_key(count).unwrap_or(Wait::Cache);
         if shop.design.is_queue_bounded && self.queue.len() >= QUEUE_MAX {
@@ -123,7 +137,7 @@ impl Server {
         self.queue.push_back((call, page));
     }
 
-    /// A server fills every cache, and reads that of its own side.
+    /// Starts a worker on a request: at this server's cache for a page, and otherwise at the database.
     fn begin(&mut self, shop: &Shop, disk: &Disk, call: Call, page: u8, cx: &mut Cx<Shop>) {
         // The network may have copied the message.
         if self.workers.contains_key(&call) {
@@ -145,7 +159,7 @@ impl Server {
 
     /// An open breaker lets one call through in each period, to see whether the provider is back.
     fn charge(&mut self, shop: &Shop, disk: &mut Disk, call: Call, cx: &mut Cx<Shop>) {
-        self.workers.insert(call, (0, Wait::Provider));
+        self.workers.insert(call, (NO_PAGE, Wait::Provider));
         if self.is_breaker_open(shop) {
             if cx.monotonic() < self.open_until {
                 return self.fall_back(shop, disk, call, cx);
@@ -171,7 +185,7 @@ impl Server {
     /// Charges orders that were put off: one at a time while payments time out. It takes no worker.
     fn collect(&self, disk: &Disk, cx: &mut Cx<Shop>) {
         for request in disk.orders.iter().take(if self.timeouts == 0 { COLLECT_MAX } else { 1 }) {
-            cx.send(PROVIDER, Message::Charge(Call { request, attempt: 0 }));
+            cx.send(PROVIDER, Message::Charge(Call { request, attempt: DEFERRED_ATTEMPT }));
         }
         cx.arm(Timer::Tick, COLLECT_EVERY);
     }

@@ -58,7 +58,7 @@ enum Event {
         is_served: bool,
         has_timed_out: bool,
     },
-    /// The primary gets into this state.
+    /// The primary comes under this strain.
     Strain(Strain),
     /// Another request has failed, and this share of the latest ones was served.
     Served {
@@ -90,6 +90,7 @@ fn strain(world: &ShopWorld, primary: NodeId) -> Option<Strain> {
     }
 }
 
+/// An event with its time and place, which a [`Sentence`] takes over.
 struct Occurrence {
     step: u32,
     at: Micros,
@@ -101,8 +102,10 @@ struct Occurrence {
 #[derive(Default)]
 struct EventLog {
     request: u32,
+    /// The step in which the users first sent the request.
     start: u32,
     in_flight: Vec<(MessageId, Message)>,
+    /// The primary's strain after the previous step. Only a change is logged.
     strain: Option<Strain>,
     all: Vec<Occurrence>,
 }
@@ -140,6 +143,7 @@ impl EventLog {
                 },
                 _ => continue,
             };
+            // The node at which the sentence is shown. The balancer stands in for the network.
             let node = match &event {
                 Event::Lost { to, is_random: false, .. } => *to,
                 Event::Fault(Input::Partition(groups)) => node_for_partition(world, groups),
@@ -160,6 +164,7 @@ impl EventLog {
             Note::Ended { call, is_served: false } if call.request != self.request => {
                 return Some(Event::Served { percent: state::served_percent(world)? });
             }
+            // A turning point concerns every request, and so the followed one too.
             Note::Stands { .. }
             | Note::Elected { .. }
             | Note::GoesAlone
@@ -204,10 +209,12 @@ impl Trial {
         let mut log = EventLog { request, ..EventLog::default() };
         let world = self.play(&mut |world, records| {
             log.observe(world, records);
+            // Play on to the end.
             true
         });
         let chosen = log.choose(cell);
-        let start = chosen.iter().map(|index| log.all[*index].step - 1).fold(log.start, u32::min);
+        let steps_before_events = chosen.iter().map(|index| log.all[*index].step - 1);
+        let start = steps_before_events.fold(log.start, u32::min);
         let sentence = |(_, occurrence): (usize, &Occurrence)| {
             let [en, zh] = Lang::ALL.map(|lang| words::sentence(&world, request, occurrence, lang));
             Sentence { step: occurrence.step, at: occurrence.at, node: occurrence.node, words: Text::made(en, zh) }

@@ -2,6 +2,10 @@
 //!
 //! During the run, [`Blame`] remembers the latest trouble of each request, such as a full queue. If too few requests
 //! are served, the commonest trouble among the first failures is the reason. The name of the incident is never used.
+//!
+//! A `Trouble` is a reason, such as a slow provider, with a symptom: how it reached the request. A [`Finding`] adds a
+//! request as an example. A `Delay` is why an order took long, even if it succeeded. A *storm* is an overload that
+//! retries keep up after its fault is over.
 
 use super::judge::{Judge, Share, Target};
 use super::trouble::{self, Delay, Trouble};
@@ -16,6 +20,13 @@ use litemap::LiteMap;
 const BLAMED_MAX: usize = 100;
 /// A retry storm is detected from the requests that end within this time before the shop closes.
 const STORM_WINDOW: Micros = Micros::from_s(3);
+
+/// In a storm, fewer than this percentage of those requests are served.
+const STORM_SERVED_PERCENT: u32 = 50;
+/// A fault that has ended by this time cannot itself explain an overload at closing time.
+const HALF_TIME: Micros = Micros(CLOSES.0 / 2);
+/// The percentile of the orders' times that the target for slow orders limits.
+const SLOW_PERCENTILE: usize = 95;
 
 /// Why a target was missed, and a request that serves as an example.
 #[derive(Clone, Copy)]
@@ -79,6 +90,7 @@ impl Blame {
                     }
                     _ => {}
                 },
+                // Every input begins or ends a fault, except a schedule of faults and the closing of the shop.
                 What::Input { input, .. } if !matches!(**input, Input::Every(_)) && record.at != CLOSES => {
                     self.last_fault_at = Some(record.at);
                 }
@@ -92,6 +104,7 @@ impl Blame {
         if matches!(message, Message::Ask(..) | Message::Answer(..) | Message::Query(_)) {
             self.in_flight.insert(id, message.clone());
         }
+        // The first retry of a request is blamed on the trouble of its first attempt.
         if let Message::Ask(Call { request, attempt: 2 }, _) = *message {
             self.note_delay(
                 request,
@@ -120,6 +133,7 @@ impl Blame {
                 self.note_delay(order, Delay { reason: Some(Reason::SlowProvider), is_retried: false })
             }
             Note::Ended { call, is_served } => self.on_end(call, is_served, world.now()),
+            // A user who is told that the card was declined counts as served.
             Note::ToldOfCard { call } => self.on_end(call, true, world.now()),
             Note::Commits { order } if node != state::acting_primary(world) => _ = self.after_takeover.insert(order),
             _ => {}
@@ -161,14 +175,17 @@ impl Blame {
     /// Why each target was missed. The world is that at the end of the run.
     pub fn explain(&self, judge: &Judge, world: &ShopWorld) -> Vec<(Target, Finding)> {
         let mut all = Vec::from_iter(judge.missed(world).into_iter().map(|it| (it, self.why_missed(it, judge, world))));
-        // If pages and orders both fall short, what struck most requests of any kind comes first.
+        // If both the pages and the orders miss their targets, the commonest trouble of all requests leads, under the
+        // target to which its example belongs. The judge lists the orders directly after the pages.
         let pages = all.iter().position(|(target, _)| *target == Target::PagesPercent);
-        if let Some(first) = pages.filter(|_| judge.misses_orders() && !self.is_storm(world)) {
+        if let Some(leading) = pages.filter(|_| judge.misses_orders() && !self.is_storm(world)) {
             let commonest = self.why_unserved(|_| true);
             if commonest.request.is_some_and(is_order) {
-                all.swap(first, first + 1);
+                let orders = leading + 1;
+                all.swap(leading, orders);
             }
-            all[first].1 = commonest;
+            let (_, finding) = &mut all[leading];
+            *finding = commonest;
         }
         all
     }
@@ -182,7 +199,8 @@ impl Blame {
 
     fn why_missed(&self, target: Target, judge: &Judge, world: &ShopWorld) -> Finding {
         match target {
-            // A copy that is left may have the orders, so the story is that of the missing majority.
+            // All orders count as gone if the primary is out of reach at the end. With Raft, a surviving database may
+            // still have them, so the missing majority is the better explanation.
             Target::Lost if judge.is_all_gone(world) && world.protocol().design.has_raft() => {
                 let failure = self.failures.iter().find(|it| it.trouble.reason == Reason::NoMajority);
                 let gone = Finding::of(Reason::Gone, state::confirmed(world).iter().last());
@@ -191,7 +209,7 @@ impl Blame {
             Target::Lost if judge.is_all_gone(world) => {
                 Finding::of(Reason::Gone, state::confirmed(world).iter().last())
             }
-            Target::SlowMs => Finding::of(Reason::Late, Some(judge.times.percentile(95).order)),
+            Target::SlowMs => Finding::of(Reason::Late, Some(judge.times.percentile(SLOW_PERCENTILE).order)),
             Target::Lost => self.why_lost(world),
             Target::ChargedTwice => Finding::of(Reason::ChargedTwice, judge.first_repeated),
             Target::PagesPercent | Target::OrdersPercent if self.is_storm(world) => {
@@ -225,12 +243,12 @@ impl Blame {
     /// Whether retries keep up an overload that a fault began, long after that fault.
     fn is_storm(&self, world: &ShopWorld) -> bool {
         let is_cured = kit::everybody_runs(world, &[]) && world.network().cuts().next().is_none();
-        let is_long_over = is_cured && self.last_fault_at.is_some_and(|at| at.0 <= CLOSES.0 / 2);
-        let is_kept_up = self.last.retries > self.last.share.ended && self.last.share.percent() < 50;
+        let is_long_over = is_cured && self.last_fault_at.is_some_and(|at| at.0 <= HALF_TIME.0);
+        let is_kept_up = self.last.retries > self.last.share.ended && self.last.share.percent() < STORM_SERVED_PERCENT;
         is_long_over && is_kept_up && !trouble::is_overloaded(&world.protocol().design)
     }
 
-    /// The commonest reason among the first failures of such requests, with its commonest symptom.
+    /// The commonest reason among the first failures of the included requests, with its commonest symptom.
     fn why_unserved(&self, is_included: fn(u32) -> bool) -> Finding {
         let first: Vec<&Failure> = self.failures.iter().filter(|it| is_included(it.request)).take(BLAMED_MAX).collect();
         let frequency = |own: Trouble| {
@@ -238,7 +256,7 @@ impl Blame {
             let same_symptom = first.iter().filter(|other| other.trouble == own).count();
             (same_reason, same_symptom)
         };
-        // Of equally common ones, the last of the reversed list is the earliest.
+        // `max_by_key` takes the last of a tie, so reversing makes the earliest failure the example.
         match first.iter().rev().max_by_key(|failure| frequency(failure.trouble)) {
             Some(failure) => Finding { trouble: failure.trouble, request: Some(failure.request) },
             None => Finding::of(Reason::TooSlow, self.first_failed),

@@ -1,6 +1,10 @@
 //! A brief: a level of the design game in which a client sets the budget, the incidents and the targets.
 //!
 //! A teacher's own brief travels in URLs and task ids as seven numbers, its *terms*. This file parses and prints them.
+//!
+//! The terms are the budget in coins, the set of incidents, the percentages of pages and of orders to serve, the most
+//! orders that may be lost or unpaid, and the time limit for orders. A URL has them as `key=value` pairs (`pairs`,
+//! `read`), and a task id joins them with hyphens (`code`, `of_code`).
 
 use super::{Incident, Targets};
 use core::ops::RangeInclusive;
@@ -22,7 +26,7 @@ struct Term {
 /// In the order of [`Brief::terms`]. The bare shop costs 8 coins, and no order is confirmed within 100 ms.
 static TERMS: [Term; 7] = [
     Term { key: "budget", range: 8..=60, allows_any: false, default: None },
-    Term { key: "incidents", range: 1..=ANY, allows_any: false, default: None },
+    Term { key: "incidents", range: 1..=u16::MAX, allows_any: false, default: None },
     Term { key: "pages", range: 0..=100, allows_any: false, default: Some(95) },
     Term { key: "orders", range: 0..=100, allows_any: false, default: Some(95) },
     Term { key: "lost", range: 0..=1_000, allows_any: true, default: Some(0) },
@@ -39,12 +43,14 @@ impl Term {
             return word.split(',').map(str::trim).try_fold(0, |all, id| {
                 let incident = Incident::of_briefs().find(|it| it.id().eq_ignore_ascii_case(id));
                 let id = truncated(id);
-                Ok(all
-                    | bit(incident.ok_or_else(|| text!("a brief has no incident `{id}`", "委托没有 `{id}` 这种事故"))?))
+                let incident =
+                    incident.ok_or_else(|| text!("a brief has no incident `{id}`", "委托没有 `{id}` 这种事故"))?;
+                Ok(all | bit(incident))
             });
         }
         let number = word.parse().ok().filter(|number| self.range.contains(number));
-        number.or((self.allows_any && word == "any").then_some(ANY)).ok_or_else(|| self.range_error(&truncated(word)))
+        let no_limit = (self.allows_any && word == "any").then_some(ANY);
+        number.or(no_limit).ok_or_else(|| self.range_error(&truncated(word)))
     }
 
     fn range_error(&self, word: &str) -> Text {
@@ -88,7 +94,7 @@ pub struct Brief {
 }
 
 impl Brief {
-    fn named(self) -> impl Iterator<Item = Incident> {
+    fn listed_incidents(self) -> impl Iterator<Item = Incident> {
         Incident::of_briefs().filter(move |it| self.incidents & bit(*it) != 0)
     }
 
@@ -96,7 +102,7 @@ impl Brief {
     /// targets apply.
     pub(super) fn incidents(self) -> Vec<Incident> {
         let calm = (self.targets.of_calm_day() != self.targets).then_some(Incident::Calm);
-        calm.into_iter().chain(self.named()).collect()
+        calm.into_iter().chain(self.listed_incidents()).collect()
     }
 
     pub(super) fn terms(self) -> [u16; 7] {
@@ -111,7 +117,8 @@ impl Brief {
             return Err(term.range_error(&format_term(value)));
         }
         let [budget, incidents, pages, orders, limits @ ..] = terms;
-        if Incident::of_briefs().fold(incidents, |unknown, it| unknown & !bit(it)) != 0 {
+        let unknown_bits = Incident::of_briefs().fold(incidents, |rest, known| rest & !bit(known));
+        if unknown_bits != 0 {
             return Err(Text::new("the brief has an incident that is unknown here", "这份委托含有未知的事故"));
         }
         let [lost_max, unpaid_max, slow_ms_max] = limits.map(|limit| (limit != ANY).then_some(limit.into()));
@@ -135,6 +142,7 @@ impl Brief {
     pub(super) fn of_code(code: &str) -> Option<Result<Self, Text>> {
         let terms = Vec::from_iter(code.split('-').take(TERMS.len()).map(|word| word.parse().unwrap_or(ANY)));
         let terms: [_; 7] = terms.try_into().ok()?;
+        // Every word that is no number was read as `ANY`. Printing the terms again rejects all such words but "any".
         (terms.map(format_term).join("-") == code).then(|| Self::of_terms(terms))
     }
 
@@ -162,10 +170,10 @@ impl Brief {
         Self::of_terms(terms)
     }
 
-    /// Each term with its key. The budget comes last, so that an address which is cut short is refused.
+    /// Each term with its key. The budget comes last, since it is required: a truncated URL is then refused.
     pub fn pairs(self) -> Vec<(&'static str, String)> {
         let mut all = Vec::from_iter(TERMS.iter().map(|term| term.key).zip(self.terms().map(format_term)));
-        all[INCIDENTS_TERM].1 = Vec::from_iter(self.named().map(Incident::id)).join(",");
+        all[INCIDENTS_TERM].1 = Vec::from_iter(self.listed_incidents().map(Incident::id)).join(",");
         all.rotate_left(1);
         all
     }

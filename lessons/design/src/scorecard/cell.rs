@@ -1,4 +1,7 @@
 //! A cell of the scorecard: the verdict on one run, with its reason, its figures and its curves.
+//!
+//! `Trial::cell` plays the run once, with two observers. `Judge` counts the requests and decides which targets are
+//! missed. `Blame` finds out why. The *final primary* is the database whose table counts at the end.
 
 use super::blame::Blame;
 use super::judge::{Judge, Share, Target};
@@ -72,6 +75,7 @@ impl Cell {
     /// Whether orders do no better than pages, each measured against its own target.
     pub fn do_orders_decide(&self) -> bool {
         let Targets { pages_percent, orders_percent, .. } = self.targets;
+        // This compares `served − target` of both, rearranged so that no unsigned number goes below zero.
         orders_percent > 0 && self.orders.percent() + pages_percent <= self.pages.percent() + orders_percent
     }
 
@@ -110,6 +114,7 @@ impl Trial {
             while SAMPLE_EVERY.0 * samples.len() as u64 <= world.now().0 {
                 samples.push(sample(world));
             }
+            // Keep playing: a cell needs the whole run.
             true
         });
         let findings = blame.explain(&judge, &world);

@@ -1,5 +1,9 @@
 //! Suggests the change of a design that fixes a failed run. The scorecard's hint and its link to a lesson both come
 //! from that change, so they cannot disagree.
+//!
+//! A design is a value for each `Choice`, and a `Cell` is the result of one run. Each reason for failure has a list of
+//! [`Remedy`]s, and the first that the design lacks becomes the [`Cure`]. A *level* of the game uses these lists as
+//! they are. A *brief* is an exercise with its own targets, for which they are adapted.
 
 use super::choices::value;
 use super::trouble::Symptom;
@@ -100,9 +104,11 @@ impl Cell {
 
     /// The first remedy that the design lacks and can take.
     pub(super) fn cure_of(&self, cause: Cause, choices: Choices) -> Option<Cure> {
+        // Only the targets of a brief set this flag.
         let is_brief = self.targets.needs_reachable_orders;
         let remedies = if is_brief { self.remedies_in_brief(cause) } else { cause.reason.remedies().to_vec() };
         let lacking = remedies.into_iter().filter(|it| !it.values.contains(&choices.get(it.choice)));
+        // A change whose prerequisite is missing is pruned again, and leaves the design as it was.
         lacking.map(|it| Cure { choice: it.choice, value: it.values[0] }).find(|cure| cure.applied(choices) != choices)
     }
 
@@ -110,12 +116,15 @@ impl Cell {
     fn remedies_in_brief(&self, cause: Cause) -> Vec<Remedy> {
         use Reason::*;
         let mut all = Vec::new();
+        // Orders that are late because of retries need quicker retries, or none.
         if cause.reason == Late && self.delay.is_retried {
             all.push(if self.targets.allows_slow(RETRY_MS) { NO_BACKOFF } else { NO_RETRIES });
         }
+        // For late orders, cure what held them up, if that is known.
         let reason = self.delay.reason.filter(|_| cause.reason == Late).unwrap_or(cause.reason);
-        let minds_orders = self.targets.orders_percent > 0;
-        if cause.symptom == Symptom::FailedChecks && !minds_orders {
+        let must_serve_orders = self.targets.orders_percent > 0;
+        // Deep health checks take a server out of use when its database fails, even for pages.
+        if cause.symptom == Symptom::FailedChecks && !must_serve_orders {
             all.push(NO_DEEP_CHECKS);
         }
         all.extend(match reason {
@@ -124,7 +133,9 @@ impl Cell {
             ServersBusy => &[SECOND_SERVER, ENDLESS_QUEUE],
             _ => reason.remedies(),
         });
-        if !matches!(reason, SplitBrain | Deleted | NotCopied | ChargedTwice | NotCharged | Gone | Late | LostMessage) {
+        let can_capacity_help =
+            !matches!(reason, SplitBrain | Deleted | NotCopied | ChargedTwice | NotCharged | Gone | Late | LostMessage);
+        if can_capacity_help {
             all.push(BOUNDED_QUEUE);
             all.extend(CAPACITY);
         }
@@ -137,8 +148,11 @@ impl Cell {
         match (remedy, self.incident) {
             (BACKOFF, _) if !targets.allows_slow(BACKOFF_MS) => targets.allows_slow(RETRY_MS).then_some(ANY_RETRIES),
             (FALLBACK, _) if targets.orders_percent == 0 => None,
+            // The fallback confirms an order before it is charged, so a declined card leaves it unpaid.
             (FALLBACK, Some(Incident::Cards)) if targets.unpaid_max.is_some() => None,
+            // A bounded queue would turn the extra users away.
             (BOUNDED_QUEUE, Some(Incident::Rush)) => None,
+            // Two zones fail in turn, which loses what a semi-synchronous primary has committed alone.
             (SEMI | SEMI_OR_SYNC | ANY_STANDBY, Some(Incident::Encore)) if targets.lost_max.is_some() => {
                 Some(if targets.orders_percent > 0 { THREE_COPIES } else { SYNC })
             }
@@ -148,12 +162,12 @@ impl Cell {
 }
 
 impl Cure {
-    /// The design with this change, and without what needed the old value.
+    /// The design with this change, and without any choice whose prerequisite is then missing.
     pub fn applied(self, choices: Choices) -> Choices {
         choices.with(self.choice, self.value).pruned()
     }
 
-    /// The lesson and the story that teach it to somebody with this design.
+    /// The ids of the lesson and the story that teach this change to a learner whose design is `choices`.
     pub fn story(self, choices: Choices) -> (&'static str, &'static str) {
         match self.choice {
             Choice::Servers => ("redundancy", "spare"),

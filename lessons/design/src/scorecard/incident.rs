@@ -12,9 +12,15 @@ use serde::{Deserialize, Serialize};
 const BEGINS: Micros = Micros::from_ms(2_500);
 /// When users stop sending new requests.
 pub const CLOSES: Micros = Micros::from_s(24);
-/// By then every request has ended.
+/// When the run is judged. By then every request has ended.
 pub const JUDGED: Micros = Micros::from_s(37);
+/// The share of messages that [`Incident::Loss`] loses, in parts per million.
 const LOSS_PPM: u32 = 100_000;
+/// Only a design with Raft has this part.
+const THIRD_DATABASE: Part = Part::Database(2);
+// The availability zones, which are also the sides of a partition. The primary is in A.
+const ZONE_A: u16 = 0;
+const ZONE_B: u16 = 1;
 
 /// What a design is tested against. Most faults last long, since users with backoff would outwait a short one.
 ///
@@ -57,7 +63,7 @@ impl Incident {
     /// The incidents of the levels, in the order in which they are introduced.
     pub const ALL: [Self; 10] = [Server, Loss, Provider, Cache, Database, Deletion, Zone, Split, Monitor, Encore];
 
-    /// Those that a brief can name.
+    /// The incidents that a brief, an exercise with its own budget and targets, can name.
     pub fn of_briefs() -> impl Iterator<Item = Self> {
         Self::ALL.into_iter().chain([Rush, Cards, Spares])
     }
@@ -117,6 +123,7 @@ impl Incident {
 
     /// From when to when each of its faults lasts. Only the outages of zones have two faults.
     pub fn spans(self) -> Vec<(Micros, Micros)> {
+        // `from_s` counts the seconds since `BEGINS`, and `for_s` is how long the fault lasts.
         let span = |from_s, for_s| (BEGINS + Micros::from_s(from_s), BEGINS + Micros::from_s(from_s + for_s));
         let for_good = |from_s| (BEGINS + Micros::from_s(from_s), Micros::END);
         match self {
@@ -144,12 +151,16 @@ impl Incident {
                 .into(),
             Calm => Vec::new(),
             Rush => return (vec![ask(USERS, &Request::Rush)], vec![ask(USERS, &Request::EndRush)]),
-            Cards => [vec![ask(PROVIDER, &Request::DeclineCards)], Provider.fault(nth, design).0].concat(),
+            Cards => {
+                let declines = vec![ask(PROVIDER, &Request::DeclineCards)];
+                let (slows_down, _) = Provider.fault(nth, design);
+                [declines, slows_down].concat()
+            }
             Spares => crashes(design.nodes(|part| matches!(part, Part::Database(1..) | Part::Monitor))),
             Provider => vec![Input::node(PROVIDER, NodeFault::Slow(Micros::from_s(2)))],
             Cache => crashes(design.nodes(|part| matches!(part, Part::Cache(_)))),
             Database => crashes(vec![PRIMARY]),
-            Monitor => crashes(design.nodes(|part| matches!(part, Part::Monitor | Part::Database(2)))),
+            Monitor => crashes(design.nodes(|part| matches!(part, Part::Monitor | THIRD_DATABASE))),
             Deletion => {
                 let restores = design.backup().map(|backup| ask(backup, &Request::Restore));
                 return (vec![ask(PRIMARY, &Request::Delete)], restores.into_iter().collect());
@@ -158,16 +169,17 @@ impl Incident {
             Split => {
                 let side = |part: Part| match part {
                     Part::Cache(_) => None,
-                    Part::Monitor | Part::Database(2) => Some(1),
+                    Part::Monitor | THIRD_DATABASE => Some(ZONE_B),
                     _ => part.side(),
                 };
-                vec![Input::Partition([0, 1].map(|own| design.nodes(|part| side(part) == Some(own))).into())]
+                vec![Input::Partition([ZONE_A, ZONE_B].map(|own| design.nodes(|part| side(part) == Some(own))).into())]
             }
             // Zone B goes first. With one zone, everything is in A.
             Zone | Encore => {
-                let offline = Some(u16::from(nth == 0));
+                let offline = Some(if nth == 0 { ZONE_B } else { ZONE_A });
                 let groups = [true, false].map(|is_in| design.nodes(|part| (design.zone(part) == offline) == is_in));
-                Vec::from_iter((!groups[0].is_empty()).then(|| Input::Partition(groups.into())))
+                let [inside, _outside] = &groups;
+                Vec::from_iter((!inside.is_empty()).then(|| Input::Partition(groups.into())))
             }
         };
         let ends = begins.iter().filter_map(Input::undo).collect();

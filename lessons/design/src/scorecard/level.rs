@@ -1,11 +1,17 @@
 //! The levels of the design game. Each of the first eight adds an incident, some choices and some coins. After them
 //! come an open level without a budget, and the briefs, in which a client sets the budget, the incidents and the
 //! targets.
+//!
+//! A level's number says which kind it is: 1 to 8 are in `LEVELS`, 9 is the open level, the built-in briefs of `STOCK`
+//! follow from 10, and every teacher's own brief has 255.
 
 use super::stock::{STOCK, Stock};
 use super::{Brief, Choice, Choices, Incident, SEED, Targets, Trial};
 use engine::i18n::{Text, text};
 use serde::{Deserialize, Serialize};
+
+const FIRST_BRIEF: u8 = Level::OPEN.number + 1;
+const TEACHERS_BRIEF: u8 = u8::MAX;
 
 struct Row {
     budget: u8,
@@ -52,12 +58,12 @@ impl Level {
 
     /// The built-in briefs.
     pub fn briefs() -> impl Iterator<Item = Self> {
-        (Self::OPEN.number + 1..).take(STOCK.len()).map(Self::at)
+        (FIRST_BRIEF..).take(STOCK.len()).map(Self::at)
     }
 
     /// The level for a brief that a teacher wrote.
     pub fn own(brief: Brief) -> Self {
-        Self { number: u8::MAX, own: Some(brief) }
+        Self { number: TEACHERS_BRIEF, own: Some(brief) }
     }
 
     pub fn own_brief(self) -> Option<Brief> {
@@ -65,7 +71,7 @@ impl Level {
     }
 
     fn stock(self) -> Option<&'static Stock> {
-        STOCK.get(usize::from(self.number.checked_sub(Self::OPEN.number + 1)?))
+        STOCK.get(usize::from(self.number.checked_sub(FIRST_BRIEF)?))
     }
 
     pub fn brief(self) -> Option<Brief> {
@@ -159,11 +165,14 @@ impl Level {
         if let Some(stock) = self.stock() {
             return Choices::parse(stock.cheapest).expect("they are choices");
         }
-        let changes =
-            LEVELS.iter().take(self.number.into()).map(|row| Choices::parse(row.changes).expect("they are choices"));
-        changes.fold(Choices::default(), |design, changed| {
-            changed.differences(Choices::default()).fold(design, |design, it| design.with(it, changed.get(it)))
-        })
+        let mut design = Choices::default();
+        for row in LEVELS.iter().take(self.number.into()) {
+            let changed = Choices::parse(row.changes).expect("they are choices");
+            for choice in changed.differences(Choices::default()) {
+                design = design.with(choice, changed.get(choice));
+            }
+        }
+        design
     }
 
     /// Its task, which the open level lacks.
@@ -188,11 +197,8 @@ impl Level {
     /// The run of a design against one incident, judged by this level's targets.
     pub fn trial(self, choices: Choices, incident: Incident, seed: u64) -> Trial {
         let targets = self.brief().map_or_else(Targets::default, |brief| brief.targets);
-        Trial::of(choices, incident, seed).judged_by(if incident == Incident::Calm {
-            targets.of_calm_day()
-        } else {
-            targets
-        })
+        let targets = if incident == Incident::Calm { targets.of_calm_day() } else { targets };
+        Trial::of(choices, incident, seed).judged_by(targets)
     }
 
     /// The values that it offers for a choice. Only briefs have a third copy and a third zone.
@@ -205,10 +211,10 @@ impl Level {
     /// The same design without the choices of later levels.
     pub fn restricted(self, choices: Choices) -> Choices {
         let start = Choices::default();
-        let choices =
-            Choice::all().fold(choices, |design, it| design.with(it, design.get(it).min(self.values(it).end - 1)));
-        let later = choices.differences(start).filter(|choice| choice.level() > self.number);
-        later.fold(choices, |design, choice| design.with(choice, start.get(choice))).pruned()
+        let highest_offered = |choice| self.values(choice).end - 1;
+        let capped = Choice::all().fold(choices, |design, it| design.with(it, design.get(it).min(highest_offered(it))));
+        let not_yet_offered = capped.differences(start).filter(|choice| choice.level() > self.number);
+        not_yet_offered.fold(capped, |design, choice| design.with(choice, start.get(choice))).pruned()
     }
 
     /// Why a design cannot be built in this level, at any price.

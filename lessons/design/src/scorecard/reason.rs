@@ -1,4 +1,9 @@
 //! The reasons for which a design can fail an incident, and the sentences that explain each on the scorecard.
+//!
+//! A `Cell` is the result of one run, with a `Cause` for each target that it missed. `Cell::sentences` explains one
+//! cause. Lost, wrongly charged or late orders get a sentence with their figure. Unserved requests get one sentence
+//! from each `explain_*` function that applies; the others return `None`. A *brief* is a level with a client's own
+//! targets.
 
 use super::choices::value;
 use super::trouble::Symptom;
@@ -76,8 +81,9 @@ impl Cell {
     pub fn explanation(&self, choices: Choices, lang: Lang) -> Option<String> {
         let mut all = Vec::new();
         for (index, cause) in self.causes.iter().enumerate() {
-            if self.reason == Some(Gone) && cause.reason == NoDatabase && self.explain_pages(*cause, choices).is_none()
-            {
+            // The first cause has already said why the database is gone, so a short sentence is enough.
+            let follows_from_gone = self.reason == Some(Gone) && cause.reason == NoDatabase;
+            if follows_from_gone && self.explain_pages(*cause, choices).is_none() {
                 kit::add_once(
                     &mut all,
                     say!(lang, "Without a database, too many requests failed.", "没有了数据库，太多请求都失败了。"),
@@ -104,13 +110,13 @@ impl Cell {
     }
 
     fn sentences(&self, cause: Cause, choices: Choices, lang: Lang) -> Vec<String> {
-        let wrong = self
+        let with_figure = self
             .explain_wrong_result(cause.reason, choices, lang)
             .or_else(|| self.explain_gone_or_late(cause.reason, choices, lang));
         let words = match cause.reason {
             Late => vec![Some(explain_delay(self.delay.reason)), explain_attempts(self.delay.is_retried, choices)],
             Gone => vec![explain_backup(choices)],
-            _ if wrong.is_some() => Vec::new(),
+            _ if with_figure.is_some() => Vec::new(),
             reason => vec![
                 explain_servers(reason, choices),
                 explain_load(reason, cause.symptom, choices),
@@ -122,11 +128,15 @@ impl Cell {
                 explain_checks(cause.symptom),
                 self.explain_pages(cause, choices),
                 explain_retries(reason, choices).filter(|_| {
-                    self.cure_of(cause, choices).is_some_and(|it| it.choice == Choice::Retries && it.value > 0)
+                    let hint = self.cure_of(cause, choices);
+                    hint.is_some_and(|it| it.choice == Choice::Retries && it.value > value::OFF)
                 }),
             ],
         };
-        wrong.into_iter().chain(words.into_iter().flatten().map(|(en, zh)| lang.pick(en, zh).to_owned())).collect()
+        with_figure
+            .into_iter()
+            .chain(words.into_iter().flatten().map(|(en, zh)| lang.pick(en, zh).to_owned()))
+            .collect()
     }
 
     /// The reasons that only briefs have, and that come with a figure.
@@ -182,7 +192,7 @@ impl Cell {
         }
     }
 
-    /// Where orders may fail, the trouble of the database matters only through what it does to pages.
+    /// For a brief that allows every order to fail: why the database's trouble made pages fail too.
     fn explain_pages(&self, cause: Cause, choices: Choices) -> Option<Bilingual> {
         let is_of_database = matches!(cause.reason, NoDatabase | WaitsForStandby);
         if !is_of_database || self.targets.orders_percent > 0 || cause.symptom != Symptom::NoFreeWorker {
@@ -458,7 +468,7 @@ fn explain_checks(symptom: Symptom) -> Option<Bilingual> {
     ))
 }
 
-/// Why a cause that did not last failed so many requests, if backoff is its cure.
+/// An extra sentence for a short fault that later retries would have outlasted.
 fn explain_retries(reason: Reason, choices: Choices) -> Option<Bilingual> {
     // The sentence on lost messages says it already.
     if reason == LostMessage {

@@ -40,8 +40,9 @@ impl Trial {
         };
         let mut world = trial.world();
         world.run_until(Micros::ZERO, &mut ());
-        for (step, (every, input)) in (world.steps()..).zip(incident.inputs(&world.protocol().design)) {
-            let input = Input::Every(Box::new(Schedule { every, times: 1, input, undo_after: None }));
+        // The nodes have booted. Each fault takes one further step, as a schedule that fires once, after its delay.
+        for (step, (delay, input)) in (world.steps()..).zip(incident.inputs(&world.protocol().design)) {
+            let input = Input::Every(Box::new(Schedule { every: delay, times: 1, input, undo_after: None }));
             trial.script.0.push(Entry { step, at: Micros::ZERO, input });
         }
         trial
@@ -100,7 +101,8 @@ impl Trial {
 
     /// The same run as a session at its end. The stage labels the messages of the followed request.
     pub fn session(&self, lesson: &Opening, followed: Option<u32>) -> Option<Box<dyn Session>> {
-        let params = self.params.with(&PARAMS, "follow", followed.unwrap_or(0).into()).ok()?;
+        const NO_REQUEST: u32 = 0;
+        let params = self.params.with(&PARAMS, "follow", followed.unwrap_or(NO_REQUEST).into()).ok()?;
         let mut run = (lesson.open)(params, self.seed).ok()?;
         run.set_questions(false);
         for entry in &self.script.0 {
@@ -128,7 +130,8 @@ impl Level {
     pub fn submission(self, choices: Choices, lesson: &Opening, seed: u64) -> Option<String> {
         let (task, mut run) = (self.task()?, (lesson.open)(choices.params(), seed).ok()?);
         run.inject(kit::ask(USERS, &Address::of(self, choices).submission())).ok()?;
-        match self.brief() {
+        // A brief's task is not in the lesson's list: the submission itself states it.
+        let _solved_at = match self.brief() {
             Some(_) => run.stated_task()?.solved?,
             None => run.tasks().iter().find(|view| view.id == task)?.solved?,
         };

@@ -93,9 +93,11 @@ pub fn why_server_busy(world: &ShopWorld, server: NodeId, wait: Wait) -> Trouble
     Trouble { reason, symptom: Symptom::NoFreeWorker }
 }
 
-/// The bottleneck of a rush. Its orders alone are too many for a small database, and its pages for any.
+/// The bottleneck during or after a rush of users, or `None` if there has been no rush. It is the database, unless that
+/// is large enough for the orders and a cache takes the pages off it.
 fn rush_bottleneck(world: &ShopWorld) -> Option<Reason> {
     let design = &world.protocol().design;
+    // The flag is `None` until the first rush begins.
     state::disk(world, USERS).is_rush?;
     Some(if design.is_database_large && design.caches > 0 { Reason::ServersBusy } else { Reason::DatabaseSmall })
 }
@@ -123,9 +125,12 @@ pub fn database_problem(world: &ShopWorld, server: NodeId) -> Option<Reason> {
         let is_stalled = state::database(world, primary).is_some_and(|database| database.is_stalled(world.now()));
         return is_stalled.then_some(if has_missed_takeover { Reason::OldPrimary } else { Reason::WaitsForStandby });
     }
+    // `None` if the design has no monitor.
     let does_monitor_run = monitor.map(|monitor| world.node(monitor).is_some());
     Some(match does_monitor_run {
+        // The primary is reachable, but the monitor that renews its lease is down.
         Some(false) if reaches(world, server, primary) => Reason::NoLease,
+        // The monitor runs, so the server only has to wait for the failover.
         Some(true) if !has_missed_takeover => Reason::SlowFailover,
         _ if reachable_servers(world).into_iter().any(|other| has_working_primary(world, other)) => {
             Reason::CutOffServer

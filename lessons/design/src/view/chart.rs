@@ -48,9 +48,11 @@ pub fn gauges(past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
 }
 
 pub fn chart(past: &Past<'_>, lang: Lang) -> Chart {
+    // The chart takes heights from 0 to 1, so each rate is divided by the rate at the top of the axis.
     let points = |column, top: f64| past.points(SHOWN, &|at| f64::from(rate(past, column, at)) / top);
-    let top =
-        points(SENT, 1.0).iter().chain(&points(SERVED, 1.0)).fold(TOP_MIN, |most, (_, rate)| rate.max(most)) * HEADROOM;
+    let unscaled = |column| points(column, 1.0);
+    let peak = unscaled(SENT).iter().chain(&unscaled(SERVED)).fold(TOP_MIN, |most, (_, rate)| rate.max(most));
+    let top = peak * HEADROOM;
     let [sent, served] = [SENT, SERVED].map(|column| rate(past, column, past.now));
     let line = |column, label, value: u32, tint| ChartLine {
         label,

@@ -1,4 +1,8 @@
 //! What each part says on its plate and in the State tab.
+//!
+//! A plate has room for only its first facts, so each function adds the most urgent ones first. The *final* percentage
+//! of served requests exists once the shop has closed and every request has ended. Until then, the plate shows the
+//! percentage among the latest requests. A *backlog* is an unusually high number of open requests.
 
 use super::{CACHE, DATABASE, ORDER, PAYMENT, SERVER, WARNING, name};
 use crate::protocol::{
@@ -12,6 +16,10 @@ use kit::scene::{Dot, Fact, Piece, Tint};
 use kit::session::NodeFacts;
 use kit::{NOBODY, arc, disk_row, memory_row};
 use raft::protocol::Role;
+
+const MICROS_PER_SECOND: u64 = 1_000_000;
+/// What `state::followed` returns if the stage follows no request.
+const NO_REQUEST: u32 = 0;
 
 /// A count that is marked as bad unless it is zero.
 fn problem_count(id: &'static str, label: &'static str, count: u32) -> Fact {
@@ -41,6 +49,8 @@ pub fn facts(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         }
         (Part::Database(_), _) => database(world, id, lang, facts),
         (Part::Provider, _) => {
+            // Three things go wrong with payments: an order is charged twice, is confirmed but unpaid, or is charged
+            // although it failed. The last is shown only at the end of the run, and only without the other two.
             let twice = state::charged_twice(world).count();
             if twice > 0 {
                 facts.show_as("repeated", problem_count("twice", lang.pick("twice", "重复扣款"), twice).on_disk());
@@ -83,7 +93,7 @@ fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
     }
     let served = match final_percent.or(state::served_percent(world)) {
         None => Piece::Words(NOBODY.to_owned()),
-        // A brief has its own targets, so the lamps judge the final share.
+        // The final percentage is not marked good or bad, because the target depends on the exercise.
         Some(percent) if final_percent.is_some() => Piece::Words(format!("{percent} %")),
         Some(percent @ TARGET_PERCENT..) => Piece::Good(format!("{percent} %")),
         Some(percent) => Piece::Bad(format!("{percent} %")),
@@ -94,6 +104,7 @@ fn users(world: &ShopWorld, lang: Lang, facts: &mut NodeFacts) {
         None => lang.pick("served lately", "近期得到服务"),
     };
     // Only requests that have ended are counted, so the share still looks good while a backlog builds up.
+    // The rate of new requests then goes first, to take the place of that misleading share.
     let is_outdated = final_percent.is_none() && state::backlog(world).is_some() && matches!(served, Piece::Good(_));
     if is_outdated {
         new_requests(world, lang, facts);
@@ -113,7 +124,7 @@ fn rate(world: &ShopWorld) -> Option<u64> {
     let disk = state::disk(world, USERS);
     let times = if disk.is_rush == Some(true) { RUSH_TIMES } else { 1 };
     let is_open = state::users(world).is_some() && disk.is_open.unwrap_or(world.protocol().is_open);
-    is_open.then(|| u64::from(times) * 1_000_000 / GAP.0)
+    is_open.then(|| u64::from(times) * MICROS_PER_SECOND / GAP.0)
 }
 
 /// The database's load from new requests, as a percentage of its `limit` of queries a second. The load consists of
@@ -127,13 +138,15 @@ fn load(world: &ShopWorld, limit: u64, lang: Lang) -> Option<Fact> {
         Some(Node::Cache(cache)) => cache.pages() as u64,
         _ => 0,
     };
-    let all = rate(world)?;
-    // With longer queues much of the load is retries, which this figure leaves out.
-    if state::waiting(world) as u64 > all * 3 / 2 {
+    let requests_per_s = rate(world)?;
+    // Once more than 1.5 seconds' worth of requests is queued, much of the load is retries, which are not counted here.
+    let queued_max = requests_per_s * 3 / 2;
+    if state::waiting(world) as u64 > queued_max {
         return None;
     }
-    let hits = (all - all / u64::from(ORDER_EVERY)) * cached / u64::from(PAGES);
-    let percent = (all - hits) * 100 / limit;
+    let pages_per_s = requests_per_s - requests_per_s / u64::from(ORDER_EVERY);
+    let cache_hits_per_s = pages_per_s * cached / u64::from(PAGES);
+    let percent = (requests_per_s - cache_hits_per_s) * 100 / limit;
     let piece = if percent > 100 { Piece::Bad } else { Piece::Good };
     Some(Fact::new("load", lang.pick("load", "负载"), vec![piece(format!("{percent} %"))]))
 }
@@ -183,7 +196,8 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         facts.inspect(|| [disk_row("currentTerm", disk.raft.current_term.to_string())]);
     } else if world.protocol().design.has_standby() {
         let (serves, has_failed_over) = (state::serves(world, id), state::acting_primary(world) != PRIMARY);
-        let role = match (id == PRIMARY, has_failed_over) {
+        let began_as_primary = id == PRIMARY;
+        let role = match (began_as_primary, has_failed_over) {
             (true, true) => lang.pick("old primary", "旧主库"),
             (true, false) if running.is_some() && !serves && !disk.is_promoted => lang.pick("no lease", "没有租约"),
             (true, false) if running.is_some_and(|it| it.is_alone) => lang.pick("primary, alone", "主库，独自提交"),
@@ -199,7 +213,7 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let count = disk.orders.count().to_string();
     facts.show_as("orders", Fact::words("orders", lang.pick("orders", "订单"), count).on_disk());
     let followed = state::followed(world);
-    if followed > 0 && is_order(followed) {
+    if followed != NO_REQUEST && is_order(followed) {
         let label = if disk.orders.contains(followed) {
             lang.pick("has order", "有订单")
         } else {
@@ -208,11 +222,11 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         facts.show(Fact::new("followed", label, vec![Piece::Chip(followed.to_string(), ORDER)]).on_disk());
     }
     // These come last, so that a plate of one row shows them only when a story's card points at them.
-    // The first piece of work is in progress, so it does not count as queued.
     if let Some(it) = running {
+        // The first query is in progress, so it does not count as queued.
         facts.show(queue(it.work.len().saturating_sub(1), lang));
-        let work = if world.protocol().design.is_database_large { LARGE_WORK } else { SMALL_WORK };
-        let limit = 1_000_000 / work.0;
+        let time_per_query = if world.protocol().design.is_database_large { LARGE_WORK } else { SMALL_WORK };
+        let limit = MICROS_PER_SECOND / time_per_query.0;
         facts.show(Fact::words("limit", lang.pick("limit", "上限"), say!(lang, "{limit}/s", "{limit}/秒")));
         if let Some(load) = load(world, limit, lang) {
             facts.show(load);

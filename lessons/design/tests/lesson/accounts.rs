@@ -1,5 +1,8 @@
 //! Tests that a result on the scorecard (a cell) agrees with the replay of its run, and with the sentences that explain
 //! it (its account).
+//!
+//! `design(n, changes)` is the solution of level n with some changes, and level 0 stands for the starting design.
+//! `KNOWN` and `TEMPTING` list designs whose results are known, for the levels and for the briefs.
 
 use crate::briefs::{TEMPTING, tempting};
 use crate::known::{KNOWN, design};
@@ -23,6 +26,7 @@ fn a_cell_its_run_and_the_link_of_that_have_one_digest() {
 #[test]
 fn each_known_answer_is_told_as_recorded() {
     let mut explained = String::new();
+    // The starting design meets the incident of each of the eight levels.
     let starting = Incident::ALL[..8].iter().map(|incident| (0, "", *incident));
     let level_cases = starting.chain(KNOWN.map(|(level, changes, _, incident, ..)| (level, changes, incident)));
     let level_cases = level_cases.map(|(level, changes, incident)| ((Level::OPEN, design(level, changes)), incident));
@@ -68,6 +72,7 @@ fn the_search_makes_the_winning_design_lose_an_order() {
     assert_eq!(trial.session(&OPENING, cell.request).unwrap().digest(), found.digest());
 }
 
+/// Whether a lamp on the stage shows a missed target.
 fn is_red(run: &dyn Session) -> bool {
     run.staging(Micros::ZERO, None, Lang::En).lamps.iter().any(|lamp| lamp.is_lit == Some(false))
 }
@@ -88,6 +93,7 @@ fn a_run_ends_red_if_it_failed_and_so_does_its_account() {
 
 #[test]
 fn an_offline_zone_is_a_dark_box_with_no_rift_and_no_crown() {
+    // An outage is drawn as a dark zone, and not as a partition. Only the acting primary has a crown.
     let mut run = Trial::of(design(7, ""), Incident::Zone, SEED).session(&OPENING, None).unwrap();
     for (second, offline) in [(1, [false, false]), (5, [false, true]), (20, [true, false])] {
         run.seek_time(Micros::from_s(second));

@@ -1,5 +1,8 @@
 //! Tests the briefs, which are levels with a client's own budget and targets: which designs win each, which only look
 //! as if they would, and what the page says of the winners.
+//!
+//! `design(n, changes)` is the solution of level n with some changes, and level 0 stands for the starting design.
+//! `Incident::Encore` is the incident *Two zones*.
 
 use crate::known::design;
 use crate::levels::designs;
@@ -112,13 +115,17 @@ fn the_design_of_level_8_is_wrong_where_the_page_says() {
 
 /// Whether a design has the parts without which an incident of the brief must fail.
 fn has_the_bare_parts(design: Choices, level: Level) -> bool {
-    let keeps_all_in =
+    const LOG_BACKUP: u8 = 2;
+    const ASYNC_STANDBY: u8 = 1;
+    let may_lose_nothing_in =
         |incident| level.incidents().contains(&incident) && level.brief().unwrap().targets.lost_max == Some(0);
-    // Loss takes retries with a key, and a slow provider takes the fallback.
+    // Lost messages need retries with a key, and a slow provider needs the fallback.
     let takes_all_orders = [Choice::Retries, Choice::Key, Choice::Fallback].iter().all(|it| design.get(*it) > 0);
+    let backs_up_log = design.get(Choice::Backup) == LOG_BACKUP;
+    let waits_for_other_zone = design.get(Choice::Zones) > 1 && design.get(Choice::Standby) > ASYNC_STANDBY;
     (level != brief("market") || takes_all_orders)
-        && (!keeps_all_in(Incident::Deletion) || design.get(Choice::Backup) == 2)
-        && (!keeps_all_in(Incident::Encore) || design.get(Choice::Zones) > 1 && design.get(Choice::Standby) > 1)
+        && (!may_lose_nothing_in(Incident::Deletion) || backs_up_log)
+        && (!may_lose_nothing_in(Incident::Encore) || waits_for_other_zone)
 }
 
 /// Unless `NETSPLIT_SWEEP` is set, only the first brief is searched.
@@ -132,7 +139,10 @@ fn no_other_design_wins() {
         found.retain(|design| {
             let failed = incidents.iter().position(|it| !level.trial(*design, *it, SEED).passes());
             // The incident that stopped one design is likely to stop the next.
-            failed.inspect(|index| incidents[..=*index].rotate_right(1)).is_none()
+            if let Some(index) = failed {
+                incidents[..=index].rotate_right(1);
+            }
+            failed.is_none()
         });
         found.iter().for_each(|design| println!("{} {}", level.name(), design.words(" ")));
         found

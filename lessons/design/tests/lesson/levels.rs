@@ -1,4 +1,7 @@
 //! The levels: what wins each, what does not, and how many solutions it has.
+//!
+//! `design(n, changes)` is the solution of level n with some changes, and level 0 stands for the starting design. The
+//! search for all solutions is slow, so it covers only two levels unless `NETSPLIT_SWEEP` is set.
 
 use crate::known::design;
 use lesson_design::scorecard::{Choice, Choices, Incident, Level, SEED, Trial};
@@ -8,7 +11,7 @@ fn numbered() -> impl Iterator<Item = Level> {
     Level::all().filter(|level| *level != Level::OPEN)
 }
 
-/// The shared tests of tasks play each level's solution and its tempting design.
+/// That each level is won by its own solution is checked by the tests that all lessons share.
 #[test]
 fn no_level_is_won_by_the_solution_of_the_one_before() {
     for level in Level::all() {
@@ -19,6 +22,7 @@ fn no_level_is_won_by_the_solution_of_the_one_before() {
 #[test]
 fn the_solution_of_a_task_is_that_of_its_level() {
     for (level, task) in numbered().zip((lesson_design::ENTRY.task_scripts)()) {
+        // The line is `TIME request U submit LEVEL CHOICES…`, so the choices follow five words.
         let words = task.solution.lines().next().unwrap().splitn(6, ' ').last().unwrap();
         assert_eq!((level.task(), Choices::parse(words)), (Some(task.id.to_owned()), Ok(level.solution())));
         assert_eq!(level.cheapest(), Some(level.solution().coins()));
@@ -40,6 +44,7 @@ fn only_the_first_submission_of_a_run_is_judged() {
         let played = testkit::played::<lesson_design::DesignLesson>(&[], 1, &script);
         kit::session::Session::tasks(&played.run).iter().filter(|task| task.solved.is_some()).count()
     };
+    // The second submission would win. The first wins, loses, is for another level, or is for no level.
     assert_eq!(["1 servers=2 checks=deep", "1", "2", "200"].map(solves), [1, 0, 0, 0]);
 }
 

@@ -1,5 +1,9 @@
 //! Tests that the scorecard names the true cause of a failure, and that following its hints leads to a design that
 //! passes.
+//!
+//! A `Cell` is the result of one design under one incident. Its hint, or *cure*, changes one choice. `design(n,
+//! changes)` is the solution of level n with some changes, and level 0 stands for the starting design.
+//! `Incident::Encore` is the incident *Two zones*.
 
 use crate::known::design;
 use engine::i18n::Lang;
@@ -8,6 +12,9 @@ use lesson_design::scorecard::{Cell, Choice, Choices, Incident, Level, Reason, S
 
 /// The poorest designs need about eight hints for the incident *Zone*.
 const HINTS_MAX: usize = 12;
+const OFF: u8 = 0;
+/// From this value of `Choice::Standby` on, the primary waits for another copy.
+const SYNC_STANDBY: u8 = 2;
 
 pub fn random_design(level: Level, random: &mut Random) -> Choices {
     let mut design = Choices::default();
@@ -44,9 +51,9 @@ impl Case {
         Trial::of(self.design, self.incident, SEED)
     }
 
-    /// Without a monitor, the incident *Monitor* is an ordinary day.
+    /// The incident *Monitor* only crashes the monitor. A design without failover has none, so that run has no fault.
     fn passes_without_a_fault(self) -> bool {
-        Self { incident: Incident::Monitor, ..self.with(Choice::Failover, 0) }.trial().passes()
+        Self { incident: Incident::Monitor, ..self.with(Choice::Failover, OFF) }.trial().passes()
     }
 
     fn described(self, cell: &Cell) -> String {
@@ -58,6 +65,7 @@ impl Case {
     /// Whether this reason is possible, going only by the incident and the design. The scorecard goes by the run
     /// instead, so this is an independent check.
     fn can_fail_for(self, reason: Reason) -> bool {
+        // Whether the design has more than the least: a second server, a bounded queue, any cache, and so on.
         let has = |choice: Choice| self.design.get(choice) > choice.values().start;
         let is = |incident: Incident| self.incident == incident;
         let is_outage = is(Incident::Zone) || is(Incident::Encore);
@@ -80,7 +88,9 @@ impl Case {
             Reason::NoDatabase => loses_primary && !has(Choice::Failover),
             Reason::CutOffServer => is(Incident::Split) && has(Choice::Servers),
             Reason::NoLease => is(Incident::Monitor) && has(Choice::Fencing),
-            Reason::WaitsForStandby => (is_outage || is(Incident::Split)) && self.design.get(Choice::Standby) >= 2,
+            Reason::WaitsForStandby => {
+                (is_outage || is(Incident::Split)) && self.design.get(Choice::Standby) >= SYNC_STANDBY
+            }
             Reason::Overloaded => !has(Choice::Caches) && !self.passes_without_a_fault(),
             Reason::Storm => {
                 loses_cache && has(Choice::Retries) && !has(Choice::Queue) && self.passes_without_a_fault()

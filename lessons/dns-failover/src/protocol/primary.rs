@@ -1,4 +1,8 @@
 //! The primary name server turns verdicts and the operator's requests into new zones (RFC 1034, section 4.3.5).
+//!
+//! A *verdict* is a health checker's opinion of a site. The primary keeps each checker's newest one, and a site is
+//! healthy if enough recent verdicts say so. The *zone* is the set of DNS records, and its *serial* is its version.
+//! Subtracting times saturates at zero.
 
 use super::{Ask, Data, Disk, Dns, Job, Message, Note, Site, Variant, Zone};
 use engine::sim::{Cx, Micros, NodeId};
@@ -51,7 +55,8 @@ impl Dns {
         cx: &mut Cx<Self>,
     ) {
         let verdicts = &mut disk.verdicts[site as usize][..self.checkers.into()];
-        let rank = usize::from(self.job(checker).1);
+        let (_, rank) = self.job(checker);
+        let rank = usize::from(rank);
         if seq <= verdicts[rank].seq && !self.variants.has(Variant::OldVerdictWins) {
             return;
         }
@@ -63,6 +68,7 @@ impl Dns {
     }
 
     /// Counts a silence of all checkers as one interval at most. The primary may have been down, paused or cut off.
+    /// Otherwise the first verdict after that would be the only recent one, and would decide alone.
     fn excuse_outage(&self, verdicts: &mut [Verdict], now: Micros) {
         let latest = verdicts.iter().map(|verdict| verdict.heard_at).max();
         let outage = now - latest.unwrap_or(now) - self.probe_every;

@@ -1,4 +1,8 @@
 //! A caching resolver (RFC 1034, section 5.3.3) with negative answers (RFC 2308) and stale answers (RFC 8767).
+//!
+//! A fresh cache entry is answered at once. Otherwise the user waits while the resolver tries the name servers in turn.
+//! An expired entry is *stale*, and is served only if they are slow or all fail. Such a failure is remembered for
+//! `recheck_s`, during which no new lookup begins. A *negative* answer says that a name has no address.
 
 use super::{Answer, DAY_S, Data, Disk, Dns, Entry, Job, Message, Name, Note, Timer, Variant, after};
 use engine::sim::{Cx, Micros, NodeId};
@@ -11,6 +15,8 @@ const CLIENT_TIMEOUT: Micros = Micros::from_ms(1_800);
 pub const STALE_TTL_S: u32 = 30;
 /// The largest TTL of a negative answer.
 const NEGATIVE_MAX_S: u32 = 10_800;
+/// How long [`Variant::TtlFloor`] uses every address.
+const FAULTY_FLOOR_S: u32 = 300;
 
 /// A resolver's state for one name.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -89,9 +95,10 @@ impl Dns {
     pub fn cached(&self, resolver: &Resolver, now_us: i64) -> Option<Answer> {
         let entry = resolver.entry?;
         let Some(mut answer) = entry.fresh(now_us) else {
+            // The entry has expired. Two faulty variants go on using it, with a TTL of zero.
             let kept_s = match entry.answer.data {
                 Data::NxDomain if self.variants.has(Variant::NegativeTooLong) => DAY_S,
-                Data::One(_) | Data::Both if self.variants.has(Variant::TtlFloor) => 300,
+                Data::One(_) | Data::Both if self.variants.has(Variant::TtlFloor) => FAULTY_FLOOR_S,
                 _ => return None,
             };
             return (now_us < after(entry.since_us, kept_s)).then_some(Answer::fresh(entry.answer.data, 0));
@@ -142,6 +149,7 @@ impl Dns {
         };
         let entry = Entry::new(answer, cx.now_us());
         let entry = match answer.data {
+            // Only a failure of the server that was asked last moves the lookup on.
             Data::ServFail if self.job(from).1 == lookup.server => {
                 return self.try_next(resolver, cx);
             }

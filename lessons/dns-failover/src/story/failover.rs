@@ -1,4 +1,8 @@
 //! A site crashes and the record changes, but users reach the backup only when the caches expire.
+//!
+//! Health checkers probe the sites A and B, and the name server N1 points `www` at a healthy one. Resolvers such as R1
+//! cache that record for its time to live (TTL). `Visit` is the result of a user's visit, and `Outcome` is the
+//! playground's verdict.
 
 use super::{
     A, B, Card, NEXT_VISITS, Script, WILL, WILL_NOT, fact_of_each, fact_with_users, ids, is_served, r1, r1_responses,
@@ -72,7 +76,7 @@ const CARDS: &[Card] = &[
     }),
 ];
 
-/// The rank of a second user of R1, or of U1 if there is none.
+/// The index of R1's second user, or of its first if it has only one. Users are dealt to the resolvers in turn.
 fn second_user_of_r1(world: &World<Dns>) -> u16 {
     let dns = world.protocol();
     if dns.users > dns.resolvers { dns.resolvers } else { 0 }
@@ -142,18 +146,19 @@ fn playground() -> Playground<Dns> {
 
 /// Judges the latest visit of each running user.
 fn latest_visits(played: &Played<Dns>, lang: Lang) -> Outcome {
-    let (world, mut served, mut all) = (played.world, [0_u16; 2], 0_u16);
+    let world = played.world;
+    let (mut served_by_site, mut all) = ([0_u16; 2], 0_u16);
     let users = world.protocol().ids(Job::User);
     for id in users.filter(|id| is_awake(world, *id)) {
         all += 1;
         if let Some(Visit::Served(site)) = user(world, id).and_then(|it| it.last) {
-            served[site as usize] += 1;
+            served_by_site[site as usize] += 1;
         }
     }
     if all == 0 {
         return Outcome::neutral(say!(lang, "no user is running", "没有运行中的用户"));
     }
-    let [by_a, by_b] = served;
+    let [by_a, by_b] = served_by_site;
     let count = by_a + by_b;
     let words = match by_a == 0 && !is_awake(world, A) {
         true => say!(lang, "{count} of {all} users reach B", "{all} 个用户中 {count} 个转到 B"),
@@ -164,6 +169,7 @@ fn latest_visits(played: &Played<Dns>, lang: Lang) -> Outcome {
 
 /// The first answer from a cache that names A: its record, its user, and the seconds left of its TTL, rounded up.
 fn old_answer<'a>(records: &[&'a Record<Dns>]) -> Option<(&'a Record<Dns>, NodeId, u32)> {
+    // A resolver notes a cache hit, and sends its response in the very next record.
     records.windows(2).find_map(|pair| {
         let (What::Noted { note, .. }, What::Sent { to, payload, .. }) = (&pair[0].what, &pair[1].what) else {
             return None;
@@ -177,9 +183,11 @@ fn old_answer<'a>(records: &[&'a Record<Dns>]) -> Option<(&'a Record<Dns>, NodeI
     })
 }
 
+/// Up to three sentences: the record changes, a cache still answers with A, and then either that cache learns of B, or
+/// its user's visit fails.
 fn explain(played: &Played<Dns>, lang: Lang) -> Vec<Sentence> {
     let is_change = |note: &Note| matches!(note, Note::Changed(it) if it.www == Data::One(Site::B));
-    let Some((change, server, _)) = played.notes().find(|it| is_change(it.2)) else {
+    let Some((change, server, _)) = played.notes().find(|(_, _, note)| is_change(note)) else {
         return Vec::new();
     };
     let words = say!(
@@ -202,7 +210,7 @@ fn explain(played: &Played<Dns>, lang: Lang) -> Vec<Sentence> {
     );
     sentences.push(Sentence::new(hit, resolver, words));
     sentences.extend(asks_again(played, Some(resolver), lang).or_else(|| {
-        let (end, ..) = played.replies().find(|it| it.0.at > hit.at && it.1 == user)?;
+        let (end, ..) = played.replies().find(|(reply, node, ..)| reply.at > hit.at && *node == user)?;
         let words = say!(
             lang,
             "So {} still goes to the crashed site A, and gets no page.",

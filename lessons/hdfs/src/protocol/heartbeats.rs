@@ -1,4 +1,9 @@
 //! The name node's view of the data nodes: registrations, heartbeats and block reports.
+//!
+//! `name` is the name node's memory, with an `Entry` for each data node, and its *journal* is `disk.files`. A heartbeat
+//! or report has a `Header`: the node's registration, and how many changes and orders it has completed since.
+//! `entry.known` is the name node's copy of that header, so a comparison reveals a lost or outdated report. A report
+//! covers either a `single_block`, or all blocks from number 0 on.
 
 use super::{Disk, Entry, HEARTBEAT_S, Hdfs, Header, Message, NameNode, Note, Order, Replica, State, Timer, Variant};
 use engine::sim::{Cx, NodeId};
@@ -90,14 +95,16 @@ impl Hdfs {
         } else if !trusts_old_reports {
             return;
         }
-        let count = disk.files.len() as u16;
+        let file_count = disk.files.len() as u16;
+        // Replicas of blocks that the journal lacks are deleted.
         for (block, replica) in (single_block.unwrap_or(0)..).zip(replicas) {
-            let is_unknown = block >= count && replica.state != State::Absent;
+            let is_unknown = block >= file_count && replica.state != State::Absent;
             if is_unknown && !name.safe_mode && entry.delete(block) {
                 cx.note(Note::Unknown(block, from));
             }
         }
-        let blocks = single_block.map_or(0..count, |block| block..count.min(block + 1));
+        // For the blocks in the journal, the report decides whether this node is a holder.
+        let blocks = single_block.map_or(0..file_count, |block| block..file_count.min(block + 1));
         for (index, block) in blocks.enumerate() {
             let (file, known) = (&mut disk.files[usize::from(block)], &mut name.blocks[usize::from(block)]);
             let awaits_deletion = entry.orders.contains(&Order::Delete(block)) && !trusts_old_reports;
@@ -105,17 +112,20 @@ impl Hdfs {
                 continue;
             }
             let replica = replicas.get(index).copied().unwrap_or_default();
-            if file.len.is_none() && file.writer.is_none() && file.matches(replica) {
-                // The first recovered replica closes the file. An empty file is deleted.
+            let is_in_recovery = file.len.is_none() && file.writer.is_none();
+            if is_in_recovery && file.matches(replica) {
+                // The first recovered replica closes the file. An empty file is deleted: it wants no replicas.
                 file.len = Some(replica.len);
-                file.wanted *= replica.len.min(1);
+                if replica.len == 0 {
+                    file.wanted = 0;
+                }
                 cx.note(Note::Closed(block, replica.len));
             }
             let exists = replica.state != State::Absent;
-            let counts = file.matches(replica) || exists && self.has(Variant::NoStamp);
-            known.live.set(from, counts);
-            known.corrupt.set(from, exists && !counts && file.len.is_some());
-            if counts && known.pending.has(from) {
+            let is_valid = file.matches(replica) || exists && self.has(Variant::NoStamp);
+            known.live.set(from, is_valid);
+            known.corrupt.set(from, exists && !is_valid && file.len.is_some());
+            if is_valid && known.pending.has(from) {
                 known.pending.set(from, false);
                 cx.note(Note::Copied(block, from));
             }

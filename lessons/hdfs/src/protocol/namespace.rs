@@ -1,10 +1,17 @@
 //! The name node's start, and its service to clients.
+//!
+//! `name` is the name node's memory, and its *journal* is `disk.files`. A file has one block, which has the file's
+//! number. `file.len` is `None` while the file is open, and `file.wanted` is its replication factor, or zero once it is
+//! deleted. A `caller` is a client with the number of its request. `Nodes` is a bit set.
 
 use super::{
     Block, Call, Disk, Entry, FILES_MAX, File, HEARTBEAT_S, Hdfs, Message, NameNode, Nodes, Note, Order, Reply,
     Request, Timer, Variant,
 };
 use engine::sim::{Cx, Micros, NodeId};
+
+/// The highest replication factor that a client may set.
+const REPLICATION_MAX: u16 = 4;
 
 impl Hdfs {
     /// The journal restores the files, but no location of a replica (section 2).
@@ -28,7 +35,7 @@ impl Hdfs {
     pub(super) fn targets(&self, name: &NameNode, files: &[File], block: u16) -> Nodes {
         let usable = self.usable(name);
         let transfers: u16 = usable.map(|id| name.entries[id.index()].transfers).sum();
-        let used = |id| {
+        let blocks_on = |id| {
             let occupies = |(file, known): &(&File, &Block)| {
                 Nodes(known.live.0 | known.corrupt.0 | known.pending.0).has(id)
                     || file.len.is_none() && file.pipeline.contains(&id)
@@ -38,9 +45,9 @@ impl Hdfs {
         let capacity = usize::from(self.capacity);
         self.staying(usable).only(&|id| {
             let entry = &name.entries[id.index()];
-            (files.len() < capacity || used(id) < capacity)
-                && entry.transfers * usable.size() <= 2 * transfers
-                && !entry.orders.contains(&Order::Delete(block))
+            let has_room = files.len() < capacity || blocks_on(id) < capacity;
+            let is_overloaded = || entry.transfers * usable.size() > 2 * transfers;
+            has_room && !is_overloaded() && !entry.orders.contains(&Order::Delete(block))
         })
     }
 
@@ -56,8 +63,9 @@ impl Hdfs {
         call: Call,
         cx: &mut Cx<Self>,
     ) -> Option<Message> {
-        let op = caller.1;
+        let (_, op) = caller;
         let is_readable = |file: &File| file.len.is_some() && file.wanted > 0;
+        // Which file is the call about? Safe mode allows only reads.
         let block = match call {
             Call::Begin(Request::Get(Some(block))) => block,
             Call::Begin(Request::Get(None)) => disk.files.iter().rposition(is_readable)? as u16,
@@ -74,17 +82,20 @@ impl Hdfs {
         let reply = match call {
             Call::Begin(Request::Get(_)) if is_readable(file) => {
                 let mut holders = Vec::new();
+                // Stale nodes go last, so that the reader tries the others first.
                 for id in known.live {
                     holders.insert(if name.stale.has(id) { holders.len() } else { 0 }, id);
                 }
                 return Some(Message::Located(op, block, file.stamp, holders));
             }
-            Call::Begin(Request::SetRep(_, wanted @ 0..=4)) if is_readable(file) => {
+            Call::Begin(Request::SetRep(_, wanted @ 0..=REPLICATION_MAX)) if is_readable(file) => {
                 file.wanted = wanted;
                 Reply::Done
             }
+            // A repeated deletion succeeds again.
             Call::Begin(Request::SetRep(_, 0)) if file.wanted == 0 => Reply::Done,
             Call::Begin(Request::Put) | Call::NewStamp(..) | Call::Renew(_) if has_lease => {
+                // A repeated call finds none of its failed nodes in the pipeline, and gets the same stamp.
                 if let Call::NewStamp(_, failed) = call
                     && Nodes::of(&file.pipeline).0 & failed.0 != 0
                 {
@@ -96,6 +107,7 @@ impl Hdfs {
                 known.since = cx.monotonic();
                 return Some(Message::Located(op, block, file.stamp, file.pipeline.clone()));
             }
+            // A file is closed only once a replica has been reported. Until then the client retries.
             Call::Complete(_) if has_lease && known.live.size() == 0 => Reply::Busy,
             Call::Complete(_) if has_lease => {
                 if file.len.replace(self.packets).is_none() {

@@ -1,4 +1,7 @@
 //! The write pipeline: packets travel down, and acknowledgements travel back.
+//!
+//! A *stamp* is the version of a block, and a replica's *fence* is the lowest stamp that may still write to it. An
+//! acknowledgement names the nodes that have failed, so an empty set means success.
 
 use super::{BAD_NIC, DataNode, Disk, HOP_S, Hdfs, Message, Nodes, Packet, Replica, State, Timer, Variant};
 use engine::sim::{Cx, NodeId};
@@ -23,15 +26,19 @@ impl Hdfs {
         cx: &mut Cx<Self>,
     ) {
         let own = disk.replica(packet.block);
-        if damaged || packet.stamp < own.fence || packet.number > own.len + 1 {
+        let is_fenced_off = packet.stamp < own.fence;
+        let leaves_gap = packet.number > own.len + 1;
+        if damaged || is_fenced_off || leaves_gap {
             // Either end of the link may have damaged the packet, so both must leave.
             let mut failed = Nodes::of(&[cx.me()]);
             failed.set(from, damaged && !self.has(Variant::BlamesTheNext));
             return self.acknowledge(data, packet, failed, damaged, cx);
         }
-        if packet.stamp == own.stamp && packet.number <= own.len {
+        let is_duplicate = packet.stamp == own.stamp && packet.number <= own.len;
+        if is_duplicate {
             return;
         }
+        // The last packet completes the replica. Until then it is "being written" (`Rbw`).
         let replica = Replica::finalized(packet.stamp, packet.number);
         if packet.number == self.packets {
             self.change(data, disk, packet.block, replica, cx);
@@ -40,7 +47,7 @@ impl Hdfs {
         }
         let (_, after) = packet.around(cx.me());
         let Some(next) = after.first() else {
-            return self.acknowledge(data, packet, Nodes(0), false, cx);
+            return self.acknowledge(data, packet, Nodes(0), /* damaged */ false, cx);
         };
         data.forwarded.retain(|other| other.block != packet.block);
         data.forwarded.push(packet.clone());
@@ -62,13 +69,15 @@ impl Hdfs {
             data.forwarded.swap_remove(index);
             cx.disarm(Timer::Ack(packet.block));
         }
-        cx.send(packet.around(cx.me()).0, Message::Ack(packet.clone(), failed, damaged));
+        let (predecessor, _) = packet.around(cx.me());
+        cx.send(predecessor, Message::Ack(packet.clone(), failed, damaged));
     }
 
     pub(super) fn on_missing_ack(&self, data: &mut DataNode, block: u16, cx: &mut Cx<Self>) {
         if let Some(packet) = data.forwarded.iter().find(|packet| packet.block == block).cloned() {
-            let next = Nodes::of(&packet.around(cx.me()).1[..1]);
-            self.acknowledge(data, &packet, next, false, cx);
+            let (_, successors) = packet.around(cx.me());
+            let next = Nodes::of(&successors[..1]);
+            self.acknowledge(data, &packet, next, /* damaged */ false, cx);
         }
     }
 }

@@ -1,7 +1,13 @@
 //! The choice of nodes for the replicas of a block.
+//!
+//! A rack can fail as a whole, so a block should span two racks. The limit of replicas per rack is strict. The
+//! preferred rack gives way if it has no usable node.
 
 use super::{Hdfs, NameNode, Nodes, Variant};
 use engine::sim::{NodeId, Random};
+
+/// How many random nodes are tried before all nodes are scanned.
+const GUESSES: u32 = 4;
 
 impl Hdfs {
     /// The rack of a data node.
@@ -11,6 +17,7 @@ impl Hdfs {
 
     /// The number of racks that these nodes occupy.
     pub fn racks_of(&self, nodes: Nodes) -> u16 {
+        // `Nodes` is a bit set, which here holds one bit for each rack.
         Nodes(nodes.fold(0, |racks, id| racks | 1 << self.rack(id))).size()
     }
 
@@ -24,6 +31,7 @@ impl Hdfs {
         if self.has(Variant::FirstEdition) {
             return self.racks;
         }
+        // A nonce of zero means that the node has not registered.
         let lives = |id: NodeId| name.entries[id.index()].nonce > 0 && !name.dead.has(id);
         self.racks_of(self.staying(self.data_nodes()).only(&lives))
     }
@@ -36,7 +44,9 @@ impl Hdfs {
         if racks <= 1 || total <= 1 || self.has(Variant::RackBlind) {
             return total;
         }
-        ((total - 1) / racks + 2).min(total - 1)
+        // One more than an even share, but never all replicas.
+        let even_share_rounded_up = (total - 1) / racks + 1;
+        (even_share_rounded_up + 1).min(total - 1)
     }
 
     /// Extends `chosen` to `total` nodes, or as far as possible.
@@ -72,6 +82,7 @@ impl Hdfs {
         let allowed = |id| is_usable(id) && !chosen.contains(&id) && chosen_in_rack_of(id) < limit.into();
         let preferred = |id| match chosen {
             _ if self.has(Variant::RackBlind) => true,
+            // All replicas so far share one rack, so the next should leave it.
             [first, ..] if chosen_in_rack_of(*first) == chosen.len() => chosen_in_rack_of(id) == 0,
             [_, second] => self.rack(id) == self.rack(*second),
             _ => true,
@@ -81,8 +92,8 @@ impl Hdfs {
 
     /// A random data node that fits. In a large cluster, a few guesses usually save the scan.
     fn draw(&self, fits: &dyn Fn(NodeId) -> bool, random: &mut Random) -> Option<NodeId> {
-        let count = self.name_node().0;
-        for _ in 0..4 {
+        let count = self.racks * self.per_rack;
+        for _ in 0..GUESSES {
             let guess = NodeId(random.below(count.into()) as u16);
             if fits(guess) {
                 return Some(guess);

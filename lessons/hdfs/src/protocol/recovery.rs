@@ -1,4 +1,9 @@
 //! Lease recovery closes the file of a writer that has disappeared.
+//!
+//! The *members* of its pipeline may have stored different numbers of packets. The name node raises the block's
+//! version, its *stamp*, and makes one member the *primary*. The primary asks each member for its replica, chooses a
+//! common length, and has the replicas cut to it. A member that is asked takes the new stamp as its *fence*, and from
+//! then on refuses writes with a lower one.
 
 use super::redundancy::BACKLOG;
 use super::state::Recovery;
@@ -14,11 +19,11 @@ impl Hdfs {
             return;
         }
         let members = if self.has(Variant::AsksEverybody) { self.data_nodes() } else { Nodes::of(&file.pipeline) };
-        let able = members.only(&|id| {
+        let candidates = members.only(&|id| {
             let entry = &name.entries[id.index()];
             usable.has(id) && entry.transfers == 0 && entry.orders.len() < BACKLOG
         });
-        if let Some(primary) = able.pick(cx.random()) {
+        if let Some(primary) = candidates.pick(cx.random()) {
             file.writer = None;
             file.stamp += 1;
             (known.live, known.since) = (Nodes(0), cx.monotonic());
@@ -83,7 +88,8 @@ impl Hdfs {
             }
             Message::Truncate(block, stamp, len) => {
                 let own = disk.replica(block);
-                if own.fence == stamp && own.stamp < stamp && (own.len >= len || self.has(Variant::Longest)) {
+                let awaits_this_recovery = own.fence == stamp && own.stamp < stamp;
+                if awaits_this_recovery && (own.len >= len || self.has(Variant::Longest)) {
                     cx.note(Note::Truncated(block, own.len, len));
                     self.change(data, disk, block, Replica::finalized(stamp, len), cx);
                 }
@@ -98,7 +104,7 @@ impl Hdfs {
             return;
         };
         let (len, mut members) = self.sync(&recovery.replicas);
-        // A block is empty only if every member says so.
+        // A block is empty only if every member says so. The primary then reports an empty replica.
         if members.size() == 0 && recovery.awaited.size() == 0 {
             members.set(cx.me(), true);
         }
@@ -109,10 +115,12 @@ impl Hdfs {
 
     /// The least length among the replicas in the best state, and the nodes that adopt it.
     pub(super) fn sync(&self, replicas: &[Replica]) -> (u16, Nodes) {
+        // A smaller state is a better one: finalized, being written (`Rbw`), waiting for recovery, absent.
         let (mut best, mut len) = (State::Absent, 0);
         for replica in replicas {
-            let is_better = (replica.len < len) != self.has(Variant::Longest);
-            if replica.state < best || replica.state == best && is_better {
+            let is_shorter = replica.len < len;
+            let has_better_length = if self.has(Variant::Longest) { !is_shorter } else { is_shorter };
+            if replica.state < best || replica.state == best && has_better_length {
                 (best, len) = (replica.state, replica.len);
             }
         }
@@ -124,6 +132,7 @@ impl Hdfs {
         if self.has(Variant::Capped) {
             len = len.min(self.packets);
         }
-        (len.saturating_sub(self.has(Variant::DropsLast).into()), members)
+        let dropped_packets = u16::from(self.has(Variant::DropsLast));
+        (len.saturating_sub(dropped_packets), members)
     }
 }

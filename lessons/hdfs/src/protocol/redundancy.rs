@@ -1,4 +1,8 @@
 //! The name node's periodic work: safe mode, copies and deletions.
+//!
+//! `name` is the name node's memory. For each block it knows the `live` holders, whose replicas count, the `corrupt`
+//! ones, and the `pending` targets of ordered copies. Each is a bit set of nodes. `wanted` is a file's replication
+//! factor, or zero once it is deleted. `staying` leaves out the nodes that are being decommissioned.
 
 use super::{Block, Disk, HEARTBEAT_S, Hdfs, NameNode, Nodes, Note, Order, Timer, Variant};
 use engine::sim::{Cx, NodeId};
@@ -11,6 +15,10 @@ const EXTENSION_S: u64 = 30;
 const PENDING_S: u64 = 30;
 /// The number of unconfirmed orders at which a node gets no further work.
 pub(super) const BACKLOG: usize = 8;
+/// The number of waiting transfers at which a node is no longer chosen as a source.
+const TRANSFERS_MAX: u16 = 2;
+/// One check orders copies of at most this many blocks for each living node.
+const BLOCKS_PER_NODE: u16 = 2;
 
 // The queues of blocks that wait for a copy, the most urgent first.
 const LAST_REPLICA: u8 = 0;
@@ -19,7 +27,7 @@ const TOO_FEW_REPLICAS: u8 = 2;
 const SINGLE_RACK: u8 = 3;
 const NO_SOURCE: u8 = 4;
 
-/// The number of blocks that must be reported before safe mode can end.
+/// The number of blocks that must be reported before safe mode can end: 99.9 %, rounded down.
 pub(super) fn threshold(blocks: u32) -> u32 {
     blocks * 999 / 1_000
 }
@@ -54,7 +62,8 @@ impl Hdfs {
         cx.arm(Timer::Redundancy, self.seconds(HEARTBEAT_S));
         name.blocks.resize(disk.files.len(), Block::default());
         for (id, entry) in self.data_nodes().zip(&name.entries) {
-            if entry.nonce > 0 && !name.stale.has(id) && cx.monotonic() - entry.heard > self.seconds(STALE_S) {
+            let has_registered = entry.nonce > 0;
+            if has_registered && !name.stale.has(id) && cx.monotonic() - entry.heard > self.seconds(STALE_S) {
                 name.stale.set(id, true);
                 cx.note(Note::Stale(id));
             }
@@ -62,9 +71,10 @@ impl Hdfs {
         if name.safe_mode {
             return self.check_safe_mode(name, disk, cx);
         }
-        let mut queues: [Vec<u16>; 5] = Default::default();
+        let mut queues: [Vec<u16>; NO_SOURCE as usize + 1] = Default::default();
         for (block, file) in (0..).zip(&mut disk.files) {
-            if file.len.is_none() {
+            let is_open = file.len.is_none();
+            if is_open {
                 self.check_lease(name, block, file, cx);
                 continue;
             }
@@ -79,7 +89,7 @@ impl Hdfs {
                 queues[usize::from(queue)].push(block);
             }
         }
-        let mut budget = 2 * name.reported.size();
+        let mut budget = BLOCKS_PER_NODE * name.reported.size();
         for queue in &queues[..usize::from(NO_SOURCE)] {
             for &block in queue {
                 if budget > 0 && self.replicate(name, disk, block, cx) {
@@ -108,7 +118,7 @@ impl Hdfs {
         let usable = self.usable(name);
         let sources = name.blocks[usize::from(block)].live.only(&|id| {
             let entry = &name.entries[id.index()];
-            usable.has(id) && entry.transfers < 2 && entry.orders.len() < BACKLOG
+            usable.has(id) && entry.transfers < TRANSFERS_MAX && entry.orders.len() < BACKLOG
         });
         let Some(source) = sources.pick(cx.random()) else {
             return false;
@@ -118,7 +128,8 @@ impl Hdfs {
         let known = &mut name.blocks[usize::from(block)];
         let live = self.staying(known.live);
         let mut chosen: Vec<NodeId> = live.collect();
-        // A third replica joins the second. With the source in that place, the copy stays inside one rack.
+        // `place` puts a third replica in the rack of the second. Listing the source's rack second keeps the copy
+        // inside that rack.
         if let [first, second] = &mut chosen[..]
             && self.rack(*first) == self.rack(source)
             && !self.has(Variant::FirstEdition)
@@ -158,6 +169,7 @@ impl Hdfs {
     /// Deletes outdated replicas, and one excess replica from the fullest node that is not alone in its rack.
     fn trim(&self, name: &mut NameNode, block: u16, wanted: u16, cx: &mut Cx<Self>) {
         let Block { live, corrupt, .. } = name.blocks[usize::from(block)];
+        // A holder that has registered again may have lost its replica, so nothing is deleted until it reports.
         let awaits_report = live.0 & !name.reported.0 != 0 && !self.has(Variant::TrustsOldReport);
         if awaits_report || live.size() == 0 && wanted > 0 {
             return;
@@ -174,9 +186,9 @@ impl Hdfs {
         if spare.size() == 0 || self.has(Variant::TrimsAnyRack) {
             spare = live;
         }
-        let used = |id| name.blocks.iter().filter(|known| known.live.has(id)).count();
-        let most = spare.fold(0, |most, id| used(id).max(most));
-        if let Some(id) = spare.only(&|id| used(id) == most).pick(cx.random()) {
+        let blocks_on = |id| name.blocks.iter().filter(|known| known.live.has(id)).count();
+        let most = spare.fold(0, |most, id| blocks_on(id).max(most));
+        if let Some(id) = spare.only(&|id| blocks_on(id) == most).pick(cx.random()) {
             name.invalidate(block, id);
             cx.note(Note::Excess(block, id));
         }

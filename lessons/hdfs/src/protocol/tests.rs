@@ -1,4 +1,7 @@
 //! Known answers, most of them from Hadoop's `TestReplicationPolicy` and `TestBlockRecovery`.
+//!
+//! A set of nodes is a bit mask, with node 0 as the lowest bit. `Hdfs::new(3, 2)` has three racks of two nodes, so
+//! `0b11` is the first rack. `Rbw` is a replica being written, and `Rwr` one that waits for recovery.
 
 use super::State::{Absent, Finalized, Rbw, Rwr};
 use super::*;
@@ -7,6 +10,7 @@ use super::*;
 fn replicas_follow_the_rack_rule() {
     let hdfs = Hdfs::new(3, 2);
     for seed in 0..100 {
+        // The racks of `total` replicas on the `usable` nodes, if the first is on node 0.
         let racks = |total, usable| -> Vec<u16> {
             let mut chosen = vec![NodeId(0)];
             hdfs.place(&mut chosen, total, 3, Nodes(usable), &mut Random::stream(seed, 0));
@@ -25,6 +29,7 @@ fn replicas_follow_the_rack_rule() {
 
 #[test]
 fn recovery_takes_the_least_length_in_the_best_state() {
+    // The state and length of two replicas, then the agreed length and the nodes that adopt it.
     for (first, second, len, members) in [
         ((Finalized, 6_000), (Finalized, 6_000), 6_000, 0b11),
         ((Finalized, 6), (Rbw, 6), 6, 0b11),
@@ -42,6 +47,7 @@ fn recovery_takes_the_least_length_in_the_best_state() {
 
 #[test]
 fn the_most_endangered_blocks_come_first() {
+    // The holders and the replication factor of each block. Queue 0 is served first.
     let blocks = [(0b1, 3), (0b11, 7), (0b11, 6), (0b111, 3), (0, 3), (0b1011, 3)];
     let queues = blocks.map(|(live, wanted)| Hdfs::new(3, 3).queue(Nodes(live), wanted));
     assert_eq!(queues, [Some(0), Some(1), Some(2), Some(3), Some(4), None]);

@@ -1,4 +1,8 @@
 //! A file is written through a pipeline that breaks, and a new stamp exposes the partial replica.
+//!
+//! A *stamp* is the version of a block, and `Nodes` is a bit set. In a card's pins, `seen` holds the world and the
+//! events since the previous card. The playground, in the second half of this file, crashes racks and then reads a
+//! file.
 
 use super::{
     Card, Script, copy, copy_order, file_holders, first_client, is_ready, name_node_fact, pin_if_any, pin_nodes,
@@ -76,7 +80,8 @@ fn pipeline_nodes(seen: &Seen<'_, Hdfs>) -> Nodes {
 /// The acknowledgement that tells the client of a failed node, or else the client.
 fn failure_ack(seen: &Seen<'_, Hdfs>) -> Option<Subject> {
     let client = first_client(seen.world);
-    seen.message(|it| it.to == client && matches!(it.payload, Message::Ack(_, Nodes(1..), _))).or(seen.node(client))
+    seen.message(|it| it.to == client && matches!(it.payload, Message::Ack(_, failed, _) if *failed != Nodes(0)))
+        .or(seen.node(client))
 }
 
 /// The nodes with an incomplete replica of the block that the stage follows.
@@ -87,7 +92,8 @@ fn partial_holders(world: &Cluster) -> Nodes {
 }
 
 fn fate_of_partial(world: &Cluster, lang: Lang) -> String {
-    match partial_holders(world).0 & counted(world, followed_block(world)).0 {
+    let partial_and_counted = partial_holders(world).0 & counted(world, followed_block(world)).0;
+    match partial_and_counted {
         0 => say!(lang, "the partial replica does not count", "残缺的副本不算数"),
         _ => say!(lang, "the partial replica counts", "残缺的副本被计入"),
     }
@@ -167,6 +173,11 @@ fn racks_chosen(world: &Cluster, records: &Records) -> Option<usize> {
 const FILE: u16 = 0;
 /// Time for a reader to try three replicas.
 const READ_MS: u64 = 70;
+/// Time for the name node to leave safe mode.
+const START_MS: u64 = 400;
+/// Time for it to declare a rack's nodes dead, and to replace the lost replica.
+const REPAIR_MS: u64 = 480;
+const SENTENCES_MAX: usize = 3;
 
 /// Two racks crash in turn, and with them every disk that file a was first stored on.
 fn playground() -> Playground<Hdfs> {
@@ -179,12 +190,13 @@ fn playground() -> Playground<Hdfs> {
         "Here each file has one block. A replica is a copy of a block on one node's disk. The name node NN counts them. Watch file a, in blue.",
         "这里每个文件只有一个数据块。副本是数据块存放在某个节点磁盘上的一份拷贝，由名称节点 NN 清点。请留意蓝色的文件 a。",
     );
+    // Each move crashes one node, so a rack takes three.
     let first = || Do(|world| crash_in_rack(world, 0));
     let third = || Do(|world| crash_in_rack(world, 2));
     let read = Do(|world| Some(ask(first_client(world), &Request::Get(Some(FILE)))));
     Playground::new(replicas, Micros::from_ms(READ_MS), outcome, explain)
-        .start(scene, &[WaitMs(400)])
-        .suggest(Text::new("Crash rack 1", "让机架 1 崩溃"), &[first(), first(), first(), WaitMs(480)])
+        .start(scene, &[WaitMs(START_MS)])
+        .suggest(Text::new("Crash rack 1", "让机架 1 崩溃"), &[first(), first(), first(), WaitMs(REPAIR_MS)])
         .suggest(Text::new("Crash rack 3", "让机架 3 崩溃"), &[third(), third(), third(), WaitMs(10)])
         .suggest(Text::new("Read file a", "读取文件 a"), &[read, WaitMs(READ_MS)])
 }
@@ -221,14 +233,15 @@ fn outcome(played: &Played<Hdfs>, lang: Lang) -> Outcome {
 /// Narrates the crashes, copies and reads of file a. `left` follows the running nodes that hold it.
 fn explain(played: &Played<Hdfs>, lang: Lang) -> Vec<Sentence> {
     let (hdfs, original) = (played.world.protocol(), available(played.start, FILE));
-    let (mut left, mut sender, mut sentences) = (original, NodeId(0), Vec::new());
+    let (mut left, mut last_sender, mut sentences) = (original, NodeId(0), Vec::new());
     for record in &played.records {
         let (node, words) = match &record.what {
             // The only suggested act on a data node is the crash of its whole rack.
             What::Input { node: Some(id), .. } if left.has(*id) => {
                 let lost = left.only(&|other| hdfs.rack(other) == hdfs.rack(*id));
                 left = Nodes(left.0 & !lost.0);
-                let is_too_soon = lost != original && lost.0 & !original.0 == 0;
+                let loses_only_originals = lost.0 & !original.0 == 0;
+                let is_too_soon = lost != original && loses_only_originals;
                 (*id, describe_loss(lost, left, is_too_soon, lang))
             }
             What::Noted { node, note } => match *note {
@@ -254,11 +267,11 @@ fn explain(played: &Played<Hdfs>, lang: Lang) -> Vec<Sentence> {
                 _ => continue,
             },
             What::Delivered { from, .. } => {
-                sender = *from;
+                last_sender = *from;
                 continue;
             }
             What::Replied { node, reply, .. } => match reply {
-                Some(Reply::Read(..)) => (*node, describe_read(sender, original, left, lang)),
+                Some(Reply::Read(..)) => (*node, describe_read(last_sender, original, left, lang)),
                 Some(Reply::Unreadable) if left.size() == 0 => (
                     *node,
                     say!(
@@ -273,10 +286,10 @@ fn explain(played: &Played<Hdfs>, lang: Lang) -> Vec<Sentence> {
         };
         // There is room for three sentences, and a later event replaces the third. But once no replica is left, a note
         // of the name node must not replace the crash that caused it.
-        if sentences.len() == 3 && left.size() == 0 && matches!(record.what, What::Noted { .. }) {
+        if sentences.len() == SENTENCES_MAX && left.size() == 0 && matches!(record.what, What::Noted { .. }) {
             continue;
         }
-        sentences.truncate(2);
+        sentences.truncate(SENTENCES_MAX - 1);
         sentences.push(Sentence::new(record, node, words));
     }
     sentences
@@ -286,6 +299,7 @@ fn listed(nodes: Nodes, lang: Lang) -> String {
     strung(nodes.map(|id| format!("D{id}")), lang.pick(" and ", "、"))
 }
 
+/// If no holder is `left`, `is_too_soon` says that an earlier crash had not been repaired yet.
 fn describe_loss(lost: Nodes, left: Nodes, is_too_soon: bool, lang: Lang) -> String {
     let (lost, rest) = (listed(lost, lang), listed(left, lang));
     match left.size() {
@@ -308,7 +322,8 @@ fn describe_loss(lost: Nodes, left: Nodes, is_too_soon: bool, lang: Lang) -> Str
 }
 
 fn describe_read(from: NodeId, original: Nodes, left: Nodes, lang: Lang) -> String {
-    match original.0 & left.0 {
+    let surviving_originals = original.0 & left.0;
+    match surviving_originals {
         0 => say!(
             lang,
             "All the file's original disks are down, but C1 reads the new replica on D{from}.",

@@ -1,4 +1,6 @@
 //! Placement while racks are down, and the verdicts when an assumption is broken.
+//!
+//! Data nodes are numbered rack by rack, by default three to a rack: `3..6` is the second rack.
 
 use engine::checks::{Verdict, Watch};
 use engine::explore::drive;
@@ -74,6 +76,12 @@ fn put(client: u16) -> Vec<(u64, Input)> {
     vec![(1_500, ask(NodeId(client), &Request::Put))]
 }
 
+// The nodes that follow the nine data nodes of the default cluster.
+const NAME_NODE: u16 = 9;
+const CLIENT: u16 = 10;
+/// With `TWO_RACKS`, the client follows six data nodes and the name node.
+const TWO_RACKS_CLIENT: u16 = 7;
+
 const TWO_RACKS: &[Setting] = given!["racks" = 2, "recheck_s" = 5, "files" = 0];
 
 #[test]
@@ -81,14 +89,14 @@ fn the_last_rack_takes_all_replicas_until_a_second_returns() {
     // The second rack never registers, or is declared dead.
     for ms in [0, 100] {
         let down = faults_at_ms(ms, 3..6, NodeFault::Crash);
-        let alone = play(TWO_RACKS, 1, &[down.clone(), put(7)]);
+        let alone = play(TWO_RACKS, 1, &[down.clone(), put(TWO_RACKS_CLIENT)]);
         assert_eq!((alone.racks(0), alone.ordered), (vec![0, 0, 0], 0));
         assert_eq!(alone.unclaimed(), ["healed"]);
-        let old = play(given![TWO_RACKS; "edition" = "1"], 1, &[down.clone(), put(7)]);
+        let old = play(given![TWO_RACKS; "edition" = "1"], 1, &[down.clone(), put(TWO_RACKS_CLIENT)]);
         assert_eq!(old.racks(0), [0, 0]);
         assert!(!old.is_healed());
         let back = faults_at_ms(2_500, 3..6, NodeFault::Restart);
-        let both = play(TWO_RACKS, 1, &[down, put(7), back]);
+        let both = play(TWO_RACKS, 1, &[down, put(TWO_RACKS_CLIENT), back]);
         assert_eq!(both.racks(0), [0, 0, 1]);
         assert!(both.is_healed() && both.unclaimed().is_empty());
     }
@@ -114,7 +122,7 @@ fn a_decommissioned_rack_does_not_count() {
 fn a_third_replica_is_copied_within_the_rack_of_its_source() {
     let mut racks = Vec::new();
     for seed in 0..20 {
-        let more = vec![(400, ask(NodeId(10), &Request::SetRep(0, 3)))];
+        let more = vec![(400, ask(NodeId(CLIENT), &Request::SetRep(0, 3)))];
         let run = play(given!["replication" = 2, "files" = 1], seed, &[more]);
         let (source, target) = run.copies[0];
         assert_eq!(source.0 / 3, target.0 / 3);
@@ -141,7 +149,7 @@ fn healing_is_not_claimed_for_a_file_without_a_running_holder() {
 #[test]
 fn nothing_about_files_is_claimed_without_the_journal() {
     let after = |restart| {
-        let acts = [NodeFault::Crash, restart].map(|fault| faults_at_ms(400, [9], fault));
+        let acts = [NodeFault::Crash, restart].map(|fault| faults_at_ms(400, [NAME_NODE], fault));
         play(&[], 1, &acts).unclaimed()
     };
     assert!(after(NodeFault::Restart).is_empty());

@@ -1,6 +1,9 @@
 //! The experiments on SWIM: the time until a crash is first detected, and the share of probes that fail wrongly.
+//!
+//! In every period, each member probes one other member, chosen at random or from a shuffled list. Without an answer,
+//! it asks some helpers to probe for it. A `sweep::wrong` curve shows a common misconception.
 
-use super::{DELAY, LOSS_PARAMS, MEASURED, SERVER, loss};
+use super::{DELAY, LOSS_PARAMS, MEASURED, PPM_PER_PERCENT, SERVER, loss};
 use crate::protocol::{Heartbeat, Note, Swim};
 use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, World, WorldConfig};
@@ -26,15 +29,20 @@ const OUT_OF_STEP: usize = 2;
 
 /// The periods from a crash to the first probe of the crashed member. In step, the period of that probe counts too.
 fn first_detection(_: &Params, series: usize, members: f64, seed: u64) -> Option<f64> {
-    let swim = Swim { shuffles: series == SHUFFLED, in_step: series < OUT_OF_STEP, ..Swim::new(members as u16) };
-    let mut world = started(&swim, 0, seed);
+    let swim = Swim { shuffles: series == SHUFFLED, in_step: series != OUT_OF_STEP, ..Swim::new(members as u16) };
+    let loss_ppm = 0;
+    let mut world = started(&swim, loss_ppm, seed);
     let mut records = Vec::new();
     world.apply(&Input::node(SERVER, NodeFault::Crash), Micros::ZERO, &mut records);
     while !sent(&records).any(|(to, _)| to == SERVER) {
         records.clear();
-        world.step(&mut records).then_some(())?;
+        if !world.step(&mut records) {
+            return None;
+        }
     }
-    Some(world.now().0 as f64 / swim.period.0 as f64 + f64::from(swim.in_step))
+    let elapsed_periods = world.now().0 as f64 / swim.period.0 as f64;
+    let period_of_probe = f64::from(swim.in_step);
+    Some(elapsed_periods + period_of_probe)
 }
 
 /// The probability that this many random choices all miss one member of a group.
@@ -48,12 +56,14 @@ static FIRST_THEORY: [Theory; 4] = [
         label: Text::new("theory, random", "理论值，随机"),
         tint: Tint(5),
         about: Some(RANDOM),
+        // A geometric distribution: a period finds the crash unless all n - 1 probes miss it.
         value: |_, n| (n >= 2.0).then(|| 1.0 / (1.0 - all_miss(n, n - 1.0))),
     },
     Theory {
         label: Text::new("theory, shuffled", "理论值，洗牌"),
         tint: Tint(3),
         about: Some(SHUFFLED),
+        // The mean of the crashed member's earliest position in the other members' shuffled lists.
         value: |_, n| {
             let others = libm::round(n) - 1.0;
             (n >= 2.0).then(|| (1..=others as u32).map(|t| pow(f64::from(t) / others, others)).sum())
@@ -63,6 +73,7 @@ static FIRST_THEORY: [Theory; 4] = [
         label: Text::new("theory, out of step", "理论值，周期不同步"),
         tint: Tint(1),
         about: Some(OUT_OF_STEP),
+        // The mean wait within one period, in which probes come at uniform times, times the mean number of periods.
         value: |_, n| (n >= 2.0).then(|| (n - 1.0) * (1.0 - all_miss(n, n)) / (n * (1.0 - all_miss(n, n - 1.0)))),
     },
     sweep::wrong(Text::new("“One whole round”", "“整整一轮”"), |_, n| Some(n - 1.0)),
@@ -107,7 +118,8 @@ const PERIODS: u16 = 40;
 /// The share of probes that fail although every member runs. No suspicion expires, so every helper stays available.
 fn false_probes(params: &Params, _: usize, helpers: f64, seed: u64) -> Option<f64> {
     let swim = Swim { helpers: helpers as u16, suspicion: PERIODS * 2, in_step: true, ..Swim::new(7) };
-    let mut world = started(&swim, u32::from(params.count(&LOSS_PARAMS, "loss")) * 10_000, seed);
+    let mut world = started(&swim, u32::from(params.count(&LOSS_PARAMS, "loss")) * PPM_PER_PERCENT, seed);
+    // The last probes are judged as their period ends, so the trial runs a little longer.
     let end = Micros(swim.period.0 * u64::from(PERIODS)) + DELAY;
     let (mut failed, mut records) = (0, Vec::new());
     while world.now() < end && world.step(&mut records) {

@@ -8,38 +8,45 @@ use engine::sim::{Latency, Micros, Random};
 pub const COUNTED_MAX: f64 = 3.0;
 
 /// A normal delay whose mean is moved by `shift` standard deviations, and the likelihood ratio that undoes the shift.
-fn shifted(random: &mut Random, shift: f64) -> (i64, f64) {
+fn shifted_delay(random: &mut Random, shift: f64) -> (i64, f64) {
     // A latency is never negative, so the noise is drawn around a distant mean.
-    let (far, deviation) = (Micros::from_ms(100), DEVIATION.0 as f64);
-    let noise = Latency::Normal(far, DEVIATION).draw(random).0 as f64 - far.0 as f64;
-    let y = noise / deviation + shift;
-    let delay = (DELAY.0 as f64 + y * deviation).max(0.0);
-    (delay as i64, libm::exp(shift * (shift / 2.0 - y)))
+    let (distant_mean, deviation) = (Micros::from_ms(100), DEVIATION.0 as f64);
+    let noise = Latency::Normal(distant_mean, DEVIATION).draw(random).0 as f64 - distant_mean.0 as f64;
+    let z_score = noise / deviation + shift;
+    let delay = (DELAY.0 as f64 + z_score * deviation).max(0.0);
+    // The density of N(0, 1) divided by that of N(shift, 1), at `z_score`.
+    let weight = libm::exp(shift * (shift / 2.0 - z_score));
+    (delay as i64, weight)
 }
 
 /// The share of heartbeats that raise a false alarm when delays are normal.
+///
+/// A window of ordinary intervals slides along with its last slot free. At each position, we try a pair of shifted
+/// heartbeats: an early one fills that slot, and a late one may raise the alarm. The pair is then discarded.
 pub fn share(threshold: f64, seed: u64) -> f64 {
-    let allowed = deviations(threshold);
+    let allowed_deviations = deviations(threshold);
     // The likeliest cause of an alarm is an early heartbeat followed by an equally late one.
-    let shift = allowed / core::f64::consts::SQRT_2;
+    let shift = allowed_deviations / core::f64::consts::SQRT_2;
     let mut random = Random::stream(seed, DELAY_STREAM);
     let mut intervals = Vec::with_capacity(WINDOW);
-    let (mut previous_delay, _) = shifted(&mut random, 0.0);
+    let (mut previous_delay, _) = shifted_delay(&mut random, 0.0);
     let mut alarms = 0.0;
     for _ in 1..WINDOW as u32 + TRIAL_HEARTBEATS {
         if intervals.len() == WINDOW - 1 {
-            let (early, early_weight) = shifted(&mut random, -shift);
-            let (late, late_weight) = shifted(&mut random, shift);
+            let (early, early_weight) = shifted_delay(&mut random, -shift);
+            let (late, late_weight) = shifted_delay(&mut random, shift);
             // The detector learns from the early heartbeat before it judges the late one.
             intervals.push(INTERVAL_US + early - previous_delay);
             let (mean, deviation) = DETECTOR.usual(&intervals);
-            if (INTERVAL_US + late - early - mean) as f64 > allowed * deviation as f64 {
+            let late_interval = INTERVAL_US + late - early;
+            if (late_interval - mean) as f64 > allowed_deviations * deviation as f64 {
                 alarms += early_weight * late_weight;
             }
+            // Discard the early heartbeat, and slide the window.
             intervals.pop();
             intervals.remove(0);
         }
-        let (next_delay, _) = shifted(&mut random, 0.0);
+        let (next_delay, _) = shifted_delay(&mut random, 0.0);
         intervals.push(INTERVAL_US + next_delay - previous_delay);
         previous_delay = next_delay;
     }

@@ -1,4 +1,8 @@
 //! Each experiment agrees with its formula, and disagrees with the common mistake.
+//!
+//! An experiment has measured *series* and formulas, which it calls *theories*. `mean` measures a series at one x, and
+//! `predicted` evaluates a formula there. `testkit::gives` takes an experiment, its settings, `(series, trials)`, and
+//! points as `(x, expected, tolerance)`.
 
 use super::group::RANDOM;
 use super::tail::{EXACT, LOGISTIC};
@@ -106,10 +110,16 @@ fn assert_near(found: f64, expect: f64, tolerance: f64) {
     assert!((found - expect).abs() <= tolerance, "{found}, not {expect}");
 }
 
+/// The mean time to notice a crash: 100 ms for each missing heartbeat, a delay of 12 ms, and half of the 25 ms between
+/// two checks of the monitor.
+fn mean_detection_ms(missed: f64) -> f64 {
+    100.0 * missed + 24.5
+}
+
 #[test]
 fn each_missing_heartbeat_adds_an_interval() {
     for missed in [1.0, 2.0, 3.0, 4.0, 5.0, 10.0] {
-        assert_near(mean(DETECT_TIME, &[], MEASURED, missed, 400), 100.0 * missed + 24.5, 3.0);
+        assert_near(mean(DETECT_TIME, &[], MEASURED, missed, 400), mean_detection_ms(missed), 3.0);
     }
 }
 
@@ -119,7 +129,8 @@ fn a_timeout_plus_an_interval_bounds_every_detection() {
     for (point, missed) in run.xs().iter().enumerate() {
         let sample = run.sample(MEASURED, point).expect("every trial ends");
         for extreme in [sample.min, sample.max] {
-            assert_near(extreme, 100.0 * missed + 24.5, 62.5);
+            // The tolerance is half an interval plus half of the time between two checks.
+            assert_near(extreme, mean_detection_ms(*missed), 62.5);
         }
     }
 }

@@ -1,5 +1,10 @@
 //! The safety checks of the heartbeat detector. They compare what the nodes believe with the real faults, and remember
 //! when each fault was last present. In this file, `monitor` is the node that receives the heartbeats.
+//!
+//! Servers and monitors watch each other: a *watcher* trusts or suspects its *target*. A monitor has either a fixed
+//! timeout, or an `accrual` detector that learns one. There are three checks: [`JustifiedSuspicion`],
+//! [`TimelyDetection`] and [`NoOrderInDoubt`]. The second cannot keep its stated bound after certain faults.
+//! [`DeadlineExtended`] reports such a fault, and [`DeadlineMissed`] whether the bound was then really exceeded.
 
 use super::{HeartbeatLesson, suspicion_where};
 use crate::protocol::{Accrual, DELAYS_MAX, Heartbeat, LocalUs, Message, Note, OUTAGE, Watched};
@@ -22,7 +27,7 @@ pub fn delay_range(link: LinkSettings) -> (Micros, Micros) {
 }
 
 /// How long a fault can have an effect after it is over: until the delays or intervals that were measured meanwhile are
-/// forgotten, and a timeout.
+/// forgotten, plus a timeout and a margin of two intervals.
 pub fn fault_effect_span(heartbeat: &Heartbeat) -> Micros {
     let remembered = match &heartbeat.accrual {
         Some(accrual) => accrual.window.into(),
@@ -196,25 +201,33 @@ impl JustifiedSuspicion {
 impl Check for JustifiedSuspicion {
     fn check(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Signal {
         self.track(monitor, world, records);
-        let mut new = notes(records).filter_map(|(watcher, note)| match note {
+        let mut new_suspicions = notes(records).filter_map(|(watcher, note)| match note {
             Note::Suspected { node } => Some((watcher, *node)),
             _ => None,
         });
-        // Nor may a suspicion persist without a reason, unless the watcher has yet to read the messages it missed
+        // An old suspicion needs a reason too, unless the watcher has yet to read the messages it missed
         // during a pause.
         let span = fault_effect_span(world.protocol());
-        let read_all = |id: NodeId| !self.silent[id.index()].is_recent(world.now(), span);
-        let is_wrong =
-            |watcher: NodeId, target| watcher.max(target) == monitor && !self.has_reason(world, watcher, target);
-        let lasting = || suspicion_where(world, &|watcher, target| read_all(watcher) && is_wrong(watcher, target));
-        let wrong = new.find(|(watcher, target)| is_wrong(*watcher, *target)).or_else(lasting);
+        let has_caught_up = |id: NodeId| !self.silent[id.index()].is_recent(world.now(), span);
+        let is_wrong = |watcher: NodeId, target| {
+            monitor_among(watcher, target) == monitor && !self.has_reason(world, watcher, target)
+        };
+        let old_suspicion =
+            || suspicion_where(world, &|watcher, target| has_caught_up(watcher) && is_wrong(watcher, target));
+        let wrong = new_suspicions.find(|(watcher, target)| is_wrong(*watcher, *target)).or_else(old_suspicion);
         wrong.map_or(Signal::Quiet, |(watcher, target)| Signal::Hit(unjustified_text(world, watcher, target)))
     }
 }
 
+/// The monitor in a pair of a monitor and a server. Monitors have the higher ids.
+fn monitor_among(one: NodeId, other: NodeId) -> NodeId {
+    one.max(other)
+}
+
 fn unjustified_text(world: &World<Heartbeat>, watcher: NodeId, target: NodeId) -> Text {
-    let name = HeartbeatLesson::name(world, watcher.max(target));
-    if watcher > target {
+    let name = HeartbeatLesson::name(world, monitor_among(watcher, target));
+    let watcher_is_monitor = watcher > target;
+    if watcher_is_monitor {
         text!(
             "{name} suspects S{target}, although S{target} has been running and sending heartbeats all the time.",
             "{name} 怀疑 S{target}，而 S{target} 一直在运行，也一直在发送心跳。"
@@ -263,7 +276,7 @@ impl TimelyDetection {
         self.sent[id.index()].map_or(Micros::ZERO, |(_, at)| at)
     }
 
-    fn still_trusts(&self, monitor: NodeId, world: &World<Heartbeat>, id: NodeId) -> Signal {
+    fn overdue_hit(&self, monitor: NodeId, world: &World<Heartbeat>, id: NodeId) -> Signal {
         let name = HeartbeatLesson::name(world, monitor);
         let silence = seconds(world.now() - self.last_sent(id));
         Signal::Hit(text!(
@@ -290,8 +303,11 @@ impl TimelyDetection {
         let us = |span: Micros| LocalUs::try_from(span.0).unwrap_or(LocalUs::MAX);
         let clock = world.slot(monitor).map(|slot| &slot.clock);
         let now = clock.map_or(0, |clock| us(clock.monotonic(world.now())));
+        // The least delay includes the offset between the clocks, so `sent + delay` is the time at which the last
+        // heartbeat was due, by the monitor's clock.
         let last = self.sent[id.index()].zip(watched.least_delay());
-        last.is_none_or(|((sent, _), delay)| now > sent + delay + us(heartbeat.timeout() + check_interval))
+        let Some(((sent, _), delay)) = last else { return true };
+        now > sent + delay + us(heartbeat.timeout() + check_interval)
     }
 }
 
@@ -304,7 +320,7 @@ impl Check for TimelyDetection {
         let wrong = trusted_dead(monitor, world).find(|(id, watched)| {
             now > grace && !self.monitor_was_faulty(world) && self.is_overdue(monitor, world, *id, watched)
         });
-        wrong.map_or(Signal::Quiet, |(id, _)| self.still_trusts(monitor, world, id))
+        wrong.map_or(Signal::Quiet, |(id, _)| self.overdue_hit(monitor, world, id))
     }
 }
 
@@ -351,7 +367,10 @@ pub struct DeadlineMissed {
 impl Check for DeadlineMissed {
     fn check(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Signal {
         self.was_extended |= self.extension.check(monitor, world, records) != Signal::Quiet;
-        let Self { extension: DeadlineExtended(detection), was_extended: true } = &*self else { return Signal::Quiet };
+        if !self.was_extended {
+            return Signal::Quiet;
+        }
+        let DeadlineExtended(detection) = &self.extension;
         let heartbeat = world.protocol();
         let most = silence_max(heartbeat) + heartbeat.look_every();
         let due = |id: NodeId| match heartbeat.accrual {
@@ -359,7 +378,7 @@ impl Check for DeadlineMissed {
             None => detection.last_sent(id).max(detection.arrived[id.index()]),
         };
         let wrong = trusted_dead(monitor, world).find(|(id, _)| world.now() > due(*id) + most);
-        wrong.map_or(Signal::Quiet, |(id, _)| detection.still_trusts(monitor, world, id))
+        wrong.map_or(Signal::Quiet, |(id, _)| detection.overdue_hit(monitor, world, id))
     }
 }
 
@@ -413,7 +432,8 @@ impl Check for NoOrderInDoubt {
             Note::Ordered { node } if id == monitor => Some(*node),
             _ => None,
         });
-        match ordered.filter(|_| is_cut_off && is_tolerated == self.reports_tolerated) {
+        let is_reported = if self.reports_tolerated { is_tolerated } else { !is_tolerated };
+        match ordered.filter(|_| is_cut_off && is_reported) {
             Some(_) if is_tolerated => monitor_fault_hit(world, monitor),
             Some(node) => {
                 let name = HeartbeatLesson::name(world, monitor);

@@ -1,4 +1,7 @@
 //! Each property is violated by its broken variant, and holds for the correct detector under the same faults.
+//!
+//! `"calm"` forbids a suspicion without a fault, and `"in-time"` forbids trusting a crashed server for too long. A
+//! property is `Witnessed` once its event has happened, and `Unclaimed` once the run has broken one of its assumptions.
 
 use super::properties;
 use crate::HeartbeatLesson;
@@ -125,8 +128,9 @@ fn lost_answers_cause_a_one_sided_suspicion_and_a_disagreement() {
 
 #[test]
 fn the_second_monitor_is_checked_too() {
+    let second_monitor = NodeId(4);
     let two = Heartbeat { monitors: 2, ..heartbeat(Variant::WallClock) };
-    let jump = on(NodeId(4), NodeFault::Skew(5_000_000));
+    let jump = on(second_monitor, NodeFault::Skew(5_000_000));
     assert_eq!(violated_in_15_s(two, &[(1_000, jump)]), ["calm"]);
 }
 
@@ -197,6 +201,7 @@ fn the_accrual_detector_claims_nothing_about_a_heartbeat_that_comes_late() {
     let Verdict::Unclaimed(mark, why) = verdict("in-time", phi, &inputs) else {
         panic!("the dead server is trusted again");
     };
+    // The first delayed heartbeat arrives between 5.0 and 5.1 s.
     assert_eq!(mark.at.0 / 100_000, 50);
     assert!(why.get(Lang::En).ends_with("φ counts from the arrival."));
 }

@@ -1,5 +1,8 @@
 //! The monitor: it answers heartbeats, suspects servers that are silent, and may order them to stop (Chen, Toueg and
 //! Aguilera 2002).
+//!
+//! A monitor that trusts no majority of its servers *doubts*: it may be the one that is cut off, so it gives no new
+//! orders. A *look* is its periodic check of all timeouts.
 
 use super::watched::span_us;
 use super::{Heartbeat, LocalUs, Looks, Message, Note, Timer, Variant, Watched};
@@ -72,6 +75,7 @@ impl Heartbeat {
     /// A heartbeat proves that its server was alive at `sent_at`. Even an outdated heartbeat is acknowledged.
     pub(super) fn on_heartbeat(&self, monitor: &mut Monitor, from: NodeId, sent_at: LocalUs, cx: &mut Cx<Self>) {
         let now = self.clock_us(cx);
+        // Just after a pause of the monitor, the gaps between arrivals say nothing about the server.
         let learns = !self.is_quiet(&monitor.looks, cx);
         let server = &mut monitor.servers[from.index()];
         let ends_suspicion = match &self.accrual {
@@ -117,17 +121,17 @@ impl Heartbeat {
     /// did not doubt itself: after reconnecting, the monitor does not hear from all servers at
     /// once. An order remains in force until it is confirmed.
     fn give_orders(&self, monitor: &mut Monitor, now: LocalUs, cx: &mut Cx<Self>) {
-        let patience = span_us(self.interval) * 2;
-        let sure_since = match self.variants.has(Variant::ActsInDoubt) {
+        let wait_before_order = span_us(self.interval) * 2;
+        let last_doubt = match self.variants.has(Variant::ActsInDoubt) {
             true => LocalUs::MIN,
             false => monitor.doubted_at,
         };
         let abstains = self.variants.has(Variant::NeedsOneTrusted) && monitor.trusted() == 0;
         let servers = monitor.servers.iter().zip(&mut monitor.orders);
         for (node, (watched, order)) in self.server_ids().zip(servers) {
-            let has_expired =
+            let overrides_doubt =
                 self.variants.has(Variant::DoubtExpires) && now >= watched.since + span_us(self.timeout()) * 2;
-            let is_sure = has_expired || now >= watched.since.max(sure_since) + patience;
+            let is_sure = overrides_doubt || now >= watched.since.max(last_doubt) + wait_before_order;
             let is_due = !watched.trusted && is_sure && !abstains;
             let heard = match (*order, watched.newest) {
                 // If a server has never been heard from, there is no known process to target.

@@ -177,7 +177,7 @@ impl Swim {
             self.send(member, probe.target, Kind::Ping, probe, cx);
         }
         if seq.is_multiple_of(RECONNECT_PERIODS)
-            && let Some(faulty) = draw(&mut member.others(origin, true), cx)
+            && let Some(faulty) = draw(&mut member.others(origin, /* faulty */ true), cx)
         {
             self.send(member, faulty, Kind::Ping, probe_of(faulty), cx);
         }
@@ -187,7 +187,7 @@ impl Swim {
     fn next_target(&self, member: &mut Member, cx: &mut Cx<Heartbeat>) -> Option<NodeId> {
         member.round.retain(|id| member.list[id.index()].status != Status::Faulty);
         if member.round.is_empty() || !self.shuffles {
-            member.round = member.others(cx.me(), false);
+            member.round = member.others(cx.me(), /* faulty */ false);
         }
         draw(&mut member.round, cx)
     }
@@ -195,7 +195,7 @@ impl Swim {
     /// The direct path may be at fault, so helpers try other paths (Das, Gupta and Motivala 2002, section 3.1).
     pub(super) fn ask_helpers(&self, member: &mut Member, cx: &mut Cx<Heartbeat>) {
         let Some(probe) = member.probe else { return };
-        let mut others = member.others(cx.me(), false);
+        let mut others = member.others(cx.me(), /* faulty */ false);
         others.retain(|id| *id != probe.target);
         for _ in 0..self.helpers {
             if let Some(helper) = draw(&mut others, cx) {

@@ -1,4 +1,7 @@
 //! A monitor suspects whoever is silent for a fixed time, whether that server has crashed or is only cut off.
+//!
+//! In a card's pins, `seen` holds the world and the events since the previous card. `suspicion` returns whether the
+//! monitor suspects a server, and whether that server suspects the monitor. Servers have lower node ids than monitors.
 
 use super::{
     Card, S1, S2, Script, crash_s1, last_arrival_from, monitor, monitor_fact, restart_s1, s1_crashes, suspects_s1,
@@ -144,7 +147,8 @@ fn who_notices(world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Optio
     let monitor = world.protocol().monitor();
     told(records, |id, note| match note {
         Note::Suspected { node } if is_down(world, *node) => {
-            Some(if id >= monitor { MONITOR_NOTICES } else { SERVER_NOTICES })
+            let is_monitor = id >= monitor;
+            Some(if is_monitor { MONITOR_NOTICES } else { SERVER_NOTICES })
         }
         _ => None,
     })
@@ -155,7 +159,7 @@ fn cut_one_way(world: &World<Heartbeat>, records: &[Record<Heartbeat>], heartbea
     let monitor = world.protocol().monitor();
     inputs(records).any(|input| match input {
         Input::Cut(from, to) => {
-            let has_direction = if heartbeats { *to } else { *from } == monitor;
+            let has_direction = if heartbeats { *to == monitor } else { *from == monitor };
             has_direction && world.network().cut(*to, *from).is_none()
         }
         _ => false,
@@ -204,6 +208,11 @@ fn resumed(records: &[Record<Heartbeat>]) -> Option<NodeId> {
     records.iter().find_map(|record| fault_target(record, NodeFault::Resume))
 }
 
+/// Longer than the short timeout, and shorter than the long one.
+const PAUSE_MS: u64 = 500;
+/// Time for even the long timeout to run out.
+const DETECTION_MS: u64 = 950;
+
 /// A pause and a crash cause the same silence, so a timeout is either slow or sometimes wrong.
 fn playground() -> Playground<Heartbeat> {
     let timeout = Safeguard::new(
@@ -216,10 +225,10 @@ fn playground() -> Playground<Heartbeat> {
     );
     let pause = Do(|_| Some(Input::node(S1, NodeFault::Pause)));
     let resume = Do(|_| Some(Input::node(S1, NodeFault::Resume)));
-    Playground::new(timeout, Micros::from_ms(950), outcome, explain)
+    Playground::new(timeout, Micros::from_ms(DETECTION_MS), outcome, explain)
         .start(scene, &[WaitMs(400)])
-        .suggest(Text::new("Pause S1 briefly", "让 S1 暂停片刻"), &[pause, WaitMs(500), resume, WaitMs(75)])
-        .suggest(Text::new("Crash S2", "让 S2 崩溃"), &[Do(|world| crash(world, S2)), WaitMs(950)])
+        .suggest(Text::new("Pause S1 briefly", "让 S1 暂停片刻"), &[pause, WaitMs(PAUSE_MS), resume, WaitMs(75)])
+        .suggest(Text::new("Crash S2", "让 S2 崩溃"), &[Do(|world| crash(world, S2)), WaitMs(DETECTION_MS)])
 }
 
 /// The node into which a record injects this fault.
@@ -242,17 +251,19 @@ fn suspected(record: &Record<Heartbeat>, monitor: NodeId) -> Option<NodeId> {
 fn outcome(played: &Played<Heartbeat>, lang: Lang) -> Outcome {
     let monitor = played.world.protocol().monitor();
     let mut down_since = vec![None; played.world.slots().len()];
-    let (mut alarms, mut crashed, mut delay) = (0_u32, None, None);
+    let mut alarms = 0_u32;
+    // The server that crashed last, and how long the monitor took to suspect it.
+    let (mut last_crashed, mut delay) = (None, None);
     for record in &played.records {
         if let What::Booted { node } = record.what {
             down_since[node.index()] = None;
         } else if let Some(id) = fault_target(record, NodeFault::Crash).filter(|id| *id < monitor) {
             down_since[id.index()] = Some(record.at);
-            (crashed, delay) = (Some(id), None);
+            (last_crashed, delay) = (Some(id), None);
         } else if let Some(id) = suspected(record, monitor) {
             match down_since[id.index()] {
                 None => alarms += 1,
-                Some(at) if crashed == Some(id) => delay = delay.or(Some(record.at.since(at))),
+                Some(at) if last_crashed == Some(id) => delay = delay.or(Some(record.at.since(at))),
                 Some(_) => {}
             }
         }
@@ -263,7 +274,7 @@ fn outcome(played: &Played<Heartbeat>, lang: Lang) -> Outcome {
         _ => say!(lang, "{alarms} false alarms", "误报 {alarms} 次"),
     };
     let is_suspected = |id| watched(played.world, monitor, id).is_some_and(|it| !it.trusted);
-    Outcome::neutral(match (crashed, delay) {
+    Outcome::neutral(match (last_crashed, delay) {
         (_, Some(delay)) => {
             say!(lang, "{alarms}; crash noticed after {}", "{alarms}；{} 后发现崩溃", span(delay.0.cast_signed()))
         }

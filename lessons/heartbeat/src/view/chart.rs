@@ -1,4 +1,6 @@
 //! The chart under the stage: the silence of the server that is closest to its deadline, and that deadline.
+//!
+//! A server's silence is the time since its last heartbeat arrived. At its deadline, `fresh_until`, it is suspected.
 
 use super::super::HeartbeatLesson;
 use crate::protocol::{Heartbeat, LocalUs};
@@ -12,46 +14,51 @@ pub const SAMPLING: Sampling<Heartbeat> = Sampling { every: Micros::from_ms(10),
 /// How much time the chart shows where there is no history strip.
 const SHOWN: Micros = Micros::from_ms(1_500);
 
-/// A server stays in the chart for so long after its deadline. Otherwise its silence would seem to end as it is suspected.
+/// How long a server stays in the chart after its deadline, so that its silence visibly crosses the allowed line.
 const OVERDUE_US: LocalUs = 60_000;
 
 // The columns of a sample that are drawn as lines.
 const SILENCE_MS: usize = 0;
 const ALLOWED_MS: usize = 1;
+/// The sample while there is no server to show.
+const NO_SERVER: Sample = [0; 3];
+/// The height of the chart, as a multiple of the longest allowed silence.
+const HEADROOM: f64 = 1.2;
 
 /// Samples the server that is closest to its deadline: its silence, the allowed silence, and its number, counted from
-/// one. All are zero if there is no such server.
+/// one.
 fn read(world: &World<Heartbeat>) -> Sample {
     let id = world.protocol().monitor();
     let Some(monitor) = world.node(id).and_then(|node| node.monitor()) else {
-        return [0; 3];
+        return NO_SERVER;
     };
     let now = super::plates::clock(world, id);
     let ms = |us: LocalUs| u32::try_from(us / 1_000).unwrap_or(0);
-    let trusted = (1..).zip(&monitor.servers);
-    let trusted = trusted.filter(|(_, watched)| watched.trusted || now < watched.fresh_until + OVERDUE_US);
-    let known = trusted.filter_map(|(number, watched)| Some((number, watched, watched.heard_at?)));
-    let closest = known.min_by_key(|(_, watched, _)| watched.fresh_until);
-    closest.map_or([0; 3], |(number, watched, heard_at)| {
+    let numbered = (1..).zip(&monitor.servers);
+    let candidates = numbered.filter(|(_, watched)| watched.trusted || now < watched.fresh_until + OVERDUE_US);
+    let heard = candidates.filter_map(|(number, watched)| Some((number, watched, watched.heard_at?)));
+    let closest = heard.min_by_key(|(_, watched, _)| watched.fresh_until);
+    closest.map_or(NO_SERVER, |(number, watched, heard_at)| {
         let (silence_ms, allowed_ms) = (ms(now - heard_at), ms(watched.fresh_until - heard_at));
         [silence_ms, allowed_ms, number]
     })
 }
 
-/// The chart.
+/// Draws the actual and the allowed silence over time, under the name of the server that is sampled now.
 pub fn chart(world: &World<Heartbeat>, past: &Past<'_>, lang: Lang) -> Chart {
     let deadlines = past.points(SHOWN, &|at| f64::from(past.at(at)[ALLOWED_MS]));
-    let top = deadlines.iter().fold(1.0, |most, it| it.1.max(most)) * 1.2;
+    let top_ms = deadlines.iter().fold(1.0, |most, (_, allowed_ms)| allowed_ms.max(most)) * HEADROOM;
     let [silence, allowed, number] = past.here();
     let line = |column: usize, label, value: u32, tint, stroke| ChartLine {
         label,
         value: format!("{value} ms"),
         tint,
         stroke,
-        points: past.points(SHOWN, &|at| (f64::from(past.at(at)[column]) / top).min(1.0)),
+        points: past.points(SHOWN, &|at| (f64::from(past.at(at)[column]) / top_ms).min(1.0)),
     };
     let [allowed_label, silence_label] = [lang.pick("allowed", "允许"), lang.pick("silence", "静默")];
-    let title = match number.checked_sub(1).and_then(|index| u16::try_from(index).ok()) {
+    let server_index = number.checked_sub(1).and_then(|index| u16::try_from(index).ok());
+    let title = match server_index {
         Some(index) => {
             let name = HeartbeatLesson::name(world, NodeId(index));
             say!(lang, "next deadline: {name}", "最先到期：{name}")

@@ -1,4 +1,7 @@
 //! The picture of a SWIM group: members in a ring, each with its list.
+//!
+//! A member's list has an entry for every member: a status and an incarnation. An entry that says suspect or faulty is
+//! an accusation, which the accused refutes by raising its own incarnation.
 
 use super::super::properties::running_members;
 use super::super::words::status_word;
@@ -15,6 +18,8 @@ use kit::{arc, joined, memory_row, row_if};
 pub const DETAILED_MAX: u16 = 8;
 /// The largest group that leaves room for timers.
 const TIMED_MAX: u16 = 16;
+/// The largest group that leaves room for plates. Larger groups are drawn as dots.
+const PLATES_MAX: u16 = 12;
 
 pub fn zone(members: u16, lang: Lang) -> Zone {
     let all = (0..members).map(NodeId);
@@ -22,7 +27,7 @@ pub fn zone(members: u16, lang: Lang) -> Zone {
         ..=DETAILED_MAX => Zone::of(Form::Ring, all)
             .on_laptop(Spot::on_stage().x(0.04..=0.96).y(0.0..=1.0).box_width_px(170.0).box_rows(2))
             .on_phone(Spot::on_stage().box_width_px(120.0).box_rows(1)),
-        9..=12 => Zone::of(Form::Ring, all)
+        _ if members <= PLATES_MAX => Zone::of(Form::Ring, all)
             .on_laptop(Spot::on_stage().box_width_px(120.0).box_rows(1))
             .on_phone(Spot::on_stage().box_width_px(64.0)),
         _ => Zone::of(Form::Ring, all).captioned(lang.pick("Members", "成员")),
@@ -74,6 +79,7 @@ pub fn capsule(packet: &Packet, lang: Lang) -> Capsule {
         Kind::PingReq => say!(lang, "ping S{target} for me", "请代为探测 S{target}"),
         Kind::Ack => say!(lang, "S{target} answers", "S{target} 的答复"),
     });
+    // The default entry, alive in the first incarnation, is what every list starts with.
     let news = packet.updates.iter().filter(|it| it.entry != Entry::default());
     match news.max_by_key(|it| it.entry.status) {
         Some(update) => {
@@ -97,7 +103,8 @@ pub fn describe(
     let accusation = entries.filter(|entry| entry.status != Status::Alive).max();
     let is_accused = accusation.is_some();
     let incarnation = member.list[id.index()].incarnation;
-    if members <= DETAILED_MAX && accusation.is_some_and(|it| it.incarnation < incarnation) {
+    let is_refuted = |accusation: Entry| accusation.incarnation < incarnation;
+    if members <= DETAILED_MAX && accusation.is_some_and(is_refuted) {
         facts.role(lang.pick("I am alive!", "我还活着！"));
     }
     let timer = arc(slot, &Timer::Ack).or_else(|| arc(slot, &Timer::Period));
@@ -112,20 +119,25 @@ fn rows(id: NodeId, member: &Member, lang: Lang) -> Vec<ViewRow> {
     let mut rows = vec![memory_row(lang.pick("incarnation", "化身号"), own.to_string())];
     for status in [Status::Alive, Status::Suspect, Status::Faulty] {
         let entries = (0..).map(NodeId).zip(&member.list);
-        let entries = entries.filter(|(of, entry)| *of != id && entry.status == status);
-        let names = entries.map(|(of, entry)| format!("S{of} ({})", entry.incarnation));
+        let entries = entries.filter(|(other, entry)| *other != id && entry.status == status);
+        let names = entries.map(|(other, entry)| format!("S{other} ({})", entry.incarnation));
         rows.push(memory_row(status_word(status, lang), joined(names, ", ")));
     }
     let target = member.probe.map(|probe| format!("S{}", probe.target));
-    rows.push(row_if(lang.pick("waiting for", "正在等待"), target, false));
+    let is_on_disk = false;
+    rows.push(row_if(lang.pick("waiting for", "正在等待"), target, is_on_disk));
     rows
 }
 
-/// Direct probes are routine once the first one has ended, unless they bring an accusation to the accused.
+/// Whether a message is background traffic: a ping or an answer that passes no helper and does not accuse its
+/// receiver. Until some member has finished a probe, nothing is, so that the learner sees one whole probe.
 pub fn is_routine(world: &World<Heartbeat>, flight: &InFlight<Heartbeat>, packet: &Packet) -> bool {
     let ends = [packet.probe.origin, packet.probe.target];
     let is_direct = packet.kind != Kind::PingReq && ends.contains(&flight.from) && ends.contains(&flight.to);
     let accuses = packet.updates.iter().any(|update| update.node == flight.to && update.entry.status != Status::Alive);
-    let has_ended = |member: &Member| member.seq > u32::from(member.probe.is_some());
-    is_direct && !accuses && running_members(world).any(|(_, member)| has_ended(member))
+    let has_finished_probe = |member: &Member| {
+        let (begun, still_open) = (member.seq, u32::from(member.probe.is_some()));
+        begun > still_open
+    };
+    is_direct && !accuses && running_members(world).any(|(_, member)| has_finished_probe(member))
 }

@@ -1,5 +1,10 @@
 //! The layout of monitors and servers, and the facts on their plates: who is trusted, for how long it has been silent,
 //! and what the timeout is.
+//!
+//! A view (`Watched`) is what one node knows of another. `since` is when trust last changed, by the watcher's clock.
+//! With `accrual`, the monitor learns each server's timeout from the intervals between heartbeats (the φ detector).
+//!
+//! In the layout, `x` and `y` run from 0 at the stage's left and top to 1, and `box_rows` is the room for facts.
 
 use super::super::HeartbeatLesson;
 use super::super::properties::watched;
@@ -17,18 +22,18 @@ pub fn zones(heartbeat: &Heartbeat, lang: Lang) -> Vec<Zone> {
     if heartbeat.swim.is_some() {
         return vec![group::zone(count, lang)];
     }
-    let width = if heartbeat.monitors == 1 { 360.0 } else { 176.0 };
+    let monitor_phone_px = if heartbeat.monitors == 1 { 360.0 } else { 176.0 };
     let mut zones = vec![
         Zone::of(Form::Line, heartbeat.monitor_ids())
             .on_laptop(Spot::on_stage().x(0.15..=0.85).y(0.0).box_width_px(370.0).box_rows(3))
-            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(width).box_rows(3)),
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(monitor_phone_px).box_rows(3)),
     ];
     let laptop_row = Spot::on_stage().y(1.0).box_width_px(160.0).box_rows(2);
     let phone_row = Spot::on_stage().x(0.0..=1.0).box_width_px(115.0).box_rows(1);
     match count {
         ..=3 => zones.push(Zone::of(Form::Line, all).on_laptop(laptop_row.x(0.0..=1.0)).on_phone(phone_row.y(1.0))),
         4 | 5 => {
-            let (last, step) = (count - 1, 1.0 / f64::from(count - 1));
+            let (last, spacing) = (count - 1, 1.0 / f64::from(count - 1));
             zones.push(
                 Zone::of(Form::Line, [NodeId(0), NodeId(last)])
                     .on_laptop(laptop_row.x(0.0..=1.0))
@@ -36,7 +41,7 @@ pub fn zones(heartbeat: &Heartbeat, lang: Lang) -> Vec<Zone> {
             );
             zones.push(
                 Zone::of(Form::Line, (1..last).map(NodeId))
-                    .on_laptop(laptop_row.x(step..=1.0 - step))
+                    .on_laptop(laptop_row.x(spacing..=1.0 - spacing))
                     .on_phone(phone_row.y(1.0)),
             );
         }
@@ -53,6 +58,7 @@ pub fn facts(world: &World<Heartbeat>, id: NodeId, lang: Lang) -> Vec<Fact> {
     match world.node(id) {
         Some(Node::Member(member)) => group::facts(id, member, lang),
         Some(Node::Monitor(monitor)) => monitor_facts(world, id, monitor, lang),
+        // Servers have the ids below the monitors'. They have facts even while they are down.
         _ if id < world.protocol().monitor() => server_facts(world, id, lang),
         _ => Vec::new(),
     }
@@ -89,7 +95,8 @@ pub fn is_suspected(world: &World<Heartbeat>, id: NodeId) -> bool {
 /// Whether a monitor has ended a suspicion within the last timeout.
 fn is_trusted_again(world: &World<Heartbeat>, monitor: NodeId, view: &Watched) -> bool {
     let ago = clock(world, monitor) - view.since;
-    view.trusted && view.since > 0 && (0..signed_us(world.protocol().timeout())).contains(&ago)
+    let has_ever_changed = view.since > 0;
+    view.trusted && has_ever_changed && (0..signed_us(world.protocol().timeout())).contains(&ago)
 }
 
 /// What the monitor knows of a server stands on that server's plate, where it can be compared with the truth.
@@ -115,7 +122,9 @@ fn server_facts(world: &World<Heartbeat>, id: NodeId, lang: Lang) -> Vec<Fact> {
     facts.insert(0, unlabelled_fact("verdict", verdict));
     // The suspicion was a false alarm if the server had run for more than a timeout when it was trusted again. A
     // restarted server is heard much sooner. These times are on the server's clock.
-    let trusted_again_at = clock(world, id) - (clock(world, monitor) - view.since);
+    let server_now = clock(world, id);
+    let trusted_for = clock(world, monitor) - view.since;
+    let trusted_again_at = server_now - trusted_for;
     let ran_throughout = server.is_some_and(|it| trusted_again_at - it.booted_at > signed_us(heartbeat.timeout()));
     if is_trusted_again && ran_throughout && view.newest.is_some() {
         let words = say!(lang, "a false alarm", "刚才是误报");
@@ -142,7 +151,7 @@ fn server_facts(world: &World<Heartbeat>, id: NodeId, lang: Lang) -> Vec<Fact> {
 fn monitor_facts(world: &World<Heartbeat>, id: NodeId, monitor: &Monitor, lang: Lang) -> Vec<Fact> {
     let heartbeat = world.protocol();
     let servers = || heartbeat.server_ids().zip(&monitor.servers);
-    let list = |name, label, trusted: bool| {
+    let servers_where_trusted_is = |name, label, trusted: bool| {
         let cell = |(server, _): (NodeId, _)| Cell {
             label: format!("S{server}"),
             tint: if trusted { ALIVE } else { SUSPECTED },
@@ -155,28 +164,29 @@ fn monitor_facts(world: &World<Heartbeat>, id: NodeId, monitor: &Monitor, lang: 
             false => Fact::new(name, label, vec![Piece::Cells(cells, 0)]),
         }
     };
-    let suspects = list("suspects", lang.pick("suspects", "怀疑"), false);
+    let suspects = servers_where_trusted_is("suspects", lang.pick("suspects", "怀疑"), false);
     let Some(accrual) = &heartbeat.accrual else {
         let timeout = span(signed_us(heartbeat.timeout()));
         let words = say!(lang, "{timeout} of silence", "静默 {timeout}");
         return vec![
-            list("trusts", lang.pick("trusts", "信任"), true),
+            servers_where_trusted_is("trusts", lang.pick("trusts", "信任"), true),
             suspects,
             Fact::words("timeout", lang.pick("timeout", "超时"), words),
         ];
     };
-    // There is room for what it has learned of one server: the one that something has happened to.
+    // The plate has room for the statistics of one server. Prefer one that is not running or has just regained trust.
     let mut eventful = servers().filter(|(server, view)| !runs(world, *server) || is_trusted_again(world, id, view));
     let shown = eventful.next().or_else(|| servers().next());
     let mut facts = shown.map_or_else(Vec::new, |it| accrual_facts(heartbeat, accrual, it, lang));
     if monitor.trusted() < heartbeat.servers {
-        // Beside a suspicion, the timeout matters more than the intervals.
+        // The suspects take a row, so the intervals move to the end, where they may be cut off.
         facts.sort_by_key(|fact| fact.id == "intervals");
         facts.insert(0, suspects);
     }
     facts
 }
 
+/// What the φ detector has learned about one server.
 fn accrual_facts(
     heartbeat: &Heartbeat,
     accrual: &Accrual,
@@ -200,9 +210,11 @@ fn accrual_facts(
         ),
         Fact::words("steady", lang.pick("timeout on a steady network", "网络稳定时的超时"), span(steady)),
     ];
-    // The gap that has just ended caused a suspicion. Had it been learned, the last interval would be that long.
-    let is_usual = view.intervals.split_last().is_some_and(|(last, before)| *last < accrual.patience(before));
-    if view.trusted && view.heard_at == Some(view.since) && is_usual {
+    // If a heartbeat ends a suspicion, yet the last learned interval is short, the detector has skipped the outage.
+    let is_last_interval_short =
+        view.intervals.split_last().is_some_and(|(last, before)| *last < accrual.patience(before));
+    let last_heartbeat_ended_suspicion = view.trusted && view.heard_at == Some(view.since);
+    if last_heartbeat_ended_suspicion && is_last_interval_short {
         let words = say!(lang, "not learned", "不参与学习");
         facts.insert(0, Fact::new("gap", lang.pick("the long outage", "长时间的中断"), vec![Piece::Good(words)]));
     }

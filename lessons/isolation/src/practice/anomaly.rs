@@ -1,4 +1,7 @@
 //! The practice question `isolation/anomaly`: which anomaly does a history of two transactions show?
+//!
+//! The lesson's own checks give the answer. The explanation is built from [`Dependency`]s: a read has *observed* the
+//! other client's write if it returned that value, and otherwise has *missed* it.
 
 use super::by_name;
 use crate::anomalies::{dependency_cycle, dirty_read, lost_update_by_stamps, read_skew};
@@ -29,6 +32,13 @@ struct Row {
     statement: Action,
 }
 
+impl Row {
+    /// The client's column in the table: 0 for C1, and 1 for C2.
+    fn column(&self) -> usize {
+        usize::from(self.client - C1.0)
+    }
+}
+
 #[derive(Copy, Clone, Serialize)]
 #[serde(rename_all = "lowercase")]
 enum Action {
@@ -40,8 +50,10 @@ enum Action {
 /// A read of an account that the other client writes, earlier or later.
 #[derive(Copy, Clone)]
 struct Dependency {
-    /// The indexes of the read and the write.
-    rows: [usize; 2],
+    /// The index of the read in the history.
+    get_row: usize,
+    /// The index of the write.
+    put_row: usize,
     reader: u16,
     writer: u16,
     key: Key,
@@ -107,7 +119,7 @@ impl Kind for Anomaly {
             .ordered();
         for (index, row) in self.history.iter().enumerate() {
             let mut cells = [Value::words(""), Value::words("")];
-            cells[usize::from(row.client - 1)] = match row.statement {
+            cells[row.column()] = match row.statement {
                 Action::Get(key, value) => Value::chip(say!(lang, "get {key}={value}", "读 {key}={value}"), tint(key)),
                 Action::Put(key, value) => Value::chip(say!(lang, "put {key}={value}", "写 {key}={value}"), tint(key)),
                 Action::Commit => Value::chip(lang.pick("commit", "提交"), Tint::NEUTRAL),
@@ -135,7 +147,7 @@ impl Kind for Anomaly {
         let case = Self::CASES.iter().map(|it| it.id).find(|id| answer.has(id)).unwrap_or(NONE);
         let (rows, reason) = self.reason(case, lang).expect("only a history with a reason gets an answer");
         rows.into_iter().fold(Explanation::new(case, reason), |so_far, row| {
-            so_far.outline_value(&row.to_string(), usize::from(self.history[row].client - 1))
+            so_far.outline_value(&row.to_string(), self.history[row].column())
         })
     }
 }
@@ -149,7 +161,8 @@ impl Anomaly {
                     && key == put_key
                 {
                     all.push(Dependency {
-                        rows: [get_row, put_row],
+                        get_row,
+                        put_row,
                         reader: get.client,
                         writer: put.client,
                         key,
@@ -167,31 +180,34 @@ impl Anomaly {
         // The reads that returned the other client's write, and those that did not.
         let (observed, missed): (Vec<_>, Vec<_>) =
             self.dependencies().into_iter().partition(|it| it.read == it.written);
+        // A client's last statement is its commit.
         let commit_row = |client: u16| self.history.iter().rposition(|it| it.client == client);
         let missed_by = |client: u16| missed.iter().copied().find(|it| it.reader == client);
         Some(match anomaly {
             DIRTY_READ => {
-                let Dependency { rows, reader, writer, key, read, .. } = *observed.first()?;
+                let Dependency { get_row, put_row, reader, writer, key, read, .. } = *observed.first()?;
                 let commit = commit_row(writer)?;
                 (
-                    vec![rows[0], rows[1], commit],
+                    vec![get_row, put_row, commit],
                     say!(
                         lang,
                         "C{reader} reads {key}={read} at time {}, but C{writer} commits that write only at time {}. That is a dirty read, even though the commit follows: C{writer} could still have aborted. No unseen change is overwritten, so no update is lost. Read skew and write skew are about committed values.",
                         "C{reader} 在时刻 {} 读到 {key}={read}，而 C{writer} 到时刻 {} 才提交这次写入。即使后来提交了，这也是脏读，因为当时 C{writer} 仍可能中止。没有谁覆盖没见过的修改，所以没有丢失更新；读偏斜和写偏斜说的则是已提交的值。",
-                        rows[0] + 1,
+                        get_row + 1,
                         commit + 1
                     ),
                 )
             }
             LOST_UPDATE => {
-                let Dependency { rows, reader, writer, key, read, written } = missed_by(self.history.last()?.client)?;
+                // The client that commits last is the one that overwrites.
+                let Dependency { get_row, put_row, reader, writer, key, read, written } =
+                    missed_by(self.history.last()?.client)?;
                 let last_put = self
                     .history
                     .iter()
                     .rposition(|it| matches!(it.statement, Action::Put(put_key, _) if put_key == key))?;
                 (
-                    vec![rows[0], rows[1], last_put],
+                    vec![get_row, put_row, last_put],
                     say!(
                         lang,
                         "C{reader} reads {key}={read}, and C{writer} then commits {key}={written}. C{reader} overwrites that without having seen it, so C{writer}'s update is lost. Both write the same account, whereas write skew needs two. Each reads from one committed state, so there is no dirty read or read skew.",
@@ -200,10 +216,10 @@ impl Anomaly {
                 )
             }
             READ_SKEW => {
-                let Dependency { rows, reader, writer, key, read, .. } = *observed.first()?;
+                let Dependency { get_row, reader, writer, key, read, .. } = *observed.first()?;
                 let old = missed_by(reader)?;
                 (
-                    vec![old.rows[0], commit_row(writer)?, rows[0]],
+                    vec![old.get_row, commit_row(writer)?, get_row],
                     say!(
                         lang,
                         "C{reader} reads {}={} before C{writer}'s commit, which changes both accounts, and {key}={read} after it. Both values were committed, so neither read is dirty. But they were never current together: that is read skew. No update is lost by overwriting, and in write skew neither sees the other's write.",
@@ -216,7 +232,7 @@ impl Anomaly {
             WRITE_SKEW => {
                 let (one, other) = (missed_by(C1.0)?, missed_by(C2.0)?);
                 (
-                    [one.rows, other.rows].concat(),
+                    vec![one.get_row, one.put_row, other.get_row, other.put_row],
                     say!(
                         lang,
                         "C1 reads the old {0} and writes {1}, while C2 reads the old {1} and writes {0}. No serial order allows that: it is write skew. They write different accounts, so no update is lost. Each reads from one committed state, so there is no dirty read or read skew.",
@@ -227,10 +243,11 @@ impl Anomaly {
                 )
             }
             _ => {
+                // No anomaly. In the serial order, a reader precedes a write that it missed, and follows one it saw.
                 let order = missed.first().map(|it| (it.reader, it.writer));
                 let (first, second) = order.or(observed.first().map(|it| (it.writer, it.reader)))?;
                 (
-                    missed.iter().chain(&observed).map(|it| it.rows[0]).collect(),
+                    missed.iter().chain(&observed).map(|it| it.get_row).collect(),
                     say!(
                         lang,
                         "Every read returns a committed value, so none is dirty. The reads and the final balances are the same as if all of C{first} had run before C{second}. With a lost update, read skew or write skew, no such serial order would exist.",

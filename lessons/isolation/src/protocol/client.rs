@@ -1,14 +1,23 @@
 //! A client: it runs one request at a time, statement by statement.
+//!
+//! A request is a single statement, or a *program*: a whole transaction, such as a deposit. A program's later
+//! statements depend on what it has read, so its plan is worked out again after each answer.
 
 use super::{Answer, Call, Client, DB, Disk, Isolation, Key, Message, Note, Request, Statement, Timer};
 use engine::sim::{Cx, Micros};
 
 /// The most requests that a client holds at once.
 pub const REQUESTS_MAX: usize = 4;
+/// The value of `Client::step` while no transaction is open.
+const NO_TRANSACTION: u32 = 0;
+// A failed program waits for a random time between these multiples of the latency.
+const BACKOFF_MIN: u64 = 4;
+const BACKOFF_MAX: u64 = 12;
 
 /// A request's statements and its reply, as far as the answers so far decide them.
 fn plan(request: Request, answers: &[Answer]) -> (Vec<Statement>, Answer) {
     use Statement::{Add, Commit, Get, Put};
+    // A value that is not read yet counts as 0. No statement that depends on it is sent before it is known.
     let value = |index: usize| if let Some(&Answer::Value(value)) = answers.get(index) { value } else { 0 };
     let sum = value(0).saturating_add(value(1));
     match request {
@@ -43,7 +52,8 @@ impl Isolation {
     /// Each attempt at a program is a new transaction. A single statement continues the open one.
     pub(super) fn next_statement(&self, client: &mut Client, disk: &mut Disk, cx: &mut Cx<Self>) {
         let Some(&(_, request)) = client.requests.first() else { return };
-        if client.step == 0 || request.is_program() && client.answers.is_empty() {
+        let starts_program = request.is_program() && client.answers.is_empty();
+        if client.step == NO_TRANSACTION || starts_program {
             disk.transaction += 1;
             client.step = 0;
         }
@@ -67,14 +77,14 @@ impl Isolation {
         let Some((_, statement)) = client.sent.take_if(|(open, _)| *open == call) else { return };
         cx.disarm(Timer::Resend);
         if statement.ends_transaction() {
-            client.step = 0;
+            client.step = NO_TRANSACTION;
         }
         let (number, request) = client.requests[0];
         if answer.is_failure() && request.is_program() {
             client.answers.clear();
             client.conflicts += u32::from(answer == Answer::Conflict);
             cx.note(Note::Retries);
-            let delay = cx.random().span(Micros(4 * self.latency.0), Micros(12 * self.latency.0));
+            let delay = cx.random().span(Micros(BACKOFF_MIN * self.latency.0), Micros(BACKOFF_MAX * self.latency.0));
             return cx.arm(Timer::Retry, delay);
         }
         client.answers.push(answer);

@@ -1,4 +1,9 @@
 //! The database: it runs each statement once, as soon as the locks allow.
+//!
+//! A `Call` is a client's number for a transaction and for a statement in it. Clients repeat a call until it is
+//! answered. Every new statement joins `database.waiting`, and leaves it when it can run or must fail. A *stamp* is the
+//! number of a commit, and a transaction's *snapshot* is the last stamp before it began. Writes and locks are indexed
+//! by key.
 
 use super::{
     Answer, Call, Database, Disk, Isolation, Key, Level, Lock, Message, Note, Statement, Timer, Transaction, Variant,
@@ -6,6 +11,7 @@ use super::{
 };
 use engine::sim::{Cx, NodeId};
 
+/// Why looking up the transaction of a waiting statement cannot fail.
 const IS_OPEN: &str = "a statement waits only while its transaction is open";
 
 impl Isolation {
@@ -25,9 +31,11 @@ impl Isolation {
         if call.transaction < disk.begun[client.index()] {
             return;
         }
-        match (database.answers[client.index()], database.transaction_mut(client)) {
+        let last_answer = database.answers[client.index()];
+        match (last_answer, database.transaction_mut(client)) {
             (Some((answered, answer)), _) if call == answered => return cx.send(client, Message::Done(call, answer)),
             (Some((answered, _)), _) if call < answered => return,
+            // This is a repeat of the statement that is still waiting.
             (_, Some(transaction)) if call <= transaction.call => return,
             (_, Some(transaction)) => {
                 transaction.call = call;
@@ -35,6 +43,7 @@ impl Isolation {
                 cx.note(Note::Received { client, statement });
                 database.waiting.push((client, statement));
             }
+            // The transaction is no longer open: it has committed, was aborted, or was lost in a crash.
             (_, None) => {
                 cx.note(Note::Received { client, statement });
                 let has_committed =
@@ -53,7 +62,9 @@ impl Isolation {
     fn begin(&self, database: &mut Database, disk: &mut Disk, client: NodeId, call: Call, cx: &mut Cx<Self>) {
         self.end(database, client, cx);
         disk.begun[client.index()] = call.transaction;
-        if call.step == 1 {
+        let is_first_statement = call.step == 1;
+        if is_first_statement {
+            // Step 0 means that no statement has been taken yet, so the first one counts as new.
             let call = Call { step: 0, ..call };
             database.open.push(Transaction {
                 client,
@@ -138,6 +149,7 @@ impl Isolation {
         if let Some((key, lock)) = self.lock_for(statement)
             && (lock == Lock::Exclusive || !self.variants.has(Variant::EarlyUnlock))
         {
+            // A lock only gets stronger: none, shared, exclusive.
             transaction.locks[key as usize] = transaction.locks[key as usize].max(Some(lock));
         }
         match statement {

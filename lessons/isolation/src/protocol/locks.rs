@@ -18,15 +18,15 @@ impl Isolation {
         let Some((key, wanted)) = statement.and_then(|(_, statement)| self.lock_for(*statement)) else {
             return Vec::new();
         };
-        let holders = database
-            .open
-            .iter()
-            .filter(|it| it.locks[key as usize].is_some_and(|held| held.max(wanted) == Lock::Exclusive));
+        let holders = database.open.iter().filter(|it| {
+            it.locks[key as usize].is_some_and(|held| held == Lock::Exclusive || wanted == Lock::Exclusive)
+        });
         holders.map(|it| it.client).filter(|holder| *holder != client).collect()
     }
 
     /// Whether a client waits for itself, by way of others (section 13.3.4).
     pub fn is_deadlocked(&self, database: &Database, client: NodeId) -> bool {
+        // Each round follows the waits one hop further. A cycle has at most one hop for each waiting statement.
         let mut awaited = vec![client];
         (0..database.waiting.len()).any(|_| {
             awaited = awaited.iter().flat_map(|waiter| self.blockers(database, *waiter)).collect();

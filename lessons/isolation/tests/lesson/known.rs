@@ -21,18 +21,20 @@ fn replayed(line: &'static str, variant: &'static str) -> String {
     let script = String::from_iter(requests.iter().map(|(second, request)| format!("{second}s request {request}; ")));
     let settings = settings::<This>(&format!("level={level} variant={variant} clients=3 idle_ms=0"));
     let run = played::<This>(&settings, 1, &format!("{script}{}s end", requests.len() + 1));
+    // Each reply has its client and its second, which is also the number of a step. A client's replies come in
+    // the order of its requests.
     let mut replies = Vec::from_iter(run.records.iter().filter_map(|record| match record.what {
         What::Replied { node, reply: Some(reply), .. } => {
             Some((format!("C{}", node.0), record.at.0 / 1_000_000, reply))
         }
         _ => None,
     }));
-    let steps = requests.iter().map(|(asked, request)| {
+    let steps = requests.iter().map(|(asked_s, request)| {
         let Some(index) = replies.iter().position(|(client, ..)| request.starts_with(client)) else {
             return format!("{request} = nothing");
         };
-        let (_, answered, reply) = replies.remove(index);
-        let wait = if answered == *asked { String::new() } else { format!(" @{answered}") };
+        let (_, answered_s, reply) = replies.remove(index);
+        let wait = if answered_s == *asked_s { String::new() } else { format!(" @{answered_s}") };
         format!("{request} = {}{wait}", This::reply(&reply, Lang::En))
     });
     [name, level, &Vec::from_iter(steps).join("; "), &balances(&run)].join(" | ")
@@ -73,6 +75,8 @@ fn outcome(run: &Played<This>) -> String {
         .properties()
         .into_iter()
         .filter(|it| it.id != "answered" && matches!(it.verdict, Verdict::Witnessed(..)));
+    // A lamp is named after the opposite of its anomaly: "no-dirty-read" for "dirty-read", and "serializable"
+    // for "not-serializable".
     let off = anomalies.map(|it| it.id.strip_prefix("not-").map_or_else(|| format!("no-{}", it.id), str::to_owned));
     format!("{} {}events={} off={}", balances(run), String::from_iter(replies), list(events), list(off))
 }

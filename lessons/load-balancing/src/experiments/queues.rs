@@ -17,20 +17,24 @@ pub fn max_load(policy: Policy, n: usize, seed: u64) -> Option<f64> {
 }
 
 /// The mean response time with unbounded queues, in units of work. The policy sees new loads once per `period`.
+/// With a period of zero, it always sees the true loads.
 ///
 /// This simulates a Markov chain. Each event is one draw from 0 to 1 + `load`: a draw below 1 selects a server that
 /// finishes a request, if it has any, and any other draw is an arrival.
 pub fn response(policy: Policy, servers: usize, load: f64, period: f64, seed: u64) -> Option<f64> {
     let (mut pool, mut random) = (vec![IDLE; servers], Random::stream(seed, 0));
+    // `queues` has the true lengths, and `pool` the lengths last reported to the policy.
     let mut queues = vec![0; servers];
     // Queues near saturation need longer to settle. The first fifth of the events is not measured.
     let events = (2_000.0 / ((1.0 - load) * (1.0 - load))).max(20_000.0) as u32;
-    let (mut age, mut sum, mut count) = (0.0, 0.0, 0.0);
+    let (mut report_age, mut total_response, mut measured) = (0.0, 0.0, 0.0);
     for event in 0..events {
         if period > 0.0 {
-            age -= libm::log(1.0 - random.unit()) / (servers as f64 * (1.0 + load));
-            if age >= period {
-                age -= period;
+            // The time between two events is exponential: -ln(u) / rate.
+            let event_rate = servers as f64 * (1.0 + load);
+            report_age -= libm::log(1.0 - random.unit()) / event_rate;
+            if report_age >= period {
+                report_age -= period;
                 pool.iter_mut().zip(&queues).for_each(|(it, queue)| it.load = *queue);
             }
         }
@@ -40,16 +44,18 @@ pub fn response(policy: Policy, servers: usize, load: f64, period: f64, seed: u6
         if let Some(queue) = queues.get_mut(index) {
             *queue = u32::saturating_sub(*queue, 1);
         } else {
+            // The draw is beyond the last server, so a request arrives.
             index = policy.pick(&mut pool, Variants::NONE, &mut random)?;
             queues[index] += 1;
             if event >= events / 5 {
                 // Exponential work has no memory, so position k means k units of time on average.
-                (sum, count) = (sum + f64::from(queues[index]), count + 1.0);
+                total_response += f64::from(queues[index]);
+                measured += 1.0;
             }
         }
         if period == 0.0 {
             pool[index].load = queues[index];
         }
     }
-    Some(sum / count)
+    Some(total_response / measured)
 }

@@ -1,4 +1,7 @@
 //! Trials of the whole protocol, on a network with negligible delay.
+//!
+//! A `Site` is the simulated world. Its `gap` is the mean time between two requests, so n gaps last about n requests.
+//! A backend is the balancer's record of a server, and `S3` is the server that fails.
 
 use super::super::BalancingLesson as This;
 use super::super::parts::{ENDED, FAILURES, S3, Site, backend, balancer, totals};
@@ -12,6 +15,9 @@ pub const WORK_MS: f64 = 150.0;
 pub const LIGHT_LOAD: f64 = 0.15;
 /// A random stream that no node or link uses.
 const CRASH_STREAM: u64 = 1 << 33;
+const LATENCY: Micros = Micros(10);
+/// The utilisation in the trials with health checks.
+const USUAL_LOAD: f64 = 0.6;
 
 /// A site that serves only pages and has no checks.
 fn plain_site(policy: Policy, servers: u16, load: f64) -> Balancing {
@@ -28,7 +34,7 @@ fn plain_site(policy: Policy, servers: u16, load: f64) -> Balancing {
 }
 
 fn start(protocol: Balancing, seed: u64, until: Micros) -> Site {
-    let mut world = Site::new(protocol, kit::world(seed, Micros(10)));
+    let mut world = Site::new(protocol, kit::world(seed, LATENCY));
     advance(&mut world, until);
     world
 }
@@ -62,29 +68,40 @@ pub fn black_hole(policy: Policy, servers: u16, load: f64, seed: u64) -> Option<
 }
 
 /// The requests that a crashed server loses before probes mark it down.
-pub fn lost(policy: Policy, passive: bool, inter_s: f64, seed: u64) -> Option<f64> {
-    let inter = Micros((inter_s * 1e6) as u64);
-    let mut protocol = Balancing { inter, ..plain_site(policy, 6, 0.6) };
+/// It crashes at a random time between two probes. With `passive`, failed requests count against it too.
+pub fn lost(policy: Policy, passive: bool, probe_interval_s: f64, seed: u64) -> Option<f64> {
+    const SERVERS: u16 = 6;
+    const WARM_UP: Micros = Micros::from_s(2);
+    let inter = Micros((probe_interval_s * 1e6) as u64);
+    let mut protocol = Balancing { inter, ..plain_site(policy, SERVERS, USUAL_LOAD) };
     (protocol.settings.check, protocol.settings.passive) = (Check::Shallow, passive);
-    let at = Micros::from_s(2) + Random::stream(seed, CRASH_STREAM).span(Micros::ZERO, inter);
-    let mut world = start(protocol, seed, at);
-    world.apply(&Input::node(S3, NodeFault::Crash), at, &mut ());
+    let crash_at = WARM_UP + Random::stream(seed, CRASH_STREAM).span(Micros::ZERO, inter);
+    let mut world = start(protocol, seed, crash_at);
+    world.apply(&Input::node(S3, NodeFault::Crash), crash_at, &mut ());
     while backend(&world, S3)?.up && world.step(&mut ()) {}
     backend(&world, S3).map(|it| f64::from(it.failed + it.open))
 }
 
 /// The share of successes while a share of ten servers is marked down. They have crashed, or only lost the database.
 pub fn successes(panics: bool, crashed: bool, down: f64, seed: u64) -> Option<f64> {
-    let mut protocol =
-        Balancing { queue: 10, fall: 1, panic_pct: if panics { 50 } else { 0 }, ..plain_site(Policy::Random, 10, 0.6) };
+    const SERVERS: u16 = 10;
+    /// Measuring begins once the checks have found the faults.
+    const MEASURED_GAPS: [u64; 2] = [400, 1_600];
+    // With `fall: 1`, one failed probe marks a server down. A deep probe also tests the database.
+    let mut protocol = Balancing {
+        queue: 10,
+        fall: 1,
+        panic_pct: if panics { 50 } else { 0 },
+        ..plain_site(Policy::Random, SERVERS, USUAL_LOAD)
+    };
     protocol.settings.check = Check::Deep;
     let database = protocol.database();
     let mut world = start(protocol, seed, Micros::ZERO);
-    for id in (0..libm::round(down * 10.0) as u16).map(NodeId) {
+    for id in (0..libm::round(down * f64::from(SERVERS)) as u16).map(NodeId) {
         let fault = if crashed { Input::node(id, NodeFault::Crash) } else { Input::Cut(id, database) };
         world.apply(&fault, Micros::ZERO, &mut ());
     }
-    Some(1.0 - failure_share(&mut world, [400, 1_600])?)
+    Some(1.0 - failure_share(&mut world, MEASURED_GAPS)?)
 }
 
 /// The mean response time under light traffic: the total time that requests are open, divided by their number.

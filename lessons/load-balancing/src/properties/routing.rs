@@ -1,5 +1,9 @@
 //! Monitors of a balancer's choices. Most are named after a property, and return a description of its violation in this
 //! step. A first `&mut` argument is the monitor's memory. A `Seat` is a server among the current candidates.
+//!
+//! A run has at most two balancers, so `memories` has two elements. A server is *drained* by an operator, *marked down*
+//! by probes, and *ejected* after failed requests. With `too_few` usable servers, the balancer is in *panic mode* and
+//! ignores the last two. A returning server is *ramping*, or in *slow start*, while its weight rises to the full value.
 
 use super::super::parts::{Site, Step, balancer_at, chosen};
 use crate::protocol::{Ask, Backend, Balancer, ERRORS_MAX, Note, Outcome, Policy, Seat, Timer};
@@ -11,6 +15,8 @@ use kit::{add_once, inputs, is_well, noted, notes, reach, restarted};
 const HERD: u32 = 6;
 /// The number of excess requests that a returning server tolerates.
 const EXCESS: u64 = 3;
+/// The percentage of its weight that a server has outside slow start.
+const FULL_PCT: u32 = 100;
 
 /// The balancer that acted in this step.
 fn acting_balancer<'a>(world: &'a Site, records: &Step) -> Option<(NodeId, &'a Balancer)> {
@@ -20,7 +26,9 @@ fn acting_balancer<'a>(world: &'a Site, records: &Step) -> Option<(NodeId, &'a B
 
 /// A monitor's memory of one balancer. A restart of the balancer clears it.
 fn memory_of<'a, M: Default>(memories: &'a mut [M; 2], id: NodeId, world: &Site, records: &Step) -> &'a mut M {
-    let memory = &mut memories[usize::from(id.0 - world.protocol().servers)];
+    // The balancers' ids follow those of the servers.
+    let balancer_index = usize::from(id.0 - world.protocol().servers);
+    let memory = &mut memories[balancer_index];
     if restarted(world, records) {
         *memory = M::default();
     }
@@ -42,7 +50,8 @@ pub fn balancer_restarted(world: &Site, records: &Step) -> Option<Text> {
 }
 
 pub fn restart_or_manual_readmission(world: &Site, records: &Step) -> Option<Text> {
-    if matches!(fired_timer(records), Some(Timer::Ejection(_))) && inputs(records).next().is_some() {
+    let is_fired_by_hand = || inputs(records).next().is_some();
+    if matches!(fired_timer(records), Some(Timer::Ejection(_))) && is_fired_by_hand() {
         return Some(Text::new("an ejection was ended by hand.", "一次摘除被手动结束。"));
     }
     balancer_restarted(world, records)
@@ -79,13 +88,15 @@ pub fn drain_forgotten(drains: &mut Vec<(NodeId, NodeId)>, world: &Site, records
         .then(|| text!("S{server} was drained, but got a request.", "S{server} 已被排空，却收到了请求。"))
 }
 
-/// The chosen server. A duplicate that is made by hand is not a choice.
+/// The server to which a balancer forwards a request in this step. A message that the learner duplicates is sent in a
+/// step without a delivery, and does not count.
 fn routed_server(records: &Step) -> Option<NodeId> {
     chosen(records).filter(|_| records.iter().any(|it| matches!(it.what, What::Delivered { .. })))
 }
 
 pub fn capped(world: &Site, records: &Step) -> Option<Text> {
-    let count = acting_balancer(world, records)?.1.count(|it| it.ejected);
+    let (_, balancer) = acting_balancer(world, records)?;
+    let count = balancer.count(|it| it.ejected);
     (count > world.protocol().cap())
         .then(|| text!("{count} servers are ejected at once.", "{count} 台服务器同时被摘除。"))
 }
@@ -95,7 +106,8 @@ pub fn never_nobody(world: &Site, records: &Step) -> Option<Text> {
         return None;
     }
     let (id, balancer) = acting_balancer(world, records)?;
-    let works = |it: &&Backend| !it.drained && is_well(world, it.id) && reach(world, id, [it.id].into_iter()) == 1;
+    let is_reachable = |server: NodeId| reach(world, id, [server].into_iter()) == 1;
+    let works = |it: &&Backend| !it.drained && is_well(world, it.id) && is_reachable(it.id);
     let server = balancer.backends.iter().find(works)?.id;
     Some(text!(
         "The balancer answered \"no server\", although S{server} is running and reachable.",
@@ -108,6 +120,7 @@ pub fn share_bounded(world: &Site, records: &Step) -> Option<Text> {
     let (server, (_, balancer)) = (routed_server(records)?, acting_balancer(world, records)?);
     let it = &balancer.backends[server.index()];
     let mut pool = balancer.seats.iter().map(|seat| &balancer.backends[seat.id.index()]);
+    // The counts before this choice, and so without the request that was just routed.
     let (held, total) = (it.open - 1, pool.clone().map(|it| it.open).sum::<u32>() - 1);
     let applies = matches!(balancer.settings.policy, Policy::Least | Policy::TwoChoices)
         && pool.len() > 1
@@ -155,9 +168,11 @@ fn round_robin_choice<'a>(world: &'a Site, records: &Step) -> Option<(NodeId, &'
     (balancer.settings.policy == Policy::RoundRobin).then_some((server, balancer))
 }
 
-/// Counts the requests of each server for as long as it is a candidate of weight 1 at every turn.
+/// Finds a server that is two requests ahead of another. A count becomes `None` for good once its server is not a
+/// candidate of weight 1 at some turn, or any server is in slow start.
 pub fn turns_kept(memories: &mut [Vec<Option<u32>>; 2], world: &Site, records: &Step) -> Option<Text> {
-    let counts = memory_of(memories, acting_balancer(world, records)?.0, world, records);
+    let (id, _) = acting_balancer(world, records)?;
+    let counts = memory_of(memories, id, world, records);
     let (server, Balancer { seats, backends, .. }) = round_robin_choice(world, records)?;
     counts.resize(backends.len(), Some(0));
     let ramps = seats.iter().any(|seat| seat.ramping);
@@ -245,8 +260,9 @@ pub struct Account {
 
 /// Finds a server in slow start that gets more requests from round robin than its weight has earned.
 ///
-/// Credits start at zero, and a server in debt is never chosen. Each of its earlier requests cost at least `price`, the
-/// total weight of the servers outside slow start. Hence (requests - 1) * price <= earned credit.
+/// At each choice, round robin credits every candidate with its weight, and the chosen one pays the sum of all weights.
+/// That sum is at least `price`, the total weight of the servers outside slow start. Credits start at zero, and a
+/// server in debt is never chosen. Hence (requests - 1) * price <= earned credit.
 pub fn no_flood(memories: &mut [(Vec<Seat>, Vec<Account>); 2], world: &Site, records: &Step) -> Option<Text> {
     let (protocol, (id, balancer)) = (world.protocol(), acting_balancer(world, records)?);
     let (seats, accounts) = memory_of(memories, id, world, records);
@@ -269,8 +285,8 @@ pub fn no_flood(memories: &mut [(Vec<Seat>, Vec<Account>); 2], world: &Site, rec
     let mut price = 0;
     for seat in seats {
         let it = &mut accounts[seat.id.index()];
-        it.earned += u64::from(seat.weight * it.back_s.map_or(100, |s| protocol.ramp_pct(s)));
-        price += u64::from(if seat.ramping { 0 } else { seat.weight * 100 });
+        it.earned += u64::from(seat.weight * it.back_s.map_or(FULL_PCT, |s| protocol.ramp_pct(s)));
+        price += u64::from(if seat.ramping { 0 } else { seat.weight * FULL_PCT });
     }
     let it = &mut accounts[server.index()];
     it.got += 1;

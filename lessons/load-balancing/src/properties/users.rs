@@ -24,16 +24,16 @@ pub struct Waiting {
 
 /// Finds a request that ends twice, or that is still open after its deadline at a user without faults.
 pub fn one_outcome(Waiting { open, faulty }: &mut Waiting, world: &Site, records: &Step) -> Option<Text> {
+    let is_user = |id: NodeId| id > world.protocol().database();
     for record in records {
         match &record.what {
-            What::Input { input, node: Some(node) }
-                if matches!(**input, Input::Node(..)) && *node > world.protocol().database() =>
-            {
+            What::Input { input, node: Some(node) } if matches!(**input, Input::Node(..)) && is_user(*node) => {
                 add_once(faulty, *node);
+                // A user that crashes forgets its requests.
                 open.retain(|it| Some(it.user) != record.crashed());
             }
             What::Sent { from, payload, .. } => {
-                // The network, or a reader, may duplicate a request.
+                // Skip duplicates: the network's copy follows the original, and the learner's is an input.
                 if let Message::Request(id, _) = **payload
                     && open.last() != Some(&OpenRequest { user: *from, id, deadline: record.at + DEADLINE })
                     && !inputs(records).any(|input| matches!(input, Input::Message(..)))
@@ -64,19 +64,23 @@ pub fn window(protocol: &Balancing) -> u32 {
     (Micros::from_s(5).0 / protocol.gap.0).clamp(40, 120) as u32
 }
 
-/// Counts failures from one deadline after the last fault. Until then, lost requests may not have timed out.
+/// One failure in this many requests, or 5 %, still counts as rare.
+const REQUESTS_PER_FAILURE: u32 = 20;
+
+/// Hits when failures are rare in a full window. Counting starts one deadline after the last fault, because until then
+/// requests that the fault lost may still time out.
 #[derive(Clone, Default, Hash)]
 pub struct ErrorsRare {
     fault_at: Micros,
     /// A bit for each request in the window, set for a failure.
-    failed: u128,
+    failure_bits: u128,
     ended: u32,
 }
 
 impl Monitor<Balancing> for ErrorsRare {
     fn observe(&mut self, world: &Site, records: &Step) -> Signal {
         if has_fault_or_repair(records) {
-            (self.fault_at, self.failed, self.ended) = (world.now(), 0, 0);
+            (self.fault_at, self.failure_bits, self.ended) = (world.now(), 0, 0);
             return Signal::Reset;
         }
         let window = window(world.protocol());
@@ -84,11 +88,13 @@ impl Monitor<Balancing> for ErrorsRare {
             if let Note::Ended(_, outcome) = note
                 && world.now() > self.fault_at + DEADLINE
             {
-                self.failed = (self.failed << 1 | u128::from(*outcome != Outcome::Served)) & ((1 << window) - 1);
+                let newest_bit = u128::from(*outcome != Outcome::Served);
+                let window_mask: u128 = (1 << window) - 1;
+                self.failure_bits = (self.failure_bits << 1 | newest_bit) & window_mask;
                 self.ended += 1;
             }
         }
-        if self.ended < window || self.failed.count_ones() * 20 > window {
+        if self.ended < window || self.failure_bits.count_ones() * REQUESTS_PER_FAILURE > window {
             return Signal::Quiet;
         }
         Signal::Hit(Text::new("At most 5 % of the latest requests failed.", "最近的请求中至多 5% 失败。"))
@@ -111,8 +117,8 @@ pub fn are_in_use(world: &Site) -> bool {
     })
 }
 
-/// A bit for each server that has been chosen since the last fault. Only the highest weight promises a request,
-/// because least connections prefers any idle server of a higher weight.
+/// Hits when all running servers are marked up, and each of the highest weight has been chosen since the last fault.
+/// Lighter servers are exempt, because least connections prefers any idle server of a higher weight.
 #[derive(Clone, Default, Hash)]
 pub struct AllUsed {
     chosen_bits: u32,
@@ -131,7 +137,8 @@ impl Monitor<Balancing> for AllUsed {
         let weight = |it: &Backend| u32::from(it.is_usable()) * it.weight * it.ramp_pct;
         let mut running = balancer.backends.iter().filter(|it| !is_down(world, it.id));
         let highest = running.clone().map(weight).max().unwrap_or(0);
-        if highest > 0 && running.all(|it| it.up && (weight(it) < highest || self.chosen_bits >> it.id.0 & 1 == 1)) {
+        let was_chosen = |backend: &Backend| self.chosen_bits >> backend.id.0 & 1 == 1;
+        if highest > 0 && running.all(|it| it.up && (weight(it) < highest || was_chosen(it))) {
             return Signal::Hit(Text::new("The healthy servers get requests.", "健康的服务器都得到了请求。"));
         }
         Signal::Quiet

@@ -1,4 +1,9 @@
 //! The balancer: its view of the servers, and the path of a request.
+//!
+//! Round robin works with *credit*. At each request, every candidate earns its weight, and the richest one is chosen
+//! and pays the *price*: the sum of all weights. When the candidates change, all credits return to zero. What a server
+//! was owed is then *saved*, and decides the order within the later rounds. In *panic mode*, too few servers are
+//! usable, and the balancer ignores its health checks.
 
 use super::pick::round_robin;
 use super::{
@@ -9,7 +14,7 @@ use engine::sim::{Cx, Micros, NodeId};
 /// The number of choices that a balancer keeps for its statistics.
 pub const RECENT: usize = 200;
 /// The fixed-point scale of `Backend::saved`: this much saved credit is worth one request.
-const REQUEST: i64 = 1 << 16;
+const SAVED_PER_REQUEST: i64 = 1 << 16;
 
 /// The settings that an operator can change while a balancer runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -162,13 +167,14 @@ impl Balancing {
 
     /// Forwards a request to one of the candidates, or refuses it if there are none (Envoy).
     pub(super) fn route(&self, balancer: &mut Balancer, user: (NodeId, u64), kind: Kind, cx: &mut Cx<Self>) {
+        let (user_node, user_request) = user;
         if balancer.open.len() >= OPEN_MAX {
-            return cx.send(user.0, Message::Answer(user.1, Outcome::Busy));
+            return cx.send(user_node, Message::Answer(user_request, Outcome::Busy));
         }
         self.find_candidates(balancer, cx);
         let Some(server) = self.choose(balancer, cx) else {
             cx.note(Note::NoServer);
-            return cx.send(user.0, Message::Answer(user.1, Outcome::NoServer));
+            return cx.send(user_node, Message::Answer(user_request, Outcome::NoServer));
         };
         balancer.last_id += 1;
         let id = balancer.last_id;
@@ -197,10 +203,10 @@ impl Balancing {
         let seat = |it: &Backend| Seat { id: it.id, weight: it.weight, ramping: it.ramp_pct < 100 };
         let seats: Vec<Seat> = balancer.backends.iter().filter(admitted).map(seat).collect();
         if seats != balancer.seats {
-            // A new round begins. Without savings, the first servers would come first in each of them.
+            // A new round begins. Without saved credit, every change would favour the first servers.
             for it in &mut balancer.backends {
                 if !has(Variant::StartsOver) {
-                    it.saved += (it.credit * REQUEST).div_euclid(balancer.price);
+                    it.saved += (it.credit * SAVED_PER_REQUEST).div_euclid(balancer.price);
                 }
                 it.credit = 0;
             }
@@ -223,8 +229,10 @@ impl Balancing {
         let index = match balancer.settings.policy {
             Policy::RoundRobin if !pool.is_empty() => {
                 balancer.price = pool.iter().map(|it| i64::from(it.weight)).sum();
-                let saved =
-                    |seat: &Seat| (balancer.backends[seat.id.index()].saved * balancer.price).div_euclid(REQUEST);
+                // Converts saved requests back into credit, at the present price.
+                let saved = |seat: &Seat| {
+                    (balancer.backends[seat.id.index()].saved * balancer.price).div_euclid(SAVED_PER_REQUEST)
+                };
                 let saved: Vec<i64> = balancer.seats.iter().map(saved).collect();
                 round_robin(&mut pool, &saved, self.variants)
             }
@@ -238,11 +246,12 @@ impl Balancing {
 
     /// Passes a result or a timeout on to the user, and to the passive check (Envoy).
     pub(super) fn finish(&self, balancer: &mut Balancer, id: u64, outcome: Outcome, cx: &mut Cx<Self>) {
-        let Some(Open { server, user, .. }) = take(&mut balancer.open, |it| it.id == id) else {
+        let Some(Open { server, user: (user_node, user_request), .. }) = take(&mut balancer.open, |it| it.id == id)
+        else {
             return;
         };
         cx.disarm(Timer::Request(id));
-        cx.send(user.0, Message::Answer(user.1, outcome));
+        cx.send(user_node, Message::Answer(user_request, outcome));
         cx.note(Note::Closed(server, outcome));
         let backend = &mut balancer.backends[server.index()];
         backend.open -= 1;
@@ -262,6 +271,7 @@ impl Balancing {
             Ask::Drain(id) => balancer.backends[id.index()].drained = true,
             Ask::Undrain(id) => balancer.backends[id.index()].drained = false,
             Ask::Weight(id, weight) => {
+                // `WEIGHT_MAX` is in hundredths.
                 balancer.backends[id.index()].weight = u32::from(weight).clamp(1, WEIGHT_MAX / 100)
             }
             Ask::Policy(policy) => balancer.settings.policy = policy,

@@ -1,4 +1,8 @@
 //! Four policies choose a server for each request, and differ in the queues that they leave.
+//!
+//! The card of a policy waits until that policy has routed some requests, and the queues show its typical effect.
+//! Chance may withhold the effect, so some cards stop waiting after enough `picks`: the choices since the last
+//! instruction to the balancer. In a card's pins, `seen` holds the world and the events since the previous card.
 
 use super::{
     ABOUT_AVERAGE, Card, REPLAY_SPAN, S1, S2, SAMPLE, Script, b1, failures_text, injects, instruct, picks,
@@ -55,6 +59,12 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.fact(b1(seen), "rule"), server_facts(seen, "share")]),
 ];
 
+/// A queue that shows how uneven random choices are.
+const LONG_QUEUE: u32 = 5;
+/// The longest queue that still looks balanced.
+const SHORT_QUEUE: u32 = 2;
+/// The question on a share is asked only before so many picks, while most of its sample is still to come.
+const EARLY_PICKS: usize = 20;
 const SLOW: NodeFault = NodeFault::Slow(Micros::from_ms(500));
 
 /// Points at the balancer's rule from the start, before the run has reached the card and shows the rule's effects.
@@ -85,12 +95,12 @@ fn has_routed(world: &Site, policy: Policy, requests: usize) -> bool {
 }
 
 fn shows_random(world: &Site, _: &Step) -> bool {
-    has_routed(world, Policy::Random, 60) && (totals(world)[LONGEST_QUEUE] >= 5 || picks(world) >= SAMPLE)
+    has_routed(world, Policy::Random, 60) && (totals(world)[LONGEST_QUEUE] >= LONG_QUEUE || picks(world) >= SAMPLE)
 }
 
 fn shows_two_choices(world: &Site, _: &Step) -> bool {
     has_routed(world, Policy::TwoChoices, 100)
-        && (totals(world)[LONGEST_QUEUE] <= 2 || picks(world) >= SAMPLE)
+        && (totals(world)[LONGEST_QUEUE] <= SHORT_QUEUE || picks(world) >= SAMPLE)
         && (has_clear_winner(world) || picks(world) == RECENT)
 }
 
@@ -121,7 +131,7 @@ fn questions(_: &Params) -> Vec<Prediction<Balancing>> {
             .within(Micros::from_s(20))
             .otherwise(S1.index()),
         Question::<Balancing>::new("slow")
-            .asked_when(|world, records| injects(records, S3, SLOW) && picks(world) < 20)
+            .asked_when(|world, records| injects(records, S3, SLOW) && picks(world) < EARLY_PICKS)
             .options(share_options)
             .answer(|world, _| share_answer(world, S3))
             .within(Micros::from_s(200))
@@ -164,13 +174,15 @@ fn outcome(played: &Played<Balancing>, lang: Lang) -> Outcome {
     }
     let words = say!(lang, "{failed} of {ended} requests failed", "{ended} 个请求中 {failed} 个失败");
     // An ejection takes some failures, and more requests may be on their way by then.
-    Outcome::new(failed < 2 * ERRORS_MAX && failed * 5 < ended, words)
+    let is_contained = failed < 2 * ERRORS_MAX;
+    let is_under_a_fifth = failed * 5 < ended;
+    Outcome::new(is_contained && is_under_a_fifth, words)
 }
 
 fn explain(played: &Played<Balancing>, lang: Lang) -> Vec<Sentence> {
     let mut notes = played.notes();
     let error = Note::Closed(S2, protocol::Outcome::Error);
-    let Some((first, balancer, _)) = notes.find(|(_, _, note)| **note == error) else {
+    let Some((first_error, balancer, _)) = notes.find(|(_, _, note)| **note == error) else {
         return Vec::new();
     };
     let words = say!(
@@ -178,15 +190,18 @@ fn explain(played: &Played<Balancing>, lang: Lang) -> Vec<Sentence> {
         "An error takes no time, so S2 looks least busy and attracts more requests.",
         "报错不花时间，所以 S2 显得最空闲，引来更多请求。"
     );
-    let mut sentences = vec![Sentence::new(first, S2, words)];
+    let mut sentences = vec![Sentence::new(first_error, S2, words)];
+    // The messages since S2's first error, each as (record, sender, receiver, message).
     let sent = || {
         played.records.iter().filter_map(|record| match &record.what {
-            What::Sent { from, to, payload, .. } if record.id > first.id => Some((*record, *from, *to, **payload)),
+            What::Sent { from, to, payload, .. } if record.id > first_error.id => {
+                Some((*record, *from, *to, **payload))
+            }
             _ => None,
         })
     };
     let ejection = notes.find(|(_, _, note)| matches!(note, Note::Ejected(S2, _)));
-    if let Some((record, ..)) = sent().find(|it| matches!(it, (_, S2, _, Message::Health(_, true)))) {
+    if let Some((record, ..)) = sent().find(|it| matches!(it, (_, S2, _, Message::Health(_, /* passed */ true)))) {
         let words = say!(lang, "S2 is still alive, so it passes the probe.", "S2 仍然活着，所以能通过探测。");
         sentences.push(Sentence::new(record, S2, words));
     }

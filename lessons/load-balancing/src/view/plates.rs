@@ -1,4 +1,8 @@
 //! The layout of the site, and the facts on its plates: each server's load and health, and the balancer's rule.
+//!
+//! A view (`Backend`) is the balancer's record of a server. A request is open until the balancer has its outcome.
+//!
+//! In the layout, `x` and `y` run from 0 at the stage's left and top to 1, and `box_rows` is the room for facts.
 
 use super::{LOAD, ONE_ROW_MAX};
 use crate::parts::{Site, backend, next_pair};
@@ -21,8 +25,11 @@ pub fn zones(protocol: &Balancing, lang: Lang) -> Vec<Zone> {
     // The margin leaves room for a pin beside the outermost plates.
     let margin = if all <= FEW { 0.01 } else { 0.0 };
     let x_of = |index: u16| margin + (1.0 - 2.0 * margin) * f64::from(index) / f64::from(all - 1);
+    // The first and second half of the servers are separate zones.
     let (first_on_laptop, second_on_laptop) = if all <= ONE_ROW_MAX {
-        let row = Spot::on_stage().y(1.0).box_width_px(f64::min(134.0, 860.0 / f64::from(all))).box_rows(3);
+        let (widest_plate_px, whole_row_px) = (134.0, 860.0);
+        let row =
+            Spot::on_stage().y(1.0).box_width_px(f64::min(widest_plate_px, whole_row_px / f64::from(all))).box_rows(3);
         (row.x(x_of(0)..=x_of(half - 1)), row.x(x_of(half)..=x_of(all - 1)))
     } else {
         let row = Spot::on_stage().x(0.0..=1.0).box_width_px(84.0).box_rows(1);
@@ -38,11 +45,11 @@ pub fn zones(protocol: &Balancing, lang: Lang) -> Vec<Zone> {
         _ => (phone_row.y(0.0..=0.2), phone_row.y(0.8..=1.0)),
     };
     // On a phone, messages need room above the balancer's tab.
-    let y = if all <= ONE_ROW_MAX { 0.555 } else { 0.5 };
+    let balancer_phone_y = if all <= ONE_ROW_MAX { 0.555 } else { 0.5 };
     let (balancers_on_laptop, balancers_on_phone) = match protocol.balancers {
         1 => (
             Spot::on_stage().x(0.5).y(0.0).box_width_px(260.0).box_rows(2),
-            Spot::on_stage().x(0.5).y(y).box_width_px(196.0).box_rows(2),
+            Spot::on_stage().x(0.5).y(balancer_phone_y).box_width_px(196.0).box_rows(2),
         ),
         _ => (
             Spot::on_stage().x(0.34..=0.66).y(0.0).box_width_px(220.0).box_rows(3),
@@ -50,7 +57,7 @@ pub fn zones(protocol: &Balancing, lang: Lang) -> Vec<Zone> {
         ),
     };
     let users = (1..=protocol.users).map(|k| NodeId(database.0 + k));
-    // Three groups of users are dots on a phone.
+    // A phone draws three groups of users as dots, which need a caption.
     let caption = if protocol.users > 2 { lang.pick("Users", "用户") } else { "" };
     vec![
         Zone::of(Form::Grid, (0..half).map(NodeId)).on_laptop(first_on_laptop).on_phone(first_on_phone),
@@ -106,11 +113,11 @@ fn server_facts(world: &Site, view: &Backend, lang: Lang) -> Vec<Fact> {
         _ => lang.pick("open", "未完成"),
     };
     facts.extend((servers <= ONE_ROW_MAX).then(|| Fact::words("open", label, open.to_string())));
-    let total = crate::parts::balancer(world).map_or(0, |it| number(it.recent.len()));
-    let share = format!("{}%", (view.picked * 100 + total / 2) / total.max(1));
+    let recent_picks = crate::parts::balancer(world).map_or(0, |it| number(it.recent.len()));
+    let share = format!("{}%", (view.picked * 100 + recent_picks / 2) / recent_picks.max(1));
     // With most servers down, the shares still describe the time before the outage.
     let is_outdated = crate::parts::balancer(world).is_some_and(|it| world.protocol().too_few(it));
-    if (total >= PICKS_MIN && !is_outdated) || world.protocol().settings.check == Check::Off {
+    if (recent_picks >= PICKS_MIN && !is_outdated) || world.protocol().settings.check == Check::Off {
         facts.push(Fact::words("share", lang.pick("share", "份额"), share));
     }
     let queue = match server.queue.len() {
@@ -122,11 +129,12 @@ fn server_facts(world: &Site, view: &Backend, lang: Lang) -> Vec<Fact> {
     facts
 }
 
-/// Whether only its open requests keep new ones away from a server.
+/// Whether least connections passes over a usable server, because another has fewer open requests.
 fn is_avoided(world: &Site, view: &Backend) -> bool {
     let is_better = |other: &Backend| other.is_usable() && other.open < view.open;
-    let prefers = |by: &Balancer| by.settings.policy == Policy::Least && by.backends.iter().any(is_better);
-    view.is_usable() && crate::parts::balancer(world).is_some_and(prefers)
+    let prefers_another =
+        |balancer: &Balancer| balancer.settings.policy == Policy::Least && balancer.backends.iter().any(is_better);
+    view.is_usable() && crate::parts::balancer(world).is_some_and(prefers_another)
 }
 
 /// What the checks say of a server. Narrow plates leave that to their colour and their tab.
@@ -143,10 +151,11 @@ fn health_facts(world: &Site, view: &Backend, lang: Lang) -> Vec<Fact> {
         let words = say!(lang, "failed {ERRORS_MAX} times", "连续失败 {ERRORS_MAX} 次");
         facts.push(opinion("verdict", Piece::Bad(words)));
     }
+    // `contrary` counts the latest probes that contradict `up`, and `fall` failed probes mark a server down.
     let failed = match (view.up, view.contrary) {
-        (true, count) => count,
+        (true, failed_in_a_row) => failed_in_a_row,
         (false, 0) => protocol.fall,
-        (false, _) => 0,
+        (false, _passed_in_a_row) => 0,
     };
     let probes = match failed {
         0 => Piece::Good(say!(lang, "passes probes", "探测通过")),
@@ -155,8 +164,8 @@ fn health_facts(world: &Site, view: &Backend, lang: Lang) -> Vec<Fact> {
     };
     facts.extend((is_running || failed > 0).then(|| opinion("probes", probes)));
     if view.ramp_pct < 100 && view.is_usable() {
-        let (label, part) = (lang.pick("weight", "权重"), view.ramp_pct);
-        facts.push(Fact::words("weight", label, format!("{part}%")));
+        let (label, percent) = (lang.pick("weight", "权重"), view.ramp_pct);
+        facts.push(Fact::words("weight", label, format!("{percent}%")));
     }
     facts
 }

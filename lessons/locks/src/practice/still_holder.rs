@@ -1,4 +1,8 @@
 //! `locks/still-holder`: what a worker can know about the lock that it was granted.
+//!
+//! The learner sees a holder's view at one step of a run, and answers yes, no or "cannot tell". `given` picks the steps
+//! that make a question, `answer` says what was true in that run, and `explain` says what the worker could know. K is
+//! the lock service.
 
 use super::{lease_field, rounded_ms, seconds, token_field};
 use crate::facts::book;
@@ -88,6 +92,7 @@ impl Kind for StillHolder {
             event,
             claim: [Claim::StillHolder, Claim::GrantedAgain][usize::from(view.variation)],
         };
+        // Earlier bad news would settle the question, but the prompt does not show it.
         (given.is_clear_cut() && view.received().all(|(.., it)| bad_news(it).is_none())).then_some(given)
     }
 
@@ -173,17 +178,22 @@ impl StillHolder {
     /// for drift decides, or after a pause without renewals, where a restart of the service may prolong the lease.
     fn is_clear_cut(&self) -> bool {
         let is_near_end = self.age_ms.abs_diff(self.lease_ms) < self.lease_ms / 10;
-        let has_paused = self.age_ms >= self.lease_ms.max((self.unconfirmed + 2) * self.renewal_ms);
-        let needs_renewals =
+        // A running worker renews once an interval. If it is two renewals behind, it must have been paused.
+        let two_renewals_behind_ms = (self.unconfirmed + 2) * self.renewal_ms;
+        let slept_past_lease = self.age_ms >= self.lease_ms.max(two_renewals_behind_ms);
+        let hinges_on_renewals =
             matches!((self.event, self.claim), (Event::RenewalDue | Event::WriteDue, Claim::StillHolder));
-        !(is_near_end || has_paused && needs_renewals)
+        !(is_near_end || slept_past_lease && hinges_on_renewals)
     }
 
     fn is_true(&self, outcome: &Outcome<'_, Locks>) -> bool {
         let book = book(outcome.world);
         match self.claim {
             Claim::StillHolder => book.entry(self.token).is_some(),
-            Claim::GrantedAgain => book.generation > self.token,
+            Claim::GrantedAgain => {
+                let last_token = book.generation;
+                last_token > self.token
+            }
         }
     }
 }

@@ -1,5 +1,8 @@
 //! The monitors behind the properties. Each returns a description of the event that it finds in a step, and a first
 //! `&mut` argument is its memory. In the texts, K is the lock service and S the storage.
+//!
+//! A *token* is the rising number that comes with each grant of the lock. `book` is K's durable list of the holder and
+//! the waiters. `told` returns the first result that its closure gives for a note of this step.
 
 use crate::facts::{added, believes, book, fault, is_backed, jumped, name, owner, server_fault, worker, workers};
 use crate::protocol::{Claim, Locks, Mode, Note, Phase, Reply, Timer, Token, Worker};
@@ -12,6 +15,8 @@ use kit::{answers, is_down, noted, told};
 /// Two clocks may drift in opposite directions, so each gets half of the 1 % allowance.
 const DRIFT_MAX_PPM: u32 = 5_000;
 
+/// Finds an accepted access whose token is below the `highest` so far. A read with token 0 has none, and is
+/// skipped.
 pub fn stale_access(highest: &mut Token, _: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
     let token = told(records, |_, note| match *note {
         Note::Read(token @ 1..) | Note::Wrote(token, ..) => Some(token),
@@ -24,6 +29,7 @@ pub fn stale_access(highest: &mut Token, _: &World<Locks>, records: &[Record<Loc
     })
 }
 
+/// Finds a write that does not raise the stored value by exactly one.
 pub fn lost_update(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
     told(records, |_, note| match *note {
         // The worker read the value before the disk lost it, so this write loses nothing.
@@ -39,7 +45,8 @@ pub fn lost_update(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Te
     })
 }
 
-/// An update is lost if it is overwritten, or if it is confirmed without a write.
+/// An update is lost if it is overwritten, or if it is confirmed without a write. `unconfirmed` is the number of
+/// writes minus the number of confirmations.
 pub fn missing_update(unconfirmed: &mut i64, world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
     let wrote = noted(records, |_, note| matches!(note, Note::Wrote(..)));
     let confirmed = answers(records).any(|(.., reply)| matches!(reply, Some(Reply::Added)));
@@ -74,8 +81,8 @@ pub fn reissued_token(last: &mut Token, world: &World<Locks>, records: &[Record<
     if world.protocol().mode == Mode::Lease && book(world).entries.len() > 1 {
         return Some(Text::new("K records two holders.", "K 记录了两个持有者。"));
     }
-    (token <= core::mem::replace(last, token))
-        .then(|| text!("K issued token {token} again.", "K 再次发出了令牌 {token}。"))
+    let previous = core::mem::replace(last, token);
+    (token <= previous).then(|| text!("K issued token {token} again.", "K 再次发出了令牌 {token}。"))
 }
 
 /// Finds two workers that both consider their leases valid.
@@ -93,7 +100,8 @@ pub fn breaks_timing(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
 /// How this step breaks an assumption of mutual exclusion. A timer that is fired by hand acts as a fast clock.
 pub(super) fn timing_breach(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
     let is_forced = |record: &Record<Locks>| {
-        record.blame.is_some() && matches!(record.what, What::Fired { timer: Timer::Lease(_) | Timer::Delay, .. })
+        let is_caused_by_input = record.blame.is_some();
+        is_caused_by_input && matches!(record.what, What::Fired { timer: Timer::Lease(_) | Timer::Delay, .. })
     };
     let locks = world.protocol();
     let (en, zh) = match fault(records) {
@@ -153,7 +161,7 @@ pub fn herd(records: &[Record<Locks>], least: u16) -> Option<Text> {
 
 pub fn late_write(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
     let who = told(records, |_, note| match *note {
-        Note::Refused(id, true) => Some(name(world, id)),
+        Note::Refused(id, /* write */ true) => Some(name(world, id)),
         _ => None,
     })?;
     Some(text!("S refused the write of {who}.", "S 拒绝了 {who} 的写入。"))
@@ -161,11 +169,11 @@ pub fn late_write(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Tex
 
 /// Finds a Redlock round in which every key is taken, but no worker has a majority.
 pub fn split_vote(world: &World<Locks>, _: &[Record<Locks>]) -> Option<Text> {
-    let loses = |claim: Claim| {
+    let lacks_majority = |claim: Claim| {
         let asks = |node: &Worker| node.phase == Phase::Asking && node.attempt == claim.attempt;
         worker(world, claim.worker).is_some_and(asks) && !is_backed(world, claim.worker)
     };
-    let is_split = world.protocol().server_ids().all(|id| owner(world, id).is_some_and(loses));
+    let is_split = world.protocol().server_ids().all(|id| owner(world, id).is_some_and(lacks_majority));
     is_split.then(|| {
         Text::new("All keys are taken, but no worker has a majority.", "所有键都已被占用，却没有工作节点占多数。")
     })
@@ -216,7 +224,8 @@ impl Monitor<Locks> for Freed {
             self.holder = Some(id);
             return Signal::Hit(Text::new("A worker took the lock.", "有工作节点获得了锁。"));
         }
-        match self.holder.take_if(|id| !worker(world, *id).is_some_and(Worker::holds)) {
+        let former_holder = self.holder.take_if(|id| !worker(world, *id).is_some_and(Worker::holds));
+        match former_holder {
             Some(id) if is_down(world, id) => Signal::Reset,
             _ => Signal::Quiet,
         }

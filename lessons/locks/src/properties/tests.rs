@@ -32,6 +32,7 @@ fn has_occurred(run: &Run<This>, id: &str) -> bool {
 
 #[test]
 fn each_variant_breaks_only_its_own_safety_properties() {
+    // The violated properties of each variant, in the order of `BROKEN`.
     let expect: [&[&str]; 6] = [
         &["no-stale-access", "no-lost-update"],
         &["no-lost-update"],
@@ -115,18 +116,19 @@ fn is_ordinary_lock(script: &str) -> bool {
     drive(&mut world, &mut [], &acts, Micros::from_s(20), &mut records);
     let mut history = Vec::new();
     for (index, record) in (0..).zip(&records) {
-        let (node, input): (_, fn(u64) -> lock::Input) = match &record.what {
+        let (node, operation_by): (_, fn(u64) -> lock::Input) = match &record.what {
             What::Noted { node, note: Note::Holds(_) } => (node, lock::Input::Acquire),
             What::Sent { from, payload, .. } if matches!(**payload, Message::Release(_)) => {
                 (from, lock::Input::Release)
             }
             _ => continue,
         };
+        // Each operation gets two ticks of its own, for its call and its answer, so that none overlap.
         let (client, called) = (u64::from(node.0), 2 * index);
         history.push(Operation::<lock::Lock> {
             client,
             called,
-            input: input(client),
+            input: operation_by(client),
             answer: Some(Answer { at: called + 1, output: () }),
         });
     }
@@ -156,6 +158,8 @@ fn a_wiped_worker_is_confirmed_without_a_write() {
 fn exclusion_says_when_and_why_it_is_not_claimed() {
     let redlock = given!["mode" = "redlock"];
     let delayed = given!["mode" = "redlock", "restart_delay_ms" = 10_000];
+    // The settings, the faults, and a word of the reason why exclusion is no longer promised; `None` if it
+    // still is.
     let cases: [(&[Setting], &str, Option<&str>); 8] = [
         (&[], "1s drift K +0.5%", None),
         (&[], "1s drift S +50%", None),

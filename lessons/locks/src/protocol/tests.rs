@@ -1,4 +1,7 @@
 //! Known answers from the sources, and the handling of repeated messages.
+//!
+//! Tokens start at 33. The notes are `Wrote(token, old value, new value)`, `Released(token, waiters woken)`,
+//! `Expired(token, waiters woken)` and `Watching(waiter's token, watched token)`.
 
 use super::*;
 use engine::sim::{
@@ -20,6 +23,7 @@ fn notes(locks: Locks, acts: &[(u64, Input)]) -> Vec<(u64, Note)> {
     let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(20)));
     let mut world = World::new(locks, WorldConfig { seed: 1, link });
     let mut records = Vec::new();
+    // Nothing is cut: the final `HealAll` only makes the loop run to the end of the minute.
     for (ms, input) in acts.iter().chain(&[(60_000, Input::HealAll)]) {
         let at = Micros::from_ms(*ms);
         world.run_until(at, &mut records);
@@ -78,6 +82,7 @@ fn the_later_stamp_wins_and_a_duplicate_restores_no_stamp() {
 fn redlock_subtracts_the_elapsed_time_and_the_drift() {
     for (ttl, elapsed, expect) in [(10_000, 50, Some(9_848)), (30_000, 200, Some(29_498)), (1_000, 990, None)] {
         let locks = Locks { ttl: Micros::from_ms(ttl), think: Micros::from_s(50), ..Locks::new(Mode::Redlock, 1) };
+        // The worker follows five servers and the storage. Its pause makes the attempt take `elapsed` ms.
         let id = NodeId(6);
         let notes = notes(
             locks,
@@ -119,10 +124,12 @@ fn three_waiters_take_turns_as_in_zookeepers_write_lock_test() {
 fn the_lock_delay_follows_an_expiry_but_not_a_release() {
     let locks = Locks { lock_delay: Micros::from_s(15), think: Micros::from_ms(2_760), ..Locks::new(Mode::Lease, 3) };
     let work = |ms, id| (ms, job(id, Request::Work));
+    // The release arrives at 3,000 ms, and the request of W2 a millisecond later.
     let released = notes(locks.clone(), &[work(0, W1), work(2_981, W2)]);
     assert_eq!(time_ms_of(&released, Note::Released(33, 0)), 3_000);
     assert_eq!(time_ms_of(&released, Note::Issued(34, W2)), 3_001);
     let crash = (100, Input::node(W1, NodeFault::Crash));
+    // The lease and the delay last 25 s together. W2 asks a millisecond too early, and W3 just in time.
     let expired = notes(locks, &[work(0, W1), crash, work(24_999, W2), work(25_000, W3)]);
     assert_eq!(time_ms_of(&expired, Note::Issued(34, W3)), 20 + 25_000);
 }

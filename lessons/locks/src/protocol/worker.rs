@@ -1,4 +1,6 @@
 //! A worker's job: take the lock, read, compute, check, write and release (Kleppmann 2016).
+//!
+//! A `Look` only reads, without the lock. The one timer `Job` drives all phases: it repeats a request, or ends a wait.
 
 use super::{Access, Claim, Context, Disk, Locks, Message, Mode, Note, Phase, Reply, Request, Timer, Variant, Worker};
 use engine::sim::Micros;
@@ -7,6 +9,9 @@ use engine::sim::Micros;
 const GAP: Micros = Micros::from_ms(100);
 /// The number of times that a request to the storage is repeated.
 const RETRIES_MAX: u8 = 2;
+/// How often the wait for the lock doubles at most.
+const DOUBLINGS_MAX: u8 = 6;
+const NO_TOKEN: u64 = 0;
 
 impl Locks {
     /// A worker without a job.
@@ -55,7 +60,8 @@ impl Locks {
 
     /// Schedules a retry after a random wait. The wait doubles, up to about a third of the lease.
     pub(super) fn back_off(&self, node: &mut Worker, cx: &mut Context) {
-        let doubled = self.timeout.0 << node.retries.min(6);
+        let doubled = self.timeout.0 << node.retries.min(DOUBLINGS_MAX);
+        // The wait is up to twice `least`, hence a sixth of the lease.
         let least = Micros(doubled.min(self.ttl.0 / 6)).max(self.timeout);
         let wait = cx.random().span(least, least + least);
         cx.arm(Timer::Job, wait);
@@ -76,12 +82,12 @@ impl Locks {
 
     fn access(&self, node: &Worker, cx: &mut Context) {
         let claim = Claim { worker: cx.me(), attempt: node.attempt };
-        let with = |token| Access { claim, token };
+        let access_with = |token| Access { claim, token };
         let message = match node.phase {
             Phase::Looking => Message::Look(node.attempt),
-            Phase::Writing => Message::Write(with(node.token), node.value + 1),
-            _ if self.variants.has(Variant::WritesOnly) => Message::Read(with(0)),
-            _ => Message::Read(with(node.token)),
+            Phase::Writing => Message::Write(access_with(node.token), node.value + 1),
+            _ if self.variants.has(Variant::WritesOnly) => Message::Read(access_with(NO_TOKEN)),
+            _ => Message::Read(access_with(node.token)),
         };
         cx.send(self.storage(), message);
         cx.arm(Timer::Job, self.timeout);
@@ -120,6 +126,7 @@ impl Locks {
                 self.access(node, cx);
             }
             Phase::Looking | Phase::Reading => self.finish(node, Some(Reply::Failed), cx),
+            // An unanswered write may or may not have taken effect.
             Phase::Writing => self.finish(node, None, cx),
         }
     }
@@ -152,6 +159,6 @@ impl Locks {
 /// Takes a number that this worker has never used, even before a crash.
 fn renumber(node: &mut Worker, disk: &mut Disk) {
     disk.attempt += 1;
-    (node.attempt, node.token) = (disk.attempt, 0);
+    (node.attempt, node.token) = (disk.attempt, NO_TOKEN);
     node.votes.clear();
 }

@@ -1,4 +1,8 @@
 //! A holder sleeps through its lease, and the storage refuses its late write by its token.
+//!
+//! In a card's pins, `seen` holds the world and the events since the previous card. `book` is the lock service's
+//! durable state. The flag of `Note::Refused` is true for a write, and that of `Note::Decided` if the holder goes on to
+//! write.
 
 use super::{
     Card, Script, all_workers, first_worker, first_worker_fact, inject, jobs_are_manual, long_job, question_horizon,
@@ -120,6 +124,10 @@ fn writer_resumed(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
 
 const W1: NodeId = NodeId(2);
 const W2: NodeId = NodeId(3);
+/// Time for the rest of W1's lease to run out.
+const EXPIRY_MS: u64 = 9_600;
+/// Time for a whole job.
+const JOB_MS: u64 = 660;
 
 fn playground() -> Playground<Locks> {
     let tokens = Safeguard::new(
@@ -138,8 +146,8 @@ fn playground() -> Playground<Locks> {
     let wake = Do(|_| Some(Input::node(W1, NodeFault::Resume)));
     Playground::new(tokens, Micros::from_ms(150), outcome, explain)
         .start(scene, &start)
-        .suggest(Text::new("Pause W1", "暂停 W1"), &[pause, WaitMs(9_600)])
-        .suggest(Text::new("Let W2 add 1", "让 W2 加 1"), &[add, WaitMs(660)])
+        .suggest(Text::new("Pause W1", "暂停 W1"), &[pause, WaitMs(EXPIRY_MS)])
+        .suggest(Text::new("Let W2 add 1", "让 W2 加 1"), &[add, WaitMs(JOB_MS)])
         .suggest(Text::new("Wake W1", "唤醒 W1"), &[wake, WaitMs(150)])
 }
 
@@ -152,7 +160,7 @@ fn outcome(played: &Played<Locks>, lang: Lang) -> Outcome {
         added += u64::from(matches!(note, Note::Wrote(..)));
         has_refused |= matches!(note, Note::Refused(_, true));
     }
-    let is_busy = workers(world, |node| node.phase > Phase::Looking).next().is_some();
+    let is_busy = workers(world, |node| node.waits() || node.holds()).next().is_some();
     // W1 loses the lock with or without tokens, so the outcome reports only on the data.
     let words = match added.saturating_sub(value) {
         1 => say!(lang, "data damaged: an addition is lost", "数据受损：丢失了一次更新"),
@@ -168,16 +176,16 @@ fn outcome(played: &Played<Locks>, lang: Lang) -> Outcome {
 }
 
 fn explain(played: &Played<Locks>, lang: Lang) -> Vec<Sentence> {
-    // W1's token.
-    let first = book(played.start).generation;
-    let (mut sentences, mut highest, mut has_expired) = (Vec::new(), first, false);
+    // At the start, the last token that the service has issued is W1's.
+    let w1_token = book(played.start).generation;
+    let (mut sentences, mut highest, mut has_expired) = (Vec::new(), w1_token, false);
     for (record, node, note) in played.notes() {
         let (node, words) = match *note {
             Note::Read(token) => {
                 highest = highest.max(token);
                 continue;
             }
-            Note::Expired(token, _) if token == first => {
+            Note::Expired(token, _) if token == w1_token => {
                 has_expired = true;
                 (
                     node,
@@ -192,8 +200,8 @@ fn explain(played: &Played<Locks>, lang: Lang) -> Vec<Sentence> {
                 node,
                 say!(
                     lang,
-                    "The storage refuses W1's write: token {first} is older than {highest}. W1 is told, and can retry.",
-                    "令牌 {first} 比 {highest} 旧，存储拒绝 W1 的写入。W1 会得知失败，可以重试。"
+                    "The storage refuses W1's write: token {w1_token} is older than {highest}. W1 is told, and can retry.",
+                    "令牌 {w1_token} 比 {highest} 旧，存储拒绝 W1 的写入。W1 会得知失败，可以重试。"
                 ),
             ),
             Note::Wrote(token, _, new) if token < highest => (
@@ -204,7 +212,7 @@ fn explain(played: &Played<Locks>, lang: Lang) -> Vec<Sentence> {
                     "存储接受了旧令牌 {token}。W1 早先算出的 {new} 覆盖了 W2 的更新，却无人知晓。"
                 ),
             ),
-            Note::Wrote(token, _, new) if token == first && has_expired => (
+            Note::Wrote(token, _, new) if token == w1_token && has_expired => (
                 node,
                 say!(
                     lang,
@@ -213,7 +221,7 @@ fn explain(played: &Played<Locks>, lang: Lang) -> Vec<Sentence> {
                 ),
             ),
             Note::Wrote(token, old, new) => {
-                let writer = if token == first { W1 } else { W2 };
+                let writer = if token == w1_token { W1 } else { W2 };
                 let who = name(played.world, writer);
                 (
                     writer,

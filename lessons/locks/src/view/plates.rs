@@ -1,4 +1,11 @@
 //! The layout of lock servers, storage and workers, the facts on their plates, and the labels of messages with tokens.
+//!
+//! Node ids run in this order: the lock service K or Redlock's five servers, then the storage S, then the workers.
+//! In a job, a worker takes the lock and adds 1 to the number at S. Each grant of K has a rising fencing token (zero
+//! means none), and K's `Book` lists the holder first, then any waiters. A Redlock worker collects keys instead.
+//! `Phase`s compare in the order in which a job passes through them.
+//!
+//! In the layout, `x` and `y` run from 0 at the stage's left and top to 1, and `box_rows` is the room for facts.
 
 use super::{colour, tag};
 use crate::facts::{name, owner, watches, worker, workers, writers};
@@ -10,6 +17,8 @@ use kit::{arc, is_well, joined};
 
 /// The most entries that a message lists.
 const LISTED_MAX: usize = 4;
+/// The most majorities that the stage outlines.
+const MAJORITIES_MAX: usize = 3;
 
 fn line(ids: core::ops::Range<u16>) -> Zone {
     Zone::of(Form::Line, ids.map(NodeId))
@@ -20,15 +29,15 @@ pub fn zones(locks: &Locks) -> Vec<Zone> {
     let (first_worker, end) = (locks.servers + 1, locks.servers + 1 + locks.workers);
     let phone_row = Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(115.0).box_rows(2);
     if locks.mode == Mode::Redlock {
+        let (left_servers, middle_server, right_servers, storage) = (0..2, 2..3, 3..5, 5..6);
         let top = Spot::on_stage().y(0.02).box_rows(1);
         let laptop_top = top.box_width_px(136.0);
         return vec![
-            line(0..2).on_laptop(laptop_top.x(0.0..=0.215)).on_phone(top.x(0.0..=0.23).box_width_px(62.0)),
+            line(left_servers).on_laptop(laptop_top.x(0.0..=0.215)).on_phone(top.x(0.0..=0.23).box_width_px(62.0)),
             // The middle server needs room for the icon of its wrong clock.
-            line(2..3).on_laptop(laptop_top.x(0.43)).on_phone(top.x(0.5).box_width_px(84.0)),
-            line(3..5).on_laptop(laptop_top.x(0.645..=0.86)).on_phone(top.x(0.77..=1.0).box_width_px(62.0)),
-            // The storage.
-            line(5..6)
+            line(middle_server).on_laptop(laptop_top.x(0.43)).on_phone(top.x(0.5).box_width_px(84.0)),
+            line(right_servers).on_laptop(laptop_top.x(0.645..=0.86)).on_phone(top.x(0.77..=1.0).box_width_px(62.0)),
+            line(storage)
                 .on_laptop(Spot::on_stage().x(1.0).y(0.52).box_width_px(200.0).box_rows(3))
                 .on_phone(Spot::on_stage().x(1.0).y(0.48).box_width_px(165.0).box_rows(3))
                 .aside(),
@@ -68,6 +77,7 @@ pub fn zones(locks: &Locks) -> Vec<Zone> {
 
 /// The first five tokens have the colours of the five workers, who often get them in that order.
 fn tint(token: Token) -> Tint {
+    // Tokens start at 33, which this maps to 1, the colour of the first worker.
     Tint::cycle((token + 2) % 5 + 1)
 }
 
@@ -162,14 +172,16 @@ fn queue_facts(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Vec<Fact
     facts
 }
 
-/// The session that matters: one that nobody renews, or else the holder's.
+/// The plate has room for one session. It shows that of a faulty worker that is in the queue or has dropped out of it,
+/// or else the holder's.
 fn session_fact(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Option<Fact> {
     let entries = &slot.disk.book.entries;
     let entry_of = |id| entries.iter().find(|entry| entry.owner.worker == id);
     // Tokens are consecutive, so a gap is a waiter that has left.
     let has_gap = entries.windows(2).any(|two| two[0].token + 1 < two[1].token);
     let has_asked = |id| world.slot(id).is_some_and(|it| it.disk.attempt > 0);
-    let is_silent = |id: &NodeId| !is_well(world, *id) && (entry_of(*id).is_some() || has_gap && has_asked(*id));
+    let has_dropped_out = |id| has_gap && has_asked(id);
+    let is_silent = |id: &NodeId| !is_well(world, *id) && (entry_of(*id).is_some() || has_dropped_out(*id));
     let silent = world.protocol().worker_ids().find(is_silent);
     let id = silent.unwrap_or(entries.first()?.owner.worker);
     let mut value = vec![worker_chip(world, id)];
@@ -202,9 +214,12 @@ fn storage_facts(world: &World<Locks>, store: &Store, lang: Lang) -> Vec<Fact> {
         facts.push(Fact::words("steps", lang.pick("job", "作业"), steps));
     }
     let writers = writers(world);
-    if writers.len() as u64 > store.value {
+    // Every writer has added at least 1.
+    let is_update_lost = writers.len() as u64 > store.value;
+    if is_update_lost {
         let names = joined(writers.iter().map(|id| name(world, *id)), ", ");
         let lost = Piece::Bad(say!(lang, "an update is lost", "丢失了一次更新"));
+        // Keep only the number, to make room.
         facts.truncate(1);
         facts.push(Fact::words("writers", lang.pick("+1 by", "加过 1"), names).on_disk());
         facts.push(Fact::new("lost", "", vec![lost]));
@@ -216,7 +231,7 @@ fn storage_facts(world: &World<Locks>, store: &Store, lang: Lang) -> Vec<Fact> {
 fn worker_facts(world: &World<Locks>, (id, slot): (NodeId, &Slot<Locks>), node: &Worker, lang: Lang) -> Vec<Fact> {
     let (locks, token) = (world.protocol(), node.token);
     let keys = node.votes.iter().filter(|(_, granted)| *granted).count();
-    let has = match locks.mode {
+    let keys_or_token = match locks.mode {
         Mode::Redlock if node.phase >= Phase::Asking => {
             Some(Piece::Words(say!(lang, "{keys} of {} keys", "{keys}/{} 个键", locks.servers)))
         }
@@ -245,7 +260,7 @@ fn worker_facts(world: &World<Locks>, (id, slot): (NodeId, &Slot<Locks>), node: 
             Phase::Writing => lang.pick("writes", "写入中"),
         })],
     };
-    let mut facts = Vec::from_iter(has.map(|has| Fact::new("has", "", vec![has])));
+    let mut facts = Vec::from_iter(keys_or_token.map(|piece| Fact::new("has", "", vec![piece])));
     facts.push(Fact::new("job", "", doing));
     if locks.mode == Mode::Redlock && node.phase < Phase::Queued {
         let needs = say!(lang, "needs {} keys", "需要 {} 个键", locks.majority());
@@ -269,7 +284,7 @@ pub fn majorities(world: &World<Locks>, lang: Lang) -> Vec<SceneSet> {
         })
     };
     let holders = workers(world, Worker::holds);
-    holders.filter_map(set).take(3).collect()
+    holders.filter_map(set).take(MAJORITIES_MAX).collect()
 }
 
 /// A label with its token, if there is one.

@@ -1,4 +1,8 @@
 //! How high the counter of a hybrid clock climbs, and how many cuts are consistent.
+//!
+//! A hybrid clock keeps the latest wall time that it has seen, and counts events until its own wall clock passes that
+//! time. A cut takes a prefix of each bank's log, and is consistent if it has no receipt without its payment.
+//! A `Theory` with `about: None` shows a common misconception.
 
 use super::{DELAY, MEASURED};
 use crate::protocol::{Clocks, Entry, Event, Log, Request, Stamp, is_consistent};
@@ -71,18 +75,18 @@ static PARAMS: [Param; 2] = [
 ];
 
 /// The number of events per bank, and the position of the payment.
-fn sizes(params: &Params) -> [u32; 2] {
+fn events_and_payment_position(params: &Params) -> [u32; 2] {
     let events = params.count(&PARAMS, "events");
     [events, params.count(&PARAMS, "sent").min(events)].map(u32::from)
 }
 
 /// Returns 1 if a random cut is consistent. Only the receipt has a cause at another bank, so no other entry matters.
-fn random_cut(params: &Params, _: usize, received: f64, seed: u64) -> Option<f64> {
-    let [events, entry] = sizes(params);
+fn random_cut(params: &Params, _: usize, receipt_position: f64, seed: u64) -> Option<f64> {
+    let [events, payment_position] = events_and_payment_position(params);
     let receipt = Entry {
         bank: RECEIVER,
-        number: received as u32,
-        event: Event::WasPaid { by: PAYER, entry },
+        number: receipt_position as u32,
+        event: Event::WasPaid { by: PAYER, entry: payment_position },
         clock_us: 0,
         stamp: Stamp::zero(2),
     };
@@ -98,7 +102,7 @@ static CUT_THEORY: [Theory; 2] = [
         about: Some(MEASURED),
         value: |params, j| {
             // Of the (m + 1)² cuts, i · (m - j + 1) end before the payment but include the receipt.
-            let [m, i] = sizes(params).map(f64::from);
+            let [m, i] = events_and_payment_position(params).map(f64::from);
             Some(1.0 - i * (m - j + 1.0) / ((m + 1.0) * (m + 1.0)))
         },
     },
@@ -117,7 +121,7 @@ pub const CUT: Experiment = Experiment {
     x: sweep::axis(Text::new("Position of the receipt, j", "收款的位置 j"), ""),
     y: sweep::axis(Text::new("Share of consistent cuts", "一致割集的比例"), ""),
     params: &PARAMS,
-    points: |params| (1..=sizes(params)[0]).map(f64::from).collect(),
+    points: |params| (1..=events_and_payment_position(params)[0]).map(f64::from).collect(),
     series: |_| vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }],
     trial: random_cut,
     summary: Summary::Share,

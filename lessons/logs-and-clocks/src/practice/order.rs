@@ -90,10 +90,12 @@ impl Kind for Pair {
 
     fn given(view: &View<'_, Clocks>) -> Option<Self> {
         let (world, _) = view.everything().filter(|_| view.me != view.protocol.collector())?;
+        // `view.disk` is from before the step and `world` from after it, so this is the entry that the step wrote.
         let new = Event::if_suitable(world.slot(view.me)?.disk.log.get(view.disk.log.len())?)?;
         let next_bank = world.slot(NodeId((view.me.0 + 1) % view.protocol.banks))?;
-        let old = Event::if_suitable(next_bank.disk.log.iter().nth_back(usize::from(view.variation / 2))?)?;
-        Some(if view.variation.is_multiple_of(2) { Self { x: old, y: new } } else { Self { x: new, y: old } })
+        let (age, is_old_first) = (usize::from(view.variation / 2), view.variation.is_multiple_of(2));
+        let old = Event::if_suitable(next_bank.disk.log.iter().nth_back(age)?)?;
+        Some(if is_old_first { Self { x: old, y: new } } else { Self { x: new, y: old } })
     }
 
     fn prompt(&self, lang: Lang) -> Prompt {

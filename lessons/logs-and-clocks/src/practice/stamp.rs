@@ -1,4 +1,6 @@
 //! `logs-and-clocks/stamp`: a bank's clock after it has received a payment.
+//!
+//! A *place* is an index into a vector clock, and stands for one bank.
 
 use super::bank_name;
 use crate::protocol::{Clocks, Message, Node};
@@ -8,6 +10,7 @@ use engine::i18n::{Lang, say};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
 
+/// The numbers that the learner chooses from.
 const OPTIONS: RangeInclusive<u64> = 2..=7;
 
 #[derive(Serialize)]
@@ -50,6 +53,7 @@ impl Kind for Receipt {
     fn given(view: &View<'_, Clocks>) -> Option<Self> {
         let (from, Message::Payment { stamp, .. }) = view.message()? else { return None };
         let Node::Bank(own) = view.node? else { return None };
+        // Variation 0 asks for the Lamport time, and variation n for place n - 1.
         let clock = match usize::from(view.variation).checked_sub(1) {
             None => Clock::Lamport { own: own.time, payment: stamp.time },
             // With a zero, taking the larger count could not be told from adding the two.
@@ -97,6 +101,7 @@ impl Kind for Receipt {
             Clock::Lamport { .. } => after.time,
             Clock::Vector { place, .. } => u64::from(after.vector[place]),
         };
+        // A bank ignores a duplicate of a payment, and so makes no note.
         let is_copy = outcome.notes.is_empty();
         (!is_copy && OPTIONS.contains(&number)).then(|| Answer::one(number))
     }

@@ -1,5 +1,9 @@
 //! The safety monitors for timestamps. They compare the entries in the banks' own logs, and remember whether a disk
 //! was wiped: that bank then starts a new log, while the others still hold timestamps from the old one.
+//!
+//! An entry is identified by its bank and its number. Its direct *causes* are the bank's previous entry and, for a
+//! receipt, the payment. A *cut* gives the number of each bank's entries that a snapshot includes. A function that
+//! returns `Option<Text>` describes what it has found in this step, and a first `&mut` argument is its memory.
 
 use super::super::view::{backup, collected};
 use super::super::words::{hybrid, sorted_by};
@@ -60,7 +64,7 @@ pub fn time_falls<const IS_HYBRID: bool>(
     _: &World<Clocks>,
     records: &[Record<Clocks>],
 ) -> Option<Text> {
-    // The note has the times even if the write is lost.
+    // The note has the times even if the write is lost. The fields that it lacks are not compared, and stay empty.
     let entry = &told(records, |bank, note| match *note {
         Note::Wrote { event, time, hybrid } => {
             Some(Entry { bank, number: 0, event, clock_us: 0, stamp: Stamp { time, vector: Vec::new(), hybrid } })
@@ -116,8 +120,9 @@ pub fn beyond_bound_despite_losses(
     let found = beyond_bound(world, records)?;
     let entry = written(world, records)?;
     let least_us = entry.stamp.hybrid.time_us - span_us(world.protocol().bound?);
-    let was_shown = lost_readings.iter().any(|&(bank, clock_us)| bank == entry.bank && clock_us >= least_us);
-    (!was_shown).then_some(found)
+    let is_explained_by_lost_reading =
+        lost_readings.iter().any(|&(bank, clock_us)| bank == entry.bank && clock_us >= least_us);
+    (!is_explained_by_lost_reading).then_some(found)
 }
 
 /// Finds a vector that is not the element-wise maximum of its causes' vectors, with the event itself counted.
@@ -149,9 +154,18 @@ pub fn was_wiped(wiped: &mut bool, _: &World<Clocks>, records: &[Record<Clocks>]
     wiped.then(|| Text::new("a disk was wiped.", "有磁盘被清空了。"))
 }
 
+/// The kinds of data loss that a run has had.
+#[derive(Clone, Default, Hash)]
+pub struct Losses {
+    /// Some disk was wiped.
+    wiped: bool,
+    /// A bank has lost entries.
+    lost: bool,
+}
+
 /// Hits in every step since a disk was wiped, or a bank has lost entries.
 pub fn lost_entries(
-    (wiped, lost): &mut (bool, bool),
+    Losses { wiped, lost }: &mut Losses,
     world: &World<Clocks>,
     records: &[Record<Clocks>],
 ) -> Option<Text> {
@@ -170,9 +184,9 @@ pub fn lost_cause(wiped: &mut bool, world: &World<Clocks>, records: &[Record<Clo
 }
 
 /// Suppresses a monitor's hits once a disk was wiped or a bank has lost entries, because the collector then cannot tell
-/// new entries from old ones. The pair is the memory of [`lost_entries`].
+/// new entries from old ones.
 #[derive(Clone, Hash)]
-pub struct UntilLoss<M>(pub (bool, bool), pub M);
+pub struct UntilLoss<M>(pub Losses, pub M);
 
 impl<M: Monitor<Clocks>> Monitor<Clocks> for UntilLoss<M> {
     fn observe(&mut self, world: &World<Clocks>, records: &[Record<Clocks>]) -> Signal {
@@ -203,7 +217,7 @@ impl<M> WhileIntact<M> {
         Self { monitor, needs_whole_log: false, damaged: Vec::new(), lost: Vec::new() }
     }
 
-    /// For one that also needs every earlier entry of the bank.
+    /// For a monitor that also needs every earlier entry of the bank.
     pub fn logs(monitor: M) -> Self {
         Self { needs_whole_log: true, ..Self::entries(monitor) }
     }
@@ -262,9 +276,9 @@ pub fn cut_consistent(wiped: &mut bool, world: &World<Clocks>, records: &[Record
             let mut banks = world.protocol().bank_ids().zip(world.slots());
             banks.find(|(_, slot)| !is_consistent(&slot.disk.log, &disk.cut))?.0
         }
-        // The disk still has an earlier cut.
+        // The write of this very snapshot was lost, so the disk still has an earlier cut.
         Some(_) if data_loss(world, records).is_some() => return None,
-        // The banks' logs may differ from the collector's now.
+        // After an earlier loss, the banks' logs may differ from the collector's, so only the collector's is used.
         Some(_) => unpaid(&disk.log, &disk.cut)?,
     };
     Some(text!(
@@ -275,6 +289,9 @@ pub fn cut_consistent(wiped: &mut bool, world: &World<Clocks>, records: &[Record
 
 /// A snapshot with the wrong total.
 pub fn money(wiped: &mut bool, world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
-    let excess = completes_snapshot(wiped, records).then(|| backup(world))??.too_much();
+    if !completes_snapshot(wiped, records) {
+        return None;
+    }
+    let excess = backup(world)?.too_much();
     (excess != 0).then(|| text!("The total in the snapshot is off by {excess}.", "快照中的总金额相差 {excess}。"))
 }

@@ -129,24 +129,27 @@ fn causes_first<'a>(log: &'a Log, by_clock: &[usize], first: usize) -> Vec<(&'a 
     for (rank, at) in by_clock.iter().enumerate() {
         ranks[at - first] = Some(rank);
     }
-    let rank_of = |ranks: &[Option<usize>], at: usize| ranks[at.checked_sub(first)?];
+    let unlisted_rank = |ranks: &[Option<usize>], at: usize| ranks[at.checked_sub(first)?];
     let mut rows = Vec::with_capacity(by_clock.len());
+    // The entries whose causes are all listed, by rank.
     let mut ready = Sorted::new();
+    // The entries that may have become ready: at first all, then the direct effects of the one just listed.
     let mut candidates = by_clock.to_vec();
-    let mut rest = by_clock.iter().copied();
+    let mut cycle_breakers = by_clock.iter().copied();
     loop {
         for at in candidates.drain(..) {
             let causes = log.get(at).into_iter().flat_map(Entry::causes);
-            if let Some(rank) = rank_of(&ranks, at)
-                && causes.filter_map(|cause| log.position(cause)).all(|cause| rank_of(&ranks, cause).is_none())
+            if let Some(rank) = unlisted_rank(&ranks, at)
+                && causes.filter_map(|cause| log.position(cause)).all(|cause| unlisted_rank(&ranks, cause).is_none())
             {
                 ready.insert(rank, at);
             }
         }
-        // A wiped bank reuses its numbers, so causes can form a cycle in which no entry is ready.
+        // A wiped bank reuses its numbers, so causes can form a cycle in which no entry is ready. The earliest
+        // unlisted entry then comes next.
         let is_cycle = ready.is_empty();
         let next = ready.pop_first().map(|(_, at)| at);
-        let next = next.or_else(|| rest.find(|at| rank_of(&ranks, *at).is_some()));
+        let next = next.or_else(|| cycle_breakers.find(|at| unlisted_rank(&ranks, *at).is_some()));
         let Some((at, entry)) = next.and_then(|at| Some((at, log.get(at)?))) else {
             return rows;
         };

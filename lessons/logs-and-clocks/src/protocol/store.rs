@@ -1,4 +1,9 @@
 //! A log with an index of causes and effects (Lamport 1978). Appending and looking up take constant time.
+//!
+//! An entry has a *number* in its own bank's log, from one, and a *position* (`at`) in this log, from zero. The
+//! properties ask about the sorted log at every step, and sorting it each time would be too slow. So each append
+//! updates two summaries for every sort order: the first few entries (`tops`), and how many receipts are listed after
+//! their causes, before them or without them (`standings`).
 
 use super::pages::Pages;
 use super::{Entry, Event, Hybrid, Order, Standing};
@@ -15,7 +20,9 @@ struct BankIndex {
     positions: Pages<usize>,
     /// A payment has several receipts only after a disk has lost data.
     receipts: Pages<Vec<usize>>,
+    /// How many of the bank's entries the log has.
     count: usize,
+    /// The number of the last one.
     last: u32,
 }
 
@@ -37,7 +44,8 @@ impl Log {
     /// Appends an entry. Its number must exceed all earlier numbers of its bank.
     pub fn push(&mut self, entry: Entry) {
         let at = self.len;
-        // These receipts arrived before their payment, so their standing changes.
+        // These receipts arrived before their payment, so their standing changes. They are taken out of the
+        // counts here, and counted again once the entry is in the log.
         let mut changed = self.receipts_of((entry.bank, entry.number)).to_vec();
         self.tally(&changed, -1);
         let index = self.index_of(entry.bank);
@@ -169,6 +177,7 @@ impl Log {
 
     /// The number of receipts.
     pub fn receipts(&self) -> i32 {
+        // Every order counts each receipt once, so any of them will do.
         self.standings[Order::Arrival as usize].iter().sum()
     }
 

@@ -1,5 +1,11 @@
 //! The layout of the banks, the collector and its log, and the facts on their plates: each bank's clock, and how its
 //! last timestamp was computed.
+//!
+//! A `Stamp` holds all three logical clocks: Lamport, vector and hybrid. An entry is identified by its bank and its
+//! number there. A bank refuses a payment whose hybrid time is more than `bound` ahead of its own clock.
+//! `NOBODY` is the placeholder for a missing value.
+//!
+//! In the layout, `x` and `y` run from 0 at the stage's left and top to 1, and `box_rows` is the room for facts.
 
 use super::{backup, clocks, collected, table};
 use crate::protocol::{Clocks, Disk, Entry, Event, Hybrid, Message, Node, Order, Stamp, Variant, span_us};
@@ -12,6 +18,9 @@ use kit::{NOBODY, disk_row, joined};
 
 /// The colour of the vectors and hybrid times that travel with payments.
 pub const STAMP: Tint = Tint(4);
+const COLLECTOR: Tint = Tint(5);
+/// The most facts on a plate.
+const FACTS_MAX: usize = 3;
 
 /// B2, which the stories pay, stands between the other banks. The collector stands above its log.
 pub fn zones(banks: u16) -> Vec<Zone> {
@@ -41,10 +50,10 @@ pub fn zones(banks: u16) -> Vec<Zone> {
 
 pub fn facts(world: &World<Clocks>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     match id == world.protocol().collector() {
-        true => facts.tint(Tint(5)).shape(Shape::Hexagon),
+        true => facts.tint(COLLECTOR).shape(Shape::Hexagon),
         false => facts.tint(table::tint(id)),
     };
-    for fact in plate(world, id, lang).into_iter().flatten().take(3) {
+    for fact in plate(world, id, lang).into_iter().flatten().take(FACTS_MAX) {
         facts.show(fact);
     }
     facts.inspect(|| variables(world, id, lang));
@@ -70,11 +79,12 @@ fn variables(world: &World<Clocks>, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     rows
 }
 
-/// A bank shows the clock that the log is sorted by.
+/// A node's facts. A bank shows its money in the backup, if there is one, or else the clock by which the collector
+/// sorts. Its last event follows.
 fn plate(world: &World<Clocks>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
-    let (protocol, log, slot) = (world.protocol(), collected(world)?, world.slot(id)?);
+    let (protocol, collector, slot) = (world.protocol(), collected(world)?, world.slot(id)?);
     if id == protocol.collector() {
-        return Some(collector_facts(log, lang));
+        return Some(collector_facts(collector, lang));
     }
     let last = slot.disk.log.last();
     let event = last.map_or_else(|| NOBODY.to_owned(), |entry| did(entry.event, lang));
@@ -89,9 +99,9 @@ fn plate(world: &World<Clocks>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
         let money = backup.banks.get(id.index())?.to_string();
         let label = lang.pick("money in backup", "备份中的余额");
         facts.extend([Fact::words("money", label, money), clock]);
-        let (label, count) = (lang.pick("entries in snapshot", "快照中的条目"), log.cut.get(id.index()));
+        let (label, count) = (lang.pick("entries in snapshot", "快照中的条目"), collector.cut.get(id.index()));
         facts.extend(count.map(|count| Fact::words("cut", label, count.to_string())));
-    } else if log.order == Order::Hybrid {
+    } else if collector.order == Order::Hybrid {
         let value = match clocks.hybrid {
             Hybrid::FIRST => vec![Piece::Words(NOBODY.to_owned())],
             time => vec![Piece::Words(time_of_day(time.time_us)), Piece::Chip(format!("+{}", time.count), STAMP)],
@@ -104,11 +114,11 @@ fn plate(world: &World<Clocks>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
             facts.push(Fact::new("refused", label, vec![why]));
         }
         facts.extend(misled_fact(world, clock_us, lang));
-    } else if log.order == Order::Lamport || log.order != Order::Vector && miscounts(protocol) {
+    } else if collector.order == Order::Lamport || (collector.order != Order::Vector && has_broken_lamport(protocol)) {
         let label = lang.pick("Lamport clock", "Lamport 时钟");
         facts.push(Fact::words("lamport", label, clocks.time.to_string()));
         facts.extend(last.and_then(|entry| lamport_formula(world, entry, lang)));
-    } else if log.order == Order::Vector {
+    } else if collector.order == Order::Vector {
         let label = lang.pick("vector clock", "向量时钟");
         let chip = Piece::Chip(vector(clocks), STAMP);
         facts.extend([Fact::new("vector", label, vec![chip]), labelled_vector(clocks, lang)]);
@@ -121,7 +131,7 @@ fn plate(world: &World<Clocks>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
 }
 
 /// Whether the Lamport clocks are broken on purpose, and so are what the reader watches.
-fn miscounts(protocol: &Clocks) -> bool {
+fn has_broken_lamport(protocol: &Clocks) -> bool {
     protocol.variants.has(Variant::ReceiveIgnored) || protocol.variants.has(Variant::RestartForgets)
 }
 
@@ -172,14 +182,14 @@ fn lamport_formula(world: &World<Clocks>, entry: &Entry, lang: Lang) -> Option<F
     Some(Fact::words("rule", label, sum))
 }
 
-/// How a receipt got its vector; nothing where a part of the payment's did not travel.
+/// How a receipt got its vector. `None` for other events, and if the receipt's vector does not cover the payment's.
 fn vector_formula(world: &World<Clocks>, entry: &Entry) -> Option<Fact> {
     let (own, payment) = sources(world, entry);
-    let mut one = Stamp::zero(world.protocol().banks);
-    *one.vector.get_mut(entry.bank.index())? = 1;
+    let mut tick = Stamp::zero(world.protocol().banks);
+    *tick.vector.get_mut(entry.bank.index())? = 1;
     let payment = payment.filter(|payment| payment.happened_before(&entry.stamp))?;
-    let [own, payment, one] = [own, payment, one].map(|stamp| vector(&stamp));
-    let sum = format!("max({own}, {payment}) + {one}");
+    let [own, payment, tick] = [own, payment, tick].map(|stamp| vector(&stamp));
+    let sum = format!("max({own}, {payment}) + {tick}");
     // A phone has no room for a label.
     Some(Fact::words("rule", "", sum))
 }
@@ -205,7 +215,8 @@ fn misled_fact(world: &World<Clocks>, clock_us: i64, lang: Lang) -> Option<Fact>
         .then(|| Fact::words("misled", label, time_of_day(fastest_us)))
 }
 
-/// Whether some bank's last event is a payment to this one that has ended without a receipt, and is beyond the bound.
+/// Whether this bank has just refused a payment. A refusal leaves no entry, so it is inferred: a bank's last entry is a
+/// payment to this one that is too far ahead, has no receipt, and is no longer in flight.
 fn is_refusing(world: &World<Clocks>, id: NodeId, clock_us: i64) -> bool {
     let (protocol, slots) = (world.protocol(), world.slots());
     let is_refused = |entry: &Entry| {

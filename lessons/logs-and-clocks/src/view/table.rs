@@ -1,4 +1,9 @@
-//! The collected log as a table: on the stage the newest entries, in the order by which the log is sorted.
+//! Draws the collector's log as a table: the entries that arrived last, in the order by which the log is sorted.
+//!
+//! - An entry's rank is its position in the sorted log, counted from one.
+//! - Its `Standing` says whether its causes are listed before it.
+//! - A backup holds the first `disk.cut[bank]` entries of each bank or, without a cut, the first `disk.line` entries of
+//!   the sorted log. A divider in the table marks its end.
 
 use super::super::words::{did, hybrid, sorted_by, time_of_day, vector};
 use crate::protocol::{Backup, Disk, Entry, Event, Order, Standing, includes, sorted_since};
@@ -10,7 +15,7 @@ use kit::{disk_row, number, strung};
 
 /// How many lines the stage shows: the last entries that came.
 pub const SHOWN: usize = 7;
-/// Only this many of the newest entries are sorted, unless the index cannot tell which of them are in the backup.
+/// To save time, usually only this many of the newest entries are sorted.
 const SORTED_MAX: usize = 512;
 /// The height of a line. A unit is a pixel on a phone.
 const LINE_HEIGHT: f64 = 19.0;
@@ -18,6 +23,20 @@ const LINE_HEIGHT: f64 = 19.0;
 pub const AREA: Area = Area { at: Point { x: 195.0, y: 67.0 }, size: Point { x: 390.0, y: 134.0 } };
 /// Where the columns begin: the stamp, the event, and the remark. Pins stand before the first.
 const COLUMNS: [f64; 3] = [34.0, 142.0, 270.0];
+// The frame around the table, and the slightly narrower boxes around lines.
+const FRAME_LEFT: f64 = COLUMNS[0] - 6.0;
+const FRAME_WIDTH: f64 = 358.0;
+const BOX_LEFT: f64 = COLUMNS[0] - 4.0;
+const BOX_WIDTH: f64 = 354.0;
+// How far below the middle of a line its text's baseline and its pin are.
+const BASELINE_DROP: f64 = 5.6;
+const PIN_DROP: f64 = 2.0;
+const ENTRY_PIN_X: f64 = 17.0;
+const DIVIDER_PIN_X: f64 = 376.0;
+/// The divider's least thickness. It grows when the lines are spread out.
+const DIVIDER_THICKNESS: f64 = 2.0;
+/// A vector of this many characters leaves no room for the word "vector".
+const LONG_VECTOR: usize = 9;
 /// The colours for errors, for what is as it should be, and for a comparison.
 const WRONG: Tint = Tint(6);
 const RIGHT: Tint = Tint(3);
@@ -78,35 +97,41 @@ fn backup_summary(backup: &Backup, lang: Lang) -> String {
 
 /// The rows of the table, and the rank after which the backup ends. The entries in a cut are listed first.
 fn sorted_rows(disk: &Disk, backs_up: bool) -> (Vec<(&Entry, Standing)>, usize) {
-    let first = disk.log.len().saturating_sub(SORTED_MAX);
-    let line = if backs_up && disk.cut.is_empty() { disk.line } else { 0 };
-    let Some(top) = disk.log.top(disk.order, line) else {
-        return (sorted_since(&disk.log, disk.order, 0), line as usize);
+    let skipped = disk.log.len().saturating_sub(SORTED_MAX);
+    let prefix_len = if backs_up && disk.cut.is_empty() { disk.line } else { 0 };
+    let Some(prefix_positions) = disk.log.top(disk.order, prefix_len) else {
+        // Only sorting the whole log can tell which entries are in the backup.
+        return (sorted_since(&disk.log, disk.order, 0), prefix_len as usize);
     };
-    let all = sorted_since(&disk.log, disk.order, first).into_iter();
+    let newest = sorted_since(&disk.log, disk.order, skipped).into_iter();
     let (mut rows, outside): (Vec<_>, Vec<_>) =
-        all.partition(|(entry, _)| includes(&disk.cut, (entry.bank, entry.number)));
-    let backed_up = first + rows.len() + top.iter().filter(|at| **at >= first).count();
+        newest.partition(|(entry, _)| includes(&disk.cut, (entry.bank, entry.number)));
+    // Skipped entries rank before all rows. A backup is either a cut or a prefix, so one of these counts is zero.
+    let rows_in_cut = rows.len();
+    let rows_in_prefix = prefix_positions.iter().filter(|position| **position >= skipped).count();
+    let backup_end = skipped + rows_in_cut + rows_in_prefix;
     rows.extend(outside);
-    (rows, backed_up)
+    (rows, backup_end)
 }
 
 /// A line on the stage: an entry with its rank in the sorted log, or `None` for the end of the backup.
 type Line<'a> = Option<(usize, &'a Entry, Standing)>;
 
 /// The lines on the stage: the newest entries in sorted order, with the end of the backup inserted among them.
-fn lines<'a>(disk: &Disk, all: &[(&'a Entry, Standing)], backed_up: Option<usize>) -> Vec<Line<'a>> {
-    // The backup takes the room of an entry.
-    let most = SHOWN - usize::from(backed_up.is_some());
+fn lines<'a>(disk: &Disk, sorted: &[(&'a Entry, Standing)], backup_end: Option<usize>) -> Vec<Line<'a>> {
+    // The divider takes the room of an entry.
+    let most = SHOWN - usize::from(backup_end.is_some());
     let newest: Vec<_> = disk.log.iter().rev().take(most).collect();
     let (mut lines, mut above) = (Vec::new(), 0);
-    for (rank, (entry, standing)) in (disk.log.len() - all.len() + 1..).zip(all) {
+    let first_rank = disk.log.len() - sorted.len() + 1;
+    for (rank, (entry, standing)) in (first_rank..).zip(sorted) {
         if newest.contains(entry) {
             lines.push(Some((rank, *entry, *standing)));
-            above += usize::from(Some(rank) <= backed_up);
+            let is_in_backup = matches!(backup_end, Some(last_rank) if rank <= last_rank);
+            above += usize::from(is_in_backup);
         }
     }
-    if backed_up.is_some() {
+    if backup_end.is_some() {
         lines.insert(above, None);
     }
     lines
@@ -115,7 +140,8 @@ fn lines<'a>(disk: &Disk, all: &[(&'a Entry, Standing)], backed_up: Option<usize
 /// The distance between lines. A short log with a backup is spread out, so that the cut stands out.
 fn pitch(lines: &[Line<'_>]) -> f64 {
     let spread = LINE_HEIGHT * f64::from(number(SHOWN)) / f64::from(number(lines.len()));
-    if lines.iter().any(Option::is_none) { spread.clamp(LINE_HEIGHT, 2.0 * LINE_HEIGHT) } else { LINE_HEIGHT }
+    let has_divider = lines.iter().any(Option::is_none);
+    if has_divider { spread.clamp(LINE_HEIGHT, 2.0 * LINE_HEIGHT) } else { LINE_HEIGHT }
 }
 
 /// The middle of a line.
@@ -125,11 +151,11 @@ fn centre_y(lines: &[Line<'_>], row: usize) -> f64 {
 
 /// Where a pin goes: left of an entry's line or, for `None`, right of the backup's, so that adjacent pins do not meet.
 pub fn pin_position(disk: &Disk, backs_up: bool, entry: Option<(NodeId, u32)>) -> Option<Subject> {
-    let (all, backed_up) = sorted_rows(disk, backs_up);
-    let lines = lines(disk, &all, backs_up.then_some(backed_up));
+    let (sorted, backup_end) = sorted_rows(disk, backs_up);
+    let lines = lines(disk, &sorted, backs_up.then_some(backup_end));
     let row = lines.iter().position(|line| line.map(|(_, it, _)| (it.bank, it.number)) == entry)?;
-    let x = if entry.is_some() { 17.0 } else { 376.0 };
-    let y = centre_y(&lines, row) + 2.0;
+    let x = if entry.is_some() { ENTRY_PIN_X } else { DIVIDER_PIN_X };
+    let y = centre_y(&lines, row) + PIN_DROP;
     Some(Subject::Circle(Point { x, y }, 0.0))
 }
 
@@ -163,26 +189,26 @@ fn sort_key_text(entry: &Entry, order: Order, rank: usize, lang: Lang) -> String
     match order {
         Order::Clock | Order::Causal => time_of_day(entry.clock_us),
         Order::Lamport => format!("Lamport {stamp}"),
-        Order::Vector if stamp.len() < 9 => say!(lang, "vector {stamp}", "向量 {stamp}"),
+        Order::Vector if stamp.len() < LONG_VECTOR => say!(lang, "vector {stamp}", "向量 {stamp}"),
         _ => stamp,
     }
 }
 
 /// The table, and the same in words for the State tab; with the backup where there is one.
 pub fn backdrop(disk: &Disk, backup: Option<&Backup>, lang: Lang) -> Backdrop {
-    let (all, backed_up) = sorted_rows(disk, backup.is_some());
+    let (sorted, backup_end) = sorted_rows(disk, backup.is_some());
     let [key_x, event_x, remark_x] = COLUMNS;
     let outline = |x, y, width, height, tint| {
         Mark::Bar(Bar { at: Point { x, y }, size: Point { x: width, y: height }, tint, filled: false })
     };
     // The frame shows where the log is while it is short.
-    let frame = outline(key_x - 6.0, AREA.at.y, 358.0, AREA.size.y, Tint::NEUTRAL);
+    let frame = outline(FRAME_LEFT, AREA.at.y, FRAME_WIDTH, AREA.size.y, Tint::NEUTRAL);
     let mut marks = vec![frame];
-    let lines = lines(disk, &all, backup.map(|_| backed_up));
+    let lines = lines(disk, &sorted, backup.map(|_| backup_end));
     for (row, line) in lines.iter().enumerate() {
         let y = centre_y(&lines, row);
-        let text = |x, text, tint| Mark::label((x, y + 5.6), Align::Start, text, tint);
-        let bar = |y, height, tint| outline(key_x - 4.0, y, 354.0, height, tint);
+        let text = |x, text, tint| Mark::label((x, y + BASELINE_DROP), Align::Start, text, tint);
+        let box_at = |y, height, tint| outline(BOX_LEFT, y, BOX_WIDTH, height, tint);
         if let Some((rank, entry, standing)) = *line {
             marks.push(text(key_x, sort_key_text(entry, disk.order, rank, lang), Tint::NEUTRAL));
             let (remark, hint) = (remark(disk, entry, standing, lang), hint(disk, entry, lang));
@@ -194,19 +220,20 @@ pub fn backdrop(disk: &Disk, backup: Option<&Backup>, lang: Lang) -> Backdrop {
                 if is_highlighted { tint(entry.bank) } else { Tint::NEUTRAL },
             ));
             if let Some((words, tint)) = remark {
-                marks.extend([bar(y, LINE_HEIGHT - 1.0, tint), text(remark_x, words, tint)]);
+                marks.extend([box_at(y, LINE_HEIGHT - 1.0, tint), text(remark_x, words, tint)]);
             } else if let Some((words, tint)) = hint {
                 marks.push(text(remark_x, words.to_owned(), tint));
             }
         } else if let Some(backup) = backup {
             let tint = if backup.too_much() == 0 { COMPARED } else { WRONG };
-            let thickness = 2.0 + (pitch(&lines) - LINE_HEIGHT) / 4.0;
-            let end = y - pitch(&lines) / 2.0 + thickness / 2.0;
-            let (at, size) = (Point { x: key_x - 4.0, y: end }, Point { x: 354.0, y: thickness });
+            let thickness = DIVIDER_THICKNESS + (pitch(&lines) - LINE_HEIGHT) / 4.0;
+            let divider_y = y - pitch(&lines) / 2.0 + thickness / 2.0;
+            let (at, size) = (Point { x: BOX_LEFT, y: divider_y }, Point { x: BOX_WIDTH, y: thickness });
             marks.push(Mark::Bar(Bar { at, size, tint, filled: true }));
-            marks.extend((row > 0).then(|| bar(end / 2.0 + 0.5, end - 1.0, tint)));
-            // With nothing above it, the line looks like the table's border.
-            let words = match backed_up {
+            // A box around the entries in the backup, from just inside the frame down to the divider.
+            marks.extend((row > 0).then(|| box_at(divider_y / 2.0 + 0.5, divider_y - 1.0, tint)));
+            // The divider of an empty backup looks like the table's border, so its label describes what follows.
+            let words = match backup_end {
                 0 => say!(lang, "not in the backup yet:", "以下条目尚未计入备份："),
                 _ => backup_summary(backup, lang),
             };
@@ -215,7 +242,7 @@ pub fn backdrop(disk: &Disk, backup: Option<&Backup>, lang: Lang) -> Backdrop {
     }
     Backdrop {
         marks: marks.into(),
-        views: vec![state_view(disk, &all, backup.map(|it| backup_summary(it, lang)), lang)],
+        views: vec![state_view(disk, &sorted, backup.map(|it| backup_summary(it, lang)), lang)],
     }
 }
 
@@ -223,9 +250,10 @@ pub fn backdrop(disk: &Disk, backup: Option<&Backup>, lang: Lang) -> Backdrop {
 const ROWS: [&str; 20] =
     ["1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12", "13", "14", "15", "16", "17", "18", "19", "20"];
 
-fn state_view(disk: &Disk, all: &[(&Entry, Standing)], backup: Option<String>, lang: Lang) -> NodeView {
-    let last = all.len().saturating_sub(ROWS.len());
-    let rows = (disk.log.len() - all.len() + last + 1..).zip(&all[last..]).zip(ROWS);
+fn state_view(disk: &Disk, sorted: &[(&Entry, Standing)], backup: Option<String>, lang: Lang) -> NodeView {
+    let hidden = sorted.len().saturating_sub(ROWS.len());
+    let first_rank = disk.log.len() - sorted.len() + hidden + 1;
+    let rows = (first_rank..).zip(&sorted[hidden..]).zip(ROWS);
     let rows = rows.map(|((rank, (entry, standing)), name)| {
         let remark = remark(disk, entry, *standing, lang).map(|(words, _)| words);
         let parts = [stamp(entry, disk.order, rank), time_of_day(entry.clock_us), event(entry, lang)];
@@ -259,8 +287,8 @@ mod tests {
         let mut disk = Disk { log, ..Disk::default() };
         let mut newest_above = |line, cut: &[u32]| {
             (disk.line, disk.cut) = (line, cut.to_vec());
-            let (rows, backed_up) = sorted_rows(&disk, true);
-            let above = rows[..backed_up - (600 - rows.len())].iter();
+            let (rows, backup_end) = sorted_rows(&disk, true);
+            let above = rows[..backup_end - (600 - rows.len())].iter();
             let numbers = above.map(|(entry, _)| entry.number);
             numbers.filter(|number| *number > 597).collect::<Vec<_>>()
         };

@@ -1,5 +1,8 @@
 //! The coordinator hands out tasks, and repeats those that are lost. In every handler, `missed` holds the number of
 //! pings in a row that each node has not answered.
+//!
+//! An *attempt* is one execution of a task. Attempts are numbered from one, in the order of `job.started`. A worker
+//! counts as failed while its `missed` exceeds `PINGS_MISSED_MAX`. It has one slot for a map and one for a reduce.
 
 use super::{Attempt, Disk, Job, MapReduce, Message, Note, PINGS_MISSED_MAX, Task, Timer, Variant, line_of};
 use engine::sim::{Cx, Micros, NodeId};
@@ -16,7 +19,8 @@ impl MapReduce {
     pub(super) fn resume_job(&self, job: Option<&Job>, cx: &mut Cx<Self>) {
         let Some(job) = job.filter(|job| !self.has_ended(job)) else { return };
         cx.arm(Timer::Ping, self.ping_interval());
-        for (attempt, after) in job.running.iter().zip(self.backup_after.into_iter().cycle()) {
+        let Some(after) = self.backup_after else { return };
+        for attempt in &job.running {
             cx.arm(Timer::Backup(attempt.task), after);
         }
     }
@@ -33,6 +37,7 @@ impl MapReduce {
                 cx.note(Note::Failed(worker));
                 self.give_up(job, |attempt| attempt.worker == worker, cx);
             }
+            // The count stops one above the limit, so a worker is given up only once.
             *missed = (*missed + 1).min(PINGS_MISSED_MAX + 1);
         }
         self.schedule(missed, job, cx);
@@ -58,8 +63,10 @@ impl MapReduce {
             self.on_done(missed, job, attempt, cx);
         }
         if !self.has_ended(job) {
-            let has = |it: &Attempt| running.contains(&it.number) || has_output(it);
-            self.give_up(job, |it| it.worker == from && it.number <= started && !has(it), cx);
+            let is_on_worker = |it: &Attempt| running.contains(&it.number) || has_output(it);
+            // The answer says nothing about attempts that started after the ping.
+            let predates_ping = |it: &Attempt| it.number <= started;
+            self.give_up(job, |it| it.worker == from && predates_ping(it) && !is_on_worker(it), cx);
             self.schedule(missed, job, cx);
         }
     }
@@ -113,10 +120,13 @@ impl MapReduce {
 
     /// Starts every attempt that is wanted, as far as slots are free.
     fn schedule(&self, missed: &[u8], job: &mut Job, cx: &mut Cx<Self>) {
+        // Reduces wait for all maps. They are handed out from the last one down, to the last free worker.
         let reduces = if job.maps_done() == self.maps { self.reduces } else { 0 };
         for task in (0..self.maps).map(Task::Map).chain((0..reduces).rev().map(Task::Reduce)) {
             let running = job.running.iter().filter(|it| it.task == task).count();
-            if job.done_by(task).is_some() || running > usize::from(job.overdue.contains(&task)) {
+            let backups_wanted = || usize::from(job.overdue.contains(&task));
+            // A task needs one attempt, and a second as a backup if it is overdue.
+            if job.done_by(task).is_some() || running > backups_wanted() {
                 continue;
             }
             let Some(worker) = self.free_worker(missed, job, task) else { continue };

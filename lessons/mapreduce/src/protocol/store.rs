@@ -35,15 +35,17 @@ impl MapReduce {
     ) {
         let is_first = !disk.temporary.iter().any(|it| it.reduce == reduce && it.is_renamed);
         let file = open(&mut disk.temporary, (reduce, number), |it| it.number == number);
+        // A write is missing. The worker repeats its writes and the rename at the next ping.
         if file.lines.len() < lines.into() {
             return;
         }
-        if !core::mem::replace(&mut file.is_renamed, true) {
+        if !file.is_renamed {
+            file.is_renamed = true;
             let task = Task::Reduce(reduce);
             cx.note(if is_first { Note::Published(task) } else { Note::Republished(task) });
             if !self.variants.has(Variant::DirectWrite) {
-                *open(&mut disk.finals, (reduce, number), |_| !self.variants.has(Variant::FilePerAttempt)) =
-                    file.clone();
+                let replaces_earlier_file = !self.variants.has(Variant::FilePerAttempt);
+                *open(&mut disk.finals, (reduce, number), |_| replaces_earlier_file) = file.clone();
             }
         }
         cx.send(from, Message::Renamed { number });

@@ -1,4 +1,8 @@
 //! A worker runs maps and reduces.
+//!
+//! Each attempt at a task takes `STEPS` ticks of a timer. A map counts the words of one line, and splits the counts
+//! into a *share* for each of the two reduces. A reduce fetches its share of every map from that map's *holder*, writes
+//! the sums to a temporary file in the store, and has that file renamed. The three words are numbered from zero.
 
 use super::{
     COORDINATOR, Counts, Disk, Line, MapReduce, Message, Note, Output, Running, STEPS, STORE, STRAGGLES, Task, Timer,
@@ -42,13 +46,15 @@ impl MapReduce {
     pub(super) fn step_map(&self, worker: &mut Worker, disk: &mut Disk, cx: &mut Cx<Self>) {
         let Some(running) = &mut worker.map else { return };
         running.steps += 1;
-        let Running { index: map, number, steps: STEPS } = *running else {
+        let Running { index: map, number, steps } = *running;
+        if steps != STEPS {
             return self.work(Timer::Map, cx);
-        };
+        }
         let mut shares = [Counts::default(); 2];
         for &word in line_of(map) {
             let reduce = match self.variants.has(Variant::RandomSplit) {
                 true => cx.random().below(2) as usize,
+                // The first reduce gets word 0, and the second the others.
                 false => usize::from(word > 0),
             };
             shares[reduce][usize::from(word)] += 1;
@@ -72,6 +78,7 @@ impl MapReduce {
         let outputs = disk.outputs.iter().map(|it| (it.map, it.number)).collect();
         cx.send(COORDINATOR, Message::Alive { started, running, outputs });
         match worker.reduce {
+            // The reduce has done all its steps, so a write, the rename or its confirmation may have been lost.
             Some(running @ Running { steps: STEPS, .. }) => {
                 worker.lines().for_each(|line| write(running, line, cx));
                 rename(worker, running, cx);
@@ -87,7 +94,10 @@ impl MapReduce {
             match holder.filter(|_| worker.fetched[usize::from(map)].is_none()) {
                 Some(holder) if holder != cx.me() => cx.send(holder, Message::Fetch { map, reduce }),
                 Some(_) => {
-                    share(disk, map, reduce).map_or((), |counts| self.on_counts(worker, map, reduce, counts, cx))
+                    // This worker is the holder itself.
+                    if let Some(counts) = share(disk, map, reduce) {
+                        self.on_counts(worker, map, reduce, counts, cx);
+                    }
                 }
                 None => {}
             }

@@ -1,5 +1,8 @@
 //! The story of a crashed worker. Its finished map must be repeated, because the output was on its own disk. A finished
 //! reduce need not be, because its file is in the store. The playground shows why a reduce writes a temporary file.
+//!
+//! The job has three maps and two reduces. In a card's pins, `seen` holds the world and the events since the previous
+//! card.
 
 use super::{Card, SECOND_REDUCE, Script, coordinator, run_message, second_file, start, workers};
 use crate::MapReduceLesson as This;
@@ -59,10 +62,12 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![seen.node(last_worker(seen.world)), seen.fact(STORE, "file-2")]),
 ];
 
+/// W3, or W2 if there are only two workers. The workers' ids start at 2.
 fn last_worker(world: &World<MapReduce>) -> NodeId {
     W3.min(NodeId(world.protocol().workers + 1))
 }
 
+/// Whether W2's reduce has fetched the outputs of two maps, which is all that it can get while W1 is down.
 fn has_two_shares(world: &World<MapReduce>) -> bool {
     worker(world, W2).is_some_and(|it| it.fetched.iter().flatten().count() >= 2)
 }
@@ -100,7 +105,10 @@ fn has_lost_map_output(world: &World<MapReduce>, step: Step) -> bool {
 
 /// A timeout, a map and a reduce take less than this together.
 const REPEATED_MS: u64 = 3_800;
+/// Time for W3 to finish its reduce after the pause.
 const RESUMED_MS: u64 = 1_300;
+/// Time from the start of the job until W3 has just begun its reduce.
+const REDUCING_MS: u64 = 1_380;
 
 fn playground() -> Playground<MapReduce> {
     let rename = Safeguard::new(
@@ -113,7 +121,7 @@ fn playground() -> Playground<MapReduce> {
     );
     let fixed = Do(|_| Some(Input::Link(LinkTo::All, LinkChange::Latency(Latency::Fixed(Micros::from_ms(50))))));
     Playground::new(rename, Micros::from_ms(RESUMED_MS), outcome, explain)
-        .start(scene, &[WaitMs(10), fixed, Do(start), WaitMs(1_380)])
+        .start(scene, &[WaitMs(10), fixed, Do(start), WaitMs(REDUCING_MS)])
         .suggest(
             Text::new("Pause W3", "暂停 W3"),
             &[Do(|_| Some(Input::node(W3, NodeFault::Pause))), WaitMs(REPEATED_MS)],

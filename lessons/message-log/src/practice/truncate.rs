@@ -1,4 +1,7 @@
 //! `message-log/truncate`: what a follower keeps of a log that goes beyond its watermark.
+//!
+//! The *watermark* is the offset up to which the follower knows its records to be replicated. An *epoch* is one
+//! leader's term. The learner plays the follower at one of three events, and only the first of them deletes anything.
 
 use super::{RECORDS_MAX, epoch_value, epochs, log_field, watermark_field};
 use crate::protocol::{LogEnd, Message, MessageLog};
@@ -9,6 +12,7 @@ use serde::Serialize;
 
 #[derive(Serialize)]
 pub struct Truncate {
+    /// The epoch of each record.
     log: Vec<u32>,
     watermark: u32,
     leader: String,
@@ -18,8 +22,11 @@ pub struct Truncate {
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
 enum Event {
+    /// The leader says that the logs differ, and names its last record of the follower's last epoch or earlier.
     Diverged(LogEnd),
-    NewLeader { epoch: u32 },
+    NewLeader {
+        epoch: u32,
+    },
     Restart,
 }
 
@@ -53,6 +60,7 @@ impl Kind for Truncate {
             Some((_, Message::View { view: new, .. })) if new.epoch > disk.view.epoch => {
                 (new.leader?, Event::NewLeader { epoch: new.epoch })
             }
+            // A node that has no memory before its step is starting up.
             None if view.node.is_none() => (disk.view.leader?, Event::Restart),
             _ => return None,
         };

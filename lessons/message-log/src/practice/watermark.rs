@@ -1,4 +1,7 @@
 //! `message-log/watermark`: the leader of three brokers learns from a fetch how far a follower has come.
+//!
+//! The learner plays the leader, and works out the new *watermark*: the offset up to which every member of the in-sync
+//! set has the log.
 
 use super::{RECORDS_MAX, epochs, log_field, watermark_field};
 use crate::protocol::{Message, MessageLog, Node};
@@ -8,21 +11,26 @@ use engine::sim::NodeId;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
 
+/// The index of the other follower in the field "copied", which lists the sender first.
+const OTHER_FOLLOWER: usize = 1;
+
 #[derive(Serialize)]
 pub struct Watermark {
+    /// The epoch of each record.
     log: Vec<u32>,
     watermark: u32,
     in_sync: Vec<String>,
     min_in_sync: usize,
     sender: Follower,
     other: Follower,
+    /// The end of the sender's log, according to this fetch.
     fetch_after: u32,
 }
 
 #[derive(Serialize)]
 struct Follower {
     name: String,
-    /// As far as the leader knew before this fetch.
+    /// The end of its log, as far as the leader knew before this fetch.
     copied: u32,
 }
 
@@ -49,6 +57,7 @@ impl Kind for Watermark {
         let (from, Message::Fetch { end, .. }) = view.message()? else { return None };
         let Node::Broker(Some(leader)) = view.node? else { return None };
         let (in_sync, min_in_sync) = (view.disk.view.in_sync, view.protocol.min_in_sync);
+        // A question needs a set that is stable and large enough, and a member whose fetch reports progress.
         let is_settled = view.disk.proposal.is_none() && in_sync.has(from) && in_sync.count() >= min_in_sync;
         if !is_settled || end.offset <= leader.ends[from.index()].max(view.disk.watermark) {
             return None;
@@ -70,7 +79,8 @@ impl Kind for Watermark {
             "The sender's log agrees with yours as far as it goes. Offsets count from 1, and the watermark is the last one that consumers may read; what they could read stays readable. What is your watermark after this fetch?",
             "这次拉取方已有的记录都与你的一致。偏移量从 1 开始，水位线是消费者可以读取的最后一个偏移量，可读的记录不会再变成不可读。处理这次拉取之后，你的水位线是多少？",
         );
-        let question = match self.watermark > 0 && self.sender.copied.min(self.other.copied) == 0 {
+        let has_unknown_end = self.watermark > 0 && self.sender.copied.min(self.other.copied) == 0;
+        let question = match has_unknown_end {
             true => say!(
                 lang,
                 "A new or restarted leader counts a follower's end as 0 until it fetches. {question}",
@@ -113,7 +123,9 @@ impl Kind for Watermark {
                 "{sender} now has the log up to offset {end}, and {other} up to {copied}. The watermark is the lowest end in the in-sync set, which is {after}. A copy counts only once a fetch has reported it.",
                 "{sender} 现在复制到了偏移量 {end}，{other} 复制到了 {copied}。水位线取同步集合中最小的日志末尾，即 {after}。副本要经拉取请求报告之后才算数。"
             );
-            return Explanation::new("slowest-fetches", reason).outline(&["end"]).outline_value("copied", 1);
+            return Explanation::new("slowest-fetches", reason)
+                .outline(&["end"])
+                .outline_value("copied", OTHER_FOLLOWER);
         }
         if !is_member {
             let reason = say!(
@@ -132,6 +144,6 @@ impl Kind for Watermark {
             "{sender} has reached offset {end}, but {other} is in the in-sync set too, and its known end is {copied}. The watermark waits for the whole set, not just for a majority or the minimum size. So it {change} {after}.",
             "{sender} 已复制到偏移量 {end}，但 {other} 也在同步集合中，它已知的日志末尾是 {copied}。水位线要等整个集合，仅达到多数或下限还不够，所以它{change} {after}。"
         );
-        Explanation::new(case, reason).outline(&["in-sync"]).outline_value("copied", 1)
+        Explanation::new(case, reason).outline(&["in-sync"]).outline_value("copied", OTHER_FOLLOWER)
     }
 }

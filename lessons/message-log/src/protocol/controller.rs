@@ -1,4 +1,8 @@
 //! The controller: it elects the leader, keeps the in-sync set, and chooses the reader.
+//!
+//! These decisions form the *view*, whose version rises with each change. The *in-sync set* is the brokers that have
+//! every confirmed record, and the *reader* is the one consumer that may read. Each broker's disk has a random id, so a
+//! new id reveals that the broker has lost its log.
 
 use super::{Disk, Message, MessageLog, Node, NodeSet, Note, Timer, Variant, View};
 use engine::sim::{Cx, NodeId};
@@ -34,7 +38,7 @@ impl MessageLog {
         view.in_sync.minus(disk.view.in_sync).ids().for_each(|id| cx.note(Note::Joined(id)));
         disk.view = View { version: disk.view.version + 1, ..view };
         for to in self.broker_ids().chain([self.producer()]).chain(self.consumer_ids()) {
-            self.send_view(disk, to, false, cx);
+            self.send_view(disk, to, /* is_periodic */ false, cx);
         }
     }
 
@@ -59,7 +63,7 @@ impl MessageLog {
         }
         self.elect_leader(*silent, disk, cx);
         self.assign_reader(*silent, disk, cx);
-        self.send_view(disk, from, true, cx);
+        self.send_view(disk, from, /* is_periodic */ true, cx);
     }
 
     /// Replaces a leader or a reader that has sent no ping for a timeout. It may still be running.
@@ -101,7 +105,8 @@ impl MessageLog {
     }
 
     /// Accepts a new in-sync set only for the current view, so a leader that was replaced cannot change the set.
-    /// A broker is not added for a fetch from a disk that it has lost. The new version then only ends the proposal.
+    /// `disk_id` names the disk with which the added broker caught up. If it has lost that disk since, the set stays
+    /// the same, and the new version only tells the leader that its proposal is over.
     pub(super) fn on_propose(
         &self,
         disk: &mut Disk,
@@ -113,7 +118,9 @@ impl MessageLog {
         if version != disk.view.version {
             return;
         }
-        if disk_id.is_some() && in_sync.minus(disk.view.in_sync).ids().any(|id| disk.disk_ids[id.index()] != disk_id) {
+        let added = in_sync.minus(disk.view.in_sync);
+        let has_new_disk = |id: NodeId| disk.disk_ids[id.index()] != disk_id;
+        if disk_id.is_some() && added.ids().any(has_new_disk) {
             in_sync = disk.view.in_sync;
         }
         self.change_view(disk, View { in_sync, ..disk.view }, cx);
@@ -123,7 +130,7 @@ impl MessageLog {
     pub(super) fn on_commit(&self, disk: &mut Disk, from: NodeId, generation: u32, offset: u32, cx: &mut Cx<Self>) {
         if generation != disk.view.generation {
             cx.note(Note::Fenced(from));
-            return self.send_view(disk, from, false, cx);
+            return self.send_view(disk, from, /* is_periodic */ false, cx);
         }
         if offset > disk.view.committed {
             disk.view.committed = offset;

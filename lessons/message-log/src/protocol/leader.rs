@@ -1,4 +1,8 @@
 //! The leader: it appends, confirms and delivers records, and proposes changes of the in-sync set.
+//!
+//! The *in-sync set* is the brokers that must have a record before it is confirmed. The *watermark* is the offset up to
+//! which all of them have the log. An *epoch* is one leader's term. A record's `number` comes from the producer, and
+//! reveals a repeat. In a fetch, `asked` is the offset and the epoch at which the follower's log ends.
 
 use super::{Disk, Entry, Leader, LogEnd, Message, MessageLog, NodeSet, Note, Timer, Variant};
 use engine::sim::{Cx, NodeId};
@@ -35,9 +39,9 @@ impl MessageLog {
             disk.watermark = watermark;
             cx.note(Note::Advanced { watermark });
         }
-        if let Some(number) =
-            leader.unconfirmed.take_if(|_| disk.watermark == end || self.variants.has(Variant::AcksOne))
-        {
+        // The producer only ever waits for the last record of the log.
+        let may_confirm = disk.watermark == end || self.variants.has(Variant::AcksOne);
+        if let Some(number) = leader.unconfirmed.take_if(|_| may_confirm) {
             cx.note(Note::Confirmed { offset: end, number });
             cx.send(self.producer(), Message::Ack { number });
         }
@@ -56,11 +60,13 @@ impl MessageLog {
         if epoch != leader.epoch {
             return;
         }
-        if disk.log.get(..asked.offset as usize).map(LogEnd::of) != Some(asked) {
+        let own_at_offset = disk.log.get(..asked.offset as usize).map(LogEnd::of);
+        if own_at_offset != Some(asked) {
             return cx.send(from, Message::Diverged { epoch, asked, limit: LogEnd::of_epoch(&disk.log, asked.epoch) });
         }
         leader.ends[from.index()] = asked.offset;
-        if asked == disk.end() {
+        let has_caught_up = asked == disk.end();
+        if has_caught_up {
             leader.lagging = leader.lagging.without(from);
             cx.arm(Timer::Lag(from), self.timeout);
             if !disk.view.in_sync.has(from) && disk.proposal.is_none() {

@@ -1,4 +1,9 @@
 //! A follower's watermark lags, so only the epochs can say which records to delete.
+//!
+//! The *watermark* is the offset up to which a broker knows its records to be replicated, and an *epoch* is one
+//! leader's term. B2 crashes with record 1 beyond its watermark, and must keep it. B1 crashes with record 2 from its
+//! old epoch, and must delete it. An act returns `None` once it is done, so a chain of `or_else` takes its steps in
+//! turn.
 
 use super::{
     Card, Script, ack, cells, controller, has_started, heal, is_confirmed, pause, producer_fact, producers_tally,
@@ -22,14 +27,14 @@ pub const SCRIPT: Script = Script::new(
 const CARDS: &[Card] = &[
     Card::new("watermarks", has_started)
         .pins(|seen| vec![seen.fact(B1, "watermark"), seen.facts(&[B2, B3], "watermark")]),
-    Card::new("held", |world, _| matches!(world.node(B1), Some(Node::Broker(Some(it))) if it.ends[B2.index()] > 0))
+    Card::new("held", |world, _| leader_knows_of_b2_copy(world))
         .act(|world| pause(world, B3).or_else(|| send(world, 1)))
         .pins(|seen| vec![cells(seen, &[B2, B1], 1), seen.node(B3)]),
     Card::new("behind", |world, _| is_confirmed(world, 1) && copies(world, 1) == 3)
         .act(|world| crash(world, B2).or_else(|| resume(world, B3)))
         .pins(|seen| vec![cells(seen, &[B3], 1), ack(seen), seen.fact(B2, "watermark")]),
     Card::new("unconfirmed", |world, _| copies(world, 2) > 0)
-        .act(|world| world.network().cut(B1, B3).is_none().then_some(Input::Cut(B1, B3)).or_else(|| send(world, 2)))
+        .act(|world| cut_b1_from_b3(world).or_else(|| send(world, 2)))
         .pins(|seen| vec![seen.links(&[B1], &[B3]), cells(seen, &[B1], 2), producer_fact(seen, "waiting")]),
     Card::new("restarted", is_b2_back)
         .act(|world| crash(world, B1).or_else(|| heal(world)).or_else(|| restart(world, B2)))
@@ -45,6 +50,14 @@ const CARDS: &[Card] = &[
         .offer_replay(given!["variant" = "cut-to-watermark"], producers_tally)
         .compare_outcomes_after(Micros::from_ms(500)),
 ];
+
+fn leader_knows_of_b2_copy(world: &World) -> bool {
+    matches!(world.node(B1), Some(Node::Broker(Some(leader))) if leader.ends[B2.index()] > 0)
+}
+
+fn cut_b1_from_b3(world: &World) -> Option<Input> {
+    world.network().cut(B1, B3).is_none().then_some(Input::Cut(B1, B3))
+}
 
 fn is_b2_back(world: &World, step: Step) -> bool {
     restarted(world, step) && is_down(world, B1) && !is_down(world, B2)

@@ -1,4 +1,7 @@
 //! A record is delivered twice, after a crash and after a pause. Only the database can make it take effect once.
+//!
+//! The *reader* is the one consumer that may read. It is C1 in generation 1, C2 after C1's crash, and C1 again in
+//! generation 3, while C2 is paused. `view` is the controller's state, with the offset that the reader has committed.
 
 use super::{Card, Script, Seen, controller, controller_fact, has_started, pause, restart, resume, send};
 use crate::MessageLogLesson as This;

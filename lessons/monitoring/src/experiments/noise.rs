@@ -1,6 +1,6 @@
 //! Rules under random input: probes that fail now and then, and a trend line through noisy samples.
 
-use super::MEASURED;
+use super::{MEASURED, PPM_PER_PERCENT};
 use crate::protocol::{FULL_PPM, MISSED, SCRAPE_EVERY, Sample, Target, predicted};
 use engine::i18n::Text;
 use engine::sim::{Latency, Micros, Random};
@@ -38,6 +38,7 @@ static STRIKES_THEORY: [Theory; 3] = [
         tint: Tint(5),
         about: Some(IN_A_ROW),
         value: |_, percent| {
+            // With a failure every `gap` probes on average, three in a row take gap + gap² + gap³ probes.
             let gap = 100.0 / percent;
             Some(gap * (1.0 + gap * (1.0 + gap)))
         },
@@ -46,6 +47,7 @@ static STRIKES_THEORY: [Theory; 3] = [
         label: Text::new("theory: of twenty", "理论：二十次中三次"),
         tint: Tint(3),
         about: Some(OF_TWENTY),
+        // Three failures take 3 × 100 / percent probes. Only frequent ones nearly always fall within twenty probes.
         value: |_, percent| (percent >= 20.0).then_some(300.0 / percent),
     },
     Theory {
@@ -109,9 +111,12 @@ fn false_alarm(params: &Params, _: usize, count: f64, seed: u64) -> Option<f64> 
 /// distributed; its variance and the free space are in units of one sample's noise.
 fn false_alarm_rate(params: &Params, n: f64) -> Option<f64> {
     let chosen = params.of(&PARAMS);
-    let reach = chosen.number("ahead") as f64 + (n - 1.0) / 2.0;
-    let variance = 1.0 / n + 12.0 * reach * reach / (n * (n * n - 1.0));
-    let free = f64::from(FULL_PPM - USED_PPM) / 1e4 / chosen.number("noise") as f64;
+    // How many sampling intervals the predicted time lies beyond the middle of the samples.
+    let distance = chosen.number("ahead") as f64 + (n - 1.0) / 2.0;
+    // The variance of the mean, plus that of the slope, 12 / (n (n² − 1)), times the distance squared.
+    let variance = 1.0 / n + 12.0 * distance * distance / (n * (n * n - 1.0));
+    let free = f64::from(FULL_PPM - USED_PPM) / PPM_PER_PERCENT / chosen.number("noise") as f64;
+    // The tail of the normal distribution beyond `free`.
     Some(libm::erfc(free / libm::sqrt(2.0 * variance)) / 2.0)
 }
 

@@ -1,7 +1,7 @@
 //! The fast burn alert in real units: a promise of 99.9 % and a window of a full hour. The monitor's own rule reads
 //! computed counters, because an hour of requests would take too long to simulate.
 
-use super::{EAGER, begin, is_eager, seconds};
+use super::{EAGER, FAST_RULE, PPM_PER_PERCENT, fault_start, is_eager, seconds};
 use crate::protocol::{self, Monitoring, Rule, SCRAPE_EVERY, Sample};
 use engine::sim::Micros;
 use kit::session::{Param, Params};
@@ -31,29 +31,31 @@ pub fn is_chosen(params: &Params) -> bool {
 
 /// The seconds until the failures reach the limit, in theory.
 pub fn until_limit(percent: f64) -> f64 {
+    // The fast alert's limit, as a multiple of the error budget.
     const FAST_BURN_RATE: f64 = 14.4;
-    FAST_BURN_RATE * f64::from(BUDGET_PPM) / 1e4 * seconds(HOUR) / percent
+    FAST_BURN_RATE * f64::from(BUDGET_PPM) / PPM_PER_PERCENT * seconds(HOUR) / percent
 }
 
 /// After a healthy hour, the given percentage of requests fail. Returns the seconds until the alert fires.
 pub fn until_alert(params: &Params, percent: f64, seed: u64) -> Option<f64> {
     let service = Monitoring { budget_ppm: Some(BUDGET_PPM), ..Monitoring::new(1) };
-    let fast = service.rules()[0];
+    let fast = service.rules()[FAST_RULE];
+    // The lesson's windows are scaled down, so that `protocol::HOUR` stands for an hour. Scale them back up.
     let stretched = |window: Micros| Micros(window.0 * (HOUR.0 / protocol::HOUR.0));
     let rule = Rule { long: stretched(fast.long), short: stretched(fast.short), ..fast };
-    let from = HOUR + begin(seed);
+    let failing_from = HOUR + fault_start(seed);
     let sample = |at: Micros| Sample {
         at,
         requests: at.0 / ASK_EVERY.0,
-        failed: ((at.0.saturating_sub(from.0) / ASK_EVERY.0) as f64 * percent / 100.0) as u64,
+        failed: ((at.0.saturating_sub(failing_from.0) / ASK_EVERY.0) as f64 * percent / 100.0) as u64,
         ..Sample::default()
     };
     let mut scrapes = (0..HOUR.0 / SCRAPE_EVERY.0).map(|round| HOUR + Micros(round * SCRAPE_EVERY.0));
-    // Without resets, only the samples at the ends of the windows matter.
-    let scraped = scrapes.find(|&at| {
+    // No counter is reset here, so only the samples at the ends of the windows matter.
+    let exceeded_at = scrapes.find(|&at| {
         let samples = [at - rule.long, at - rule.short, at].map(sample);
         service.holds(&rule, &samples) == Some(true)
     })?;
-    let judged = if is_eager(params) { scraped } else { scraped + SCRAPE_EVERY };
-    Some(seconds(judged - from))
+    let fires_at = if is_eager(params) { exceeded_at } else { exceeded_at + SCRAPE_EVERY };
+    Some(seconds(fires_at - failing_from))
 }

@@ -1,6 +1,7 @@
 //! The checks of the properties about alerts. They read the true state of the world, not what the monitor node
 //! believes. Most are a [`Claim`]: a guarantee that applies only while its assumptions hold, such as a working link
-//! to the users.
+//! to the users. In the texts, M is the monitor node, U the users and O the operator. The trait `Monitor` is the
+//! engine's observer of a run, and has nothing to do with M.
 
 use super::super::parts::{firing, is_about_failures, is_alarmed, operator, target, users};
 use super::disks::noise_margin_ppm;
@@ -62,8 +63,9 @@ impl<C: Claim> Monitor<Monitoring> for Failure<C> {
 
 /// Makes a safety property of a claim. It is reported as not guaranteed from the first `AssumptionFailed` on.
 pub fn always<C: Claim>(id: &'static str, name: Text, description: Text, claim: C) -> Watch<Monitoring> {
-    let judge = |watches_assumptions| Judge { claim: claim.clone(), watches_assumptions };
-    let watch = Watch::always(id, name, description, judge(false)).unless(judge(true));
+    let violation = Judge { claim: claim.clone(), watches_assumptions: false };
+    let failed_assumption = Judge { claim: claim.clone(), watches_assumptions: true };
+    let watch = Watch::always(id, name, description, violation).unless(failed_assumption);
     if C::FAILURE.is_some() { watch.regardless(Failure(claim)) } else { watch }
 }
 
@@ -150,10 +152,13 @@ impl UsersReachable {
 /// trigger one.
 pub fn noticed_within(monitoring: &Monitoring) -> Option<Micros> {
     const HALF_PPM: u64 = 500_000;
+    // The time allowed for sampling and for evaluating the rule.
+    const SLACK: Micros = Micros::from_s(2);
     let rules = monitoring.rules().into_iter();
     let candidates = rules.filter(|rule| rule.limit_ppm < HALF_PPM);
+    // At that rate, a window reaches its limit after the fraction `limit_ppm / HALF_PPM` of its length.
     let candidates = candidates.map(|rule| Micros(rule.long.0 * rule.limit_ppm / HALF_PPM));
-    candidates.min().map(|span| span + monitoring.pending_for + Micros::from_s(2))
+    candidates.min().map(|span| span + monitoring.pending_for + SLACK)
 }
 
 /// Time is cut into slices of this length, in each of which half of the requests have to fail.
@@ -167,11 +172,11 @@ pub struct Noticed {
     /// How many requests the users had sent after the last step, and how many had failed.
     counted: (u64, u64),
     /// The value of `counted` at the beginning of the present slice.
-    begun: (u64, u64),
+    counted_at_slice_start: (u64, u64),
     /// When the present slice ends.
     slice_end: Micros,
     /// Since when half of the requests have failed in every slice.
-    suffering_since: Option<Micros>,
+    failing_since: Option<Micros>,
     /// When an alert about failing requests was last firing.
     alarmed_at: Option<Micros>,
 }
@@ -183,9 +188,9 @@ impl Noticed {
             within,
             reachable: UsersReachable::new(link),
             counted: (0, 0),
-            begun: (0, 0),
+            counted_at_slice_start: (0, 0),
             slice_end: SLICE,
-            suffering_since: None,
+            failing_since: None,
             alarmed_at: None,
         }
     }
@@ -193,13 +198,13 @@ impl Noticed {
     /// Judges the slices that have ended before this moment.
     fn end_slices(&mut self, now: Micros) {
         while self.slice_end <= now {
-            let ((asked_now, failed_now), (asked_before, failed_before)) = (self.counted, self.begun);
+            let ((asked_now, failed_now), (asked_before, failed_before)) = (self.counted, self.counted_at_slice_start);
             let asked = asked_now.saturating_sub(asked_before);
             let failed = failed_now.saturating_sub(failed_before);
-            let suffers = asked > 0 && failed * 2 >= asked;
-            let since = self.suffering_since.unwrap_or(self.slice_end - SLICE);
-            self.suffering_since = suffers.then_some(since);
-            self.begun = self.counted;
+            let half_failed = asked > 0 && failed * 2 >= asked;
+            let since = self.failing_since.unwrap_or(self.slice_end - SLICE);
+            self.failing_since = half_failed.then_some(since);
+            self.counted_at_slice_start = self.counted;
             self.slice_end += SLICE;
         }
     }
@@ -222,9 +227,9 @@ impl Claim for Noticed {
             self.alarmed_at = Some(now);
         }
         let known_until = self.slice_end - SLICE;
-        let suffers =
+        let is_alert_overdue =
             |since: &Micros| known_until - *since >= self.within && self.alarmed_at.is_none_or(|at| at < *since);
-        let Some(since) = self.suffering_since.filter(suffers) else {
+        let Some(since) = self.failing_since.filter(is_alert_overdue) else {
             return Finding::Kept;
         };
         if !self.reachable.fault_free.lasts(now, self.within) {
@@ -293,10 +298,10 @@ const STARTS_MAX: usize = 8;
 /// The requests that a server has actually handled.
 #[derive(Clone, Default, Hash)]
 struct Handled {
-    /// When it started, and how many requests it had handled by then.
+    /// For each of its recent starts, the time (`born`) and the total handled by then. Its own counter restarts at 0.
     starts: Vec<(Micros, u64)>,
     /// How many it has handled since the last start.
-    since: u64,
+    since_start: u64,
 }
 
 impl Handled {
@@ -306,10 +311,10 @@ impl Handled {
             if self.starts.len() == STARTS_MAX {
                 self.starts.remove(0);
             }
-            let by_then = before.map_or(0, |(_, handled)| handled + self.since);
+            let by_then = before.map_or(0, |(_, handled)| handled + self.since_start);
             self.starts.push((born, by_then));
         }
-        self.since = requests;
+        self.since_start = requests;
     }
 
     /// The total it had handled when it reported this sample.
@@ -343,6 +348,7 @@ impl Claim for TrueCounts {
             What::Delivered { from, to, .. } if to == monitoring.monitor() => Some(from),
             _ => None,
         });
+        // M's count and the true one, if M's is higher. The true one is `None` if a sample's start is forgotten.
         let overcount = |id: &NodeId| {
             let samples = &target(world, *id)?.samples;
             let handled = self.servers.get(id.index())?;
@@ -366,9 +372,11 @@ impl Claim for TrueCounts {
 }
 
 /// By how much the oldest sample of a window can precede the window after a fault.
-const AFTERMATH: Micros = Micros::from_s(2);
+const SAMPLE_OVERHANG: Micros = Micros::from_s(2);
+/// How long an alert may go on after the last failure has left its short window.
+const CLEARING_SLACK: Micros = Micros::from_s(1);
 
-/// No alert about failures lasts long after them.
+/// An alert about failing requests ends soon after the last failure.
 #[derive(Clone, Hash)]
 pub struct NoStaleAlert {
     reachable: UsersReachable,
@@ -398,9 +406,11 @@ impl Claim for NoStaleAlert {
         }
         let rules = world.protocol().rules().into_iter();
         let firing = rules.filter(|rule| firing(world).contains(&rule.alert));
-        let over = firing.map(|rule| rule.short + Micros::from_s(1)).min();
-        match over.filter(|over| now - self.failed_at >= *over) {
-            Some(over) if !self.reachable.fault_free.lasts(now, over + AFTERMATH) => Finding::AssumptionFailed,
+        let due_after = firing.map(|rule| rule.short + CLEARING_SLACK).min();
+        match due_after.filter(|due_after| now - self.failed_at >= *due_after) {
+            Some(due_after) if !self.reachable.fault_free.lasts(now, due_after + SAMPLE_OVERHANG) => {
+                Finding::AssumptionFailed
+            }
             Some(_) => {
                 let span = seconds(now - self.failed_at);
                 Finding::Broken(text!(
@@ -435,11 +445,11 @@ impl Claim for DeadMonitorNoticed {
 
     fn check(&mut self, world: &World<Monitoring>, _: &[Record<Monitoring>]) -> Finding {
         let (now, monitoring) = (world.now(), world.protocol());
-        let (monitor, on_duty) = (monitoring.monitor(), monitoring.operator());
-        self.duty.update(is_impaired(world, on_duty), now);
+        let (monitor, operator_id) = (monitoring.monitor(), monitoring.operator());
+        self.duty.update(is_impaired(world, operator_id), now);
         let runs = world.slot(monitor).is_some_and(|slot| slot.power == Power::Up);
         let mut flights = world.in_flight().values();
-        if runs || flights.any(|flight| (flight.from, flight.to) == (monitor, on_duty)) {
+        if runs || flights.any(|flight| (flight.from, flight.to) == (monitor, operator_id)) {
             self.alive_at = now;
         }
         let is_known = operator(world).is_some_and(|operator| operator.misses);
@@ -457,7 +467,8 @@ impl Claim for DeadMonitorNoticed {
     }
 }
 
-/// The operator knows which alerts are firing, for longer than would be possible without fresh reports.
+/// Hits once the operator's alerts have matched M's for `MISSED_WITHIN` since the last fault. A shorter match could
+/// rest on an old report.
 #[derive(Clone, Default, Hash)]
 pub struct OperatorInformed {
     last_fault: Option<RecordId>,
@@ -474,9 +485,9 @@ impl Monitor<Monitoring> for OperatorInformed {
         }
         // Noise can switch a disk warning on and off forever, so the operator may never catch up with it.
         let is_exact = noise_margin_ppm(world.protocol()) == 0;
-        let counts = |alert: &&Alert| is_exact || !matches!(alert, Alert::FullSoon { .. });
+        let is_compared = |alert: &&Alert| is_exact || !matches!(alert, Alert::FullSoon { .. });
         let knows = operator(world).is_some_and(|operator| {
-            !operator.misses && operator.firing.iter().filter(counts).eq(firing(world).iter().filter(counts))
+            !operator.misses && operator.firing.iter().filter(is_compared).eq(firing(world).iter().filter(is_compared))
         });
         if !knows {
             self.since = None;

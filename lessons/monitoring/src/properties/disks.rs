@@ -1,4 +1,11 @@
 //! The monitors for the claims about filling disks: warnings come in time, and are not false alarms.
+//!
+//! The monitoring node M fits a line through its samples of the last `TREND`, and warns if the line reaches a full disk
+//! within `AHEAD`. That works only while a disk fills steadily and M can sample it. A late or false warning soon after
+//! a fault is therefore a failed assumption, and no violation.
+//!
+//! A disk grows by `written_ppm` every `request_gap_us`. Comparisons with that rate are cross-multiplied, to stay in
+//! whole numbers.
 
 use super::super::parts::{HONEST, firing, is_full, used_ppm};
 use super::claims::{Claim, FaultFree, Finding, is_impaired};
@@ -19,7 +26,8 @@ pub fn is_steady(monitoring: &Monitoring) -> bool {
     by_trend && monitoring.work == Micros::ZERO && request_gap_us * REQUESTS_MIN <= TREND.0
 }
 
-/// Whether disks fill so quickly that the guard delays the warning.
+/// Whether disks fill so quickly that the guard delays the warning. The guard suppresses warnings while `GUARD_PPM` is
+/// free, so it delays them if a disk grows by more than that within `AHEAD`.
 pub fn guard_delays(monitoring: &Monitoring) -> bool {
     let request_gap_us = monitoring.ask_every.0 * u64::from(monitoring.servers);
     monitoring.disks.is_some_and(|disks| {
@@ -30,16 +38,17 @@ pub fn guard_delays(monitoring: &Monitoring) -> bool {
 /// The error that noise may cause in a prediction, in parts per million. A prediction deviates about 1.8 times as much
 /// as a sample. Normal noise has no bound, but it exceeds this margin less than once in a billion predictions.
 pub fn noise_margin_ppm(monitoring: &Monitoring) -> u64 {
-    monitoring.disks.map_or(0, |disks| 12 * u64::from(disks.jitter_ppm))
+    const MARGIN_IN_SAMPLE_DEVIATIONS: u64 = 12;
+    monitoring.disks.map_or(0, |disks| MARGIN_IN_SAMPLE_DEVIATIONS * u64::from(disks.jitter_ppm))
 }
 
 /// Whether noise can hide the trend for so long that the warning comes late. One second is allowed for sampling.
 pub fn noise_delays(monitoring: &Monitoring) -> bool {
     let request_gap_us = monitoring.ask_every.0 * u64::from(monitoring.servers);
-    let spare = AHEAD - IN_TIME - Micros::from_s(1);
-    monitoring
-        .disks
-        .is_some_and(|disks| u64::from(disks.written_ppm) * spare.0 < noise_margin_ppm(monitoring) * request_gap_us)
+    let tolerable_delay = AHEAD - LEAD_MIN - Micros::from_s(1);
+    monitoring.disks.is_some_and(|disks| {
+        u64::from(disks.written_ppm) * tolerable_delay.0 < noise_margin_ppm(monitoring) * request_gap_us
+    })
 }
 
 /// Since when the disk of each server has filled steadily, with the monitor looking on.
@@ -71,8 +80,8 @@ impl Steady {
         let is_degraded = |from, to| network.cut(from, to).is_some() || network.settings(from, to) != self.link;
         let has_fault = |id: NodeId| {
             let lies = world.slot(id).is_some_and(|slot| slot.lie != HONEST);
-            let is_apart = [monitor, users].iter().any(|other| is_degraded(id, *other) || is_degraded(*other, id));
-            is_tampered || lies || is_apart || [id, monitor, users].iter().any(|id| is_impaired(world, *id))
+            let has_bad_link = [monitor, users].iter().any(|other| is_degraded(id, *other) || is_degraded(*other, id));
+            is_tampered || lies || has_bad_link || [id, monitor, users].iter().any(|id| is_impaired(world, *id))
         };
         let servers: Vec<bool> = monitoring.server_ids().map(has_fault).collect();
         self.servers.resize(servers.len(), FaultFree::default());
@@ -90,7 +99,7 @@ impl Steady {
 /// The time after which a disturbance no longer affects the samples.
 const SETTLING_TIME: Micros = Micros(TREND.0 + 2_000_000);
 /// The minimum warning that the monitor gives before a disk is full.
-const IN_TIME: Micros = Micros(AHEAD.0 / 2);
+const LEAD_MIN: Micros = Micros(AHEAD.0 / 2);
 
 /// No disk is full without a warning in time.
 #[derive(Clone, Hash)]
@@ -125,7 +134,7 @@ impl Claim for Foreseen {
         }
         let disks = monitoring.server_ids().zip(&self.warned);
         let unforeseen = disks.filter(|(id, since)| {
-            is_full(world, *id) && !self.already_full.contains(id) && since.is_none_or(|at| now - at < IN_TIME)
+            is_full(world, *id) && !self.already_full.contains(id) && since.is_none_or(|at| now - at < LEAD_MIN)
         });
         // `false` sorts first, so a disk that filled steadily, which is a real violation, takes precedence.
         let found = unforeseen.map(|(id, _)| (!self.steady.lasts(id, now, AHEAD + SETTLING_TIME), id)).min();

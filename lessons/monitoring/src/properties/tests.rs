@@ -49,7 +49,7 @@ const NOTHING: [Vec<&str>; 2] = [Vec::new(), Vec::new()];
 /// What is violated within eight seconds, by a variant and by the correct protocol.
 fn violated(variant: Variant, acts: &[(u64, Input)]) -> [Vec<&'static str>; 2] {
     [variant, Variant::None].map(|variant| {
-        let watches = watches(&monitoring(variant, false), acts, 8);
+        let watches = watches(&monitoring(variant, /* has_budget */ false), acts, 8);
         ids(&watches, is_violated)
     })
 }
@@ -242,6 +242,7 @@ fn what_only_a_broken_assumption_excuses_is_not_claimed() {
     let blind = |at_ms| (at_ms, Input::Cut(MONITOR, USERS));
     let down = |node| (1_000, on(node, NodeFault::Crash));
     let slow_clock = (500, on(MONITOR, NodeFault::Drift(-1_000)));
+    // S1 restarts ten times while the monitor cannot scrape it.
     let mut restarts = vec![(900, Input::Cut(MONITOR, S1))];
     for k in 10..20 {
         restarts.push((k * 100, on(S1, NodeFault::Crash)));
@@ -277,6 +278,7 @@ fn a_disk_that_fills_too_soon_or_unsteadily_is_not_claimed() {
 fn the_invented_count_is_the_one_that_the_monitor_believes() {
     let acts = [(3_000, on(S1, NodeFault::Crash)), (3_100, on(S1, NodeFault::Restart))];
     let all = watches(&monitoring(Variant::ResetIsNegative, false), &acts, 8);
+    // The negative difference wraps round to just below 2^64, which begins with these digits.
     let says = |how: &engine::i18n::Text| how.get(Lang::En).contains("handled 18446744073709551");
     assert!(all.iter().any(|watch| matches!(&watch.verdict, Verdict::Violated(_, how) if says(how))));
 }

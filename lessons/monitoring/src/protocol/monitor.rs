@@ -1,5 +1,8 @@
 //! The monitor: it scrapes counters, evaluates them, and reports the firing alerts (Site
 //! Reliability Workbook 2018, chapter 5).
+//!
+//! A condition is an `Option<bool>`: `Some(true)` fires its alert, `Some(false)` resolves it, and `None` means that the
+//! data cannot tell, which leaves the alert as it is.
 
 use super::counters::beginning;
 use super::{Alert, Message, Monitoring, Note, Sample, TREND, Timer, Variant, WINDOW};
@@ -19,7 +22,7 @@ pub struct Target {
     pub samples: Vec<Sample>,
     /// When the monitor asked for the newest, by its own clock.
     pub asked_at: Micros,
-    /// How many questions it has not answered since.
+    /// How many scrapes it has not answered since.
     pub missed: u8,
     /// Since when the condition of its disk warning has held.
     pub filling_since: Option<Micros>,
@@ -50,14 +53,18 @@ impl Target {
 pub struct Monitor {
     /// Its view of each server, and then of the users' entry point.
     pub targets: Vec<Target>,
-    /// Since when each error rule has held.
+    /// Since when each error rule has held. There are at most two rules.
     pub pending: [Option<Micros>; 2],
 }
 
 /// Tracks since when a condition has held, and withholds the verdict until it has held for `wait`.
 fn sustained(holds: Option<bool>, since: &mut Option<Micros>, wait: Micros, now: Micros) -> Option<bool> {
-    *since = holds?.then_some(since.unwrap_or(now));
-    holds.filter(|_| since.is_none_or(|since| now - since >= wait))
+    if !holds? {
+        *since = None;
+        return Some(false);
+    }
+    let began = *since.get_or_insert(now);
+    (now - began >= wait).then_some(true)
 }
 
 impl Monitoring {
@@ -93,13 +100,13 @@ impl Monitoring {
         target.missed = 0;
         target.samples.push(sample);
         let windows = self.rules().into_iter().map(|rule| rule.long);
-        let of_rules = windows.max().unwrap_or(WINDOW);
-        let longest = match from == self.users() {
-            true => of_rules,
-            false if self.at_servers => of_rules.max(TREND),
+        let longest_rule_window = windows.max().unwrap_or(WINDOW);
+        let kept_span = match from == self.users() {
+            true => longest_rule_window,
+            false if self.at_servers => longest_rule_window.max(TREND),
             false => self.disks.map_or(WINDOW, |_| TREND),
         };
-        let first = beginning(&target.samples, longest);
+        let first = beginning(&target.samples, kept_span);
         target.samples.drain(..first);
     }
 
@@ -132,9 +139,10 @@ impl Monitoring {
             // One failing target suffices for an alert. The all-clear needs data from every target.
             let mut holds = Some(false);
             for target in measured {
-                let here = self.holds(&rule, &target.samples).filter(|_| target.is_fresh(now));
-                if holds != Some(true) && here != Some(false) {
-                    holds = here;
+                let at_target = self.holds(&rule, &target.samples).filter(|_| target.is_fresh(now));
+                // "Holds" outranks "cannot tell", which outranks "does not hold".
+                if holds != Some(true) && at_target != Some(false) {
+                    holds = at_target;
                 }
             }
             let wait = match self.variants.has(Variant::WaitsOutWindow) {
@@ -148,8 +156,8 @@ impl Monitoring {
 
     /// Fires or resolves an alert. It stays unchanged while its condition cannot be evaluated.
     fn settle(&self, firing: &mut Vec<Alert>, alert: Alert, holds: Option<bool>, cx: &mut Cx<Self>) {
-        let unknown = self.variants.has(Variant::NoDataIsFine).then_some(false);
-        let holds = holds.or(unknown);
+        let without_data = self.variants.has(Variant::NoDataIsFine).then_some(false);
+        let holds = holds.or(without_data);
         let index = firing.iter().position(|other| *other == alert);
         if self.variants.has(Variant::FiresOnce) && index.is_some() && holds == Some(true) {
             return;

@@ -1,4 +1,6 @@
 //! A server. It can answer the monitor's scrapes while it fails its users' requests (Huang and others 2017).
+//!
+//! Such a fault is a `Lie`. `Lie(n)`, up to 100, fails n % of the requests, and the next two numbers are special.
 
 use super::{Disk, FULL_PPM, Message, Monitoring, Sample, Timer};
 use engine::sim::{Cx, Lie, Micros};
@@ -38,6 +40,7 @@ impl Server {
             used_ppm,
             is_unhealthy: self.is_unhealthy,
         };
+        // A stuck server repeats its first sample since the fault began, with only the time brought up to date.
         self.stuck = (lie == STUCK).then_some(self.stuck.unwrap_or(fresh));
         Sample { at: now, ..self.stuck.unwrap_or(fresh) }
     }
@@ -94,9 +97,10 @@ impl Monitoring {
             STUCK => 0,
             Lie(percent) => u64::from(percent.min(100)),
         };
-        let lies = server.requests * percent % 100 < percent;
-        let ok = !lies && self.write(disk);
-        if !lies && self.disks.is_some_and(|disks| disks.checks_writes) {
+        // This holds each time `requests * percent` reaches another hundred: for 25 %, at every fourth request.
+        let fails_by_fault = server.requests * percent % 100 < percent;
+        let ok = !fails_by_fault && self.write(disk);
+        if !fails_by_fault && self.disks.is_some_and(|disks| disks.checks_writes) {
             server.is_unhealthy = !ok;
         }
         self.respond(server, sent_at, ok, cx);

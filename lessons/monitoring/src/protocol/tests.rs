@@ -31,9 +31,9 @@ fn counters_grow_across_a_restart() {
     };
     let steady: Vec<_> = (0..=10).map(|k| (0, 80 * k)).collect();
     assert_eq!(grown(&steady), (FIFTY_MINUTES, 800), "0.2667 a second");
-    let anew: Vec<_> = (0..=5).map(|k| (0, 10 * k)).collect();
-    let anew: Vec<_> = anew.into_iter().chain((0..=4).map(|k| (26, 10 * k))).collect();
-    assert_eq!(grown(&anew), (FIFTY_MINUTES, 90));
+    let restarted: Vec<_> = (0..=5).map(|k| (0, 10 * k)).collect();
+    let restarted: Vec<_> = restarted.into_iter().chain((0..=4).map(|k| (26, 10 * k))).collect();
+    assert_eq!(grown(&restarted), (FIFTY_MINUTES, 90));
     assert_eq!(grown(&[(0, 5), (1, 7)]).1, 7, "larger again already");
     assert_eq!(grown(&[(0, 5)]), (Micros::ZERO, 0));
     assert_eq!(grown(&[]), (Micros::ZERO, 0));
@@ -69,8 +69,8 @@ fn a_line_tells_how_full_a_disk_will_be() {
     assert_eq!(predict(&[(0, 0), (1, 1), (2, 2)], 3), 5);
     let saw = [0, 10, 20, 30, 40, 0, 10, 20, 30, 40, 50].map(|used| used * 1_000_000);
     let saw: Vec<_> = (0..).map(|k| 300 * k).zip(saw).collect();
-    let a_second = (predict(&saw, 1_000) - predict(&saw, 0)) / 1_000;
-    assert_eq!(a_second, 10_606, "0.010606 a second");
+    let growth_per_second = (predict(&saw, 1_000) - predict(&saw, 0)) / 1_000;
+    assert_eq!(growth_per_second, 10_606, "0.010606 a second");
     assert_eq!(predict(&[(7, 3)], 9), 3);
     assert_eq!(predict(&[], 9), 0);
 }
@@ -252,11 +252,11 @@ fn a_pending_alert_fires_only_if_its_condition_lasts() {
 /// The series of Prometheus' tests of `resets`, which have three resets and one.
 #[test]
 fn counters_grow_across_several_resets() {
-    for (lives, values, resets, expect) in [
+    for (start_minutes, values, resets, expect) in [
         ([0, 0, 0, 1, 1, 2, 2, 2, 2, 3], [1, 2, 3, 0, 1, 0, 0, 1, 2, 0], 3, 5),
         ([0, 0, 0, 0, 0, 1, 1, 1, 1, 1], [1, 2, 3, 4, 5, 1, 2, 3, 4, 5], 1, 9),
     ] {
-        let counters: Vec<_> = lives.into_iter().zip(values).collect();
+        let counters: Vec<_> = start_minutes.into_iter().zip(values).collect();
         let samples = every_five_minutes(&counters);
         let found = samples.windows(2).filter(|pair| pair[1].is_reset_since(&pair[0]));
         assert_eq!(found.count(), resets);

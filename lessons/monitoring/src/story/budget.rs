@@ -1,4 +1,7 @@
 //! An outage burns the error budget fast and a leak burns it slowly, and each has its own alert.
+//!
+//! The *budget* is the share of requests that may fail. A *leak* is a small, steady share of failures: `Lie(n)` makes a
+//! server fail n % of its requests. In a card's pins, `seen` holds the world and the events since the previous card.
 
 use super::{Card, S1, Script, at_monitor, at_users, heal, is_all_well, known_alert, knows, pin_operator};
 use crate::MonitoringLesson as This;
@@ -69,10 +72,12 @@ fn leak(world: &World<Monitoring>) -> Option<Input> {
     let is_honest = world.slot(S1).is_some_and(|slot| slot.lie == HONEST);
     let samples = &target(world, monitoring.users())?.samples;
     let may_exceed_limit = |rule: &Rule| {
-        let hour = Rule { short: rule.long, ..*rule };
-        monitoring.holds(&hour, samples) != Some(false)
+        let long_window_only = Rule { short: rule.long, ..*rule };
+        monitoring.holds(&long_window_only, samples) != Some(false)
     };
+    // The first rule is that of the fast alert.
     let is_quiet = firing(world).is_empty() && !monitoring.rules().first().is_some_and(may_exceed_limit);
+    // S1 gets only its share of the requests, so it must fail 10 % for each server.
     let lie = Lie(monitoring.servers * 10);
     (is_honest && is_quiet).then(|| Input::node(S1, NodeFault::Lie(lie)))
 }

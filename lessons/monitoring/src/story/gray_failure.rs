@@ -1,4 +1,7 @@
 //! Users cannot reach a server that passes its health checks, which only their own numbers show.
+//!
+//! In a card's pins, `seen` holds the world and the events since the previous card. One node stands for all users. Its
+//! `log` has their latest requests, each as the server and whether it succeeded.
 
 use super::{Card, S1, Script, at_monitor, at_users, heal, is_all_well, known_alert, knows, pin_operator};
 use crate::MonitoringLesson as This;
@@ -125,10 +128,7 @@ const ALERT_GOES_ON: usize = 1;
 fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
     vec![
         Question::<Monitoring>::new("who-notices")
-            .asked_when(|world, records| {
-                let users_id = world.protocol().users();
-                inputs(records).any(|input| matches!(input, Input::Cut(from, to) if *from == users_id && to.0 < world.protocol().servers))
-            })
+            .asked_when(cuts_users_from_server)
             .options(|_| {
                 vec![
                     Text::new("none within five seconds", "五秒内没有告警"),
@@ -144,16 +144,17 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
                 let (users_id, monitor) = (world.protocol().users(), world.protocol().monitor());
                 is_alarmed(world) && inputs(records).any(|input| *input == Input::Cut(monitor, users_id))
             })
-            .options(|_| {
-                vec![
-                    Text::new("It ends.", "它会解除。"),
-                    Text::new("It goes on.", "它会持续。"),
-                ]
-            })
+            .options(|_| vec![Text::new("It ends.", "它会解除。"), Text::new("It goes on.", "它会持续。")])
             .answer(alert_without_data)
             .within(Micros::from_s(5))
             .otherwise(ALERT_GOES_ON),
     ]
+}
+
+fn cuts_users_from_server(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> bool {
+    let users_id = world.protocol().users();
+    let is_server = |id: NodeId| id.0 < world.protocol().servers;
+    inputs(records).any(|input| matches!(input, Input::Cut(from, to) if *from == users_id && is_server(*to)))
 }
 
 /// The option of the first alert: about a server, or about the users.
@@ -171,6 +172,7 @@ fn alert_without_data(world: &World<Monitoring>, records: &[Record<Monitoring>])
     let missed_scrapes = target(world, world.protocol().users()).map_or(0, |target| target.missed);
     match ends {
         true => Some(ALERT_ENDS),
+        // By now the users' last sample is stale, so an alert that ends for lack of data would have ended.
         false => (missed_scrapes > 2 * MISSED && is_alarmed(world)).then_some(ALERT_GOES_ON),
     }
 }
@@ -217,9 +219,9 @@ fn outcome(played: &Played<Monitoring>, lang: Lang) -> Outcome {
 }
 
 fn explain(played: &Played<Monitoring>, lang: Lang) -> Vec<Sentence> {
-    let it = played.world.protocol();
+    let monitoring = played.world.protocol();
     let records = || played.records.iter().copied();
-    let lost = records().find(|record| matches!(record.what, What::Lost { from, .. } if from == it.users()));
+    let lost = records().find(|record| matches!(record.what, What::Lost { from, .. } if from == monitoring.users()));
     let Some(lost) = lost else {
         return Vec::new();
     };
@@ -228,23 +230,23 @@ fn explain(played: &Played<Monitoring>, lang: Lang) -> Vec<Sentence> {
         "The servers are fine, but the users' requests are lost on the way to them.",
         "服务器一切正常，但用户的请求在半路上丢失了。"
     );
-    let mut sentences = vec![Sentence::new(lost, it.users(), words)];
+    let mut sentences = vec![Sentence::new(lost, monitoring.users(), words)];
     // The first message on a link that arrives so many of the monitor's rounds after the loss.
     let delivery_after = |way: (NodeId, NodeId), rounds: u64| {
         let mut later = records().filter(|record| record.at.0 > lost.at.0 + rounds * SCRAPE_EVERY.0);
         later.find(|record| matches!(record.what, What::Delivered { from, to, .. } if (from, to) == way))
     };
-    if let Some(record) = delivery_after((NodeId(0), it.monitor()), 1) {
+    if let Some(record) = delivery_after((S1, monitoring.monitor()), /* rounds */ 1) {
         let words = say!(
             lang,
             "The monitor reaches the servers by another path, so all health checks still pass.",
             "监控器经另一条路径访问服务器，所以健康检查仍然全部通过。"
         );
-        sentences.push(Sentence::new(record, it.monitor(), words));
+        sentences.push(Sentence::new(record, monitoring.monitor(), words));
     }
-    let (end, words) = match it.variants.has(Variant::ServersOnly) {
+    let (end, words) = match monitoring.variants.has(Variant::ServersOnly) {
         true => (
-            delivery_after((it.monitor(), it.operator()), 4),
+            delivery_after((monitoring.monitor(), monitoring.operator()), /* rounds */ 4),
             say!(
                 lang,
                 "The monitor ignores the users' failures and reports no trouble. The operator sleeps on.",
@@ -260,6 +262,6 @@ fn explain(played: &Played<Monitoring>, lang: Lang) -> Vec<Sentence> {
             ),
         ),
     };
-    sentences.extend(end.map(|record| Sentence::new(record, it.operator(), words)));
+    sentences.extend(end.map(|record| Sentence::new(record, monitoring.operator(), words)));
     sentences
 }

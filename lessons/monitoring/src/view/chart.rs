@@ -1,4 +1,4 @@
-//! The chart under the stage: which share of the users' requests fails, and from where on an alert fires.
+//! The chart under the stage: which share of the users' requests fails, and the limit above which an alert fires.
 
 use super::super::parts::{used_ppm, users};
 use crate::protocol::{Monitoring, WINDOW};
@@ -11,6 +11,7 @@ use kit::session::{Gauge, Past, Sample, Sampling};
 pub const SAMPLING: Sampling<Monitoring> = Sampling { every: Micros::from_ms(100), read };
 /// How much time the chart shows where there is no history strip.
 const SHOWN: Micros = Micros::from_s(15);
+const PPM_PER_PERCENT: u32 = 10_000;
 
 // The columns of a `Sample`.
 const REQUESTS: usize = 0;
@@ -28,15 +29,16 @@ fn read(world: &World<Monitoring>) -> Sample {
 }
 
 /// The share of requests that failed in a window that ends at `at`.
-fn failed(past: &Past<'_>, at: Micros, window: Micros) -> f64 {
+fn failed_share(past: &Past<'_>, at: Micros, window: Micros) -> f64 {
     let (now, before) = (past.at(at), past.at(at - window));
     let grown = |column: usize| f64::from(now[column].saturating_sub(before[column]));
     (grown(FAILURES) / grown(REQUESTS).max(1.0)).min(1.0)
 }
 
 /// The share of failures as the monitor's rules see it: time before the run counts as time without failures.
-fn share(past: &Past<'_>, at: Micros, window: Micros) -> f64 {
-    failed(past, at, window) * (at.min(window).0 as f64 / window.0 as f64)
+fn window_share(past: &Past<'_>, at: Micros, window: Micros) -> f64 {
+    let elapsed_part = at.min(window).0 as f64 / window.0 as f64;
+    failed_share(past, at, window) * elapsed_part
 }
 
 /// The least change of a gauge, in percentage points, that is more than chance.
@@ -48,12 +50,12 @@ pub fn gauges(monitoring: &Monitoring, past: &Past<'_>, lang: Lang) -> Vec<Gauge
     let mut gauges = vec![gauge(
         "The 2-second failure rate",
         "最近 2 秒的请求失败率",
-        (share(past, past.now, WINDOW) * 100.0 + 0.5) as u32,
+        (window_share(past, past.now, WINDOW) * 100.0 + 0.5) as u32,
     )];
     gauges.extend(
-        monitoring
-            .disks
-            .map(|_| gauge("Use of the fullest disk", "最满磁盘的用量", past.here()[FULLEST_DISK_PPM] / 10_000)),
+        monitoring.disks.map(|_| {
+            gauge("Use of the fullest disk", "最满磁盘的用量", past.here()[FULLEST_DISK_PPM] / PPM_PER_PERCENT)
+        }),
     );
     gauges
 }
@@ -73,25 +75,26 @@ pub fn chart(monitoring: &Monitoring, past: &Past<'_>, lang: Lang) -> Chart {
         stroke: Stroke::Plain,
         points: past.points(SHOWN, share),
     };
-    let failures = |label, tint, window| line(label, tint, &|at| share(past, at, window));
+    let failures = |label, tint, window| line(label, tint, &|at| window_share(past, at, window));
     let limit = limit_ppm as f64 / 1e6;
-    let bound = ChartLine {
+    let limit_line = ChartLine {
         label: lang.pick("limit", "上限"),
         value: format!("{} %", decimal(limit * 100.0, 1)),
         tint: Tint::NEUTRAL,
         stroke: Stroke::Dashed,
+        // A level line, from the left edge to the right.
         points: vec![(0.0, limit.min(1.0)), (1.0, limit.min(1.0))],
     };
-    let all = lang.pick("failures", "失败率");
+    let failures_label = lang.pick("failures", "失败率");
     let lines = if monitoring.disks.is_some() {
         let disk = lang.pick("fullest disk", "最满的磁盘");
         let used = |at| f64::from(past.at(at)[FULLEST_DISK_PPM]) / 1e6;
-        vec![line(disk, super::MONITOR, &used), failures(all, super::FAILED, long)]
+        vec![line(disk, super::MONITOR, &used), failures(failures_label, super::FAILED, long)]
     } else if long == short {
-        vec![bound, failures(all, super::FAILED, long)]
+        vec![limit_line, failures(failures_label, super::FAILED, long)]
     } else {
         let [hour, minutes] = [lang.pick("last hour", "最近一小时"), lang.pick("last 5 minutes", "最近五分钟")];
-        vec![bound, failures(hour, super::FAILED, long), failures(minutes, super::MONITOR, short)]
+        vec![limit_line, failures(hour, super::FAILED, long), failures(minutes, super::MONITOR, short)]
     };
     let title = match monitoring.disks {
         Some(_) => lang.pick("disks and failures", "磁盘与失败率"),
@@ -122,7 +125,10 @@ mod tests {
     const SIGNALS: i64 = 0;
     const BUDGET: i64 = 1;
 
-    /// The numbers of the chart, a while after the users lost sight of all three servers.
+    const USERS: NodeId = NodeId(3);
+
+    /// Cuts the users off from all three servers at `cut_s`, and returns the chart's table `ms` later. Its rows are the
+    /// limit, the long window and, with a budget, the short window.
     fn after_cut(mode: i64, cut_s: u64, ms: u64) -> Vec<(&'static str, String)> {
         let entry = Opening::of::<MonitoringLesson>();
         let params = Params::defaults(entry.params).with(entry.params, "mode", mode);
@@ -131,7 +137,7 @@ mod tests {
         run.set_questions(false);
         run.advance(Micros::from_s(cut_s), u32::MAX);
         let servers = (0..3).map(NodeId).collect();
-        let cut = Input::Partition(vec![vec![NodeId(3)], servers]);
+        let cut = Input::Partition(vec![vec![USERS], servers]);
         run.inject(cut).expect("they can be cut off");
         run.advance(Micros::from_ms(cut_s * 1_000 + ms), u32::MAX);
         run.chart(Lang::En).expect("every run has a chart").table
@@ -146,6 +152,7 @@ mod tests {
         let shares = |mode, ms| after_cut(mode, 13, ms).iter().map(percent).collect::<Vec<_>>();
         assert_eq!(shares(SIGNALS, 0), [5, 0]);
         assert_eq!(shares(SIGNALS, 4_000), [5, 100]);
+        // Three seconds are a quarter of the long window, and more than the whole short one.
         let budget = shares(BUDGET, 3_000);
         assert_eq!([budget[0], budget[2]], [14, 100]);
         assert!((19..=26).contains(&budget[1]), "{budget:?}");

@@ -1,4 +1,8 @@
 //! Where the users, the servers, the monitor and the operator stand, and the facts on their plates.
+//!
+//! The picture depends on what a run is about: filling disks (`disks` is set), an error budget (`budget_ppm` is set),
+//! or else health checks. The error budget is the share of requests that may fail, and the burn rate is the actual
+//! share as a multiple of it. A `Spot`'s `x` and `y` are fractions of the stage; its box is the plate.
 
 use super::{FAILED, WELL, percent, trend};
 use crate::MonitoringLesson;
@@ -13,18 +17,23 @@ use kit::session::Picture;
 
 /// How many of the users' last answers their plate has room for.
 const ANSWERS_MAX: usize = 4;
+/// The width that the plates of the operator and the monitor share on a phone.
+const PHONE_TOP_ROW_PX: f64 = 340.0;
+const PPM_PER_PERCENT: u32 = 10_000;
 
 /// The servers stand in a row at the bottom. In a run with disks, the plot of the trend takes half of the stage.
 pub fn zones(monitoring: &Monitoring, lang: Lang) -> Vec<Zone> {
     let (users, monitor, operator) = (monitoring.users(), monitoring.monitor(), monitoring.operator());
-    let right = if monitoring.disks.is_some() { 0.33 } else { 0.56 };
+    let row_end = if monitoring.disks.is_some() { 0.33 } else { 0.56 };
+    // Up to three servers get plates that widen with their row.
+    let roomy_plate_px = 70.0 + 200.0 * row_end;
     let servers = Zone::of(Form::Line, monitoring.server_ids());
     let servers = match monitoring.servers {
         0..=3 => servers
-            .on_laptop(Spot::on_stage().x(0.0..=right).y(1.0).box_width_px(70.0 + 200.0 * right).box_rows(1))
+            .on_laptop(Spot::on_stage().x(0.0..=row_end).y(1.0).box_width_px(roomy_plate_px).box_rows(1))
             .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(115.0).box_rows(1)),
         _ => servers
-            .on_laptop(Spot::on_stage().x(0.01..=right + 0.08).y(1.0).box_width_px(120.0).box_rows(1))
+            .on_laptop(Spot::on_stage().x(0.01..=row_end + 0.08).y(1.0).box_width_px(120.0).box_rows(1))
             .on_phone(Spot::on_stage().x(0.02..=0.98).y(1.0).box_width_px(84.0))
             .captioned(lang.pick("Servers", "服务器")),
     };
@@ -45,21 +54,21 @@ pub fn zones(monitoring: &Monitoring, lang: Lang) -> Vec<Zone> {
             servers,
         ];
     }
-    let (caption, rows, width) = match monitoring.budget_ppm {
+    let (caption, users_rows, phone_monitor_px) = match monitoring.budget_ppm {
         Some(_) => (lang.pick("Failures, against the limit", "失败率与上限"), 3, 200.0),
         None => ("", 2, 168.0),
     };
     vec![
         Zone::of(Form::Line, [users])
-            .on_laptop(Spot::on_stage().x(0.0).y(0.0).box_width_px(250.0).box_rows(rows).large())
+            .on_laptop(Spot::on_stage().x(0.0).y(0.0).box_width_px(250.0).box_rows(users_rows).large())
             .on_phone(Spot::on_stage().x(0.0).y(0.55).box_width_px(170.0).box_rows(2)),
         Zone::of(Form::Line, [monitor])
             .on_laptop(Spot::on_stage().x(1.0).y(0.0).box_width_px(270.0).box_rows(3).large())
-            .on_phone(Spot::on_stage().x(1.0).y(0.0).box_width_px(width).box_rows(3))
+            .on_phone(Spot::on_stage().x(1.0).y(0.0).box_width_px(phone_monitor_px).box_rows(3))
             .captioned(caption),
         Zone::of(Form::Line, [operator])
             .on_laptop(Spot::on_stage().x(1.0).y(1.0).box_width_px(270.0).box_rows(2))
-            .on_phone(Spot::on_stage().x(0.0).y(0.0).box_width_px(340.0 - width).box_rows(2)),
+            .on_phone(Spot::on_stage().x(0.0).y(0.0).box_width_px(PHONE_TOP_ROW_PX - phone_monitor_px).box_rows(2)),
         servers,
     ]
 }
@@ -72,15 +81,28 @@ fn red_if(is_bad: bool, words: String) -> Vec<Piece> {
     }]
 }
 
+fn bad(words: String) -> Vec<Piece> {
+    red_if(true, words)
+}
+
+fn good(words: String) -> Vec<Piece> {
+    red_if(false, words)
+}
+
+/// Whether a node is a server. Servers have the lowest ids.
+fn is_server(monitoring: &Monitoring, id: NodeId) -> bool {
+    id < monitoring.users()
+}
+
 pub fn facts(world: &World<Monitoring>, id: NodeId, lang: Lang) -> Vec<Fact> {
     let monitoring = world.protocol();
     match world.node(id) {
-        _ if id < monitoring.users() && monitoring.disks.is_some() => {
+        _ if is_server(monitoring, id) && monitoring.disks.is_some() => {
             let used = red_if(is_full(world, id), percent(used_ppm(world, id)));
             vec![Fact::new("disk", lang.pick("disk", "磁盘"), used).on_disk()]
         }
         Some(Node::Server(_)) if errors(world, id) > 0 => {
-            let share = red_if(true, percent(errors(world, id) * 10_000));
+            let share = bad(percent(errors(world, id) * PPM_PER_PERCENT));
             vec![Fact::new("work", lang.pick("errors", "出错"), share)]
         }
         Some(Node::Server(server)) => {
@@ -94,7 +116,8 @@ pub fn facts(world: &World<Monitoring>, id: NodeId, lang: Lang) -> Vec<Fact> {
     }
 }
 
-/// How many requests in a hundred a faulty server fails.
+/// How many requests in a hundred a faulty server fails. Its fault `Lie(n)` stands for n %, capped at 100, except
+/// for `STUCK`, which only freezes the numbers that it reports.
 pub fn errors(world: &World<Monitoring>, id: NodeId) -> u32 {
     let lie = world.slot(id).map(|slot| slot.lie);
     lie.filter(|lie| *lie != STUCK).map_or(0, |lie| lie.0.min(100).into())
@@ -109,15 +132,15 @@ fn failing_ppm(world: &World<Monitoring>) -> u32 {
         true => 100,
         false => errors(world, id),
     };
-    monitoring.server_ids().map(share).sum::<u32>() * 10_000 / u32::from(monitoring.servers)
+    monitoring.server_ids().map(share).sum::<u32>() * PPM_PER_PERCENT / u32::from(monitoring.servers)
 }
 
 /// How the users fare, and what they were promised.
 fn users_facts(world: &World<Monitoring>, users: &Users, lang: Lang) -> Vec<Fact> {
     if world.protocol().disks.is_some() {
         let last = match users.log.last() {
-            Some((_, false)) => red_if(true, say!(lang, "request failed", "请求失败")),
-            Some(_) => red_if(false, say!(lang, "request done", "请求成功")),
+            Some((_, false)) => bad(say!(lang, "request failed", "请求失败")),
+            Some(_) => good(say!(lang, "request done", "请求成功")),
             None => Vec::new(),
         };
         return vec![Fact::new("answers", "", last)];
@@ -149,7 +172,7 @@ fn users_facts(world: &World<Monitoring>, users: &Users, lang: Lang) -> Vec<Fact
         ];
     }
     let rate = decimal(f64::from(failing) / f64::from(budget), 1) + "×";
-    let share = red_if(true, percent(failing));
+    let share = bad(percent(failing));
     vec![
         results,
         Fact::new("failing", lang.pick("failing now", "当前失败率"), share),
@@ -157,7 +180,7 @@ fn users_facts(world: &World<Monitoring>, users: &Users, lang: Lang) -> Vec<Fact
     ]
 }
 
-/// Parts per million in percent, rounded up so that a share above a limit never reads as that limit.
+/// Parts per million in percent, rounded up to a tenth so that a share above a limit never reads as that limit.
 fn percent_rounded_up(ppm: f64) -> String {
     decimal(libm::ceil(ppm / 1e3) / 10.0, 1) + " %"
 }
@@ -170,7 +193,7 @@ fn share_against_limit(world: &World<Monitoring>, (window, limit_ppm): (Micros, 
     }
     let users = target(world, monitoring.users());
     let Some(users) = users.filter(|users| users.is_silent() != Some(true)) else {
-        return red_if(true, say!(lang, "no data", "没有数据"));
+        return bad(say!(lang, "no data", "没有数据"));
     };
     let grown = monitoring.increase(&users.samples, window);
     let covered = grown.over.min(window).0 as f64 / window.0 as f64;
@@ -183,7 +206,8 @@ fn share_against_limit(world: &World<Monitoring>, (window, limit_ppm): (Micros, 
 /// What the monitor concludes from its samples.
 fn monitor_facts(world: &World<Monitoring>, monitor: &Monitor, lang: Lang) -> Vec<Fact> {
     let (monitoring, rules) = (world.protocol(), world.protocol().rules());
-    let share = |id, label, of| Fact::new(id, label, share_against_limit(world, of, lang));
+    let share = |id, label, window_and_limit| Fact::new(id, label, share_against_limit(world, window_and_limit, lang));
+    // Only a run with an error budget has two rules.
     if let [fast, slow] = rules[..] {
         let (short, long) = ((fast.short, fast.limit_ppm), (HOUR, fast.limit_ppm));
         let longest = (slow.long, slow.limit_ppm);
@@ -197,12 +221,12 @@ fn monitor_facts(world: &World<Monitoring>, monitor: &Monitor, lang: Lang) -> Ve
     let name = |id| MonitoringLesson::name(world, id);
     let failing = || servers().filter(|(_, target)| !is_healthy(target));
     let health = match failing().next() {
-        Some(_) if failing().count() > 1 => red_if(true, say!(lang, "{} fail", "{} 台未通过", failing().count())),
-        Some((id, _)) => red_if(true, say!(lang, "{} fails", "{} 未通过", name(id))),
+        Some(_) if failing().count() > 1 => bad(say!(lang, "{} fail", "{} 台未通过", failing().count())),
+        Some((id, _)) => bad(say!(lang, "{} fails", "{} 未通过", name(id))),
         None if servers().any(|(_, target)| target.samples.is_empty()) => {
             vec![Piece::Words(say!(lang, "asking", "询问中"))]
         }
-        None => red_if(false, say!(lang, "all pass", "全部通过")),
+        None => good(say!(lang, "all pass", "全部通过")),
     };
     if monitoring.disks.is_some() {
         return vec![Fact::new("health", lang.pick("checks", "检查"), health)];
@@ -212,8 +236,9 @@ fn monitor_facts(world: &World<Monitoring>, monitor: &Monitor, lang: Lang) -> Ve
         Fact::new("health", lang.pick("health checks", "健康检查"), health),
         share("failures", lang.pick("failures", "失败率"), failures),
     ];
-    let is_reset = |samples: &[Sample]| samples.windows(2).any(|two| two[0].born != two[1].born);
-    if let Some((id, _)) = servers().find(|(_, target)| is_reset(&target.samples)) {
+    // A sample carries its server's start time, `born`.
+    let has_restarted = |samples: &[Sample]| samples.windows(2).any(|two| two[0].born != two[1].born);
+    if let Some((id, _)) = servers().find(|(_, target)| has_restarted(&target.samples)) {
         let label = lang.pick("new start time", "启动时间变了");
         facts.push(Fact::words("restart", label, name(id)));
         let (label, zero) = (lang.pick("so it counts", "所以计数"), lang.pick("from 0", "从 0 算起"));
@@ -228,7 +253,7 @@ fn alerts(world: &World<Monitoring>, operator: &Operator, lang: Lang) -> Vec<Fac
     let (mut urgent, mut others) = (Vec::new(), Vec::new());
     for &alert in &operator.firing {
         let words = match alert {
-            Alert::Silent { node } if node < world.protocol().users() => {
+            Alert::Silent { node } if is_server(world.protocol(), node) => {
                 let name = MonitoringLesson::name(world, node);
                 say!(lang, "{name} is silent", "{name} 无答复")
             }
@@ -236,15 +261,15 @@ fn alerts(world: &World<Monitoring>, operator: &Operator, lang: Lang) -> Vec<Fac
         };
         let cause = lang.pick("cause only", "只是原因");
         match world.protocol().is_urgent(alert) {
-            true if alert == Alert::Errors => urgent.push(Fact::new("alert", symptom, red_if(true, words))),
-            true => urgent.push(Fact::new("alert", label, red_if(true, words))),
+            true if alert == Alert::Errors => urgent.push(Fact::new("alert", symptom, bad(words))),
+            true => urgent.push(Fact::new("alert", label, bad(words))),
             false => others.push(Fact::words("notice", cause, words)),
         }
     }
     urgent.dedup();
     urgent.append(&mut others);
     if urgent.is_empty() {
-        let none = red_if(false, say!(lang, "none", "无"));
+        let none = good(say!(lang, "none", "无"));
         urgent.push(Fact::new("alert", label, none));
     }
     urgent

@@ -1,4 +1,11 @@
 //! `paxos/chosen`: what an acceptor or a learner can conclude from the votes that it knows.
+//!
+//! The learner judges the claim that a value is chosen. If the known votes include a majority in one ballot, the
+//! answer is yes for that value, and no for any other. Otherwise the node cannot tell. One step can give a question
+//! for each of `VALUES`.
+//!
+//! `given` takes the question from a step of a recorded run, `answer` reads the solution from what that step did,
+//! and `explain` names the case and outlines the fields that decide it.
 
 use super::{GivenVote, NUMBER_MAX, VALUES, ballot_chip, report_field, vote_field};
 use crate::protocol::{Decree, FIRST_INSTANCE, Message, Note, Paxos, Value, Vote};
@@ -19,6 +26,7 @@ pub struct Chosen {
     value: Value,
 }
 
+/// A vote, with the name of the acceptor that cast it.
 #[derive(Serialize)]
 struct Cast {
     acceptor: String,
@@ -48,6 +56,7 @@ impl Kind for Chosen {
 
     fn given(view: &View<'_, Paxos>) -> Option<Self> {
         let ((from, message), machine) = (view.message()?, view.node?.machine()?);
+        // An acceptor knows only its own earlier vote. A learner that has not learned a value yet knows its tally.
         let (voter, vote, known) = match *message {
             Message::Accept { ballot, decree, .. } if ballot == machine.promised => (
                 view.me,
@@ -59,22 +68,25 @@ impl Kind for Chosen {
             }
             _ => return None,
         };
-        let is_old = known.iter().any(|(id, it)| *id == voter && it.ballot >= vote.ballot);
+        let is_outdated_vote = known.iter().any(|(id, it)| *id == voter && it.ballot >= vote.ballot);
         let cast = |id: NodeId, vote: &Vote| {
             let vote = GivenVote::of(vote).filter(|it| it.ballot.number <= NUMBER_MAX)?;
             Some(Cast { acceptor: view.name(id), vote })
         };
-        let by_name = view.protocol.acceptors().filter_map(|acceptor| known.iter().find(|(id, _)| *id == acceptor));
+        let in_acceptor_order =
+            view.protocol.acceptors().filter_map(|acceptor| known.iter().find(|(id, _)| *id == acceptor));
         let given = Self {
             acceptors: view.protocol.acceptors().count(),
             is_acceptor: voter == view.me,
-            earlier: by_name.map(|(id, it)| cast(*id, it)).collect::<Option<_>>()?,
+            earlier: in_acceptor_order.map(|(id, it)| cast(*id, it)).collect::<Option<_>>()?,
             new: cast(voter, &vote)?,
             value: VALUES[usize::from(view.variation)],
         };
-        // An earlier value is asked about only if the new vote settles it: otherwise that takes a long deduction.
-        let is_settled = given.has_majority() && given.earlier.iter().any(|it| it.vote.value == given.value);
-        (!is_old && (given.new.vote.value == given.value || is_settled)).then_some(given)
+        // A claim about an earlier vote's value is used only if a majority is visible. Without one, it is too hard.
+        let is_about_settled_value =
+            given.has_majority() && given.earlier.iter().any(|it| it.vote.value == given.value);
+        let is_about_new_value = given.new.vote.value == given.value;
+        (!is_outdated_vote && (is_about_new_value || is_about_settled_value)).then_some(given)
     }
 
     fn prompt(&self, lang: Lang) -> Prompt {
@@ -130,6 +142,7 @@ impl Kind for Chosen {
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         let (GivenVote { ballot, value }, all, majority) = (self.new.vote, self.acceptors, self.majority());
         let has_majority = self.has_majority();
+        // The votes to count and outline: those of the majority, or else all for the new vote's value, in any ballot.
         let agrees = |vote: GivenVote| if has_majority { vote == self.new.vote } else { vote.value == value };
         let others = self.earlier.iter().filter(|it| it.acceptor != self.new.acceptor && agrees(it.vote));
         let fields = Vec::from_iter(others.map(|it| it.acceptor.as_str()).chain(["new"]));

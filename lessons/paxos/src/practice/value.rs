@@ -1,4 +1,9 @@
 //! `paxos/value`: a proposer gets the promise that completes its majority.
+//!
+//! The learner says which value it must propose.
+//!
+//! `given` takes the question from a step of a recorded run, `answer` reads the solution from what that step did,
+//! and `explain` names the case and outlines the fields that decide it.
 
 use super::{GivenVote, NUMBER_MAX, VALUES, ballot_order, report_field, value_chip};
 use crate::protocol::{Decree, Message, Paxos, Phase, Value};
@@ -42,6 +47,7 @@ impl Kind for Proposal {
         if proposer.phase != Phase::One || proposer.ballot.number > NUMBER_MAX {
             return None;
         }
+        // `None` for anything but a promise of this ballot, and `Some(None)` for a promise that reports no vote.
         let report = |message: &Message| match message {
             Message::Promise { ballot, votes } if *ballot == proposer.ballot => {
                 Some(votes.first().and_then(|(_, vote)| GivenVote::of(vote)))
@@ -49,15 +55,17 @@ impl Kind for Proposal {
             _ => None,
         };
         let (own, mut promises) = (proposer.value?, Vec::new());
+        // The proposer keeps only the highest vote, so the earlier promises are looked up among its messages.
         for acceptor in &proposer.promises {
             let mut messages = view.received().filter(|(_, sender, _)| sender == acceptor);
             promises.push(messages.find_map(|(.., message)| report(message))?);
         }
         promises.push(report(arriving)?);
         // If only its own value is reported, every way of reasoning gives the right answer.
-        let is_telling = promises.iter().all(Option::is_none) || promises.iter().flatten().any(|it| it.value != own);
+        let tests_the_rule =
+            promises.iter().all(Option::is_none) || promises.iter().flatten().any(|it| it.value != own);
         let senders = proposer.promises.iter().copied().chain([from]).map(|id| view.name(id));
-        is_telling.then(|| Self { own, promises, senders: senders.collect() })
+        tests_the_rule.then(|| Self { own, promises, senders: senders.collect() })
     }
 
     fn prompt(&self, lang: Lang) -> Prompt {

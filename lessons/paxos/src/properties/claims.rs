@@ -1,7 +1,13 @@
 //! The checks of Paxos's four safety properties. They read only the nodes' notes and the users' requests and
 //! replies, and keep their own record of these.
+//!
+//! An *instance* is a position in the log, and a *decree* the value or command for it. `op` is a client's number for a
+//! request. A register's *session* holds a client's last applied number and its reply. `has_lost_data` changes only
+//! the wording of a violation.
 
-use crate::protocol::{Answer, Command, Decree, Instance, Mode, Note, Paxos, Register, Reply, Request, Value, Vote};
+use crate::protocol::{
+    Answer, Command, Decree, FIRST_INSTANCE, Instance, Mode, Note, Paxos, Register, Reply, Request, Value, Vote,
+};
 use crate::view::name;
 use crate::words::decree as label;
 use core::hash::Hash;
@@ -58,11 +64,11 @@ impl<C: Invariant> Monitor<Paxos> for Always<C> {
             self.0.lost_data();
         }
         // A node may learn, answer and be asked the next thing in one step, in this order.
-        let learned = records.iter().find_map(|record| match &record.what {
+        let wrong_note = records.iter().find_map(|record| match &record.what {
             What::Noted { node, note } => self.0.noted(paxos, *node, note),
             _ => None,
         });
-        let answered = records.iter().find_map(|record| match record.what {
+        let wrong_answer = records.iter().find_map(|record| match record.what {
             What::Replied { node, op, reply: Some(answer) } => {
                 let route = reply_route(paxos, records, node);
                 self.0.replied(paxos, route, op, answer)
@@ -74,7 +80,7 @@ impl<C: Invariant> Monitor<Paxos> for Always<C> {
                 self.0.invoked(node, op, request);
             }
         }
-        let broken = learned.or(answered);
+        let broken = wrong_note.or(wrong_answer);
         broken.map_or(Signal::Quiet, Signal::Hit)
     }
 }
@@ -243,17 +249,17 @@ pub(super) struct Answers {
 }
 
 impl Answers {
-    fn held(&self, command: Command) -> Option<Value> {
+    fn current_value(&self, command: Command) -> Option<Value> {
         self.register.values.get(&command.key()).copied()
     }
 
     /// A command that reuses a request number is not applied, and gets the earlier request's reply. Returns whether
     /// that reply happens to be right for it, by the key's value when it was sent or now.
-    fn still_fits(&self, id: NodeId, reply: Reply) -> bool {
-        let Some(&(command, then)) = self.reused.get(&id) else {
+    fn is_right_despite_reuse(&self, id: NodeId, reply: Reply) -> bool {
+        let Some(&(command, when_sent)) = self.reused.get(&id) else {
             return false;
         };
-        [then, self.held(command)].into_iter().any(|held| match command {
+        [when_sent, self.current_value(command)].into_iter().any(|held| match command {
             Command::Get { .. } => reply == Reply::Value(held),
             Command::Put { value, .. } => reply == Reply::Written && held == Some(value),
             Command::Cas { expect, .. } => reply == Reply::Swapped(false) && held != expect,
@@ -281,7 +287,7 @@ impl Invariant for Answers {
 
     fn noted(&mut self, _: &Paxos, _: NodeId, note: &Note) -> Option<Text> {
         if let Note::Learned { instance, decree } = *note {
-            if instance == 1 {
+            if instance == FIRST_INSTANCE {
                 self.value.get_or_insert(decree);
             }
             if instance > self.applied && self.learned.get(&instance).is_none() {
@@ -297,7 +303,7 @@ impl Invariant for Answers {
         if let Request::Ask(command) = request
             && self.register.sessions.get(&id).is_some_and(|session| session.sequence == op)
         {
-            let held = self.held(command);
+            let held = self.current_value(command);
             self.reused.insert(id, (command, held));
         }
     }
@@ -316,21 +322,29 @@ impl Invariant for Answers {
             Answer::Register(reply) => reply,
         };
         let session = self.register.sessions.get(&id);
-        let follows = session.is_some_and(|session| (session.sequence, session.reply) == (op, reply));
+        let matches_register = session.is_some_and(|session| (session.sequence, session.reply) == (op, reply));
         let instance = self.last_applied.get(&id).map_or(0, |(_, instance)| *instance);
-        let before = self.asked_after.get(&id).copied().unwrap_or(0);
+        let answered_before_asking = self.asked_after.get(&id).copied().unwrap_or(0);
         self.answered = self.answered.max(instance);
-        let is_old = instance <= before && !self.still_fits(id, reply);
-        (!follows || is_old).then(|| describe_wrong_answer(paxos, route, reply, follows, self.has_lost_data))
+        // A command must come later in the log than every command that was answered before it was sent.
+        let is_stale = instance <= answered_before_asking && !self.is_right_despite_reuse(id, reply);
+        (!matches_register || is_stale)
+            .then(|| describe_wrong_answer(paxos, route, reply, matches_register, self.has_lost_data))
     }
 }
 
-/// An answer that does not follow from the commands, or is older than the question.
-fn describe_wrong_answer(paxos: &Paxos, route: ReplyRoute, reply: Reply, is_old: bool, has_lost_data: bool) -> Text {
+/// Describes a wrong answer. If it matches the register, then its fault is that it is stale.
+fn describe_wrong_answer(
+    paxos: &Paxos,
+    route: ReplyRoute,
+    reply: Reply,
+    matches_register: bool,
+    has_lost_data: bool,
+) -> Text {
     let (who, by) = (name(paxos, route.id), name(paxos, route.by));
     both(|lang| {
         let reply = register::reply(reply, lang);
-        let why = match is_old {
+        let why = match matches_register {
             true => lang.pick(
                 "That was the answer to an earlier request with the same number.",
                 "这是对先前一个编号相同的请求的答复。",

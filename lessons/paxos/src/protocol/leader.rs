@@ -1,5 +1,9 @@
 //! Many instances (PMS section 3): one proposer, the leader, runs phase 1 once for all of them, and
 //! then phase 2 for each command.
+//!
+//! PMS is Lamport's "Paxos Made Simple". An *instance* is one position in the sequence of commands, and a *decree*
+//! is a value proposed for it. The *ledger* holds the decrees known to be chosen. Until then a proposal is *open*,
+//! and the *tally* holds its votes.
 
 use super::{Ballot, Decree, Disk, Instance, Machine, Message, Mode, Note, Paxos, Phase, Timer};
 use engine::protocols::register::Command;
@@ -7,7 +11,7 @@ use engine::sim::{Cx, Micros, NodeId};
 
 impl Paxos {
     /// The leader is presumed dead after a timeout that is randomised each time (PMS section 2.4),
-    /// unless proposers are meant to collide.
+    /// unless backoff is off. All timeouts are then equal, so that proposers duel.
     pub(super) fn arm_election_timer(&self, cx: &mut Cx<Self>) {
         let longest = if self.backoff == Micros::ZERO { self.election_timeout_min } else { self.election_timeout_max };
         let timeout = cx.random().span(self.election_timeout_min, longest);
@@ -49,6 +53,7 @@ impl Paxos {
             let votes = machine.tally.get(&instance).into_iter().flatten();
             votes.into_iter().any(|(voter, vote)| *voter == acceptor && vote.ballot == ballot)
         };
+        // A proposal is resent only if it was already open at the previous heartbeat, which `waited` records.
         for (&instance, open) in machine.proposer.open.iter().filter(|(_, open)| open.waited) {
             for acceptor in self.acceptors().filter(|acceptor| !voted(instance, *acceptor)) {
                 let ask = Message::Accept { ballot, instance, decree: open.decree };
@@ -61,7 +66,8 @@ impl Paxos {
         cx.arm(Timer::Heartbeat, self.heartbeat_interval());
     }
 
-    /// A leader is heard (PMS section 2.4).
+    /// Follows the sender of a heartbeat, unless its ballot is outdated (PMS section 2.4). The sender knows the chosen
+    /// decrees up to `through`, so this machine asks for those that it lacks.
     pub(super) fn on_heartbeat(
         &self,
         machine: &mut Machine,
@@ -76,9 +82,9 @@ impl Paxos {
         if ballot >= machine.heard {
             self.follow(machine, from, ballot, cx);
         }
-        let known = disk.first_unknown();
-        if through >= known {
-            cx.send(from, Message::Learn { from: known });
+        let first_unknown = disk.first_unknown();
+        if through >= first_unknown {
+            cx.send(from, Message::Learn { from: first_unknown });
         }
     }
 
@@ -134,7 +140,8 @@ impl Paxos {
         let under_way = |(_, open): (&Instance, &super::Open)| open.decree == decree;
         if !machine.proposer.open.iter().any(under_way) {
             let next = machine.proposer.next;
-            self.propose(machine, (next, decree, false), cx);
+            let was_reported = false;
+            self.propose(machine, (next, decree, was_reported), cx);
         }
     }
 }

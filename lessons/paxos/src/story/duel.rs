@@ -1,4 +1,11 @@
 //! Two proposers outbid each other, until a random wait lets one through.
+//!
+//! Acceptor A1 is near both proposers, and the other two are far. So a proposer hears early from A1 that it is
+//! outbid, and its next prepare request reaches the far acceptors before its rival's accept request. Without a
+//! wait, that repeats for ever.
+//!
+//! The story's cards come first, then its questions, then the playground, which compares runs with and without the
+//! wait.
 
 use super::one_value::report;
 use super::{Card, Script, Step, all_accepts, choices, chosen, chosen_values, proposed, proposer, quorum};
@@ -35,27 +42,30 @@ const A1: NodeId = NodeId(2);
 const FAR: Latency = Latency::Fixed(Micros::from_ms(10));
 const NEAR: Latency = Latency::Fixed(Micros::from_ms(3));
 
+/// Each card has the condition that reaches it, perhaps an `act` that leads there, and one pin for each sentence of
+/// its text.
 const CARDS: &[Card] = &[
     Card::new("rivals", everybody_runs).pins(|seen| {
         let paxos = seen.world.protocol();
         vec![Some(Subject::Nodes(paxos.proposers().collect())), Some(Subject::Nodes(paxos.acceptors().collect()))]
     }),
-    Card::new("race", both_have_begun).act(begin).pins(|seen| {
+    Card::new("race", both_have_begun).act(start_duel).pins(|seen| {
         let wish = prepare_at_a1(seen).map(|_| Subject::fact(P1, "wish"));
         vec![wish, seen.between(A1, P1), seen.fact(P2, "step")]
     }),
     Card::new("too-late", gives_up).pins(|seen| {
         let promised = Subject::Facts(seen.world.protocol().acceptors().collect(), "promised");
-        vec![seen.once_card_reached(promised), refusal(seen), step_of(seen, loser(seen))]
+        vec![seen.once_card_reached(promised), refusal(seen), phase_fact(seen, loser(seen))]
     }),
-    Card::new("overtaken", gives_up).pins(|seen| vec![prepare_at_a1(seen), refusal(seen), step_of(seen, loser(seen))]),
+    Card::new("overtaken", gives_up)
+        .pins(|seen| vec![prepare_at_a1(seen), refusal(seen), phase_fact(seen, loser(seen))]),
     Card::new("livelock", gives_up).pins(|seen| vec![refusal(seen), quorum(seen)]),
     Card::new("pause", proposes_alone)
         .pins(|seen| vec![waiting(seen.world).and_then(|id| seen.fact(id, "wait")), all_accepts(seen)]),
     Card::new("through", |world, _| chosen(world).is_some())
         .pins(|seen| vec![seen.message(|it| it.arrived && matches!(it.payload, Message::Accept { .. })), quorum(seen)]),
-    Card::new("agree", |_, records| proposed(records) == Some(true))
-        .pins(|seen| vec![report(seen).or(quorum(seen)), step_of(seen, proposer(seen))])
+    Card::new("agree", |_, records| proposed(records).is_some_and(|adopts_reported| adopts_reported))
+        .pins(|seen| vec![report(seen).or(quorum(seen)), phase_fact(seen, proposer(seen))])
         .offer_replay(given!["backoff_ms" = 0], chosen_values)
         .compare_outcomes_after(Micros::from_ms(200)),
 ];
@@ -64,7 +74,8 @@ fn loser(seen: &Seen<'_, Paxos>) -> Option<NodeId> {
     seen.noted(|note| matches!(note, Note::Preempted { .. }))
 }
 
-fn step_of(seen: &Seen<'_, Paxos>, id: Option<NodeId>) -> Option<Subject> {
+/// The fact that shows which phase a proposer is in.
+fn phase_fact(seen: &Seen<'_, Paxos>, id: Option<NodeId>) -> Option<Subject> {
     seen.fact(id?, "step")
 }
 
@@ -77,9 +88,9 @@ fn refusal(seen: &Seen<'_, Paxos>) -> Option<Subject> {
     seen.message(|it| Some(it.to) == receiver && it.arrived && matches!(it.payload, Message::Reject { .. }))
 }
 
-/// The next of five changes that give A1 fast links to both proposers. Its refusal then restarts each of them in time to spoil
-/// the other's ballot.
-fn set_delay(world: &World<Paxos>) -> Option<Input> {
+/// The next of five inputs that set the delays, or `None` after the last. The first makes all links slow. The other
+/// four make A1's links to both proposers fast, in each direction.
+fn next_delay_change(world: &World<Paxos>) -> Option<Input> {
     let network = world.network();
     if network.default_settings().latency != FAR {
         return Some(Input::Link(LinkTo::All, LinkChange::Latency(FAR)));
@@ -94,10 +105,10 @@ fn proposer_state(world: &World<Paxos>, id: NodeId) -> Option<&Proposer> {
     machine.roles.proposer.then_some(&machine.proposer)
 }
 
-/// P2 begins when a quorum has promised P1's ballot.
-fn begin(world: &World<Paxos>) -> Option<Input> {
+/// Sets the delays, and lets P1 propose. P2 begins when a quorum has promised P1's ballot.
+fn start_duel(world: &World<Paxos>) -> Option<Input> {
     if proposer_state(world, P1)?.value.is_none() {
-        return set_delay(world).or_else(|| Some(ask(P1, &Request::Propose(1))));
+        return next_delay_change(world).or_else(|| Some(ask(P1, &Request::Propose(1))));
     }
     let machines = world.ids().filter_map(|id| world.node(id)?.machine());
     let promises = machines.filter(|it| it.promised.number > 0).count();
@@ -171,7 +182,8 @@ fn playground() -> Playground<Paxos> {
         "P1 and P2 want different values. Acceptors refuse an attempt (ballot) once they have seen a higher one. Its proposer then tries again.",
         "P1 和 P2 想提出不同的值。接受者见过更高的编号后，就拒绝编号较低的提案，被拒绝的提议者会重试。",
     );
-    let delay = || Do(set_delay);
+    // The opening repeats this move for each of the five changes.
+    let delay = || Do(next_delay_change);
     let both = [
         Do(|_| Some(ask(P1, &Request::Propose(1)))),
         WaitMs(10),
@@ -199,14 +211,21 @@ fn outcome(played: &Played<Paxos>, lang: Lang) -> Outcome {
         };
     };
     // A lost disk can undo a choice.
-    let is_one = chosen.iter().all(|(.., vote)| vote.decree == first.decree);
-    let words = match is_one {
+    let is_one_value = chosen.iter().all(|(.., vote)| vote.decree == first.decree);
+    let words = match is_one_value {
         true => say!(lang, "{} is chosen", "选定了{}", value_words(first.decree, lang)),
         false => say!(lang, "different values are chosen", "选定了不同的值"),
     };
-    Outcome::new(is_one, words)
+    Outcome::new(is_one_value, words)
 }
 
+/// The most sentences that an explanation has.
+const SENTENCES_MAX: usize = 3;
+
+/// After the two lost ballots that have sentences, this many more are skipped before one is called a livelock.
+const LOSSES_SKIPPED: usize = 3;
+
+/// Tells of the first two lost ballots, and then of the choice or the livelock.
 fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
     let waits = played.world.protocol().backoff > Micros::ZERO;
     let mut losses = played.notes().filter_map(|(record, id, note)| match *note {
@@ -259,11 +278,11 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
                 "P1's crash changes nothing: the votes for {value} are on the acceptors' disks.",
                 "P1 崩溃不影响结果：对{value} 的投票已经存在接受者的磁盘上。"
             );
-            // Keep three sentences at most, dropping the oldest.
-            sentences.drain(..sentences.len().saturating_sub(2));
+            // Make room for this sentence by dropping the oldest.
+            sentences.drain(..sentences.len().saturating_sub(SENTENCES_MAX - 1));
             sentences.push(Sentence::new(crash, P1, words));
         }
-    } else if let Some((record, id, ..)) = losses.nth(3).filter(|_| !waits) {
+    } else if let Some((record, id, ..)) = losses.nth(LOSSES_SKIPPED).filter(|_| !waits) {
         let words = say!(
             lang,
             "The same timing repeats. Every message arrives, yet nothing is chosen: a livelock.",

@@ -1,4 +1,8 @@
 //! A stable leader chooses one command after another, and a successor takes over when it crashes.
+//!
+//! The story's cards come first, then its questions, then the playground, which shows why promises must be on disk.
+//! An *instance* is one position in the sequence of commands. `choices` lists each time that a ballot reached a
+//! quorum in the first instance, as (record, node, vote).
 
 use super::{
     Card, NOBODY, Script, Step, all_accepts, all_prepares, choices, fact, learner, preparer, prepares, promise,
@@ -6,7 +10,8 @@ use super::{
 };
 use crate::PaxosLesson as This;
 use crate::protocol::{
-    Command, Decree, Instance, Key, LEADER_ROLE, Message, Mode, Note, Paxos, Request, Timer, Value, Variant,
+    Command, Decree, FIRST_INSTANCE, Instance, Key, LEADER_ROLE, Message, Mode, Note, Paxos, Request, Timer, Value,
+    Variant,
 };
 use crate::setup::mode;
 use crate::view::{name, value_words};
@@ -31,6 +36,8 @@ pub const SCRIPT: Script = Script::new(
 .chosen_if(|params| mode(params) == Mode::Multi)
 .playground(playground);
 
+/// Each card has the condition that reaches it, perhaps an `act` that leads there, and one pin for each sentence of
+/// its text.
 const CARDS: &[Card] = &[
     Card::new("silence", everybody_runs).pins(silence_pins),
     Card::new("stand", prepares)
@@ -66,11 +73,11 @@ const CARDS: &[Card] = &[
 
 fn silence_pins(seen: &Seen<'_, Paxos>) -> Pins {
     let (world, paxos) = (seen.world, seen.world.protocol());
-    let due = |id| Some((arc(world.slot(id)?, &Timer::Election)?.fire_at, id));
-    let soonest = paxos.proposers().filter_map(due).min().map(|(_, id)| id);
-    // On a phone, a plate has room for only one fact.
-    let other = paxos.machine_ids().find(|id| Some(*id) != soonest).or(soonest);
-    vec![other.and_then(|id| seen.fact(id, "log")), soonest.and_then(|id| seen.fact(id, "lead"))]
+    let election_due = |id| Some((arc(world.slot(id)?, &Timer::Election)?.fire_at, id));
+    let first_to_time_out = paxos.proposers().filter_map(election_due).min().map(|(_, id)| id);
+    // The log is pinned on another machine than the timer, because on a phone a plate has room for only one fact.
+    let other = paxos.machine_ids().find(|id| Some(*id) != first_to_time_out).or(first_to_time_out);
+    vec![other.and_then(|id| seen.fact(id, "log")), first_to_time_out.and_then(|id| seen.fact(id, "lead"))]
 }
 
 fn return_pins(seen: &Seen<'_, Paxos>) -> Pins {
@@ -164,7 +171,7 @@ fn reaches_quorum(world: &World<Paxos>, id: NodeId) -> bool {
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 const S3: NodeId = NodeId(2);
-/// Each client begins with the machine of its own number.
+/// C1 sends its first request to S1, and C2 to S2.
 const C1: NodeId = NodeId(3);
 const C2: NodeId = NodeId(4);
 const EQUAL_DELAYS: LinkChange = LinkChange::Latency(Latency::Fixed(Micros::from_ms(10)));
@@ -185,8 +192,10 @@ fn playground() -> Playground<Paxos> {
     );
     let start = [
         Do(|_| Some(Input::Link(LinkTo::All, EQUAL_DELAYS))),
+        // S1 becomes leader.
         WaitMs(220),
         Do(|_| Some(Input::Partition(vec![vec![S1], vec![S2, S3]]))),
+        // S2 becomes leader, with S3's promise.
         WaitMs(215),
     ];
     let comeback = [
@@ -232,7 +241,7 @@ fn disagreement(played: &Played<Paxos>) -> Option<(Instance, Decree, Decree)> {
 fn outcome(played: &Played<Paxos>, lang: Lang) -> Outcome {
     let mut chosen = choices(played).into_iter().map(|(.., vote)| vote.decree);
     let first = chosen.next();
-    let conflict = first.and_then(|one| Some((1, one, chosen.find(|other| *other != one)?)));
+    let conflict = first.and_then(|one| Some((FIRST_INSTANCE, one, chosen.find(|other| *other != one)?)));
     if let Some((instance, one, other)) = conflict.or_else(|| disagreement(played)) {
         let (one, other) = (value_words(one, lang), value_words(other, lang));
         return Outcome::new(
@@ -250,15 +259,16 @@ fn outcome(played: &Played<Paxos>, lang: Lang) -> Outcome {
     }
 }
 
+/// Tells of S3's restart, of its refusal, and of the first choice and a conflicting one, in the order of the run.
 fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
     let forgets = played.world.protocol().variants.has(Variant::PromiseForgotten);
     let chosen = choices(played);
     let first = chosen.first();
-    let second = chosen.iter().find(|(.., vote)| first.is_some_and(|(.., first)| first.decree != vote.decree));
+    let conflicting = chosen.iter().find(|(.., vote)| first.is_some_and(|(.., first)| first.decree != vote.decree));
     let refusal = played.notes().find(|(.., note)| !forgets && matches!(note, Note::Refused { .. }));
     let mut sentences = Vec::new();
     for &record in &played.records {
-        let choice = first.into_iter().chain(second).find(|(event, ..)| event.id == record.id);
+        let choice = first.into_iter().chain(conflicting).find(|(event, ..)| event.id == record.id);
         let (id, words) = if matches!(record.what, What::Booted { .. }) {
             let words = match forgets {
                 true => say!(
@@ -283,9 +293,10 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
                 ),
             )
         } else if let Some((.., vote)) = choice {
+            // Ballots number their proposers from one, and node ids begin at zero.
             let leader = NodeId(vote.ballot.proposer - 1);
             let value = value_words(vote.decree, lang);
-            let words = match second.is_some_and(|(event, ..)| event.id == record.id) {
+            let words = match conflicting.is_some_and(|(event, ..)| event.id == record.id) {
                 true => say!(
                     lang,
                     "S{leader} knows nothing of that choice. With S3's vote, {value} becomes command 1 as well.",

@@ -1,4 +1,10 @@
 //! A value is chosen in two phases, and a later proposer has to adopt it.
+//!
+//! The story's cards come first, then its questions, then the playground, in which two buyers want one seat.
+//!
+//! Three shared helpers read the run. `chosen` is the vote that a quorum has cast. `choices` lists each time that a
+//! ballot reached a quorum, as (record, node, vote). `proposed` is `Some` if a step begins phase 2, and says
+//! whether the value was adopted from an acceptor's report.
 
 use super::{
     Card, NOBODY, Script, Step, accept, all_accepts, all_prepares, choices, chosen, chosen_values, fact, learned,
@@ -23,6 +29,8 @@ pub const SCRIPT: Script = Script::new(
 )
 .playground(playground);
 
+/// Each card has the condition that reaches it, perhaps an `act` that leads there, and one pin for each sentence of
+/// its text.
 const CARDS: &[Card] = &[
     Card::new("roles", everybody_runs).pins(|seen| {
         let paxos = seen.world.protocol();
@@ -55,14 +63,14 @@ const CARDS: &[Card] = &[
     Card::new("rival", rival_prepares)
         .act(rival_proposal)
         .pins(|seen| vec![quorum(seen), fact(preparer(seen), "wish"), prepare(seen)]),
-    Card::new("inherit", |_, records| proposed(records) == Some(true))
-        // At the card the quorum's label says what was reported, which leaves a phone room for the requests.
+    Card::new("inherit", |_, records| proposed(records).is_some_and(|adopts_reported| adopts_reported))
+        // The quorum's label says what was reported. It is preferred to the promise, whose label would crowd a phone.
         .pins(|seen| vec![quorum(seen).or(report(seen)), fact(proposer(seen), "step"), accept(seen)])
         .offer_replay(given!["variant" = "votes-ignored"], chosen_values)
         .compare_outcomes_after(Micros::from_ms(60)),
 ];
 
-/// Puts the label on the arrow to the last acceptor, away from the other proposer.
+/// Reverses a pin's messages. Its label is drawn on the first, which then goes to the last acceptor, away from P2.
 fn last_first(mut subject: Option<Subject>) -> Option<Subject> {
     if let Some(Subject::Messages(sent)) = &mut subject {
         sent.reverse();
@@ -87,7 +95,7 @@ fn first_proposal(world: &World<Paxos>) -> Option<Input> {
     Some(ask(first, &Request::Propose(1)))
 }
 
-/// A proposer that has neither learned the chosen value nor received a request yet.
+/// Requests value 2 from a proposer that has neither learned the chosen value nor received a request yet.
 fn rival_proposal(world: &World<Paxos>) -> Option<Input> {
     let is_rival = |id: &NodeId| {
         let machine = world.node(*id).and_then(|node| node.machine());
@@ -122,7 +130,7 @@ fn questions(_: &Params) -> Vec<Prediction<Paxos>> {
             .within(within)
             .otherwise(NOBODY),
         Question::<Paxos>::new("rival-value")
-            .asked_when(rival_has_another)
+            .asked_when(rival_wants_other_value)
             .options(values)
             .answer(|_, records| proposed(records).map(|adopts| if adopts { CHOSEN_VALUE } else { OWN_VALUE }))
             .within(within)
@@ -163,7 +171,7 @@ fn own_and_chosen(world: &World<Paxos>) -> (Option<Value>, Option<Value>) {
     (leader.and_then(|machine| machine.proposer.value), chosen)
 }
 
-fn rival_has_another(world: &World<Paxos>, records: Step) -> bool {
+fn rival_wants_other_value(world: &World<Paxos>, records: Step) -> bool {
     let (own, chosen) = own_and_chosen(world);
     rival_prepares(world, records) && own.is_some() && own != chosen
 }
@@ -185,6 +193,7 @@ fn ballot_wins(world: &World<Paxos>, records: Step) -> Option<usize> {
     if !noted(records, |_, note| matches!(note, Note::Accepted { .. })) {
         return None;
     }
+    // Ballots number their proposers from one, and node ids begin at zero.
     let winner = NodeId(chosen(world)?.ballot.proposer.checked_sub(1)?);
     option_of(world, world.protocol().proposers(), winner)
 }
@@ -242,7 +251,7 @@ fn outcome(played: &Played<Paxos>, lang: Lang) -> Outcome {
 }
 
 /// The first ballot that begins after the majority has crashed.
-fn stranded(played: &Played<Paxos>, lang: Lang) -> Option<Sentence> {
+fn no_majority_sentence(played: &Played<Paxos>, lang: Lang) -> Option<Sentence> {
     let paxos = played.world.protocol();
     let crash = played.records.iter().find(|it| it.crashed().is_some())?;
     let (record, id, _) =
@@ -257,9 +266,11 @@ fn stranded(played: &Played<Paxos>, lang: Lang) -> Option<Sentence> {
 }
 
 /// The buyer that loses a race, before anything is chosen.
-fn overtaken(played: &Played<Paxos>, lang: Lang) -> Option<Sentence> {
+fn lost_race_sentence(played: &Played<Paxos>, lang: Lang) -> Option<Sentence> {
     let mut begun = played.notes().filter(|(.., note)| matches!(note, Note::Prepared { .. }));
-    let is_race = begun.next()?.0.at == begun.next()?.0.at;
+    let (first_prepare, ..) = begun.next()?;
+    let (second_prepare, ..) = begun.next()?;
+    let is_race = first_prepare.at == second_prepare.at;
     let mut racing = played.notes().take_while(|(.., note)| is_race && !matches!(note, Note::Learned { .. }));
     let (record, id, _) = racing.find(|(.., note)| matches!(note, Note::Preempted { .. }))?;
     let words = say!(
@@ -270,10 +281,15 @@ fn overtaken(played: &Played<Paxos>, lang: Lang) -> Option<Sentence> {
     Some(Sentence::new(record, id, words))
 }
 
+/// The most sentences that an explanation has.
+const SENTENCES_MAX: usize = 3;
+
+/// Tells, as far as each happened: the lost race, the first choice, the other buyer's proposal, the second choice, and
+/// the loss of the majority.
 fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
     let (paxos, chosen) = (played.world.protocol(), choices(played));
     let Some(&(record, id, first)) = chosen.first() else {
-        return overtaken(played, lang).into_iter().chain(stranded(played, lang)).collect();
+        return lost_race_sentence(played, lang).into_iter().chain(no_majority_sentence(played, lang)).collect();
     };
     let (need, all) = (paxos.phase_2_quorum(), paxos.acceptors().count());
     let value = value_words(first.decree, lang);
@@ -282,9 +298,9 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
         "The acceptors choose {value}: it is first to win a majority, {need} of {all} votes.",
         "{value} 最先得到多数票（{all} 票中的 {need} 票），就此被选定。"
     );
-    let mut sentences = Vec::from_iter(overtaken(played, lang));
+    let mut sentences = Vec::from_iter(lost_race_sentence(played, lang));
     sentences.push(Sentence::new(record, id, words));
-    // A quorum of promises for a higher ballot includes an acceptor that chose.
+    // The other buyer's next proposal. Quorums overlap, so that buyer has always heard of the chosen value.
     sentences.extend(played.notes().find_map(|(record, id, note)| {
         let Note::Proposed { ballot, decree, reported, .. } = *note else {
             return None;
@@ -322,15 +338,15 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
             ),
         };
         // Why the race was lost matters more than a vote that changes nothing.
-        if sentences.len() < 3 || second.decree != first.decree {
+        if sentences.len() < SENTENCES_MAX || second.decree != first.decree {
             sentences.push(Sentence::new(record, id, words));
         }
     } else {
-        sentences.extend(stranded(played, lang));
+        sentences.extend(no_majority_sentence(played, lang));
     }
-    let (crash, left) =
-        (played.records.iter().rfind(|it| it.crashed().is_some()), running(played.world, paxos.acceptors()).count());
-    if let Some(crash) = crash.filter(|_| left < usize::from(need) && stranded(played, lang).is_none()) {
+    let crash = played.records.iter().rfind(|it| it.crashed().is_some());
+    let left = running(played.world, paxos.acceptors()).count();
+    if let Some(crash) = crash.filter(|_| left < usize::from(need) && no_majority_sentence(played, lang).is_none()) {
         let words = say!(
             lang,
             "Only {left} of {all} acceptors are left, so no further ballot can succeed.",
@@ -338,7 +354,6 @@ fn explain(played: &Played<Paxos>, lang: Lang) -> Vec<Sentence> {
         );
         sentences.extend(crash.crashed().map(|id| Sentence::new(crash, id, words)));
     }
-    // Keep three sentences at most, dropping the oldest.
-    sentences.drain(..sentences.len().saturating_sub(3));
+    sentences.drain(..sentences.len().saturating_sub(SENTENCES_MAX));
     sentences
 }

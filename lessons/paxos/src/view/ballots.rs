@@ -6,12 +6,12 @@ use engine::i18n::Lang;
 use engine::sim::{Record, What};
 use kit::scene::{Form, Operation, Spot, Zone};
 
-/// On a wide stage the ballots take the learner's place, beside two proposers. A phone has no room for them.
+/// The zones that make room for the strip, if there are few proposers and learners and their roles are separate. On a
+/// laptop it takes the learner's usual place. A phone has no room, so there its area is empty.
 pub fn zones(paxos: &Paxos) -> Vec<Zone> {
-    if paxos.proposers().count() > 2
-        || paxos.learners().count() > 1
-        || paxos.acceptors().any(|id| paxos.roles(id).proposer)
-    {
+    let is_crowded = paxos.proposers().count() > 2 || paxos.learners().count() > 1;
+    let has_shared_roles = || paxos.acceptors().any(|id| paxos.roles(id).proposer);
+    if is_crowded || has_shared_roles() {
         return Vec::new();
     }
     vec![
@@ -28,24 +28,25 @@ pub fn zones(paxos: &Paxos) -> Vec<Zone> {
     ]
 }
 
-/// A ballot lasts until its proposer gives it up, or learns the result.
+/// A ballot lasts until its proposer gives it up, or learns the result. The strip draws operations of clients, so each
+/// ballot becomes an `Operation` whose `client` is the proposer, and which is `answered` when the ballot ends.
 pub fn history(records: &mut dyn Iterator<Item = &Record<Paxos>>, lang: Lang) -> Vec<Operation> {
-    let mut all: Vec<Operation> = Vec::new();
+    let mut ballots: Vec<Operation> = Vec::new();
     for record in records {
         let What::Noted { node, note } = &record.what else { continue };
-        let ending = match note {
+        let label_suffix = match note {
             Note::Prepared { ballot } => {
-                all.push(Operation::new(*node, record.id, (ballot.to_string(), tint(*ballot))));
+                ballots.push(Operation::new(*node, record.id, (ballot.to_string(), tint(*ballot))));
                 continue;
             }
             Note::Preempted { .. } | Note::TimedOut { .. } => lang.pick(" failed", " 失败"),
             Note::Learned { .. } => "",
             _ => continue,
         };
-        if let Some(open) = all.iter_mut().rfind(|it| it.client == *node && it.answered.is_none()) {
-            open.words += ending;
+        if let Some(open) = ballots.iter_mut().rfind(|it| it.client == *node && it.answered.is_none()) {
+            open.words += label_suffix;
             open.answered = Some(record.id);
         }
     }
-    all
+    ballots
 }

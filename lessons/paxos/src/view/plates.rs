@@ -1,4 +1,8 @@
 //! Where the Paxos nodes stand, the facts on their plates, and the outlined sets of acceptors.
+//!
+//! A `Spot`'s `x` and `y` are fractions of the stage; its box is the plate. A plate shows only as many facts as it has
+//! rows, so their order matters. A *decree* is a value or a command. A proposer's `open` decrees are those that it has
+//! proposed and not yet seen chosen, and `reported` holds the earlier votes that came with its promises.
 
 use super::{ballot, dots, names, strip, tint};
 use crate::protocol::{
@@ -77,9 +81,10 @@ fn line_of(nodes: &[NodeId]) -> Zone {
 /// A ring of machines, with the clients to its left. On a phone, the clients stand in a corner or below the ring.
 fn ring_zones(paxos: &Paxos, clients: &[NodeId]) -> Vec<Zone> {
     let ring_left = if clients.is_empty() { 0.0 } else { 0.2 };
-    let (ring_bottom, clients_on_phone) = match (clients.len(), paxos.machine_count()) {
-        (0, _) | (1, ..=5) => (1.0, Spot::on_stage().x(0.0).y(0.0).box_width_px(110.0).box_rows(1)),
-        _ => (0.78, Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(110.0)),
+    let clients_fit_in_corner = clients.is_empty() || (clients.len() == 1 && paxos.machine_count() <= 5);
+    let (ring_bottom, clients_on_phone) = match clients_fit_in_corner {
+        true => (1.0, Spot::on_stage().x(0.0).y(0.0).box_width_px(110.0).box_rows(1)),
+        false => (0.78, Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(110.0)),
     };
     let clients_top = if clients.len() > 1 { 0.0 } else { 1.0 };
     vec![
@@ -104,12 +109,14 @@ pub fn kind(roles: Roles, lang: Lang) -> NodeKind {
     NodeKind::new(pictogram, lang.pick(en, zh))
 }
 
-/// The colour of a value. Those of the first two proposers' ballots are left out.
+/// The colours of values. They differ from the colours of the first two proposers' ballots.
+const VALUE_TINTS: [Tint; 5] = [Tint(6), Tint(3), Tint(7), Tint(4), Tint(5)];
+
 pub fn value_tint(decree: Decree) -> Tint {
     match decree {
         Decree::Value(value)
         | Decree::Command { command: Command::Put { value, .. } | Command::Cas { value, .. }, .. } => {
-            Tint([6, 3, 7, 4, 5][value as usize % 5])
+            VALUE_TINTS[value as usize % VALUE_TINTS.len()]
         }
         _ => Tint::NEUTRAL,
     }
@@ -238,7 +245,8 @@ fn log(paxos: &Paxos, disk: &Disk, lang: Lang) -> Fact {
     Fact::new("log", label, vec![Piece::Cells(cells, before)]).on_disk()
 }
 
-/// What a machine does about the lead: it waits, asks for it, or has it.
+/// A candidate or an idle leader shows that its ballot covers all instances, and a busy leader that it skips phase 1.
+/// Any other proposer shows the timer until it tries to lead.
 fn leading(slot: &Slot<Paxos>, machine: &Machine, lang: Lang) -> Option<Fact> {
     let all = say!(lang, "{}: all instances", "{}：所有实例", machine.proposer.ballot);
     let (label, words) = match machine.proposer.phase {
@@ -288,20 +296,22 @@ pub fn stalled(world: &World<Paxos>, lang: Lang) -> Option<SceneSet> {
     })
 }
 
-/// The quorum whose promises let a proposer go on, until its ballot has chosen something. For a single value, it is
-/// then the quorum that chose.
+/// The quorum to outline. From the start of a proposer's phase 2 until its ballot chooses something, these are the
+/// acceptors that promised. Otherwise, once a single value is chosen, they are the acceptors that voted for it.
 pub fn quorum(world: &World<Paxos>, lang: Lang) -> Option<SceneSet> {
     let paxos = world.protocol();
     let vote = chosen(world).filter(|_| paxos.mode == Mode::Single);
-    let promised = world.player(LEADER_ROLE).and_then(|id| {
+    let backed_proposer = world.player(LEADER_ROLE).and_then(|id| {
         let proposer = &world.node(id)?.machine()?.proposer;
-        let is_fresh = world.slot(id)?.disk.first_unknown() == proposer.from
+        // `proposer.from` is the first instance that its phase 1 asked about.
+        let has_chosen_nothing = world.slot(id)?.disk.first_unknown() == proposer.from
             && vote.is_none_or(|vote| vote.ballot < proposer.ballot);
         // A leader's own commands need no promises.
-        let is_busy = paxos.mode == Mode::Multi && proposer.reported.is_empty() && !proposer.open.is_empty();
-        (proposer.phase == Phase::Two && is_fresh && !is_busy).then_some(proposer)
+        let proposes_own_commands =
+            paxos.mode == Mode::Multi && proposer.reported.is_empty() && !proposer.open.is_empty();
+        (proposer.phase == Phase::Two && has_chosen_nothing && !proposes_own_commands).then_some(proposer)
     });
-    if let Some(proposer) = promised {
+    if let Some(proposer) = backed_proposer {
         let has_promised = |id: &NodeId| proposer.promises.contains(id);
         let nodes: Vec<NodeId> = paxos.acceptors().filter(has_promised).collect();
         let names = names(paxos, &nodes, lang);
@@ -309,9 +319,10 @@ pub fn quorum(world: &World<Paxos>, lang: Lang) -> Option<SceneSet> {
             .reported
             .last()
             .map_or_else(String::new, |(_, vote)| say!(lang, " report {}", "报告了{}", value_words(vote.decree, lang)));
-        let label = match proposer.from {
-            2.. if report.is_empty() => say!(lang, "promises: nothing to finish", "承诺：没有遗留的命令"),
-            _ => say!(lang, "quorum: promises of {names}{report}", "法定人数：{names} 的承诺{report}"),
+        let continues_log = proposer.from > FIRST_INSTANCE;
+        let label = match continues_log && report.is_empty() {
+            true => say!(lang, "promises: nothing to finish", "承诺：没有遗留的命令"),
+            false => say!(lang, "quorum: promises of {names}{report}", "法定人数：{names} 的承诺{report}"),
         };
         let tint = tint(proposer.ballot);
         return Some(SceneSet { nodes, tint, label });

@@ -1,4 +1,8 @@
-//! The table of logs, against the machines' own disks.
+//! Tests that the page's table of logs shows what is really on the disks.
+//!
+//! A `Session` hides its `World`. So the main test replays a random run's script in a second world, step by step,
+//! and compares the session's table with that world. The table also lists *overwritten* entries, each of which its
+//! node must once have held.
 
 use engine::i18n::Lang;
 use engine::sim::{Input, LinkChange, LinkTo, Micros, NodeFault, NodeId, Random, World};
@@ -7,6 +11,10 @@ use kit::{NOBODY, register};
 use lesson_paxos::protocol::{Decree, Paxos};
 use lesson_paxos::{ENTRY, PaxosLesson};
 use std::collections::{BTreeMap, BTreeSet};
+
+// The values of the setting "mode".
+const ONE_VALUE: i64 = 0;
+const MANY_VALUES: i64 = 1;
 
 fn open(settings: &[(&'static str, i64)], seed: u64) -> Box<dyn Session> {
     let params = Params::defaults(ENTRY.params).with_each(ENTRY.params, settings);
@@ -22,10 +30,16 @@ fn label(decree: Decree) -> String {
     }
 }
 
+/// The table chooses its first column itself.
+const AUTOMATIC_START: Option<u64> = None;
+const COLUMNS: u64 = 8;
+
 fn assert_shows(table: &LogTable, world: &World<Paxos>) {
     assert!(table.rows.iter().map(|row| row.node).eq(world.protocol().machine_ids()));
     for row in &table.rows {
         let (disk, mut real) = (&world.slots()[row.node.index()].disk, BTreeMap::new());
+        // Each instance maps to (value, ballot, is chosen). A value that is known to be chosen hides a different vote,
+        // and a ballot is shown only if the machine voted for the value shown.
         for (instance, decree) in disk.ledger.iter() {
             real.insert(*instance, (*decree, String::new(), true));
         }
@@ -35,7 +49,7 @@ fn assert_shows(table: &LogTable, world: &World<Paxos>) {
                 *ballot = vote.ballot.to_string();
             }
         }
-        assert_eq!(row.last_index, real.last_key_value().map_or(0, |it| *it.0));
+        assert_eq!(row.last_index, real.last_key_value().map_or(0, |(instance, _)| *instance));
         let real = real.range(table.columns.clone());
         let real = real.map(|(instance, (decree, ballot, is_chosen))| (*instance, label(*decree), ballot, *is_chosen));
         let shown = row.cells.iter().map(|it| (it.index, it.value.clone(), &it.term, it.is_committed));
@@ -43,10 +57,10 @@ fn assert_shows(table: &LogTable, world: &World<Paxos>) {
     }
 }
 
-/// A run with lost messages, partitions and crashes. Odd seeds have the roles apart.
+/// A run with lost messages, partitions and crashes. With odd seeds, the roles are on separate machines.
 fn random_run(seed: u64) -> Box<dyn Session> {
     let settings = [
-        ("mode", 1),
+        ("mode", MANY_VALUES),
         ("nodes", [3, 5, 7][seed as usize % 3]),
         ("layout", seed as i64 % 2),
         ("clients", 3),
@@ -82,7 +96,7 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
                 None => assert!(world.step(&mut Vec::new())),
             }
             run.seek(step + 1);
-            let table = reader.read(&*run, None, 8, Lang::En).expect("it has logs");
+            let table = reader.read(&*run, AUTOMATIC_START, COLUMNS, Lang::En).expect("it has logs");
             assert_shows(&table, &world);
             for (id, slot) in world.ids().zip(world.slots()) {
                 votes_cast.extend(slot.disk.votes.iter().map(|(instance, it)| (id, *instance, it.ballot)));
@@ -102,6 +116,6 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
 
 #[test]
 fn only_many_values_have_a_table_and_it_is_closed_at_first() {
-    let is_open = |mode| LogReader::about(&*open(&[("mode", mode)], 1)).map(|it| it.1);
-    assert_eq!([0, 1].map(is_open), [None, Some(false)]);
+    let is_open = |mode| LogReader::about(&*open(&[("mode", mode)], 1)).map(|(_, is_open)| is_open);
+    assert_eq!([ONE_VALUE, MANY_VALUES].map(is_open), [None, Some(false)]);
 }

@@ -1,4 +1,8 @@
 //! How a replica sends, and what it sends instead when it lies. No lie forges another's signature.
+//!
+//! The client has signed two requests, A and B. A liar tries to make honest replicas execute different ones, or
+//! none. It runs the normal handlers, and `cx.lie()` tells which lie the learner has given it. The two lies about
+//! proofs are carried out in `view_change`.
 
 use super::{CLIENT, Message, Note, Pbft, Replica, Value};
 use engine::sim::{Cx, Lie, NodeId};
@@ -7,9 +11,9 @@ use engine::sim::{Cx, Lie, NodeId};
 pub(crate) const HONEST: Lie = Lie(0);
 /// It sends nothing.
 pub const SILENT: Lie = Lie(1);
-/// As primary it proposes the other request to the first backups. It sends nothing else.
+/// As primary it proposes B to the first half of the backups and A to the rest, or vice versa. It sends nothing else.
 pub const TWO_PROPOSALS: Lie = Lie(2);
-/// As primary it proposes the other request to the last backups. It votes for both, and tells the client both.
+/// As primary it misleads the last half of the backups instead. It votes for both requests, and replies with both.
 pub const VOTES_FOR_BOTH: Lie = Lie(3);
 /// Like [`VOTES_FOR_BOTH`], but it sends each vote as often as a quorum has members.
 pub const REPEATS_VOTES: Lie = Lie(4);
@@ -21,7 +25,7 @@ pub const AGAINST_PROOFS: Lie = Lie(6);
 /// Every lie.
 pub const ALL: [Lie; 6] = [SILENT, TWO_PROPOSALS, VOTES_FOR_BOTH, REPEATS_VOTES, HIDES_PROOF, AGAINST_PROOFS];
 
-/// Whether a replica with this lie sends nothing, but perhaps proposals.
+/// Whether a replica with this lie withholds its votes, replies and view changes.
 pub fn is_mute(lie: Lie) -> bool {
     matches!(lie, SILENT | TWO_PROPOSALS)
 }
@@ -30,7 +34,7 @@ impl Pbft {
     pub(super) fn send(&self, to: NodeId, message: Message, cx: &mut Cx<Self>) {
         match (cx.lie(), &message) {
             (lie, _) if is_mute(lie) => {}
-            // Such a liar sends its votes and replies as soon as it has a proposal.
+            // The honest votes and replies are dropped: `propose` and `lie_in_votes` send false ones instead.
             (
                 VOTES_FOR_BOTH | REPEATS_VOTES,
                 Message::Prepare { .. } | Message::Commit { .. } | Message::Reply { .. },
@@ -58,6 +62,7 @@ impl Pbft {
         cx: &mut Cx<Self>,
     ) {
         let backups = usize::from(self.replicas - 1);
+        // The positions, among the backups, of those that get the opposite request.
         let misled = match cx.lie() {
             TWO_PROPOSALS => 0..backups / 2,
             VOTES_FOR_BOTH | REPEATS_VOTES => backups - backups / 2..backups,
@@ -74,7 +79,8 @@ impl Pbft {
         self.accept(replica, value, cx);
     }
 
-    /// A backup that votes for both does not know who was proposed what, so everyone gets both.
+    /// Sends the client both results. A lying backup also sends everyone votes for both requests, as it does not know
+    /// which proposal each has received. A lying primary has already voted in `propose`.
     pub(super) fn lie_in_votes(&self, view: u32, cx: &mut Cx<Self>) {
         if !matches!(cx.lie(), VOTES_FOR_BOTH | REPEATS_VOTES) {
             return;
@@ -87,14 +93,15 @@ impl Pbft {
         }
     }
 
+    /// Sends one replica a prepare and a commit at once, without waiting for a quorum.
     fn vote_falsely(&self, to: NodeId, view: u32, value: Value, cx: &mut Cx<Self>) {
-        let (times, prepares) = match cx.lie() {
+        let (times, sends_prepare) = match cx.lie() {
             VOTES_FOR_BOTH => (1, cx.me() != self.primary(view)),
             REPEATS_VOTES => (self.quorum(), true),
             _ => return,
         };
         for _ in 0..times {
-            if prepares {
+            if sends_prepare {
                 cx.send(to, Message::Prepare { view, value });
             }
             cx.send(to, Message::Commit { view, value });

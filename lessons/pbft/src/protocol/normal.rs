@@ -1,7 +1,15 @@
 //! The three phases within a view (section 4.2).
+//!
+//! The primary *proposes* one of the client's two requests. Each backup that accepts it broadcasts a *prepare*.
+//! With a quorum of those, a replica is *prepared*, and broadcasts a *commit*. With a quorum of commits, it
+//! executes. A `Proof` stands for such a quorum of signed votes. If `self.votes` is off, replicas just execute the
+//! proposal.
 
 use super::{CLIENT, Message, Note, Pbft, Proof, Replica, Timer, Value, Variant};
 use engine::sim::{Cx, NodeId};
+
+/// For `Votes::add`: a replica's vote counts only once.
+const IGNORE_REPEATS: bool = false;
 
 impl Pbft {
     /// The first primary proposes. A backup passes the client's requests on to its primary (section 4.1).
@@ -22,7 +30,8 @@ impl Pbft {
     }
 
     fn begin_waiting(&self, replica: &mut Replica, cx: &mut Cx<Self>) {
-        if !core::mem::replace(&mut replica.is_waiting, true) {
+        if !replica.is_waiting {
+            replica.is_waiting = true;
             self.arm_timeout(replica, cx);
         }
     }
@@ -32,10 +41,7 @@ impl Pbft {
         if self.variants.has(Variant::IgnoresSecondProposal) && replica.accepted == Some(value.other()) {
             return;
         }
-        if replica.view == 0
-            && from == self.primary(0)
-            && replica.accepted.or(replica.executed.map(|it| it.value)).is_none()
-        {
+        if replica.view == 0 && from == self.primary(0) && replica.accepted.is_none() && replica.executed.is_none() {
             self.begin_waiting(replica, cx);
             self.accept(replica, value, cx);
         }
@@ -48,7 +54,7 @@ impl Pbft {
         if cx.me() != self.primary(view) {
             cx.note(Note::Accepted(view, value));
             if self.votes {
-                replica.prepares.add(cx.me(), value, false);
+                replica.prepares.add(cx.me(), value, IGNORE_REPEATS);
                 self.broadcast(&Message::Prepare { view, value }, cx);
             }
         }
@@ -80,13 +86,14 @@ impl Pbft {
         if !self.votes {
             return self.execute(replica, proof, cx);
         }
+        // The primary sends no prepare: its proposal is the one extra vote.
         if !replica.is_prepared() && replica.prepares.count(value) + 1 >= self.quorum() {
             replica.prepared = Some(proof);
             cx.note(Note::Prepared(value));
             if self.variants.has(Variant::NoCommit) {
                 return self.execute(replica, proof, cx);
             }
-            replica.commits.add(cx.me(), value, false);
+            replica.commits.add(cx.me(), value, IGNORE_REPEATS);
             self.broadcast(&Message::Commit { view: proof.view, value }, cx);
         }
         if replica.is_prepared() && replica.commits.count(value) >= self.quorum() {

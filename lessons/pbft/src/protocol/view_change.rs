@@ -1,4 +1,9 @@
 //! Replacing the primary (section 4.4 and section 4.5.2).
+//!
+//! A replica that times out enters the next view, and broadcasts a view change with its *proof*: the request for
+//! which it was last prepared, and in which view. It is *changing* until it accepts the new view's proposal. The
+//! new primary collects a quorum of view changes, and must propose the request of the newest proof. It attaches
+//! them, so that every backup can check its choice.
 
 use super::{Change, Message, Note, Pbft, Replica, Timer, Value, Variant, Votes, lies};
 use engine::sim::{Cx, Micros, NodeId};
@@ -12,7 +17,8 @@ pub(crate) fn required(changes: &[Change]) -> Option<Value> {
 }
 
 impl Pbft {
-    /// Whether a quorum wants this replica's view, or a later one. Only then does that view's time run.
+    /// Whether this replica's view has begun, or a quorum has asked for it or a later one. Until then, a timeout only
+    /// repeats the view change, so that a lone replica does not run ahead.
     fn has_quorum(&self, replica: &Replica) -> bool {
         !replica.is_changing()
             || replica.changes.iter().filter(|it| it.view >= replica.view).count() as u32 >= self.quorum()
@@ -25,7 +31,8 @@ impl Pbft {
 
     /// Gives up on the view, or repeats the wish for one that has yet to find its quorum (section 4.5.2).
     pub(super) fn on_timeout(&self, replica: &mut Replica, cx: &mut Cx<Self>) {
-        self.ask_for_view(replica, replica.view + u32::from(self.has_quorum(replica)), cx);
+        let view = if self.has_quorum(replica) { replica.view + 1 } else { replica.view };
+        self.ask_for_view(replica, view, cx);
     }
 
     /// Stops voting in the old view, and shows everyone what it was last prepared for.
@@ -52,8 +59,8 @@ impl Pbft {
         }
         let had_quorum = self.has_quorum(replica);
         remember(replica, change);
-        let ahead = || replica.changes.iter().map(|it| it.view).filter(|view| *view > replica.view);
-        if let Some(view) = ahead().min().filter(|_| ahead().count() as u32 > self.f()) {
+        let later_views = || replica.changes.iter().map(|it| it.view).filter(|view| *view > replica.view);
+        if let Some(view) = later_views().min().filter(|_| later_views().count() as u32 > self.f()) {
             return self.ask_for_view(replica, view, cx);
         }
         if !had_quorum && self.has_quorum(replica) {
@@ -72,6 +79,7 @@ impl Pbft {
         let value = match required(&changes) {
             Some(value) if cx.lie() == lies::AGAINST_PROOFS => value.other(),
             Some(value) => value,
+            // The primary is free to choose. Alternating by view lets the reader tell a free choice from a forced one.
             None => [Value::A, Value::B][view as usize % 2],
         };
         self.propose(replica, value, &|value| Message::NewView { view, value, changes: changes.clone() }, cx);
@@ -94,7 +102,8 @@ impl Pbft {
         changes: &[Change],
         cx: &mut Cx<Self>,
     ) {
-        if replica.executed.is_some() || view < replica.view || view == replica.view && !replica.is_changing() {
+        let is_outdated = view < replica.view || (view == replica.view && !replica.is_changing());
+        if replica.executed.is_some() || is_outdated {
             return;
         }
         if from != self.primary(view) || !self.is_quorum_for(view, changes) {
@@ -121,6 +130,7 @@ fn enter(replica: &mut Replica, view: u32) {
     replica.commits = Votes::default();
 }
 
+/// Keeps each sender's view change for the highest view, sorted by sender.
 fn remember(replica: &mut Replica, change: Change) {
     match replica.changes.binary_search_by_key(&change.from, |it| it.from) {
         Ok(index) if replica.changes[index].view < change.view => replica.changes[index] = change,

@@ -1,5 +1,9 @@
 //! The story of a lying primary: R1 proposes B to one backup and A to the others. No request gets enough commits, and
 //! the view change carries over the one that was prepared.
+//!
+//! R2 gets B, and is also the primary of the next view. R3 and R4 get A, and become prepared for it. Their view
+//! changes carry a *proof* of that, which forces R2 to propose A. Each card has the condition that reaches it,
+//! perhaps an `act` that leads there, and one pin for each sentence of its text.
 
 use super::{
     BOTH_OR_NEITHER, Card, PROPOSALS, Script, has_changed_view, honest_replicas, make_r1_lie, next_proposal, send,
@@ -21,6 +25,9 @@ pub const SCRIPT: Script =
         .fallback_pin(honest_replicas)
         .playground(playground);
 
+/// The position in [`backups`] from which they get the proposal A.
+const AFTER_R2: usize = 1;
+
 const CARDS: &[Card] = &[
     Card::new("choice", everybody_runs)
         .pins(|seen| vec![seen.fact(CLIENT, "requests"), seen.node(R1), seen.nodes(&backups(seen))]),
@@ -34,10 +41,10 @@ const CARDS: &[Card] = &[
     })
     .pins(|seen| {
         let prepares = seen.messages(|it| it.from == R3 && matches!(it.payload, Message::Prepare { .. }));
-        vec![prepares, seen.facts(&backups(seen)[1..], "prepares"), seen.fact(R2, "votes")]
+        vec![prepares, seen.facts(&backups(seen)[AFTER_R2..], "prepares"), seen.fact(R2, "votes")]
     }),
     Card::new("short", |world, _| world.in_flight().is_empty())
-        .pins(|seen| vec![commit(seen), seen.facts(&backups(seen)[1..], "votes")]),
+        .pins(|seen| vec![commit(seen), seen.facts(&backups(seen)[AFTER_R2..], "votes")]),
     Card::new("change", |world, _| r2_has_received_proof(world) || has_changed_view(world))
         .pins(|seen| vec![seen.facts(&backups(seen), "view"), proofs_for_r2(seen)]),
     Card::new("forced", |world, _| {
@@ -67,6 +74,7 @@ fn commit(seen: &Seen<'_, Pbft>) -> Option<Subject> {
     seen.message(|it| it.to != R1 && is_commit(it.payload)).or(seen.carrying(is_commit))
 }
 
+/// Whether R2 has left the first view, and holds a proof and the view changes of two backups: its own and another.
 fn r2_has_received_proof(world: &World<Pbft>) -> bool {
     let r2 = replica(world, R2);
     r2.view > 0
@@ -130,13 +138,20 @@ fn playground() -> Playground<Pbft> {
 }
 
 fn outcome(played: &Played<Pbft>, lang: Lang) -> Outcome {
-    let by_some = |value| honest(played.world).into_iter().any(|id| executed(played.world, id) == Some(value));
-    match (by_some(Value::A), by_some(Value::B)) {
+    let is_executed = |value| honest(played.world).into_iter().any(|id| executed(played.world, id) == Some(value));
+    match (is_executed(Value::A), is_executed(Value::B)) {
         (false, false) => Outcome::neutral(executions(played.world, lang)),
-        (a, b) => Outcome::new(a != b, executions(played.world, lang)),
+        (has_a, has_b) => {
+            let all_agree = !(has_a && has_b);
+            Outcome::new(all_agree, executions(played.world, lang))
+        }
     }
 }
 
+/// The most sentences that an explanation has.
+const SENTENCES_MAX: usize = 3;
+
+/// The number in a note is its view, counted from zero. R2 speaks for all honest replicas where they act alike.
 fn explain(played: &Played<Pbft>, lang: Lang) -> Vec<Sentence> {
     let mut sentences = Vec::new();
     for (record, node, note) in played.notes() {
@@ -162,6 +177,6 @@ fn explain(played: &Played<Pbft>, lang: Lang) -> Vec<Sentence> {
         } };
         sentences.push(Sentence::new(record, node, words));
     }
-    sentences.truncate(3);
+    sentences.truncate(SENTENCES_MAX);
     sentences
 }

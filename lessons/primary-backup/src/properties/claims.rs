@@ -1,6 +1,9 @@
 //! The checks behind the properties, and behind their assumptions. Each runs after every step, and returns a text
 //! when it finds what it looks for. A first `&mut` argument is its memory between steps. A `Record` here is an
-//! entry of a server's log.
+//! entry of a server's log. Its `Index` counts from 1.
+//!
+//! On a server's disk, `seen` is the newest view that it knows, and `sync` the number of the view whose log it holds,
+//! or 0 for none. The view service is the `keeper` node, and its `book` holds the current view.
 
 use crate::protocol::{Disk, Index, Note, Record, Store, ViewNumber};
 use crate::store::{book, disk, replica, server_notes, serving};
@@ -13,6 +16,9 @@ use litemap::LiteMap;
 pub const ALL_ANSWERED: bool = true;
 pub const ONLY_REPLICATED: bool = false;
 
+/// A view so late that its primary must have every kept record.
+const AFTER_ALL_VIEWS: ViewNumber = ViewNumber::MAX;
+
 /// The records that must not be lost, indexed by log position, each with the first view in which it was relied on.
 #[derive(Clone, Hash, Default)]
 pub struct Kept(Vec<(ViewNumber, Record)>);
@@ -23,24 +29,24 @@ impl Kept {
         let upto = usize::try_from(upto).unwrap_or(usize::MAX).min(log.len());
         // Losing a read does no harm.
         let is_read = |record: &&Record| matches!(record.asked.command, Command::Get { .. });
-        let reads = log[..upto].iter().rev().take_while(is_read).count();
-        for record in log[..upto - reads].iter().skip(self.0.len()) {
+        let trailing_reads = log[..upto].iter().rev().take_while(is_read).count();
+        for record in log[..upto - trailing_reads].iter().skip(self.0.len()) {
             self.0.push((view, *record));
         }
     }
 
     /// The index of the first record that the primary of `view` must have, but `log` lacks.
     fn lacking(&self, view: ViewNumber, log: &[Record]) -> Option<Index> {
-        let kept = (1..).zip(&self.0).enumerate();
-        let mut lacking =
-            kept.filter(|(position, (_, (since, record)))| *since <= view && log.get(*position) != Some(record));
-        lacking.next().map(|(_, (index, _))| index)
+        let mut kept = self.0.iter().enumerate();
+        let (position, _) =
+            kept.find(|(position, (since, record))| *since <= view && log.get(*position) != Some(record))?;
+        Some(position as Index + 1)
     }
 
     /// Whether some server lacks one of the records.
     pub fn is_missing_somewhere(&self, world: &World<Store>) -> bool {
         let mut disks = world.protocol().server.replica_ids().filter_map(|id| disk(world, id));
-        disks.any(|disk| self.lacking(ViewNumber::MAX, &disk.log).is_some())
+        disks.any(|disk| self.lacking(AFTER_ALL_VIEWS, &disk.log).is_some())
     }
 
     /// Reports a primary that lacks one of the records.
@@ -57,7 +63,7 @@ impl Kept {
 }
 
 /// Whether a step changes which node serves, or which requests have been answered.
-fn matters(note: &Note) -> bool {
+fn is_takeover_or_answer(note: &Note) -> bool {
     matches!(note, Note::Serves(_) | Note::Answered { .. })
 }
 
@@ -68,7 +74,7 @@ pub fn lost(kept: &mut Kept, world: &World<Store>, records: &[TraceRecord<Store>
             kept.keep(disk.seen.number, &disk.log, *index);
         }
     }
-    let needs_check = server_notes(records).any(|(_, note)| matters(note));
+    let needs_check = server_notes(records).any(|(_, note)| is_takeover_or_answer(note));
     needs_check.then(|| kept.broken(world)).flatten()
 }
 
@@ -79,6 +85,7 @@ pub fn on_no_disk<const KEEPS_ALL: bool>(
     world: &World<Store>,
     records: &[TraceRecord<Store>],
 ) -> Option<Text> {
+    // These checks are called only to bring `kept` up to date.
     let _ = if KEEPS_ALL { lost(kept, world, records) } else { confirmed_lost(kept, world, records) };
     kit::data_loss(world, records)?;
     let logs = || world.slots().iter().map(|slot| &slot.disk.server.log);
@@ -104,7 +111,7 @@ pub fn lost_regardless(
     }
     server_notes(records).find_map(|(id, note)| {
         let Note::Answered { index, .. } = note else { return None };
-        let first = kept.lacking(ViewNumber::MAX, &disk(world, id)?.log).filter(|first| first <= index)?;
+        let first = kept.lacking(AFTER_ALL_VIEWS, &disk(world, id)?.log).filter(|first| first <= index)?;
         Some(text!(
             "S{id} answered a client, but it lacks record {first}, which had been answered.",
             "S{id} 答复了客户端，却缺少已经答复过的第 {first} 条记录。"
@@ -138,7 +145,10 @@ pub fn views_lost(world: &World<Store>, records: &[TraceRecord<Store>]) -> Optio
 
 /// Reports a clock below half or above double speed, which makes leases unsafe.
 pub fn drifts_too_far(world: &World<Store>, _: &[TraceRecord<Store>]) -> Option<Text> {
-    let is_off = world.slots().iter().any(|slot| !(-500_000..=1_000_000).contains(&slot.clock.drift_ppm()));
+    const HALF_SPEED_PPM: i32 = -500_000;
+    const DOUBLE_SPEED_PPM: i32 = 1_000_000;
+    let is_off =
+        world.slots().iter().any(|slot| !(HALF_SPEED_PPM..=DOUBLE_SPEED_PPM).contains(&slot.clock.drift_ppm()));
     is_off.then(|| {
         Text::new(
             "a clock ran at less than half or more than double speed.",
@@ -170,6 +180,7 @@ pub fn confirmed_lost(kept: &mut Kept, world: &World<Store>, _: &[TraceRecord<St
         let (Some(node), Some(disk)) = (replica(world, id), disk(world, id)) else {
             continue;
         };
+        // Keep what is committed and acknowledged by every server directly downstream.
         let below = server.below(&disk.seen, id).into_iter();
         let held = below.map(|id| node.held.get(&id).copied().unwrap_or(0));
         let upto = held.min().unwrap_or(0).min(node.committed);
@@ -229,8 +240,8 @@ pub fn prefix((): &mut (), world: &World<Store>, records: &[TraceRecord<Store>])
     })
 }
 
-/// Reports a new primary that is not among the `members` of the last confirmed view. After a view without members,
-/// only restored servers count.
+/// Reports a new primary that is not among the `members` of the last confirmed view. A view without members means
+/// that the log is being restored; the servers that copy the log in that view may then become primary.
 pub fn succession(members: &mut Vec<NodeId>, world: &World<Store>, records: &[TraceRecord<Store>]) -> Option<Text> {
     server_notes(records).find_map(|(id, note)| match note {
         Note::Decided(view) if view.members.is_empty() => {

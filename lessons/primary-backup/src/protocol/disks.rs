@@ -3,6 +3,10 @@
 //!
 //! The log node admits a disk only in a view without its server. The server starts from that view, so it refuses all
 //! views of the old disk. It can return only as a backup. The disks that a run starts with need no admission.
+//!
+//! A *view* is a numbered list of servers, the primary first, which the *log node* (`keeper`) decides. A server's
+//! `seen` is the newest view that it has heard of, and its `sync` is the number of the view whose log it holds. The
+//! log node's `book` has the current view and the admitted disks.
 
 use super::{Context, Disk, Keeper, Message, PrimaryBackup, Replica, Variant, View};
 use engine::sim::NodeId;
@@ -11,7 +15,8 @@ impl PrimaryBackup {
     /// Gives an empty disk its identity.
     pub(super) fn identify(&self, disk: &mut Disk, cx: &mut Context) {
         if disk.identity.is_none() {
-            disk.is_new = cx.monotonic_us() > 0 && !self.variants.has(Variant::NoDiskIdentity);
+            let is_after_start_of_run = cx.monotonic_us() > 0;
+            disk.is_new = is_after_start_of_run && !self.variants.has(Variant::NoDiskIdentity);
             disk.identity = Some(match disk.is_new {
                 true => cx.random().between(1, u64::MAX),
                 false => 0,
@@ -33,11 +38,14 @@ impl PrimaryBackup {
                 self.on_emptied(keeper, &mut disk.book, from, cx);
                 self.give_up_lone_server(keeper, disk, cx);
             }
+            // The calls above may have begun a view without this server. If not, it reports its disk again later.
             if disk.book.view.place(from).is_some() {
                 return;
             }
-            if disk.book.view.members.is_empty() && disk.book.view.number > 0 {
-                // A report of the old disk may be on its way, and say that it holds the log of this view.
+            // While the log node restores a server from its own copy of the log, the view has no members.
+            let is_restoring = disk.book.view.members.is_empty() && disk.book.view.number > 0;
+            if is_restoring {
+                // Start over in a new view: a late ping from the old disk could claim to hold this view's log.
                 disk.begin_restoring(keeper, cx);
             }
             disk.book.disks.insert(from, identity);

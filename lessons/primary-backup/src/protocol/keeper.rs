@@ -1,5 +1,12 @@
 //! The log node: it chooses the primary, and logs its decisions with their reasons. It follows the
 //! rules of the view service of MIT lab 2, for any number of backups.
+//!
+//! A *view* is a numbered list of servers, the primary first.
+//! - The `Book` is the log node's durable state. Its view is *confirmed* once all members hold the primary's log.
+//! - `keeper.heard` lists the servers that count as alive: they have pinged within the timeout, or *dead time*.
+//! - In a ping, `seen` is the newest view that the sender has heard of, and `sync` is the view whose log it holds.
+//! - As a *witness*, the log node acts as the backup of a view with only one server. Its own `disk.log` and
+//!   `disk.sync` then mean the same as a server's.
 
 use super::message::{Message, Note, Timer, View, ViewNumber};
 use super::state::{Book, Disk, EVENTS_MAX, Event, Happened, Keeper};
@@ -157,6 +164,7 @@ impl PrimaryBackup {
             return None;
         }
         let is_full = members.len() >= usize::from(self.members);
+        // A server is added only to a confirmed view that has lost nobody, and only one at a time.
         if members == book.view.members && book.confirmed && !is_full {
             let mut idle = self.replica_ids().filter(|id| !members.contains(id));
             members.extend(idle.find(lives));
@@ -187,12 +195,14 @@ fn announce(keeper: &Keeper, book: &mut Book, members: Vec<NodeId>, cx: &mut Con
 
 /// Whether a ping comes from a member that must have held the log once, and now has an empty disk.
 fn has_lost_its_disk(book: &Book, from: NodeId, seen: ViewNumber, sync: ViewNumber) -> bool {
-    let held_it = match book.view.place(from) {
+    let once_held_log = match book.view.place(from) {
         None => false,
+        // The primary. After the first view, it was chosen because it held the log.
         Some(0) => book.confirmed || book.view.number > 1,
         Some(_) => book.confirmed,
     };
-    held_it && seen == 0 && sync == 0
+    let knows_no_view = seen == 0 && sync == 0;
+    once_held_log && knows_no_view
 }
 
 /// Counts a server as dead; false when it was already.

@@ -1,11 +1,22 @@
 //! Servers in a view: they enter it, copy the log to its members, and leave it. How a view begins follows MIT lab 2,
 //! part B; a chain copies its log from each server to the next (van Renesse and Schneider 2004, section 3).
+//!
+//! A *view* is a numbered list of servers, the primary first, which the *log node* (`keeper`) decides. A server's
+//! `seen` is the newest view that it has heard of, and its `sync` is the number of the view whose log it holds.
+//! Records flow downstream: a server gets them from the one `above` it, and passes them to those `below`. `held`
+//! says how far each of those has acknowledged the log.
+//!
+//! A view begins in three steps. The primary sends its log downstream (`supply`). Each receiver replaces its own
+//! log with it (`on_install`). When all have confirmed that, the primary serves (`copied`).
 
 use super::message::{Index, Message, Note, Record, Timer, View, ViewNumber};
 use super::state::{Disk, Replica};
 use super::{Context, Mode, PrimaryBackup, Variant, Wait};
 use engine::protocols::register::Register;
 use engine::sim::NodeId;
+
+/// For `supply`: send only the log with which the view begins, and no later records.
+const ONLY_INITIAL_COPY: bool = false;
 
 impl PrimaryBackup {
     /// A restart is just a long pause: a server resumes from the state on its disk.
@@ -18,10 +29,10 @@ impl PrimaryBackup {
             disk.seen = View::default();
         }
         // Servers take turns, so that their pings are spread over the interval.
-        let turn = u64::from(cx.me().0) * self.ping_interval.0 / u64::from(self.replicas);
-        match turn {
+        let first_ping_after_us = u64::from(cx.me().0) * self.ping_interval.0 / u64::from(self.replicas);
+        match first_ping_after_us {
             0 => self.on_ping_timer(&Replica::default(), disk, cx),
-            turn => cx.arm(Timer::Ping, engine::sim::Micros(turn)),
+            first_ping_after_us => cx.arm(Timer::Ping, engine::sim::Micros(first_ping_after_us)),
         }
         let mut node = Replica::default();
         self.resume(&mut node, disk, cx);
@@ -76,7 +87,7 @@ impl PrimaryBackup {
     }
 
     /// Enters a view that is newer than any it has heard of: from then on it does nothing for an older one. The view is
-    /// on disk before anything leaves, so not even a restart leads back.
+    /// on disk before anything leaves, so not even a restart leads back. Returns whether the view was new.
     pub(super) fn enter(&self, node: &mut Replica, disk: &mut Disk, view: &View, cx: &mut Context) -> bool {
         if view.number <= disk.seen.number {
             return false;
@@ -85,7 +96,10 @@ impl PrimaryBackup {
         disk.seen = view.clone();
         node.serves = None;
         node.held.clear();
-        (node.told, node.waived, node.lease_until_us) = (0, 0, 0);
+        // The commit index reported from upstream, the waits that were given up, and the lease belong to the old view.
+        node.told = 0;
+        node.waived = 0;
+        node.lease_until_us = 0;
         for timer in [Timer::Resend, Timer::Ship, Timer::Alone] {
             cx.disarm(timer);
         }
@@ -115,29 +129,30 @@ impl PrimaryBackup {
     fn resume(&self, node: &mut Replica, disk: &mut Disk, cx: &mut Context) {
         let is_first = disk.seen.first() == Some(cx.me());
         if is_first || (disk.sync > 0 && disk.sync == disk.seen.number) {
-            self.supply(node, disk, false, cx);
+            self.supply(node, disk, ONLY_INITIAL_COPY, cx);
             self.copied(node, disk, cx);
         }
     }
 
     /// Brings every downstream server up to date: sends the whole log at the start of a view, and
-    /// unacknowledged records later. `ships` controls whether records are sent now.
-    pub(super) fn supply(&self, node: &Replica, disk: &Disk, ships: bool, cx: &mut Context) {
+    /// unacknowledged records later. `forwards_records` controls whether records are sent now.
+    pub(super) fn supply(&self, node: &Replica, disk: &Disk, forwards_records: bool, cx: &mut Context) {
         let (view, last) = (disk.seen.number, disk.last());
-        let mut waits = false;
+        let mut awaits_reply = false;
         for id in self.below(&disk.seen, cx.me()) {
             let message = match node.held.get(&id) {
+                // This server has not confirmed the view's log yet. `Link` asks it where its own log ends.
                 None if self.sends_suffix && id != self.keeper() => Message::Link(disk.seen.clone()),
                 None => Message::Install { view: disk.seen.clone(), log: disk.log.clone() },
-                Some(&after) if after < last && ships => {
+                Some(&after) if after < last && forwards_records => {
                     Message::Forward { view, after, records: disk.after(after).to_vec(), safe: node.committed }
                 }
                 Some(_) => continue,
             };
             cx.send(id, message);
-            waits = true;
+            awaits_reply = true;
         }
-        if waits {
+        if awaits_reply {
             cx.arm(Timer::Resend, self.ping_interval);
         }
     }
@@ -159,22 +174,22 @@ impl PrimaryBackup {
         self.enter(node, disk, view, cx);
         self.listen(disk, cx);
         if disk.sync != view.number || self.variants.has(Variant::ForgetsAndLeads) {
-            let carried_out = usize::try_from(node.committed).unwrap_or(usize::MAX);
-            let before = disk.log.get(..carried_out).unwrap_or_default().to_vec();
+            let applied_count = usize::try_from(node.committed).unwrap_or(usize::MAX);
+            let applied = disk.log.get(..applied_count).unwrap_or_default().to_vec();
             if self.variants.has(Variant::KeepsSuffix) {
-                let lacks = log.get(disk.log.len()..).unwrap_or_default();
-                disk.log.extend_from_slice(lacks);
+                let missing = log.get(disk.log.len()..).unwrap_or_default();
+                disk.log.extend_from_slice(missing);
             } else {
                 disk.log = log.to_vec();
             }
             disk.sync = view.number;
             // If the new log differs from the records already applied, the files are rebuilt from
             // it.
-            if !disk.log.starts_with(&before) {
+            if !disk.log.starts_with(&applied) {
                 (node.committed, node.register) = (0, Register::default());
             }
             cx.note(Note::Copied(view.number));
-            self.supply(node, disk, false, cx);
+            self.supply(node, disk, ONLY_INITIAL_COPY, cx);
         }
         self.copied(node, disk, cx);
     }
@@ -207,7 +222,8 @@ impl PrimaryBackup {
         if !below.all(|id| node.held.contains_key(&id)) && !at_once {
             return;
         }
-        if self.reach(node, disk, me) >= disk.last() {
+        let is_all_acknowledged = self.reach(node, disk, me) >= disk.last();
+        if is_all_acknowledged {
             cx.disarm(Timer::Resend);
         }
         if let Some(above) = self.above(&disk.seen, me) {

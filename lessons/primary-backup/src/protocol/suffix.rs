@@ -2,6 +2,12 @@
 //!
 //! Only one server creates records in a view. Two logs that have the same record at the same index are therefore
 //! equal up to that index.
+//!
+//! The upstream server sends `Link`. The receiver answers `Have`, with its last record. If that record matches, it
+//! gets the rest in a `Fix`, and otherwise the whole log in an `Install`.
+//!
+//! A *view* is a numbered list of servers, the primary first, which the *log node* (`keeper`) decides. A server's
+//! `seen` is the newest view that it has heard of, and its `sync` is the number of the view whose log it holds.
 
 use super::{Context, Disk, Index, Message, PrimaryBackup, Record, Replica, Variant, View, ViewNumber};
 use engine::sim::NodeId;
@@ -29,7 +35,9 @@ impl PrimaryBackup {
         if view != disk.seen.number || !has_log {
             return;
         }
-        let message = match last > 0 && disk.after(last - 1).first() == record.as_ref() {
+        // `after(last - 1)` begins with this server's own record at index `last`.
+        let is_prefix = last > 0 && disk.after(last - 1).first() == record.as_ref();
+        let message = match is_prefix {
             true => Message::Fix(view, last, disk.after(last).to_vec()),
             false => Message::Install { view: disk.seen.clone(), log: disk.log.clone() },
         };

@@ -1,6 +1,15 @@
 //! Client requests are logged, forwarded, acknowledged, applied and answered, in that order (van
 //! Renesse and Schneider 2004, section 3.1, for a chain; a pair is a chain whose first server sends
 //! to all others).
+//!
+//! A *view* is a numbered list of servers, the primary first, which the *log node* (`keeper`) decides. A server's
+//! `seen` is the newest view that it has heard of, and its `sync` is the number of the view whose log it holds.
+//! Records flow downstream: a server gets them from the one `above` it, and passes them to those `below`. `held`
+//! says how far each of those has acknowledged the log.
+//!
+//! A record is committed once all members hold it. A backup that cannot see this itself relies on `told`, the
+//! commit index that the primary sends along as `safe`. If the wait for backups is limited, the primary also
+//! commits up to `waived`, the last record whose wait has run out.
 
 use super::message::{Index, Message, Note, Record, Timer, ViewNumber};
 use super::state::{Disk, Replica};
@@ -34,24 +43,26 @@ impl PrimaryBackup {
             self.answer(&asked, Reply::Value(value), disk.last(), cx);
             return;
         }
+        // A retried request must not be logged twice. It may be applied already, or still await its commit.
         let session = node.register.sessions.get(&client);
-        let carried_out = session.filter(|session| session.sequence >= sequence);
-        let waits = disk.after(node.committed).iter();
-        let is_waiting = |record: &Record| record.asked.client == client && record.asked.sequence >= sequence;
-        if let Some(session) = carried_out {
+        let already_applied = session.filter(|session| session.sequence >= sequence);
+        let uncommitted = disk.after(node.committed).iter();
+        let is_same_or_later = |record: &Record| record.asked.client == client && record.asked.sequence >= sequence;
+        if let Some(session) = already_applied {
             cx.note(Note::Duplicate { client, sequence });
             if session.sequence == sequence {
                 self.answer(&asked, session.reply, node.committed, cx);
             }
             return;
         }
-        if waits.copied().any(|record| is_waiting(&record)) {
+        if uncommitted.copied().any(|record| is_same_or_later(&record)) {
             cx.note(Note::Duplicate { client, sequence });
             return;
         }
         disk.log.push(Record { view, asked });
         cx.note(Note::Appended(disk.last()));
-        self.supply(node, disk, self.wait != Wait::None, cx);
+        let forwards_now = self.wait != Wait::None;
+        self.supply(node, disk, forwards_now, cx);
         if let Wait::AtMost(time) = self.wait {
             cx.arm(Timer::WaitMax(disk.last()), time);
         }
@@ -89,9 +100,11 @@ impl PrimaryBackup {
         node.told = node.told.max(safe);
         if has_grown {
             cx.note(Note::Appended(disk.last()));
-            self.supply(node, disk, true, cx);
+            let forwards_now = true;
+            self.supply(node, disk, forwards_now, cx);
         }
         self.commit(node, disk, cx);
+        // The middle of a chain acknowledges new records only later, in `commit`. A repetition is answered at once.
         if !has_grown || self.below(&disk.seen, cx.me()).is_empty() {
             let upto = self.reach(node, disk, cx.me());
             cx.send(from, Message::Ack { view, upto });
@@ -135,10 +148,11 @@ impl PrimaryBackup {
             return node.committed;
         }
         if !is_first {
-            // Every earlier member logged a record before the last member received it.
+            // Upstream servers log a record before they forward it. So a member of a chain, or a sole backup, can tell
+            // what all members hold. One of several backups knows nothing of the others.
             let is_last = view.members.last() == Some(&me);
-            let knows = self.mode == Mode::Chain || (is_last && view.members.len() == 2);
-            return match knows {
+            let sees_all_copies = self.mode == Mode::Chain || (is_last && view.members.len() == 2);
+            return match sees_all_copies {
                 true => self.reach(node, disk, me),
                 false => node.told.min(last),
             };
@@ -183,11 +197,12 @@ impl PrimaryBackup {
             };
             // A client that has asked something since then has its answer.
             let mut later = disk.after(index).iter();
-            let waits = !later.any(|later| later.asked.client == asked.client);
-            if waits && self.answers(disk, me) {
+            let client_still_waits = !later.any(|later| later.asked.client == asked.client);
+            if client_still_waits && self.answers(disk, me) {
                 self.answer(&asked, reply, index, cx);
             }
         }
+        // The middle of a chain passes the acknowledgement upstream.
         let above = self.above(&disk.seen, me);
         if let Some(above) = above.filter(|_| !self.below(&disk.seen, me).is_empty()) {
             let view = disk.seen.number;

@@ -19,6 +19,7 @@ pub fn logs() -> Logs<Store> {
         // Not "safe": a primary that waits for no backup carries out records that it alone has.
         Text::new("carried out here", "本机已执行"),
     );
+    // The test picks the events that may overwrite cells: a server replaces its log with a copy.
     Logs::new(words, rows, |record| match &record.what {
         What::Noted { note, .. } => matches!(note, AnyNote::Server(Note::Copied(_))),
         _ => false,
@@ -30,6 +31,7 @@ fn rows(world: &World<Store>, indexes: Range<Index>, lang: Lang) -> Vec<LogRow> 
     let row = |id: NodeId| {
         let (disk, running) = (disk(world, id)?, replica(world, id));
         let cells = indexes.clone().filter_map(|index| {
+            // Indexes count from 1, so this is the record at `index`.
             let record = disk.after(index.checked_sub(1)?).first()?;
             let value = match record.asked.command {
                 read @ Command::Get { .. } => register::request(&read, lang),

@@ -1,4 +1,9 @@
 //! Where the servers, the view service and the clients stand, and the facts on their plates.
+//!
+//! A *view* is a numbered list of servers, whose first is the primary or the head of the chain. On a server's disk,
+//! `seen` is the newest view that it knows, and `sync` the number of the view whose log it holds, or 0 for none.
+//! The view service is the `keeper` node; as a `witness`, it keeps a copy of the log too. A `Spot`'s `x` and `y` are
+//! fractions of the stage.
 
 use super::{badge, colour, keeper_rows, listed, replica_rows, role};
 use crate::PrimaryBackupLesson;
@@ -22,17 +27,17 @@ pub const WRITE: Tint = Tint(7);
 /// Two servers stand one above the other, between the clients and the view service. More stand in a row.
 pub fn zones(store: &Store) -> Vec<Zone> {
     let is_pair = store.server.replicas == 2;
-    let rows = 2 + u8::from(store.server.witness);
-    // Two clients stand under the middle of a chain, so that the ways to its ends are long.
+    let keeper_plate_rows = 2 + u8::from(store.server.witness);
+    // Two clients stand under the middle of a chain, so that their messages to its head and tail are easy to follow.
     let inset = if store.client_ids().count() > 2 { 0.2 } else { 0.35 };
     let [keeper, servers, clients] = match is_pair {
         true => [
-            Spot::on_stage().x(1.0).y(0.5).box_width_px(256.0).box_rows(rows),
+            Spot::on_stage().x(1.0).y(0.5).box_width_px(256.0).box_rows(keeper_plate_rows),
             Spot::on_stage().x(0.47).y(0.0..=1.0).box_width_px(210.0).box_rows(3),
             Spot::on_stage().x(0.0).y(0.15..=0.85).box_width_px(160.0).box_rows(1),
         ],
         false => [
-            Spot::on_stage().x(0.5).y(0.0).box_width_px(290.0).box_rows(rows),
+            Spot::on_stage().x(0.5).y(0.0).box_width_px(290.0).box_rows(keeper_plate_rows),
             Spot::on_stage().x(0.0..=1.0).y(0.46).box_width_px(184.0).box_rows(2),
             Spot::on_stage().x(inset..=1.0 - inset).y(1.0).box_width_px(180.0).box_rows(1),
         ],
@@ -97,6 +102,7 @@ pub fn facts(world: &World<Store>, id: NodeId, lang: Lang, node: &mut NodeFacts)
     if view.durable || slot.node.is_some() {
         node.show(view);
     }
+    // Only the server that answers reads holds a lease.
     if let Some(running) = running.filter(|_| server.reader(&disk.seen) == Some(id)) {
         let lease = match slot.clock.monotonic(world.now()).0 < running.lease_until_us {
             true => Piece::Good(say!(lang, "valid", "有效")),
@@ -127,7 +133,9 @@ fn log(disk: &Disk, lang: Lang) -> Fact {
 /// What a server knows of the other copies of its log.
 fn state(server: &PrimaryBackup, node: &Replica, disk: &Disk, lang: Lang) -> Piece {
     let answers_early = server.wait == Wait::None || server.variants.has(Variant::AckEarly);
-    let (en, zh) = if disk.seen.members.is_empty() || disk.sync != disk.seen.number {
+    let lacks_log_of_view = disk.seen.members.is_empty() || disk.sync != disk.seen.number;
+    let stopped_waiting_for_backups = node.waived == disk.last();
+    let (en, zh) = if lacks_log_of_view {
         ("not ready", "尚未就绪")
     } else if node.committed < disk.last() {
         ("not safe yet", "还不安全")
@@ -135,7 +143,7 @@ fn state(server: &PrimaryBackup, node: &Replica, disk: &Disk, lang: Lang) -> Pie
         ("no backup", "没有备份")
     } else if disk.log.is_empty() {
         ("ready", "已就绪")
-    } else if node.serves.is_some() && (answers_early || node.waived == disk.last()) {
+    } else if node.serves.is_some() && (answers_early || stopped_waiting_for_backups) {
         ("did not wait", "没有等备份")
     } else {
         return Piece::Good(say!(lang, "all have it", "大家都有了"));
@@ -163,7 +171,7 @@ fn keeper_facts(world: &World<Store>, slot: &Slot<Store>, lang: Lang, node: &mut
         let silent = lang.pick("no heartbeat from", "收不到心跳");
         let (label, value) = match overdue {
             Some((id, timer)) => (silent, vec![Piece::Words(format!("S{id}")), Piece::Timer(timer)]),
-            // At the start, first heartbeats are still on their way.
+            // Until view 2, a server is not called silent: its first heartbeat may still be on its way.
             None if !unheard.is_empty() && view.number > 1 => (silent, vec![Piece::Bad(listed(&unheard, " "))]),
             None => (lang.pick("heartbeats from", "收到心跳"), vec![Piece::Words(listed(&keeper.heard, " "))]),
         };

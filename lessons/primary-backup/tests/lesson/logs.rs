@@ -1,4 +1,8 @@
-//! The table of logs, against the servers' own logs.
+//! Tests that the page's table of logs shows what is really on the disks.
+//!
+//! A `Session` hides its `World`. So the main test replays a random run's script in a second world, step by step,
+//! and compares the session's table with that world. The table also lists *overwritten* entries, each of which its
+//! node must once have held.
 
 use engine::i18n::Lang;
 use engine::protocols::register::Command;
@@ -11,10 +15,12 @@ use lesson_primary_backup::{ENTRY, PrimaryBackupLesson};
 /// A pair or a chain, whose servers are cut off or crash in turn.
 fn random_run(seed: u64) -> Box<dyn Session> {
     let servers = [2, 3, 5][seed as usize % 3];
+    // Options are given by index. The seeds mix both modes, both ways to catch up, and runs with a witness.
+    let (wait_for_all, wait_for_none) = (0, 2);
     let settings = [
         ("servers", servers),
         ("mode", seed as i64 % 2),
-        ("wait", if seed % 4 == 2 { 2 } else { 0 }),
+        ("wait", if seed % 4 == 2 { wait_for_none } else { wait_for_all }),
         ("catch_up", i64::from(seed >= 4)),
         ("log_keeps", i64::from(seed < 2)),
         ("write_every_ms", 100),
@@ -25,7 +31,8 @@ fn random_run(seed: u64) -> Box<dyn Session> {
     let mut random = Random::stream(seed, 0);
     for _ in 0..5 {
         let id = NodeId(random.below(servers as u64) as u16);
-        // The clients still reach it, so an old primary's log can diverge.
+        // The range includes the view service, but not the clients. They still reach the isolated server, so an old
+        // primary's log can diverge.
         let (alone, others) = (0..=servers as u16).map(NodeId).partition(|it| *it == id);
         let inputs = match random.below(3) {
             0 => [NodeFault::Crash, NodeFault::Restart].map(|fault| Input::node(id, fault)),
@@ -53,8 +60,13 @@ fn log(world: &World<Store>, id: NodeId) -> &[Record] {
     &world.slots()[id.index()].disk.server.log
 }
 
+/// The table chooses its first column itself.
+const AUTOMATIC_START: Option<u64> = None;
+const COLUMNS: u64 = 8;
+
 fn assert_shows(table: &LogTable, world: &World<Store>) {
     let server = &world.protocol().server;
+    // A view service that is a witness keeps a log too. Its row follows those of the servers.
     let ids = (0..server.replicas + u16::from(server.witness)).map(NodeId);
     assert!(table.rows.iter().map(|row| row.node).eq(ids));
     for row in &table.rows {
@@ -93,7 +105,7 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
                 lost.extend(gone.map(|(position, it)| ((id, position as u64 + 1), it)));
             }
             run.seek(step + 1);
-            let table = reader.read(&*run, None, 8, Lang::En).expect("it has logs");
+            let table = reader.read(&*run, AUTOMATIC_START, COLUMNS, Lang::En).expect("it has logs");
             assert_shows(&table, &world);
             for (id, old) in &table.overwritten {
                 let was_lost = lost.iter().any(|(at, it)| *at == (*id, old.index) && shows(old, it));

@@ -1,5 +1,8 @@
 //! The formulas that the experiments are compared with, and curves for common misconceptions. A *home* is one of the N
-//! servers that keep a copy.
+//! servers that keep a copy. A write waits for W copies, and a read for R. A *stand-in* takes the copy of a home that
+//! is down.
+//!
+//! `exactly(n, k, p)` and `at_least(n, k, p)` are binomial probabilities: k successes in n tries of probability p.
 
 use super::trials::DELAY;
 use super::{HOMES_ONLY, MEASURED, ONE_VECTOR, READS_ONE, READS_TWO, WITH_DOTS, WITH_STAND_INS};
@@ -16,30 +19,43 @@ fn missed(params: &Params, specs: &[Param], r: u32) -> f64 {
 }
 
 /// The probability that a read is stale if it starts `after_ms` milliseconds after the write has its W copies. The
-/// coordinator checks its own copy first, and the others one delay later. A confirmation also takes one delay.
+/// read must choose R homes that lacked the write then, and the write must reach none of them before it is read. The
+/// write's delays are exponential, so only the sum of those R waits matters.
 fn stale(params: &Params, r: u32, after_ms: f64) -> f64 {
+    // With W > 1, the write ends one message delay after its last copy is stored, when the confirmation arrives.
     let confirmation_delays = u32::from(params.get(&super::STALE, "w") > 1);
-    // The time that the write has had to arrive, summed over the R copies that are read.
-    let total_wait_ms = f64::from(r) * after_ms + f64::from(r * confirmation_delays + r - 1) * DELAY.0 as f64 / 1_000.0;
+    // The read's coordinator checks its own copy at once, and each other copy one delay later.
+    let query_delays = r - 1;
+    let delays_ms = f64::from(r * confirmation_delays + query_delays) * DELAY.0 as f64 / 1_000.0;
+    let total_wait_ms = f64::from(r) * after_ms + delays_ms;
     missed(params, &super::STALE, r) * libm::exp(-total_wait_ms / params.get(&super::STALE, "mean_ms") as f64)
 }
 
+/// The probability that a read misses one given version.
 fn version_missed(params: &Params) -> f64 {
     missed(params, &super::VERSIONS, params.count(&super::VERSIONS, "r").into())
 }
 
-/// The probability that a read of two homes misses an acknowledged write, if each of three homes and two stand-ins was
-/// up with probability `p`. That needs a write which reached at most one home. The divisor is the probability that the
-/// write was acknowledged at all.
+// The cluster of the two experiments on stand-ins. `QUORUM` is both R and W.
+const HOMES: u32 = 3;
+const STAND_INS: u32 = 2;
+const QUORUM: u32 = 2;
+
+/// The probability that a read misses an acknowledged write, if each server was up with probability `p` during the
+/// write. That needs a write which reached at most one home, and a read of two other homes.
 fn sloppy_miss_probability(p: f64) -> f64 {
-    let missed = |homes: u32| {
-        let spares = at_least(2, 2 - homes, p);
-        exactly(3, homes, p) * spares * choose(3 - homes, 2) / 3.0
+    const PAIRS_OF_HOMES: f64 = 3.0;
+    let acknowledged_and_missed = |homes_up: u32| {
+        let enough_stand_ins = at_least(STAND_INS, QUORUM - homes_up, p);
+        let pairs_without_write = choose(HOMES - homes_up, QUORUM);
+        exactly(HOMES, homes_up, p) * enough_stand_ins * pairs_without_write / PAIRS_OF_HOMES
     };
-    (0..=1).map(missed).sum::<f64>() / at_least(5, 2, p)
+    let acknowledged = at_least(HOMES + STAND_INS, QUORUM, p);
+    (0..=1).map(acknowledged_and_missed).sum::<f64>() / acknowledged
 }
 
-/// The probability that another client writes within `ahead_s` seconds.
+/// The probability that a write loses to an earlier one: that the server whose clock is `ahead_s` seconds ahead took a
+/// write in the last `ahead_s` seconds.
 fn overtaken(params: &Params, ahead_s: f64) -> f64 {
     1.0 - libm::exp(-expected_writes(params, ahead_s))
 }
@@ -84,10 +100,10 @@ pub static SKEW: [Theory; 2] = [
 
 pub static SLOPPY: [Theory; 2] = [
     curve(Text::new("2 of 3 homes are up", "3 台原有服务器中 2 台正常"), HOMES_ONLY, |_, p| {
-        Some(at_least(3, 2, p))
+        Some(at_least(HOMES, QUORUM, p))
     }),
     curve(Text::new("2 of all 5 are up", "全部 5 台中 2 台正常"), WITH_STAND_INS, |_, p| {
-        Some(at_least(5, 2, p))
+        Some(at_least(HOMES + STAND_INS, QUORUM, p))
     }),
 ];
 

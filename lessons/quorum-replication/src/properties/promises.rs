@@ -3,6 +3,11 @@
 //! A *dot* is the unique id of a write. A write's *context* is the set of writes that its client had seen, which it
 //! replaces. A *home* is one of the N servers that keep a copy. Each monitor returns a description of the violation, if
 //! it finds one.
+//!
+//! The four guarantees are: a read includes every write answered before it ([`fresh_read`]), an answered write stays
+//! until it is replaced ([`no_lost_write`]), values kept side by side are concurrent ([`true_siblings`]), and reads do
+//! not go back in time ([`new_then_old`]). A vector *covers* a dot if it knows of that write, and a register *holds* a
+//! dot if it still has that write's value.
 
 use crate::protocol::{Command, Disk, Dot, KEYS_MAX, Note, Quorums, Register, Reply, Sibling, VersionVector};
 use crate::words::{dot, value};
@@ -41,8 +46,9 @@ impl Losses {
     /// or any disk if stand-ins count. Earlier writes are then no longer guaranteed.
     fn are_too_many(&mut self, world: &World<Quorums>, records: &[Record<Quorums>]) -> bool {
         let quorums = world.protocol();
-        let empty = |id, note: &Note| (*note == Note::Empty).then_some(id);
-        let Some(id) = told(records, empty) else {
+        let started_empty = |id, note: &Note| (*note == Note::Empty).then_some(id);
+        let Some(id) = told(records, started_empty) else {
+            // No disk was lost in this step. Earlier losses stop counting once every new disk is refilled.
             if !self.0.is_empty() && parts(world).all(|part| part.missing.is_empty()) {
                 self.0.clear();
             }
@@ -96,9 +102,8 @@ impl Writes {
     /// Whether an answered value is lost although its writer had seen an older one.
     pub(crate) fn is_successor_lost(&self, world: &World<Quorums>) -> bool {
         self.unreplaced(|_| true).any(|write| {
-            !write.is_deletion
-                && !VersionVector::default().descends_from(&write.context)
-                && !parts(world).any(|part| part.register.holds(write.dot))
+            let has_empty_context = || VersionVector::default().descends_from(&write.context);
+            !write.is_deletion && !has_empty_context() && !parts(world).any(|part| part.register.holds(write.dot))
         })
     }
 
@@ -152,13 +157,13 @@ impl Writes {
 
     /// The acknowledged writes that no later write has replaced. Only later writes that pass `can_replace` count.
     fn unreplaced(&self, can_replace: fn(&Write) -> bool) -> impl Iterator<Item = &Write> {
-        let includes = move |later: &Write, write: &Write| can_replace(later) && later.context.covers(write.dot);
-        let all = self.all.iter().zip(1..);
-        let last = all.filter(move |(write, next)| {
-            let mut later = self.all[*next..].iter();
-            write.is_answered && !later.any(|later| includes(later, write))
+        let replaces = move |later: &Write, write: &Write| can_replace(later) && later.context.covers(write.dot);
+        let with_next_index = self.all.iter().zip(1..);
+        let surviving = with_next_index.filter(move |(write, next_index)| {
+            let mut later_writes = self.all[*next_index..].iter();
+            write.is_answered && !later_writes.any(|later| replaces(later, write))
         });
-        last.map(|(write, _)| write)
+        surviving.map(|(write, _)| write)
     }
 }
 
@@ -181,8 +186,8 @@ pub struct Reads {
 /// tombstone.
 fn lacks(register: &Register, write: &Write) -> bool {
     let mut siblings = register.siblings.iter();
-    let has_deleted = siblings.any(|one| one.value.is_some() && write.context.covers(one.dot));
-    !register.vector.covers(write.dot) && (!write.is_deletion || has_deleted)
+    let returns_deleted_value = siblings.any(|one| one.value.is_some() && write.context.covers(one.dot));
+    !register.vector.covers(write.dot) && (!write.is_deletion || returns_deleted_value)
 }
 
 /// A read that lacks a write which had been answered before it began.
@@ -230,11 +235,11 @@ pub fn fresh_read(reads: &mut Reads, world: &World<Quorums>, records: &[Record<Q
 
 /// Drops an open request that has the same client and number as the newest one. That happens when a client crashes
 /// during a request, loses its data and uses the number again.
-fn drop_reused_number<T>(open: &mut Vec<T>, name: fn(&T) -> (NodeId, u64)) {
+fn drop_reused_number<T>(open: &mut Vec<T>, request_id: fn(&T) -> (NodeId, u64)) {
     let Some((last, earlier)) = open.split_last() else {
         return;
     };
-    if let Some(index) = earlier.iter().position(|one| name(one) == name(last)) {
+    if let Some(index) = earlier.iter().position(|request| request_id(request) == request_id(last)) {
         open.remove(index);
     }
 }
@@ -286,12 +291,13 @@ pub fn true_siblings(writes: &mut Writes, world: &World<Quorums>, records: &[Rec
         let siblings = &part.register.siblings;
         siblings.iter().find_map(|newer| {
             let write = writes.with_dot(newer.dot).next()?;
-            // After a loss of data, the value may be that of any write with its name.
-            let is_sure = |older: Dot| {
+            // After a loss of data, the value may be that of any write with its dot.
+            let is_in_every_context = |older: Dot| {
                 world.last_data_loss().is_none() || writes.with_dot(newer.dot).all(|it| it.context.covers(older))
             };
-            let had_seen =
-                |older: &&Sibling| older.dot != newer.dot && write.context.covers(older.dot) && is_sure(older.dot);
+            let had_seen = |older: &&Sibling| {
+                older.dot != newer.dot && write.context.covers(older.dot) && is_in_every_context(older.dot)
+            };
             let older = siblings.iter().find(had_seen)?;
             let (newer, older) = (value(newer.value), value(older.value));
             Some(text!(
@@ -321,7 +327,8 @@ pub fn new_then_old(memory: &mut Reversals, world: &World<Quorums>, records: &[R
     for record in records {
         match &record.what {
             What::Invoked { node, op, request } => {
-                let key = usize::from(request.asked()?.0);
+                let (key, ..) = request.asked()?;
+                let key = usize::from(key);
                 memory.reading.push((*node, *op, key, memory.known[key].clone()));
             }
             What::Replied { node, op, reply } => {

@@ -3,6 +3,11 @@
 //!
 //! A *home* is one of the N servers that keep a copy. A *dot* is the unique id of a write. `numbered` counts a server's
 //! writes in memory, and only a broken variant uses it.
+//!
+//! A write is stored locally, sent to the other homes, and answered at W confirmations. A read merges R copies, and
+//! repairs the stale ones, before or after it answers. A *spare* is a server that stands in for a silent home. An
+//! *epoch* is the set of replaced disks that a server knows of. With epochs on, all W confirmations must name the
+//! same one.
 
 use super::{
     Actor, Command, Disk, Dot, Epoch, Message, Note, Op, Quorums, Register, Repair, Sibling, Timer, Variant,
@@ -153,7 +158,8 @@ impl Quorums {
     /// keeps nothing.
     fn get(&self, op: Op, disk: &Disk, cx: &mut Cx<Self>) -> Running {
         let has_copy = self.is_home(cx.me()) || !disk.kept_for.is_empty();
-        let counts = disk.missing.is_empty() && has_copy;
+        let is_refilling_disk = !disk.missing.is_empty();
+        let counts_itself = !is_refilling_disk && has_copy;
         let own = (cx.me(), disk.register.vector.clone());
         let [reads_from_few, _] = self.asks_few;
         self.send_to_homes(self.r, reads_from_few, &Message::Read { op }, cx);
@@ -164,18 +170,18 @@ impl Quorums {
             phase: Phase::Reads,
             epoch: disk.epoch.clone(),
             register: disk.register.clone(),
-            heard: [own].into_iter().filter(|_| counts).collect(),
+            heard: [own].into_iter().filter(|_| counts_itself).collect(),
             is_answered: false,
         }
     }
 
     /// Sends something to all other homes, or to as few as are needed besides the coordinator, chosen at random.
-    fn send_to_homes(&self, needed: u16, is_few: bool, message: &Message, cx: &mut Cx<Self>) {
+    fn send_to_homes(&self, needed: u16, asks_only_needed: bool, message: &Message, cx: &mut Cx<Self>) {
         let me = cx.me();
         let mut others: Vec<NodeId> = self.home_ids().filter(|id| *id != me).collect();
-        while is_few && others.len() >= usize::from(needed.max(1)) {
-            let out = cx.random().below(others.len() as u64);
-            others.remove(usize::try_from(out).unwrap_or(0));
+        while asks_only_needed && others.len() >= usize::from(needed.max(1)) {
+            let dropped = cx.random().below(others.len() as u64);
+            others.remove(usize::try_from(dropped).unwrap_or(0));
         }
         for id in others {
             cx.send(id, message.clone());
@@ -230,6 +236,7 @@ impl Quorums {
         self.take(disk, &request.register, cx);
         let me = cx.me();
         let vector = request.register.vector.clone();
+        // The read becomes a write. Servers whose copies already include the result count as having confirmed it.
         request.heard.retain(|(id, known)| *id != me && known.descends_from(&vector));
         if self.is_home(me) {
             request.heard.push((me, vector));
@@ -259,6 +266,7 @@ impl Quorums {
         if request.phase == Phase::Writes || self.repair == Repair::Off {
             return;
         }
+        // Read repair after the answer: each server that showed an older copy gets the merged one.
         let me = cx.me();
         let vector = &request.register.vector;
         let behind = request.heard.iter().filter(|(_, known)| known != vector);

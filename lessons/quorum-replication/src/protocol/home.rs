@@ -3,9 +3,21 @@
 //!
 //! A *life* is a random incarnation number. A server draws a new one whenever it loses its write counter, so that the
 //! ids of its writes stay unique.
+//!
+//! `disk.missing` lists the homes whose copies a new disk still awaits. A *spare* stands in for silent homes: it
+//! stores a `Hint`, lists those homes in `disk.kept_for`, and later sends them a `Handoff`. An *epoch* is the set
+//! of replaced disks that a server knows of; see `epochs`.
 
 use super::{Disk, FETCH_EVERY, HANDOFF_EVERY, Message, Note, Quorums, Register, Timer, Variant};
 use engine::sim::{Cx, Micros, NodeId};
+
+// A comparison exchanges at most two copies: only the first `Sync` may be answered with another.
+const FIRST_SYNC: bool = true;
+const ANSWERING_SYNC: bool = false;
+
+// A fetched copy is complete if epochs are on, and its sender is not refilling its own disk.
+const COMPLETE: bool = true;
+const MAYBE_PARTIAL: bool = false;
 
 impl Quorums {
     /// A server starts. With an empty disk it begins a new life, and looks for the copy that it should have.
@@ -68,13 +80,13 @@ impl Quorums {
             }
             Message::TakenOver(vector) => self.on_taken_over(disk, from, vector, cx),
             Message::Compare(vector) if *vector != disk.register.vector => {
-                self.sync(disk, from, true, cx);
+                self.sync(disk, from, FIRST_SYNC, cx);
             }
             Message::Compare(_) => {}
             Message::Sync { register, is_first } => {
                 self.take(disk, register, cx);
                 if *is_first && disk.register.vector != register.vector {
-                    self.sync(disk, from, false, cx);
+                    self.sync(disk, from, ANSWERING_SYNC, cx);
                 }
             }
             Message::Fetch { life } => {
@@ -86,8 +98,8 @@ impl Quorums {
                 };
                 cx.send(from, copy);
             }
-            Message::Copy { life, register } => self.on_fetched(disk, from, (*life, register, false), cx),
-            Message::CompleteCopy(life, register) => self.on_fetched(disk, from, (*life, register, true), cx),
+            Message::Copy { life, register } => self.on_fetched(disk, from, (*life, register, MAYBE_PARTIAL), cx),
+            Message::CompleteCopy(life, register) => self.on_fetched(disk, from, (*life, register, COMPLETE), cx),
             _ => return false,
         }
         true
@@ -145,7 +157,8 @@ impl Quorums {
         self.take(disk, register, cx);
         disk.missing.retain(|id| *id != from);
         disk.fetched += u16::from(is_complete);
-        if disk.fetched + self.w > self.homes {
+        let meets_every_write_quorum = disk.fetched + self.w > self.homes;
+        if meets_every_write_quorum {
             disk.missing.clear();
         }
         if disk.missing.is_empty() {

@@ -2,6 +2,8 @@
 //!
 //! The other modules handle one key. This module selects that key's part of the disk, and labels the outgoing messages.
 //! A message or request without a label concerns the first key.
+//!
+//! The first key's state is the `Disk` itself. Each further key has a nested `Disk` in `others`.
 
 use super::{Command, Disk, Message, Note, Quorums, Request, Timer};
 use engine::sim::{Cx, Effects, NodeId, TimerOp};
@@ -90,6 +92,7 @@ impl Quorums {
             }
         }
         for note in effects.notes {
+            // Every key notices an empty disk, but it is reported only once.
             if key == 0 || note != Note::Empty {
                 cx.note(note);
             }

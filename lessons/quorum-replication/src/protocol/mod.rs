@@ -365,7 +365,7 @@ impl Protocol for Quorums {
         }
     }
 
-    /// Role 0 is the coordinator of the newest request that is not answered yet.
+    /// Role 0 is the last server, by id, that coordinates an unanswered request.
     fn select(&self, role: u8, nodes: &[Option<&Node>]) -> Option<NodeId> {
         let coordinates = |node: &Option<&Node>| {
             let running = node.map_or(&[][..], Node::running);

@@ -1,4 +1,9 @@
 //! A server misses a write, and a read there still finds it, because the two quorums overlap.
+//!
+//! The link from S1 to S3 is cut, so a write at S1 reaches only S1 and S2. A read at S3 then needs S2's copy too.
+//! The story's cards come first, then its questions, then the playground, which compares R = 2 with R = 1. Each
+//! card has the condition that reaches it, perhaps an `act` that leads there, and one pin for each sentence of its
+//! text. `latest` is the merge of all servers' copies.
 
 use super::{
     Card, FIRST_CLIENT, S1, S2, S3, Script, WILL_NOT, answer, asked, asks, hears_written, homes, listed, read_quorum,
@@ -134,6 +139,11 @@ fn playground() -> Playground<Quorums> {
         .suggest(Text::new("Read at S3", "在 S3 读取"), &[read, WaitMs(80)])
 }
 
+fn client_index(client: NodeId) -> usize {
+    if client == C2 { 1 } else { 0 }
+}
+
+/// The values of a copy, such as `x=5`, or `x=5/7` for concurrent ones.
 fn content(register: &Register) -> String {
     let values = strung(register.values().map(|value| value.to_string()), "/");
     format!("x={}", if values.is_empty() { "∅" } else { &values })
@@ -141,24 +151,24 @@ fn content(register: &Register) -> String {
 
 /// Reports the first read that missed a confirmed write, or else the last read.
 fn outcome(played: &Played<Quorums>, lang: Lang) -> Outcome {
-    let (mut confirmed, mut last) = (latest(played.start).vector, None);
+    let (mut confirmed, mut last_read) = (latest(played.start).vector, None);
     // For each client, the writes that were confirmed when its request began.
-    let mut due = [confirmed.clone(), confirmed.clone()];
+    let mut must_know = [confirmed.clone(), confirmed.clone()];
     for record in &played.records {
         match &record.what {
-            What::Invoked { node, .. } => due[usize::from(*node == C2)].clone_from(&confirmed),
+            What::Invoked { node, .. } => must_know[client_index(*node)].clone_from(&confirmed),
             What::Replied { reply: Some(Reply::Written(dot)), .. } => confirmed.add(*dot),
             What::Replied { node, reply: Some(Reply::Found(found)), .. } => {
-                if !found.vector.descends_from(&due[usize::from(*node == C2)]) {
+                if !found.vector.descends_from(&must_know[client_index(*node)]) {
                     let x = content(found);
                     return Outcome::new(false, say!(lang, "read the outdated {x}", "读到过时的 {x}"));
                 }
-                last = Some(found);
+                last_read = Some(found);
             }
             _ => {}
         }
     }
-    let Some(found) = last else {
+    let Some(found) = last_read else {
         return Outcome::neutral(say!(lang, "no read was answered", "没有读取得到答复"));
     };
     let (x, newest) = (content(found), latest(played.world).vector);
@@ -177,6 +187,8 @@ fn version(register: &Register) -> u32 {
     register.vector.last_at(S1)
 }
 
+/// One sentence for each answer of a coordinator, and one for each read that reaches its client. `peer` is the
+/// other server in the coordinator's quorum.
 fn explain(played: &Played<Quorums>, lang: Lang) -> Vec<Sentence> {
     let (quorums, old) = (played.world.protocol(), version(&latest(played.start)));
     let (mut sentences, mut peer, mut is_written) = (Vec::new(), S1, false);

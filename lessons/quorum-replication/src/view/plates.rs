@@ -1,5 +1,11 @@
 //! The layout of the stage, and the facts on the plates of servers and clients. A *home* is one of the N servers that
 //! keep a copy, and a *spare* can stand in for one.
+//!
+//! A `Running` is a request that a server coordinates. A disk has one *part* for each key, and a new disk lists in
+//! `missing` the servers whose copies it still awaits. A *dot* identifies a write: the *actor* (a server) that took it,
+//! and that actor's count of writes. *Siblings* are concurrent values of one key.
+//!
+//! A `Spot`'s `x` and `y` are fractions of the stage, from its top left corner. A range spreads the nodes along it.
 
 use super::{client_rows, latest_of, names, role, server_rows};
 use crate::outlook::has_quorums;
@@ -23,13 +29,13 @@ pub fn zones(quorums: &Quorums, has_vectors: bool) -> Vec<Zone> {
             .on_laptop(Spot::on_stage().x(0.0).y(0.15..=0.85).box_width_px(176.0).box_rows(rows - 1))
             .on_phone(phone_spot)
     };
-    let above = clients(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(156.0).box_rows(1));
+    let clients_in_top_row_on_phone = clients(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(156.0).box_rows(1));
     let server = |id| Zone::of(Form::Line, [NodeId(id)]);
     let (laptop, phone) = (Spot::on_stage().box_rows(rows), Spot::on_stage().box_rows(2));
     match (quorums.homes, quorums.spares) {
         // The story's two quorums meet in S2.
         (3, 0) => vec![
-            above,
+            clients_in_top_row_on_phone,
             server(0)
                 .on_laptop(laptop.x(0.49).y(0.0).box_width_px(220.0))
                 .on_phone(phone.x(0.0).y(0.46).box_width_px(146.0)),
@@ -54,7 +60,7 @@ pub fn zones(quorums: &Quorums, has_vectors: bool) -> Vec<Zone> {
                 .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0).box_width_px(146.0).box_rows(2)),
         ],
         _ => vec![
-            above,
+            clients_in_top_row_on_phone,
             Zone::of(Form::Ring, (0..quorums.servers()).map(NodeId))
                 .on_laptop(Spot::on_stage().x(0.36..=1.0).y(0.0..=1.0).box_width_px(190.0).box_rows(rows))
                 .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.32..=1.0).box_width_px(116.0).box_rows(1)),
@@ -76,10 +82,11 @@ fn chip(key: u8, written: Option<Value>) -> Piece {
     Piece::Chip(format!("{}={}", Key(key), value(written)), tint(written))
 }
 
+/// A chip for each value of the registers, which come in the order of their keys.
 fn values(registers: &mut dyn Iterator<Item = &Register>, lang: Lang) -> Vec<Piece> {
     let mut pieces = Vec::new();
     for (key, register) in (0..).zip(registers) {
-        pieces.extend(register.siblings.iter().map(|one| chip(key, one.value)));
+        pieces.extend(register.siblings.iter().map(|sibling| chip(key, sibling.value)));
     }
     if pieces.len() > VALUES_MAX {
         pieces.truncate(VALUES_MAX - 1);
@@ -94,28 +101,29 @@ fn values(registers: &mut dyn Iterator<Item = &Register>, lang: Lang) -> Vec<Pie
 pub fn facts(world: &World<Quorums>, id: NodeId, lang: Lang, node: &mut NodeFacts) {
     let Some(slot) = world.slot(id) else { return };
     let (quorums, disk) = (world.protocol(), &slot.disk);
-    let known = |label, of: &Register| Fact::words("vector", label, vector(&of.vector, quorums));
-    let known = if let Some(client) = slot.node.as_ref().and_then(Node::client) {
+    let vector_fact = |label, register: &Register| Fact::words("vector", label, vector(&register.vector, quorums));
+    let own_vector = if let Some(client) = slot.node.as_ref().and_then(Node::client) {
         node.show(client_fact(client, lang));
         node.inspect(|| client_rows(quorums, client, lang));
-        known(lang.pick("saw vector", "见过的版本"), &client.seen[0])
+        vector_fact(lang.pick("saw vector", "见过的版本"), &client.seen[0])
     } else if quorums.is_server(id) {
         let running = world.node(id).map_or(&[][..], Node::running);
-        let waiting = running.iter().rfind(|one| !one.is_answered);
+        let waiting = running.iter().rfind(|request| !request.is_answered);
         node.role(role(quorums, disk, id, lang));
-        node.timer(waiting.and_then(|one| arc(slot, &Timer::Deadline(one.op))));
+        node.timer(waiting.and_then(|request| arc(slot, &Timer::Deadline(request.op))));
         node.inspect(|| server_rows(quorums, disk, running, lang));
-        node.show(copy(world, disk, lang).on_disk());
+        node.show(copy_fact(world, disk, lang).on_disk());
         let Some(server) = &slot.node else { return };
-        node.show(state(world, id, server, disk, lang));
-        known(vector_label(world, disk, lang), &disk.register).on_disk()
+        node.show(status_fact(world, id, server, disk, lang));
+        vector_fact(vector_label(world, disk, lang), &disk.register).on_disk()
     } else {
         return;
     };
     // Where the latest write wins, no vector decides anything.
     if !quorums.variants.has(Variant::LatestWins) {
-        node.show(known);
+        node.show(own_vector);
         if quorums.is_server(id) {
+            // A legend: the server that each position of the vector belongs to.
             let all = names(quorums, (0..quorums.servers()).map(NodeId));
             let words = say!(lang, "writes via {all}", "经由 {all} 的写入");
             node.show(Fact::words("places", lang.pick("counts", "统计"), words));
@@ -125,7 +133,7 @@ pub fn facts(world: &World<Quorums>, id: NodeId, lang: Lang, node: &mut NodeFact
 
 /// The label of a copy's version vector, which says whether the copy is concurrent with another, or older.
 fn vector_label(world: &World<Quorums>, disk: &Disk, lang: Lang) -> &'static str {
-    if concurrent(world, disk).is_some() {
+    if concurrent_replica(world, disk).is_some() {
         lang.pick("concurrent", "并发的版本")
     } else if disk.register.vector == latest_of(world, 0).vector {
         lang.pick("vector", "版本向量")
@@ -143,14 +151,17 @@ fn version(world: &World<Quorums>, disk: &Disk) -> Option<u32> {
     let [only] = &disk.register.siblings[..] else {
         return None;
     };
-    let (quorums, all) = (world.protocol(), latest_of(world, 0).vector);
-    let writes: u32 = quorums.home_ids().map(|id| all.last_at(id)).sum();
-    let decides = writes == all.last_of(only.dot.actor) && !quorums.variants.has(Variant::LatestWins);
-    let has_room = (quorums.homes, quorums.spares, disk.parts().count()) == (3, 0, 1);
-    (decides && has_room).then_some(only.dot.number)
+    let (quorums, merged) = (world.protocol(), latest_of(world, 0).vector);
+    let writes: u32 = quorums.home_ids().map(|id| merged.last_at(id)).sum();
+    let one_actor_took_all = writes == merged.last_of(only.dot.actor);
+    let number_orders_copies = one_actor_took_all && !quorums.variants.has(Variant::LatestWins);
+    // Only the layout for three homes has plates that are wide enough.
+    let keys = disk.parts().count();
+    let has_room = quorums.homes == 3 && quorums.spares == 0 && keys == 1;
+    (number_orders_copies && has_room).then_some(only.dot.number)
 }
 
-fn copy(world: &World<Quorums>, disk: &Disk, lang: Lang) -> Fact {
+fn copy_fact(world: &World<Quorums>, disk: &Disk, lang: Lang) -> Fact {
     if is_blank(disk) && !disk.missing.is_empty() {
         let words = lang.pick("new, empty", "新换的空盘");
         return Fact::words("copy", lang.pick("disk", "磁盘"), words);
@@ -190,34 +201,35 @@ pub enum Access {
 pub fn newest(world: &World<Quorums>, access: Access) -> Option<&Running> {
     let nodes = world.ids().filter_map(|id| world.node(id));
     let running = nodes.flat_map(Node::running);
-    let wanted = running.filter(|one| one.wrote.is_some() == (access == Access::Write));
-    wanted.max_by_key(|one| one.op.number)
+    let wanted = running.filter(|request| request.wrote.is_some() == (access == Access::Write));
+    wanted.max_by_key(|request| request.op.number)
 }
 
-pub fn needed(quorums: &Quorums, one: &Running) -> u16 {
-    match one.phase {
+/// The size of the quorum for the current phase of a request.
+pub fn needed(quorums: &Quorums, request: &Running) -> u16 {
+    match request.phase {
         Phase::Reads => quorums.r,
         Phase::Writes => quorums.w,
     }
 }
 
 /// The servers that count for a request. Those that answer after its quorum is full do not.
-pub fn members(quorums: &Quorums, one: &Running) -> Vec<NodeId> {
-    let heard = one.heard.iter().map(|(id, _)| *id);
-    heard.take(needed(quorums, one).into()).collect()
+pub fn members(quorums: &Quorums, request: &Running) -> Vec<NodeId> {
+    let heard = request.heard.iter().map(|(id, _)| *id);
+    heard.take(needed(quorums, request).into()).collect()
 }
 
 /// The status line of a running server: the first of these cases that applies.
-fn state(world: &World<Quorums>, id: NodeId, node: &Node, disk: &Disk, lang: Lang) -> Fact {
+fn status_fact(world: &World<Quorums>, id: NodeId, node: &Node, disk: &Disk, lang: Lang) -> Fact {
     let quorums = world.protocol();
     let fact = |label, piece| Fact::new("state", label, vec![piece]);
     let is_behind = |part: &Disk| part.register.vector != latest_of(world, part.key).vector;
-    let waiting = node.running().iter().rfind(|one| !one.is_answered);
+    let waiting = node.running().iter().rfind(|request| !request.is_answered);
     let words = if !disk.missing.is_empty() {
         let names = names(quorums, disk.missing.iter().copied());
         say!(lang, "waits for {names}", "等待 {names}")
-    } else if let Some(one) = waiting {
-        let (heard, needed) = (one.heard.len(), needed(quorums, one));
+    } else if let Some(request) = waiting {
+        let (heard, needed) = (request.heard.len(), needed(quorums, request));
         say!(lang, "{heard} of {needed} copies", "副本：{heard} / {needed}")
     } else if !disk.kept_for.is_empty() {
         let names = names(quorums, disk.kept_for.iter().copied());
@@ -226,7 +238,7 @@ fn state(world: &World<Quorums>, id: NodeId, node: &Node, disk: &Disk, lang: Lan
         say!(lang, "ready to help", "随时帮忙")
     } else if disk.parts().any(|part| part.register.siblings.len() > 1) {
         say!(lang, "a conflict", "有冲突")
-    } else if let Some(other) = concurrent(world, disk) {
+    } else if let Some(other) = concurrent_replica(world, disk) {
         say!(lang, "concurrent with S{other}", "与 S{other} 并发")
     } else if disk.parts().any(is_behind) {
         say!(lang, "lacks a write", "缺少一次写入")
@@ -255,12 +267,12 @@ fn state(world: &World<Quorums>, id: NodeId, node: &Node, disk: &Disk, lang: Lan
 /// Whether a replica is down, and this server still reaches enough others to read and to write.
 fn outlasts_crash(world: &World<Quorums>, id: NodeId) -> bool {
     let is_down = |id| world.node(id).is_none();
-    let quorum = has_quorums(world, id, &|other| kit::talks(world, id, other));
-    world.protocol().home_ids().any(is_down) && quorum == [true; 2]
+    let [can_read, can_write] = has_quorums(world, id, &|other| kit::talks(world, id, other));
+    world.protocol().home_ids().any(is_down) && can_read && can_write
 }
 
 /// A replica whose copy is neither older nor newer than this one.
-fn concurrent(world: &World<Quorums>, disk: &Disk) -> Option<NodeId> {
+fn concurrent_replica(world: &World<Quorums>, disk: &Disk) -> Option<NodeId> {
     let own = &disk.register.vector;
     world.protocol().home_ids().find(|id| {
         let other = world.slot(*id).map(|slot| &slot.disk.register.vector);
@@ -271,7 +283,7 @@ fn concurrent(world: &World<Quorums>, disk: &Disk) -> Option<NodeId> {
 /// The replicas that lack a write which stand-ins helped to acknowledge, if they are enough for a read.
 pub fn replicas_lacking_write(world: &World<Quorums>) -> Option<Vec<NodeId>> {
     let quorums = world.protocol();
-    let write = newest(world, Access::Write).filter(|one| one.is_answered && is_sloppy(quorums, one))?;
+    let write = newest(world, Access::Write).filter(|request| request.is_answered && is_sloppy(quorums, request))?;
     let dot = write.wrote?;
     let copy = |id| world.slot(id)?.disk.parts().nth(write.key.into());
     let lacks = |id: &NodeId| copy(*id).is_some_and(|part| !part.register.vector.covers(dot));
@@ -280,8 +292,8 @@ pub fn replicas_lacking_write(world: &World<Quorums>) -> Option<Vec<NodeId>> {
 }
 
 /// Whether a stand-in counts for a request.
-pub fn is_sloppy(quorums: &Quorums, one: &Running) -> bool {
-    members(quorums, one).iter().any(|id| !quorums.is_home(*id))
+pub fn is_sloppy(quorums: &Quorums, request: &Running) -> bool {
+    members(quorums, request).iter().any(|id| !quorums.is_home(*id))
 }
 
 /// Whether the newest read met the newest write at this server, in quorums that must overlap.
@@ -290,7 +302,7 @@ fn is_overlap(world: &World<Quorums>, id: NodeId) -> bool {
     let (Some(write), Some(read)) = (newest(world, Access::Write), newest(world, Access::Read)) else {
         return false;
     };
-    let counts = |one: &Running| one.is_answered && members(quorums, one).contains(&id);
+    let counts = |request: &Running| request.is_answered && members(quorums, request).contains(&id);
     let has_met = write.wrote.is_some_and(|dot| read.register.holds(dot));
     let must_overlap = quorums.r + quorums.w > quorums.homes && quorums.spares == 0;
     must_overlap && has_met && counts(write) && counts(read)
@@ -300,8 +312,8 @@ fn is_overlap(world: &World<Quorums>, id: NodeId) -> bool {
 fn is_repaired(world: &World<Quorums>, id: NodeId, disk: &Disk) -> bool {
     let read = newest(world, Access::Read).filter(|_| world.protocol().repair == Repair::After);
     read.is_some_and(|read| {
-        let now = &disk.register.vector;
-        let mut shown = read.heard.iter();
-        read.register.vector == *now && shown.any(|(by, then)| *by == id && then != now)
+        let current = &disk.register.vector;
+        let has_result = read.register.vector == *current;
+        has_result && read.heard.iter().any(|(server, reported)| *server == id && reported != current)
     })
 }

@@ -1,4 +1,10 @@
 //! `raft/commit`: how far a leader commits when a follower has stored more.
+//!
+//! The learner is the leader, and gets a successful AppendEntries reply. A log is given as the terms of its
+//! entries, so the entry at index i has the term `log[i - 1]`.
+//!
+//! `given` takes the question from a step of a recorded run, `answer` reads the solution from what that step did,
+//! and `explain` names the case and outlines the fields that decide it.
 
 use super::{GivenRole, TERM_MAX, log_field, term_field, terms};
 use crate::protocol::{AppendResult, Message, Raft, Role, Term};
@@ -16,6 +22,7 @@ pub struct Commit {
     term: Term,
     log: Vec<Term>,
     commit_index: usize,
+    /// What the leader knew before the reply.
     followers: Vec<Progress>,
     reply: Progress,
 }
@@ -61,8 +68,11 @@ impl Kind for Commit {
             followers: followers.map(|id| progress(id, leader.match_index[id.index()])).collect(),
             reply: progress(from, match_index),
         };
-        // An old entry that is on every server is left out: the paper notes that it could be committed (section 5.4.2).
-        (given.copies(given.commit_index + 1) <= given.followers.len()).then_some(given)
+        // No question is asked if the next entry is on every server: even an older term's entry could then be committed
+        // (section 5.4.2).
+        let first_uncommitted = given.commit_index + 1;
+        let is_missing_somewhere = given.copies(first_uncommitted) <= given.followers.len();
+        is_missing_somewhere.then_some(given)
     }
 
     fn prompt(&self, lang: Lang) -> Prompt {
@@ -100,6 +110,7 @@ impl Kind for Commit {
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {
         let (term, before, servers) = (self.term, self.commit_index, self.followers.len() + 1);
         let on_majority = (before + 1..=self.log.len()).rfind(|index| self.copies(*index) * 2 > servers);
+        // The entry to talk about: the last uncommitted one that a majority has, or else the first uncommitted one.
         let index = on_majority.unwrap_or(before + 1);
         let count = say!(
             lang,
@@ -130,6 +141,7 @@ impl Kind for Commit {
                     self.log[index - 1]
                 ),
             ),
+            // The first of the newly committed entries is of an older term.
             Some(_) if self.log[before] < term => (
                 "old-with-new",
                 say!(

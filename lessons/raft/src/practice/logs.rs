@@ -1,4 +1,8 @@
 //! `raft/electable` and `raft/kept`: what five logs mean for the next election.
+//!
+//! A log is the list of its entries' terms, and a server is an index into the logs. A *winner* is any server that could
+//! win: its log is at least as up to date as those of a majority. `electable` asks for the winners, and `kept` for the
+//! number of entries that they all share.
 
 use super::{entry_value, terms};
 use crate::electable::{kept, winners};
@@ -45,8 +49,8 @@ impl Logs {
         }
         let real = real_logs(world);
         let logs: Vec<_> = real.iter().map(|log| terms(log)).collect::<Option<_>>()?;
-        let different = (0..logs.len()).filter(|it| !logs[..*it].contains(&logs[*it])).count();
-        (logs.len() == SERVERS && different >= 3).then(|| Self { logs, winners: winners(&real) })
+        let distinct_logs = (0..logs.len()).filter(|server| !logs[..*server].contains(&logs[*server])).count();
+        (logs.len() == SERVERS && distinct_logs >= 3).then(|| Self { logs, winners: winners(&real) })
     }
 
     fn prompt(&self, question: &str, lang: Lang) -> Prompt {
@@ -55,10 +59,11 @@ impl Logs {
             "All five servers run and can reach each other. No more entries are copied before the election. {question}",
             "五台服务器都在运行且彼此连通，选举之前不再复制任何条目。{question}"
         );
+        // The legend takes any term in the logs as its example.
         let term = self.logs.iter().flatten().next().copied().unwrap_or(1);
         let longest = self.logs.iter().map(Vec::len).max().unwrap_or(0);
         let mut prompt = Prompt::new(lang.pick("A new election is due.", "即将开始新一轮选举。"), question)
-            .headings([say!(lang, "index", "索引")].into_iter().chain((1..=longest).map(|it| it.to_string())))
+            .headings([say!(lang, "index", "索引")].into_iter().chain((1..=longest).map(|index| index.to_string())))
             .event(Field::words(
                 "key",
                 &format!("t{term}"),
@@ -77,9 +82,11 @@ impl Logs {
 
     /// The servers from the most up-to-date log down: "S1 > S2 = S5 > S3 > S4".
     fn ranking(&self) -> String {
-        let end = |server: usize| (self.logs[server].last(), self.logs[server].len());
-        let ahead_of = |server| (0..SERVERS).filter(|other| end(*other) > end(server)).count();
-        let ranks = (0..SERVERS).map(|rank| Vec::from_iter((0..SERVERS).filter(|it| ahead_of(*it) == rank).map(name)));
+        let recency = |server: usize| (self.logs[server].last(), self.logs[server].len());
+        // A server's rank is the number of logs that are more up to date, so ties leave some ranks empty.
+        let rank_of = |server| (0..SERVERS).filter(|other| recency(*other) > recency(server)).count();
+        let names_at = |rank: usize| Vec::from_iter((0..SERVERS).filter(|server| rank_of(*server) == rank).map(name));
+        let ranks = (0..SERVERS).map(names_at);
         joined(ranks.filter(|names| !names.is_empty()).map(|names| joined(names, " = ")), " > ")
     }
 }
@@ -122,9 +129,10 @@ impl Kind for Electable {
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         let Logs { logs, winners } = &self.0;
-        let is_longer_than_a_winner = |server: usize| winners.iter().any(|it| logs[*it].len() < logs[server].len());
+        let is_longer_than_a_winner =
+            |server: usize| winners.iter().any(|winner| logs[*winner].len() < logs[server].len());
         let (case, remark) =
-            match (0..SERVERS).find(|it| !winners.contains(it) && is_longer_than_a_winner(*it)).map(name) {
+            match (0..SERVERS).find(|server| !winners.contains(server) && is_longer_than_a_winner(*server)).map(name) {
                 Some(loser) => (
                     "longer-loses",
                     say!(
@@ -148,8 +156,9 @@ impl Kind for Electable {
             self.0.ranking(),
             self.0.winner_names(lang)
         );
-        let outline =
-            |so_far: Explanation, it: &usize| so_far.outline_value(&name(*it), logs[*it].len().saturating_sub(1));
+        let outline = |so_far: Explanation, server: &usize| {
+            so_far.outline_value(&name(*server), logs[*server].len().saturating_sub(1))
+        };
         winners.iter().fold(Explanation::new(case, reason), outline)
     }
 }
@@ -192,14 +201,16 @@ impl Kind for Kept {
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {
         let (Logs { logs, winners }, count) = (&self.0, answer.number() as usize);
+        // The first `count` entries are safe. The example of an unsafe entry is the most common one right after them.
         let copies = |term: &Term| logs.iter().filter(|log| log.get(count) == Some(term)).count();
-        let next = logs.iter().filter_map(|log| log.get(count)).max_by_key(|term| copies(term));
-        let lacking = winners.iter().find(|it| logs[**it].get(count) != next).map(|it| name(*it));
+        let unsafe_term = logs.iter().filter_map(|log| log.get(count)).max_by_key(|term| copies(term));
+        let winner_without_it =
+            winners.iter().find(|server| logs[**server].get(count) != unsafe_term).map(|server| name(*server));
         let shared = match count {
             0 => say!(lang, "They have no entry in common.", "它们没有共同的条目。"),
             _ => say!(lang, "Their logs agree up to index {count}.", "它们的日志到索引 {count} 为止都相同。"),
         };
-        let risk = next.zip(lacking).map(|(term, winner)| {
+        let risk = unsafe_term.zip(winner_without_it).map(|(term, winner)| {
             say!(
                 lang,
                 " The entry t{term} at index {} is on {} of the five servers, and {winner} could win without it. So no entry from there on is safe.",
@@ -216,8 +227,9 @@ impl Kind for Kept {
             self.0.winner_names(lang),
             risk.unwrap_or_default()
         );
-        let case = if next.map_or(0, copies) >= MAJORITY { "on-a-majority" } else { "on-a-minority" };
-        let outline = |so_far: Explanation, it: &usize| so_far.outline_value(&name(*it), count.saturating_sub(1));
+        let case = if unsafe_term.map_or(0, copies) >= MAJORITY { "on-a-majority" } else { "on-a-minority" };
+        let outline =
+            |so_far: Explanation, server: &usize| so_far.outline_value(&name(*server), count.saturating_sub(1));
         winners.iter().fold(Explanation::new(case, reason), outline)
     }
 }

@@ -1,4 +1,10 @@
 //! `raft/newer-term`: what a message proves about terms and their leaders.
+//!
+//! The learner is a server that receives a message, and judges a claim about the others. One step can give three
+//! questions, one for each claim.
+//!
+//! `given` takes the question from a step of a recorded run, `answer` reads the solution from what that step did,
+//! and `explain` names the case and outlines the fields that decide it.
 
 use super::{GivenRole, TERM_MAX, term_field, vote_field};
 use crate::protocol::{Message, Note, Raft, Term};
@@ -45,6 +51,12 @@ enum Claim {
     },
 }
 
+// The claims, by `View::variation`.
+const NEWER_TERM_BEGUN: u8 = 0;
+const SENDER_ELECTED: u8 = 1;
+/// The candidate that this server voted for has won, although another server sends AppendEntries.
+const OWN_CHOICE_ELECTED: u8 = 2;
+
 impl Kind for NewerTerm {
     type P = Raft;
     const ID: &str = "newer-term";
@@ -78,9 +90,11 @@ impl Kind for NewerTerm {
         };
         let elected = |id: NodeId| Claim::Elected { server: view.name(id), id };
         let claim = match (view.variation, rpc) {
-            (0, _) => Claim::NewerTerm,
-            (1, Rpc::RequestVote | Rpc::AppendEntries) => elected(from),
-            (2, Rpc::AppendEntries) => elected(server.voted_for.filter(|id| *id != from && *id != view.me)?),
+            (NEWER_TERM_BEGUN, _) => Claim::NewerTerm,
+            (SENDER_ELECTED, Rpc::RequestVote | Rpc::AppendEntries) => elected(from),
+            (OWN_CHOICE_ELECTED, Rpc::AppendEntries) => {
+                elected(server.voted_for.filter(|id| *id != from && *id != view.me)?)
+            }
             _ => return None,
         };
         Some(Self {
@@ -182,6 +196,7 @@ impl Kind for NewerTerm {
                     "只有领导者才发送 AppendEntries，所以任期 {term} 当选的是 {from}。每台服务器在一个任期只投一票，{server} 不可能也得到多数票。"
                 ),
             ),
+            // Only RequestVote is left. `given` admits one of the receiver's own term only if the receiver leads.
             _ if *term == self.term => (
                 "own-term",
                 say!(

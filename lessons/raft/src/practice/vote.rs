@@ -1,4 +1,9 @@
 //! `raft/vote`: a server answers a RequestVote.
+//!
+//! A log is given as the terms of its entries.
+//!
+//! `given` takes the question from a step of a recorded run, `answer` reads the solution from what that step did,
+//! and `explain` names the case and outlines the fields that decide it.
 
 use super::{ENTRIES_MAX, GivenRole, TERM_MAX, log_field, term_field, term_value, terms, vote_field};
 use crate::protocol::{Message, Raft, Term};
@@ -101,6 +106,7 @@ impl Kind for Vote {
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {
         let (Request { from, term, .. }, own) = (&self.request, self.term);
         let about_terms = |case, reason| Explanation::new(case, reason).outline(&["term", "asked-term"]);
+        // The first three cases are complete without comparing logs. The others add a sentence to that comparison.
         let term_reason = match (term.cmp(&own), &self.voted_for) {
             (Less, _) => {
                 let reason = say!(
@@ -149,6 +155,10 @@ impl Kind for Vote {
     }
 }
 
+// The positions of the two values in the field "last".
+const LAST_INDEX_VALUE: usize = 0;
+const LAST_TERM_VALUE: usize = 1;
+
 impl Vote {
     fn compare_logs(&self, lang: Lang) -> Explanation {
         let Request { from, last_index, last_term, .. } = &self.request;
@@ -183,6 +193,6 @@ impl Vote {
         };
         Explanation::new(case, reason)
             .outline_value("log", self.log.len() - 1)
-            .outline_value("last", usize::from(by_term != Equal))
+            .outline_value("last", if by_term == Equal { LAST_INDEX_VALUE } else { LAST_TERM_VALUE })
     }
 }

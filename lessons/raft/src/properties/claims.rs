@@ -1,5 +1,9 @@
 //! The monitors of the five safety properties in the Raft paper's figure 3. Each inspects the node that just ran and
 //! the notes it emitted.
+//!
+//! A learner can wipe a disk or make it lose writes, which Raft does not tolerate. Servers may then forget their
+//! terms, and use the same term numbers again. Several monitors allow for such a *loss of data*, so that what they
+//! report stays true. `log.covered()` is the last index that a snapshot has replaced.
 
 use crate::protocol::{Entry, Index, Log, Note, Raft, Role, Term};
 use core::hash::Hash;
@@ -114,10 +118,19 @@ impl Invariant for ElectionSafety {
     }
 }
 
-/// Remembers each leader's term and the end of its log (index and term). Log matching covers the earlier entries.
+/// Where a leader's log ended after its last step.
+#[derive(Copy, Clone, Hash)]
+struct LogEnd {
+    led_term: Term,
+    index: Index,
+    entry_term: Term,
+}
+
+/// Checks that each leader still has what was its last entry. Log matching covers the earlier entries.
 #[derive(Clone, Hash, Default)]
 pub(super) struct LeaderAppendOnly {
-    ends: Vec<Option<(Term, Index, Term)>>,
+    /// By server; `None` for one that does not lead.
+    ends: Vec<Option<LogEnd>>,
 }
 
 impl Invariant for LeaderAppendOnly {
@@ -127,7 +140,7 @@ impl Invariant for LeaderAppendOnly {
         let Note::Truncated { from } = note else {
             return None;
         };
-        let led_term = element_for(&mut self.ends, id).map(|(term, ..)| term);
+        let led_term = element_for(&mut self.ends, id).map(|end| end.led_term);
         (led_term.is_some() && led_term == servers.leads(id)).then(|| changed_own_log(id, *from))
     }
 
@@ -136,8 +149,8 @@ impl Invariant for LeaderAppendOnly {
             *element_for(&mut self.ends, id) = None;
             return None;
         };
-        let now = (term, log.last_index(), log.last_term());
-        let (led_term, index, entry_term) = element_for(&mut self.ends, id).replace(now)?;
+        let now = LogEnd { led_term: term, index: log.last_index(), entry_term: log.last_term() };
+        let LogEnd { led_term, index, entry_term } = element_for(&mut self.ends, id).replace(now)?;
         (led_term == term && log.term_at(index) != Some(entry_term)).then(|| changed_own_log(id, index))
     }
 }
@@ -149,11 +162,18 @@ fn changed_own_log(id: NodeId, index: Index) -> Text {
     )
 }
 
+/// An entry, together with the term of the entry before it.
+#[derive(Copy, Clone, PartialEq, Hash)]
+struct Link {
+    previous_term: Term,
+    entry: Entry,
+}
+
 /// Remembers, for each index and term, the entry and the preceding term. Any server with an entry of that index and
 /// term must agree on both, and so, by induction, on the whole log up to there.
 #[derive(Clone, Hash, Default)]
 pub(super) struct LogMatching {
-    links: LiteMap<(Index, Term), (Term, Entry)>,
+    links: LiteMap<(Index, Term), Link>,
     /// How far the log of each server was looked at.
     known: Vec<Index>,
     /// Whether an entry counts even after a loss of data has removed it from every log.
@@ -167,12 +187,12 @@ impl LogMatching {
     }
 }
 
-/// Whether some log has a different `link` (preceding term, entry) with the same index and term, or may hide one in its
-/// snapshot.
-fn has_rival(servers: &impl Servers, index: Index, link: (Term, Entry)) -> bool {
+/// Whether some log has a different link with the same index and term, or may hide one in its snapshot.
+fn has_rival(servers: &impl Servers, index: Index, link: Link) -> bool {
     servers.ids().filter_map(|id| servers.log(id)).any(|log| {
         let other = log.term_at(index - 1).zip(log.get(index).copied());
-        index <= log.covered() || other.is_some_and(|other| other.1.term == link.1.term && other != link)
+        let other = other.map(|(previous_term, entry)| Link { previous_term, entry });
+        index <= log.covered() || other.is_some_and(|other| other.entry.term == link.entry.term && other != link)
     })
 }
 
@@ -195,12 +215,12 @@ impl Invariant for LogMatching {
         let last = log.last_index();
         let known = core::mem::replace(element_for(&mut self.known, id), last);
         for index in known + 1..last + 1 {
-            let (Some(before), Some(&entry)) = (log.term_at(index - 1), log.get(index)) else {
+            let (Some(previous_term), Some(&entry)) = (log.term_at(index - 1), log.get(index)) else {
                 continue;
             };
-            let here = (before, entry);
+            let here = Link { previous_term, entry };
             let link = self.links.entry((index, entry.term)).or_insert(here);
-            // Terms can begin again after a loss of data, so the earlier entry may be in no log any more.
+            // If the remembered link was lost from every disk, no two logs differ. This one takes its place.
             if *link != here && !self.counts_lost && servers.has_lost_data() && !has_rival(servers, index, here) {
                 *link = here;
             }
@@ -222,6 +242,9 @@ pub(super) struct LeaderCompleteness {
     committed: Vec<(Term, Entry)>,
 }
 
+/// As `after`: no committed entry is skipped.
+const WHOLE_LOG: usize = 0;
+
 impl LeaderCompleteness {
     /// The first index, past `after`, of an entry that was committed before `term` and is not in the log. Entries
     /// covered by a snapshot were committed.
@@ -240,7 +263,7 @@ impl LeaderCompleteness {
     }
 }
 
-/// A committed entry whose last copy a disk loses in this step. Terms may then begin again, and hide that loss.
+/// Records new commits, and reports a committed entry whose last copy a disk loses in this step.
 fn on_no_disk(known: &mut LeaderCompleteness, world: &World<Raft>, records: &[Record<Raft>]) -> Option<Text> {
     for (id, note) in kit::notes(records).filter(|(_, note)| matches!(note, Note::Committed { .. })) {
         known.on_note(world, id, note);
@@ -255,7 +278,8 @@ fn on_no_disk(known: &mut LeaderCompleteness, world: &World<Raft>, records: &[Re
     ))
 }
 
-/// [`on_no_disk`], or a leader without a committed entry that is elected because terms have begun again.
+/// Reports the losses that [`LeaderCompleteness`] misses when term numbers are reused, since it checks only leaders
+/// of later terms. Either no disk has a committed entry any more, or a leader of any term is elected without it.
 pub(super) fn lost_regardless(
     known: &mut LeaderCompleteness,
     world: &World<Raft>,
@@ -267,7 +291,8 @@ pub(super) fn lost_regardless(
     world.last_data_loss()?;
     let (id, _) = kit::notes(records).find(|(_, note)| matches!(note, Note::BecameLeader { .. }))?;
     let term = world.leads(id)?;
-    let index = known.missing(world.log(id)?, Term::MAX, 0)?;
+    let after_every_term = Term::MAX;
+    let index = known.missing(world.log(id)?, after_every_term, WHOLE_LOG)?;
     // Late votes can elect a leader of a term that most servers have left, which does no harm.
     let running = Servers::ids(world).filter_map(|id| world.node(id)?.server());
     let may_follow = running.filter(|server| server.current_term <= term).count();
@@ -284,7 +309,7 @@ fn leads_without(id: NodeId, term: Term, index: Index) -> Text {
 impl Invariant for LeaderCompleteness {
     fn on_note(&mut self, servers: &impl Servers, id: NodeId, note: &Note) -> Option<Text> {
         match note {
-            Note::BecameLeader { term } => self.check(servers, id, *term, 0),
+            Note::BecameLeader { term } => self.check(servers, id, *term, WHOLE_LOG),
             Note::Committed { index } => {
                 let (log, term) = (servers.log(id)?, servers.leads(id)?);
                 let before = self.committed.len();

@@ -1,8 +1,12 @@
-//! Checks that reads are fresh: the monitor keeps its own record of the writes, and of which ones clients know about.
+//! Checks that reads are fresh: no read returns a value that a client already knew to be replaced.
 //!
-//! Writes are ordered by log index. When a read begins, the monitor notes the last write to its key that any client
-//! knows of. The read must return that write or a later one. After a disk has lost data, indexes may be used twice, so
-//! the monitor also accepts writes that it did not see in the log.
+//! The monitor applies the log to a register of its own, which orders the writes by log index. A write is *known*
+//! once a client has had it confirmed, or has read it. A request's *floor* is the index of the last known write to
+//! its key when the request begins. A read must return the write at its floor, or a later one.
+//!
+//! After a disk has lost data, log indexes and request numbers may be used twice, so the monitor can miss writes.
+//! It then *doubts the log*: it adds missed writes when they are confirmed, and accepts values that may come from
+//! one.
 
 use crate::protocol::{Command, Entry, Index, Key, Note, Raft, Register, Reply, Value};
 use engine::checks::{Monitor, Signal};
@@ -11,9 +15,12 @@ use engine::protocols::register::Applied;
 use engine::sim::{NodeId, Record, What, World};
 use litemap::LiteMap;
 
-/// Applies entries as they were first applied anywhere.
+/// The floor of a key that has no known write. Log indexes begin at one.
+const NO_WRITE: Index = 0;
+
 #[derive(Clone, Hash, Default)]
 pub(super) struct FreshReads {
+    /// The last index applied to `register`. At each index, the first entry that any server applies counts.
     applied: Index,
     register: Register,
     /// The writes to each key: their log indices and values.
@@ -22,7 +29,7 @@ pub(super) struct FreshReads {
     last_indexes: LiteMap<NodeId, Index>,
     /// The last write to each key that some client knows about.
     known: LiteMap<Key, Index>,
-    /// Each client's pending command, and the last known write to its key when it was issued.
+    /// Each client's pending command, with its floor.
     pending: LiteMap<NodeId, (Command, Index)>,
     /// Whether the log is taken to explain every reply, even after a loss of data.
     trusts_log: bool,
@@ -52,21 +59,23 @@ impl FreshReads {
         }
     }
 
-    /// The index of a confirmed write after a loss of data. Its index or its number may have been used before, so that
-    /// it was not recorded. It then comes right after the write that was `known` when it was issued.
-    fn confirm(&mut self, client: NodeId, (key, value): (Key, Value), known: Index) -> Index {
+    /// The index of a confirmed write while the log is in doubt. If the monitor missed the write, it records it just
+    /// after the request's floor, but not before the last write that is known by now.
+    fn locate_or_add_write(&mut self, client: NodeId, (key, value): (Key, Value), floor: Index) -> Index {
         let writes = self.written.entry(key).or_default();
-        let logged = self.last_indexes.get(&client).copied();
-        if let Some(position) = logged.filter(|position| *position > known && writes.contains(&(*position, value))) {
-            return position;
+        let last_of_client = self.last_indexes.get(&client).copied();
+        if let Some(index) = last_of_client.filter(|index| *index > floor && writes.contains(&(*index, value))) {
+            return index;
         }
-        let known_now = self.known.get(&key).copied().unwrap_or(0);
-        let position = (known.min(self.applied) + 1).max(known_now);
-        writes.push((position, value));
-        position
+        let known_now = self.known.get(&key).copied().unwrap_or(NO_WRITE);
+        // Entries that are applied from now on must not count as older, so the floor is capped at `applied`.
+        let after_floor = floor.min(self.applied) + 1;
+        let index = after_floor.max(known_now);
+        writes.push((index, value));
+        index
     }
 
-    /// Whether a value may come from a write that was not recorded.
+    /// Whether a value may come from a missed write: no recorded write has it, or a pending request writes it.
     fn may_be_new(&self, key: Key, value: Value) -> bool {
         let is_old = self.written.get(&key).is_some_and(|writes| writes.iter().any(|(_, old)| *old == value));
         !is_old || self.pending.iter().any(|(_, (command, _))| write_of(*command) == Some((key, value)))
@@ -74,20 +83,21 @@ impl FreshReads {
 
     /// Checks a reply to a client. Returns the key if the reply is a stale read.
     fn check_reply(&mut self, client: NodeId, reply: Reply, doubts_log: bool) -> Option<Key> {
-        let (command, known) = self.pending.remove(&client)?;
+        let (command, floor) = self.pending.remove(&client)?;
         let key = command.key();
-        let position = match reply {
-            // A client that uses a number again can get the reply to another command.
+        let revealed_index = match reply {
+            // A client that reuses a request number can get the reply to another command.
             Reply::Value(_) if doubts_log && write_of(command).is_some() => return None,
-            Reply::Written | Reply::Swapped(true) if doubts_log => self.confirm(client, write_of(command)?, known),
-            // A read must return the value of the `known` write, or of a later one.
+            Reply::Written | Reply::Swapped(true) if doubts_log => {
+                self.locate_or_add_write(client, write_of(command)?, floor)
+            }
             Reply::Value(value) => {
                 let writes = self.written.get(&key).map_or(&[][..], Vec::as_slice);
-                let mut writes = writes.iter().filter(|(index, _)| *index >= known);
+                let mut writes = writes.iter().filter(|(index, _)| *index >= floor);
                 let source = writes.find(|(_, written)| Some(*written) == value);
                 match source {
                     Some((index, _)) => *index,
-                    None if value.is_none() && known == 0 => 0,
+                    None if value.is_none() && floor == NO_WRITE => NO_WRITE,
                     None if doubts_log && value.is_some_and(|value| self.may_be_new(key, value)) => return None,
                     None => return Some(key),
                 }
@@ -96,7 +106,7 @@ impl FreshReads {
             Reply::Swapped(false) => return None,
         };
         let known = self.known.entry(key).or_default();
-        *known = position.max(*known);
+        *known = revealed_index.max(*known);
         None
     }
 }
@@ -111,7 +121,7 @@ fn write_of(command: Command) -> Option<(Key, Value)> {
 
 impl Monitor<Raft> for FreshReads {
     fn observe(&mut self, world: &World<Raft>, records: &[Record<Raft>]) -> Signal {
-        // A server may apply an entry and answer in one step, and a client be answered and ask the next thing.
+        // One step can hold several kinds of event. They count in causal order: applied entries, replies, new requests.
         for record in records {
             if let What::Noted { node, note: Note::Applied { last, .. } } = &record.what
                 && let Some(slot) = world.slot(*node)
@@ -130,8 +140,8 @@ impl Monitor<Raft> for FreshReads {
         });
         for record in records {
             if let What::Invoked { node, request, .. } = record.what {
-                let known = self.known.get(&request.key()).copied().unwrap_or(0);
-                self.pending.insert(node, (request, known));
+                let floor = self.known.get(&request.key()).copied().unwrap_or(NO_WRITE);
+                self.pending.insert(node, (request, floor));
             }
         }
         stale.map_or(Signal::Quiet, |(client, key)| Signal::Hit(describe_stale_read(world, client, key)))
@@ -139,6 +149,7 @@ impl Monitor<Raft> for FreshReads {
 }
 
 fn describe_stale_read(world: &World<Raft>, client: NodeId, key: Key) -> Text {
+    // The clients follow the servers in node ids, and are named from C1.
     let client = client.0 + 1 - world.protocol().servers;
     // After a loss of data, a confirmed write may never have been applied.
     if world.last_data_loss().is_some() {

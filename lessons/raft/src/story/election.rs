@@ -1,4 +1,8 @@
 //! A leader is elected, commits a write, crashes and is replaced, and its successor is cut off.
+//!
+//! The story's cards come first, then its questions, then the playground, which compares random and equal timeouts.
+//! Each card has the condition that reaches it, perhaps an `act` that leads there, and one pin for each sentence of
+//! its text. Any server may win here, so the pins look up their nodes in the run.
 
 use super::parts::{C1, Pin, READ, S1, answer, client, heal, numbered_on, server, time_out};
 use super::{Card, Script, leaders, leads, several_lead};
@@ -26,21 +30,21 @@ pub const SCRIPT: Script =
         .fallback_pin(old_leader_or_all)
         .playground(playground);
 
+// The servers stand in a ring. These distances along it choose which of a server's messages carries a pin's number.
+const NEIGHBOUR: u16 = 1;
+const SECOND_NEIGHBOUR: u16 = 2;
+
+/// For [`leader_appends`]: it does not matter how many servers the leader reaches.
+const ANY_REACH: usize = usize::MAX;
+
 const CARDS: &[Card] = &[
-    Card::new("boot", everybody_runs).pins(|seen| {
-        // A pin is drawn on its first node, so the servers that have other pins go last.
-        let first = soonest(seen.world);
-        let (numbered, mut up): (Vec<_>, Vec<_>) =
-            running(seen).into_iter().partition(|id| *id == S1 || Some(*id) == first);
-        up.extend(numbered);
-        vec![Some(Subject::fact(S1, "log")), seen.nodes(&up), fact_of(seen, first, "timer")]
-    }),
+    Card::new("boot", everybody_runs).pins(boot_pins),
     Card::new("timeout", election_begins).pins(|seen| {
         let candidate = candidate(seen);
         vec![
             candidate.map(Subject::node),
             fact_of(seen, candidate, "term"),
-            all_messages(seen, candidate, 2, &|it| {
+            all_messages(seen, candidate, SECOND_NEIGHBOUR, &|it| {
                 Some(it.from) == candidate && matches!(it.payload, Message::RequestVote(_))
             }),
         ]
@@ -49,27 +53,8 @@ const CARDS: &[Card] = &[
         .pins(leader_pins)
         .offer_replay(given!["election_spread_ms" = 0], leader_and_term)
         .compare_outcomes_after(Micros::from_ms(300)),
-    Card::new("write", |world, records| leader_appends(world, records, usize::MAX)).act(first_write).pins(|seen| {
-        let leader = seen.world.player(LEADER_ROLE);
-        vec![
-            seen.world
-                .protocol()
-                .client_ids()
-                .find(|id| client(seen.world, *id).is_some_and(|it| it.waiting.is_some()))
-                .map(|id| Subject::fact(id, "wish")),
-            fact_of(seen, leader, "log"),
-            all_messages(seen, leader, 2, &|it| is_append(it, leader)),
-        ]
-    }),
-    Card::new("commit", all_know_commit).pins(|seen| {
-        let leader = seen.world.player(LEADER_ROLE);
-        let followers = running(seen).into_iter().filter(|id| Some(*id) != leader).collect();
-        vec![
-            seen.message(is_stored).map(|_| Subject::Facts(followers, "log")),
-            seen.noted(|note| matches!(note, Note::Committed { .. })).and(leader).map(|id| Subject::fact(id, "copies")),
-            answer(seen),
-        ]
-    }),
+    Card::new("write", |world, records| leader_appends(world, records, ANY_REACH)).act(first_write).pins(write_pins),
+    Card::new("commit", all_know_commit).pins(commit_pins),
     Card::new("crash", leader_crashed).act(crash_role).pins(|seen| {
         let up = running(seen);
         let down: Vec<_> = seen.world.protocol().server_ids().filter(|id| !up.contains(id)).collect();
@@ -91,22 +76,57 @@ const CARDS: &[Card] = &[
     }),
 ];
 
+fn boot_pins(seen: &Seen<'_, Raft>) -> Vec<Pin> {
+    let first_to_time_out = soonest(seen.world);
+    // A pin's number is drawn on its first node, so the servers that have other pins go last.
+    let (pinned_already, mut servers): (Vec<_>, Vec<_>) =
+        running(seen).into_iter().partition(|id| *id == S1 || Some(*id) == first_to_time_out);
+    servers.extend(pinned_already);
+    vec![Some(Subject::fact(S1, "log")), seen.nodes(&servers), fact_of(seen, first_to_time_out, "timer")]
+}
+
 fn leader_pins(seen: &Seen<'_, Raft>) -> Vec<Pin> {
     let (leader, winner) = (seen.world.player(LEADER_ROLE), winner_or_candidate(seen));
     let has_voted = |id| leader.and_then(|leader| server(seen.world, leader)).is_some_and(|it| it.votes.contains(&id));
     vec![
-        all_messages(seen, winner, 1, &|it| is_vote(it, winner)),
+        all_messages(seen, winner, NEIGHBOUR, &|it| is_vote(it, winner)),
         leader.and_then(|id| seen.node(id)),
         // A heartbeat to a voter would cover its vote.
-        one_message(seen, leader, 2, &|it| is_append(it, leader) && !has_voted(it.to)),
+        one_message(seen, leader, SECOND_NEIGHBOUR, &|it| is_append(it, leader) && !has_voted(it.to)),
+    ]
+}
+
+fn write_pins(seen: &Seen<'_, Raft>) -> Vec<Pin> {
+    let leader = seen.world.player(LEADER_ROLE);
+    let is_waiting = |id: &NodeId| client(seen.world, *id).is_some_and(|it| it.waiting.is_some());
+    let writer = seen.world.protocol().client_ids().find(is_waiting);
+    vec![
+        writer.map(|id| Subject::fact(id, "wish")),
+        fact_of(seen, leader, "log"),
+        all_messages(seen, leader, SECOND_NEIGHBOUR, &|it| is_append(it, leader)),
+    ]
+}
+
+fn commit_pins(seen: &Seen<'_, Raft>) -> Vec<Pin> {
+    let leader = seen.world.player(LEADER_ROLE);
+    let followers = running(seen).into_iter().filter(|id| Some(*id) != leader).collect();
+    let has_follower_stored = seen.message(is_stored).is_some();
+    let has_committed = seen.noted(|note| matches!(note, Note::Committed { .. })).is_some();
+    vec![
+        has_follower_stored.then_some(Subject::Facts(followers, "log")),
+        leader.filter(|_| has_committed).map(|id| Subject::fact(id, "copies")),
+        answer(seen),
     ]
 }
 
 fn rivals_pins(seen: &Seen<'_, Raft>) -> Vec<Pin> {
     let (leader, old) = (seen.world.player(LEADER_ROLE), old_leader(seen));
     let voters = running(seen).into_iter().filter(|id| ![leader, old].contains(&Some(*id)));
+    // Until a rival is elected, the isolated server is still the newest leader.
+    let isolated_leader = old.or(leader);
+    let has_lost_message = seen.message(|it| it.lost && Some(it.from) == isolated_leader).is_some();
     vec![
-        seen.message(|it| it.lost && Some(it.from) == old.or(leader)).and(old.or(leader)).map(Subject::node),
+        isolated_leader.filter(|_| has_lost_message).map(Subject::node),
         seen.once_card_reached(Subject::Nodes(leader.into_iter().chain(voters).collect())),
         fact_of(seen, leader, "reach"),
     ]
@@ -229,7 +249,7 @@ fn all_know_commit(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
     let Some(asked) = first_client_entry(world, leader) else {
         return false;
     };
-    let reached = |id: &NodeId| reach(world, leader, [*id].into_iter()) == 1;
+    let reached = |id: &NodeId| reach(world, leader, [*id].into_iter()) > 0;
     let knows = |id| server(world, id).is_some_and(|it| it.commit_index >= asked);
     let mut servers = world.protocol().server_ids().filter(reached);
     servers.all(knows)
@@ -384,6 +404,9 @@ fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     }
 }
 
+/// The most sentences that an explanation has.
+const SENTENCES_MAX: usize = 3;
+
 /// Tells what followed the last fault.
 fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
     let (mut all, raft) = (played.records.iter(), played.world.protocol());
@@ -391,7 +414,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
     let records = &played.records[fault.unwrap_or(0)..];
     let mut sentences = explain_election(raft, records, lang);
     sentences.extend(explain_read(played.world, records, fault.is_some(), lang));
-    if let Some(&record) = records.first().filter(|_| sentences.len() < 3)
+    if let Some(&record) = records.first().filter(|_| sentences.len() < SENTENCES_MAX)
         && let Some(id) = isolated(record)
     {
         let words = say!(
@@ -427,11 +450,11 @@ fn explain_election(raft: &Raft, records: &[&Record<Raft>], lang: Lang) -> Vec<S
             }
         }
     }
-    candidates.retain(|(.., of)| won.is_none_or(|(.., term)| *of == term));
+    candidates.retain(|(.., its_term)| won.is_none_or(|(.., term)| *its_term == term));
     let Some(&(first, id, term)) = candidates.first() else {
         return Vec::new();
     };
-    let tied = candidates.iter().filter(|it| it.0.at == first.at).count();
+    let tied = candidates.iter().filter(|(record, ..)| record.at == first.at).count();
     let words = match tied {
         1 => say!(
             lang,
@@ -453,7 +476,7 @@ fn explain_election(raft: &Raft, records: &[&Record<Raft>], lang: Lang) -> Vec<S
             "S{id} 得到 {all} 票中的 {majority} 票，已过半数，成为领导者。"
         );
         sentences.push(Sentence::new(record, id, words));
-    } else if let Some(&(record, id, _)) = candidates.iter().find(|(.., of)| *of > term) {
+    } else if let Some(&(record, id, _)) = candidates.iter().find(|(.., its_term)| *its_term > term) {
         let words = match tied {
             1 => say!(lang, "Nobody gets a majority, so S{id} tries again.", "无人得票过半，S{id} 重新发起选举。"),
             _ => say!(

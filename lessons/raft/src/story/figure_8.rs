@@ -1,23 +1,26 @@
 //! Figure 8 of the paper: an entry that a majority stores is overwritten (section 5.4.2).
 //!
-//! The numbers in the cards are arguments of these helpers:
-//! - `campaign(world, server, term)`
-//! - `request(world, (client, nth request), leader, command)`
-//! - `is_served(world, client, requests so far)`
-//! - `have_entry(world, servers, index, term)`
-//! - `has_acked(world, follower of S1, index)`
-//! - `is_settled(world, commit index)`
-//! - `log_cells(seen, servers, indexes)`
-//! - `vote(seen, voter, term, granted)`
+//! - Term 1: S2 leads, and commits x = 1 at index 1.
+//! - Term 2: S1 leads. C1's write x = 2, at index 2, reaches only S1 and S2.
+//! - Term 3: S5 leads, and alone stores C3's write y = 3 at index 2.
+//! - Term 4: S1 is back, and copies x = 2 to S3. A majority has it, but S1 may not commit an older term's entry.
+//! - Term 5: S5 is back, wins because its last entry has the later term, and overwrites x = 2.
+//!
+//! A returning server has missed a term, so it wins only its second election.
+//!
+//! A card's `act` is called repeatedly, and each helper returns `None` once its input has had its effect. So a
+//! chain of `or_else` is a sequence of inputs. `log_cells` and `Subject::Cells` pin log entries by server and
+//! index.
 
 use super::parts::{
-    C1, C2, C3, READ, S1, S2, S3, S4, S5, X, Y, all_servers, ask_put, asked, campaign, client, cut_link, down, elected,
-    ensure_healed, ensure_running, ensure_split, first_note, fits_story, fix_delays, follows, has_acked, has_role,
-    have_entry, heal, is_served, is_settled, log, log_cells, put, request, restart, split, time_out, vote,
+    AtIndex, C1, C2, C3, GRANTED, InTerm, Nth, READ, S1, S2, S3, S4, S5, X, Y, all_servers, ask_put, asked, campaign,
+    client, cut_link, down, elected, ensure_healed, ensure_running, ensure_split, first_note, fits_story, fix_delays,
+    follows, has_acked, has_role, have_entry, heal, is_served, is_settled, log, log_cells, put, request, restart,
+    split, time_out, vote,
 };
 use super::{Card, Script, leads};
 use crate::RaftLesson as This;
-use crate::protocol::{Command, Note, Raft, Role, Timer, Variant};
+use crate::protocol::{Command, Index, Note, Raft, Role, Timer, Variant};
 use crate::setup::{LEADER_ROLE, Story};
 use crate::view::term_of;
 use engine::i18n::{Lang, Text, say};
@@ -38,56 +41,61 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| fits_story(params, Story::Figure8, 3))
+.chosen_if(|params| fits_story(params, Story::Figure8, CLIENTS_NEEDED))
 .demonstration(&["two-terms", "break-commit"], &["build-commit"])
 .fallback_pin(all_servers)
 .playground(playground);
 
+const CLIENTS_NEEDED: u16 = 3;
+
 const CARDS: &[Card] = &[
     Card::new("eight-start", everybody_runs)
         .pins(|seen| vec![log_cells(seen, &[S3], &[1, 2, 3, 4]), log_cells(seen, &[S1, S5], &[2])]),
-    Card::new("eight-leader", |world, _| leads(world, S1) && is_settled(world, 1))
+    Card::new("eight-leader", |world, _| leads(world, S1) && is_settled(world, AtIndex(1)))
         .act(|world| {
-            campaign(world, S2, 1)
-                .or_else(|| request(world, (C2, 1), S2, put(1)))
-                .or_else(|| is_settled(world, 1).then(|| campaign(world, S1, 2))?)
+            campaign(world, S2, InTerm(1))
+                .or_else(|| request(world, C2, Nth(1), S2, put(1)))
+                .or_else(|| if is_settled(world, AtIndex(1)) { campaign(world, S1, InTerm(2)) } else { None })
         })
         .pins(|seen| {
             vec![
-                is_served(seen.world, C2, 1).then(|| Subject::Cells([S2, S1, S3, S4, S5].map(|id| (id, 1)).into())),
+                is_served(seen.world, C2, Nth(1))
+                    .then(|| Subject::Cells([S2, S1, S3, S4, S5].map(|id| (id, 1)).into())),
                 elected(seen, S1),
             ]
         }),
-    Card::new("eight-two", |world, _| has_acked(world, S2, 2))
-        .act(|world| ensure_split(world, &[&[S1, S2], &[S3, S4, S5]]).or_else(|| request(world, (C1, 1), S1, put(2))))
+    Card::new("eight-two", |world, _| has_acked(world, S2, AtIndex(2)))
+        .act(|world| {
+            ensure_split(world, &[&[S1, S2], &[S3, S4, S5]]).or_else(|| request(world, C1, Nth(1), S1, put(2)))
+        })
         .pins(|seen| vec![cut_link(seen, S2, S5), log_cells(seen, &[S1, S2], &[2]), seen.fact(S1, "commit")]),
-    Card::new("eight-rival", |world, _| have_entry(world, &[S5], 2, 3) && asked(world, C3) > 0)
-        .act(|world| crash(world, S1).or_else(|| campaign(world, S5, 3)).or_else(|| write_alone(world)))
+    Card::new("eight-rival", |world, _| have_entry(world, &[S5], AtIndex(2), InTerm(3)) && asked(world, C3) > 0)
+        .act(|world| crash(world, S1).or_else(|| campaign(world, S5, InTerm(3))).or_else(|| write_alone(world)))
         .pins(|seen| vec![down(seen, S1), elected(seen, S5), log_cells(seen, &[S5], &[2])]),
     Card::new("eight-back", |world, _| leads(world, S1) && ends_before_retry(world))
         .act(|world| {
             crash(world, S5)
                 .or_else(|| ensure_running(world, S1))
-                .or_else(|| campaign(world, S1, 3))
+                .or_else(|| campaign(world, S1, InTerm(3)))
                 .or_else(|| ensure_split(world, &[&[S1, S2, S3], &[S4, S5]]))
-                .or_else(|| campaign(world, S1, 4))
+                .or_else(|| campaign(world, S1, InTerm(4)))
         })
         .pins(|seen| vec![down(seen, S5), elected(seen, S1), log_cells(seen, &[S1, S2], &[2])]),
-    Card::new("eight-three", |world, _| has_acked(world, S3, 2))
+    Card::new("eight-three", |world, _| has_acked(world, S3, AtIndex(2)))
         .pins(|seen| vec![log_cells(seen, &[S3, S2, S1], &[2]), seen.fact(S1, "term"), log_cells(seen, &[S5], &[2])]),
     Card::new("eight-wins", |world, _| leads(world, S5) && ends_before_retry(world))
         .act(|world| {
             crash(world, S1)
                 .or_else(|| ensure_running(world, S5))
-                .or_else(|| campaign(world, S5, 4))
+                .or_else(|| campaign(world, S5, InTerm(4)))
                 .or_else(|| ensure_healed(world))
-                .or_else(|| campaign(world, S5, 5))
+                .or_else(|| campaign(world, S5, InTerm(5)))
         })
-        .pins(|seen| vec![down(seen, S1), log_cells(seen, &[S5, S2, S3], &[2]), vote(seen, S3, 5, true)]),
-    Card::new("eight-lost", |world, _| have_entry(world, &[S2, S3, S4], 2, 3))
+        .pins(|seen| vec![down(seen, S1), log_cells(seen, &[S5, S2, S3], &[2]), vote(seen, S3, InTerm(5), GRANTED)]),
+    Card::new("eight-lost", |world, _| have_entry(world, &[S2, S3, S4], AtIndex(2), InTerm(3)))
         .pins(|seen| vec![log_cells(seen, &[S4, S3, S2], &[2]), log_cells(seen, &[S1], &[2]), seen.fact(C1, "wish")]),
-    Card::new("eight-rule", |world, _| is_served(world, C2, 2))
-        .act(|world| request(world, (C2, 2), S5, READ))
+    Card::new("eight-rule", |world, _| is_served(world, C2, Nth(2)))
+        .act(|world| request(world, C2, Nth(2), S5, READ))
         .pins(|seen| vec![log_cells(seen, &[S5], &[3]), log_cells(seen, &[S5], &[2]), seen.fact(C2, "wish")])
         .offer_replay(given!["variant" = "commit-by-counting"], confirmed_and_read)
         .compare_outcomes_after(Micros::from_ms(10)),
@@ -98,12 +106,14 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
         Question::<Raft>::new("third-copy")
             .asked_when(|world, _| term_of(world, S1) == 4 && follows(world, S3, S1))
             .options(no_or_yes)
-            .answer(|world, _| is_served(world, C1, 1).then_some(YES))
+            .answer(|world, _| is_served(world, C1, Nth(1)).then_some(YES))
             .within(Micros::from_ms(100))
             .otherwise(NO),
         Question::<Raft>::new("rival-wins")
             .asked_when(|world, _| {
-                term_of(world, S5) == 5 && has_role(world, S5, Role::Candidate) && have_entry(world, &[S3], 2, 2)
+                term_of(world, S5) == 5
+                    && has_role(world, S5, Role::Candidate)
+                    && have_entry(world, &[S3], AtIndex(2), InTerm(2))
             })
             .options(no_or_yes)
             .answer(|world, _| leads(world, S5).then_some(YES))
@@ -118,21 +128,27 @@ fn write_alone(world: &World<Raft>) -> Option<Input> {
         return None;
     }
     let write = Command::Put { key: Y, value: 3 };
-    ensure_split(world, &[&[S1, S2], &[S3, S4], &[S5]]).or_else(|| request(world, (C3, 1), S5, write))
+    ensure_split(world, &[&[S1, S2], &[S3, S4], &[S5]]).or_else(|| request(world, C3, Nth(1), S5, write))
 }
 
-/// Whether the story can still end before C1 sends x=2 again. An election by random timers comes too late for that.
+/// The index at which x = 2 and y = 3 compete.
+const DISPUTED: Index = 2;
+/// Enough time for the remaining cards.
+const REST_OF_STORY: Micros = Micros::from_ms(300);
+
+/// Whether the story can still end before C1 sends x = 2 again, which would add a second entry for it. This holds after
+/// a card's own election, but not after the later one that random timers would start.
 fn ends_before_retry(world: &World<Raft>) -> bool {
-    let retry = world.slot(C1).and_then(|slot| arc(slot, &Timer::ClientRetry));
-    let is_first = client(world, C1).and_then(|it| it.waiting).is_none_or(|it| it.attempts == 1);
-    is_first
-        && log(world, S2).last_index() == 2
-        && retry.is_none_or(|it| it.fire_at > world.now() + Micros::from_ms(300))
+    let retry_timer = world.slot(C1).and_then(|slot| arc(slot, &Timer::ClientRetry));
+    let is_first_attempt = client(world, C1).and_then(|it| it.waiting).is_none_or(|it| it.attempts == 1);
+    is_first_attempt
+        && log(world, S2).last_index() == DISPUTED
+        && retry_timer.is_none_or(|timer| timer.fire_at > world.now() + REST_OF_STORY)
 }
 
 fn confirmed_and_read(world: &World<Raft>, lang: Lang) -> String {
-    let read = client(world, C2).and_then(|it| it.seen).filter(|_| is_served(world, C2, 2));
-    match (read, is_served(world, C1, 1)) {
+    let read = client(world, C2).and_then(|it| it.seen).filter(|_| is_served(world, C2, Nth(2)));
+    match (read, is_served(world, C1, Nth(1))) {
         (None, _) => say!(lang, "C2 has read no value", "C2 没有读到值"),
         (Some(value), true) => say!(lang, "x=2 was confirmed; C2 reads {value}", "x=2 已获确认，C2 读到 {value}"),
         (Some(value), false) => {
@@ -142,6 +158,7 @@ fn confirmed_and_read(world: &World<Raft>, lang: Lang) -> String {
 }
 
 // The playground starts at panel (b) of the figure, and its buttons lead to (c), (d) and (e).
+/// The playground's opening. A message takes 5 ms, and each wait lets the preceding inputs take effect.
 const START: &[Move<Raft>] = &[
     WaitMs(1),
     Do(fix_delays),
@@ -162,7 +179,6 @@ const START: &[Move<Raft>] = &[
     WaitMs(21),
 ];
 
-// A returning server has missed a term, so it wins only its second election.
 const S1_RETURNS: &[Move<Raft>] = &[
     Do(|world| crash(world, S5)),
     Do(|_| restart(S1)),
@@ -212,10 +228,10 @@ fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     let (world, write) = (played.world, Command::Put { key: X, value: 2 });
     let deleted = first_note(played, |id, note| matches!((id, note), (S1 | S2, Note::Truncated { from: 2 })));
     // C1's retry can bring the write back as a new entry.
-    let is_back =
-        world.protocol().server_ids().any(|id| log(world, id).entries().iter().skip(2).any(|it| it.command == write));
+    let has_it_again = |id| log(world, id).entries().iter().skip(DISPUTED as usize).any(|it| it.command == write);
+    let is_overwritten = deleted.is_some() && !world.protocol().server_ids().any(has_it_again);
     let committed = first_note(played, |id, note| id == S1 && matches!(note, Note::Committed { index: 2 }));
-    match (confirmation(played).is_some(), deleted.is_some() && !is_back) {
+    match (confirmation(played).is_some(), is_overwritten) {
         (true, true) => Outcome::new(false, say!(lang, "x = 2 is confirmed, then overwritten", "x = 2 确认之后被覆盖")),
         (false, true) if committed.is_some() => {
             Outcome::new(false, say!(lang, "x = 2 is committed, then overwritten", "x = 2 提交之后被覆盖"))

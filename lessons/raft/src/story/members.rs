@@ -1,15 +1,20 @@
 //! A spare catches up from a snapshot, and replaces a server that failed (thesis chapters 4 and 5).
 //!
-//! The numbers in the cards are arguments of these helpers:
-//! - `campaign(world, server, term)`
-//! - `request(world, (client, nth request), leader, command)`
-//! - `is_served(world, client, requests so far)`
-//! - `has_acked(world, follower of S1, index)`
-//! - `log_cells(seen, servers, indexes)`
+//! S1 leads S1 to S4, and S5 is the spare. A snapshot is taken after every four entries. The log becomes:
+//! - index 1: S1's no-op;
+//! - 2 to 5: C1's first four requests, which write x = 1 to 4 while S5 is down. Then S2 fails, and S5 catches up;
+//! - 6 and 7: S5 joins, and S2 leaves;
+//! - 8 and 9: x = 5 and x = 6. The second snapshot now covers both changes, so it must list the members;
+//! - 10: x = 7, after S3 has failed too. This write commits only if S5 still counts as a member.
+//!
+//! A card's `act` is called repeatedly, and each helper returns `None` once its input has had its effect. So a
+//! chain of `or_else` is a sequence of inputs. `log_cells` and `Subject::Cells` pin log entries by server and
+//! index.
 
 use super::parts::{
-    C1, S1, S2, S3, S4, S5, X, all_servers, ask_put, asked, campaign, down, elected, ensure_running, fits_story,
-    fix_delays, has_acked, heartbeat, is_served, log, log_cells, put, request, requests, restart, time_out,
+    AtIndex, C1, InTerm, Nth, S1, S2, S3, S4, S5, X, all_servers, ask_put, asked, campaign, down, elected,
+    ensure_running, fits_story, fix_delays, has_acked, heartbeat, is_served, log, log_cells, put, request, requests,
+    restart, time_out,
 };
 use super::{Card, Script};
 use crate::RaftLesson as This;
@@ -34,7 +39,7 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| fits_story(params, Story::Members, 1))
+.chosen_if(|params| fits_story(params, Story::Members, CLIENTS_NEEDED))
 .demonstration(&["replace-server", "needs-snapshot"], &["break-members", "break-snapshot", "break-roster"])
 .fallback_pin(all_servers)
 .playground(playground);
@@ -46,14 +51,16 @@ const LEAVES: bool = false;
 /// The index, among the sets on the stage, of a majority of the old members.
 const OLD_MAJORITY_SET: usize = 0;
 
+const CLIENTS_NEEDED: u16 = 1;
+
 const CARDS: &[Card] = &[
     Card::new("members-start", everybody_runs).pins(|seen| vec![seen.nodes(&[S1, S2, S3, S4]), seen.node(S5)]),
-    Card::new("members-log", |world, _| is_served(world, C1, 2))
+    Card::new("members-log", |world, _| is_served(world, C1, Nth(2)))
         .act(|world| {
             crash(world, S5)
-                .or_else(|| campaign(world, S1, 1))
-                .or_else(|| request(world, (C1, 1), S1, put(1)))
-                .or_else(|| request(world, (C1, 2), S1, put(2)))
+                .or_else(|| campaign(world, S1, InTerm(1)))
+                .or_else(|| request(world, C1, Nth(1), S1, put(1)))
+                .or_else(|| request(world, C1, Nth(2), S1, put(2)))
         })
         .pins(|seen| {
             vec![
@@ -62,31 +69,31 @@ const CARDS: &[Card] = &[
                 log_cells(seen, &[S1], &[2, 3]),
             ]
         }),
-    Card::new("members-snapshot", |world, _| is_served(world, C1, 4))
-        .act(|world| request(world, (C1, 3), S1, put(3)).or_else(|| request(world, (C1, 4), S1, put(4))))
+    Card::new("members-snapshot", |world, _| is_served(world, C1, Nth(4)))
+        .act(|world| request(world, C1, Nth(3), S1, put(3)).or_else(|| request(world, C1, Nth(4), S1, put(4))))
         .pins(|seen| vec![log_cells(seen, &[S3], &[4, 5]), log_cells(seen, &[S1], &[4])]),
     Card::new("members-fails", |world, _| world.node(S2).is_none() && world.node(S5).is_some())
         .act(|world| crash(world, S2).or_else(|| ensure_running(world, S5)))
         .pins(|seen| vec![down(seen, S2), log_cells(seen, &[S5], &[1])]),
-    Card::new("members-caught-up", |world, _| has_acked(world, S5, 5))
+    Card::new("members-caught-up", |world, _| has_acked(world, S5, AtIndex(5)))
         .pins(|seen| vec![log_cells(seen, &[S5, S1], &[4]), log_cells(seen, &[S5], &[5]), seen.node(S5)]),
-    Card::new("members-join", |world, _| is_served(world, C1, 5))
-        .act(|world| request(world, (C1, 5), S1, change(S5, JOINS)))
+    Card::new("members-join", |world, _| is_served(world, C1, Nth(5)))
+        .act(|world| request(world, C1, Nth(5), S1, change(S5, JOINS)))
         .pins(|seen| {
             vec![log_cells(seen, &[S1], &[5]), log_cells(seen, &[S5, S1, S3, S4], &[6]), seen.fact(S1, "members")]
         }),
-    Card::new("members-leave", |world, _| is_served(world, C1, 6))
-        .act(|world| request(world, (C1, 6), S1, change(S2, LEAVES)))
+    Card::new("members-leave", |world, _| is_served(world, C1, Nth(6)))
+        .act(|world| request(world, C1, Nth(6), S1, change(S2, LEAVES)))
         .pins(|seen| {
             vec![log_cells(seen, &[S1], &[6, 7]), seen.once_card_reached(Subject::Set(OLD_MAJORITY_SET)), seen.node(S3)]
         }),
-    Card::new("members-kept", |world, _| is_served(world, C1, 8))
-        .act(|world| request(world, (C1, 7), S1, put(5)).or_else(|| request(world, (C1, 8), S1, put(6))))
+    Card::new("members-kept", |world, _| is_served(world, C1, Nth(8)))
+        .act(|world| request(world, C1, Nth(7), S1, put(5)).or_else(|| request(world, C1, Nth(8), S1, put(6))))
         .pins(|seen| vec![log_cells(seen, &[S1], &[8]), seen.fact(S1, "members")]),
-    Card::new("members-survive", |world, _| is_served(world, C1, 9))
-        .act(|world| crash(world, S3).or_else(|| request(world, (C1, 9), S1, put(7))))
+    Card::new("members-survive", |world, _| is_served(world, C1, Nth(9)))
+        .act(|world| crash(world, S3).or_else(|| request(world, C1, Nth(9), S1, put(7))))
         .pins(|seen| vec![down(seen, S3), seen.fact(S1, "members"), log_cells(seen, &[S5, S1, S4], &[10])])
-        .offer_replay(given!["variant" = "members-forgotten"], spare_and_write)
+        .offer_replay(given!["variant" = "members-forgotten"], describe_ending)
         .compare_outcomes_after(Micros::from_ms(200)),
 ];
 
@@ -115,7 +122,7 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
         Question::<Raft>::new("second-failure")
             .asked_when(|world, _| asked(world, C1) == 9 && world.node(S3).is_none())
             .options(no_or_yes)
-            .answer(|world, _| is_served(world, C1, 9).then_some(YES))
+            .answer(|world, _| is_served(world, C1, Nth(9)).then_some(YES))
             .within(Micros::from_ms(200))
             .otherwise(NO),
     ]
@@ -125,14 +132,14 @@ fn change(id: NodeId, joins: bool) -> Command {
     Change { server: id, joins }.command()
 }
 
-fn spare_and_write(world: &World<Raft>, lang: Lang) -> String {
-    let who = match world.protocol().members(log(world, S1)).contains(&S5) {
+fn describe_ending(world: &World<Raft>, lang: Lang) -> String {
+    let membership = match world.protocol().members(log(world, S1)).contains(&S5) {
         true => say!(lang, "S5 counts", "S5 算作成员"),
         false => say!(lang, "S5 does not count", "S5 不算成员"),
     };
-    match is_served(world, C1, 9) {
-        true => say!(lang, "{who}; x=7 is confirmed", "{who}，x=7 已获确认"),
-        false => say!(lang, "{who}; x=7 still waits", "{who}，x=7 仍在等待"),
+    match is_served(world, C1, Nth(9)) {
+        true => say!(lang, "{membership}; x=7 is confirmed", "{membership}，x=7 已获确认"),
+        false => say!(lang, "{membership}; x=7 still waits", "{membership}，x=7 仍在等待"),
     }
 }
 
@@ -140,6 +147,7 @@ fn spare_and_write(world: &World<Raft>, lang: Lang) -> String {
 const REMOVAL: Index = 7;
 
 // The client queues its requests, and sends one at a time.
+/// The playground's opening. A message takes 5 ms, and each wait lets the preceding inputs take effect.
 const START: &[Move<Raft>] = &[
     WaitMs(1),
     Do(fix_delays),
@@ -201,18 +209,21 @@ fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     let Some(leader) = world.player(LEADER_ROLE) else {
         return Outcome::neutral(say!(lang, "nobody leads yet", "暂时没有领导者"));
     };
-    let who = match world.protocol().members(log(world, leader)).contains(&S5) {
+    let membership = match world.protocol().members(log(world, leader)).contains(&S5) {
         true => lang.pick("S5 counts", "S5 算作成员"),
         false => lang.pick("S5 does not count", "S5 不算成员"),
     };
     if !Reach::of(world, leader).is_majority() {
-        Outcome::new(false, say!(lang, "{who}; writes stop", "{who}，写入停止"))
+        Outcome::new(false, say!(lang, "{membership}; writes stop", "{membership}，写入停止"))
     } else if requests(played).last().is_some_and(|it| it.answer.is_some()) {
-        Outcome::new(true, say!(lang, "{who}; C1 is answered", "{who}，C1 得到答复"))
+        Outcome::new(true, say!(lang, "{membership}; C1 is answered", "{membership}，C1 得到答复"))
     } else {
-        Outcome::neutral(who.to_owned())
+        Outcome::neutral(membership.to_owned())
     }
 }
+
+/// The most sentences that an explanation has.
+const SENTENCES_MAX: usize = 3;
 
 fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
     let world = played.world;
@@ -244,5 +255,5 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
         };
         Some(Sentence::new(record, id, words))
     });
-    sentences.take(3).collect()
+    sentences.take(SENTENCES_MAX).collect()
 }

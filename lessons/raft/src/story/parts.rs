@@ -33,8 +33,18 @@ const DELAY: Latency = Latency::Fixed(Micros::from_ms(5));
 
 pub type Pin = Option<Subject>;
 
-/// Whether a run asks for this story, and has the nodes for its parts. One that lacks them gets the first story, which
-/// fits any cluster.
+// These wrappers label the numbers in the stories' calls, as in `have_entry(world, &[S5], AtIndex(2), InTerm(3))`.
+pub struct AtIndex(pub Index);
+pub struct InTerm(pub Term);
+/// Which of a client's requests is meant, counted from one.
+pub struct Nth(pub u64);
+
+// The two replies that `vote` can look for.
+pub const GRANTED: bool = true;
+pub const REFUSED: bool = false;
+
+/// Whether a run asks for this story, and has five servers and enough clients. Any other run gets the first story,
+/// which fits any cluster.
 pub fn fits_story(params: &Params, story: Story, clients: u16) -> bool {
     let chosen = params.of(&PARAMS);
     Story::of(params) == story && chosen.count("nodes") == 5 && chosen.count("clients") >= clients
@@ -61,12 +71,12 @@ pub fn follows(world: &World<Raft>, id: NodeId, leader: NodeId) -> bool {
 }
 
 /// Whether all these servers have an entry of this term at this index.
-pub fn have_entry(world: &World<Raft>, ids: &[NodeId], index: Index, term: Term) -> bool {
+pub fn have_entry(world: &World<Raft>, ids: &[NodeId], AtIndex(index): AtIndex, InTerm(term): InTerm) -> bool {
     ids.iter().all(|id| log(world, *id).term_at(index) == Some(term))
 }
 
 /// Whether S1 leads, and knows that this server has its log up to the index.
-pub fn has_acked(world: &World<Raft>, id: NodeId, index: Index) -> bool {
+pub fn has_acked(world: &World<Raft>, id: NodeId, AtIndex(index): AtIndex) -> bool {
     server(world, S1).is_some_and(|it| it.match_index.get(id.index()) >= Some(&index))
 }
 
@@ -75,7 +85,7 @@ pub fn is_quiet(world: &World<Raft>) -> bool {
 }
 
 /// Whether every server knows that this index is committed, and no message is under way.
-pub fn is_settled(world: &World<Raft>, index: Index) -> bool {
+pub fn is_settled(world: &World<Raft>, AtIndex(index): AtIndex) -> bool {
     let knows = |id| server(world, id).is_some_and(|it| it.commit_index >= index);
     is_quiet(world) && SERVERS.into_iter().all(knows)
 }
@@ -85,9 +95,9 @@ pub fn asked(world: &World<Raft>, id: NodeId) -> u64 {
     world.slot(id).map_or(0, |slot| slot.disk.sequence)
 }
 
-/// Whether a client has made exactly so many requests, and waits for none.
-pub fn is_served(world: &World<Raft>, id: NodeId, count: u64) -> bool {
-    asked(world, id) == count && client(world, id).is_some_and(|it| it.waiting.is_none())
+/// Whether a client's nth request is its latest, and has ended.
+pub fn is_served(world: &World<Raft>, id: NodeId, Nth(nth): Nth) -> bool {
+    asked(world, id) == nth && client(world, id).is_some_and(|it| it.waiting.is_none())
 }
 
 pub fn is_cut(world: &World<Raft>, from: NodeId, to: NodeId) -> bool {
@@ -114,6 +124,7 @@ pub fn split(sides: &[&[NodeId]]) -> Option<Input> {
     Some(Input::Partition(sides.iter().map(|it| it.to_vec()).collect()))
 }
 
+/// Fires a server's election timer.
 pub fn time_out(id: NodeId) -> Option<Input> {
     Some(Input::FireTimer(id, Payload::of(&Timer::Election)))
 }
@@ -132,8 +143,8 @@ pub fn ask_put(client: NodeId, key: Key, value: Value) -> Option<Input> {
 }
 
 /// A client's nth request, once the one before it is answered and this server leads.
-pub fn request(world: &World<Raft>, (id, nth): (NodeId, u64), leader: NodeId, command: Command) -> Option<Input> {
-    (is_served(world, id, nth - 1) && leads(world, leader)).then(|| ask(id, &command))
+pub fn request(world: &World<Raft>, id: NodeId, Nth(nth): Nth, leader: NodeId, command: Command) -> Option<Input> {
+    (is_served(world, id, Nth(nth - 1)) && leads(world, leader)).then(|| ask(id, &command))
 }
 
 pub fn time_out_if_armed(world: &World<Raft>, id: NodeId) -> Option<Input> {
@@ -141,7 +152,7 @@ pub fn time_out_if_armed(world: &World<Raft>, id: NodeId) -> Option<Input> {
 }
 
 /// Makes a server stand for election, unless it has reached this term. The first election also sets the delays.
-pub fn campaign(world: &World<Raft>, id: NodeId, term: Term) -> Option<Input> {
+pub fn campaign(world: &World<Raft>, id: NodeId, InTerm(term): InTerm) -> Option<Input> {
     if term_of(world, id) >= term || has_role(world, id, Role::PreCandidate) {
         None
     } else if world.network().default_settings().latency != DELAY {
@@ -155,13 +166,14 @@ pub fn ensure_running(world: &World<Raft>, id: NodeId) -> Option<Input> {
     restart(id).filter(|_| world.node(id).is_none())
 }
 
-/// Splits the network, unless the nodes next to each border are cut off from each other already.
+/// Splits the network, unless it is split that way already. One link tells that for two consecutive sides: the link
+/// from the last node of one to the first node of the next.
 pub fn ensure_split(world: &World<Raft>, sides: &[&[NodeId]]) -> Option<Input> {
-    let is_open = |two: &[&[NodeId]]| match two {
-        [[.., a], [b, ..]] => !is_cut(world, *a, *b),
+    let are_connected = |two_sides: &[&[NodeId]]| match two_sides {
+        [[.., last], [first, ..]] => !is_cut(world, *last, *first),
         _ => false,
     };
-    sides.windows(2).any(is_open).then(|| split(sides))?
+    if sides.windows(2).any(are_connected) { split(sides) } else { None }
 }
 
 pub fn ensure_healed(world: &World<Raft>) -> Option<Input> {
@@ -212,7 +224,7 @@ pub fn answer(seen: &Seen<'_, Raft>) -> Pin {
 }
 
 /// A server's reply to a candidate in this term, if its `vote_granted` equals `granted`.
-pub fn vote(seen: &Seen<'_, Raft>, from: NodeId, term: Term, granted: bool) -> Pin {
+pub fn vote(seen: &Seen<'_, Raft>, from: NodeId, InTerm(term): InTerm, granted: bool) -> Pin {
     seen.message(|it| match it.payload {
         Message::RequestVoteReply(reply) => (it.from, reply.term, reply.vote_granted) == (from, term, granted),
         _ => false,

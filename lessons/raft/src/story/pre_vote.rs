@@ -1,14 +1,16 @@
 //! With pre-vote, a server that was cut off returns without deposing the leader (thesis section 9.6).
 //!
-//! The numbers in the cards are arguments of these helpers:
-//! - `campaign(world, server, term)`
-//! - `request(world, (client, nth request), leader, command)`
-//! - `is_served(world, client, requests so far)`
+//! S1 leads term 1. S5 is cut off, and misses the write x = 1. It keeps asking for pre-votes, but gets none, so its
+//! term does not rise. On its return the others refuse it, and x = 2 is confirmed at once. Finally S1 crashes, to
+//! show that a needed election still succeeds.
+//!
+//! A card's `act` is called repeatedly, and each helper returns `None` once its input has had its effect. So a
+//! chain of `or_else` is a sequence of inputs.
 
 use super::parts::{
-    C1, S1, S2, S3, S4, S5, X, all_servers, answer, ask_put, campaign, cut_link, down, elected, ensure_healed,
-    ensure_split, first_note, fits_story, fix_delays, follows, has_cuts, has_role, heal, is_cut, is_served,
-    numbered_on, put, request, requests, server, split, time_out, time_out_if_armed,
+    C1, InTerm, Nth, S1, S2, S3, S4, S5, X, all_servers, answer, ask_put, campaign, cut_link, down, elected,
+    ensure_healed, ensure_split, first_note, fits_story, fix_delays, follows, has_cuts, has_role, heal, is_cut,
+    is_served, numbered_on, put, request, requests, server, split, time_out, time_out_if_armed,
 };
 use super::{Card, Script, leads};
 use crate::RaftLesson as This;
@@ -29,15 +31,17 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| fits_story(params, Story::PreVote, 1))
+.chosen_if(|params| fits_story(params, Story::PreVote, CLIENTS_NEEDED))
 .demonstration(&["two-terms"], &["half-cut", "break-pre-vote", "break-count", "break-silent"])
 .fallback_pin(all_servers)
 .playground(playground);
 
+const CLIENTS_NEEDED: u16 = 1;
+
 const CARDS: &[Card] = &[
     Card::new("pre-start", everybody_runs)
         .pins(|seen| vec![seen.node(S5), seen.facts(&[S1, S2, S3, S4, S5], "pre-vote")]),
-    Card::new("pre-asks", is_s1_sole_candidate).act(|world| campaign(world, S1, 1)).pins(|seen| {
+    Card::new("pre-asks", is_s1_sole_candidate).act(|world| campaign(world, S1, InTerm(1))).pins(|seen| {
         vec![
             seen.message(|it| it.to == S4 && matches!(it.payload, Message::PreVote(_))),
             numbered_on(
@@ -47,15 +51,17 @@ const CARDS: &[Card] = &[
             seen.fact(S1, "term"),
         ]
     }),
-    Card::new("pre-cut", |world, _| is_served(world, C1, 1))
-        .act(cut_off)
+    Card::new("pre-cut", |world, _| is_served(world, C1, Nth(1)))
+        .act(cut_off_s5_and_write)
         .pins(|seen| vec![elected(seen, S1), cut_link(seen, S5, S1), answer(seen)]),
     // This card waits for timers, through many rounds of heartbeats.
-    Card::new("pre-alone", |world, records| world.now() >= LONG_ALONE && asks_again(records))
+    Card::new("pre-alone", |world, records| world.now() >= LONG_ALONE && s5_asks_for_pre_votes(records))
         .fast_forward()
         .pins(|seen| vec![cut_link(seen, S5, S1), seen.facts(&[S5, S1], "term")]),
-    Card::new("pre-refused", is_refused)
-        .act(|world| ensure_healed(world).or_else(|| time_out_if_armed(world, S5).filter(|_| !is_polling(world))))
+    Card::new("pre-refused", have_all_others_replied)
+        .act(|world| {
+            ensure_healed(world).or_else(|| time_out_if_armed(world, S5).filter(|_| !is_pre_vote_in_flight(world)))
+        })
         .pins(|seen| {
             vec![
                 seen.node(S5),
@@ -63,10 +69,10 @@ const CARDS: &[Card] = &[
                 seen.fact(S1, "term"),
             ]
         }),
-    Card::new("pre-served", |world, _| is_served(world, C1, 2))
-        .act(|world| request(world, (C1, 2), S1, put(2)))
+    Card::new("pre-served", |world, _| is_served(world, C1, Nth(2)))
+        .act(|world| request(world, C1, Nth(2), S1, put(2)))
         .pins(|seen| vec![answer(seen), seen.fact(S5, "log")])
-        .offer_replay(given!["pre_vote" = "off"], leader_and_write)
+        .offer_replay(given!["pre_vote" = "off"], describe_ending)
         .compare_outcomes_after(Micros::from_ms(20)),
     Card::new("pre-crash", |world, _| world.player(LEADER_ROLE).is_some_and(|id| id != S1))
         .act(|world| crash(world, S1))
@@ -98,7 +104,7 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
             .otherwise(TERM_STAYS),
         Question::<Raft>::new("comes-back")
             .asked_when(|world, records| {
-                asks_again(records) && is_served(world, C1, 1) && leads(world, S1) && !has_cuts(world)
+                s5_asks_for_pre_votes(records) && is_served(world, C1, Nth(1)) && leads(world, S1) && !has_cuts(world)
             })
             .options(no_or_yes)
             .answer(|world, _| (!leads(world, S1)).then_some(YES))
@@ -115,24 +121,24 @@ fn is_s1_sole_candidate(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
     has_role(world, S1, Role::Candidate) && [S2, S3, S4, S5].into_iter().all(waits)
 }
 
-fn cut_off(world: &World<Raft>) -> Option<Input> {
+fn cut_off_s5_and_write(world: &World<Raft>) -> Option<Input> {
     if !follows(world, S5, S1) {
         return None;
     }
-    ensure_split(world, &[&[S1, S2, S3, S4], &[S5]]).or_else(|| request(world, (C1, 1), S1, put(1)))
+    ensure_split(world, &[&[S1, S2, S3, S4], &[S5]]).or_else(|| request(world, C1, Nth(1), S1, put(1)))
 }
 
-fn asks_again(records: &[Record<Raft>]) -> bool {
+fn s5_asks_for_pre_votes(records: &[Record<Raft>]) -> bool {
     noted(records, |id, note| id == S5 && matches!(note, Note::AskedForPreVotes { .. }))
 }
 
-fn is_polling(world: &World<Raft>) -> bool {
+fn is_pre_vote_in_flight(world: &World<Raft>) -> bool {
     let mut flights = world.in_flight().values();
     flights.any(|it| matches!(*it.payload, Message::PreVote(_) | Message::PreVoteReply(_)))
 }
 
 /// Whether the replies of all four others are on their way.
-fn is_refused(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
+fn have_all_others_replied(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
     let flights = world.in_flight().values();
     let replies = flights.filter(|it| matches!(*it.payload, Message::PreVoteReply(_)));
     replies.count() >= 4
@@ -144,17 +150,18 @@ fn pre_vote(seen: &Seen<'_, Raft>, to: NodeId) -> Option<Subject> {
     [S3, S2, S4, S5].into_iter().find_map(from)
 }
 
-fn leader_and_write(world: &World<Raft>, lang: Lang) -> String {
+fn describe_ending(world: &World<Raft>, lang: Lang) -> String {
     let who = match world.player(LEADER_ROLE) {
         Some(id) => say!(lang, "S{id} leads", "S{id} 是领导者"),
         None => say!(lang, "nobody leads", "没有领导者"),
     };
-    match is_served(world, C1, 2) {
+    match is_served(world, C1, Nth(2)) {
         true => say!(lang, "{who}; x=2 is confirmed", "{who}，x=2 已获确认"),
         false => say!(lang, "{who}; x=2 still waits", "{who}，x=2 仍在等待"),
     }
 }
 
+/// The playground's opening. A message takes 5 ms, and each wait lets the preceding inputs take effect.
 const START: &[Move<Raft>] = &[WaitMs(1), Do(fix_delays), Do(|_| time_out(S1)), WaitMs(32)];
 // S5 misses a write, so it cannot win when it returns.
 const LEAVE: &[Move<Raft>] = &[

@@ -1,17 +1,18 @@
 //! A leader that was replaced must not answer a read (thesis section 6.4).
 //!
-//! The numbers in the cards are arguments of these helpers:
-//! - `campaign(world, server, term)`
-//! - `request(world, (client, nth request), leader, command)`
-//! - `is_served(world, client, requests so far)`
-//! - `have_entry(world, servers, index, term)`
-//! - `is_settled(world, commit index)`
-//! - `log_cells(seen, servers, indexes)`
+//! S1 leads term 1, with its no-op at index 1 and C1's write x = 1 at index 2. C1's second request is a read, which
+//! S1 answers after a round of heartbeats, without a log entry. Then S1 is cut off. S2 wins term 2, with its no-op
+//! at index 3 and C2's write x = 2 at index 4. C1's third request is another read. S1 reaches no majority and stays
+//! silent, so C1 gets its answer from S2.
+//!
+//! A card's `act` is called repeatedly, and each helper returns `None` once its input has had its effect. So a
+//! chain of `or_else` is a sequence of inputs. `log_cells` and `Subject::Cells` pin log entries by server and
+//! index.
 
 use super::parts::{
-    C1, C2, READ, Request, S1, S2, S3, S4, S5, SERVERS, X, all_servers, answer, ask_put, asked, campaign, client,
-    cut_link, elected, ensure_healed, ensure_split, fits_story, fix_delays, have_entry, heal, is_cut, is_served,
-    is_settled, log_cells, put, request, requests, server, split, time_out,
+    AtIndex, C1, C2, InTerm, Nth, READ, Request, S1, S2, S3, S4, S5, SERVERS, X, all_servers, answer, ask_put, asked,
+    campaign, client, cut_link, elected, ensure_healed, ensure_split, fits_story, fix_delays, have_entry, heal, is_cut,
+    is_served, is_settled, log_cells, put, request, requests, server, split, time_out,
 };
 use super::{Card, Script, leads};
 use crate::RaftLesson as This;
@@ -31,31 +32,35 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| fits_story(params, Story::Reads, 2))
+.chosen_if(|params| fits_story(params, Story::Reads, CLIENTS_NEEDED))
 .demonstration(&["two-terms", "two-leaders", "break-reads"], &["stale-read", "deaf-leader"])
 .fallback_pin(all_servers)
 .playground(playground);
 
+const CLIENTS_NEEDED: u16 = 2;
+
 const CARDS: &[Card] = &[
     Card::new("reads-start", everybody_runs)
         .pins(|seen| vec![seen.facts(&[C2, C1], "wish"), log_cells(seen, &[S1], &[1, 2, 3, 4])]),
-    Card::new("reads-written", |world, _| is_settled(world, 2))
-        .act(|world| campaign(world, S1, 1).or_else(|| request(world, (C1, 1), S1, put(1))))
+    Card::new("reads-written", |world, _| is_settled(world, AtIndex(2)))
+        .act(|world| campaign(world, S1, InTerm(1)).or_else(|| request(world, C1, Nth(1), S1, put(1))))
         .pins(|seen| vec![elected(seen, S1), log_cells(seen, &[S1], &[1]), log_cells(seen, &SERVERS, &[2])]),
-    Card::new("reads-checked", |world, _| is_served(world, C1, 2)).act(|world| request(world, (C1, 2), S1, READ)).pins(
-        |seen| vec![request_of_c1(seen).map(|_| Subject::Cells(vec![(S1, 3)])), seen.fact(S1, "replies"), answer(seen)],
-    ),
-    Card::new("reads-replaced", |world, _| is_served(world, C2, 1))
+    Card::new("reads-checked", |world, _| is_served(world, C1, Nth(2)))
+        .act(|world| request(world, C1, Nth(2), S1, READ))
+        .pins(|seen| {
+            vec![request_of_c1(seen).map(|_| Subject::Cells(vec![(S1, 3)])), seen.fact(S1, "replies"), answer(seen)]
+        }),
+    Card::new("reads-replaced", |world, _| is_served(world, C2, Nth(1)))
         .act(|world| {
             ensure_split(world, &[&[S1], &[S2, S3, S4, S5]])
-                .or_else(|| campaign(world, S2, 2))
-                .or_else(|| request(world, (C2, 1), S2, put(2)))
+                .or_else(|| campaign(world, S2, InTerm(2)))
+                .or_else(|| request(world, C2, Nth(1), S2, put(2)))
         })
         .pins(|seen| {
             vec![cut_link(seen, S1, S2), log_cells(seen, &[S2, S3, S4, S5], &[4]), log_cells(seen, &[S1], &[2])]
         }),
-    Card::new("reads-silent", |world, _| rounds_waited(world) > Some(0))
-        .act(|world| request(world, (C1, 3), S1, READ))
+    Card::new("reads-silent", |world, _| rounds_waited(world).is_some_and(|rounds| rounds > 0))
+        .act(|world| request(world, C1, Nth(3), S1, READ))
         .pins(|seen| {
             vec![
                 seen.fact(S1, "read"),
@@ -63,10 +68,10 @@ const CARDS: &[Card] = &[
                 seen.once_card_reached(Subject::Cells(vec![(S1, 2), (S2, 4)])),
             ]
         }),
-    Card::new("reads-deposed", |world, _| have_entry(world, &[S1], 4, 2))
+    Card::new("reads-deposed", |world, _| have_entry(world, &[S1], AtIndex(4), InTerm(2)))
         .act(ensure_healed)
         .pins(|seen| vec![seen.facts(&[S1, S2], "term"), log_cells(seen, &[S1], &[3, 4]), seen.fact(C1, "wish")]),
-    Card::new("reads-fresh", |world, _| is_served(world, C1, 3))
+    Card::new("reads-fresh", |world, _| is_served(world, C1, Nth(3)))
         .pins(|seen| vec![request_of_c1(seen).map(|_| Subject::Cells(vec![(S2, 4)])), seen.fact(C1, "wish")])
         .offer_replay(given!["variant" = "reads-unconfirmed"], read_result)
         .compare_outcomes_after(Micros::from_ms(10)),
@@ -77,6 +82,7 @@ const ANSWERS_AT_ONCE: usize = 0;
 const ASKS_OTHERS: usize = 1;
 /// The first option of "lonely-read". The index of each other option is the value that is read.
 const NO_ANSWER: usize = 0;
+const LAST_OPTION: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
@@ -94,7 +100,7 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
         Question::<Raft>::new("lonely-read")
             .asked_when(|world, _| asked(world, C1) == 3 && leads(world, S1) && leads(world, S2))
             .options(|_| vec![Text::new("nothing", "不答复"), Text::new("x = 1", "x = 1"), Text::new("x = 2", "x = 2")])
-            .answer(|world, _| value_read(world).filter(|value| *value <= 2))
+            .answer(|world, _| value_read(world).filter(|value| *value <= LAST_OPTION))
             .within(Micros::from_ms(300))
             .otherwise(NO_ANSWER),
     ]
@@ -114,20 +120,21 @@ fn request_of_c1(seen: &Seen<'_, Raft>) -> Option<Subject> {
     seen.message(|it| it.from == C1)
 }
 
-/// How often S1 has repeated its heartbeats for a read that waits.
+/// How often S1 has repeated its heartbeats for its oldest waiting read; `None` if no read waits.
 fn rounds_waited(world: &World<Raft>) -> Option<u64> {
     let rounds = &server(world, S1)?.rounds;
     rounds.last.checked_sub(rounds.waiting.first()?.round)
 }
 
+/// The result of C1's third request, once it is answered.
 fn value_read(world: &World<Raft>) -> Option<usize> {
-    let value = client(world, C1)?.seen.filter(|_| is_served(world, C1, 3))?;
+    let value = client(world, C1)?.seen.filter(|_| is_served(world, C1, Nth(3)))?;
     usize::try_from(value).ok()
 }
 
 fn read_result(world: &World<Raft>, lang: Lang) -> String {
     match value_read(world) {
-        Some(1) if is_served(world, C2, 1) => {
+        Some(1) if is_served(world, C2, Nth(1)) => {
             say!(lang, "C1 reads the outdated x = 1", "C1 读到过时的 x = 1")
         }
         Some(value) => say!(lang, "C1 reads x = {value}", "C1 读到 x = {value}"),
@@ -138,6 +145,7 @@ fn read_result(world: &World<Raft>, lang: Lang) -> String {
 const OLD: Value = 1;
 const WRITE: Command = Command::Put { key: X, value: 2 };
 
+/// The playground's opening. A message takes 5 ms, and each wait lets the preceding inputs take effect.
 const START: &[Move<Raft>] =
     &[WaitMs(1), Do(fix_delays), Do(|_| time_out(S1)), WaitMs(21), Do(|_| ask_put(C1, X, OLD)), WaitMs(76)];
 const REPLACE_AND_READ: &[Move<Raft>] = &[
@@ -175,30 +183,34 @@ fn playground() -> Playground<Raft> {
 fn last_read<'a, 'b>(all: &'a [Request<'b>]) -> Option<(&'a Request<'b>, bool)> {
     let read = all.iter().rfind(|it| it.client == C1 && it.command == READ)?;
     let mut writes = all.iter().filter(|it| it.command != READ);
-    let is_replaced = writes.clone().all(|it| it.command == WRITE)
+    let is_after_write = writes.clone().all(|it| it.command == WRITE)
         && writes.any(|it| it.answer.is_some_and(|(end, _)| end.id < read.asked.id));
-    Some((read, is_replaced))
+    Some((read, is_after_write))
 }
 
 fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     let all = requests(played);
-    let Some((read, is_replaced)) = last_read(&all) else {
+    let Some((read, is_after_write)) = last_read(&all) else {
         return Outcome::neutral(say!(lang, "C1 has not read x", "C1 尚未读取 x"));
     };
     let (is_good, words) = match read.answer.map(|(_, reply)| reply) {
-        Some(Reply::Value(Some(OLD))) if is_replaced => {
+        Some(Reply::Value(Some(OLD))) if is_after_write => {
             (false, say!(lang, "C1 reads the outdated x = 1", "C1 读到过时的 x = 1"))
         }
         Some(Reply::Value(Some(value))) => (true, say!(lang, "C1 reads x = {value}", "C1 读到 x = {value}")),
         Some(_) => (false, say!(lang, "C1 finds x empty", "C1 读到 x 为空")),
         None => (true, say!(lang, "no answer, so no outdated value", "没有答复，也就没有旧值")),
     };
-    match is_replaced {
+    match is_after_write {
         true => Outcome::new(is_good, words),
         false => Outcome::neutral(words),
     }
 }
 
+/// The most sentences that an explanation has.
+const SENTENCES_MAX: usize = 3;
+
+/// Tells of the write, of what S1 does with the read, and of the answer.
 fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
     let (all, mut sentences) = (requests(played), Vec::new());
     if let Some((record, _)) = all.iter().find(|it| it.command == WRITE).and_then(|it| it.answer) {
@@ -209,22 +221,22 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
         );
         sentences.push(Sentence::new(record, S2, words));
     }
-    let Some((read, is_replaced)) = last_read(&all) else {
+    let Some((read, is_after_write)) = last_read(&all) else {
         return sentences;
     };
     if let Some(record) = arrival(played, read) {
-        let words = match sent_by_s1(played, record) {
-            (true, _) => say!(
+        let words = match reaction_of_s1(played, record) {
+            Reaction { answers: true, .. } => say!(
                 lang,
                 "S1 answers from its own copy, without checking that it still leads.",
                 "S1 不确认自己是否仍然在任，直接用本地的值答复。"
             ),
-            (_, true) if is_replaced && !is_answered_by_s1(played, record) => say!(
+            Reaction { asks_others: true, .. } if is_after_write && !is_answered_by_s1(played, record) => say!(
                 lang,
                 "S1 asks whether it still leads. It reaches no majority, so it does not answer C1.",
                 "S1 询问自己是否仍然在任，却联系不到多数派，所以不答复 C1。"
             ),
-            (_, true) => say!(
+            Reaction { asks_others: true, .. } => say!(
                 lang,
                 "S1 first asks the others whether it still leads.",
                 "S1 先询问其他服务器，自己是否仍然在任。"
@@ -234,7 +246,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
         sentences.push(Sentence::new(record, S1, words));
     }
     if let Some((record, Reply::Value(Some(value)))) = read.answer {
-        let words = match is_replaced && value == OLD {
+        let words = match is_after_write && value == OLD {
             true => say!(
                 lang,
                 "C1 reads x = 1, although x = 2 was confirmed before it asked.",
@@ -243,15 +255,15 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
             false => say!(lang, "C1 reads x = {value} from the current leader.", "C1 从现任领导者读到 x = {value}。"),
         };
         sentences.push(Sentence::new(record, C1, words));
-        let mut later = played.notes().filter(|(noted, ..)| noted.id > record.id && is_replaced && value == OLD);
+        let mut later = played.notes().filter(|(noted, ..)| noted.id > record.id && is_after_write && value == OLD);
         if let Some((record, ..)) = later.find(|(_, id, note)| *id == S1 && matches!(note, Note::SteppedDown { .. })) {
             let words = say!(
                 lang,
                 "S1 learns of S2 and steps down. But C1 has already been given the outdated value.",
                 "S1 得知 S2 已当选，随即退位。但 C1 已经拿到了过时的值。"
             );
-            // Keep at most three sentences, by dropping the oldest.
-            sentences.drain(..sentences.len().saturating_sub(2));
+            // Make room for this sentence by dropping the oldest.
+            sentences.drain(..sentences.len().saturating_sub(SENTENCES_MAX - 1));
             sentences.push(Sentence::new(record, S1, words));
         }
     }
@@ -267,11 +279,16 @@ fn arrival<'a>(played: &Played<'a, Raft>, read: &Request) -> Option<&'a Record<R
     arrival.filter(|_| !is_healed)
 }
 
-/// Whether S1 answers in the step of the read's arrival, and whether it writes to the other servers then.
-fn sent_by_s1(played: &Played<Raft>, arrival: &Record<Raft>) -> (bool, bool) {
+/// What S1 sends in the step in which the read arrives.
+struct Reaction {
+    answers: bool,
+    asks_others: bool,
+}
+
+fn reaction_of_s1(played: &Played<Raft>, arrival: &Record<Raft>) -> Reaction {
     let in_step = || played.records.iter().filter(|it| it.step == arrival.step);
     let asks = |it: &&Record<Raft>| matches!(it.what, What::Sent { to, .. } if played.world.protocol().is_server(to));
-    (in_step().any(|it| is_answer_of_s1(it)), in_step().any(asks))
+    Reaction { answers: in_step().any(|it| is_answer_of_s1(it)), asks_others: in_step().any(asks) }
 }
 
 fn is_answered_by_s1(played: &Played<Raft>, arrival: &Record<Raft>) -> bool {

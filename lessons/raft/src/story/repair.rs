@@ -1,19 +1,19 @@
 //! The longer log loses the election, and is repaired (sections 5.3 and 5.4.1).
 //!
-//! The numbers in the cards are arguments of these helpers:
-//! - `campaign(world, server, term)`
-//! - `request(world, (client, nth request), leader, command)`
-//! - `is_served(world, client, requests so far)`
-//! - `have_entry(world, servers, index, term)`
-//! - `has_acked(world, follower of S1, index)`
-//! - `is_settled(world, commit index)`
-//! - `log_cells(seen, servers, indexes)`
-//! - `vote(seen, voter, term, granted)`
+//! - Term 1: S1 commits x = 1 at index 1. Cut off with S2, it stores x = 2 and x = 3 at indexes 2 and 3.
+//! - Term 2: S3 leads the other side, commits x = 9 at index 2, and crashes. The network heals.
+//! - Term 3: S1 stands for election, and is refused: its log is longer, but ends in an older term.
+//! - Term 4: S4 wins, and replaces the two uncommitted entries of S1 and S2 with x = 9.
+//!
+//! A card's `act` is called repeatedly, and each helper returns `None` once its input has had its effect. So a
+//! chain of `or_else` is a sequence of inputs. `log_cells` and `Subject::Cells` pin log entries by server and
+//! index.
 
 use super::parts::{
-    C1, C2, C3, S1, S2, S3, S4, S5, SERVERS, X, all_servers, answer, ask_put, campaign, cut_link, down, elected,
-    ensure_healed, ensure_split, first_note, fits_story, fix_delays, follows, has_acked, has_role, have_entry, heal,
-    heartbeat, is_quiet, is_served, is_settled, log, log_cells, put, request, server, split, time_out, vote,
+    AtIndex, C1, C2, C3, InTerm, Nth, REFUSED, S1, S2, S3, S4, S5, SERVERS, X, all_servers, answer, ask_put, campaign,
+    cut_link, down, elected, ensure_healed, ensure_split, first_note, fits_story, fix_delays, follows, has_acked,
+    has_role, have_entry, heal, heartbeat, is_quiet, is_served, is_settled, log, log_cells, put, request, server,
+    split, time_out, vote,
 };
 use super::{Card, Script, leads};
 use crate::RaftLesson as This;
@@ -38,41 +38,45 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| fits_story(params, Story::Repair, 3))
+.chosen_if(|params| fits_story(params, Story::Repair, CLIENTS_NEEDED))
 .demonstration(&["two-terms", "two-leaders", "lost-entry", "break-log"], &["break-apply", "build-accept", "build-vote"])
 .fallback_pin(all_servers)
 .playground(playground);
 
+const CLIENTS_NEEDED: u16 = 3;
+
 const CARDS: &[Card] = &[
     Card::new("repair-start", everybody_runs)
         .pins(|seen| vec![log_cells(seen, &SERVERS, &[1]), seen.nodes(&[C1, C2, C3])]),
-    Card::new("repair-equal", |world, _| is_settled(world, 1))
-        .act(|world| campaign(world, S1, 1).or_else(|| request(world, (C1, 1), S1, put(1))))
+    Card::new("repair-equal", |world, _| is_settled(world, AtIndex(1)))
+        .act(|world| campaign(world, S1, InTerm(1)).or_else(|| request(world, C1, Nth(1), S1, put(1))))
         .pins(|seen| vec![elected(seen, S1), answer(seen), log_cells(seen, &SERVERS, &[1])]),
-    Card::new("repair-minority", |world, _| has_acked(world, S2, 3))
+    Card::new("repair-minority", |world, _| has_acked(world, S2, AtIndex(3)))
         .act(|world| {
             ensure_split(world, &[&[S1, S2], &[S3, S4, S5]])
-                .or_else(|| request(world, (C1, 2), S1, put(2)))
-                .or_else(|| request(world, (C2, 1), S1, put(3)))
+                .or_else(|| request(world, C1, Nth(2), S1, put(2)))
+                .or_else(|| request(world, C2, Nth(1), S1, put(3)))
         })
         .pins(|seen| vec![cut_link(seen, S2, S5), log_cells(seen, &[S2, S1], &[2, 3]), seen.fact(S1, "commit")]),
-    Card::new("repair-majority", |world, _| is_served(world, C3, 1))
-        .act(|world| campaign(world, S3, 2).or_else(|| request(world, (C3, 1), S3, put(9))))
+    Card::new("repair-majority", |world, _| is_served(world, C3, Nth(1)))
+        .act(|world| campaign(world, S3, InTerm(2)).or_else(|| request(world, C3, Nth(1), S3, put(9))))
         .pins(|seen| vec![elected(seen, S3), log_cells(seen, &[S3, S4, S5], &[2]), log_cells(seen, &[S1, S2], &[2])]),
     Card::new("repair-healed", |world, _| term_of(world, S1) == 2 && is_quiet(world))
         .act(|world| crash(world, S3).or_else(|| ensure_healed(world)))
         .pins(|seen| vec![down(seen, S3), refusals(seen, &[S4]), log_cells(seen, &[S4, S5], &[2])]),
     Card::new("repair-refused", |world, _| term_of(world, S1) == 3 && is_quiet(world))
-        .act(|world| campaign(world, S1, 3))
-        .pins(|seen| vec![log_cells(seen, &[S1], &[3]), log_cells(seen, &[S5, S4], &[2]), vote(seen, S4, 3, false)])
+        .act(|world| campaign(world, S1, InTerm(3)))
+        .pins(|seen| {
+            vec![log_cells(seen, &[S1], &[3]), log_cells(seen, &[S5, S4], &[2]), vote(seen, S4, InTerm(3), REFUSED)]
+        })
         .offer_replay(given!["variant" = "no-up-to-date-check"], fate_of_write)
         .compare_outcomes_after(Micros::from_ms(30)),
     Card::new("repair-winner", |world, _| leads(world, S4))
-        .act(|world| campaign(world, S4, 4))
+        .act(|world| campaign(world, S4, InTerm(4)))
         .pins(|seen| vec![elected(seen, S4).map(|_| Subject::Cells(vec![(S4, 2)])), log_cells(seen, &[S5], &[3])]),
-    Card::new("repair-back", |world, _| server(world, S4).is_some_and(|it| it.next_index.starts_with(&[2, 2])))
+    Card::new("repair-back", |world, _| has_s4_found_conflict(world))
         .pins(|seen| vec![log_cells(seen, &[S4], &[2]), refusals(seen, &[S1]), log_cells(seen, &[S1, S2], &[2])]),
-    Card::new("repair-done", |world, _| have_entry(world, &SERVERS, 2, 2)).pins(|seen| {
+    Card::new("repair-done", |world, _| have_entry(world, &SERVERS, AtIndex(2), InTerm(2))).pins(|seen| {
         vec![log_cells(seen, &[S1, S2], &[2]), log_cells(seen, &[S2, S1], &[3]), seen.facts(&[C1, C2], "wish")]
     }),
 ];
@@ -85,21 +89,28 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
         Question::<Raft>::new("longer-log")
             .asked_when(|world, _| {
-                term_of(world, S1) == 3 && has_role(world, S1, Role::Candidate) && have_entry(world, &[S1], 3, 1)
+                term_of(world, S1) == 3
+                    && has_role(world, S1, Role::Candidate)
+                    && have_entry(world, &[S1], AtIndex(3), InTerm(1))
             })
             .options(no_or_yes)
             .answer(|world, _| leads(world, S1).then_some(YES))
             .within(Micros::from_ms(50))
             .otherwise(NO),
         Question::<Raft>::new("extra-entry")
-            .asked_when(|world, _| follows(world, S1, S4) && have_entry(world, &[S1], 3, 1))
+            .asked_when(|world, _| follows(world, S1, S4) && have_entry(world, &[S1], AtIndex(3), InTerm(1)))
             .options(|_| {
                 vec![Text::new("it stays in their logs", "留在它们的日志中"), Text::new("it is deleted", "被删除")]
             })
-            .answer(|world, _| (!have_entry(world, &[S1], 3, 1)).then_some(ENTRY_IS_DELETED))
+            .answer(|world, _| (!have_entry(world, &[S1], AtIndex(3), InTerm(1))).then_some(ENTRY_IS_DELETED))
             .within(Micros::from_ms(100))
             .otherwise(ENTRY_STAYS),
     ]
+}
+
+/// Whether S4 has moved its `next_index` for both S1 and S2 back to the index at which their logs differ from its own.
+fn has_s4_found_conflict(world: &World<Raft>) -> bool {
+    server(world, S4).is_some_and(|it| it.next_index.starts_with(&[DISPUTED, DISPUTED]))
 }
 
 fn refusals(seen: &Seen<'_, Raft>, from: &[NodeId]) -> Option<Subject> {
@@ -112,8 +123,8 @@ fn refusals(seen: &Seen<'_, Raft>, from: &[NodeId]) -> Option<Subject> {
 }
 
 fn fate_of_write(world: &World<Raft>, lang: Lang) -> String {
-    let keeps = |id| world.node(id).is_some() && have_entry(world, &[id], 2, 2);
-    if !is_served(world, C3, 1) {
+    let keeps = |id| world.node(id).is_some() && have_entry(world, &[id], AtIndex(2), InTerm(2));
+    if !is_served(world, C3, Nth(1)) {
         say!(lang, "x=9 is not confirmed", "x=9 未获确认")
     } else if SERVERS.into_iter().any(keeps) {
         say!(lang, "the confirmed x=9 survives", "已确认的 x=9 得以保留")
@@ -126,6 +137,7 @@ fn fate_of_write(world: &World<Raft>, lang: Lang) -> String {
 const MAJORITY: [NodeId; 3] = [S3, S4, S5];
 const DISPUTED: Index = 2;
 
+/// The playground's opening. A message takes 5 ms, and each wait lets the preceding inputs take effect.
 const START: &[Move<Raft>] = &[
     WaitMs(1),
     Do(fix_delays),
@@ -221,7 +233,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
         };
         Sentence::new(record, id, words)
     });
-    // Where S1 has won, the stage ends with the next leader, so the sentences must too.
+    // In the broken run, a second leader may follow S1. The stage then shows that leader, so a sentence must name it.
     let mut leaders = played.notes().filter(|(.., note)| matches!(note, Note::BecameLeader { .. }));
     let successor = leaders.nth(1).filter(|_| deleted.is_some()).map(|(record, id, _)| {
         let words = say!(

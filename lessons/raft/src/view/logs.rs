@@ -1,4 +1,4 @@
-//! The table of logs.
+//! The table of logs: a row for each server, and a column for each index.
 
 use crate::asked;
 use crate::protocol::{Entry, Index, Note, Raft, Term};
@@ -19,6 +19,7 @@ pub fn logs() -> Logs<Raft> {
         // A server that restarts has forgotten its commitIndex.
         Text::new("known here to be committed", "本机已知已提交"),
     );
+    // The closure picks the records at which a server may lose entries.
     Logs::new(words, rows, |record| match &record.what {
         What::Noted { note, .. } => matches!(note, Note::Truncated { .. } | Note::SnapshotInstalled { .. }),
         _ => false,
@@ -38,21 +39,24 @@ fn rows(world: &World<Raft>, indexes: Range<Index>, lang: Lang) -> Vec<LogRow> {
     let server = |id| world.node(id)?.server();
     let term = |term: Term| (term.to_string(), term_tint(term));
     let row = |id: NodeId| {
-        let (log, committed) = (&world.slot(id)?.disk.log, server(id).map_or(0, |it| it.commit_index));
+        let (log, commit_index) = (&world.slot(id)?.disk.log, server(id).map_or(0, |it| it.commit_index));
         let cells = indexes.clone().filter_map(|index| {
             let entry = log.get(index)?;
-            Some(LogCell::new(index, term(entry.term), value(entry), index <= committed))
+            Some(LogCell::new(index, term(entry.term), value(entry), index <= commit_index))
         });
         let mut row = LogRow::new(id, log.last_index(), cells.collect());
-        row.snapshot = log.snapshot().map(|it| LogCell::new(it.last_index, term(it.last_term), String::new(), true));
+        row.snapshot = log.snapshot().map(|snapshot| {
+            let (no_command, is_committed) = (String::new(), true);
+            LogCell::new(snapshot.last_index, term(snapshot.last_term), no_command, is_committed)
+        });
         if leads(world, id) {
             row.role = lang.pick("leader", "领导者");
         }
-        let sends_to = |leader: &NodeId| {
+        let replicates_here = |leader: &NodeId| {
             let members = world.protocol().members(&world.slots()[leader.index()].disk.log);
             *leader != id && members.contains(&id)
         };
-        if let Some(leader) = world.player(LEADER_ROLE).filter(sends_to).and_then(server) {
+        if let Some(leader) = world.player(LEADER_ROLE).filter(replicates_here).and_then(server) {
             row.next_index = leader.next_index.get(id.index()).copied();
             row.match_index = leader.match_index.get(id.index()).copied();
         }

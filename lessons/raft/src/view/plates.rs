@@ -1,5 +1,10 @@
 //! The layout of the stage, and the facts on the plates of Raft's servers and clients. A plate has room for only its
 //! first two or three facts, so their order depends on what matters in the server's situation.
+//!
+//! A server shows its log, its term and then the facts of its role; an empty log goes after those. A leader also shows
+//! its *reach*, the number of members that it can talk with, which moves up when it is in trouble.
+//!
+//! A `Spot`'s `x` and `y` are fractions of the stage, from its top left corner. A range spreads the nodes along it.
 
 use super::{server_rows, strip};
 use crate::outlook::Reach;
@@ -29,9 +34,10 @@ pub fn zones(servers: u16, clients: u16) -> Vec<Zone> {
     }
     let laptop = Spot::on_stage().box_width_px(200.0).box_rows(3);
     let phone = Spot::on_stage().box_width_px(122.0).box_rows(2);
-    // Below the clients in the corners, a projector must leave room for the logs.
+    // S2 and S5 stand lower if further clients take the top corners.
     let side_y = if clients > 1 { 0.41 } else { 0.33 };
     let mut zones = match servers {
+        // A pentagon, clockwise: S1 at the top, S2 and S3 down the right, S4 and S5 up the left.
         5 => vec![
             Zone::of(Form::Line, ids(0, 1)).on_laptop(laptop.x(0.5).y(0.0)).on_phone(phone.x(0.5).y(0.0)),
             Zone::of(Form::Line, ids(1, 3))
@@ -103,38 +109,26 @@ fn server_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), lang: La
     }
     if !world.protocol().members(&slot.disk.log).contains(&id) {
         // A phone has no room for both "follower" and "not a member".
-        roles.retain(|_| server.is_some_and(|it| it.role != Role::Follower));
+        if server.is_none_or(|server| server.role == Role::Follower) {
+            roles.clear();
+        }
         roles.push(lang.pick("not a member", "非成员"));
     }
-    let (cells, before) = strip(&slot.disk, server.map_or(0, |server| server.commit_index));
+    let (cells, hidden_cells) = strip(&slot.disk, server.map_or(0, |server| server.commit_index));
     // The log comes first, unless it is empty.
     let (position, log) = match cells.is_empty() {
         true => (facts.len(), Piece::Words(say!(lang, "empty", "空"))),
-        false => (0, Piece::Cells(cells, before)),
+        false => (0, Piece::Cells(cells, hidden_cells)),
     };
     let log = Fact::new("log", lang.pick("log", "日志"), vec![log]);
     facts.insert(position, log.on_disk());
     if leads(world, id) {
-        let reach = Reach::of(world, id);
-        let Reach { reached, all } = reach;
-        let words = say!(lang, "{reached} of {all}", "{reached}/{all} 台");
-        let count = if reach.is_majority() { Piece::Words(words) } else { Piece::Bad(words) };
-        // A phone has room for two facts. Only a lost majority or a rival matters more than the log.
-        let position = match reach.is_majority() && !several_lead(world) {
-            _ if reached == all => facts.len(),
-            false => 0,
-            true => 2,
-        };
+        insert_reach(&mut facts, world, id, lang);
         let raft = world.protocol();
-        // If another fact takes a row, the term keeps the second.
-        if (position == 0 || raft.membership) && facts[0].id == "log" {
-            facts.swap(0, 1);
-        }
-        facts.insert(position, Fact::new("reach", lang.pick("reaches", "可联系"), vec![count]));
         facts.extend(raft.membership.then(|| members_fact(raft, slot, lang)));
         node.crowned(true);
     }
-    // These come last, so that only a card shows them.
+    // These come last, beyond the rows of a plate, so they appear only when a story card points at them.
     if let Some(leader) = server.filter(|it| it.role == Role::Leader) {
         facts.extend(leader_facts(world.protocol(), (id, slot), leader, lang));
     } else if server.is_some() && world.protocol().pre_vote && term == 0 {
@@ -147,22 +141,46 @@ fn server_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), lang: La
     node.inspect(|| server_rows(world, &slot.disk, server, lang));
 }
 
+/// Inserts a leader's reach: last if it reaches everybody, else first if it lacks a majority or has a rival, and
+/// otherwise just after the facts that a phone shows.
+fn insert_reach(facts: &mut Vec<Fact>, world: &World<Raft>, leader: NodeId, lang: Lang) {
+    const FACTS_ON_PHONE: usize = 2;
+    let reach = Reach::of(world, leader);
+    let Reach { reached, all } = reach;
+    let words = say!(lang, "{reached} of {all}", "{reached}/{all} 台");
+    let count = if reach.is_majority() { Piece::Words(words) } else { Piece::Bad(words) };
+    let is_in_trouble = !reach.is_majority() || several_lead(world);
+    let position = if reached == all {
+        facts.len()
+    } else if is_in_trouble {
+        0
+    } else {
+        FACTS_ON_PHONE
+    };
+    // With the reach in front, or with changes of members, the term goes before the log so that it stays visible.
+    let is_short_of_rows = position == 0 || world.protocol().membership;
+    if is_short_of_rows && facts[0].id == "log" {
+        facts.swap(0, 1);
+    }
+    facts.insert(position, Fact::new("reach", lang.pick("reaches", "可联系"), vec![count]));
+}
+
 /// What a leader keeps track of: copies of its last entry, replies to its last round, and reads.
 fn leader_facts(raft: &Raft, (id, slot): (NodeId, &Slot<Raft>), leader: &Server, lang: Lang) -> Vec<Fact> {
     let (log, rounds) = (&slot.disk.log, &leader.rounds);
     let members = raft.members(log);
     let own = usize::from(members.contains(&id));
-    let others_at = |marks: &[u64], least: u64| {
-        members.iter().filter(|other| **other != id && marks.get(other.index()) >= Some(&least)).count()
+    let followers_reaching = |progress: &[u64], least: u64| {
+        members.iter().filter(|other| **other != id && progress.get(other.index()) >= Some(&least)).count()
     };
     let share = |some: usize, all: usize| say!(lang, "{some} of {all}", "{some}/{all} 台");
     let mut facts = Vec::new();
     if log.last_index() > 0 {
-        let copies = share(own + others_at(&leader.match_index, log.last_index()), members.len());
+        let copies = share(own + followers_reaching(&leader.match_index, log.last_index()), members.len());
         facts.push(Fact::words("copies", lang.pick("copies", "副本"), copies));
     }
     if rounds.last > 0 {
-        let replies = share(others_at(&rounds.answered, rounds.last), members.len() - own);
+        let replies = share(followers_reaching(&rounds.answered, rounds.last), members.len() - own);
         facts.push(Fact::words("replies", lang.pick("replies", "答复"), replies));
     }
     if !rounds.waiting.is_empty() {
@@ -181,17 +199,21 @@ fn members_fact(raft: &Raft, slot: &Slot<Raft>, lang: Lang) -> Fact {
     Fact::words("members", lang.pick("members", "成员"), numbers)
 }
 
-/// While the removal of a member is the leader's last entry: a majority from before it and one from after, which have as few
-/// servers in common as can be.
+/// A majority of the old members and one of the new members, with as few servers in common as possible. It is `None`
+/// unless the leader's last entry removes a member.
 pub fn majorities(world: &World<Raft>, lang: Lang) -> Option<Vec<SceneSet>> {
     let (raft, log) = (world.protocol(), &world.slot(world.player(LEADER_ROLE)?)?.disk.log);
-    Change::of(log.get(log.last_index())?.command).filter(|it| raft.membership && !it.joins)?;
+    let change = Change::of(log.get(log.last_index())?.command)?;
+    if !raft.membership || change.joins {
+        return None;
+    }
     let (mut old, mut new) = (raft.members_at(log, log.last_index() - 1), raft.members(log));
+    // The old majority is the first servers. The new one takes all the others, and fills up from the end of the old.
     old.truncate(old.len() / 2 + 1);
-    let (shared, mut apart): (Vec<_>, Vec<_>) = new.iter().partition(|id| old.contains(id));
-    apart.extend(shared.into_iter().rev());
-    apart.truncate(new.len() / 2 + 1);
-    new.retain(|id| apart.contains(id));
+    let (in_old_majority, mut picked): (Vec<_>, Vec<_>) = new.iter().partition(|id| old.contains(id));
+    picked.extend(in_old_majority.into_iter().rev());
+    picked.truncate(new.len() / 2 + 1);
+    new.retain(|id| picked.contains(id));
     let set = |nodes: Vec<NodeId>, tint, which| {
         let names = joined(nodes.iter().map(|id| RaftLesson::name(world, *id)), " ");
         SceneSet { label: format!("{which}{names}"), nodes, tint }
@@ -218,15 +240,15 @@ fn running_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), server:
         let deposed = lang.pick("leader no more", "不再是领导者");
         facts.push(Fact::words("deposed", "", deposed));
     }
-    // Only of its own entries does a leader know that they are not committed.
-    let (last, is_led) = (log.last_index(), is_leader || is_follower);
-    if last > 0 && is_led && server.commit_index >= last {
+    let last = log.last_index();
+    if last > 0 && (is_leader || is_follower) && server.commit_index >= last {
         let words = say!(lang, "log committed", "日志已提交");
         // Green would say that all is well with a leader that can commit nothing more.
         let is_stuck = is_leader && !Reach::of(world, id).is_majority();
         let piece = if is_stuck { Piece::Words } else { Piece::Good };
         facts.push(Fact::new("commit", "", vec![piece(words)]));
     } else if is_leader && log.last_term() == server.current_term {
+        // An entry of an earlier term might be committed without this leader's knowledge, but not one of its own.
         let not_yet = lang.pick("not committed", "尚未提交");
         facts.push(Fact::words("commit", "", not_yet));
     }

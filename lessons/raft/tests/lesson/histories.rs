@@ -10,7 +10,11 @@ use engine::sim::{Input, Latency, LinkSettings, Micros, NodeId, Payload, Record,
 use lesson_raft::protocol::{Change, Command, Key, Raft, Variant};
 
 const LINK: LinkSettings = LinkSettings::with_latency(Latency::Uniform(Micros::from_ms(5), Micros::from_ms(15)));
-const LIMIT: u64 = 100_000;
+const CHECKER_WORK_MAX: u64 = 100_000;
+
+const LEADER_ROLE: u8 = 0;
+const S4: NodeId = NodeId(3);
+const S5: NodeId = NodeId(4);
 
 /// Five servers and two clients.
 fn raft(variant: Variant) -> Raft {
@@ -23,7 +27,7 @@ fn trace(seed: u64, raft: Raft) -> Vec<Record<Raft>> {
     let setting = Setting {
         servers: raft.server_ids().collect(),
         clients: raft.client_ids().collect(),
-        roles: vec![0],
+        roles: vec![LEADER_ROLE],
         pace: raft.election_timeout_max,
         faults_for: Micros::from_s(4),
         quiet_for: Micros::from_s(3),
@@ -32,17 +36,21 @@ fn trace(seed: u64, raft: Raft) -> Vec<Record<Raft>> {
     };
     let plan = plan(seed, &setting);
     let mut acts: Vec<(Micros, Input)> = Vec::new();
+    // Each planned fault becomes one input, and its repair another.
     for act in plan.acts {
         let undo = act.undo_after.zip(act.input.undo());
         acts.extend(undo.map(|(after, undo)| (act.at + after, undo)));
         acts.push((act.at, act.input));
     }
-    for (nth, client) in (0..40).zip(raft.client_ids().collect::<Vec<NodeId>>().repeat(20)) {
+    let clients: Vec<NodeId> = raft.client_ids().collect();
+    for (nth, &client) in (0..40).zip(clients.iter().cycle()) {
         let key = Key(0);
+        let is_writing_round = nth % 4 < 2;
         let command = if raft.membership && nth % 5 == 4 {
-            let (server, joins) = (NodeId(4 - u16::from(nth % 2 > 0)), nth % 4 < 2);
-            Change { server, joins }.command()
-        } else if nth % 4 < 2 {
+            // In turn: S5 joins, S4 joins, S5 leaves, S4 leaves.
+            let server = if nth % 2 > 0 { S4 } else { S5 };
+            Change { server, joins: is_writing_round }.command()
+        } else if is_writing_round {
             Command::Put { key, value: nth }
         } else {
             Command::Get { key }
@@ -64,7 +72,7 @@ fn history(trace: &[Record<Raft>]) -> (Vec<Operation<Register>>, Vec<Key>) {
 
 fn verdict(seed: u64, raft: Raft) -> Verdict {
     let (history, keys) = history(&trace(seed, raft));
-    check_by_key(&Register::default(), &history, &keys, LIMIT).verdict
+    check_by_key(&Register::default(), &history, &keys, CHECKER_WORK_MAX).verdict
 }
 
 #[test]
@@ -73,13 +81,13 @@ fn a_history_has_what_clients_asked_and_were_told() {
     let (history, keys) = history(&trace);
     assert_eq!(keys, vec![Key(0); history.len()]);
     assert!(history.len() > 20, "{}", history.len());
-    assert!(history.iter().all(|one| one.client == 5 || one.client == 6));
-    let answered: Vec<_> = history.iter().filter_map(|one| one.answer.as_ref()).collect();
+    assert!(history.iter().all(|operation| operation.client == 5 || operation.client == 6));
+    let answered: Vec<_> = history.iter().filter_map(|operation| operation.answer.as_ref()).collect();
     assert!(answered.len() > 10, "{}", answered.len());
     let holds = |output: &register::Output| matches!(output, register::Output::Holds(Some(_)));
     assert!(answered.iter().any(|answer| holds(&answer.output)));
-    for one in &history {
-        assert!(one.answer.as_ref().is_none_or(|answer| answer.at > one.called));
+    for operation in &history {
+        assert!(operation.answer.as_ref().is_none_or(|answer| answer.at > operation.called));
     }
 }
 

@@ -3,17 +3,24 @@
 //! In a switch drill, the active module keeps serving but withholds its advertisements from one spare. That spare
 //! cannot tell the drill from a failure. The other spares keep watching, so a real failure is handled as usual.
 //!
+//! An *advertisement* is the active module's heartbeat. In a side drill, the spare only starts its worker and does
+//! one job. Either way, the front end records in `proved` when it issued the last job that each module has done.
+//!
 //! [SRE book]: https://sre.google/sre-book/testing-reliability/
 
 use super::front::{DEADLINE, next_job};
 use super::{Disk, Drill, Front, Job, Message, Module, Note, Redundancy, State, Timer, Variant};
 use engine::sim::{Cx, Micros, NodeId};
 
+/// A module stays ready for this long beyond one round of drills, because its next drill takes time to finish.
+const READY_GRACE: Micros = Micros::from_s(4);
+
 impl Redundancy {
-    /// Whether the front end shows a module as ready at this time on its clock. A proof lasts for one round of drills.
+    /// Whether the front end shows a module as ready at this time on its clock: it has done a job within the last
+    /// round of drills.
     pub fn is_ready(&self, front: &Front, id: NodeId, now: Micros) -> bool {
         let proved = front.proved.get(id.index()).copied().flatten();
-        proved.is_some_and(|at| now - at <= self.round_of_drills() + Micros::from_s(4))
+        proved.is_some_and(|at| now - at <= self.round_of_drills() + READY_GRACE)
     }
 
     /// The time in which every module gets a turn.
@@ -23,7 +30,7 @@ impl Redundancy {
 
     /// The spare that the next drill tests.
     pub fn next_spare(&self, front: &Front) -> Option<NodeId> {
-        let mut turns = (1..=self.modules).map(|k| NodeId((front.last_drilled + k) % self.modules));
+        let mut turns = (1..=self.modules).map(|offset| NodeId((front.last_drilled + offset) % self.modules));
         turns.find(|id| Some(*id) != front.active)
     }
 
@@ -84,8 +91,11 @@ impl Front {
     /// Records that a module has done a job.
     pub(super) fn credit(&mut self, from: NodeId, id: u64, cx: &mut Cx<Redundancy>) {
         let proved = &mut self.proved[from.index()];
-        *proved = Some(Micros(id)).max(*proved);
-        if self.drill.take_if(|(spare, first)| *spare == from && id >= *first).is_some() {
+        // A job's id is its time of issue, in microseconds.
+        let issued_at = Micros(id);
+        *proved = Some(issued_at).max(*proved);
+        // The spare passes with the drill's own job, or with any later one.
+        if self.drill.take_if(|(spare, drill_job)| *spare == from && id >= *drill_job).is_some() {
             cx.disarm(Timer::DrillEnd);
             cx.note(Note::Passed(from));
         }

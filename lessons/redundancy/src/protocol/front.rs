@@ -1,5 +1,9 @@
 //! The front end, which hides failures of redundant modules from the clients ([Gray 1985]).
 //!
+//! Each request becomes a *job*. In *k of n*, all modules get it, and k results answer it. In *standby*, only the
+//! active module gets it. That is the sender of the latest heartbeat, or *advertisement*. A *drill* is a test of a
+//! spare, and a job's `poison` names the program version whose bug it triggers.
+//!
 //! [Gray 1985]: https://jimgray.azurewebsites.net/papers/TandemTR85.7_WhyDoComputersStop.pdf
 
 use super::standby::RESIGNS;
@@ -13,6 +17,10 @@ const OPEN_MAX: usize = 64;
 /// The active module is taken out of service after this many unanswered jobs in a row.
 const MISSES_MAX: u8 = 3;
 
+// How `close` ends a request.
+const SERVED: bool = true;
+const FAILED: bool = false;
+
 /// A request that has no answer yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[allow(missing_docs)]
@@ -20,6 +28,7 @@ pub struct Open {
     pub job: Job,
     /// The modules whose results have arrived.
     pub done: Vec<NodeId>,
+    /// The modules that have refused the job because their queues were full.
     busy: Vec<NodeId>,
     client: NodeId,
     /// In standby, the module that got the job first, until its deadline.
@@ -43,7 +52,9 @@ pub struct Front {
     pub served: u32,
     /// The number of requests that failed.
     pub failed: u32,
+    /// The index of the module that was tested last.
     pub(super) last_drilled: u16,
+    /// How many jobs in a row the active module has left unanswered.
     misses: u8,
     /// The job that waits for the next active module.
     kept: Option<Job>,
@@ -71,6 +82,7 @@ impl Redundancy {
         poison: Option<u16>,
         cx: &mut Cx<Self>,
     ) {
+        // In k of n, nobody advertises. So this is `None`, and the job goes to every module.
         let sent_to = self.route(front, cx);
         if front.open.len() == OPEN_MAX || (self.is_standby && sent_to.is_none()) {
             return front.answer(client, None, cx);
@@ -97,7 +109,7 @@ impl Redundancy {
             open.done.push(from);
         }
         if open.done.len() >= self.needed.into() || self.variants.has(Variant::FirstIsEnough) {
-            front.close(id, true, cx);
+            front.close(id, SERVED, cx);
         }
     }
 
@@ -108,13 +120,14 @@ impl Redundancy {
             open.busy.push(from);
         }
         if self.is_standby || open.busy.len() > (self.modules - self.needed).into() {
-            front.close(id, false, cx);
+            front.close(id, FAILED, cx);
         }
     }
 
     /// A job is overdue. Only one is kept for resending, so that no backlog floods the next active module.
     pub(super) fn on_deadline(&self, front: &mut Front, id: u64, cx: &mut Cx<Self>) {
         let Some(open) = front.find(id) else { return };
+        // Taking `sent_to` makes a kept job fail at its second deadline.
         let (job, sent_to) = (open.job, open.sent_to.take());
         if self.resends && sent_to.is_some() && front.kept.is_none() {
             front.kept = Some(job);
@@ -123,8 +136,9 @@ impl Redundancy {
                 cx.send(next, Message::Work(job));
             }
         } else {
-            front.close(id, false, cx);
+            front.close(id, FAILED, cx);
         }
+        // The miss counts against the job's module only if that is still the active one.
         if let Some(active) = sent_to.filter(|_| sent_to == front.active) {
             front.misses += 1;
             if front.misses == MISSES_MAX {
@@ -173,6 +187,7 @@ impl Front {
         }
     }
 
+    /// Answers a client. `served` is the id of the finished job, or `None` if the request has failed.
     fn answer(&mut self, client: NodeId, served: Option<u64>, cx: &mut Cx<Redundancy>) {
         self.served += u32::from(served.is_some());
         self.failed += u32::from(served.is_none());

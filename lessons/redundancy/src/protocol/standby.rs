@@ -1,6 +1,11 @@
 //! The election of VRRP ([RFC 9568]), extended by a start that takes time and may fail. The RFC calls a spare a
 //! backup. Its predecessor, RFC 5798, called the active module the master.
 //!
+//! The active module sends a heartbeat, or *advertisement*, in every interval. A spare starts after three silent
+//! intervals plus its *skew*, which is shorter for a higher priority. With `preempts`, it also displaces an active
+//! module of lower priority. `cx.lie()` is a module's hidden defect: `STUCK` is a hung worker, and `OFF` a disabled
+//! takeover.
+//!
 //! [RFC 9568]: https://www.rfc-editor.org/rfc/rfc9568
 
 use super::{Cause, Disk, Message, Module, Note, OFF, Redundancy, STUCK, State, Timer, Variant};
@@ -39,7 +44,7 @@ impl Redundancy {
         &self,
         module: &mut Module,
         from: NodeId,
-        theirs: u8,
+        their_priority: u8,
         is_starting: bool,
         cx: &mut Cx<Self>,
     ) {
@@ -47,15 +52,18 @@ impl Redundancy {
         if self.variants.has(Variant::IgnoresItself) && from == me {
             return;
         }
-        let is_higher = theirs > priority(me);
+        let is_higher = their_priority > priority(me);
         match module.state {
-            State::Backup if theirs == RESIGNS => cx.arm(Timer::MasterDown, self.skew(me)),
+            State::Backup if their_priority == RESIGNS => cx.arm(Timer::MasterDown, self.skew(me)),
             State::Backup if is_higher || !self.preempts => cx.arm(Timer::MasterDown, self.master_down(me)),
-            State::Starting | State::Active if theirs == RESIGNS => self.advertise(module, cx),
+            State::Starting | State::Active if their_priority == RESIGNS => self.advertise(module, cx),
+            // Without preemption, a starting module also yields to a lower priority that is already active.
             State::Starting if is_higher || !(is_starting || self.preempts) => self.step_down(module, cx),
             // The active module keeps serving until its successor can work.
             State::Active if is_starting || self.variants.has(Variant::NeverYields) => {}
+            // `hides_from` is the spare under test in a drill, which is meant to take over.
             State::Active if is_higher || module.hides_from == Some(from) => self.step_down(module, cx),
+            // The rival has the lower priority, and yields when it hears this.
             State::Active => cx.send(from, Message::Advertisement { priority: priority(me), is_starting: false }),
             _ => {}
         }
@@ -122,7 +130,8 @@ impl Redundancy {
 
     /// Priority zero tells the spares to wait only for their skew.
     pub(super) fn resign(&self, cx: &mut Cx<Self>) {
-        self.announce(RESIGNS, false, None, cx);
+        let (is_starting, except) = (false, None);
+        self.announce(RESIGNS, is_starting, except, cx);
     }
 
     fn announce(&self, priority: u8, is_starting: bool, except: Option<NodeId>, cx: &mut Cx<Self>) {

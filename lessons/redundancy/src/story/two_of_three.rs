@@ -1,4 +1,10 @@
 //! Extra modules hide a failure of one, but not a cause that they all share.
+//!
+//! The front end needs results from two of three modules. The story crashes one module, and then a second. It goes
+//! on to two common causes: a power cut in a room (`Trip`), and a *poison* request, which triggers the bug of one
+//! program version. The playground compares separate rooms with a shared one. `Plant` is this lesson's `World`.
+//! Each card has the condition that reaches it, perhaps an `act` that leads there, and one pin for each sentence of
+//! its text.
 
 use super::{
     Card, PROPAGATION_TIME, Script, WILL, WILL_NOT, availability, failure, front_fact, halted, has_failed, is_masked,
@@ -56,7 +62,7 @@ const CARDS: &[Card] = &[
         .fast_forward()
         .pins(|seen| {
             vec![
-                seen.messages(|it| it.to < seen.world.protocol().front() && is_poison(it.payload)),
+                seen.messages(|it| is_module(seen.world, it.to) && is_poison(it.payload)),
                 once_reached(seen, halted(seen)),
                 modules_where(seen, runs).and_then(|ids| seen.facts(&ids, "version")),
             ]
@@ -64,6 +70,15 @@ const CARDS: &[Card] = &[
         .offer_replay(given!["variant" = "same-mistake"], availability)
         .compare_outcomes_after(PROPAGATION_TIME),
 ];
+
+/// Node ids list the modules first, then the front end, then the clients.
+fn is_module(world: &Plant, id: NodeId) -> bool {
+    id < world.protocol().front()
+}
+
+fn is_client(world: &Plant, id: NodeId) -> bool {
+    id > world.protocol().front()
+}
 
 fn success(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
     seen.carrying(|it| *it == Message::Answer(true))
@@ -73,6 +88,7 @@ fn down(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
     modules_where(seen, is_stopped).map(Subject::Nodes)
 }
 
+/// All modules, once none is stopped. They are listed in reverse, so that the pin's number is drawn on the last.
 fn all_back(seen: &Seen<'_, Redundancy>) -> Option<Subject> {
     down(seen).is_none().then(|| Subject::Nodes((0..seen.world.protocol().modules).rev().map(NodeId).collect()))
 }
@@ -156,14 +172,13 @@ fn playground() -> Playground<Redundancy> {
 }
 
 fn outcome(played: &Played<Redundancy>, lang: Lang) -> Outcome {
-    let front = played.world.protocol().front();
     let (mut has_served, mut has_failed) = (false, false);
     for record in &played.records {
         match record.what {
             What::Noted { note: Note::Served(_), .. } => has_served = true,
             What::Noted { note: Note::Failed, .. } => has_failed = true,
             // The front end cannot note what is lost between it and a client.
-            What::Lost { from, to, .. } => has_failed |= from.max(to) > front,
+            What::Lost { from, to, .. } => has_failed |= is_client(played.world, from) || is_client(played.world, to),
             _ => {}
         }
     }
@@ -182,7 +197,7 @@ fn explain(played: &Played<Redundancy>, lang: Lang) -> Vec<Sentence> {
     let plant = played.world.protocol();
     // A job's number is its time of issue, so this request began after the fault.
     let served_after =
-        |at: Micros| played.notes().find(|(_, _, note)| matches!(note, Note::Served(job) if *job > at.0));
+        |at: Micros| played.notes().find(|(_, _, note)| matches!(note, Note::Served(job) if Micros(*job) > at));
     let mut sentences = Vec::new();
     let crash = played.records.iter().find(|record| {
         matches!(&record.what, What::Input { input, .. } if matches!(**input, Input::Node(_, NodeFault::Crash)))
@@ -199,7 +214,7 @@ fn explain(played: &Played<Redundancy>, lang: Lang) -> Vec<Sentence> {
     let Some((halt, module, _)) = notes.find(|(_, _, note)| matches!(note, Note::Halted(_))) else {
         return sentences;
     };
-    let (cause, end, effect) = match plant.module_ids().all(|id| plant.room(id) == ROOM_1) {
+    let (cause, effect_event, effect) = match plant.module_ids().all(|id| plant.room(id) == ROOM_1) {
         true => (
             say!(
                 lang,
@@ -228,6 +243,6 @@ fn explain(played: &Played<Redundancy>, lang: Lang) -> Vec<Sentence> {
         ),
     };
     sentences.push(Sentence::new(halt, module, cause));
-    sentences.extend(end.map(|(record, front, _)| Sentence::new(record, front, effect)));
+    sentences.extend(effect_event.map(|(record, front, _)| Sentence::new(record, front, effect)));
     sentences
 }

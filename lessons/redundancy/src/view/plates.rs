@@ -1,5 +1,10 @@
 //! The layout of the stage, and the facts on the plates of the modules, the front end and the workshop. `Plant` is this
 //! lesson's `World`, and `plant` its configuration. A module is *sound* if it runs and can deliver results.
+//!
+//! With `wear`, modules fail at random and a workshop repairs them. With `is_standby`, one module is active and the
+//! others are spares. Otherwise all modules work on each request, and they are drawn in their rooms.
+//!
+//! A `Spot`'s `x` and `y` are fractions of the stage, from its top left corner. A range spreads the nodes along it.
 
 use super::{BAD, VERSIONS};
 use crate::chart::served_percent;
@@ -43,6 +48,7 @@ pub fn zones(plant: &Redundancy, lang: Lang) -> Vec<Zone> {
     let x = |index: u16| if plant.modules > 1 { f64::from(index) / f64::from(plant.modules - 1) } else { 0.5 };
     let bottom_row = |first, last| Spot::on_stage().x(x(first)..=x(last)).y(1.0);
     if plant.modules > ROW_MAX {
+        // A phone puts the two halves in two rows, and a laptop side by side.
         let half = plant.modules / 2;
         let (upper, lower) = all.split_at(half.into());
         zones.push(
@@ -63,18 +69,19 @@ pub fn zones(plant: &Redundancy, lang: Lang) -> Vec<Zone> {
                 .on_phone(bottom_row(0, last).box_width_px(115.0).box_rows(3)),
         );
     } else {
-        let mut next = 0;
+        // Each room that has modules takes the next columns of the bottom row.
+        let mut next_column = 0;
         for (room, (en, zh)) in (0..).zip([("Room 1", "机房 1"), ("Room 2", "机房 2"), ("Room 3", "机房 3")]) {
-            let (first, mut inside) = (next, Vec::new());
+            let (first, mut inside) = (next_column, Vec::new());
             for id in plant.module_ids().filter(|id| plant.room(*id) == room) {
                 inside.push(id);
-                next += 1;
+                next_column += 1;
             }
-            if next > first {
+            if next_column > first {
                 zones.push(
                     line(&inside)
-                        .on_laptop(bottom_row(first, next - 1).box_width_px(200.0).box_rows(2))
-                        .on_phone(bottom_row(first, next - 1).box_width_px(106.0).box_rows(2))
+                        .on_laptop(bottom_row(first, next_column - 1).box_width_px(200.0).box_rows(2))
+                        .on_phone(bottom_row(first, next_column - 1).box_width_px(106.0).box_rows(2))
                         .captioned(lang.pick(en, zh)),
                 );
             }
@@ -110,14 +117,15 @@ pub fn role(world: &Plant, id: NodeId, lang: Lang) -> &'static str {
     lang.pick(en, zh)
 }
 
-/// A client's last answer, unless the service has stopped or come back since.
+/// A client's last answer, unless the service has stopped or come back since. `last` says whether that answer was a
+/// success, and is `None` before the first.
 fn client_status(world: &Plant, last: Option<bool>, lang: Lang) -> &'static str {
     let mut flights = world.in_flight().values();
-    let is_back = flights.any(|flight| *flight.payload == Message::Answer(true));
+    let is_success_in_flight = flights.any(|flight| *flight.payload == Message::Answer(true));
     match last {
         None => "",
         Some(_) if !is_up(world, world.protocol().front()) => lang.pick("no reply", "无答复"),
-        Some(false) if !is_back => lang.pick("failed", "失败"),
+        Some(false) if !is_success_in_flight => lang.pick("failed", "失败"),
         Some(true) if can_serve(world) => lang.pick("served", "成功"),
         Some(_) => lang.pick("waiting", "等待中"),
     }
@@ -144,8 +152,9 @@ fn module_facts(world: &Plant, id: NodeId, module: &Module, lang: Lang) -> Vec<F
     let version = Fact::new("version", lang.pick("version", "版本"), vec![Piece::Chip(letter, tint)]);
     if let Some(wear) = plant.wear {
         let (life, cycle) = (seconds(wear.mtbf, lang), wear.mtbf.0 + wear.mttr.0);
-        let share = say!(lang, "{} %", "{}%", (100 * wear.mtbf.0 + cycle / 2) / cycle);
-        // Without a crew, a module that fails stays down.
+        let rounded_uptime_percent = (100 * wear.mtbf.0 + cycle / 2) / cycle;
+        let share = say!(lang, "{} %", "{}%", rounded_uptime_percent);
+        // Without a crew, a module that fails stays down, so it has no long-run uptime to show.
         let last = match wear.crews {
             0 => version,
             _ => Fact::words("share", lang.pick("uptime", "可用度"), share),
@@ -207,11 +216,11 @@ fn workshop_facts(plant: &Redundancy, queue: &[NodeId], lang: Lang) -> Vec<Fact>
     let Some(wear) = plant.wear else {
         return Vec::new();
     };
-    let (served, waiting) = queue.split_at(queue.len().min(wear.crews.into()));
+    let (in_repair, waiting) = queue.split_at(queue.len().min(wear.crews.into()));
     let names = |ids: &[NodeId]| joined(ids.iter().map(|id| format!("M{id}")), " ");
     let time = seconds(wear.mttr, lang);
     vec![
-        Fact::words("crew", lang.pick("in repair", "正在维修"), names(served)),
+        Fact::words("crew", lang.pick("in repair", "正在维修"), names(in_repair)),
         Fact::words("queue", lang.pick("waiting", "排队等待"), names(waiting)),
         Fact::words("time", lang.pick("mean repair time", "平均修复时间"), time),
     ]

@@ -1,5 +1,7 @@
 //! One request whose attempts fail independently: how likely it succeeds, and how many attempts it
 //! takes.
+//!
+//! A `Theory` is a predicted curve. One with `about: None` and a quoted label is a common misconception.
 
 use super::{MEASURED, one_series};
 use crate::protocol::policy::backoff::Growth;
@@ -56,7 +58,8 @@ fn one_request(attempts_max: u32, loss: f64, seed: u64) -> Option<Outcome> {
     let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(10)));
     let mut world = World::new(retry, WorldConfig { seed, link });
     world.run_until(Micros::ZERO, &mut ());
-    let lossy = LinkChange::Loss(libm::round(loss * 1e6) as u32);
+    let loss_ppm = libm::round(loss * 1e6) as u32;
+    let lossy = LinkChange::Loss(loss_ppm);
     let to_service = LinkTo::OneWay(FIRST_CLIENT, SERVICE);
     world.apply(&Input::Link(to_service, lossy), Micros::ZERO, &mut ());
     let payment = Payload::of(&Request::Pay { amount: 5 });
@@ -70,7 +73,7 @@ fn one_request(attempts_max: u32, loss: f64, seed: u64) -> Option<Outcome> {
     Some(Outcome { succeeded: stats.answered == 1, attempts: stats.attempts })
 }
 
-fn share(succeeded: bool) -> f64 {
+fn one_if(succeeded: bool) -> f64 {
     if succeeded { 1.0 } else { 0.0 }
 }
 
@@ -104,7 +107,7 @@ pub(super) const SUCCESS: Experiment = Experiment {
     params: &LOSS,
     points: |_| (1..=8).map(f64::from).collect(),
     series: |_| one_series(),
-    trial: |params, _, n, seed| Some(share(one_request(n as u32, loss(params), seed)?.succeeded)),
+    trial: |params, _, n, seed| Some(one_if(one_request(n as u32, loss(params), seed)?.succeeded)),
     summary: Summary::Share,
     theory: &SUCCESS_THEORY,
     trials: 400,
@@ -136,7 +139,7 @@ pub(super) const SUCCESS_BY_LOSS: Experiment = Experiment {
     params: &ATTEMPTS_MAX,
     points: |_| (0..=9).map(|tenths| f64::from(tenths) / 10.0).collect(),
     series: |_| one_series(),
-    trial: |params, _, p, seed| Some(share(one_request(attempts(params) as u32, p, seed)?.succeeded)),
+    trial: |params, _, p, seed| Some(one_if(one_request(attempts(params) as u32, p, seed)?.succeeded)),
     summary: Summary::Share,
     theory: &BY_LOSS_THEORY,
     trials: 400,

@@ -66,6 +66,7 @@ impl Kind for Client {
         let limits_reached = [
             given.attempt == given.attempts_max,
             given.wait_ms() > given.deadline_in_ms,
+            // This failure is yet to take its token.
             given.tokens_milli <= HALF_BUDGET + TOKEN,
         ];
         let is_mixed = limits_reached.iter().filter(|it| **it).count() > 1;
@@ -165,6 +166,7 @@ impl Client {
     }
 }
 
+/// Thousandths of a token as text, with at most one decimal.
 fn tokens(milli: u32) -> String {
     match (milli / TOKEN, milli % TOKEN / 100) {
         (whole, 0) => whole.to_string(),

@@ -1,5 +1,9 @@
 //! The monitors behind the properties: double charges, late replies, too many retries, simultaneous retries, recovery,
 //! and payments that the backup still holds.
+//!
+//! A monitor is called after each step, with that step's records, and returns a text when it hits. A `&mut` first
+//! argument is its memory between steps. Three monitors report no violation, but a fault that suspends a guarantee:
+//! `client_impaired`, `budget_refilled` and `lost_payment`.
 
 use super::payments::Payments;
 use crate::protocol::policy::idempotency::Key;
@@ -96,7 +100,7 @@ pub(super) struct OpenRequest {
     sequence: u64,
     /// The deadline in true time, not by the client's clock.
     due: Micros,
-    /// Whether a later request got the same number.
+    /// Whether a later request got the same number. This changes only the wording of the hit.
     is_reused: bool,
 }
 
@@ -112,10 +116,11 @@ pub(super) fn missed_deadline(
         What::Booted { node } => Some(node),
         _ => None,
     });
-    let mut is_disturbed = restarted.is_some();
+    let mut may_health_change = restarted.is_some();
     for record in records {
         match record.what {
             What::Invoked { node, op, .. } => {
+                // Only a client that has lost data can use a number again.
                 if world.last_data_loss().is_some() {
                     for earlier in open.iter_mut() {
                         earlier.is_reused |= (earlier.client, earlier.sequence) == (node, op);
@@ -127,14 +132,16 @@ pub(super) fn missed_deadline(
             What::Replied { node, op, .. } => {
                 // Of two open requests with one number, a client ends the later one first.
                 let index = open.iter().rposition(|request| (request.client, request.sequence) == (node, op));
-                index.and_then(|index| open.remove(index));
+                if let Some(index) = index {
+                    open.remove(index);
+                }
             }
-            What::Input { .. } | What::Spoiled { .. } => is_disturbed = true,
+            What::Input { .. } | What::Spoiled { .. } => may_health_change = true,
             _ => {}
         }
     }
     // Only a fault or a restart changes a client's health, so in other steps only the newest request needs a check.
-    if is_disturbed || open.back().is_some_and(|newest| !is_healthy(newest.client)) {
+    if may_health_change || open.back().is_some_and(|newest| !is_healthy(newest.client)) {
         open.retain(|request| is_healthy(request.client) && restarted != Some(request.client));
     }
     let OpenRequest { client, sequence, due, is_reused } = open.front()?;
@@ -199,14 +206,14 @@ fn excess(
     records: &[Record<Retry>],
 ) -> Option<(String, u64, u64)> {
     let before = load.retries.len();
-    let mut last = None;
+    let mut retrying_client = None;
     for record in records {
         match record.what {
             What::Invoked { .. } => load.requests.push_back(record.at),
             // A retry counts when the client decides on it, before its backoff.
             What::Noted { node, note: Note::WillRetry { .. } | Note::Hedged { .. } } => {
                 load.retries.push_back(record.at);
-                last = Some(node);
+                retrying_client = Some(node);
             }
             // A client restarts with a full bucket.
             What::Booted { node } if resets_at_restart && world.protocol().is_client(node) => load.retries.clear(),
@@ -221,7 +228,7 @@ fn excess(
     forget(&mut load.retries, now - LOAD_WINDOW, |at| *at);
     let (requests, retries) = (load.requests.len() as u64, load.retries.len() as u64);
     let most = world.protocol().retries_max(requests, LOAD_WINDOW)?;
-    let who = name(last.filter(|_| retries > most)?);
+    let who = name(retrying_client.filter(|_| retries > most)?);
     Some((who, retries, most))
 }
 
@@ -246,7 +253,8 @@ pub(super) fn stampede(
     }
     forget(sent, world.now() - SIMULTANEOUS, |(at, _)| *at);
     let (together, clients) = (sent.len(), usize::from(world.protocol().clients));
-    (together * 10 >= clients * 6).then(|| {
+    let is_six_in_ten = together * 10 >= clients * 6;
+    is_six_in_ten.then(|| {
         both(|lang| {
             let names = sent.iter().map(|(_, id)| name(*id)).take(NAMED_MAX);
             let more = (together > NAMED_MAX).then(|| "…".to_owned());
@@ -308,6 +316,7 @@ fn track_owed(owed: &mut Vec<Key>, records: &[Record<Retry>]) {
     }
 }
 
+/// The payments on the backup's disk.
 fn kept(world: &World<Retry>) -> &[Call] {
     world.slot(BACKUP).map_or(&[], |slot| &slot.disk.kept)
 }
@@ -327,7 +336,9 @@ impl Monitor<Retry> for Settles {
             self.last_fault = world.last_fault();
             return Signal::Reset;
         }
-        if !self.owed.is_empty() || !kept(world).is_empty() || world.now() == Micros::ZERO {
+        let is_any_unsettled = !self.owed.is_empty() || !kept(world).is_empty();
+        // The empty backup at the very start of a run proves nothing.
+        if is_any_unsettled || world.now() == Micros::ZERO {
             return Signal::Quiet;
         }
         Signal::Hit(Text::new("The backup has nothing left to pass on.", "备用节点已没有未结的付款。"))

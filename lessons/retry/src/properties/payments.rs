@@ -2,6 +2,9 @@
 //!
 //! Each such payment gets an index of its own, which is tracked beside its calls: from the client over the network,
 //! perhaps through the backup, to the service.
+//!
+//! For example, a wiped client numbers a new payment 1 again. Charging it is right, although number 1 was charged
+//! before. Only the index shows whether a call belongs to the new payment or to the old one.
 
 use crate::protocol::policy::idempotency::Key;
 use crate::protocol::{BACKUP, Call, Message, Note, Request, Retry, SERVICE};
@@ -26,7 +29,7 @@ pub(super) struct Payments {
     flights: LiteMap<MessageId, (Key, Payment)>,
     /// The calls that the service has accepted and not finished, oldest first.
     jobs: Vec<(Key, Payment)>,
-    /// All that the backup has stored, oldest first.
+    /// What the backup has ever stored for those clients, oldest first. `None` is a payment from before the loss.
     stored: Vec<(Key, Option<Payment>)>,
 }
 
@@ -45,11 +48,14 @@ impl Payments {
         if world.protocol().is_client(damaged) {
             add_once(&mut self.forgetful, damaged);
         }
-        let (mut arrived, mut was_charged) = (None, None);
+        // The tracked call that is delivered in this step. The notes that follow tell what its receiver did with it.
+        let mut arrived = None;
+        let mut was_charged = None;
         for record in records {
             match &record.what {
                 What::Invoked { node, op, request: Request::Pay { .. } } if self.forgetful.contains(node) => {
-                    self.latest.insert(Key { client: *node, sequence: *op }, self.charged.len());
+                    let new_payment: Payment = self.charged.len();
+                    self.latest.insert(Key { client: *node, sequence: *op }, new_payment);
                     self.charged.push(false);
                 }
                 What::Sent { message, from, payload, .. } => {
@@ -64,14 +70,18 @@ impl Payments {
                     arrived = self.flights.remove(message);
                     self.jobs.extend(arrived.filter(|_| *to == SERVICE));
                 }
+                // A crash empties the service's queue.
                 What::Booted { node } if *node == SERVICE => self.jobs.clear(),
                 What::Noted { note, .. } => match *note {
+                    // The service has refused the call, so the job that its delivery added is removed.
                     Note::Shed { .. } if arrived.is_some() => _ = self.jobs.pop(),
                     Note::Kept { id } if self.forgetful.contains(&id.client) => {
                         self.stored.push((id, arrived.map(|(_, payment)| payment)));
                     }
-                    Note::Charged { id, .. } => was_charged = self.finish(id, true),
-                    Note::KnownKey { id } => was_charged = self.finish(id, false),
+                    Note::Charged { id, .. } | Note::KnownKey { id } => {
+                        let charges = matches!(note, Note::Charged { .. });
+                        was_charged = self.finish(id, charges);
+                    }
                     _ => {}
                 },
                 _ => {}
@@ -88,14 +98,17 @@ impl Payments {
         if from != BACKUP {
             return self.latest.get(&call.id).copied();
         }
-        // The backup still has the last `kept` payments that it stored under this number, and sends the oldest of them.
-        let kept = world.slot(BACKUP)?.disk.kept.iter().filter(|kept| kept.id == call.id).count();
-        self.stored.iter().filter(|(id, _)| *id == call.id).nth_back(kept.checked_sub(1)?)?.1
+        // The backup forwards payments in order. So if its disk still has two calls with this number, it is sending
+        // the second to last that it stored.
+        let still_kept = world.slot(BACKUP)?.disk.kept.iter().filter(|kept| kept.id == call.id).count();
+        let mut ever_stored = self.stored.iter().filter(|(id, _)| *id == call.id);
+        let (_, payment) = ever_stored.nth_back(still_kept.checked_sub(1)?)?;
+        *payment
     }
 
-    /// Ends a job, and tells whether its payment was charged before.
+    /// Ends a job, and tells whether its payment was charged before. `None` if the job is not tracked.
     fn finish(&mut self, id: Key, charges: bool) -> Option<bool> {
-        let index = self.jobs.iter().position(|job| job.0 == id)?;
+        let index = self.jobs.iter().position(|(number, _)| *number == id)?;
         let (_, payment) = self.jobs.remove(index);
         let was_charged = self.charged[payment];
         self.charged[payment] |= charges;

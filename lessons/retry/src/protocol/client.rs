@@ -1,6 +1,10 @@
 //! The client: attempts, waits, fallbacks and reports, one request or many at once (gRPC A6).
 //!
 //! An `Op` is a request under way. The functions that take one and return a `bool` return whether it is still open.
+//!
+//! A *hedge* is a second copy of an unanswered attempt, and the two form a *round*. When a round fails, the client
+//! backs off and retries. Once it may not retry, it falls back on the backup or its cache, or fails, and reports that
+//! to the operator. `Op::unknown` says that a call may have taken effect without an answer.
 
 use super::policy::breaker::{Breaker, BreakerState, Outcome as CallOutcome};
 use super::policy::idempotency::Key;
@@ -21,6 +25,13 @@ pub const UNREPORTED_MAX: usize = 64;
 const REPORT_AGAIN_AFTER: Micros = Micros::from_s(1);
 /// One in this many of a client's automatic requests asks for the price.
 const QUOTE_EVERY: u64 = 4;
+
+// How a call ended, for the breaker.
+const FAILED: bool = true;
+const SUCCEEDED: bool = false;
+// Who answered a request, for the statistics.
+const BY_FALLBACK: bool = true;
+const BY_SERVICE: bool = false;
 
 impl Retry {
     pub(super) fn boot_client(&self, cx: &mut Cx<Self>) -> Client {
@@ -65,8 +76,8 @@ impl Retry {
             unknown: false,
             stage: Stage::Waiting,
         };
-        let goes_on = self.attempt(client, &mut op, cx);
-        if goes_on {
+        let is_open = self.attempt(client, &mut op, cx);
+        if is_open {
             client.ops.push(op);
         }
     }
@@ -214,7 +225,7 @@ impl Retry {
     fn on_failed_attempt(&self, client: &mut Client, op: &mut Op, at_least: Micros, cx: &mut Cx<Self>) -> bool {
         cx.disarm(Timer::Attempt(op.sequence));
         cx.disarm(Timer::Hedge(op.sequence));
-        self.tell_breaker(client, op, true, cx);
+        self.tell_breaker(client, op, FAILED, cx);
         client.budget.on_failure();
         if op.attempts >= self.attempts_max {
             return self.fall_back(client, op, Why::Attempts, cx);
@@ -263,7 +274,7 @@ impl Retry {
         let why = match op.stage {
             Stage::AtBackup(why) => why,
             Stage::Calling => {
-                self.tell_breaker(client, op, true, cx);
+                self.tell_breaker(client, op, FAILED, cx);
                 client.budget.on_failure();
                 Why::Deadline
             }
@@ -295,7 +306,7 @@ impl Retry {
         cx: &mut Cx<Self>,
     ) -> bool {
         let now = self.elapsed(cx);
-        client.stats.on_success(now, now - op.began, true);
+        client.stats.on_success(now, now - op.began, BY_FALLBACK);
         cx.reply(op.sequence, reply);
         self.tell_operator(client, op.sequence, outcome, cx);
         self.end(client, op, cx)
@@ -358,10 +369,10 @@ impl Retry {
                 return self.on_busy(client, op, attempt, retry_after.as_deref(), cx);
             }
         };
-        self.tell_breaker(client, op, false, cx);
+        self.tell_breaker(client, op, SUCCEEDED, cx);
         client.budget.on_success();
         let now = self.elapsed(cx);
-        client.stats.on_success(now, now - op.began, false);
+        client.stats.on_success(now, now - op.began, BY_SERVICE);
         cx.reply(op.sequence, reply);
         self.end(client, op, cx)
     }
@@ -384,10 +395,12 @@ impl Retry {
                     // Nothing that was sent can have taken effect.
                     op.unknown = false;
                 }
-                if op.turned_away <= op.attempts - op.round_from {
-                    // Its hedge is still out.
+                let hedges = op.attempts - op.round_from;
+                let is_any_copy_unanswered = op.turned_away <= hedges;
+                if is_any_copy_unanswered {
                     return true;
                 }
+                // `Retry-After` may hold a date, so the clock's reading is converted to Unix time.
                 let now_us = EPOCH_S * 1_000_000 + cx.now_us();
                 let asked = retry_after.and_then(|value| RetryAfter::parse(value, now_us.div_euclid(1_000_000)));
                 let at_least = asked.map_or(Micros::ZERO, |asked| asked.wait(now_us));
@@ -407,6 +420,7 @@ impl Retry {
         }
         let id = Key { client: cx.me(), sequence };
         client.unreported.push((id, outcome));
+        // Reports go one at a time: if an older one is waiting, its acknowledgement sends the next.
         if client.unreported.len() == 1 {
             self.report(client, cx);
         }

@@ -302,7 +302,9 @@ impl Retry {
 
     /// The time by which a client measures how long something has taken.
     fn elapsed(&self, cx: &Cx<Self>) -> Micros {
-        match self.variants.and(FIRST_EDITION) == self.variants {
+        // `and` is the union, so it changes nothing if the bit is already set.
+        let is_first_edition = self.variants.and(FIRST_EDITION) == self.variants;
+        match is_first_edition {
             true => clock(cx),
             false => cx.monotonic(),
         }

@@ -1,4 +1,8 @@
 //! Twenty clients are turned away together, and with jitter they come back one by one.
+//!
+//! All clients call at the same instant (a *burst*), but the service has *room* for only three calls: two at its
+//! workers and one in its queue. Without jitter, the refused clients wait equally long and collide again. The story's
+//! cards come first, then its questions, then its playground.
 
 use super::{Card, Script, all_clients, is_answer, somebody_asks};
 use crate::RetryLesson as This;
@@ -56,24 +60,28 @@ const CARDS: &[Card] = &[
 
 /// Whether the parameter `story` names this story.
 pub fn is_named(params: &Params) -> bool {
-    params.place(&PARAMS, "story", &[false, true])
+    // `place` takes one result for each choice of the parameter.
+    let (if_usual, if_jitter) = (false, true);
+    params.place(&PARAMS, "story", &[if_usual, if_jitter])
 }
 
 /// Pins two clients with a request that satisfies `is`: the one with the shortest backoff, and one with a long backoff.
 fn short_and_long_wait(seen: &Seen<'_, Retry>, is: fn(&Op) -> bool) -> Pins {
-    let client = |id| seen.fact(id, "errand");
+    // The fact "errand" stands beside a client's dot, and shows its backoff.
+    let pin_client = |id| seen.fact(id, "errand");
     let waits = || {
         clients(seen.world).filter_map(|(id, client)| {
             let op = client.ops.iter().find(|op| is(op))?;
             Some((op.wait, id))
         })
     };
-    let first = waits().min().map(|(_, id)| id);
+    let shortest = waits().min().map(|(_, id)| id);
     // Clients whose ids differ by this much are two rows of dots apart, so their labels do not overlap.
     const IDS_APART: u16 = 8;
-    let far = waits().filter(|(_, id)| first.is_some_and(|first| first.0.abs_diff(id.0) >= IDS_APART));
-    let later = far.max().or_else(|| waits().max());
-    vec![first.and_then(client), later.and_then(|(_, id)| client(id))]
+    let far_from_shortest =
+        waits().filter(|(_, id)| shortest.is_some_and(|shortest| shortest.0.abs_diff(id.0) >= IDS_APART));
+    let longest = far_from_shortest.max().or_else(|| waits().max());
+    vec![shortest.and_then(pin_client), longest.and_then(|(_, id)| pin_client(id))]
 }
 
 fn totals(world: &World<Retry>, lang: Lang) -> String {
@@ -143,10 +151,11 @@ fn how_many(_: &World<Retry>) -> Vec<Text> {
 }
 
 /// The option that is right if `failed` of `all` have failed.
-fn option(failed: u64, all: u64) -> usize {
-    match (failed * 2 < all, failed == 0) {
-        (true, true) => ALL,
-        (false, false) => ONLY_A_FEW,
+fn option_for_failures(failed: u64, all: u64) -> usize {
+    let most_succeed = failed * 2 < all;
+    match failed {
+        0 if most_succeed => ALL,
+        1.. if !most_succeed => ONLY_A_FEW,
         _ => MOST,
     }
 }
@@ -159,7 +168,7 @@ fn questions(_: &Params) -> Vec<Prediction<Retry>> {
             .answer(|world, _| {
                 let service = world.node(SERVICE).and_then(Node::service)?;
                 (!is_in_flight(world, |it| matches!(it, Message::Call(_))))
-                    .then(|| option(service.shed, measured::total(world).attempts))
+                    .then(|| option_for_failures(service.shed, measured::total(world).attempts))
             })
             .within(Micros::from_s(4))
             .otherwise(ONLY_A_FEW),
@@ -168,7 +177,7 @@ fn questions(_: &Params) -> Vec<Prediction<Retry>> {
             .options(how_many)
             .answer(|world, records| {
                 let total = all_done(world, records).then(|| measured::total(world))?;
-                Some(option(total.failed, total.requests))
+                Some(option_for_failures(total.failed, total.requests))
             })
             .within(Micros::from_s(4))
             .otherwise(ONLY_A_FEW),
@@ -201,13 +210,13 @@ fn next_pays(world: &World<Retry>) -> Option<Input> {
 }
 
 /// How many requests have failed, and how many have ended.
-fn counts(played: &Played<Retry>) -> (usize, usize) {
+fn failed_and_ended(played: &Played<Retry>) -> (usize, usize) {
     let failed = played.replies().filter(|(.., reply)| matches!(reply, None | Some(Reply::Failed { .. })));
     (failed.count(), played.replies().count())
 }
 
 fn outcome(played: &Played<Retry>, lang: Lang) -> Outcome {
-    let (failed, ended) = counts(played);
+    let (failed, ended) = failed_and_ended(played);
     if ended == 0 {
         return Outcome::neutral(say!(lang, "no request has ended", "还没有请求结束"));
     }
@@ -228,41 +237,44 @@ fn explain_first_burst(played: &Played<Retry>, lang: Lang, sentences: &mut Vec<S
     let (all, room) = (usize::from(retry.clients), room(retry) as usize);
     let refused = all.checked_sub(room)?;
     let mut shed = played.notes().filter(|(.., note)| matches!(note, Note::Shed { .. }));
-    let (record, ..) = shed.nth(refused.checked_sub(1)?)?;
+    let (last_refusal, ..) = shed.nth(refused.checked_sub(1)?)?;
     let words = say!(
         lang,
         "The service has room for {room} calls at once, and turns {refused} away.",
         "服务同时只容得下 {room} 次调用，拒绝了 {refused} 次。"
     );
-    sentences.push(Sentence::new(record, SERVICE, words));
+    sentences.push(Sentence::new(last_refusal, SERVICE, words));
 
+    // The first backoff of each refused client.
     let waits = || {
-        let all = played.notes().filter_map(|(record, node, note)| match note {
+        let backoffs = played.notes().filter_map(|(record, node, note)| match note {
             Note::WillRetry { wait, .. } => Some((record, node, wait.as_ms())),
             _ => None,
         });
-        all.take(refused)
+        backoffs.take(refused)
     };
-    let (record, node, _) = waits().nth(refused - 1)?;
-    let (least, most) = (waits().map(|(.., wait_ms)| wait_ms).min()?, waits().map(|(.., wait_ms)| wait_ms).max()?);
-    let words = match least == most {
+    let (last_backoff, node, _) = waits().nth(refused - 1)?;
+    let (shortest_ms, longest_ms) =
+        (waits().map(|(.., wait_ms)| wait_ms).min()?, waits().map(|(.., wait_ms)| wait_ms).max()?);
+    let are_waits_equal = shortest_ms == longest_ms;
+    let words = match are_waits_equal {
         true => say!(
             lang,
-            "Those clients all wait exactly {most} ms, so they come back together.",
-            "这些客户端都恰好等待 {most} 毫秒，所以又一起回来。"
+            "Those clients all wait exactly {longest_ms} ms, so they come back together.",
+            "这些客户端都恰好等待 {longest_ms} 毫秒，所以又一起回来。"
         ),
         false => say!(
             lang,
-            "Those clients wait between {least} and {most} ms, so they come back one by one.",
-            "这些客户端等待 {least} 到 {most} 毫秒不等，所以陆续回来。"
+            "Those clients wait between {shortest_ms} and {longest_ms} ms, so they come back one by one.",
+            "这些客户端等待 {shortest_ms} 到 {longest_ms} 毫秒不等，所以陆续回来。"
         ),
     };
-    sentences.push(Sentence::new(record, node, words));
+    sentences.push(Sentence::new(last_backoff, node, words));
 
-    let (record, ..) = played.replies().nth(all - 1)?;
+    let (last_reply, ..) = played.replies().nth(all - 1)?;
     let ended = played.replies().take(all);
     let failed = ended.filter(|(.., reply)| matches!(reply, Some(Reply::Failed { .. }))).count();
-    let words = match (least == most, failed) {
+    let words = match (are_waits_equal, failed) {
         (true, _) => say!(
             lang,
             "Only {room} of each wave fit, so {failed} clients run out of attempts.",
@@ -275,6 +287,6 @@ fn explain_first_burst(played: &Played<Retry>, lang: Lang, sentences: &mut Vec<S
         ),
         _ => return None,
     };
-    sentences.push(Sentence::new(record, SERVICE, words));
+    sentences.push(Sentence::new(last_reply, SERVICE, words));
     Some(())
 }

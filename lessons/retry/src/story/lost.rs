@@ -1,4 +1,8 @@
 //! A request is lost, then a reply, then the service, and no payment is charged twice.
+//!
+//! Each card has one pin for each sentence, and a sentence appears once its pin is `Some`. So `event.map(|_| subject)`
+//! waits for an event, and then points at something else. A card's `act` is called repeatedly, and returns the next
+//! input that is needed.
 
 use super::{Card, Script, done_to_service, first_client, somebody_asks};
 use crate::RetryLesson as This;
@@ -134,9 +138,10 @@ fn recover(world: &World<Retry>) -> Option<Input> {
     match breaker.state() {
         BreakerState::Open(since) if world.now() < since + OPEN_FOR => {
             let input = pay(world)?;
-            let every = since + OPEN_FOR - world.now();
+            let until_half_open = since + OPEN_FOR - world.now();
             let is_scheduled = world.schedules_running() > 0;
-            (!is_scheduled).then(|| Input::Every(Box::new(Schedule { every, times: 1, input, undo_after: None })))
+            (!is_scheduled)
+                .then(|| Input::Every(Box::new(Schedule { every: until_half_open, times: 1, input, undo_after: None })))
         }
         _ => pay(world),
     }
@@ -146,7 +151,7 @@ fn questions(_: &Params) -> Vec<Prediction<Retry>> {
     vec![after_lost_request(), after_lost_reply(), while_down()]
 }
 
-/// The reply that the client got in this step, if any.
+/// The reply to the request that ends in this step, if one does. The inner `None` means that it was abandoned.
 fn replied(records: &[Record<Retry>]) -> Option<Option<&Reply>> {
     let (_, _, reply) = answers(records).next()?;
     Some(reply)
@@ -159,16 +164,18 @@ const NOT_CHARGED: usize = 1;
 /// The longest that the settings let a client wait.
 const DEADLINE_MAX: Micros = Micros::from_s(120);
 
-/// Decides by what comes first: a charge, or the end of the request.
+/// Answers both questions on a lost message by what comes first: a charge, or the end of the request.
 fn charged_or_over(world: &World<Retry>, records: &[Record<Retry>]) -> Option<usize> {
-    // The payment in question stays the client's oldest request until it is answered.
-    let oldest = first_client(world)?.ops.first().map_or(u64::MAX, |op| op.sequence);
+    // The payment in question is the client's oldest open request. Once it ends, its number is below all open ones.
+    const NONE_OPEN: u64 = u64::MAX;
+    let oldest = first_client(world)?.ops.first().map_or(NONE_OPEN, |op| op.sequence);
     let is_charge =
         |note: &Note| matches!(note, Note::Charged { id, .. } if id.client == FIRST_CLIENT && id.sequence == oldest);
     if noted(records, |_, note| is_charge(note)) {
         return Some(CHARGED);
     }
-    answers(records).any(|(client, sequence, _)| client == FIRST_CLIENT && sequence < oldest).then_some(NOT_CHARGED)
+    let has_ended = answers(records).any(|(client, sequence, _)| client == FIRST_CLIENT && sequence < oldest);
+    has_ended.then_some(NOT_CHARGED)
 }
 
 /// The number of attempts so far, if this link loses a message while the client waits for just one payment.
@@ -267,7 +274,8 @@ fn outcome(played: &Played<Retry>, lang: Lang) -> Outcome {
     let Some(most) = counts.max() else {
         return Outcome::neutral(say!(lang, "nothing charged", "没有扣款"));
     };
-    let words = match (most, most == charges().count()) {
+    let is_single_payment = most == charges().count();
+    let words = match (most, is_single_payment) {
         (1, true) => say!(lang, "charged once", "扣款一次"),
         (1, false) => say!(lang, "no payment charged twice", "没有重复扣款"),
         (2, true) => say!(lang, "charged twice", "扣款两次"),
@@ -276,19 +284,21 @@ fn outcome(played: &Played<Retry>, lang: Lang) -> Outcome {
     Outcome::new(most == 1, words)
 }
 
+/// Begins with what became of the first reply, and then describes each retry and its effect. The first call and the
+/// first charge get no sentence of their own.
 fn explain(played: &Played<Retry>, lang: Lang) -> Vec<Sentence> {
     let mut sentences = Vec::new();
     for record in &played.records {
-        let is_first = sentences.is_empty();
+        let is_before_first_sentence = sentences.is_empty();
         let (node, words) = match &record.what {
             What::Lost { .. } => {
                 (SERVICE, say!(lang, "The service charged 5, but its reply is lost.", "服务已扣款 5，但回复丢失了。"))
             }
-            What::Replied { .. } if is_first => (
+            What::Replied { .. } if is_before_first_sentence => (
                 FIRST_CLIENT,
                 say!(lang, "The reply arrives, so the client need not ask again.", "回复送到了，客户端不必重发。"),
             ),
-            What::Sent { payload, .. } if !is_first => match &**payload {
+            What::Sent { payload, .. } if !is_before_first_sentence => match &**payload {
                 Message::Call(call) => (FIRST_CLIENT, asks_again(call.key.is_some(), lang)),
                 _ => continue,
             },
@@ -300,7 +310,7 @@ fn explain(played: &Played<Retry>, lang: Lang) -> Vec<Sentence> {
                     "服务认出了这个键，直接答复，不再扣款。"
                 ),
             ),
-            What::Noted { note: Note::Charged { .. }, .. } if !is_first => {
+            What::Noted { note: Note::Charged { .. }, .. } if !is_before_first_sentence => {
                 (SERVICE, say!(lang, "The service charges 5 again.", "服务又扣款 5。"))
             }
             _ => continue,

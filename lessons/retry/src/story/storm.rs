@@ -1,6 +1,9 @@
 //! The service freezes, and a retry budget keeps its clients from overloading it for good.
+//!
+//! During the freeze, calls queue up and time out. Without a budget, their retries then exceed the service's capacity,
+//! so the queue never drains. *Goodput* is the number of requests a second that are answered in time.
 
-use super::jitter::is_named;
+use super::jitter::is_named as names_jitter_story;
 use super::{Card, Script, all_clients, done_to_service, goodput_percent, is_answer, percent_of_load};
 use crate::RetryLesson as This;
 use crate::outlook::runs;
@@ -47,7 +50,7 @@ const CARDS: &[Card] = &[
 /// This story is shown for ten or more clients with automatic requests, unless the settings name the jitter story.
 fn is_storm(params: &Params) -> bool {
     let chosen = params.of(&PARAMS);
-    !is_named(params) && chosen.get("clients") >= 10 && chosen.get("ask_every_ms") > 0
+    !names_jitter_story(params) && chosen.get("clients") >= 10 && chosen.get("ask_every_ms") > 0
 }
 
 /// The budget of the client that made the latest such note.
@@ -74,8 +77,11 @@ fn is_warm(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
     is_answer(records) && measured::each(world).map(|stats| stats.answered).sum::<u64>() >= WARM_UP_REPLIES
 }
 
+/// The goodput, as a share of all requests, at which the story counts the service as recovered.
+const RECOVERED_PERCENT: u64 = 90;
+
 fn has_recovered(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
-    is_answer(records) && goodput_percent(world) >= 90
+    is_answer(records) && goodput_percent(world) >= RECOVERED_PERCENT
 }
 
 fn service_paused(world: &World<Retry>, records: &[Record<Retry>]) -> bool {
@@ -194,6 +200,8 @@ fn explain(played: &Played<Retry>, lang: Lang) -> Vec<Sentence> {
     sentences
 }
 
+/// The sentence on the freeze. It is tied to the first spent budget, or without budgets to the first client that
+/// retries twice.
 fn explain_backlog(played: &Played<Retry>, lang: Lang) -> Option<Sentence> {
     let has_budget = !played.world.protocol().variants.has(Variant::NoBudget);
     played.notes().find_map(|(record, node, note)| {
@@ -216,33 +224,36 @@ fn explain_backlog(played: &Played<Retry>, lang: Lang) -> Option<Sentence> {
 
 /// Adds two sentences on the time after the service resumes: its load against its capacity, and whether it recovers.
 fn explain_after_resume(played: &Played<Retry>, lang: Lang, sentences: &mut Vec<Sentence>) -> Option<()> {
-    let since = |at: Micros| played.records.iter().copied().skip_while(move |it| it.at < at);
+    let records_since = |at: Micros| played.records.iter().copied().skip_while(move |it| it.at < at);
     let resumed = played.records.iter().find(|it| match &it.what {
         What::Input { input, .. } => matches!(**input, Input::Node(_, NodeFault::Resume)),
         _ => false,
     })?;
-    // A second later, the last budgets are spent.
-    let from = resumed.at + Micros::from_s(1);
-    let measured = since(from + Micros::from_s(MEASURED_S)).next()?;
-    let calls =
-        since(from).take_while(|it| it.at < measured.at).filter(|it| matches!(it.what, What::Sent { to: SERVICE, .. }));
-    let (load, most) = (calls.count() as u64 / MEASURED_S, u64::from(capacity(played.world.protocol())?));
-    let words = match load < most {
+    // The load is measured from a second later, when the last budgets are spent.
+    let window_start = resumed.at + Micros::from_s(1);
+    let window_end = records_since(window_start + Micros::from_s(MEASURED_S)).next()?;
+    let window = records_since(window_start).take_while(|it| it.at < window_end.at);
+    let calls = window.filter(|it| matches!(it.what, What::Sent { to: SERVICE, .. }));
+    let load = calls.count() as u64 / MEASURED_S;
+    let load_max = u64::from(capacity(played.world.protocol())?);
+    let keeps_up = load < load_max;
+    let words = match keeps_up {
         true => say!(
             lang,
-            "The service gets {load} calls a second and handles {most}, so its queue shrinks.",
-            "服务每秒收到 {load} 次调用，能处理 {most} 次，所以队列在缩短。"
+            "The service gets {load} calls a second and handles {load_max}, so its queue shrinks.",
+            "服务每秒收到 {load} 次调用，能处理 {load_max} 次，所以队列在缩短。"
         ),
         false => say!(
             lang,
-            "The service gets {load} calls a second but handles only {most}, so its queue fills.",
-            "服务每秒收到 {load} 次调用，却只能处理 {most} 次，队列被塞满。"
+            "The service gets {load} calls a second but handles only {load_max}, so its queue fills.",
+            "服务每秒收到 {load} 次调用，却只能处理 {load_max} 次，队列被塞满。"
         ),
     };
-    sentences.push(Sentence::new(measured, SERVICE, words));
-    let (record, words) = match load < most {
+    sentences.push(Sentence::new(window_end, SERVICE, words));
+    // The evidence is the next success, or a timeout that still occurs a whole window later.
+    let (record, words) = match keeps_up {
         true => (
-            since(measured.at).find(|it| is_success(it))?,
+            records_since(window_end.at).find(|it| is_success(it))?,
             say!(
                 lang,
                 "The queue is short again, so replies begin to come in time.",
@@ -250,7 +261,7 @@ fn explain_after_resume(played: &Played<Retry>, lang: Lang, sentences: &mut Vec<
             ),
         ),
         false => (
-            since(measured.at + Micros::from_s(MEASURED_S)).find(|it| is_timeout(it))?,
+            records_since(window_end.at + Micros::from_s(MEASURED_S)).find(|it| is_timeout(it))?,
             say!(
                 lang,
                 "The long queue makes replies late, and late replies cause more retries.",

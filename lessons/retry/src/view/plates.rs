@@ -1,5 +1,9 @@
-//! The layout of the stage, the facts on each plate, and the labels of calls. A crowd is more clients than are drawn in
-//! detail.
+//! The layout of the stage, the facts on each plate, and the labels of calls.
+//!
+//! The plates depend on the number of clients:
+//! - With a few, each client shows its oldest open request (an `Op`), and the service its idempotency keys and charges.
+//! - In a *crowd*, which is more than `DETAILED_MAX` clients, a client has one fact, and the service shows its load.
+//! - A *burst* is a crowd that sends more calls at once than the service can hold. Its facts come from [`burst`].
 
 use super::{DETAILED_MAX, burst, is_open, measured, tints};
 use crate::protocol::policy::breaker::{Breaker, BreakerState};
@@ -13,12 +17,19 @@ use engine::sim::{InFlight, NodeId, Power, Slot, World};
 use kit::scene::{Capsule, Dot, Fact, Form, NodeKind, Pictogram, Piece, Spot, TimerArc, Zone};
 use kit::{NOBODY, arc};
 
-/// The clients face the service. The log and the backup stand beside the way between them.
+/// How many idempotency keys the service's plate shows.
+const KEYS_SHOWN_MAX: usize = 3;
+/// The progress of a message that has reached its receiver, in parts per million of its way.
+const ARRIVED_PPM: u32 = 1_000_000;
+
+/// The clients face the service: from the left on a laptop, from above on a phone. The log and the backup stand on
+/// either side of the calls' path. `x` and `y` are fractions of the stage.
 pub fn zones(retry: &Retry, lang: Lang) -> Vec<Zone> {
-    let (clients, service_rows) = (retry.clients, 2 + u8::from(retry.clients > DETAILED_MAX));
+    let clients = retry.clients;
     let all = (0..clients).map(|k| NodeId(FIRST_CLIENT.0 + k));
     let is_crowd = clients > DETAILED_MAX;
-    let clients = match clients {
+    let service_rows = if is_crowd { 3 } else { 2 };
+    let client_zone = match clients {
         1 => Zone::of(Form::Line, all)
             .on_laptop(Spot::on_stage().x(0.0).y(0.5).box_width_px(240.0).box_rows(3).large())
             .on_phone(Spot::on_stage().x(0.5).y(0.0).box_width_px(360.0).box_rows(2)),
@@ -33,11 +44,11 @@ pub fn zones(retry: &Retry, lang: Lang) -> Vec<Zone> {
             .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=0.16))
             .captioned(lang.pick("Clients", "客户端")),
     };
-    let x = if is_crowd { 1.0 } else { 0.5 };
-    let laptop = Spot::on_stage().x(x).box_width_px(190.0).box_rows(1);
+    let log_and_backup_x = if is_crowd { 1.0 } else { 0.5 };
+    let laptop = Spot::on_stage().x(log_and_backup_x).box_width_px(190.0).box_rows(1);
     let phone = Spot::on_stage().y(0.48).box_width_px(128.0).box_rows(1);
     vec![
-        clients,
+        client_zone,
         Zone::of(Form::Line, [OPERATOR]).on_laptop(laptop.y(0.0)).on_phone(phone.x(0.0)).introduced_later(),
         Zone::of(Form::Line, [BACKUP]).on_laptop(laptop.y(1.0)).on_phone(phone.x(1.0)).introduced_later(),
         Zone::of(Form::Line, [SERVICE])
@@ -57,7 +68,8 @@ pub fn kind(id: NodeId, lang: Lang) -> NodeKind {
 }
 
 fn key_label(key: Key, lang: Lang) -> String {
-    // A key that is made for one attempt has the request's number in its upper half.
+    // A key is normally the request's number. `Variant::KeyForEachAttempt` puts that number in the upper 32 bits and
+    // the attempt's in the lower, which is shown as "request.attempt".
     let number = match key.sequence >> 32 {
         0 => key.sequence.to_string(),
         request => format!("{request}.{}", key.sequence as u32),
@@ -88,6 +100,7 @@ pub fn facts(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), lang: Lan
         SERVICE => ledger_facts(world, slot, lang),
         BACKUP => {
             let kept = slot.disk.kept.iter().take(1).map(|call| key_chip(call.id, lang));
+            // A single payment is shown by its key, any other number as a count.
             let value = match slot.disk.kept.len() {
                 1 => kept.collect(),
                 count => vec![Piece::Words(count.to_string())],
@@ -100,7 +113,7 @@ pub fn facts(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), lang: Lan
         }
         _ => match slot.node.as_ref().and_then(Node::client) {
             Some(client) if is_burst => vec![burst::client(client, lang)],
-            Some(client) if is_crowd => vec![budget(world.protocol(), client, lang)],
+            Some(client) if is_crowd => vec![crowd_client_fact(world.protocol(), client, lang)],
             Some(client) => request_facts(world, (id, slot), client, lang),
             None => Vec::new(),
         },
@@ -112,16 +125,18 @@ fn ledger_facts(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fac
     let last = world.slot(FIRST_CLIENT).map_or(0, |client| client.disk.sequence);
     let keys = (0..=last).rev().map(|sequence| Key { client: FIRST_CLIENT, sequence });
     let keys = keys.filter(|key| slot.disk.receipts.receipt(*key).is_some());
-    let count = slot.disk.receipts.len().min(3);
+    let count = slot.disk.receipts.len().min(KEYS_SHOWN_MAX);
     let mut keys: Vec<Piece> = keys.take(count).map(|key| key_chip(key, lang)).collect();
     keys.reverse();
-    match slot.disk.receipts.len() - keys.len() {
+    let keys_left_out = slot.disk.receipts.len() - keys.len();
+    match keys_left_out {
         0 if keys.is_empty() => keys.push(Piece::Words(lang.pick("none", "无").to_owned())),
         0 => {}
         _ => keys.insert(0, Piece::Words("…".to_owned())),
     }
     let mut charges = vec![Piece::Words(format!("{}×", slot.disk.charges))];
     let service = slot.node.as_ref().and_then(Node::service);
+    // A client's `sequence` counts its requests, so more charges than their sum prove a double charge.
     let requests: u64 = world.protocol().client_ids().filter_map(|id| Some(world.slot(id)?.disk.sequence)).sum();
     // Keys count payments only if all attempts of a payment share one.
     let paid = if world.protocol().variants.has(Variant::KeyForEachAttempt) { 0 } else { slot.disk.receipts.len() };
@@ -138,7 +153,7 @@ fn ledger_facts(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fac
     ]
 }
 
-/// Whether a client still waits for the answer to this attempt.
+/// Whether a client still waits for the answer to this attempt. It has given up on those before `round_from`.
 fn is_awaited(world: &World<Retry>, call: &Call) -> bool {
     let client = world.node(call.id.client).and_then(Node::client);
     let op = client.and_then(|it| it.ops.iter().find(|op| op.sequence == call.id.sequence));
@@ -147,45 +162,51 @@ fn is_awaited(world: &World<Retry>, call: &Call) -> bool {
 
 /// The calls that have reached a paused service. They count as in flight until it resumes and queues them.
 pub fn held_by_pause(world: &World<Retry>) -> impl Iterator<Item = &Call> {
-    let has_come = move |flight: &&InFlight<Retry>| flight.to == SERVICE && flight.at_ppm(world.now()) == 1_000_000;
-    world.in_flight().values().filter(has_come).filter_map(|flight| match &*flight.payload {
+    let has_arrived =
+        move |flight: &&InFlight<Retry>| flight.to == SERVICE && flight.at_ppm(world.now()) == ARRIVED_PPM;
+    world.in_flight().values().filter(has_arrived).filter_map(|flight| match &*flight.payload {
         Message::Call(call) => Some(call),
         _ => None,
     })
 }
 
-/// How the service copes with a crowd.
+/// How the service copes with a crowd. A waiting call is *abandoned* if its client no longer waits for the answer, and
+/// the service is *behind* if most waiting calls are.
 fn load_facts(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact> {
     let Some(service) = slot.node.as_ref().and_then(Node::service) else {
         return Vec::new();
     };
-    let (mut waiting, mut stale) = (0, 0);
+    let (mut waiting, mut abandoned) = (0, 0);
     for call in service.queue.iter().map(|job| &job.call).chain(held_by_pause(world)) {
         waiting += 1;
-        stale += usize::from(!is_awaited(world, call));
+        abandoned += usize::from(!is_awaited(world, call));
     }
-    let given_up = if stale == 0 { Piece::Words } else { Piece::Bad };
-    let is_behind = slot.power == Power::Up && stale * 2 > waiting;
+    let abandoned_style = if abandoned == 0 { Piece::Words } else { Piece::Bad };
+    let is_behind = slot.power == Power::Up && abandoned * 2 > waiting;
     let label = if is_behind { lang.pick("is running", "正在运行") } else { lang.pick("answers", "答复") };
-    // The plate describes the goodput without a number, which would cover another second than the chart's, and differ.
+    // The goodput is given in words. It is counted by whole seconds here, so a number would differ from the chart's.
     let second = world.now().0 / 1_000_000;
     let is_silent = goodput(world) == 0 && measured::each(world).all(|stats| stats.goodput_in(second) == 0);
     let answers = match slot.power {
         Power::Paused(_) => Piece::Bad(say!(lang, "none now", "现在没有")),
         _ if is_behind => Piece::Bad(say!(lang, "but far behind", "但积压严重")),
-        _ if stale > 0 => Piece::Words(say!(lang, "some too late", "有些太迟")),
+        _ if abandoned > 0 => Piece::Words(say!(lang, "some too late", "有些太迟")),
         _ if is_silent => Piece::Words(say!(lang, "none in time", "没有及时的")),
         _ => Piece::Good(say!(lang, "in time", "及时")),
     };
     vec![
         Fact::new("goodput", label, vec![answers]),
         Fact::words("queue", lang.pick("calls waiting", "积压的调用"), waiting.to_string()).piled(waiting),
-        Fact::new("stale", lang.pick("of those, given up", "其中已被放弃"), vec![given_up(stale.to_string())]),
+        Fact::new(
+            "stale",
+            lang.pick("of those, given up", "其中已被放弃"),
+            vec![abandoned_style(abandoned.to_string())],
+        ),
     ]
 }
 
 /// What one of a crowd is doing, and whether it may retry.
-fn budget(retry: &Retry, client: &Client, lang: Lang) -> Fact {
+fn crowd_client_fact(retry: &Retry, client: &Client, lang: Lang) -> Fact {
     let will_retry = say!(lang, "{} ms: will retry", "{} 毫秒：即将重试", retry.timeout.as_ms());
     let is_waiting = client.ops.iter().any(|op| op.stage == Stage::Waiting);
     let (label, value) = match &client.budget {
@@ -205,18 +226,18 @@ pub fn goodput(world: &World<Retry>) -> u32 {
     measured::each(world).map(|stats| stats.goodput_in(second)).sum()
 }
 
-fn breaker(client: &Client, lang: Lang) -> Fact {
+fn breaker_fact(client: &Client, lang: Lang) -> Fact {
     // A breaker clears its window when it changes state. So a closed one with an empty window, after earlier successes,
     // has just passed its test calls.
-    let is_empty = |breaker: &Breaker| matches!(breaker.failure_rate(), (0, _percent));
-    let is_tested = client.stats.answered > 0 && client.breaker.as_ref().is_some_and(is_empty);
+    let has_no_calls = |breaker: &Breaker| matches!(breaker.failure_rate(), (0, _percent));
+    let has_passed_tests = client.stats.answered > 0 && client.breaker.as_ref().is_some_and(has_no_calls);
     Fact::new(
         "breaker",
         lang.pick("circuit breaker", "断路器"),
         vec![match client.breaker.as_ref().map(Breaker::state) {
             Some(BreakerState::Open(_)) => Piece::Bad(say!(lang, "open: no calls", "断开：不再调用")),
             Some(BreakerState::HalfOpen(_)) => Piece::Words(say!(lang, "half-open: a test", "半开：正在试探")),
-            Some(BreakerState::Closed) if is_tested => {
+            Some(BreakerState::Closed) if has_passed_tests => {
                 Piece::Good(say!(lang, "tests pass: closed", "试探成功，已闭合"))
             }
             Some(BreakerState::Closed) => Piece::Good(say!(lang, "allows calls", "允许调用")),
@@ -237,7 +258,7 @@ fn handed_over(world: &World<Retry>, id: NodeId, lang: Lang) -> Option<Fact> {
 /// What a client wants, how often it has tried, and what it waits for.
 fn request_facts(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), client: &Client, lang: Lang) -> Vec<Fact> {
     let retry = world.protocol();
-    let breaker = breaker(client, lang);
+    let breaker = breaker_fact(client, lang);
     let wants = lang.pick("wants to", "要办的事");
     let Some(op) = client.ops.first() else {
         let idle = || Fact::words("wish", lang.pick("waiting for", "待办请求"), lang.pick("nothing", "无"));

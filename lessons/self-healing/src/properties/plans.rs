@@ -1,4 +1,10 @@
 //! The properties of reconciliation: no replica runs twice, no plan goes back, and the desired state is reached.
+//!
+//! The operator edits the desired state (`wanted`), and each edit is a new *generation*. Controllers turn it into
+//! *plans*, which assign replicas to hosts, and have increasing *versions*. The store, node A, holds both.
+//!
+//! If the operator declares a host *lost*, its replicas move without waiting for it to stop them. A duplicate on that
+//! host is then no fault of the protocol, so the host is *exempt* until it has caught up.
 
 use super::super::parts::{REPLICAS, Records, System, hosts, is_reconciled, once, store};
 use crate::protocol::{HOSTS, Healing, Message, Note};
@@ -7,6 +13,7 @@ use engine::checks::sometimes;
 use engine::i18n::{Text, text};
 use kit::{data_loss, notes, on_note, progress, remember, sent};
 
+/// With `force`, any silent host counts as lost, so a duplicate replica is a known risk and no violation.
 pub fn properties(force: bool) -> Vec<Watch<Healing>> {
     const CONFLICT: Text = Text::new("The store rejects an outdated plan.", "存储拒绝了一份过时的计划。");
     const DONE: Text = Text::new(
@@ -74,19 +81,21 @@ const NOT_EXEMPT: u32 = 0;
 /// [`NOT_EXEMPT`].
 fn update_exemptions(exempt_until: &mut [u32; HOSTS], world: &System, records: &Records) {
     let store = store(world);
-    let next = store.plan.version + 1;
+    let next_version = store.plan.version + 1;
     for (_, note) in notes(records) {
         if let Note::Forgotten(id) = note {
-            exempt_until[id.index()] = next;
+            exempt_until[id.index()] = next_version;
         }
     }
+    // While the store still lists a host as lost, its next plan may rely on that too.
     for (until, is_lost) in exempt_until.iter_mut().zip(store.lost) {
         if is_lost && *until != NOT_EXEMPT {
-            *until = next;
+            *until = next_version;
         }
     }
     for (id, host) in hosts(world) {
-        if host.obeyed >= Some(exempt_until[id.index()]) {
+        let has_caught_up = host.obeyed >= Some(exempt_until[id.index()]);
+        if has_caught_up {
             exempt_until[id.index()] = NOT_EXEMPT;
         }
     }
@@ -117,9 +126,14 @@ fn on_two_hosts(world: &System, exempt_until: &[u32; HOSTS]) -> Option<Text> {
 }
 
 /// Hits when the store's plan returns to an older generation of the desired state, or a host to an older plan version.
-fn goes_back((generation, versions): &mut (u32, [u32; HOSTS]), world: &System, records: &Records) -> Option<Text> {
+fn goes_back(
+    (last_generation, last_versions): &mut (u32, [u32; HOSTS]),
+    world: &System,
+    records: &Records,
+) -> Option<Text> {
     let current = store(world).plan.generation;
-    if current < core::mem::replace(generation, current) {
+    let previous = core::mem::replace(last_generation, current);
+    if current < previous {
         if data_loss(world, records).is_some() {
             return Some(Text::new(
                 "A has lost its plan, and is back at an older desired state.",
@@ -133,32 +147,34 @@ fn goes_back((generation, versions): &mut (u32, [u32; HOSTS]), world: &System, r
     }
     hosts(world).find_map(|(id, host)| {
         let version = host.obeyed?;
-        let before = core::mem::replace(&mut versions[id.index()], version);
+        let before = core::mem::replace(&mut last_versions[id.index()], version);
         (version < before).then(|| {
             text!("H{id} went back from plan v{before} to v{version}.", "H{id} 从计划 v{before} 退回了 v{version}。")
         })
     })
 }
 
-/// Hits when the plan runs more replicas than its generation of the desired state asks for. `replicas` has that number
+/// Hits when the plan runs more replicas than its generation of the desired state asks for. `limits` has that number
 /// for each generation. A store that has lost data reuses generations, and then the largest number counts.
-fn surplus(replicas: &mut Vec<u8>, world: &System, records: &Records) -> Option<Text> {
+fn surplus(limits: &mut Vec<u8>, world: &System, records: &Records) -> Option<Text> {
     let store = store(world);
-    // An edit is published even if its write is lost.
-    let published = data_loss(world, records).and_then(|_| {
+    // If the disk loses the write of an edit, controllers still hear of it. It is then only in the store's message.
+    let lost_edit = data_loss(world, records).and_then(|_| {
         sent(records).find_map(|(_, message)| match message {
             Message::State(snapshot) => Some(snapshot.wanted),
             _ => None,
         })
     });
-    for wanted in published.into_iter().chain([store.wanted]) {
+    for wanted in lost_edit.into_iter().chain([store.wanted]) {
         let generation = wanted.generation as usize;
-        replicas.resize(replicas.len().max(generation + 1), wanted.replicas);
-        if world.last_data_loss().is_some() {
-            replicas[generation] = replicas[generation].max(wanted.replicas);
+        // A new generation is appended, and a known one keeps its limit.
+        limits.resize(limits.len().max(generation + 1), wanted.replicas);
+        let may_be_reused = world.last_data_loss().is_some();
+        if may_be_reused {
+            limits[generation] = limits[generation].max(wanted.replicas);
         }
     }
     let planned = store.plan.instances.iter().flatten().filter(|it| it.run).count();
-    let wanted = *replicas.get(store.plan.generation as usize)?;
+    let wanted = *limits.get(store.plan.generation as usize)?;
     (planned > wanted.into()).then(|| Text::new("The plan runs too many replicas.", "计划运行的副本过多。"))
 }

@@ -1,5 +1,8 @@
 //! The properties of probes and restarts: which workers the kubelet may kill, and how soon and how many it may start.
 //! Times are measured on the kubelet's clock. A `u32` set of workers has one bit for each.
+//!
+//! K is the kubelet. `remember` makes a monitor of a function whose first argument is its memory between steps, and
+//! `once` makes one of a condition.
 
 use super::super::parts::{Records, System, all_run, clock, disk, is_in, kubelet, looping, name, once, record};
 use crate::protocol::{Cause, Healing, Message, Note, Outcome, Phase, Status, Timer};
@@ -9,7 +12,11 @@ use engine::sim::{MessageId, Micros, NodeId, What};
 use kit::session::short;
 use kit::{is_well, noted, notes, progress, remember};
 
-/// `with_goal` gives tasks the monitor as it was released, before it allowed for data loss, so that no mark changes.
+/// The empty set of workers.
+const NO_WORKERS: u32 = 0;
+
+/// Two properties have a second monitor, set by `with_goal`, which makes no allowance for data loss. Tasks are graded
+/// with that one, because the grades of released tasks must not change.
 pub fn properties(healing: &Healing) -> Vec<Watch<Healing>> {
     const LOOP: Text = Text::new("A worker fails five times in a row.", "一个工作进程连续失败五次。");
     const SLOW: Text =
@@ -44,7 +51,9 @@ pub fn properties(healing: &Healing) -> Vec<Watch<Healing>> {
             ),
             remember(restart_rate_despite_losses),
         )
-        .with_goal(remember(|workers: &mut Vec<Worker>, world, records| restart_rate(workers, 0, world, records)))
+        .with_goal(remember(|workers: &mut Vec<Worker>, world, records| {
+            restart_rate(workers, NO_WORKERS, world, records)
+        }))
         .unless(once(Text::new("backoff is switched off.", "退避已关闭。"), |world, _| {
             world.protocol().probing.backoff.base == Micros::ZERO
         })),
@@ -88,12 +97,12 @@ fn unready(world: &System, _: &Records) -> Option<Text> {
 /// Whether the limit or the backoff keeps failing starts below the database's capacity. Otherwise a storm may never end.
 fn can_drain(healing: &Healing) -> bool {
     let probing = &healing.probing;
-    let work = |starts: u64| starts * probing.work.0 / u64::from(probing.lanes);
+    let database_time_us = |starts: u64| starts * probing.work.0 / u64::from(probing.lanes);
     // One failed start and the longest pause, which jitter may halve.
     let restart_cycle_us = probing.startup.0 + probing.backoff.pause(u32::MAX).0 / 2;
     // A limit of zero means no limit.
-    let limit_suffices = || (1..probing.startup.0).contains(&work(probing.max_starting.into()));
-    work(healing.workers.into()) < restart_cycle_us || limit_suffices()
+    let limit_suffices = || (1..probing.startup.0).contains(&database_time_us(probing.max_starting.into()));
+    database_time_us(healing.workers.into()) < restart_cycle_us || limit_suffices()
 }
 
 fn is_unlimited(world: &System, _: &Records) -> bool {
@@ -106,16 +115,21 @@ fn slow_killed(world: &System, records: &Records) -> bool {
     noted(records, |_, note| matches!(note, Note::Kills(id, Cause::Liveness) if is_slow(*id)))
 }
 
-/// A monitor's memory of one worker. The monitors share this type to keep the page small.
+/// A monitor's memory of one worker. The monitors share this type to keep the compiled code small.
 #[derive(Clone, Hash, Default)]
 struct Worker {
-    /// Unanswered probes or failures in a row.
+    /// Unanswered probes in a row for `kills_only_hung`, and failures in a row for `restart_rate`.
     count: u32,
     /// The answer to the current probe, once it is sent.
     answer: Option<MessageId>,
-    /// The time of its start, or of its report that it is up.
+    /// When it was started for `spares_starting`, and when it came up for `restart_rate`.
     began: Option<Micros>,
+    /// When it last exited or was killed.
     ended: Micros,
+}
+
+fn contains(set: u32, id: NodeId) -> bool {
+    set >> id.0 & 1 == 1
 }
 
 fn entry(workers: &mut Vec<Worker>, id: NodeId) -> &mut Worker {
@@ -139,6 +153,7 @@ fn kills_only_hung(workers: &mut Vec<Worker>, world: &System, records: &Records)
             },
             What::Delivered { message, from, .. } => {
                 let answer = entry(workers, *from).answer.take_if(|answer| answer == message);
+                // An answer is in time while the kubelet's timeout is still armed.
                 if answer.is_some() && slot.timers.contains_key(&Timer::Timeout) {
                     entry(workers, *from).count = 0;
                 }
@@ -212,7 +227,7 @@ fn restart_rate_despite_losses(
     if world.last_data_loss().is_some() {
         let now = clock(world, world.protocol().kubelet());
         for (id, worker) in (0..).map(NodeId).zip(workers.iter_mut()) {
-            if worker.began.is_none() && *ended >> id.0 & 1 == 0 && is_in(world, id, Phase::Running) {
+            if worker.began.is_none() && !contains(*ended, id) && is_in(world, id, Phase::Running) {
                 worker.began = Some(now);
             }
         }
@@ -238,7 +253,7 @@ fn restart_rate(workers: &mut Vec<Worker>, counted: u32, world: &System, records
             Note::Up(id) => entry(workers, id).began = Some(now),
             Note::Gone(id) => entry(workers, id).ended = now,
             Note::Kills(id, Cause::Planned) => *entry(workers, id) = Worker::default(),
-            Note::Kills(id, _) | Note::Exited(id) if counted >> id.0 & 1 == 0 => {
+            Note::Kills(id, _) | Note::Exited(id) if !contains(counted, id) => {
                 let worker = entry(workers, id);
                 let has_lasted = worker.began.take().is_some_and(|at| now - at >= backoff.reset);
                 worker.count = if has_lasted { 1 } else { worker.count + 1 };
@@ -266,6 +281,7 @@ fn admission(starting: &mut u32, world: &System, records: &Records) -> Option<Te
         match *note {
             Note::Up(id) | Note::Kills(id, _) | Note::Exited(id) => *starting &= !(1 << id.0),
             Note::Starts(id) => {
+                // First drop the starts that a loss of data has ended without a note.
                 for other in (0..world.protocol().workers).map(NodeId) {
                     let is_awaited = record(world, other).is_some_and(|child| child.status == Status::Starting);
                     if !is_awaited && start_ended_unnoted(world, other) {

@@ -1,5 +1,9 @@
 //! The properties of a supervision tree: when a supervisor gives up, which children it stops, and in which order. A
 //! `u32` set of nodes has one bit for each, so siblings to the left have lower bits.
+//!
+//! The monitors read the supervisors' notes. A supervisor `Starts` or `Kills` a child, and later learns that it is
+//! `Up`, is `Gone` as intended, or has `Exited` unexpectedly. `Launched` means that the noting node has itself started
+//! anew. As in Erlang's OTP, more than `max_r` exits within `max_t` must make a supervisor give up.
 
 use super::super::parts::{ROOT, Records, System, all_run, clock, disk, is_dangling, is_in, is_root_down, name};
 use crate::protocol::{Healing, Note, Phase, Strategy};
@@ -38,10 +42,23 @@ fn is_settled(world: &System) -> bool {
     (all_run(world) && is_in(world, ROOT, Phase::Running)) || is_root_down(world)
 }
 
+const NO_NODES: u32 = 0;
+const ALL_NODES: u32 = u32::MAX;
+
+/// The set of just this node.
+fn bit(id: NodeId) -> u32 {
+    1 << id.0
+}
+
+/// This node and all to its right.
+fn rightwards_from(id: NodeId) -> u32 {
+    ALL_NODES << id.0
+}
+
 /// A bit for each child of a supervisor.
 fn children(world: &System, parent: NodeId) -> u32 {
     let own = world.ids().filter(|id| world.protocol().parent(*id) == Some(parent));
-    own.fold(0, |bits, id| bits | 1 << id.0)
+    own.fold(0, |bits, id| bits | bit(id))
 }
 
 /// Hits when a supervisor starts a child after too many exits. `exits` has the supervisor and the time of each recent
@@ -49,8 +66,11 @@ fn children(world: &System, parent: NodeId) -> u32 {
 fn escalates(exits: &mut Vec<(NodeId, Micros)>, world: &System, records: &Records) -> Option<Text> {
     let tree = &world.protocol().tree;
     for (node, note) in notes(records) {
-        let (now, is_new) = (clock(world, node), matches!(note, Note::Launched(_)));
-        exits.retain(|(parent, at)| *parent != node || (!is_new && now - *at <= tree.max_t));
+        let now = clock(world, node);
+        let is_relaunched = matches!(note, Note::Launched(_));
+        // A supervisor forgets the exits that have left its window, and all exits when it starts anew.
+        let still_counts = |at: Micros| !is_relaunched && now - at <= tree.max_t;
+        exits.retain(|(parent, at)| *parent != node || still_counts(*at));
         let count = exits.iter().filter(|(parent, _)| *parent == node).count();
         match note {
             Note::Exited(_) => exits.push((node, now)),
@@ -67,21 +87,22 @@ fn escalates(exits: &mut Vec<(NodeId, Micros)>, world: &System, records: &Record
     None
 }
 
-/// Hits when a supervisor stops a child against its strategy. `allowed` is the set of children that may be stopped.
-fn scope(allowed: &mut u32, world: &System, records: &Records) -> Option<Text> {
+/// Hits when a supervisor stops a child against its strategy. `stoppable` is the set of children that may be stopped.
+fn scope(stoppable: &mut u32, world: &System, records: &Records) -> Option<Text> {
     for (node, note) in notes(records) {
         match *note {
-            Note::Launched(_) => *allowed |= children(world, node),
-            Note::Starts(id) => *allowed &= !(1 << id.0),
+            // A new supervisor may stop any children that its predecessor left.
+            Note::Launched(_) => *stoppable |= children(world, node),
+            Note::Starts(id) => *stoppable &= !bit(id),
             Note::Exited(id) => {
-                let named = match world.protocol().tree.strategy_of(node, disk(world, node)) {
-                    Strategy::OneForOne => 0,
-                    Strategy::RestForOne => u32::MAX << id.0,
-                    Strategy::OneForAll => u32::MAX,
+                let to_restart = match world.protocol().tree.strategy_of(node, disk(world, node)) {
+                    Strategy::OneForOne => NO_NODES,
+                    Strategy::RestForOne => rightwards_from(id),
+                    Strategy::OneForAll => ALL_NODES,
                 };
-                *allowed |= named & children(world, node);
+                *stoppable |= to_restart & children(world, node);
             }
-            Note::Kills(id, _) if *allowed >> id.0 & 1 == 0 && !is_in(world, node, Phase::Stopping) => {
+            Note::Kills(id, _) if *stoppable & bit(id) == 0 && !is_in(world, node, Phase::Stopping) => {
                 let name = name(world, id);
                 return Some(text!("{name} was stopped against the strategy.", "{name} 被停止，这不符合策略。"));
             }
@@ -95,23 +116,25 @@ fn scope(allowed: &mut u32, world: &System, records: &Records) -> Option<Text> {
 /// the set of children that were started and have not ended; `up` has those that finished starting.
 fn order((live, up): &mut (u32, u32), world: &System, records: &Records) -> Option<Text> {
     for (node, note) in notes(records) {
+        // The nodes whose turn should have come first.
         let skipped = match *note {
             Note::Starts(id) => {
-                *live |= 1 << id.0;
-                *up &= !(1 << id.0);
-                let to_the_left: u32 = (1 << id.0) - 1;
-                !(*live & *up) & to_the_left
+                *live |= bit(id);
+                *up &= !bit(id);
+                let to_the_left = bit(id) - 1;
+                let running = *live & *up;
+                to_the_left & !running
             }
             Note::Kills(id, _) => {
-                let to_the_right = u32::MAX << (id.0 + 1);
+                let to_the_right = ALL_NODES << (id.0 + 1);
                 *live & to_the_right
             }
             Note::Up(id) => {
-                *up |= 1 << id.0;
+                *up |= bit(id);
                 continue;
             }
             Note::Gone(id) | Note::Exited(id) => {
-                *live &= !(1 << id.0);
+                *live &= !bit(id);
                 continue;
             }
             _ => continue,

@@ -1,4 +1,7 @@
 //! The kubelet: probes, restarts with backoff, and a limit on concurrent starts.
+//!
+//! Each *round* has three parts. `probe` asks every running worker, and presumes a miss. `on_health` replaces that with
+//! the answer, if one comes. At the timeout, `judge` counts the results, and kills. Starts are left to `review`.
 
 use super::process::NO_PEER;
 use super::{Cause, Child, Disk, Healing, Message, Note, Status, Timer, Variant};
@@ -156,6 +159,7 @@ impl Healing {
     /// Ends a round. Here one bad result takes a worker out of service. Several misses in a row kill it (Pod Lifecycle).
     pub(super) fn judge(&self, kubelet: &mut Kubelet, disk: &mut Disk, cx: &mut Cx<Self>) {
         let threshold = self.probing.threshold(disk);
+        // One bit for each worker that may get requests.
         let mut ready = 0;
         for (id, child) in (0..).map(NodeId).zip(&mut disk.children) {
             self.forgive(child, cx);

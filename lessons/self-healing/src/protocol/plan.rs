@@ -1,4 +1,7 @@
 //! The desired state, the plan, and the pure function that leads from one plan to the next.
+//!
+//! A replica moves in two steps, so that it never runs twice. One plan tells its old instance to stop. A later plan
+//! places a new instance, once the host has reported the stop or counts as lost.
 
 use super::Variant;
 use engine::protocols::variants::Variants;
@@ -75,7 +78,8 @@ impl Snapshot {
             let is_wanted = name < usize::from(replicas);
             if let Some(old) = &mut next.instances[name] {
                 old.run &= is_wanted && old.image == image;
-                let has_ended = self.stopped[name] >= old.uid
+                let is_stop_reported = self.stopped[name] >= old.uid;
+                let has_ended = is_stop_reported
                     || self.lost[usize::from(old.host)]
                     || (!old.run && variants.has(Variant::MovesAtOnce));
                 if !has_ended {

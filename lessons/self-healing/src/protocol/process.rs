@@ -2,6 +2,10 @@
 //!
 //! The runtime is the part of a node that starts and kills the process on its parent's command. Each start is a new
 //! incarnation, with a higher number. A bug in the process is injected as a `Lie`.
+//!
+//! The parent is a supervisor or the kubelet. It sends `Start` and `Kill`, and the runtime reports `Started` and
+//! `Exit`. Either can be lost. So the parent repeats a command until it is answered, and a supervised runtime repeats
+//! `Exit` until a command acknowledges it.
 
 use super::{Cause, Disk, Healing, Message, Mode, Note, Timer, Variant};
 use engine::sim::{Cx, Lie, Micros, NodeId};
@@ -21,6 +25,9 @@ pub(super) const NO_PEER: u32 = 0;
 // In a supervision tree, the second worker keeps calling the first.
 const CALLEE: NodeId = NodeId(0);
 const CALLER: NodeId = NodeId(1);
+// Whether a timer repeats a report, which then asks for an acknowledgement.
+const REPEATED: bool = true;
+pub(super) const NOT_REPEATED: bool = false;
 
 /// The true state of a process.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -118,6 +125,7 @@ impl Child {
         let (incarnation, runs) = match *report {
             Message::Started(incarnation) => (incarnation, true),
             Message::Exit { incarnation, repeated } => {
+                // This acknowledges the report, so that the runtime stops repeating it.
                 if repeated {
                     cx.send(id, Message::Kill(incarnation));
                 }
@@ -154,11 +162,14 @@ impl Healing {
     /// A node loses its process in a crash, and reports the exit when it boots.
     pub(super) fn boot_runtime(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Process {
         let mut process = Process::default();
-        if self.parent(cx.me()).is_none() {
+        let is_root = self.parent(cx.me()).is_none();
+        let had_process = disk.incarnation > 0;
+        if is_root {
             self.start_root(&mut process, disk, cx);
-        } else if disk.incarnation > 0 {
+        } else if had_process {
             self.shut_down(&mut process, disk, cx);
         } else if self.mode == Mode::Probes && cx.monotonic() == Micros::ZERO {
+            // The kubelet's workers are already running when a run begins.
             (disk.incarnation, process.phase) = (1, Phase::Running);
         }
         process
@@ -174,7 +185,7 @@ impl Healing {
         cx: &mut Cx<Self>,
     ) {
         if incarnation <= disk.incarnation {
-            return self.report(process, disk, false, cx);
+            return self.report(process, disk, NOT_REPEATED, cx);
         }
         disk.incarnation = incarnation;
         *process = Process { phase: Phase::Starting, peer, ..Process::default() };
@@ -183,6 +194,7 @@ impl Healing {
         cx.disarm(Timer::Loaded);
         let is_supervisor = cx.me().0 >= self.workers;
         if is_supervisor {
+            // All children of its earlier incarnation are stopped first.
             disk.doom_from(0);
             self.advance(process, disk, cx);
         } else if cx.lie() == CRASHES {
@@ -198,7 +210,7 @@ impl Healing {
     /// Ends a process, unless it is newer than the command (Supervisor Behaviour).
     pub(super) fn on_kill(&self, process: &mut Process, disk: &mut Disk, incarnation: u32, cx: &mut Cx<Self>) {
         if incarnation < disk.incarnation {
-            return self.report(process, disk, false, cx);
+            return self.report(process, disk, NOT_REPEATED, cx);
         }
         // A start command that this kill has overtaken must not take effect later.
         disk.incarnation = incarnation;
@@ -211,10 +223,11 @@ impl Healing {
     /// Liveness concerns only the process. Readiness also needs the database (Pod Lifecycle).
     pub(super) fn on_probe(&self, process: &mut Process, disk: &mut Disk, round: Micros, cx: &mut Cx<Self>) {
         match (process.phase, cx.lie()) {
-            (Phase::Stopped, _) => self.report(process, disk, false, cx),
+            (Phase::Stopped, _) => self.report(process, disk, NOT_REPEATED, cx),
             (Phase::Running, CRASHES) => self.crash(process, disk, cx),
             (Phase::Running, HANGS) => process.phase = Phase::Hung,
             (Phase::Running, _) => {
+                // The database is reachable if it has answered the ping of the previous probe.
                 let ready = !process.pinging;
                 let live = ready || !self.variants.has(Variant::DependencyInLiveness);
                 cx.send(self.kubelet(), Message::Health { round, live, ready });
@@ -243,7 +256,7 @@ impl Healing {
             Message::Pong => process.pinging = false,
             Message::Ask(op) if runs => cx.send(from, Message::Answer(op)),
             Message::Call(peer) => cx.send(from, Message::Return(peer, runs && peer == disk.incarnation)),
-            Message::Return(peer, false) if runs && peer == process.peer => {
+            Message::Return(peer, was_served) if !was_served && runs && peer == process.peer => {
                 process.refused = true;
                 if self.tree.let_it_crash {
                     self.crash(process, disk, cx);
@@ -264,7 +277,7 @@ impl Healing {
                     cx.send(CALLEE, Message::Call(process.peer));
                 }
             }
-            (Timer::Repeat, Phase::Stopped) => self.report(process, disk, true, cx),
+            (Timer::Repeat, Phase::Stopped) => self.report(process, disk, REPEATED, cx),
             (Timer::Repeat, _) => {
                 cx.arm(Timer::Repeat, TICK);
                 for (id, child) in (0..).zip(&disk.children) {
@@ -276,7 +289,8 @@ impl Healing {
     }
 
     pub(super) fn crash(&self, process: &mut Process, disk: &mut Disk, cx: &mut Cx<Self>) {
-        if cx.me().0 < self.workers && process.phase != Phase::Stopped {
+        let is_worker = cx.me().0 < self.workers;
+        if is_worker && process.phase != Phase::Stopped {
             cx.note(Note::Crashed);
             self.shut_down(process, disk, cx);
         }
@@ -285,7 +299,7 @@ impl Healing {
     pub(super) fn come_up(&self, process: &mut Process, disk: &Disk, cx: &mut Cx<Self>) {
         if process.phase == Phase::Starting {
             process.phase = Phase::Running;
-            self.report(process, disk, false, cx);
+            self.report(process, disk, NOT_REPEATED, cx);
         }
     }
 

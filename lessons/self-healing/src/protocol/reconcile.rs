@@ -1,4 +1,8 @@
 //! The store, its caches and the hosts, with the two guards against stale data.
+//!
+//! The store publishes *snapshots* of the desired state and the *plan*, which assigns replicas to hosts. They pass
+//! through caches, which can lag, to the controllers and the hosts. Controllers propose new plans, and hosts run their
+//! part of the plan. A replica's *name* is its index, and a `uid` identifies one placement of it.
 
 use super::{Disk, HOSTS, Healing, Message, NAMES, Node, Note, Plan, Request, Snapshot, Timer, Variant};
 use engine::sim::{Cx, Micros, NodeId};
@@ -54,7 +58,8 @@ impl Cache {
             }
             Message::State(new) if self.snapshot.is_none_or(|old| old.revision <= new.revision) => {
                 self.snapshot = Some(new);
-                cx.send(CONTROLLERS[usize::from(cx.me() == CACHES[1])], *message);
+                let own_controller = if cx.me() == CACHES[1] { CONTROLLERS[1] } else { CONTROLLERS[0] };
+                cx.send(own_controller, *message);
                 for (host, _) in (0..).zip(self.watchers).filter(|(_, watches)| *watches) {
                     cx.send(NodeId(host), *message);
                 }
@@ -66,6 +71,7 @@ impl Cache {
 
 impl Healing {
     pub(super) fn boot_cluster(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Node {
+        // The ids run in this order: hosts, store, caches, controllers.
         match cx.me() {
             STORE => {
                 self.publish(&disk.store, cx);
@@ -77,6 +83,7 @@ impl Healing {
                 if self.variants.has(Variant::OlderVersion) {
                     disk.seen = 0;
                 }
+                // A host changes to the other cache at each boot, where it may find an older plan.
                 let cache = CACHES[(me.index() + disk.boots as usize) % 2];
                 disk.boots += 1;
                 let host = Host { cache, obeyed: None, waits: false, running: [None; NAMES] };
@@ -103,8 +110,8 @@ impl Healing {
     }
 
     /// Publishes the state again, which makes up for every lost message (Kubernetes Controllers).
-    pub(super) fn resync(&self, heard: &[Micros], store: &mut Snapshot, cx: &mut Cx<Self>) {
-        for (lost, at) in store.lost.iter_mut().zip(heard) {
+    pub(super) fn resync(&self, last_heartbeats: &[Micros], store: &mut Snapshot, cx: &mut Cx<Self>) {
+        for (lost, at) in store.lost.iter_mut().zip(last_heartbeats) {
             if self.trusts_silence() && !*lost && cx.monotonic() - *at > self.reconciling.grace {
                 *lost = true;
                 store.revision += 1;
@@ -119,6 +126,7 @@ impl Healing {
             Request::Scale(replicas) => store.wanted.replicas = replicas.min(NAMES as u8),
             Request::Image(image) => store.wanted.image = image,
             Request::Forget(host) if (1..=HOSTS).contains(&host.into()) => {
+                // Requests number the hosts from one.
                 let host = NodeId(u16::from(host) - 1);
                 store.lost[host.index()] = true;
                 cx.note(Note::Forgotten(host));
@@ -146,7 +154,7 @@ impl Healing {
     /// Records a host's report for the controllers to read (Kubernetes Controllers).
     pub(super) fn on_host_report(
         &self,
-        heard: &mut [Micros],
+        last_heartbeats: &mut [Micros],
         store: &mut Snapshot,
         from: NodeId,
         report: &Message,
@@ -158,8 +166,9 @@ impl Healing {
                 self.commit(store, cx);
             }
             Message::Alive => {
-                heard[from.index()] = cx.monotonic();
-                if core::mem::take(&mut store.lost[from.index()]) {
+                last_heartbeats[from.index()] = cx.monotonic();
+                let was_lost = core::mem::take(&mut store.lost[from.index()]);
+                if was_lost {
                     self.commit(store, cx);
                 }
             }
@@ -185,7 +194,8 @@ impl Healing {
             cx.send(STORE, Message::Alive);
         }
         if plan.version < disk.seen {
-            if !core::mem::replace(&mut host.waits, true) {
+            let was_waiting = core::mem::replace(&mut host.waits, true);
+            if !was_waiting {
                 cx.note(Note::Ignored(plan.version));
             }
             return;
@@ -195,6 +205,7 @@ impl Healing {
         for (name, instance) in plan.instances.iter().enumerate() {
             let own = instance.filter(|it| usize::from(it.host) == me);
             host.running[name] = own.filter(|it| it.run).map(|it| it.image);
+            // A stop is reported until a snapshot shows that the store has recorded it.
             if let Some(ended) = own.filter(|it| !it.run && it.uid > snapshot.stopped[name]) {
                 cx.send(STORE, Message::Stopped(name as u8, ended.uid));
             }

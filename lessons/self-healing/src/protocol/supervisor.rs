@@ -1,6 +1,9 @@
 //! Supervision trees: restart strategies and the restart intensity.
+//!
+//! A supervisor never acts on several children at once. It marks those to stop as *doomed*, and `advance` gives one
+//! command each time the previous one is answered. The *intensity* is the limit on restarts within a window.
 
-use super::process::{NO_PEER, TICK};
+use super::process::{NO_PEER, NOT_REPEATED, TICK};
 use super::{Cause, Disk, Healing, Message, Note, Phase, Process, Status, Timer, Variant};
 use engine::sim::{Cx, Micros, NodeId};
 use serde::{Deserialize, Serialize};
@@ -119,12 +122,14 @@ impl Healing {
     /// Gives the next command: children stop in reverse order, then start in order (Supervisor Behaviour).
     pub(super) fn advance(&self, process: &mut Process, disk: &mut Disk, cx: &mut Cx<Self>) {
         let (me, peer) = (cx.me(), disk.peer());
-        let own = (0..me.0).map(NodeId).filter(|id| self.parent(*id) == Some(me));
+        let child_ids = (0..me.0).map(NodeId).filter(|id| self.parent(*id) == Some(me));
         let status = |id: &NodeId| disk.children[id.index()].status;
-        let last_doomed = own.clone().rfind(|id| status(id) == Status::Doomed);
-        let first_stopped = own.clone().find(|id| status(id) == Status::Stopped);
+        let last_doomed = child_ids.clone().rfind(|id| status(id) == Status::Doomed);
+        let first_stopped = child_ids.clone().find(|id| status(id) == Status::Stopped);
         cx.arm(Timer::Repeat, TICK);
-        if own.clone().any(|id| matches!(status(&id), Status::Starting | Status::Stopping)) {
+        let is_command_unanswered =
+            child_ids.clone().any(|id| matches!(status(&id), Status::Starting | Status::Stopping));
+        if is_command_unanswered {
             return;
         }
         if let Some(id) = last_doomed {
@@ -132,7 +137,7 @@ impl Healing {
         } else if matches!(process.phase, Phase::Stopping | Phase::Stopped) {
             process.phase = Phase::Stopped;
             cx.disarm(Timer::Repeat);
-            self.report(process, disk, false, cx);
+            self.report(process, disk, NOT_REPEATED, cx);
         } else if let Some(id) = first_stopped {
             disk.children[id.index()].start(id, peer, cx);
         } else {

@@ -1,4 +1,9 @@
 //! Probes take a slow worker out of service and restart it, and leave healthy ones alone while the database is down.
+//!
+//! The faulty worker is P1 (`FIRST`). A *herd* is many workers that start at once, and queue at the database.
+//!
+//! Each card has one pin for each sentence, and a sentence appears once its pin is `Some`. So `event.map(|_| subject)`
+//! waits for an event, and then points at something else. `event.and(pin)` does the same.
 
 use super::{Card, Script, fault, is_exit, is_kill, is_start, redeploy, request, sent_by};
 use crate::SelfHealingLesson as This;
@@ -118,7 +123,8 @@ fn is_first_slow(world: &System) -> bool {
 }
 
 fn first_serves(world: &System) -> bool {
-    in_service(world) & 1 == 1
+    let first_bit: u32 = 1 << FIRST.0;
+    in_service(world) & first_bit != 0
 }
 
 fn all_serve(world: &System) -> bool {

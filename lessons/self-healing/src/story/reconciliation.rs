@@ -1,4 +1,8 @@
 //! Controllers move hosts towards the desired state, and versions keep old plans from taking effect.
+//!
+//! The story creates an old plan twice. First it pauses a controller, whose late proposal the store rejects. Then it
+//! cuts a cache off, moves replica x away from the first host, and restarts that host. The host now reads the stale
+//! cache, but ignores its plan, which would run x a second time.
 
 use super::{Card, Script, fault, request, sent_by};
 use crate::SelfHealingLesson as This;
@@ -16,7 +20,7 @@ pub const SCRIPT: Script =
 const CARDS: &[Card] = &[
     Card::new("wanted", |_, records| sent(records).any(|(_, message)| matches!(message, Message::Propose(_))))
         .pins(|seen| vec![wanted(), Some(running()), seen.carrying(|it| matches!(it, Message::Propose(_)))]),
-    Card::new("running", |world, _| is_reconciled(world) && world.check(&Input::node(R2, NodeFault::Resume)).is_ok())
+    Card::new("running", |world, _| is_reconciled(world) && is_r2_paused(world))
         .act(|world| fault(world, R2, NodeFault::Pause))
         .pins(|seen| {
             vec![planned(seen).or(seen.fact(STORE, "plan")), seen.once_card_reached(running()), seen.node(R2)]
@@ -28,38 +32,42 @@ const CARDS: &[Card] = &[
         let rejection = seen.message(|it| it.to == R2 && matches!(it.payload, Message::Conflict));
         vec![stale_proposal(seen), seen.fact(STORE, "plan"), rejection]
     }),
-    Card::new("frozen", |world, _| freeze(world).is_none()).act(freeze).pins(|seen| {
+    Card::new("frozen", |world, _| is_cache_cut_off(world)).act(freeze).pins(|seen| {
         vec![
             Some(Subject::Nodes(CACHES.to_vec())),
-            seen.once_card_reached(Subject::Link(STORE, CACHES[1])),
-            seen.fact(CACHES[1], "plan"),
+            seen.once_card_reached(Subject::Link(STORE, STALE_CACHE)),
+            seen.fact(STALE_CACHE, "plan"),
         ]
     }),
     Card::new("stopping", |world, _| images(world, REPLICA_X).next().is_none())
         .act(|world| request(world, store(world).wanted.image != 2, STORE, Request::Image(2)))
         .pins(|seen| vec![wanted(), seen.fact(STORE, "plan"), stops(seen, FIRST)]),
     Card::new("moved", |world, _| is_reconciled(world))
-        .pins(|seen| vec![planned(seen), x_runs(seen), seen.fact(CACHES[1], "plan")]),
+        .pins(|seen| vec![planned(seen), x_runs(seen), seen.fact(STALE_CACHE, "plan")]),
     Card::new("crashed", |world, _| is_down(world, FIRST))
         .act(|world| fault(world, FIRST, NodeFault::Crash))
-        .pins(|seen| vec![seen.node(FIRST), seen.fact(FIRST, "plan"), seen.fact(CACHES[1], "plan")]),
+        .pins(|seen| vec![seen.node(FIRST), seen.fact(FIRST, "plan"), seen.fact(STALE_CACHE, "plan")]),
     Card::new("waits", on_note!(Note::Ignored(_)))
         .act(|world| fault(world, FIRST, NodeFault::Restart))
-        .pins(|seen| vec![seen.between(CACHES[1], FIRST), seen.fact(FIRST, "plan"), x_runs(seen)])
+        .pins(|seen| vec![seen.between(STALE_CACHE, FIRST), seen.fact(FIRST, "plan"), x_runs(seen)])
         .offer_replay(given!["variant" = "older-version"], copies_of_x),
 ];
 
 /// The second controller, which the story pauses so that its plan becomes outdated.
 const R2: NodeId = CONTROLLERS[1];
+/// The cache that the story cuts off from the store.
+const STALE_CACHE: NodeId = CACHES[1];
 
 fn wanted() -> Option<Subject> {
     Some(Subject::fact(STORE, "wanted"))
 }
 
 fn running() -> Subject {
-    Subject::Facts((0..STORE.0).map(NodeId).collect(), "runs")
+    let host_ids = (0..STORE.0).map(NodeId);
+    Subject::Facts(host_ids.collect(), "runs")
 }
 
+/// The store's plan, once it has accepted one.
 fn planned(seen: &Seen<'_, Healing>) -> Option<Subject> {
     seen.noted(|note| matches!(note, Note::Accepted(_))).map(|_| Subject::fact(STORE, "plan"))
 }
@@ -84,7 +92,16 @@ fn copies_of_x(world: &System, lang: Lang) -> String {
 
 /// Cuts the second cache off from the store, so that it keeps serving an old plan. `None` once that is done.
 fn freeze(world: &System) -> Option<Input> {
-    world.network().cut(STORE, CACHES[1]).is_none().then_some(Input::Cut(STORE, CACHES[1]))
+    (!is_cache_cut_off(world)).then_some(Input::Cut(STORE, STALE_CACHE))
+}
+
+fn is_cache_cut_off(world: &System) -> bool {
+    world.network().cut(STORE, STALE_CACHE).is_some()
+}
+
+fn is_r2_paused(world: &System) -> bool {
+    // Only a paused node can be resumed.
+    world.check(&Input::node(R2, NodeFault::Resume)).is_ok()
 }
 
 // The options of "whose-plan".

@@ -1,4 +1,11 @@
 //! A supervisor restarts a worker, gives up when it fails too often, and is restarted itself.
+//!
+//! The root R supervises S1 and S2. S1 supervises the workers W1 to W3 (`FIRST` to `THIRD`), and S2 supervises W4. W2
+//! keeps calling one incarnation of W1, so restarting W1 alone leaves it with a *dangling* reference.
+//!
+//! Each card has one pin for each sentence, and a sentence appears once its pin is `Some`. So `event.map(|_| subject)`
+//! waits for an event, and then points at something else. The fact "number" is a worker's incarnation, "covers" is what
+//! a strategy restarts, and "used" counts restarts.
 
 use super::{Card, Script, fault, is_exit, is_kill, is_start, request, sent_by};
 use crate::SelfHealingLesson as This;
@@ -37,12 +44,12 @@ const CARDS: &[Card] = &[
         vec![
             sent_by(seen, SECOND, |it| matches!(it, Message::Call(_))).map(|_| Subject::fact(SECOND, "calls")),
             seen.fact(FIRST, "number"),
-            sent_by(seen, FIRST, |it| matches!(it, Message::Return(_, false))).map(|_| Subject::node(SECOND)),
+            sent_by(seen, FIRST, |it| matches!(it, Message::Return(_, REFUSED))).map(|_| Subject::node(SECOND)),
         ]
     }),
     Card::new("gives-up", on_note!(Note::Exited(S1)))
         .act(exit)
-        .pins(|seen| vec![sent_by(seen, FIRST, is_exit), used_up(seen, S1), sent_by(seen, S1, is_exit)]),
+        .pins(|seen| vec![sent_by(seen, FIRST, is_exit), restarts_used(seen, S1), sent_by(seen, S1, is_exit)]),
     Card::new("renewed", on_note!(Note::Up(S1)))
         .pins(|seen| {
             vec![
@@ -54,7 +61,10 @@ const CARDS: &[Card] = &[
         .offer_replay(given!["variant" = "never-gives-up"], fate_of_calls)
         .compare_outcomes_after(Micros::from_s(2)),
     Card::new("strategy", |world, _| strategy(world) == Strategy::RestForOne)
-        .act(|world| request(world, true, S1, Request::Strategy(Strategy::RestForOne)))
+        .act(|world| {
+            let is_due = true;
+            request(world, is_due, S1, Request::Strategy(Strategy::RestForOne))
+        })
         .pins(|seen| vec![seen.fact(SECOND, "calls"), seen.fact(S1, "strategy"), seen.fact(S1, "covers")]),
     Card::new("rest", on_note!(Note::Up(THIRD))).act(exit).pins(|seen| {
         vec![
@@ -69,7 +79,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| {
             vec![
                 sent_by(seen, FIRST, is_exit).map(|_| Subject::node(FIRST)),
-                used_up(seen, ROOT),
+                restarts_used(seen, ROOT),
                 seen.once_card_reached(Subject::Nodes((0..=ROOT.0).rev().map(NodeId).collect())),
             ]
         }),
@@ -77,11 +87,13 @@ const CARDS: &[Card] = &[
 
 /// The empty set of ready workers in [`Message::Endpoints`].
 const NONE_READY: u32 = 0;
+/// The result of a call to an incarnation that does not run.
+const REFUSED: bool = false;
 /// The workers of S1.
 const BRANCH: [NodeId; 3] = [FIRST, SECOND, THIRD];
 
 /// A supervisor's count of restarts, once any supervisor has given up.
-fn used_up(seen: &Seen<'_, Healing>, id: NodeId) -> Option<Subject> {
+fn restarts_used(seen: &Seen<'_, Healing>, id: NodeId) -> Option<Subject> {
     seen.noted(|note| *note == Note::GivesUp).map(|_| Subject::fact(id, "used"))
 }
 
@@ -99,8 +111,8 @@ fn strategy(world: &System) -> Strategy {
 /// The story's first exit waits until no earlier restart counts any more.
 fn first_exit(world: &System) -> Option<Input> {
     let is_old = |id, at: &Micros| clock(world, id) - *at > world.protocol().tree.max_t;
-    let is_rested = |id| process(world, id).is_some_and(|it| it.restarts.iter().all(|at| is_old(id, at)));
-    exit(world).filter(|_| is_rested(S1) && is_rested(ROOT))
+    let has_no_recent_restart = |id| process(world, id).is_some_and(|it| it.restarts.iter().all(|at| is_old(id, at)));
+    exit(world).filter(|_| has_no_recent_restart(S1) && has_no_recent_restart(ROOT))
 }
 
 fn exit(world: &System) -> Option<Input> {
@@ -118,7 +130,7 @@ const ALL_WORKERS: usize = 2;
 fn questions(_: &Params) -> Vec<Prediction<Healing>> {
     vec![
         Question::<Healing>::new("gives-up")
-            .asked_when(|world, records| has_restarted(world, records) == Some(true))
+            .asked_when(|world, records| is_repeat_crash(world, records) == Some(true))
             .options(|_| vec![Text::new("S1 does not give up", "S1 不放弃"), Text::new("S1 gives up", "S1 放弃")])
             .answer(|_, records| {
                 told(records, |node, note| match note {
@@ -131,7 +143,7 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
             .otherwise(GOES_ON),
         Question::<Healing>::new("who-restarts")
             .asked_when(|world, records| {
-                has_restarted(world, records) == Some(false) && strategy(world) == Strategy::RestForOne
+                is_repeat_crash(world, records) == Some(false) && strategy(world) == Strategy::RestForOne
             })
             .options(|_| {
                 vec![
@@ -152,8 +164,8 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
     ]
 }
 
-/// In a step in which W1 crashes: whether S1 remembers an earlier restart.
-fn has_restarted(world: &System, records: &Records) -> Option<bool> {
+/// Whether S1 remembers an earlier restart when W1 crashes. `None` unless W1 crashes in this step while S1 is up.
+fn is_repeat_crash(world: &System, records: &Records) -> Option<bool> {
     let crashes = noted(records, |node, note| node == FIRST && *note == Note::Crashed);
     let supervisor = process(world, S1).filter(|_| crashes)?;
     Some(!supervisor.restarts.is_empty())
@@ -208,16 +220,16 @@ fn outcome(played: &Played<Healing>, lang: Lang) -> Outcome {
     let (world, killed) = (played.world, killed(played));
     let all = world.protocol().workers;
     // The balancer's list is stale while it hears nothing from K.
-    let serves =
-        |id: &NodeId| in_service(world) >> id.0 & 1 == 1 && is_in(world, *id, Phase::Running) && is_awake(world, *id);
+    let is_listed = |id: &NodeId| in_service(world) >> id.0 & 1 == 1;
+    let serves = |id: &NodeId| is_listed(id) && is_in(world, *id, Phase::Running) && is_awake(world, *id);
     let serving = (0..all).map(NodeId).filter(serves).count();
     let words =
         say!(lang, "{killed} killed, {serving} of {all} in service", "终止 {killed} 个，{serving}/{all} 个在服务");
     // Killing a silent worker is no mistake, so a kill alone is not bad.
-    let is_misled = sent(played).any(|(_, it)| matches!(it, Message::Health { live: false, .. }));
+    let has_database_failed_check = sent(played).any(|(_, it)| matches!(it, Message::Health { live: false, .. }));
     match (killed, serving == usize::from(all)) {
         (0, true) => Outcome::new(true, words),
-        (1.., _) if is_misled => Outcome::new(false, words),
+        (1.., _) if has_database_failed_check => Outcome::new(false, words),
         _ => Outcome::neutral(words),
     }
 }
@@ -272,9 +284,9 @@ fn explain_kills(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
 fn explain_recovery(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
     let healing = played.world.protocol();
     let mut records = played.records.iter().copied();
-    let back = records.find(|it| matches!(it.what, What::Booted { .. }))?;
+    let database_boot = records.find(|it| matches!(it.what, What::Booted { .. }))?;
     if let Some(kill) = first_kill(played) {
-        // A worker asks for its data only once in each start.
+        // A starting worker asks the database for its data (`Job`) only once. If that message is lost, it is stuck.
         let is_stuck = sent(played).find(|(_, it)| matches!(it, Message::Job(_))).is_some_and(|(job, _)| {
             let mut later = played.records.iter().filter(|it| it.at > job.at);
             later.any(|it| matches!(it.what, What::Lost { .. }))
@@ -291,13 +303,14 @@ fn explain_recovery(played: &Played<Healing>, lang: Lang) -> Option<Sentence> {
                 "数据库恢复了，被终止的进程却还没启动完。重启反而延长了故障。"
             ),
         };
-        let later = if kill.at > back.at { kill } else { back };
+        let later = if kill.at > database_boot.at { kill } else { database_boot };
         return Some(Sentence::new(later, healing.database(), words));
     }
+    // Service resumes with the first list of ready workers that follows an empty one.
     let (record, _) = sent(played)
         .skip_while(|(_, it)| !matches!(it, Message::Endpoints(_, NONE_READY)))
-        .find(|(_, it)| matches!(it, Message::Endpoints(_, 1..)))?;
-    let took = short(record.at - back.at);
+        .find(|(_, it)| matches!(it, Message::Endpoints(_, ready) if *ready != NONE_READY))?;
+    let took = short(record.at - database_boot.at);
     let words = say!(
         lang,
         "The workers kept running, so service resumes {took} after the database is back.",

@@ -1,4 +1,6 @@
 //! Where the plates stand, and how large they are.
+//!
+//! A `Spot`'s `x` and `y` are fractions of the stage, from its top left corner. A range spreads the nodes along it.
 
 use super::NAMED_MAX;
 use crate::parts::{FIRST, FOURTH, ROOT, S1, S2, SECOND, THIRD};
@@ -19,7 +21,8 @@ fn alone(id: NodeId) -> Zone {
     Zone::of(Form::Line, [id])
 }
 
-/// The calls between the first two workers need the widest gap.
+/// The root is at the top, the supervisors S1 and S2 below it, and the workers `FIRST` to `FOURTH` below them. The gap
+/// between the first two workers is the widest, to leave room for the calls between them.
 fn supervision_tree() -> Vec<Zone> {
     vec![
         alone(ROOT)
@@ -46,6 +49,7 @@ fn supervision_tree() -> Vec<Zone> {
     ]
 }
 
+/// The balancer, the kubelet and the database stand in a row above the workers.
 fn probes(healing: &Healing, lang: Lang) -> Vec<Zone> {
     let mut zones = workers(healing.workers, lang);
     zones.extend([
@@ -62,7 +66,9 @@ fn probes(healing: &Healing, lang: Lang) -> Vec<Zone> {
     zones
 }
 
+/// The store stands at the top between the controllers, each above its cache. The hosts form the bottom row.
 fn reconciliation() -> Vec<Zone> {
+    let hosts = (0..STORE.0).map(NodeId);
     vec![
         alone(STORE)
             .on_laptop(Spot::on_stage().x(0.5).y(0.0).box_width_px(250.0).box_rows(2))
@@ -79,19 +85,22 @@ fn reconciliation() -> Vec<Zone> {
         alone(CACHES[1])
             .on_laptop(Spot::on_stage().x(1.0).y(0.46).box_width_px(200.0).box_rows(1))
             .on_phone(Spot::on_stage().x(1.0).y(0.52).box_width_px(146.0).box_rows(1)),
-        Zone::of(Form::Line, (0..STORE.0).map(NodeId))
+        Zone::of(Form::Line, hosts)
             .on_laptop(Spot::on_stage().x(0.1..=0.9).y(1.0).box_width_px(190.0).box_rows(2))
             .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(114.0).box_rows(2)),
     ]
 }
 
+/// A row of plates, or a grid of dots for more than `NAMED_MAX` workers.
 fn workers(count: u16, lang: Lang) -> Vec<Zone> {
     let all = (0..count).map(NodeId);
     let row = Spot::on_stage().x(0.0..=1.0).y(1.0);
     // On a phone the row reaches into the margins, since "live, unready" needs this width.
-    let across = Spot::on_stage().x(-0.042..=1.042).y(1.0).box_width_px(93.0).box_rows(2).stacked();
+    let phone_row = Spot::on_stage().x(-0.042..=1.042).y(1.0).box_width_px(93.0).box_rows(2).stacked();
     match count {
-        ..NAMED_MAX => vec![Zone::of(Form::Line, all).on_laptop(row.box_width_px(210.0).box_rows(2)).on_phone(across)],
+        ..NAMED_MAX => {
+            vec![Zone::of(Form::Line, all).on_laptop(row.box_width_px(210.0).box_rows(2)).on_phone(phone_row)]
+        }
         NAMED_MAX => vec![
             Zone::of(Form::Line, all).on_laptop(row.box_width_px(180.0).box_rows(2)).on_phone(row.box_width_px(66.0)),
         ],

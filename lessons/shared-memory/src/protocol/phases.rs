@@ -1,4 +1,7 @@
 //! The two phases of reads and writes.
+//!
+//! In the *query* phase, a client collects versions (`Have`) from a quorum. In the *store* phase, it sends one version,
+//! and collects confirmations (`Stored`). A *stamp* is the number that orders versions.
 
 use super::{Abd, Client, Disk, Message, Note, Operation, Phase, Stamp, Timer, Variant, Version, Writers};
 use engine::protocols::client::ATTEMPTS_MAX;
@@ -32,8 +35,8 @@ impl Abd {
         if !self.variants.has(Variant::OwnCounterIgnored) {
             counter = counter.max(disk.version(key).stamp.counter + 1);
         }
-        let is_named = self.writers == Writers::Several && !self.variants.has(Variant::SameStamp);
-        let writer = if is_named { self.number(cx.me()) } else { 0 };
+        let names_writer = self.writers == Writers::Several && !self.variants.has(Variant::SameStamp);
+        let writer = if names_writer { self.number(cx.me()) } else { 0 };
         let version = Version { stamp: Stamp { counter, writer }, value: Some(value) };
         disk.versions.insert(key, version);
         cx.note(Note::Stamped(key, version));
@@ -45,8 +48,8 @@ impl Abd {
         let Some(running) = client.running.as_mut().filter(|it| it.phase == Phase::Query) else {
             return;
         };
-        let is_hasty = self.variants.has(Variant::FirstAnswer) && running.is_read();
-        if !self.count(running, answer) && !is_hasty {
+        let takes_first_answer = self.variants.has(Variant::FirstAnswer) && running.is_read();
+        if !self.count(running, answer) && !takes_first_answer {
             return;
         }
         client.quorum = servers(running);
@@ -58,11 +61,11 @@ impl Abd {
         }
         cx.note(Note::Found(command.key(), newest));
         let all_agree = running.heard.iter().all(|(_, it)| it.stamp == newest.stamp);
-        let skips = (self.fast && all_agree) || self.variants.has(Variant::NoWriteBack);
-        if !skips {
+        let skips_write_back = (self.fast && all_agree) || self.variants.has(Variant::NoWriteBack);
+        if !skips_write_back {
             *running = self.enter(disk, command, Phase::Store(newest), cx);
         }
-        if skips || self.variants.has(Variant::ReturnsEarly) {
+        if skips_write_back || self.variants.has(Variant::ReturnsEarly) {
             self.finish(client, disk, (command, newest), cx);
         }
     }
@@ -95,8 +98,8 @@ impl Abd {
     /// Counts each server once. Returns true when the quorum is complete.
     fn count(&self, running: &mut Operation, (from, version): (NodeId, Version)) -> bool {
         if !running.has_heard(from) || self.variants.has(Variant::CountsAnswers) {
-            let place = running.heard.partition_point(|(id, _)| *id < from);
-            running.heard.insert(place, (from, version));
+            let index = running.heard.partition_point(|(id, _)| *id < from);
+            running.heard.insert(index, (from, version));
         }
         running.heard.len() >= usize::from(self.quorum)
     }
@@ -127,6 +130,7 @@ impl Abd {
         };
         let mut silent: Vec<NodeId> = self.server_ids().filter(|id| !running.has_heard(*id)).collect();
         let asks_few = self.asks_few && running.phase == Phase::Query && running.attempts == 0;
+        // Drops random servers until only a quorum is left to ask.
         while asks_few && silent.len() > usize::from(self.quorum) {
             let spared = cx.random().below(silent.len() as u64);
             silent.remove(usize::try_from(spared).unwrap_or(0));

@@ -1,4 +1,8 @@
 //! A majority holds each write, and a reader writes back what it found, so that no later read goes back in time.
+//!
+//! C1 is the writer, and the other clients read. The story cuts links, so that the write misses the last server and the
+//! read misses S1. Later C1 crashes after a *half write*, which has reached only one server. A card's `act` is called
+//! repeatedly, and returns the next input that is needed.
 
 use super::{
     Card, S1, SECOND_WRITE, Script, answers, copies_of_second_write, has_read, is_quiet, last_client,
@@ -101,16 +105,17 @@ fn last_server(world: &World<Abd>) -> NodeId {
     NodeId(world.protocol().servers - 1)
 }
 
-fn cut(world: &World<Abd>, from: NodeId, to: NodeId) -> Option<Input> {
+/// Cuts a link; `None` once it is cut.
+fn ensure_cut(world: &World<Abd>, from: NodeId, to: NodeId) -> Option<Input> {
     world.network().cut(from, to).is_none().then_some(Input::Cut(from, to))
 }
 
 fn write_without_last_server(world: &World<Abd>) -> Option<Input> {
-    cut(world, writer(world), last_server(world)).or_else(|| request_by_client(world, 1, FIRST_WRITE))
+    ensure_cut(world, writer(world), last_server(world)).or_else(|| request_by_client(world, 1, FIRST_WRITE))
 }
 
 fn read_without_s1(world: &World<Abd>) -> Option<Input> {
-    cut(world, second_client(world), S1).or_else(|| request_by_client(world, 2, READ))
+    ensure_cut(world, second_client(world), S1).or_else(|| request_by_client(world, 2, READ))
 }
 
 fn crash_and_read(world: &World<Abd>) -> Option<Input> {
@@ -131,8 +136,11 @@ fn write_half(world: &World<Abd>) -> Option<Input> {
     let mut servers = running(world, world.protocol().server_ids());
     let reached = servers.next()?;
     if operation(world, writer).is_none() {
-        return servers.find_map(|id| cut(world, writer, id)).or_else(|| request_by_client(world, 1, SECOND_WRITE));
+        return servers
+            .find_map(|id| ensure_cut(world, writer, id))
+            .or_else(|| request_by_client(world, 1, SECOND_WRITE));
     }
+    // The writer's disk holds the version that it is writing.
     let has_arrived = version(world, reached, X) == version(world, writer, X);
     has_arrived.then(|| Input::node(writer, NodeFault::Crash))
 }
@@ -140,25 +148,25 @@ fn write_half(world: &World<Abd>) -> Option<Input> {
 fn questions(_: &Params) -> Vec<Prediction<Abd>> {
     vec![
         Question::<Abd>::new("which")
-            .asked_when(|world, records| situation(world, records) == Some(Situation::Mixed))
+            .asked_when(|world, records| read_situation(world, records) == Some(Situation::Mixed))
             .options(read_options)
             .answer(read_answer)
             .within(Micros::from_s(5))
             .otherwise(NO_RESULT),
         Question::<Abd>::new("half-written")
-            .asked_when(|world, records| situation(world, records) == Some(Situation::HalfWritten))
+            .asked_when(|world, records| read_situation(world, records) == Some(Situation::HalfWritten))
             .options(read_options)
             .answer(read_answer)
             .within(Micros::from_s(5))
             .otherwise(NO_RESULT),
         Question::<Abd>::new("second-read")
-            .asked_when(|world, records| situation(world, records) == Some(Situation::ReadBefore))
+            .asked_when(|world, records| read_situation(world, records) == Some(Situation::ReadBefore))
             .options(read_options)
             .answer(read_answer)
             .within(Micros::from_s(5))
             .otherwise(NO_RESULT),
         Question::<Abd>::new("majority-down")
-            .asked_when(|world, records| situation(world, records) == Some(Situation::MajorityDown))
+            .asked_when(|world, records| read_situation(world, records) == Some(Situation::MajorityDown))
             .options(no_or_yes)
             .answer(|_, records| read(records).map(|_| YES))
             .within(Micros::from_s(5))
@@ -178,7 +186,7 @@ enum Situation {
     ReadBefore,
 }
 
-fn situation(world: &World<Abd>, records: &[Record<Abd>]) -> Option<Situation> {
+fn read_situation(world: &World<Abd>, records: &[Record<Abd>]) -> Option<Situation> {
     begun(records).filter(|(_, command)| *command == READ)?;
     let newest = newest(world, X);
     let lagging = behind(world, X, newest);
@@ -187,7 +195,7 @@ fn situation(world: &World<Abd>, records: &[Record<Abd>]) -> Option<Situation> {
         Some(Situation::MajorityDown)
     } else if lagging == 0 {
         None
-    } else if !is_down(world, world.protocol().client(1)) {
+    } else if !is_down(world, writer(world)) {
         Some(Situation::Mixed)
     } else if results.any(|(key, version)| (key, version.stamp) == (X, newest)) {
         Some(Situation::ReadBefore)
@@ -213,6 +221,7 @@ fn read_answer(world: &World<Abd>, records: &[Record<Abd>]) -> Option<usize> {
     read(records).map(|(key, version)| if version.stamp == newest(world, key) { NEW_VALUE } else { OLD_CONTENT })
 }
 
+// The other nodes of the playground, which has three servers and three clients.
 const S2: NodeId = NodeId(1);
 const S3: NodeId = NodeId(2);
 const C1: NodeId = NodeId(3);
@@ -251,18 +260,21 @@ fn playground() -> Playground<Abd> {
         .suggest(Text::new("Let C3 read", "让 C3 读取"), &[second, WaitMs(75)])
 }
 
-/// Reports the first read that went back in time, or else the last one that followed another.
+/// Compares each read with the newest version that had been read before it began. Reports the first read that found
+/// an older version, or else the last comparison.
 fn outcome(played: &Played<Abd>, lang: Lang) -> Outcome {
-    let (mut freshest, mut pair) = (None::<Version>, None);
+    let (mut newest_read, mut compared_reads) = (None::<Version>, None);
     // For each node, the newest version that had been read when its operation began.
-    let mut due = vec![None::<Version>; played.world.slots().len()];
+    let mut newest_read_at_start = vec![None::<Version>; played.world.slots().len()];
     for record in &played.records {
         match record.what {
-            What::Invoked { node, .. } => due[node.index()] = freshest,
+            What::Invoked { node, .. } => newest_read_at_start[node.index()] = newest_read,
             What::Noted { node, note: Note::Returned(Command::Get { .. }, read) } => {
-                freshest = freshest.filter(|it| it.stamp > read.stamp).or(Some(read));
-                if let Some(before) = due[node.index()] {
-                    pair = Some([before, read]);
+                if newest_read.is_none_or(|it| it.stamp <= read.stamp) {
+                    newest_read = Some(read);
+                }
+                if let Some(before) = newest_read_at_start[node.index()] {
+                    compared_reads = Some([before, read]);
                     if read.stamp < before.stamp {
                         break;
                     }
@@ -271,8 +283,8 @@ fn outcome(played: &Played<Abd>, lang: Lang) -> Outcome {
             _ => {}
         }
     }
-    let Some([before, after]) = pair else {
-        return Outcome::neutral(match freshest.map(|it| content(X, it)) {
+    let Some([before, after]) = compared_reads else {
+        return Outcome::neutral(match newest_read.map(|it| content(X, it)) {
             Some(x) => say!(lang, "read {x}; no later read to compare", "读到 {x}，没有后续读取可比较"),
             None => say!(lang, "no read has finished", "没有读取完成"),
         });
@@ -288,14 +300,14 @@ fn outcome(played: &Played<Abd>, lang: Lang) -> Outcome {
 
 fn explain(played: &Played<Abd>, lang: Lang) -> Vec<Sentence> {
     let (abd, new) = (played.world.protocol(), newest(played.start, X));
-    let skips = abd.variants.has(Variant::NoWriteBack);
-    let (mut sentences, mut was_read) = (Vec::new(), false);
+    let skips_write_back = abd.variants.has(Variant::NoWriteBack);
+    let (mut sentences, mut was_new_value_read) = (Vec::new(), false);
     for (record, id, note) in played.notes() {
         let (node, words) = match *note {
             Note::Found(_, found) => {
-                let is_new = found.stamp == new;
-                let words = read_sentence(played.world, id, found, (was_read, is_new), lang);
-                was_read |= is_new;
+                let finds_new_value = found.stamp == new;
+                let words = read_sentence(played.world, id, found, (was_new_value_read, finds_new_value), lang);
+                was_new_value_read |= finds_new_value;
                 (id, words)
             }
             // The second reader's write-back adds nothing to the argument.
@@ -310,7 +322,7 @@ fn explain(played: &Played<Abd>, lang: Lang) -> Vec<Sentence> {
                     ),
                 )
             }
-            Note::Returned(_, read) if skips && read.stamp == new => {
+            Note::Returned(_, read) if skips_write_back && read.stamp == new => {
                 let x = content(X, read);
                 (
                     S1,
@@ -332,13 +344,13 @@ fn read_sentence(
     world: &World<Abd>,
     id: NodeId,
     found: Version,
-    (was_read, is_new): (bool, bool),
+    (was_new_value_read, finds_new_value): (bool, bool),
     lang: Lang,
 ) -> String {
     let (number, x) = (world.protocol().number(id), content(X, found));
     let quorum = client(world, id).into_iter().flat_map(|it| &it.quorum);
     let servers = joined(quorum.map(|id| format!("S{id}")), lang.pick(" and ", " 和 "));
-    match (was_read, is_new) {
+    match (was_new_value_read, finds_new_value) {
         (false, true) => say!(
             lang,
             "C{number} hears from {servers}, and takes the newer value, {x}.",

@@ -1,4 +1,9 @@
 //! The layout of the stage, and the facts on the plates of servers and clients.
+//!
+//! A `Version` is a value with its *stamp*, a counter and a writer, which orders the writes. `version` reads it from a
+//! node's disk: a server's copy, or a client's own last write. `X` is the first register.
+//!
+//! A `Spot`'s `x` and `y` are fractions of the stage, from its top left corner. A range spreads the nodes along it.
 
 use super::{colour, quorums};
 use crate::memory::{X, behind, client, is_majority, newest, operation, version};
@@ -13,8 +18,8 @@ use kit::scene::{Fact, Form, Piece, Spot, Tint, Zone};
 /// The servers stand in a row, so that majorities are bands that overlap. The clients face them.
 pub fn zones(abd: &Abd) -> Vec<Zone> {
     let laptop_row = |count: u16| {
-        let edge = if count > 3 { 0.0 } else { 0.04 };
-        Spot::on_stage().x(edge..=1.0 - edge).box_width_px(190.0).box_rows(2)
+        let margin = if count > 3 { 0.0 } else { 0.04 };
+        Spot::on_stage().x(margin..=1.0 - margin).box_width_px(190.0).box_rows(2)
     };
     let phone_row = Spot::on_stage().x(0.0..=1.0).box_width_px(115.0).box_rows(2);
     let clients =
@@ -31,7 +36,7 @@ pub fn zones(abd: &Abd) -> Vec<Zone> {
     let every_second_from = |first| Zone::of(Form::Line, abd.server_ids().skip(first).step_by(2));
     let laptop = Spot::on_stage().y(0.05).box_width_px(124.0).box_rows(2);
     let phone = Spot::on_stage().box_width_px(64.0).box_rows(1);
-    let inset: f64 = 1.0 / 6.0;
+    let inset: f64 = 1.0 / 6.0; // One of the six gaps between seven servers.
     vec![
         every_second_from(0).on_laptop(laptop.x(0.0..=1.0)).on_phone(phone.x(0.0..=1.0).y(0.0)),
         every_second_from(1).on_laptop(laptop.x(inset..=1.0 - inset)).on_phone(phone.x(inset..=1.0 - inset).y(0.36)),
@@ -70,7 +75,8 @@ fn version_facts(abd: &Abd, key: Key, version: Version, lang: Lang) -> Vec<Fact>
 
 pub fn facts(world: &World<Abd>, id: NodeId, lang: Lang) -> Vec<Fact> {
     let (abd, own) = (world.protocol(), version(world, id, X));
-    if id.0 < abd.servers {
+    let is_server = id.0 < abd.servers;
+    if is_server {
         let register = |key| {
             let held = version(world, id, key);
             let value = vec![value_chip(key, held, lang), Piece::Words(stamp(held.stamp))];
@@ -82,7 +88,7 @@ pub fn facts(world: &World<Abd>, id: NodeId, lang: Lang) -> Vec<Fact> {
         };
         return facts.into_iter().map(Fact::on_disk).collect();
     }
-    let says = |words| vec![unlabelled("value", Piece::Words(words))];
+    let text_only = |words| vec![unlabelled("value", Piece::Words(words))];
     match client(world, id).map(|client| (&client.running, client.result)) {
         Some((Some(running), _)) => operation_facts(world, running, lang),
         Some((None, Some((key, version)))) => {
@@ -90,20 +96,24 @@ pub fn facts(world: &World<Abd>, id: NodeId, lang: Lang) -> Vec<Fact> {
             facts.extend(overlap(world, id, key, lang));
             facts
         }
-        Some(_) if abd.may_write(id) => says(say!(lang, "may write", "可读可写")),
-        Some(_) => says(say!(lang, "a reader", "读者")),
-        None if own.value.is_some() => says(say!(lang, "sent {}", "已发出 {}", content(X, own))),
+        // The client has no result yet.
+        Some(_) if abd.may_write(id) => text_only(say!(lang, "may write", "可读可写")),
+        Some(_) => text_only(say!(lang, "a reader", "读者")),
+        // The client is down, but its disk still has its last write.
+        None if own.value.is_some() => text_only(say!(lang, "sent {}", "已发出 {}", content(X, own))),
         None => Vec::new(),
     }
 }
 
+/// Names another client whose last write was concurrent with that of this client, judging by their counters.
 /// Two writers choose the same counter only if neither write was complete when the other began.
 fn overlap(world: &World<Abd>, id: NodeId, key: Key, lang: Lang) -> Option<Fact> {
     let (abd, counter) = (world.protocol(), |id| version(world, id, key).stamp.counter);
     let mut others = abd.client_ids().filter(|other| *other != id);
     let other = abd.number(others.find(|other| counter(*other) == counter(id))?);
     let words = say!(lang, "overlaps C{other}", "与 C{other} 重叠");
-    (counter(id) > 0).then(|| unlabelled("overlap", Piece::Words(words)))
+    let has_written = counter(id) > 0;
+    has_written.then(|| unlabelled("overlap", Piece::Words(words)))
 }
 
 /// What a client is asking for or storing.
@@ -127,7 +137,7 @@ fn operation_facts(world: &World<Abd>, running: &Operation, lang: Lang) -> Vec<F
 }
 
 /// The servers that two different majorities have in common, while the stage has just two and one is a reader's.
-fn shared(world: &World<Abd>) -> Vec<NodeId> {
+fn in_both_majorities(world: &World<Abd>) -> Vec<NodeId> {
     let reads = |id| operation(world, id).is_some_and(Operation::is_read);
     match quorums(world)[..] {
         [(a, one), (b, other)] if one != other && (reads(a) || reads(b)) => {
@@ -140,11 +150,12 @@ fn shared(world: &World<Abd>) -> Vec<NodeId> {
 /// How a server's copy of x compares with the others.
 pub fn standing(world: &World<Abd>, id: NodeId, lang: Lang) -> &'static str {
     let own = version(world, id, X).stamp;
-    let is_older = |it: &Operation| it.command.key() == X && matches!(it.phase, Phase::Store(sent) if sent.stamp < own);
+    let stores_older_value =
+        |it: &Operation| it.command.key() == X && matches!(it.phase, Phase::Store(sent) if sent.stamp < own);
     let confirms_older = world.in_flight().values().any(|flight| {
         flight.from == id
             && matches!(*flight.payload, Message::Stored { .. })
-            && operation(world, flight.to).is_some_and(is_older)
+            && operation(world, flight.to).is_some_and(stores_older_value)
     });
     if confirms_older {
         lang.pick("keeps newer", "保留新值")
@@ -152,7 +163,7 @@ pub fn standing(world: &World<Abd>, id: NodeId, lang: Lang) -> &'static str {
         lang.pick("behind", "落后")
     } else if is_majority(world, behind(world, X, own)) {
         lang.pick("minority only", "仅少数持有")
-    } else if shared(world).contains(&id) {
+    } else if in_both_majorities(world).contains(&id) {
         lang.pick("in both", "两者共有")
     } else {
         ""

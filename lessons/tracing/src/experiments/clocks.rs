@@ -1,4 +1,7 @@
 //! How far a bar is displaced when a clock is wrong and the collector shifts spans that stick out.
+//!
+//! The bar draws the callee's span (`work`), which truly lies inside the caller's (`call`). If a wrong clock puts it
+//! outside, the collector centres it. That is exact only if the delays there and back are equal.
 
 use crate::protocol::{Ask, Kind, ORDERS, STOCK, Span, skew_us};
 use engine::i18n::Text;

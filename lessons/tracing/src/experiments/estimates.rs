@@ -1,4 +1,10 @@
 //! Two estimates made from traces: the number of requests, and the offset between two clocks.
+//!
+//! - The count scales up the sampled traces: at a rate of 10 %, each stands for ten requests.
+//! - The offset is the shift that centres the callee's span (`work`) in the caller's (`call`). That assumes equal
+//!   delays there and back, so it errs by half their difference.
+//!
+//! A `Theory` is a predicted curve. One with `about: None` and a quoted label is a common misconception.
 
 use super::clocks::span;
 use crate::protocol::{Kind, ORDERS, STOCK, adjusted_count, centring_us, is_in_share};
@@ -90,15 +96,22 @@ fn offset_error(_: &Params, series: usize, calls: f64, seed: u64) -> Option<f64>
 
 /// The standard deviation of [`offset_error`] with random delays, by integration over the fastest round trip.
 ///
-/// A round trip is the sum of two uniform delays, so it has a triangular distribution that is 20 ms wide. At `m` from
-/// the nearer end of that range, its density is `m / 100`, and the variance of the estimate is `m² / 12`.
+/// A round trip is the sum of two uniform delays, so its distribution is a triangle. Given a round trip at distance `m`
+/// from the nearer end of the triangle, the error is uniform over a range of width `m`, so its variance is `m² / 12`.
 fn offset_deviation(calls: f64) -> f64 {
-    const STEP_MS: f64 = 0.05;
-    let variance = (0..400).map(|k| {
-        let above_least_ms = (f64::from(k) + 0.5) * STEP_MS;
-        let m = above_least_ms.min(20.0 - above_least_ms);
-        let chance_of_slower = if above_least_ms < 10.0 { 1.0 - m * m / 200.0 } else { m * m / 200.0 };
-        let density_of_fastest = calls * libm::pow(chance_of_slower, calls - 1.0) * m / 100.0;
+    /// The width of the range of one delay. The triangle is twice as wide.
+    const SPREAD_MS: f64 = (SLOWEST_US - FASTEST_US) as f64 / 1e3;
+    const SPREAD_SQUARED: f64 = SPREAD_MS * SPREAD_MS;
+    const STEPS: i32 = 400;
+    const STEP_MS: f64 = 2.0 * SPREAD_MS / STEPS as f64;
+    let variance = (0..STEPS).map(|step| {
+        let above_least_ms = (f64::from(step) + 0.5) * STEP_MS;
+        let m = above_least_ms.min(2.0 * SPREAD_MS - above_least_ms);
+        // The triangle's height here is `m / SPREAD_SQUARED`, and `tail` is its area up to the nearer end.
+        let tail = m * m / (2.0 * SPREAD_SQUARED);
+        let chance_of_slower = if above_least_ms < SPREAD_MS { 1.0 - tail } else { tail };
+        // Any one of the calls takes this long, and all the others are slower.
+        let density_of_fastest = calls * libm::pow(chance_of_slower, calls - 1.0) * m / SPREAD_SQUARED;
         density_of_fastest * m * m / 12.0 * STEP_MS
     });
     libm::sqrt(variance.sum())

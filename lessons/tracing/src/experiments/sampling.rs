@@ -1,4 +1,10 @@
 //! How sampling affects rare errors and the completeness of traces.
+//!
+//! With *head sampling*, the first service decides by the trace id whether a trace is recorded. With *tail sampling*,
+//! everything is recorded, and the collector decides at the end. A *part* of a trace is a service's span for one
+//! incoming call. A trace is *broken* if only some of its parts are recorded.
+//!
+//! A `Theory` is a predicted curve. One with `about: None` and a quoted label is a common misconception.
 
 use crate::protocol::{Ask, COLLECTOR, FRONT, Note, Request, Tracing, USER, Variant, is_in_share};
 use engine::i18n::Text;
@@ -36,14 +42,16 @@ fn tail_sampling_trial(series: usize, failures: f64, seed: u64) -> Option<f64> {
     let tracing = Tracing { percent: Some(SHARES[series]), ..Tracing::new() };
     let mut world = World::new(tracing, kit::world(seed, Micros::from_ms(1)));
     while world.step(&mut ()) {}
-    let mut is_kept_after = |input: Input| {
+    // Applies an input, runs until all is quiet, and tells whether the collector has kept a failed trace.
+    let mut run_input = |input: Input| {
         world.apply(&input, world.now(), &mut ());
         while world.step(&mut ()) {}
         world.slots()[COLLECTOR.index()].disk.kept.failed > 0
     };
-    is_kept_after(Input::node(FRONT, NodeFault::Lie(ALWAYS_FAILS)));
-    is_kept_after(ask(FRONT, &Request::RecordAll(true)));
-    let is_kept = (0..failures as u32).any(|_| is_kept_after(ask(USER, &Request::Ask(Ask::Order))));
+    // The setup: every order fails, and is recorded.
+    run_input(Input::node(FRONT, NodeFault::Lie(ALWAYS_FAILS)));
+    run_input(ask(FRONT, &Request::RecordAll(true)));
+    let is_kept = (0..failures as u32).any(|_| run_input(ask(USER, &Request::Ask(Ask::Order))));
     Some(f64::from(u8::from(is_kept)))
 }
 
@@ -131,10 +139,11 @@ pub const OWN_RATES: usize = 2;
 /// Runs one order at the given sampling percentage. Returns 1 if part of its trace is missing, and `None` if all of
 /// it is.
 fn is_broken(params: &Params, series: usize, percent: f64, seed: u64) -> Option<f64> {
+    let variant = if series == EACH_DECIDES { Variant::DecidesAgain } else { Variant::None };
     let tracing = Tracing {
         percent: Some(percent as u8),
         own_rates: series == OWN_RATES,
-        variants: [Variant::None, Variant::DecidesAgain, Variant::None][series].into(),
+        variants: variant.into(),
         ..Tracing::new()
     };
     let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(1)));
@@ -149,11 +158,11 @@ fn is_broken(params: &Params, series: usize, percent: f64, seed: u64) -> Option<
     }
     let spans = &world.slot(COLLECTOR)?.disk.spans;
     let parts = usize::from(params.count(&BROKEN_PARAMS, "parts"));
-    let begun = notes(&records).filter_map(|(_, note)| match note {
+    let part_ids = notes(&records).filter_map(|(_, note)| match note {
         Note::Began { context, call: Some(_), .. } => Some(context.span),
         _ => None,
     });
-    let kept = begun.take(parts).filter(|id| spans.iter().any(|span| span.id == *id)).count();
+    let kept = part_ids.take(parts).filter(|id| spans.iter().any(|span| span.id == *id)).count();
     (kept > 0).then(|| f64::from(u8::from(kept < parts)))
 }
 

@@ -1,4 +1,10 @@
 //! The safety monitors. They know which call caused which span, regardless of the headers.
+//!
+//! A call begins two spans, each with a `Note::Began`. The caller's note has `call: None`. The callee's has `call:
+//! Some(id)`, where `id` is the caller's span. Matching the two gives the true cause, which the monitors compare with
+//! what the callee has recorded.
+//!
+//! Their memory is bounded. So `forgotten_call` and `untimed` report no violation, but that a check is impossible.
 
 use super::super::words::{name, short, time};
 use crate::protocol::{Context, FRONT, Note, SAMPLED, Tracing};
@@ -29,6 +35,7 @@ fn track_calls(calls: &mut Calls, records: &[Record<Tracing>]) -> Option<CausedS
             continue;
         };
         let Some(id) = call else {
+            // This is a caller's span.
             if calls.len() == CALLS_MAX {
                 calls.remove(0);
             }
@@ -71,7 +78,7 @@ pub fn one_trace(calls: &mut Calls, _: &World<Tracing>, records: &[Record<Tracin
 /// Hits when a span's parent is not the call that caused it.
 pub fn parent_known(calls: &mut Calls, _: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
     let CausedSpan { caller, callee, cause, span, parent } = track_calls(calls, records)?;
-    // A span that starts its own trace is already reported.
+    // `one_trace` already reports a span that starts its own trace.
     let is_wrong = span.trace == cause.trace && parent != Some(cause.span);
     is_wrong.then(|| {
         text!(
@@ -99,6 +106,7 @@ pub fn sampled(calls: &mut Calls, _: &World<Tracing>, records: &[Record<Tracing>
 /// Hits when a service records a span although its caller does not record the call.
 pub fn nested(calls: &mut Calls, world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
     let is_recorded = |note: &Note| matches!(note, Note::Began { context, .. } if context.flags & SAMPLED != 0);
+    // `sampled` finds a mismatch in either direction. Here it counts only if the callee records.
     sampled(calls, world, records).filter(|_| notes(records).any(|(_, note)| is_recorded(note)))
 }
 

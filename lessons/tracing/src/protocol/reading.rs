@@ -1,4 +1,8 @@
 //! How to read a trace: the tree of its spans, and which part of it took longest (Dapper 2010).
+//!
+//! A call has two spans: the caller's (`call`), and below it the callee's (`work`). The difference between their
+//! durations was spent on the network. What remains of `work` without its queue and its own calls is the service's
+//! work.
 
 use super::{Kind, Span, callees};
 use engine::sim::{Micros, NodeId};
@@ -35,6 +39,8 @@ pub fn rows<'a>(spans: &[&'a Span]) -> Vec<Row<'a>> {
     let mut stack: Vec<(&'a Span, u8)> = tops.map(|span| (*span, 0)).collect();
     // The root is popped before the spans whose parent is missing.
     stack.sort_by_key(|(span, _)| span.parent.is_none());
+    // A depth-first walk. A caller's span shares its row with its child, the callee's span, so the rows
+    // below it are that child's children.
     let mut rows = Vec::new();
     while let Some((span, depth)) = stack.pop() {
         let mut children = children_of(span.id);
@@ -73,9 +79,9 @@ pub fn slowest(spans: &[&Span]) -> Option<(Part, Micros)> {
             continue;
         }
         let calls = spans.iter().filter(|span| span.parent == Some(work.id));
-        let calls = calls.fold(Micros::ZERO, |sum, call| sum + call.took);
+        let in_calls = calls.fold(Micros::ZERO, |sum, call| sum + call.took);
         parts.push((Part::Queue(work.service), work.queued));
-        parts.push((Part::Work(work.service), work.took - work.queued - calls));
+        parts.push((Part::Work(work.service), work.took - work.queued - in_calls));
     }
     for row in &rows {
         if let (Some(call), Some(work)) = (row.call, row.work)

@@ -1,5 +1,8 @@
 //! Chooses which traces to record when there are too many to keep (OpenTelemetry sampling). Every
 //! node that knows the trace id reaches the same decision.
+//!
+//! A trace is in the sampled *share* if the random bits of its id reach a threshold. Services decide by that alone
+//! (head sampling). The collector waits for a trace's spans, and also keeps failed and slow traces (tail sampling).
 
 use super::{DATABASE, Disk, Note, STOCK, Span, Timer, Tracing, Variant, spans_of};
 use engine::sim::{Cx, Micros, NodeId};
@@ -31,9 +34,13 @@ pub fn adjusted_count(percent: u8) -> f64 {
 
 /// A threshold in the notation of `tracestate`: rounded to four digits after any leading `f`, without trailing zeros.
 pub fn trace_state(threshold: u64) -> String {
-    let digits = (4 + (threshold << 8).leading_ones() / 4).min(14);
-    let unit = 1_u64 << (RANDOM_BITS - 4 * digits);
-    let mut hex = format!("{:014x}", (threshold + unit / 2) / unit * unit);
+    const DIGIT_BITS: u32 = 4;
+    const SIGNIFICANT_DIGITS: u32 = 4;
+    let leading_fs = (threshold << (u64::BITS - RANDOM_BITS)).leading_ones() / DIGIT_BITS;
+    let digits = (SIGNIFICANT_DIGITS + leading_fs).min(RANDOM_BITS / DIGIT_BITS);
+    let last_digit_unit = 1_u64 << (RANDOM_BITS - DIGIT_BITS * digits);
+    let rounded = (threshold + last_digit_unit / 2) / last_digit_unit * last_digit_unit;
+    let mut hex = format!("{rounded:014x}");
     while hex.len() > 1 && hex.ends_with('0') {
         hex.pop();
     }
@@ -45,6 +52,7 @@ impl Tracing {
     /// sampled at a low rate is also sampled at every higher rate.
     pub fn rate(&self, service: NodeId) -> u8 {
         let percent = self.percent.unwrap_or(100);
+        // With rates of their own, services deeper in the tree sample less: a half, and a fifth.
         match service {
             STOCK if self.own_rates => percent.div_ceil(2),
             DATABASE if self.own_rates => percent.div_ceil(5),
@@ -63,7 +71,10 @@ impl Tracing {
                     self.wait_for(disk, span.trace, cx);
                     true
                 }
-                Some(_) if self.variants.has(Variant::LateAlone) => self.judge(span.trace, &[span], cx).0,
+                Some(_) if self.variants.has(Variant::LateAlone) => {
+                    let (keep, _) = self.judge(span.trace, &[span], cx);
+                    keep
+                }
                 Some((_, keep)) => *keep,
             };
             if keep {

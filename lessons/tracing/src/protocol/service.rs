@@ -1,4 +1,7 @@
 //! A service: it works on one request after the other, calls other services, and makes a span of all that (Dapper 2010).
+//!
+//! A request becomes a [`Task`]. It waits for a thread, is worked on, calls its callees one by one, and is answered. A
+//! *job* is a request that needs no answer. An [`Open`] is a span that has not ended.
 
 use super::{
     Ask, COLLECTOR, Call, Context, DATABASE, Disk, FRONT, Kind, Message, ORDERS, Open, RANDOM, Route, SAMPLED, SECOND,
@@ -10,6 +13,10 @@ use engine::sim::{Cx, Micros, NodeId};
 pub const PATIENCE: Micros = Micros::from_s(1);
 /// The number of calls that a service remembers in order to detect duplicates.
 const SEEN_MAX: usize = 64;
+const PPM_PER_PERCENT: u32 = 10_000;
+// How a request or a span ends.
+const SUCCEEDED: bool = true;
+const FAILED: bool = false;
 
 /// The services that a service calls, in sequence, for a user's request.
 pub fn callees(service: NodeId, ask: Ask) -> &'static [NodeId] {
@@ -66,12 +73,16 @@ impl Service {
     /// Sends the spans that have ended to the collector.
     pub(super) fn export(&mut self, route: Route, cx: &mut Cx<Tracing>) {
         let ended = core::mem::take(&mut self.ended);
-        self.turn ^= route == Route::InTurn;
-        let (second, first): (Vec<Span>, Vec<Span>) = ended.into_iter().partition(|span| match route {
+        if route == Route::InTurn {
+            self.turn = !self.turn;
+        }
+        let goes_to_second = |span: &Span| match route {
             Route::Single => false,
             Route::ByTrace => span.trace % 2 == 1,
+            // Odd and even services begin with different collectors.
             Route::InTurn => self.turn == (span.service.0 % 2 == 1),
-        });
+        };
+        let (second, first): (Vec<Span>, Vec<Span>) = ended.into_iter().partition(goes_to_second);
         for (collector, spans) in [(COLLECTOR, first), (SECOND, second)] {
             if !spans.is_empty() {
                 cx.send(collector, Message::Spans(spans));
@@ -148,9 +159,10 @@ impl Tracing {
         }
         if self.variants.has(Variant::DecidesAgain) {
             let percent = self.percent.unwrap_or(100);
-            is_sampled = cx.random().chance_ppm(u32::from(percent) * 10_000);
+            is_sampled = cx.random().chance_ppm(u32::from(percent) * PPM_PER_PERCENT);
         }
-        context.flags = context.flags & RANDOM | u8::from(is_sampled);
+        let sampled_flag = if is_sampled { SAMPLED } else { 0 };
+        context.flags = (context.flags & RANDOM) | sampled_flag;
         Some(context)
     }
 
@@ -194,9 +206,10 @@ impl Tracing {
                 task.stage = Stage::Calling(call);
                 return;
             }
-            self.end(ended, &call, true, cx);
+            // Nobody waits for a job, so the span of its handover ends at once.
+            self.end(ended, &call, SUCCEEDED, cx);
         }
-        self.answer(service, index, true, cx);
+        self.answer(service, index, SUCCEEDED, cx);
     }
 
     /// The context in a call's header, which identifies the call itself (Trace Context 2024).
@@ -240,7 +253,7 @@ impl Tracing {
         cx.disarm(Timer::GiveUp(call));
         match ok {
             true => self.go_on(service, index, cx),
-            false => self.answer(service, index, false, cx),
+            false => self.answer(service, index, FAILED, cx),
         }
     }
 
@@ -248,7 +261,7 @@ impl Tracing {
     /// of its lie is the percentage of requests that fail.
     fn answer(&self, service: &mut Service, index: usize, ok: bool, cx: &mut Cx<Self>) {
         let task = service.tasks.remove(index);
-        let failure_ppm = u32::from(cx.lie().0.min(100)) * 10_000;
+        let failure_ppm = u32::from(cx.lie().0.min(100)) * PPM_PER_PERCENT;
         let ok = ok && !cx.random().chance_ppm(failure_ppm);
         self.end(&mut service.ended, &task.span, ok, cx);
         if task.span.kind == Kind::Server {

@@ -1,6 +1,10 @@
 //! Clocks that disagree put the bars of a trace in the wrong places, and leave their lengths right.
 //!
 //! Nodes are called by their letters on the stage: F(ront), O(rders), S(tock), D(atabase), W(orker) and C(ollector).
+//!
+//! The stage draws the latest trace as bars, between two lines of text, `HEADLINE` and `REMARK`. A call has two spans:
+//! the caller's (`call`), and below it the callee's (`work`). The collector can *adjust* a bar that sticks out of its
+//! call by centring it there, which is wrong if the two directions have unequal delays.
 
 use super::{Card, Script, delay_then_order, ended_span, is_ordered, order, span_bar, wait_bar};
 use crate::TracingLesson as This;
@@ -17,7 +21,7 @@ pub const SCRIPT: Script =
     Script::new("clocks", track!("Clocks that disagree", "不一致的时钟", ["mode" = "clocks"]), CARDS, questions);
 
 const CARDS: &[Card] = &[
-    Card::new("right", |world, _| known_slowest(world).is_some())
+    Card::new("right", |world, _| has_whole_trace(world))
         .act(order)
         .fast_forward()
         .pins(|seen| vec![seen.fact(COLLECTOR, "clocks"), wait_bar(seen, ORDERS, STOCK)]),
@@ -54,6 +58,11 @@ const JUMP_US: i64 = 1_000_000;
 /// A bar counts as misplaced from this distance to its true position on.
 pub const OFF_US: u64 = 20_000;
 
+/// Whether the collector has every span of the trace on the stage. Only then is its slowest part known.
+fn has_whole_trace(world: &World<Tracing>) -> bool {
+    known_slowest(world).is_some()
+}
+
 fn length_of_root(world: &World<Tracing>, lang: Lang) -> String {
     let spans = shown(world);
     let root = spans.iter().find(|span| span.parent.is_none());
@@ -65,7 +74,7 @@ fn length_of_root(world: &World<Tracing>, lang: Lang) -> String {
 pub fn begins_early(world: &World<Tracing>) -> bool {
     let spans: Vec<Span> = shown(world).into_iter().cloned().collect();
     let is_early = call_of(&spans, STOCK).is_some_and(|(call, work)| work.began_us < call.began_us);
-    is_early && known_slowest(world).is_some()
+    is_early && has_whole_trace(world)
 }
 
 /// Whether the bar of S is far from where it would be if all clocks were right.
@@ -77,7 +86,7 @@ pub fn is_off(world: &World<Tracing>) -> bool {
         let true_start_us = reported.began_us - offset_us(world, STOCK);
         work.began_us.abs_diff(true_start_us)
     });
-    off_us.is_some_and(|off| off >= OFF_US) && known_slowest(world).is_some()
+    off_us.is_some_and(|off| off >= OFF_US) && has_whole_trace(world)
 }
 
 fn set_back_stock_clock(world: &World<Tracing>) -> Option<Input> {
@@ -100,14 +109,15 @@ fn set_back_front_clock(world: &World<Tracing>) -> Option<Input> {
     }
 }
 
-/// Whether the collector has the trace during which the clock of F was set back: by that clock, its end is still to come.
+/// Whether the collector has the trace during which F's clock was set back. That trace is recognised by F's span: it
+/// began before the jump, so its end seems to lie in the future of F's clock.
 fn has_jumped(world: &World<Tracing>) -> bool {
     let has_exported = service(world, FRONT).is_some_and(|front| front.ended.is_empty());
     let spans = shown(world);
     let front = spans.iter().find(|span| span.service == FRONT && span.kind == Kind::Server);
     let clock = world.slot(FRONT).map(|slot| slot.clock.read(world.now()));
-    let is_ahead = front.zip(clock).is_some_and(|(span, now)| end_us(span) > now);
-    is_ahead && has_exported && wishes(world).is_empty() && known_slowest(world).is_some()
+    let ends_in_future = front.zip(clock).is_some_and(|(span, now)| end_us(span) > now);
+    ends_in_future && has_exported && wishes(world).is_empty() && has_whole_trace(world)
 }
 
 // The options of "where-is-s".
@@ -169,7 +179,8 @@ fn where_is_s(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usi
     Some(if work.span.began_us < call.began_us { BEFORE_CALL } else { NOT_BEFORE_CALL })
 }
 
-/// Whether F's span loses the second. Its length does not tell, because only a span under a second wraps round.
+/// Whether the clock's jump falsifies the duration of F's span. The variant decides that, because a wrong duration can
+/// look plausible: a span of 1.2 s is reported as 0.2 s.
 fn how_long_f(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usize> {
     let is_front = |span: &Span| span.service == FRONT && span.kind == Kind::Server;
     let uses_wall_clock = world.protocol().variants.has(Variant::WallDurations);

@@ -1,4 +1,8 @@
 //! Only some of many requests are recorded, and the one that fails may not be among them.
+//!
+//! The front service first records only a share of the traces (head sampling), and misses an error. Then it records
+//! all, and the collector keeps the share and every failure (tail sampling). The stage draws the latest trace as bars,
+//! between two lines of text, `HEADLINE` and `REMARK`.
 
 use super::{Card, Script};
 use crate::TracingLesson as This;
@@ -18,6 +22,7 @@ pub const SCRIPT: Script =
     Script::new("sampling", track!("Too many traces", "调用链太多", ["mode" = "sample"]), CARDS, questions);
 
 const CARDS: &[Card] = &[
+    // The slowest part is known once the collector has a whole trace.
     Card::new("share", |world, _| known_slowest(world).is_some())
         .act(start_orders)
         .fast_forward()
@@ -50,7 +55,9 @@ const NEVER_FAILS: Lie = Lie(0);
 
 /// Lets the user order something again and again.
 fn start_orders(world: &World<Tracing>) -> Option<Input> {
-    let orders = Schedule { every: EVERY, times: 0, input: ask(USER, &Request::Ask(Ask::Order)), undo_after: None };
+    const FOR_EVER: u16 = 0;
+    let orders =
+        Schedule { every: EVERY, times: FOR_EVER, input: ask(USER, &Request::Ask(Ask::Order)), undo_after: None };
     (world.schedules_running() == 0).then(|| Input::Every(Box::new(orders)))
 }
 

@@ -1,6 +1,10 @@
 //! One order is followed through five services, and its trace shows where the time went.
 //!
 //! Nodes are called by their letters on the stage: F(ront), O(rders), S(tock), D(atabase), W(orker) and C(ollector).
+//!
+//! A call has two spans: the caller's (`call`), and below it the callee's (`work`). A trace attributes the *gap*
+//! between their durations to the network. So if the callee does not time its queue, the network is blamed for that
+//! wait. `known_slowest` gives the longest part of the latest trace, once the collector has all its spans.
 
 use super::{Card, LONG_DELAY, Script, delay_then_order, ended_span, is_ordered, order, span_bar, wait_bar};
 use crate::TracingLesson as This;
@@ -159,7 +163,7 @@ fn next_header(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<us
     })
 }
 
-/// Whether the span of the order at D is longer than the work on it, once it ends.
+/// Whether the span of the order at D is more than twice as long as the work on it, once it ends.
 fn how_long(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usize> {
     let is_order_at_database =
         |span: &Span| span.service == DATABASE && span.ask == Ask::Order && span.kind == Kind::Server;
@@ -234,7 +238,11 @@ fn misread_call<'a>(played: &Played<'a, Tracing>) -> Option<(&'a Span, &'a Span)
     rows(&shown(played.world)).into_iter().find_map(|row| {
         let (call, work) = (row.call?, row.work?);
         let (network, gap) = (Part::Network(call.service, work.service), call.took - work.took);
-        ((network, gap) == longest && untimed_wait(played, call.id)?.0 > gap.0 / 2).then_some((call, work))
+        if (network, gap) != longest {
+            return None;
+        }
+        let was_mostly_queued = untimed_wait(played, call.id)?.0 > gap.0 / 2;
+        was_mostly_queued.then_some((call, work))
     })
 }
 
@@ -258,7 +266,7 @@ fn explain(played: &Played<Tracing>, lang: Lang) -> Vec<Sentence> {
     sentences.into_iter().flatten().collect()
 }
 
-/// Whatever the delays, the order's first call reaches the database during the report.
+/// Says that the order queues at D. That needs no check: its first call always arrives during the report.
 fn queueing_sentence(played: &Played<Tracing>, lang: Lang) -> Option<Sentence> {
     let call = played.records.iter().find_map(|record| match &record.what {
         What::Sent { to: DATABASE, payload, .. } => match &**payload {

@@ -8,21 +8,22 @@ use kit::arc;
 use kit::scene::{Chart, ChartBar, ChartPlot};
 use kit::session::Sampling;
 
-/// The chart reads its counts from the nodes' disks, so its samples of the past are empty.
+/// A lesson has a chart only if it samples its run. This chart needs only the present, so the samples are all zero.
 pub const SAMPLING: Sampling<Tracing> = Sampling { every: Micros::from_s(1), read: |_| [0; 3] };
 
-/// The chart.
+/// Two bars of kept traces per answered request: one for all requests, and one for those that failed.
 pub fn chart(world: &World<Tracing>, lang: Lang) -> Chart {
     let count = |id, field: fn(&Disk) -> Count| disk(world, id).map_or(Count::default(), field);
     let mut answered = count(USER, |disk| disk.answered);
     let mut kept = count(COLLECTOR, |disk| disk.kept);
-    // The stage already shows an answer that is on its way, and a trace that the collector is sure to keep.
+    // The disks lag behind what the stage shows, so two corrections follow. First, answers on their way to the user.
     for flight in world.in_flight().values().filter(|it| it.to == USER) {
         if let Message::Answer { ok, .. } = &*flight.payload {
             answered.all += 1;
             answered.failed += u32::from(!*ok);
         }
     }
+    // Second, undecided traces whose id falls in the sampled share, since the collector is sure to keep them.
     let percent = world.protocol().percent.unwrap_or(100);
     for root in stored(world).iter().filter(|span| span.parent.is_none() && is_in_share(span.trace, percent)) {
         let is_undecided = world.slot(COLLECTOR).is_some_and(|slot| arc(slot, &Timer::Decide(root.trace)).is_some());

@@ -12,17 +12,22 @@ use kit::scene::{Fact, Form, Piece, Shape, Spot, Tint, Zone};
 use kit::session::NodeFacts;
 use kit::{arc, disk_row, memory_row};
 
-/// The services stand left of the collector and its tree, or above the tree. A phone shows only those that a card
-/// concerns, which leaves room for the messages.
+/// The layout, with `x` and `y` as fractions of the stage. A story card may hide the nodes that are `aside`.
+///
+/// ```text
+/// laptop:  user      front    collectors      phone:  user      front      collectors
+///          worker    orders   the tree                worker  database  orders  stock
+///          database  stock                            the tree
+/// ```
 pub fn zones(has_second_collector: bool, has_clocks: bool) -> Vec<Zone> {
     let zone = |id: NodeId| Zone::of(Form::Line, [id]);
     let laptop = Spot::on_stage().box_width_px(150.0).box_rows(1);
     let (left, right) = (laptop.x(0.0), laptop.x(0.38));
     // A phone has two rows of plates. The upper one has the user, the front and the collectors.
-    let (step, width) = if has_second_collector { (0.333, 87.0) } else { (0.5, 114.0) };
-    let upper = Spot::on_stage().y(0.0).box_width_px(width).box_rows(1);
+    let (upper_spacing, upper_width_px) = if has_second_collector { (0.333, 87.0) } else { (0.5, 114.0) };
+    let upper = Spot::on_stage().y(0.0).box_width_px(upper_width_px).box_rows(1);
     let [worker, database, orders, stock] = if has_clocks {
-        // The stock's plate is wider, to hold the symbol of its wrong clock.
+        // The stock's plate is wider, to hold the symbol of its wrong clock. So the positions are uneven.
         let lower = Spot::on_stage().y(0.4).box_rows(0);
         [
             lower.x(0.0).box_width_px(70.0),
@@ -39,14 +44,14 @@ pub fn zones(has_second_collector: bool, has_clocks: bool) -> Vec<Zone> {
             .on_laptop(Spot::on_stage().x(0.5..=0.995).y(0.25..=0.95))
             .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.575..=1.0)),
         zone(USER).on_laptop(left.y(0.0)).on_phone(upper.x(0.0)).aside(),
-        zone(FRONT).on_laptop(right.y(0.0)).on_phone(upper.x(step)),
+        zone(FRONT).on_laptop(right.y(0.0)).on_phone(upper.x(upper_spacing)),
         zone(WORKER).on_laptop(left.y(0.5)).on_phone(worker).aside(),
         zone(ORDERS).on_laptop(right.y(0.5)).on_phone(orders),
         zone(DATABASE).on_laptop(left.y(1.0)).on_phone(database).aside(),
         zone(STOCK).on_laptop(right.y(1.0)).on_phone(stock).aside(),
         Zone::of(Form::Line, collectors)
             .on_laptop(Spot::on_stage().x(0.7..=1.0).y(0.0).box_width_px(170.0).box_rows(1))
-            .on_phone(upper.x(2.0 * step..=1.0)),
+            .on_phone(upper.x(2.0 * upper_spacing..=1.0)),
     ]
 }
 
@@ -72,11 +77,15 @@ pub fn facts(world: &World<Tracing>, id: NodeId, lang: Lang, facts: &mut NodeFac
     let (disk, words) = (&slot.disk, |en: &str, zh: &str| Piece::Words(lang.pick(en, zh).to_owned()));
     facts.tint(tint(id));
     if id == USER {
-        let value = match (wishes(world).is_empty(), disk.answered.all, disk.answered.failed) {
-            (false, ..) => words("is waiting", "正在等待"),
-            (_, 0, _) => words("idle", "空闲"),
-            (_, _, 0) => Piece::Good(say!(lang, "has the answer", "已得到答复")),
-            (_, _, failed) => Piece::Bad(say!(lang, "errors: {failed}", "出错 {failed} 次")),
+        let (is_waiting, failed) = (!wishes(world).is_empty(), disk.answered.failed);
+        let value = if is_waiting {
+            words("is waiting", "正在等待")
+        } else if disk.answered.all == 0 {
+            words("idle", "空闲")
+        } else if failed == 0 {
+            Piece::Good(say!(lang, "has the answer", "已得到答复"))
+        } else {
+            Piece::Bad(say!(lang, "errors: {failed}", "出错 {failed} 次"))
         };
         facts.shape(Shape::Square).show(Fact::new("answer", "", vec![value]));
         facts.inspect(|| [memory_row(lang.pick("waits for", "等待"), wishes(world).len().to_string())]);
@@ -109,6 +118,7 @@ pub fn facts(world: &World<Tracing>, id: NodeId, lang: Lang, facts: &mut NodeFac
             Some(context) => Piece::Chip(trace_chip(context.trace, lang).0, COLLECTED),
         }],
     );
+    // A plate has room for one fact, so the queue goes first only when requests wait in it.
     let (first, second) = if waiting == 0 { (trace, queue) } else { (queue, trace) };
     facts.show(first).show(second).inspect(|| {
         [
@@ -119,6 +129,7 @@ pub fn facts(world: &World<Tracing>, id: NodeId, lang: Lang, facts: &mut NodeFac
         ]
         .map(|(name, count)| memory_row(name, count.to_string()))
     });
+    // With sampling, the State tab also has the rate as the `tracestate` header encodes it.
     let name = lang.pick("sampling threshold", "采样阈值");
     facts.inspect(|| tracing.percent.map(|_| disk_row(name, trace_state(threshold(tracing.rate(id))))));
 }

@@ -1,5 +1,10 @@
 //! The caption under the drawn trace, which says how sampling or wrong clocks have affected it. As on the stage, F is
 //! the front service, S the stock service and C the collector.
+//!
+//! - Sampling: normally F picks the traces to record when they begin (head sampling). If it `records_all`, C stores
+//!   every trace, and decides later whether to keep it (tail sampling).
+//! - Clocks: the story sets S's clock wrong, lets C adjust for that by moving S's span (`work`) into its caller's span
+//!   (`call`), and finally sets F's clock back.
 
 use crate::parts::{adjusts, call_of, disk, end_us, offset_us, placed_spans, service, shown, stored};
 use crate::protocol::{COLLECTOR, FRONT, Message, SAMPLED, STOCK, Span, Tracing, USER, Variant, is_in_share, spans_of};
@@ -21,7 +26,7 @@ pub fn is_undecided(world: &World<Tracing>, trace: u128) -> bool {
         && decisions.iter().all(|(decided, _)| *decided != trace)
 }
 
-/// The spans of the tree. A trace that was just kept for its error comes before newer ones.
+/// The spans to draw: those of the latest trace, unless C has just decided to keep a trace with an error.
 pub fn drawn_spans(world: &World<Tracing>) -> Vec<Span> {
     let kept = decision(world).filter(|(_, keep)| *keep && !adjusts(world));
     let kept = kept.map_or_else(Vec::new, |(trace, _)| spans_of(stored(world), trace));
@@ -31,23 +36,25 @@ pub fn drawn_spans(world: &World<Tracing>) -> Vec<Span> {
     }
 }
 
-/// When S really began, if the collector has moved its span far from there.
+/// When S really began, if the collector has put its span at least `OFF_US` from there.
 /// `None` once F's clock is set too, because the story is then about F.
 pub fn true_start_us(world: &World<Tracing>, spans: &[Span]) -> Option<i64> {
     let (call, work) = call_of(spans, STOCK).filter(|_| adjusts(world) && offset_us(world, FRONT) == 0)?;
     let reported = stored(world).iter().rfind(|span| span.id == work.id)?;
     let really_us = reported.began_us - offset_us(world, STOCK);
-    // A start outside the call means that the clock has been set since.
+    // This uses S's present offset. A start outside the call shows that the offset was different at the time.
     let is_possible = (call.began_us..end_us(call)).contains(&really_us);
     (is_possible && really_us.abs_diff(work.began_us) >= OFF_US).then_some(really_us)
 }
 
+/// The caption for the drawn `spans`; `None` if neither clocks nor sampling call for one.
 pub fn remark(world: &World<Tracing>, spans: &[Span], lang: Lang) -> Option<String> {
     clock_remark(world, spans, lang).or_else(|| sampling_remark(world, lang))
 }
 
 fn clock_remark(world: &World<Tracing>, spans: &[Span], lang: Lang) -> Option<String> {
-    if let Some(root) = spans.iter().find(|span| span.parent.is_none() && offset_us(world, FRONT) < 0) {
+    let is_front_set_back = || offset_us(world, FRONT) < 0;
+    if let Some(root) = spans.iter().find(|span| span.parent.is_none() && is_front_set_back()) {
         let took = time(root.took);
         return Some(match world.protocol().variants.has(Variant::WallDurations) {
             true => say!(lang, "F's clock is set back; its span lasts {took}", "F 的时钟被拨慢，它的跨度长 {took}"),
@@ -68,6 +75,7 @@ fn clock_remark(world: &World<Tracing>, spans: &[Span], lang: Lang) -> Option<St
     if work.began_us < call.began_us {
         return Some(say!(lang, "S seems to work before it is called", "S 似乎在被调用之前就工作了"));
     }
+    // `shown` has the spans as they were reported, before any adjustment.
     let is_moved = |span: &&Span| span.id == work.id && span.began_us != work.began_us;
     shown(world)
         .iter()
@@ -78,15 +86,15 @@ fn clock_remark(world: &World<Tracing>, spans: &[Span], lang: Lang) -> Option<St
 /// Whether an error is on its way to the user, and F has recorded no span of it.
 fn is_error_unseen(world: &World<Tracing>) -> bool {
     let shows_error = |spans: &[Span]| spans.iter().any(|span| span.failed && span.service == FRONT);
-    let mut is_sent = false;
+    let mut is_error_on_its_way = false;
     for flight in world.in_flight().values() {
         match &*flight.payload {
-            Message::Answer { ok: false, .. } => is_sent |= flight.to == USER,
+            Message::Answer { ok: false, .. } => is_error_on_its_way |= flight.to == USER,
             Message::Spans(spans) if shows_error(spans) => return false,
             _ => {}
         }
     }
-    is_sent && service(world, FRONT).is_some_and(|front| !shows_error(&front.ended))
+    is_error_on_its_way && service(world, FRONT).is_some_and(|front| !shows_error(&front.ended))
 }
 
 fn sampling_remark(world: &World<Tracing>, lang: Lang) -> Option<String> {
@@ -107,11 +115,11 @@ fn sampling_remark(world: &World<Tracing>, lang: Lang) -> Option<String> {
         _ if is_error_unseen(world) => {
             say!(lang, "A new order has failed, and nobody recorded it", "新的订单失败了，却没有谁记录它")
         }
-        Some(it) if it.flags & SAMPLED == 0 => say!(
+        Some(context) if context.flags & SAMPLED == 0 => say!(
             lang,
             "F tells all in the header: don't record trace {}",
             "F 用请求头告知所有服务：都不记录 {}",
-            short(it.trace)
+            short(context.trace)
         ),
         _ => say!(lang, "F picks {percent}% of the traces when they begin", "F 在调用链开始时挑出 {percent}%"),
     })

@@ -1,4 +1,15 @@
-//! The backdrop: the headers of pending calls, and later the tree of their trace, with a bar for each call.
+//! The backdrop: a table of the headers of pending calls, or, once the collector has spans, the tree of a trace.
+//!
+//! Each row of the tree is one call, and pairs two spans: `call` is the caller's, and `work` the callee's.
+//!
+//! ```text
+//! • headline
+//! orders   [ ---=============== ]   40 ms     [ ] the call
+//!   stock         [ ====== ]        15 ms     --- the time in the callee's queue
+//! • remark                                    === the rest of the callee's span
+//! ```
+//!
+//! Story cards point into the drawing with pins. The functions that return a `Subject` say where those go.
 
 use super::remark::{drawn_spans, is_undecided, remark, true_start_us};
 use super::{COLLECTED, FAILED, kind, tint};
@@ -14,18 +25,18 @@ use kit::strung;
 /// The part that is drawn on. A unit is about one pixel of a phone.
 pub const AREA: Area = Area { at: Point { x: 200.0, y: 90.0 }, size: Point { x: 400.0, y: 180.0 } };
 /// The bullets of the lines above and under the rows. A pin takes a bullet's place.
-const ABOVE: Point = Point { x: 40.0, y: 10.0 };
-const UNDER: Point = Point { x: 40.0, y: 164.0 };
-pub const HEADLINE: Subject = Subject::Circle(ABOVE, 0.0);
-pub const REMARK: Subject = Subject::Circle(UNDER, 0.0);
+const HEADLINE_BULLET: Point = Point { x: 40.0, y: 10.0 };
+const REMARK_BULLET: Point = Point { x: 40.0, y: 164.0 };
+pub const HEADLINE: Subject = pin_at(HEADLINE_BULLET);
+pub const REMARK: Subject = pin_at(REMARK_BULLET);
 /// The middle of the first row, and how far rows are apart.
 const FIRST_Y: f64 = 33.0;
 const ROW_HEIGHT: f64 = 21.0;
 /// The maximum number of rows that fit.
 const ROWS_MAX: u8 = 6;
 /// The ends of the time axis.
-const LEFT: f64 = 90.0;
-const RIGHT: f64 = 344.0;
+const AXIS_LEFT: f64 = 90.0;
+const AXIS_RIGHT: f64 = 344.0;
 /// How far a call is indented below the one that has caused it.
 const INDENT: f64 = 8.0;
 /// The heights of the bars for a call, the work on it, and its time in the queue.
@@ -43,13 +54,28 @@ const SPAN_ID_X: f64 = 215.0;
 const DURATION_X: f64 = 395.0;
 /// How far the baseline of a text lies below its middle.
 const BASELINE: f64 = 5.6;
+/// How far a line's text begins to the right of its bullet.
+const BULLET_GAP: f64 = 12.0;
+/// The space between a text and the bar or edge beside it.
+const TEXT_GAP: f64 = 6.0;
+/// The stage draws a pin this far above and left of its target, so targets are shifted the other way.
+const PIN_SHIFT: f64 = 2.0;
+/// The rightmost position of a pin, which keeps it clear of the durations.
+const PIN_X_MAX: f64 = AXIS_RIGHT - 8.0;
+/// How far the label of the stock service's true start lies below that service's row.
+const TRUE_START_DROP: f64 = 2.0 * ROW_HEIGHT;
+
+/// A pin's target with no ring around it, since a ring would cross other rows.
+const fn pin_at(at: Point) -> Subject {
+    Subject::Circle(at, 0.0)
+}
 
 fn label(x: f64, y: f64, align: Align, text: &str, tint: Tint) -> Mark {
     Mark::label((x, y + BASELINE), align, text.to_owned(), tint)
 }
 
 fn bulleted_line(at: Point, text: &str, tint: Tint) -> [Mark; 2] {
-    let words = label(at.x + 12.0, at.y, Align::Start, text, tint);
+    let words = label(at.x + BULLET_GAP, at.y, Align::Start, text, tint);
     [Mark::Dot { at, radius: 4.0, tint }, words]
 }
 
@@ -64,11 +90,11 @@ pub fn backdrop(world: &World<Tracing>, lang: Lang) -> Backdrop {
         false => span_tree(world, &spans, lang),
     };
     if let Some(remark) = remark(world, &spans, lang) {
-        marks.extend(bulleted_line(UNDER, &remark, COLLECTED));
+        marks.extend(bulleted_line(REMARK_BULLET, &remark, COLLECTED));
     } else if !spans.is_empty() {
         let legend = lang
             .pick("outline: the caller waits · bar: the callee's span", "方框：调用方在等待 · 横条：被调用方的跨度");
-        marks.push(label(UNDER.x + 12.0, UNDER.y, Align::Start, legend, Tint::NEUTRAL));
+        marks.push(label(REMARK_BULLET.x + BULLET_GAP, REMARK_BULLET.y, Align::Start, legend, Tint::NEUTRAL));
     }
     Backdrop { marks: marks.into(), views }
 }
@@ -77,10 +103,10 @@ pub fn backdrop(world: &World<Tracing>, lang: Lang) -> Backdrop {
 fn header_table(headers: &[Header], lang: Lang) -> Vec<Mark> {
     if headers.is_empty() {
         let head = lang.pick("C has no spans yet", "C 还没有任何跨度");
-        return bulleted_line(ABOVE, head, Tint::NEUTRAL).into();
+        return bulleted_line(HEADLINE_BULLET, head, Tint::NEUTRAL).into();
     }
     let head = lang.pick("The headers of the open calls", "尚未结束的调用的请求头");
-    let mut marks = Vec::from(bulleted_line(ABOVE, head, Tint::NEUTRAL));
+    let mut marks = Vec::from(bulleted_line(HEADLINE_BULLET, head, Tint::NEUTRAL));
     let titles = [("call", "调用"), ("trace ID", "调用链编号"), ("span ID", "跨度编号"), ("recorded", "是否记录")];
     for (x, (en, zh)) in COLUMNS_X.into_iter().zip(titles) {
         marks.push(label(x, FIRST_Y, Align::Start, lang.pick(en, zh), Tint::NEUTRAL));
@@ -102,12 +128,12 @@ fn header_table(headers: &[Header], lang: Lang) -> Vec<Mark> {
 
 /// The target of a pin on the span ID of a header in the table, counted from zero.
 pub fn header(index: u8) -> Subject {
-    let (x, y) = (SPAN_ID_X + 14.0, row_y(index + 1) + 2.0);
-    Subject::Circle(Point { x, y }, 16.0)
+    let (half_id_width, ring_radius) = (14.0, 16.0);
+    let row_below_titles = index + 1;
+    Subject::Circle(Point { x: SPAN_ID_X + half_id_width, y: row_y(row_below_titles) + PIN_SHIFT }, ring_radius)
 }
 
-/// The target of a pin in a call's row: at the wait before the work if `is_wait`, and otherwise after the work. Its
-/// radius is zero, because a ring would cross other rows.
+/// The target of a pin in a call's row: at the wait before the work if `is_wait`, and otherwise after the work.
 pub fn in_row(world: &World<Tracing>, from: NodeId, to: NodeId, is_wait: bool) -> Option<Subject> {
     let spans = drawn_spans(world);
     let spans: Vec<&Span> = spans.iter().collect();
@@ -116,15 +142,16 @@ pub fn in_row(world: &World<Tracing>, from: NodeId, to: NodeId, is_wait: bool) -
         let call = row.call.filter(|call| call.service == from)?;
         let work = row.work.filter(|work| work.service == to)?;
         let (called, dequeued) = (axis.x(call.began_us), axis.x(dequeued_us(work)));
-        let x = match is_wait {
-            true if dequeued - called > 2.0 * PIN_WIDTH => called.midpoint(dequeued),
-            true => called - PIN_WIDTH / 2.0,
-            false if end_us(work) < call.began_us => axis.x(end_us(work)) + PIN_WIDTH / 2.0,
-            false => axis.x(end_us(call).max(end_us(work))) + PIN_WIDTH / 2.0,
+        let x = if is_wait {
+            let fits_inside = dequeued - called > 2.0 * PIN_WIDTH;
+            if fits_inside { called.midpoint(dequeued) } else { called - PIN_WIDTH / 2.0 }
+        } else {
+            // A wrong clock can put all of the work before its call.
+            let precedes_call = end_us(work) < call.began_us;
+            let after_us = if precedes_call { end_us(work) } else { end_us(call).max(end_us(work)) };
+            axis.x(after_us) + PIN_WIDTH / 2.0
         };
-        // The stage sets a pin two pixels above and left of its subject.
-        let (x, y) = (x.min(RIGHT - 8.0) + 2.0, row_y(index) + 2.0);
-        Some(Subject::Circle(Point { x, y }, 0.0))
+        Some(pin_at(Point { x: x.min(PIN_X_MAX) + PIN_SHIFT, y: row_y(index) + PIN_SHIFT }))
     })
 }
 
@@ -132,7 +159,7 @@ pub fn in_row(world: &World<Tracing>, from: NodeId, to: NodeId, is_wait: bool) -
 pub fn at_duration(world: &World<Tracing>, service: NodeId) -> Option<Subject> {
     let spans = drawn_spans(world);
     let spans: Vec<&Span> = spans.iter().collect();
-    Some(Subject::Circle(Point { x: RIGHT - 6.0, y: y_of(&spans, service)? + 2.0 }, 0.0))
+    Some(pin_at(Point { x: PIN_X_MAX + PIN_SHIFT, y: service_row_y(&spans, service)? + PIN_SHIFT }))
 }
 
 /// The target of a pin at the foot of the line that marks when the stock service really began.
@@ -140,12 +167,14 @@ pub fn at_true_start(world: &World<Tracing>) -> Option<Subject> {
     let spans = drawn_spans(world);
     let at_us = true_start_us(world, &spans)?;
     let spans: Vec<&Span> = spans.iter().collect();
-    let (x, y) = (Axis::over(&spans).x(at_us) + 21.0, y_of(&spans, STOCK)? + 2.0 * ROW_HEIGHT + 2.0);
-    Some(Subject::Circle(Point { x, y }, 0.0))
+    let clear_of_label = 21.0;
+    let x = Axis::over(&spans).x(at_us) + clear_of_label;
+    let y = service_row_y(&spans, STOCK)? + TRUE_START_DROP + PIN_SHIFT;
+    Some(pin_at(Point { x, y }))
 }
 
 /// The middle of the row of a service's first span.
-fn y_of(spans: &[&Span], service: NodeId) -> Option<f64> {
+fn service_row_y(spans: &[&Span], service: NodeId) -> Option<f64> {
     let found = (0..ROWS_MAX).zip(rows(spans)).find(|(_, row)| row.work.is_some_and(|work| work.service == service));
     found.map(|(index, _)| row_y(index))
 }
@@ -176,9 +205,10 @@ impl Axis {
     fn x(&self, at_us: i64) -> f64 {
         let whole = (self.until_us - self.from_us).max(1) as f64;
         let part = at_us.saturating_sub(self.from_us) as f64 / whole;
-        LEFT + (RIGHT - LEFT) * part.clamp(0.0, 1.0)
+        AXIS_LEFT + (AXIS_RIGHT - AXIS_LEFT) * part.clamp(0.0, 1.0)
     }
 
+    /// A bar that is centred on `y`. From `CALL_HEIGHT` up it is only an outline, so that thinner bars show inside it.
     fn bar(&self, (from_us, until_us): (i64, i64), y: f64, height: f64, tint: Tint) -> Mark {
         let x = self.x(from_us);
         let size = Point { x: self.x(until_us) - x, y: height };
@@ -215,8 +245,9 @@ fn row_annotation(axis: &Axis, row: &Row, longest: Option<(Part, Micros)>, y: f6
     };
     let left = axis.x(call.began_us.min(work.began_us));
     let right = axis.x(end_us(call).max(end_us(work))) + PIN_WIDTH;
-    let before = (left - LEFT >= WORD_WIDTH).then_some((left - 6.0, Align::End));
-    let (x, align) = before.or((RIGHT - right >= WORD_WIDTH).then_some((right, Align::Start)))?;
+    // The word goes before the bars if it fits there, else after them, else nowhere.
+    let before = (left - AXIS_LEFT >= WORD_WIDTH).then_some((left - TEXT_GAP, Align::End));
+    let (x, align) = before.or((AXIS_RIGHT - right >= WORD_WIDTH).then_some((right, Align::Start)))?;
     Some(label(x, y, align, lang.pick(en, zh), tint))
 }
 
@@ -231,25 +262,28 @@ fn span_tree(world: &World<Tracing>, spans: &[Span], lang: Lang) -> (Vec<Mark>, 
         _ if is_undecided(world, trace) => {
             say!(lang, "stored until C decides", "暂存，等待 C 决定")
         }
-        Some(it) if is_whole(spans) => {
-            say!(lang, "longest part: {}", "最长的部分：{}", part(it, lang))
+        Some(longest) if is_whole(spans) => {
+            say!(lang, "longest part: {}", "最长的部分：{}", part(longest, lang))
         }
         _ => say!(lang, "spans are missing", "还缺少跨度"),
     };
     let head = say!(lang, "Trace {} · {about}", "调用链 {} · {about}", short(trace));
-    let mut marks = Vec::from(bulleted_line(ABOVE, &head, COLLECTED));
+    let mut marks = Vec::from(bulleted_line(HEADLINE_BULLET, &head, COLLECTED));
     for (index, row) in (0..ROWS_MAX).zip(&rows) {
         // The callee is unknown until its span has arrived.
-        let who = row.work.map(|work| work.service);
-        let (noun, colour) = who.map_or(("?", Tint::NEUTRAL), |id| (kind(id, lang).noun, tint(id)));
+        let callee = row.work.map(|work| work.service);
+        let (noun, colour) = callee.map_or(("?", Tint::NEUTRAL), |id| (kind(id, lang).noun, tint(id)));
         let noun = noun.to_lowercase();
-        let (x, y) = (6.0 + INDENT * f64::from(row.depth), row_y(index));
+        let (x, y) = (TEXT_GAP + INDENT * f64::from(row.depth), row_y(index));
         marks.push(label(x, y, Align::Start, &noun, colour));
         marks.extend(bars(&axis, row, y));
-        if let Some(at_us) = true_start_us.filter(|_| who == Some(STOCK)) {
+        if let Some(at_us) = true_start_us.filter(|_| callee == Some(STOCK)) {
             let words = lang.pick("S's true start", "S 的实际起点");
-            marks.push(label(axis.x(at_us) + 4.0, y + 2.0 * ROW_HEIGHT, Align::End, words, Tint::NEUTRAL));
-            marks.push(axis.bar((at_us, at_us), y + 0.55 * ROW_HEIGHT, 2.0 * ROW_HEIGHT, Tint::NEUTRAL));
+            // A bar of no width makes a vertical line, from this row down to the label.
+            let (line_middle_y, line_height) = (y + 0.55 * ROW_HEIGHT, 2.0 * ROW_HEIGHT);
+            let label_end_x = axis.x(at_us) + 4.0;
+            marks.push(label(label_end_x, y + TRUE_START_DROP, Align::End, words, Tint::NEUTRAL));
+            marks.push(axis.bar((at_us, at_us), line_middle_y, line_height, Tint::NEUTRAL));
         } else if true_start_us.is_none() {
             marks.extend(row_annotation(&axis, row, longest, y, lang));
         }

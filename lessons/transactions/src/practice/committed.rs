@@ -1,4 +1,7 @@
 //! `transactions/committed`: what a bank can know about the decision, and about another bank.
+//!
+//! The learner plays a bank that has just had an `Event`, and judges a `Claim`: true, false, or impossible to tell. T
+//! is the coordinator. A bank's *promise* is its recorded yes vote, and to *book* is to change its balance.
 
 use super::{FIRST, banks_field, log_field, names, record_value};
 use crate::protocol::{Body, Note, State, Transactions};
@@ -19,7 +22,7 @@ pub struct Committed {
     subject_id: NodeId,
 }
 
-/// A message, with the sender of a decision, or the doubt timer.
+/// What has just happened at the bank. A decision has its sender's name. `Timeout` means that the decision is overdue.
 #[derive(Serialize)]
 #[serde(rename_all = "snake_case")]
 enum Event {
@@ -66,7 +69,8 @@ impl Kind for Committed {
             Some((_, FIRST, Body::Prepare(_, banks))) if record.is_none() => (banks, Event::Prepare),
             Some((from, FIRST, Body::Commit)) => (promise?.banks, Event::Commit(view.name(from))),
             Some((from, FIRST, Body::Abort)) => (promise?.banks, Event::Abort(view.name(from))),
-            _ => (view.timer().and(promise)?.banks, Event::Timeout),
+            _ if view.timer().is_some() => (promise?.banks, Event::Timeout),
+            _ => return None,
         };
         let coordinator = view.protocol.coordinator();
         let subject_id = match (claim, &event) {
@@ -74,6 +78,7 @@ impl Kind for Committed {
             (Claim::Committed, Event::Commit(_) | Event::Abort(_)) if view.message()?.0 == coordinator => return None,
             (Claim::Committed, _) => coordinator,
             (Claim::VotedYes, Event::Prepare) => return None,
+            // The other claims are about the first other bank.
             _ => banks.without(view.me).ids().next()?,
         };
         // Any other message, such as a bank's inquiry, would tell more than the question shows.

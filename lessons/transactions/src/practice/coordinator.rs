@@ -50,8 +50,9 @@ impl Kind for Coordinator {
         let Node::Coordinator(rounds) = view.node? else { return None };
         let round = rounds.first().filter(|it| view.disk.last == FIRST && !it.job.is_audit())?;
         let banks = round.job.banks;
+        // All banks except the missing ones.
         let replied = round.missing.ids().fold(banks, Banks::without);
-        // Nobody is tempted to commit after only a few votes.
+        // A yes vote makes a question only if, counted as new, it gives a majority: that tempts a learner to commit.
         let seems_majority = 2 * (replied.count() + 1) > banks.count();
         let event = match view.message() {
             Some((from, message)) => match (round.job.phase, message.body) {

@@ -1,4 +1,7 @@
 //! `transactions/recover`: after a restart, a bank or the coordinator has only its log to go by.
+//!
+//! A question is asked either at the restart itself, about an unfinished transaction on the disk, or when the first
+//! message after it asks for an outcome. A *promise* is a bank's recorded yes vote.
 
 use super::{ABORT, COMMIT, log_field, record_value};
 use crate::protocol::{Body, State, Transactions, Tx};
@@ -42,14 +45,15 @@ impl Kind for Recover {
     fn given(view: &View<'_, Transactions>) -> Option<Self> {
         let (disk, is_coordinator) = (view.disk, view.me == view.protocol.coordinator());
         let (transaction, asker) = match view.node {
+            // A node without memory is booting in this step.
             None if is_coordinator => (disk.open.first()?.tx, None),
             None => (disk.promise?.tx, None),
             Some(_) => {
                 let (from, inquiry) = view.message().filter(|(_, it)| matches!(it.body, Body::Inquire | Body::Help))?;
                 // A node that has written to its disk, but remembers no message, has restarted.
                 let has_restarted = (disk.last > 0 || !disk.log.is_empty()) && view.received().next().is_none();
-                let has_case = matches!(disk.state(inquiry.number), None | Some(State::Committed));
-                (has_restarted && has_case).then(|| (inquiry.number, Some(view.name(from))))?
+                let is_among_cases = matches!(disk.state(inquiry.number), None | Some(State::Committed));
+                (has_restarted && is_among_cases).then(|| (inquiry.number, Some(view.name(from))))?
             }
         };
         let log = Vec::from_iter(disk.log.iter().map(|(tx, record)| (*tx, *record)));

@@ -1,4 +1,8 @@
 //! The coordinator in two-phase commit: it collects the votes, records the decision, and announces it.
+//!
+//! A [`Job`] is a transaction as the disk keeps it. A [`Round`] is its current phase in memory, with the banks whose
+//! replies are missing. Handlers change a copy of the round, and `keep` stores it. The same code drives three-phase
+//! commit, sagas, and *audits*, which only add up the balances. Timeouts are multiples of the longest delay.
 
 use super::{Body, Coordinator, Job, Mode, Note, Phase, Reason, Reply, Request, Round, State, Timer, Tx, Variant};
 use engine::sim::NodeId;
@@ -53,20 +57,21 @@ impl Coordinator<'_, '_> {
             return;
         };
         let (client, number) = asker;
-        let session = client.index() - self.config.client(0).index();
-        let (known, tx) = self.disk.sessions[session];
+        let client_index = client.index() - self.config.client(0).index();
+        let (last_number, tx) = self.disk.sessions[client_index];
         let mut job = Job { tx, asker, banks, legs, phase: Phase::Voting };
-        if number == known && self.disk.state(tx) == Some(State::Committed) {
+        // A repeat of the client's last request gets its outcome, or no reply while it is still running.
+        if number == last_number && self.disk.state(tx) == Some(State::Committed) {
             self.tell(job, Reply::Committed);
-        } else if number == known && self.round(tx).is_none() {
+        } else if number == last_number && self.round(tx).is_none() {
             self.tell(job, Reply::Aborted(Reason::Cancelled));
         }
-        if number <= known {
+        if number <= last_number {
             return;
         }
         self.disk.last += 1;
         job.tx = self.disk.last;
-        self.disk.sessions[session] = (number, job.tx);
+        self.disk.sessions[client_index] = (number, job.tx);
         if self.memory.len() >= ACTIVE_MAX {
             return self.tell(job, Reply::Aborted(Reason::Busy));
         }
@@ -81,9 +86,11 @@ impl Coordinator<'_, '_> {
     fn on_yes(&mut self, mut round: Round, balance: i32) {
         round.sum += balance;
         let (job, missing) = (round.job, round.missing.count());
-        if missing > 0 && !(self.majority_suffices(job) && 2 * missing < job.banks.count()) {
+        let has_enough_votes = missing == 0 || (self.majority_suffices(job) && 2 * missing < job.banks.count());
+        if !has_enough_votes {
             self.keep(round);
         } else if job.is_audit() {
+            // An audit has its result now, and aborts only to release the locks.
             self.abort(job, Reply::Sum(round.sum));
         } else if self.config.mode == Mode::ThreePhase {
             self.write(job.tx, State::PreCommitted);

@@ -32,11 +32,13 @@ impl Request {
             Self::Share(amount, from) if from.0 < count => (amount, from, Banks::all(count)),
             _ => return None,
         };
-        let part = i32::from(amount).checked_div(banks.count() as i32 - 1)?;
+        let receivers = banks.count() as i32 - 1;
+        let part = i32::from(amount).checked_div(receivers)?;
         for bank in banks.ids() {
             legs[bank.index()] = part;
         }
         legs[payer.index()] = -i32::from(amount);
+        // The changes add up to zero only if the amount divides evenly.
         let is_valid = (1..=AMOUNT_MAX).contains(&amount) && legs.iter().sum::<i32>() == 0;
         is_valid.then_some((banks, legs))
     }

@@ -1,4 +1,8 @@
 //! A saga books step by step without locks, shows a half-done transfer, and compensates when a bank refuses.
+//!
+//! The story first drops the second step of a transfer, so that an audit misses the money in between. Then it freezes
+//! an account, which refuses its step and records a *tombstone*. The earlier steps are undone. One confirmation is
+//! dropped, so one undo arrives twice.
 
 use super::{
     B1, B2, Card, MONEY, MOVE, Script, fact_of_banks, fact_of_banks_at_card, fact_of_banks_in, last_bank, last_client,
@@ -22,7 +26,7 @@ const CARDS: &[Card] = &[
     Card::new("debit", on_note!(Note::Booked(..))).act(first_saga).pins(|seen| {
         vec![latest_message(seen, |body| matches!(body, Body::Ask(_))), step_message(seen), seen.fact(B2, "log")]
     }),
-    Card::new("lost", lost).act(drop_credit).catching().pins(|seen| {
+    Card::new("lost", lost).act(drop_second_step).catching().pins(|seen| {
         vec![seen.message(|it| it.lost), seen.once_card_reached(progress(seen)), fact_of_banks_at_card(seen, "lock")]
     }),
     Card::new("half", |world, records| wrong_audit(world, records).is_some())
@@ -99,8 +103,10 @@ fn drop_first(world: &World, body: Body) -> Option<Input> {
 }
 
 /// Drops the second step of a transfer between two banks.
-fn drop_credit(world: &World) -> Option<Input> {
-    let second = if world.protocol().credits_first { -10 } else { 10 };
+fn drop_second_step(world: &World) -> Option<Input> {
+    // The two steps of `MOVE`.
+    let (debit, credit) = (-10, 10);
+    let second = if world.protocol().credits_first { debit } else { credit };
     drop_first(world, Body::Step(second)).or_else(|| when_idle(world, MOVE))
 }
 

@@ -66,7 +66,9 @@ fn pre_commits(seen: &Seen<'_, Transactions>) -> Option<Subject> {
 
 fn messages_among_banks(seen: &Seen<'_, Transactions>, body: Body) -> Option<Subject> {
     let coordinator = coordinator(seen.world);
-    seen.messages(|it| it.from < coordinator && it.to < coordinator && it.payload.body == body)
+    // The banks have the lowest ids.
+    let is_bank = |id| id < coordinator;
+    seen.messages(|it| is_bank(it.from) && is_bank(it.to) && it.payload.body == body)
 }
 
 fn message_to_last_bank(seen: &Seen<'_, Transactions>, body: Body) -> Option<Subject> {

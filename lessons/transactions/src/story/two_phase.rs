@@ -1,5 +1,8 @@
 //! The story of two-phase commit: the banks promise and the coordinator decides, so its crash leaves them all waiting.
 //! The playground shows why a waiting bank must not give up.
+//!
+//! A bank that has voted yes is *in doubt*, and keeps its account locked. It asks the coordinator T for the outcome
+//! (`Inquire`), and with the setting `help` the other banks too (`Help`).
 
 use super::{
     B1, B2, Card, MONEY, STAYS_IN_DOUBT, Script, coordinator_crashed_midway, crash_in, fact_of_banks,
@@ -68,6 +71,8 @@ const CARDS: &[Card] = &[
     }),
 ];
 
+/// Whether a bank that is asked does not know the outcome either. Without `help`, whether a bank asks the
+/// coordinator.
 fn asked_in_vain(world: &World, records: &[Record]) -> bool {
     match world.protocol().help {
         true => noted(records, |_, note| matches!(note, Note::CannotHelp(_))),
@@ -108,7 +113,7 @@ fn questions(_: &Params) -> Vec<Prediction<Transactions>> {
     ]
 }
 
-/// The last bank has been asked in vain. The question comes now, while the coordinator is down as the card says.
+/// Whether the banks have finished asking, and are all still in doubt while the coordinator is down.
 fn nobody_knew(world: &World, records: &[Record]) -> bool {
     asked_in_vain(world, records) && !banks_ask_each_other(world) && coordinator_is_down(world) && all_locked(world)
 }
@@ -144,6 +149,7 @@ fn playground() -> Playground<Transactions> {
          which is on its way: commit (go ahead).",
         "B1 已承诺转出 10，B2 已承诺入账。它们都应等待 T 的决定；“提交”的决定正在路上。",
     );
+    // The opening wait ends when T has sent its commit, and no bank has received it.
     Playground::new(patience, Micros::from_ms(300), outcome, explain)
         .start(scene, &[WaitMs(10), Do(transfer), WaitMs(75)])
         .suggest(Text::new("Cut off B2", "隔离 B2"), &[Do(cut_off), WaitMs(350)])

@@ -1,4 +1,8 @@
-//! The stage in words: where the nodes stand, and what their plates and the State tab say.
+//! The layout of the stage, and what the plates and the State tab say.
+//!
+//! A bank's *promise* is its yes vote, which locks its account until it learns the outcome. The coordinator keeps each
+//! unfinished transaction as a *job*, and in memory as a *round*, which also lists the banks that have yet to answer.
+//! Node ids run in this order: the banks, the coordinator, the clients.
 
 use super::{BOOKED, CANCELLED, COMPENSATED, LOSS, PRE_COMMITTED, PROMISED};
 use crate::protocol::{ClientMemory, Mode, Node, Phase, Reply, State, Timer, Transactions, Tx, Variant};
@@ -22,6 +26,7 @@ pub fn zones(protocol: &Transactions) -> Vec<Zone> {
             .on_phone(top_centre.box_width_px(176.0)),
     ];
     for index in 0..protocol.clients {
+        // `x` and `y` are fractions of the stage: the first client is at the left edge, and the second at the right.
         let edge = Spot::on_stage().x(f64::from(index));
         zones.push(
             Zone::of(Form::Line, [protocol.client(index)])
@@ -30,22 +35,25 @@ pub fn zones(protocol: &Transactions) -> Vec<Zone> {
                 .aside(),
         );
     }
+    let (banks_y, row_spacing) = (0.94_f64, 0.45_f64);
     for index in 0..protocol.banks {
         let bank = Spot::on_stage().x(f64::from(index) / f64::from(protocol.banks - 1)).box_rows(3);
         let (laptop, phone) = match protocol.banks {
             ..=3 => (bank.box_width_px(190.0), bank.y(0.92)),
-            _ => (bank.box_width_px(160.0), bank.y(0.94 - 0.45 * f64::from(index % 2)).box_rows(2)),
+            _ => (bank.box_width_px(160.0), bank.y(banks_y - row_spacing * f64::from(index % 2)).box_rows(2)),
         };
-        zones.push(Zone::of(Form::Line, [NodeId(index)]).on_laptop(laptop.y(0.94)).on_phone(phone.box_width_px(115.0)));
+        zones.push(
+            Zone::of(Form::Line, [NodeId(index)]).on_laptop(laptop.y(banks_y)).on_phone(phone.box_width_px(115.0)),
+        );
     }
     zones
 }
 
-/// The transaction that the plates are about. Earlier records would be mistaken for its outcome.
+/// The number of the transaction that the plates show, or 0 before the first.
 pub fn current(world: &World) -> Tx {
     let coordinator_disk = disk(world, coordinator(world));
     match (coordinator_disk.open.first(), world.protocol().mode) {
-        // An audit takes a number too, but in a saga it leaves no record.
+        // In saga mode, the `last` number may belong to an audit, which leaves no record to show.
         (Some(job), Mode::Saga) => job.tx,
         (None, Mode::Saga) => coordinator_disk.log.last().map_or(0, |(tx, _)| *tx),
         _ => coordinator_disk.last,
@@ -53,12 +61,12 @@ pub fn current(world: &World) -> Tx {
 }
 
 /// A node's record of the current transaction, or of the one that still locks it.
-fn entry(world: &World, id: NodeId, lang: Lang) -> (&'static str, Option<Tint>) {
-    let own = disk(world, id);
-    let tx = own.promise.map_or_else(|| current(world), |it| it.tx);
-    let (en, zh, tint) = match own.state(tx) {
+fn log_label(world: &World, id: NodeId, lang: Lang) -> (&'static str, Option<Tint>) {
+    let own_disk = disk(world, id);
+    let tx = own_disk.promise.map_or_else(|| current(world), |it| it.tx);
+    let (en, zh, tint) = match own_disk.state(tx) {
         // The coordinator records a saga's steps elsewhere, and logs only its end.
-        None if own.open.iter().any(|job| job.tx == tx) => {
+        None if own_disk.open.iter().any(|job| job.tx == tx) => {
             return (lang.pick("unfinished", "尚未结束"), None);
         }
         None => return (lang.pick("no record", "没有记录"), None),
@@ -75,7 +83,7 @@ fn entry(world: &World, id: NodeId, lang: Lang) -> (&'static str, Option<Tint>) 
 
 pub fn facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let Some(slot) = world.slot(id) else { return };
-    facts.inspect(|| variables(world, id, lang));
+    facts.inspect(|| state_rows(world, id, lang));
     match (&slot.node, current(world)) {
         (Some(Node::Coordinator(_)), tx @ 1..) => facts.role(say!(lang, "transaction {tx}", "事务 {tx}")),
         (Some(Node::Bank(memory)), _) if memory.leads => facts.role(lang.pick("takes over", "接管")).tint(PROMISED),
@@ -85,11 +93,12 @@ pub fn facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         (Some(Node::Client(client)), _) => facts.role(client_role(client, lang)),
         _ => facts,
     };
-    if id > coordinator(world) {
+    let is_client = id > coordinator(world);
+    if is_client {
         facts.shape(Shape::Square);
         return;
     }
-    let record = vec![match entry(world, id, lang) {
+    let record = vec![match log_label(world, id, lang) {
         (words, Some(tint)) => Piece::Chip(words.to_owned(), tint),
         (words, None) => Piece::Words(words.to_owned()),
     }];
@@ -100,30 +109,32 @@ pub fn facts(world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         }
         return;
     }
-    let own = disk(world, id);
-    let (en, zh) = match own.promise {
+    let own_disk = disk(world, id);
+    let (en, zh) = match own_disk.promise {
         Some(_) if is_blocked(world) => ("blocked", "被阻塞"),
         Some(_) => ("locked", "账户已锁"),
-        None if own.frozen => ("frozen", "账户已冻结"),
+        None if own_disk.frozen => ("frozen", "账户已冻结"),
         None => ("not locked", "账户未锁"),
     };
-    let balance = own.balance().to_string();
+    let balance = own_disk.balance().to_string();
     // On a phone, a bank has no room for more labels.
     facts.show(Fact::words("balance", lang.pick("balance", "余额"), balance).on_disk());
     let mut log = Fact::new("log", "", record);
-    log.durable = own.promise.is_none() || !world.protocol().variants.has(Variant::VoteForgotten);
+    // The broken variant keeps its promise only in memory, so a crashed bank does not show it.
+    log.durable = own_disk.promise.is_none() || !world.protocol().variants.has(Variant::VoteForgotten);
     if log.durable || slot.node.is_some() {
         facts.show(log).show(Fact::words("lock", "", lang.pick(en, zh)));
     }
 }
 
-fn variables(world: &World, id: NodeId, lang: Lang) -> Vec<ViewRow> {
+fn state_rows(world: &World, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     const ON_DISK: bool = true;
     const IN_MEMORY: bool = false;
     let (disk, mut rows) = (disk(world, id), Vec::new());
     let mut add =
         |en, zh, values: Vec<String>, durable| rows.push(row(lang.pick(en, zh), joined(values, "; "), durable));
-    if id < coordinator(world) {
+    let (is_bank, has_log) = (id < coordinator(world), id <= coordinator(world));
+    if is_bank {
         add("balance", "余额", vec![disk.balance().to_string()], ON_DISK);
         add(
             "locked by",
@@ -134,7 +145,7 @@ fn variables(world: &World, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     } else {
         add("last number", "最新编号", vec![disk.last.to_string()], ON_DISK);
     }
-    if id <= coordinator(world) {
+    if has_log {
         let newest = disk.log.iter().rev().take(RECORDS_MAX);
         add("log", "日志", newest.map(|(tx, state)| format!("#{tx} {}", record(*state, lang))).collect(), ON_DISK);
     }
@@ -152,16 +163,17 @@ fn variables(world: &World, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     rows
 }
 
-/// Whether a bank has asked since the coordinator crashed, and no other bank can answer.
+/// Whether all banks are in doubt, and one has asked for the outcome in vain since the coordinator crashed.
 fn is_blocked(world: &World) -> bool {
     let Power::Down(crash) = world.slots()[coordinator(world).index()].power else {
         return false;
     };
+    // A bank rearms its doubt timer whenever it asks. `cause` and `crash` are record ids, which grow with time.
     let mut timers = world.slots().iter().filter_map(|slot| slot.timers.get(&Timer::Doubt));
     world.protocol().mode == Mode::TwoPhase && all_locked(world) && timers.any(|timer| timer.cause > crash)
 }
 
-/// How far the coordinator has come; between transactions, its protocol.
+/// The coordinator's progress in the current transaction. Between transactions, the name of the protocol.
 fn progress(world: &World, lang: Lang) -> Fact {
     let tx = current(world);
     let Some(round) = rounds(world).iter().find(|round| round.job.tx == tx) else {

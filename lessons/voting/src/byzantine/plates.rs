@@ -1,4 +1,7 @@
 //! The layout of the generals, and the facts on their plates: their roles, and the orders that they have heard.
+//!
+//! In a *battle*, one run of the algorithm, the commander sends an order to the lieutenants, and each *reports* to the
+//! others what he has heard. IC1 is the paper's condition that all loyal lieutenants act alike.
 
 use super::super::{Mode, ModePlates, World, lies};
 use super::view::{tint, votes};
@@ -11,30 +14,32 @@ use kit::arc;
 use kit::scene::{Fact, Form, NodeKind, Pictogram, Piece, Spot, Zone};
 use kit::session::NodeFacts;
 
+const G1: NodeId = NodeId(0);
+
 impl ModePlates for Byzantine {
     /// Four stand in a square, which leaves a phone more room for their messages than a ring does.
     fn zones(&self) -> Vec<Zone> {
-        let (form, rows) = match self.generals {
+        let (form, phone_rows) = match self.generals {
             3 => (Form::Ring, 2),
             4 => (Form::Grid, 3),
             _ => (Form::Ring, 1),
         };
-        let (wide, tall) = (
+        let (laptop, phone) = (
             Spot::on_stage().x(0.04..=0.96).y(0.02..=1.0).box_width_px(210.0).box_rows(3),
-            Spot::on_stage().x(0.0..=1.0).y(0.02..=1.0).box_width_px(140.0).box_rows(rows),
+            Spot::on_stage().x(0.0..=1.0).y(0.02..=1.0).box_width_px(140.0).box_rows(phone_rows),
         );
-        vec![Zone::of(form, self.general_ids()).on_laptop(wide).on_phone(tall)]
+        vec![Zone::of(form, self.general_ids()).on_laptop(laptop).on_phone(phone)]
     }
     fn kind(&self, _: NodeId, lang: Lang) -> NodeKind {
         NodeKind::new(Pictogram::Flag, lang.pick("General", "将军"))
     }
     fn facts(&self, world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
-        let shown = battle_on_stage(world);
-        let commands = shown.is_some_and(|(commander, _)| commander == id);
+        let shown_battle = battle_on_stage(world);
+        let commands = shown_battle.is_some_and(|(commander, _)| commander == id);
         // Any general can command. Until one has, G1 is shown as the commander, as in all stories.
         let is_before_first_battle = world.slots().iter().all(|slot| slot.disk.byzantine.commanded == 0);
-        if shown.is_some() || is_before_first_battle {
-            let is_commander = if shown.is_some() { commands } else { id == NodeId(0) };
+        if shown_battle.is_some() || is_before_first_battle {
+            let is_commander = if shown_battle.is_some() { commands } else { id == G1 };
             facts.crowned(is_commander).role(if is_commander {
                 lang.pick("commander", "司令官")
             } else if lies(world, id) {
@@ -50,7 +55,7 @@ impl ModePlates for Byzantine {
                 true => Fact::new("order", "", vec![Piece::Bad(say!(lang, "traitor", "叛徒"))]),
                 false => order_fact("order", say!(lang, "orders", "下令"), order, lang),
             });
-        } else if let Some((commander, battle)) = part_in(world, id, shown) {
+        } else if let Some((commander, battle)) = part_in(world, id, shown_battle) {
             let timer = world.slot(id).and_then(|slot| arc(slot, &protocol::Timer::Byzantine(Timer::Round(commander))));
             facts.timer(timer).tint(battle.decided.map(tint).unwrap_or_default());
             if let Some(order) = battle.decided.filter(|_| !lies(world, id)) {
@@ -58,7 +63,8 @@ impl ModePlates for Byzantine {
             }
             show_reports(self, battle, commander, id, lang, facts);
         } else if is_before_first_battle && !lies(world, id) {
-            if id == NodeId(0) {
+            // Before anything happens, the plates state the problem.
+            if id == G1 {
                 facts.show(Fact::words("order", "", lang.pick("no order yet", "尚无命令")));
             } else {
                 facts.show(Fact::words("goal", "", lang.pick("goal: act alike", "目标：行动一致")));
@@ -67,7 +73,7 @@ impl ModePlates for Byzantine {
             facts.show(Fact::words("doubt", "", lang.pick("may be a traitor", "可能是叛徒")));
         } else {
             facts.show(order_fact("order", say!(lang, "no order yet", "尚无命令"), None, lang));
-            if !lies(world, id) && shown.is_some_and(|(commander, _)| lies(world, commander)) {
+            if !lies(world, id) && shown_battle.is_some_and(|(commander, _)| lies(world, commander)) {
                 facts.show(Fact::words("goal", "", lang.pick("IC1: act alike", "IC1：行动一致")));
             }
         }
@@ -94,12 +100,17 @@ fn show_reports(
     let mut others = byzantine.general_ids().filter(|it| *it != id && *it != commander);
     // Each line's fact id, and the order that it counts if there are too many reports.
     let lines = [("order", None), ("report", Some(Order::Attack)), ("last", Some(Order::Retreat))];
-    for (&(name, tallied_order), &(mut order, missing)) in lines.iter().zip(&heard) {
-        let from = tallied_order.and_then(|_| others.next()).unwrap_or(commander);
+    let has_too_many_reports = heard.len() > lines.len();
+    for (&(name, tallied_order), &(heard_order, missing)) in lines.iter().zip(&heard) {
+        let is_report = tallied_order.is_some();
+        let is_tally = is_report && has_too_many_reports;
+        let from = if is_report { others.next().unwrap_or(commander) } else { commander };
+        let order = if is_tally { tallied_order } else { heard_order };
         let words = match order {
-            _ if tallied_order.is_some() && heard.len() > lines.len() => {
-                order = tallied_order;
-                say!(lang, "{} report", "{} 人说", heard[1..].iter().filter(|it| it.0 == tallied_order).count())
+            _ if is_tally => {
+                let reports = &heard[1..];
+                let count = reports.iter().filter(|(reported, _)| *reported == tallied_order).count();
+                say!(lang, "{count} report", "{count} 人说")
             }
             None => say!(lang, "waits for G{from}", "等待 G{from}"),
             _ if missing => say!(lang, "G{from} silent", "G{from} 无声"),

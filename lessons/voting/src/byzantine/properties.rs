@@ -1,5 +1,11 @@
 //! The properties of the Byzantine generals: with at most m faulty generals, the loyal lieutenants agree (IC1) and obey
 //! a loyal commander (IC2).
+//!
+//! A *battle* is one run of the algorithm, from an order to the decisions. A *traitor* is a general who was set to lie.
+//! The *faulty* generals also include those who crash, lag, or are not heard in time. All others are *loyal*.
+//!
+//! Each monitor keeps its own `Battles`, and judges a battle whenever a lieutenant decides. With at most m faulty
+//! generals, it applies `Battle::divided` (IC1) or `Battle::disobeyed` (IC2). With more, nothing is guaranteed.
 
 use super::super::{HONEST, Mode, Record, World, lies};
 use super::{all_decided, decided, words};
@@ -19,7 +25,7 @@ const BATTLES_MAX: usize = 8;
 /// `unless` hits when too many nodes are faulty for a guarantee to apply, and `regardless` when the promise is broken,
 /// whatever the reason. `with_goal` keeps the monitor of an earlier release for tasks, so that no mark changes.
 pub fn properties() -> Vec<Watch<Voting>> {
-    let too_many_faulty = || remember(|battles: &mut Battles, world, records| battles.observe(None, world, records));
+    let too_many_faulty = || remember(|battles: &mut Battles, world, records| battles.too_many_faulty(world, records));
     vec![
         Watch::always(
             "ic1",
@@ -182,22 +188,32 @@ impl Battles {
         }
     }
 
-    /// What `check` finds after a decision if every general but the traitors is loyal, however many are faulty.
+    /// Observes a step, and hits if a lieutenant decides in a battle with more than m faulty generals.
+    fn too_many_faulty(&mut self, world: &World, records: &[Record]) -> Option<Text> {
+        self.observe(None, world, records)
+    }
+
+    /// Applies `check` as a learner would: only the traitors count as disloyal, and there is no limit on faults.
     fn violation_despite_faults(
         &mut self,
         check: fn(&Battle) -> Option<Text>,
         world: &World,
         records: &[Record],
     ) -> Option<Text> {
-        let are_too_many_faulty = self.observe(None, world, records).is_some();
+        let are_too_many_faulty = self.too_many_faulty(world, records).is_some();
         let decided = Byzantine::notes(records).find_map(|(_, note)| match note {
             Note::Decided { battle, .. } => Some(*battle),
             _ => None,
         })?;
         // If a wiped commander has used a number twice, a decision may belong to either battle.
         let mut battles = self.watched.iter().filter(|it| (it.commander, it.number) == decided);
-        let battle = battles.next().filter(|first| battles.all(|it| it.order == first.order))?;
+        let battle = battles.next()?;
+        let is_order_certain = battles.all(|it| it.order == battle.order);
+        if !is_order_certain {
+            return None;
+        }
         let violation = check(&Battle { faulty: battle.traitors.clone(), ..battle.clone() })?;
+        // With too many faulty generals, the hit of `too_many_faulty` already names them.
         if are_too_many_faulty {
             return Some(violation);
         }
@@ -234,7 +250,8 @@ impl Battles {
                 let battle = self.find(*battle)?;
                 battle.decided.push((id, *order));
                 if battle.faulty.len() <= m {
-                    return check?(battle);
+                    let check = check?;
+                    return check(battle);
                 }
                 check.is_none().then(|| {
                     both(|lang| {
@@ -255,7 +272,9 @@ impl Battles {
 impl Battle {
     /// Who counts as faulty, and why.
     fn faults(&self, lang: Lang) -> String {
-        let ids = (0..=self.faulty.iter().map(|id| id.0).max().unwrap_or(0)).map(NodeId);
+        // Counting up lists the generals in order, without a sort.
+        let highest = self.faulty.iter().map(|id| id.0).max().unwrap_or(0);
+        let ids = (0..=highest).map(NodeId);
         let group = |is_traitor: bool, why: &str| {
             let ids = ids.clone().filter(|id| !self.is_loyal(*id) && self.traitors.contains(id) == is_traitor);
             let names = strung(ids.map(|id| format!("G{id}")), lang.pick(", ", "、"));

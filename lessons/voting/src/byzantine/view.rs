@@ -1,4 +1,7 @@
 //! Where a general stands, and his rows in the State tab.
+//!
+//! A *battle* is one run of the algorithm. A lieutenant files each order that he hears under its *path*: the commander,
+//! then the generals who relayed it. An order that does not come in time is `missing`, and a default takes its place.
 
 use super::super::{ModePicture, World, circle, lies};
 use super::{part, words};
@@ -11,6 +14,9 @@ use kit::{disk_row, memory_row, row_if, strung};
 
 /// How many paths of received orders the State tab shows.
 const PATHS_MAX: usize = 32;
+
+/// The `durable` flag of a row whose value a crash erases.
+const IN_MEMORY: bool = false;
 
 impl ModePicture for Byzantine {
     fn places(&self) -> Vec<Place> {
@@ -40,13 +46,14 @@ impl ModePicture for Byzantine {
         let decided = battle.decided.map(|order| words::order(order, lang));
         let heard = battle.heard.iter().take(PATHS_MAX).map(|(path, heard)| {
             let path = strung(path.generals().iter().map(|id| format!("G{id}")), "→");
-            let default = if heard.missing { "*" } else { "" };
-            format!("{path} {}{default}", letter(heard.order))
+            let default_mark = if heard.missing { "*" } else { "" };
+            format!("{path} {}{default_mark}", letter(heard.order))
         });
         let number = format!("G{commander} #{}", battle.number);
         rows.extend([
             memory_row(lang.pick("battle", "战斗"), number),
-            row_if(lang.pick("decided", "决定"), decided, false),
+            row_if(lang.pick("decided", "决定"), decided, IN_MEMORY),
+            // The paper calls the received values v.
             memory_row("v", strung(heard, ", ")),
         ]);
         rows
@@ -70,18 +77,19 @@ pub fn letter(order: Order) -> &'static str {
 }
 
 /// The values that a lieutenant votes on: the order it received from the commander, then the order it believes each
-/// other lieutenant received. Each has a flag for whether it is the default.
+/// other lieutenant received. Each is a pair: the order (`None` while it is awaited), and whether it is the default.
 pub fn votes(byzantine: &Byzantine, heard: &Tree, commander: NodeId, me: NodeId) -> Vec<(Option<Order>, bool)> {
-    let own = Path::of(commander);
-    let first = heard.get(own).map(|own| (Some(own.order), own.missing));
+    let direct_path = Path::of(commander);
+    let from_commander = heard.get(direct_path).map(|entry| (Some(entry.order), entry.missing));
     let vote = |path| {
         let missing = heard.get(path)?.missing;
         Some((Some(byzantine.value(heard, path, me)), missing))
     };
-    let others = byzantine
+    // With a single round, nobody relays anything.
+    let relayed_paths = byzantine
         .general_ids()
         .filter(|id| *id != me && *id != commander && byzantine.rounds() > 1)
-        .filter_map(|id| own.then(id));
-    let all = [first].into_iter().chain(others.map(vote));
+        .filter_map(|id| direct_path.then(id));
+    let all = [from_commander].into_iter().chain(relayed_paths.map(vote));
     all.map(Option::unwrap_or_default).collect()
 }

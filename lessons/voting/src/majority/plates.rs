@@ -1,4 +1,7 @@
 //! The layout of the modules, voters and client, and the facts on their plates.
+//!
+//! The client sends an *input* to the modules. Each sends its square, the *answer*, to the voters. A voter sends the
+//! majority's answer, its *output*, to the client. In the layout, `x` and `y` are fractions of the stage.
 
 use super::super::{Mode, ModePlates, ModeWording, PENDING, RIGHT, WRONG, World, lies};
 use super::view::{computed, is_right};
@@ -13,14 +16,14 @@ use kit::{NOBODY, arc};
 impl ModePlates for Majority {
     /// Inputs go up, answers down and outputs to the left, so their arrows stay apart.
     fn zones(&self) -> Vec<Zone> {
-        let (form, inset, bottom) = match self.modules {
+        let (form, inset, phone_bottom_y) = match self.modules {
             ..=3 => (Form::Line, 0.1, 0.0),
             _ => (Form::Grid, 0.0, 0.3),
         };
         let modules = Zone::of(form, self.module_ids())
             .on_laptop(Spot::on_stage().x(inset..=1.0 - inset).y(0.0).box_width_px(200.0).box_rows(2))
-            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=bottom).box_width_px(114.0).box_rows(2));
-        let (wide, tall) = match self.voters {
+            .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=phone_bottom_y).box_width_px(114.0).box_rows(2));
+        let (voters_on_laptop, voters_on_phone) = match self.voters {
             1 => (
                 Spot::on_stage().x(1.0).y(1.0).box_width_px(250.0).box_rows(3).large(),
                 Spot::on_stage().x(1.0).y(1.0).box_width_px(156.0).box_rows(3),
@@ -32,7 +35,7 @@ impl ModePlates for Majority {
         };
         vec![
             modules,
-            Zone::of(Form::Line, self.voter_ids()).on_laptop(wide).on_phone(tall),
+            Zone::of(Form::Line, self.voter_ids()).on_laptop(voters_on_laptop).on_phone(voters_on_phone),
             Zone::of(Form::Line, [self.client_id()])
                 .on_laptop(Spot::on_stage().x(0.0).y(1.0).box_width_px(220.0).box_rows(2))
                 .on_phone(Spot::on_stage().x(0.0).y(1.0).box_width_px(130.0).box_rows(2)),
@@ -64,18 +67,21 @@ impl ModePlates for Majority {
             }
             None => {}
         }
-        if self.voters == 1 && id.0 == self.modules && lies(world, id) {
+        // The voters' ids follow those of the modules.
+        let is_only_voter = self.voters == 1 && id.0 == self.modules;
+        if is_only_voter && lies(world, id) {
             let role = lang.pick("no one checks it", "单点故障");
             facts.role(role).tint(WRONG);
         }
     }
 }
 
-/// The colour of a value, the same on messages and plates. An answer does not carry its input, but a value that is no
-/// square is wrong for every input. A square may be wrong too, so squares have several colours.
+/// The colour of a value, the same on messages and plates. A message does not say which input it answers, so only a
+/// value that is not a square gets the colour for wrong. Squares take turns among three colours that pass no verdict.
 pub fn tint(value: u32) -> Tint {
+    const SQUARE_TINTS: [Tint; 3] = [Tint(1), Tint(2), Tint(4)];
     let root = value.isqrt();
-    if root * root == value { [Tint(1), Tint(2), Tint(4)][root as usize % 3] } else { WRONG }
+    if root * root == value { SQUARE_TINTS[root as usize % SQUARE_TINTS.len()] } else { WRONG }
 }
 
 fn verdict_tint(right: bool) -> Tint {
@@ -124,8 +130,8 @@ fn input_of(world: &World, round: u64) -> Option<Input> {
 /// The output that a voter sent in a round. A faulty voter does not store that, so it is read from the message in
 /// flight, or from the client.
 fn sent_output(majority: &Majority, world: &World, id: NodeId, round: u64) -> Option<Output> {
-    let flights = world.in_flight().values().filter(|it| it.from == id);
-    let mut outputs = flights.filter_map(|it| match Majority::message_of(&it.payload)? {
+    let flights = world.in_flight().values().filter(|flight| flight.from == id);
+    let mut outputs = flights.filter_map(|flight| match Majority::message_of(&flight.payload)? {
         Message::Output { round: output_round, output } if *output_round == round => Some(*output),
         _ => None,
     });
@@ -134,7 +140,8 @@ fn sent_output(majority: &Majority, world: &World, id: NodeId, round: u64) -> Op
             return None;
         };
         let is_from_this_voter = majority.voters == 1 && client.waiting.is_none();
-        Some(client.last.filter(|_| is_from_this_voter)?.0)
+        let (output, _is_right) = client.last?;
+        is_from_this_voter.then_some(output)
     })
 }
 
@@ -144,9 +151,10 @@ fn voter_facts(majority: &Majority, world: &World, id: NodeId, state: &Voter, la
     }
     let cells =
         state.answers.iter().map(|(_, value)| Cell { label: value.to_string(), tint: tint(*value), solid: false });
+    let cells_left_out = 0;
     let answers = match state.answers.is_empty() {
         true => nothing(),
-        false => vec![Piece::Cells(cells.collect(), 0)],
+        false => vec![Piece::Cells(cells.collect(), cells_left_out)],
     };
     let of_all = |count| say!(lang, "{count} of {}", "{count}/{}", majority.modules);
     let (label, votes) = match state.output {
@@ -164,13 +172,18 @@ fn voter_facts(majority: &Majority, world: &World, id: NodeId, state: &Voter, la
     };
     // A lost output leaves no trace, but a sound voter has sent what it decided.
     let is_sound = majority.voter_fault_ppm == 0 && !lies(world, id);
-    let output =
-        sent_output(majority, world, id, state.round).or(state.output.filter(|_| is_sound)).map(|sent| match sent {
-            Output::Value(value) if state.output == Some(sent) => vec![chip(value)],
-            _ => marked_output(sent, false, lang),
-        });
+    let decided = state.output;
+    let sent = sent_output(majority, world, id, state.round).or(decided.filter(|_| is_sound));
+    let output = sent.map(|sent| match sent {
+        Output::Value(value) if decided == Some(sent) => vec![chip(value)],
+        // The voter found no majority, or sent something other than it decided.
+        _ => {
+            let right = false;
+            marked_output(sent, right, lang)
+        }
+    });
     let is_silent = world.slot(id).is_some_and(|slot| slot.lie == protocol::majority::lies::SILENT);
-    let output = output.unwrap_or_else(|| match state.output {
+    let output = output.unwrap_or_else(|| match decided {
         Some(_) if !is_silent => vec![Piece::Words(say!(lang, "unknown", "未知"))],
         _ => nothing(),
     });

@@ -1,4 +1,7 @@
 //! The properties of N-modular redundancy: no wrong value is used while most modules and most voters are right.
+//!
+//! In a *round*, the client sends a numbered input to all modules, which square it. Each voter outputs the majority of
+//! their answers, and the client uses the majority of those outputs. The monitors count who was wrong in the round.
 
 use super::super::{Mode, Record, VotingLesson, World};
 use super::used;
@@ -67,6 +70,7 @@ impl Round {
     fn observe(&mut self, record: &Record, reuse: Reuse) -> Option<(Output, bool)> {
         match &record.what {
             What::Sent { from, payload, .. } => match *Majority::message_of(payload)? {
+                // A new round begins. A client that has lost data may give it an old number.
                 Message::Input { round, input } if round > self.number || reuse == Reuse::Noticed => {
                     // An output for the earlier input with this number may still reach the client.
                     let outputs = if round == self.number { core::mem::take(&mut self.outputs) } else { Vec::new() };
@@ -106,14 +110,17 @@ enum Faulty {
 fn wrong_output(round: &mut Round, world: &World, records: &[Record], faulty: Faulty, reuse: Reuse) -> Option<Text> {
     let majority = Majority::of(world)?;
     records.iter().find_map(|record| {
-        let (Output::Value(value), false) = round.observe(record, reuse)? else {
-            return None;
+        let (output, is_right) = round.observe(record, reuse)?;
+        let value = match output {
+            Output::Value(value) if !is_right => value,
+            _ => return None,
         };
         let (modules, voters) = (round.modules.len(), round.voters.len());
         let minority = modules * 2 < usize::from(majority.modules) && voters * 2 < usize::from(majority.voters);
-        (minority == (faulty == Faulty::Minority)).then(|| match minority {
-            true => describe_violation(round, value, world, majority.modules),
-            false => both(|lang| {
+        let actual = if minority { Faulty::Minority } else { Faulty::Majority };
+        (actual == faulty).then(|| match actual {
+            Faulty::Minority => describe_violation(round, value, world, majority.modules),
+            Faulty::Majority => both(|lang| {
                 let names = round.modules.iter().chain(&round.voters).map(|id| VotingLesson::name(world, *id));
                 let who = strung(names, lang.pick(", ", "、"));
                 say!(lang, "most modules or voters were wrong ({who}).", "多数模块或表决器出了错（{who}）。")

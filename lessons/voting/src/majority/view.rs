@@ -1,4 +1,7 @@
 //! Where a node stands, its name, and its rows in the State tab.
+//!
+//! The client sends an input to the modules, which square it. Each voter outputs the answer of their majority. Inputs
+//! are numbered by `round`. Node ids run in this order: the modules, the voters, the client.
 
 use super::super::{Mode, ModePicture, ModeWording, World};
 use crate::protocol::majority::{Computed, Input, Majority, Node, square};
@@ -8,6 +11,9 @@ use kit::session::{Place, ViewRow};
 use kit::{disk_row, memory_row, scene};
 use kit::{row_if, spot, strung};
 
+/// The `durable` flag of a row whose value a crash erases.
+const IN_MEMORY: bool = false;
+
 impl ModePicture for Majority {
     /// Modules above, the client to the left below, voters to the right, so that inputs go up,
     /// answers down and outputs to the left, and their arrows stay apart.
@@ -16,14 +22,16 @@ impl ModePicture for Majority {
         let (voter_radius, client_radius) = (40.0, 38.0);
         let modules = scene::row(self.modules, modules_y).into_iter();
         let radius = if self.modules > 5 { 32.0 } else { 42.0 };
-        let voters = match self.voters {
+        let (client_x, client_y) = (130.0, 440.0);
+        // Three voters stand on a diagonal that rises to the right.
+        let voters_xy = match self.voters {
             1 => vec![(620.0, 440.0)],
             _ => vec![(400.0, 545.0), (550.0, 475.0), (700.0, 385.0)],
         };
         modules
             .map(|at| Place { at, radius })
-            .chain(voters.into_iter().map(|(x, y)| spot(x, y, voter_radius)))
-            .chain([spot(130.0, 440.0, client_radius)])
+            .chain(voters_xy.into_iter().map(|(x, y)| spot(x, y, voter_radius)))
+            .chain([spot(client_x, client_y, client_radius)])
             .collect()
     }
     fn name(&self, id: NodeId) -> String {
@@ -41,21 +49,22 @@ impl ModePicture for Majority {
     fn is_linked(&self, a: NodeId, b: NodeId) -> bool {
         let is_module = |id: NodeId| id.0 < self.modules;
         let is_client = |id: NodeId| id == self.client_id();
-        (is_module(a), is_client(a)) != (is_module(b), is_client(b))
+        let have_same_role = is_module(a) == is_module(b) && is_client(a) == is_client(b);
+        !have_same_role
     }
     fn rows(&self, world: &World, id: NodeId, lang: Lang) -> Vec<ViewRow> {
         let inputs = world.slot(id).filter(|_| id == self.client_id());
         let inputs =
             inputs.map(|slot| disk_row(lang.pick("inputs", "输入次数"), slot.disk.majority.rounds.to_string()));
         let mut rows = Vec::from_iter(inputs);
-        let say = |output| Self::reply(&output, lang);
+        let describe = |output| Self::reply(&output, lang);
         match Self::node(world, id) {
             Some(Node::Module { last }) => {
                 let number = last.map(|last| format!("{} (#{})", last.input.0, last.round));
                 let answer = last.and_then(|last| last.answer);
                 rows.extend([
-                    row_if(lang.pick("input", "输入"), number, false),
-                    row_if(lang.pick("answer", "答案"), answer, false),
+                    row_if(lang.pick("input", "输入"), number, IN_MEMORY),
+                    row_if(lang.pick("answer", "答案"), answer, IN_MEMORY),
                 ]);
             }
             Some(Node::Voter(voter)) => {
@@ -65,18 +74,18 @@ impl ModePicture for Majority {
                     memory_row(lang.pick("input", "输入"), format!("#{}", voter.round)),
                     memory_row(lang.pick("answers", "各模块的答案"), strung(answers, ", ")),
                     memory_row(lang.pick("threshold", "多数门槛"), self.threshold().to_string()),
-                    row_if(lang.pick("output", "输出"), voter.output.map(say), false),
+                    row_if(lang.pick("output", "输出"), voter.output.map(describe), IN_MEMORY),
                 ]);
             }
             Some(Node::Client(client)) => {
                 let waiting = client.waiting.as_ref();
-                let number = waiting.map(|it| format!("{} (#{})", it.input.0, it.round));
+                let number = waiting.map(|waiting| format!("{} (#{})", waiting.input.0, waiting.round));
                 let outputs = waiting.into_iter().flat_map(|waiting| &waiting.outputs);
-                let outputs = outputs.map(|(id, out)| format!("{}: {}", self.name(*id), say(*out)));
+                let outputs = outputs.map(|(id, out)| format!("{}: {}", self.name(*id), describe(*out)));
                 rows.extend([
-                    row_if(lang.pick("waiting", "等待中"), number, false),
+                    row_if(lang.pick("waiting", "等待中"), number, IN_MEMORY),
                     memory_row(lang.pick("outputs", "各表决器的输出"), strung(outputs, ", ")),
-                    row_if(lang.pick("used", "采用的输出"), client.last.map(|(out, _)| say(out)), false),
+                    row_if(lang.pick("used", "采用的输出"), client.last.map(|(out, _)| describe(out)), IN_MEMORY),
                     memory_row(lang.pick("queue", "队列"), client.queue.len().to_string()),
                 ]);
             }

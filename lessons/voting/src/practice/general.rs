@@ -1,4 +1,7 @@
 //! `voting/general`: a lieutenant of OM(1) decides.
+//!
+//! OM(1) is the Byzantine generals' algorithm with one round of relaying. A message's *path* lists the generals that it
+//! has passed through, from the commander to its sender.
 
 use crate::Mode;
 use crate::byzantine::view::tint;
@@ -62,6 +65,7 @@ impl Kind for General {
         let battle = node.battles.get(&commander).filter(|it| it.decided.is_none())?;
         let arriving = view.message().and_then(|(_, message)| Byzantine::message_of(message));
         let sender = arriving.map(|it| it.path.last());
+        // A question begins with a relayed report or a timeout, not with the order itself.
         if sender == Some(commander) {
             return None;
         }
@@ -76,7 +80,8 @@ impl Kind for General {
             relayed: others.filter_map(|id| direct.then(id)).map(report).collect(),
             arriving: arriving.map(|it| Report { from: view.name(it.path.last()), order: Some(it.order) }),
         };
-        (given.votes_for(Order::Attack) > 0 && given.votes_for(Order::Retreat) > 0).then_some(given)
+        let is_contested = given.votes_for(Order::Attack) > 0 && given.votes_for(Order::Retreat) > 0;
+        is_contested.then_some(given)
     }
 
     fn prompt(&self, lang: Lang) -> Prompt {
@@ -168,6 +173,6 @@ impl General {
     }
 
     fn votes_for(&self, order: Order) -> usize {
-        self.reports().filter(|it| it.order.unwrap_or_default() == order).count()
+        self.reports().filter(|it| it.order.unwrap_or(Order::Retreat) == order).count()
     }
 }

@@ -1,4 +1,7 @@
 //! The properties of weighted voting: each version has one update, no update is lost, and no read is stale.
+//!
+//! The replicated value is a number, to which updates add. An update *passes* when enough votes agree, and makes a new
+//! version. A client that has lost data reuses its request numbers, and `Reuse` says whether a monitor allows for that.
 
 use super::super::{Mode, Record, VotingLesson, World};
 use crate::properties::Reuse;
@@ -82,28 +85,28 @@ fn two_updates(all: &mut Vec<(Version, NodeId)>, world: &World, records: &[Recor
     })
 }
 
-/// Data about requests that may still be reported, by client and number.
+/// What a monitor remembers about each client's latest requests, as (client, request number, data).
 #[derive(Clone, Hash, Default)]
 struct OpenRequests<T>(Vec<(NodeId, u64, T)>);
 
 impl<T: Copy> OpenRequests<T> {
-    /// A client that ends one request and begins the next in the same step reports the beginning first, so the
-    /// previous request stays open.
+    /// Adds a request, and drops the client's older ones except the previous one. That may end in this same step, and
+    /// the records of its end come after this beginning.
     fn begin(&mut self, node: NodeId, op: u64, known: T) {
         self.0.retain(|(client, number, _)| *client != node || number + 1 >= op);
         self.0.push((node, op, known));
     }
 
-    /// A client that has lost data uses numbers again. This forgets the earlier requests with the numbers that began in
-    /// a step. That is done at its end, since the earlier request may still be reported in it.
+    /// If a request that began in this step shares its number with an older one, drops the older one. Call it after
+    /// reading the step, in which the older request may still end.
     fn forget_reused(&mut self, records: &[Record]) {
         for record in records {
             let What::Invoked { node, op, .. } = record.what else { continue };
             let is_same_request = |(client, number, _): &(NodeId, u64, T)| *client == node && *number == op;
-            if let Some(first) = self.0.iter().position(is_same_request)
-                && self.0.iter().rposition(is_same_request) != Some(first)
-            {
-                self.0.remove(first);
+            let Some(oldest) = self.0.iter().position(is_same_request) else { continue };
+            let newest = self.0.iter().rposition(is_same_request);
+            if newest != Some(oldest) {
+                self.0.remove(oldest);
             }
         }
     }

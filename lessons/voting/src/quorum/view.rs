@@ -1,4 +1,9 @@
-//! Where a node stands, its rows in the State tab, and the quorums.
+//! Where a node stands, its rows in the State tab, and the quorums. A representative is a copy of the data.
+//!
+//! A request first asks the copies for their versions (`Phase::Inquiring`). Those that answer are its *read quorum*,
+//! which the client remembers as `learned`. An update then asks them to agree to the next version (`Phase::Asking`).
+//! A copy that agrees stores an `intention`, which locks it. With enough votes the update *passes*, and the client
+//! remembers this *write quorum* as `passed`. The copies have the lowest node ids, and the clients follow.
 
 use super::super::{ModePicture, ModeWording, World, circle};
 use super::plates::disk;
@@ -14,13 +19,18 @@ use kit::{disk_row, joined, memory_row, row_if, spot, strung};
 const READ: Tint = Tint(5);
 pub const WRITE: Tint = Tint(7);
 
+/// The `durable` flag of a row whose value survives a crash.
+const ON_DISK: bool = true;
+
 impl ModePicture for Quorum {
     fn places(&self) -> Vec<Place> {
         let count = self.representatives();
         let radius = if count > 5 { 36.0 } else { 44.0 };
         // The clients stand close together, so that their links clear the text below the lowest node.
-        let first = 400.0 - 60.0 * f64::from(self.clients.saturating_sub(1));
-        let clients = (0..self.clients).map(|k| spot(first + 120.0 * f64::from(k), 507.0, 30.0));
+        let (centre_x, client_spacing) = (400.0_f64, 120.0_f64);
+        let (client_y, client_radius) = (507.0, 30.0);
+        let first_x = centre_x - client_spacing / 2.0 * f64::from(self.clients.saturating_sub(1));
+        let clients = (0..self.clients).map(|k| spot(first_x + client_spacing * f64::from(k), client_y, client_radius));
         let bottom_y = 400.0;
         circle(count, radius, bottom_y).chain(clients).collect()
     }
@@ -39,6 +49,7 @@ impl ModePicture for Quorum {
             return Vec::new();
         };
         let disk = &slot.disk.quorum;
+        // Only copies have votes.
         if let Some(votes) = self.votes.get(id.index()) {
             let intention = disk.intention.map(|held| {
                 let client = self.name(held.client);
@@ -48,7 +59,7 @@ impl ModePicture for Quorum {
                 disk_row(lang.pick("votes", "票数"), votes.to_string()),
                 disk_row(lang.pick("version", "版本"), disk.version.to_string()),
                 disk_row(lang.pick("value", "值"), disk.value.to_string()),
-                row_if(lang.pick("intention", "待定的更新"), intention, true),
+                row_if(lang.pick("intention", "待定的更新"), intention, ON_DISK),
             ];
         }
         let mut rows = vec![
@@ -62,21 +73,21 @@ impl ModePicture for Quorum {
         }
         rows
     }
-    /// The quorums shown: the voters of the current read or update (or else of the last one), the voters of the last
-    /// update that passed, and their intersection. While representatives are down, the votes that are left take its place.
+    /// Up to three sets: the read quorum of the current or latest request, the write quorum of the latest update, and a
+    /// remark. The remark counts the votes that are left if copies are down, and otherwise names the intersection.
     fn sets(&self, world: &World, lang: Lang) -> Vec<SceneSet> {
         let clients = || self.client_ids().filter_map(|id| client(world, id));
         let current_read = clients().find_map(|client| match &client.waiting.as_ref()?.phase {
             Phase::Inquiring(answers) => Some(senders(answers).collect()),
             Phase::Asking { .. } => Some(client.learned.from.clone()),
         });
-        let learned = clients().max_by_key(|client| client.learned.version);
-        let passed = clients().max_by_key(|client| client.passed.version);
+        let latest_reader = clients().max_by_key(|client| client.learned.version);
+        let latest_writer = clients().max_by_key(|client| client.passed.version);
         let read: Vec<NodeId> = current_read
-            .or_else(|| Some(learned?.learned.from.clone()))
+            .or_else(|| Some(latest_reader?.learned.from.clone()))
             .filter(|_| !is_past_reading(self, world))
             .unwrap_or_default();
-        let write = passed.map_or_else(Vec::new, |client| client.passed.from.clone());
+        let write = latest_writer.map_or_else(Vec::new, |client| client.passed.from.clone());
         let has_both = !read.is_empty() && !write.is_empty();
         let both: Vec<_> = read.iter().filter(|id| write.contains(id)).copied().collect();
         let names = |ids: &[NodeId]| {
@@ -86,17 +97,17 @@ impl ModePicture for Quorum {
                 _ => strung(members.map(|id| self.name(id)), " "),
             }
         };
-        let (of_read, of_write, of_both) = (names(&read), names(&write), names(&both));
+        let (readers, writers, shared) = (names(&read), names(&write), names(&both));
         let (left, all) = (self.votes_of(copies_up(world)), self.votes_all());
         let remark = match left < all {
             true => say!(lang, "{left} of {all} votes left, {} needed", "还剩 {left}/{all} 票，需 {} 票", self.w()),
-            false => say!(lang, "in both quorums: {of_both}", "两者之交：{of_both}"),
+            false => say!(lang, "in both quorums: {shared}", "两者之交：{shared}"),
         };
         // The intersection is described but not drawn: it is where the two overlap.
         #[rustfmt::skip]
         let sets = [
-            (!read.is_empty(), read, READ, say!(lang, "read quorum: {of_read}", "读法定人数：{of_read}")),
-            (!write.is_empty(), write, WRITE, say!(lang, "write quorum: {of_write}", "写法定人数：{of_write}")),
+            (!read.is_empty(), read, READ, say!(lang, "read quorum: {readers}", "读法定人数：{readers}")),
+            (!write.is_empty(), write, WRITE, say!(lang, "write quorum: {writers}", "写法定人数：{writers}")),
             (has_both || left < all, Vec::new(), Tint::NEUTRAL, remark),
         ];
         let shown = sets.into_iter().filter(|(is_shown, ..)| *is_shown);
@@ -113,13 +124,13 @@ pub fn is_just_read(quorum: &Quorum, world: &World, id: NodeId) -> bool {
         && !is_past_reading(quorum, world)
 }
 
-/// Whether an update has left its read quorum behind: copies have begun to agree, or it has passed.
+/// Whether an update's read quorum is no longer worth showing: copies have begun to agree, or the update has passed.
 pub fn is_past_reading(quorum: &Quorum, world: &World) -> bool {
     let is_locked = |id| disk(world, id).is_some_and(|disk| disk.intention.is_some());
     let clients = || quorum.client_ids().filter_map(|id| client(world, id));
     match clients().find_map(|client| client.waiting.as_ref()) {
         Some(waiting) => matches!(waiting.phase, Phase::Asking { .. }) && copies_up(world).any(is_locked),
-        // A read by another client may have missed the update, so its quorum stays on the stage.
+        // With no request open, the latest read is hidden only if the same client has since passed an update.
         None => {
             let reader = clients().max_by_key(|client| client.learned.version);
             reader.is_some_and(|client| client.passed.version > client.learned.version)

@@ -1,4 +1,7 @@
 //! What the two stories of the generals share: the orders, the battles of a run, and how each came out.
+//!
+//! A *battle* is one run of the algorithm: the commander sends an order, and the lieutenants relay it and decide. The
+//! playgrounds rebuild their battles from the records, to judge and explain them.
 
 use crate::byzantine::{decided, shown, words};
 use crate::protocol::byzantine::{Byzantine, Command, Note, Order};
@@ -27,14 +30,16 @@ pub const COMMANDER: bool = true;
 pub const LIEUTENANT: bool = false;
 
 /// Whether the [`COMMANDER`], or a [`LIEUTENANT`], lies in this step.
-pub fn lied<const COMMANDS: bool>(world: &World, records: &[Record]) -> bool {
+pub fn lied<const BY_COMMANDER: bool>(world: &World, records: &[Record]) -> bool {
     let notes = || Byzantine::notes(records);
-    let commands = |id| {
-        let now = notes().any(|(who, note)| who == id && matches!(note, Note::Commanded { .. }));
-        now || shown(world).is_some_and(|(commander, _)| commander == id)
+    let is_commander = |id| {
+        // In the step of the order, no lieutenant knows of the battle yet, so `shown` does not have it.
+        let commands_now = notes().any(|(who, note)| who == id && matches!(note, Note::Commanded { .. }));
+        commands_now || shown(world).is_some_and(|(commander, _)| commander == id)
     };
-    let lied =
-        |(id, note): (NodeId, &Note)| matches!(note, Note::Lied { .. }) && lies(world, id) && commands(id) == COMMANDS;
+    let lied = |(id, note): (NodeId, &Note)| {
+        matches!(note, Note::Lied { .. }) && lies(world, id) && is_commander(id) == BY_COMMANDER
+    };
     notes().any(lied)
 }
 
@@ -91,11 +96,11 @@ fn names(ids: impl Iterator<Item = NodeId>, lang: Lang) -> String {
 
 impl<'a> Battle<'a> {
     fn observe(&mut self, record: &'a Record) {
-        let own = (self.commander, self.number);
+        let this_battle = (self.commander, self.number);
         match &record.what {
             What::Sent { from, to, payload, .. } => {
                 let message = Byzantine::message_of(payload);
-                let message = message.filter(|it| (it.path.first(), it.battle) == own);
+                let message = message.filter(|it| (it.path.first(), it.battle) == this_battle);
                 self.sent.extend(message.map(|it| SentOrder { from: *from, to: *to, order: it.order }));
             }
             What::Noted { node, note } => match Byzantine::note_of(note) {
@@ -104,7 +109,7 @@ impl<'a> Battle<'a> {
                     self.first_lie.get_or_insert(record);
                     self.loyal.retain(|(id, _)| id != node);
                 }
-                Some(&Note::Decided { battle, order }) if battle == own => {
+                Some(&Note::Decided { battle, order }) if battle == this_battle => {
                     if let Some((_, decision)) = self.loyal.iter_mut().find(|(id, _)| id == node) {
                         *decision = Some((record, order));
                     }
@@ -121,7 +126,8 @@ impl<'a> Battle<'a> {
 
     /// A loyal lieutenant's decision.
     pub fn decision(&self, id: NodeId) -> Option<(&'a Record, Order)> {
-        self.loyal.iter().find(|(lieutenant, _)| *lieutenant == id)?.1
+        let (_, decision) = self.loyal.iter().find(|(lieutenant, _)| *lieutenant == id)?;
+        *decision
     }
 
     /// What a lieutenant was told, by sender.
@@ -149,15 +155,18 @@ impl<'a> Battle<'a> {
 
     /// Describes how loyal lieutenants disobeyed a loyal commander, or disagreed, if they did.
     pub fn failure(&self, lang: Lang) -> Option<String> {
-        let who = |order: Order| {
+        let who_decided = |order: Order| {
             let mut loyal = self.loyal.iter();
-            loyal.find_map(|&(id, decision)| (decision?.1 == order).then_some(id))
+            loyal.find_map(|&(id, decision)| {
+                let (_, chosen) = decision?;
+                (chosen == order).then_some(id)
+            })
         };
         if self.has_loyal_commander() {
-            let id = who(self.order.opposite())?;
+            let id = who_decided(self.order.opposite())?;
             return Some(say!(lang, "G{id} disobeyed a loyal commander", "G{id} 违抗了忠诚的司令官"));
         }
-        let (one, other) = (who(Order::Attack)?, who(Order::Retreat)?);
+        let (one, other) = (who_decided(Order::Attack)?, who_decided(Order::Retreat)?);
         Some(say!(lang, "G{one} attacked, but G{other} retreated", "G{one} 进攻，G{other} 却撤退"))
     }
 

@@ -1,4 +1,7 @@
 //! Four generals agree, whether a lieutenant lies or the commander.
+//!
+//! The story has three *battles*, which are runs of the algorithm. Nobody lies in the first, the last lieutenant relays
+//! the opposite order in the second, and the commander G1 gives different orders in the third.
 
 use super::battles::{COMMANDER, G1, G2, G3, LIEUTENANT, battles, command, lied, order_attack, outcome};
 use super::{Card, Script, decisions, delay};
@@ -36,8 +39,9 @@ const CARDS: &[Card] = &[
     Card::new("agreed", all_decided)
         .pins(|seen| vec![Some(Subject::Nodes(loyal(seen))), lieutenants(seen), given_order(seen)]),
     Card::new("lieutenant", lied::<LIEUTENANT>).act(lieutenant_lies).pins(|seen| {
-        let latest = seen.noted(|_| true).unwrap_or(commander(seen));
-        vec![seen.fact(latest, "order"), false_reports(seen), lieutenants(seen)]
+        // The card is reached at the lie, so the latest note of any kind is the liar's.
+        let liar = seen.noted(|_| true).unwrap_or(commander(seen));
+        vec![seen.fact(liar, "order"), false_reports(seen), lieutenants(seen)]
     }),
     Card::new("outvoted-lie", all_decided).pins(|seen| vec![false_reports(seen), lieutenants(seen), given_order(seen)]),
     Card::new("commander", lied::<COMMANDER>)
@@ -45,7 +49,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![given_order(seen), orders(seen), seen.facts(&loyal(seen), "goal")]),
     Card::new("same", all_decided)
         .pins(|seen| {
-            // The first lieutenant's plate has two pins already.
+            // Reversed, so that this pin does not crowd the first lieutenant's plate, which has the other two.
             let last_first = loyal(seen).into_iter().rev().collect();
             vec![
                 seen.facts(&loyal(seen), "order"),
@@ -107,6 +111,7 @@ fn commanded(_: &World, records: &[Record]) -> bool {
     Byzantine::noted(records, |note| matches!(note, Note::Commanded { .. }))
 }
 
+/// Whether a lieutenant passes an order on. Its path then names more senders than the commander.
 fn relayed(_: &World, records: &[Record]) -> bool {
     records.iter().any(|record| match &record.what {
         What::Sent { payload, .. } => Byzantine::message_of(payload).is_some_and(|message| message.path.len() > 1),
@@ -191,7 +196,8 @@ fn playground() -> Playground<Voting> {
         .suggest(Text::new("Let G1 give orders", "让 G1 下令"), &[Do(order_attack), WaitMs(45)])
 }
 
-/// Explains the latest battle from the view of G3, who gets the odd order. Before any battle, announces the traitor.
+/// Explains the latest battle from the view of G3, whose order differs from the others' if G1 lies. Before any
+/// battle, announces the traitor.
 fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
     let Some(battle) = battles(played).pop() else {
         let lie = played.records.iter().find(|it| matches!(it.what, What::Input { .. }));
@@ -206,7 +212,8 @@ fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
     let [attack, retreat] = [Order::Attack, Order::Retreat].map(|order| battle.votes(G3, order));
     if let Some((record, order)) = battle.decision(G3) {
         let order = words::order(order, lang);
-        let words = match attack + retreat {
+        let orders_heard = attack + retreat;
+        let words = match orders_heard {
             1 => say!(
                 lang,
                 "G3 does not learn what the others were told, and obeys his own order: {order}.",

@@ -1,4 +1,7 @@
 //! A voter outvotes a faulty module, but nothing outvotes a faulty voter.
+//!
+//! The client sends a number to all modules, which square it. The voter outputs the answer that most of them give. The
+//! ids run in this order: modules, voters, client.
 
 use super::{Card, Script, delay};
 use crate::majority::{a_voter_lies, used};
@@ -43,7 +46,7 @@ const CARDS: &[Card] = &[
     Card::new("wrong", module_fails)
         .act(module_lies)
         .pins(|seen| vec![seen.fact(faulty_module(seen), "answer"), faulty_answer(seen), seen.node(first_voter(seen))]),
-    Card::new("outvoted", |_, records| matches!(used(records), Some((_, true)))).pins(|seen| {
+    Card::new("outvoted", |_, records| matches!(used(records), Some((_, is_right)) if is_right)).pins(|seen| {
         vec![
             Some(Subject::fact(faulty_module(seen), "answer")),
             honest_answers(seen),
@@ -120,7 +123,7 @@ fn request(world: &World) -> Option<Input> {
 }
 
 fn module_lies(world: &World) -> Option<Input> {
-    // The second module, if there is one: the story refers to "one of them".
+    // The second module, or the first if there is only one.
     let second = Majority::of(world)?.module_ids().take(2).last()?;
     lie_then(world, second, WRONG, request)
 }
@@ -180,13 +183,14 @@ fn outputs(world: &World) -> Vec<Text> {
 
 /// The option in [`outputs`] that matches the result.
 fn actual_output(_: &World, records: &[Record]) -> Option<usize> {
-    used(records).map(|used| match used {
-        (_, true) => RIGHT_VALUE,
-        (Output::Value(_), false) => WRONG_VALUE,
-        (Output::NoMajority, false) => NO_VALUE,
+    used(records).map(|(output, is_right)| match output {
+        _ if is_right => RIGHT_VALUE,
+        Output::Value(_) => WRONG_VALUE,
+        Output::NoMajority => NO_VALUE,
     })
 }
 
+// The nodes with three modules and one voter, as in the playground.
 const M1: NodeId = NodeId(0);
 const M2: NodeId = NodeId(1);
 const VOTER: NodeId = NodeId(3);
@@ -253,10 +257,11 @@ const SENTENCES_MAX: usize = 3;
 /// Explains the latest computation: who lied, how the voter chose, and the result. Before any, announces the liar.
 fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
     let (mut sentences, mut liars, truth) = (Vec::new(), Vec::new(), square(SEVEN));
-    // A broken guarantee stays marked during later computations, so their sentences must account for it.
-    let mut is_broken = false;
+    // A single liar who wins breaks the guarantee. The page keeps showing that, so later sentences mention it.
+    let mut has_one_liar_won = false;
     for &record in &played.records {
         let (node, words) = match &record.what {
+            // The only node fault among the playground's buttons is a lie.
             What::Input { input, node: Some(id) }
                 if matches!(**input, Input::Node(..)) && sentences.len() < SENTENCES_MAX =>
             {
@@ -269,6 +274,7 @@ fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
                     ),
                 )
             }
+            // A new computation replaces the explanation of the last one.
             What::Invoked { .. } => {
                 sentences.clear();
                 liars.clear();
@@ -286,8 +292,8 @@ fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
             What::Noted { node, note } if sentences.len() < SENTENCES_MAX => match Majority::note_of(note) {
                 Some(&Note::Voted { value, votes, .. }) => (*node, describe_vote(value, votes, lang)),
                 Some(&Note::Used { right, .. }) => {
-                    is_broken |= !right && liars.len() == 1;
-                    (*node, describe_result(right, liars.len(), is_broken, lang))
+                    has_one_liar_won |= !right && liars.len() == 1;
+                    (*node, describe_result(right, liars.len(), has_one_liar_won, lang))
                 }
                 _ => continue,
             },
@@ -329,7 +335,7 @@ fn describe_vote(value: u32, votes: u16, lang: Lang) -> String {
     }
 }
 
-fn describe_result(is_right: bool, liars: usize, is_broken: bool, lang: Lang) -> String {
+fn describe_result(is_right: bool, liars: usize, has_one_liar_won: bool, lang: Lang) -> String {
     match (is_right, liars) {
         (true, 0) => {
             say!(lang, "No module lied, so the client gets the right result.", "没有模块说谎，客户端得到正确的结果。")
@@ -344,7 +350,7 @@ fn describe_result(is_right: bool, liars: usize, is_broken: bool, lang: Lang) ->
             "The client gets a wrong result: without a vote, one liar is enough.",
             "客户端得到错误的结果：不经表决，一个说谎者就能得逞。"
         ),
-        (false, _) if is_broken => say!(
+        (false, _) if has_one_liar_won => say!(
             lang,
             "With two liars, no right result is guaranteed. But this voter broke the guarantee earlier, when only one module lied.",
             "两个模块说谎时，本来就不保证结果正确。但此前只有一个模块说谎时，这个表决器就已经打破了保证。"

@@ -1,4 +1,8 @@
 //! Read and write quorums overlap, so a read finds an update that some copies have missed.
+//!
+//! A *copy* is a replica, which the protocol calls a representative. An update first *inquires* the current version
+//! from a read quorum, and *passes* once a write quorum agrees. The story crashes a minority, updates without it,
+//! restarts it, and reads.
 
 use super::{Card, Script, delay};
 use crate::protocol::quorum::{Message, Note, Quorum, Reply, Request as Operation, Version};
@@ -45,17 +49,19 @@ const CARDS: &[Card] = &[
         ]
     }),
     Card::new("agree", |_, records| Quorum::noted(records, |note| matches!(note, Note::Agreed { .. }))).pins(|seen| {
-        let agrees = seen.noted(|note| matches!(Quorum::note_of(note), Some(Note::Agreed { .. })));
+        let agreeing_copy = seen.noted(|note| matches!(Quorum::note_of(note), Some(Note::Agreed { .. })));
         let asking = seen.message(|it| {
-            matches!(Quorum::message_of(it.payload), Some(Message::Ask { .. })) && agrees.is_none_or(|id| id == it.to)
+            matches!(Quorum::message_of(it.payload), Some(Message::Ask { .. }))
+                && agreeing_copy.is_none_or(|id| id == it.to)
         });
-        vec![asking, agrees.map(|id| Subject::fact(id, "agreed")), agrees.map(Subject::node)]
+        vec![asking, agreeing_copy.map(|id| Subject::fact(id, "agreed")), agreeing_copy.map(Subject::node)]
     }),
     Card::new("pass", |_, records| passed(records)).pins(|seen| {
         let quorums = sets(seen).iter().filter(|set| !set.nodes.is_empty()).count();
-        vec![client_fact(seen, "votes"), seen.once_card_reached(Subject::Set(quorums.saturating_sub(1)))]
+        let write_quorum = Subject::Set(quorums.saturating_sub(1));
+        vec![client_fact(seen, "votes"), seen.once_card_reached(write_quorum)]
     }),
-    Card::new("crash", crashed).act(crash).pins(|seen| vec![seen.nodes(&down(seen)), seen.nodes(&up(seen))]),
+    Card::new("crash", is_minority_down).act(crash).pins(|seen| vec![seen.nodes(&down(seen)), seen.nodes(&up(seen))]),
     Card::new("pass-on", |world, records| somebody_is_down(world) && passed(records))
         .act(add)
         .pins(|seen| {
@@ -79,8 +85,8 @@ fn stale_pins(seen: &Seen<'_, Voting>) -> Pins {
     let old: Vec<NodeId> = all.iter().copied().filter(|id| version(id) < newest).collect();
     let is_shared = |id: &NodeId| drawn.iter().all(|set| set.nodes.is_empty() || set.nodes.contains(id));
     let shared: Vec<NodeId> = all.into_iter().filter(is_shared).collect();
-    let newer = if shared.is_empty() { Subject::Set(READ_QUORUM) } else { Subject::Facts(shared, "shared") };
-    vec![seen.facts(&old, "copy"), seen.once_card_reached(newer), seen.once_card_reached(Subject::Set(READ_QUORUM))]
+    let overlap = if shared.is_empty() { Subject::Set(READ_QUORUM) } else { Subject::Facts(shared, "shared") };
+    vec![seen.facts(&old, "copy"), seen.once_card_reached(overlap), seen.once_card_reached(Subject::Set(READ_QUORUM))]
 }
 
 fn copies(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
@@ -95,13 +101,16 @@ fn up(seen: &Seen<'_, Voting>) -> Vec<NodeId> {
     copies_up(seen.world).collect()
 }
 
-/// The read quorum, the write quorum and a remark, as far as there are any.
+/// The sets that the stage draws, in this order where present: the read quorum, the write quorum, and a remark,
+/// which has no nodes. Their labels are not used here, so any language will do.
 fn sets(seen: &Seen<'_, Voting>) -> Vec<SceneSet> {
     Quorum::of(seen.world).map_or_else(Vec::new, |it| it.sets(seen.world, Lang::En))
 }
 
 fn client_fact(seen: &Seen<'_, Voting>, name: &'static str) -> Option<Subject> {
-    seen.fact(NodeId(Quorum::of(seen.world)?.representatives()), name)
+    // The clients' ids follow those of the copies.
+    let first_client = NodeId(Quorum::of(seen.world)?.representatives());
+    seen.fact(first_client, name)
 }
 
 fn answer(seen: &Seen<'_, Voting>, id: NodeId) -> Option<Subject> {
@@ -140,9 +149,10 @@ fn add(world: &World) -> Option<Input> {
 }
 
 /// True once enough representatives are down that the rest have only just enough votes.
-fn crashed(world: &World, _: &[Record]) -> bool {
+fn is_minority_down(world: &World, _: &[Record]) -> bool {
     let all = Quorum::of(world).map_or(1, Quorum::representatives);
-    copies_down(world).count() >= (usize::from(all) - 1) / 2
+    let largest_minority = (usize::from(all) - 1) / 2;
+    copies_down(world).count() >= largest_minority
 }
 
 /// Crashes the next representative once no client has a request in progress.
@@ -280,17 +290,20 @@ fn outcome(played: &Played<Voting>, lang: Lang) -> Outcome {
             What::Invoked { node, .. } => newest_at_start[node.index()] = newest,
             What::Replied { node, reply: Some(reply), .. } => match Quorum::reply_of(reply) {
                 Some(&Reply::Passed(version, _)) => newest = version.max(newest),
-                Some(&Reply::Value(version, value)) => read = Some((version >= newest_at_start[node.index()], value)),
+                Some(&Reply::Value(version, value)) => {
+                    let is_fresh = version >= newest_at_start[node.index()];
+                    read = Some((is_fresh, value));
+                }
                 _ => {}
             },
             _ => {}
         }
     }
     match read {
-        Some((true, value)) => {
+        Some((is_fresh, value)) if is_fresh => {
             Outcome::new(true, say!(lang, "the read was up to date: x={value}", "读到当时的最新值 {value}"))
         }
-        Some((false, value)) => {
+        Some((_, value)) => {
             Outcome::new(false, say!(lang, "the read missed an update: x={value}", "漏掉了更新，读到旧值 {value}"))
         }
         None => Outcome::neutral(say!(lang, "nothing was read so far", "尚未读到值")),
@@ -316,6 +329,7 @@ fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
                     ),
                 )
             }
+            // S4 and S5 restart together, so S5 stands for both. Version 0 means no update yet.
             What::Booted { node: S5 } if newest == 0 => (
                 S5,
                 say!(lang, "S4 and S5 are back. They have missed no update.", "S4 和 S5 恢复运行，没有错过任何更新。"),

@@ -1,7 +1,15 @@
 //! Why three generals are too few.
 //!
-//! Without the fourth general's report, G2 cannot tell the first battle from the second, nor G3 the first from the
-//! third. No act names G4, because the replays do every act without him.
+//! G1 commands in three *battles* (runs of the algorithm), each with another traitor:
+//! 1. G1 tells G2 to attack, and the others to retreat.
+//! 2. G1 orders an attack, but G3 reports a retreat.
+//! 3. G1 orders a retreat, but G2 reports an attack.
+//!
+//! Without G4's report, the first battle looks to G2 like the second, so he must attack. To G3 it looks like the third,
+//! so he must retreat. Two loyal lieutenants then disagree.
+//!
+//! The story has four generals, and its replays repeat the acts with three, so no act names G4. On a lieutenant's
+//! plate, the fact "order" is what G1 said, and "last" is G4's report.
 
 use super::battles::{self, Battle, COMMANDER, G1, G2, G3, LIEUTENANT, battles, command, lied, order_attack};
 use super::{Card, Script, decisions, delay};
@@ -98,8 +106,8 @@ fn obedience(world: &World, lang: Lang) -> String {
 
 /// Fixes the delays, so that G3's report reaches G2 before G4's. `None` once that is done.
 fn fix_delays(world: &World) -> Option<Input> {
-    let most = Byzantine::of(world)?.delay_max.0;
-    let [usual, short] = [2, 4].map(|part| Latency::Fixed(Micros(most / part)));
+    let delay_max_us = Byzantine::of(world)?.delay_max.0;
+    let [usual, short] = [2, 4].map(|divisor| Latency::Fixed(Micros(delay_max_us / divisor)));
     let network = world.network();
     if network.default_settings().latency != usual {
         return Some(Input::Link(LinkTo::All, LinkChange::Latency(usual)));
@@ -135,11 +143,14 @@ fn is_tied<const G1_LIES: bool>(world: &World, _: &[Record]) -> bool {
     };
     let votes = view::votes(byzantine, &battle.heard, G1, G2);
     let tie = [Some(Order::Attack), Some(Order::Retreat), None];
-    lies(world, if G1_LIES { G1 } else { G3 }) && votes == tie.map(|order| (order, false))
+    let traitor = if G1_LIES { G1 } else { G3 };
+    let has_timed_out = false;
+    lies(world, traitor) && votes == tie.map(|order| (order, has_timed_out))
 }
 
 fn decision(world: &World, id: NodeId) -> Option<Order> {
-    part(world, id)?.1.decided
+    let (_, battle) = part(world, id)?;
+    battle.decided
 }
 
 // The options of both questions.
@@ -203,7 +214,7 @@ fn playground() -> Playground<Voting> {
         .asks(Text::new("Why are three generals too few for one traitor?", "为什么三位将军容忍不了一个叛徒？"))
         .start(scene, &start)
         .suggest(Text::new("Let G1 lie", "让 G1 说谎"), &commander)
-        // Only offered, because the first side must keep its promise after the suggested presses.
+        // A playground's first side must survive all suggested acts. G3's lie defeats it, so these are only offered.
         .offer(Text::new("Let G3 lie instead", "改让 G3 说谎"), &lieutenant)
         .offer(Text::new("Let G2 lie instead", "改让 G2 说谎"), &other_lieutenant)
 }
@@ -235,7 +246,8 @@ fn explain(played: &Played<Voting>, lang: Lang) -> Vec<Sentence> {
     let is_tie = matches!(heard[..], [(_, one), (_, other)] if one != other);
     if let Some((record, order)) = battle.decision(id).filter(|_| is_tie) {
         let order = words::order(order, lang);
-        let words = match earlier.iter().any(|it| it.heard(id) == heard && !it.has_lied(id)) {
+        let has_heard_same_before = earlier.iter().any(|it| it.heard(id) == heard && !it.has_lied(id));
+        let words = match has_heard_same_before {
             false => say!(
                 lang,
                 "G{id} hears one word against another, and cannot tell who lies. His rule says: {order}.",
@@ -270,7 +282,7 @@ fn conclusion(battle: &Battle<'_>, earlier: &[Battle<'_>], lang: Lang) -> String
             "G3 obeys the opposite order. They need a fourth general to break the tie.",
             "G3 服从的却是相反的命令。要打破平票，还需要第四位将军。"
         ),
-        None if battle.has_lied(G2) && battle.decision(G3).is_some_and(|it| it.1 == Order::Retreat) => say!(
+        None if battle.has_lied(G2) && battle.decision(G3).is_some_and(|(_, order)| order == Order::Retreat) => say!(
             lang,
             "He has to, since G1 is loyal. So attacking in every tie would fail too.",
             "G1 是忠诚的，他只能如此。所以平票就进攻同样行不通。"

@@ -103,6 +103,7 @@ fn whatever_one_of_four_says_to_whom_the_rest_agree() {
 #[test]
 fn whatever_two_of_seven_say_the_rest_agree() {
     for number in 0..300_u32 {
+        // The numbers cycle through all pairs of different generals.
         let first = u16::try_from(number % 7).expect("small");
         let second = (first + 1 + u16::try_from(number / 7 % 6).expect("small")) % 7;
         let lie = |traitor, salt: u32| {
@@ -280,26 +281,27 @@ fn of_two_updates_from_the_same_version_one_at_most_passes() {
 fn a_representative_in_doubt_waits_for_the_decision() {
     use quorum::Reply::{Passed, TooFew, Value};
     let three = Quorum::new(vec![1; 3], 2);
-    let cut = |id| at(1, Input::Cut(NodeId(3), NodeId(id)));
-    // The client crashes when it has decided; what it sent gets nowhere.
+    let (writer, reader) = (3, 4);
     let mut world = World::new(three, WorldConfig { seed: 1, link: LINK });
     let mut trace = Vec::new();
-    let acts = [at(1, ask(3, &Request::Add(7)))];
+    let acts = [at(1, ask(writer, &Request::Add(7)))];
     let mut until = Micros::ZERO;
     let passed = |trace: &[Record<Quorum>]| {
         trace.iter().any(|record| matches!(record.what, What::Replied { reply: Some(Passed(..)), .. }))
     };
     let mut acts = &acts[..];
+    // Small steps stop the run after the writer's decision, before its messages arrive.
     while !passed(&trace) {
         until += Micros(100);
         let due = acts.iter().take_while(|(at, _)| *at <= until).count();
         drive(&mut world, &mut [], &acts[..due], until, &mut trace);
         acts = &acts[due..];
     }
-    let cuts: Vec<_> = (0..3).map(|id| (until, cut(id).1)).collect();
+    // Those messages are lost and the writer crashes, so the reader finds the copies locked.
+    let cuts: Vec<_> = (0..3).map(|id| (until, Input::Cut(NodeId(writer), NodeId(id)))).collect();
     drive(&mut world, &mut [], &cuts, until, &mut trace);
-    let read = |ms| (until + Micros::from_ms(ms), ask(4, &Request::Read));
-    drive(&mut world, &mut [], &[(until, crash(3)), read(10)], until + Micros::from_s(2), &mut trace);
+    let read = |ms| (until + Micros::from_ms(ms), ask(reader, &Request::Read));
+    drive(&mut world, &mut [], &[(until, crash(writer)), read(10)], until + Micros::from_s(2), &mut trace);
     let last = |trace: &[Record<Quorum>]| {
         trace.iter().rev().find_map(|record| match record.what {
             What::Replied { reply, .. } => reply,
@@ -307,9 +309,10 @@ fn a_representative_in_doubt_waits_for_the_decision() {
         })
     };
     assert_eq!(last(&trace), Some(TooFew));
+    // Once the writer is back, the copies learn its decision.
     let back = [
         (until + Micros::from_s(2), Input::HealAll),
-        (until + Micros::from_s(2), Input::node(NodeId(3), NodeFault::Restart)),
+        (until + Micros::from_s(2), Input::node(NodeId(writer), NodeFault::Restart)),
         read(3_000),
     ];
     drive(&mut world, &mut [], &back, until + Micros::from_s(5), &mut trace);

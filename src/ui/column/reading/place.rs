@@ -8,6 +8,9 @@ use gloo_events::EventListener;
 use web_sys::Element;
 use yew::prelude::*;
 
+/// The value of `READ` in a URL that opens the tab at no particular section.
+const NO_SECTION: &str = "1";
+
 /// The id of the element of the part with this name.
 pub fn id(anchor: &str) -> String {
     format!("read-{anchor}")
@@ -52,16 +55,25 @@ pub fn use_place(is_loaded: bool, story: Option<&'static str>) {
         // Any saved position, even 0, makes a reload return to this tab.
         resume::set_read_at(&entry, saved_scroll_top.or(Some(0)));
         // If the history entry is unchanged on unmount, the reader switched tabs, so the position is forgotten.
-        move || _ = (resume::entry().as_ref() == Some(&entry)).then(|| resume::set_read_at(&entry, None))
+        move || {
+            if resume::entry().as_ref() == Some(&entry) {
+                resume::set_read_at(&entry, None);
+            }
+        }
     });
-    use_tab_address(READ, story.map_or_else(|| "1".to_owned(), |name| format!("story.{name}")));
+    use_tab_address(READ, story.map_or_else(|| NO_SECTION.to_owned(), |name| format!("story.{name}")));
     use_effect_with(is_loaded, move |is_loaded| {
         let window = web_sys::window().filter(|_| *is_loaded);
         let listener = window.and_then(|window| {
             let page = window.document()?.document_element()?;
             match saved_scroll_top {
                 Some(top) => page.set_scroll_top(top),
-                None => asked(&site_url::asked(), READ).map_or((), scroll_to),
+                None => {
+                    let hash = site_url::asked();
+                    if let Some(anchor) = asked(&hash, READ) {
+                        scroll_to(anchor);
+                    }
+                }
             }
             Some(EventListener::new(&window, "scroll", move |_| resume::set_read_at(&entry, Some(page.scroll_top()))))
         });

@@ -1,5 +1,11 @@
 //! The cut in the space-time diagram: a movable handle on each node's line, and the result: whether the cut is
 //! consistent and which messages cross it.
+//!
+//! A *cut* picks a time on each node's line. A message that is sent before the cut and not received by then is *in
+//! flight* across it. One that is received before the cut but sent after it makes the cut inconsistent (`broken`).
+//!
+//! Positions are pairs (`lane`, `along`): perpendicular to the time axis, and along it. [`Field::xy`] converts a
+//! position or a size to SVG's axes, since time may run to the right (`across`) or down.
 
 use super::field::Field;
 use crate::i18n::{Lang, fill};
@@ -63,6 +69,7 @@ impl CutView<'_> {
         let field = &self.field;
         let along = |id| field.along(self.cut.at(id));
         let handles: Vec<(f64, f64)> = self.nodes().map(|(id, _)| (field.lane(id), along(id))).collect();
+        // Extend the line from the outermost handles to the field's edges.
         let start = handles.first().map(|&(_, along)| (field.lanes.0, along));
         let end = handles.last().map(|&(_, along)| (field.lanes.1, along));
         let line: Vec<String> = start
@@ -92,7 +99,9 @@ impl CutView<'_> {
     fn handle(&self, node: NodeId, name: &str) -> Html {
         let field = &self.field;
         let (x, y) = field.at(node, self.cut.at(node));
-        let (count, passed) = self.cut.passed(self.diagram, node, self.past().0);
+        // To a screen reader, the handle is a slider over the times at which this node has events.
+        let (window_start, _) = self.past();
+        let (count, passed) = self.cut.passed(self.diagram, node, window_start);
         let bar = |class: &'static str, (wide, long): (f64, f64)| {
             let (width, height) = field.xy(f64::min(wide, field.gap()), long);
             html! {
@@ -268,6 +277,7 @@ impl CutView<'_> {
     /// The time and the description of the node's last event before the cut.
     fn describe_last_event(&self, node: NodeId) -> Option<(Micros, String)> {
         let (id, at) = self.cut.last_event(self.diagram, node)?;
+        // Fetch the row of this one event: the latest, of any kind, before the next id.
         let rows = self.events.emit(EventQuery {
             before: Some(RecordId(id.0.saturating_add(1))),
             count: 1,

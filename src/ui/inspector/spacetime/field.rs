@@ -19,6 +19,13 @@ const NAME_HEIGHT: f64 = 14.0;
 const NAME_WIDTH: f64 = 22.0;
 /// With more messages than this, the labels would overlap and are left out.
 const LABELS_MAX: usize = 150;
+/// From a node's name to the start of its line, if the name is beside or above that line.
+const NAME_GAP_BESIDE: f64 = 6.0;
+const NAME_GAP_ABOVE: f64 = 10.0;
+const HALF_TEXT_HEIGHT: f64 = 4.0;
+/// How far a message's label is raised above its arrow.
+const LABEL_RISE: f64 = 3.0;
+const MILLION: f64 = 1e6;
 
 /// The area in which one branch is drawn. A position in it has two coordinates: `along` the time axis, and `lane`,
 /// perpendicular to that axis. Each node's line has a constant `lane`.
@@ -55,6 +62,7 @@ impl Field {
         self.lanes.0 + self.gap() * (f64::from(node.0) + 0.5)
     }
 
+    /// Pixels per microsecond.
     fn scale(&self) -> f64 {
         (self.time.1 - self.time.0) / (self.axis.until - self.axis.from).0.max(1) as f64
     }
@@ -154,8 +162,8 @@ impl Drawing<'_> {
             let (from, until) = (field.xy(lane, field.time.0), field.xy(lane, field.time.1));
             // Beside its line where time runs to the right, and above it where it runs down.
             let (x, y) = match field.across {
-                true => (field.time.0 - 6.0, lane + 4.0),
-                false => (lane, field.time.0 - 10.0),
+                true => (field.time.0 - NAME_GAP_BESIDE, lane + HALF_TEXT_HEIGHT),
+                false => (lane, field.time.0 - NAME_GAP_ABOVE),
             };
             let class = if field.across { "lane__name lane__name--beside" } else { "lane__name" };
             html! {
@@ -180,14 +188,17 @@ impl Drawing<'_> {
 
     fn arrow(&self, field: &Field, arrow: &SpaceTimeArrow, has_labels: bool) -> Html {
         let (from, to) = (field.lane(arrow.from), field.lane(arrow.to));
-        let reached = from + (to - from) * f64::from(arrow.end_ppm) / 1e6;
+        // `end_ppm` is how far the arrow gets towards the receiver, in millionths.
+        let reached = from + (to - from) * f64::from(arrow.end_ppm) / MILLION;
         let line = ((from, field.along(arrow.sent_at)), (reached, field.along(arrow.end_at)));
         // Clip the arrow: it may be a thousand windows long, and a dashed line of that length freezes the browser.
         let length = field.time.1 - field.time.0;
-        let Some((a, b)) = clipped(line, (field.time.0 - length, field.time.1 + 2.0 * length)) else {
+        // The anchored layer moves by up to one length, hence the extra length at the end.
+        let drawn_range = (field.time.0 - length, field.time.1 + 2.0 * length);
+        let Some(((start_lane, start_along), (end_lane, end_along))) = clipped(line, drawn_range) else {
             return Html::default();
         };
-        let (start, end) = (field.xy(a.0, a.1), field.xy(b.0, b.1));
+        let (start, end) = (field.xy(start_lane, start_along), field.xy(end_lane, end_along));
         let id = arrow.ended.unwrap_or(arrow.sent);
         let is_cause = self.is_cause(arrow.sent) || arrow.ended.is_some_and(|id| self.is_cause(id));
         let is_among = |arrows: &[&SpaceTimeArrow]| arrows.iter().any(|a| a.message == arrow.message);
@@ -204,7 +215,9 @@ impl Drawing<'_> {
             self.news_class(arrow.sent),
         );
         let line = segment(start, end);
-        let letters = field.xy(a.0 + (b.0 - a.0) * LABEL_POSITION, a.1 + (b.1 - a.1) * LABEL_POSITION);
+        let label_lane = start_lane + (end_lane - start_lane) * LABEL_POSITION;
+        let label_along = start_along + (end_along - start_along) * LABEL_POSITION;
+        let (label_x, label_y) = field.xy(label_lane, label_along);
         html! {
             <g key={arrow.message.0} {class} onclick={self.show_causes(id)}>
                 if has_labels {
@@ -214,7 +227,7 @@ impl Drawing<'_> {
                 <path class="arrow__line" d={line} />
                 <path class="arrow__head" d={head(start, end, arrow.lost)} />
                 if has_labels {
-                    <text x={px(letters.0)} y={px(letters.1 - 3.0)}>{ arrow.letters }</text>
+                    <text x={px(label_x)} y={px(label_y - LABEL_RISE)}>{ arrow.letters }</text>
                 }
             </g>
         }
@@ -250,15 +263,22 @@ impl Drawing<'_> {
 
 type Position = (f64, f64);
 
-/// The part of a line that lies between two places along the axis; its ends are given as (across, along).
-fn clipped((a, b): (Position, Position), (low, high): (f64, f64)) -> Option<(Position, Position)> {
-    let length = b.1 - a.1;
-    let at = |along: f64| match length.abs() < 1e-9 {
-        true => a,
-        false => (a.0 + (b.0 - a.0) * (along - a.1) / length, along),
+/// The part of a line whose `along` is between `low` and `high`, if any. Its ends are given as (lane,
+/// along).
+fn clipped((start, end): (Position, Position), (low, high): (f64, f64)) -> Option<(Position, Position)> {
+    const EPSILON: f64 = 1e-9;
+    let ((start_lane, start_along), (end_lane, end_along)) = (start, end);
+    let length = end_along - start_along;
+    let point_at = |along: f64| match length.abs() < EPSILON {
+        true => start,
+        false => (start_lane + (end_lane - start_lane) * (along - start_along) / length, along),
     };
-    let (first, last) = (a.1.max(low), b.1.min(high));
-    (first <= last).then(|| (if first == a.1 { a } else { at(first) }, if last == b.1 { b } else { at(last) }))
+    let (first, last) = (start_along.max(low), end_along.min(high));
+    (first <= last).then(|| {
+        let clipped_start = if first == start_along { start } else { point_at(first) };
+        let clipped_end = if last == end_along { end } else { point_at(last) };
+        (clipped_start, clipped_end)
+    })
 }
 
 /// A line as the data of a path.
@@ -268,14 +288,18 @@ pub fn segment((x1, y1): Position, (x2, y2): Position) -> String {
 
 /// The head of an arrow; a cross where a message was lost.
 fn head((x1, y1): Position, (x2, y2): Position, lost: bool) -> String {
+    const CROSS_ARM: f64 = 4.0;
+    const BARB_LENGTH: f64 = 8.0;
+    const BARB_RADIANS: f64 = 0.4;
+
     if lost {
-        let [left, right, up, down] = [x2 - 4.0, x2 + 4.0, y2 - 4.0, y2 + 4.0].map(px);
+        let [left, right, up, down] = [x2 - CROSS_ARM, x2 + CROSS_ARM, y2 - CROSS_ARM, y2 + CROSS_ARM].map(px);
         return format!("M{left} {up}L{right} {down}M{right} {up}L{left} {down}");
     }
     let angle = libm::atan2(y2 - y1, x2 - x1);
     let barb = |turn: f64| {
-        let (y, x) = sin_cos(angle + turn);
-        format!("{} {}", px(x2 - 8.0 * x), px(y2 - 8.0 * y))
+        let (sin, cos) = sin_cos(angle + turn);
+        format!("{} {}", px(x2 - BARB_LENGTH * cos), px(y2 - BARB_LENGTH * sin))
     };
-    format!("M{}L{} {}L{}", barb(0.4), px(x2), px(y2), barb(-0.4))
+    format!("M{}L{} {}L{}", barb(BARB_RADIANS), px(x2), px(y2), barb(-BARB_RADIANS))
 }

@@ -1,4 +1,6 @@
 //! Divides the space-time diagram's area between the time axis and one [`Field`] per branch. Lengths are in pixels.
+//!
+//! Each node has a line along the time axis. A field's `lanes` is the range over which those lines are spread.
 
 use super::field::Field;
 use crate::scene::Axis;
@@ -26,6 +28,10 @@ const RESERVED_IF_HORIZONTAL: f64 = 450.0;
 const RESERVED_IF_VERTICAL: f64 = 300.0;
 const HEIGHT_MIN: f64 = 240.0;
 const HEIGHT_MAX: f64 = 640.0;
+const FALLBACK_WINDOW_HEIGHT: f64 = 800.0;
+/// The margins at edges that have no labels.
+const SIDE_PADDING: f64 = 8.0;
+const VERTICAL_PADDING: f64 = 4.0;
 
 /// The space available to the diagram.
 #[derive(Copy, Clone, PartialEq, Debug)]
@@ -42,14 +48,18 @@ impl Room {
         let window = web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64());
         let across = is_compared || width >= HORIZONTAL_WIDTH_MIN;
         let reserved = if across { RESERVED_IF_HORIZONTAL } else { RESERVED_IF_VERTICAL };
-        Self { width, height: (window.unwrap_or(800.0) - reserved).clamp(HEIGHT_MIN, HEIGHT_MAX), across }
+        Self {
+            width,
+            height: (window.unwrap_or(FALLBACK_WINDOW_HEIGHT) - reserved).clamp(HEIGHT_MIN, HEIGHT_MAX),
+            across,
+        }
     }
 
     /// Where the axis of time begins and ends.
     pub fn time(&self) -> (f64, f64) {
         match self.across {
-            true => (LEFT, self.width - 8.0),
-            false => (TOP, self.height - 4.0),
+            true => (LEFT, self.width - SIDE_PADDING),
+            false => (TOP, self.height - VERTICAL_PADDING),
         }
     }
 
@@ -61,7 +71,7 @@ impl Room {
             let fields = nodes.iter().map(|nodes| field((LEFT, self.width), *nodes));
             return (fields.collect(), self.height);
         }
-        let title = if nodes.len() > 1 { TITLE } else { 4.0 };
+        let title = if nodes.len() > 1 { TITLE } else { VERTICAL_PADDING };
         let line_count = nodes.iter().sum::<usize>().max(1) as f64;
         let free = self.height - BOTTOM - title * nodes.len() as f64;
         let gap_min = if line_count > CROWDED_LINES { CROWDED_GAP_MIN } else { GAP_MIN };

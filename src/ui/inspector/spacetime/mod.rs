@@ -1,5 +1,11 @@
 //! The Space-time tab: a line for each node, time along it, and an arrow for each message (Lamport 1978). A click on
 //! an arrow or a mark asks why. A cut can be drawn across it, and another branch below it.
+//!
+//! A *cut* picks a time on each node's line, to test whether those states are consistent. A *branch* is an alternative
+//! history, which begins where the reader acted in the past.
+//!
+//! Each render reads the visible time range from the run, filters it, and lays out one [`Field`] per branch in the
+//! available [`Room`]. The [`Scope`] holds the reader's zoom and pan, and yields that range as an [`Axis`].
 
 mod annotations;
 mod cut;
@@ -114,11 +120,15 @@ pub struct SpaceTimePanel {
     pub(super) sorts: RefCell<Vec<Sort>>,
     /// The branch that is drawn below.
     pub(super) other: Option<usize>,
+    /// The event that the text search has selected.
     found: Option<RecordId>,
     pub(super) cut: Option<Cut>,
+    /// Where the drag that pans the diagram began.
     grab: Grab,
     pane: NodeRef,
+    /// The element in which the cut's handles move.
     area: NodeRef,
+    /// The node whose handle of the cut is being dragged.
     dragged: Rc<RefCell<Option<NodeId>>>,
     listeners: Option<Listeners>,
 }
@@ -162,13 +172,15 @@ impl Component for SpaceTimePanel {
         let is_comparable = |id: &usize| branches.get(*id).is_some_and(|branch| !branch.current);
         self.other = self.other.filter(is_comparable);
         let end = self.end_of(ctx.props());
+        // If the present has just left the window, start following it.
         self.scope = self.scope.gone_on(self.end, end);
         self.end = end;
         true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let (end, (first, last)) = (self.end, self.room().time());
+        let end = self.end;
+        let (axis_start_px, axis_end_px) = self.room().time();
         match msg {
             // A pane without width is being removed.
             Msg::Width(width) if width < 1.0 || (width - self.width).abs() < 1.0 => return false,
@@ -177,9 +189,9 @@ impl Component for SpaceTimePanel {
                 self.scope = self.scope.zoomed(end, self.scope.round(wider), None);
             }
             Msg::Magnify { factor, along } => {
-                let fraction = ((along - first) / (last - first)).clamp(0.0, 1.0);
-                let around = Micros((self.scope.span.0 as f64 * fraction) as u64);
-                let around = self.scope.axis(end).from + around;
+                let fraction = ((along - axis_start_px) / (axis_end_px - axis_start_px)).clamp(0.0, 1.0);
+                let offset = Micros((self.scope.span.0 as f64 * fraction) as u64);
+                let around = self.scope.axis(end).from + offset;
                 let span = Micros((self.scope.span.0 as f64 * factor) as u64);
                 self.scope = self.scope.zoomed(end, span, Some(around));
             }
@@ -187,7 +199,7 @@ impl Component for SpaceTimePanel {
             Msg::First => self.scope = self.scope.moved(end, Micros::ZERO),
             Msg::Present => self.scope = Scope::along(self.scope.span),
             Msg::Drag { from, by } => {
-                let moved = by.abs() / (last - first) * self.scope.span.0 as f64;
+                let moved = by.abs() / (axis_end_px - axis_start_px) * self.scope.span.0 as f64;
                 let moved = Micros(moved as u64);
                 let from = if by > 0.0 { from - moved } else { from + moved };
                 self.scope = self.scope.moved(end, from);
@@ -215,20 +227,20 @@ impl Component for SpaceTimePanel {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (props, lang) = (ctx.props(), lang(ctx));
         let axis = self.scope.axis(self.end);
+        // A comparison reads the current branch by its id, which includes its known future. `None` reads up to
+        // now.
         let branch = self.other.and_then(|_| current(&props.branches));
         let unfiltered = read_window(props, axis, branch);
         // Any omitted message could make a cut inconsistent or be in flight across it.
         let can_check_cut = self.other.is_none() && unfiltered.arrows.len() <= DRAWN_MAX;
-        let cut = self.cut.as_ref();
-        let cut = cut.filter(|cut| can_check_cut && cut.nodes() == unfiltered.names.len());
-        let cut = cut.map(|cut| (Rc::new(unfiltered.clone()), cut.within(axis.from, props.now)));
-        let crossing = cut.as_ref().map(|(diagram, cut)| cut.crossing(diagram));
-        let crossing = crossing.unwrap_or_default();
+        let usable_cut = self.cut.as_ref().filter(|cut| can_check_cut && cut.nodes() == unfiltered.names.len());
+        let diagram_and_cut = usable_cut.map(|cut| (Rc::new(unfiltered.clone()), cut.within(axis.from, props.now)));
+        let crossing = diagram_and_cut.as_ref().map(|(diagram, cut)| cut.crossing(diagram)).unwrap_or_default();
+
         let shown = self.filtered_branches(props, axis, unfiltered);
         let nodes: Vec<usize> = shown.iter().map(|one| one.diagram.names.len()).collect();
         let (fields, height) = self.room().fields(axis, &nodes);
-        let cut_view = cut.as_ref().zip(fields.first());
-        let cut_view = cut_view.map(|((diagram, cut), field)| CutView {
+        let cut_view = diagram_and_cut.as_ref().zip(fields.first()).map(|((diagram, cut), field)| CutView {
             lang,
             diagram,
             field: *field,
@@ -240,6 +252,7 @@ impl Component for SpaceTimePanel {
             events: &props.events,
             set: ctx.link().callback(|cut| Msg::Cut(Some(cut))),
         });
+        // A new cut runs straight across, halfway through the visible past.
         let middle = Micros((axis.from.0 + props.now.0.max(axis.from.0)) / 2);
         let names = shown.first().map_or(&[][..], |one| &one.diagram.names);
         // The number of children is constant, so that Yew keeps the pane's element, and with it the listeners.
@@ -300,6 +313,7 @@ impl SpaceTimePanel {
         self.other = other;
         self.end = self.end_of(props);
         self.scope = match self.divergence_time(props) {
+            // Put the divergence a quarter of the way into the window.
             Some(at) => Scope { from: Some(at - Micros(self.scope.span.0 / 4)), ..self.scope },
             None => Scope::along(self.scope.span),
         };
@@ -322,11 +336,11 @@ impl SpaceTimePanel {
             let is_current = shown.is_empty();
             annotations::keep_sorts(&self.sorts, &diagram);
             diagram.sift(&self.filter);
-            let is_wanted = |id| {
+            let survives_thinning = |id| {
                 let is_cause = |row: &EventRow| row.id == id;
                 is_current && (self.found == Some(id) || props.why.iter().any(is_cause))
             };
-            let left_out = diagram.thin(DRAWN_MAX, is_wanted);
+            let left_out = diagram.thin(DRAWN_MAX, survives_thinning);
             let branch = if is_current { current(&props.branches) } else { self.other };
             let branch = branch.filter(|_| self.other.is_some());
             let branch = branch.and_then(|id| props.branches.get(id));
@@ -348,6 +362,7 @@ impl SpaceTimePanel {
         let (props, link) = (ctx.props(), ctx.link());
         let across = self.room().across;
         let from = self.scope.axis(self.end).from;
+        // Only the current branch, at index 0, has highlights and takes clicks.
         let nothing = Crossing::default();
         let drawings = shown.iter().zip(fields).enumerate();
         let drawings: Vec<Drawing> = drawings

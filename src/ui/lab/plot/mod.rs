@@ -2,6 +2,9 @@
 //!
 //! A [`Theory`] is a formula. Its `about` is the index of the series that it predicts. If that is `None`, the formula
 //! is a common *mistake*, which is drawn dashed for comparison.
+//!
+//! A *series* is one measured line. A [`Sample`] sums up its trials at one x: a `value`, and an error bar (its
+//! *spread*) from `low` to `high`. A [`Scale`] maps values to coordinates.
 
 mod ends;
 
@@ -14,10 +17,22 @@ use crate::ui::stage::shapes::{outline, px};
 use ends::{End, labelled};
 use yew::prelude::*;
 
-/// The plot's width and height, and the coordinates at which each axis starts and ends. A unit is about a pixel.
-const SIZE: (f64, f64) = (380.0, 250.0);
-const X_AXIS: (f64, f64) = (46.0, 250.0);
-const Y_AXIS: (f64, f64) = (208.0, 26.0);
+/// The size of the figure. A unit is about a pixel.
+const WIDTH: f64 = 380.0;
+const HEIGHT: f64 = 250.0;
+/// The edges of the area between the axes. The lines' labels stand to its right.
+const LEFT: f64 = 46.0;
+const RIGHT: f64 = 250.0;
+const TOP: f64 = 26.0;
+const BOTTOM: f64 = 208.0;
+/// Where the texts around that area stand.
+const X_TICKS_BASELINE: f64 = BOTTOM + 15.0;
+const X_TITLE_BASELINE: f64 = HEIGHT - 8.0;
+const Y_TICKS_RIGHT: f64 = LEFT - 6.0;
+const END_LABELS_BOTTOM: f64 = HEIGHT - 20.0;
+const HALF_TEXT_HEIGHT: f64 = 4.0;
+const MARKER_RADIUS: f64 = 4.2;
+
 /// A mistaken formula is clipped if it exceeds the rest of the plot by more than this factor.
 const MISTAKE_FACTOR_MAX: f64 = 3.0;
 /// Shares that all stay below this value would look flat on an axis that ends at 1.
@@ -79,7 +94,7 @@ fn y_scale(run: &Measurement, samples: &[(usize, f64, Sample)]) -> Scale {
         let predicted = xs.filter_map(|x| (theory.value)(run.params(), *x));
         predicted.collect::<Vec<f64>>()
     };
-    let (own, mistakes): (Vec<&Theory>, Vec<&Theory>) =
+    let (correct, mistakes): (Vec<&Theory>, Vec<&Theory>) =
         experiment.theory.iter().partition(|theory| theory.about.is_some());
     let spreads = samples.iter().flat_map(|(.., sample)| {
         // An interval can reach below zero, where a logarithmic axis has nothing.
@@ -87,23 +102,25 @@ fn y_scale(run: &Measurement, samples: &[(usize, f64, Sample)]) -> Scale {
         [low, sample.value, sample.high]
     });
     let mut numbers: Vec<f64> = spreads.collect();
-    numbers.extend(own.into_iter().flat_map(predicted));
+    numbers.extend(correct.into_iter().flat_map(predicted));
     if experiment.summary == Summary::Share && !experiment.y.log {
-        let is_small = (f64::MIN_POSITIVE..SMALL_SHARE).contains(&numbers.iter().copied().fold(0.0, f64::max));
+        // An axis of shares runs from 0 to 1, unless all of them are small.
+        let largest = numbers.iter().copied().fold(0.0, f64::max);
+        let is_small = (f64::MIN_POSITIVE..SMALL_SHARE).contains(&largest);
         numbers.push(0.0);
         numbers.extend((!is_small).then_some(1.0));
     }
     let top = numbers.iter().copied().fold(f64::NEG_INFINITY, f64::max);
     let is_near = |value: &f64| top <= 0.0 || *value <= MISTAKE_FACTOR_MAX * top;
     numbers.extend(mistakes.into_iter().flat_map(predicted).filter(is_near));
-    Scale::new(experiment.y.log, numbers, Y_AXIS)
+    Scale::new(experiment.y.log, numbers, (BOTTOM, TOP))
 }
 
 /// The plot.
 pub fn figure(run: &Measurement, lang: Lang) -> Html {
     let experiment = run.experiment();
     let samples = samples(run);
-    let x = Scale::new(experiment.x.log, run.xs().iter().copied(), X_AXIS);
+    let x = Scale::new(experiment.x.log, run.xs().iter().copied(), (LEFT, RIGHT));
     let y = y_scale(run, &samples);
     let name = fill(
         LabStrings::of(lang).plot_name,
@@ -111,13 +128,13 @@ pub fn figure(run: &Measurement, lang: Lang) -> Html {
     );
     let series = recoloured_series(run);
     let ends = line_ends(run, &samples, (&x, &y), lang);
-    let (ends, bottom) = labelled(ends, (X_AXIS.1, SIZE.0), SIZE.1 - 20.0);
+    let (ends, bottom) = labelled(ends, (RIGHT, WIDTH), END_LABELS_BOTTOM);
     let has_theory = |index| experiment.theory.iter().any(|theory| theory.about == Some(index));
     let paths = series.iter().enumerate().filter(|(index, _)| !has_theory(*index));
     let paths = paths.map(|(index, series)| connecting_line(index, series, &samples, (&x, &y)));
     let points = samples.iter().map(|(index, at, sample)| point(*index, &series[*index], (x.at(*at), sample), &y));
     html! {
-        <svg class="plot" viewBox={format!("0 0 {} {}", px(SIZE.0), px(SIZE.1.max(bottom)))} role="img"
+        <svg class="plot" viewBox={format!("0 0 {} {}", px(WIDTH), px(HEIGHT.max(bottom)))} role="img"
             aria-label={name}>
             { x_axis(&x, &experiment.x, lang) }
             { y_axis(&y, &experiment.y, lang) }
@@ -171,17 +188,17 @@ fn x_axis(x: &Scale, axis: &Axis, lang: Lang) -> Html {
         let at = px(x.at(tick));
         html! {
             <>
-                <line class="plot__grid" x1={at.clone()} x2={at.clone()} y1={px(Y_AXIS.0)} y2={px(Y_AXIS.1)} />
-                <text class="plot__across" x={at} y={px(Y_AXIS.0 + 15.0)}>{ tick_words(tick) }</text>
+                <line class="plot__grid" x1={at.clone()} x2={at.clone()} y1={px(BOTTOM)} y2={px(TOP)} />
+                <text class="plot__across" x={at} y={px(X_TICKS_BASELINE)}>{ tick_words(tick) }</text>
             </>
         }
     };
-    let middle = px((X_AXIS.0 + X_AXIS.1) / 2.0);
+    let middle = px((LEFT + RIGHT) / 2.0);
     html! {
         <g aria-hidden="true">
             { for x.ticks().into_iter().map(tick) }
-            <line class="plot__axis" x1={px(X_AXIS.0)} x2={px(X_AXIS.1)} y1={px(Y_AXIS.0)} y2={px(Y_AXIS.0)} />
-            <text class="plot__across" x={middle} y={px(SIZE.1 - 8.0)}>{ axis_label(axis, lang) }</text>
+            <line class="plot__axis" x1={px(LEFT)} x2={px(RIGHT)} y1={px(BOTTOM)} y2={px(BOTTOM)} />
+            <text class="plot__across" x={middle} y={px(X_TITLE_BASELINE)}>{ axis_label(axis, lang) }</text>
         </g>
     }
 }
@@ -191,15 +208,15 @@ fn y_axis(y: &Scale, axis: &Axis, lang: Lang) -> Html {
         let at = y.at(tick);
         html! {
             <>
-                <line class="plot__grid" x1={px(X_AXIS.0)} x2={px(X_AXIS.1)} y1={px(at)} y2={px(at)} />
-                <text class="plot__up" x={px(X_AXIS.0 - 6.0)} y={px(at + 4.0)}>{ tick_words(tick) }</text>
+                <line class="plot__grid" x1={px(LEFT)} x2={px(RIGHT)} y1={px(at)} y2={px(at)} />
+                <text class="plot__up" x={px(Y_TICKS_RIGHT)} y={px(at + HALF_TEXT_HEIGHT)}>{ tick_words(tick) }</text>
             </>
         }
     };
     html! {
         <g aria-hidden="true">
             { for y.ticks().into_iter().map(tick) }
-            <line class="plot__axis" x1={px(X_AXIS.0)} x2={px(X_AXIS.0)} y1={px(Y_AXIS.0)} y2={px(Y_AXIS.1)} />
+            <line class="plot__axis" x1={px(LEFT)} x2={px(LEFT)} y1={px(BOTTOM)} y2={px(TOP)} />
             <text x="4" y="13">{ axis_label(axis, lang) }</text>
         </g>
     }
@@ -228,12 +245,14 @@ fn connecting_line(index: usize, series: &Series, samples: &[(usize, f64, Sample
 
 fn point(index: usize, series: &Series, (at, sample): (f64, &Sample), y: &Scale) -> Html {
     let (low, high) = (y.at(sample.low), y.at(sample.high));
-    let spread = format!("M{0} {1}V{2}M{3} {1}h6M{3} {2}h6", px(at), px(low), px(high), px(at - 3.0));
+    // The error bar: a vertical line, with a cap 6 units wide at each end.
+    let cap_left = at - 3.0;
+    let spread = format!("M{0} {1}V{2}M{3} {1}h6M{3} {2}h6", px(at), px(low), px(high), px(cap_left));
     html! {
         <g class={classes!("plot__point", tint(series.tint))}>
             <path d={spread} />
             <g transform={format!("translate({} {})", px(at), px(y.at(sample.value)))}>
-                { outline(shape(index), 4.2, "plot__mark") }
+                { outline(shape(index), MARKER_RADIUS, "plot__mark") }
             </g>
         </g>
     }
@@ -247,7 +266,7 @@ fn legend(run: &Measurement, lang: Lang) -> Html {
         html! {
             <li>
                 <svg class={classes!("plot__point", tint(series.tint))} viewBox="-12 -7 24 14" aria-hidden="true">
-                    <path d="M0 -7V7" />{ outline(shape(index), 4.2, "plot__mark") }
+                    <path d="M0 -7V7" />{ outline(shape(index), MARKER_RADIUS, "plot__mark") }
                 </svg>
                 <span>{ series.label.get(lang) }</span>
             </li>

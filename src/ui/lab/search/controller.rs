@@ -169,6 +169,7 @@ impl Controller {
             self.explored = None;
             self.linear = None;
         }
+        // A verdict on the history is also stale if it covers more time than the shown run has.
         let is_ahead = |linear: &Linearity| linear.until > shown.known_until;
         if matches!(&self.linear, Some(Ok(linear)) if is_ahead(linear)) {
             self.linear = None;
@@ -283,11 +284,11 @@ pub fn start(controller: &Rc<RefCell<Controller>>, job: Job, lesson: &str, link:
     };
     state.began_ms = Date::now();
     state.jobs += 1;
-    let jobs = state.jobs;
+    let job_number = state.jobs;
     let update_if_current = move |controller: &Rc<RefCell<Controller>>, change: &mut dyn FnMut(&mut Controller)| {
         let redraw = {
             let mut controller = controller.borrow_mut();
-            if controller.jobs != jobs {
+            if controller.jobs != job_number {
                 return;
             }
             change(&mut controller);
@@ -301,9 +302,12 @@ pub fn start(controller: &Rc<RefCell<Controller>>, job: Job, lesson: &str, link:
     let background = Background::start(
         &task,
         move |reply| {
+            // An `FnMut` cannot give away what it captures, so the reply is taken out of an `Option`.
             let mut reply = Some(reply);
             update_if_current(&for_replies, &mut |controller| {
-                reply.take().into_iter().for_each(|reply| controller.receive(reply))
+                if let Some(reply) = reply.take() {
+                    controller.receive(reply);
+                }
             });
         },
         move || {

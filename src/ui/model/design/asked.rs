@@ -2,6 +2,8 @@
 //!
 //! A query can name a level, a design (`Choices`) and a scorecard cell. Instead of a level it can define a *brief*: a
 //! teacher's own budget, incidents and targets, with a title and a story (its `Wording`).
+//!
+//! Chat apps often include the punctuation after a link in it. `unstuck` strips that from a value.
 
 use crate::homework::briefs::{STORY_CHARS_MAX, TITLE_CHARS_MAX, Wording};
 use crate::homework::query::{decoded, encoded, plain_or_packed, unstuck, value};
@@ -77,6 +79,7 @@ impl Asked {
                 brief_fields.push((key, plain.trim_end_matches(|it: char| !it.is_ascii_alphanumeric()).to_owned()));
                 continue;
             }
+            // A handed-in run has its own level and design, which override the rest of the query.
             if key == "run" {
                 let Address { level, choices, .. } = handed_in(unstuck(value))?;
                 return Self { level: Some(level), choices: Some(choices), ..Self::default() }.validated();
@@ -87,7 +90,9 @@ impl Asked {
                 "brief" => asked.set_level(Level::parse_brief(&value)?)?,
                 "task" | "show" => {
                     let level = Level::of_task(value.trim_start_matches("task."))?;
-                    (asked.level, asked.choices) = (Some(level), (key == "show").then(|| level.solution()));
+                    asked.level = Some(level);
+                    // `show=` opens the task's solution.
+                    asked.choices = (key == "show").then(|| level.solution());
                 }
                 "cell" => {
                     let cell = Incident::parse(&value);
@@ -97,10 +102,12 @@ impl Asked {
                 "watch" => asked.is_watched = value != "0",
                 "write" => asked.is_writing = value != "0",
                 "lang" | "embed" | "title" | "story" | "words" => {}
+                // Any other key is one of the choices of the design.
                 _ => choices_text += &format!("{key}={value} "),
             }
         }
-        if !brief_fields.is_empty() || has_wording && asked.level.is_none() {
+        let defines_brief = !brief_fields.is_empty() || (has_wording && asked.level.is_none());
+        if defines_brief {
             asked.set_level(Level::own(Brief::read(&brief_fields)?))?;
         }
         if !choices_text.is_empty() {
@@ -109,8 +116,10 @@ impl Asked {
         asked.validated()
     }
 
+    /// A second level overrides the first, unless either is a brief.
     fn set_level(&mut self, level: Level) -> Result<(), Text> {
         match self.level.replace(level) {
+            // Briefs sort after all other levels, so the greater is a brief if either is.
             Some(other) if other != level && other.max(level).brief().is_some() => Err(Text::new(
                 "a brief is named together with a level or another brief",
                 "委托与关卡或另一份委托同时出现",
@@ -130,9 +139,12 @@ impl Asked {
             self.choices.and_then(|choices| level.refusal(choices)).or(incident_error)
         };
         let needs_level = self.choices.is_some() || self.cell.is_some();
-        let first =
+        let first_fitting =
             || Level::all().chain(Level::briefs()).find(|level| problem(*level).is_none()).unwrap_or(Level::OPEN);
-        let level = self.level.or_else(|| needs_level.then(first));
-        level.and_then(problem).map_or(Ok(Self { level, ..self }), Err)
+        let level = self.level.or_else(|| needs_level.then(first_fitting));
+        match level.and_then(problem) {
+            Some(error) => Err(error),
+            None => Ok(Self { level, ..self }),
+        }
     }
 }

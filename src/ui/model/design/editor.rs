@@ -18,16 +18,22 @@ pub enum Trend {
     Worse,
 }
 
+/// Whether `cell` is noticeably worse than `other` in any figure. Lost orders and latency count only if
+/// they miss their target.
+fn is_worse(cell: &Cell, other: &Cell) -> bool {
+    let serves_fewer = other.served_percent() >= cell.served_percent() + NOTICEABLE_POINTS;
+    let loses_a_tenth_more = cell.lost > other.lost + other.lost / 10;
+    let is_a_fifth_slower = cell.slow_ms > other.slow_ms + other.slow_ms / 5;
+    let has_half_more_duplicates = cell.twice > other.twice + other.twice / 2;
+    serves_fewer
+        || (loses_a_tenth_more && !cell.targets.allows_lost(cell.lost))
+        || (is_a_fifth_slower && !cell.targets.allows_slow(cell.slow_ms))
+        || has_half_more_duplicates
+}
+
 impl Trend {
+    /// `None` if the cell passed both times, or has hardly changed.
     pub fn between(before: &Cell, now: &Cell) -> Option<Self> {
-        // Worse means: fewer requests served, over 10 % more lost or 20 % slower while missing that target, or over 50
-        // % more duplicates.
-        let is_worse = |one: &Cell, other: &Cell| {
-            other.served_percent() >= one.served_percent() + NOTICEABLE_POINTS
-                || one.lost > other.lost + other.lost / 10 && !one.targets.allows_lost(one.lost)
-                || one.slow_ms > other.slow_ms + other.slow_ms / 5 && !one.targets.allows_slow(one.slow_ms)
-                || one.twice > other.twice + other.twice / 2
-        };
         match (before.reason, now.reason) {
             (Some(_), None) => Some(Self::Fixed),
             (None, Some(_)) => Some(Self::Worse),
@@ -143,6 +149,7 @@ impl Editor {
         self.before.first().map(|it| it.choices).filter(|choices| *choices != self.choices)
     }
 
+    /// An incident's result for the [earlier](Self::earlier) design.
     pub fn before(&self, incident: Incident) -> Option<&Cell> {
         self.earlier().and(self.before.get(self.cell_index(incident)?)).map(|it| &it.cell)
     }
@@ -155,6 +162,7 @@ impl Editor {
         self.level.incidents().iter().copied().filter(|incident| self.trend(*incident) == Some(trend)).collect()
     }
 
+    /// How many of the latest results are passes.
     pub fn passed(&self) -> usize {
         self.cells.iter().flatten().filter(|it| it.cell.reason.is_none()).count()
     }

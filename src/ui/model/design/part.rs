@@ -2,6 +2,9 @@
 //!
 //! A design (`Choices`) has a number for each `Choice`, and its parts follow from those. For example, `Server(3)`
 //! exists if `Choice::Servers` is at least 3.
+//!
+//! Levels unlock the choices one by one: `choice.level()` is the number of the first level that offers it, and
+//! `Level::OPEN` offers all. A *zone* here is an availability zone.
 
 use crate::lessons::design::scorecard::{Choice, Choices, Cure, Incident, Level, Need, RAFT, ShopPart};
 use serde::{Deserialize, Serialize};
@@ -63,15 +66,18 @@ impl Part {
 
     /// Whether it is the next of its kind that this level sells.
     pub fn is_for_sale(self, level: Level, choices: Choices) -> bool {
-        let fits = match self {
+        let suits_design = match self {
+            // It comes with setting the standby to Raft.
             Self::ThirdCopy => false,
             Self::Monitor => !choices.has_raft(),
             Self::ZoneC => choices.has_raft(),
             _ => true,
         };
-        fits && self
-            .enabling_choice()
-            .is_some_and(|(choice, least)| choice.level() <= level.number() && choices.get(choice) + 1 == least)
+        suits_design
+            && self.enabling_choice().is_some_and(|(choice, least)| {
+                let is_unlocked = choice.level() <= level.number();
+                is_unlocked && choices.get(choice) + 1 == least
+            })
     }
 
     /// Whether this level is the first in which it can be bought.
@@ -109,7 +115,9 @@ impl Part {
             Self::Server(_) => price_of(Choice::Servers) / choices.get(Choice::Servers),
             Self::Cache(_) => price_of(Choice::Caches) / choices.get(Choice::Caches).max(1),
             Self::Monitor => price_of(Choice::Failover) + price_of(Choice::Fencing),
+            // Zone A is free, so the other zones share the price.
             Self::ZoneB | Self::ZoneC => price_of(Choice::Zones) / (choices.get(Choice::Zones) - 1).max(1),
+            // A replica costs as much as the database that it copies.
             Self::Standby | Self::ThirdCopy => price_of(Choice::Database),
             _ => self.settings(Level::OPEN).into_iter().map(price_of).sum(),
         }
@@ -173,5 +181,8 @@ impl Part {
 /// Sets a choice, and removes whatever depended on its old value. Fails with the new value's missing prerequisite.
 pub fn chosen(choices: Choices, choice: Choice, value: u8) -> Result<Choices, Need> {
     let changed = choices.with(choice, value);
-    changed.unmet().find(|need| need.choice == choice).map_or(Ok(changed.pruned()), Err)
+    match changed.unmet().find(|need| need.choice == choice) {
+        Some(need) => Err(need),
+        None => Ok(changed.pruned()),
+    }
 }

@@ -1,4 +1,8 @@
 //! The bin: texts that were deleted or overwritten. Only the user removes one.
+//!
+//! All documents of a list share one storage key for the bin. Its value is a sequence of *entries*, each a slot (the
+//! number of a document in its list), a space and a text. A program and the designs have a key each, and entries
+//! without slots. A write that the browser has refused is *held* in `Documents::unsaved`.
 
 use super::{Documents, Id, List, Slot, Target, Write};
 
@@ -34,7 +38,9 @@ impl Documents {
             let (slot, text) = entry.split_once(' ')?;
             Some(Binned { list, slot: slot.parse().ok()?, text: text.to_owned() })
         };
-        self.bin_entries(&list.id(0)).iter().filter_map(read).collect()
+        // Every slot of the list leads to the same bin.
+        let any_document = list.id(0);
+        self.bin_entries(&any_document).iter().filter_map(read).collect()
     }
 
     /// Keeps a text that is about to be replaced. The document is not overwritten until this is saved.

@@ -38,7 +38,7 @@ fn course(title: &str) -> String {
     format!("l=retry&title={title}&v=1")
 }
 
-/// Another design for each number below 144.
+/// A different design for each number below 144: the choices are its digits, in the bases 4, 3, 3, 2 and 2.
 fn design(number: usize) -> Choices {
     let servers = number % 4 + 1;
     let retries = ["off", "at-once", "backoff"][number / 4 % 3];
@@ -128,16 +128,20 @@ impl User {
     fn edit_for_class(&mut self, tab: &mut Tab) {
         let (page, library) = (&tab.page, Library::open(&tab.page));
         match self.random.below(10) {
+            // Retitle the course.
             0 | 1 => {
                 let title = self.type_over(&tab.course_title);
                 SavedLinks::courses(page).save_edit(&course(&tab.course_title), &course(&title));
                 tab.course_title = title;
             }
+            // Hand the course out.
             2 if !tab.course_title.is_empty() => {
                 SavedLinks::courses(page).save_final(&course(&tab.course_title));
                 self.hand_out(&tab.course_title);
             }
+            // Add a story.
             3 => tab.story = Some(library.add(&Story { title: self.new_word(), ..Story::default() }, En).unwrap().slot),
+            // Retitle the story.
             4 | 5 => {
                 let Some((slot, Ok(mut story))) = tab.story.map(|slot| (slot, library.story(slot, En))) else { return };
                 let count = library.stories(En).len();
@@ -145,16 +149,19 @@ impl User {
                 library.amend(slot, &story);
                 assert_eq!(Library::open(page).stories(En).len(), count, "typing adds no story");
             }
+            // Retitle the brief in the form.
             6 | 7 => {
                 let mut edited = tab.form.clone();
                 edited.wording.title = self.type_over(&edited.wording.title);
                 tab.form.save_edit(page, &edited);
                 tab.form = edited;
             }
+            // Save the form as a brief.
             8 if tab.form != blank_form() && tab.form.level(En).is_ok() => {
                 tab.form.finish(page);
                 self.hand_out(&tab.form.wording.title);
             }
+            // Open another unfinished brief.
             _ => tab.form = self.pick(&tab.form.others(page)).unwrap_or_else(blank_form),
         }
     }
@@ -190,6 +197,7 @@ impl User {
             }
             (5, Some(item), _) => {
                 let title = self.new_word();
+                // A rename replaces the old name. If it is refused, the new title was never stored.
                 self.kept.remove(&my_courses.rename(&item, &title).map_or(title, |_| item.name(En)));
             }
             (6, ..) => {
@@ -215,10 +223,12 @@ fn accounted_for(browser: &Browser, tabs: &[Tab]) -> BTreeSet<String> {
 fn a_text_goes_only_by_an_explicit_act_or_after_a_warning() {
     for seed in 0..testkit::seeds::seeds(90).max(6) {
         let browser = Browser::with(["{}", STORAGE_0_1_5, STORAGE_0_1_6][seed as usize % 3]);
+        // All that the browser starts with must be kept, except the assignment's starter program.
         let kept =
             accounted_for(&browser, &[]).into_iter().filter(|word| *word != program(&Browser::default().open()).source);
         let mut user =
             User { random: Random::stream(seed, 0), count: 0, kept: kept.collect(), handed_out: BTreeSet::new() };
+        // Every other browser starts out full.
         let mut room = (seed % 2 == 0).then_some(0);
         browser.set_room(room);
         let mut tabs = [Tab::open(&browser), Tab::open(&browser)];

@@ -1,5 +1,6 @@
 //! What the page may read of [`Modes`], and the changes that leave the same run on the stage.
 
+use super::owned::NEVER;
 use super::{Authorship, Mode, Modes, OwnedRun, PLAY_TAB};
 use crate::sim::{Input, InputError, Micros};
 use crate::ui::model::run::RunCell;
@@ -12,7 +13,7 @@ impl Modes {
         let mut modes = Self::autoplay(lesson, Some(run));
         modes.shown.mode = Mode::Story;
         modes.shown.own = false;
-        modes.shown.authorship = Authorship::since(u32::MAX);
+        modes.shown.authorship = Authorship::since(NEVER);
         modes
     }
 
@@ -21,7 +22,7 @@ impl Modes {
     pub fn watching(lesson: Option<&'static crate::lessons::Opening>, run: RunCell) -> Self {
         let mut modes = Self { tab: PLAY_TAB, ..Self::autoplay(lesson, Some(run)) };
         modes.shown.mode = Mode::Free;
-        modes.shown.authorship = Authorship::since(u32::MAX);
+        modes.shown.authorship = Authorship::since(NEVER);
         modes
     }
 

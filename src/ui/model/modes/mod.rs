@@ -3,6 +3,10 @@
 //!
 //! One run is *shown*, and the other owners' runs are *parked*. A run that a new one of the same owner replaces is kept
 //! as `left` if it has progress, so that the reader can return to it.
+//!
+//! A run's *settings* are its parameters and its seed. Playgrounds have a reserved seed. The tab *Play* shows the
+//! playground until the learner brings a run of their own there. Methods that return `Option<()>` give `None` if they
+//! did not show a run.
 
 mod access;
 mod arrival;
@@ -60,7 +64,7 @@ pub enum Mode {
 /// What the reader does.
 pub enum Event {
     Tab(&'static str),
-    /// Takes a tool, or otherwise takes the run over.
+    /// Selects a fault tool, or otherwise takes the run over.
     TakeOver,
     /// Is about to inject inputs. If the page `has_card` in which to explain them, they may go into the story's run.
     Act {
@@ -110,7 +114,7 @@ pub struct Modes {
     /// The parameters and the seed of the story and the tasks. A playground's never get here.
     settings: Option<(Params, u64)>,
     /// Whether the tab Play has the learner's run, and not the playground.
-    plays_own: bool,
+    play_tab_has_own_run: bool,
     effects: Effects,
 }
 
@@ -134,7 +138,7 @@ impl Modes {
             }
             Event::EndReplayWithout => {}
         }
-        self.note_settings();
+        self.remember_settings();
         core::mem::take(&mut self.effects)
     }
 
@@ -148,7 +152,7 @@ impl Modes {
         self.lesson.zip(self.shown.session()).is_some_and(|(lesson, run)| has_playground(lesson, &**run))
     }
 
-    fn note_settings(&mut self) {
+    fn remember_settings(&mut self) {
         let run = self.shown.session().filter(|_| self.story_behind_replay.is_none());
         if let Some(run) = run.filter(|run| run.seed() != PLAYGROUND_SEED) {
             self.settings = Some((run.params().clone(), run.seed()));
@@ -190,15 +194,16 @@ impl Modes {
         self.tab = tab;
         let shown = &self.shown;
         // Somebody else's run follows the reader to any of the learner's tabs, and an interrupted story to *Play*.
-        let takes_run_along = shown.interrupted.is_some() && tab == PLAY_TAB || !shown.own;
+        let takes_run_along = (shown.interrupted.is_some() && tab == PLAY_TAB) || !shown.own;
         // A stored run, or one that was shared at a card, has its own text in the story's tab.
         let has_own_text =
-            shown.watched().is_some() || shown.owner() == Owner::Learner && !shown.is_own() && shown.is_at_card();
+            shown.watched().is_some() || (shown.owner() == Owner::Learner && !shown.is_own() && shown.is_at_card());
         match (tab, shown.mode) {
             (READING_TAB | PRACTICE_TAB, _) => {}
             (STORY_TAB, _) if has_own_text => {}
             (STORY_TAB, _) => _ = self.switch_to(Owner::Story),
             (_, Mode::Story) if takes_run_along => self.take_over(),
+            // The guard itself shows the playground. If it cannot, the next arms apply.
             _ if tab == PLAY_TAB && self.show_playground().is_some() => {}
             (_, Mode::Alive) => self.take_over(),
             _ => _ = self.switch_to(Owner::Learner),
@@ -219,8 +224,11 @@ impl Modes {
         };
         let next = match self.parked[owner as usize].take_if(has_same_settings) {
             Some(parked) => parked,
-            None if owner == Owner::Story => self.begin(settings, Mode::Story, false)?,
-            None => self.begin(settings, Mode::Free, self.tab == PLAY_TAB)?,
+            None => {
+                let mode = if owner == Owner::Story { Mode::Story } else { Mode::Free };
+                let has_traffic = mode == Mode::Free && self.tab == PLAY_TAB;
+                self.begin(settings, mode, has_traffic)?
+            }
         };
         self.show(next);
         Some(())
@@ -231,21 +239,24 @@ impl Modes {
         if self.shown.owner() == Owner::Playground {
             return Some(());
         }
-        if let Some(parked) = self.parked[Owner::Playground as usize].take_if(|_| !self.plays_own) {
+        if let Some(parked) = self.parked[Owner::Playground as usize].take_if(|_| !self.play_tab_has_own_run) {
             self.show(parked);
             return Some(());
         }
+        // A run with these settings that the learner has worked on takes precedence over a new playground.
         let last = self.parked[Owner::Learner as usize].as_ref().unwrap_or(&self.shown);
         let has_same_settings = last.session()?.params() == &self.settings.as_ref()?.0;
-        self.plays_own |= has_same_settings && last.owner() == Owner::Learner && last.has_progress();
-        (!self.plays_own).then(|| self.open_playground())?
+        self.play_tab_has_own_run |= has_same_settings && last.owner() == Owner::Learner && last.has_progress();
+        if self.play_tab_has_own_run { None } else { self.open_playground() }
     }
 
     fn open_playground(&mut self) -> Option<()> {
         let (player, run) = Player::start(&**self.shown.session()?, self.lesson?.open)?;
         let player = Some(Box::new(player));
         self.show(OwnedRun { player, ..OwnedRun::new(run, Mode::Free) });
-        (self.tab, self.plays_own, self.effects.is_new) = (PLAY_TAB, false, true);
+        self.tab = PLAY_TAB;
+        self.play_tab_has_own_run = false;
+        self.effects.is_new = true;
         Some(())
     }
 
@@ -262,6 +273,8 @@ impl Modes {
         self.give_to_learner();
     }
 
+    /// Shows a copy of the story's run for the learner, and parks the original without the acts that
+    /// interrupted it.
     fn copy_story(&mut self, step: u32) -> Option<()> {
         let story = &mut self.shown;
         let (run, first) = (story.session()?.fork()?, story.interrupted.unwrap_or(step));
@@ -297,10 +310,12 @@ impl Modes {
             self.tab = PLAY_TAB;
         }
         if self.tab == PLAY_TAB {
-            self.plays_own = !is_playground;
+            self.play_tab_has_own_run = !is_playground;
         }
     }
 
+    /// Lets the coming act interrupt the story, or else takes the run over. Either way the act counts as the
+    /// reader's.
     fn before_act(&mut self, has_card: bool) {
         let keeps_story = has_card && self.shown.mode == Mode::Story && !self.shown.is_started_by_run_button;
         if !keeps_story {
@@ -329,6 +344,7 @@ impl Modes {
         self.shown.resume_story();
     }
 
+    /// See [`Event::Adopt`].
     fn adopt(&mut self, story: Option<OwnedRun>) {
         self.give_to_learner();
         let shown = &mut self.shown;
@@ -343,30 +359,35 @@ impl Modes {
     /// Replaces the shown run with a new one. `None` if the lesson refuses the settings.
     fn restart(&mut self, params: Params, seed: u64) -> Option<()> {
         let run = self.shown.session()?;
-        let is_same = (run.params(), run.seed()) == (&params, seed);
-        let questions = is_same.then(|| run.questions_met());
+        let is_same_run = (run.params(), run.seed()) == (&params, seed);
+        // An identical run does not ask the same questions again.
+        let questions = is_same_run.then(|| run.questions_met());
         drop(run);
         let settings = match self.shown.owner() {
-            Owner::Playground if is_same && self.open_playground().is_some() => return Some(()),
+            // The guard itself restarts the playground.
+            Owner::Playground if is_same_run && self.open_playground().is_some() => return Some(()),
             Owner::Playground if self.shown.player.is_some() => self.outside_playground(&params, seed)?,
             _ => (params, seed),
         };
         let is_free = self.tab != STORY_TAB && self.shown.mode == Mode::Free;
         let is_other_story = self.settings.as_ref().is_some_and(|usual| usual.0 != settings.0);
-        let next = self.begin(settings, if is_free { Mode::Free } else { Mode::Story }, false)?;
+        let mode = if is_free { Mode::Free } else { Mode::Story };
+        let has_traffic = false;
+        let next = self.begin(settings, mode, has_traffic)?;
         next.run.as_ref()?.borrow_mut().pass_questions(questions.unwrap_or_default());
-        if !is_same {
-            self.plays_own =
-                !has_playground(self.lesson?, &**next.session()?) || self.tab == PLAY_TAB && !is_other_story;
+        if !is_same_run {
+            let is_reseeded_under_play = self.tab == PLAY_TAB && !is_other_story;
+            self.play_tab_has_own_run = !has_playground(self.lesson?, &**next.session()?) || is_reseeded_under_play;
         }
         if !is_free {
             self.continue_story();
         }
         self.show(next);
         if is_other_story {
+            // The parked playground belongs to the previous story.
             let last = self.parked[Owner::Playground as usize].take();
             self.keep_for_return(last);
-            self.note_settings();
+            self.remember_settings();
             if self.tab == PLAY_TAB {
                 self.show_playground();
             }
@@ -388,7 +409,7 @@ impl Modes {
         let Some(left) = self.left.take() else { return };
         self.show(left);
         match self.shown.mode {
-            Mode::Free if self.shown.was_helped => (self.tab, self.plays_own) = (PLAY_TAB, true),
+            Mode::Free if self.shown.was_helped => (self.tab, self.play_tab_has_own_run) = (PLAY_TAB, true),
             Mode::Free => self.go_to_learners_tab(),
             _ if is_learners_tab(self.tab) => self.tab = STORY_TAB,
             _ => {}

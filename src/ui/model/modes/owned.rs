@@ -1,4 +1,8 @@
 //! A run together with who acted in it, which decides whether solving a task in it earns credit.
+//!
+//! A task is earned only by the reader's own work. They must have acted in the run or chosen its settings. They earn
+//! nothing in a playground, for a task that a shared run had already solved, or where the story did some of the work
+//! (*foreign work*). The run's script holds everybody's inputs, and `acts` only the reader's.
 
 use super::Mode;
 use super::given::Given;
@@ -10,7 +14,10 @@ use kit::session::Playable;
 use kit::session::playground::{PLAYGROUND_SEED, Player};
 use std::cell::Ref;
 
-/// Divides a run's acts by author. `u32::MAX` stands for a step that is never reached.
+/// A step that no run reaches.
+pub(super) const NEVER: u32 = u32::MAX;
+
+/// Divides a run's acts by author.
 #[derive(Copy, Clone, Default)]
 pub struct Authorship {
     /// The acts before this step were autoplay's or the story's, and the explanation leaves them out.
@@ -21,8 +28,9 @@ pub struct Authorship {
 
 impl Authorship {
     /// For a run that somebody else played: all acts are explained, and none is the reader's.
-    pub const SHARED: Self = Self { first_step: 0, own_from: u32::MAX };
+    pub const SHARED: Self = Self { first_step: 0, own_from: NEVER };
 
+    /// The acts from this step on are the reader's, and only those are explained.
     pub fn since(step: u32) -> Self {
         Self { first_step: step, own_from: step }
     }
@@ -92,6 +100,7 @@ impl OwnedRun {
         Some(copy)
     }
 
+    /// Takes back the acts with which the reader has interrupted the story.
     pub(super) fn undo_interruption(&mut self) {
         if let Some(act) = self.acts.iter().rfind(|act| Some(act.step) == self.interrupted) {
             self.take_back(act.step, act.at);
@@ -99,6 +108,7 @@ impl OwnedRun {
         self.resume_story();
     }
 
+    /// All playgrounds, and only they, use one reserved seed.
     fn has_playground_seed(&self) -> bool {
         self.session().is_some_and(|run| run.seed() == PLAYGROUND_SEED)
     }
@@ -137,7 +147,11 @@ impl OwnedRun {
         let is_worked_on = self.is_set_up || !self.acts.is_empty() || !self.own;
         match self.mode {
             Mode::Alive => false,
-            Mode::Story => is_worked_on || self.selected_card != Some(run.story().len()),
+            Mode::Story if is_worked_on => true,
+            Mode::Story => {
+                let summary_index = run.story().len();
+                self.selected_card != Some(summary_index)
+            }
             Mode::Free => is_worked_on,
         }
     }
@@ -145,7 +159,7 @@ impl OwnedRun {
     /// Whether a fault is not the reader's, or a task was solved before they acted.
     pub(super) fn has_foreign_work(&self) -> bool {
         let first = self.acts.iter().map(|act| act.step).min();
-        self.has_foreign_work_by(first.unwrap_or(u32::MAX))
+        self.has_foreign_work_by(first.unwrap_or(NEVER))
     }
 
     /// Whether a fault is not the reader's, or a task was solved before the step `first`.
@@ -160,9 +174,10 @@ impl OwnedRun {
 
     /// Whether the reader has earned a task that the run solves.
     pub fn earns(&self, task: &str) -> bool {
-        let is_helped = self.was_helped || self.mode == Mode::Story && self.has_foreign_work();
+        let is_helped = self.was_helped || (self.mode == Mode::Story && self.has_foreign_work());
         let is_given = self.is_own() && self.given.has(task);
-        (self.is_set_up || !self.acts.is_empty()) && !(is_helped || is_given || self.has_playground_seed())
+        let has_contributed = self.is_set_up || !self.acts.is_empty();
+        has_contributed && !(is_helped || is_given || self.has_playground_seed())
     }
 
     /// Injects the reader's inputs, and gives the reasons of those that were refused.
@@ -180,6 +195,7 @@ impl OwnedRun {
             }
         }
         if let Some(player) = &mut self.player {
+            // Adjust the playground's speed to the new act.
             player.hurry(&**run);
         }
         refused
@@ -191,7 +207,8 @@ impl OwnedRun {
             let mut run = run.borrow_mut();
             // Other branches keep their acts.
             let (branch_acts, is_only_branch) = (run.script().0, run.branches().len() == 1);
-            self.acts.retain(|act| act.step < step || !is_only_branch && !branch_acts.contains(act));
+            let is_on_other_branch = |act: &Entry| !is_only_branch && !branch_acts.contains(act);
+            self.acts.retain(|act| act.step < step || is_on_other_branch(act));
             run.take_back(step, at);
         }
         self.interrupted.take_if(|first| *first >= step);

@@ -31,6 +31,7 @@ enum Field {
     Pointer,
 }
 
+/// In the order of [`Field`]. `Pointer` comes last, so that format 1 can leave it out.
 const NAMES: [(Field, &str); 10] = [
     (Field::Format, "Format"),
     (Field::Story, "Story"),
@@ -77,10 +78,12 @@ fn entries(text: &str, indented: Indented, lang: Lang) -> Result<Vec<Entry>, Lin
         let indent = raw.chars().take_while(|it| it.is_whitespace()).count();
         let is_sentence =
             |it: &&Entry| matches!(it.field, Field::Text | Field::Question | Field::Answer | Field::Reason);
+        // A line that is indented below a sentence may begin with `#`, or with a word such as "reason:".
         let is_in_sentence = can_continue
             && indented == Indented::Continues
             && all.last().filter(is_sentence).is_some_and(|last| indent > last.indent);
-        if content.is_empty() || !is_in_sentence && content.split_whitespace().next() == Some("#") {
+        let is_comment = !is_in_sentence && content.split_whitespace().next() == Some("#");
+        if content.is_empty() || is_comment {
             can_continue = false;
             continue;
         }
@@ -92,27 +95,23 @@ fn entries(text: &str, indented: Indented, lang: Lang) -> Result<Vec<Entry>, Lin
         let field =
             names.iter().find(|(_, known)| *known == name || !is_in_sentence && known.eq_ignore_ascii_case(name));
         // A misspelt name, or one without its colon, must not become a part of the line before.
-        let looks_like_field = !name.is_empty() && !name.contains(' ') && !value.starts_with("//")
-            || names.iter().any(|(_, known)| content.split(' ').next() == Some(*known));
+        let is_word_and_colon = !name.is_empty() && !name.contains(' ');
+        let is_url = value.starts_with("//");
+        let starts_with_name = || names.iter().any(|(_, known)| content.split(' ').next() == Some(*known));
+        let looks_like_field = (is_word_and_colon && !is_url) || starts_with_name();
         let continues = can_continue && (!looks_like_field || indent > 0);
+        let could_be_link = || content.bytes().all(|it| it.is_ascii_graphic());
         match (field, all.last_mut()) {
             (Some(&(field, _)), _) => all.push(Entry { line, indent, field, value: value.to_owned() }),
-            (None, Some(last))
-                if continues && (last.field != Field::Run || content.bytes().all(|it| it.is_ascii_graphic())) =>
-            {
+            (None, Some(last)) if continues && (last.field != Field::Run || could_be_link()) => {
                 // Wrapped lines are joined with a space, except in a run's link and after Chinese.
                 let is_chinese = |letter: char| letter >= '\u{2e80}';
                 let omits_space = last.field == Field::Run || last.value.is_empty() || last.value.ends_with(is_chinese);
                 last.value.extend([if omits_space { "" } else { " " }, &content]);
             }
             _ => {
-                return Err((
-                    line,
-                    fill(
-                        StoryStrings::of(lang).no_field,
-                        &[&Vec::from_iter(names.iter().map(|(_, known)| *known)).join(", ")],
-                    ),
-                ));
+                let known_names = Vec::from_iter(names.iter().map(|(_, known)| *known)).join(", ");
+                return Err((line, fill(StoryStrings::of(lang).no_field, &[&known_names])));
             }
         }
         can_continue = true;
@@ -127,6 +126,7 @@ fn run_link(value: &str, lang: Lang) -> Result<String, String> {
     match lesson_of(link).map(|lesson| crate::lessons::position(&lesson)) {
         Ok(Some(_)) => Ok(link.to_owned()),
         Ok(None) | Err(LinkError::OtherVersion(_)) => Err(strings.newer.to_owned()),
+        // The link is intact, but carries a program's source code.
         Err(_) if split_link(link).is_ok() => Err(strings.run_has_code.to_owned()),
         Err(_) => Err(strings.run_damaged.to_owned()),
     }
@@ -149,9 +149,10 @@ fn set_field(moment: &mut Moment, Entry { field, value, .. }: &Entry, lang: Lang
         }
         Field::Pointer => {
             let strings = StoryStrings::of(lang);
-            let line = moment.text.lines().count().checked_sub(1).filter(|line| moment.pointers[*line].is_none());
-            moment.pointers[line.ok_or(strings.pointer_misplaced)?] =
-                Some(pointers::read(value).ok_or(strings.pointer_damaged)?);
+            // A pointer ties the latest line of text to something on the stage. A line has at most one.
+            let free_line = moment.text.lines().count().checked_sub(1).filter(|line| moment.pointers[*line].is_none());
+            let pointer = pointers::read(value).ok_or(strings.pointer_damaged)?;
+            moment.pointers[free_line.ok_or(strings.pointer_misplaced)?] = Some(pointer);
         }
         Field::Run => moment.run = run_link(value, lang)?,
     }
@@ -195,6 +196,7 @@ impl Story {
 
     fn parse(text: &str, indented: Indented, lang: Lang) -> Result<Self, LineError> {
         let (mut story, strings) = (Self::default(), StoryStrings::of(lang));
+        // Each `Moment` begins a block. The block before the first is the header.
         for block in entries(text, indented, lang)?.chunk_by(|_, next| next.field != Field::Moment) {
             let (first, mut moment, mut seen) = (&block[0], Moment::default(), [false; NAMES.len()]);
             for entry in block {

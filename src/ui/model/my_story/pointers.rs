@@ -1,4 +1,7 @@
 //! A pointer ties a sentence of a moment to a node, a link or a message, which then carries the sentence's number.
+//!
+//! A *moment* is a slide of a teacher's story. A `Card` tells the stage what to highlight, and a *trail* is the drawn
+//! path of one message.
 
 use super::Moment;
 use crate::i18n::Lang;
@@ -62,11 +65,17 @@ impl Moment {
         if old.len() == new.len() {
             return;
         }
-        let same_at_end = old.iter().rev().zip(new.iter().rev()).take_while(|(old, new)| old == new).count();
+        // The lines that both texts end with take their pointers along. Earlier lines keep those at their indexes.
+        let tail_len = old.iter().rev().zip(new.iter().rev()).take_while(|(old, new)| old == new).count();
+        let (old_tail_start, new_tail_start) = (old.len() - tail_len, new.len() - tail_len);
         self.pointers = core::array::from_fn(|index| {
-            let old_index = match index + same_at_end >= new.len() {
-                true => index + old.len() - new.len(),
-                false => Some(index).filter(|index| index + same_at_end < old.len())?,
+            let old_index = if index >= new_tail_start {
+                old_tail_start + (index - new_tail_start)
+            } else if index < old_tail_start {
+                index
+            } else {
+                // This line was inserted.
+                return None;
             };
             *self.pointers.get(old_index)?
         });
@@ -94,7 +103,7 @@ impl Moment {
                 None => Subject::Nodes(Vec::new()),
             }));
         }
-        // A single loss is what such a moment is about, so it stays in the picture even without a pointer.
+        // If exactly one message was just lost, the moment is probably about it, so draw it even without a pointer.
         let messages = run.scene(linger(run), lang).messages;
         if let [lost] = Vec::from_iter(messages.iter().filter(|it| it.lost.is_some()))[..]
             && card.trails.iter().all(|trail| trail.id != lost.id)

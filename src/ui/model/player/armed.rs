@@ -1,11 +1,16 @@
 //! A fault that waits for the next message on a link. While one is armed, the run advances in such short stretches that no
 //! message on that link can be both sent and delivered within one.
+//!
+//! Such a fault is *armed*, and the message that it will hit is *awaited*.
 
 use super::RunPlayer;
 use crate::session::Advance;
 use crate::sim::{Latency, MessageId, Micros};
 use crate::ui::model::command::{ArmedFault, Command};
 use kit::session::Playable;
+
+/// The smallest step of virtual time. A message is last in flight one tick before it arrives.
+const TICK: Micros = Micros(1);
 
 /// How long a frame may look for the message.
 const BUDGET_MS: f64 = 12.0;
@@ -14,7 +19,7 @@ const BUDGET_MS: f64 = 12.0;
 fn awaited(player: &mut RunPlayer) -> Option<(MessageId, Micros)> {
     player.sandbox.armed_fault()?;
     let scene = player.run.borrow().scene(Micros::ZERO, player.lang);
-    player.sandbox.awaited_message(&scene).map(|message| (message.id, message.leg.until_at - Micros(1)))
+    player.sandbox.awaited_message(&scene).map(|message| (message.id, message.leg.until_at - TICK))
 }
 
 /// Injects the fault if its message has travelled `min_ppm` millionths of the link's length, or is about to arrive. Returns
@@ -39,9 +44,10 @@ pub fn safe_until(player: &mut RunPlayer) -> Micros {
         Some(Latency::Uniform(one, other)) => one.min(other),
         Some(Latency::Normal(..)) | None => Micros::ZERO,
     };
-    // The next event is the first that can send a message.
-    let flight = least_latency(from, to).min(least_latency(to, from)) - Micros(1);
-    awaited_until.or(run.status().next_at.map(|next_at| next_at + flight)).unwrap_or(Micros::MAX)
+    // If no message is awaited yet, the next event is the first that can send one. That message then stays in
+    // flight for at least this long.
+    let shortest_flight = least_latency(from, to).min(least_latency(to, from)) - TICK;
+    awaited_until.or(run.status().next_at.map(|next_at| next_at + shortest_flight)).unwrap_or(Micros::MAX)
 }
 
 /// Runs up to `end`, but stops early once the message for an armed fault is in flight.

@@ -1,5 +1,9 @@
 //! Explains the learner's run: its account, how things stand now (a `Report`), whether the lesson's guarantee still
 //! holds, a playground's outcomes, and marks for the stage and the timeline.
+//!
+//! The account has *chapters*, each headed by an act, and their *lines* tell what followed. A playground's *suggestion*
+//! is a prepared act, for which the lesson has its own sentences. Its *outcomes* are the results with and without the
+//! safeguard.
 
 use super::snapshot::set_if_changed;
 use crate::i18n::{Lang, fill};
@@ -114,6 +118,7 @@ impl ActExplanation {
         set_if_changed(&mut self.chapters, self.account.as_mut().map_or_else(Vec::new, |it| it.chapters(run)));
         let status = run.status();
         let lines = self.chapters.last().into_iter().flat_map(|chapter| &chapter.lines);
+        // `status.step` counts completed steps, so these are the lines of the step that has just run.
         let marked = lines.filter(|line| status.in_past && line.step + 1 == status.step);
         self.marked_nodes = marked.flat_map(|line| line.nodes.iter().copied()).collect();
     }
@@ -140,20 +145,22 @@ impl ActExplanation {
         self.playground = playground.map(|playground| playground.view(run, lang));
         self.planned_at = playground.and_then(|playground| playground.next_at(run));
         self.guarantee = report.as_ref().and_then(|_| guarantee_of(run, playground, lang));
+        // A property may hold only because it exempts faulty nodes. Its exception says what went wrong on those.
         if let Some(guarantee) = &mut self.guarantee
             && let Some(exception) = run.properties().iter().find_map(|property| run.exception(property.id))
         {
             guarantee.words.extend([" ", exception.get(lang)]);
         }
         // A suggestion's sentences and its outcomes are heard as one.
-        let between = if report.as_ref().is_some_and(|it| it.is_suggested) { " " } else { "\n" };
+        let separator = if report.as_ref().is_some_and(|it| it.is_suggested) { " " } else { "\n" };
         let mut spoken = report.as_ref().map_or_else(Vec::new, |it| spoken_report(it, self.chapters.last(), lang));
         spoken.extend(self.spoken_outcomes(lang));
         if self.report.as_deref() != report.as_ref() {
             self.report = report.map(Rc::new);
         }
-        let spoken = spoken.join(between);
-        (core::mem::replace(&mut self.spoken, spoken.clone()) != spoken).then_some(spoken)
+        let spoken = spoken.join(separator);
+        let previous = core::mem::replace(&mut self.spoken, spoken.clone());
+        (previous != spoken).then_some(spoken)
     }
 
     /// Updates the marks on the stage and the timeline. Pins, which show the sentences' numbers, are included only if
@@ -180,6 +187,8 @@ impl ActExplanation {
         let flags = flags.filter(|flag| is_visible || flag.kind != FlagKind::Pin);
         set_if_changed(&mut self.timeline_flags, Vec::from_iter(flags.cloned()));
         if let Some(report) = &self.report {
+            // By priority: the nodes that the act affected, leaders, crashed nodes, and then all. Repeats are
+            // harmless.
             let mut nodes = report.touched.clone();
             nodes.extend(report.consequences.iter().filter_map(|consequence| consequence.node));
             let leaders = scene.nodes.iter().filter(|node| node.glance.crowned);
@@ -217,8 +226,11 @@ pub fn side_label(view: &PlaygroundView, side: usize, strings: &PlayStrings) -> 
 fn spoken_report(report: &Report, chapter: Option<&Rc<Chapter>>, lang: Lang) -> Vec<String> {
     let mut spoken = Vec::from_iter(report.consequences.iter().map(|it| it.sentence.clone()));
     if let Some(chapter) = chapter.filter(|_| !report.is_suggested) {
-        let bold =
-            chapter.lines.iter().rev().filter(|line| line.is_major && line.records.len() <= line.nodes.len().max(1));
+        // Collect the latest lines first and the title last, and then reverse them into reading order.
+        let bold = chapter.lines.iter().rev().filter(|line| {
+            let counts_repeats = line.records.len() > line.nodes.len().max(1);
+            line.is_major && !counts_repeats
+        });
         spoken.extend(bold.take(SPOKEN_LINES_MAX).map(|line| line.sentence.clone()));
         spoken.push(chapter.title.clone() + lang.pick(".", "。"));
         spoken.reverse();

@@ -1,4 +1,11 @@
 //! Animation frames: how far each one moves the run, when the run pauses by itself, and how often the page is redrawn.
+//!
+//! A frame's work depends on the clock's [`Target`]. A *drive* plays to the story's next card or the next interesting
+//! event, a *replay* to a known step, and a *skip* fast-forwards. Without a target the run plays at a steady speed, or
+//! at *reading speed*, which slows down for each message. An *armed* fault waits for the next message on a link.
+//!
+//! Some steps are passed as function pointers, so that autoplay does not pull the full versions into the first
+//! download.
 
 use super::clock::{Resume, Target};
 use super::outbox::{Effect, Focus, NoticeKind};
@@ -52,7 +59,8 @@ impl RunPlayer {
     pub fn autoplay_frame(&mut self, frame_ms: f64) -> bool {
         let redraw = play_frame(self, frame_ms, |player, frame_ms| {
             let ended = advance_steadily(player, frame_ms, Micros::MAX, advance_plainly);
-            end_frame(player, ended, false, |player, _| player.clock.pause(Resume::Manually));
+            let has_deadline_or_plan = false;
+            end_frame(player, ended, has_deadline_or_plan, |player, _| player.clock.pause(Resume::Manually));
         });
         match redraw {
             Redraw::Nothing => {}
@@ -96,9 +104,10 @@ fn play_frame(player: &mut RunPlayer, frame_ms: f64, advance: fn(&mut RunPlayer,
     if !player.snapshot.staging.scene.messages.is_empty() {
         player.redraws.silent_renders = 0;
     }
+    // These change if `advance` restarts autoplay, or refreshes the snapshot itself.
     let versions = |player: &RunPlayer| (player.autoplay_round, player.snapshot.revision);
     let versions_before = versions(player);
-    let held_messages = player.clock.holds_messages();
+    let were_messages_held = player.clock.holds_messages();
     advance(player, frame_ms);
     let has_stepped = player.run.borrow().status().step != player.snapshot.status.step;
     let has_changed = versions(player) != versions_before;
@@ -112,7 +121,7 @@ fn play_frame(player: &mut RunPlayer, frame_ms: f64, advance: fn(&mut RunPlayer,
     } else if has_stepped && frame_ms - timer.stage_at_ms >= STAGE_EVERY_MS {
         timer.stage_at_ms = frame_ms;
         Redraw::Stage
-    } else if held_messages != player.clock.holds_messages() {
+    } else if were_messages_held != player.clock.holds_messages() {
         Redraw::Stage
     } else {
         Redraw::Nothing
@@ -190,7 +199,8 @@ fn advance_freely(player: &mut RunPlayer, frame_ms: f64) {
     let deadline = player.origin.deadline_at(&**player.run.borrow());
     let deadline = deadline.filter(|at| player.stops_at_violations && *at > now);
     let until = deadline.or(playground::planned_at(player)).unwrap_or(Micros::MAX);
-    armed::trigger(player, if player.clock.is_at_reading_speed() { VISIBLE_PROGRESS_PPM } else { 0 });
+    let min_progress_ppm = if player.clock.is_at_reading_speed() { VISIBLE_PROGRESS_PPM } else { 0 };
+    armed::trigger(player, min_progress_ppm);
     let ended = match player.clock.target() {
         Some(&Target::Time(at)) => advance_skip(player, at, until),
         _ if player.clock.is_at_reading_speed() => advance_at_reading_speed(player, frame_ms, until),

@@ -1,4 +1,7 @@
 //! Recomputes the snapshot and the `ActExplanation` after a command or a frame.
+//!
+//! The snapshot is what the views draw, and its [`Staging`] is the contents of the stage. An *interruption* is a
+//! question or a violation that pauses the run. A *drive* is the playback towards the next card.
 
 use super::outbox::Effect;
 use super::overlays::Overlay;
@@ -55,6 +58,7 @@ impl RunPlayer {
         let run = self.run.clone();
         let run = &**run.borrow();
         let mut staging = staging(self, run);
+        // The messages in flight are listed whenever the learner is in control.
         staging.has_list = authorship(self).is_some();
         let rows = if staging.has_list { in_flight(run, self.lang) } else { Vec::new() };
         set_if_changed(&mut self.snapshot.in_flight, rows);
@@ -88,6 +92,7 @@ fn refresh_panels(RunPlayer { snapshot, run, modes, course, clock, .. }: &mut Ru
 
 /// Finds the question or the violation at which the run is paused.
 fn refresh_interruptions(player: &mut RunPlayer) {
+    // Free play does not stop for a question. It offers it as an optional guess.
     if player.is_free() && (!player.questions.is_shown() || player.modes.playground().is_some()) {
         player.questions.make_optional(&mut **player.run.borrow_mut());
     }
@@ -143,6 +148,7 @@ fn staging(player: &RunPlayer, run: &dyn Session) -> Staging {
         None => snapshot.question.as_ref().map(|question| format!("predict.{}", question.id)),
     };
     if let Some((_, html)) = section.and_then(|id| player.prose?.get(&id)) {
+        // Keep the nodes in view that the text names. Of a question, only the part before the answer counts.
         staging.show_named(QuestionProse::parse(html).question);
     }
     if player.has_large_logs() {
@@ -152,6 +158,7 @@ fn staging(player: &RunPlayer, run: &dyn Session) -> Staging {
         // Phones hide uninvolved nodes only if the staging has a card, so add an empty one if necessary.
         staging.card.get_or_insert_default();
     }
+    // Messages can be caught while the tray is open, or a tool for messages is selected.
     staging.is_catching = overlays.is_tray_open() || player.tool().fault().is_some();
     let needs_all_nodes = overlays.is_tray_open() || !matches!(overlays.current(), None | Some(Overlay::Menu(_)));
     staging.is_opening = modes.is_autoplay() && !needs_all_nodes;
@@ -162,8 +169,12 @@ fn staging(player: &RunPlayer, run: &dyn Session) -> Staging {
 /// Labels each delayed message with the sum of its delays.
 fn label_delays(run: &dyn Session, staging: &mut Staging) {
     let script = LazyCell::new(|| run.script().0);
-    // The filter skips messages that cannot have been delayed, so that the script is seldom read.
-    for message in staging.scene.messages.iter().filter(|it| it.leg.from_ppm > 0 || it.leg.whole() >= DELAY) {
+    // Reading the script is slow, so skip the messages that cannot have been delayed.
+    let maybe_delayed = staging.scene.messages.iter().filter(|message| {
+        let was_rescheduled_midway = message.leg.from_ppm > 0;
+        was_rescheduled_midway || message.leg.whole() >= DELAY
+    });
+    for message in maybe_delayed {
         let delays = script.iter().filter_map(|entry| match entry.input {
             Input::Message(id, MessageFault::Delay(by)) if id == message.id => Some(by),
             _ => None,

@@ -1,4 +1,6 @@
 //! *Skip* fast-forwards to a playground's outcome, a task's next change, or an act's next consequence.
+//!
+//! A task is a list of *conditions*, each of which is met, not met yet, or lost for good.
 
 use super::clock::{Resume, Target};
 use super::outbox::NoticeKind;
@@ -71,6 +73,7 @@ fn task_target(player: &RunPlayer) -> Option<Target> {
     let task = player.snapshot.tasks.iter().find(|task| task.id == id && task.solved.is_none())?.id;
     let run = player.run.borrow();
     let all = run.conditions(task, Lang::En);
+    // `met_at` is known only for a condition that needs nothing but time.
     let mut due_times = all.iter().filter(|condition| !condition.is_met).map(|condition| condition.met_at);
     if let Some(first) = due_times.next().flatten() {
         return Some(Target::Time(due_times.flatten().fold(first, Micros::max)));
@@ -87,14 +90,16 @@ pub fn task_frame(player: &mut RunPlayer, skip: &TaskSkip) {
     let frame_end = player.run.borrow().status().now + Micros(pace_us / FRAMES_PER_PACE);
     while !skip.has_arrived(&**player.run.borrow()) {
         let status = player.run.borrow().status();
-        let Some(next_at) = status.next_at.filter(|at| *at <= skip.start_at + Micros(pace_us * PACES_MAX)) else {
+        let give_up_at = skip.start_at + Micros(pace_us * PACES_MAX);
+        let Some(next_at) = status.next_at.filter(|at| *at <= give_up_at) else {
             player.outbox.notify(NoticeKind::Info, &nothing_changed(status.now - skip.start_at, player.lang));
             break;
         };
         if status.now >= frame_end || is_out_of_time() {
             return;
         }
-        let ended = player.run.borrow_mut().advance(next_at, 1);
+        let steps_max = 1;
+        let ended = player.run.borrow_mut().advance(next_at, steps_max);
         match ended {
             Advance::Question => player.questions.make_optional(&mut **player.run.borrow_mut()),
             Advance::Violation | Advance::Limit => return player.stop(ended),

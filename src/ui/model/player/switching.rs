@@ -76,6 +76,7 @@ pub fn switch(player: &mut RunPlayer, event: Event) {
     let is_restart = matches!(event, Event::Restart(..));
     let is_return = matches!(event, Event::Return);
     let was_stopped_by_hand = player.modes.shown().is_started_by_run_button && player.clock.resumes(Resume::Manually);
+    // *See as this node* ends with a change of tab or of parameters, and on returning to the previous run.
     let ends_viewpoint = match &event {
         Event::Restart(params, _) => params != player.run.borrow().params(),
         other => matches!(other, Event::Tab(_) | Event::Return),
@@ -97,6 +98,8 @@ pub fn switch(player: &mut RunPlayer, event: Event) {
         player.clock.end_drive();
         apply_interruptions(player);
     }
+
+    // Decide whether the run plays, or what it waits for.
     let may_start = result.is_new && !(player.platform.prefers_reduced_motion)();
     if is_other_run && player.modes.playground().is_some() {
         playground::enter(player);
@@ -210,10 +213,10 @@ pub fn adopt(player: &mut RunPlayer, address: String) {
 /// after a rewind, since undoing an earlier one would discard all that follow it.
 pub fn undo(player: &mut RunPlayer) {
     let step_now = player.run.borrow().status().step;
-    let after_acts = player.run.borrow().script().0.last().map_or(0, |act| act.step + 1);
-    let Some((step, at)) = player.sandbox.pop_skip(after_acts..step_now) else {
-        if step_now < after_acts && player.can_undo() {
-            seeking::pause_for_seek(player).seek(after_acts);
+    let step_after_last_act = player.run.borrow().script().0.last().map_or(0, |act| act.step + 1);
+    let Some((step, at)) = player.sandbox.pop_skip(step_after_last_act..step_now) else {
+        if step_now < step_after_last_act && player.can_undo() {
+            seeking::pause_for_seek(player).seek(step_after_last_act);
         }
         // While the clock runs, the explanation may still be that of an earlier act.
         player.refresh();
@@ -244,10 +247,12 @@ pub fn undo_act(player: &mut RunPlayer) {
 
 /// Undoes acts until all conditions of a task can be met again. If no act is left to undo, restarts the task.
 pub fn undo_until_solvable(player: &mut RunPlayer, task: &str) {
-    while skip::conditions(&**player.run.borrow(), task).contains(&None) {
+    const UNMEETABLE: Option<bool> = None;
+    while skip::conditions(&**player.run.borrow(), task).contains(&UNMEETABLE) {
         let step_before = player.run.borrow().status().step;
         undo_act(player);
-        if player.run.borrow().status().step >= step_before {
+        let has_gone_back = player.run.borrow().status().step < step_before;
+        if !has_gone_back {
             start_task(player, task);
             break;
         }

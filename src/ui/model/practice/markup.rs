@@ -1,4 +1,6 @@
 //! The parts of which practice's pictures are made, as HTML. `static/perspective.css` has their styles.
+//!
+//! A [`Field`] is a labelled row of values. In class names, a *party* is the box of a node.
 
 use crate::i18n::Lang;
 use crate::scene::{Fact, Piece};
@@ -40,6 +42,7 @@ pub fn fields(fields: &[Field], deciding: Deciding) -> String {
     element("dl", "data", &String::from_iter(fields.iter().map(row)))
 }
 
+/// A table with a row for each field. A value may span several columns, and short rows are padded.
 pub fn table(headings: &[String], rows: &[Field], deciding: Deciding) -> String {
     let heading = |scope: &str, words: &str| match words {
         "" => "<td></td>".to_owned(),
@@ -64,7 +67,8 @@ pub fn table(headings: &[String], rows: &[Field], deciding: Deciding) -> String 
 
 /// A node's pictogram and name, and a remark such as its role.
 pub fn node_heading(reader: RunReader, node: NodeId, remark: &str) -> String {
-    let strokes = strokes(reader.plate(node, Lang::En).1.kind.pictogram);
+    let (_, plate) = reader.plate(node, Lang::En);
+    let strokes = strokes(plate.kind.pictogram);
     let pictogram = format!("<svg viewBox=\"0 0 24 24\" aria-hidden=\"true\">{strokes}</svg>");
     element("p", "party__name", &(pictogram + &text("b", "", &reader.name(node)) + &text("span", "", remark)))
 }
@@ -90,6 +94,7 @@ pub fn own_node(reader: RunReader, me: NodeId, role: &str, content: &str, lang: 
 pub fn revealed_node(reader: RunReader, node: NodeId, field: Option<Field>, lang: Lang) -> String {
     let ((role, plate), power) = (reader.plate(node, lang), reader.power(node));
     let is_down = matches!(power, Power::Down(_));
+    // A crashed node has only what is on its disk.
     let facts = plate.facts.iter().filter(|it| it.durable || !is_down).filter_map(fact).take(FACTS_MAX);
     let heading = node_heading(reader, node, outage(power, lang).unwrap_or(&role));
     let class = if is_down { "party party--revealed party--down" } else { "party party--revealed" };
@@ -97,13 +102,14 @@ pub fn revealed_node(reader: RunReader, node: NodeId, field: Option<Field>, lang
     element("div", class, &(heading + &field.map_or_else(|| facts.collect(), row)))
 }
 
+/// A fact as a labelled line. `None` if none of its pieces can be shown as text.
 fn fact(fact: &Fact) -> Option<String> {
     let chip = |words: &str, tint: u8| text("b", &format!("chip tint-{tint}"), words);
     let values = String::from_iter(fact.value.iter().map(|piece| match piece {
         Piece::Words(words) | Piece::Good(words) | Piece::Bad(words) => text("b", "", words),
         Piece::Chip(words, tint) => chip(words, tint.0),
-        Piece::Cells(cells, before) => {
-            let start = if *before > 0 { "… " } else { "" };
+        Piece::Cells(cells, omitted_count) => {
+            let start = if *omitted_count > 0 { "… " } else { "" };
             cells.iter().fold(start.to_owned(), |all, cell| all + &chip(&cell.label, cell.tint.0))
         }
         _ => String::new(),

@@ -14,15 +14,20 @@ use crate::questions::Question;
 use crate::session::{Choice, VARIANT};
 use practice::Form;
 
+/// The value of the parameter `VARIANT` for the protocol without a bug.
+const CORRECT_PROTOCOL: i64 = 0;
+
 /// A broken variant whose handler takes this option at the question's step.
 pub fn variant_that_chooses(question: &Question, option: &str) -> Option<&'static Choice> {
     let Question { practice, moment, .. } = question;
     let (lesson, params) = (practice.lesson, question.run.params());
+    // Only a question about what a node does (`Form::Do`) is answered by running a handler.
     let variants = lesson.params.iter().find(|it| it.key == VARIANT && question.kind().form == Form::Do)?;
     let run = practice.replay(moment.link)?;
-    let answer =
+    let answer_of_variant =
         |value| run.answer_with(&params.with(lesson.params, VARIANT, value).ok()?, moment.kind, moment.variation);
     let mut offered = variants.kind.choices().iter().filter(|it| (lesson.offers)(params, VARIANT, it.value));
     // The correct protocol comes first. If it takes the option too, then that is no mistake.
-    offered.find(|it| answer(it.value).is_some_and(|answer| answer.has(option))).filter(|it| it.value != 0)
+    let chooser = offered.find(|variant| answer_of_variant(variant.value).is_some_and(|answer| answer.has(option)))?;
+    (chooser.value != CORRECT_PROTOCOL).then_some(chooser)
 }

@@ -2,6 +2,9 @@
 //!
 //! The learner plays one node. The picture shows that node's state, the event that has just reached it, and its recent
 //! history. The other nodes are drawn as unknown until the question is answered.
+//!
+//! `element` and `text` take a tag, a class and the content. They return HTML, or nothing if the content is empty. A
+//! [`Perspective`] holds the events that the learner's node has handled, the latest first.
 
 use super::markup::{Deciding, element, fields, node_heading, outage, own_node, revealed_node, table, text};
 use super::perspective::{Event, Group, Perspective};
@@ -32,11 +35,13 @@ pub struct Picture {
 impl Picture {
     pub fn of_question(question: &Question, is_answered: bool) -> Self {
         let Question { prompt, moment, lang, .. } = question;
+        // The values that decide the answer are outlined only afterwards.
         let deciding: Deciding = if is_answered { &question.explanation.deciding } else { &[] };
         let (form, event) = (question.kind().form, fields(&prompt.event, deciding));
         let Some(perspective) =
             Perspective::of(&*question.run, question.marked.me, *lang).filter(|_| form != Form::WorkOut)
         else {
+            // A calculation shows only its given values.
             let main = element("div", "whole", &(table(&prompt.headings, &prompt.state, deciding) + &event));
             return Self { main, ..Self::default() };
         };
@@ -44,7 +49,7 @@ impl Picture {
         let twins = is_answered.then(|| twins::both_runs(question, &perspective)).flatten();
         // Reveal the other nodes' state, unless twins are shown, which make the point that it could be either.
         let revealed = (is_answered && twins.is_none()).then(|| question.practice.replay(moment.link)).flatten();
-        let node = |id| match &revealed {
+        let draw_node = |id| match &revealed {
             Some(run) => {
                 revealed_node(perspective.reader, id, run.reveal(moment.kind, moment.variation, id, *lang), *lang)
             }
@@ -63,18 +68,19 @@ impl Picture {
                 "你最近收到了什么（可能与更早的请求有关）",
             ),
         };
+        let shows_last_reaction = false;
         Self {
             main: element(
                 "div",
                 "perspective",
-                &(remark + &surroundings(&perspective, &event, &node) + &own + &handler_effects),
+                &(remark + &surroundings(&perspective, &event, &draw_node) + &own + &handler_effects),
             ),
-            history: history(&perspective, title, false),
+            history: history(&perspective, title, shows_last_reaction),
             twins: twins.unwrap_or_default(),
         }
     }
 
-    /// `None` if the run has no such node.
+    /// The picture for *See as this node*. `None` if the run has no such node.
     pub fn of_node(run: &dyn Session, me: NodeId, lang: Lang) -> Option<Self> {
         let perspective = Perspective::of(run, me, lang)?;
         let state = perspective.reader.own_state(me, lang);
@@ -96,11 +102,9 @@ impl Picture {
             "perspective perspective--live",
             &(surroundings(&perspective, &latest.unwrap_or_default(), &|id| unknown_node(&perspective, id)) + &own),
         );
-        Some(Self {
-            main,
-            history: history(&perspective, lang.pick("What has reached you lately", "你最近收到了什么"), true),
-            ..Self::default()
-        })
+        let title = lang.pick("What has reached you lately", "你最近收到了什么");
+        let shows_last_reaction = true;
+        Some(Self { main, history: history(&perspective, title, shows_last_reaction), ..Self::default() })
     }
 }
 
@@ -112,13 +116,14 @@ fn unknown_node(perspective: &Perspective, id: NodeId) -> String {
     )
 }
 
-/// Draws the other nodes, each with `node`, and a card for the latest event, with `content` as its body.
-fn surroundings(perspective: &Perspective, content: &str, node: &dyn Fn(NodeId) -> String) -> String {
+/// Draws the other nodes, each with `draw_node`, and a card for the latest event, with `content` as its body.
+fn surroundings(perspective: &Perspective, content: &str, draw_node: &dyn Fn(NodeId) -> String) -> String {
     let sender = perspective.events.first().and_then(|it| it.from);
+    // In a large system, draw only nodes that the learner has heard from.
     let is_shown = |id: &NodeId| perspective.others.len() <= OTHERS_MAX || perspective.last_heard(*id).is_some();
     let shown = Vec::from_iter(perspective.others.iter().copied().filter(is_shown).take(OTHERS_MAX));
     let mut others = String::from_iter(
-        shown.iter().map(|id| element("li", if Some(*id) == sender { "is-sender" } else { "" }, &node(*id))),
+        shown.iter().map(|id| element("li", if Some(*id) == sender { "is-sender" } else { "" }, &draw_node(*id))),
     );
     if let more @ 1.. = perspective.others.len() - shown.len() {
         others += &text("li", "quiet", &say!(perspective.lang, "{more} other nodes", "另有 {more} 个节点"));
@@ -135,8 +140,11 @@ fn surroundings(perspective: &Perspective, content: &str, node: &dyn Fn(NodeId) 
         )
     });
     // The style sheet shows the sender once: at the start of the arrow if there is room, and else among the others.
-    let sender =
-        element("div", "perspective__sender", &sender.filter(|id| *id != perspective.me).map(node).unwrap_or_default());
+    let sender = element(
+        "div",
+        "perspective__sender",
+        &sender.filter(|id| *id != perspective.me).map(draw_node).unwrap_or_default(),
+    );
     element("ul", "perspective__others", &others) + &sender + &arrival.unwrap_or_default()
 }
 

@@ -1,4 +1,7 @@
 //! The picture of two runs that are the same to one node: what happens in only one of them, and how the others end up.
+//!
+//! The runs are drawn side by side, each with the claim's truth in it, the learner's node (`me`), its own events, and
+//! the other nodes whose state differs. `element` and `text` take a tag, a class and the content, and return HTML.
 
 use super::markup::{element, fields, own_node, revealed_node, text};
 use super::perspective::{Perspective, label};
@@ -13,6 +16,12 @@ use practice::Moment;
 const EVENTS_MAX: usize = 5;
 const NODES_MAX: usize = 4;
 
+/// The base values of `Event::priority`, where lower means more important.
+const FAULT_PRIORITY: u8 = 0;
+const MAJOR_NOTE_PRIORITY: u8 = 2;
+const MESSAGE_PRIORITY: u8 = 2;
+const MINOR_NOTE_PRIORITY: u8 = 4;
+
 /// Draws the question's run and its twin, as HTML. `None` if the question has no twin.
 pub fn both_runs(question: &Question, perspective: &Perspective) -> Option<String> {
     let lang = question.lang;
@@ -25,7 +34,7 @@ pub fn both_runs(question: &Question, perspective: &Perspective) -> Option<Strin
     );
     let state = fields(&question.prompt.state, &question.explanation.deciding);
     let own = own_node(perspective.reader, perspective.me, &question.prompt.role, &state, lang);
-    let draw = |run: &Question, title: &str, differences: String| {
+    let draw_run = |run: &Question, title: &str, differences: String| {
         let heading = element("h3", "", &(text("span", "", title) + &text("b", "", &run.marked.truth)));
         let others = String::from_iter(nodes.iter().map(|id| revealed_node(run.reader(), *id, None, lang)));
         element(
@@ -35,8 +44,8 @@ pub fn both_runs(question: &Question, perspective: &Perspective) -> Option<Strin
         )
     };
     let (first, second) = (events(question), events(&twin));
-    let one = draw(question, lang.pick("One run:", "一次运行："), differences(&first, &second, perspective));
-    Some(one + &draw(&twin, lang.pick("Another run:", "另一次运行："), differences(&second, &first, perspective)))
+    let one = draw_run(question, lang.pick("One run:", "一次运行："), differences(&first, &second, perspective));
+    Some(one + &draw_run(&twin, lang.pick("Another run:", "另一次运行："), differences(&second, &first, perspective)))
 }
 
 #[derive(PartialEq)]
@@ -48,22 +57,24 @@ struct Event {
     markup: String,
 }
 
-/// A run's faults, notes and messages. Faults have the top priority (0). A note has 2 if it is major and else 4, less 1
-/// if it names the learner's node. A message has 2, plus 1 each if it arrived, is between other nodes, or is periodic.
-fn events(run: &Question) -> Vec<Event> {
-    let (reader, lang, me) = (run.reader(), run.lang, run.marked.me);
-    let faults = run.run.events(None, run.run.record_count() as usize, None, &[EventKind::Fault], lang);
+/// A run's faults, notes and messages. A note matters more if it names the learner's node. A message
+/// matters less if it arrived, is between other nodes, or is periodic.
+fn events(question: &Question) -> Vec<Event> {
+    let (run, reader, lang, me) = (&question.run, question.reader(), question.lang, question.marked.me);
+    let faults = run.events(None, run.record_count() as usize, None, &[EventKind::Fault], lang);
     let event = |record: RecordHead| {
         let content = reader.content(record.id, lang)?;
         let (priority, class, markup) = match content {
             // Skip the fault, since the lost message has a record of its own.
             Told::Input(Input::Message(_, MessageFault::Drop), _) => return None,
             Told::Input(..) => {
-                (0, "twin__fault", text("span", "", &faults.iter().find(|it| it.id == record.id)?.words))
+                (FAULT_PRIORITY, "twin__fault", text("span", "", &faults.iter().find(|it| it.id == record.id)?.words))
             }
             Told::Noted(node, words) => {
-                let priority = if run.run.rank(record.id)? == Rank::Major { 2 } else { 4 };
-                let priority = priority - u8::from(words.contains(&reader.name(me)));
+                let is_major = run.rank(record.id)? == Rank::Major;
+                let base = if is_major { MAJOR_NOTE_PRIORITY } else { MINOR_NOTE_PRIORITY };
+                let names_me = words.contains(&reader.name(me));
+                let priority = base - u8::from(names_me);
                 (priority, "", text("span", "", &format!("{} {words}", reader.name(node))))
             }
             Told::Delivered(from, to, _) | Told::Lost(from, to, ..) => {
@@ -73,8 +84,10 @@ fn events(run: &Question) -> Vec<Event> {
                 let markup = text("span", "", &route)
                     + &text("b", "", &label(reader.label(record.id, lang)?.0))
                     + &text("i", "", fate);
+                let is_between_others = from != me && to != me;
+                let is_periodic = reader.is_periodic(record.id);
                 let priority =
-                    2 + u8::from(!is_lost) + u8::from(from != me && to != me) + u8::from(reader.is_periodic(record.id));
+                    MESSAGE_PRIORITY + u8::from(!is_lost) + u8::from(is_between_others) + u8::from(is_periodic);
                 (priority, if is_lost { "twin__message twin__message--lost" } else { "twin__message" }, markup)
             }
             _ => return None,
@@ -92,7 +105,8 @@ fn differences(own: &[Event], other: &[Event], perspective: &Perspective) -> Str
             shown.push(event);
         }
         if shown.len() > EVENTS_MAX {
-            shown.remove((0..shown.len()).max_by_key(|it| shown[*it].priority).unwrap_or(0));
+            let least_important = (0..shown.len()).max_by_key(|index| shown[*index].priority);
+            shown.remove(least_important.unwrap_or(0));
         }
     }
     if shown.is_empty() {

@@ -20,6 +20,7 @@ const WIDE_HEIGHTS: [f64; 2] = [375.0, 440.0];
 const NARROW_WIDTH_MAX: f64 = 510.0;
 /// Zones and bent arrows reach this far beyond the plates and words.
 const MARGIN: f64 = 14.0;
+const CHART_SPAN_MIN: Micros = Micros::from_ms(4);
 
 /// The text column that figures are drawn for.
 #[derive(Copy, Clone)]
@@ -64,11 +65,14 @@ impl Column<'_> {
         staging.show_named((self.text_of)(section));
         let board = self.board(&staging, now);
         let area = cropped(&board);
-        let zoom = if self.width >= WIDE_MIN && board.size.x < WIDE_MIN { NARROW_ZOOM } else { 1.0 };
-        let view = [area.at.x - area.size.x / 2.0, area.at.y - area.size.y / 2.0, area.size.x, area.size.y];
-        let stretch = Stretch::fitted(Micros::ZERO, now, Micros::from_ms(4));
+        let is_narrow_in_wide_column = self.width >= WIDE_MIN && board.size.x < WIDE_MIN;
+        let zoom = if is_narrow_in_wide_column { NARROW_ZOOM } else { 1.0 };
+        let Area { at: centre, size } = area;
+        let (left, top) = (centre.x - size.x / 2.0, centre.y - size.y / 2.0);
+        let view_box = [left, top, size.x, size.y];
+        let stretch = Stretch::fitted(Micros::ZERO, now, CHART_SPAN_MIN);
         Figure {
-            svg: format!("<svg viewBox=\"{}\">{}</svg>", view.map(|it| decimal(it, 1)).join(" "), board.still(now))
+            svg: format!("<svg viewBox=\"{}\">{}</svg>", view_box.map(|it| decimal(it, 1)).join(" "), board.still(now))
                 .into(),
             size: Point { x: area.size.x * zoom, y: area.size.y * zoom },
             words: self.alt_text(&board),
@@ -113,11 +117,12 @@ fn cropped(board: &Board) -> Area {
     let Some(drawn) = board.drawing().filter(|_| board.scene.backdrop.is_empty()) else {
         return whole;
     };
+    // On one axis: adds the margin without leaving the board, and returns the new middle and length.
     let padded_span = |middle: f64, length: f64, limit: f64| {
         let (from, to) = ((middle - length / 2.0 - MARGIN).max(0.0), (middle + length / 2.0 + MARGIN).min(limit));
         ((from + to) / 2.0, to - from)
     };
-    let ((x, width), (y, height)) =
-        (padded_span(drawn.at.x, drawn.size.x, board.size.x), padded_span(drawn.at.y, drawn.size.y, board.size.y));
+    let (x, width) = padded_span(drawn.at.x, drawn.size.x, board.size.x);
+    let (y, height) = padded_span(drawn.at.y, drawn.size.y, board.size.y);
     Area { at: Point { x, y }, size: Point { x: width, y: height } }
 }

@@ -74,8 +74,10 @@ pub struct Grading {
     clearings: u32,
     /// The number of the current round. Grading in the page stops when it changes.
     round: Rc<Cell<u32>>,
+    /// The encoded job, kept in case the worker fails.
     order: Vec<u8>,
     thread: Option<Thread>,
+    /// A message for each file that could not be read.
     unread: Vec<String>,
     /// What was read from the files, while its hand-ins are being replayed.
     pile: Option<Pile>,
@@ -141,6 +143,8 @@ impl Component for Grading {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { syllabus, on_course, lang } = ctx.props();
         let (lab, link) = (LabStrings::of(*lang), ctx.link());
+        // Seeds matter only for Python programs, which may also be handed in when no course is chosen.
+        let may_have_programs = syllabus.is_empty() || !syllabus.assignments.is_empty();
         let dropped = link.batch_callback(|event: DragEvent| {
             let files = listed(event.data_transfer()?.files());
             // The browser inserts dropped text into the field itself.
@@ -156,7 +160,7 @@ impl Component for Grading {
                 <p>{ lab.grade_intro }</p>
                 <textarea ref={&self.pasted} rows="3" aria-label={lab.grade_lines} spellcheck="false"
                     placeholder="name,task,link" />
-                <div hidden={!ctx.props().syllabus.is_empty() && ctx.props().syllabus.assignments.is_empty()}>{ self.seeds_choice(*lang) }</div>
+                <div hidden={!may_have_programs}>{ self.seeds_choice(*lang) }</div>
                 <div class="beside__row">
                     <button type="button" class="btn btn--primary" onclick={link.callback(|_| Msg::Pasted)}>
                         { lab.grade_start }
@@ -177,6 +181,7 @@ impl Component for Grading {
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
+        // Stops any grading in the page.
         self.round.set(self.round.get() + 1);
     }
 }
@@ -193,7 +198,9 @@ impl Grading {
         if !matches!(removal, Removal::File(_)) {
             self.show_pasted();
         }
-        self.clearings += u32::from(self.given.is_empty());
+        if self.given.is_empty() {
+            self.clearings += 1;
+        }
         // The button that was pressed is gone.
         focus_on("[data-role=files]");
     }
@@ -207,7 +214,10 @@ impl Grading {
         let (assignments, seeds) = (ctx.props().syllabus.assignments.clone(), self.seeds.clone());
         self.round.set(self.round.get() + 1);
         self.runs = None;
-        (self.thread, self.graded, self.counts) = (None, None, (!given.is_empty()).then_some((0, 0)));
+        self.thread = None;
+        self.graded = None;
+        // A total of 0 means that the files are still being read.
+        self.counts = (!given.is_empty()).then_some((0, 0));
         LAST.take();
         self.notes.clear();
         if given.is_empty() {
@@ -242,6 +252,7 @@ impl Grading {
             }
         };
         let on_error = Rc::new(move || failed.send_message(Msg::WorkerFailed(round)));
+        // The first byte tells the worker which kind of job follows.
         let order = [&[OF_CLASS], &self.order[..]].concat();
         self.thread = Thread::start(&order, Box::new(on_message), on_error);
         if self.thread.is_none() {
@@ -271,13 +282,16 @@ impl Grading {
                 let notes = pile.notes.iter().map(|note| (note.is_loss, note.words.clone()));
                 self.notes = lost.chain(notes).collect();
                 self.notes.sort_by_key(|(is_loss, _)| !is_loss);
-                (self.pile, self.counts, self.checked) = (Some(pile), Some((0, count)), Vec::new());
+                self.pile = Some(pile);
+                self.counts = Some((0, count));
+                self.checked = Vec::new();
             }
             News::Checked(count, checked, runs) => {
                 self.runs = runs;
                 self.checked.extend(checked);
                 self.counts = self.counts.map(|(done, all)| (done + count, all));
-                if self.counts.take_if(|(done, all)| done >= all).is_some() {
+                let is_finished = self.counts.take_if(|(done, all)| done >= all).is_some();
+                if is_finished {
                     let checked = std::mem::take(&mut self.checked);
                     let pile = self.pile.take().filter(|_| !checked.is_empty());
                     self.graded = pile.map(|pile| Rc::new(Graded { pile, checked, seeds: self.seeds.clone() }));

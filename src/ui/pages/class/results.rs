@@ -1,4 +1,10 @@
 //! The marks of a class: where it got stuck, a row for each student, and the files to take away.
+//!
+//! - A *finding* is the verdict on one hand-in. It `counts` if it earns the task's point.
+//! - A *doubt* is a problem such as work that matches no student. No marks are shown until all doubts are settled.
+//! - A *gradebook* is a learning platform's export, into which the marks are filled. A *roster* only lists the class.
+//!   Both are read as a [`Gradebook`].
+//! - A *shared run* is a link that may come from the teacher's question, and not from a student's answer.
 
 use super::files::{self, chooser};
 use super::filling::Filling;
@@ -77,29 +83,34 @@ pub fn Results(props: &Props) -> Html {
     let dependencies = (props.graded.clone(), rules, lists, props.syllabus.briefs.clone(), props.lang);
     let marking = use_memo(dependencies, |(graded, rules, lists, briefs, lang)| {
         let graded = graded.clone()?;
+        // The class list is whichever of the two was chosen, or both merged.
         let list = lists.iter().flatten().map(|list| list.1.clone()).reduce(|book, roster| book.with_roster(&roster));
         let marks = Marks::of(&graded.pile.students, &graded.checked, rules, list.as_ref(), *lang);
+        // Another of the teacher's courses, if hand-ins that earn nothing here belong to it.
         let fitting = FittingCourse::find(&graded, &marks, list.as_ref(), *lang);
         Some((Rc::new(MarkedClass { graded, marks, briefs: briefs.clone(), lang: *lang }), fitting))
     });
     Option::as_ref(&marking)
-        .map_or_else(Html::default, |(shown, fitting)| view(props, shown, fitting.as_ref(), &choices))
+        .map_or_else(Html::default, |(marked, fitting)| view(props, marked, fitting.as_ref(), &choices))
 }
 
 fn chosen_list(book: &UseStateHandle<ClassListFile>) -> Option<Rc<(String, Gradebook)>> {
     book.as_ref()?.clone().ok()
 }
 
-fn view(props: &Props, shown: &Rc<MarkedClass>, fitting: Option<&FittingCourse>, choices: &Choices) -> Html {
-    let (lang, lab, graded) = (props.lang, LabStrings::of(props.lang), &shown.graded);
+fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>, choices: &Choices) -> Html {
+    let (lang, lab, graded) = (props.lang, LabStrings::of(props.lang), &marked.graded);
     let Choices { counts_sites, counts_shared, book, roster } = choices;
     let gradebook = chosen_list(book);
     let has_list = gradebook.is_some() || chosen_list(roster).is_some();
-    let marks = &shown.marks;
+    let marks = &marked.marks;
     let solved = marks.findings.iter().filter(|it| it.is_solved).count();
-    let counts = [marks.findings.len(), marks.findings.len(), solved].map(|count| count.to_string());
+    let total = marks.findings.len();
+    // The sentence gives the replayed, all and solved hand-ins. By now all are replayed.
+    let counts = [total, total, solved].map(|count| count.to_string());
     let doubts = marks.doubts(&graded.pile);
     let has_no_doubts = doubts.is_empty();
+    // The question stays after it is answered, so that the answer can be changed.
     let asks_shared = counts_shared.is_some() || doubts.iter().any(|doubt| doubt.remedy == Remedy::SharedRuns);
     let unfilled = has_list.then(|| marks.unfilled(lang)).into_iter().flatten();
     html! {
@@ -116,8 +127,8 @@ fn view(props: &Props, shown: &Rc<MarkedClass>, fitting: Option<&FittingCourse>,
             { fitting.map(|course| course.view(&props.on_course, lang)) }
             if has_no_doubts {
                 { marks.copies(lang).map(|words| copies(words, counts_sites, lang)) }
-                { task_bars(shown, lang) }
-                <MarksTable shown={shown.clone()} />
+                { task_bars(marked, lang) }
+                <MarksTable shown={marked.clone()} />
                 <div class="beside__list" data-role="cautions">
                     { for marks.cautions(lang).into_iter().chain(unfilled).map(|words| html! { <p class="notice">{ words }</p> }) }
                 </div>
@@ -127,14 +138,14 @@ fn view(props: &Props, shown: &Rc<MarkedClass>, fitting: Option<&FittingCourse>,
             if asks_shared {
                 { shared_runs(counts_shared, lang) }
             }
-            { lists_row(has_no_doubts.then_some(shown), book, roster, lang) }
+            { lists_row(has_no_doubts.then_some(marked), book, roster, lang) }
             if let Some(book) = gradebook.filter(|_| has_no_doubts) {
-                <Filling key={&*book.0} book={book.clone()} shown={shown.clone()} />
+                <Filling key={&*book.0} book={book.clone()} shown={marked.clone()} />
             }
             <details>
                 <summary>{ lang.pick("Every hand-in", "每一份提交") }</summary>
-                <HandIns shown={shown.clone()} />
-                <button type="button" class="btn" data-role="save-grades" onclick={save_on_click(shown, "grades.csv", grades_csv)}>
+                <HandIns shown={marked.clone()} />
+                <button type="button" class="btn" data-role="save-grades" onclick={save_on_click(marked, "grades.csv", grades_csv)}>
                     { lang.pick("Download as CSV", "下载为 CSV") }
                 </button>
             </details>
@@ -143,17 +154,17 @@ fn view(props: &Props, shown: &Rc<MarkedClass>, fitting: Option<&FittingCourse>,
 }
 
 fn save_on_click(
-    shown: &Rc<MarkedClass>,
+    marked: &Rc<MarkedClass>,
     file: &'static str,
     text: fn(&MarkedClass) -> String,
 ) -> Callback<MouseEvent> {
-    let shown = shown.clone();
-    Callback::from(move |_| save(file, &text(&shown)).unwrap_or_default())
+    let marked = marked.clone();
+    Callback::from(move |_| save(file, &text(&marked)).unwrap_or_default())
 }
 
 /// The buttons that save the marks, if there are any, and that choose a list of the class.
 fn lists_row(
-    shown: Option<&Rc<MarkedClass>>,
+    marked: Option<&Rc<MarkedClass>>,
     book: &UseStateHandle<ClassListFile>,
     roster: &UseStateHandle<ClassListFile>,
     lang: Lang,
@@ -163,6 +174,7 @@ fn lists_row(
         match &**list {
             None => Html::default(),
             Some(Err(why)) => html! { <p class="notice notice--bad" role="alert">{ why }</p> },
+            // `list` is the name of the file, and its contents. `guess` warns if its encoding had to be guessed.
             Some(Ok(list)) => html! { <>
                 <button type="button" class="btn btn--quiet" data-role="drop-list" onclick={move |_| setter.set(None)}>
                     { say!(lang, "Do without {}", "不使用 {}", list.0) }
@@ -176,9 +188,9 @@ fn lists_row(
     html! {
         <>
             <div class="beside__row">
-                if let Some(shown) = shown {
+                if let Some(marked) = marked {
                     <button type="button" class="btn btn--primary" data-role="save-marks"
-                        onclick={save_on_click(shown, "marks.csv", |shown| shown.marks.csv())}>{ lang.pick("Download the marks", "下载成绩") }</button>
+                        onclick={save_on_click(marked, "marks.csv", |marked| marked.marks.csv())}>{ lang.pick("Download the marks", "下载成绩") }</button>
                 }
                 { chooser(lang.pick("Fill a gradebook…", "填入成绩册……"), "gradebook", &class_list_reader(book.setter(), Gradebook::read, lang)) }
                 { chooser(lang.pick("Choose a roster…", "选择名单……"), "roster", &class_list_reader(roster.setter(), Gradebook::read_roster, lang)) }
@@ -210,9 +222,9 @@ fn programs(graded: &Graded, lang: Lang) -> Html {
 }
 
 /// The CSV that `netsplit grade` prints, after a byte order mark so that Excel reads it as UTF-8.
-fn grades_csv(shown: &MarkedClass) -> String {
-    let all = shown.graded.checked.iter().zip(&shown.marks.findings);
-    let all = all.map(|(one, finding)| finding.cells(one, shown.lang));
+fn grades_csv(marked: &MarkedClass) -> String {
+    let all = marked.graded.checked.iter().zip(&marked.marks.findings);
+    let all = all.map(|(one, finding)| finding.cells(one, marked.lang));
     let lines = all.map(|cells| csv(cells.each_ref().map(|cell| &**cell)) + "\n");
     format!("\u{feff}{}\n{}", csv(COLUMNS), lines.collect::<String>())
 }

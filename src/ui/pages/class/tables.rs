@@ -1,4 +1,8 @@
 //! The tables of marks and of hand-ins. Each draws one page of its rows.
+//!
+//! A [`Mark`] is one student's row. For each task it has the index of their best hand-in, if any. That index selects
+//! the replayed hand-in in `graded.checked`, and its verdict in `marks.findings`, where `counts` means that it earns
+//! the point. Besides a lesson's tasks, a task can be a quiz, a Python assignment, or a brief of *Design a system*.
 
 use super::results::Graded;
 use crate::homework::briefs::{SetBrief, Wording, is_brief};
@@ -79,14 +83,14 @@ pub fn MarksTable(props: &Props) -> Html {
     let mut rows: Vec<&Mark> = marks.marks.iter().collect();
     rows.sort_by_key(|mark| {
         Reverse(match sort_by {
+            // The rows are in the order of their names already, and the sort is stable.
             SortBy::Name => 0,
             // Hand-ins that earn the point come first, then other hand-ins, then students without one.
-            SortBy::Task(index) => mark
-                .hand_ins
-                .get(index)
-                .copied()
-                .flatten()
-                .map_or(0, |index| 1 + usize::from(marks.findings[index].counts)),
+            SortBy::Task(task) => match mark.hand_ins.get(task).copied().flatten() {
+                Some(hand_in) if marks.findings[hand_in].counts => 2,
+                Some(_) => 1,
+                None => 0,
+            },
             SortBy::Total => mark.total as usize,
             SortBy::Notes => mark.notes.len(),
         })
@@ -94,11 +98,13 @@ pub fn MarksTable(props: &Props) -> Html {
     if is_reversed {
         rows.reverse();
     }
-    let (page, pager) =
-        use_pages(rows.len(), (CELLS_MAX / (marks.tasks.len() + FIXED_COLUMNS)).clamp(1, ROWS_MAX), lang);
+    let rows_per_page = (CELLS_MAX / (marks.tasks.len() + FIXED_COLUMNS)).clamp(1, ROWS_MAX);
+    let (page, pager) = use_pages(rows.len(), rows_per_page, lang);
     let head = |column: SortBy, words: AttrValue, title: Option<AttrValue>| {
         let order = order.setter();
-        let direction = ["descending", "ascending"][usize::from((column == SortBy::Name) != is_reversed)];
+        // At first, names ascend and all other columns descend.
+        let is_ascending = if column == SortBy::Name { !is_reversed } else { is_reversed };
+        let direction = if is_ascending { "ascending" } else { "descending" };
         html! {
             <th scope="col" aria-sort={(column == sort_by).then_some(direction)}>
                 <button type="button" class="btn btn--quiet" aria-label={title.clone().map(|title| format!("{words}. {title}"))} {title}

@@ -1,4 +1,8 @@
 //! The teacher's own stories in a course: the editor's checkboxes, and the links on the student's page.
+//!
+//! A course holds each story *packed*: compressed into text for its link. The editor lists those, ticked, and then the
+//! stories that are only saved in this browser. One handler serves all checkboxes, and learns from their `data-`
+//! attributes which story is meant.
 
 use super::fields::{TOO_LONG, link_field, tick};
 use crate::homework::syllabus::Syllabus;
@@ -44,7 +48,7 @@ struct BoxesProps {
 fn Boxes(BoxesProps { included, lang, .. }: &BoxesProps) -> Html {
     use_other_tabs();
     let (lang, library) = (*lang, library());
-    let choice = |packed: &str, slot: Option<Slot>, title: String| {
+    let checkbox = |packed: &str, slot: Option<Slot>, title: String| {
         html! {
             <label key={packed} class="check">
                 <input type="checkbox" checked={slot.is_none()} data-packed={packed.to_owned()} data-slot={slot.map(|it| it.to_string())} />
@@ -53,25 +57,31 @@ fn Boxes(BoxesProps { included, lang, .. }: &BoxesProps) -> Html {
         }
     };
     let name = |packed: &str| Story::unpack(packed, lang).map_or_else(|why| why, |it| it.name().to_owned());
-    let mut offered = included.clone();
+    let mut listed = included.clone();
     let saved_boxes = library.stories(lang).into_iter().filter(|it| it.moments > 0).filter_map(|summary| {
         let story = library.story(summary.slot, lang).ok()?;
-        let packed =
-            Some(story.packed().unwrap_or_else(|| summary.slot.to_string())).filter(|it| !offered.contains(it))?;
-        offered.push(packed.clone());
-        Some(choice(
+        // A story that is too long to pack is listed too, under its slot. Ticking it then says why it cannot be added.
+        let packed = story.packed().unwrap_or_else(|| summary.slot.to_string());
+        if listed.contains(&packed) {
+            return None;
+        }
+        listed.push(packed.clone());
+        Some(checkbox(
             &packed,
             Some(summary.slot),
             format!("{} · {}", story.name(), LabStrings::of(lang).teach_story_kept),
         ))
     });
-    included.iter().map(|packed| choice(packed, None, name(packed))).chain(saved_boxes).collect()
+    included.iter().map(|packed| checkbox(packed, None, name(packed))).chain(saved_boxes).collect()
 }
 
 pub fn chooser(syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Html {
     let (lab, before, on_change) = (LabStrings::of(lang), syllabus.clone(), set.clone());
-    let onchange =
-        move |event: Event| tick(toggled(&before, &event.target_unchecked_into(), lang), &on_change, lang).emit(event);
+    let onchange = move |event: Event| {
+        let changed = toggled(&before, &event.target_unchecked_into(), lang);
+        let apply_or_refuse = tick(changed, &on_change, lang);
+        apply_or_refuse.emit(event);
+    };
     let pasted = link_field(syllabus, set, lang, move |syllabus, link| {
         try_add(syllabus, &Story::of_link(link, lang).map_err(|why| Text::made(why.clone(), why))?)
     });

@@ -1,5 +1,9 @@
 //! The drawing of the shop, in which the learner edits the design. Each part is a button. A ghost is a part that is for
 //! sale but not bought yet. Coordinates are percentages of the drawing.
+//!
+//! A design (`Choices`) is tested in several *incidents*, such as a crash. Its result in one is a *cell* of the
+//! scorecard, which has a `reason` if it failed. The *open* incident is the one selected there, and the drawing tags
+//! the parts that it strikes. A [`Cure`] is a choice that would help. Here a zone is a data centre.
 
 use super::clients::client;
 use super::controller::{Controller, Msg};
@@ -13,6 +17,17 @@ use crate::ui::model::design::part::Part;
 use crate::ui::widgets::icons::{Sign, icon};
 use crate::ui::widgets::roving::use_roving;
 use yew::prelude::*;
+
+// The halves of the drawing, as `Part::side` numbers them.
+const ZONE_A: u8 = 0;
+const ZONE_B: u8 = 1;
+
+// Indices of an incident's faults. Where the zones fail, zone B goes first and zone A second.
+const FIRST_FAULT: usize = 0;
+const SECOND_FAULT: usize = 1;
+
+/// Half the height of a wire's bend, as a fraction of the wire's height.
+const HALF_BEND: f64 = 0.2;
 
 fn id(part: Part) -> String {
     match part {
@@ -51,7 +66,8 @@ fn wire((from, to): &(Plate, Plate)) -> Html {
     } else {
         0.5
     };
-    let [start, mid, end] = [middle - 0.2, middle, middle + 0.2].map(|part| (y1 + (y2 - y1) * part) as i32);
+    let [start, mid, end] =
+        [middle - HALF_BEND, middle, middle + HALF_BEND].map(|fraction| (y1 + (y2 - y1) * fraction) as i32);
     let (x1, y1, x2, y2) = (x1 as i32, y1 as i32, x2 as i32, y2 as i32);
     html! { <path class={to.is_ghost.then_some("wire--ghost")} d={format!("M{x1} {y1}V{start}C{x1} {mid} {x2} {mid} {x2} {end}V{y2}")} /> }
 }
@@ -76,47 +92,49 @@ impl Controller {
         let (editor, open) = (&self.editor, self.editor.open_cell());
         let failure =
             |incident: &Incident| Some((editor.latest(*incident).filter(|it| it.cell.reason.is_some())?, *incident));
-        match failure(&open).or_else(|| editor.level.incidents().iter().find_map(failure)) {
-            Some((tested, incident)) => match (tested.cell.cure(editor.choices), client(editor.level)) {
-                (_, Some(client)) => Hint::OfClient(&client.hint),
-                (None | Some(Cure { choice: Choice::Standby, .. }), _)
-                    if (editor.level, incident) == (Level::OPEN, Incident::Encore) =>
-                {
-                    Hint::Impossible
-                }
-                (cure, _) => cure.map_or(Hint::NoneLeft, Hint::Cure),
-            },
-            None if editor.level.affords(editor.choices) => Hint::Nothing,
-            None => Hint::Bill,
+        let Some((tested, incident)) = failure(&open).or_else(|| editor.level.incidents().iter().find_map(failure))
+        else {
+            // Nothing has failed, so only the price can be wrong.
+            return if editor.level.affords(editor.choices) { Hint::Nothing } else { Hint::Bill };
+        };
+        // In `Encore` both zones fail in quick succession. In the open level, a standby that survives this fails
+        // another incident, so suggesting one would lead in circles.
+        let is_dilemma = (editor.level, incident) == (Level::OPEN, Incident::Encore);
+        match (tested.cell.cure(editor.choices), client(editor.level)) {
+            // A level that is a client's commission has a fixed hint.
+            (_, Some(client)) => Hint::OfClient(&client.hint),
+            (None | Some(Cure { choice: Choice::Standby, .. }), _) if is_dilemma => Hint::Impossible,
+            (Some(cure), _) => Hint::Cure(cure),
+            (None, _) => Hint::NoneLeft,
         }
     }
 
     pub(super) fn board(&self, ctx: &Context<Self>) -> Html {
         let (lang, level, choices) = (self.prefs.lang(), self.editor.level, self.editor.choices);
-        let (all, has_zones) = (plates(level, choices), Part::ZoneB.is_in(choices));
-        // Groups the plates for screen readers: 0 is zone A, 1 is zone B, and `None` is neither.
+        let (all, has_zone_b) = (plates(level, choices), Part::ZoneB.is_in(choices));
+        // Groups the plates for screen readers. Until zone B is bought, both halves of the drawing are in zone A.
         let zone_of = |plate: &Plate| match plate.part {
-            Part::ZoneB => Some(1),
-            Part::ThirdCopy if !Part::ZoneC.is_in(choices) => Some(0),
-            part => part.side().filter(|_| has_sides(level)).map(|side| side * u8::from(has_zones)),
+            Part::ZoneB => Some(ZONE_B),
+            Part::ThirdCopy if !Part::ZoneC.is_in(choices) => Some(ZONE_A),
+            part => part.side().filter(|_| has_sides(level)).map(|side| if has_zone_b { side } else { ZONE_A }),
         };
         let group = |zone: Option<u8>| -> Html {
             all.iter().filter(|plate| zone_of(plate) == zone).map(|plate| self.plate(ctx, *plate)).collect()
         };
         let zone_name = |side: u8| say!(lang, "Zone {}", "可用区 {}", ["A", "B"][usize::from(side)]);
         let class =
-            classes!("drawing", is_tall(level).then_some("drawing--tall"), has_zones.then_some("drawing--zones"));
+            classes!("drawing", is_tall(level).then_some("drawing--tall"), has_zone_b.then_some("drawing--zones"));
         html! {
             <Drawing {class} label={lang.pick("Your shop", "你的网店")}>
-                if has_sides(level) { { self.regions(zone_name(0)) } }
+                if has_sides(level) { { self.regions(zone_name(ZONE_A)) } }
                 <svg class="wires" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
                     { for wires(&all, choices).iter().map(wire) }
                 </svg>
                 <p class="drawing__keys">{ lang.pick("Arrow keys move between the parts.", "用方向键在部件之间移动。") }</p>
                 <div>{ group(None) }</div>
                 if has_sides(level) {
-                    <div role="group" aria-label={zone_name(0)}>{ group(Some(0)) }</div>
-                    <div role="group" aria-label={zone_name(1)}>{ group(Some(1)) }</div>
+                    <div role="group" aria-label={zone_name(ZONE_A)}>{ group(Some(ZONE_A)) }</div>
+                    <div role="group" aria-label={zone_name(ZONE_B)}>{ group(Some(ZONE_B)) }</div>
                 }
             </Drawing>
         }
@@ -124,21 +142,22 @@ impl Controller {
 
     /// The zones, and what the open incident does to them.
     fn regions(&self, zone_a_name: String) -> Html {
-        let (lang, has_zones) = (self.prefs.lang(), Part::ZoneB.is_in(self.editor.choices));
+        let (lang, has_zone_b) = (self.prefs.lang(), Part::ZoneB.is_in(self.editor.choices));
         let incident = self.editor.open_cell();
-        let is_shown = self.search.found().is_none();
+        // Faults that the failure search has found are shown instead of the incident's.
+        let shows_incident = self.search.found().is_none();
         let tag = |nth| {
-            (is_shown && matches!(incident, Incident::Zone | Incident::Encore))
+            (shows_incident && matches!(incident, Incident::Zone | Incident::Encore))
                 .then(|| html! { <span class="tag">{ words::fault(incident, nth, lang) }</span> })
         };
         html! {
             <div aria-hidden="true">
-                <div class="region"><b>{ zone_a_name }</b>{ tag(1) }</div>
+                <div class="region"><b>{ zone_a_name }</b>{ tag(SECOND_FAULT) }</div>
                 if self.editor.choices.has_raft() {
                     <div class={classes!("region", if Part::ZoneC.is_in(self.editor.choices) { "region--c" } else { "region--annex" })} />
                 }
-                if has_zones { <div class="region region--b">{ tag(0) }</div> }
-                if is_shown && incident == Incident::Split { <div class="rift-line"><span class="tag">{ words::fault(incident, 0, lang) }</span></div> }
+                if has_zone_b { <div class="region region--b">{ tag(FIRST_FAULT) }</div> }
+                if shows_incident && incident == Incident::Split { <div class="rift-line"><span class="tag">{ words::fault(incident, FIRST_FAULT, lang) }</span></div> }
             </div>
         }
     }
@@ -148,7 +167,7 @@ impl Controller {
         let lang = self.prefs.lang();
         let Some(find) = self.search.found() else {
             let incident = self.editor.open_cell();
-            return part.is_struck_by(incident).then(|| words::fault(incident, 0, lang).to_owned());
+            return part.is_struck_by(incident).then(|| words::fault(incident, FIRST_FAULT, lang).to_owned());
         };
         let faults_here = (1..).zip(&find.faults).filter(|(_, fault)| fault.parts.contains(&part));
         let numbers =
@@ -190,6 +209,7 @@ impl Controller {
 
     fn ghost(&self, part: Part) -> Html {
         let (lang, editor) = (self.prefs.lang(), &self.editor);
+        // The design after buying this part, or the prerequisite that it lacks.
         let bought = part.bought(editor.choices);
         let price = bought.ok().map(|bought| bought.coins() - editor.choices.coins());
         let remark = match bought {
@@ -215,13 +235,14 @@ impl Controller {
         let (lang, level, choices) = (self.prefs.lang(), self.editor.level, self.editor.choices);
         let (settings, price) = (part.settings(level), part.price(choices));
         let setting = |choice: &Choice| {
-            let shared = Some(choices.price(*choice)).filter(|price| *price > 0 && part == Part::Server(1));
+            // A setting is paid once for all servers, so only the first shows its price.
+            let shared_price = Some(choices.price(*choice)).filter(|price| *price > 0 && part == Part::Server(1));
             html! {
                 <span class="part__choice">
                     <span>{ " " }{ words::short_name(*choice, lang) }{ " " }</span>
                     <b>{ words::value(*choice, choices.get(*choice), lang) }</b>
                     if choice.level() == level.number() && level != Level::FIRST { { new_mark(lang) } }
-                    if let Some(price) = shared {
+                    if let Some(price) = shared_price {
                         <span class="part__shared" title={lang.pick("Paid once, for all servers", "只付一次，所有服务器通用")}>{ coin(price, lang) }</span>
                     } else {
                         { icon(Sign::Unfold) }

@@ -37,27 +37,30 @@ pub struct Props {
 #[component]
 pub fn BriefForm(&Props { from, lang }: &Props) -> Html {
     use_other_tabs();
+    // `original` is the level that the form starts from. `when_opened` differs from it if a reload restored typing.
     let original = use_memo((), |()| BriefDraft::of(from, wording_of(from)));
     let draft =
         Editing(use_state(|| typed_before_reload().map_or_else(|| (*original).clone(), |query| original.read(&query))));
     let when_opened = use_memo((), |()| (*draft).clone());
-    let (shown, blank) = (draft.clone(), (*original).clone());
+    let (shown, unedited) = (draft.clone(), (*original).clone());
     let discard = move |_| {
         shown.discard(documents());
-        shown.show(blank.clone());
+        shown.show(unedited.clone());
     };
     let shown = draft.clone();
     let level = draft.level(lang);
     let proof = use_proof(level.clone().ok());
+    let has_unsaved_edits = *draft != *original && !draft.is_saved(documents());
+    let shows_restored_typing = *when_opened == *draft && *when_opened != *original;
     html! {
         <div class="brief-form">
-            if *draft != *original && !draft.is_saved(documents()) || documents().has_unsaved(List::UnfinishedBriefs) {
+            if has_unsaved_edits || documents().has_unsaved(List::UnfinishedBriefs) {
                 <p class="notice notice--bad" role="alert">{ lang.pick(
                     "This browser has no room to keep what you type. Copy the brief’s link before you leave.",
                     "这个浏览器没有空间保存你输入的内容。离开之前，请复制委托的链接。",
                 ) }</p>
             }
-            if *when_opened == *draft && *when_opened != *original {
+            if shows_restored_typing {
                 <p class="quiet">
                     { lang.pick("This is what you typed here last time. ", "这是你上次在这里输入的内容。") }
                     <button type="button" class="btn btn--link" onclick={discard}>{ lang.pick("Discard it", "丢弃") }</button>
@@ -145,20 +148,22 @@ impl Proof {
 /// Asks a web worker whether one of the game's own designs wins `level`.
 #[hook]
 fn use_proof(level: Option<Level>) -> Proof {
-    let found = use_state(|| None);
-    let set = found.setter();
+    // The level that was last answered for, and whether a design wins it.
+    let answer = use_state(|| None);
+    let set = answer.setter();
     use_effect_with(level, move |&level| {
         let thread = Rc::new(Cell::new(None));
         let handle = thread.clone();
         let on_news = Callback::from(move |news| set.set(Some((level, matches!(news, Some(News::Proven(true)))))));
-        let wait =
+        let debounce =
             Timeout::new(TYPING_MS, move || match level.and_then(|it| Order::Prove(it).start(on_news.clone())) {
                 None => on_news.emit(None),
                 started => handle.set(started),
             });
-        move || drop((wait, thread))
+        // A change of the level cancels the timer, and ends the worker if it has started.
+        move || drop((debounce, thread))
     });
-    match found.filter(|(of, _)| *of == level) {
+    match answer.filter(|(answered_level, _)| *answered_level == level) {
         None => Proof::Searching,
         Some((_, true)) => Proof::Known,
         Some((_, false)) => Proof::Unknown,
@@ -199,7 +204,7 @@ fn texts(draft: &Editing, lang: Lang) -> Html {
 fn incident(draft: &Editing, incident: Incident, lang: Lang) -> Html {
     let is_chosen = |it: Incident| draft.get("incidents").split(',').any(|id| id == it.id());
     let checked = is_chosen(incident);
-    let toggled = Incident::of_briefs().filter(|it| is_chosen(*it) != (*it == incident));
+    let toggled = Incident::of_briefs().filter(|it| if *it == incident { !checked } else { is_chosen(*it) });
     let toggled = draft.with("incidents", &Vec::from_iter(toggled.map(Incident::id)).join(","));
     let draft = draft.clone();
     html! {

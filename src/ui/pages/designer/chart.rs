@@ -1,5 +1,8 @@
 //! The chart of a design's result in one incident (a `Cell` of the scorecard). It plots requests a second, or the
 //! confirmed orders if too many were lost.
+//!
+//! A cell holds samples of cumulative counters, taken every half second. Users stop sending at `CLOSES`, and the run
+//! ends at `JUDGED`. A curve whose CSS class begins with `area` is filled down to the axis.
 
 use super::words;
 use crate::i18n::{Lang, say};
@@ -20,6 +23,8 @@ const SIDE: u64 = 1_000;
 /// The vertical axis reaches at least `AXIS_TOP_MIN`, and ends at a multiple of `AXIS_STEP`.
 const AXIS_TOP_MIN: u32 = 60;
 const AXIS_STEP: u32 = 20;
+const SAMPLES_PER_SECOND: usize = 2;
+const SECONDS_PER_TICK: usize = 5;
 
 /// A counter's value at each sampling time up to `until`. After the run's end, its last value repeats.
 fn totals(cell: &Cell, counter: Count, until: Micros) -> Vec<u32> {
@@ -32,16 +37,19 @@ fn totals(cell: &Cell, counter: Count, until: Micros) -> Vec<u32> {
 fn rates(cell: &Cell, counter: Count, until: Micros) -> Vec<u32> {
     let totals = totals(cell, counter, until);
     let rate = |nth: usize| {
-        let first = nth.saturating_sub(1).min(totals.len() - 3);
-        totals[first + 2].saturating_sub(totals[first])
+        let latest_start = totals.len() - 1 - SAMPLES_PER_SECOND;
+        let start = nth.saturating_sub(SAMPLES_PER_SECOND / 2).min(latest_start);
+        totals[start + SAMPLES_PER_SECOND].saturating_sub(totals[start])
     };
     (0..totals.len()).map(rate).collect()
 }
 
-fn curve(class: &'static str, values: &[u32], top: u32) -> Html {
+fn curve(class: &'static str, values: &[u32], axis_top: u32) -> Html {
     let last = values.len() as u64 - 1;
     let point = |(nth, value): (u64, &u32)| {
-        format!("{} {} ", nth * SIDE / last, SIDE - SIDE * u64::from(*value).min(top.into()) / u64::from(top))
+        let x = nth * SIDE / last;
+        let height = SIDE * u64::from(*value).min(axis_top.into()) / u64::from(axis_top);
+        format!("{x} {} ", SIDE - height)
     };
     let line = String::from_iter((0..).zip(values).map(point));
     let d = if class.starts_with("area") { format!("M0 {SIDE}L{line}V{SIDE}z") } else { format!("M{line}") };
@@ -55,9 +63,12 @@ fn series(
     until: Micros,
     lang: Lang,
 ) -> Vec<(&'static str, &'static str, Vec<u32>)> {
-    if !cell.targets.allows_lost(cell.lost) && !matches!(cell.reason, Some(Reason::Gone | Reason::NoMajority)) {
+    // If no database is left to serve, the requests show that better than the orders do.
+    let is_outage = matches!(cell.reason, Some(Reason::Gone | Reason::NoMajority));
+    if !cell.targets.allows_lost(cell.lost) && !is_outage {
         let (confirmed, lost) = (totals(cell, CONFIRMED, until), totals(cell, LOST, until));
         let kept = confirmed.iter().zip(lost).map(|(all, lost)| all - lost).collect();
+        // The kept orders are painted over all confirmed ones, so what still shows of those is the loss.
         return vec![
             ("area area--lost", lang.pick("confirmed, but missing", "已确认却不见了"), confirmed),
             ("area", lang.pick("orders in the primary", "主库里的订单"), kept),
@@ -97,7 +108,7 @@ fn percent(at: Micros, until: Micros) -> String {
 fn figure(incident: Incident, cell: &Cell, before: Option<&Cell>, until: Micros, overlay: Html, lang: Lang) -> Html {
     let series = series(cell, before, until, lang);
     let highest = series.iter().flat_map(|(_, _, values)| values.iter().copied()).max().unwrap_or(0);
-    let top = highest.max(AXIS_TOP_MIN).next_multiple_of(AXIS_STEP);
+    let axis_top = highest.max(AXIS_TOP_MIN).next_multiple_of(AXIS_STEP);
     let fault = |(nth, (from, to)): (usize, (Micros, Micros))| {
         let style = format!("left: {}; width: {}", percent(from, until), percent(to.min(until) - from, until));
         html! { <div class="curves__fault" ~style={style}><span>{ words::fault_label(incident, nth, lang) }</span></div> }
@@ -110,15 +121,15 @@ fn figure(incident: Incident, cell: &Cell, before: Option<&Cell>, until: Micros,
                 <b>{ say!(lang, "Your shop in the incident “{name}”", "你的网店在“{name}”事故中") }</b>
                 { for series.iter().map(|(class, name, _)| html! { <span><i class={*class} />{ *name }</span> }) }
             </figcaption>
-            <div class="curves__scale" aria-hidden="true"><span>{ top }</span><span>{ top / 2 }</span><span>{ "0" }</span></div>
+            <div class="curves__scale" aria-hidden="true"><span>{ axis_top }</span><span>{ axis_top / 2 }</span><span>{ "0" }</span></div>
             <div class="curves__plot">
                 { for incident.spans().into_iter().enumerate().map(fault) }
                 <svg viewBox={format!("0 0 {SIDE} {SIDE}")} preserveAspectRatio="none" role="img" aria-label={summary(cell, lang)}>
-                    { for series.iter().map(|(class, _, values)| curve(class, values, top)) }
+                    { for series.iter().map(|(class, _, values)| curve(class, values, axis_top)) }
                 </svg>
                 { overlay }
             </div>
-            <div class="curves__times" aria-hidden="true">{ for (0..until.0 / 1_000_000).step_by(5).map(tick) }</div>
+            <div class="curves__times" aria-hidden="true">{ for (0..until.0 / 1_000_000).step_by(SECONDS_PER_TICK).map(tick) }</div>
         </figure>
     }
 }

@@ -1,5 +1,9 @@
 //! The root component of *Design a system*. It keeps the URL, the saved drafts and the web worker that tests the design
 //! in step with the editor.
+//!
+//! The page either edits a design (`Choices`), or replays one of its runs on the stage (`watched`). A design is tested
+//! in several incidents, and its result in one is a *cell* of the scorecard. A *find* is a failing run from the random
+//! search. An [`Address`] is the URL's content: the level, the design, the selected cell, and whether it is watched.
 
 use super::address::{query, replace_address};
 use super::judging::Judging;
@@ -25,6 +29,11 @@ use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
 
 const OPEN_CELL: &str = ".score--open > button";
+/// Matches whatever handles Escape itself: a dialog, a menu, the inspector, or an active tool on the stage.
+const HANDLES_ESCAPE: &str =
+    "dialog[open], .dropdown__panel:not([hidden]), .menu, .lesson__over, .stage--cut, .stage--crash, .stage--catch";
+/// Matches while a dialog or a replay hides the design.
+const HIDES_DESIGN: &str = "dialog[open], .watching__column";
 
 /// What is open over the page.
 #[derive(Clone, Copy, PartialEq)]
@@ -34,6 +43,13 @@ pub enum Overlay {
     HandIn,
     Ending,
     BriefForm,
+}
+
+/// What opening a replay does to the browser's history.
+enum HistoryEntry {
+    /// Back then returns to the design.
+    Push,
+    Replace,
 }
 
 pub enum Msg {
@@ -74,12 +90,14 @@ pub struct Controller {
     /// The part whose choices are open.
     pub part: Option<Part>,
     pub has_hint: bool,
+    /// Whether the scorecard is expanded, on a phone.
     pub is_unfolded: bool,
     pub overlay: Option<Overlay>,
     pub watched: Option<Watched>,
     /// Counts the runs that were opened, since each needs a new stage.
     pub runs_opened: u32,
     pub search: Search,
+    /// The worker that tests the design and records a win.
     pub judging: Judging,
     link: html::Scope<Self>,
     /// Whether the page before this one in the history is the design.
@@ -96,18 +114,8 @@ fn window() -> web_sys::Window {
 fn on_key(event: &Event) -> Option<Msg> {
     let event = event.dyn_ref::<KeyboardEvent>().filter(|event| !event.default_prevented())?;
     match &*keyboard::key_name(event) {
-        // Whatever is open over the run closes first.
-        "Escape"
-            if !is_on_page(
-                "dialog[open], .dropdown__panel:not([hidden]), .menu, .lesson__over, .stage--cut, .stage--crash, .stage--catch",
-            ) =>
-        {
-            Some(Msg::Escape)
-        }
-        "z" if (event.ctrl_key() || event.meta_key())
-            && !event.shift_key()
-            && !is_on_page("dialog[open], .watching__column") =>
-        {
+        "Escape" if !is_on_page(HANDLES_ESCAPE) => Some(Msg::Escape),
+        "z" if (event.ctrl_key() || event.meta_key()) && !event.shift_key() && !is_on_page(HIDES_DESIGN) => {
             Some(Msg::Undo)
         }
         _ => None,
@@ -136,9 +144,10 @@ impl Component for Controller {
                 },
             ),
         ];
+        let is_own = true;
         let mut page = Self {
             prefs,
-            editor: Editor::new(Address::of(Level::FIRST, Choices::default()), true),
+            editor: Editor::new(Address::of(Level::FIRST, Choices::default()), is_own),
             problem: None,
             part: None,
             has_hint: false,
@@ -154,8 +163,9 @@ impl Component for Controller {
             _listeners: (listeners, handle),
         };
         page.follow_address();
+        // Opening the page does not move the focus.
         page.focus = None;
-        page.work(ctx);
+        page.continue_testing(ctx);
         page
     }
 
@@ -169,9 +179,11 @@ impl Component for Controller {
             Msg::Escape if self.watched.is_some() => self.back(),
             Msg::Escape if self.part.is_none() => self.is_unfolded = false,
             Msg::ClosePart | Msg::Escape => self.close_part(),
-            Msg::Open(incident) if self.watched.is_some() => self.watch(incident, false),
+            Msg::Open(incident) if self.watched.is_some() => self.watch(incident, HistoryEntry::Replace),
             Msg::Open(incident) => {
-                (self.editor.pressed, self.is_unfolded, self.has_hint) = (Some(incident), true, false);
+                self.editor.pressed = Some(incident);
+                self.is_unfolded = true;
+                self.has_hint = false;
                 self.focus = Some(OPEN_CELL.to_owned());
                 replace_address(self.editor.address());
             }
@@ -189,7 +201,7 @@ impl Component for Controller {
                 }
                 self.overlay = overlay;
             }
-            Msg::Watch(incident) => self.watch(incident, true),
+            Msg::Watch(incident) => self.watch(incident, HistoryEntry::Push),
             Msg::Back => self.back(),
             Msg::Search => self.search.toggle(self.editor.choices, ctx.link().callback(Msg::SearchNews)),
             Msg::SearchNews(news) => self.search.take(news),
@@ -197,7 +209,7 @@ impl Component for Controller {
             Msg::News(news) => self.judging.take(&mut self.editor, news),
             Msg::TryAgain => self.judging.try_again(),
         }
-        self.work(ctx);
+        self.continue_testing(ctx);
         true
     }
 
@@ -227,32 +239,38 @@ impl Controller {
         let (asked, drafts) = (Asked::read(&query()), drafts());
         self.problem = asked.as_ref().err().cloned();
         self.overlay = None;
-        let is_writing = asked.as_ref().is_ok_and(|asked| asked.is_writing);
-        if is_writing {
+        let opens_brief_form = asked.as_ref().is_ok_and(|asked| asked.is_writing);
+        if opens_brief_form {
             self.link.send_message(Msg::Fetch(Overlay::BriefForm));
         }
         let Ok(address) = asked.map(|asked| drafts.open(asked)) else { return };
         let was_watched = self.watched.take().map(|watched| watched.incident);
         if Address::of(address.level, address.choices) != self.editor.design() {
+            // A design that this browser has never saved came with somebody's link, and earns no win.
             let mut own_designs = saved_designs().all_of(address.level);
             own_designs.extend([drafts.of(address.level), drafts.carried_into(address.level)]);
             let is_own = own_designs.contains(&address.choices) || winner(address.level) == Some(address.choices);
             self.editor = Editor::new(address, is_own);
-            (self.part, self.has_hint, self.is_unfolded, self.search) = (None, false, false, Search::Idle);
+            self.part = None;
+            self.has_hint = false;
+            self.is_unfolded = false;
+            self.search = Search::Idle;
             self.focus = Some(".designer h1".to_owned());
         } else if was_watched.is_some() && is_phone() {
-            // Here the scorecard would cover the design.
+            // Back from a replay. On a phone, an expanded scorecard would cover the design.
             self.is_unfolded = false;
             self.focus = Some(OPEN_CELL.to_owned());
         } else if let Some(incident) = was_watched {
+            // Back from a replay: focus the button that opened it, which differs for an incident and a find.
             self.focus = Some(format!("[data-role={}]", if incident.is_some() { "watch" } else { "watch-find" }));
         }
         if !self.editor.can_undo() {
+            // Restore the undo history from before a reload.
             self.editor.undone = kept::undo(&self.editor);
         }
         self.editor.pressed = address.cell;
         // The form keeps its address until it closes, so that a reload shows it again.
-        if !is_writing {
+        if !opens_brief_form {
             replace_address(address);
         }
         if address.is_watched {
@@ -284,14 +302,21 @@ impl Controller {
     }
 
     fn press(&mut self, part: Part) {
-        let (choices, is_in) = (self.editor.choices, part.is_in(self.editor.choices));
-        let Ok(bought) = part.bought(choices).map(|it| if is_in { choices } else { it }) else { return };
-        self.edit(|editor| editor.change(bought));
-        // A new part with several modes shows them at once, or the learner would not know of them.
-        let opens = is_in && self.part != Some(part) || !is_in && matches!(part, Part::Standby | Part::Backup);
-        (self.part, self.is_unfolded) = (opens.then_some(part), false);
-        let first = if part.settings(self.editor.level).is_empty() { "#part-title" } else { ".settings :checked" };
-        self.focus = Some(if opens { first.to_owned() } else { super::board::selector(part) });
+        let choices = self.editor.choices;
+        let is_owned = part.is_in(choices);
+        // Buying fails if the part needs another one first.
+        let Ok(with_part) = part.bought(choices) else { return };
+        let after = if is_owned { choices } else { with_part };
+        self.edit(|editor| editor.change(after));
+        // Pressing an owned part toggles its settings. A new part with several modes shows them at once, or the learner
+        // would not know of them.
+        let opens_settings =
+            if is_owned { self.part != Some(part) } else { matches!(part, Part::Standby | Part::Backup) };
+        self.part = opens_settings.then_some(part);
+        self.is_unfolded = false;
+        let in_settings =
+            if part.settings(self.editor.level).is_empty() { "#part-title" } else { ".settings :checked" };
+        self.focus = Some(if opens_settings { in_settings.to_owned() } else { super::board::selector(part) });
     }
 
     /// Gives the focus back to the part, or to the drawing if the part is gone.
@@ -302,11 +327,11 @@ impl Controller {
         }
     }
 
-    /// Shows an incident's run on the stage. With `pushes_history`, the browser's Back returns to the design.
-    fn watch(&mut self, incident: Incident, pushes_history: bool) {
+    /// Shows an incident's run on the stage.
+    fn watch(&mut self, incident: Incident, entry: HistoryEntry) {
         self.editor.pressed = Some(incident);
-        if pushes_history {
-            self.leave_design();
+        if matches!(entry, HistoryEntry::Push) {
+            self.push_history_entry();
         }
         replace_address(Address { is_watched: true, ..self.editor.address() });
         self.put_on_stage(Watched::of_cell(&self.editor, incident, self.link.callback(Msg::Ownership)));
@@ -320,27 +345,30 @@ impl Controller {
         if let Search::Found(find) = &self.search {
             kept::keep_find(&self.editor, &find.link);
             self.put_on_stage(Watched::of_link(&find.link, self.link.callback(Msg::Ownership)));
-            self.leave_design();
+            self.push_history_entry();
             // Only this tab stores the found run, so in any other this URL shows the design. *Share* links to the run.
             replace_address(Address { cell: None, is_watched: true, ..self.editor.address() });
         }
     }
 
-    fn leave_design(&mut self) {
+    fn push_history_entry(&mut self) {
         replace_address(self.editor.address());
         let pushed = window().history().and_then(|it| it.push_state_with_url(&JsValue::NULL, "", None));
         (self.has_come_from_design, self.part) = (pushed.is_ok(), None);
         self.focus = Some("[data-role=back]".to_owned());
     }
 
+    /// Returns from a replay to the design, through the browser's history if the design is its previous entry.
     fn back(&mut self) {
-        if !core::mem::take(&mut self.has_come_from_design) || window().history().and_then(|it| it.back()).is_err() {
+        let has_gone_back =
+            core::mem::take(&mut self.has_come_from_design) && window().history().and_then(|it| it.back()).is_ok();
+        if !has_gone_back {
             replace_address(self.editor.address());
             self.follow_address();
         }
     }
 
-    fn work(&mut self, ctx: &Context<Self>) {
+    fn continue_testing(&mut self, ctx: &Context<Self>) {
         if self.problem.is_none() {
             self.judging.work(&self.editor, ctx.link().callback(Msg::News));
         }

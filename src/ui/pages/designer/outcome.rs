@@ -1,4 +1,8 @@
 //! The message for a design that has passed every incident, with links to the next level and to handing in.
+//!
+//! The numbered levels are followed by `Level::OPEN`, which has no budget, and then by the *briefs*: levels with a
+//! client's own budget and targets. A design wins if it passes within the budget. The message waits until the win has
+//! been saved as homework.
 
 use super::address::hash_of;
 use super::clients::client;
@@ -54,13 +58,14 @@ impl Controller {
                 "用 {coins} 枚金币过关。其实 {cheapest} 枚就够。"
             ),
         };
+        // Levels come in order, but briefs that are won already are skipped. In a course, its own list decides.
         let next = match editor.level.next() {
             Some(next) if next.brief().is_some() => Level::briefs().find(|it| *it != editor.level && !is_won(*it)),
             next => next,
         };
         let course = enrolment::course().and_then(|query| Syllabus::read(&query).ok());
         let next = course.as_ref().map_or(next, |course| next_in(course, editor.level));
-        let is_done = course.is_some() && next.is_none();
+        let is_course_done = course.is_some() && next.is_none();
         Some(html! {
             <div class="outcome outcome--won" data-role="won">
                 <p>{ icon(Sign::Holds) }{ words }</p>
@@ -73,11 +78,11 @@ impl Controller {
                     </button>
                 }
                 if editor.is_own() && editor.level.task().is_some() {
-                    <button type="button" class={classes!("btn", is_done.then_some("btn--primary"))} onclick={ctx.link().callback(|_| Msg::Fetch(Overlay::HandIn))}>
+                    <button type="button" class={classes!("btn", is_course_done.then_some("btn--primary"))} onclick={ctx.link().callback(|_| Msg::Fetch(Overlay::HandIn))}>
                         { self.prefs.strings().more().hand_in_open }
                     </button>
                 }
-                if let Some(course) = course.filter(|_| is_done) {
+                if let Some(course) = course.filter(|_| is_course_done) {
                     <a class="btn" href={format!("#/course?{}", course.query())}>{ self.prefs.strings().course }</a>
                 }
             </div>
@@ -111,6 +116,7 @@ impl Controller {
     /// The link to another level or brief.
     pub(super) fn onward(&self, next: Level, role: &'static str) -> Html {
         let lang = self.prefs.lang();
+        // A design that came with a link is carried into the next level. Otherwise the learner's own draft is opened.
         let choices =
             if self.editor.is_own() || next.brief().is_some() { drafts().onward(next) } else { self.editor.choices };
         let words = match next {

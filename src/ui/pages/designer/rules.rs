@@ -1,4 +1,8 @@
 //! Shows a design's measurements in one incident (a `Cell` of the scorecard) beside their targets.
+//!
+//! The design is a web shop, which serves requests for pages and for orders. A cell has the share of each that was
+//! served, the confirmed orders that were `lost`, those charged `twice` or left `unpaid`, and the 95th percentile of
+//! latency (`slow_ms`). Its `reason` says why it failed, and is `None` if it passed.
 
 use crate::i18n::{Lang, say};
 use crate::lessons::design::scorecard::{Cell, Reason};
@@ -36,6 +40,8 @@ fn rule(holds: bool, words: String) -> Html {
     html! { <li {class}>{ icon(sign) }{ words }</li> }
 }
 
+/// The rule on lost orders. If the primary database is unreachable at the end (`is_primary_away`), its orders count as
+/// lost only for targets that need them to be reachable.
 fn losses(cell: &Cell, lang: Lang) -> Html {
     let words = match (cell.lost, cell.targets.lost_max) {
         (0, _) if cell.is_primary_away && !cell.targets.needs_reachable_orders => {
@@ -52,28 +58,30 @@ fn losses(cell: &Cell, lang: Lang) -> Html {
     rule(cell.targets.allows_lost(cell.lost), words)
 }
 
-/// Every rule, with its figure.
+/// Every rule, with its figure. `before` is the result before the design's last change.
 pub fn rules(cell: &Cell, before: Option<&Cell>, lang: Lang) -> Html {
     let Cell { targets, slow_ms, .. } = *cell;
     let [pages, orders] = [cell.pages, cell.orders].map(|share| share.percent());
-    let (target, needed) = match cell.do_orders_decide() {
+    // There is one meter, which shows either the orders or the pages against their target.
+    let (target, target_label) = match cell.do_orders_decide() {
         true => (targets.orders_percent, say!(lang, "orders need {} %", "订单须达到 {}%", targets.orders_percent)),
         false => (targets.pages_percent, say!(lang, "pages need {} %", "页面请求须达到 {}%", targets.pages_percent)),
     };
-    let slow = |most| say!(lang, "95 % within {slow_ms} ms (at most {most})", "95% 在 {slow_ms} 毫秒内（最多 {most}）");
-    let of_orders = match targets.orders_percent {
+    let latency_label =
+        |most| say!(lang, "95 % within {slow_ms} ms (at most {most})", "95% 在 {slow_ms} 毫秒内（最多 {most}）");
+    let orders_label = match targets.orders_percent {
         0 => say!(lang, "{orders} % of orders (allowed)", "{orders}% 的订单（允许）"),
         _ => say!(lang, "{orders} % of orders", "{orders}% 的订单"),
     };
     let percent = cell.served_percent();
-    let was = before.map_or(0, Cell::served_percent);
+    let previous_percent = before.map_or(0, Cell::served_percent);
     html! {
         <ul class="rules">
             { rule(pages >= targets.pages_percent, say!(lang, "{pages} % of pages", "{pages}% 的页面请求")) }
-            { rule(orders >= targets.orders_percent, of_orders) }
-            <li class="rules__target">{ needed }</li>
-            <li class={classes!("meter", (percent < target).then_some("meter--low"), (percent < was).then_some("meter--fallen"))} aria-hidden="true"
-                ~style={format!("--now: {percent}%; --was: {was}%; --target: {target}%")} />
+            { rule(orders >= targets.orders_percent, orders_label) }
+            <li class="rules__target">{ target_label }</li>
+            <li class={classes!("meter", (percent < target).then_some("meter--low"), (percent < previous_percent).then_some("meter--fallen"))} aria-hidden="true"
+                ~style={format!("--now: {percent}%; --was: {previous_percent}%; --target: {target}%")} />
             { losses(cell, lang) }
             { rule(cell.charges_rightly(), charges(cell, lang)) }
             if cell.failed_but_charged > 0 {
@@ -81,7 +89,7 @@ pub fn rules(cell: &Cell, before: Option<&Cell>, lang: Lang) -> Html {
                     { icon(Sign::Warning) }{ say!(lang, "{} failed, but charged (allowed)", "{} 笔失败却已扣款（允许）", cell.failed_but_charged) }
                 </li>
             }
-            { targets.slow_ms_max.map(|most| rule(targets.allows_slow(slow_ms), slow(most))) }
+            { targets.slow_ms_max.map(|most| rule(targets.allows_slow(slow_ms), latency_label(most))) }
         </ul>
     }
 }

@@ -1,4 +1,8 @@
 //! Replays a finished run of a design, beside a commentary on one of its requests. The learner may add faults.
+//!
+//! The commentary is a list of sentences, each tied to a step. Playback hurries between them and pauses at the last.
+//! The original run is the main branch. An act of the learner forks another branch, which has no commentary, and pauses
+//! at the original's end so that the same span of time can be judged.
 
 use crate::i18n::{Lang, Text};
 use crate::lessons::design::scorecard::Sentence;
@@ -8,7 +12,7 @@ use crate::session::script::Script;
 use crate::sim::Micros;
 use crate::ui::browser::animation::reduced_motion;
 use crate::ui::browser::chunks;
-use crate::ui::browser::focus::{bring, find};
+use crate::ui::browser::focus::{bring as scroll_into_view, find};
 use crate::ui::lesson_page::driver::{Driver, Msg};
 use crate::ui::lesson_page::views::{View, dock, inspector, layout, play_panel, stage, strip};
 use crate::ui::model::command::Command;
@@ -24,6 +28,8 @@ use yew::prelude::*;
 const SENTENCE_MARGIN: Micros = Micros::from_ms(250);
 /// The most virtual time that a frame skips while no labelled message is in flight.
 const SKIP_PER_FRAME: Micros = Micros::from_ms(25);
+
+const MAIN_BRANCH: usize = 0;
 
 static LEGEND: Text = Text::new(
     "Grey dots are other messages, and each brick is a request in a queue. A busy worker has the colour of the part that it waits for. Press a part, a link or a message to add faults of your own.",
@@ -88,7 +94,8 @@ impl Component for WatchStage {
             sentences_past: 0,
             pauses_at_last_sentence: false,
         };
-        stage.player.set_interruptions(false, false);
+        let (asks_questions, stops_at_violations) = (false, false);
+        stage.player.set_interruptions(asks_questions, stops_at_violations);
         Component::update(&mut stage, ctx, Msg::Command(Command::ReplaySharedRun));
         stage
     }
@@ -102,6 +109,7 @@ impl Component for WatchStage {
         }
         let mut must_render = false;
         match msg {
+            // The buttons *Watch again* and *To the verdict* send these two commands.
             Msg::Command(Command::ReplaySharedRun) => self.play_from(*start),
             Msg::Command(Command::SeekTime(Micros::END)) => self.go_to_verdict(),
             other => must_render = self.driver.update(&mut self.player, other),
@@ -109,7 +117,9 @@ impl Component for WatchStage {
         if self.is_on_main_branch() {
             self.follow(sentences);
         }
-        if was_before_end && self.now() >= self.original_end && self.player.clock().is_running() {
+        let has_just_ended = was_before_end && self.now() >= self.original_end;
+        if has_just_ended && self.player.clock().is_running() {
+            // Seeking also pauses the clock.
             self.command(Command::SeekTime(self.original_end));
         }
         if self.ownership != self.current_ownership() {
@@ -127,10 +137,13 @@ impl Component for WatchStage {
             Rc::make_mut(&mut view.stage_marks).pins = past.iter().map(|sentence| Some(sentence.node)).collect();
         }
         if let Some(lamps) = props.lamps.as_ref().filter(|_| self.ownership == Ownership::Original) {
-            let are_known = props.sentences.last().is_some_and(|last| last.step <= view.snapshot.status.step);
+            let is_past_last_sentence =
+                props.sentences.last().is_some_and(|last| last.step <= view.snapshot.status.step);
             let shown = &mut Rc::make_mut(&mut view.staging).lamps;
             *shown = lamps.emit(view.lang);
-            shown.iter_mut().filter(|_| !are_known).for_each(|lamp| lamp.is_lit = None);
+            if !is_past_last_sentence {
+                shown.iter_mut().for_each(|lamp| lamp.is_lit = None);
+            }
         }
         let overview = props.overview.as_ref().filter(|_| self.is_on_main_branch() && self.now() <= self.original_end);
         let overview =
@@ -164,12 +177,13 @@ impl WatchStage {
     }
 
     fn is_on_main_branch(&self) -> bool {
-        self.player.run_id().branch == 0
+        self.player.run_id().branch == MAIN_BRANCH
     }
 
     fn current_ownership(&self) -> Ownership {
         let run = self.player.run().borrow();
-        if self.original_script.0.starts_with(&run.script().0) {
+        let has_only_original_inputs = self.original_script.0.starts_with(&run.script().0);
+        if has_only_original_inputs {
             Ownership::Original
         } else if self.now() < self.original_end || self.player.clock().is_running() {
             Ownership::Own
@@ -183,7 +197,7 @@ impl WatchStage {
     }
 
     fn play_from(&mut self, step: u32) {
-        self.command(Command::ShowBranch(0));
+        self.command(Command::ShowBranch(MAIN_BRANCH));
         self.command(Command::SeekStep(step));
         self.pauses_at_last_sentence = true;
         if !reduced_motion() {
@@ -194,7 +208,7 @@ impl WatchStage {
     /// Goes to the time at which the original was judged. The learner's own run has to be played there first.
     fn go_to_verdict(&mut self) {
         if self.ownership == Ownership::Original {
-            self.command(Command::ShowBranch(0));
+            self.command(Command::ShowBranch(MAIN_BRANCH));
             return self.command(Command::SeekTime(self.original_end));
         }
         let ended = self.player.run().borrow_mut().advance(self.original_end, u32::MAX);
@@ -207,10 +221,12 @@ impl WatchStage {
     /// Skips ahead between sentences. A request can wait for seconds, which at reading speed would take half a minute.
     fn hurry_between(&self, sentences: &[Sentence]) {
         let now = self.now();
-        let is_far =
+        let is_between_sentences =
             sentences.iter().all(|sentence| sentence.at + SENTENCE_MARGIN < now || now + SENTENCE_MARGIN < sentence.at);
-        let mut may_skip = is_far && self.player.clock().is_at_reading_speed() && self.player.clock().is_running();
+        let mut may_skip =
+            is_between_sentences && self.player.clock().is_at_reading_speed() && self.player.clock().is_running();
         let mut run = self.player.run().borrow_mut();
+        // `shortest_way` is `None` while no message is in flight, apart from held and background ones.
         while may_skip
             && run.shortest_way().is_none()
             && run.status().next_at.is_some_and(|at| at < now + SKIP_PER_FRAME)
@@ -231,7 +247,7 @@ impl WatchStage {
         let past = sentences.iter().take_while(|sentence| sentence.step <= step).count();
         if self.sentences_past != past {
             self.sentences_past = past;
-            find(&format!("[data-role=account] > :nth-child({})", past.max(1))).inspect(bring);
+            find(&format!("[data-role=account] > :nth-child({})", past.max(1))).inspect(scroll_into_view);
         }
     }
 }

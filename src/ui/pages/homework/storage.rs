@@ -1,4 +1,7 @@
 //! The reader's homework in browser storage, as the pages read and write it.
+//!
+//! It consists of the solved tasks of each lesson, each with the link of the run that solved it. Python assignments are
+//! listed like one more lesson, `workshop::ID`. A course can give each student their own seeds (`enrolment::own`).
 
 use super::{assignments, quizzes};
 use crate::homework::file::Homework;
@@ -44,6 +47,7 @@ pub fn homework() -> Homework {
 pub fn is_kept() -> bool {
     let homework = homework();
     let lessons = homework.lessons.iter();
+    // Storing everything again is both the test and the retry. `count` makes sure that no lesson is skipped.
     let refused = lessons.filter(|(lesson, solved)| match &**lesson {
         workshop::ID => !solved.iter().all(assignments::keep),
         _ => !solved.is_empty() && !keep(lesson, solved),
@@ -99,6 +103,7 @@ pub async fn take(file: &Homework) -> ImportCounts {
     }
     if name().is_empty() {
         set_name(match enrolment::own() {
+            // In such a course the file's name field ends with the student's ID, which is removed.
             Some(_) => unsigned(&file.name).0,
             None => &file.name,
         });
@@ -131,9 +136,11 @@ async fn solves(entry: &Entry, solved: &Solved) -> bool {
         return enrolment::own().is_none();
     };
     match (entry.load_link)(link) {
+        // `enrolment::seed` changes every seed that is not one of this student's.
         Ok(run) if enrolment::seed(run.seed()) != run.seed() => false,
         Ok(mut run) => {
             let mut slice = Slice::begin();
+            // Replay to the step that the link points at, and on to the end of its script, yielding to the browser.
             while run.replay().is_some() || (run.status().step < run.status().steps_known && run.step()) {
                 if slice.is_over() {
                     next_task().await;
@@ -143,6 +150,7 @@ async fn solves(entry: &Entry, solved: &Solved) -> bool {
             next_task().await;
             let tasks = run.tasks();
             let mut tasks = tasks.iter().filter(|task| task.id == solved.id);
+            // A task that a teacher defined is not among the lesson's. The run itself states it.
             tasks.any(|task| task.solved.is_some())
                 || run.stated_task().is_some_and(|task| task.id == solved.id && task.solved.is_some())
         }

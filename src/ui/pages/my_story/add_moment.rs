@@ -39,17 +39,19 @@ fn current_moment(view: &View) -> Result<Moment, LinkError> {
     let run = view.player.run().borrow().fork().ok_or(LinkError::Refused)?.link()?;
     let card = cards::paused_at(view.player).map(|index| format!("story.{}", view.snapshot.cards[index].id));
     if let Some((title, html)) = card.and_then(|id| view.player.prose()?.get(&id)) {
+        // A card's sentences are list items. `has_numbers` keeps their numbered pins on the stage.
         let text = Vec::from_iter(html.split("<li>").skip(1).map(sentence)).join("\n");
         return Ok(Moment { run, title: title.to_owned(), text, has_numbers: true, ..Moment::default() });
     }
     let consequences = view.explanation.report().into_iter().flat_map(|report| &report.consequences);
     let past = consequences.filter(|it| it.at <= view.snapshot.status.now).take(LINES_MAX);
     let mut sentences = Vec::from_iter(past.map(|it| &*it.sentence));
+    // Unless the acts were a playground's suggestions, add the main events after the last one, and the conclusion.
     if let Some((report, chapter)) =
         view.explanation.report().filter(|it| !it.is_suggested).zip(view.explanation.chapters().last())
     {
-        let bold = chapter.lines.iter().filter(|line| line.is_major).map(|line| &*line.sentence);
-        sentences.extend(bold.take(LINES_MAX - 1).chain(report.conclusion.as_deref()));
+        let main_events = chapter.lines.iter().filter(|line| line.is_major).map(|line| &*line.sentence);
+        sentences.extend(main_events.take(LINES_MAX - 1).chain(report.conclusion.as_deref()));
     }
     Ok(Moment { run, text: sentences.join("\n"), ..Moment::default() })
 }

@@ -35,6 +35,7 @@ pub static STORY: StoryParts = StoryParts { page, adding };
 
 fn page() -> Html {
     let hash = site_url::asked();
+    // A presentation has a packed story (`s`), the number of a story in a course (`n`), or a slide (`at`).
     let is_presented = ["s", "n", "at"].iter().any(|key| asked(&hash, key).is_some());
     html! {
         <>

@@ -1,5 +1,8 @@
 //! The picture in the form of a story's moment (slide). The teacher selects a sentence and presses a node, link or
 //! message, which then carries that sentence's number. That is the sentence's pointer.
+//!
+//! A moment that `has_numbers` still uses the pins of the lesson's card, and setting any pointer replaces those.
+//! `linger` is how long a lost message stays in the picture.
 
 use super::runs::{card, replay};
 use crate::i18n::{Lang, fill};
@@ -36,6 +39,7 @@ fn use_run(moment: Moment) -> UseStateHandle<Option<Box<dyn Session>>> {
     let run = use_state(|| None);
     let set = Rc::new(run.setter());
     use_effect_with(moment.run.clone(), move |_| {
+        // The effect's cleanup drops the setter, which cancels the replay.
         let picker = Rc::downgrade(&set);
         spawn_local(async move {
             if let (Some(run), Some(set)) = (replay(&moment, &picker).await, picker.upgrade()) {
@@ -51,6 +55,7 @@ fn use_run(moment: Moment) -> UseStateHandle<Option<Box<dyn Session>>> {
 fn staging(run: &dyn Session, moment: &Moment, is_choosing: bool, lang: Lang) -> Staging {
     let mut card = if is_choosing { moment.pointer_card(run, lang) } else { card(run, moment, lang) };
     if let Some(card) = card.as_mut().filter(|_| is_choosing) {
+        // A card that is reached dims what it does not point at. `others` lists the further nodes to draw.
         card.is_reached = false;
         card.others = run.nodes().iter().map(|(id, ..)| *id).collect();
     }
@@ -79,6 +84,7 @@ pub fn PointerPicker(Props { moment, on_change, lang }: &Props) -> Html {
     let Some(run) = run.as_deref() else { return Html::default() };
     painter.set_now(run.status().now);
     let count = moment.sentences().count();
+    // The index of the sentence that gets the next pointer, or `None` for the preview.
     let selected = match *selection {
         Selection::Sentence(index) if index < count => Some(index),
         Selection::Preview => None,

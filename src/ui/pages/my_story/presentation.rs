@@ -1,4 +1,10 @@
 //! Presents a teacher's own story: an opening slide, each moment's run with its caption, and a closing slide.
+//!
+//! A *moment* is a saved state of a run, with a caption. A [`Position`] is a slide, or one [`Phase`] of a moment: its
+//! text, its question or its answer. Positions are numbered with 0 for the opening slide, and from 1 for the moments.
+//!
+//! The pins on the stage are those of the lesson's own card (`has_numbers`), or ones that the teacher chose
+//! (*pointers*). If the presenter acts on the run, the player `is_free` until they return to the moment.
 
 use crate::sim::Micros;
 use crate::strings::StoryStrings;
@@ -56,7 +62,8 @@ impl Component for Presentation {
         let driver = Driver::new(ctx.link());
         let first = Modes::of_sharer(None, props.runs[0].0.clone());
         let mut player = RunPlayer::new(first, PageKind::Other, driver.lang(), driver.platform());
-        player.set_interruptions(false, false);
+        let (asks_questions, stops_at_violations) = (false, false);
+        player.set_interruptions(asks_questions, stops_at_violations);
         player.present(true);
         let mut presentation = Self { player, driver, position: props.start };
         presentation.show(props.start, props);
@@ -84,16 +91,7 @@ impl Component for Presentation {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let view = &mut self.driver.view(&self.player);
-        // Hides the pins for which the caption has no line, by inserting a `None`: the stage draws no pin after one.
-        let has_text = matches!(self.position, Position::Moment(_, Phase::Text)) && self.is_at_moment(props);
-        let lines = if has_text { props.story.moments[self.index(props)].text.lines().count() } else { 0 };
-        if view.staging.card.as_ref().is_some_and(|card| card.told() > lines) {
-            Rc::make_mut(&mut view.staging).card.get_or_insert_default().pins.insert(lines, None);
-        }
-        let moment = Some(&props.story.moments[self.index(props)]).filter(|it| has_text && it.has_pointers());
-        if let Some(moment) = moment {
-            Rc::make_mut(&mut view.staging).card = moment.pointer_card(&**self.player.run().borrow(), view.lang);
-        }
+        self.match_pins_to_caption(view, props);
         // A stage keeps its layout, so each lesson needs a stage of its own.
         let keyed_stage = [html! { <key={self.player.run().borrow().about().id}>{ stage::stage(view) }</> }];
         html! {
@@ -118,6 +116,21 @@ impl Component for Presentation {
 }
 
 impl Presentation {
+    /// Leaves at most one pin on the stage for each visible line of the caption.
+    fn match_pins_to_caption(&self, view: &mut View, props: &Props) {
+        let moment = &props.story.moments[self.index(props)];
+        let shows_text = matches!(self.position, Position::Moment(_, Phase::Text)) && self.is_at_moment(props);
+        let line_count = if shows_text { moment.text.lines().count() } else { 0 };
+        let pin_count = view.staging.card.as_ref().map_or(0, |card| card.told());
+        if pin_count > line_count {
+            // The stage draws pins only up to the first `None`.
+            Rc::make_mut(&mut view.staging).card.get_or_insert_default().pins.insert(line_count, None);
+        }
+        if shows_text && moment.has_pointers() {
+            Rc::make_mut(&mut view.staging).card = moment.pointer_card(&**self.player.run().borrow(), view.lang);
+        }
+    }
+
     /// The index of the moment on the stage. Behind a slide, that is the nearest one.
     fn index(&self, props: &Props) -> usize {
         self.position.number(&props.story).clamp(1, props.runs.len()) - 1
@@ -139,10 +152,12 @@ impl Presentation {
         let previous = props.runs[previous_index].0.borrow();
         let is_continuation = index == previous_index + 1 && leads_to(&**previous, &*run);
         if is_continuation {
+            // Rewind to the previous moment: first to its step, and then to its time, with a budget of no steps.
             run.seek(previous.status().step);
             run.advance(previous.status().now, 0);
         }
-        // A note takes the place of the lesson's card, and so hides that card's numbers.
+        // The player shows the lesson's card and its pins unless the run comes with a sharer's note. So the title is
+        // passed as such a note when those pins are not wanted.
         let moment = &props.story.moments[index];
         let note = (!moment.has_numbers).then(|| moment.title.clone());
         self.player.load(Modes::of_sharer(chunks::opening(run.about().id), cell(run)), note);

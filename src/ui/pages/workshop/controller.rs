@@ -1,6 +1,10 @@
 //! The page of one Python assignment. *Run* plays the student's draft on the stage. *Check* tests it on many seeds in
 //! web workers, and puts the smallest failure on the stage. That failure is remembered, so that an edited program can
 //! be tried against the same faults.
+//!
+//! A [`Scenario`] is a run without its program: the seed, the inputs, and the time at which it ends. A [`Moment`] is
+//! the state of the run on the stage, and `broken` there names a violated property. `following.rs` has the methods that
+//! keep the editor and the debugger in step with it, such as `follow`, `visit` and `renumber`.
 
 use super::debugger::{Tracing, View, Visit};
 use super::following::Following;
@@ -157,7 +161,8 @@ impl Component for Controller {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        // The stage would otherwise fetch a lesson's prose.
+        // The workshop has no prose, but the stage would try to fetch it. So cache an empty one, which its section
+        // `sources` marks as complete.
         for lang in Lang::ALL {
             texts::remember(workshop::ID, lang, Prose(&[("sources", "", "")]));
         }
@@ -277,7 +282,8 @@ impl Controller {
     }
 
     fn stage(&mut self, ctx: &Context<Self>, run: Box<dyn Session>, program: &Program, mut start: Start) {
-        if self.python.as_ref().is_some_and(|python| python.runtime().take_failure()) {
+        let has_interpreter_failed = self.python.as_ref().is_some_and(|python| python.runtime().take_failure());
+        if has_interpreter_failed {
             self.status = Status::Unavailable;
             return;
         }
@@ -370,8 +376,10 @@ impl Controller {
 
     fn on_worker_done(&mut self, ctx: &Context<Self>, thread: usize, done: Option<Done>) {
         let Status::Checking(check) = &mut self.status else {
-            // The next check starts other threads in place of one that failed.
-            if done.is_none_or(|done| self.pool.take(thread, done, None).is_err()) {
+            // No check is waiting for this result, so it only frees its worker. If the worker has failed, all are
+            // dropped, and the next check starts new ones.
+            let has_failed = done.is_none_or(|done| self.pool.take(thread, done, None).is_err());
+            if has_failed {
                 self.pool.clear();
             }
             return;
@@ -395,13 +403,15 @@ impl Controller {
             None => (Scenario::fresh(SEED), Start::Paused),
         };
         let run = scenario.play(assignment, &program);
+        // A program that fails at time zero never ran, so the remembered failure is still worth retrying.
+        let has_started = scenario.until > Micros::ZERO;
         if report.failure.is_none() {
             self.failure = None;
-            let keep = || passed::keep(assignment.id, run.link().ok().as_deref());
-            self.is_pass_lost = self.linked_program.is_none() && !keep();
-        } else if run.just_broken().is_some() && scenario.until > Micros::ZERO {
+            let save_for_hand_in = || passed::keep(assignment.id, run.link().ok().as_deref());
+            self.is_pass_lost = self.linked_program.is_none() && !save_for_hand_in();
+        } else if run.just_broken().is_some() && has_started {
             self.failure = Some(LastFailure { scenario, is_partial: false });
-        } else if scenario.until > Micros::ZERO {
+        } else if has_started {
             // The program exceeded a cost limit, and retrying one run cannot show whether that is fixed.
             self.failure = None;
         }

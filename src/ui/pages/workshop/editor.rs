@@ -1,4 +1,7 @@
 //! The editor: CodeMirror (`static/workshop/editor.js`), or a plain text field until it has loaded and on request.
+//!
+//! It marks three things: an error (`mark`), the function that ran in the current step (`light`), and the lines that
+//! had an effect in that step ([`Pointer`]). Lines count from 1, so `editor.js` gets 0 for none.
 
 use super::api::API;
 use super::debugger::Attention;
@@ -23,6 +26,12 @@ pub struct Pointer {
     pub visits: u32,
     /// The run's number, its step, and whether it is playing.
     pub moment: (u32, u32, bool),
+}
+
+impl Pointer {
+    fn run_number(&self) -> u32 {
+        self.moment.0
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -63,17 +72,15 @@ impl Mounted {
         }
         if old.is_none_or(|old| old.lang != props.lang) {
             let lang = props.lang;
+            let is_chinese = lang == Lang::Zh;
             let api = API.iter().map(|(usage, help)| Array::of2(&(*usage).into(), &help.get(lang).into()));
-            self.invoke(
-                "setWords",
-                &[label(lang).into(), lang.pick(false, true).into(), api.collect::<Array>().into()],
-            );
+            self.invoke("setWords", &[label(lang).into(), is_chinese.into(), api.collect::<Array>().into()]);
         }
         if old.is_none_or(|old| old.is_locked != props.is_locked) {
             self.invoke("setReadOnly", &[props.is_locked.into()]);
         }
         // A new run marks its error again, even if it is the same error.
-        if old.is_none_or(|old| old.mark != props.mark || old.pointer.moment.0 != props.pointer.moment.0) {
+        if old.is_none_or(|old| old.mark != props.mark || old.pointer.run_number() != props.pointer.run_number()) {
             let (line, words) = props.mark.clone().unwrap_or_default();
             self.invoke("mark", &[line.into(), words.into()]);
         }
@@ -134,6 +141,7 @@ impl Editor {
     fn select_asked_line(&self, props: &Props) -> Option<()> {
         props.pointer.attention.filter(|it| *it != Attention::Stay)?;
         let (field, line) = (self.field.cast::<HtmlTextAreaElement>()?, props.pointer.main?);
+        // The field counts in UTF-16 units, and each earlier line has one more for its line break.
         let mut lengths = props.source.split('\n').map(|it| it.encode_utf16().count() as u32);
         let start = lengths.by_ref().take(line.checked_sub(1)? as usize).map(|it| it + 1).sum();
         // The focus scrolls to the caret, but not to a selection.
@@ -186,11 +194,10 @@ impl Component for Editor {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let props = ctx.props();
-        let (true, None, Some(mount), Some(parent)) =
-            (self.is_rich(props), &self.mounted, &self.mount, self.parent.get())
-        else {
+        if !self.is_rich(props) || self.mounted.is_some() {
             return;
-        };
+        }
+        let (Some(mount), Some(parent)) = (&self.mount, self.parent.get()) else { return };
         // CodeMirror is still updating when it tells of a change, and must not be called back then.
         let callback = props.on_change.clone();
         let on_change = Closure::new(move |source| {

@@ -1,5 +1,8 @@
 //! Keeps the editor's highlighted lines and the debugger in step with the run, and carries out the reader's jumps
 //! (`Visit`) to a step or a line.
+//!
+//! The stage reports its run's state as a [`Moment`], whose `on` sends commands back. The debugger needs a *trace* of
+//! which line did what, and builds it in slices of time, so the trace can lag behind the run.
 
 use super::controller::{Controller, Msg};
 use super::debugger::{Attention, DebugContext, View, Visit, last_change};
@@ -18,8 +21,10 @@ use yew::prelude::*;
 pub struct Following {
     /// The tab that the reader has chosen.
     pub view: Option<View>,
+    /// Whether the debugger is enlarged over the stage.
     pub is_tall: bool,
     on_tall: Callback<bool>,
+    /// Adds to each variable in the inspector a link to the line that last changed it.
     pub footnote: Footnote,
     pub on_visit: Callback<Visit>,
     renumbering: Rc<Renumbering>,
@@ -27,6 +32,7 @@ pub struct Following {
     requested_line: Option<(u32, u32, Attention)>,
     /// Counts the jumps, so that the editor scrolls again for a second jump to the same line.
     visits: u32,
+    /// Whether the next slice of tracing is scheduled already.
     is_catching_up: bool,
     /// Whether the pane is to get the focus, once it is drawn.
     wants_focus: bool,
@@ -70,6 +76,7 @@ impl Controller {
         if let Some(staged) = self.staged.as_mut().filter(|_| moment.run != self.moment.run) {
             staged.tracing.forget();
         }
+        // Picking a message on the stage shows the step that sent it.
         if moment.picked.is_some() && moment.picked != self.moment.picked {
             (self.following.view, self.following.requested_line) = (Some(View::Step), None);
             self.following.visits += 1;
@@ -93,7 +100,8 @@ impl Controller {
         };
         let (run, is_broken) = (staged.run.0.borrow(), self.moment.broken.is_some());
         staged.tracing.follow(&**run, is_broken, Slice::begin());
-        if staged.tracing.is_behind && !core::mem::replace(&mut self.following.is_catching_up, true) {
+        if staged.tracing.is_behind && !self.following.is_catching_up {
+            self.following.is_catching_up = true;
             ctx.link().send_future(async {
                 next_task().await;
                 Msg::Follow
@@ -115,6 +123,7 @@ impl Controller {
         if step != moment.step || moment.is_playing {
             moment.on.emit(Command::SeekStep(step));
         }
+        // The inspector takes the debugger's place, so it must close.
         if moment.has_inspector && visit.view.is_some() {
             moment.on.emit(Command::ToggleInspector);
         }
@@ -125,7 +134,9 @@ impl Controller {
         let Some((step, record)) = self.moment.failure else {
             return;
         };
-        if !self.debugging(Lang::default()).is_some_and(|it| it.has_sides()) {
+        // Whether an explanation exists does not depend on the language.
+        let has_explanation = self.debugging(Lang::default()).is_some_and(|it| it.has_sides());
+        if !has_explanation {
             self.moment.on.emit(Command::SeekStep(step));
             return self.moment.on.emit(Command::ShowCauses(record));
         }

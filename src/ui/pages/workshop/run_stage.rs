@@ -1,4 +1,6 @@
 //! Shows the run of a student's program: the stage with its menus, the debugger, the dock and the inspector.
+//!
+//! After each change it reports a [`Moment`] to the page, which highlights the lines of the program that ran.
 
 use super::debugger::Debugger;
 use crate::checks::Verdict;
@@ -85,7 +87,8 @@ impl Component for RunStage {
         let mut driver = Driver::new(ctx.link());
         let modes = Modes::watching(None, ctx.props().run.0.clone());
         let mut player = RunPlayer::new(modes, PageKind::Other, driver.lang(), driver.platform());
-        player.set_interruptions(false, true);
+        let (asks_questions, stops_at_violations) = (false, true);
+        player.set_interruptions(asks_questions, stops_at_violations);
         driver.sync(&mut player);
         let end = player.snapshot().status.clone();
         let failure = player.snapshot().violation.clone().map(|violation| (end.step, violation));
@@ -94,7 +97,9 @@ impl Component for RunStage {
         } else if ctx.props().start == Start::Replaying && !reduced_motion() && end.now > Micros::ZERO {
             let busy_ms = end.now.as_ms().min(u64::from(end.step) * STEP_MS);
             driver.command(&mut player, Command::SeekStep(0));
-            player.replay_to(end.step, end.now, Some((busy_ms / REPLAY_S).min(SPEED_MILLI_MAX) as u32));
+            // Virtual milliseconds per real second are thousandths of real time.
+            let speed_milli = (busy_ms / REPLAY_S).min(SPEED_MILLI_MAX) as u32;
+            player.replay_to(end.step, end.now, Some(speed_milli));
             driver.command(&mut player, Command::Resume);
         }
         let mut stage = Self { player, driver, failure, picked: None };
@@ -117,6 +122,7 @@ impl Component for RunStage {
     fn view(&self, _: &Context<Self>) -> Html {
         let view = &mut self.driver.view(&self.player);
         if let Some((_, violation)) = &self.failure {
+            // The history strip shows the nodes that the violation involves.
             view.lane_nodes = violation.nodes.clone();
         }
         html! {
@@ -146,7 +152,9 @@ impl RunStage {
             _ => self.picked.filter(|(picked_at, _)| *picked_at == step),
         };
         let failure_here = snapshot.violation.as_ref().map(|violation| (step, violation.record));
-        let failure_ahead = self.failure.as_ref().filter(|_| snapshot.branches.len() == 1);
+        // An act of the student forks a branch, in which the original failure may not happen.
+        let is_original_run = snapshot.branches.len() == 1;
+        let failure_ahead = self.failure.as_ref().filter(|_| is_original_run);
         Moment {
             run: self.player.run_id(),
             step,
@@ -161,7 +169,8 @@ impl RunStage {
     }
 }
 
-/// At a steady speed and with no message in flight, each frame also skips a sixteenth of the wait for the next event.
+/// Shortens the waits in which no message is in flight: each frame skips a sixteenth of the time to the next event.
+/// This applies to a replay, and to free play unless that is at reading speed.
 fn skip_idle_time(player: &RunPlayer) {
     let end = match player.clock().target() {
         Some(Target::ReplayEnd(_, at)) => *at,
@@ -170,7 +179,10 @@ fn skip_idle_time(player: &RunPlayer) {
     };
     let mut run = player.run().borrow_mut();
     let status = run.status();
-    if let Some(next_at) = status.next_at.filter(|_| player.clock().is_running() && run.shortest_way().is_none()) {
-        run.advance(status.now + Micros(next_at.min(end).since(status.now).0 / 16), 1);
+    let is_network_quiet = || run.shortest_way().is_none();
+    if let Some(next_at) = status.next_at.filter(|_| player.clock().is_running() && is_network_quiet()) {
+        let wait = next_at.min(end).since(status.now);
+        let steps_max = 1;
+        run.advance(status.now + Micros(wait.0 / 16), steps_max);
     }
 }

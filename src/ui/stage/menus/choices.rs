@@ -1,4 +1,7 @@
 //! The acts that a menu offers, for each kind of thing.
+//!
+//! A [`Pick`] is the node, link or message whose menu is open. An [`Amount`] is a number field, whose `make` turns the
+//! typed value into inputs. The simulator takes rates in parts per million (`ppm`), and the fields show percent.
 
 use super::model::{Amount, Group, Item, Kind};
 use super::quick::main_timer;
@@ -13,6 +16,10 @@ use crate::ui::model::requests::addressed_to;
 use crate::ui::model::stage_tool::DELAY;
 use crate::ui::stage::Pick;
 use kit::session::Playable;
+
+const PPM_PER_PERCENT: u16 = 10_000;
+const MINUTE_MS: i64 = 60_000;
+const SKEW_MS_MAX: i64 = 10 * MINUTE_MS;
 
 static SEND_HERE: Text = Text::new("Send a request here", "把请求发到这里");
 
@@ -73,15 +80,16 @@ pub(super) fn own_groups(builder: &ItemBuilder<'_>, id: NodeId) -> Vec<Group> {
             requests.push(choice);
         }
     }
+    // Clients' requests can also be directed at this server. With several clients, each label names its
+    // sender.
     let addressed_here = addressed_to(builder.session, name.unwrap_or_default());
     let has_one_client = addressed_here.iter().all(|choice| choice.node == addressed_here[0].node);
     let addressed_here = addressed_here.into_iter().map(|choice| {
         if has_one_client {
             return builder.request(choice);
         }
-        let label =
-            [nodes[choice.node.index()].1.as_str(), builder.lang.pick(": ", "："), choice.label.get(builder.lang)]
-                .concat();
+        let (_, client, _) = &nodes[choice.node.index()];
+        let label = [client.as_str(), builder.lang.pick(": ", "："), choice.label.get(builder.lang)].concat();
         Item { label, ..builder.request(choice) }
     });
     vec![
@@ -99,13 +107,14 @@ pub(super) fn node_groups(builder: &ItemBuilder<'_>, node: &SceneNode) -> Vec<Gr
         timers.filter(|(.., timer)| main.as_ref().is_none_or(|(_, main)| main != timer)).map(|(at, label, timer)| {
             builder.labelled_act(format!("{label} ({})", short(at - now)), vec![Input::FireTimer(id, timer)])
         });
-    let drift_percent = i64::from(node.drift_ppm / 10_000);
+    let drift_percent = i64::from(node.drift_ppm / i32::from(PPM_PER_PERCENT));
     let settings = vec![
         builder.amount(
             &words::SLOW_DOWN,
-            Amount { unit: "ms", value: whole_ms(node.slow), min: 0, max: 60_000, make: slow },
+            Amount { unit: "ms", value: whole_ms(node.slow), min: 0, max: MINUTE_MS, make: slow },
         ),
-        builder.amount(&words::SKEW, Amount { unit: "ms", value: 0, min: -600_000, max: 600_000, make: skew }),
+        builder.amount(&words::SKEW, Amount { unit: "ms", value: 0, min: -SKEW_MS_MAX, max: SKEW_MS_MAX, make: skew }),
+        // From a tenth of the true rate to ten times that rate.
         builder.amount(&words::DRIFT, Amount { unit: "%", value: drift_percent, min: -90, max: 900, make: drift }),
     ];
     vec![
@@ -123,6 +132,7 @@ pub(super) fn node_groups(builder: &ItemBuilder<'_>, node: &SceneNode) -> Vec<Gr
 fn disk_group(builder: &ItemBuilder<'_>, id: NodeId, is_faulty: bool) -> Group {
     let act = |label: &Text, fault| builder.act(label, vec![Input::node(id, NodeFault::Disk(fault))]);
     let sound = act(&words::DISK_SOUND, DiskFault::Sound);
+    // The run refuses a repair if the node has no disk.
     let has_disk = sound.refused.is_none();
     let items = vec![
         act(&words::DISK_LIES, DiskFault::Lies),
@@ -142,7 +152,13 @@ fn lie_group(builder: &ItemBuilder<'_>, id: NodeId) -> Group {
 /// A link's settings, with the values that it has from one node to the other. Their inputs set both directions.
 pub(super) fn link_groups(builder: &ItemBuilder<'_>, from: NodeId, to: NodeId) -> Vec<Group> {
     let Some(now) = builder.session.link_settings(from, to) else { return Vec::new() };
-    let percent = |ppm: u32, make| Amount { unit: "%", value: i64::from(ppm / 10_000), min: 0, max: 100, make };
+    let percent = |ppm: u32, make| Amount {
+        unit: "%",
+        value: i64::from(ppm / u32::from(PPM_PER_PERCENT)),
+        min: 0,
+        max: 100,
+        make,
+    };
     let mean = match now.latency {
         Latency::Fixed(mean) | Latency::Normal(mean, _) => mean,
         Latency::Uniform(low, high) => Micros(low.0.midpoint(high.0)),
@@ -153,7 +169,7 @@ pub(super) fn link_groups(builder: &ItemBuilder<'_>, from: NodeId, to: NodeId) -
         items: vec![
             builder.amount(
                 &words::LATENCY,
-                Amount { unit: "ms", value: whole_ms(mean), min: 0, max: 60_000, make: latency },
+                Amount { unit: "ms", value: whole_ms(mean), min: 0, max: MINUTE_MS, make: latency },
             ),
             builder.amount(&words::LOSS, percent(now.loss_ppm, loss)),
             builder.amount(&words::DUPLICATION, percent(now.duplication_ppm, duplication)),
@@ -164,10 +180,11 @@ pub(super) fn link_groups(builder: &ItemBuilder<'_>, from: NodeId, to: NodeId) -
 
 /// The act on a message that takes a number.
 pub(super) fn message_groups(builder: &ItemBuilder<'_>) -> Vec<Group> {
-    let later = Amount { unit: "ms", value: whole_ms(DELAY), min: 1, max: 60_000, make: delay };
+    let later = Amount { unit: "ms", value: whole_ms(DELAY), min: 1, max: MINUTE_MS, make: delay };
     vec![Group { title: &words::FAULTS, items: vec![builder.amount(&words::DELAY, later)] }]
 }
 
+/// Rounds to the nearest millisecond.
 fn whole_ms(span: Micros) -> i64 {
     i64::try_from((span.0 + 500) / 1_000).unwrap_or(i64::MAX)
 }
@@ -199,7 +216,7 @@ fn skew(pick: Pick, value: i64) -> Vec<Input> {
 }
 
 fn drift(pick: Pick, value: i64) -> Vec<Input> {
-    let ppm = i32::try_from(value.saturating_mul(10_000)).unwrap_or(i32::MAX);
+    let ppm = i32::try_from(value.saturating_mul(i64::from(PPM_PER_PERCENT))).unwrap_or(i32::MAX);
     node_inputs(pick, NodeFault::Drift(ppm))
 }
 
@@ -209,7 +226,7 @@ fn latency(pick: Pick, value: i64) -> Vec<Input> {
 
 /// Parts per million of a percentage.
 pub fn ppm(percent: i64) -> u32 {
-    u32::try_from(percent.clamp(0, 100) * 10_000).unwrap_or(0)
+    u32::try_from(percent.clamp(0, 100) * i64::from(PPM_PER_PERCENT)).unwrap_or(0)
 }
 
 fn loss(pick: Pick, value: i64) -> Vec<Input> {

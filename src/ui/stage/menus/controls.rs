@@ -26,6 +26,7 @@ pub struct MenuContext {
     pub on: Callback<Command>,
     /// Injects inputs. A menu may wrap it, for example to change only one direction of a link.
     pub on_inputs: Callback<Vec<Input>>,
+    /// Highlights a node, link or message on the stage, or with `None` nothing.
     pub on_point: Callback<Option<Pick>>,
     /// Called when the reader closes a menu without acting.
     pub on_close: Callback<()>,
@@ -56,6 +57,7 @@ impl MenuContext {
         self.on.reform(move |_| command.clone())
     }
 
+    /// A click handler that injects `inputs`.
     pub(super) fn press(&self, inputs: Vec<Input>) -> Callback<MouseEvent> {
         self.on_inputs.reform(move |_| inputs.clone())
     }
@@ -74,12 +76,14 @@ impl MenuContext {
             menu.quick.iter().enumerate().filter(|(_, it)| it.refused.is_none()).map(button).collect();
         match menu.pick {
             Pick::Node(id) => all.push(self.cut_off(id)),
+            // "Delay" comes second, after "Drop".
             Pick::Message(_) => all.insert(all.len().min(1), html! { <key="delay">{ self.delay(menu) }</> }),
             Pick::Link(..) => {}
         }
         all.into_iter().collect()
     }
 
+    /// The button that opens the partition chooser, with this node and its own clients on one side.
     fn cut_off(&self, id: NodeId) -> Html {
         let side = with_own_clients(&**self.run.0.borrow(), &self.staging.scene, id);
         html! {
@@ -91,6 +95,7 @@ impl MenuContext {
 
     /// "Delay" is the button, and its field says by how much.
     fn delay(&self, menu: &Menu) -> Option<Html> {
+        // Apart from its usual acts, a message's menu has only one item: the delay.
         let item = menu.own.iter().chain(&menu.more).flat_map(|group| &group.items).find(|it| it.refused.is_none())?;
         let Kind::Amount(amount) = item.kind else { return None };
         Some(html! {
@@ -113,7 +118,7 @@ impl MenuContext {
         })
     }
 
-    /// A setting with its present value. If a link has an `reverse_value` value on the way back, the field shows both.
+    /// A setting with its present value. If a link's other direction differs (`reverse_value`), both are shown.
     pub(super) fn setting(&self, pick: Pick, label: &str, amount: Amount, reverse_value: Option<i64>) -> Html {
         html! {
             <form class="amount" onsubmit={self.submit(pick, amount)}>

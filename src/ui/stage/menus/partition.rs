@@ -18,27 +18,33 @@ pub(in crate::ui) fn partition_panel(context: &MenuContext, draft: &PartitionDra
     let (strings, lang, options) = (context.strings(), context.lang, draft.options);
     let (nodes, links) = (context.run.0.borrow().nodes(), &context.staging.scene.links);
     let ([chosen, others], inputs) = (draft.sides(&nodes), draft.inputs(&nodes, links));
-    let check = |words: &str, checked: bool, onchange: Callback<Event>| {
+    let checkbox = |words: &str, checked: bool, onchange: Callback<Event>| {
         html! { <label class="check"><input type="checkbox" {checked} {onchange} />{ words.to_owned() }</label> }
     };
     let node = |&(id, ref name, _): &(NodeId, String, bool)| {
-        check(name, chosen.contains(&id), on_pick.reform(move |_| Pick::Node(id)))
+        checkbox(name, chosen.contains(&id), on_pick.reform(move |_| Pick::Node(id)))
     };
+    // The checkbox for the option that `field` selects.
     let option = |words: &str, field: fn(&mut Options) -> &mut bool| {
-        let mut changed = options;
-        *field(&mut changed) ^= true;
-        check(words, !*field(&mut changed), context.on.reform(move |_| Command::SetPartitionOptions(changed)))
+        let mut toggled = options;
+        let flag = field(&mut toggled);
+        let is_on = *flag;
+        *flag = !is_on;
+        checkbox(words, is_on, context.on.reform(move |_| Command::SetPartitionOptions(toggled)))
     };
     let names = |side: &[NodeId]| match side.len() {
         ..=NAMES_MAX => side.iter().map(|id| context.name(*id)).collect::<Vec<_>>().join(lang.pick(", ", "、")),
         count => fill(strings.node_count, &[&count.to_string()]),
     };
-    let (is_ready, plain) = (!inputs.is_empty(), words::CUT_OFF.get(lang).to_owned());
+    let (is_ready, generic_label) = (!inputs.is_empty(), words::CUT_OFF.get(lang).to_owned());
     let (label, note) = match is_ready {
         true => (fill(strings.cut_off_these, &[&names(&chosen)]), fill(strings.from_those, &[&names(&others)])),
-        false if chosen.is_empty() || others.is_empty() => (plain, strings.side_missing.to_owned()),
-        false => (plain, strings.cut_already.to_owned()),
+        false if chosen.is_empty() || others.is_empty() => (generic_label, strings.side_missing.to_owned()),
+        false => (generic_label, strings.cut_already.to_owned()),
     };
+    // Sparing the clients takes a server for each side, and at least one client.
+    let can_spare_clients = (2..nodes.len()).contains(&context.staging.servers.len());
+    let has_cuts = links.iter().any(|link| link.cut_ab || link.cut_ba);
     let submit = context.on_inputs.reform(move |event: SubmitEvent| {
         event.prevent_default();
         inputs.clone()
@@ -48,9 +54,9 @@ pub(in crate::ui) fn partition_panel(context: &MenuContext, draft: &PartitionDra
             <form class="sides" data-role="sides" onsubmit={submit}>
                 <div class="sides__nodes" role="group" aria-label={strings.chosen_side}>{ for nodes.iter().map(node) }</div>
                 <div class="sides__options">
-                    if (2..nodes.len()).contains(&context.staging.servers.len()) { { option(strings.spare_clients, |it| &mut it.spares_clients) } }
+                    if can_spare_clients { { option(strings.spare_clients, |it| &mut it.spares_clients) } }
                     { option(strings.one_way, |it| &mut it.is_one_way) }
-                    if links.iter().any(|link| link.cut_ab || link.cut_ba) { { option(strings.keep_cuts, |it| &mut it.keeps_cuts) } }
+                    if has_cuts { { option(strings.keep_cuts, |it| &mut it.keeps_cuts) } }
                 </div>
                 <div class="sides__end">
                     <button type="submit" class="btn btn--primary" disabled={!is_ready}>{ label }</button>

@@ -36,6 +36,7 @@ pub fn Popover(PopoverProps { context, pick }: &PopoverProps) -> Html {
     let Some(menu) = context.menu(*pick).map(|menu| menu.put_forward(context.task, context.lang)) else {
         return Html::default();
     };
+    // The description may begin with the name, which the title already shows.
     let detail = menu
         .detail
         .strip_prefix(&[menu.title.as_str(), context.lang.pick(", ", "，")].concat())
@@ -103,6 +104,9 @@ fn use_opened(node: NodeRef, pick: Pick) {
 /// Places the menu beside its target, or else below or above it, but never over it. A link includes both its nodes.
 fn position_menu(menu: &NodeRef, pick: Pick) {
     const GAP: f64 = 10.0;
+    const FALLBACK_WINDOW_WIDTH: f64 = 1000.0;
+    const FALLBACK_WINDOW_HEIGHT: f64 = 600.0;
+
     let (Some(window), Some(menu)) = (web_sys::window(), menu.cast::<HtmlElement>()) else {
         return;
     };
@@ -112,21 +116,24 @@ fn position_menu(menu: &NodeRef, pick: Pick) {
     };
     let parts = [pick].into_iter().chain(ends).filter_map(element_of);
     let areas: Vec<DomRect> = parts.map(|part| part.get_bounding_client_rect()).collect();
+    // The target's bounding box.
     let least = |side: fn(&DomRect) -> f64| areas.iter().map(side).fold(f64::MAX, f64::min);
     let most = |side: fn(&DomRect) -> f64| areas.iter().map(side).fold(f64::MIN, f64::max);
     let (left, top) = (least(|area| area.left()), least(|area| area.top()));
     let (right, bottom) = (most(|area| area.right()), most(|area| area.bottom()));
     let number = |value: Result<wasm_bindgen::JsValue, _>| value.ok().and_then(|v| v.as_f64());
-    let window_width = number(window.inner_width()).unwrap_or(1000.0);
-    let window_height = number(window.inner_height()).unwrap_or(600.0);
+    let window_width = number(window.inner_width()).unwrap_or(FALLBACK_WINDOW_WIDTH);
+    let window_height = number(window.inner_height()).unwrap_or(FALLBACK_WINDOW_HEIGHT);
     let size = menu.get_bounding_client_rect();
     let on_screen = |at: f64, length: f64, limit: f64| at.clamp(GAP, (limit - length - GAP).max(GAP));
-    let mut beside = [right + GAP, left - GAP - size.width()].into_iter();
-    let beside = beside.find(|x| on_screen(*x, size.width(), window_width) == *x);
+    let (on_right, on_left) = (right + GAP, left - GAP - size.width());
+    let fits = |x: &f64| on_screen(*x, size.width(), window_width) == *x;
+    let beside = [on_right, on_left].into_iter().find(fits);
     let below = bottom + GAP;
     let (room_above, room_below) = (top - 2.0 * GAP, window_height - below - GAP);
     let (x, y, max_height) = match beside {
         Some(x) => (x, on_screen(top - GAP, size.height(), window_height), window_height),
+        // Below, if the menu fits there, or there is no more room above.
         None if room_below >= size.height().min(room_above) => {
             (on_screen(left, size.width(), window_width), below, room_below)
         }

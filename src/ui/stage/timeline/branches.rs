@@ -15,6 +15,8 @@ use yew::prelude::*;
 #[allow(missing_docs)]
 pub struct NameProps {
     pub branch: BranchInfo,
+    /// The branch that it split from.
+    pub parent: Option<BranchInfo>,
     /// Called with the command to show or rename the branch.
     pub on: Callback<Command>,
 }
@@ -62,7 +64,7 @@ pub fn BranchName(props: &NameProps) -> Html {
     html! {
         <div class="branch__name">
             <button type="button" class="btn btn--quiet branch__show" onclick={show}
-                aria-pressed={props.branch.current.to_string()} title={origin(strings, &props.branch)}>
+                aria-pressed={props.branch.current.to_string()} title={origin(strings, props)}>
                 { name.clone() }
             </button>
             if props.branch.current {
@@ -74,8 +76,8 @@ pub fn BranchName(props: &NameProps) -> Html {
 }
 
 /// Where a branch begins, in words.
-fn origin(strings: &Strings, branch: &BranchInfo) -> Option<String> {
-    let (parent, step, _) = branch.parent?;
-    let name = fill(strings.actions().branch, &[&parent.to_string()]);
+fn origin(strings: &Strings, props: &NameProps) -> Option<String> {
+    let (_, step, _) = props.branch.parent?;
+    let name = branch_name(strings, props.parent.as_ref());
     Some(fill(strings.actions().branch_from, &[&name, &step.to_string()]))
 }

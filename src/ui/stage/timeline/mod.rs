@@ -1,4 +1,8 @@
 //! The history strip: a slider over the run so far, with the lanes of its actors, its marks, and its branches.
+//!
+//! A *lane* shows one node's states over time, and a *mark* is the symbol of a notable event. A *branch* is an
+//! alternative history, and has its own row. The *window* is the visible [`Stretch`] of time. It is *fitted* if it
+//! covers just the time since `TimelineProps::since`.
 
 pub(in crate::ui) mod branches;
 mod lanes;
@@ -26,6 +30,10 @@ use yew::prelude::*;
 
 /// The window is divided into this many buckets. Each shows at most one mark of each kind.
 const MARK_BUCKETS: u64 = 240;
+const MARK_KINDS: usize = 5;
+/// The zoom levels that show the whole run, and the fitted window if there is one. Higher levels zoom in.
+const WHOLE_RUN: i32 = -1;
+const UNZOOMED: i32 = 0;
 
 /// The timeline's properties.
 #[derive(Properties)]
@@ -69,22 +77,20 @@ impl PartialEq for TimelineProps {
 #[component]
 pub fn Timeline(props: &TimelineProps) -> Html {
     let strings = use_prefs().strings();
-    // Level 0 shows the window that `since` requests, -1 the whole run, and positive levels zoom in.
-    let zoom = use_state(|| 0_i32);
+    let zoom = use_state(|| UNZOOMED);
+    // The start of the window at the last render.
     let from = use_mut_ref(|| Micros::ZERO);
     let latest = props.branches.iter().map(|branch| branch.known_until);
     let until = horizon(latest.max().unwrap_or_default().max(props.status.now));
-    let level = if props.zooms { *zoom } else { 0 };
+    let level = if props.zooms { *zoom } else { UNZOOMED };
     let fitted = use_fitted_window(props);
-    let unzoomed = fitted.filter(|_| level >= 0).unwrap_or(Stretch { from: Micros::ZERO, span: until });
+    let unzoomed = fitted.filter(|_| level > WHOLE_RUN).unwrap_or(Stretch { from: Micros::ZERO, span: until });
     let mut window = unzoomed;
-    if level > 0 {
-        window = Stretch::of(
-            unzoomed.span,
-            level.unsigned_abs(),
-            *from.borrow() - unzoomed.from,
-            props.status.now - unzoomed.from,
-        );
+    if level > UNZOOMED {
+        // `Stretch::of` counts from zero, so work relative to the unzoomed window.
+        let last_start = *from.borrow() - unzoomed.from;
+        let now = props.status.now - unzoomed.from;
+        window = Stretch::of(unzoomed.span, level.unsigned_abs(), last_start, now);
         window.from += unzoomed.from;
     }
     *from.borrow_mut() = window.from;
@@ -111,7 +117,7 @@ pub fn Timeline(props: &TimelineProps) -> Html {
 pub struct Extras {
     zoom: fn(&Strings, Window, &UseStateHandle<i32>, &Start) -> Html,
     legend: fn(&Strings, &[TimelineMark]) -> Html,
-    branch_name: fn(&BranchInfo, &Callback<Command>) -> Html,
+    branch_name: fn(&BranchInfo, &TimelineProps) -> Html,
 }
 
 /// Filled by the chunk `actions`.
@@ -120,7 +126,10 @@ pub(in crate::ui) static EXTRAS_SLOT: Slot<Extras> = Slot::new();
 pub(crate) static EXTRAS: Extras = Extras {
     zoom: zoom_buttons,
     legend,
-    branch_name: |branch, on| html! { <BranchName branch={branch.clone()} {on} /> },
+    branch_name: |branch, props| {
+        let parent = branch.parent.and_then(|(id, ..)| props.branches.iter().find(|other| other.id == id));
+        html! { <BranchName branch={branch.clone()} parent={parent.cloned()} on={&props.on} /> }
+    },
 };
 
 /// The visible time range, and whether zoom level 0 is a fitted window instead of the whole run.
@@ -133,7 +142,7 @@ fn zoom_buttons(strings: &Strings, (window, is_fitted): Window, zoom: &UseStateH
         let (zoom, from) = (zoom.setter(), from.clone());
         let press = move |_: MouseEvent| {
             if let Some(to) = to {
-                // Zoom around the current moment.
+                // A window that starts in the far future misses the present, so it is placed anew around it.
                 *from.borrow_mut() = Micros::MAX;
                 zoom.set(to);
             }
@@ -143,7 +152,7 @@ fn zoom_buttons(strings: &Strings, (window, is_fitted): Window, zoom: &UseStateH
                 aria-disabled={to.is_none().then_some("true")} onclick={press}>{ icon(sign) }</button>
         }
     };
-    let level_min = -i32::from(is_fitted);
+    let level_min = if is_fitted { WHOLE_RUN } else { UNZOOMED };
     let closer = window.can_be_closer().then_some(**zoom + 1);
     html! {
         <div class="timeline__zoom">
@@ -168,10 +177,10 @@ fn use_fitted_window(props: &TimelineProps) -> Option<Stretch> {
 
 /// The end of the scale, rounded up to 1, 2, 5, 10 ... seconds so that marks stay in place as the run grows.
 fn horizon(until: Micros) -> Micros {
-    let mut end = 1_000_000;
+    let mut end = Micros::from_s(1).0;
     while end < until.0 {
-        let leading = end / 10u64.pow(end.ilog10());
-        end = if leading == 2 { end / 2 * 5 } else { end * 2 };
+        let leading_digit = end / 10u64.pow(end.ilog10());
+        end = if leading_digit == 2 { end / 2 * 5 } else { end * 2 };
     }
     Micros(end)
 }
@@ -181,7 +190,7 @@ fn branch_row(props: &TimelineProps, branch: &BranchInfo, window: Stretch) -> Ht
     let from = branch.parent.map_or(Micros::ZERO, |(_, _, at)| at);
     let span = format!("{};--end:{}", style(from), branch.known_until.0);
     let extras = EXTRAS_SLOT.get().filter(|_| props.branches.len() > 1);
-    let name = extras.map(|extras| (extras.branch_name)(branch, &props.on));
+    let name = extras.map(|extras| (extras.branch_name)(branch, props));
     let switch = {
         let (id, on) = (branch.id, props.on.clone());
         move |_: MouseEvent| on.emit(Command::ShowBranch(id))
@@ -208,6 +217,7 @@ struct TrackProps {
     status: Status,
     window: Stretch,
     marks: Rc<Vec<TimelineMark>>,
+    /// The inline style of the bar that covers the simulated time.
     span: String,
     on: Callback<Command>,
 }
@@ -298,6 +308,7 @@ fn command_for_key(key: &str, status: &Status, marks: &[TimelineMark]) -> Option
         "End" => Command::SeekStep(status.steps_known),
         // After a click on the slider, these still turn the cards, as a clicker expects.
         "PageUp" | "PageDown" if BY_POINTER.get() => return None,
+        // `SeekStep` takes a count of completed steps, so `mark.step + 1` is just after the mark.
         "PageUp" => {
             let next = marks.iter().map(|mark| mark.step + 1).find(|step| *step > here);
             Command::SeekStep(next.unwrap_or(status.steps_known))
@@ -312,7 +323,7 @@ fn command_for_key(key: &str, status: &Status, marks: &[TimelineMark]) -> Option
 
 /// The marks, each kind with its own shape, colour and height.
 fn marks(marks: &[TimelineMark], window: Stretch) -> Html {
-    let mut last_bucket_by_kind = [None; 5];
+    let mut last_bucket_by_kind = [None; MARK_KINDS];
     marks
         .iter()
         .filter(|mark| mark.at >= window.from && mark.at <= window.from + window.span)
@@ -339,10 +350,11 @@ fn shape(kind: MarkKind) -> Html {
 
 /// The legend for the kinds of marks that are present.
 fn legend(strings: &Strings, marks: &[TimelineMark]) -> Html {
-    const KINDS: [MarkKind; 5] =
+    const KINDS: [MarkKind; MARK_KINDS] =
         [MarkKind::Fault, MarkKind::Role, MarkKind::Commit, MarkKind::Client, MarkKind::Violation];
     let present = KINDS.into_iter().filter(|kind| marks.iter().any(|mark| mark.kind == *kind));
     let items = present.map(|kind| {
+        // These two shapes are drawn in the lower half of the slider, so the view box starts lower.
         let top = if matches!(kind, MarkKind::Commit | MarkKind::Client) { 12 } else { -1 };
         html! {
             <li>

@@ -11,10 +11,15 @@ use engine::sim::Micros;
 #[doc(hidden)]
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub enum LineKind {
+    /// It holds while its test is true.
     Now,
+    /// It holds from the first step at which its test is true.
     Once,
+    /// It holds until the first step at which its test is true, and is then lost for good.
     Never,
+    /// Like `Now`, but only a hint: it also holds whenever the line below it does.
     Milestone,
+    /// Like `Once`, but only a hint in the same way.
     MilestoneOnce,
 }
 
@@ -27,12 +32,12 @@ pub(super) struct History {
     since: Option<Micros>,
 }
 
-/// The state of a pass.
+/// One pass over the lines of a checklist.
 #[doc(hidden)]
 pub struct Lines {
     history: History,
     now: Micros,
-    /// `None` while grading.
+    /// The language in which the lines are displayed; `None` if this pass grades a step instead.
     lang: Option<Lang>,
     /// The present line's bit in the history.
     bit: u32,
@@ -56,21 +61,24 @@ impl Lines {
             LineKind::Now => is_shown || self.all_hold,
             // It holds whenever the next line does, so it never decides.
             LineKind::Milestone => is_shown,
+            // The other kinds are read from the history, so grading tests them only until they first come true.
             _ => !is_shown && self.history.happened & self.bit == 0,
         }
     }
 
     /// Records the result of the current line's test. Returns the language if the line is being displayed.
     pub fn check(&mut self, kind: LineKind, mut is_true: bool) -> Option<Lang> {
-        if !matches!(kind, LineKind::Now | LineKind::Milestone) {
+        let is_remembered = !matches!(kind, LineKind::Now | LineKind::Milestone);
+        if is_remembered {
             self.history.happened |= if is_true { self.bit } else { 0 };
             is_true = self.history.happened & self.bit != 0;
             self.bit <<= 1;
         }
+        // From here on, `next_holds` is this line's result, ready for the line above.
         if matches!(kind, LineKind::Milestone | LineKind::MilestoneOnce) {
             self.next_holds |= is_true;
         } else {
-            self.next_holds = is_true != (kind == LineKind::Never);
+            self.next_holds = if kind == LineKind::Never { !is_true } else { is_true };
             self.all_hold &= self.next_holds;
         }
         let lang = self.lang?;

@@ -1,4 +1,7 @@
 //! The client history in Jepsen's format. Where a lesson judges its history, `netsplit lin` must come to the same verdict.
+//!
+//! Each `Call` becomes two lines: its invocation, and its completion unless it is still pending. Both name a *process*,
+//! which is Jepsen's term for a thread of a client.
 
 use super::quoted;
 use crate::register;
@@ -27,15 +30,17 @@ struct Call<'a> {
     operation: &'a Operation,
     function: &'a str,
     key: Option<&'a str>,
+    /// The `:value` of the invocation.
     asked: String,
-    /// The end and its value; unused while the operation is pending.
+    /// The `:type` and the `:value` of the completion; unused while the operation is pending.
     answer: (End, String),
 }
 
 /// The keys that clients used.
 pub fn keys(run: &dyn Session) -> Vec<String> {
     let operations = run.history(usize::MAX, Lang::En);
-    let keys = operations.iter().filter_map(|it| call(it, false).key);
+    let is_for_knossos = false;
+    let keys = operations.iter().filter_map(|operation| call(operation, is_for_knossos).key);
     let keys: BTreeSet<&str> = keys.collect();
     keys.into_iter().map(str::to_owned).collect()
 }
@@ -45,7 +50,8 @@ pub fn history(run: &dyn Session, only_key: Option<&str>) -> String {
     let operations = run.history(usize::MAX, Lang::En);
     let mut calls = Vec::new();
     for operation in &operations {
-        let call = call(operation, only_key.is_some());
+        let is_for_knossos = only_key.is_some();
+        let call = call(operation, is_for_knossos);
         match (only_key, run.accounts()) {
             (Some(_), _) if call.key != only_key => {}
             (Some(_), _) => calls.push(Call { key: None, ..call }),
@@ -54,23 +60,23 @@ pub fn history(run: &dyn Session, only_key: Option<&str>) -> String {
         }
     }
     let mut processes = Processes::of(&operations);
-    let mut numbers = vec![0; calls.len()];
+    let mut process_of_call = vec![0; calls.len()];
     let mut lines = Vec::new();
     for (_, index, at, is_end) in in_order(run, &calls) {
         let call = &calls[index];
         let client = call.operation.client.index();
         if !is_end {
-            numbers[index] = processes.take(client);
+            process_of_call[index] = processes.take(client);
         } else if call.answer.0 != End::Info {
-            processes.free[client].push(numbers[index]);
+            processes.free[client].push(process_of_call[index]);
         }
-        lines.push(line(call, numbers[index], at, is_end));
+        lines.push(line(call, process_of_call[index], at, is_end));
     }
     format!("[{}]\n", lines.join("\n "))
 }
 
 /// A process makes one call at a time, and none after a call without a definite result. A client therefore takes as many
-/// as it needs, numbered as Jepsen does.
+/// as it needs, numbered as Jepsen does: with n clients, client c gets c, c + n, c + 2n and so on.
 struct Processes {
     /// The idle processes of each client.
     free: Vec<Vec<usize>>,
@@ -103,7 +109,8 @@ fn in_order(run: &dyn Session, calls: &[Call]) -> BTreeSet<(RecordId, usize, Mic
         let invoked = call.operation.invoked;
         events.insert((invoked.record, index, invoked.at, false));
         if let Some(ended) = call.operation.ended {
-            // A handler records the next queued request before the answer that released it. Here the answer goes first.
+            // A handler records the client's next request before the reply that let it begin. Sorting the reply by the
+            // event that ran the handler puts it first, unless that would put it before its own invocation.
             let handler = handlers.get(&ended.record).copied();
             let record = handler.filter(|record| *record > invoked.record);
             events.insert((record.unwrap_or(ended.record), index, ended.at, true));
@@ -141,7 +148,7 @@ fn call(operation: &Operation, is_for_knossos: bool) -> Call<'_> {
         ["sub", amount] => Some(("decrement", edn_value(amount), None)),
         _ => None,
     };
-    // Another request may have the same verb, and its reply is then more than a confirmation.
+    // Checkers have a model for the forms above. Any other request is exported with its own verb and text.
     let is_modelled = modelled.is_some();
     let (function, asked, key) = modelled.unwrap_or_else(|| match words.split_once(' ') {
         Some((verb, rest)) => (verb, quoted(rest), None),
@@ -189,6 +196,7 @@ fn bank_calls(call: Call<'_>, count: u16) -> Vec<Call<'_>> {
     let count = i64::from(count);
     match (call.function, &numbers[..]) {
         ("move", &[amount, from, to]) => vec![transfer(from, to, amount)],
+        // `share` divides the amount equally among all the other accounts.
         ("share", &[amount, from]) => {
             (1..=count).filter(|to| *to != from).map(|to| transfer(from, to, amount / (count - 1).max(1))).collect()
         }

@@ -30,8 +30,9 @@ pub fn diagram(events: &Events, arrows: &[SpaceTimeArrow], lang: Lang) -> (Strin
         overflows_at = overflows_at.or((size > TEXT_MAX).then_some(row.at));
         out += &line;
     }
-    let fits_until =
-        overflows_at.filter(|_| utf16_len(&out) > TEXT_MAX).map(|at| Micros::from_ms((at - Micros(1).min(at)).as_ms()));
+    let last_whole_ms_before = |at: Micros| Micros::from_ms((at - Micros(1).min(at)).as_ms());
+    // `size` is an upper bound, so the text itself may still fit.
+    let fits_until = overflows_at.filter(|_| utf16_len(&out) > TEXT_MAX).map(last_whole_ms_before);
     if let Some(until) = fits_until {
         let note = say!(
             lang,
@@ -48,7 +49,7 @@ fn line(events: &Events, row: &EventRow, arrow: Option<&SpaceTimeArrow>, lang: L
     if let Some(arrow) = arrow {
         let (from, to) = (events.name(Some(arrow.from)), events.name(Some(arrow.to)));
         let arrow_style = if arrow.lost { "-x" } else { "->>" };
-        // The arrow shows who sends to whom.
+        // The text before the colon names the sender and the receiver, which the arrow already shows.
         let content = words.split_once(colon).map_or(words, |(_, content)| content);
         return Some(format!("    {from}{arrow_style}{to}: {}\n", escape(content)));
     }
@@ -58,6 +59,7 @@ fn line(events: &Events, row: &EventRow, arrow: Option<&SpaceTimeArrow>, lang: L
     let mut names = events.names.values();
     let participants = match row.node {
         Some(_) => events.name(row.node).to_owned(),
+        // An event at no node, such as a partition, spans from the first participant to the last.
         None => format!("{},{}", names.clone().next()?, names.next_back()?),
     };
     let words = words.strip_prefix(&format!("{participants}{colon}")).unwrap_or(words);

@@ -26,12 +26,11 @@ enum Kind {
 /// [`crate::session::Spans::begin`]), so that lessons need no code for it.
 fn kinds(run: &dyn Session, count: usize) -> Vec<Kind> {
     if !run.has_spans() {
-        let of = |index| {
-            if index == 0 { Kind::Internal } else { Kind::Producer }
-        };
-        return (0..count).map(of).collect();
+        // These spans come from `messages`: the run itself, and then one for each message.
+        let kind_at = |index| if index == 0 { Kind::Internal } else { Kind::Producer };
+        return (0..count).map(kind_at).collect();
     }
-    let of = |span: &Span| match span.words.split(' ').next() {
+    let kind_of = |span: &Span| match span.words.split(' ').next() {
         Some("request") => Kind::Server,
         Some("call" | "attempt" | "asks") => Kind::Client,
         Some("handover") => Kind::Producer,
@@ -39,7 +38,7 @@ fn kinds(run: &dyn Session, count: usize) -> Vec<Kind> {
         _ => Kind::Internal,
     };
     let spans = run.spans(Micros::ZERO, Micros::MAX, usize::MAX, Lang::En);
-    spans.iter().map(of).collect()
+    spans.iter().map(kind_of).collect()
 }
 
 /// Puts what a node is before its name, as in `Orders O`: a letter alone says nothing in a list of services.
@@ -60,7 +59,8 @@ pub fn traces(run: &dyn Session, lang: Lang) -> String {
         false => messages(run, lang),
     };
     // When messages are exported, the first span stands for the whole run, and keeps its name.
-    name_services(run, &mut spans[usize::from(!run.has_spans())..], lang);
+    let first_of_node = usize::from(!run.has_spans());
+    name_services(run, &mut spans[first_of_node..], lang);
     let (now, digest) = (run.status().now, run.digest());
     // The trace id and the span id of each span so far.
     let mut ids: Vec<(u128, u64)> = Vec::new();
@@ -68,11 +68,13 @@ pub fn traces(run: &dyn Session, lang: Lang) -> String {
     // The list is complete, so a span's number is its index.
     for (span, kind) in spans.iter().zip(kinds(run, spans.len())) {
         let parent = span.parent.and_then(|id| ids.get(id.0 as usize)).copied();
+        // Ids are made up where the lesson has none. A span id must not be zero, and the digest keeps the trace
+        // ids of different runs apart.
         let number = u64::from(span.id.0) + 1;
         let new_trace = u128::from(digest) << 64 | u128::from(number);
-        let own_ids = span.ids.unwrap_or((parent.map_or(new_trace, |ids| ids.0), number));
+        let own_ids = span.ids.unwrap_or((parent.map_or(new_trace, |(trace_id, _)| trace_id), number));
         ids.push(own_ids);
-        resources.push(resource(span, kind, own_ids, parent.map(|ids| ids.1), now));
+        resources.push(resource(span, kind, own_ids, parent.map(|(_, span_id)| span_id), now));
     }
     format!("{{\"resourceSpans\":[\n{}\n]}}\n", resources.join(",\n"))
 }

@@ -1,5 +1,7 @@
 //! Samples that a run takes of its world for the chart under the stage: taken at regular intervals, and stored only
 //! when they change. A chart therefore reads no records, and a rewound run shows the same values as before.
+//!
+//! A *tick* is a sampling time: tick n is at n times the interval `every`.
 
 use crate::scene::Stretch;
 use engine::sim::{Micros, Protocol, World};
@@ -60,7 +62,7 @@ pub struct Past<'a> {
     pub(crate) every: Micros,
     /// The sample of the current world, and the time since which that world has been unchanged.
     pub(crate) here: (Sample, Micros),
-    /// The time that the history strip shows, where the chart stands above it.
+    /// The history strip's time range, if the chart is drawn above the strip and shares its axis.
     pub(crate) window: Option<Stretch>,
     /// The moment that is shown.
     pub now: Micros,
@@ -74,8 +76,9 @@ impl Past<'_> {
 
     /// The sample at the last tick at or before `at`, or the present sample if no step has come after `at`.
     pub fn at(&self, at: Micros) -> Sample {
-        if at >= self.here.1 {
-            return self.here.0;
+        let (present, unchanged_since) = self.here;
+        if at >= unchanged_since {
+            return present;
         }
         let tick = at.0 / self.every.0.max(1);
         self.before(tick + 1).next().unwrap_or_default()
@@ -85,11 +88,12 @@ impl Past<'_> {
     /// strip, and end at the present. Without a strip, the axis is the last `span`.
     pub fn points(&self, span: Micros, height: &dyn Fn(Micros) -> f64) -> Vec<(f64, f64)> {
         let Stretch { from, span } = self.window.unwrap_or(Stretch { from: self.now - span, span });
-        let (until, every) = (self.now.min(from + span), self.every.0.max(1));
-        // Whole multiples, so that the line does not flicker as the window moves.
-        let every = every * (span.0 / every / POINTS_MAX + 1).next_power_of_two();
-        let ticks = (from.0 / every + 1..until.0.div_ceil(every)).map(|tick| Micros(tick * every));
-        let times = [from.min(until)].into_iter().chain(ticks).chain([until]);
+        let (until, tick_us) = (self.now.min(from + span), self.every.0.max(1));
+        // A long axis skips ticks. The points stay at fixed times, so that the line does not flicker as the axis moves.
+        let ticks_per_point = (span.0 / tick_us / POINTS_MAX + 1).next_power_of_two();
+        let spacing_us = tick_us * ticks_per_point;
+        let inner_times = (from.0 / spacing_us + 1..until.0.div_ceil(spacing_us)).map(|nth| Micros(nth * spacing_us));
+        let times = [from.min(until)].into_iter().chain(inner_times).chain([until]);
         times.map(|at| ((at - from).0 as f64 / span.0.max(1) as f64, height(at))).collect()
     }
 

@@ -1,6 +1,9 @@
 //! Makes liveness properties such as "requests are eventually answered" stricter. One reply after the last fault would
 //! satisfy such a property, even if it was already in flight. So a second monitor tracks the clients' requests, and
 //! keeps the property pending while they fail or wait too long.
+//!
+//! Requests are normally read from the client history. Load that a lesson generates is not in that history: it is a
+//! *stream*, of which the lesson reports the `Traffic` in each step.
 
 use core::hash::{Hash, Hasher};
 use engine::checks::{Monitor, Signal, Watch};
@@ -11,6 +14,9 @@ use engine::sim::{Micros, NodeId, Protocol, Record, RecordId, What, World};
 const PATIENCE_PACES: u64 = 3;
 /// In a stream of requests some fail by chance, so it takes this many in a row.
 const STREAM_FAILURES_MIN: u32 = 5;
+
+/// A stream does not number its requests, so each client has at most one open, with this number.
+const STREAM_OP: u64 = 0;
 
 /// What a step shows of a stream of requests.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -60,8 +66,8 @@ impl<P: Protocol> Service<P> {
         Self { is_failure, ..self }
     }
 
-    /// For requests that are not in the history. Any request that is served ends the wait, and the latest fail when five in
-    /// a row have.
+    /// Judges the property by a stream of requests. It is pending after five failures in a row, or a long time without
+    /// service, until any request is served.
     pub const fn of_stream(property: &'static str, traffic: ReadTraffic<P>) -> Self {
         Self { traffic: Some(traffic), ..Self::new(property) }
     }
@@ -108,6 +114,7 @@ struct Clients {
 }
 
 impl Clients {
+    /// Opens a request. It replaces any that its client lost in a crash.
     fn begin(&mut self, request: OpenRequest) {
         self.open.retain(|it| it.client != request.client || !it.is_lost);
         self.open.push(request);
@@ -116,8 +123,9 @@ impl Clients {
     fn end(&mut self, client: NodeId, op: u64, has_failed: bool) {
         let Some(index) = self.open.iter().position(|it| (it.client, it.op) == (client, op)) else { return };
         let request = self.open.remove(index);
-        self.latest = self.latest.filter(|it| it.0 > request.invoked).or(Some((request.invoked, has_failed)));
-        match (self.failing_since.iter().position(|it| it.0 == client), has_failed) {
+        let begun_later = self.latest.filter(|(invoked, _)| *invoked > request.invoked);
+        self.latest = begun_later.or(Some((request.invoked, has_failed)));
+        match (self.failing_since.iter().position(|(failing, _)| *failing == client), has_failed) {
             (None, true) => self.failing_since.push((client, request.at)),
             (Some(index), false) => _ = self.failing_since.remove(index),
             _ => {}
@@ -127,7 +135,8 @@ impl Clients {
     fn crash(&mut self, client: NodeId) {
         for request in self.open.iter_mut().filter(|it| it.client == client) {
             request.is_lost = true;
-            self.latest = self.latest.max(Some((request.invoked, true)));
+            let has_failed = true;
+            self.latest = self.latest.max(Some((request.invoked, has_failed)));
         }
     }
 
@@ -146,8 +155,8 @@ impl Clients {
     fn are_unserved(&self, patience: Micros, next_event: Option<Micros>) -> bool {
         let is_overdue = |since: Micros| next_event.is_none_or(|at| at - since > patience);
         let waits_too_long = |request: &OpenRequest| {
-            let earlier = self.failing_since.iter().find(|it| it.0 == request.client);
-            !request.is_lost && is_overdue(earlier.map_or(request.at, |it| it.1.min(request.at)))
+            let earlier = self.failing_since.iter().find(|(failing, _)| *failing == request.client);
+            !request.is_lost && is_overdue(earlier.map_or(request.at, |&(_, since)| since.min(request.at)))
         };
         self.latest.is_some_and(|(_, has_failed)| has_failed)
             || self.open.iter().any(waits_too_long)
@@ -181,9 +190,11 @@ impl<P: Protocol> Unserved<P> {
         self.clients.count(traffic, first.at);
         let Some(client) = first.node().filter(|_| self.service.is_for_each_client) else { return };
         if traffic != Traffic::Asked {
-            self.clients.end(client, 0, false);
+            // `count` has dealt with a failure. Here any answer ends the client's wait.
+            let has_failed = false;
+            self.clients.end(client, STREAM_OP, has_failed);
         } else if self.clients.open.iter().all(|it| it.client != client) {
-            self.clients.begin(OpenRequest { client, op: 0, invoked: first.id, at: first.at, is_lost: false });
+            self.clients.begin(OpenRequest { client, op: STREAM_OP, invoked: first.id, at: first.at, is_lost: false });
         }
     }
 

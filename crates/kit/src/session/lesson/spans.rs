@@ -2,6 +2,9 @@
 //!
 //! Every record is read once, and each span remembers the records of its beginning and its end. The spans of
 //! an earlier moment are then those that had begun by then, so that a rewound run reads nothing again.
+//!
+//! A *trace* here is the tree of spans of one request. Its root span is called the *whole*, and has the part number 0.
+//! The other spans are its *parts*.
 
 use crate::scene::{SpanId, Tint};
 use engine::i18n::Lang;
@@ -69,7 +72,9 @@ pub(crate) struct StoredSpan {
     pub node: NodeId,
     pub words: String,
     pub tint: Tint,
+    /// The record that began it, and its time.
     pub begun: (RecordId, Micros),
+    /// The record that ended it, its time and the outcome; `None` while the span is open.
     pub ended: Option<(RecordId, Micros, SpanEnd)>,
 }
 
@@ -97,7 +102,7 @@ impl Spans {
         let Err(index) = self.find(key) else {
             return;
         };
-        let whole = match key.part {
+        let root = match key.part {
             0 => None,
             _ => match self.find(key.part(0)) {
                 Ok(index) => Some(self.live[index].1),
@@ -107,7 +112,7 @@ impl Spans {
         self.live.insert(index, (key, self.stored.len()));
         self.stored.push(StoredSpan {
             ids: None,
-            parent: whole.map(id),
+            parent: root.map(id),
             node,
             words,
             tint,
@@ -185,21 +190,22 @@ impl Spans {
     ) -> Vec<usize> {
         let begun = self.stored.partition_point(|stored| stored.begun.0 < upto);
         let overlaps = |index: &usize| {
-            let stored = &self.stored[*index];
-            let end = stored.ended.as_ref().filter(|end| end.0 < upto);
-            stored.begun.1 <= until && end.is_none_or(|end| end.1 >= from)
+            let StoredSpan { begun: (_, begun_at), ended, .. } = &self.stored[*index];
+            let ended = ended.as_ref().filter(|(record, ..)| *record < upto);
+            *begun_at <= until && ended.is_none_or(|(_, ended_at, _)| *ended_at >= from)
         };
-        let mut indexes_in_window: Vec<usize> = (0..begun).rev().filter(overlaps).take(count_max).collect();
+        let mut found: Vec<usize> = (0..begun).rev().filter(overlaps).take(count_max).collect();
+        // `found` is also the queue: each parent that is appended is visited in turn.
         let mut next = 0;
-        while let Some(index) = indexes_in_window.get(next) {
+        while let Some(index) = found.get(next) {
             if let Some(parent) = self.stored[*index].parent {
-                indexes_in_window.push(parent.0 as usize);
+                found.push(parent.0 as usize);
             }
             next += 1;
         }
-        indexes_in_window.sort_unstable();
-        indexes_in_window.dedup();
-        indexes_in_window
+        found.sort_unstable();
+        found.dedup();
+        found
     }
 }
 

@@ -2,6 +2,9 @@
 //!
 //! `Account::read` sorts new records into drafts of chapters, where similar events are folded into one line (a `Fold`).
 //! `Account::chapters` turns the drafts into text. "Own" acts and requests are the learner's.
+//!
+//! An act (`Gesture`) is the inputs of one click. A `Topic` says which events may share a line. Events are compared by
+//! their English text, so that both languages get the same lines.
 
 use super::act::{Gesture, acts, continues};
 use super::folding::{self, Event, Fold, Kind, Topic};
@@ -96,8 +99,8 @@ impl Account {
         if self.key != key {
             *self = Self { key, ..Self::default() };
         }
-        let (here, whole) = (&run.state.at, &run.branch().script);
-        let script = &whole.0[..whole.count_before(here.steps)];
+        let (here, full_script) = (&run.state.at, &run.branch().script);
+        let script = &full_script.0[..full_script.count_before(here.steps)];
         // Discard everything from the first input that differs from those already read, or from the present.
         let common = script.iter().zip(&self.script).take_while(|(new, old)| new == old).count();
         let differing = script.get(common).into_iter().chain(self.script.get(common));
@@ -105,7 +108,9 @@ impl Account {
         self.script.truncate(common);
         self.script.extend_from_slice(&script[common..]);
 
-        let first_act = acts(&script[whole.count_before(first_step).min(script.len())..]).last();
+        // Read on from the last call, but from no earlier than the first act. `acts` gives the latest first.
+        let reportable = &script[full_script.count_before(first_step).min(script.len())..];
+        let first_act = acts(reportable).last();
         let from_step = first_act.map_or(here.steps, Gesture::step).max(self.steps);
         let unread = run.trace().range(0, here.records).rev().take_while(|record| record.step >= from_step).count();
         let properties = if here.violations > 0 && unread > 0 { run.properties() } else { Vec::new() };
@@ -137,6 +142,7 @@ impl Account {
     /// The chapters of the run that was read last.
     pub fn chapters(&mut self, run: &dyn Session) -> Vec<Rc<Chapter>> {
         let (Some(run), Some(key)) = (AnyRun::of(run), &self.key) else { return Vec::new() };
+        // Each chapter ends where the next begins, so they are visited from the last.
         let mut end = self.steps;
         for draft in self.drafts.iter_mut().rev() {
             let steps = draft.act[0].step..end;
@@ -187,6 +193,7 @@ impl Account {
                 (!is_already_listed).then(|| (topic(Kind::Request), words))?
             }
             AnyEvent::Replied { client, op, .. } => {
+                // A reply to the learner gets a line of its own. Others fold if they differ only in numbers.
                 let is_same_request =
                     |it: &OwnRequest| it.client == client && it.begun.is_some_and(|(_, number)| number == op);
                 let (is_own, words) = (self.requests.iter().any(is_same_request), english.reply(record.id));
@@ -194,6 +201,7 @@ impl Account {
                 (Topic { kind: if is_own { Kind::Single } else { Kind::End }, name, is_major: is_own }, words)
             }
             AnyEvent::MessageEnd { lost: Some(_), .. } => {
+                // Losses fold if the type of message and the reason are the same.
                 let (variant, letters) = (trace.message_type(record.id)?.variant, trace.glyph(record.id)?.letters);
                 let name = format!("{variant} {} {}", without_digits(letters), english.loss(record.id, &[])?);
                 (Topic { name, ..topic(Kind::Loss) }, english.label(record.id))
@@ -216,7 +224,8 @@ impl Account {
     fn read_input(&mut self, run: &AnyRun, record: &AnyRecord, input: &Input) -> bool {
         let entry = Entry { step: record.step, at: record.at, input: input.clone() };
         if let Input::Request(client, request) = input {
-            if run.branch().script.at_step(record.step).is_none() {
+            let is_from_schedule = run.branch().script.at_step(record.step).is_none();
+            if is_from_schedule {
                 return false;
             }
             let words = run.state.world.request(request, Lang::En);
@@ -225,8 +234,10 @@ impl Account {
                 return true;
             }
         }
+        // `acts` leaves out the inputs that the page makes by itself.
+        let is_automatic = acts(core::slice::from_ref(&entry)).next().is_none();
         match self.drafts.last_mut() {
-            _ if acts(core::slice::from_ref(&entry)).next().is_none() => {}
+            _ if is_automatic => {}
             Some(draft) if draft.act.last().is_some_and(|last| continues(last, &entry)) => {
                 draft.act.push(entry);
                 draft.has_changed = true;
@@ -256,6 +267,7 @@ impl Account {
         }))
     }
 
+    /// Adds an event to the last chapter. `words` is its English text, of which only a hash is kept for comparing.
     fn add(&mut self, run: &AnyRun, record: &AnyRecord, topic: Topic, words: &str) {
         let Some(draft) = self.drafts.last_mut() else { return };
         let (node, receiver) = match record.what {

@@ -5,6 +5,9 @@
 //!
 //! Notes and requests are paired between the two runs. What has no partner, or differs from it, becomes a `Finding`,
 //! unless chance explains it. For example, another node timing out first is chance, but a second charge is a finding.
+//!
+//! `with` is the run that has the act. A lesson ranks each note `Major` or `Minor`. A note's `values` are its whole
+//! content, and its `kind` is that content without numbers and nodes. A `Call` is a client's request.
 
 use super::act::Gesture;
 use super::observed::{Call, Note, ObservedRun, without_digits};
@@ -21,6 +24,13 @@ const LATE_MIN: Micros = Micros::from_ms(20);
 
 /// With at least this many nodes, replies that differ only in their numbers may do so by chance.
 const MANY_NODES: u16 = 16;
+
+/// A note is routine only if both runs have this many of its kind.
+const ROUTINE_MAJOR_MIN: usize = 6;
+const ROUTINE_MINOR_MIN: usize = 3;
+
+/// The `Finding::kind` of every finding about how a request ends.
+pub(super) const REQUEST_END: &str = "end";
 
 /// The values of `Finding::weight`.
 mod weight {
@@ -65,7 +75,7 @@ pub(super) struct Finding {
     pub node: Option<NodeId>,
     /// Its importance, from 0 to 9.
     pub weight: u8,
-    /// Of findings of one kind, only the first counts.
+    /// What it is about, such as a note's kind or a property's id. Only one finding of each kind is reported.
     pub kind: String,
 }
 
@@ -183,16 +193,18 @@ impl Comparison<'_> {
     fn notes(&self, found: &mut Vec<Finding>) {
         let mut added: Vec<&Note> = self.with.notes.iter().collect();
         let mut missing: Vec<&Note> = self.without.notes.iter().collect();
+        // Remove the notes that are equal in both runs.
         missing.retain(|note| {
             take_nearest(&mut added, note, |other| other.node == note.node && other.values == note.values).is_none()
         });
-        // A Major note that is simply one too many, as a second charge is, is news however routine its kind.
+        // Remove routine notes, except a major one that replaces no other and is not a usual repeat: a second charge.
         let is_extra = |note: &Note| {
             note.rank == Rank::Major
                 && !missing.iter().any(|other| other.kind == note.kind)
                 && self.without.notes.iter().filter(|other| other.values == note.values).count() <= 1
         };
         added.retain(|note| is_extra(note) || !self.is_routine(note));
+        // Pair each remaining note with one of its kind that it replaces, preferably at the same node.
         for note in added {
             let is_alike = |other: &Note| other.kind == note.kind;
             let instead = take_nearest(&mut missing, note, |other| is_alike(other) && other.node == note.node)
@@ -206,6 +218,7 @@ impl Comparison<'_> {
                 found.push(Finding::new(Difference::Added, (note.at, note.node), weight, &note.kind));
             }
         }
+        // A major note without a partner is missing, unless its node still makes a note of that kind.
         let is_missed = |note: &&Note| self.touched.contains(&note.node) || !self.is_routine(note);
         missing.retain(|note| note.rank == Rank::Major && is_missed(note));
         for note in missing {
@@ -234,11 +247,14 @@ impl Comparison<'_> {
         let (with, without) = (&self.with.readings, &self.without.readings);
         for (index, gauge) in self.with.gauges(self.with.run.now, Lang::En).into_iter().enumerate() {
             let values = |nth: usize| {
-                Some([*without.first()?.1.get(index)?, *with[nth].1.get(index)?, *without[nth].1.get(index)?])
+                let value = |(_, all_gauges): &(Micros, Vec<u32>)| all_gauges.get(index).copied();
+                let before_act = value(without.first()?)?;
+                Some([before_act, value(&with[nth])?, value(&without[nth])?])
             };
             let differs = |nth: usize| {
                 values(nth).filter(|[_, with, without]| with.abs_diff(*without) >= gauge.noticeable.max(1))
             };
+            // Reading 0 is taken at the act, so the first pair is readings 1 and 2.
             if let Some((nth, values)) =
                 (2..with.len()).find_map(|nth| Some((nth, differs(nth - 1).and(differs(nth))?)))
             {
@@ -257,7 +273,7 @@ impl Comparison<'_> {
     fn is_routine(&self, note: &Note) -> bool {
         let count = |run: &ObservedRun| run.notes.iter().filter(|other| other.kind == note.kind).count();
         let (with, without) = (count(self.with), count(self.without));
-        let count_min = if note.rank == Rank::Major { 6 } else { 3 };
+        let count_min = if note.rank == Rank::Major { ROUTINE_MAJOR_MIN } else { ROUTINE_MINOR_MIN };
         with.min(without) >= count_min && with.max(without) < 2 * with.min(without)
     }
 
@@ -266,7 +282,8 @@ impl Comparison<'_> {
         let is_same =
             |other: &&Call| (other.client, other.op) == (call.client, call.op) && other.request == call.request;
         run.calls.iter().find(is_same).filter(|other| {
-            !self.is_request_to(call.client) || call.invoked < run.first || call.invoked_at == other.invoked_at
+            let began_before_act = call.invoked < run.first;
+            !self.is_request_to(call.client) || began_before_act || call.invoked_at == other.invoked_at
         })
     }
 
@@ -304,8 +321,11 @@ impl Comparison<'_> {
         let finding = |difference, weight, kind| Some(Finding::new(difference, (end.at, call.client), weight, kind));
         let other_end = other.and_then(|other| other.end.as_ref());
         match (&end.reply, other_end.map(|end| &end.reply)) {
+            // The client gives up in both runs.
             (None, Some(None)) => None,
-            (None, _) => finding(Difference::Added, weight::GAVE_UP, "end"),
+            // It gives up only with the act.
+            (None, _) => finding(Difference::Added, weight::GAVE_UP, REQUEST_END),
+            // It is answered in both runs, so the content and the time are compared.
             (Some(reply), Some(Some(usual))) => {
                 let other_end = other_end?;
                 let shift = end.at.max(other_end.at) - end.at.min(other_end.at);
@@ -316,20 +336,24 @@ impl Comparison<'_> {
                         && self.with.run.state.world.node_count() >= MANY_NODES
                         && !self.touched.contains(&call.client);
                     let weight = if only_numbers_differ { weight::OTHER_NUMBERS } else { weight::NEW_REPLY };
-                    finding(Difference::Changed, weight, "end").filter(|_| !is_chance)
-                } else if shift >= LATE_MIN
-                    && (shift + shift >= other_end.at - other?.invoked_at || self.is_delay() && end.at > other_end.at)
-                {
-                    finding(Difference::Changed, weight::TIMING, "end")
+                    finding(Difference::Changed, weight, REQUEST_END).filter(|_| !is_chance)
                 } else {
-                    None
+                    let usual_wait = other_end.at - other?.invoked_at;
+                    let is_large_shift = shift + shift >= usual_wait;
+                    let is_delayed = self.is_delay() && end.at > other_end.at;
+                    if shift >= LATE_MIN && (is_large_shift || is_delayed) {
+                        finding(Difference::Changed, weight::TIMING, REQUEST_END)
+                    } else {
+                        None
+                    }
                 }
             }
+            // It is answered only with the act.
             // A request that the other run never makes says nothing, unless it is the act.
             (Some(_), _) => {
                 let is_act = self.is_request_to(call.client);
                 let is_in_both = other.is_some() || call.invoked < self.with.first;
-                finding(Difference::Added, weight::NEW_REPLY, "end").filter(|_| is_act || is_in_both)
+                finding(Difference::Added, weight::NEW_REPLY, REQUEST_END).filter(|_| is_act || is_in_both)
             }
         }
     }
@@ -341,7 +365,7 @@ impl Comparison<'_> {
             Some(other) => other.end.is_none() && other.invoked_at <= end.at,
             None => call.invoked < self.without.first,
         };
-        waits.then(|| Finding::new(Difference::Missing, (end.at, call.client), weight::UNANSWERED, "end"))
+        waits.then(|| Finding::new(Difference::Missing, (end.at, call.client), weight::UNANSWERED, REQUEST_END))
     }
 }
 

@@ -5,7 +5,7 @@
 //! lesson's system takes to recover from a fault. A *gauge* is a metric, such as the share of failed requests.
 
 use super::act::Gesture;
-use super::compare::{Comparison, Difference, Finding};
+use super::compare::{Comparison, Difference, Finding, REQUEST_END};
 use super::observed::ObservedRun;
 use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::session::Session;
@@ -27,6 +27,8 @@ const PACES_AFTER_CRASH: u64 = 128;
 /// Limits for both copies together: on steps, and on notes and requests, which are compared pair by pair.
 const STEPS_MAX: u32 = 30_000;
 const EVENTS_MAX: usize = 1_000;
+/// The steps that are spent on finding the effect of a crash.
+const STEPS_AFTER_CRASH: u32 = STEPS_MAX / 4;
 /// How often the gauges are read.
 const READINGS_PER_PACE: u64 = 4;
 const READINGS_MAX: usize = 200;
@@ -44,6 +46,7 @@ pub(super) struct Counterfactual {
     target: Micros,
     /// They have been compared up to this time; `None` before the first comparison.
     compared_until: Option<Micros>,
+    /// Whether the copies have hit a limit, and so run no further.
     is_exhausted: bool,
     steps: u32,
     stops: Vec<Finding>,
@@ -61,15 +64,17 @@ impl Counterfactual {
         let act_range = first..first + act.0.len();
         let mut before = run.fork();
         before.take_back(act.step(), act.at());
-        let later: Vec<_> = script[act_range.end..].iter().map(|entry| (entry, false)).collect();
+        // Without the act, the steps are numbered differently, so a `Mirror` repeats the later inputs by their times.
+        let (precedes_event, first_steps) = (false, (0, 0));
+        let later: Vec<_> = script[act_range.end..].iter().map(|entry| (entry, precedes_event)).collect();
         let mut with = ObservedRun::new(before.fork(), Mirror::default());
-        let without = ObservedRun::new(before, Mirror::new(run, &later, (0, 0)));
+        let without = ObservedRun::new(before, Mirror::new(run, &later, first_steps));
         with.run.plan(&script[first..]);
 
         for _ in act.0 {
             with.step();
         }
-        let [after, before] =
+        let [outlook_after, outlook_before] =
             [&with, &without].map(|copy| copy.run.state.world.outlook(Lang::En).map(|it| it.sentence));
         Self {
             script: script.to_vec(),
@@ -77,7 +82,7 @@ impl Counterfactual {
             target: script[script.len() - 1].at + Micros(run.pace().0 * PACES_AHEAD),
             with,
             without,
-            changes_outlook: after.is_some() && after != before,
+            changes_outlook: outlook_after.is_some() && outlook_after != outlook_before,
             compared_until: None,
             is_exhausted: false,
             steps: 0,
@@ -96,18 +101,18 @@ impl Counterfactual {
     /// whether it is done.
     pub fn work(&mut self, now: Micros, time_to_stop: &dyn Fn() -> bool) -> bool {
         let pace = self.with.run.pace();
-        if self.is_exhausted
-            || self.compared_until.is_some_and(|compared_until| {
-                compared_until > now && !self.is_unnoticed_crash() || self.stops_left() == 0
-            })
-        {
+        let is_far_enough = |until: Micros| until > now && !self.is_unnoticed_crash() || self.stops_left() == 0;
+        if self.is_exhausted || self.compared_until.is_some_and(is_far_enough) {
             return true;
         }
-        if self.compared_until.is_some() && self.reached() > self.target {
-            self.target = match self.is_unnoticed_crash() {
+        let needs_new_target = self.compared_until.is_some() && self.reached() > self.target;
+        if needs_new_target {
+            // While a crash is unnoticed, each round doubles the time since the act.
+            let from = match self.is_unnoticed_crash() {
                 true => now.max(self.reached() + (self.reached() - self.act().at())),
                 false => now,
-            } + Micros(pace.0 * PACES_AHEAD);
+            };
+            self.target = from + Micros(pace.0 * PACES_AHEAD);
         }
         while self.reached() <= self.target && !self.is_exhausted {
             if time_to_stop() {
@@ -119,21 +124,21 @@ impl Counterfactual {
             self.steps += 1;
             self.is_exhausted = !behind.step() || self.steps >= STEPS_MAX || events[0] + events[1] >= EVENTS_MAX;
         }
-        // What one copy has near its end, the other may have just after it.
+        // The last stretch is not compared, since an event's partner in the other copy may be just about to happen.
         let margin = pace.min(Micros((self.reached() - self.act().at()).0 / PACES_AHEAD));
         self.compare(self.reached() - margin, now);
         !self.is_unnoticed_crash() || self.work(now, time_to_stop)
     }
 
-    /// Whether the act is a crash that nobody has noticed yet.
+    /// Whether the act is a crash that has changed nothing yet, and is still worth following further.
     fn is_unnoticed_crash(&self) -> bool {
         matches!(self.act().first(), Input::Node(_, NodeFault::Crash))
             && self.first_change.is_none()
-            && self.steps < STEPS_MAX / 4
+            && self.steps < STEPS_AFTER_CRASH
             && (self.reached() - self.act().at()).0 < self.with.run.pace().0 * PACES_AFTER_CRASH
     }
 
-    /// Reads the gauges of both copies at those of their times that are known.
+    /// Reads the gauges of both copies at regular times, as far as both have run.
     fn read_gauges(&mut self) {
         let (since, every) = (self.act().at(), self.with.run.pace().0 / READINGS_PER_PACE);
         while self.with.readings.len() < READINGS_MAX {
@@ -175,9 +180,9 @@ impl Counterfactual {
         let first = findings.iter().filter(|finding| !finding.is_direct()).map(|finding| finding.at).min();
         self.first_change = self.first_change.or(first);
         self.first_shift = first_shift;
-        // What the later request causes counts for that request.
+        // Replies after the learner's later request are attributed to that request, unless they are missing.
         if let Some(at) = self.request_at() {
-            findings.retain(|it| it.at < at || it.kind != "end" || it.difference == Difference::Missing);
+            findings.retain(|it| it.at < at || it.kind != REQUEST_END || it.difference == Difference::Missing);
         }
         self.compared_until = Some(until);
         let (since, pace) = (self.act().at(), self.with.run.pace().0.max(1));
@@ -194,6 +199,7 @@ impl Counterfactual {
                     let is_new = |finding: &&Finding| {
                         finding.weight >= weight_min && self.stops.iter().all(|stop| stop.kind != finding.kind)
                     };
+                    // Reversed, so that the first of equal scores wins.
                     findings.iter().rev().filter(is_new).max_by_key(score)
                 }
             };
@@ -229,7 +235,7 @@ impl Counterfactual {
         Some(self.script[self.act_range.end..].last()?.at)
     }
 
-    /// Whether the copies came to their limit before that request.
+    /// Whether the copies hit a limit before the last request after the act.
     pub fn ends_too_soon(&self) -> bool {
         self.is_exhausted && self.request_at().is_some_and(|at| self.reached() <= at)
     }

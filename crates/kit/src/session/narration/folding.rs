@@ -1,5 +1,6 @@
 //! Folds similar events of an account's chapter into one line, so that three timeouts read "C1 times out 3 times".
 //!
+//! A `Fold` is the events of one line, and its `Topic` is what they have in common.
 //! An event joins a line whose sentence also describes it, or else begins a new one. Once its topic has too many lines,
 //! it joins the last of them. Lines are never moved or removed. A *turning point* is a request by the learner, or the
 //! first major event of a topic since then; only message losses are folded across one.
@@ -9,25 +10,28 @@ use engine::sim::{Micros, NodeId, RecordId};
 /// The most lines that one topic gets between two turning points.
 const LINES_MAX: usize = 5;
 /// The lower limits that apply under load: for a minor topic, and for a major one.
-const LINES_UNDER_LOAD: [usize; 2] = [1, 2];
+const MINOR_LINES_UNDER_LOAD: usize = 1;
+const MAJOR_LINES_UNDER_LOAD: usize = 2;
 /// A chapter is under load with this many automatic requests, or this many lines since the last turning point.
 const LOAD_REQUESTS: usize = 2;
 const LOAD_LINES: usize = 20;
 
 #[derive(Copy, Clone, PartialEq)]
 pub(super) enum Kind {
+    /// A request by the learner.
     OwnRequest,
     /// An event that is never folded: the end of one's own request, or what a fault does to a message or a write.
     Single,
     /// The property with this index is violated.
     Violation(usize),
+    /// An automatic request.
     Request,
+    /// The end of an automatic request.
     End,
+    /// The loss of a message.
     Loss,
     /// A note, and whether its lesson has words for several of them.
-    Note {
-        has_plural: bool,
-    },
+    Note { has_plural: bool },
 }
 
 /// What events must have in common to share a line.
@@ -76,7 +80,9 @@ impl Fold {
         self.events.push(event);
         self.is_uniform &= event.words == self.events[0].words;
         for (all, new) in [(&mut self.nodes, event.node), (&mut self.receivers, event.receiver)] {
-            if let Some((Err(index), id)) = new.map(|id| (all.binary_search(&id), id)) {
+            if let Some(id) = new
+                && let Err(index) = all.binary_search(&id)
+            {
                 all.insert(index, id);
             }
         }
@@ -101,24 +107,8 @@ pub(super) fn add(folds: &mut Vec<Fold>, topic: Topic, event: Event, has_many_no
         Kind::Loss => folds.iter().position(|fold| fold.topic == topic),
         Kind::Request | Kind::End | Kind::Note { .. } => {
             let turning_point = folds.iter().rposition(|fold| fold.is_turning_point).unwrap_or(0);
-            let requests = folds.iter().filter(|fold| fold.topic.kind == Kind::Request).map(|fold| fold.events.len());
-            let is_loaded =
-                has_many_nodes || requests.sum::<usize>() >= LOAD_REQUESTS || folds.len() - turning_point >= LOAD_LINES;
-            let same_topic = Vec::from_iter((turning_point..folds.len()).filter(|k| folds[*k].topic == topic));
-            // A major event at another node, such as a further leader, is no routine of the load.
-            let is_routine = |k: &usize| {
-                !topic.is_major || has_many_nodes || event.node.is_some_and(|id| folds[*k].nodes.contains(&id))
-            };
-            let is_full = |last: &usize| {
-                same_topic.len()
-                    >= if is_loaded && is_routine(last) {
-                        LINES_UNDER_LOAD[usize::from(topic.is_major)]
-                    } else {
-                        LINES_MAX
-                    }
-            };
-            let overflow = || same_topic.last().copied().filter(is_full);
-            exact_match(&folds[turning_point..], &topic, event).map(|index| turning_point + index).or_else(overflow)
+            let exact = exact_match(&folds[turning_point..], &topic, event).map(|index| turning_point + index);
+            exact.or_else(|| overflow_line(folds, turning_point, &topic, event, has_many_nodes))
         }
     };
     let index = index.unwrap_or(folds.len());
@@ -132,14 +122,38 @@ pub(super) fn add(folds: &mut Vec<Fold>, topic: Topic, event: Event, has_many_no
     folds[index].push(event);
 }
 
-/// A line whose sentence can cover the event too. The event must not seem to come before a major one, or before something
-/// else that its node or its cause's sender did, unless both are parts of a loop such as timing out and retrying.
+/// The topic's last line, if the topic has used up its lines since the line `turning_point`.
+fn overflow_line(
+    folds: &[Fold],
+    turning_point: usize,
+    topic: &Topic,
+    event: Event,
+    has_many_nodes: bool,
+) -> Option<usize> {
+    let requests = folds.iter().filter(|fold| fold.topic.kind == Kind::Request).map(|fold| fold.events.len());
+    let is_under_load =
+        has_many_nodes || requests.sum::<usize>() >= LOAD_REQUESTS || folds.len() - turning_point >= LOAD_LINES;
+    let same_topic = Vec::from_iter((turning_point..folds.len()).filter(|index| folds[*index].topic == *topic));
+    let last = *same_topic.last()?;
+    // A major event at a new node, such as another leader's election, keeps the usual limit even under load.
+    let is_routine = !topic.is_major || has_many_nodes || event.node.is_some_and(|id| folds[last].nodes.contains(&id));
+    let lines_under_load = if topic.is_major { MAJOR_LINES_UNDER_LOAD } else { MINOR_LINES_UNDER_LOAD };
+    let lines_max = if is_under_load && is_routine { lines_under_load } else { LINES_MAX };
+    (same_topic.len() >= lines_max).then_some(last)
+}
+
+/// Searches backward for a line whose sentence also describes the event.
+///
+/// Joining an earlier line makes the event seem to precede the lines in between. So the search stops at a major line,
+/// and at a line about the event's node or the node that prompted it. It goes on if both are notes with a plural, which
+/// repeat in a loop such as timing out and retrying.
 fn exact_match(folds: &[Fold], topic: &Topic, event: Event) -> Option<usize> {
     let has_plural = |topic: &Topic| topic.kind == Kind::Note { has_plural: true };
     for (index, fold) in folds.iter().enumerate().rev().filter(|(_, fold)| fold.topic.kind != Kind::Loss) {
         let has_node = event.node.is_some_and(|id| fold.nodes.contains(&id));
-        let has_words = fold.is_uniform && fold.events[0].words == event.words;
-        if fold.topic == *topic && (has_words || has_plural(topic) && has_node && fold.nodes.len() == 1) {
+        let has_same_words = fold.is_uniform && fold.events[0].words == event.words;
+        let repeats_at_one_node = has_plural(topic) && has_node && fold.nodes.len() == 1;
+        if fold.topic == *topic && (has_same_words || repeats_at_one_node) {
             return Some(index);
         }
         let is_loop = has_plural(topic) && has_plural(&fold.topic);

@@ -6,7 +6,7 @@ use crate::session::api::history::{Operation, Outcome};
 use crate::session::run::any_run::AnyRun;
 use crate::session::world::trace::AnyEvent;
 use engine::i18n::{Lang, say};
-use engine::sim::LossReason;
+use engine::sim::{LossReason, RecordId};
 
 /// How many of the latest records `latest_request` reads. It is called in every frame.
 const RECORDS_MAX: u32 = 50_000;
@@ -15,18 +15,18 @@ const REQUESTS_MAX: usize = 16;
 /// How many of the latest records a lesson gets for its conclusion.
 const AFTERMATH_MAX: u32 = 4_000;
 
-/// The lesson's reason why the system has survived a fault, or what it waits for.
+/// The lesson's reason why the system has survived a fault, or what it waits for. `None` after a violation.
 pub(super) fn conclusion(run: &AnyRun, fault: Gesture, lang: Lang) -> Option<String> {
     let (trace, record_count) = (run.trace(), run.state.at.records);
-    let first = run.first_record(fault.step(), fault.at()).filter(|_| run.state.at.violations == 0)?.id.0;
-    let first = first.max(record_count.saturating_sub(AFTERMATH_MAX));
+    let is_unviolated = run.state.at.violations == 0;
+    let RecordId(fault_record) = run.first_record(fault.step(), fault.at()).filter(|_| is_unviolated)?.id;
+    let first = fault_record.max(record_count.saturating_sub(AFTERMATH_MAX));
     let mut fault_records = trace.range(first, record_count).take_while(|record| record.step == fault.step());
     let loss = fault_records
         .find(|record| matches!(record.what, AnyEvent::MessageEnd { lost: Some((_, LossReason::Dropped)), .. }));
-    run.state
-        .world
-        .conclusion(trace, (first, record_count), loss.and_then(|it| it.cause), lang)
-        .map(|words| fix_spacing(&words))
+    // The cause of a loss is the record that sent the message.
+    let dropped_message = loss.and_then(|loss| loss.cause);
+    run.state.world.conclusion(trace, (first, record_count), dropped_message, lang).map(|words| fix_spacing(&words))
 }
 
 /// Describes one request. If any began at or after `step`, only those are considered. In order of preference, it is: a
@@ -37,14 +37,14 @@ pub(super) fn latest_request(run: &AnyRun, step: u32, lang: Lang) -> Option<Stri
     if history.last().is_some_and(|it| it.invoked.step >= step) {
         history.retain(|it| it.invoked.step >= step);
     }
-    let end = |it: &Operation| it.ended.filter(|end| end.step >= step).map(|end| end.record);
-    let ended = history.iter().filter(|it| end(it).is_some()).max_by_key(|it| end(it));
-    // A client that has asked again has lost its earlier request in a crash, or has several under way.
+    let end_since_step = |request: &Operation| request.ended.filter(|end| end.step >= step).map(|end| end.record);
+    let last_ended = history.iter().filter(|it| end_since_step(it).is_some()).max_by_key(|it| end_since_step(it));
+    // Only a client's last request counts as waiting: an earlier one may have been lost in a crash.
     let is_last_of_client = |it: &Operation| history.iter().rfind(|other| other.client == it.client) == Some(it);
     let waiting = history.iter().rfind(|it| it.ended.is_none() && is_last_of_client(it));
-    let is_newer = |it: &&Operation| ended.is_none_or(|ended| ended.invoked.record < it.invoked.record);
+    let is_newer = |it: &&Operation| last_ended.is_none_or(|ended| ended.invoked.record < it.invoked.record);
     let overdue = waiting.filter(|it| run.now - it.invoked.at > run.pace()).filter(is_newer);
-    let Operation { name, request, outcome, .. } = overdue.or(ended).or(waiting)?;
+    let Operation { name, request, outcome, .. } = overdue.or(last_ended).or(waiting)?;
     Some(fix_spacing(&match outcome {
         Outcome::Answered(reply) => {
             say!(lang, "{name}: “{request}” ended with “{reply}”", "{name}：“{request}”以“{reply}”结束")

@@ -36,14 +36,16 @@ pub fn reasons(run: &dyn Session, chain: &[EventRow], own_from: u32, lang: Lang)
         return Vec::new();
     };
     let (trace, narrator) = (run.trace(), Narrator { run, lang });
+    // The candidates in the order of their records, each with its weight.
     let mut found: Vec<(u8, RecordId, Consequence)> = Vec::new();
     for row in chain {
+        // Each event of the chain is a candidate, and so is what it directly caused in the same step.
         let effects = trace.range(row.id.0, last.id.0 + 1).take_while(|record| record.step == row.step);
         for record in effects.filter(|record| record.id == row.id || record.cause == Some(row.id)) {
             let Some((weight, sentence)) = weight_and_sentence(narrator, &record, own_from) else {
                 continue;
             };
-            // Of an event that repeats, the latest is told.
+            // Keep each record once, and only the latest of equal sentences.
             found.retain(|(_, id, known)| *id != record.id && known.sentence != fix_spacing(&sentence));
             let weight = if record.step == last.step { weight + weight::SAME_STEP_BONUS } else { weight };
             let reason = Consequence {
@@ -63,7 +65,7 @@ pub fn reasons(run: &dyn Session, chain: &[EventRow], own_from: u32, lang: Lang)
     found.into_iter().map(|(.., reason)| reason).collect()
 }
 
-/// How much an event explains, and its sentence.
+/// How much an event explains, and its sentence. `None` for an event that is not worth a sentence.
 fn weight_and_sentence(narrator: Narrator, record: &AnyRecord, own_from: u32) -> Option<(u8, String)> {
     let (run, lang) = (narrator.run, narrator.lang);
     let weight = match record.what {
@@ -79,8 +81,11 @@ fn weight_and_sentence(narrator: Narrator, record: &AnyRecord, own_from: u32) ->
         AnyEvent::MessageEnd { lost: Some(_), .. } => weight::LOSS,
         AnyEvent::MessageEnd { .. } => {
             // A delivery counts only for a duplicate, whose sending was caused by the sending of the original.
-            let original = run.trace().head(run.trace().head(record.cause?)?.cause?)?;
-            matches!(original.what, AnyEvent::Sent).then_some(())?;
+            let sending = run.trace().head(record.cause?)?;
+            let is_duplicate = matches!(run.trace().head(sending.cause?)?.what, AnyEvent::Sent);
+            if !is_duplicate {
+                return None;
+            }
             let (label, to) = (narrator.label(record.id)?, narrator.name(record.node?));
             return Some((
                 weight::DUPLICATE,

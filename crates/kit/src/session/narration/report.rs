@@ -1,5 +1,8 @@
-//! [`Narration`]: how things stand after the last act of a run, and whether that act has made a difference. A fault
-//! still counts after the requests that follow it.
+//! [`Narration`]: how things stand after the last act of a run, and whether that act has made a difference.
+//!
+//! A `Counterfactual` finds that out by running copies with the act and without it. If the learner crashes a server and
+//! then sends a request, each gets one, and the report is about the crash. A `Gesture` is the inputs of one act, and
+//! `acts` lists them from the latest to the earliest. A *gauge* is a metric, and a *flag* a label in the history strip.
 
 use super::act::{Gesture, acts};
 use super::counterfactual::Counterfactual;
@@ -56,7 +59,7 @@ pub struct Report {
     pub request: Option<String>,
     /// When the next consequence comes, unless the reader acts first.
     pub next_at: Option<Micros>,
-    /// The nodes that it and the act before it struck, and those at which it has made a difference.
+    /// The nodes that this act and the latest other one targeted, and those at which the runs differ.
     pub touched: Vec<NodeId>,
     /// The latest acts and the numbers of the consequences, for the history strip.
     pub flags: Vec<Flag>,
@@ -65,7 +68,7 @@ pub struct Report {
 /// Compares a run with a copy that lacks its last act, a few steps at a time.
 pub struct Narration {
     last: Counterfactual,
-    /// The fault before it, if only requests have followed that.
+    /// The comparison for the latest fault, if one or more requests, and nothing else, have followed it.
     fault: Option<Counterfactual>,
 }
 
@@ -106,8 +109,9 @@ impl Narration {
         let (main, last) = (self.fault.as_ref().unwrap_or(&self.last), &self.last);
         let (act, known_until) = (main.act(), last.known_until(run));
         let all_acts = || acts(&last.script).take_while(|act| act.step() >= first_step);
-        let other = all_acts().find(|other| *other != act);
-        let struck = [act].into_iter().chain(other).flat_map(|act| last.struck(act));
+        let latest_other_act = all_acts().find(|other| *other != act);
+        let struck = [act].into_iter().chain(latest_other_act).flat_map(|act| last.struck(act));
+        // The lesson's conclusion about the latest fault, or else its outlook: what the system can still do.
         let conclude = |run: &AnyRun| {
             let after_fault =
                 all_acts().find(|act| act.first().is_fault()).and_then(|fault| conclusion(run, fault, lang));
@@ -124,6 +128,7 @@ impl Narration {
             consequences: Vec::new(),
             gauges: main.gauges(known_until, lang),
             next_at: [main, last].into_iter().filter_map(|it| it.next_at(known_until)).min(),
+            // Only if neither the fault nor the request has made a difference.
             ending: main.no_difference(known_until, lang).and(last.no_difference(known_until, lang)),
             conclusion: AnyRun::of(run).and_then(conclude),
             request: AnyRun::of(run).and_then(|run| latest_request(run, last.act().step(), lang)),
@@ -159,10 +164,13 @@ pub(crate) fn last_gesture(run: &AnyRun, first_step: u32) -> Option<(u32, Micros
 
 /// The titles of the reader's acts among some entries of a run, the latest first.
 pub(crate) fn titles(run: &AnyRun, entries: &[Entry]) -> Vec<Text> {
+    // All of these acts are attributed to "You".
+    let own_from = 0;
     let title = |act: Gesture| {
         let struck = run.first_record(act.step(), act.at()).and_then(|it| it.node);
-        let [en, zh] = Lang::ALL
-            .map(|lang| fix_spacing(&(act.author(0, lang).to_owned() + &Narrator { run, lang }.title(act, struck))));
+        let [en, zh] = Lang::ALL.map(|lang| {
+            fix_spacing(&(act.author(own_from, lang).to_owned() + &Narrator { run, lang }.title(act, struck)))
+        });
         Text::made(en, zh)
     };
     acts(entries).map(title).collect()

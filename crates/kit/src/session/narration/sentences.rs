@@ -41,11 +41,10 @@ impl Narrator<'_> {
         let who = self.full_name(record.node?);
         Some(match record.what {
             AnyEvent::MessageEnd { from, to, lost, .. } => {
+                // The sending of a duplicate is caused by the sending of the original.
                 let is_copy = || {
-                    Some(matches!(
-                        self.run.trace().head(self.run.trace().head(record.cause?)?.cause?)?.what,
-                        AnyEvent::Sent
-                    ))
+                    let sending = self.run.trace().head(record.cause?)?;
+                    Some(matches!(self.run.trace().head(sending.cause?)?.what, AnyEvent::Sent))
                 };
                 let end = match lost {
                     Some(_) => say!(lang, "is {}", "{}", self.loss(id, &[to])?),
@@ -89,12 +88,14 @@ impl Narrator<'_> {
         })
     }
 
-    /// How the message of a record was lost, or several like it to these receivers. It follows "is" or "are".
+    /// A phrase to follow "is" or "are", such as "lost at the cut". `receivers` are those of all messages that the
+    /// sentence covers, and the record `id` is the loss of one of them.
     pub fn loss(self, id: RecordId, receivers: &[NodeId]) -> Option<String> {
         let (lang, record, script) = (self.lang, self.run.trace().head(id)?, &self.run.branch().script);
         let AnyEvent::MessageEnd { from, to, lost: Some((_, reason)), .. } = record.what else { return None };
         let sent = self.run.trace().head(record.cause?)?;
         let meanwhile = &script.0[script.count_before(sent.step)..script.count_before(record.step)];
+        // Whether the cut that is to `blame` was healed while the message was still in flight.
         let is_healed = meanwhile.iter().any(|entry| {
             (entry.input == Input::HealAll || entry.input == Input::Heal(from, to))
                 && record.blame.and_then(|cut| self.run.trace().head(cut)).is_some_and(|cut| cut.step < entry.step)
@@ -119,21 +120,21 @@ impl Narrator<'_> {
     pub fn moved(self, index: usize, [before, with, without]: [u32; 3]) -> Option<String> {
         let (lang, past) = (self.lang, self.run.past(self.run.now, None));
         let Gauge { name, unit, noticeable, .. } = self.run.state.world.gauges(&past, lang).into_iter().nth(index)?;
-        Some(
-            match (with > without, with.abs_diff(before) >= noticeable.max(1) && (with > before) == (with > without)) {
-                (true, true) => {
-                    say!(lang, "{name} rose from {before} to {with}{unit}.", "{name}从 {before} 升到了 {with}{unit}。")
-                }
-                (false, true) => {
-                    say!(lang, "{name} fell from {before} to {with}{unit}.", "{name}从 {before} 降到了 {with}{unit}。")
-                }
-                _ => say!(
-                    lang,
-                    "{name}: {with}{unit}. Without this act it would be {without}{unit}.",
-                    "{name}为 {with}{unit}，没有这个操作则是 {without}{unit}。"
-                ),
-            },
-        )
+        let act_raised_it = with > without;
+        let moved_that_way = with.abs_diff(before) >= noticeable.max(1) && (with > before) == act_raised_it;
+        Some(match (act_raised_it, moved_that_way) {
+            (true, true) => {
+                say!(lang, "{name} rose from {before} to {with}{unit}.", "{name}从 {before} 升到了 {with}{unit}。")
+            }
+            (false, true) => {
+                say!(lang, "{name} fell from {before} to {with}{unit}.", "{name}从 {before} 降到了 {with}{unit}。")
+            }
+            _ => say!(
+                lang,
+                "{name}: {with}{unit}. Without this act it would be {without}{unit}.",
+                "{name}为 {with}{unit}，没有这个操作则是 {without}{unit}。"
+            ),
+        })
     }
 
     pub fn request(self, invoked: RecordId) -> Option<String> {

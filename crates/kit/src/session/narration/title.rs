@@ -1,4 +1,6 @@
 //! An act in words: "crashed S1", to follow "You".
+//!
+//! An act is a `Gesture`: the inputs of one click, such as the two cuts that sever a link both ways.
 
 use super::act::{Gesture, is_repair};
 use super::sentences::Narrator;
@@ -21,6 +23,7 @@ fn two_sides(links: &[(NodeId, NodeId)]) -> Option<[Vec<NodeId>; 2]> {
         let own = links.iter().filter(|(a, b)| id == *a || id == *b);
         own.map(|(a, b)| if id == *a { *b } else { *a }).collect()
     };
+    // If there are two such groups, each is the set of neighbours of one end of any link.
     let (a, b) = *links.first()?;
     let (some, others) = (neighbours(b), neighbours(a));
     let joins = |a, b| some.contains(a) && others.contains(b);
@@ -88,16 +91,18 @@ impl Narrator<'_> {
     /// group if the cuts leave it connected to exactly that group.
     fn partition(self, mut groups: Vec<Vec<NodeId>>, cuts: &[(NodeId, NodeId)]) -> String {
         let is_cut = |a: NodeId, b: NodeId| cuts.contains(&(a, b)) || cuts.contains(&(b, a));
-        let (servers, mut named) = (groups.clone(), Vec::new());
+        let (servers, mut added) = (groups.clone(), Vec::new());
         for id in self.run.state.world.ids().filter(|id| !servers.iter().any(|group| group.contains(id))) {
-            let cut_from = |group: &Vec<NodeId>| group.iter().filter(|other| is_cut(id, **other)).count();
-            let mut reached = (0..servers.len()).filter(|k| cut_from(&servers[*k]) < servers[*k].len());
-            if let (Some(own), None) = (reached.next().filter(|own| cut_from(&servers[*own]) == 0), reached.next()) {
-                groups[own].push(id);
-                named.push(id);
+            let cuts_to = |group: &Vec<NodeId>| group.iter().filter(|other| is_cut(id, **other)).count();
+            let mut reachable = (0..servers.len()).filter(|group| cuts_to(&servers[*group]) < servers[*group].len());
+            let fully_connected = reachable.next().filter(|group| cuts_to(&servers[*group]) == 0);
+            if let (Some(group), None) = (fully_connected, reachable.next()) {
+                groups[group].push(id);
+                added.push(id);
             }
         }
-        let rest = cuts.iter().filter(|(a, b)| !named.contains(a) && !named.contains(b));
+        // The cuts that the groups do not account for are listed after them.
+        let rest = cuts.iter().filter(|(a, b)| !added.contains(a) && !added.contains(b));
         let rest: Vec<String> = rest.map(|(a, b)| format!("{}–{}", self.name(*a), self.name(*b))).collect();
         let links = rest.join(self.lang.pick(" and ", " 和 "));
         let more = match rest.len() {

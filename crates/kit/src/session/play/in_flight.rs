@@ -1,4 +1,7 @@
 //! The list of the messages in flight. It is read from the world, so it names them whatever room the stage has.
+//!
+//! Messages that look and read the same form a group. Its *routes* say who sends to whom, as in "S5 → S1 S2". With many
+//! messages the list is *condensed*: they are grouped by look alone.
 
 use crate::scene::{Capsule, Glyph};
 use crate::session::api::session::Session;
@@ -25,7 +28,7 @@ pub struct FlightRow {
     pub routes: String,
     /// The shape and colour of their tokens.
     pub glyph: Glyph,
-    /// Whether their tokens are outlined.
+    /// Whether they are replies, which are drawn outlined.
     pub is_answer: bool,
     pub messages: Vec<MessageId>,
 }
@@ -85,25 +88,32 @@ struct Route {
     to: Vec<NodeId>,
 }
 
+#[derive(PartialEq)]
+enum Repeats {
+    Drop,
+    Keep,
+}
+
 /// Groups the senders that have the same receivers. A condensed list has a single route.
 fn routes(flights: &[&Flight], is_condensed: bool) -> Vec<Route> {
-    let sorted = |ids: &mut dyn Iterator<Item = NodeId>, keeps_repeats: bool| {
+    let sorted = |ids: &mut dyn Iterator<Item = NodeId>, repeats: Repeats| {
         let mut all = Vec::new();
         for id in ids {
             match all.binary_search(&id) {
-                Ok(_) if !keeps_repeats => {}
+                Ok(_) if repeats == Repeats::Drop => {}
                 Ok(index) | Err(index) => all.insert(index, id),
             }
         }
         all
     };
-    let senders = sorted(&mut flights.iter().map(|flight| flight.from), false);
+    let senders = sorted(&mut flights.iter().map(|flight| flight.from), Repeats::Drop);
     if is_condensed {
-        return vec![Route { from: senders, to: sorted(&mut flights.iter().map(|flight| flight.to), false) }];
+        return vec![Route { from: senders, to: sorted(&mut flights.iter().map(|flight| flight.to), Repeats::Drop) }];
     }
     let mut routes: Vec<Route> = Vec::new();
     for from in senders {
-        let to = sorted(&mut flights.iter().filter(|flight| flight.from == from).map(|flight| flight.to), true);
+        let to =
+            sorted(&mut flights.iter().filter(|flight| flight.from == from).map(|flight| flight.to), Repeats::Keep);
         match routes.iter_mut().find(|route| route.to == to) {
             Some(route) => route.from.push(from),
             None => routes.push(Route { from: vec![from], to }),
@@ -116,6 +126,7 @@ fn routes(flights: &[&Flight], is_condensed: bool) -> Vec<Route> {
 fn names(run: &AnyRun, nodes: &[NodeId]) -> String {
     let name = |id: NodeId| run.state.world.name(id);
     let has_ranges = nodes.len() > NAMES_MAX && nodes.windows(2).all(|pair| pair[0] != pair[1]);
+    // A range needs consecutive ids and the same initial, so that it never runs from "S5" on to "C1".
     let is_next = |a: NodeId, b: NodeId| a.0 + 1 == b.0 && name(a).get(..1) == name(b).get(..1);
     let parts = nodes.chunk_by(|a, b| a == b || has_ranges && is_next(*a, *b)).map(|part| match *part {
         [first, .., last] if first == last => format!("{}×{}", name(first), part.len()),

@@ -19,7 +19,7 @@ const RECORDS_MAX: u32 = 4_000;
 pub struct LogTable {
     /// The indexes that are shown.
     pub columns: Range<u64>,
-    /// The first index when the end of the longest log is shown.
+    /// The largest `columns.start`: with it, the table ends where the longest log does.
     pub last_start: u64,
     /// A row for each server.
     pub rows: Vec<LogRow>,
@@ -30,6 +30,7 @@ pub struct LogTable {
 /// Reads the table of one run. It keeps the states before overwrites, since finding one replays steps.
 #[derive(Default)]
 pub struct LogReader {
+    /// The script for which `cached_states` is valid.
     script: Vec<Entry>,
     cached_states: Vec<State>,
 }
@@ -51,6 +52,7 @@ impl LogReader {
     /// Like [`Self::read`], without the overwritten entries.
     pub(super) fn present_entries(run: &AnyRun, first: Option<u64>, count: u64, lang: Lang) -> Option<LogTable> {
         let read = |columns| run.state.world.log_rows(&run.params, columns, lang);
+        // Reading no columns still gives the last index of each log.
         let ends: Vec<u64> = read(0..0).iter().map(|row| row.last_index).collect();
         let last_start = (ends.iter().max()? + 1).saturating_sub(count).max(1);
         let conflicts = |index: u64| {
@@ -58,12 +60,15 @@ impl LogReader {
             let mut cells = rows.iter().flat_map(|row| &row.cells);
             cells.next().is_some_and(|one| cells.any(|other| !is_same(one, other)))
         };
-        // If two logs conflict anywhere, they do at the end of the shorter one.
+        // If two logs conflict anywhere, they do at the end of the shorter one. From there, walk back to the last
+        // index at which all agree.
         let before_conflict = || {
             let end = ends.iter().copied().filter(|end| conflicts(*end)).min()?;
             (0..end).rev().find(|index| !conflicts(*index))
         };
-        let first = first.or_else(before_conflict).unwrap_or(last_start).min(last_start).max(1);
+        let wanted = first.or_else(before_conflict).unwrap_or(last_start);
+        // Log indexes begin at 1.
+        let first = wanted.min(last_start).max(1);
         let columns = first..first + count;
         Some(LogTable { rows: read(columns.clone()), columns, last_start, overwritten: Vec::new() })
     }
@@ -86,10 +91,11 @@ impl LogReader {
             let before = state.world.log_rows(&run.params, table.columns.clone(), lang);
             let mut both = before.into_iter().zip(&table.rows);
             if let Some((before, now)) = both.find(|(row, _)| Some(row.node) == record.node) {
+                // Entries that went into a snapshot were not overwritten.
                 let snapshot_index = now.snapshot.as_ref().map_or(0, |last| last.index);
                 for old in before.cells.into_iter().filter(|old| old.index > snapshot_index) {
                     let is_kept = now.cell(old.index).is_some_and(|new| is_same(&old, new));
-                    let is_listed = |it: &(NodeId, LogCell)| (it.0, it.1.index) == (now.node, old.index);
+                    let is_listed = |(node, cell): &(NodeId, LogCell)| (*node, cell.index) == (now.node, old.index);
                     if !is_kept && !table.overwritten.iter().any(is_listed) {
                         table.overwritten.push((now.node, old));
                     }

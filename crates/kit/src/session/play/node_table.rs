@@ -41,7 +41,8 @@ pub struct TableView {
 }
 
 impl TableView {
-    /// The table of a run, if it has one. `staging` then gets the places of the discs.
+    /// The table of a run, if it has one. `staging` then gets the positions of the discs.
+    /// A run with too many nodes, a backdrop or sites keeps its plates, and has no table.
     pub fn read(run: &dyn Session, staging: &mut Staging, lang: Lang) -> Option<Self> {
         let any = AnyRun::of(run)?;
         let table = any.table()?;
@@ -66,6 +67,7 @@ impl TableView {
         };
         let mut rows = Vec::new();
         for node in main_nodes {
+            // A cell is a fact without an id or a label, since its column has a heading.
             let cells = table.columns.iter().map(|column| Fact::new("", "", value(node, column).unwrap_or_default()));
             rows.push(NodeRow { node, has_columns: true, facts: cells.collect() });
         }
@@ -97,6 +99,7 @@ fn log(logs: &LogTable, id: NodeId) -> Option<Piece> {
     let row = logs.rows.iter().find(|row| row.node == id)?;
     let cell = |index| match (row.cell(index), row.snapshot.as_ref().filter(|last| index <= last.index)) {
         (Some(entry), _) => Cell { label: entry.value.clone(), tint: entry.tint, solid: entry.is_committed },
+        // A snapshot has replaced this entry.
         (None, Some(last)) => Cell { label: format!("≤{}", last.index), tint: last.tint, solid: true },
         (None, None) => Cell { label: String::new(), tint: Tint::NEUTRAL, solid: false },
     };
@@ -119,14 +122,16 @@ fn discs(table: &NodeTable, main_nodes: &[NodeId], others: &[NodeId]) -> Vec<Zon
     };
     if table.form == Form::Line && main_nodes.len().max(others.len()) <= PER_ROW_MAX {
         for (row, y) in [(others, 0.0), (main_nodes, 1.0)] {
+            // The margin at each end, in units of the distance between two discs. A long row has no room for one.
             let margin = if row.len() > 4 { 0.0 } else { 0.25 };
+            let row_width = row.len() as f64 - 1.0 + 2.0 * margin;
             for (k, id) in row.iter().enumerate() {
-                place(*id, (k as f64 + margin) / (row.len() as f64 - 1.0 + 2.0 * margin), y, row.len());
+                place(*id, (k as f64 + margin) / row_width, y, row.len());
             }
         }
         return zones;
     }
-    // An even ring has two discs on top, which makes its shortest links longer.
+    // With an even count, the ring is turned by half a step. Two discs are then on top, and the shortest links longer.
     let count = main_nodes.len() + others.len();
     let rotation = if count.is_multiple_of(2) { -0.5 } else { 0.0 };
     let ring =
@@ -135,7 +140,9 @@ fn discs(table: &NodeTable, main_nodes: &[NodeId], others: &[NodeId]) -> Vec<Zon
     let extent = |of: fn(&Point) -> f64| ring.iter().map(of).fold(0.01, f64::max);
     let (right, top, bottom) = (extent(|it| it.x), extent(|it| -it.y), extent(|it| it.y));
     for (id, at) in main_nodes.iter().chain(others).zip(&ring) {
-        place(*id, 0.5 + at.x / right / 2.0, (at.y + top) / (top + bottom), count.div_ceil(2));
+        let (x, y) = (0.5 + at.x / right / 2.0, (at.y + top) / (top + bottom));
+        let per_row = count.div_ceil(2);
+        place(*id, x, y, per_row);
     }
     zones
 }

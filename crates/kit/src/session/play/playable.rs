@@ -34,7 +34,7 @@ pub trait Playable {
     fn pace(&self) -> Micros;
     /// How the link from one node to another treats messages now.
     fn link_settings(&self, from: NodeId, to: NodeId) -> Option<LinkSettings>;
-    /// What went wrong although a property holds, because it concerns a node that counts as faulty.
+    /// Describes a failure that does not violate the property, because the property exempts faulty nodes.
     fn exception(&self, property: &str) -> Option<Text>;
     /// The rank of the note that a record holds.
     fn rank(&self, note: RecordId) -> Option<Rank>;
@@ -90,6 +90,7 @@ impl Playable for dyn Session + '_ {
     }
 
     fn conditions(&self, task: &str, lang: Lang) -> Vec<TaskCondition> {
+        // A run has goals only for the tasks whose settings it `fits`.
         let nth = self.tasks().iter().filter(|task| task.fits).position(|view| view.id == task);
         let (Some(run), Some(nth)) = (AnyRun::of(self), nth) else {
             return Vec::new();
@@ -102,7 +103,9 @@ impl Playable for dyn Session + '_ {
             line.is_lost = !line.is_met;
             conditions.push(line);
         }
-        if !goal.name.en.is_empty() {
+        // Only a goal that was made from a property has a name, which is that of the property.
+        let is_about_property = !goal.name.en.is_empty();
+        if is_about_property {
             let name = goal.name.get(lang);
             let mut properties = self.properties().into_iter();
             let words = match properties.any(|it| it.name == *goal.name && it.kind == Kind::Sometimes) {
@@ -112,6 +115,7 @@ impl Playable for dyn Session + '_ {
             conditions.push(TaskCondition::new(goal.is_met(), words));
         }
         if goal.wait.is_some() {
+            // The goal must last for a while. `add_wait_progress` writes the text of this line.
             let mut line = TaskCondition::new(false, "");
             line.wait = goal.wait;
             conditions.push(line);

@@ -1,5 +1,8 @@
 //! Plays a run at reading speed: slowly while a labelled message is in flight, and quickly while nothing moves. In
 //! *catching* mode, messages also pause halfway, so that the learner can click one. None of this changes the run.
+//!
+//! Names that end in `_s` are real seconds, and those in `_us` are virtual microseconds. The *followed* messages are
+//! those that the learner should be able to read: normally all but the periodic ones, such as heartbeats.
 
 use crate::session::api::session::Session;
 use crate::session::api::views::Advance;
@@ -27,6 +30,9 @@ const SHARED_WAIT_FRACTION: f64 = 0.15;
 const LINGER_S: f64 = 1.1;
 /// The speed is chosen anew after each event, but at most so often in a frame.
 const ROUNDS_MAX: usize = 12;
+
+/// A message that resumes near its receiver still gets this fraction of the time of a whole flight.
+const FRACTION_LEFT_MIN: f64 = 0.1;
 
 /// How a run is watched.
 #[doc(hidden)]
@@ -63,32 +69,34 @@ impl ReadingClock {
     pub fn frame(&mut self, run: &mut dyn Session, frame_s: f64, viewing: &Viewing) -> Advance {
         self.real_s += frame_s;
         self.wait_s = if viewing.is_catching { (self.wait_s - frame_s).max(0.0) } else { 0.0 };
-        if self.linger(run.status().now).is_none() {
+        let was_moved_by_others = self.linger(run.status().now).is_none();
+        if was_moved_by_others {
             self.frames.clear();
             self.waited.clear();
         }
-        let (mut left_s, mut ended) = (frame_s, Advance::Reached);
+        let (mut left_s, mut outcome) = (frame_s, Advance::Reached);
+        // Each round chooses a speed, and advances to the next event or to the end of the frame.
         for round in 1..=ROUNDS_MAX {
             let Some((us_per_s, is_flood)) = AnyRun::of(run).map(|run| self.speed(run, viewing)) else {
                 break;
             };
-            if self.is_waiting() || left_s <= 0.0 || ended != Advance::Reached {
+            if self.is_waiting() || left_s <= 0.0 || outcome != Advance::Reached {
                 break;
             }
-            let (status, due_us) = (run.status(), self.carry_us + us_per_s * left_s);
-            let due = (status.now + Micros(due_us as u64)).min(viewing.until);
+            let (status, budget_us) = (run.status(), self.carry_us + us_per_s * left_s);
+            let frame_end = (status.now + Micros(budget_us as u64)).min(viewing.until);
             // The next event may send a message, which must be seen from its start.
-            let event = status.next_at.filter(|at| *at < due && !is_flood && round < ROUNDS_MAX);
-            let used_s = event.map_or(left_s, |at| (at - status.now).0 as f64 / us_per_s);
-            self.carry_us = if event.is_some() { 0.0 } else { due_us.fract() };
+            let next_event_at = status.next_at.filter(|at| *at < frame_end && !is_flood && round < ROUNDS_MAX);
+            let used_s = next_event_at.map_or(left_s, |at| (at - status.now).0 as f64 / us_per_s);
+            self.carry_us = if next_event_at.is_some() { 0.0 } else { budget_us.fract() };
             (left_s, self.still_s) = (left_s - used_s, self.still_s + used_s);
-            ended = (viewing.advance)(run, event.unwrap_or(due));
+            outcome = (viewing.advance)(run, next_event_at.unwrap_or(frame_end));
         }
         self.frames.push_back((self.real_s, run.status().now));
         while self.frames.front().is_some_and(|(real_s, _)| *real_s < self.real_s - LINGER_S) {
             self.frames.pop_front();
         }
-        ended
+        outcome
     }
 
     /// Whether messages wait halfway now.
@@ -101,33 +109,37 @@ impl ReadingClock {
         self.wait_s = self.wait_s.min(WAIT_AFTER_CATCH_S);
     }
 
-    /// The virtual time for which a lost message stays, if this clock brought the run to the time `now`.
+    /// The virtual time for which a lost message stays visible: as much as passed in the last `LINGER_S`. It is `None`
+    /// unless this clock brought the run to the time `now`.
     pub fn linger(&self, now: Micros) -> Option<Micros> {
         self.frames.back().filter(|(_, last)| *last == now)?;
-        Some(now - self.frames.front()?.1)
+        let (_, oldest) = self.frames.front()?;
+        Some(now - *oldest)
     }
 
     /// Virtual microseconds for each real second, and whether that is a flood's steady speed.
     fn speed(&mut self, run: &AnyRun, viewing: &Viewing) -> (f64, bool) {
-        let usual = f64::from(run.speed_milli()) * 1_000.0;
+        // `speed_milli` is in virtual milliseconds for each real second.
+        let usual_speed = f64::from(run.speed_milli()) * 1_000.0;
         let mut moving = run.state.world.flights();
         moving.retain(|flight| !flight.held && flight.from != flight.to && flight.leg.until_at > run.now);
         let mut followed: Vec<&Flight> =
             moving.iter().filter(|flight| !run.is_periodic(flight.sent, flight.id)).take(FLOOD + 1).collect();
         if followed.len() > FLOOD || usize::from(run.state.world.node_count()) >= FLOOD {
-            return (usual, true);
+            return (usual_speed, true);
         }
         if moving.is_empty() {
+            // Crosses the gap to the next event in what remains of `SILENCE_S`.
             let gap = run.next_at().unwrap_or(viewing.until).min(viewing.until) - run.now;
             let is_end = run.next_at().is_none() && viewing.until == Micros::MAX;
             let skipping_speed =
                 if is_end { 0.0 } else { gap.0 as f64 / (SILENCE_S - self.still_s).max(SILENT_EVENT_S) };
-            return (skipping_speed.max(usual * PERIODIC_SPEED), false);
+            return (skipping_speed.max(usual_speed * PERIODIC_SPEED), false);
         }
         self.still_s = 0.0;
         let speed_max = match followed.len() {
-            0 => usual * PERIODIC_SPEED,
-            count if count < moving.len() => usual * PERIODIC_SPEED * 2.0,
+            0 => usual_speed * PERIODIC_SPEED,
+            count if count < moving.len() => usual_speed * PERIODIC_SPEED * 2.0,
             _ => f64::MAX,
         };
         if viewing.is_catching {
@@ -136,14 +148,16 @@ impl ReadingClock {
             }
             self.wait_halfway(&followed, run.now);
         }
-        let speed = |flight: &&Flight| {
-            let whole_s = ((viewing.length_px)(flight.from, flight.to) / SPEED_MAX_PX_PER_S).max(FLIGHT_MIN_S);
-            let fraction_left = (1.0 - f64::from(flight.leg.from_ppm) / 1e6).max(0.1);
-            (flight.leg.until_at - flight.leg.from_at).0 as f64 / (whole_s * fraction_left)
+        // The speed at which one message is just readable. The slowest of these applies.
+        let readable_speed = |flight: &&Flight| {
+            let whole_flight_s = ((viewing.length_px)(flight.from, flight.to) / SPEED_MAX_PX_PER_S).max(FLIGHT_MIN_S);
+            let fraction_left = (1.0 - f64::from(flight.leg.from_ppm) / 1e6).max(FRACTION_LEFT_MIN);
+            (flight.leg.until_at - flight.leg.from_at).0 as f64 / (whole_flight_s * fraction_left)
         };
-        (followed.iter().map(speed).fold(speed_max, f64::min), false)
+        (followed.iter().map(readable_speed).fold(speed_max, f64::min), false)
     }
 
+    /// Starts a pause if a message that has not had one is past the middle of its flight.
     fn wait_halfway(&mut self, followed: &[&Flight], now: Micros) {
         let has_passed = |flight: &Flight, fraction: f64| {
             f64::from(flight.at_ppm(now)) >= fraction * f64::from(flight.leg.until_ppm)

@@ -4,6 +4,9 @@
 //! Each frame performs the story's act if that is due, chooses a speed, and advances the run. A clone runs ahead to
 //! find the next message and the step, so that idle time can be fast-forwarded, and an unreachable step is reported at
 //! once. The story's acts earn the learner no task.
+//!
+//! A lookahead (`Ahead`) has three times: that of the next card (`story`), of the next notable `message`, and of the
+//! story's next `act`. *Virtual* time is the run's, and *real* time the reader's.
 
 use crate::scene::Vital;
 use crate::session::api::session::Session;
@@ -33,6 +36,16 @@ const STEPS_PER_FRAME: u32 = 600;
 const FAST_FORWARD_US: u64 = 1_500_000;
 /// The duration of a step that is about metrics rather than individual messages, in microseconds of real time.
 const SKIMMED_US: u64 = 8_000_000;
+
+/// With no event in sight, the run plays at this multiple of the lesson's usual speed.
+const IDLE_SPEED_FACTOR: u64 = 4;
+/// Above this multiple of the usual speed, a frame stops at the next event.
+const FAST_SPEED_FACTOR: u64 = 4;
+const US_PER_S: u64 = 1_000_000;
+/// The `step` of a drive to an event. No story has such a step, so no act is offered.
+const NO_STORY_STEP: usize = usize::MAX;
+/// An `event` that every run has passed, which ends the drive.
+const ALREADY_REACHED: (u32, Micros) = (0, Micros::ZERO);
 
 /// How a frame of the drive ended.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -103,7 +116,7 @@ impl Drive {
     /// The drive to the next event that leaves a mark on the timeline; `None` when nothing more does.
     pub fn to_event(run: &dyn Session) -> Option<Self> {
         let event = run.interesting(STEPS_AHEAD)?;
-        Some(Self::to(usize::MAX, Some(event)))
+        Some(Self::to(NO_STORY_STEP, Some(event)))
     }
 
     fn to(step: usize, event: Option<(u32, Micros)>) -> Self {
@@ -143,7 +156,7 @@ impl Drive {
     /// Called when the world is changed from outside: the lookahead is stale, and the change counts as an event.
     pub fn look_again(&mut self) {
         (self.ahead, self.near) = (None, None);
-        self.event = self.event.map(|_| (0, Micros::ZERO));
+        self.event = self.event.map(|_| ALREADY_REACHED);
     }
 
     /// Advances by one frame of the given length in microseconds.
@@ -172,7 +185,7 @@ impl Drive {
             }
         }
         let ahead = self.ahead(run);
-        // The act that the lookahead saw may be a later step's, which this drive would wait for in vain.
+        // An act can still come only if the run has events left. The one in the lookahead may be a later step's.
         let expects_act = ahead.act.is_some() && run.status().next_at.is_some();
         // An offered act waits until its message has travelled far enough to be visible.
         if ahead.story.is_none() && !expects_act && self.offered(run).is_none() {
@@ -217,7 +230,9 @@ impl Drive {
     /// visible. Any part of the run that is already known is replayed.
     fn act(&mut self, run: &dyn Session) -> Option<Input> {
         let act = self.offered(run)?;
-        if (run.status().in_past || self.done.is_some()) && self.ahead(run).story.is_some() {
+        // After a rewind or an earlier act, the step may come without this act.
+        let may_be_needless = run.status().in_past || self.done.is_some();
+        if may_be_needless && self.ahead(run).story.is_some() {
             return None;
         }
         match act {
@@ -234,7 +249,9 @@ impl Drive {
 
     /// The lookahead all the way to the step.
     fn ahead(&mut self, run: &dyn Session) -> Ahead {
-        if self.ahead.is_none() && self.event.is_none() && (self.done.is_some() || self.driven_us > 0) {
+        // `begin` has looked for a question. Once the drive has moved, that is repeated with each new lookahead.
+        let has_moved = self.done.is_some() || self.driven_us > 0;
+        if self.ahead.is_none() && self.event.is_none() && has_moved {
             self.asks = self.asks.map(|_| is_question_ahead(run));
         }
         let look = || match self.event {
@@ -244,7 +261,7 @@ impl Drive {
         *self.ahead.get_or_insert_with(look)
     }
 
-    /// A short lookahead from the present moment.
+    /// A short lookahead from the present moment. The latest lookahead is reused until its first event has passed.
     fn near(&mut self, run: &dyn Session) -> Ahead {
         let now = run.status().now;
         let is_yet_to_come = |ahead: &Ahead| ahead.next().is_none_or(|at| at > now);
@@ -263,15 +280,15 @@ impl Drive {
         let now = run.status().now;
         let (us_per_s, until) = self.pace(run, now);
         let exact = self.rest + us_per_s.saturating_mul(frame_us);
-        self.rest = exact % 1_000_000;
-        let due = Micros(exact / 1_000_000);
+        self.rest = exact % US_PER_S;
+        let due = Micros(exact / US_PER_S);
         until.map_or(due, |until| due.min(until.max(now) - now))
     }
 
     /// The speed in virtual microseconds per real second, and a time that this frame must not pass.
     fn pace(&mut self, run: &dyn Session, now: Micros) -> (u64, Option<Micros>) {
         let usual = u64::from(run.speed_milli()) * 1_000;
-        let speed_to_reach = |at: Micros, us: u64| (at.max(now) - now).0.saturating_mul(1_000_000) / us;
+        let speed_to_reach = |at: Micros, us: u64| (at.max(now) - now).0.saturating_mul(US_PER_S) / us;
         let ahead = self.ahead(run);
         self.haste = Haste::Slow;
         if let (Some(us), Some(at)) = (self.hurry_us(run), ahead.story.or(ahead.act)) {
@@ -279,15 +296,15 @@ impl Drive {
             return (speed_to_reach(at, budget_left_us(us, ahead, now)).max(usual), None);
         }
         if let Some(travel_time) = run.shortest_way() {
-            let following = travel_time.0.saturating_mul(1_000_000) / MESSAGE_US_MIN;
-            // One frame at the pace of a slow message would pass most of the way of a quick one that it causes.
-            let until = (following > 4 * usual).then(|| self.near(run).next());
+            let following = travel_time.0.saturating_mul(US_PER_S) / MESSAGE_US_MIN;
+            // A slow message is played fast. If its arrival sends a quick one, the frame must not skip that flight.
+            let until = (following > FAST_SPEED_FACTOR * usual).then(|| self.near(run).next());
             return (following, until.flatten());
         }
         let near = self.near(run);
         let Some(at) = near.next() else {
             self.haste = Haste::Quiet;
-            return (usual * 4, None);
+            return (usual * IDLE_SPEED_FACTOR, None);
         };
         let quick = speed_to_reach(at, budget_left_us(FAST_FORWARD_US, near, now));
         if quick > usual {
@@ -334,7 +351,7 @@ pub fn repairs(run: &dyn Session) -> Vec<Input> {
     repairs
 }
 
-/// The remainder of a real-time budget spread over the lookahead, in microseconds.
+/// Spreads `us` of real time evenly from the lookahead's start to its target, and returns the part after `now`.
 fn budget_left_us(us: u64, ahead: Ahead, now: Micros) -> u64 {
     let until = ahead.story.or(ahead.next()).unwrap_or(now);
     let whole = (until.max(ahead.from) - ahead.from).0.max(1);

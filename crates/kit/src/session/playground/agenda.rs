@@ -37,7 +37,8 @@ impl Agenda {
         Some((flight.halfway_at(), input))
     }
 
-    /// The sender and the receiver of the awaited message, and its fault. They are found by trying the next suggestion.
+    /// The sender and the receiver of the awaited message, and its fault. That message may not exist yet. So this plays
+    /// the following suggestion, which sends it, on a copy of the start.
     pub fn awaited(&self, setup: &Setup) -> Option<(NodeId, NodeId, MessageFault)> {
         let next = setup.plan().suggestions.get(self.armed? + 1);
         let mut run = setup.starts[Side::With].fork();
@@ -48,37 +49,40 @@ impl Agenda {
             if let Some((_, Input::Message(id, fault))) = self.catch(setup, &run) {
                 return run.state.world.flights().iter().find(|it| it.id == id).map(|it| (it.from, it.to, fault));
             }
-            run.step().then_some(())?;
+            if !run.step() {
+                return None;
+            }
         }
         None
     }
 
     /// The time beyond which the run must not go before [`Self::perform`].
     pub fn next_at(&self, setup: &Setup, run: &AnyRun) -> Option<Micros> {
-        // Any step may send the awaited message.
-        let catch = self.catch(setup, run).map(|(at, _)| at);
-        let catch = catch.or(self.armed.and(run.next_at()));
+        let halfway_at = self.catch(setup, run).map(|(at, _)| at);
+        // Until the awaited message is in flight, the run stops after every step, since any may send it.
+        let catch = halfway_at.or(self.armed.and(run.next_at()));
         let planned = self.planned.first().map(|(at, _)| *at);
         catch.into_iter().chain(planned).min()
     }
 
     /// Injects the inputs that are due. Returns `None` if there were none, and otherwise whether all were accepted.
     pub fn perform(&mut self, setup: &Setup, run: &mut AnyRun) -> Option<bool> {
-        let mut result = None;
+        let mut all_accepted = None;
         if let Some((_, input)) = self.catch(setup, run).filter(|(at, _)| *at <= run.now) {
             self.armed = None;
-            result = Some(run.inject(input).is_ok());
+            all_accepted = Some(run.inject(input).is_ok());
         }
         while self.planned.first().is_some_and(|(at, _)| *at <= run.now) {
             let (_, offer) = self.planned.remove(0);
             let input = setup.playground.input(offer, &run.state);
-            let is_done = input.is_some_and(|input| run.inject(input).is_ok());
-            result = Some(is_done && result != Some(false));
+            let is_accepted = input.is_some_and(|input| run.inject(input).is_ok());
+            all_accepted = Some(is_accepted && all_accepted != Some(false));
         }
-        result
+        all_accepted
     }
 
-    /// About how many seconds it takes to watch a run up to a time, at reading speed.
+    /// About how many seconds it takes to watch a run up to a time, at the speed at which labels can be read. It
+    /// plays a copy of the run frame by frame, and counts the frames.
     pub fn reading_s(mut self, setup: &Setup, run: &AnyRun, end: Micros) -> f64 {
         let (mut ahead, mut clock, mut frames) = (run.fork(), ReadingClock::default(), 0);
         let script = &run.branch().script;

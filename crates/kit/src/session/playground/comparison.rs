@@ -12,11 +12,11 @@ use core::cell::OnceCell;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Micros, RecordId};
 
-/// An outcome reads the whole run, several times a second. So once the last act has settled, the sides are compared only
-/// until one of them has this many records.
+/// Computing an outcome scans the whole trace, and the page does that several times a second. So after the horizon,
+/// comparing stops once either side has this many records.
 const RECORDS_MAX: u32 = 50_000;
 
-/// The other side of the switch, for the present acts.
+/// The hidden side, and its latest comparison with the shown one. It is made anew when the acts change.
 pub(super) struct Comparison {
     pub other: OtherSide,
     /// The side that replays the acts, and the titles of those that have no counterpart there.
@@ -43,7 +43,8 @@ impl Comparison {
     /// The time at which to compare: the present, capped at the later of the horizon and the time of `RECORDS_MAX`.
     pub fn due_at(&self, run: &AnyRun, horizon: Micros) -> Micros {
         let limit = |run: &AnyRun| run.trace().head(RecordId(RECORDS_MAX)).map_or(Micros::MAX, |record| record.at);
-        run.now.min(horizon.max(limit(run).min(limit(&self.other.run))))
+        let first_limit = limit(run).min(limit(&self.other.run));
+        run.now.min(horizon.max(first_limit))
     }
 
     /// Plays the other side up to a time. An act whose message has not come by the `horizon` is left out. Returns false
@@ -58,6 +59,8 @@ impl Comparison {
         if !self.other.work(setup, until.min(horizon), time_to_stop) {
             return false;
         }
+        // The `mirror` replays the acts. Before the horizon, only refused acts are missing, since an awaited
+        // message may still come.
         let mirror = &mut self.other.mirror;
         let missing = if until < horizon { mirror.take_refused() } else { mirror.take_missing() };
         self.missing.1.extend(titles(run, &missing));
@@ -71,12 +74,12 @@ impl Comparison {
         // The reader may have gone back to just before an act, which the other side then has not had either.
         let is_before_act = script.0.get(script.count_before(run.state.at.steps)).is_some_and(|next| next.at == at);
         let runs = self.runs(side, run);
-        let steps = Side::BOTH.map(|it| {
-            let steps = match it == side && at == run.now {
-                true => run.state.at.steps,
-                false => runs[it].steps_at(at - Micros(u64::from(is_before_act))),
-            };
-            steps.max(setup.starts[it].state.at.steps)
+        let last_included = at - Micros(u64::from(is_before_act));
+        let steps = Side::BOTH.map(|each| {
+            let is_present_state = each == side && at == run.now;
+            let steps = if is_present_state { run.state.at.steps } else { runs[each].steps_at(last_included) };
+            let steps_of_start = setup.starts[each].state.at.steps;
+            steps.max(steps_of_start)
         });
         let is_current = |snapshot: &Snapshot| snapshot.states.each_ref().map(|state| state.at.steps) == steps;
         let is_at_limit = at < run.now;
@@ -104,7 +107,8 @@ impl Comparison {
         let read = |it: Side| {
             setup.playground.outcome([&setup.starts[it].state, &snapshot.states[it]], runs[it].trace(), lang)
         };
-        let both = snapshot.outcomes[usize::from(lang == Lang::Zh)].get_or_init(|| Side::BOTH.map(read));
+        let lang_index = usize::from(lang == Lang::Zh);
+        let both = snapshot.outcomes[lang_index].get_or_init(|| Side::BOTH.map(read));
         Some(Side::BOTH.map(|it| {
             let (Outcome { words, is_good }, is_broken) = (both[it].clone(), snapshot.states[it].at.violations > 0);
             if is_settled || is_broken && is_good == Some(false) {

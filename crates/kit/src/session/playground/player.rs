@@ -3,6 +3,9 @@
 //! A *press* of a suggestion puts its inputs on the `Agenda`, and `tick` injects them when they are due. Playback
 //! pauses at the *rest*, once their effects have been shown. The outcomes are final at the *horizon*, which may be
 //! later.
+//!
+//! A suggestion that *catches* a message is *armed* when pressed, and acts only when that message is in flight.
+//! *Reading speed* is the speed at which labels can be read; playback is faster where that would take too long.
 
 use super::acts::{Acts, LearnerInput};
 use super::agenda::Agenda;
@@ -149,7 +152,7 @@ impl Player {
         (self.will_rest, self.agenda.is_armed_last) = (false, false);
     }
 
-    /// Follows a suggestion now. The press before it is first played to its end, so the runs do not depend on haste.
+    /// Follows a suggestion now. The press before it is first played to its end, so quick presses give the same run.
     pub fn press(&mut self, run: &mut dyn Session, suggestion: usize) -> Tick {
         self.agenda.is_armed_last = self.setup.moves(suggestion).catches;
         if self.agenda.is_armed_last {
@@ -157,8 +160,8 @@ impl Player {
             return Tick::Idle;
         }
         self.finish(run);
-        if let Some(first) = self.acts.presses.first().filter(|_| self.setup.plan().suggestions[suggestion].starts_over)
-        {
+        let starts_over = self.setup.plan().suggestions[suggestion].starts_over;
+        if let Some(first) = self.acts.presses.first().filter(|_| starts_over) {
             any_mut(run).go_before(first.step, first.at);
         }
         self.before_act(run);
@@ -194,16 +197,18 @@ impl Player {
         !self.agenda.planned.is_empty() || self.will_rest && any(run).now < self.agenda.busy_until
     }
 
-    /// The time to which the run hurries, and how many seconds that may take.
+    /// The virtual time that playback is heading for, and how many real seconds it may take. `None` before any act.
     fn goal(&self) -> Option<(Micros, f64)> {
         let (rest, horizon) = self.rest_and_horizon?;
         let Some((last_at, _)) = self.agenda.planned.last() else {
             let end = if self.will_rest { rest } else { horizon };
             return Some((end, if end < horizon { PRESS_S } else { OUTCOME_S }));
         };
+        // Inputs are still planned, and `rest` and `horizon` do not include those yet.
         let end = self.agenda.busy_until;
         let settled = end.max(*last_at + self.setup.plan().settles_in);
-        Some(if rest < horizon { (end, PRESS_S) } else { (settled, OUTCOME_S) })
+        let needs_another_press = rest < horizon;
+        Some(if needs_another_press { (end, PRESS_S) } else { (settled, OUTCOME_S) })
     }
 
     /// Sets the pace after an act.
@@ -249,6 +254,7 @@ impl Player {
 
     /// Takes back the last press or act as a whole.
     pub fn undo(&mut self, run: &mut dyn Session) {
+        // The press of each input, from the latest back to the last input that was not suggested.
         let mut presses = self.acts.all.iter().rev().map_while(|act| Some(self.acts.presses[act.part_of?.0]));
         let (mut armed, mut press) = (self.agenda.armed, presses.next());
         // A suggestion that waits for a message was pressed before the one that sent the message. So undo the sending,
@@ -257,8 +263,10 @@ impl Player {
         if let Some((caught, sent)) = caught.zip(presses.next()) {
             (armed, press, self.agenda.is_armed_last) = (Some(caught.suggestion), Some(sent), false);
         }
+        // If the last thing done was to arm a suggestion, undoing it leaves the run as it is.
+        let only_disarms = armed.take_if(|_| self.agenda.is_armed_last).is_some();
         let rewind_to = match press {
-            _ if armed.take_if(|_| self.agenda.is_armed_last).is_some() => None,
+            _ if only_disarms => None,
             Some(press) => Some((press.step, press.at)),
             None => last_gesture(any(run), self.first_step()),
         };
@@ -295,9 +303,8 @@ impl Player {
         let comparison =
             self.comparison.get_or_insert_with(|| Comparison::new(&self.setup, self.side, run, &self.acts));
         let end = self.rest_and_horizon.map_or(known_until, |(rest, horizon)| {
-            horizon
-                .min(if awaits_message { known_until.max(rest) } else { known_until })
-                .max(comparison.due_at(run, horizon))
+            let wanted = if awaits_message { known_until.max(rest) } else { known_until };
+            horizon.min(wanted).max(comparison.due_at(run, horizon))
         });
         comparison.play(&self.setup, run, [end, end], &|| false);
         core::mem::swap(run, &mut comparison.other.run);
@@ -306,6 +313,7 @@ impl Player {
         if let Some(first) = self.acts.all.first() {
             run.go_before(first.entry.step, first.entry.at);
         }
+        // The new side now plays from its first act, and pauses no earlier than `end`.
         self.rest_and_horizon = self.rest_and_horizon.map(|(rest, horizon)| (rest.max(end), horizon));
         if self.agenda.planned.is_empty() {
             self.agenda.busy_until = self.rest_and_horizon.map_or(end, |(rest, _)| rest);

@@ -1,4 +1,7 @@
 //! What the page shows of a playground, as plain data.
+//!
+//! A *suggestion* is a button with prepared acts. One that is *armed* waits for a message. The *horizon* is the time by
+//! which the last act has had its effects, so that each side's one-line *outcome* is final.
 
 use super::answer::AnswerView;
 use super::player::{Player, any};
@@ -78,17 +81,16 @@ pub fn promise(run: &dyn Session, player: Option<&Player>, lang: Lang) -> Option
     let (promises, properties) = (AnyRun::of(run)?.state.world.promises(), run.properties());
     let safeguarded = player.map(|player| player.setup.starts[Side::With].properties());
     let candidates = safeguarded.as_ref().unwrap_or(&properties);
-    let mut promised = promises.iter();
-    let main = promised.find_map(|promise| candidates.iter().find(|it| it.id == promise.property));
-    let main = main.or(candidates.iter().find(|it| it.kind == Kind::Always))?;
-    let all = properties.iter();
-    let broken = all.filter(|it| matches!(it.verdict, Verdict::Violated(..)));
-    let shown = broken.min_by_key(|it| it.id != main.id).unwrap_or(main);
-    let plain = promises.iter().find(|it| it.property == shown.id);
-    let own = properties.iter().find(|it| it.id == shown.id);
+    let promised = promises.iter().find_map(|promise| candidates.iter().find(|it| it.id == promise.property));
+    let main = promised.or(candidates.iter().find(|it| it.kind == Kind::Always))?;
+    let violated = properties.iter().filter(|it| matches!(it.verdict, Verdict::Violated(..)));
+    // `false` sorts first, so among the violated properties the main one is preferred.
+    let shown = violated.min_by_key(|it| it.id != main.id).unwrap_or(main);
+    let plain_wording = promises.iter().find(|it| it.property == shown.id);
+    let in_this_run = properties.iter().find(|it| it.id == shown.id);
     Some(PromiseView {
-        words: plain.map_or(&shown.claim, |it| &it.words).get(lang).to_owned(),
-        verdict: own.map(|it| it.verdict.clone()),
+        words: plain_wording.map_or(&shown.claim, |it| &it.words).get(lang).to_owned(),
+        verdict: in_this_run.map(|it| it.verdict.clone()),
     })
 }
 
@@ -100,7 +102,7 @@ impl Player {
         let suggestions: Vec<_> = indexes.map(|it| self.suggestion(run, it, lang)).collect();
         let pressed = self.acts.last_press(&self.setup).map(|it| it.suggestion);
         let armed = self.agenda.armed.filter(|_| self.agenda.is_armed_last);
-        let last = armed.or(pressed);
+        let after_last_press = armed.or(pressed).map_or(0, |last| last + 1);
         let is_due = |it: &usize| suggestions[*it].is_possible && !plan.suggestions[*it].is_optional;
         let (snapshot, horizon) =
             (comparison.and_then(|it| it.snapshot.as_ref()), self.rest_and_horizon.map(|(_, at)| at));
@@ -112,7 +114,7 @@ impl Player {
         PlaygroundView {
             question: plan.question.as_ref().map(|it| it.get(lang).to_owned()),
             scene: plan.scene.get(lang).to_owned(),
-            next: (last.map_or(0, |last| last + 1)..suggestions.len()).find(is_due),
+            next: (after_last_press..suggestions.len()).find(is_due),
             starter: self.starter(any(run), &suggestions),
             awaited: self.agenda.awaited(&self.setup),
             suggestions,
@@ -130,11 +132,13 @@ impl Player {
         }
     }
 
+    /// See [`PlaygroundView::starter`]. A suggestion that has not been pressed is preferred.
     fn starter(&self, run: &AnyRun, views: &[SuggestionView]) -> Option<usize> {
         let is_idle = run.next_at().is_none() && !self.acts.are_as_suggested();
         let makes_request = |index: &usize| {
             let suggestion = &self.setup.plan().suggestions[*index];
-            let first = suggestion.moves.inputs.first().and_then(|it| self.setup.playground.input(it.1, &run.state));
+            let first =
+                suggestion.moves.inputs.first().and_then(|(_, offer)| self.setup.playground.input(*offer, &run.state));
             !suggestion.is_optional && matches!(first, Some(Input::Request(..)))
         };
         (0..views.len())
@@ -158,6 +162,7 @@ impl Player {
             is_possible: match self.is_busy(run) {
                 // A double click does not press twice.
                 _ if is_armed || is_done && self.will_rest => false,
+                // A new press first finishes the current one, so the present world says nothing about it.
                 true => true,
                 false => suggestion.moves.catches || suggestion.moves.inputs.first().is_some_and(is_accepted),
             },
@@ -188,6 +193,7 @@ impl Player {
         if let Some((answer, view)) = self.answer.as_ref().zip(self.answer(run, lang)) {
             consequences.retain(|it| it.at > answer.at || !view.sentences.contains(&it.sentence));
         }
+        // A report without sentences is shown only while playback may still add some.
         let first = &self.acts.all.first().filter(|_| self.will_rest || !consequences.is_empty())?.entry;
         Some(Report::explained(run, first, consequences, lang))
     }

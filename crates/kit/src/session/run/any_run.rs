@@ -2,6 +2,9 @@
 //!
 //! A run has one live `State`. Going back restores a checkpoint and steps forward from it. Each branch records its
 //! trace only the first time that a step is taken.
+//!
+//! Steps that a branch has recorded are *known*. `state.at` is the position after the last step, while `now` is the
+//! time that is shown, which may lie between two steps.
 
 use super::checkpoints::Checkpoints;
 use super::link::Shared;
@@ -110,6 +113,9 @@ struct DigestCache {
 }
 
 const DIGEST_STRIDE: u32 = 8_192;
+/// Values for the `branch` and the `records` of a `DigestCache` that match no run, and so make it start again.
+const NO_BRANCH: usize = usize::MAX;
+const STALE_RECORDS: u32 = u32::MAX;
 
 impl AnyRun {
     /// A run in which nothing has happened yet.
@@ -234,7 +240,9 @@ impl AnyRun {
         branch.checkpoints.offer(steps, state, |state| state.world.weight(state.at.requests));
         if steps > branch.steps {
             branch.steps = steps;
-            if state.work() > work && state.work() / WORK_STRIDE > work / WORK_STRIDE {
+            // Costly steps get extra checkpoints, so that seeking need not repeat much work.
+            let has_crossed_stride = state.work() > work && state.work() / WORK_STRIDE > work / WORK_STRIDE;
+            if has_crossed_stride {
                 branch.checkpoints.pin(steps, state);
             }
             state.world.keep(&mut *branch.trace, &mut branch.landmarks);
@@ -259,9 +267,8 @@ impl AnyRun {
         }
     }
 
-    /// The moment after the next step that leaves a mark on the timeline, or after the last if
-    /// nothing is left after it; looked for on a clone, so that a run in which nothing more is worth
-    /// seeing stays where it is. `None` when there is none within `steps_max`.
+    /// The step count and the time after the next step that leaves a mark on the timeline, or after the last step if
+    /// the run ends first. `None` if neither comes within `steps_max`. The run itself does not move.
     pub(super) fn look_for_interesting(&self, steps_max: u32) -> Option<(u32, Micros)> {
         let mut ahead = self.state.clone();
         for steps in 0..steps_max {
@@ -298,7 +305,7 @@ impl AnyRun {
             && (here > steps || checkpoint_steps > here)
         {
             self.state = (*state).clone();
-            // Another branch may come to the same key with other content.
+            // The backdrop's cache key is reliable only while the run goes forward on one branch.
             self.backdrop.take();
         }
     }
@@ -312,7 +319,7 @@ impl AnyRun {
         let entry = Entry { step: self.state.at.steps, at: self.now, input };
         let branch = &mut self.branches[self.current];
         branch.script.0.push(entry);
-        // An idle run may have been known for longer, and is no longer idle.
+        // An idle run may have been played beyond now. After this input, that stretch is unknown again.
         branch.known_until = self.now;
         self.step_once();
         Ok(())
@@ -335,7 +342,7 @@ impl AnyRun {
 
     /// Invalidates the caches after the branch was truncated.
     pub(super) fn forget_caches(&mut self) {
-        self.digest_cache.get_mut().branch = usize::MAX;
+        self.digest_cache.get_mut().branch = NO_BRANCH;
         *self.span_cache.get_mut() = SpanCache::new(self.current, Lang::default());
     }
 
@@ -353,7 +360,7 @@ impl AnyRun {
             known_until: self.now,
             landmarks: Landmarks {
                 marks: marks.iter().filter(|mark| mark.step < steps).cloned().collect(),
-                power: power[..power.partition_point(|change| change.0 < steps)].to_vec(),
+                power: power[..power.partition_point(|(step, ..)| *step < steps)].to_vec(),
                 changes: changes[..changes.partition_point(|id| id.0 < self.state.at.records)].to_vec(),
             },
             samples: branch.samples.before(self.now, self.facts.sampled_every.unwrap_or(Micros::MAX)),
@@ -428,8 +435,9 @@ impl AnyRun {
         let cache = &mut *self.digest_cache.borrow_mut();
         if cache.branch != self.current {
             cache.earlier.truncate(1);
-            (cache.branch, cache.records) = (self.current, u32::MAX);
+            (cache.branch, cache.records) = (self.current, STALE_RECORDS);
         }
+        // Go on from the latest saved hasher before `upto`, unless the running hasher is between the two.
         let stride = (upto / DIGEST_STRIDE).min(cache.earlier.len() as u32 - 1);
         if !(stride * DIGEST_STRIDE..=upto).contains(&cache.records) {
             cache.records = stride * DIGEST_STRIDE;
@@ -455,7 +463,7 @@ impl AnyRun {
         let until = until.min(now);
         let mut open: LiteMap<NodeId, Micros> = LiteMap::new();
         let mut spans = Vec::new();
-        for &(_, at, node, up) in self.branches[branch].landmarks.power.iter().take_while(|change| change.0 < steps) {
+        for &(_, at, node, up) in self.branches[branch].landmarks.power.iter().take_while(|(step, ..)| *step < steps) {
             if !up {
                 open.insert(node, at);
             } else if let Some(since) = open.remove(&node) {

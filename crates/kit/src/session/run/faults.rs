@@ -10,7 +10,7 @@ use engine::i18n::Lang;
 use engine::sim::{DiskFault, Input, LinkChange, LinkTo, Micros, NodeFault, NodeId};
 
 impl AnyRun {
-    /// See [`crate::session::Session::faults`].
+    /// The faults that still last, and the last `count` of those that ended at or after `since`.
     pub(super) fn faults_now(&self, since: Micros, count: usize, lang: Lang) -> Vec<FaultSpan> {
         // A torn write counts as this input. The record names the node, so the target is not read.
         let crash = Input::node(NodeId(0), NodeFault::Crash);
@@ -91,9 +91,10 @@ impl<'a> Faults<'a> {
             Input::Partition(groups) => {
                 let group = |id| groups.iter().position(|group| group.contains(&NodeId(id)));
                 let group_of: Vec<Option<usize>> = (0..self.nodes).map(group).collect();
-                let ends = |(from, to): (NodeId, NodeId)| Some((group_of[from.index()]?, group_of[to.index()]?));
-                self.heal(at, all.clone(), |link| ends(link).is_some_and(|(a, b)| a == b));
-                self.cut(fault, all, |link| ends(link).is_some_and(|(a, b)| a != b));
+                // A partition heals the links within each group, and cuts those between groups.
+                let groups_at = |(from, to): (NodeId, NodeId)| Some((group_of[from.index()]?, group_of[to.index()]?));
+                self.heal(at, all.clone(), |link| groups_at(link).is_some_and(|(a, b)| a == b));
+                self.cut(fault, all, |link| groups_at(link).is_some_and(|(a, b)| a != b));
             }
             // A schedule's acts are reported as they happen.
             Input::Every(_) => {}
@@ -107,7 +108,7 @@ impl<'a> Faults<'a> {
         let all = &mut self.all;
         self.open.retain(|index| {
             let begun = &mut all[*index];
-            let is_over = ends((begun.input, begun.node), act);
+            let is_over = is_ended_by((begun.input, begun.node), act);
             if is_over {
                 begun.until = Some(at);
             }
@@ -163,21 +164,21 @@ impl<'a> Faults<'a> {
     }
 }
 
-/// Whether a fault lasts until it is undone; links that are cut aside.
+/// Whether a fault lasts until it is undone. Cuts are not asked about, since `cut_by` tracks them.
 fn lasts(input: &Input) -> bool {
     match input {
         Input::Node(_, fault) => !matches!(
             fault,
             NodeFault::RestartWiped | NodeFault::Skew(_) | NodeFault::Disk(DiskFault::Loses | DiskFault::Tears)
         ),
-        // No particular latency is defined as a cure.
+        // No latency counts as a repair, so a change of latency would otherwise never end.
         Input::Link(_, change) => !matches!(change, LinkChange::Latency(_)),
         _ => false,
     }
 }
 
 /// Whether the later of two acts ends the fault that the earlier one began; each comes with the node it affected.
-fn ends((fault, node): (&Input, Option<NodeId>), (later, later_node): (&Input, Option<NodeId>)) -> bool {
+fn is_ended_by((fault, node): (&Input, Option<NodeId>), (later, later_node): (&Input, Option<NodeId>)) -> bool {
     match (fault, later) {
         (Input::Node(_, fault), Input::Node(_, later)) => node == later_node && ends_at_node(*fault, *later),
         (Input::Link(links, change), Input::Link(others, other)) => {

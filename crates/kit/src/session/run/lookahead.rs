@@ -22,17 +22,21 @@ impl AnyRun {
 
     /// Whether a question comes up before the story's next step, if nothing is done.
     pub(crate) fn look_for_question(&self, steps_max: u32) -> bool {
+        // `asked` has an entry for each question, which is `None` until it comes up. `story` has one for each card
+        // so far.
         let start = &self.state.at;
         if !self.questions || !start.asked.contains(&None) {
             return false;
         }
-        let (mut state, mut steps_left) = (self.state.clone(), self.steps_with_act_max());
-        let mut was_offered = false;
+        let (mut state, mut steps_with_act_left) = (self.state.clone(), self.steps_with_act_max());
+        let mut has_act = false;
         for _ in 0..steps_max {
             let goes_on = state.work() <= self.state.work() + WORK_STRIDE && state.step(&self.branch().script);
-            was_offered = was_offered || state.world.story_act(start.story.len()).is_some();
-            steps_left -= u32::from(was_offered);
-            if !goes_on || steps_left == 0 || state.at.story.len() > start.story.len() {
+            has_act = has_act || state.world.story_act(start.story.len()).is_some();
+            if has_act {
+                steps_with_act_left -= 1;
+            }
+            if !goes_on || steps_with_act_left == 0 || state.at.story.len() > start.story.len() {
                 break;
             }
             if state.at.asked != start.asked {
@@ -42,14 +46,16 @@ impl AnyRun {
         false
     }
 
-    /// See [`crate::session::Session::ahead`].
+    /// Finds the times of the next card, the next notable message, and the story's next act other than `done`.
     pub(super) fn look_ahead(&self, done: Option<&Input>, steps_max: u32) -> Ahead {
-        let (mut state, mut steps_left) = (self.state.clone(), self.steps_with_act_max());
+        let (mut state, mut steps_with_act_left) = (self.state.clone(), self.steps_with_act_max());
         let next_card = state.at.story.len();
         let mut ahead = Ahead { from: self.now, ..Ahead::default() };
         for _ in 0..steps_max {
-            steps_left -= u32::from(ahead.act.is_some());
-            if steps_left == 0 || state.work() > self.state.work() + WORK_STRIDE {
+            if ahead.act.is_some() {
+                steps_with_act_left -= 1;
+            }
+            if steps_with_act_left == 0 || state.work() > self.state.work() + WORK_STRIDE {
                 break;
             }
             if !state.step(&self.branch().script) {

@@ -1,6 +1,6 @@
 //! Repeats the acts of one run (the *model*) at the same times in another (the *copy*).
 //!
-//! Message ids differ between the runs. An act on the third vote from S1 to S2 in the model so waits for the third vote
+//! Message ids differ between the runs. So an act on the third vote from S1 to S2 in the model waits for the third vote
 //! from S1 to S2 in the copy.
 
 use super::any_run::AnyRun;
@@ -27,9 +27,11 @@ fn sendings(run: &AnyRun, from: u32) -> impl Iterator<Item = (MessageId, Message
 struct Pending {
     /// Its index among the acts.
     index: usize,
+    /// The act as it was in the model.
     entry: Entry,
     /// Whether, in the model, it came before an event that was due at the same time.
     precedes_event: bool,
+    /// Its time and input in the copy.
     at: Micros,
     input: Input,
     /// Until its message is found: that message's kind, and how many of the kind are still to come before it.
@@ -38,9 +40,9 @@ struct Pending {
 
 /// The kind of a message of the model, and how many of the kind went before it.
 fn kind_and_ordinal(model: &AnyRun, id: MessageId) -> Option<(MessageKind, usize)> {
-    let (_, kind) = sendings(model, 0).find(|sent| sent.0 == id)?;
-    let before = sendings(model, 0).take_while(|sent| sent.0 != id);
-    let count = before.filter(|sent| sent.1 == kind).count();
+    let (_, kind) = sendings(model, 0).find(|(sent, _)| *sent == id)?;
+    let before = sendings(model, 0).take_while(|(sent, _)| *sent != id);
+    let count = before.filter(|(_, other)| *other == kind).count();
     Some((kind, count))
 }
 
@@ -57,13 +59,13 @@ pub(crate) struct Mirror {
     refused: Vec<Entry>,
     /// How many records have been searched for messages.
     records_read: u32,
-    /// The steps of the last act, in the model and here.
+    /// The steps of the last act, in the model and in the copy.
     last_steps: (u32, u32),
 }
 
 impl Mirror {
-    /// Takes acts of the `model`, each with whether an event of the same time came only after it. The two runs are
-    /// at the same moment after their `first_steps`.
+    /// Takes acts of the `model`, each with its value for `Pending::precedes_event`. `first_steps` are the step counts
+    /// of the model and the copy at a point where the two runs correspond.
     pub fn new(model: &dyn Session, acts: &[(&Entry, bool)], first_steps: (u32, u32)) -> Self {
         let pending = |(index, &(entry, precedes_event)): (usize, &(&Entry, bool))| {
             let awaits = match entry.input {
@@ -82,17 +84,19 @@ impl Mirror {
     /// The index in `pending` and the time of the earliest act that waits for no message.
     pub fn next_act(&self) -> Option<(usize, Micros)> {
         let ready = self.pending.iter().enumerate().filter(|(_, it)| it.awaits.is_none());
-        ready.map(|(index, it)| (index, it.at)).min_by_key(|it| it.1)
+        ready.map(|(index, it)| (index, it.at)).min_by_key(|(_, at)| *at)
     }
 
-    /// Takes the run's next step or does the next act, whichever is first. False if neither comes `until` then.
+    /// Takes the run's next step or does the next act, whichever is first. False if neither is due by `until`.
     pub fn step(&mut self, run: &mut dyn Session, until: Micros, translate: Translate) -> bool {
         if let Some(run) = AnyRun::of(run) {
             self.find_messages(run);
         }
-        let (status, next) = (run.status(), self.next_act().filter(|it| it.1 <= until).map(|it| it.0));
-        let is_first = |at| next.map_or(at <= until, |next| self.is_event_first(at, status.step, &self.pending[next]));
-        if status.next_at.is_some_and(is_first) && run.step() {
+        let status = run.status();
+        let next = self.next_act().filter(|(_, at)| *at <= until).map(|(index, _)| index);
+        let event_comes_first =
+            |at| next.map_or(at <= until, |next| self.is_event_first(at, status.step, &self.pending[next]));
+        if status.next_at.is_some_and(event_comes_first) && run.step() {
             return true;
         }
         let Some(next) = next else { return false };
@@ -108,11 +112,14 @@ impl Mirror {
         true
     }
 
-    /// Of the events at the very time of an act, as many come before it as did in the model.
+    /// Whether the copy's next event, which is due `at` as its step `step`, comes before the act `pending`. If their
+    /// times are equal, as many events precede the act as did in the model.
     fn is_event_first(&self, at: Micros, step: u32, pending: &Pending) -> bool {
         let (in_model, in_copy) = self.last_steps;
-        let is_early = step + in_model < pending.entry.step + in_copy;
-        at < pending.at || at == pending.at && (!pending.precedes_event || is_early)
+        // Whether the copy has taken fewer steps since the last act than the model took between the two acts. The
+        // terms are rearranged to avoid unsigned subtraction.
+        let copy_is_behind = step + in_model < pending.entry.step + in_copy;
+        at < pending.at || at == pending.at && (!pending.precedes_event || copy_is_behind)
     }
 
     /// Looks through the copy's new messages, and points each waiting act at its message once that has been sent.
@@ -121,17 +128,19 @@ impl Mirror {
             return;
         }
         for (id, kind) in sendings(run, self.records_read) {
-            // A later act on the same message moves in time as the first one does.
-            let mut first: Option<(Micros, Micros)> = None;
+            // The first act on a message is shifted to a time at which the message is in flight in the copy. Later
+            // acts on it are shifted equally. This holds the first act's time in the model and in the copy.
+            let mut first_act_times: Option<(Micros, Micros)> = None;
             for pending in &mut self.pending {
                 match (&mut pending.awaits, &mut pending.input) {
+                    // No more messages of this kind are to be skipped, so this is the awaited one.
                     (Some((wanted, 0)), Input::Message(target, _)) if *wanted == kind => {
                         let moved = || (pending.at, while_in_flight(run, id, pending.at));
-                        let (in_model, in_copy) = *first.get_or_insert_with(moved);
+                        let (in_model, in_copy) = *first_act_times.get_or_insert_with(moved);
                         (*target, pending.awaits) = (id, None);
                         pending.at = in_copy + (pending.at - in_model);
                     }
-                    (Some((wanted, before)), _) if *wanted == kind => *before -= 1,
+                    (Some((wanted, to_skip)), _) if *wanted == kind => *to_skip -= 1,
                     _ => {}
                 }
             }
@@ -139,12 +148,12 @@ impl Mirror {
         self.records_read = run.trace().len();
     }
 
-    /// The acts that were not possible, since it was last asked.
+    /// Removes and returns the acts that were not possible in the copy.
     pub fn take_refused(&mut self) -> Vec<Entry> {
         core::mem::take(&mut self.refused)
     }
 
-    /// Gives up on the acts whose message has not come. Returns all that had no counterpart since it was last asked.
+    /// Gives up on the acts whose message has not come. Removes and returns them, after the refused acts.
     pub fn take_missing(&mut self) -> Vec<Entry> {
         let left = self.pending.drain(..).map(|pending| pending.entry);
         self.refused.drain(..).chain(left).collect()

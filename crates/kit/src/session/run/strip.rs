@@ -1,7 +1,8 @@
 //! The lanes of the history strip: the states of a few nodes as bands, and the messages between them.
 //!
 //! Only *significant* messages and lost ones get an arrow. A message is significant unless it is periodic, such as a
-//! heartbeat; `count_periodic_answers` makes the exceptions.
+//! heartbeat; `count_periodic_answers` makes the exceptions. A `Passage` is one message's journey, from its sending to
+//! its end. `queries()` holds functions that are downloaded later; until then, the strip does without them.
 
 use super::any_run::AnyRun;
 use super::link::queries;
@@ -26,9 +27,9 @@ impl AnyRun {
     /// See [`crate::session::Playable::lanes`].
     pub(crate) fn history_lanes(&self, stretch: Stretch, actors: &[NodeId], count: usize, lang: Lang) -> Lanes {
         let (world, trace, record_count) = (&self.state.world, self.trace(), self.state.at.records);
-        let first = if stretch.from == Micros::ZERO { 0 } else { trace.first_after(stretch.from - Micros(1)) };
-        let first = first.max(record_count.saturating_sub(RECORDS_MAX));
-        let passages = self.passages(first);
+        let first_record = if stretch.from == Micros::ZERO { 0 } else { trace.first_after(stretch.from - Micros(1)) };
+        let first_record = first_record.max(record_count.saturating_sub(RECORDS_MAX));
+        let passages = self.passages(first_record);
         let mut significant: Vec<bool> = passages.iter().map(|it| !trace.is_periodic(it.sent)).collect();
         if let Some(queries) = queries() {
             (queries.count_periodic_answers)(self, &passages, &mut significant);
@@ -36,8 +37,10 @@ impl AnyRun {
         let (nodes, has_others) = lane_nodes(world.node_count(), actors, (&passages, &significant), count);
         let lane = |id: NodeId| nodes.binary_search(&id).ok();
         let arrow = |(passage, is_significant): (&Passage, &bool)| {
-            let end = |id| lane(id).or((has_others && *is_significant).then_some(nodes.len()));
-            let lanes = Some((end(passage.from)?, end(passage.to)?)).filter(|(from, to)| from != to)?;
+            // A significant message to or from a node without a lane uses the last lane, "Others".
+            let lane_or_others = |id| lane(id).or((has_others && *is_significant).then_some(nodes.len()));
+            let lanes =
+                Some((lane_or_others(passage.from)?, lane_or_others(passage.to)?)).filter(|(from, to)| from != to)?;
             let end_ppm = match passage.ending {
                 // A loss is drawn at the receiver: halfway, its cross would lie on another node's lane.
                 Ending::Lost(..) => WHOLE_WAY_PPM,
@@ -55,7 +58,7 @@ impl AnyRun {
                 tint: trace.glyph(passage.sent)?.tint,
             })
         };
-        let moment = |record: AnyRecord| {
+        let event_label = |record: AnyRecord| {
             let words = match record.what {
                 AnyEvent::Replied { is_answered: false, .. } => lang.pick("gives up", "放弃"),
                 _ => trace.moment(record.id, lang)?,
@@ -72,7 +75,12 @@ impl AnyRun {
             names,
             arrows: passages.iter().zip(&significant).rev().filter_map(arrow).collect(),
             bands,
-            moments: trace.range(first, record_count).rev().filter_map(moment).take(EVENT_LABELS_MAX).collect(),
+            moments: trace
+                .range(first_record, record_count)
+                .rev()
+                .filter_map(event_label)
+                .take(EVENT_LABELS_MAX)
+                .collect(),
         }
     }
 
@@ -86,23 +94,32 @@ impl AnyRun {
     pub(super) fn count_periodic_answers(&self, passages: &[Passage], significant: &mut [bool]) {
         let trace = self.trace();
         let is_periodic: Vec<bool> = significant.iter().map(|is_significant| !is_significant).collect();
-        // An answer is caused by a delivery, and that by the sending of the question.
-        let round = |it: &Passage| Some(trace.head(trace.head(trace.head(it.sent)?.cause?)?.cause?)?.step);
-        for (index, one) in passages.iter().enumerate() {
+        // A round is identified by the step that sent its questions.
+        let round = |answer: &Passage| {
+            let question_delivered = trace.head(trace.head(answer.sent)?.cause?)?;
+            let question_sent = trace.head(question_delivered.cause?)?;
+            Some(question_sent.step)
+        };
+        for (index, passage) in passages.iter().enumerate() {
+            // A peer is a periodic message of the same type that arrived at the same receiver.
             let is_peer = |other: &usize| {
                 let it = &passages[*other];
-                (is_periodic[*other] && it.to == one.to && it.ending == Ending::Arrived)
-                    && trace.message_type(it.sent) == trace.message_type(one.sent)
+                (is_periodic[*other] && it.to == passage.to && it.ending == Ending::Arrived)
+                    && trace.message_type(it.sent) == trace.message_type(passage.sent)
             };
             let near = index.saturating_sub(PEERS_REACH)..passages.len().min(index + PEERS_REACH);
             if !is_periodic[index] {
-                let next = (index..near.end).find(|other| passages[*other].from == one.from && is_peer(other));
-                if let Some(next) = next.filter(|it| one.ending != Ending::Arrived || passages[*it].until < one.until) {
+                // The sender's next peer replaces this message if this one has not arrived, or was overtaken.
+                let next = (index..near.end).find(|other| passages[*other].from == passage.from && is_peer(other));
+                if let Some(next) =
+                    next.filter(|it| passage.ending != Ending::Arrived || passages[*it].until < passage.until)
+                {
                     significant[next] = true;
                 }
-            } else if self.is_deciding(one) {
+            } else if self.is_deciding(passage) {
                 for other in near.filter(is_peer) {
-                    significant[other] |= passages[other].until <= one.until && round(&passages[other]) == round(one);
+                    significant[other] |=
+                        passages[other].until <= passage.until && round(&passages[other]) == round(passage);
                 }
             }
         }
@@ -126,8 +143,8 @@ impl AnyRun {
     }
 
     fn add_down_bands(&self, nodes: &[NodeId], bands: &mut Vec<Band>, lang: Lang) {
-        let changes = self.branch().landmarks.power.iter();
-        for (_, at, node, is_up) in changes.take_while(|(step, ..)| *step < self.state.at.steps) {
+        let crashes_and_restarts = self.branch().landmarks.power.iter();
+        for (_, at, node, is_up) in crashes_and_restarts.take_while(|(step, ..)| *step < self.state.at.steps) {
             if let Ok(lane) = nodes.binary_search(node) {
                 self.set_band(bands, (lane, BandKind::Down), *at, (!is_up).then(|| lang.pick("crashed", "已崩溃")));
             }
@@ -140,7 +157,7 @@ impl AnyRun {
         let is_open = |band: &Band| (band.lane, band.kind, band.until) == (lane, kind, Micros::MAX);
         match bands.iter().rposition(is_open) {
             Some(open) if Some(&*bands[open].words) == words => return,
-            // One gesture cuts several links, one after the other.
+            // One act may cut several links at the same instant. Only the last band of that instant is kept.
             Some(open) if bands[open].from == at && words.is_some() => drop(bands.remove(open)),
             Some(open) => bands[open].until = at,
             None => {}
@@ -157,6 +174,7 @@ impl AnyRun {
 
     /// A state lasts until its node's next one, or its crash.
     fn add_state_bands(&self, nodes: &[NodeId], since: Micros, bands: &mut Vec<Band>, lang: Lang) {
+        // The records are read backward, so a state ends at the change that was read just before it.
         let mut ends = vec![Micros::MAX; nodes.len()];
         for record in self.changes().rev() {
             let lane = record.node.and_then(|id| nodes.binary_search(&id).ok());
@@ -203,11 +221,12 @@ impl AnyRun {
                         for (other, is_cut) in world.ids().zip(&mut is_cut) {
                             *is_cut = cuts(input, *id, other, &|id| world.is_server(id)).unwrap_or(*is_cut);
                         }
-                        let (cut, all) = (peers.iter().filter(|it| is_cut[it.index()]).count(), peers.len());
+                        let (cut_peers, peer_count) =
+                            (peers.iter().filter(|it| is_cut[it.index()]).count(), peers.len());
                         let count = is_cut.iter().filter(|it| **it).count();
-                        let words = (2 * cut > all).then(|| match peers[..] {
+                        let words = (2 * cut_peers > peer_count).then(|| match peers[..] {
                             [only] => say!(lang, "cut off from {}", "与 {} 隔开", self.lane_name(only, lang)),
-                            _ if cut == all => say!(lang, "cut off", "被隔离"),
+                            _ if cut_peers == peer_count => say!(lang, "cut off", "被隔离"),
                             _ => say!(lang, "cut off from {count} nodes", "与 {count} 个节点隔开"),
                         });
                         self.set_band(&mut bands, (lane, BandKind::CutOff), record.at, words.as_deref());
@@ -246,6 +265,7 @@ fn lane_nodes(
     count: usize,
 ) -> (Vec<NodeId>, bool) {
     let mut ranked: Vec<NodeId> = Vec::new();
+    // Appends new nodes, and returns the total. It takes one more than fits, which reveals an overflow.
     let mut add = |ids: &[NodeId]| {
         for id in ids {
             if ranked.len() <= count && !ranked.contains(id) {
@@ -258,6 +278,7 @@ fn lane_nodes(
     for (passage, _) in passages.iter().zip(significant).filter(|(_, is_significant)| **is_significant) {
         needed = add(&[passage.from, passage.to]);
     }
+    // Spare lanes go to nodes with any message, and then, if there are no actors, to the rest.
     for passage in passages {
         add(&[passage.from, passage.to]);
     }

@@ -1,4 +1,7 @@
 //! A run as the page draws it: plates and capsules, the sides of a partition, and the subjects of a card.
+//!
+//! A `Passage` is one message's journey. A *subject* is what a card's sentence points at, and a `Trail` is a message
+//! whose path stays drawn for that sentence.
 
 use super::any_run::AnyRun;
 use super::link::queries;
@@ -15,6 +18,8 @@ use engine::sim::{Input, MessageId, Micros, NodeId, RecordId};
 pub(super) const RECORDS_MAX: u32 = 4_000;
 /// With more messages than this, only those that a card points at are labelled.
 const CAPSULES_MAX: usize = 64;
+/// The most trails of a card without pins.
+const UNPINNED_TRAILS_MAX: usize = 2;
 
 impl AnyRun {
     /// The messages that ended from this record on, or are on their way, in the order of their sending.
@@ -53,6 +58,7 @@ impl AnyRun {
         let partition = queries().and_then(|queries| (queries.partition)(self, &mut scene, &servers, lang));
         let plate = |node: &SceneNode| {
             let mut facts = world.facts(node.id, lang).unwrap_or_else(|| facts_of(&node.glance));
+            // A node that is down shows only what is on its disk, and the unlabelled facts of its summary.
             facts.retain(|fact| fact.durable || fact.label.is_empty() || node.vital != Vital::Down);
             let kind = world.kind(node.id, lang);
             Plate { kind, facts }
@@ -63,6 +69,7 @@ impl AnyRun {
         let trail = |id| card.iter().flat_map(|card| &card.trails).find(|trail| trail.id == id);
         let (mut capsules, mut periodic) = (Vec::new(), Vec::new());
         for id in scene.messages.iter().map(|message| message.id) {
+            // A message that is not in flight was lost. Its sending is searched for only if it needs a label.
             let sent = match flights.binary_search_by_key(&id, |flight| flight.id) {
                 Ok(position) => Some(flights[position].sent),
                 Err(_) if labels_all || trail(id).is_some() => self.sending_of_lost(id),
@@ -112,8 +119,8 @@ impl AnyRun {
     /// paths (trails) of the messages that they point at. A card without pins highlights the last step.
     pub(in crate::session) fn card(&self, index: usize, lang: Lang) -> Card {
         let (at, trace) = (&self.state.at, self.trace());
-        let before = at.story.iter().take(index).flatten().next_back();
-        let since = before.map_or(0, |(step, _)| *step);
+        let previous_card = at.story.iter().take(index).flatten().next_back();
+        let since = previous_card.map_or(0, |(step, _)| *step);
         let records = trace.range(at.records.saturating_sub(RECORDS_MAX), at.records).rev();
         let records = records.take_while(|record| record.step >= since);
         let first = records.clone().last().map_or(at.records, |record| record.id.0);
@@ -121,6 +128,7 @@ impl AnyRun {
         let is_reached = at.story.len() > index;
         let pins = self.state.world.pins(index, trace, (first, at.records), &passages, is_reached);
         let mut card = Card { is_reached, is_first: index == 0, pins, ..Card::default() };
+        // The messages that get a trail, and those whose label also gives their travel time.
         let (mut followed, mut timed) = (Vec::<RecordId>::new(), Vec::<RecordId>::new());
         for pin in card.pins.iter_mut().flatten() {
             if let Subject::Timed(sent) = pin {
@@ -134,10 +142,10 @@ impl AnyRun {
             }
         }
         if card.pins.is_empty() && is_reached {
-            // The first record of a step is what set it off.
+            // The records run backwards, so `last` gives the one that set the step off.
             let event = records.take_while(|record| record.step + 1 == at.steps);
             let ended = event.clone().filter(|record| matches!(record.what, AnyEvent::MessageEnd { .. }));
-            followed.extend(ended.filter_map(|record| record.cause).take(2));
+            followed.extend(ended.filter_map(|record| record.cause).take(UNPINNED_TRAILS_MAX));
             card.actor = event.last().and_then(|record| record.node);
         }
         for passage in passages.iter().filter(|passage| passage.from != passage.to) {
@@ -195,7 +203,7 @@ impl AnyRun {
         }
         let connected = groups(scene, servers);
         let component_count = |nodes: &[NodeId]| connected.iter().filter(|group| nodes.contains(&group[0])).count();
-        // A verdict is about nodes that reach one another.
+        // A side gets a caption such as "no majority" only if all its nodes are connected.
         let side = |nodes: Vec<NodeId>| Side {
             verdict: self.state.world.side(&nodes, lang).filter(|_| component_count(&nodes) == 1),
             nodes,

@@ -5,6 +5,8 @@
 //!
 //! For example, a client's timeout is traced to its lost request or reply (`lost_effects`), and a follower's election
 //! timeout to the crash of the leader whose heartbeat last reset it (`cause_of_silence`).
+//!
+//! A record's `blame` is the fault that made it happen, if any.
 
 use super::any_run::AnyRun;
 use crate::session::api::views::{EventKind, EventRow};
@@ -48,6 +50,7 @@ impl AnyRun {
         }
         let records = found.into_iter().rev().filter_map(|id| trace.head(id));
         let mut rows: Vec<EventRow> = records.map(|record| self.row(&record, lang)).collect();
+        // Keep the end of the chain: count changes of text from the back, and cut where they reach the limit.
         let mut different = 0;
         let reaches_limit = |pair: &[EventRow]| {
             different += usize::from(pair[0].words != pair[1].words);
@@ -66,6 +69,7 @@ impl AnyRun {
         // A timer that was fired by hand waited for nothing.
         let ran_out = |record: &AnyRecord| record.kind == EventKind::Timer && record.blame.is_none();
         let waits = ancestry(trace, id).filter(ran_out).take(TIMERS_MAX);
+        // For each timer: whether its own previous firing armed it, and what was lost while it ran.
         let waits = waits.filter_map(|fired| {
             let armed = trace.head(fired.cause.filter(|armed| armed.0 >= oldest)?)?;
             let rearmed_itself = self.row(&armed, lang).words == self.row(&fired, lang).words;
@@ -75,7 +79,8 @@ impl AnyRun {
         });
         let mut waits: Vec<(bool, Vec<Loss>)> = waits.collect();
         let mut all: Vec<Loss> = Vec::new();
-        for rounds in waits.chunk_by_mut(|one, other| one.0 && other.0) {
+        // Consecutive firings that rearmed themselves are the rounds of one timer.
+        for rounds in waits.chunk_by_mut(|(rearmed, _), (next_rearmed, _)| *rearmed && *next_rearmed) {
             // Skip periodic timers: those that rearm themselves very often, or also fire when nothing is lost.
             if rounds.len() > ROUNDS_MAX || rounds.iter().any(|(_, losses)| losses.is_empty()) {
                 continue;
@@ -91,7 +96,7 @@ impl AnyRun {
 }
 
 impl Loss {
-    /// Adds its fault and its way to the causes of `event`, with what the nodes on that way noted.
+    /// Adds to the causes of `event`: the fault, the records that led to the loss, and the notes that they caused.
     fn add_to_chain(&self, trace: &dyn Trace, event: RecordId, found: &mut Vec<RecordId>) {
         if let Some(fault) = self.fault {
             insert(found, fault);
@@ -120,7 +125,7 @@ fn add(found: &mut Vec<RecordId>, record: &AnyRecord) {
     }
 }
 
-/// The latest comes first, so that causes, which are older, are put at the end.
+/// Adds `id` once. The list is in descending order, so adding ever older causes only appends.
 fn insert(found: &mut Vec<RecordId>, id: RecordId) {
     let index = found.partition_point(|known| *known > id);
     if found.get(index) != Some(&id) {
@@ -147,13 +152,15 @@ fn lost_effects(trace: &dyn Trace, armed: &AnyRecord, fired: &AnyRecord, stalls:
         let Some(parent) = parent.ok().filter(|_| goes_on && !is_own_timer) else {
             continue;
         };
-        descendants[parent].1 = true;
+        let (_, has_child) = &mut descendants[parent];
+        *has_child = true;
         let (end, fault) = (record.id, record.blame);
         match record.what {
             AnyEvent::MessageEnd { lost: Some(_), .. } => losses.push(Loss { end, fault, since }),
             _ => descendants.push((end, false)),
         }
     }
+    // A chain that just ends is a loss too, if its last message was stalled or its node crashed later.
     let leaves = descendants.iter().filter(|(_, has_child)| !has_child);
     for end in leaves.filter_map(|(id, _)| trace.head(*id)) {
         let fault = match end.what {
@@ -177,12 +184,13 @@ fn cause_of_silence(trace: &dyn Trace, armed: &AnyRecord, fired: &AnyRecord, old
         let (end, mut fault) = (record.id, record.blame);
         match record.what {
             AnyEvent::MessageEnd { from: a, to: b, lost, .. } if (a, b) == (from, to) && end > armed.id => {
-                // One that arrived broke the silence.
+                // If a later message arrived, the sender was not silent, and the result is `None`.
                 lost?;
             }
             _ if is_crash(&record) && record.node == Some(from) => fault = Some(end),
             _ => continue,
         }
+        // Only this record is shown, without its causes.
         let since = RecordId(end.0 - 1);
         first.get_or_insert(Loss { end, fault, since });
     }

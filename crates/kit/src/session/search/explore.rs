@@ -1,7 +1,10 @@
 //! Model checking for a lesson: a breadth-first search of every run within the budgets, until a property is violated.
+//!
+//! A `Start` is where the search begins, and its `moment` is the world with its monitors there. `Worlds` is the
+//! engine's model of the states that follow.
 
 use super::moment::{LessonSpec, Typed, requests};
-use super::start::Start;
+use super::start::{BOOTED, Start};
 use crate::session::api::limits::LinkError;
 use crate::session::lesson::params::{ParamError, Params};
 use crate::session::lesson::traits::Taught;
@@ -64,7 +67,7 @@ pub fn explore<L: Taught>(
     settings: &ExploreAsk,
     on_progress: &mut dyn FnMut(&Progress) -> Option<Stopped>,
 ) -> Result<ExploreOutcome, ParamError> {
-    let start = Start::new(LessonSpec::of::<L>(), params, settings.seed, true)?;
+    let start = Start::new(LessonSpec::of::<L>(), params, settings.seed, BOOTED)?;
     Ok(start.moment.explore(&start, settings, on_progress))
 }
 
@@ -85,12 +88,13 @@ pub fn explore_on<L: Taught>(
     on_progress: &mut dyn FnMut(&Progress) -> Option<Stopped>,
     fan: FanOut<'_>,
 ) -> Result<ExploreOutcome, ParamError> {
-    let start = Start::new(LessonSpec::of::<L>(), params, settings.seed, true)?;
+    let start = Start::new(LessonSpec::of::<L>(), params, settings.seed, BOOTED)?;
     let (params, servers) = (&start.params, fallible_nodes(&start));
+    // All threads mark here the properties whose assumptions were broken in some state.
     let unclaimed = Arc::default();
     // Threads cannot share a start's monitors, so each part builds its own start.
     let begin = || {
-        worlds(&Typed::<L>::begin(params, settings.seed, true), servers.clone(), settings)
+        worlds(&Typed::<L>::begin(params, settings.seed, BOOTED), servers.clone(), settings)
             .marking(Arc::clone(&unclaimed))
     };
     let worlds = begin();

@@ -1,4 +1,4 @@
-//! The search for a failure from a moment of a run.
+//! The search for a failure (a *hunt*) from a moment of a run. An `Attempt` is one continuation from that moment.
 //!
 //! First come random schedules of faults, which reach deep states; then, on request, every schedule within
 //! budgets, breadth first. The failing script is shrunk before it is returned.
@@ -9,8 +9,8 @@
 
 use super::explore::ExploreAsk;
 use super::parallel::{Cleared, Scouted};
-use super::shrink::{Shrunk, shrink};
-use super::start::Start;
+use super::shrink::{CONTINUATION, Shrunk, WHOLE_RUN, shrink};
+use super::start::{BOOTED, NOT_BOOTED, Start};
 use crate::session::api::limits::LinkError;
 use crate::session::lesson::declarations::Breakage;
 use crate::session::lesson::params::Params;
@@ -163,7 +163,7 @@ impl<'a> Hunter<'a> {
     pub fn in_settings_of(self, variant: &Breakage) -> Self {
         let lesson = self.start.lesson;
         let params = Params::defaults(lesson.params).with_each(lesson.params, variant.params);
-        let start = params.and_then(|params| Start::new(lesson, &params, 0, true));
+        let start = params.and_then(|params| Start::new(lesson, &params, 0, BOOTED));
         Self { uses_new_runs: true, ..Self::new(start.expect("a variant has its lesson's settings"), self.settings) }
     }
 
@@ -173,10 +173,11 @@ impl<'a> Hunter<'a> {
         if !self.uses_new_runs {
             return self.start.clone();
         }
-        let start = Start::new(lesson, params, run.into(), false);
+        let start = Start::new(lesson, params, run.into(), NOT_BOOTED);
         Self::new(start.expect("they were checked"), self.settings).start
     }
 
+    /// Plays the random run with this number. Returns its start, its result, and the number of steps after the start.
     fn attempt(&self, run: u32) -> (Start, Attempt, u32) {
         let start = self.start_of(run);
         let attempt = start.attempt_plan(&start.plan(u64::from(run), &self.settings.disk_faults));
@@ -261,7 +262,7 @@ impl FailureSearch<'_> {
     /// The violation with its shrunk script; `None` when it is an *eventually* and a fault still persists.
     fn shrink_violation(&mut self, start: &Start, attempt: Attempt, broke: Broken) -> Option<HuntFind> {
         let acts_found = count(attempt.acts.len());
-        let continuation = self.shrunk(start.clone(), &attempt.acts, &broke, false);
+        let continuation = self.shrunk(start.clone(), &attempt.acts, &broke, CONTINUATION);
         if continuation.is_none() && broke.kind == Kind::Eventually {
             return None;
         }
@@ -273,6 +274,7 @@ impl FailureSearch<'_> {
         let acts = count(attempt.acts.len());
         let before = count(start.script.len());
         let servers = servers(start);
+        // The shrunk whole run is offered only if it has fewer acts, or as many acts and fewer servers.
         let smallest =
             whole.filter(|(act_count, server_count, _)| (*act_count, *server_count) < (before + acts, servers));
         Some(HuntFind {
@@ -290,9 +292,9 @@ impl FailureSearch<'_> {
     /// link.
     fn smallest(&mut self, start: &Start, acts: &[Act], broke: &Broken) -> Option<(u32, u32, String)> {
         let Start { lesson, params, seed, .. } = start;
-        let whole = Start::new(lesson, params, *seed, false).ok()?;
+        let whole = Start::new(lesson, params, *seed, NOT_BOOTED).ok()?;
         let all: Vec<Act> = start.script.iter().chain(acts).cloned().collect();
-        let small = self.shrunk(whole, &all, broke, true)?;
+        let small = self.shrunk(whole, &all, broke, WHOLE_RUN)?;
         let Shrunk { start, attempt, broke } = small;
         let link = start.shared(&attempt.acts, attempt.steps, broke.at).encode().ok()?;
         Some((count(attempt.acts.len()), servers(&start), link))

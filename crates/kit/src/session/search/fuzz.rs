@@ -1,8 +1,8 @@
 //! One run of a lesson under a random plan of faults.
 
 use super::moment::LessonSpec;
-use super::shrink::{Shrunk, shrink};
-use super::start::Start;
+use super::shrink::{Shrunk, WHOLE_RUN, shrink};
+use super::start::{NOT_BOOTED, Start};
 use crate::session::api::limits::LinkError;
 use crate::session::lesson::params::{ParamError, Params};
 use crate::session::lesson::traits::Taught;
@@ -49,7 +49,7 @@ pub fn fuzz<L: Taught>(params: &Params, seed: u64) -> Result<FuzzOutcome, ParamE
 
 /// Like [`fuzz`], with these kinds of disk fault added to the plan.
 pub fn fuzz_disks<L: Taught>(params: &Params, seed: u64, faults: &[DiskFault]) -> Result<FuzzOutcome, ParamError> {
-    Start::new(LessonSpec::of::<L>(), params, seed, false).map(|start| fuzz_from(&start, faults))
+    Start::new(LessonSpec::of::<L>(), params, seed, NOT_BOOTED).map(|start| fuzz_from(&start, faults))
 }
 
 fn fuzz_from(start: &Start, faults: &[DiskFault]) -> FuzzOutcome {
@@ -96,14 +96,14 @@ pub fn minimise<L: Taught>(
     faults: &[DiskFault],
     runs_max: u32,
 ) -> Result<Option<Minimised>, ParamError> {
-    let start = Start::new(LessonSpec::of::<L>(), params, seed, false)?;
+    let start = Start::new(LessonSpec::of::<L>(), params, seed, NOT_BOOTED)?;
     Ok(minimise_from(start, faults, runs_max))
 }
 
 fn minimise_from(start: Start, faults: &[DiskFault], runs_max: u32) -> Option<Minimised> {
     let attempt = start.attempt_plan(&start.plan(start.seed, faults));
     let mut effort = Effort::new(runs_max, |_, _| true);
-    let Shrunk { start, attempt, broke } = shrink(start, &attempt.acts, &attempt.broke?, true, &mut effort)?;
+    let Shrunk { start, attempt, broke } = shrink(start, &attempt.acts, &attempt.broke?, WHOLE_RUN, &mut effort)?;
     Some(Minimised {
         violation: violation(&start, &attempt, broke),
         params: start.params,

@@ -1,7 +1,7 @@
 //! Shrinks a failing run of a lesson. The engine shrinks the script; this file also tries fewer nodes, and supplies the
 //! correct protocol as a control for a broken variant.
 
-use super::start::Start;
+use super::start::{NOT_BOOTED, Start};
 use crate::session::lesson::params::{ParamKind, VARIANT};
 use crate::session::lesson::rule::{RULE, rules};
 use engine::explore::{Act, Planned};
@@ -18,6 +18,14 @@ pub(super) struct Shrunk {
 
 /// A cluster of another size draws other random numbers, so this many seeds are tried for it.
 const OTHER_SEEDS: u64 = 8;
+/// How many of the smallest values of a range are tried.
+const SMALLER_VALUES_MAX: usize = 4;
+/// The value of the parameters `variant` and `rule` that selects the correct protocol.
+const CORRECT: i64 = 0;
+
+/// The values of `is_whole`.
+pub(super) const WHOLE_RUN: bool = true;
+pub(super) const CONTINUATION: bool = false;
 
 /// Shrinks the acts after `start` that violate a property. Returns `None` if the same acts at the same times do not
 /// violate it. `is_whole` means that the run starts from the very beginning, so fewer nodes can be tried.
@@ -57,11 +65,12 @@ fn control_start(start: &Start) -> Option<Start> {
         return None;
     }
     let specs = start.lesson.params;
-    let mut params = start.params.with(specs, VARIANT, 0).ok()?;
+    let mut params = start.params.with(specs, VARIANT, CORRECT).ok()?;
     if !rules(specs).is_empty() {
-        params = params.with(specs, RULE, 0).ok()?;
+        params = params.with(specs, RULE, CORRECT).ok()?;
     }
-    Start::new(start.lesson, &params, start.seed, start.moment.steps() > 0).ok()
+    let has_booted = start.moment.steps() > 0;
+    Start::new(start.lesson, &params, start.seed, has_booted).ok()
 }
 
 /// Tries smaller values of a node-count parameter, smallest first.
@@ -70,13 +79,13 @@ fn reduce_count(shrinker: &mut Shrinker, start: &mut Start, key: &str) {
     let Some(spec) = specs.iter().find(|spec| spec.key == key) else {
         return;
     };
-    let now = start.params.get(specs, key);
+    let current = start.params.get(specs, key);
     let mut values: Vec<i64> = match &spec.kind {
         ParamKind::Choice(choices) => choices.iter().map(|choice| choice.value).collect(),
-        ParamKind::Range(low, _, _) => (*low..now).take(4).collect(),
+        ParamKind::Range(low, _, _) => (*low..current).take(SMALLER_VALUES_MAX).collect(),
         ParamKind::Flag | ParamKind::Span(..) | ParamKind::Rule(..) => Vec::new(),
     };
-    values.retain(|value| *value < now && (start.lesson.offers)(&start.params, key, *value));
+    values.retain(|value| *value < current && (start.lesson.offers)(&start.params, key, *value));
     engine::sim::sort_few(&mut values);
     for value in values {
         if let Some(smaller) = smaller(shrinker, start, key, value) {
@@ -86,7 +95,7 @@ fn reduce_count(shrinker: &mut Shrinker, start: &mut Start, key: &str) {
     }
 }
 
-/// The start with this value, if the failure can be moved there.
+/// The start with this value, if the renumbered acts still violate the property there with some seed.
 fn smaller(shrinker: &mut Shrinker, start: &Start, key: &str, value: i64) -> Option<Start> {
     let params = start.params.with(start.lesson.params, key, value).ok()?;
     let original_seed = start.seed;
@@ -94,7 +103,7 @@ fn smaller(shrinker: &mut Shrinker, start: &Start, key: &str, value: i64) -> Opt
         if shrinker.effort.is_spent() {
             break;
         }
-        let other = Start::new(start.lesson, &params, seed, false).ok()?;
+        let other = Start::new(start.lesson, &params, seed, NOT_BOOTED).ok()?;
         let acts = Renumber::between(start, &other).acts(&shrinker.acts);
         if shrinker.moves_to(case(&other, shrinker.broke.property), acts) {
             return Some(other);

@@ -28,6 +28,10 @@ const FURTHER_STREAM: u64 = 1 << 51;
 /// A plan makes nodes lie fewer times than this.
 const LIARS_MAX: u64 = 6;
 
+/// The values of `is_started`: whether the nodes of a new run have already booted.
+pub(super) const BOOTED: bool = true;
+pub(super) const NOT_BOOTED: bool = false;
+
 /// A moment of a run.
 #[derive(Clone)]
 pub(super) struct Start {
@@ -101,6 +105,7 @@ impl Start {
         if !disk_faults.is_empty() {
             disks::add_faults(&mut plan, seed, &setting, disk_faults);
         }
+        // The plan was drawn from time zero. Move it to the present, and keep drift within the lesson's bound.
         let drift_max = (self.lesson.drift_max_ppm)(&self.params);
         for act in &mut plan.acts {
             act.at += self.now;
@@ -120,6 +125,7 @@ impl Start {
 
     /// The nodes, requests and times from which plans are drawn.
     fn setting(&self) -> Setting {
+        // A plan's `servers` are all the nodes that may fail, which in some lessons includes clients.
         let (servers, clients) = self.ids().partition(|id| self.fails(*id));
         let pace = (self.lesson.pace)(&self.params);
         Setting {
@@ -167,6 +173,7 @@ impl Start {
     pub fn is_correct(&self) -> bool {
         let specs = self.lesson.params;
         let built = self.params.built(specs);
+        // For a rule that a learner built, `idle` is `Some` exactly if the chosen lines are right.
         self.params.broken_variant(specs).is_none() && built.is_none_or(|built| built.idle().is_some())
     }
 

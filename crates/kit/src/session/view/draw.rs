@@ -1,4 +1,7 @@
 //! A world as a scene, and a trace as a space-time diagram.
+//!
+//! A `Flight` is a message in flight, its `Leg` says when it is where, and a `Way` is its path on the stage. Progress
+//! along a path is in parts per million (ppm).
 
 use super::fault_labels::fault_labels;
 use super::paths::{Paths, Route};
@@ -167,11 +170,12 @@ impl Draw<'_> {
             return Some(way);
         }
         // If the link is long enough, leave a gap at both ends, so that a message does not cover a node's name.
-        let beside = f64::min(END_GAP, (length - a.radius - b.radius) / 4.0);
-        let (start, end) = (a.radius + beside, b.radius + beside);
+        let gap = f64::min(END_GAP, (length - a.radius - b.radius) / 4.0);
+        let (start, end) = (a.radius + gap, b.radius + gap);
         Some(way.beside(LANE_OFFSET).piece(start / length, 1.0 - end / length))
     }
 
+    /// The links to draw: those that the lesson always shows, and those with a message, a cut or `special` settings.
     fn links(&self, messages: &[SceneMessage]) -> Vec<SceneLink> {
         let network = self.world.network();
         // Among two hundred nodes there are twenty thousand pairs, so these are looked up fast.
@@ -213,11 +217,13 @@ impl Draw<'_> {
     /// The diagram of a window according to the first `upto` records, excluding messages still in flight.
     pub fn past(&self, upto: u32, (from, until): (Micros, Micros), count_max: usize) -> SpaceTime {
         let names = self.world.ids().map(|id| self.world.name(id)).collect();
+        // The records in the window are `first..last`.
         let first = if from == Micros::ZERO { 0 } else { self.trace.first_after(from - Micros(1)) };
         let last = self.trace.first_after(until).min(upto);
         let mut arrows = Vec::new();
         let mut points = Vec::new();
-        // A message that ends later was in flight during the window if it was sent by the window's end.
+        // Both lists are filled from the latest to the earliest, and reversed at the end. First come the messages
+        // that were sent by the window's end, and ended after it.
         let later = self.trace.range(last, upto.min(last.saturating_add(LATER_MAX)));
         let crossing = later.filter(|record| record.cause.is_some_and(|cause| cause.0 < last));
         arrows.extend(crossing.filter_map(|record| self.ended_arrow(record)).take(count_max));

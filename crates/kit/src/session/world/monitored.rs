@@ -1,4 +1,8 @@
 //! A world under its monitors, its story and its questions: the part of a step that is compiled for each lesson.
+//!
+//! `Typed::watches` has three parts: the properties, the goals of the tasks, and the *stand-ins*. A *safe task* can be
+//! solved only while no property is violated. Where a property was corrected, tasks still go by a separate monitor
+//! (`has_own_goal`), so that marks do not change. A stand-in is that monitor, run for the safe tasks.
 
 use super::state::{Position, State};
 use super::trace::{Trace, kind_of};
@@ -79,7 +83,7 @@ const WEIGHT_PER_WORK_UNIT: u64 = 128;
 /// How the goal of a task stands.
 pub(crate) struct Goal<'a> {
     pub verdict: &'a Verdict,
-    /// The property that it breaks; otherwise empty.
+    /// If the goal was made from a property, the name of that property; otherwise empty.
     pub name: &'a Text,
     /// Whether it counts only while no property is violated.
     pub must_be_safe: bool,
@@ -99,8 +103,7 @@ pub(crate) struct RunShared<L: Taught> {
     predictions: Vec<Prediction<L::P>>,
     /// How many of the watches are properties. The others are goals.
     pub properties: usize,
-    /// The index of the first stand-in among the watches. A property that was corrected keeps a separate monitor for
-    /// tasks. That stand-in decides whether the property holds for the lesson's `SAFE_TASKS`.
+    /// The index of the first stand-in among the watches.
     first_stand_in: usize,
     pub memo: RefCell<L::Memo>,
 }
@@ -186,6 +189,7 @@ impl<L: Taught> Typed<L> {
         if const { !L::SAFE_TASKS.is_empty() } && !at.is_unsafe {
             let is_violated =
                 |watch: &Watch<L::P>| !watch.has_own_goal() && matches!(watch.verdict, Verdict::Violated(..));
+            // A stand-in is a goal: it is settled once its property is violated.
             at.is_unsafe = at.violations > 0 && self.watches[..self.shared.properties].iter().any(is_violated)
                 || self.watches[self.shared.first_stand_in..].iter().any(Watch::is_settled);
         }

@@ -52,6 +52,7 @@ impl State {
     /// When the next step happens: the script's entry for it, or the world's own event.
     pub fn next_at(&self, script: &Script) -> Option<Micros> {
         match script.at_step(self.at.steps) {
+            // An act happens no later than the next event, and no earlier than the last step.
             Some(entry) => Some(entry.at.min(self.at.event_at.unwrap_or(Micros::END)).max(self.at.now)),
             None => self.at.event_at,
         }
@@ -63,6 +64,7 @@ impl State {
         if let Some(entry) = entry
             && let Some(step) = self.step_of_act(&entry.input)
         {
+            // The story's steps before that one are marked as skipped.
             self.at.story.resize(step, None);
         }
         self.world.step(entry, &mut self.at)
@@ -75,6 +77,7 @@ impl State {
         loop {
             if self.world.story_step(index)?.acts {
                 match self.world.story_act(index) {
+                    // A request is no fault, so the search goes on to later steps.
                     Some(Input::Request(..)) => {}
                     act => {
                         return act.is_some_and(|act| self.is_same(&act, input)).then_some(index);

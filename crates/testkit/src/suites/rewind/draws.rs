@@ -17,7 +17,10 @@ pub struct Draw {
 }
 
 const KINDS: u8 = 24;
+/// The bound on `Draw::amount`, which serves as microseconds or parts per million.
 const AMOUNT_MAX: u32 = 200_000;
+/// Stands in for an act that has no target, because it is always accepted.
+const FALLBACK: Input = Input::HealAll;
 
 impl Arbitrary for Draw {
     type Parameters = ();
@@ -30,23 +33,25 @@ impl Arbitrary for Draw {
     }
 }
 
-/// The input for `draw` in the run's current state. If it has no target, such as a message in flight, it is `HealAll`.
+/// The input for `draw` in the run's current state. If it has no target, such as a message in flight, it is `FALLBACK`.
 pub fn resolve(draw: &Draw, session: &dyn Session) -> Input {
     let nodes = session.nodes();
     let node = nodes[draw.one.index(nodes.len())].0;
     let other = nodes[draw.other.index(nodes.len())].0;
     let span = Micros(draw.amount.into());
-    let signed = draw.amount.cast_signed();
-    let hit = |fault| Input::node(node, fault);
+    // Centred on zero: a clock jumps by up to ±100 ms, or drifts by up to ±50 %.
+    let signed = draw.amount.cast_signed() - AMOUNT_MAX.cast_signed() / 2;
+    let on_node = |fault| Input::node(node, fault);
+    // An act with several numbers is more likely.
     match draw.kind {
-        0 | 1 => hit(NodeFault::Crash),
-        2 | 3 => hit(NodeFault::Restart),
-        4 => hit(NodeFault::RestartWiped),
-        5 => hit(NodeFault::Pause),
-        6 => hit(NodeFault::Resume),
-        7 => hit(NodeFault::Slow(span)),
-        8 => hit(NodeFault::Skew(i64::from(signed) - 100_000)),
-        9 => hit(NodeFault::Drift(signed * 5 - 500_000)),
+        0 | 1 => on_node(NodeFault::Crash),
+        2 | 3 => on_node(NodeFault::Restart),
+        4 => on_node(NodeFault::RestartWiped),
+        5 => on_node(NodeFault::Pause),
+        6 => on_node(NodeFault::Resume),
+        7 => on_node(NodeFault::Slow(span)),
+        8 => on_node(NodeFault::Skew(i64::from(signed))),
+        9 => on_node(NodeFault::Drift(signed * 5)),
         10 => Input::Cut(node, other),
         11 => Input::Heal(node, other),
         12 => {
@@ -55,7 +60,7 @@ pub fn resolve(draw: &Draw, session: &dyn Session) -> Input {
         }
         13 => Input::Link(LinkTo::All, link_change(draw)),
         14 => Input::Link(LinkTo::OneWay(node, other), link_change(draw)),
-        15 => Input::Every(Box::new(schedule(draw, hit(NodeFault::Crash)))),
+        15 => Input::Every(Box::new(schedule(draw, on_node(NodeFault::Crash)))),
         16 => lie(draw, node, session),
         17 => timer(draw, node, session),
         18 | 19 => message(draw, session),
@@ -81,7 +86,7 @@ fn schedule(draw: &Draw, input: Input) -> Schedule {
 fn lie(draw: &Draw, node: NodeId, session: &dyn Session) -> Input {
     let lies = session.lies(node);
     if lies.is_empty() {
-        return Input::HealAll;
+        return FALLBACK;
     }
     let lie = lies[draw.other.index(lies.len())].lie;
     Input::node(node, NodeFault::Lie(lie))
@@ -90,7 +95,7 @@ fn lie(draw: &Draw, node: NodeId, session: &dyn Session) -> Input {
 fn timer(draw: &Draw, node: NodeId, session: &dyn Session) -> Input {
     let timers = session.timers(node, Lang::En);
     if timers.is_empty() {
-        return Input::HealAll;
+        return FALLBACK;
     }
     let (_, _, timer) = &timers[draw.other.index(timers.len())];
     Input::FireTimer(node, timer.clone())
@@ -99,7 +104,7 @@ fn timer(draw: &Draw, node: NodeId, session: &dyn Session) -> Input {
 fn message(draw: &Draw, session: &dyn Session) -> Input {
     let flying = session.scene(Micros::ZERO, Lang::En).messages;
     if flying.is_empty() {
-        return Input::HealAll;
+        return FALLBACK;
     }
     let id = flying[draw.one.index(flying.len())].id;
     let fault = match draw.other.index(6) {
@@ -116,7 +121,7 @@ fn message(draw: &Draw, session: &dyn Session) -> Input {
 fn request(draw: &Draw, session: &dyn Session) -> Input {
     let requests = session.requests();
     if requests.is_empty() {
-        return Input::HealAll;
+        return FALLBACK;
     }
     let choice = &requests[draw.one.index(requests.len())];
     Input::Request(choice.node, choice.request.clone())

@@ -11,6 +11,8 @@ use std::collections::BTreeMap;
 
 /// The most acts in a run. Shrinking has to try each, and a link holds them all.
 const ACTS_MAX: usize = 80;
+/// A probability, in per cent.
+const ALWAYS: u64 = 100;
 
 /// Whom a prepare reaches, its sender included.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -57,7 +59,9 @@ pub struct Ballots {
     random: Random,
     /// The types that went to several servers, in order.
     broadcast_kinds: Vec<String>,
+    /// The prepares and accepts that have been sent and not yet handled.
     phases: BTreeMap<MessageId, Phase>,
+    /// Each held message, with its receiver and the event that releases it.
     held: Vec<(MessageId, NodeId, Trigger)>,
     /// The servers that have answered a client.
     answerers: Vec<NodeId>,
@@ -113,7 +117,7 @@ impl Ballots {
         for sent in step.sent().filter(|it| it.to != acceptor) {
             let fault = match sent.to == proposer {
                 true => self.reply_fault(sent, phase),
-                false => self.draws_fault(100).then_some(MessageFault::Drop),
+                false => self.draws_fault(ALWAYS).then_some(MessageFault::Drop),
             };
             inputs.extend(fault.map(|fault| Input::Message(sent.id, fault)));
         }
@@ -130,18 +134,19 @@ impl Ballots {
         }
         let mut inputs = Vec::new();
         for (phase, kind) in [Phase::Prepare, Phase::Accept].into_iter().zip(self.broadcast_kinds.clone()) {
-            let mut all = Vec::from_iter(step.sent().filter(|it| it.kind == kind));
-            let Some(proposer) = all.first().map(|it| it.from) else {
+            let mut to_acceptors = Vec::from_iter(step.sent().filter(|it| it.kind == kind));
+            let Some(proposer) = to_acceptors.first().map(|it| it.from) else {
                 continue;
             };
-            self.phases.extend(all.iter().map(|it| (it.id, phase)));
-            all.retain(|it| it.to != proposer && !self.answerers.contains(&it.to));
-            let reached = step.servers().count() / 2 - usize::from(self.reaches_too_few());
-            while phase == Phase::Prepare && self.odds.reach != Reach::All && all.len() > reached {
-                let left_out = all.remove(self.random.below(all.len() as u64) as usize);
+            self.phases.extend(to_acceptors.iter().map(|it| (it.id, phase)));
+            to_acceptors.retain(|it| it.to != proposer && !self.answerers.contains(&it.to));
+            // With the proposer itself, half of the servers (rounded down) make a bare majority.
+            let others_to_reach = step.servers().count() / 2 - usize::from(self.reaches_too_few());
+            while phase == Phase::Prepare && self.odds.reach != Reach::All && to_acceptors.len() > others_to_reach {
+                let left_out = to_acceptors.remove(self.random.below(to_acceptors.len() as u64) as usize);
                 inputs.push(Input::Message(left_out.id, MessageFault::Drop));
             }
-            for sent in all {
+            for sent in to_acceptors {
                 if phase == Phase::Accept && self.draws_fault(self.odds.overtaken_accept) {
                     inputs.push(Input::Message(sent.id, self.hold(sent, Trigger::Gets(phase))));
                 }

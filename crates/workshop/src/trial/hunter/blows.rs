@@ -1,4 +1,6 @@
 //! An adversary that crashes a server, or cuts its links, just after that server has acted.
+//!
+//! `records` are those of one step. The first is the step's cause, such as the delivery of a message.
 
 use super::{Hunter, Step};
 use crate::protocol::{Note, Workshop};
@@ -9,6 +11,14 @@ use engine::sim::{Input, Micros, NodeFault, NodeId, Random, Record, What};
 const ACTS_MAX: usize = 16;
 /// How long a crash or a cut lasts. No message is faster, so only those already in flight are lost.
 const FAULT_DURATION: Micros = Micros::from_ms(2);
+
+/// One answerer in so many does not crash.
+const ANSWERER_SPARED_ONE_IN: u64 = 4;
+/// One broadcast in so many is attacked. A later phase, such as a write after a query, changes more than the first.
+const FIRST_PHASE_ONE_IN: u64 = 20;
+const LATER_PHASE_ONE_IN: u64 = 3;
+/// Of an attacked broadcast, one link in so many is not cut.
+const LINK_SPARED_ONE_IN: u64 = 8;
 
 /// Which server is attacked, and how.
 #[derive(Copy, Clone, Debug)]
@@ -37,13 +47,19 @@ impl Blows {
         Self { prey, random, servers, until, acts: 0, leader: None }
     }
 
+    /// Servers have the lowest ids, and clients the rest.
+    fn is_server(&self, id: NodeId) -> bool {
+        id.0 < self.servers
+    }
+
     /// The links between servers that a step has used.
     fn links(&self, records: &[Record<Workshop>]) -> Vec<(NodeId, NodeId)> {
         let mut links = Vec::new();
         for record in records {
             if let What::Sent { from, to, .. } = record.what
                 && from != to
-                && from.0.max(to.0) < self.servers
+                && self.is_server(from)
+                && self.is_server(to)
             {
                 kit::add_once(&mut links, (from, to));
             }
@@ -55,18 +71,20 @@ impl Blows {
         let What::Delivered { from, to, .. } = records[0].what else {
             return None;
         };
-        (self.links(records) == [(to, from)] && self.random.below(4) > 0).then(|| Input::node(to, NodeFault::Crash))
+        let has_only_replied = self.links(records) == [(to, from)];
+        (has_only_replied && self.random.below(ANSWERER_SPARED_ONE_IN) > 0).then(|| Input::node(to, NodeFault::Crash))
     }
 
     fn cut_spreader(&mut self, records: &[Record<Workshop>]) -> Vec<Input> {
         let mut links = self.links(records);
-        // A broadcast in response to a server's message is a later phase, such as a write after a query. It changes
-        // more than the first phase, so it is attacked more often: one time in 3, against one in 20.
-        let is_later_phase = matches!(records[0].what, What::Delivered { from, .. } if from.0 < self.servers);
-        if links.len() < 2 || self.random.below(if is_later_phase { 3 } else { 20 }) > 0 {
+        // A first phase follows a request or a timer, and a later phase follows a server's message.
+        let is_later_phase = matches!(records[0].what, What::Delivered { from, .. } if self.is_server(from));
+        let attacked_one_in = if is_later_phase { LATER_PHASE_ONE_IN } else { FIRST_PHASE_ONE_IN };
+        let is_broadcast = links.len() >= 2;
+        if !is_broadcast || self.random.below(attacked_one_in) > 0 {
             return Vec::new();
         }
-        links.retain(|_| self.random.below(8) > 0);
+        links.retain(|_| self.random.below(LINK_SPARED_ONE_IN) > 0);
         let cut = |(from, to)| Input::Cut(from, to);
         links.into_iter().map(cut).collect()
     }
@@ -76,15 +94,18 @@ impl Blows {
         for (node, note) in kit::notes(records) {
             match note {
                 _ if note.announces_leader() => {
-                    self.leader = Some((node, self.random.below(5) < 3));
+                    // Three leaders in five are cut off at a request, before they can commit it.
+                    let at_request = self.random.below(5) < 3;
+                    self.leader = Some((node, at_request));
                 }
-                Note::Announced(..) => has_applied |= self.leader.is_some_and(|it| it.0 == node),
+                // Any other announcement is taken for an applied entry.
+                Note::Announced(..) => has_applied |= self.leader.is_some_and(|(leader, _)| leader == node),
                 _ => {}
             }
         }
         let (leader, at_request) = self.leader?;
         let is_asked =
-            matches!(records[0].what, What::Delivered { from, to, .. } if to == leader && from.0 >= self.servers);
+            matches!(records[0].what, What::Delivered { from, to, .. } if to == leader && !self.is_server(from));
         if !(has_applied || at_request && is_asked) {
             return None;
         }

@@ -4,6 +4,11 @@
 //! memory. The server's first life is the time before the crash, and its second life the time after it. A question is a
 //! message that it broadcasts, and each broadcast begins a round. The network is so fast that no retry comes between
 //! the two lives.
+//!
+//! 1. In the first life, the replies to the server's questions are held, or copies of them are.
+//! 2. The server restarts, and stays apart while the others do what `Meanwhile` says.
+//! 3. In the second life, it gets the held replies as soon as it asks the same type of question.
+//! 4. It is cut off, and another server gets a request, whose answer may reveal a contradiction.
 
 use super::{AFTER_ANSWER, HOP, Hunter, OPENING, Sent, Step, chance, crash_and_restart, duplicate_and_hold, pick_one};
 use crate::protocol::{Node, Op};
@@ -17,6 +22,11 @@ const MESSAGES_MAX: usize = 200;
 const SECOND_LIFE: Micros = Micros(10 * HOP.0);
 /// More rounds than a request takes.
 const ALL_ROUNDS: u64 = 9;
+/// The chances of `is_muted` and of `reads` in [`Lives`].
+const MUTED_PERCENT: u64 = 30;
+const READS_PERCENT: u64 = 50;
+const S1: NodeId = NodeId(0);
+const S2: NodeId = NodeId(1);
 
 /// What happens between the two lives.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -56,6 +66,7 @@ pub struct Lives {
     /// Its messages to the others and their held replies, each with its round.
     questions: BTreeMap<MessageId, usize>,
     replies: Vec<(MessageId, usize)>,
+    /// How many requests have been made. It also gives each write a value of its own.
     requests: i16,
     messages: usize,
 }
@@ -78,8 +89,8 @@ impl Lives {
             Meanwhile::Decision => pick_one(&mut random, &[0, ALL_ROUNDS]),
         };
         Self {
-            is_muted: meanwhile != Meanwhile::Outbid && chance(&mut random, 30),
-            reads: chance(&mut random, 50),
+            is_muted: meanwhile != Meanwhile::Outbid && chance(&mut random, MUTED_PERCENT),
+            reads: chance(&mut random, READS_PERCENT),
             random,
             meanwhile,
             rounds_heard: rounds_heard as usize,
@@ -101,7 +112,8 @@ impl Lives {
             return None;
         }
         let is_free = |id: &NodeId| matches!(step.world.node(*id), Some(Node::Client(it)) if it.is_idle());
-        let client = step.world.ids().find(is_free).unwrap_or(NodeId(assignment.servers));
+        let first_client = NodeId(assignment.servers);
+        let client = step.world.ids().find(is_free).unwrap_or(first_client);
         self.requests += 1;
         Some(match reads && assignment.ops.contains(&Op::Read) {
             true => step.read(after, client, server),
@@ -109,10 +121,11 @@ impl Lives {
         })
     }
 
-    /// Only S1 coordinates a commit. Elsewhere S2 is asked, since it has a rival on either side.
+    /// Makes the first request. Only S1 coordinates a commit. Elsewhere S2 is asked, since it has rivals with a lower
+    /// and a higher id.
     fn begin(&mut self, step: &Step<'_>) -> Vec<Planned> {
         self.phase = Phase::First;
-        let server = NodeId(if step.assignment().ops.contains(&Op::Commit) { 0 } else { 1 });
+        let server = if step.assignment().ops.contains(&Op::Commit) { S1 } else { S2 };
         Vec::from_iter(self.client_request(step, OPENING, server, self.reads))
     }
 
@@ -130,16 +143,16 @@ impl Lives {
 
     /// Another server has got a question of this round. Its replies are kept, and it tells nobody else.
     fn keep_replies(&mut self, step: &Step<'_>, server: NodeId, round: usize) -> Vec<Planned> {
-        let is_last = round >= self.rounds_heard;
+        let crashes_in_round = round >= self.rounds_heard;
         let mut acts = drop_sent(step, |it| it.to != server);
         for reply in step.sent().filter(|it| it.to == server) {
             self.replies.push((reply.id, round));
-            acts.extend(step.at_once(match is_last {
+            acts.extend(step.at_once(match crashes_in_round {
                 true => vec![Input::Message(reply.id, MessageFault::Hold)],
                 false => duplicate_and_hold(reply.id).into(),
             }));
         }
-        if is_last && self.phase == Phase::First {
+        if crashes_in_round && self.phase == Phase::First {
             acts.extend(self.restart(step, server));
         }
         acts
@@ -152,7 +165,8 @@ impl Lives {
         } else {
             self.phase = Phase::Between;
             let rival = self.random_other_server(step, server);
-            acts.extend(self.client_request(step, AFTER_ANSWER, rival, false));
+            let reads = false;
+            acts.extend(self.client_request(step, AFTER_ANSWER, rival, reads));
         }
         acts
     }
@@ -183,11 +197,16 @@ impl Lives {
 
     /// The server exchanges nothing but its questions and their replies.
     fn second_life(&mut self, step: &Step<'_>, server: NodeId) -> Vec<Planned> {
-        let (asks, wins) = (step.broadcast().is_some_and(|it| it.from == server), winner(step) == Some(server));
-        let is_heard = asks && !wins && !self.is_muted;
-        let is_reply = step.heard().is_some_and(|(_, from, _)| from == server);
-        let mut acts = drop_sent(step, |it| if it.from == server { !is_heard } else { it.to == server && !is_reply });
-        if self.phase == Phase::Second(None) && (asks || wins) {
+        let asks = step.broadcast().is_some_and(|it| it.from == server);
+        let wins = winner(step) == Some(server);
+        let may_send = asks && !wins && !self.is_muted;
+        let replies_to_server = step.heard().is_some_and(|(_, from, _)| from == server);
+        let mut acts = drop_sent(step, |sent| match sent.from == server {
+            true => !may_send,
+            false => sent.to == server && !replies_to_server,
+        });
+        let needs_end = self.phase == Phase::Second(None);
+        if needs_end && (asks || wins) {
             acts.extend(self.hand_over(step, server));
         }
         acts.extend(self.deliver_old_replies(step, server));
@@ -205,7 +224,8 @@ impl Lives {
         inputs.push(Input::Partition(vec![rest, clients]));
         let faults = step.isolate(server).into_iter().chain(step.at_once(inputs));
         let mut acts = Vec::from_iter(faults.map(|act| Planned { at: end, ..act }));
-        acts.extend(self.client_request(step, SECOND_LIFE, successor, true));
+        let reads = true;
+        acts.extend(self.client_request(step, SECOND_LIFE, successor, reads));
         acts
     }
 
@@ -237,8 +257,9 @@ impl Hunter for Lives {
             Phase::First => self.first_life(step, server),
             Phase::Between => self.between(step, server),
             Phase::Second(Some(end)) if step.world.now() >= end => {
-                // No answer is to come in an election, or where every server is needed.
-                if step.answered_client().is_some() || assignment.has_leader() || !assignment.trial.minority_fails {
+                // Wait for the successor's answer, unless there was no request or it needs the isolated server.
+                let expects_answer = !assignment.has_leader() && assignment.trial.minority_fails;
+                if step.answered_client().is_some() || !expects_answer {
                     self.phase = Phase::Done;
                 }
                 Vec::new()

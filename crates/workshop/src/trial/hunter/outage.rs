@@ -7,6 +7,8 @@ use engine::sim::{Input, Micros, NodeFault, Random, What};
 
 /// A random number of messages below this passes first, so that the outage can begin in any phase of a request.
 const PASSING_MAX: u64 = 12;
+/// The bound for a single server, which sends only answers.
+const PASSING_ALONE_MAX: u64 = 2;
 
 pub struct Outage {
     random: Random,
@@ -19,7 +21,7 @@ pub struct Outage {
 impl Outage {
     pub fn new(mut random: Random, until: Micros, has_peers: bool) -> Self {
         let from = Micros(random.below(until.0 / 2));
-        let to_pass = Some(random.below(if has_peers { PASSING_MAX } else { 2 }));
+        let to_pass = Some(random.below(if has_peers { PASSING_MAX } else { PASSING_ALONE_MAX }));
         Self { random, span: (from, until), to_pass }
     }
 }
@@ -37,6 +39,7 @@ impl Hunter for Outage {
             }
             self.to_pass = count.checked_sub(1);
             if count == 0 {
+                // A quarter of the runs isolate the sender, and a quarter crash the receiver unless it is a client.
                 return match self.random.below(4) {
                     0 => step.isolate(*from),
                     1 if workshop.is_server(*to) => step.at_once(vec![Input::node(*to, NodeFault::Crash)]),

@@ -51,6 +51,7 @@ pub struct Swarm {
 
 impl Swarm {
     pub fn new(mut random: Random) -> Self {
+        // Each chance is picked from a list, in which a repeated value is likelier.
         let mut draw = |levels: &[u64]| pick_one(&mut random, levels);
         Self {
             fates: LEVELS.map(|levels| {
@@ -66,6 +67,13 @@ impl Swarm {
             answerers: Vec::new(),
             acts: 0,
         }
+    }
+
+    fn fates_of(&self, is_reply: bool, is_later_kind: bool) -> Fates {
+        let [first_broadcasts, later_broadcasts, first_replies, later_replies] = &self.fates;
+        let (first, later) =
+            if is_reply { (first_replies, later_replies) } else { (first_broadcasts, later_broadcasts) };
+        if is_later_kind { *later } else { *first }
     }
 
     fn draw_fault(&mut self, sent: Sent<'_>, fates: Fates) -> Vec<Input> {
@@ -96,9 +104,12 @@ impl Hunter for Swarm {
         let Some(server) = sent.peek().map(|it| it.from).filter(|it| !self.answerers.contains(it)) else {
             return Vec::new();
         };
-        let (is_reply, is_later_kind) = match step.broadcast() {
-            Some(one) => (false, *self.first_kind.get_or_insert_with(|| one.kind.to_owned()) != one.kind),
-            None => (true, step.heard().is_none_or(|(id, ..)| !self.first_kind_messages.contains(&id))),
+        // Whatever is not a broadcast counts as a reply, and is classed by the message that it answers.
+        let broadcast = step.broadcast();
+        let is_reply = broadcast.is_none();
+        let is_later_kind = match broadcast {
+            Some(message) => *self.first_kind.get_or_insert_with(|| message.kind.to_owned()) != message.kind,
+            None => step.heard().is_none_or(|(id, ..)| !self.first_kind_messages.contains(&id)),
         };
         let is_due = |(_, to): &mut (MessageId, NodeId)| {
             *to == server && chance(&mut self.random, self.releases[usize::from(is_reply)])
@@ -107,9 +118,11 @@ impl Hunter for Swarm {
         let mut inputs = Vec::new();
         // After the first answer, the others must be able to finish.
         if self.answerers.is_empty() {
-            for one in sent {
-                self.first_kind_messages.extend((!is_reply && !is_later_kind).then_some(one.id));
-                inputs.extend(self.draw_fault(one, self.fates[2 * usize::from(is_reply) + usize::from(is_later_kind)]));
+            for message in sent {
+                if !is_reply && !is_later_kind {
+                    self.first_kind_messages.push(message.id);
+                }
+                inputs.extend(self.draw_fault(message, self.fates_of(is_reply, is_later_kind)));
             }
             if chance(&mut self.random, self.restarts[usize::from(is_reply)]) {
                 inputs.extend(crash_and_restart(server));

@@ -4,6 +4,9 @@
 //! The network is so fast that the election, the write and the read fit into any useful lease. No timer fires early and
 //! no clock jumps, so a lease that the followers respect is safe. In a protocol without leaders, the first server to
 //! answer is treated as the leader.
+//!
+//! Servers are addressed by their offset from the old leader. Of five, 0 and 1 are the leader's minority, 2 and 3 are
+//! the voters, and 4 is the rival: the follower that is meant to succeed it.
 
 use super::{AFTER_ANSWER, HOP, Hunter, OPENING, SLOW, Step, chance, crash_and_restart, duplicate_and_hold, pick_one};
 use core::ops::Range;
@@ -15,6 +18,18 @@ use std::collections::BTreeMap;
 const MESSAGES_MAX: usize = 600;
 /// How long the last reads are given. A read may wait for a heartbeat.
 const READING: Micros = Micros::from_ms(100);
+
+/// The chance that the first request is a read rather than a write.
+const OPENING_READ_PERCENT: u64 = 30;
+/// The chance that the leader loses only the rival at first, rather than its whole majority.
+const RIVAL_FIRST_PERCENT: u64 = 70;
+/// The chances that the rival's requests for votes are delayed, and otherwise that its voters restart.
+const DELAY_PERCENT: u64 = 40;
+const RESTART_PERCENT: u64 = 40;
+const READS_SUCCESSOR_PERCENT: u64 = 35;
+/// The values that are written through the old leader and through its successor.
+const OLD_VALUE: i16 = 1;
+const NEW_VALUE: i16 = 2;
 
 /// The indexes of the three clients. Each asks the server that answered it last, so each keeps to one server.
 const OLD_CLIENT: u16 = 0;
@@ -55,7 +70,7 @@ impl Takeover {
     pub fn new(mut random: Random, servers: u16) -> Self {
         Self {
             old_leader: NodeId(random.below(servers.into()) as u16),
-            reads_successor: chance(&mut random, 35),
+            reads_successor: chance(&mut random, READS_SUCCESSOR_PERCENT),
             random,
             servers,
             phase: Phase::Starting,
@@ -64,8 +79,15 @@ impl Takeover {
         }
     }
 
-    /// The server at this offset from the old leader. Offsets below `servers / 2` are the leader's minority. The last
-    /// offset is the rival, the follower that is meant to succeed it.
+    fn minority_size(&self) -> u16 {
+        self.servers / 2
+    }
+
+    fn rival_offset(&self) -> u16 {
+        self.servers - 1
+    }
+
+    /// The server at this offset from the old leader.
     fn server(&self, offset: u16) -> NodeId {
         NodeId((self.old_leader.0 + offset) % self.servers)
     }
@@ -78,7 +100,7 @@ impl Takeover {
     /// since a cut would lose the held replies.
     fn separate(&self, offsets: Range<u16>) -> Vec<Input> {
         let mut inputs = Vec::new();
-        for inside in (0..self.servers / 2).map(|offset| self.server(offset)) {
+        for inside in (0..self.minority_size()).map(|offset| self.server(offset)) {
             for outside in offsets.clone().map(|offset| self.server(offset)) {
                 inputs.push(Input::Cut(inside, outside));
                 inputs.push(Input::Link(LinkTo::OneWay(outside, inside), LinkChange::Latency(Latency::Fixed(SLOW))));
@@ -93,9 +115,9 @@ impl Takeover {
         }
         self.phase = Phase::Serving;
         let client = self.client(OLD_CLIENT);
-        Some(vec![match chance(&mut self.random, 30) {
+        Some(vec![match chance(&mut self.random, OPENING_READ_PERCENT) {
             true => step.read(OPENING, client, self.old_leader),
-            false => step.write(OPENING, client, self.old_leader, 1),
+            false => step.write(OPENING, client, self.old_leader, OLD_VALUE),
         }])
     }
 
@@ -107,16 +129,16 @@ impl Takeover {
 
     /// The first request is answered, and the leader loses the rival or its whole majority.
     fn cut_off_leader(&mut self, step: &Step<'_>) -> Vec<Planned> {
-        let (leader, rival) = (step.current_leader(), self.servers - 1);
+        let (leader, rival) = (step.current_leader(), self.rival_offset());
         self.old_leader = leader.unwrap_or(self.old_leader);
-        let is_led = leader.is_some() || step.assignment().has_leader();
-        if is_led && chance(&mut self.random, 70) {
+        let elects_leaders = leader.is_some() || step.assignment().has_leader();
+        if elects_leaders && chance(&mut self.random, RIVAL_FIRST_PERCENT) {
             self.phase = Phase::RivalCutOff(step.world.now());
             return step.at_once(self.separate(rival..self.servers));
         }
         self.phase = Phase::Vacant;
-        let mut acts = step.at_once(self.separate(self.servers / 2..self.servers));
-        if !is_led {
+        let mut acts = step.at_once(self.separate(self.minority_size()..self.servers));
+        if !elects_leaders {
             acts.push(self.write(step, AFTER_ANSWER, self.server(rival)));
         }
         acts
@@ -126,15 +148,15 @@ impl Takeover {
     /// recently heard from a leader. So some runs restart the voters, and some delay the request, by less than the
     /// rival's timeout.
     fn help_rival(&mut self, step: &Step<'_>, since: Micros) -> Option<Vec<Planned>> {
-        let (rival, voters) = (self.server(self.servers - 1), self.servers / 2..self.servers - 1);
+        let (rival, voters) = (self.server(self.rival_offset()), self.minority_size()..self.rival_offset());
         step.broadcast().filter(|it| it.from == rival)?;
         self.phase = Phase::Vacant;
         let mut inputs = self.separate(voters.clone());
         let voters = Vec::from_iter(voters.map(|offset| self.server(offset)));
-        if chance(&mut self.random, 40) {
+        if chance(&mut self.random, DELAY_PERCENT) {
             let delay = MessageFault::Delay(self.random.span(HOP, step.world.now() - since));
             inputs.extend(step.sent().filter(|it| voters.contains(&it.to)).map(|it| Input::Message(it.id, delay)));
-        } else if chance(&mut self.random, 40) {
+        } else if chance(&mut self.random, RESTART_PERCENT) {
             inputs.extend(voters.into_iter().flat_map(crash_and_restart));
         }
         Some(step.at_once(inputs))
@@ -145,7 +167,7 @@ impl Takeover {
         if !self.reads_successor {
             return Some(vec![self.write(step, HOP, new)]);
         }
-        // Before or after its followers' first replies.
+        // The read starts at once, or two round trips later, when the successor has heard from its followers.
         let after = Micros(pick_one(&mut self.random, &[1, 4 * HOP.0]));
         let read = step.read(after, self.client(SPARE_CLIENT), new);
         Some(vec![read, self.write(step, after + HOP, new)])
@@ -153,7 +175,7 @@ impl Takeover {
 
     fn write(&mut self, step: &Step<'_>, after: Micros, new: NodeId) -> Planned {
         self.phase = Phase::Writing(new);
-        step.write(after, self.client(WRITER), new, 2)
+        step.write(after, self.client(WRITER), new, NEW_VALUE)
     }
 
     /// Reads from the old leader and from a follower. The held replies reach that leader just before or after the read.
@@ -162,9 +184,11 @@ impl Takeover {
         self.phase = Phase::Reading(now + READING);
         let mut acts = vec![step.read(HOP, self.client(OLD_CLIENT), self.old_leader)];
         if !self.reads_successor {
+            // The first server after the old leader that is not the successor.
             let follower = self.server(if self.server(1) == new { 2 } else { 1 });
             acts.push(step.read(HOP, self.client(SPARE_CLIENT), follower));
         }
+        // The read arrives in two hops. The replies come one hop earlier or, twice as often, one hop later.
         let at = now + Micros(HOP.0 * pick_one(&mut self.random, &[1, 3, 3]));
         acts.extend(self.replies.values().map(|id| Planned::once(at, Input::Message(*id, MessageFault::DeliverNow))));
         acts

@@ -8,6 +8,12 @@ use engine::sim::{Input, MessageFault, NodeId, Random};
 
 /// So many reads take turns between the two servers.
 const READS: u16 = 4;
+/// The indexes of the three clients.
+const FIRST_WRITER: u16 = 0;
+const SECOND_WRITER: u16 = 1;
+const READER: u16 = 2;
+const FIRST_VALUE: i16 = 1;
+const SECOND_VALUE: i16 = 2;
 /// A run is given up after so many messages between servers, since some programs send as fast as the network delivers.
 const MESSAGES_MAX: usize = 200;
 
@@ -45,19 +51,24 @@ impl Hunter for TiedWrites {
         if !self.has_begun {
             self.has_begun = true;
             // A client makes its second request once it has given up its first.
-            let (writer, server) = if self.is_one_client { (client(0), other) } else { (client(1), first) };
-            return vec![step.write(OPENING, client(0), first, 1), step.write(OPENING, writer, server, 2)];
+            let (writer, server) =
+                if self.is_one_client { (client(FIRST_WRITER), other) } else { (client(SECOND_WRITER), first) };
+            return vec![
+                step.write(OPENING, client(FIRST_WRITER), first, FIRST_VALUE),
+                step.write(OPENING, writer, server, SECOND_VALUE),
+            ];
         }
         if step.answered_client().is_some() {
             self.answers += 1;
-            return vec![step.read(AFTER_ANSWER, client(2), self.servers[usize::from(self.answers % 2)])];
+            return vec![step.read(AFTER_ANSWER, client(READER), self.servers[usize::from(self.answers % 2)])];
         }
         // A broadcast in response to a reply is the first write's second phase, which stores the value. It is dropped.
         // If the second write goes to another server, so is all that the first server sends until that write is
         // answered.
         let stores = !self.is_stored && step.heard().is_some() && step.broadcast().is_some_and(|it| it.from == first);
         self.is_stored |= stores;
-        let is_hidden = stores || self.is_stored && self.is_one_client && self.answers == 0;
+        let awaits_write_elsewhere = self.is_stored && self.is_one_client && self.answers == 0;
+        let is_hidden = stores || awaits_write_elsewhere;
         let lost = step.sent().filter(|it| is_hidden && it.from == first && it.to != first);
         step.at_once(lost.map(|it| Input::Message(it.id, MessageFault::Drop)).collect())
     }

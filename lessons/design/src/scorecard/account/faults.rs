@@ -7,6 +7,9 @@ use crate::state::{self, ShopWorld};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{DiskFault, Input, LinkChange, LinkTo, MessageFault, Micros, NodeFault, NodeId, What};
 
+const PPM_PER_PERCENT: u32 = 10_000;
+
+/// One fault of a run, with the sentence that describes it.
 pub struct Fault {
     pub at: Micros,
     /// When it is repaired, if ever.
@@ -43,7 +46,12 @@ pub fn words(world: &ShopWorld, input: &Input, node: NodeId, title: Title, lang:
             say!(lang, "messages no longer get from {} to {}.", "{}发给{}的消息不再能送达。", title(*from), title(*to))
         }
         Input::Link(_, LinkChange::Loss(ppm)) => {
-            say!(lang, "the network begins to lose {} % of messages.", "网络开始丢失 {}% 的消息。", ppm / 10_000)
+            say!(
+                lang,
+                "the network begins to lose {} % of messages.",
+                "网络开始丢失 {}% 的消息。",
+                ppm / PPM_PER_PERCENT
+            )
         }
         Input::Link(_, LinkChange::Latency(_)) => say!(lang, "the delay of messages changes.", "消息的延迟变了。"),
         Input::Link(..) => {
@@ -80,11 +88,13 @@ fn smallest_group(groups: &[Vec<NodeId>]) -> &[NodeId] {
 
 fn describe_partition(world: &ShopWorld, groups: &[Vec<NodeId>], title: Title, lang: Lang) -> String {
     let list = |group: &[NodeId]| Vec::from_iter(group.iter().map(|id| title(*id))).join(lang.pick(", ", "、"));
-    if groups.len() != 2 || groups.concat().len() < world.ids().count() {
+    let splits_all_in_two = groups.len() == 2 && groups.concat().len() >= world.ids().count();
+    if !splits_all_in_two {
         let sides = Vec::from_iter(groups.iter().filter(|group| !group.is_empty()).map(|group| list(group)));
         let sides = sides.join(lang.pick(". On another: ", "。另一侧："));
         return say!(lang, "the network splits. On one side: {sides}.", "网络分区。一侧：{sides}。");
     }
+    // The outage of an availability zone is a partition whose first group is exactly that zone.
     match (0..).zip(['A', 'B']).find(|(zone, _)| state::zone(world, *zone) == groups[0]) {
         Some((_, zone)) => {
             say!(lang, "zone {zone} goes offline, with all that is in it.", "可用区 {zone} 连同里面的部件一起掉线。")
@@ -115,13 +125,17 @@ impl Trial {
     pub fn faults(&self, title: &dyn Fn(Part, Lang) -> String) -> Vec<Fault> {
         let mut inputs = Vec::new();
         let world = self.play(&mut |_, records| {
-            if let What::Input { input, node } = &records[0].what {
-                inputs.push((records[0].at, (**input).clone(), *node));
+            // The first record of a step is what caused it.
+            let cause = &records[0];
+            if let What::Input { input, node } = &cause.what {
+                inputs.push((cause.at, (**input).clone(), *node));
             }
+            // Play on to the end.
             true
         });
         let part = |id| world.protocol().design.part(id);
         let fault = |(index, (at, input, node)): (usize, &(Micros, Input, Option<NodeId>))| {
+            // `words` ignores the node unless the fault has one, so any default will do.
             let sentence = |lang| words(&world, input, node.unwrap_or(BALANCER), &|id| title(part(id), lang), lang);
             (input.is_fault() && has_sentence(input)).then(|| Fault {
                 at: *at,

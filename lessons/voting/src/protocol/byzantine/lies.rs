@@ -14,6 +14,10 @@ pub const OPPOSITE: Lie = Lie(4);
 /// Marks a lie that is chosen for each receiver. The 14 bits below it hold two bits for each general,
 /// the first general lowest: an index into `Tell::ALL`.
 const CHOSEN: u16 = 0x4000;
+/// The bits that hold the codes of all generals.
+const ALL_CODES: u16 = CHOSEN - 1;
+const CODE_BITS: u16 = 2;
+const CODE_MASK: u16 = 0b11;
 
 /// A traitor's message to one receiver.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -35,7 +39,11 @@ impl Tell {
 
 /// The message that a per-receiver lie sends to this receiver; `None` for other lies.
 pub fn tells(lie: Lie, to: NodeId) -> Option<Tell> {
-    (lie.0 & !0x3fff == CHOSEN && to.0 < GENERALS_MAX).then(|| Tell::ALL[usize::from(lie.0 >> (2 * to.0) & 3)])
+    let is_per_receiver = lie.0 & !ALL_CODES == CHOSEN;
+    (is_per_receiver && to.0 < GENERALS_MAX).then(|| {
+        let code = (lie.0 >> (CODE_BITS * to.0)) & CODE_MASK;
+        Tell::ALL[usize::from(code)]
+    })
 }
 
 /// A lie that sends `to` the given message. Other receivers get the same as under `lie` if that is
@@ -51,9 +59,11 @@ pub fn lie_to(lie: Lie, to: NodeId, tell: Tell) -> Lie {
         Tell::Retreat => 2,
         Tell::Nothing => 3,
     };
-    let told = base & !(3 << (2 * to.0)) | code << (2 * to.0);
+    let shift = CODE_BITS * to.0;
+    let without_old_code = base & !(CODE_MASK << shift);
+    let bits = without_old_code | (code << shift);
     // Telling everyone the truth is not a lie.
-    Lie(if told == CHOSEN { 0 } else { told })
+    Lie(if bits == CHOSEN { 0 } else { bits })
 }
 
 /// The order that a general sends to `to`, its `index`-th receiver, when it should send `order`. An

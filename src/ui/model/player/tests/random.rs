@@ -1,4 +1,7 @@
 //! Seeded random presses through stories, playgrounds, tasks and lectures. A failure is shrunk to a short sequence.
+//!
+//! An *armed* fault waits for the next message on a link. A *clicker* is the remote with which a lecturer presses
+//! *Continue*. `command_of` in the parent module defines the names of the presses.
 
 use super::{Page, message_name};
 use crate::i18n::Lang;
@@ -83,7 +86,8 @@ impl Before {
         assert!(is_one || player.modes.playground().is_some(), "Undo discards one act at most: {lost:?}");
     }
 
-    /// Replays the steps of a press that moved the run on, and left a fault armed.
+    /// If a fault is still armed after a press, no message on its link may have been both sent and delivered
+    /// meanwhile. This replays the steps of the press on a copy of the run.
     fn assert_no_message_escaped(&self, player: &RunPlayer) {
         let is_armed =
             |fault: &ArmedFault| player.run_id() == self.run_id && player.sandbox.armed_fault() == Some(*fault);
@@ -98,10 +102,14 @@ impl Before {
             )
         };
         let step_now = player.run.borrow().status().step;
-        let allowed = &in_flight(self.step) | &in_flight(step_now);
-        let seen = BTreeSet::from_iter((self.step..step_now).flat_map(in_flight));
+        let in_flight_at_either_end = &in_flight(self.step) | &in_flight(step_now);
+        let in_flight_meanwhile = BTreeSet::from_iter((self.step..step_now).flat_map(in_flight));
         let is_delivered = |id: &&MessageId| was_delivered(player, **id);
-        assert_eq!(seen.difference(&allowed).find(is_delivered), None, "no message passes an armed fault");
+        assert_eq!(
+            in_flight_meanwhile.difference(&in_flight_at_either_end).find(is_delivered),
+            None,
+            "no message passes an armed fault"
+        );
     }
 }
 
@@ -153,6 +161,7 @@ fn click_to_the_end(mut page: Page) {
             return;
         }
         assert_invariants(page.press(match cards::playback_state(page.player()) {
+            // The flag says whether the fault that blocks the story can be repaired.
             Way::Stuck(true) => "repair-story",
             Way::Stuck(false) => "restart",
             _ => "continue, frames 2",

@@ -1,4 +1,8 @@
 //! The editor of an exam. The exam is kept in the page's address, and under *My courses*.
+//!
+//! The catalog has a *pool* for each kind of question in each loaded lesson. The kind `GUIDE` holds the fixed questions
+//! of the teacher's guide. An exam has several *versions* (A, B, …), and each *row* gives every version one question
+//! from the same pool. A [`Part`] is the question paper or its answer key.
 
 mod exports;
 mod form;
@@ -91,8 +95,9 @@ async fn fetch(lesson: &'static str) -> Option<Material> {
         Some(fetch) => Some(fetch.await.ok()?),
         None => None,
     };
-    let [first, second] = Lang::ALL.map(|lang| lesson_prose::fetch(lesson, true, lang));
-    Some((practice, [first.await?.0, second.await?.0]))
+    let is_whole = true;
+    let [english, chinese] = Lang::ALL.map(|lang| lesson_prose::fetch(lesson, is_whole, lang));
+    Some((practice, [english.await?.0, chinese.await?.0]))
 }
 
 fn site() -> String {
@@ -134,6 +139,7 @@ impl ExamEditor {
             }
             Edit::StartLesson(lesson) => {
                 for pool in catalog.pools.iter().filter(|pool| pool.about.id == lesson) {
+                    // The guide's pool is used only if no earlier pool has given the lesson a question.
                     if pool.kind != GUIDE || !exam.lessons().contains(&lesson) {
                         exam.set_count(pool, 1, random);
                     }
@@ -181,6 +187,7 @@ impl Component for ExamEditor {
         let Props { query, lang } = ctx.props();
         let (exam, error) = match Exam::read(query, *lang) {
             Ok(exam) => (exam, None),
+            // An empty query just begins a new exam, without an error.
             Err(why) => (Exam::new(*lang), names_course(query).then_some(why)),
         };
         let link = ctx.link().clone();

@@ -11,12 +11,14 @@ use yew::prelude::*;
 #[component]
 pub fn Sides() -> Html {
     let (debugging, root) = (use_context::<DebugContext>(), use_node_ref());
-    let (sides, root_ref) = (debugging.as_ref().map(|it| (it.tracing.sides.clone(), it.is_tall)), root.clone());
+    let content_and_size = debugging.as_ref().map(|it| (it.tracing.sides.clone(), it.is_tall));
+    let root_ref = root.clone();
     // Scrolls each column to its end, since the mistake is usually near the last step.
-    use_effect_with(sides, move |_| columns(&root_ref).for_each(|it| it.set_scroll_top(it.scroll_height())));
-    let (moment, root_ref) =
-        (debugging.as_ref().map(|it| (it.moment.step, it.moment.is_playing, it.is_tall)), root.clone());
-    use_effect_with(moment, move |_| columns(&root_ref).for_each(|it| reveal_current(&it)));
+    use_effect_with(content_and_size, move |_| columns(&root_ref).for_each(|it| it.set_scroll_top(it.scroll_height())));
+    let playback_and_size = debugging.as_ref().map(|it| (it.moment.step, it.moment.is_playing, it.is_tall));
+    let root_ref = root.clone();
+    // Keeps the current step in view.
+    use_effect_with(playback_and_size, move |_| columns(&root_ref).for_each(|it| reveal_current(&it)));
     let Some(debugging) = debugging else {
         return Html::default();
     };
@@ -52,9 +54,9 @@ fn step(debugging: &DebugContext, step: &StepText) -> Html {
     let (lang, number, line) = (debugging.lang, step.number, step.line());
     let is_current = number == debugging.moment.step && !debugging.moment.is_playing;
     let trace = debugging.tracing.trace.0.borrow();
-    let with_all_effects = trace.step(number).filter(|_| is_current);
-    let with_all_effects =
-        with_all_effects.map(|it| StepText::new(&trace, it, lang)).filter(|it| it.heading == step.heading);
+    let traced = trace.step(number).filter(|_| is_current);
+    // The traced step replaces this entry only if its heading shows that both describe the same event.
+    let with_all_effects = traced.map(|it| StepText::new(&trace, it, lang)).filter(|it| it.heading == step.heading);
     let onclick = debugging.on_visit.reform(move |_| Visit { step: Some(number), line, ..Visit::default() });
     html! {
         <li aria-current={is_current.then_some("step")}>

@@ -67,9 +67,11 @@ impl Parts<'_> {
         for choice in run.requests() {
             let node = choice.node;
             let item = ItemBuilder { session: &**run, pick: Pick::Node(node), lang: context.lang }.request(choice);
+            // Clear the refusal, since a refused item would get no button.
             add_to_group(&mut rows, node, Item { refused: None, ..item });
         }
         if let Some(index) = rows.iter().position(|(id, _)| Some(*id) == first) {
+            // Move the row of `first` to the top.
             rows[..=index].rotate_right(1);
         }
         let row = |(id, items): &(NodeId, Vec<Item>)| {
@@ -114,7 +116,8 @@ impl Parts<'_> {
             let all = (messages.len() > 1).then(|| {
                 let name = fill(strings.all_of, &[&messages.len().to_string(), label]);
                 let ids = messages.iter().map(|message| message.id).collect();
-                self.choice(TrayChoice::Messages(ids, name.clone()), strings.all.to_owned(), name, false)
+                let is_faulty = false;
+                self.choice(TrayChoice::Messages(ids, name.clone()), strings.all.to_owned(), name, is_faulty)
             });
             html! { <div key={label.clone()} class="tray__row"><b>{ label }</b><div>{ for all.into_iter().chain(each) }</div></div> }
         };
@@ -151,7 +154,8 @@ impl Parts<'_> {
             [both, if link.a == id { from_a } else { from_b }].map(|act| (Some(pick), act))
         });
         let buttons = acts.map(|(pick, act)| {
-            let is_cut = matches!(act.inputs[0], Input::Heal(..));
+            // The act on a link that is cut is to heal it.
+let is_cut = matches!(act.inputs[0], Input::Heal(..));
             html! {
                 <button type="button" class={classes!("btn", "tray__link", is_cut.then_some("choice--faulty"))} onclick={context.press(act.inputs)}
                     onpointerenter={context.on_point.reform(move |_| pick)} onfocus={context.on_point.reform(move |_| pick)}>{ act.label }</button>

@@ -14,7 +14,7 @@ pub use stories::{
 use super::{Hunter, Step, duplicate_and_hold};
 use engine::explore::Planned;
 use engine::sim::{Input, MessageFault, MessageId, Micros, NodeFault, NodeId, Power, Random, Target};
-use stories::{A, C, Parts, Reign, Stale};
+use stories::{A, C, NOBODY, Parts, Reign, Stale};
 
 /// A run whose election takes longer is given up. It is shorter than the time after which an answer is due.
 const ELECTION_MAX: Micros = Micros::from_s(4);
@@ -24,6 +24,17 @@ const WAIT_MAX: Micros = Micros::from_ms(700);
 const INTERREGNUM: Micros = Micros::from_ms(31);
 /// So many replies of each follower let a leader bring a short log up to date.
 const REPLIES: u32 = 4;
+/// The append that is duplicated is one of the first so many of a reign.
+const EARLY_APPENDS: u64 = 3;
+/// In one reign of so many, held replies arrive at its start rather than after its requests.
+const EARLY_REPLIES_ONE_IN: u64 = 4;
+/// In one reign of so many, held appends are kept for a later reign rather than delivered at its end.
+const KEPT_APPENDS_ONE_IN: u64 = 4;
+
+/// The index of a single part: 0 for A, 1 for B, and so on.
+fn index_of(part: Parts) -> usize {
+    part.trailing_zeros() as usize
+}
 
 #[derive(Copy, Clone, PartialEq, Eq)]
 enum Phase {
@@ -51,7 +62,7 @@ pub struct Reigns {
     since: Micros,
     /// The held messages, each with its receiver.
     held: Vec<(MessageId, NodeId)>,
-    /// How many messages of the leader pass before one is copied.
+    /// How many messages of the leader pass before one is copied; `None` if no copy is due.
     appends_to_pass: Option<u64>,
     /// The acts that follow this step at once.
     inputs: Vec<Input>,
@@ -83,12 +94,16 @@ impl Reigns {
     }
 
     fn leader(&self) -> NodeId {
-        self.cast[self.reign().leader.trailing_zeros() as usize]
+        self.cast[index_of(self.reign().leader)]
     }
 
     fn part(&self, server: NodeId) -> Parts {
         let index = self.cast.iter().position(|it| *it == server);
         1 << index.expect("every server has a part")
+    }
+
+    fn is_among(&self, server: NodeId, parts: Parts) -> bool {
+        self.part(server) & parts != NOBODY
     }
 
     fn followers(&self) -> Parts {
@@ -104,10 +119,12 @@ impl Reigns {
         let leader = self.leader();
         // A server that resumes takes its steps at once, so the others must be down by then.
         let mut servers = Vec::from_iter(step.servers());
-        servers.sort_by_key(|it| self.part(*it) & parts != 0 || *it == leader);
+        servers.sort_by_key(|it| self.is_among(*it, parts) || *it == leader);
         for server in servers {
             let part = self.part(server);
-            let (is_wanted, sleeps) = (part & parts != 0 || server == leader, part & self.reign().sleepers != 0);
+            let is_wanted = part & parts != NOBODY || server == leader;
+            // A sleeper is paused and cut off instead of crashed, so that it keeps its memory.
+            let sleeps = part & self.reign().sleepers != NOBODY;
             let is_cut = step.world.network().cut(leader, server).is_some();
             if is_wanted {
                 let cuts = step.world.network().cuts().filter(|(_, to)| *to == server);
@@ -130,7 +147,7 @@ impl Reigns {
     fn release(&mut self, stale: Stale, parts: Parts) {
         if self.stale == Some(stale) {
             let held = core::mem::take(&mut self.held).into_iter();
-            let (due, kept): (Vec<_>, _) = held.partition(|(_, to)| self.part(*to) & parts != 0);
+            let (due, kept): (Vec<_>, _) = held.partition(|(_, to)| self.is_among(*to, parts));
             self.held = kept;
             self.inputs.extend(due.into_iter().map(|(id, _)| Input::Message(id, MessageFault::DeliverNow)));
         }
@@ -139,25 +156,26 @@ impl Reigns {
     fn begin_reign(&mut self, step: &Step<'_>) {
         self.run_only(self.followers(), step);
         self.enter(Phase::Serving(self.reign().requests), step);
-        self.appends_to_pass = (self.stale == Some(Stale::Appends)).then(|| self.random.below(3));
-        if self.random.below(4) == 0 {
+        self.appends_to_pass = (self.stale == Some(Stale::Appends)).then(|| self.random.below(EARLY_APPENDS));
+        if self.random.below(EARLY_REPLIES_ONE_IN) == 0 {
             self.release(Stale::Replies, self.reign().leader);
         }
     }
 
     fn end_reign(&mut self, step: &Step<'_>) {
-        if self.random.below(4) > 0 {
+        if self.random.below(KEPT_APPENDS_ONE_IN) > 0 {
             self.release(Stale::Appends, self.followers());
         }
         let Some(next) = self.reigns.get(self.reign_index + 1) else {
             return self.enter(Phase::Done, step);
         };
-        let stays = next.leader == self.reign().leader;
+        let has_same_leader = next.leader == self.reign().leader;
         self.reign_index += 1;
-        if stays {
+        if has_same_leader {
             return self.begin_reign(step);
         }
-        self.run_only(0, step);
+        self.run_only(NOBODY, step);
+        // The others stop at once, but the next leader starts only after `INTERREGNUM`.
         let leader = self.leader();
         let wakes = |input: &mut Input| {
             matches!(input, Input::Heal(..)) || matches!(input, Input::Node(Target::Node(id), _) if *id == leader)
@@ -169,9 +187,9 @@ impl Reigns {
     fn elect(&mut self, step: &Step<'_>) {
         let candidate = step.broadcast().map(|it| it.from);
         if let Some(winner) = step.new_leader() {
-            // If another has won, the two change parts.
-            let indexes = [self.part(winner), self.reign().leader].map(|it| it.trailing_zeros() as usize);
-            self.cast.swap(indexes[0], indexes[1]);
+            // If the winner is not the scripted leader, the two swap parts.
+            let (actual, scripted) = (index_of(self.part(winner)), index_of(self.reign().leader));
+            self.cast.swap(actual, scripted);
             self.begin_reign(step);
         } else if step.world.now() > self.since + ELECTION_MAX {
             self.enter(Phase::Done, step);
@@ -180,8 +198,8 @@ impl Reigns {
             self.run_only(self.reign().voters, step);
             self.phase = Phase::Election;
         } else if self.reign_index > 0 && candidate.is_some_and(|it| it != self.leader()) {
-            // A voter has lost its patience, so the candidate has failed. It will try again with a higher term.
-            self.run_only(0, step);
+            // A voter stands for election itself, so the scripted leader has failed. Let it try again alone.
+            self.run_only(NOBODY, step);
             self.phase = Phase::Alone;
         } else if let Some(vote) = step.reply().filter(|_| self.reign_index == 0 && self.stale == Some(Stale::Votes)) {
             self.inputs.extend(duplicate_and_hold(vote.id));
@@ -190,7 +208,7 @@ impl Reigns {
     }
 
     fn copy_an_append(&mut self, step: &Step<'_>) {
-        let append = step.sent().find(|it| it.from == self.leader() && self.part(it.to) & self.followers() != 0);
+        let append = step.sent().find(|it| it.from == self.leader() && self.is_among(it.to, self.followers()));
         if let Some((append, count)) = append.zip(self.appends_to_pass) {
             self.appends_to_pass = count.checked_sub(1);
             if count == 0 {
@@ -200,6 +218,7 @@ impl Reigns {
         }
     }
 
+    /// Holds a duplicate of the first leader's first message to C. Delivers it when C hears from the last leader.
     fn delay_first_append(&mut self, step: &Step<'_>) {
         let is_to_c = |from, to| from == self.leader() && self.part(to) == C;
         if self.reign_index == 0 && self.held.is_empty() {
@@ -216,27 +235,28 @@ impl Reigns {
 
     /// Advances a reign through `Serving`, `Replicating` and `Closing`.
     fn lead(&mut self, step: &Step<'_>) {
-        let (leader, is_late) = (self.leader(), step.world.now() > self.since + WAIT_MAX);
-        let hears = step.heard().is_some_and(|(_, from, to)| to == leader && from != leader);
+        let (leader, has_timed_out) = (self.leader(), step.world.now() > self.since + WAIT_MAX);
+        let got_reply = step.heard().is_some_and(|(_, from, to)| to == leader && from != leader);
         self.copy_an_append(step);
         if self.stale == Some(Stale::FirstAppend) {
             self.delay_first_append(step);
         }
         match self.phase {
-            Phase::Serving(left) if left == 0 || is_late => {
+            Phase::Serving(left) if left == 0 || has_timed_out => {
                 self.release(Stale::Replies, self.reign().leader);
                 self.enter(Phase::Replicating(REPLIES * self.followers().count_ones()), step);
             }
             Phase::Serving(left) if step.asked() == Some(leader) => self.enter(Phase::Serving(left - 1), step),
-            Phase::Replicating(left) if left == 0 || is_late => {
-                let returns = self.reigns[self.reign_index + 1..].iter().any(|it| it.leader == A);
-                let holds = self.stale == Some(Stale::Replies) && self.reign().leader == A && returns;
-                self.enter(Phase::Closing(if holds { self.followers() } else { 0 }), step);
+            Phase::Replicating(left) if left == 0 || has_timed_out => {
+                // A is the first leader. Replies to it are held only if it leads again, and can mistake them for new.
+                let a_leads_again = self.reigns[self.reign_index + 1..].iter().any(|it| it.leader == A);
+                let holds = self.stale == Some(Stale::Replies) && self.reign().leader == A && a_leads_again;
+                self.enter(Phase::Closing(if holds { self.followers() } else { NOBODY }), step);
             }
-            Phase::Replicating(left) if hears => self.phase = Phase::Replicating(left - 1),
-            Phase::Closing(owing) if owing == 0 || is_late => return self.end_reign(step),
+            Phase::Replicating(left) if got_reply => self.phase = Phase::Replicating(left - 1),
+            Phase::Closing(owing) if owing == NOBODY || has_timed_out => return self.end_reign(step),
             Phase::Closing(owing) => {
-                if let Some(reply) = step.reply().filter(|it| it.to == leader && self.part(it.from) & owing != 0) {
+                if let Some(reply) = step.reply().filter(|it| it.to == leader && self.is_among(it.from, owing)) {
                     self.inputs.push(Input::Message(reply.id, MessageFault::Hold));
                     self.held.push((reply.id, leader));
                     self.phase = Phase::Closing(owing & !self.part(reply.from));
@@ -245,7 +265,7 @@ impl Reigns {
             _ => {}
         }
         // Further requests would add entries that the script does not have.
-        if !matches!(self.phase, Phase::Serving(1..)) && self.followers() != 0 {
+        if !matches!(self.phase, Phase::Serving(1..)) && self.followers() != NOBODY {
             self.inputs.extend(step.requests_to(leader).map(|(id, _)| Input::Message(id, MessageFault::Drop)));
         }
     }

@@ -9,7 +9,7 @@ use engine::sim::Random;
 /// A set of parts, one bit for each.
 pub type Parts = u8;
 
-const NOBODY: Parts = 0;
+pub const NOBODY: Parts = 0;
 pub const A: Parts = 1;
 const B: Parts = 2;
 pub const C: Parts = 4;
