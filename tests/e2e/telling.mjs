@@ -122,7 +122,7 @@ const told = {
     await lesson.button('To the question').click();
     await page.locator('.node', { hasText: 'candidate' }).locator('[data-pick]').click();
     const right = await page.locator('.option--right').innerText();
-    assert.equal(await page.locator('.menu, .option--wrong').count(), 0);
+    assert.equal(await page.locator('.menu, .option--wrong, .option--guessed').count(), 0);
     await page.locator('.predict__go').click();
     await lesson.skipTo(STANDS);
     assert.equal((await lesson.leader()).name, right);

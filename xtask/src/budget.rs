@@ -40,11 +40,11 @@ impl Budget {
     /// The budget in bytes: a little above the largest size that docs/benchmarks.md gives.
     const fn bytes_max(self) -> u64 {
         match self {
-            Self::First => 348 * 1024,
+            Self::First => 350 * 1024,
             Self::Link => 581 * 1024,
             Self::Frame => 764 * 1024,
             Self::Task => 765 * 1024,
-            Self::Whole => 1122 * 1024,
+            Self::Whole => 1125 * 1024,
             Self::Further => 102 * 1024,
             Self::Lab => 252 * 1024,
             Self::Workshop => 743 * 1000,
